@@ -4,7 +4,7 @@ import { actions, type State, useStore } from '../../store/index.ts';
 
 type NavigationItem = 'run' | 'learn' | 'practice' | 'teach' | 'yourRaft' | 'help';
 
-const ITEM_OF_PAGE: Readonly<Record<State['page'], NavigationItem>> = {
+const NAVIGATION_ITEM_OF_PAGE: Readonly<Record<State['page'], NavigationItem>> = {
   run: 'run',
   learn: 'learn',
   savedScenarios: 'learn',
@@ -25,7 +25,7 @@ const ITEM_OF_PAGE: Readonly<Record<State['page'], NavigationItem>> = {
 
 /** Selects the navigation item that the open page belongs to. A lesson belongs to Learn. */
 const selectCurrentItem = ({ page, lesson }: State): NavigationItem =>
-  page === 'run' && lesson !== null ? 'learn' : ITEM_OF_PAGE[page];
+  page === 'run' && lesson !== null ? 'learn' : NAVIGATION_ITEM_OF_PAGE[page];
 
 /** A link in the app bar or the bottom navigation. */
 export function NavigationLink(props: {
@@ -43,7 +43,7 @@ export function NavigationLink(props: {
       section={section}
       data-control-id={page}
       aria-current={isCurrent ? 'page' : undefined}
-      // An open lesson takes the Playground's place, so this link ends the lesson.
+      // The page 'run' is the Playground. An open lesson takes its place, so this link ends the lesson.
       onClick={page === 'run' ? actions.leaveLesson : undefined}
     />
   );

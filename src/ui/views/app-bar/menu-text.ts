@@ -1,4 +1,3 @@
-/** The text of the app bar's menu. */
 export const menuText = {
   theme: 'Theme',
   themes: { system: 'System', light: 'Light', dark: 'Dark' },

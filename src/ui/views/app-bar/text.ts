@@ -1,4 +1,3 @@
-/** The text of the app bar. */
 export const appBarText = {
   productName: 'Raftarium',
   navigation: 'Main',

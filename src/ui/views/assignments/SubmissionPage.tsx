@@ -23,14 +23,14 @@ import { useLatestResult } from './shared/use-latest-result.ts';
 /** Shows what a student's link contains. The correct answers appear only in a browser that has the assignment saved. */
 export function SubmissionPage(): ReactNode {
   const link = useStore((state) => state.pageSection);
-  const read = useLatestResult(useCallback(() => readSubmissionLink(link), [link]));
-  if (read === undefined) return null;
-  if ('submission' in read) return <SubmissionDetails submission={read.submission} link={link} />;
+  const parsedLink = useLatestResult(useCallback(() => readSubmissionLink(link), [link]));
+  if (parsedLink === undefined) return null;
+  if ('submission' in parsedLink) return <SubmissionDetails submission={parsedLink.submission} link={link} />;
   return (
     <ProblemPage
       title="This submission can’t be opened"
       advice="Copy the whole link again, or ask the student for a new one."
-      problem={read.problem}
+      problem={parsedLink.problem}
     />
   );
 }
@@ -54,9 +54,9 @@ function SubmissionDetails({
       All grades
     </PageLink>
   );
-  const sentence = studentName ? `Submission of ${studentName}` : 'Submission without a name';
+  const subtitle = studentName ? `Submission of ${studentName}` : 'Submission without a name';
   return (
-    <Page title={saved?.assignment.title ?? title} header={{ sentence, controls }} className={layout.page}>
+    <Page title={saved?.assignment.title ?? title} header={{ sentence: subtitle, controls }} className={layout.page}>
       <div className={layout.column}>
         <div className={layout.card}>
           {grade && (

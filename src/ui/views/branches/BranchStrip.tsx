@@ -26,15 +26,14 @@ export const branchStripText = {
   name: 'Name',
 } as const;
 
-/** Each row has three buttons: show the branch, compare, and more actions. */
-const COLUMNS = 3;
+const BUTTONS_PER_ROW = 3;
 
 /** Shows the run's branches as thin parallel lines above the timeline. */
 export const BranchStrip = memo(function BranchStrip({ layout, axis }: { layout: RowLayout; axis: TimelineScale }) {
   const branches = useStore((state) => state.branches);
   const currentBranchId = useStore((state) => state.branch);
   const comparedBranch = useStore((state) => state.comparedBranch);
-  const { gridProps, cellProps } = useRovingGrid(branches.length, () => COLUMNS);
+  const { gridProps, cellProps } = useRovingGrid(branches.length, () => BUTTONS_PER_ROW);
   const remove = useBranchRemoval(gridProps.ref);
   const height = branchListHeight(branches.length, layout.screen);
   return (
@@ -147,7 +146,6 @@ interface MenuProps extends Pick<Props, 'branch' | 'removalBlocker' | 'onRemove'
   readonly onClose: () => void;
 }
 
-/** The menu for renaming or deleting a branch. */
 function BranchMenu({ branch: { id }, name, at, removalBlocker, onRemove, onClose }: MenuProps) {
   const [isRenaming, setRenaming] = useState(false);
   if (isRenaming)

@@ -15,7 +15,7 @@ export function BookmarksDialog({ onClose }: { readonly onClose: () => void }) {
   const bookmarks = useStore((state) => state.bookmarks);
   const hasSeveralBranches = useStore((state) => state.branches.length > 1);
   const [editedId, setEditedId] = useState<number | null>(null);
-  const name = (id: number, note: string, at: number) => (editedId === id ? '' : bookmarkName(note, at));
+  const nameUnlessEditing = (id: number, note: string, at: number) => (editedId === id ? '' : bookmarkName(note, at));
   return (
     <Dialog title={labels.title} closeLabel={dialogText.close} onClose={onClose}>
       {bookmarks.length === 0 && <p>{labels.none}</p>}
@@ -32,7 +32,7 @@ export function BookmarksDialog({ onClose }: { readonly onClose: () => void }) {
                 }}
               >
                 <span className={styles.time}>{formatClock(moment.now)}</span>
-                {name(id, note, moment.now)}
+                {nameUnlessEditing(id, note, moment.now)}
                 {hasSeveralBranches && <span className={styles.when}>{labels.inBranch(branch)}</span>}
               </Button>
               <Button onClick={() => setEditedId(editedId === id ? null : id)} aria-expanded={editedId === id}>

@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import { MS, SECOND } from '../../../sim/util/time.ts';
 import { Button, Dialog } from '../../kit/controls/index.ts';
 import { formatClock } from '../../../narration/core/numbers.ts';
 import type { Micros } from '../../../sim/state/types.ts';
@@ -22,7 +23,7 @@ export function GoToTimeDialog({ onClose }: { readonly onClose: () => void }) {
     const requestedTime = parseTypedTime(text);
     if (Number.isNaN(requestedTime)) return setProblem(labels.invalidTime);
     // The end time is displayed in whole milliseconds, so accept a value that was rounded up.
-    if (requestedTime > endTime + 1000) {
+    if (requestedTime > endTime + MS) {
       setTimePastEnd(requestedTime);
       return setProblem(labels.pastEndOfRun(formatClock(endTime)));
     }
@@ -76,5 +77,5 @@ export function GoToTimeDialog({ onClose }: { readonly onClose: () => void }) {
 export function parseTypedTime(text: string): Micros {
   const [, digits, unit] = /^(\d+(?:[.,]\d+)?|[.,]\d+)\s*(s|ms)?$/i.exec(text.trim()) ?? [];
   if (digits === undefined) return Number.NaN;
-  return Math.round(Number(digits.replace(',', '.')) * (unit?.toLowerCase() === 'ms' ? 1000 : 1_000_000));
+  return Math.round(Number(digits.replace(',', '.')) * (unit?.toLowerCase() === 'ms' ? MS : SECOND));
 }

@@ -76,9 +76,9 @@ function Conflict({ conflict }: { readonly conflict: LinearizabilityConflict }) 
     <div className={styles.conflict}>
       <p>{conflictTitle(conflict)}:</p>
       <ol>
-        {operations.map((bar) => (
-          <li key={bar.id}>
-            {operationSentence(bar)}, {operationTimesText(bar)}.
+        {operations.map((operation) => (
+          <li key={operation.id}>
+            {operationSentence(operation)}, {operationTimesText(operation)}.
           </li>
         ))}
       </ol>

@@ -36,22 +36,26 @@ export function ReadModesDialog({ onClose }: { readonly onClose: () => void }) {
   // Pause playback, because every change of the current time would trigger six more replays.
   useEffect(() => actions.pause(), []);
   const response = useWorkerQuery(actions.fetchReadModeComparison, NO_ARGUMENTS);
-  const compared = response?.comparison;
+  const comparison = response?.comparison;
   return (
     <Dialog title={labels.title} closeLabel={dialogText.close} onClose={onClose} className={styles.dialog}>
       <p role="status">
-        {response === undefined ? labels.waiting : compared ? labels.description(compared.replayEnd) : labels.tooLong}
+        {response === undefined
+          ? labels.waiting
+          : comparison
+            ? labels.description(comparison.replayEnd)
+            : labels.tooLong}
       </p>
-      {compared && <Table compared={compared} onClose={onClose} />}
+      {comparison && <Table comparison={comparison} onClose={onClose} />}
     </Dialog>
   );
 }
 
 function Table({
-  compared: { read, outcomes },
+  comparison: { read, outcomes },
   onClose,
 }: {
-  readonly compared: ReadModeComparison;
+  readonly comparison: ReadModeComparison;
   readonly onClose: () => void;
 }) {
   return (
@@ -67,8 +71,7 @@ function Table({
         </thead>
         <tbody>
           {outcomes.map((outcome) => {
-            // `isShown` is true for the read mode that the current branch already uses.
-            const { readMode, verdict, isShown } = outcome;
+            const { readMode, verdict, isShown: isCurrentMode } = outcome;
             const { label, description } = catalog.readModes.find(({ id }) => id === readMode)!;
             const replay = () => {
               onClose();
@@ -86,7 +89,7 @@ function Table({
                   </span>
                 </td>
                 <td>
-                  {isShown ? (
+                  {isCurrentMode ? (
                     labels.currentRun
                   ) : (
                     <Button aria-label={labels.replayWith(label)} onClick={replay}>

@@ -17,7 +17,7 @@ import styles from './dialogs.module.css';
 const labels = dialogText.runUntil;
 type Params = OfferedCondition['params'];
 
-const questionOf = (condition: OfferedCondition, args?: CommandArgs) =>
+const toModelCheckerQuestion = (condition: OfferedCondition, args?: CommandArgs) =>
   ({ kind: 'condition', condition: buildCondition(condition, args) }) as const;
 
 /** Lists the conditions to run until. Choosing a condition that has parameters opens a form for them. */
@@ -26,12 +26,12 @@ export function RunUntilDialog({ onClose }: { readonly onClose: () => void }) {
   const [scope, setScope] = useState<'thisRun' | 'allRuns'>('thisRun');
   const presenting = useStore((state) => state.presenting);
   const conditions = OFFERED_CONDITIONS.filter(
-    (condition) => scope === 'thisRun' || whyUnsupported(questionOf(condition)) === null,
+    (condition) => scope === 'thisRun' || whyUnsupported(toModelCheckerQuestion(condition)) === null,
   );
   const run = (condition: OfferedCondition, args: CommandArgs) => {
     onClose();
     if (scope === 'thisRun') actions.runUntil(condition.id, args);
-    else actions.openModelChecker({ question: questionOf(condition, args) });
+    else actions.openModelChecker({ question: toModelCheckerQuestion(condition, args) });
   };
   return (
     <Dialog title={labels.title} closeLabel={dialogText.close} onClose={onClose}>
@@ -70,7 +70,7 @@ function Form(props: {
   readonly onRun: (args: CommandArgs) => void;
 }) {
   const { submitLabel, params, onRun } = props;
-  const size = useStore((state) => state.serverCount);
+  const serverCount = useStore((state) => state.serverCount);
   const [values, setValues] = useState<Readonly<Record<string, string>>>(() =>
     Object.fromEntries(params.map((param) => [param.name, initialParameterValue(param)])),
   );
@@ -101,7 +101,7 @@ function Form(props: {
         <ParameterField
           key={param.name}
           param={param}
-          serverCount={size}
+          serverCount={serverCount}
           value={values[param.name]!}
           problem={problem.name === param.name ? problem.text : ''}
           onChange={change(param.name)}

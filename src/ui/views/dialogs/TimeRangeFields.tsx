@@ -1,4 +1,5 @@
 import type { Micros } from '../../../sim/state/types.ts';
+import { MS } from '../../../sim/util/time.ts';
 import type { TimeRange } from '../../../workers/simulation/protocol.ts';
 import styles from './dialogs.module.css';
 import { DialogField } from './DialogField.tsx';
@@ -10,15 +11,14 @@ const labels = { from: 'From', to: 'To', backwards: 'The end time must not be ea
 const RANGE_ENDS = ['from', 'to'] as const;
 export type TimeRangeTexts = Readonly<Record<(typeof RANGE_ENDS)[number], string>>;
 /** The clock shows whole milliseconds, so the range includes all of its last millisecond. */
-const REST_OF_MILLISECOND = 999;
+const REST_OF_MILLISECOND_MICROS = 999;
 
 /** Returns the range that the fields stand for when they show `from` and `to`. */
 export const toWholeMilliseconds = ({ from, to }: TimeRange): TimeRange => ({
-  from: Math.floor(from / 1000) * 1000,
-  to: Math.floor(to / 1000) * 1000 + REST_OF_MILLISECOND,
+  from: Math.floor(from / MS) * MS,
+  to: Math.floor(to / MS) * MS + REST_OF_MILLISECOND_MICROS,
 });
 
-/** The two fields of a time range. */
 export function TimeRangeFields(props: {
   readonly texts: TimeRangeTexts;
   readonly problems: Partial<TimeRangeTexts>;
@@ -48,5 +48,5 @@ export function parseTimeRange(texts: TimeRangeTexts, latest: Micros, tooLateTex
   const validate = (at: Micros): string =>
     Number.isNaN(at) ? dialogText.goTo.invalidTime : at > latest ? tooLateText : '';
   const problems: TimeRangeTexts = { from: validate(from), to: validate(to) || (to < from ? labels.backwards : '') };
-  return { problems, range: problems.from || problems.to ? null : { from, to: to + REST_OF_MILLISECOND } };
+  return { problems, range: problems.from || problems.to ? null : { from, to: to + REST_OF_MILLISECOND_MICROS } };
 }

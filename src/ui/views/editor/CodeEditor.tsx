@@ -65,8 +65,7 @@ export function CodeEditor(props: {
   );
 }
 
-/** The text is validated after this many milliseconds without typing. */
-const VALIDATION_DELAY_MS = 250;
+const VALIDATION_DEBOUNCE_MS = 250;
 
 /** Validates the text and returns its problems, or null while validation is pending. */
 export function useProblems(text: string | null): readonly TextProblem[] | null {
@@ -79,7 +78,7 @@ export function useProblems(text: string | null): readonly TextProblem[] | null 
         (problems) => isCurrent && setResult({ text, problems }),
         () => undefined,
       );
-    }, VALIDATION_DELAY_MS);
+    }, VALIDATION_DEBOUNCE_MS);
     return () => {
       isCurrent = false;
       clearTimeout(timer);

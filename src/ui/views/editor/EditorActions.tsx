@@ -22,7 +22,7 @@ export function EditorActions({ text, isValid, onSave, onStatus, onJump }: Props
   const [typedName, setTypedName] = useState<string | null>(null);
   const id = useId();
   const title = titleInSource(text);
-  const notice = versionNoticeIn(text);
+  const versionNotice = versionNoticeIn(text);
   const name = typedName ?? title;
 
   const open = async () => {
@@ -50,7 +50,7 @@ export function EditorActions({ text, isValid, onSave, onStatus, onJump }: Props
         <Button onClick={download}>{editorText.download}</Button>
       </div>
       <p id={`${id}-open`}>{isValid ? editorText.openNote : editorText.fixProblemsFirst}</p>
-      {isValid && notice !== '' && <p role="status">{notice}</p>}
+      {isValid && versionNotice !== '' && <p role="status">{versionNotice}</p>}
       <form className={styles.nameForm} onSubmit={(event) => void save(event)}>
         <label htmlFor={`${id}-name`}>{editorText.name}</label>
         <input
@@ -70,24 +70,24 @@ export function EditorActions({ text, isValid, onSave, onStatus, onJump }: Props
  * Runs the scenario and lists the expectations that fail. The parent resets this component whenever the text changes.
  */
 function ScenarioTest({ text, isValid, onJump }: Pick<Props, 'text' | 'isValid' | 'onJump'>) {
-  const [isPlaying, setPlaying] = useState(false);
+  const [isChecking, setChecking] = useState(false);
   /** Null until the scenario has finished running. */
   const [failures, setFailures] = useState<readonly TextProblem[] | null>(null);
   const runCheck = async () => {
-    setPlaying(true);
+    setChecking(true);
     setFailures(null);
     const loadFailure = { line: 0, column: 0, path: '', problem: editorText.failedToLoad };
     setFailures(await actions.testScenario(text).catch(() => [loadFailure]));
-    setPlaying(false);
+    setChecking(false);
   };
   return (
     <div className={styles.part}>
       <h2>{editorText.expectations}</h2>
-      <Button unavailable={!isValid || isPlaying} onClick={() => void runCheck()}>
+      <Button unavailable={!isValid || isChecking} onClick={() => void runCheck()}>
         {editorText.check}
       </Button>
       <p role="status" data-tone={problemsTone(failures)}>
-        {isPlaying ? editorText.checkingExpectations : checkStatusText(failures)}
+        {isChecking ? editorText.checkingExpectations : checkStatusText(failures)}
       </p>
       <ProblemList problems={failures ?? []} onJump={onJump} />
     </div>

@@ -36,8 +36,7 @@ export function EditorSources(props: {
   );
 }
 
-/** The maximum length of a scenario file, in characters. */
-const MAX_FILE_SIZE = 1_000_000;
+const MAX_FILE_CHARACTERS = 1_000_000;
 const MAX_QUOTED_LENGTH = 160;
 
 type ImportedFile =
@@ -56,12 +55,12 @@ type ImportedFile =
 export async function readScenarioFile(file: File): Promise<ImportedFile> {
   const { name } = file;
   // A character takes at most four bytes, so a larger file can be rejected without reading it.
-  if (file.size > 4 * MAX_FILE_SIZE) return { kind: 'unreadable', message: editorText.tooLarge(name) };
+  if (file.size > 4 * MAX_FILE_CHARACTERS) return { kind: 'unreadable', message: editorText.tooLarge(name) };
   try {
     const decoded = decodeText(new Uint8Array(await file.arrayBuffer()));
     if (!decoded.ok) return { kind: 'unreadable', message: editorText.notText(name, decoded.problem) };
     const { text } = decoded;
-    if (text.length > MAX_FILE_SIZE) return { kind: 'unreadable', message: editorText.tooLarge(name) };
+    if (text.length > MAX_FILE_CHARACTERS) return { kind: 'unreadable', message: editorText.tooLarge(name) };
     const [firstProblem] = await actions.checkScenario(text);
     if (firstProblem === undefined) return { kind: 'scenario', name, text };
     const line = (text.split('\n')[firstProblem.line - 1] ?? '').trim();

@@ -11,8 +11,7 @@ import { useSavedScenarios } from './use-saved-scenarios.ts';
 import { editorText } from './text.ts';
 import styles from './ScenarioEditor.module.css';
 
-/** The result of the user's last action. */
-interface StatusMessage {
+interface LastActionStatus {
   readonly tone: 'good' | 'problem';
   readonly message: string;
   readonly details?: ReactNode;
@@ -28,8 +27,8 @@ export function ScenarioEditor() {
   const draft = useDraft();
   const problems = useProblems(draft.text);
   const savedScenarios = useSavedScenarios();
-  const [status, setStatus] = useState<StatusMessage | null>(null);
-  const showStatus = (tone: StatusMessage['tone'], message: string, details?: ReactNode) =>
+  const [status, setStatus] = useState<LastActionStatus | null>(null);
+  const showStatus = (tone: LastActionStatus['tone'], message: string, details?: ReactNode) =>
     setStatus({ tone, message, details });
 
   const replaceDraft = (text: string, message: string) => {

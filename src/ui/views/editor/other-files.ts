@@ -7,13 +7,14 @@ import { historyActions } from '../../store/history-check/index.ts';
 import { actions, useStore } from '../../store/index.ts';
 import { openLogFiles } from '../../store/your-raft/index.ts';
 
-const HEAD_BYTES = 65_536;
+const BYTES_TO_DETECT_FORMAT = 65_536;
+const STATE_LINE_PREFIX = 'RAFT {';
 const LOG_FILE_NAME = /\.(log|out|gz)(\.\d+)?$/i;
 
 /** Opens a plan, an assignment, a history or logs. The first file decides. Returns false for any other file. */
 export async function openOtherFile(files: readonly File[]): Promise<boolean> {
   const file = files[0]!;
-  const firstBytes = new Uint8Array(await file.slice(0, HEAD_BYTES).arrayBuffer());
+  const firstBytes = new Uint8Array(await file.slice(0, BYTES_TO_DETECT_FORMAT).arrayBuffer());
   const head = new TextDecoder(detectEncoding(firstBytes)).decode(firstBytes);
   if (isPlanFile(head)) {
     await (await import('../../store/plans/index.ts')).planActions.importFile(file);
@@ -28,7 +29,7 @@ export async function openOtherFile(files: readonly File[]): Promise<boolean> {
   }
   const isLog =
     isRecordingHeader(head) ||
-    head.includes('RAFT {') ||
+    head.includes(STATE_LINE_PREFIX) ||
     (LOG_FILE_NAME.test(file.name) && !looksLikeHistory('', head));
   if (!isLog && looksLikeHistory(file.name, head)) {
     void historyActions.check(file);

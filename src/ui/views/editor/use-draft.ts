@@ -2,8 +2,7 @@ import { useCallback, useEffect, useRef, useState } from 'react';
 import { actions } from '../../store/index.ts';
 import { SCENARIO_TEMPLATE } from './template.ts';
 
-/** The draft is saved after this many milliseconds without typing. */
-const SAVE_DELAY_MS = 300;
+const SAVE_DEBOUNCE_MS = 300;
 
 export interface EditorDraft {
   /** Null until the stored draft has loaded. */
@@ -56,7 +55,7 @@ export function useDraft(): EditorDraft {
     actions.fetchDraft().then(applyStoredDraft, () => applyStoredDraft(''));
   }, []);
   useEffect(() => {
-    const timer = setTimeout(flush, SAVE_DELAY_MS);
+    const timer = setTimeout(flush, SAVE_DEBOUNCE_MS);
     return () => clearTimeout(timer);
   }, [text, flush]);
   useEffect(() => {

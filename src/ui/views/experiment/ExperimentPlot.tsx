@@ -22,8 +22,7 @@ const MAX_TIME = 200_000_000;
 const Y_AXIS_TICKS = [0, 0.25, 0.5, 0.75, 1];
 /** The widths of a full label ("150–300") and of the short form ("–300") for narrow plots, including spacing. */
 const [LABEL_WIDTH, SHORT_LABEL_WIDTH] = [64, 40];
-/** The space reserved to the left of the first label. */
-const AXIS_LABEL_WIDTH = 44;
+const FIRST_LABEL_INSET = 44;
 
 /** Plots the cumulative distribution of election times, over the paper's curves. */
 export function ExperimentPlot() {
@@ -33,7 +32,7 @@ export function ExperimentPlot() {
   // `rank` is the trial's zero-based position in its series, which is sorted by election time.
   const [hoveredPoint, setHoveredPoint] = useState<{ readonly curve: number; readonly rank: number } | null>(null);
   const plotArea = createPlotArea(width, height, MIN_TIME, MAX_TIME);
-  const curves = allSeries.map(timesOf);
+  const curves = allSeries.map(finishedTimesOf);
   const hoveredSeries = hoveredPoint && allSeries[hoveredPoint.curve];
   const trial = hoveredPoint && hoveredSeries?.trials[hoveredPoint.rank];
   const trialTime = hoveredSeries && trial && getTrialTime(trial, hoveredSeries.setting);
@@ -96,8 +95,7 @@ export function ExperimentPlot() {
 
 type PlotArea = ReturnType<typeof createPlotArea>;
 
-/** Returns the times of the finished trials, and the total number of trials. */
-function timesOf({ trials }: TrialSeries) {
+function finishedTimesOf({ trials }: TrialSeries) {
   return { times: trials.flatMap(({ elapsed }) => elapsed ?? []), trialCount: trials.length };
 }
 
@@ -143,7 +141,7 @@ function Labels({ allSeries, plotArea }: { readonly allSeries: readonly TrialSer
       return [{ ...setting, x: plotArea.x(lastFinishedTrial.elapsed), y: plotArea.y(fraction) }];
     })
     .sort((a, b) => a.x - b.x);
-  const minLabelX = plotArea.left + AXIS_LABEL_WIDTH;
+  const minLabelX = plotArea.left + FIRST_LABEL_INSET;
   const usesShortLabels = plotArea.right - minLabelX < allSeries.length * LABEL_WIDTH;
   const labelXs = spreadLabels(
     curveEnds.map(({ x }) => x),

@@ -24,7 +24,8 @@ function focusAfterResults(heading: HTMLElement | null): void {
 export function Prediction() {
   const prediction = useExperiment(selectPrediction);
   const choices = useExperiment(selectSeries).map(({ setting: { id, label } }) => ({
-    ...{ value: id, label: label.replace(' ms', '') },
+    value: id,
+    label: label.replace(' ms', ''),
     ariaLabel: experimentText.range(label.replace(' ms', '')),
   }));
   const isComplete = prediction.fastest !== '' && prediction.longestTail !== '';

@@ -12,14 +12,14 @@ import styles from './Experiment.module.css';
 
 const selectPhase = ({ phase }: ExperimentState) => phase;
 const selectFinishedCount = ({ allSeries }: ExperimentState) => sum(allSeries, ({ trials }) => trials.length);
-const selectTotal = ({ allSeries }: ExperimentState) => sum(allSeries, ({ targetCount }) => targetCount);
-const selectTargetCount = ({ targetCount }: ExperimentState) => targetCount;
+const selectTotalTrialCount = ({ allSeries }: ExperimentState) => sum(allSeries, ({ targetCount }) => targetCount);
+const selectTrialsPerRange = ({ targetCount }: ExperimentState) => targetCount;
 
 /** The button that starts or stops the experiment, and the progress bar. */
 export function ExperimentControls() {
   const phase = useExperiment(selectPhase);
   const finishedCount = useExperiment(selectFinishedCount);
-  const total = useExperiment(selectTotal);
+  const total = useExperiment(selectTotalTrialCount);
   const running = phase === 'running';
   const { start, stop, reset } = experimentActions;
   const { status, ...buttonProps } = {
@@ -45,15 +45,15 @@ export function ExperimentControls() {
   );
 }
 
-const CHOICES = TRIAL_COUNTS.map((n) => ({ value: String(n), label: experimentText.trialCountOption(n) }));
+const TRIAL_COUNT_CHOICES = TRIAL_COUNTS.map((n) => ({ value: String(n), label: experimentText.trialCountOption(n) }));
 
 /** Selects the number of trials for each timeout range. */
 export function TrialCountField() {
   return (
     <ToggleGroup
       label={experimentText.trialsPerRange}
-      choices={CHOICES}
-      value={String(useExperiment(selectTargetCount))}
+      choices={TRIAL_COUNT_CHOICES}
+      value={String(useExperiment(selectTrialsPerRange))}
       onChange={(n) => experimentActions.setTrialCount(Number(n))}
     />
   );
@@ -71,11 +71,10 @@ const selectAnnouncement = (state: ExperimentState): string => {
     : median
       ? experimentText.announceSeries(lastFinishedSeries.setting.label, statisticText(median))
       : '';
-  if (phase === 'done') return `${announcement} ${experimentText.done(selectTotal(state))}`;
+  if (phase === 'done') return `${announcement} ${experimentText.done(selectTotalTrialCount(state))}`;
   return phase === 'failed' ? experimentText.failed : announcement;
 };
 
-/** Announces the progress to screen readers. */
 export function ProgressAnnouncement() {
   return (
     <p role="status" className="visually-hidden">

@@ -1,16 +1,17 @@
 /** The text and time formats of the experiment page. */
 import type { Micros } from '../../../sim/state/types.ts';
+import { MS, SECOND } from '../../../sim/util/time.ts';
 import type { TrialTime } from '../../store/experiment/index.ts';
 
 const formatInteger = (n: number): string => String(Math.round(n)).replace(/\B(?=(\d{3})+$)/g, ',');
 
 /** Formats a time in whole milliseconds below ten seconds, and in seconds otherwise. */
 export function electionTimeText(time: Micros): string {
-  return time < 10_000_000 ? `${formatInteger(time / 1000)} ms` : `${(time / 1_000_000).toFixed(1)} s`;
+  return time < 10 * SECOND ? `${formatInteger(time / MS)} ms` : `${(time / SECOND).toFixed(1)} s`;
 }
 
 /** Formats an axis tick, such as "100 ms" or "10 s". */
-export const tickText = (time: Micros): string => (time < 1_000_000 ? `${time / 1000} ms` : `${time / 1_000_000} s`);
+export const tickText = (time: Micros): string => (time < SECOND ? `${time / MS} ms` : `${time / SECOND} s`);
 
 /** For a trial that hit the time limit, only a lower bound is known. */
 export const statisticText = ({ time, isLowerBound }: TrialTime): string =>

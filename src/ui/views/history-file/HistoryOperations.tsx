@@ -25,11 +25,11 @@ const SCOPES: readonly ToggleOption<HistoryExcerpt['scope']>[] = [
 export function HistoryOperations({ summary, excerpt, onQuery }: Props): ReactNode {
   const { scope, key, previousPageStart, nextPageStart } = excerpt;
   const { keys, conflictSize, failedKey } = summary;
-  const hasKeys = keys.length > 1 && scope === 'all';
+  const showsKeyPicker = keys.length > 1 && scope === 'all';
   const hasPages = previousPageStart !== null || nextPageStart !== null;
   return (
     <>
-      {(conflictSize > 0 || hasKeys || hasPages) && (
+      {(conflictSize > 0 || showsKeyPicker || hasPages) && (
         <div className={styles.toolbar}>
           {conflictSize > 0 && (
             <ToggleGroup
@@ -39,7 +39,7 @@ export function HistoryOperations({ summary, excerpt, onQuery }: Props): ReactNo
               onChange={(value) => onQuery({ scope: value, key: failedKey, start: null })}
             />
           )}
-          {hasKeys && (
+          {showsKeyPicker && (
             <label>
               {historyFileText.key}
               <select
@@ -100,7 +100,7 @@ function Excerpt({ summary: { verdict, conflictSize }, excerpt: { operations } }
         <BarLegendItems hasPoints={verdict === 'linearizable'} hasConflict={conflictSize > 0} isSingleRow />
         <span>{historyFileText.axis}</span>
       </div>
-      <HistoryTable {...sharedProps} isOrdered={verdict === 'linearizable'} />
+      <HistoryTable {...sharedProps} isLinearized={verdict === 'linearizable'} />
     </>
   );
 }

@@ -6,12 +6,12 @@ import { historyFileText } from './text.ts';
 import styles from './History.module.css';
 
 /** The operations of the chart as text, with one tab stop. The arrow keys move the selection. */
-export function HistoryTable(props: HistoryOperationsProps & { readonly isOrdered: boolean }): ReactNode {
-  const { operations, conflictSize, selectedId, scrollToId, onSelect, isOrdered } = props;
+export function HistoryTable(props: HistoryOperationsProps & { readonly isLinearized: boolean }): ReactNode {
+  const { operations, conflictSize, selectedId, scrollToId, onSelect, isLinearized } = props;
   const { gridProps, cellProps } = useRovingGrid(operations.length, () => 1);
   const { ref } = gridProps;
   // Operations are numbered by their position in the linearization order or in the conflict. 0 means no number.
-  const hasNumbers = isOrdered || conflictSize > 0;
+  const hasNumbers = isLinearized || conflictSize > 0;
 
   useEffect(() => {
     const scroller = ref.current;
@@ -25,11 +25,11 @@ export function HistoryTable(props: HistoryOperationsProps & { readonly isOrdere
 
   return (
     <div {...gridProps} className={styles.table}>
-      <table role="grid" aria-label={isOrdered ? historyFileText.tables.order : historyFileText.tables.calls}>
+      <table role="grid" aria-label={isLinearized ? historyFileText.tables.order : historyFileText.tables.calls}>
         <thead>
           <tr>
             {hasNumbers && (
-              <th scope="col">{isOrdered ? historyFileText.columns.order : historyFileText.columns.conflict}</th>
+              <th scope="col">{isLinearized ? historyFileText.columns.order : historyFileText.columns.conflict}</th>
             )}
             <th scope="col">{historyFileText.columns.line}</th>
             <th scope="col">{historyFileText.columns.client}</th>

@@ -64,8 +64,8 @@ export function HistoryVerdict({
 }
 
 export function HistoryRejection(props: { readonly fileName: string; readonly problem: HistoryProblem }): ReactNode {
-  // `source` is the text at the error, or ''. `line` is 0 if the problem concerns the whole file.
-  const { line, problem, source } = props.problem;
+  // `line` is 0 if the problem concerns the whole file.
+  const { line, problem, source: textAtError } = props.problem;
   return (
     <>
       <div className={styles.verdict}>
@@ -76,7 +76,7 @@ export function HistoryRejection(props: { readonly fileName: string; readonly pr
           {line > 0 && <b>{historyFileText.line(line)}</b>}
           {problem}
         </p>
-        {source !== '' && <code>{source}</code>}
+        {textAtError !== '' && <code>{textAtError}</code>}
       </div>
       <p className={styles.formats}>{historyFileText.formats}</p>
     </>

@@ -5,7 +5,7 @@ import styles from './Join.module.css';
 import { joinText } from './text.ts';
 
 interface Props {
-  /** A code that the relay doesn't know. */
+  /** A code that the poll server has rejected. */
   readonly wrongCode?: string;
   readonly onJoin: (code: string) => void;
 }

@@ -15,7 +15,7 @@ interface Props {
   readonly onJoin: (code: string) => void;
 }
 
-/** The service worker would serve the same version again. */
+/** Unregisters the service worker first, because it would serve the cached version again. */
 async function loadNewestVersion(): Promise<void> {
   if ('serviceWorker' in navigator) await (await navigator.serviceWorker.getRegistration())?.unregister();
   location.reload();

@@ -12,7 +12,7 @@ interface Props {
   readonly hidesVerdicts: boolean;
 }
 
-const note = <p className={styles.note}>{joinText.noPicture}</p>;
+const noPictureNote = <p className={styles.note}>{joinText.noPicture}</p>;
 
 /** The slide's picture, at the smallest size that keeps its text readable. */
 export function PhonePicture({ scene, hidesVerdicts }: Props) {
@@ -21,7 +21,7 @@ export function PhonePicture({ scene, hidesVerdicts }: Props) {
   return (
     <div ref={element} className={styles.picture}>
       {scene === 'too-large' ? (
-        note
+        noPictureNote
       ) : (
         <PictureBoundary scene={scene}>
           <Drawing {...{ scene, hidesVerdicts, boxWidth }} />
@@ -65,6 +65,6 @@ class PictureBoundary extends Component<BoundaryProps, { readonly scene: Scene; 
   }
 
   override render() {
-    return this.state.hasFailed ? note : this.props.children;
+    return this.state.hasFailed ? noPictureNote : this.props.children;
   }
 }

@@ -35,7 +35,7 @@ export function PhoneSlideView({ slide, question, answers, optionList, onChoose 
   useEffect(() => void scrollTo(0, 0), [headline, text]);
   const chosenOptions = question?.rounds.map((round) => answerIn(answers, round)?.option) ?? [];
   const lastChoice = chosenOptions.findLast((option) => option !== undefined) ?? -1;
-  const mistake = question?.correctOptions?.includes(lastChoice) === false && options[lastChoice]?.because;
+  const wrongAnswerFeedback = question?.correctOptions?.includes(lastChoice) === false && options[lastChoice]?.because;
   const isAsking = kind === 'question' && text !== '';
   const context = `${headline === text ? '' : asSentence(headline)} ${caption}`.trim();
   return (
@@ -72,9 +72,9 @@ export function PhoneSlideView({ slide, question, answers, optionList, onChoose 
             <SlideText text={caption} />
           </p>
         )}
-        {mistake && (
+        {wrongAnswerFeedback && (
           <p>
-            <b>{joinText.whyWrong(questionText.optionLetter(lastChoice))}</b> <SlideText text={mistake} />
+            <b>{joinText.whyWrong(questionText.optionLetter(lastChoice))}</b> <SlideText text={wrongAnswerFeedback} />
           </p>
         )}
       </div>

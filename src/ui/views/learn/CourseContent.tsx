@@ -20,20 +20,20 @@ export function CourseContent({ content }: { readonly content: CatalogContent })
   const course = coreCourseOf(content.syllabus);
   const { id, lessons } = course;
   const suggestedLesson = useStore(({ progress }) => suggestNextLesson(lessons, progress));
-  const half = Math.ceil(lessons.length / 2);
+  const lessonsPerColumn = Math.ceil(lessons.length / 2);
   return (
     <CardList>
       <CourseProgress course={course} />
       {/* Each column is its own list, so that unfolding a card moves only that column. */}
       <section className={styles.columns} aria-label={learnText.lessons}>
-        {[0, half].map((start) => (
+        {[0, lessonsPerColumn].map((start) => (
           <ol key={start} className={styles.cards} start={start + 1}>
-            {lessons.slice(start, start + half).map((lesson, i) => (
+            {lessons.slice(start, start + lessonsPerColumn).map((lesson, i) => (
               <LessonCard
                 key={lesson.id}
                 {...{ content, lesson }}
                 sequenceId={id}
-                facts={learnText.lessonFacts(start + i + 1, lesson.minutes)}
+                subtitle={learnText.lessonFacts(start + i + 1, lesson.minutes)}
                 isSuggested={lesson === suggestedLesson}
               />
             ))}

@@ -18,13 +18,12 @@ interface Props {
   readonly lesson: Lesson;
   /** The plan or topic that "Next" follows after the lesson. */
   readonly sequenceId: string;
-  /** The line below the title, such as "Lesson 2 · 5 min". */
-  readonly facts: string;
+  readonly subtitle: string;
   readonly isSuggested: boolean;
 }
 
 /** A list item that opens a lesson, and unfolds to list the lesson's scenarios. */
-export function LessonCard({ content: { syllabus, library }, lesson, sequenceId, facts, isSuggested }: Props) {
+export function LessonCard({ content: { syllabus, library }, lesson, sequenceId, subtitle, isSuggested }: Props) {
   const progress = useStore((state) => state.progress);
   const { isDone, resumeStepNumber, stepCount } = completionOf(lesson, progress);
   const scenarios = library.cards.filter((card) => lessonsOfScenario(card, syllabus.lessons).includes(lesson));
@@ -50,7 +49,7 @@ export function LessonCard({ content: { syllabus, library }, lesson, sequenceId,
             </b>{' '}
             <span className={styles.facts}>
               <span>
-                <SubscriptText text={facts} />
+                <SubscriptText text={subtitle} />
               </span>{' '}
               {isDone && (
                 <b className={styles.done}>

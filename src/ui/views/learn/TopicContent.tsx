@@ -23,10 +23,10 @@ export function TopicContent({ topic, content }: { readonly topic: SyllabusTopic
   );
   const suggestedLesson = suggestNextLesson(lessons, progress);
   const course = coreCourseOf(syllabus);
-  const cardOf = (lesson: Lesson, facts: string) => (
+  const cardOf = (lesson: Lesson, subtitle: string) => (
     <LessonCard
       key={lesson.id}
-      {...{ content, lesson, facts }}
+      {...{ content, lesson, subtitle }}
       sequenceId={topic.id}
       isSuggested={lesson === suggestedLesson}
     />

@@ -2,8 +2,7 @@ import { useEffect, useState } from 'react';
 import type { DraftAnalysis } from './draft.ts';
 import { analysisLines, logEditorText } from './text.ts';
 
-/** The analysis is announced after this many milliseconds without typing. */
-const ANNOUNCE_DELAY_MS = 1000;
+const ANNOUNCE_DEBOUNCE_MS = 1000;
 
 /** Returns the whole analysis as one paragraph, for screen readers. */
 export function analysisSummary({ result, problems }: DraftAnalysis): string {
@@ -28,7 +27,7 @@ export function AnalysisAnnouncement({ text }: { readonly text: string }) {
   const [initialText] = useState(text);
   useEffect(() => {
     if (text === initialText && announcedText === '') return;
-    const timer = setTimeout(() => setAnnouncedText(text), ANNOUNCE_DELAY_MS);
+    const timer = setTimeout(() => setAnnouncedText(text), ANNOUNCE_DEBOUNCE_MS);
     return () => clearTimeout(timer);
   }, [text, initialText, announcedText]);
   return (

@@ -63,7 +63,7 @@ export function LogAnalysis(props: {
             <Button onClick={() => onToggleAnswers(null)}>{logEditorText.puzzle.hideAnswers}</Button>
           </div>
           <p className={styles.support}>{logEditorText.electionDetails(result.electability)}</p>
-          <Votes electable={result.electability} logs={logs} />
+          <Votes electability={result.electability} logs={logs} />
           <h3>{logEditorText.safetyHeading}</h3>
           <EntrySafetyList ranges={result.safetyRanges} />
           {result.safetyRanges.length > 0 && (
@@ -89,12 +89,15 @@ function InvalidLogs({ problems }: { readonly problems: readonly DraftProblem[] 
       <h2>{logEditorText.noAnalysis}</h2>
       {unreadableServers.length > 0 && <p className={styles.support}>{logEditorText.unreadable(unreadableServers)}</p>}
       {violatedRules.length > 0 && <p className={styles.support}>{logEditorText.impossible}</p>}
-      {violatedRules.map((kind) => (
-        <p key={kind} className={styles.rule}>
-          <b>{logEditorText.rules[kind][0]}</b>
-          {logEditorText.rules[kind][1]}
-        </p>
-      ))}
+      {violatedRules.map((kind) => {
+        const [ruleName, statement] = logEditorText.rules[kind];
+        return (
+          <p key={kind} className={styles.rule}>
+            <b>{ruleName}</b>
+            {statement}
+          </p>
+        );
+      })}
     </>
   );
 }
@@ -103,8 +106,8 @@ function InvalidLogs({ problems }: { readonly problems: readonly DraftProblem[] 
  * A table with a row for each candidate and a column for each voter. Each row is followed by the reasons for its denied
  * votes.
  */
-function Votes({ electable, logs }: { readonly electable: Electability; readonly logs: readonly ServerLog[] }) {
-  const { candidates, majoritySize: votesNeeded } = electable;
+function Votes({ electability, logs }: { readonly electability: Electability; readonly logs: readonly ServerLog[] }) {
+  const { candidates, majoritySize: votesNeeded } = electability;
   const isUp = (id: number) => candidates.some((candidate) => candidate.id === id);
   const vote = (voters: readonly number[], id: number) => (!isUp(id) ? 'isDown' : voters.includes(id) ? 'yes' : 'no');
   const denyingVoters = (voters: readonly number[]) => logs.filter(({ id }) => vote(voters, id) === 'no');

@@ -19,7 +19,7 @@ import {
   createPuzzleForm,
   resizeForm,
   toLogPuzzle,
-  DRAFT_SIZES,
+  CLUSTER_SIZES,
 } from './draft.ts';
 import { type PastedLogs, pasteLogs } from './paste.ts';
 import type { PuzzleAnswers } from '../../../formats/assignment/types.ts';
@@ -31,14 +31,13 @@ import { AnalysisAnnouncement, analysisSummary } from './AnalysisAnnouncement.ts
 import { logEditorText } from './text.ts';
 import styles from './LogEditor.module.css';
 
-/** From this many servers on, the rows are more compact. */
-const LARGE_CLUSTER_SIZE = 7;
+const MIN_SERVERS_FOR_COMPACT_ROWS = 7;
 const MIN_COLUMNS = 6;
 
 const LEVELS = Object.keys(logEditorText.levels) as PuzzleLevel[];
 const EXAMPLES = Object.keys(exampleDrafts) as (keyof typeof exampleDrafts)[];
-const SIZE_CHOICES = Array.from({ length: DRAFT_SIZES.max - DRAFT_SIZES.min + 1 }, (_, i) =>
-  String(DRAFT_SIZES.min + i),
+const SIZE_CHOICES = Array.from({ length: CLUSTER_SIZES.max - CLUSTER_SIZES.min + 1 }, (_, i) =>
+  String(CLUSTER_SIZES.min + i),
 ).map((size) => ({
   value: size,
   label: size,
@@ -68,7 +67,7 @@ export function LogEditor({ initialState }: { readonly initialState: EditorState
   const formElement = useRef<HTMLElement>(null);
   const analysisElement = useRef<HTMLElement>(null);
   /** The number of servers up to the last non-empty log. Later servers also vote, so a notice points them out. */
-  const typedCount = draft.findLastIndex(({ text }) => text.trim() !== '') + 1;
+  const usedRowCount = draft.findLastIndex(({ text }) => text.trim() !== '') + 1;
   const change = (newForm: LogEditorForm, paste: PastedLogs | null = null) => {
     setForm(newForm);
     setLastPaste(paste);
@@ -133,7 +132,7 @@ export function LogEditor({ initialState }: { readonly initialState: EditorState
           className={styles.form}
           aria-label={logEditorText.form}
           data-solving={shownPuzzle !== null || undefined}
-          data-many={draft.length >= LARGE_CLUSTER_SIZE || undefined}
+          data-many={draft.length >= MIN_SERVERS_FOR_COMPACT_ROWS || undefined}
         >
           <div className={styles.presets}>
             <span aria-hidden="true">{logEditorText.startWith}</span>
@@ -205,14 +204,14 @@ export function LogEditor({ initialState }: { readonly initialState: EditorState
           onToggleAnswers={toggleAnswers}
         >
           {firstIndex > 1 && <p className={styles.notice}>{omittedEntriesText(firstIndex)}</p>}
-          {typedCount > 1 && typedCount < draft.length && (
+          {usedRowCount > 1 && usedRowCount < draft.length && (
             <p className={styles.notice}>
               {logEditorText.emptyLogsNotice(
-                logs.slice(typedCount).map(({ id }) => id),
+                logs.slice(usedRowCount).map(({ id }) => id),
                 firstIndex,
               )}
-              <Button onClick={() => change(resizeForm(form, typedCount))}>
-                {logEditorText.shrinkCluster(typedCount)}
+              <Button onClick={() => change(resizeForm(form, usedRowCount))}>
+                {logEditorText.shrinkCluster(usedRowCount)}
               </Button>
             </p>
           )}
@@ -234,7 +233,7 @@ export function LogEditor({ initialState }: { readonly initialState: EditorState
           {showsTeacherTools && (
             <Button
               className={styles.assign}
-              unavailable={problems.length > 0 || typedCount === 0}
+              unavailable={problems.length > 0 || usedRowCount === 0}
               onClick={() => actions.setPage('assignments', 'puzzle')}
             >
               {logEditorText.createAssignment}
@@ -259,7 +258,6 @@ async function start(draft: LogsDraft, { logs }: DraftAnalysis): Promise<void> {
   actions.setPage('run');
 }
 
-/** Renders the column headings above the rows.  */
 function LogTable(props: {
   readonly firstIndex: number;
   readonly entryColumnCount: number;

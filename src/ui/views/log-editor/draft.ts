@@ -34,7 +34,7 @@ export interface DraftRow {
 export type LogsDraft = readonly DraftRow[];
 
 /** The same limits as for a new run. */
-export const DRAFT_SIZES = { min: 1, max: 9 };
+export const CLUSTER_SIZES = { min: 1, max: 9 };
 
 export const createDraftRow = (text: string): DraftRow => ({ text, isExample: false, term: null, isDown: false });
 const example = (logs: readonly string[]): LogsDraft =>

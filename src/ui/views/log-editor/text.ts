@@ -19,7 +19,7 @@ const describeEntries = ({
   return `entries ${firstIndex} ${lastIndex === firstIndex + 1 ? 'and' : 'to'} ${lastIndex}`;
 };
 
-/** The words after "no". The entries before the first index on the page may be safe, so the claim excludes them. */
+/** Completes "no …". Entries before `firstIndex` are not shown and may be safe, so the sentence leaves them out. */
 const noSafeEntry = (firstIndex: number): string =>
   firstIndex === 1 ? 'entry is safe' : `entry after index ${firstIndex - 1} is safe`;
 
@@ -105,9 +105,9 @@ export const logEditorText = {
     return `${winners.length === 1 ? 'Only ' : ''}${serverNames(winners)} can win an election now`;
   },
   /** The one-line summary that stays visible on narrow screens while the user types. */
-  shortSummary: (electable: Electability | undefined) => {
-    if (electable === undefined) return logEditorText.noAnalysis;
-    const { winners } = electable;
+  shortSummary: (electability: Electability | undefined) => {
+    if (electability === undefined) return logEditorText.noAnalysis;
+    const { winners } = electability;
     if (winners.length === 0) return 'No server can win';
     return `${winners.length === 1 ? 'Only ' : ''}${serverNames(winners, 'or')} can win`;
   },

@@ -23,17 +23,17 @@ export function QuestionNotes({
   connection,
   isConnected,
 }: Props) {
-  const names = options.map((_, i) => questionText.optionLetter(i));
-  const isCounting = phase === 'asking' && isConnected;
+  const optionLetters = options.map((_, i) => questionText.optionLetter(i));
+  const acceptsAnswers = phase === 'asking' && isConnected;
   return (
     <section className={styles.card} aria-label={notesWindowText.question}>
       <h2>
         <SubscriptText text={prompt} />
       </h2>
-      <OptionList options={options} names={names} rounds={poll?.counts ?? []} />
-      {isCounting && (
+      <OptionList options={options} optionLetters={optionLetters} countsByRound={poll?.counts ?? []} />
+      {acceptsAnswers && (
         <>
-          <VoteSteppers options={names} voteCounts={handCounts} onCountChange={connection.setHandCount} />
+          <VoteSteppers options={optionLetters} voteCounts={handCounts} onCountChange={connection.setHandCount} />
           <p className={styles.row}>
             {poll?.closesRound && (
               <Button onClick={() => connection.sendCommand('next')}>{notesWindowText.closeRound}</Button>
@@ -60,17 +60,19 @@ export function QuestionNotes({
 
 interface ListProps {
   readonly options: Options;
-  readonly names: readonly string[];
-  readonly rounds: readonly (readonly number[])[];
+  readonly optionLetters: readonly string[];
+  readonly countsByRound: readonly (readonly number[])[];
 }
 
-function OptionList({ options, names, rounds }: ListProps) {
+function OptionList({ options, optionLetters, countsByRound }: ListProps) {
   return (
     <ol className={styles.options}>
       {options.map(({ text, isCorrect }, i) => (
         <li key={i}>
-          <b>{names[i]}</b> <SubscriptText text={text} />
-          {rounds.length > 0 && <b> ({notesWindowText.counts(rounds.map((counts) => counts[i] ?? 0))})</b>}
+          <b>{optionLetters[i]}</b> <SubscriptText text={text} />
+          {countsByRound.length > 0 && (
+            <b> ({notesWindowText.counts(countsByRound.map((counts) => counts[i] ?? 0))})</b>
+          )}
           {isCorrect && <b className={styles.right}> ✓ {notesWindowText.correct}</b>}
         </li>
       ))}

@@ -17,9 +17,9 @@ export function SplitViewDialog({ onClose }: { readonly onClose: () => void }) {
   const [{ branches, branch, comparedBranch }] = useState(useStore.getState);
   const query = useMemo((): SceneQuery => {
     // The branch with the higher id was created later, usually from the other one.
-    const since = branches.find(({ id }) => id === Math.max(branch, comparedBranch))!.fork;
+    const forkMoment = branches.find(({ id }) => id === Math.max(branch, comparedBranch))!.fork;
     const names = [`Branch ${branch} (current)`, `Branch ${comparedBranch}`] as const;
-    return { focus: { views: [view] }, since, comparison: { branch: comparedBranch, names } };
+    return { focus: { views: [view] }, since: forkMoment, comparison: { branch: comparedBranch, names } };
   }, [view, branches, branch, comparedBranch]);
   return (
     <PictureDialog title="Branches side by side" views={VIEWS} onViewChange={setView} {...{ view, query, onClose }} />

@@ -12,8 +12,8 @@ const VIEWS = [
 /** Starts with the selected entry. Otherwise, it starts with the votes unless the leader has entries left to commit. */
 function initialViewOf(state: State): (typeof VIEWS)[number]['value'] {
   const decision = nextDecision(state);
-  const hasOpenEntry = decision?.kind === 'commit' && decision.index <= state.servers[decision.server]!.lastIndex;
-  return state.selection.kind === 'entry' || hasOpenEntry ? 'replicas' : 'votes';
+  const hasEntryToCommit = decision?.kind === 'commit' && decision.index <= state.servers[decision.server]!.lastIndex;
+  return state.selection.kind === 'entry' || hasEntryToCommit ? 'replicas' : 'votes';
 }
 
 /** Tallies the votes of the latest election, or the replicas of the selected entry or of the leader's last one. */

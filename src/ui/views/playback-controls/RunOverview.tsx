@@ -2,6 +2,7 @@ import { memo, useCallback, useMemo, useRef } from 'react';
 import { timeSliderProps, useSliderDrag, useSliderPosition } from '../../components/time-axis/time-slider.ts';
 import { useTranslateX } from '../../components/time-axis/use-translate-x.ts';
 import { useWholeRunTimeline } from '../../components/timeline/refresh.ts';
+import { NO_SERVER } from '../../geometry/server-ids.ts';
 import { leftEdge } from '../../geometry/time-axis/scale.ts';
 import { overviewSpan } from '../../geometry/timeline/overview.ts';
 import { leaderSegments, segmentAt } from '../../geometry/timeline/role-bars.ts';
@@ -19,13 +20,12 @@ import { OverviewBars, OverviewMarks } from './overview-layers.tsx';
 import styles from './RunOverview.module.css';
 import { playbackText } from './text.ts';
 
-/** The size to use until the element has been measured. */
-const DEFAULT_SIZE = { width: 340, height: 44 };
+const SIZE_UNTIL_MEASURED = { width: 340, height: 44 };
 /** Pixels before the start of the run and after its end, so that a mark there is not cut in half. */
 const START_INSET = 12;
 const END_INSET = 22;
 const MIN_FRAME_WIDTH = 12;
-/** A frame around more of the run says nothing, and would leave no place to seek by dragging. */
+/** A frame that would cover more of the run is hidden, because it would leave no room to seek by dragging. */
 const MAX_FRAME_FRACTION = 0.8;
 /** The minimum span under the manual clock, in microseconds. Each step takes only one millisecond. */
 const MANUAL_CLOCK_SPAN = 12_000;
@@ -40,7 +40,7 @@ const selectSpan = ({ recordedEnd, clock, isManualClock }: State) =>
  */
 export const RunOverview = memo(function RunOverview() {
   const element = useRef<HTMLDivElement>(null);
-  const { width } = useSize(element, DEFAULT_SIZE);
+  const { width } = useSize(element, SIZE_UNTIL_MEASURED);
   const timeline = useWholeRunTimeline();
   const span = useStore(selectSpan);
   const axis = useTimelineViewport((viewport) => viewport.axis);
@@ -85,9 +85,8 @@ export const RunOverview = memo(function RunOverview() {
 function useSlider(timeline: TimelineData | null) {
   const { clock, end } = useSliderPosition();
   const leaders = useMemo(() => (timeline ? leaderSegments(timeline.tracks) : []), [timeline]);
-  // A segment is a period with the same leader and term. Its `server` is 0 if there is no leader.
-  const segment = segmentAt(leaders, clock);
-  const positionText = playbackText.sliderPosition(clock, end, segment?.server ?? 0, segment?.term ?? 0);
+  const leadership = segmentAt(leaders, clock);
+  const positionText = playbackText.sliderPosition(clock, end, leadership?.server ?? NO_SERVER, leadership?.term ?? 0);
   return timeSliderProps({ label: playbackText.time, clock, end, positionText });
 }
 

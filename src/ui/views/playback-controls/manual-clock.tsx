@@ -1,4 +1,4 @@
-/** The playback controls that only the manual clock has. */
+/** The playback controls for the manual clock, under which the user chooses each event. */
 import { Button, icons } from '../../kit/controls/index.ts';
 import { actions, catalog, useStore, type NextEventChoice } from '../../store/index.ts';
 import { useWorkerQuery, NO_ARGUMENTS } from '../../hooks/use-worker-query.ts';

@@ -105,6 +105,6 @@ function switchToManualClock(): void {
   actions.openPanel('events');
 }
 
-function menuItem(id: keyof typeof playbackText.menuItems, key: string, onSelect: () => void): PlaybackMenuItem {
-  return { id, label: playbackText.menuItems[id], shortcut: key === '' ? undefined : key, onSelect };
+function menuItem(id: keyof typeof playbackText.menuItems, shortcut: string, onSelect: () => void): PlaybackMenuItem {
+  return { id, label: playbackText.menuItems[id], shortcut: shortcut === '' ? undefined : shortcut, onSelect };
 }

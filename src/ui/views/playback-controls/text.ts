@@ -1,5 +1,5 @@
-/** The text of the playback controls. */
 import { formatClock, formatDuration } from '../../../narration/core/numbers.ts';
+import { NO_SERVER } from '../../geometry/server-ids.ts';
 
 export const playbackText = {
   playback: 'Playback controls',
@@ -19,7 +19,7 @@ export const playbackText = {
     requestedSpeed === null ? `${round(speed)}×` : `${round(speed)}× of ${requestedSpeed}×`,
   time: 'Time',
   sliderPosition: (at: number, end: number, leader: number, term: number) =>
-    `${formatClock(at)} s of ${formatClock(end)} s, ${leader === 0 ? `no leader, term ${term}` : `S${leader} is the leader of term ${term}`}`,
+    `${formatClock(at)} s of ${formatClock(end)} s, ${leader === NO_SERVER ? `no leader, term ${term}` : `S${leader} is the leader of term ${term}`}`,
   timeline: 'Timeline',
 
   choose: 'Choose what happens next',

@@ -10,7 +10,7 @@ import { playbackText } from './text.ts';
 import styles from './PlaybackControls.module.css';
 import { selectIsGuided } from './visible-controls.ts';
 
-/** Whether the run has reached the point where a lesson holds it. */
+/** Whether playback has reached the moment at which the lesson pauses it. */
 const selectIsAtLessonStop = (state: State) =>
   selectIsGuided(state) &&
   !state.playing &&
@@ -60,7 +60,6 @@ export const NextKeyEventButton = () => (
   </Button>
 );
 
-/** Shows the simulated time. */
 export function ClockDisplay() {
   const text = useStore((state) => `${formatClock(state.clock)} s`);
   return (

@@ -31,13 +31,13 @@ export interface VisibleControls {
 }
 
 const MIN_WIDTH_FOR_CLOCK_SWITCH = 980;
-const FULL_WIDTH = 900;
-const MEDIUM_WIDTH = 680;
+const MIN_FULL_WIDTH = 900;
+const MIN_MEDIUM_WIDTH = 680;
 const MIN_WIDTH_FOR_TIMELINE_BUTTON = 520;
 
 export function visibleControls(situation: PlaybackSituation): VisibleControls {
   const { width, isWelcomeOpen, isGuided, isWaitingForChoice, showsSpaceTime } = situation;
-  const density = width >= FULL_WIDTH ? 'full' : width >= MEDIUM_WIDTH ? 'medium' : 'compact';
+  const density = width >= MIN_FULL_WIDTH ? 'full' : width >= MIN_MEDIUM_WIDTH ? 'medium' : 'compact';
   const isCompact = density === 'compact';
   return {
     density,

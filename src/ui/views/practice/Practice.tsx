@@ -82,13 +82,12 @@ interface ToolCardProps {
   readonly title: string;
   readonly description: string;
   readonly note: string;
-  /** The text of the link that opens the tool. */
-  readonly open: string;
+  readonly linkLabel: string;
   /** The illustration. */
   readonly children: ReactNode;
 }
 
-function ToolCard({ page, title, description, note, open, children }: ToolCardProps) {
+function ToolCard({ page, title, description, note, linkLabel, children }: ToolCardProps) {
   const titleId = useId();
   return (
     <section className={styles.card} aria-labelledby={titleId}>
@@ -98,7 +97,7 @@ function ToolCard({ page, title, description, note, open, children }: ToolCardPr
         <div className={styles.actions}>
           <small>{note}</small>
           <PageLink page={page} className={cx(buttonClassName(), styles.open)} aria-describedby={titleId}>
-            {open}
+            {linkLabel}
           </PageLink>
         </div>
       </div>

@@ -1,4 +1,3 @@
-/** The text of the Practice page. */
 import { pluralize } from '../../../narration/index.ts';
 
 export const practiceText = {
@@ -22,14 +21,14 @@ export const practiceText = {
     title: 'Quiz',
     description: 'Answer questions by topic. Every answer links to a run that demonstrates it.',
     note: (questions: number) => pluralize(questions, 'question', 'questions'),
-    open: 'Start quiz',
+    linkLabel: 'Start quiz',
     sampleQuestion: 'How many of 7 servers form a majority?',
   },
   game: {
     title: 'Break it',
     description: 'One rule of Raft is turned off. Deliver and drop messages until a safety property fails.',
     note: 'A game with levels',
-    open: 'Play',
+    linkLabel: 'Play',
     sampleRule: 'One vote per term',
     sampleViolation: 'Election Safety violated',
   },
@@ -37,13 +36,13 @@ export const practiceText = {
     title: 'Model checker: Can this happen?',
     description: 'Search every order of events, up to a bound, for a run that violates a safety property.',
     note: 'Starts from your current run',
-    open: 'Open',
+    linkLabel: 'Open',
   },
   experiment: {
     title: 'Election timeout experiment',
     description: 'Compare timeout ranges and measure how long the cluster has no leader.',
     note: 'Based on Figure 16 (§9.3)',
-    open: 'Run',
+    linkLabel: 'Run',
     axis: 'Time to elect a leader',
   },
 } as const;

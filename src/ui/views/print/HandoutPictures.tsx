@@ -9,7 +9,7 @@ import { handoutText } from './text.ts';
 /** The parts of the state that the pictures of a handout need. */
 export type PrintedState = Pick<State, 'logs' | 'servers' | 'clock' | 'network' | 'membership' | 'run' | 'serverCount'>;
 
-/** In a picture's units. Across an A4 page, its smallest text then has 11 pt. */
+/** In SVG units. When this width is scaled to an A4 page, the smallest text is 11 pt. */
 const WIDTH = 1020;
 const CLUSTER_HEIGHT = 440;
 /** The height of the indexes and the notes around the rows of the logs. */

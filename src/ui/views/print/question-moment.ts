@@ -18,8 +18,8 @@ export function firstQuestionMoment(state: State): Moment | null {
   const { lesson, scenario, recordedEnd, playbackLimit } = state;
   if (lesson) return isFirstQuestionAhead(lesson) ? playbackLimit : null;
   const step = scenario?.story.find(({ question }) => question !== null);
-  const sharedEvents = Math.min(recordedEnd.events, countEventsSharedWithScenario(state));
-  return step && step.moment.events <= sharedEvents && isStepOnBranch(state, step) ? step.moment : null;
+  const reachableEventCount = Math.min(recordedEnd.events, countEventsSharedWithScenario(state));
+  return step && step.moment.events <= reachableEventCount && isStepOnBranch(state, step) ? step.moment : null;
 }
 
 /** Whether the lesson's first question is still ahead, so that playback stops at that question. */

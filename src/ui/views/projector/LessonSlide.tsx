@@ -42,7 +42,7 @@ export function LessonSlide({ openLesson, taskControls, onShown, ...slideProps }
   const isMoving = phase === 'movingToStep';
   const isJumping = isMoving && playbackTargetFor(lesson, position).mode === 'jump';
   const task = taskControls ? currentLessonStep(openLesson).task : undefined;
-  // During a jump, the old picture stays, because the run is not at a moment that belongs to the new focus.
+  // While the run seeks to the new step, the old picture stays, because the new one would show the wrong moment.
   const query = useMemo(
     () => (isJumping ? null : liveSceneQuery(task ? withOneView(pictureSlide) : pictureSlide, runs)),
     [isJumping, task, pictureSlide, runs],

@@ -45,14 +45,14 @@ function selectProblem(state: PollState) {
   return state.status === 'connecting' ? 'connecting' : 'disconnected';
 }
 
-/** Returns undefined for a slide with the usual layout. A show of hands keeps that layout until it has bars. */
+/** Returns the poll's bars and panel, or undefined for none. A show of hands has neither until a round closes. */
 function useSlidePoll({ position }: OpenLesson): SlidePoll | undefined {
   const question = usePolls(selectQuestion);
   const isLive = usePolls(selectRoom) !== null;
   if (question === undefined) return undefined;
   const rounds = countRounds(question);
   const { number, isOpen } = roundStatusOf(question);
-  const hasBars = rounds.length > 0 && (number > 1 || !isOpen);
-  if (!hasBars && (!isLive || position.phase === 'explaining')) return undefined;
+  const showsResultBars = rounds.length > 0 && (number > 1 || !isOpen);
+  if (!showsResultBars && (!isLive || position.phase === 'explaining')) return undefined;
   return { rounds: isOpen ? [] : rounds, panel };
 }

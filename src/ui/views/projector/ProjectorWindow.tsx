@@ -7,13 +7,13 @@ import styles from './projector.module.css';
 import { projectorText } from './text.ts';
 
 /** The presentation is laid out at this height and then scaled up, so that the views need only one set of sizes. */
-const HEIGHT = 540;
+const LAYOUT_HEIGHT = 540;
 /** Below this width, the cluster view would switch to its phone layout. */
 const MIN_WIDTH = 640;
 
 /** Returns the scale factor, which is 2 at 1920 x 1080 and never less than 1. */
 const getScale = ({ width, height }: WindowSize): string =>
-  String(Math.max(1, Math.min(height / HEIGHT, width / MIN_WIDTH)));
+  String(Math.max(1, Math.min(height / LAYOUT_HEIGHT, width / MIN_WIDTH)));
 
 /** The presentation's container. It scales up its content, and overlays the pointer ring and the blank screen. */
 export function ProjectorWindow({ className, style, children, ...divProps }: HTMLAttributes<HTMLDivElement>) {

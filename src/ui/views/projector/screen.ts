@@ -70,7 +70,7 @@ export function useFullScreen(onEnd: () => void): void {
       window.removeEventListener('beforeunload', onBeforeUnload);
       window.removeEventListener('keydown', restore);
       window.removeEventListener('pointerdown', restore);
-      // A detour stays in full screen, so that the class doesn't see the presenter's desktop.
+      // A detour (a visit to another page during the presentation) stays in full screen, to hide the desktop.
       if (useStore.getState().detour === null) exitFullScreen();
     };
   }, [onEnd]);
@@ -104,8 +104,7 @@ export function useWakeLock(): void {
   }, []);
 }
 
-/** The pointer stays visible for this many milliseconds after it moves. */
-const POINTER_IDLE_MS = 2500;
+const HIDE_POINTER_AFTER_MS = 2500;
 
 /** Whether the pointer is idle and should be hidden. */
 export function useIdlePointer(): boolean {
@@ -115,7 +114,7 @@ export function useIdlePointer(): boolean {
     const onActivity = () => {
       setIdle(false);
       clearTimeout(timer);
-      timer = window.setTimeout(() => setIdle(true), POINTER_IDLE_MS);
+      timer = window.setTimeout(() => setIdle(true), HIDE_POINTER_AFTER_MS);
     };
     // A touch or a focus change also counts as activity, even without pointer movement.
     const activityEvents = ['pointermove', 'pointerdown', 'focusin'];

@@ -7,13 +7,13 @@ import type { OpenLesson } from '../../store/index.ts';
 import { askedQuestionOf, pollActions, selectRoom, usePolls } from '../../store/instructor-polls.ts';
 import { encodeSlide } from '../../store/poll/slide/encoding.ts';
 
-/** A question without a headline has its lesson's title, which would be a stray line on a phone. */
+/** A slide without a headline of its own uses the lesson's title. On a phone, the question replaces that title. */
 const withPhoneHeadline = (slide: Slide, lessonTitle: string): Slide =>
   slide.question !== null && slide.headline === lessonTitle
     ? { ...slide, headline: pollQuestionText(slide.question) }
     : slide;
 
-/** A phone has no header for the notice. */
+/** The projector shows `runNotice` in the slide's header, which a phone doesn't have. */
 const withRunNoticeInCaption = (slide: Slide): Slide =>
   slide.runNotice === '' ? slide : { ...slide, caption: `${slide.runNotice}. ${slide.caption}` };
 

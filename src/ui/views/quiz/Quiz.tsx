@@ -142,10 +142,10 @@ function Questions(content: Content) {
           <QuizQuestionCard
             key={`${visits.length} ${section.id} ${visit.questionIndex}`}
             question={question}
-            position={quizText.position(visit.questionIndex + 1, section.questions.length)}
+            positionLabel={quizText.position(visit.questionIndex + 1, section.questions.length)}
             submittedOption={visit.submittedOption}
-            note={visit.submittedOption !== null && isEndOfReview ? quizText.reviewFinished : ''}
-            nextLabel={quizText.next[nextQuestion.kind](
+            footnote={visit.submittedOption !== null && isEndOfReview ? quizText.reviewFinished : ''}
+            nextButtonLabel={quizText.next[nextQuestion.kind](
               sections.find(({ id }) => id === nextQuestion.sectionId)!.title,
             )}
             onAnswer={(chosenOption) => {
@@ -182,7 +182,7 @@ function Questions(content: Content) {
             onSelectQuestion={(questionIndex) => goToQuestion({ sectionId: section.id, questionIndex })}
           />
         )}
-        <QuizResults items={syllabus.quiz.map(({ id }) => id)} progress={progress} />
+        <QuizResults quizItemIds={syllabus.quiz.map(({ id }) => id)} progress={progress} />
         {showsTeacherTools && (
           <p className={styles.export}>
             <GiftExportButton>{quizText.exportQuestions}</GiftExportButton>

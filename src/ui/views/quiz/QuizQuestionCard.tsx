@@ -18,14 +18,11 @@ import styles from './Quiz.module.css';
 
 interface Props {
   readonly question: DueQuizItem;
-  /** The question's position, such as "Question 2 of 6". */
-  readonly position: string;
+  readonly positionLabel: string;
   /** The index of the submitted option, or null before submission. */
   readonly submittedOption: number | null;
-  /** A note to show below the buttons, or ''. */
-  readonly note: string;
-  /** The label of the button that goes to the next question. */
-  readonly nextLabel: string;
+  readonly footnote: string;
+  readonly nextButtonLabel: string;
   readonly onAnswer: (option: number) => void;
   readonly onNext: () => void;
   /** Null for the first question. */
@@ -39,10 +36,10 @@ interface Props {
  */
 export function QuizQuestionCard({
   question,
-  position,
+  positionLabel,
   submittedOption,
-  note,
-  nextLabel,
+  footnote,
+  nextButtonLabel,
   onAnswer,
   onNext,
   onPrevious,
@@ -68,7 +65,7 @@ export function QuizQuestionCard({
   };
   return (
     <section className={styles.question} aria-labelledby="question" onKeyDown={onKeyDown}>
-      <p className={styles.position}>{position}</p>
+      <p className={styles.position}>{positionLabel}</p>
       <h2 ref={heading} id="question" tabIndex={-1}>
         <Prose text={text} isInsideControl />
       </h2>
@@ -81,7 +78,7 @@ export function QuizQuestionCard({
         {isSubmitted ? (
           <>
             <Button variant="primary" onClick={onNext}>
-              {nextLabel}
+              {nextButtonLabel}
             </Button>
             <Button onClick={onShowExampleRun}>
               <icons.Play />
@@ -93,7 +90,7 @@ export function QuizQuestionCard({
             <Button variant="primary" unavailable={chosenIndex < 0} aria-describedby="submit-hint" onClick={submit}>
               {quizText.submit}
             </Button>
-            <Button onClick={onNext}>{nextLabel}</Button>
+            <Button onClick={onNext}>{nextButtonLabel}</Button>
           </>
         )}
         {onPrevious && <Button onClick={onPrevious}>{quizText.previous}</Button>}
@@ -104,7 +101,7 @@ export function QuizQuestionCard({
           {chosenIndex < 0 ? quizText.chooseFirst : quizText.thenSubmit}
         </p>
       )}
-      {note !== '' && <p className={styles.small}>{note}</p>}
+      {footnote !== '' && <p className={styles.small}>{footnote}</p>}
     </section>
   );
 }

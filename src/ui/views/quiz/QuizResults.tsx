@@ -13,7 +13,7 @@ interface ListProps {
   /** The index of the current question, or undefined in the overview. */
   readonly currentIndex?: number | undefined;
   readonly progress: LessonProgress;
-  readonly onSelectQuestion: (currentIndex: number) => void;
+  readonly onSelectQuestion: (questionIndex: number) => void;
 }
 
 /**
@@ -69,11 +69,11 @@ async function exportResults(): Promise<void> {
 }
 
 /** Summarizes the user's stored results, with buttons to export or delete them. */
-export function QuizResults(props: { readonly items: readonly string[]; readonly progress: LessonProgress }) {
+export function QuizResults(props: { readonly quizItemIds: readonly string[]; readonly progress: LessonProgress }) {
   const hasStorageProblem = useStore((state) => state.hasStorageProblem);
-  const { items, progress } = props;
+  const { quizItemIds, progress } = props;
   const [isConfirming, setConfirming] = useState(false);
-  const { quiz, lessons } = tallyAnswers(items, progress);
+  const { quiz, lessons } = tallyAnswers(quizItemIds, progress);
   const startedLessons = Object.keys(progress.lessons).length;
   const isEmpty = startedLessons === 0 && progress.answers.length === 0;
   const erase = () => {

@@ -19,7 +19,7 @@ export const OVERVIEW_ID = 'all';
 /** Every question is in exactly one topic. The other sections repeat some of the questions. */
 export const isTopic = ({ id }: QuizSection): boolean => id !== DUE_SECTION_ID && id !== CORE_COURSE_ID;
 
-/** Returns the due questions, if any, the core course's, and all questions by topic. None needs to be unlocked first. */
+/** Returns the sections: the questions that are due for review, if any, then the core course, then each topic. */
 export const quizSections = (syllabus: Syllabus, due: readonly DueQuizItem[]): readonly QuizSection[] => [
   ...(due.length > 0 ? [{ id: DUE_SECTION_ID, title: quizText.due, questions: due }] : []),
   coreCourseQuiz(syllabus),
@@ -37,11 +37,10 @@ export function positionOfQuestion(
   return section ? { sectionId: section.id, questionIndex: section.questions.findIndex(matches) } : null;
 }
 
-/** The kinds of next question, in order of priority. */
-const PRIORITIES = ['unanswered', 'missed', 'nextTopic', 'alreadyCorrect'] as const;
+const KINDS_BY_PRIORITY = ['unanswered', 'missed', 'nextTopic', 'alreadyCorrect'] as const;
 
 export interface NextQuizQuestion extends QuizPosition {
-  readonly kind: (typeof PRIORITIES)[number];
+  readonly kind: (typeof KINDS_BY_PRIORITY)[number];
 }
 
 /** Returns the question to ask next, which always exists.  */
@@ -72,7 +71,8 @@ export function nextQuestionAfter(
   ];
   // Among answered questions, prefer the one that was answered longest ago.
   candidates.sort(
-    (a, b) => PRIORITIES.indexOf(a.kind) - PRIORITIES.indexOf(b.kind) || a.lastAnswerIndex - b.lastAnswerIndex,
+    (a, b) =>
+      KINDS_BY_PRIORITY.indexOf(a.kind) - KINDS_BY_PRIORITY.indexOf(b.kind) || a.lastAnswerIndex - b.lastAnswerIndex,
   );
   return candidates[0]!;
 }
@@ -119,10 +119,10 @@ export const tallyForQuestion = (question: DueQuizItem, { answers }: LessonProgr
   tally(answers.filter(isAnswerTo(question)));
 
 export function tallyAnswers(
-  items: readonly string[],
+  quizItemIds: readonly string[],
   { answers }: LessonProgress,
 ): { readonly quiz: AnswerTally; readonly lessons: AnswerTally } {
-  const isQuiz = ({ question }: GivenAnswer) => items.includes(question.split('/')[0]!);
+  const isQuiz = ({ question }: GivenAnswer) => quizItemIds.includes(question.split('/')[0]!);
   return {
     quiz: tally(answers.filter(isQuiz)),
     lessons: tally(answers.filter((answer) => !isQuiz(answer))),

@@ -5,7 +5,7 @@ import { useExportJob } from '../../components/file-export/use-export-job.ts';
 import { Button, Dialog, ToggleGroup } from '../../kit/controls/index.ts';
 import { dialogText } from '../dialogs/text.ts';
 import { TimeRangeFields } from '../dialogs/TimeRangeFields.tsx';
-import { MAX_SECONDS } from './animation-frames.ts';
+import { MAX_ANIMATION_SECONDS } from './animation-frames.ts';
 import { type AnimationPicture, saveAnimation } from './animation.tsx';
 import styles from './range-export.module.css';
 import { rangeExportText } from './text.ts';
@@ -26,7 +26,7 @@ export function GifDialog({ onClose }: { readonly onClose: () => void }) {
   };
   return (
     <Dialog title={text.title} closeLabel={dialogText.close} onClose={onClose}>
-      <p>{text.intro(MAX_SECONDS)}</p>
+      <p>{text.intro(MAX_ANIMATION_SECONDS)}</p>
       <form onSubmit={submit}>
         <TimeRangeFields {...fields} />
         <ToggleGroup

@@ -14,15 +14,15 @@ export interface AnimationFrame {
   readonly headline: string;
   /** The messages that the headline is about. */
   readonly messageIds: readonly MessageId[];
-  /** How long the frame is shown, in milliseconds. */
+  /** In milliseconds. */
   readonly duration: number;
 }
 
-export const MAX_SECONDS = 20;
-const DURATIONS = { first: 1000, moving: 80, keyEvent: 1200, last: 2200 };
-/** Keeps a short range from filling all the spare time with slow motion. */
+export const MAX_ANIMATION_SECONDS = 20;
+const FRAME_MS = { first: 1000, moving: 80, keyEvent: 1200, last: 2200 };
+/** A gap between two stops gets frames by its weight. This limit keeps a short range from playing in slow motion. */
 const MAX_FRAMES_PER_WEIGHT = 1.5;
-const MAX_KEY_FRAMES = Math.floor((MAX_SECONDS * 1000 - DURATIONS.first - DURATIONS.last) / DURATIONS.keyEvent);
+const MAX_KEY_FRAMES = Math.floor((MAX_ANIMATION_SECONDS * 1000 - FRAME_MS.first - FRAME_MS.last) / FRAME_MS.keyEvent);
 
 export function planAnimation(sequence: EventSequence): readonly AnimationFrame[] {
   const { start, end, events, unfinishedMessages } = sequence;
@@ -36,7 +36,7 @@ export function planAnimation(sequence: EventSequence): readonly AnimationFrame[
     since: { events: id, now: at },
     headline,
     messageIds: messagesOfEvent(id, events[id - start.events]!.message, messages).map((message) => message.id),
-    duration: DURATIONS.keyEvent,
+    duration: FRAME_MS.keyEvent,
   }));
   const stillAt = (moment: Moment, headline: string, duration: number): AnimationFrame => ({
     moment,
@@ -47,9 +47,9 @@ export function planAnimation(sequence: EventSequence): readonly AnimationFrame[
     duration,
   });
   const stops = [
-    stillAt(start, '', DURATIONS.first),
+    stillAt(start, '', FRAME_MS.first),
     ...keyFrames,
-    stillAt(end, keyEvents.at(-1)?.headline ?? '', DURATIONS.last),
+    stillAt(end, keyEvents.at(-1)?.headline ?? '', FRAME_MS.last),
   ];
   return withMovingFrames(stops, sequence);
 }
@@ -69,20 +69,20 @@ function withMovingFrames(
   stops: readonly AnimationFrame[],
   { start, events }: EventSequence,
 ): readonly AnimationFrame[] {
-  const spareFrames = (MAX_SECONDS * 1000 - sum(stops, ({ duration }) => duration)) / DURATIONS.moving;
+  const spareFrames = (MAX_ANIMATION_SECONDS * 1000 - sum(stops, ({ duration }) => duration)) / FRAME_MS.moving;
   // The square root gives a 10 ms message a few frames, without giving a 300 ms timeout hundreds.
   const gapWeights = stops.slice(1).map(({ moment }, i) => Math.sqrt((moment.now - stops[i]!.moment.now) / 1000));
-  const scale = Math.min(MAX_FRAMES_PER_WEIGHT, spareFrames / (sum(gapWeights) + 1));
+  const framesPerWeight = Math.min(MAX_FRAMES_PER_WEIGHT, spareFrames / (sum(gapWeights) + 1));
   const momentAt = (now: number): Moment => ({
     events: start.events + events.filter(({ at }) => at <= now).length,
     now,
   });
   return stops.flatMap((stop, i) => {
-    const stepCount = Math.floor((gapWeights[i] ?? 0) * scale);
+    const stepCount = Math.floor((gapWeights[i] ?? 0) * framesPerWeight);
     const movingFrames = Array.from({ length: Math.max(0, stepCount - 1) }, (_, step) => {
       const gap = stops[i + 1]!.moment.now - stop.moment.now;
       const moment = momentAt(stop.moment.now + Math.floor((gap * (step + 1)) / stepCount));
-      return { ...stop, moment, since: moment, duration: DURATIONS.moving };
+      return { ...stop, moment, since: moment, duration: FRAME_MS.moving };
     });
     return [stop, ...movingFrames];
   });

@@ -53,7 +53,7 @@ function focusOf(picture: AnimationPicture, { events }: EventSequence): Focus {
   return {
     views,
     clients: clients.slice(0, MAX_CLIENTS).sort((a, b) => a - b),
-    // A pattern without properties matches every message, and each frame narrows that down.
+    // The empty pattern matches every message. Each frame's `messageIds` then selects among them.
     messages: views.includes('cluster') ? [{}] : [],
   };
 }

@@ -6,6 +6,7 @@ import type { EventId } from '../../../sim/state/types.ts';
 import type { MessageField } from '../../../workers/simulation/frame/message-fields.ts';
 import type { EventSequence, SequenceEvent, SequenceMessage } from '../../../workers/simulation/protocol.ts';
 import { fillLines } from '../../geometry/picture/text.ts';
+import { CLIENT_ENDPOINT, NO_SERVER } from '../../geometry/server-ids.ts';
 
 /** By default, Mermaid doesn't draw more characters than this. */
 export const MAX_DIAGRAM_LENGTH = 50_000;
@@ -14,6 +15,7 @@ export const MAX_DIAGRAM_LENGTH = 50_000;
 const REDUNDANT_FIELDS: ReadonlySet<string> = new Set(['candidateId', 'leaderId', 'voteGranted', 'success', 'data']);
 /** Longer lines would push the participants far apart. */
 const MAX_LINE_LENGTH = 36;
+const NO_CLIENT = 0;
 
 const FATE_LABELS: Readonly<Record<SequenceMessage['fate'], string>> = {
   arrived: '',
@@ -32,22 +34,25 @@ export function mermaidDiagram(sequence: EventSequence, title: string, includesH
   const { start, end, serverCount, events, unfinishedMessages } = sequence;
   const isShown = includesHeartbeats ? () => true : createHeartbeatFilter(sequence);
   const servers = Array.from({ length: serverCount }, (_, i) => `S${i + 1}`);
-  const clientIds = [...events, ...unfinishedMessages].map(({ client }) => client ?? 0).filter((id) => id !== 0);
+  const clientIds = [...events, ...unfinishedMessages]
+    .map(({ client }) => client ?? NO_CLIENT)
+    .filter((id) => id !== NO_CLIENT);
   const clients = [...new Set(clientIds)].sort((a, b) => a - b).map((id) => `C${id}`);
   const allServers = [...new Set([servers[0], servers.at(-1)])].join(',');
 
-  const latestNotes = new Map<string, EventId>();
+  const lastNoteEventIds = new Map<string, EventId>();
   // An arrow below a later note about its sender would otherwise seem to have been sent after that note.
   const arrowOf = (message: SequenceMessage) =>
-    arrow(message, (latestNotes.get(participantOf(message.from, message.client)) ?? -1) > message.sendEventId);
+    arrow(message, (lastNoteEventIds.get(participantOf(message.from, message.client)) ?? -1) > message.sendEventId);
   const lines: string[] = [];
   for (const event of events) {
     const { id, client, message, row } = event;
     if (message !== null && isShown(message)) lines.push(arrowOf(message));
     const note = noteOf(event);
     if (note === '') continue;
-    const participant = row!.server === 0 && client === 0 ? allServers : participantOf(row!.server, client);
-    latestNotes.set(participant, id);
+    const participant =
+      row!.server === NO_SERVER && client === NO_CLIENT ? allServers : participantOf(row!.server, client);
+    lastNoteEventIds.set(participant, id);
     lines.push(`Note over ${participant}: ${label(wrapAtSeparator(note.split(' '), ' '))}`);
   }
   return [
@@ -63,8 +68,7 @@ export function mermaidDiagram(sequence: EventSequence, title: string, includesH
     .concat('\n');
 }
 
-/** The id 0 stands for a client. */
-const participantOf = (id: number, client = 1): string => (id === 0 ? `C${client}` : `S${id}`);
+const participantOf = (id: number, client = 1): string => (id === CLIENT_ENDPOINT ? `C${client}` : `S${id}`);
 
 /** Returns '' if the event needs no note. The arrow of a lost message already says what happened to it. */
 function noteOf({ row, message }: SequenceEvent): string {
@@ -74,11 +78,11 @@ function noteOf({ row, message }: SequenceEvent): string {
 /** Hides each heartbeat that has no notable effect and is not rejected, along with its reply. */
 function createHeartbeatFilter({ start, events, unfinishedMessages }: EventSequence) {
   const messages = [...events.flatMap(({ message }) => message ?? []), ...unfinishedMessages];
-  const eventsThatSendMore = new Set(
+  const eventsWithOtherMessages = new Set(
     messages.filter(({ kind }) => kind !== 'appendEntriesSuccess').map((sent) => sent.sendEventId),
   );
   const heartbeatEvents = events.filter(({ message }) => message?.kind === 'heartbeat');
-  const quietEvents = heartbeatEvents.filter((event) => noteOf(event) === '' && !eventsThatSendMore.has(event.id));
+  const quietEvents = heartbeatEvents.filter((event) => noteOf(event) === '' && !eventsWithOtherMessages.has(event.id));
   const quietEventIds = new Set(quietEvents.map(({ id }) => id));
   const quietHeartbeats = new Set(quietEvents.map(({ message }) => message));
   return (message: SequenceMessage): boolean => {
@@ -90,14 +94,14 @@ function createHeartbeatFilter({ start, events, unfinishedMessages }: EventSeque
 
 function arrow(message: SequenceMessage, showsSendTime: boolean): string {
   const { kind, from, to, client, isReply, fields, sentAt, fate } = message;
-  const head = fate === 'arrived' ? '>>' : fate === 'inFlight' ? ')' : 'x';
+  const arrowhead = fate === 'arrived' ? '>>' : fate === 'inFlight' ? ')' : 'x';
   const remarks = [showsSendTime ? `sent at ${formatClock(sentAt)} s` : '', FATE_LABELS[fate]].filter(Boolean);
   const name = STATE_TEXT.nameParts.message[kind];
   const text = label([
     remarks.length === 0 ? name : `${name} (${remarks.join(', ')})`,
     ...wrapAtSeparator(fields.flatMap(fieldTexts), ', '),
   ]);
-  return `${participantOf(from, client)}${isReply ? '--' : '-'}${head}${participantOf(to, client)}: ${text}`;
+  return `${participantOf(from, client)}${isReply ? '--' : '-'}${arrowhead}${participantOf(to, client)}: ${text}`;
 }
 
 function fieldTexts([name, value]: MessageField): readonly string[] {

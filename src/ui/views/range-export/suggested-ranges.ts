@@ -10,8 +10,8 @@ export type FitsExport = (sequence: EventSequence) => boolean;
 
 /** This is enough for an election and a few writes. */
 const MAX_DURATION_MS = 1000;
-/** The part of a range around a key event that shows what leads to a future event, or what follows a past one. */
-const MARGIN = 0.1;
+/** How much of a range lies before a future key event, or after a past one. */
+const MARGIN_FRACTION = 0.1;
 
 /** Returns the durations from `longest` down to one millisecond, each half as long as the previous one. */
 function durationsUpTo(longest: Micros): readonly Micros[] {
@@ -34,7 +34,7 @@ export const rangesAtClock = (clock: Micros, end: Micros): readonly TimeRange[] 
 /** Returns ever shorter ranges that end soon after a past key event, or start shortly before a future one. */
 const rangesAtKeyEvent = (at: Micros, clock: Micros, end: Micros): readonly TimeRange[] =>
   durationsUpTo(end).map((duration) => {
-    const margin = MARGIN * duration;
+    const margin = MARGIN_FRACTION * duration;
     const from = Math.max(0, at <= clock ? at + margin - duration : at - margin);
     return { from, to: Math.min(end, at <= clock ? at + margin : from + duration) };
   });

@@ -8,7 +8,7 @@ import { useStoreFields } from '../../hooks/use-store-fields.ts';
 import { useStore } from '../../store/index.ts';
 
 const SHOWS_LOGS = /"shows"\s*:\s*"logs"/i;
-const START = { events: 0, now: 0 };
+const RUN_START = { events: 0, now: 0 };
 
 /** The picture of the open scenario's current step, as its slide shows it. */
 export function ScenarioPicture() {
@@ -19,7 +19,7 @@ export function ScenarioPicture() {
     // The open scenario keeps only the text of its file. A run with the user's own notes has no file.
     const shows = scenario.text === '' ? defaultViewFor(run) : SHOWS_LOGS.test(scenario.text) ? 'logs' : 'timeline';
     const { focus } = slidesOfStory(steps, run, { title: scenario.title, shows })[stepIndex]!;
-    return { focus, since: steps[stepIndex - 1]?.moment ?? START };
+    return { focus, since: steps[stepIndex - 1]?.moment ?? RUN_START };
   }, [scenario, run, steps, stepIndex]);
   const isQuestionOpen = useStore(selectStepWithOpenQuestion) !== null;
   return <InteractivePicture {...useScene(query)} hidesVerdicts={isQuestionOpen} />;

@@ -11,6 +11,7 @@ interface HighlightProps {
 
 /** Text with the search terms marked. A configuration name is never marked, so that its subscript stays in one piece. */
 export function HighlightedText({ text, terms }: HighlightProps): ReactNode {
+  // Splitting puts the subscripts at the odd positions.
   const parts = text
     .split(CONFIGURATION_SUBSCRIPT)
     .flatMap((piece, i) => (i % 2 === 1 ? subscriptedParts(`C_${piece}`) : withMarkedMatches(piece, terms)));

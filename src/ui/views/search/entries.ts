@@ -56,8 +56,8 @@ export const buildSearchEntries = ({
   ),
   ...library.cards.map(scenarioEntry),
   ...syllabus.quiz.flatMap(questionEntries),
-  ...ruleGroups().flatMap(({ box, rules }) =>
-    rules.map(({ id, line, section }): SearchEntry => {
+  ...ruleGroups().flatMap(({ box: groupTitle, rules }) =>
+    rules.map(({ id, line: statement, section }): SearchEntry => {
       const open = () => {
         actions.setPage('run');
         actions.openRule(id);
@@ -66,8 +66,8 @@ export const buildSearchEntries = ({
         kind: 'rule',
         id: `rule/${id}`,
         title: `${ruleName(id)} (${id})`,
-        secondaryText: box,
-        texts: [line, section],
+        secondaryText: groupTitle,
+        texts: [statement, section],
         parentId: id,
         open,
       };

@@ -7,8 +7,7 @@ import { containsAllTerms } from '../../components/text/text-search.ts';
 /** Matches the terms of a log, such as "1 1 2" or "1, 1, 2". */
 const LOG_PATTERN = /\b\d{1,2}(?:[\s,|]+\d{1,2}){2}/;
 
-/** A query with fewer words is treated as a topic, not as a question. */
-const MIN_WORDS = 5;
+const MIN_WORDS_IN_QUESTION = 5;
 /** A query matches if it contains all the words of one of these phrases. */
 const QUESTION_PHRASES = [
   ...['who win', 'who elected', 'who become leader', 'which become leader'],
@@ -17,5 +16,5 @@ const QUESTION_PHRASES = [
 
 export const isQuestionAboutLogs = (query: string): boolean =>
   LOG_PATTERN.test(query) ||
-  (query.split(/\s+/).length >= MIN_WORDS &&
+  (query.split(/\s+/).length >= MIN_WORDS_IN_QUESTION &&
     QUESTION_PHRASES.some((words) => containsAllTerms([query], words.split(' '))));

@@ -15,8 +15,7 @@ const STOP_WORDS = new Set(
 export const keywordsOf = (terms: readonly string[]): readonly string[] =>
   [...new Set(terms)].filter((term) => /\p{L}{2}/u.test(term) && !STOP_WORDS.has(term));
 
-/** An entry is listed only if it scores at least this fraction of the best score. */
-const MIN_SCORE_RATIO = 0.6;
+const MIN_FRACTION_OF_BEST_SCORE = 0.6;
 /** A keyword in the title says more about an entry's subject than one in a sentence. */
 const TITLE_WEIGHT = 1.5;
 
@@ -38,6 +37,6 @@ export function rankByKeywords(
   }
   const bestScore = Math.max(...scores.values());
   return [...scores]
-    .filter(([, score]) => score > 0 && score >= MIN_SCORE_RATIO * bestScore)
+    .filter(([, score]) => score > 0 && score >= MIN_FRACTION_OF_BEST_SCORE * bestScore)
     .map(([entry, score]) => ({ entry, rank: RANK.worstKeywordMatch - score / bestScore }));
 }

@@ -46,7 +46,7 @@ export interface SearchResults {
 export type SearchFunction = (typed: string) => SearchResults;
 
 const KINDS: readonly SearchEntryKind[] = ['page', 'lesson', 'scenario', 'question', 'rule', 'action'];
-/** Matches the names s1 to s51. */
+/** Matches the lowercase server names s1 to s51. */
 const SERVER_PATTERN = /^s([1-9]|[1-4]\d|5[01])$/;
 const LOG_PUZZLES_ID = 'page/logEditor';
 /** Longer queries are treated as questions, and their spelling is not corrected. */
@@ -59,7 +59,7 @@ export function createSearch(entries: readonly SearchEntry[], sections: readonly
   const spelling = createSpeller(names, [...names, ...entries.flatMap(({ title, texts }) => [title, ...texts])]);
 
   return (query) => {
-    const typedTerms = searchTermsOf(query).map(stripPunctuation);
+    const typedTerms = searchTermsOf(query).map(trimPunctuation);
     // In a whole question, an unknown word is ignored instead of corrected.
     const terms = typedTerms.length > MAX_CORRECTED_TERMS ? typedTerms : typedTerms.map(spelling.correct);
     const correctedQuery = terms.join(' ') === typedTerms.join(' ') ? '' : terms.join(' ');
@@ -117,8 +117,7 @@ export function createSearch(entries: readonly SearchEntry[], sections: readonly
   };
 }
 
-/** Strips the quotes and punctuation around a word. */
-const stripPunctuation = (term: string): string => term.replaceAll(/^["'“‘`]+|["'”’`.,;:!?]+$/g, '') || term;
+const trimPunctuation = (term: string): string => term.replaceAll(/^["'“‘`]+|["'”’`.,;:!?]+$/g, '') || term;
 
 const namesOf = ({ name, aliases }: GlossaryEntry): readonly string[] => [name, ...aliases];
 
@@ -127,7 +126,7 @@ const namesOf = ({ name, aliases }: GlossaryEntry): readonly string[] => [name, 
  * within the query.
  */
 function topicOf(topics: readonly GlossaryEntry[], terms: readonly string[]): GlossaryEntry | null {
-  if (terms.length > MAX_TOPIC_TERMS) return null;
+  if (terms.length > MAX_TERMS_TO_MATCH_TOPIC) return null;
   const findTopic = (matches: (name: string) => boolean) => topics.find((topic) => namesOf(topic).some(matches));
   return (
     findTopic((name) => isSamePhrase(name, terms)) ??
@@ -138,8 +137,7 @@ function topicOf(topics: readonly GlossaryEntry[], terms: readonly string[]): Gl
   );
 }
 
-/** Queries with more words than this are not matched to a topic. */
-const MAX_TOPIC_TERMS = 8;
+const MAX_TERMS_TO_MATCH_TOPIC = 8;
 /** A shorter query must be a whole word of the topic's name. */
 const MIN_PREFIX_LENGTH = 3;
 

@@ -2,7 +2,6 @@
 import { containsAllTerms } from '../../components/text/text-search.ts';
 import { editDistance } from '../../../formats/scenario/values/suggestions.ts';
 
-/** The maximum number of suggestions when there are no results. */
 const MAX_SUGGESTIONS = 3;
 const MIN_LENGTH_FOR_TWO_TYPOS = 8;
 /** These two apply to suggestions, which may be further from the query than a correction. */

@@ -6,20 +6,20 @@ import { CopyFeedback } from './LinkSection.tsx';
 import { shareText } from './text.ts';
 import styles from './share.module.css';
 
-const kinds = {
+const FORMATS = {
   embed: { name: shareText.embedName, button: shareText.copyEmbed, text: embedCode },
   markdown: { name: shareText.markdownName, button: shareText.copyMarkdown, text: markdownLink },
 } as const;
-type Kind = keyof typeof kinds;
+type Kind = keyof typeof FORMATS;
 
 /** Offers the run as an iframe or a Markdown link. The text box shows the format that was copied last. */
 export function EmbedSection({ link, title }: { readonly link: string; readonly title: string }) {
   const id = useId();
   const box = useRef<HTMLTextAreaElement>(null);
   const [shownKind, setShownKind] = useState<Kind>('embed');
-  const { copyStatus: outcome, copiedText, copy } = useCopy(box);
-  const text = (kind: Kind) => (link === '' ? '' : kinds[kind].text(link, title));
-  const copyStatus = copiedText === text(shownKind) ? outcome : 'idle';
+  const { copyStatus: lastCopyStatus, copiedText, copy } = useCopy(box);
+  const text = (kind: Kind) => (link === '' ? '' : FORMATS[kind].text(link, title));
+  const copyStatus = copiedText === text(shownKind) ? lastCopyStatus : 'idle';
   return (
     <div className={styles.part}>
       <label htmlFor={id}>{shareText.embed}</label>
@@ -27,7 +27,7 @@ export function EmbedSection({ link, title }: { readonly link: string; readonly 
         ref={box}
         id={id}
         className={styles.code}
-        aria-label={kinds[shownKind].name}
+        aria-label={FORMATS[shownKind].name}
         readOnly
         rows={3}
         wrap="off"
@@ -44,7 +44,7 @@ export function EmbedSection({ link, title }: { readonly link: string; readonly 
               void copy(text(kind));
             }}
           >
-            {copyStatus === 'copied' && shownKind === kind ? shareText.copied : kinds[kind].button}
+            {copyStatus === 'copied' && shownKind === kind ? shareText.copied : FORMATS[kind].button}
           </Button>
         ))}
       </div>
@@ -56,8 +56,8 @@ export function EmbedSection({ link, title }: { readonly link: string; readonly 
 // The functions below produce code for other people's pages, so they must escape every value.
 
 /** The default size fits the cluster view, the logs and the playback controls. */
-const WIDTH = 720;
-const HEIGHT = 420;
+const IFRAME_WIDTH = 720;
+const IFRAME_HEIGHT = 420;
 
 /** Returns the URL that shows the same run in the compact embed layout. */
 export function embedUrl(link: string): string {
@@ -69,7 +69,7 @@ export function embedUrl(link: string): string {
 export function embedCode(link: string, title: string): string {
   return [
     `<iframe src="${escapeHtml(embedUrl(link))}"`,
-    `  width="${WIDTH}" height="${HEIGHT}" title="${escapeHtml(title.replaceAll(/\s+/g, ' '))}"`,
+    `  width="${IFRAME_WIDTH}" height="${IFRAME_HEIGHT}" title="${escapeHtml(title.replaceAll(/\s+/g, ' '))}"`,
     `  loading="lazy"></iframe>`,
   ].join('\n');
 }

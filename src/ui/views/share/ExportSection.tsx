@@ -43,7 +43,7 @@ export function ExportSection() {
         <SlidesButton getSource={openSlidesSource} />
         <Button onClick={startSave(loadAndPrintHandout)}>{shareText.handout}</Button>
         <Button onClick={startSave(saveScenario)}>{shareText.scenario}</Button>
-        <Button onClick={startSave(saveTable)}>{shareText.table}</Button>
+        <Button onClick={startSave(saveEventTable)}>{shareText.table}</Button>
         <Button onClick={startSave(saveTrace)}>{shareText.trace}</Button>
         {hasHistory && <Button onClick={startSave(saveHistory)}>{shareText.history}</Button>}
       </div>
@@ -115,7 +115,7 @@ function saveImage(scope: ExportScope, kind: 'png' | 'svg'): Promise<string> {
 const saveScenario = (): Promise<string> =>
   save('json', async () => [await actions.fetchScenarioText(runTitle(useStore.getState()))]);
 
-const saveTable = (): Promise<string> =>
+const saveEventTable = (): Promise<string> =>
   save('csv', async () => {
     const table = await actions.fetchEventTable();
     return table === null ? null : [table];

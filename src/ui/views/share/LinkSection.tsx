@@ -20,10 +20,10 @@ export function LinkSection(props: {
   const { link, isLoading } = linkState;
   const id = useId();
   const field = useRef<HTMLInputElement>(null);
-  const { copyStatus: outcome, copiedText, copy } = useCopy(field);
+  const { copyStatus: lastCopyStatus, copiedText, copy } = useCopy(field);
   const text = link?.url ?? '';
   // Show "Copied" only as long as the link hasn't changed.
-  const copied = copiedText === text ? outcome : 'idle';
+  const copyStatus = copiedText === text ? lastCopyStatus : 'idle';
   return (
     <div className={styles.part}>
       <label htmlFor={id}>{shareText.link}</label>
@@ -39,7 +39,7 @@ export function LinkSection(props: {
           onFocus={(event) => event.currentTarget.select()}
         />
         <Button variant="primary" ref={markInitialFocus} unavailable={text === ''} onClick={() => void copy(text)}>
-          {copied === 'copied' ? shareText.copied : shareText.copyLink}
+          {copyStatus === 'copied' ? shareText.copied : shareText.copyLink}
         </Button>
         {canShare() && (
           <Button unavailable={text === ''} onClick={() => void share(text, title)}>
@@ -51,7 +51,7 @@ export function LinkSection(props: {
         {link ? shareText.describeLink(link, opensAt) : isLoading ? shareText.creating : shareText.noLink}
       </p>
       {link?.isTooLong && opensAt !== 'page' && <DownloadFallback />}
-      <CopyFeedback copyStatus={copied} />
+      <CopyFeedback copyStatus={copyStatus} />
     </div>
   );
 }

@@ -67,10 +67,10 @@ export function QrCodeDialog({ onClose }: { readonly onClose: () => void }) {
   const { link, isLoading, rebuild: rebuildLink } = useShareLink(opensAt);
   const title = useStore((state) => linkTitle(state, opensAt));
   const clock = formatClock(useStore((state) => state.clock));
-  const text = link?.url ?? '';
-  const isFileUrl = text.startsWith('file:');
-  const isLongUrl = text.length > MAX_TYPABLE_URL_LENGTH;
-  const code = useMemo(() => (text === '' || isFileUrl ? null : encodeQrCode(text)), [text, isFileUrl]);
+  const url = link?.url ?? '';
+  const isFileUrl = url.startsWith('file:');
+  const isLongUrl = url.length > MAX_TYPABLE_URL_LENGTH;
+  const code = useMemo(() => (url === '' || isFileUrl ? null : encodeQrCode(url)), [url, isFileUrl]);
   useCloseOnClicker(onClose);
   return (
     <Dialog
@@ -82,7 +82,7 @@ export function QrCodeDialog({ onClose }: { readonly onClose: () => void }) {
       <div className={styles.codeLayout}>
         <div className={styles.large} aria-busy={isLoading}>
           {code && <QrPicture code={code} label={shareText.qrCode} />}
-          {!code && text !== '' && (
+          {!code && url !== '' && (
             <>
               <p>{isFileUrl ? shareText.noQrCodeForFile : shareText.tooLongForQrCode}</p>
               <DownloadFallback />
@@ -94,7 +94,7 @@ export function QrCodeDialog({ onClose }: { readonly onClose: () => void }) {
           {link?.isLocal && !editsBaseUrl && (
             <div className={styles.warning} role="alert">
               <b>{shareText.localQrCodeTitle}</b>
-              <p>{shareText.localLinkWarning(text)}</p>
+              <p>{shareText.localLinkWarning(url)}</p>
               <Button onClick={() => setEditsBaseUrl(true)}>{shareText.setBaseUrl}</Button>
             </div>
           )}
@@ -107,7 +107,7 @@ export function QrCodeDialog({ onClose }: { readonly onClose: () => void }) {
             data-length={isLongUrl ? 'long' : 'short'}
             tabIndex={isLongUrl ? 0 : undefined}
           >
-            {text}
+            {url}
           </p>
           {code && code.version > QR_MAX_READABLE_VERSION && <p className={styles.note}>{shareText.qrCodeTooDense}</p>}
           <Button onClick={() => actions.openDialog('share')}>{shareText.otherWaysToShare}</Button>

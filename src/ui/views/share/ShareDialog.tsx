@@ -21,11 +21,11 @@ export function ShareDialog({ onClose }: { readonly onClose: () => void }) {
   const linkState = useShareLink(opensAt);
   const stateHash = useStateHash();
   const title = useStore((state) => linkTitle(state, opensAt) || runTitle(state));
-  const size = useStore((state) => state.serverCount);
+  const serverCount = useStore((state) => state.serverCount);
   const { link } = linkState;
-  const text = link?.url ?? '';
+  const url = link?.url ?? '';
   // A link without commands opens a new cluster instead of this run.
-  const name = opensAt === 'withoutCommands' ? clusterTitle(size) : title;
+  const sharedTitle = opensAt === 'withoutCommands' ? clusterTitle(serverCount) : title;
   // QR codes and embeds are useless for a file: URL, because other devices can't open it.
   const isShareable = !actions.getShareBaseUrl().startsWith('file:');
   return (
@@ -42,18 +42,18 @@ export function ShareDialog({ onClose }: { readonly onClose: () => void }) {
         {tab === 'link' ? (
           <>
             <div>
-              <LinkSection opensAt={opensAt} linkState={linkState} title={name} />
+              <LinkSection opensAt={opensAt} linkState={linkState} title={sharedTitle} />
               <LinkTargetPicker opensAt={opensAt} onOpensAt={setOpensAt} />
               {link?.isLocal && (
                 <p className={styles.note} data-problem>
-                  {shareText.localLinkWarning(text)} {shareText.whereIsBaseUrl}
+                  {shareText.localLinkWarning(url)} {shareText.whereIsBaseUrl}
                 </p>
               )}
               {stateHash !== '' && opensAt === 'moment' && (
                 <p className={styles.note}>{shareText.stateHash(stateHash)}</p>
               )}
             </div>
-            <div>{isShareable && <QrCodeSection link={text} opensAt={opensAt} />}</div>
+            <div>{isShareable && <QrCodeSection link={url} opensAt={opensAt} />}</div>
           </>
         ) : (
           <>
@@ -61,7 +61,7 @@ export function ShareDialog({ onClose }: { readonly onClose: () => void }) {
               <ExportSection />
               <BaseUrlSection link={link} onChanged={linkState.rebuild} />
             </div>
-            <div>{isShareable && <EmbedSection link={text} title={name} />}</div>
+            <div>{isShareable && <EmbedSection link={url} title={sharedTitle} />}</div>
           </>
         )}
       </div>

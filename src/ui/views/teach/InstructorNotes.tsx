@@ -41,7 +41,7 @@ export function InstructorNotes(props: { readonly lists: readonly MaterialList[]
   );
 }
 
-/** Notes give away answers, so the first ones start unfolded only if the user left the last ones unfolded. */
+/** Notes give away answers, so the first row starts unfolded only if the user's last action was to unfold a row. */
 function MaterialRows({ list }: { readonly list: MaterialList }) {
   const [unfoldedIndex, setUnfoldedIndex] = useState(() => (readPreference('teachersNote') === 'open' ? 0 : null));
   const toggle = (index: number) => {

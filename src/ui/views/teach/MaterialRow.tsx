@@ -25,7 +25,7 @@ export function MaterialRow(props: {
           <b>
             <SubscriptText text={material.title} />
           </b>{' '}
-          <span>{material.facts}</span>
+          <span>{material.subtitle}</span>
         </span>{' '}
         <span className={styles.minutes}>{teachText.minutes(material.minutes)}</span>{' '}
         <span className={styles.toggle}>

@@ -31,6 +31,7 @@ function ReadyMadePlan({ lessonPlan }: { readonly lessonPlan: LessonPlan }) {
   const plan = useMemo(() => toPlan(lessonPlan), [lessonPlan]);
   const resolvedItems = useResolvedItems(plan);
   const isForSelfStudy = lessonPlan.classMinutes === 0;
+  // A lesson's own minutes are for self-study, and `time` is what it takes in class.
   const minutes = sum(resolvedItems, (resolved) => (isForSelfStudy ? resolved?.lesson : resolved?.time)?.minutes);
   return (
     <li>

@@ -16,8 +16,8 @@ export interface TeachingMaterial {
   /** The part of the material's URL after "#". */
   readonly fragment: string;
   readonly title: string;
-  /** The kind of material and its size, such as "Lesson · all 6 steps". */
-  readonly facts: string;
+  /** Such as "Lesson · all 6 steps". */
+  readonly subtitle: string;
   readonly minutes: number;
   readonly goal: string;
   readonly misconception: string;
@@ -76,7 +76,7 @@ function lessonMaterial(lesson: Lesson, plan?: LessonPlan): TeachingMaterial {
     ...lesson,
     ...(plan && { placeInPlan: { plan, index: plan.lessonIds.indexOf(id) } }),
     fragment: `lesson/${id}`,
-    facts: `${planText.kinds.lesson} · ${planText.stepCount(taughtLesson.steps.length, steps.length)}`,
+    subtitle: `${planText.kinds.lesson} · ${planText.stepCount(taughtLesson.steps.length, steps.length)}`,
     minutes: teachingTimeOf(taughtLesson).minutes,
     correction: '',
     activities: { title: teachText.questions, items: prompts.map(proseToPlainText) },
@@ -90,7 +90,7 @@ function lessonMaterial(lesson: Lesson, plan?: LessonPlan): TeachingMaterial {
 const scenarioMaterial = (card: LibraryCard): TeachingMaterial => ({
   ...card,
   fragment: card.name,
-  facts: teachText.scenarioFacts(card.servers),
+  subtitle: teachText.scenarioFacts(card.servers),
   activities: { title: teachText.thingsToTry, items: card.tasks },
   references: [...card.sections, ...card.rules.map(ruleName)],
   slidesSource: { scenario: card.name },

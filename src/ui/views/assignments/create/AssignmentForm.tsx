@@ -14,8 +14,8 @@ import { EMPTY_DRAFT, useDraft } from './draft.ts';
 /** The assignment that the form describes, or what the instructor has to do first. */
 export type FormResult = Assignment | { readonly problem: string };
 
-export const toFormResult = (read: ReadAssignmentResult): FormResult =>
-  read.ok ? read.assignment : { problem: read.problems[0]!.problem };
+export const toFormResult = (parsed: ReadAssignmentResult): FormResult =>
+  parsed.ok ? parsed.assignment : { problem: parsed.problems[0]!.problem };
 
 /** The parts that every kind of assignment shares: the title, the instructions, the preview and the Create button. */
 export function AssignmentForm(props: {

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { IconButton, icons } from '../../../kit/controls/index.ts';
 import layout from '../shared/layout.module.css';
 import styles from './create.module.css';
-import { type Goal, GOAL_KINDS, kindOf, type RunFacts, suggestGoal } from './goals.ts';
+import { type Goal, GOAL_KINDS, goalKindOf, type RunFacts, suggestGoal } from './goals.ts';
 
 /** One goal of a task. Choosing a kind or a server fills in the value from the run. */
 export function GoalRow(props: {
@@ -14,7 +14,7 @@ export function GoalRow(props: {
   readonly onRemove: (() => void) | null;
 }): ReactNode {
   const { number, goal, facts, onChange, onRemove } = props;
-  const kind = kindOf(goal);
+  const kind = goalKindOf(goal);
   const valueProps = {
     className: layout.control,
     'aria-label': `Value of goal ${number}`,

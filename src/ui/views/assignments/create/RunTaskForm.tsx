@@ -32,14 +32,14 @@ export function RunTaskForm(): ReactNode {
   const facts = useStoreFields('servers', 'logs', 'membership', 'violations');
   const draft = useDraft();
   const pastActions = run!.commands.filter(
-    ({ at, eventsAtTime }) => (at - clock || eventsAtTime - eventsAtCurrentTime) < 0,
+    ({ at, eventsAtTime }) => at < clock || (at === clock && eventsAtTime < eventsAtCurrentTime),
   );
-  const positions: Readonly<Record<string, RunPosition | undefined>> = {
+  const startsByOption: Readonly<Record<string, RunPosition | undefined>> = {
     beginning: { at: 0, eventsAtTime: 0 },
     ...Object.fromEntries(pastActions.entries()),
   };
   // The chosen action is gone if the instructor has opened another run since.
-  const chosenStart = positions[draft.start];
+  const chosenStart = startsByOption[draft.start];
   const start = chosenStart ?? { at: clock, eventsAtTime: eventsAtCurrentTime };
   const hasLaterActions = pastActions.length < run!.commands.length;
   const solutionEnd = chosenStart ? 'now' : hasLaterActions ? 'recordedEnd' : null;
@@ -55,7 +55,7 @@ export function RunTaskForm(): ReactNode {
           readAssignment(writeRunTask({ title, instructions: draft.instructions, run: run!, start, expect })),
         );
   // The checks don't depend on the wording, so typing doesn't repeat them.
-  const checkedTask =
+  const taskWithoutWording =
     'problem' in expect ? '' : writeRunTask({ title: DEFAULT_TITLE, instructions: '', run: run!, start, expect });
   return (
     <AssignmentForm
@@ -69,7 +69,7 @@ export function RunTaskForm(): ReactNode {
               property.
             </Remark>
           )}
-          <TaskChecks task={checkedTask} solutionEnd={solutionEnd} />
+          <TaskChecks task={taskWithoutWording} solutionEnd={solutionEnd} />
         </>
       }
     >

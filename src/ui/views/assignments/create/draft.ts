@@ -3,9 +3,9 @@ import { create } from 'zustand';
 import { EMPTY_QUIZ_DRAFT, loadQuizDraft, type QuizDraft, saveQuizDraft } from '../../../store/assignments/index.ts';
 import type { Goal } from './goals.ts';
 
-/** These fields refer to the open run, so they are not saved. */
+/** Unlike the fields of `QuizDraft`, the fields below are not saved, because they refer to the open run. */
 interface AssignmentDraft extends QuizDraft {
-  /** 'beginning', 'now', or the position of the run's first action that students don't get. */
+  /** Where students start: 'beginning', 'now', or the index of the action that they start before. */
   readonly start: string;
   /** Null until the instructor changes the suggested goal. */
   readonly goals: readonly Goal[] | null;

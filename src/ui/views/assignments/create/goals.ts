@@ -1,15 +1,16 @@
 /** The goals that the form offers, their values in the open run, and their conversion to a task's expectations. */
 import { isCoveredBy } from '../../../../formats/scenario/check-names.ts';
 import type { ScenarioExpectation } from '../../../../formats/scenario/types.ts';
+import { NO_SERVER } from '../../../geometry/server-ids.ts';
 import { catalog, isEarlyCheck, type State } from '../../../store/index.ts';
 
+/** `servers` is indexed by server id, so its element 0 is unused. */
 export type RunFacts = Pick<State, 'servers' | 'logs' | 'membership' | 'violations'>;
 
 export interface Goal {
   readonly kind: keyof typeof GOAL_KINDS;
   /** Ignored unless the kind is per server. */
   readonly server: number;
-  /** As typed or chosen. */
   readonly value: string;
 }
 
@@ -35,17 +36,17 @@ const leaderOf = ({ servers }: RunFacts): number =>
   servers
     .slice(1)
     .filter(({ role, status }) => role === 'leader' && status === 'up')
-    .sort((a, b) => b.currentTerm - a.currentTerm)[0]?.id ?? 0;
+    .sort((a, b) => b.currentTerm - a.currentTerm)[0]?.id ?? NO_SERVER;
 
-/** The page has only a window of a long log, so that gives no suggestion. */
-const termsOf = ({ logs }: RunFacts, server: number, from: number, to: number): string =>
+/** Returns terms such as "1 1 2", or '' if the indexes are outside the part of the logs that the page has loaded. */
+const logTermsText = ({ logs }: RunFacts, server: number, from: number, to: number): string =>
   from < logs.first || to > logs.last
     ? ''
     : [...(logs.rows[server]?.slice(from - logs.first, to - logs.first + 1) ?? [])]
         .map((position) => logs.entries[position]?.term)
         .join(' ');
 
-const counter = (name: 'currentTerm' | 'commitIndex'): GoalKind => ({
+const numericGoalKind = (name: 'currentTerm' | 'commitIndex'): GoalKind => ({
   label: `A server’s ${name}`,
   isPerServer: true,
   example: '3',
@@ -58,7 +59,7 @@ export const GOAL_KINDS = {
   leader: {
     label: 'The leader',
     choices: ({ servers }) => [...servers.slice(1).map(({ id }) => [`S${id}`, `S${id}`] as const), ['', 'No leader']],
-    suggest: (facts) => (leaderOf(facts) === 0 ? '' : `S${leaderOf(facts)}`),
+    suggest: (facts) => (leaderOf(facts) === NO_SERVER ? '' : `S${leaderOf(facts)}`),
     toValue: (text) => text || null,
   },
   role: {
@@ -70,15 +71,15 @@ export const GOAL_KINDS = {
       return ROLES.find((choice) => choice === role) ?? 'follower';
     },
   },
-  currentTerm: counter('currentTerm'),
-  commitIndex: counter('commitIndex'),
+  currentTerm: numericGoalKind('currentTerm'),
+  commitIndex: numericGoalKind('commitIndex'),
   log: {
     label: 'The terms in a log',
     isPerServer: true,
     example: '1 1 2',
     suggest(facts, server) {
       const { snapshotIndex = 0, lastIndex = 0 } = facts.servers[server] ?? {};
-      return termsOf(facts, server, snapshotIndex + 1, lastIndex);
+      return logTermsText(facts, server, snapshotIndex + 1, lastIndex);
     },
   },
   committed: {
@@ -86,7 +87,7 @@ export const GOAL_KINDS = {
     example: '1 1 2',
     suggest(facts) {
       const { id, commitIndex } = facts.servers.slice(1).reduce((a, b) => (b.commitIndex > a.commitIndex ? b : a));
-      return termsOf(facts, id, 1, commitIndex);
+      return logTermsText(facts, id, 1, commitIndex);
     },
   },
   executed: {
@@ -121,15 +122,15 @@ export const GOAL_KINDS = {
   },
 } satisfies Partial<Record<ScenarioExpectation['name'], GoalKind>>;
 
-export const kindOf = ({ kind }: Pick<Goal, 'kind'>): GoalKind => GOAL_KINDS[kind];
+export const goalKindOf = ({ kind }: Pick<Goal, 'kind'>): GoalKind => GOAL_KINDS[kind];
 
 export const suggestGoal = (facts: RunFacts, kind: Goal['kind'], server: number): Goal => ({
   kind,
   server,
-  value: kindOf({ kind }).suggest(facts, server),
+  value: goalKindOf({ kind }).suggest(facts, server),
 });
 
-/** A task that starts now needs a goal that doesn't hold yet. Otherwise the rest of the run is its solution. */
+/** Suggests a new leader for a task that starts now. For one that starts earlier, it suggests the current state. */
 export function suggestGoals(facts: RunFacts, startsNow: boolean): readonly Goal[] {
   // A submission fails if it has a violation that the goals don't list.
   const violations = violatedProperties(facts).map((value): Goal => ({ kind: 'breaks', server: 1, value }));
@@ -142,7 +143,7 @@ export function suggestGoals(facts: RunFacts, startsNow: boolean): readonly Goal
 export function toExpectations(goals: readonly Goal[]): readonly ScenarioExpectation[] | { readonly problem: string } {
   const values = new Map<Goal['kind'], unknown>();
   for (const goal of goals) {
-    const { label, isPerServer, toValue = (text: string) => text } = kindOf(goal);
+    const { label, isPerServer, toValue = (text: string) => text } = goalKindOf(goal);
     const ownValue = toValue(goal.value.trim());
     const value = isPerServer ? { [`S${goal.server}`]: ownValue } : ownValue;
     const merged = values.has(goal.kind) ? merge(values.get(goal.kind), value) : value;
@@ -152,7 +153,7 @@ export function toExpectations(goals: readonly Goal[]): readonly ScenarioExpecta
   return [...values].map(([name, value]) => ({ name, value }));
 }
 
-/** Returns undefined if both values are about the same thing. */
+/** Joins two lists or two objects. Returns undefined if they share an item or a key, or are plain values. */
 function merge(a: unknown, b: unknown): unknown {
   if (Array.isArray(a) && Array.isArray(b)) return a.includes(b[0]) ? undefined : a.concat(b);
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return undefined;

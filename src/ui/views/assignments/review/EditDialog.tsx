@@ -23,9 +23,9 @@ export function EditDialog(props: { readonly saved: SavedAssignment; readonly on
   const hasEditedQuestions = writeAssignment(edited) !== writeAssignment(saved.assignment);
   const save = (event: FormEvent) => {
     event.preventDefault();
-    const read = readAssignment(writeWithHeader(edited, { ...header, title: header.title.trim() || title }));
-    if (!read.ok) return setProblem(read.problems[0]!.problem);
-    saveAssignment({ ...saved, assignment: read.assignment });
+    const parsed = readAssignment(writeWithHeader(edited, { ...header, title: header.title.trim() || title }));
+    if (!parsed.ok) return setProblem(parsed.problems[0]!.problem);
+    saveAssignment({ ...saved, assignment: parsed.assignment });
     onClose();
   };
   if (isDiscarding)

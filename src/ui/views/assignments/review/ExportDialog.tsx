@@ -19,7 +19,7 @@ import layout from '../shared/layout.module.css';
 import { Remark } from '../shared/Remark.tsx';
 import styles from './review.module.css';
 
-const TEXT: Readonly<Record<ExportFormat, { readonly hint: string; readonly choose: string }>> = {
+const TEXT_BY_LMS: Readonly<Record<ExportFormat, { readonly hint: string; readonly choose: string }>> = {
   canvas: {
     hint: 'To fill in an existing assignment and scale the scores to its points, choose Grades > Export in Canvas, and open that file here.',
     choose: 'Open the gradebook',
@@ -37,7 +37,7 @@ interface ExportDialogProps {
   readonly onClose: () => void;
 }
 
-/** Saves the grades in a new file for the LMS, or fills them into the LMS's own file. */
+/** Saves the grades for a learning management system (LMS), in a new file or in the LMS's own gradebook file. */
 export function ExportDialog({ lms, title, rows, onClose }: ExportDialogProps): ReactNode {
   const [file, setFile] = useState<{ readonly name: string; readonly contents: Gradebook | ExportProblem }>();
   const [column, setColumn] = useState<ScoreColumn>();
@@ -62,9 +62,9 @@ export function ExportDialog({ lms, title, rows, onClose }: ExportDialogProps): 
   return (
     <Dialog title={`Export for ${LMS_NAMES[lms]}`} closeLabel="Close" onClose={onClose}>
       <div className={layout.stack}>
-        <p className={layout.hint}>{TEXT[lms].hint}</p>
+        <p className={layout.hint}>{TEXT_BY_LMS[lms].hint}</p>
         <div className={layout.row}>
-          <FileChooser label={TEXT[lms].choose} accept=".csv,text/csv" onChoose={(files) => void open(files)} />
+          <FileChooser label={TEXT_BY_LMS[lms].choose} accept=".csv,text/csv" onChoose={(files) => void open(files)} />
           {file && <bdi translate="no">{file.name}</bdi>}
         </div>
         {gradebook?.lms === 'canvas' && (

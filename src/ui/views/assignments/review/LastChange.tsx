@@ -10,7 +10,7 @@ import {
 } from '../../../store/assignments/index.ts';
 import layout from '../shared/layout.module.css';
 
-/** Says what the latest batch or removal did to this assignment's grades, and offers to undo it. */
+/** Says how the grades last changed, with Undo. `namesakes` are earlier rows that share only a name with a new row. */
 export function LastChange({ saved }: { readonly saved: SavedAssignment }): ReactNode {
   const change = useGrading((state) => state.lastChange);
   if (change === null || !canUndo(change, saved)) return null;

@@ -15,7 +15,7 @@ export function SubmissionsCard({ saved }: { readonly saved: SavedAssignment }):
   const progress = useGrading((state) => (state.id === saved.id ? state.progress : null));
   const problem = useGrading((state) => (state.id === saved.id ? state.problem : ''));
   const grade = (input: readonly File[] | string) => void gradeBatch(saved, input);
-  // The export dialog takes a dropped gradebook.
+  // While a dialog is open, a dropped file may be a gradebook for the export dialog, so it is not graded.
   const onFiles = (files: readonly File[]) => document.querySelector('dialog[open]') === null && grade(files);
   const isDragging = useDroppedAndPasted({ onFiles, onText: grade });
   const gradeList = (event: FormEvent) => {

@@ -23,17 +23,17 @@ import { useSavedWork } from './use-saved-work.ts';
 /** The page that the link for students opens. The link ends in `/run` while a task is open in the Playground. */
 export function StudentPage(): ReactNode {
   const [link = '', suffix] = useStore((state) => state.pageSection).split('/');
-  const read = useLinkedAssignment(link);
-  if (read === undefined) return null;
-  if ('problem' in read)
+  const parsedLink = useLinkedAssignment(link);
+  if (parsedLink === undefined) return null;
+  if ('problem' in parsedLink)
     return (
       <ProblemPage
         title="This assignment can’t be opened"
         advice="Copy the whole link again, or ask your instructor for a new one."
-        problem={read.problem}
+        problem={parsedLink.problem}
       />
     );
-  return <Assignment key={link} assignment={read.assignment} link={link} opensRun={suffix === 'run'} />;
+  return <Assignment key={link} assignment={parsedLink.assignment} link={link} opensRun={suffix === 'run'} />;
 }
 
 interface Props<Assignment> {
@@ -101,7 +101,8 @@ function HandInAnswers({ assignment }: { readonly assignment: Exclude<StudentAss
         : { kind: 'puzzle', answers },
     [assignment, choices, answers],
   );
-  const skipped = work.kind === 'quiz' ? work.choices.flatMap((choice, i) => (choice === null ? `${i + 1}` : [])) : [];
+  const unanswered =
+    work.kind === 'quiz' ? work.choices.flatMap((choice, i) => (choice === null ? `${i + 1}` : [])) : [];
   return (
     <div className={layout.row}>
       <Button variant="primary" onClick={() => setIsOpen(true)}>
@@ -111,9 +112,9 @@ function HandInAnswers({ assignment }: { readonly assignment: Exclude<StudentAss
         <HandInDialog assignment={assignment} work={work} onClose={() => setIsOpen(false)}>
           {assignment.kind === 'puzzle' ? (
             <PuzzleSummary answers={answers} firstIndex={assignment.puzzle.firstIndex} />
-          ) : skipped.length > 0 ? (
+          ) : unanswered.length > 0 ? (
             <Remark tone="warning">
-              You haven’t answered {plural(skipped.length, 'question', 'questions')} {formatList(skipped, 'and')}.
+              You haven’t answered {plural(unanswered.length, 'question', 'questions')} {formatList(unanswered, 'and')}.
             </Remark>
           ) : (
             <p>You have answered every question.</p>

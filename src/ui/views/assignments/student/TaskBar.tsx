@@ -21,8 +21,9 @@ const MAX_GOALS_LENGTH = 160;
 
 /** Keeps a task in view above the Playground while the student works on it. */
 export function TaskBar({ link }: { readonly link: string }): ReactNode {
-  const read = useLinkedAssignment(link);
-  return read && 'assignment' in read && read.assignment.kind === 'run' && <Bar task={read.assignment} link={link} />;
+  const parsedLink = useLinkedAssignment(link);
+  if (parsedLink === undefined || !('assignment' in parsedLink)) return null;
+  return parsedLink.assignment.kind === 'run' && <Bar task={parsedLink.assignment} link={link} />;
 }
 
 function Bar({ task, link }: { readonly task: RunAssignment; readonly link: string }): ReactNode {
@@ -80,7 +81,7 @@ function StartOverDialog(props: {
   );
 }
 
-/** Grades the run as the instructor will, because the goals are no secret and a link for the wrong moment would fail. */
+/** Grades the run as the instructor will, so that a student doesn't hand in a moment at which the goals aren't met. */
 function HandInRun({ task, onClose }: { readonly task: RunAssignment; readonly onClose: () => void }): ReactNode {
   useSavedWork(task);
   const isPaused = usePausedMoment() !== '';

@@ -14,7 +14,6 @@ import {
 import { termColorSlot } from '../../../kit/term-colors.ts';
 import styles from './drawings.module.css';
 
-/** The term of the servers and messages in the legend. */
 export const SAMPLE_TERM = 2;
 const SERVER_RADIUS = 18;
 const WIDTH = 96;

@@ -5,8 +5,8 @@ import { Drawing, MessageDrawing, RowSegment, SAMPLE_TERM, ServerDrawing, TallDr
 import type { LegendGroup } from './types.ts';
 import styles from './drawings.module.css';
 
-/** Three of five servers have replied, which is a majority. */
-const quorumRing = quorumRingPaths(25, 3, 5, 3);
+const RING = { radius: 25, repliedCount: 3, serverCount: 5, majority: 3 };
+const quorumRing = quorumRingPaths(RING.radius, RING.repliedCount, RING.serverCount, RING.majority);
 
 export const otherMarks: LegendGroup = {
   title: 'Other marks',

@@ -55,7 +55,7 @@ export function ExportMenu(props: { readonly plan: Plan; readonly presentableIte
   );
 }
 
-/** A GIFT file has no pictures, so it can have only the questions that need none. */
+/** Returns the item's questions that need no picture, because the export in Moodle's GIFT format has only text. */
 function standaloneQuestionsOf({ item, lesson }: ResolvedItem): readonly MultipleChoiceQuestion[] {
   if (item.kind === 'question') return item.picture === undefined ? [item] : [];
   const question = item.kind === 'quiz' ? lesson?.steps[0]?.question : undefined;

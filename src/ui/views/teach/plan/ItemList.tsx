@@ -5,7 +5,7 @@ import type { Plan } from '../../../../formats/plan/types.ts';
 import { Button, IconButton, icons } from '../../../kit/controls/index.ts';
 import { planActions, usePlans } from '../../../store/plans/index.ts';
 import { ItemHandle } from './ItemHandle.tsx';
-import { keyOf } from './items.ts';
+import { isPresentable, keyOf } from './items.ts';
 import { ItemSteps } from './ItemSteps.tsx';
 import { ItemTitle } from './ItemTitle.tsx';
 import { focusPanel, presentPlan } from './plan-actions.ts';
@@ -52,7 +52,8 @@ export function ItemList(props: {
         const title = resolved?.title ?? planText.loading;
         const isUnfolded = key === unfoldedKey;
         const toggleLabel = isEditable ? planText.trim : planText.steps;
-        const present = resolved?.lesson ? () => void presentPlan(plan, index) : null;
+        const present = isPresentable(resolved) ? () => void presentPlan(plan, index) : null;
+        const minutesLabel = resolved && isPresentable(resolved) && planText.minutes(resolved.time.minutes);
         const isDropTarget = drag?.to === index && drag.from !== index;
         return (
           <li
@@ -74,7 +75,7 @@ export function ItemList(props: {
                 {index + 1}
               </b>
               <ItemTitle {...{ item, resolved, isEditable }} warning={warnings[index] ?? ''} />
-              <span className={styles.minutes}>{resolved?.lesson && planText.minutes(resolved.time.minutes)}</span>
+              <span className={styles.minutes}>{minutesLabel}</span>
               <div className={styles.toggle}>
                 {item.kind === 'question' && isEditable && (
                   <Button

@@ -4,6 +4,7 @@ import type { PlanItem } from '../../../../formats/plan/types.ts';
 import { proseToPlainText } from '../../../../formats/prose.ts';
 import { SubscriptText } from '../../../components/text/SubscriptText.tsx';
 import { planText } from './text.ts';
+import { isPresentable } from './items.ts';
 import styles from './ItemList.module.css';
 
 /** An item's title and size, or its problem. The title of a lesson, a scenario or a run is a link to it. */
@@ -17,7 +18,7 @@ export function ItemTitle(props: {
   const { title = planText.loading, steps = [], problem = '' } = resolved ?? {};
   const kind = item.kind === 'question' && !isEditable ? planText.sharedQuestion : planText.kinds[item.kind];
   const shownCount = steps.filter(({ isShown }) => isShown).length;
-  const href = resolved?.lesson ? linkOf(item) : undefined;
+  const href = isPresentable(resolved) ? linkOf(item) : undefined;
   const text = <SubscriptText text={proseToPlainText(title)} />;
   return (
     <div className={styles.title}>

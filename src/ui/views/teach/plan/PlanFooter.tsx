@@ -11,6 +11,7 @@ import { ExportMenu } from './ExportMenu.tsx';
 import { presentPlan } from './plan-actions.ts';
 import { planText } from './text.ts';
 import { TimeBar } from './TimeBar.tsx';
+import { isPresentable } from './items.ts';
 import styles from './PlanFooter.module.css';
 
 /** A plan's time and link, and the buttons that export and present it. */
@@ -23,7 +24,7 @@ export function PlanFooter(props: {
   const { plan, resolvedItems } = props;
   const [hash] = useAsyncResult(useCallback(() => writePlanLink(plan), [plan]));
   const fragment = props.fragment ?? hash?.slice(1) ?? null;
-  const presentableItems = resolvedItems.flatMap((resolved) => (resolved?.lesson ? resolved : []));
+  const presentableItems = resolvedItems.filter((resolved) => resolved !== undefined).filter(isPresentable);
   return (
     <div className={styles.footer}>
       <TimeBar times={presentableItems.map(({ time }) => time)} classMinutes={plan.classMinutes} />

@@ -35,6 +35,9 @@ function resolveOnce(item: PlanItem): Promise<ResolvedItem> {
   return resolutions.get(item)!;
 }
 
+/** Whether the item has loaded and has slides to show. */
+export const isPresentable = (resolved: ResolvedItem | undefined): boolean => Boolean(resolved?.lesson);
+
 /** Returns one entry per item, which is undefined at first. A changed item keeps its old entry until the new one is ready. */
 export function useResolvedItems({ items }: Plan): readonly (ResolvedItem | undefined)[] {
   const [resolvedByKey, setResolvedByKey] = useState<ReadonlyMap<number, ResolvedItem>>(new Map());

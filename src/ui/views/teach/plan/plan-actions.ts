@@ -3,7 +3,7 @@ import type { Plan } from '../../../../formats/plan/types.ts';
 import { actions } from '../../../store/index.ts';
 import { planActions } from '../../../store/plans/index.ts';
 
-/** The id of the middle column's heading. */
+/** The panel is the Teach page's middle column, which shows the plan editor, a linked plan or instructor notes. */
 export const PANEL_HEADING_ID = 'teach-panel-heading';
 
 /** Changes the middle column, where '' is the editor. The focus follows, because a narrow screen shows one column. */

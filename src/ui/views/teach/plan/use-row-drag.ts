@@ -1,10 +1,8 @@
 /** Reorders the rows of a list by dragging. It uses pointer events, because HTML drag and drop ignores most touch screens. */
 import { type PointerEvent, type RefObject, useEffect, useRef, useState } from 'react';
 
-/** The pointer must move this many pixels before a press becomes a drag. */
-const DRAG_THRESHOLD = 5;
-/** The list scrolls by this many pixels per frame while the pointer is above or below it. */
-const SCROLL_SPEED = 8;
+const DRAG_THRESHOLD_PIXELS = 5;
+const AUTOSCROLL_PIXELS_PER_FRAME = 8;
 
 export interface RowDrag {
   readonly from: number;
@@ -32,7 +30,7 @@ export function useRowDrag(
     const update = () => {
       if (controller.signal.aborted) return;
       const { top, bottom } = element.getBoundingClientRect();
-      element.scrollTop += y < top ? -SCROLL_SPEED : y > bottom ? SCROLL_SPEED : 0;
+      element.scrollTop += y < top ? -AUTOSCROLL_PIXELS_PER_FRAME : y > bottom ? AUTOSCROLL_PIXELS_PER_FRAME : 0;
       const to = findTarget();
       setDrag((previous) => (previous?.to === to ? previous : { from, to }));
       requestAnimationFrame(update);
@@ -43,7 +41,7 @@ export function useRowDrag(
     };
     const onMove = ({ clientY }: globalThis.PointerEvent) => {
       y = clientY;
-      if (isDragging || Math.abs(y - startY) < DRAG_THRESHOLD) return;
+      if (isDragging || Math.abs(y - startY) < DRAG_THRESHOLD_PIXELS) return;
       isDragging = true;
       update();
     };

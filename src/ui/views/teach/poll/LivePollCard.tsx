@@ -19,7 +19,7 @@ export function LivePollCard() {
   const id = useId();
   const room = usePolls(selectRoom);
   const isUnsaved = usePolls((state) => state.isUnsaved);
-  const [isRelayFound] = useAsyncResult(hasRelay);
+  const [hasPollServer] = useAsyncResult(hasRelay);
   const heading = useRef<HTMLHeadingElement>(null);
   const wasRunning = useRef(room !== null);
   useEffect(() => pollActions.resume('teachPage'), []);
@@ -34,7 +34,7 @@ export function LivePollCard() {
         {livePollText.title}
       </h2>
       <p>{room ? livePollText.running : livePollText.description}</p>
-      {room ? <RunningPoll room={room} /> : isRelayFound ? <StartPoll /> : isRelayFound === false && <NoRelay />}
+      {room ? <RunningPoll room={room} /> : hasPollServer ? <StartPoll /> : hasPollServer === false && <NoPollServer />}
       {isUnsaved && (
         <p role="alert" className={styles.problem}>
           {pollText.unsaved}
@@ -48,13 +48,13 @@ export function LivePollCard() {
   );
 }
 
-function NoRelay() {
+function NoPollServer() {
   return (
     <>
-      <p>{livePollText.noRelay}</p>
+      <p>{livePollText.noPollServer}</p>
       <CliCommands commands={[livePollText.command]} />
       <p>
-        {livePollText.withoutRelay} {/* The single-file build has no manual next to it. */}
+        {livePollText.withoutPollServer} {/* The single-file build has no manual next to it. */}
         {!import.meta.env['VITE_SINGLE'] && (
           <a href="manual/hosting.html#live-polls" target="_blank">
             {livePollText.setup}

@@ -11,9 +11,8 @@ export function PastResults() {
   const poll = usePolls((state) => state.poll);
   const pastResults = usePolls((state) => state.pastResults);
   const [toDelete, setToDelete] = useState<PollResults | null>(null);
-  const list = [...pastResults, ...(poll?.room === null ? [toResults(poll)] : [])]
-    .filter(({ questions }) => questions.length > 0)
-    .toReversed();
+  const currentShowOfHands = poll?.room === null ? [toResults(poll)] : [];
+  const list = [...pastResults, ...currentShowOfHands].filter(({ questions }) => questions.length > 0).toReversed();
   if (list.length === 0) return null;
   return (
     <details className={styles.past}>

@@ -7,9 +7,9 @@ const formatTime = (time: number) =>
 export const livePollText = {
   title: 'Live poll',
   description: 'Students answer on their phones. One join code works for the whole lecture.',
-  noRelay: 'This site has no poll server. To run one on your laptop:',
+  noPollServer: 'This site has no poll server. To run one on your laptop:',
   command: { args: '--classroom', purpose: 'run a poll server' },
-  withoutRelay: 'You can also type the counts of a show of hands on a question’s slide.',
+  withoutPollServer: 'You can also type the counts of a show of hands on a question’s slide.',
   setup: 'How to set up polls',
   available: (host: string) => `Poll server found at ${host}`,
   start: 'Start poll',
@@ -30,7 +30,7 @@ export const livePollText = {
   delete: 'Delete',
   deleteNamed: (title: string) => `Delete the results of ${title}`,
   confirmDelete: (title: string) => `Delete the results of ${title}? This can’t be undone.`,
-  /** The Swedish format is the one with the year first. */
+  /** The Swedish locale, 'sv', formats a local time as YYYY-MM-DD hh:mm. */
   fileName: ({ startedAt }: PollResults) =>
     `raftarium-poll-${new Date(startedAt).toLocaleString('sv').slice(0, 'YYYY-MM-DD hh:mm'.length).replace(' ', '-').replace(':', '')}.csv`,
 } as const;

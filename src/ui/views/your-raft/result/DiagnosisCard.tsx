@@ -17,7 +17,7 @@ interface Props {
   readonly shown: Diagnosis;
 }
 
-/** How a cluster's log ends, or one of the causes of its lost leaders. */
+/** Pages through a diagnosis: first how the log ends, then the `losses`, which say why earlier leaders were lost. */
 export function DiagnosisCard({ cluster, shown }: Props): ReactNode {
   const { ending, losses, omittedLosses, isHealthy } = cluster;
   const { headline, text, evidence, advice, scenario } = shown;

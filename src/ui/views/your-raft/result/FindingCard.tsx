@@ -29,7 +29,7 @@ export function FindingCard({ report, finding }: Props): ReactNode {
   const kind = kindOfFinding(finding);
   const sameKind = findings.filter((other) => kindOfFinding(other) === kind);
   const position = sameKind.length > 1 ? ` ${sameKind.indexOf(finding) + 1} of ${sameKind.length}` : '';
-  // For two leaders in state lines, the highlighted fields already say what each line shows.
+  // A state line prints its term and role, so the quoted lines of two leaders need no captions.
   const hasCaptions = check !== 'electionSafety' || format !== 'stateLines';
   return (
     <section className={resultStyles.card} data-tone={isProven ? 'violation' : 'warning'} aria-label="Finding">
@@ -90,9 +90,11 @@ function introduceEvidence({ isProven, isStall, evidence }: QuotedFinding): stri
 interface QuoteProps {
   readonly evidence: QuotedEvidence;
   readonly hasCaption: boolean;
-  /** False for a recording, whose lines the user didn't write and doesn't know. */
+  /** False for a log from `raftarium record`, whose lines the user didn't write and wouldn't recognize. */
   readonly hasText: boolean;
 }
+
+const isKeyField = (pieceIndex: number): boolean => pieceIndex % 2 === 1;
 
 function Quote({ evidence, hasCaption, hasText }: QuoteProps): ReactNode {
   return (
@@ -101,7 +103,7 @@ function Quote({ evidence, hasCaption, hasText }: QuoteProps): ReactNode {
       <div>
         {hasCaption && <p>{evidence.text}</p>}
         {hasText && (
-          <code>{evidence.pieces.map((piece, i) => (i % 2 === 1 ? <mark key={i}>{piece}</mark> : piece))}</code>
+          <code>{evidence.pieces.map((piece, i) => (isKeyField(i) ? <mark key={i}>{piece}</mark> : piece))}</code>
         )}
       </div>
     </li>

@@ -20,7 +20,7 @@ export function LeaderChangesCard({ report }: { readonly report: RunReport }): R
   const changes = useLatestReply(
     useCallback(() => queryLog({ type: 'getLeaderChanges', run, start, count: PAGE_SIZE }), [run, start]),
   );
-  // For a real cluster, the diagnosis is the verdict.
+  // If the run has a diagnosis, that card gives the verdict instead.
   const isSafe = diagnosis === null && !findings.some(({ isProven }) => isProven);
   const wasLeaderless = timeWithoutLeader !== null && timeWithoutLeader > 0;
   const facts = [

@@ -11,6 +11,8 @@ interface Props {
   readonly clockNotes: readonly string[];
 }
 
+const WHOLE_FILE = 0;
+
 /** Opens the remarks about the input, such as skipped lines and corrected clocks. */
 export function NotesButton({ overview: { notes, omittedNotes }, clockNotes }: Props): ReactNode {
   const fileNames = useYourRaft((state) => state.fileNames);
@@ -31,7 +33,7 @@ export function NotesButton({ overview: { notes, omittedNotes }, clockNotes }: P
             ))}
             {notes.map((note, i) => (
               <li key={i}>
-                {note.line === 0 ? <b>{fileNames[note.file]}</b> : <FileLink position={note} />}
+                {note.line === WHOLE_FILE ? <b>{fileNames[note.file]}</b> : <FileLink position={note} />}
                 {note.count > 1 && ` and ${countLabel(note.count - 1, 'other line')}`}: {note.text}
               </li>
             ))}

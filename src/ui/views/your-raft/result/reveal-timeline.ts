@@ -1,4 +1,4 @@
 import { createContext } from 'react';
 
-/** Scrolls the panel with the timeline into view. It follows the cards that link to it, so it can be off the screen. */
+/** Scrolls the panel with the timeline into view. The panel is below the cards, so it can be off the screen. */
 export const RevealTimelineContext = createContext<() => void>(() => undefined);

@@ -16,6 +16,7 @@ interface Props {
 }
 
 const MAX_COMMAND_LENGTH = 8;
+const SNAPSHOT_COLUMN_WIDTH = 48;
 
 /** A few columns of each server's Raft log, with buttons that page through longer logs. */
 export function LogsTable(props: Props): ReactNode {
@@ -58,13 +59,14 @@ function logCellsOf(
   if (lastIndex < firstIndex) return [{ text: runText.logEnd(lastIndex), columnCount: entryCount }];
   const describedAs = (text: string) => ({ role: 'img', 'aria-label': text, title: text });
   const snapshotColumns = Math.max(0, Math.min(entryCount, log.snapshotIndex - firstIndex + 1));
+  const hasRoomForLabel = snapshotColumns * 3 >= entryCount;
   const snapshot: SmallLogCell = {
     columnCount: snapshotColumns,
     entry: {
       ...describedAs(runText.snapshotThrough(log.snapshotIndex)),
       look: 'snapshot',
-      command: snapshotColumns * 3 >= entryCount ? runText.snapshot : '',
-      width: 48 * snapshotColumns,
+      command: hasRoomForLabel ? runText.snapshot : '',
+      width: SNAPSHOT_COLUMN_WIDTH * snapshotColumns,
     },
   };
   const entries = log.entries.slice(0, entryCount - snapshotColumns).map(({ index, term, command }): SmallLogCell => {

@@ -22,12 +22,11 @@ const HALF_WIDTHS: Readonly<Record<Exclude<Mark['kind'], 'follower'>, number>> =
   progress: 0,
   routine: 0,
 };
-/** A higher term doesn't fit inside a crown or a diamond. */
-const MAX_INSIDE_TERM = 99;
+const MAX_TERM_IN_SYMBOL = 99;
 
 /** Whether the mark's symbol has the number of its term in it. */
 export const showsTerm = ({ kind, term }: Mark): boolean =>
-  term !== null && (kind === 'follower' || ((kind === 'leader' || kind === 'candidate') && term <= MAX_INSIDE_TERM));
+  term !== null && (kind === 'follower' || ((kind === 'leader' || kind === 'candidate') && term <= MAX_TERM_IN_SYMBOL));
 
 /** Returns half the width of a mark's symbol, or 0 if it has none. */
 export function markHalfWidth({ kind, term }: Mark): number {

@@ -63,7 +63,7 @@ function Background({ plot }: LayerProps): ReactNode {
   );
 }
 
-/** The dark edge tells a very short period from a grid line. */
+/** Shades a period without a leader. Its dark bottom edge distinguishes a very short period from a grid line. */
 export function LeaderlessBand({ x, width, height }: Readonly<Record<'x' | 'width' | 'height', number>>): ReactNode {
   const span = { x, width: Math.max(3, width) };
   return (

@@ -19,7 +19,7 @@ export function RunControls({ outline: { duration, features }, moment, stepping 
   const { isPlaying, skipsRoutine, previous, next, select } = stepping;
   const { position, mark, sentence } = moment;
   const fileNames = useYourRaft((state) => state.fileNames);
-  const place = lineLabel(position, fileNames);
+  const lineText = lineLabel(position, fileNames);
   return (
     <div className={styles.controls}>
       <div className={styles.buttons} onKeyDown={stepping.onKeyDown}>
@@ -37,7 +37,8 @@ export function RunControls({ outline: { duration, features }, moment, stepping 
         </Button>
       </div>
       <p className={styles.sentence} aria-live={isPlaying ? 'off' : 'polite'} aria-atomic="true">
-        <b>{duration > 0 ? `${formatLogTime(mark.time)}, ${place}` : place.replace(/^line /, 'Line ')}:</b> {sentence}
+        <b>{duration > 0 ? `${formatLogTime(mark.time)}, ${lineText}` : lineText.replace(/^line /, 'Line ')}:</b>{' '}
+        {sentence}
       </p>
       {features.has('routine') && (
         <label className={panelStyles.option}>

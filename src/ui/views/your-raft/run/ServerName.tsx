@@ -4,13 +4,12 @@ import styles from './RunPanel.module.css';
 
 interface Props {
   readonly row: number;
-  /** The whole label, and the form of it that fits. */
-  readonly label: string;
-  readonly name: string;
+  readonly fullName: string;
+  readonly shortName: string;
 }
 
 /** A server's name. It is red if a proven finding is about the server. */
-export function ServerName({ row, label, name }: Props): ReactNode {
+export function ServerName({ row, fullName, shortName }: Props): ReactNode {
   const isFlagged = useYourRaft(
     ({ finding, report }) => finding?.isProven === true && finding.servers.includes(report?.serverKeys[row] ?? ''),
   );
@@ -19,9 +18,9 @@ export function ServerName({ row, label, name }: Props): ReactNode {
       className={styles.name}
       translate="no"
       data-flagged={isFlagged || undefined}
-      title={name === label ? undefined : label}
+      title={shortName === fullName ? undefined : fullName}
     >
-      {name}
+      {shortName}
     </bdi>
   );
 }

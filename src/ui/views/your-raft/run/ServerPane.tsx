@@ -25,8 +25,7 @@ interface Props {
 const MAX_REPEATED_NAME_WIDTH = 56;
 const MAX_VOTE_LENGTH = 30;
 const MAX_APPLIED_COMMAND_LENGTH = 10;
-/** Each view, with what the run must have for it. */
-const VIEWS: readonly (readonly [ServerView, RunFeature | null])[] = [
+const VIEWS: readonly (readonly [view: ServerView, requiredFeature: RunFeature | null])[] = [
   ['terms', 'logs'],
   ['commands', 'commands'],
   ['applied', 'applies'],
@@ -40,7 +39,7 @@ export function ServerPane({ outline, layout, moment, view, onViewChange, onFirs
   const headingId = useId();
   const views = VIEWS.filter(([, feature]) => feature === null || features.has(feature)).map(([choice]) => choice);
   const serverNames = layout.names.map((name, row) => (
-    <ServerName key={row} row={row} label={serverLabels[row]!} name={name} />
+    <ServerName key={row} row={row} fullName={serverLabels[row]!} shortName={name} />
   ));
   const rowHeaders = serverNames.map((name, row) => (
     <th key={row} scope="row">

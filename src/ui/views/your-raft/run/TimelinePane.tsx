@@ -39,8 +39,7 @@ const DEFAULT_WIDTH = 900;
 const DRAG_THRESHOLD = 4;
 const ZOOM_STEP = 2.5;
 const WHEEL_DELTA_PER_DOUBLING = 60;
-/** The number of events to show around a finding's lines. */
-const FINDING_CONTEXT = { before: 40, after: 10 };
+const EVENTS_AROUND_FINDING = { before: 40, after: 10 };
 
 /** Each server's roles and terms over time. For the keyboard and screen readers, it is a slider through the events. */
 export function TimelinePane({ report, outline, layout, moment, stepping }: Props): ReactNode {
@@ -50,7 +49,8 @@ export function TimelinePane({ report, outline, layout, moment, stepping }: Prop
   const findingBounds = useLatestReply(
     useCallback(() => {
       const cited = citedObservations(finding);
-      const bounds = [Math.min(...cited) - FINDING_CONTEXT.before, Math.max(...cited) + FINDING_CONTEXT.after];
+      const { before, after } = EVENTS_AROUND_FINDING;
+      const bounds = [Math.min(...cited) - before, Math.max(...cited) + after];
       const observations = cited.length === 0 ? [] : bounds.map((i) => Math.max(0, Math.min(observationCount - 1, i)));
       return queryLog({ type: 'getRunMarks', run, observations });
     }, [run, observationCount, finding]),
@@ -145,7 +145,7 @@ export function TimelinePane({ report, outline, layout, moment, stepping }: Prop
                   size={22}
                 />
               )}
-              <ServerName row={row} label={outline.serverLabels[row]!} name={names[row]!} />
+              <ServerName row={row} fullName={outline.serverLabels[row]!} shortName={names[row]!} />
               {hasPartitions && (
                 <PartitionSide letter={letterOfSide(moment.sides.findIndex((side) => side.includes(row)))} isShown />
               )}

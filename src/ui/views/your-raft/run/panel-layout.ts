@@ -16,9 +16,8 @@ export interface PanelLayout {
 const MAX_NAME_WIDTH = { wide: 150, narrow: 76 };
 const MAX_NAME_LENGTH = { wide: 32, narrow: 16 };
 const ROW_HEIGHT = { min: 32, max: 64 };
-/** The panel gets about this part of the window's height, and needs some of it for everything but the rows. */
-const PANEL_SHARE = 0.67;
-const OTHER_HEIGHT = { plain: 280, withMessages: 370 };
+const PANEL_TO_WINDOW_RATIO = 0.67;
+const NON_ROW_HEIGHT = { plain: 280, withMessages: 370 };
 const ENTRIES_WIDTH = { wide: 276, narrow: 240 };
 const CELL_WIDTH = { minTerm: 34, maxTerm: 60, command: 92 };
 const SERVER_PANE_WIDTH = { plain: 376, withProgress: 452 };
@@ -51,14 +50,14 @@ export function panelLayout(
     view === 'commands'
       ? Math.max(numberWidth, CELL_WIDTH.command + termWidth - DIGIT_WIDTH)
       : Math.max(numberWidth, Math.min(CELL_WIDTH.maxTerm, ENTRIES_WIDTH[screen] / maxIndex));
-  const otherHeight = OTHER_HEIGHT[features.has('messages') ? 'withMessages' : 'plain'];
-  const rowHeight = isNarrow ? 0 : Math.floor((PANEL_SHARE * windowHeight - otherHeight) / names.length);
-  const hasProgress = features.has('commitIndex') && features.has('lastIndex');
+  const nonRowHeight = NON_ROW_HEIGHT[features.has('messages') ? 'withMessages' : 'plain'];
+  const rowHeight = isNarrow ? 0 : Math.floor((PANEL_TO_WINDOW_RATIO * windowHeight - nonRowHeight) / names.length);
+  const hasIndexColumns = features.has('commitIndex') && features.has('lastIndex');
   return {
     rowHeight: Math.max(ROW_HEIGHT.min, Math.min(ROW_HEIGHT.max, rowHeight)),
     names,
     nameWidth,
-    serverPaneWidth: SERVER_PANE_WIDTH[hasProgress ? 'withProgress' : 'plain'],
+    serverPaneWidth: SERVER_PANE_WIDTH[hasIndexColumns ? 'withProgress' : 'plain'],
     entryCount: Math.max(1, Math.floor(ENTRIES_WIDTH[screen] / cellWidth + ROUNDING_TOLERANCE)),
   };
 }
@@ -66,8 +65,8 @@ export function panelLayout(
 /** Long host names often differ in only one place, so the end that all of them share is left out first. */
 function shortenNames(labels: readonly string[], maxLength: number): readonly string[] {
   const [first = ''] = labels;
-  let sharedEnd = labels.length > 1 ? first : '';
-  while (!labels.every((label) => label.endsWith(sharedEnd))) sharedEnd = sharedEnd.slice(1);
-  const isCut = sharedEnd.length > 1 && labels.some((label) => label.length > maxLength);
-  return labels.map((label) => elide(isCut ? `${label.slice(0, -sharedEnd.length)}…` : label, maxLength));
+  let commonSuffix = labels.length > 1 ? first : '';
+  while (!labels.every((label) => label.endsWith(commonSuffix))) commonSuffix = commonSuffix.slice(1);
+  const dropsSuffix = commonSuffix.length > 1 && labels.some((label) => label.length > maxLength);
+  return labels.map((label) => elide(dropsSuffix ? `${label.slice(0, -commonSuffix.length)}…` : label, maxLength));
 }

@@ -78,28 +78,28 @@ export const rowY = (row: number, rowHeight: number): number => (row + 0.5) * ro
 export const markY = ({ kind, row }: EventMark, rowHeight: number): number =>
   kind === 'network' ? NETWORK_MARK_Y : rowY(row, rowHeight);
 
-/** Returns the observations that a finding mentions. */
+/** Returns the events that a finding mentions. An event's `observation` is its position in the run. */
 export const citedObservations = (finding: Finding | null): number[] =>
   [...(finding?.evidence ?? []), ...(finding?.cause?.evidence ?? [])].map(({ observation }) => observation);
 
 export function layOutPlot(timeline: RunTimeline | null, frame: PlotFrame): PlotLayout {
   const { axis, scale, width, rowHeight, rowCount, finding, selected } = frame;
   // The selected event's symbol replaces those that it overlaps, unless it is only a dot.
-  const preferred = markHalfWidth(selected) >= MARK_RADIUS ? [selected] : [];
-  const otherMarks = (timeline?.marks ?? []).filter(({ observation }) => observation !== preferred[0]?.observation);
-  const marks = [...preferred, ...otherMarks].map((mark): PlacedMark => {
+  const priorityMarks = markHalfWidth(selected) >= MARK_RADIUS ? [selected] : [];
+  const otherMarks = (timeline?.marks ?? []).filter(({ observation }) => observation !== priorityMarks[0]?.observation);
+  const marks = [...priorityMarks, ...otherMarks].map((mark): PlacedMark => {
     const x = scale.xOf(positionOfMark(mark, axis));
     const halfWidth = markHalfWidth(mark) - SYMBOL_OVERLAP;
     return { mark, x, y: markY(mark, rowHeight), left: x - halfWidth, right: x + halfWidth };
   });
   /** Moves a symbol at the edge into the plot, because a clipped number would read as a different number. */
-  function keepWhole(placed: PlacedMark): PlacedMark {
+  function shiftIntoPlot(placed: PlacedMark): PlacedMark {
     const { x, left, right } = placed;
     const shift = Math.max(0, SYMBOL_OVERLAP - left) + Math.min(0, width - SYMBOL_OVERLAP - right);
     return { ...placed, x: x + shift, left: left + shift, right: right + shift };
   }
   const symbols = groups(
-    marks.filter(({ x, left }) => left < x && x >= 0 && x <= width).map(keepWhole),
+    marks.filter(({ x, left }) => left < x && x >= 0 && x <= width).map(shiftIntoPlot),
     ({ y }) => y,
   ).flatMap(([, rowMarks]) => dropOverlappingSpans(rowMarks));
   const termBullets = (timeline?.rows ?? []).flatMap((periods, row) =>
@@ -134,7 +134,7 @@ export function layOutPlot(timeline: RunTimeline | null, frame: PlotFrame): Plot
 }
 
 function placeTicks({ axis, viewport, scale, width }: PlotFrame): PlotLayout['ticks'] {
-  // Events are numbered from 1, so round numbers are one position to the left.
+  // On the 'order' axis, positions start at 0 but events are numbered from 1.
   const offset = axis === 'order' ? 1 : 0;
   const shifted = { ...viewport, from: viewport.from + offset };
   const ticks =

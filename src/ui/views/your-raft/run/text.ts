@@ -72,8 +72,8 @@ export const runText = {
   laterEntries: 'Later entries',
   snapshot: 'snapshot',
   snapshotThrough: (index: number) => `Snapshot through index ${index}`,
-  entry: (term: number, command: string | null, isFilled: boolean, isApplied: boolean) =>
-    `Term ${term}${command ? `, command ${command}` : ''}${isFilled ? ', at or below commitIndex' : ''}${isApplied ? ', at or below the last applied index' : ''}`,
+  entry: (term: number, command: string | null, isCommitted: boolean, isApplied: boolean) =>
+    `Term ${term}${command ? `, command ${command}` : ''}${isCommitted ? ', at or below commitIndex' : ''}${isApplied ? ', at or below the last applied index' : ''}`,
   unknown: 'unknown',
   notLogged: 'not logged yet',
   logEnd: (lastIndex: number) => (lastIndex === 0 ? 'empty' : `ends at ${lastIndex}`),

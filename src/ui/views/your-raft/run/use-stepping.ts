@@ -2,8 +2,7 @@ import { type KeyboardEvent, useEffect, useState } from 'react';
 import type { RpcDetail, RunMoment } from '../../../../workers/log-viewer/queries/types.ts';
 import { useYourRaft, yourRaftActions } from '../../../store/your-raft/index.ts';
 
-/** During playback, each event stays selected for this many milliseconds. */
-const STEP_DURATION = 700;
+const PLAYBACK_MS_PER_EVENT = 700;
 
 export interface Stepping {
   readonly isPlaying: boolean;
@@ -20,7 +19,7 @@ export interface Stepping {
   readonly onKeyDown: (event: KeyboardEvent) => void;
 }
 
-/** Moves the selection through a run of `count` observations. */
+/** Moves the selection through a run of `count` observations, which are the events read from the log's lines. */
 export function useStepping(count: number, moment: RunMoment): Stepping {
   const selected = useYourRaft((state) => state.selectedObservation);
   const [skipsRoutine, setSkipsRoutine] = useState(false);
@@ -29,12 +28,12 @@ export function useStepping(count: number, moment: RunMoment): Stepping {
   const rpc = moment.rpcs.find(({ id }) => id === chosenRpcId) ?? moment.rpcs[0];
   const previous = skipsRoutine ? moment.previousKeyEvent : selected > 0 ? selected - 1 : null;
   const next = skipsRoutine ? moment.nextKeyEvent : selected < count - 1 ? selected + 1 : null;
-  const isCurrent = moment.mark.observation === selected;
-  if (isPlaying && isCurrent && next === null) setIsPlaying(false);
+  const isMomentLoaded = moment.mark.observation === selected;
+  if (isPlaying && isMomentLoaded && next === null) setIsPlaying(false);
 
   useEffect(() => {
-    if (!isPlaying || !isCurrent || next === null) return undefined;
-    const timer = setTimeout(() => yourRaftActions.selectObservation(next), STEP_DURATION);
+    if (!isPlaying || !isMomentLoaded || next === null) return undefined;
+    const timer = setTimeout(() => yourRaftActions.selectObservation(next), PLAYBACK_MS_PER_EVENT);
     // Selecting a line anywhere else on the page, or opening the file, pauses playback.
     const unsubscribe = useYourRaft.subscribe(({ selectedObservation }) => {
       if (selectedObservation !== next) setIsPlaying(false);
@@ -43,7 +42,7 @@ export function useStepping(count: number, moment: RunMoment): Stepping {
       clearTimeout(timer);
       unsubscribe();
     };
-  }, [isPlaying, isCurrent, next]);
+  }, [isPlaying, isMomentLoaded, next]);
 
   function select(observation: number | null, rpcId?: number): void {
     setIsPlaying(false);

@@ -10,15 +10,15 @@ import {
 } from '../../../geometry/observed-run/viewport.ts';
 import { useIsNarrowWindow } from '../../../hooks/use-screen.ts';
 
-/** The shortest visible range: in milliseconds, or in events. */
+/** The shortest visible range: milliseconds on the 'time' axis, and events on the evenly spaced 'order' axis. */
 const MIN_SPAN: Readonly<Record<RunAxis, number>> = { time: 5, order: 4 };
 /** A run with messages opens with at least this many events in view, which leaves the arrows distinct. */
-const EVENTS_WITH_MESSAGES = { wide: 80, narrow: 30 };
+const MIN_VISIBLE_EVENTS_WITH_MESSAGES = { wide: 80, narrow: 30 };
 
 /** A run with fewer events is legible as a whole. */
 const MIN_EVENTS_TO_ZOOM = 200;
 /** A failed run ends right after its violation, so the time axis continues a little to leave room for the labels. */
-const END_MARGIN = 0.07;
+const END_MARGIN_FRACTION = 0.07;
 const NO_BOUNDS: readonly EventMark[] = [];
 
 export const positionOfMark = ({ time, observation }: EventMark, axis: RunAxis): number =>
@@ -45,16 +45,17 @@ export function useViewport(
   { mark: selected, messageSpan }: RunMoment,
   findingBounds: readonly EventMark[] = NO_BOUNDS,
 ): ViewportControl {
-  const eventsInView = Math.max(messageSpan, EVENTS_WITH_MESSAGES[useIsNarrowWindow() ? 'narrow' : 'wide']);
+  const eventsInView = Math.max(messageSpan, MIN_VISIBLE_EVENTS_WITH_MESSAGES[useIsNarrowWindow() ? 'narrow' : 'wide']);
   function limitsOf(axis: RunAxis): ViewportLimits {
     // A single event still needs an axis with a length.
-    const extent = axis === 'time' ? duration * (1 + END_MARGIN) : Math.max(0.5, count - 1);
+    const extent = axis === 'time' ? duration * (1 + END_MARGIN_FRACTION) : Math.max(0.5, count - 1);
     return { extent, minSpan: Math.min(extent, MIN_SPAN[axis]) };
   }
   function initialState(axis: RunAxis) {
-    const share = features.has('messages') ? eventsInView / count : 1;
-    const viewport = viewportAround(positionOfMark(selected, axis), share * limitsOf(axis).extent, limitsOf(axis));
-    return { axis, viewport, revealed: selected.observation };
+    const visibleFraction = features.has('messages') ? eventsInView / count : 1;
+    const span = visibleFraction * limitsOf(axis).extent;
+    const viewport = viewportAround(positionOfMark(selected, axis), span, limitsOf(axis));
+    return { axis, viewport, lastRevealedEvent: selected.observation };
   }
   // On a time axis, the messages of an election would be too close together to follow.
   const [state, setState] = useState(() => initialState(duration > 0 && !features.has('messages') ? 'time' : 'order'));
@@ -62,9 +63,9 @@ export function useViewport(
   const limits = limitsOf(axis);
   const position = positionOfMark(selected, axis);
   const isSelectionVisible = isInViewport(viewport, position);
-  if (state.revealed !== selected.observation) {
-    const revealing = isSelectionVisible ? viewport : viewportAround(position, viewport.span, limits);
-    setState({ axis, viewport: revealing, revealed: selected.observation });
+  if (state.lastRevealedEvent !== selected.observation) {
+    const viewportWithSelection = isSelectionVisible ? viewport : viewportAround(position, viewport.span, limits);
+    setState({ axis, viewport: viewportWithSelection, lastRevealedEvent: selected.observation });
   }
   const [framedBounds, setFramedBounds] = useState(NO_BOUNDS);
   if (framedBounds !== findingBounds) {

@@ -42,11 +42,12 @@ function ReadingProgress({ progress }: { readonly progress: number }): ReactNode
   const fileNames = useYourRaft((state) => state.fileNames);
   const cancelButton = useRef<HTMLButtonElement>(null);
   useEffect(() => cancelButton.current!.focus(), []);
-  const title = `${progress < 1 ? 'Reading' : 'Checking'} ${filesLabel(fileNames)}…`;
+  const isReading = progress < 1;
+  const title = `${isReading ? 'Reading' : 'Checking'} ${filesLabel(fileNames)}…`;
   return (
     <>
       <h2>{title}</h2>
-      <progress aria-label={title} value={progress < 1 ? progress : undefined} />
+      <progress aria-label={title} value={isReading ? progress : undefined} />
       <div className={styles.buttons}>
         <Button ref={cancelButton} aria-description={title} onClick={closeLog}>
           Cancel

@@ -11,7 +11,7 @@ import styles from './StateLineGuide.module.css';
 
 const TABS = STATE_LINE_SNIPPETS.map(({ language, label }) => ({ id: language, label }));
 
-/** Shows what a state line looks like, and the code that prints one in each language. */
+/** Shows a state line, which a user's Raft prints on each state change, and the code for it in each language. */
 export function StateLineGuide(): ReactNode {
   const id = useId();
   const [language, setLanguage] = useState<SnippetLanguage>('go');

@@ -70,8 +70,7 @@ export function RpcDetails({ moment: { mark, rpcs, omittedMessages }, rpc, onSel
   );
 }
 
-/** The most characters that a field's name and value can have to fit in one column. */
-const MAX_SHORT_FIELD_LENGTH = 19;
+const MAX_CHARACTERS_IN_ONE_COLUMN = 19;
 
 const fieldRows = ({ fields }: MessageDetail): ReactNode =>
   fields.map(([name, value], i) => (
@@ -79,7 +78,7 @@ const fieldRows = ({ fields }: MessageDetail): ReactNode =>
       key={i}
       name={name}
       isVariable
-      className={name.length + value.length > MAX_SHORT_FIELD_LENGTH ? styles.longField : undefined}
+      className={name.length + value.length > MAX_CHARACTERS_IN_ONE_COLUMN ? styles.longField : undefined}
     >
       {isTermField(name) && /^\d{1,6}$/.test(value) ? (
         <TermValue term={Number(value)} />
