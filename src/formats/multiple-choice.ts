@@ -17,7 +17,7 @@ export interface AnswerOption {
   /** For a wrong option: what a reader who chooses it believes. */
   readonly misconception?: string;
   /** For a wrong option: the label of the scenario step that disproves it. */
-  readonly proofMarker?: string;
+  readonly answerEvidenceMarker?: string;
 }
 
 export interface WrongAnswerFeedback {
@@ -26,7 +26,7 @@ export interface WrongAnswerFeedback {
   /** Why the belief is false. */
   readonly because: string;
   /** The label of the scenario step that disproves it. Defaults to the step that decides the question. */
-  readonly proofMarker?: string;
+  readonly answerEvidenceMarker?: string;
 }
 
 export interface AnswerGrade {
@@ -41,11 +41,13 @@ export function gradeOption({
   right = false,
   misconception = '',
   because = '',
-  proofMarker,
+  answerEvidenceMarker,
 }: AnswerOption): AnswerGrade {
   return {
     isCorrect: right,
-    wrongAnswerFeedback: right ? null : { misconception, because, ...(proofMarker !== undefined && { proofMarker }) },
+    wrongAnswerFeedback: right
+      ? null
+      : { misconception, because, ...(answerEvidenceMarker !== undefined && { answerEvidenceMarker }) },
   };
 }
 

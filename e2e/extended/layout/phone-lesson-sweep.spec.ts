@@ -53,7 +53,7 @@ async function sweepLesson(page: Page, { id, title, steps }: Lesson): Promise<st
     await check(question ? 'asking' : task ? 'doingTask' : 'reading', question?.text);
     if (question?.observationQuestion) {
       await submitWrongAnswer(page, question.prompt);
-      await check('observing', question.observationQuestion.text);
+      await check('askingWhatHappened', question.observationQuestion.text);
     }
     if (i > 0) await page.keyboard.press('Backspace');
   }
@@ -91,7 +91,9 @@ async function submitWrongAnswer(page: Page, prompt: AnswerPrompt): Promise<void
   await page.keyboard.press('Enter');
   // Skip the animation once it has started.
   await page.waitForFunction(
-    () => document.getElementById('play')?.textContent === 'Pause' || document.querySelector('[data-lesson=observing]'),
+    () =>
+      document.getElementById('play')?.textContent === 'Pause' ||
+      document.querySelector('[data-lesson=askingWhatHappened]'),
   );
   await page.keyboard.press('End');
 }
@@ -136,7 +138,7 @@ async function inspectStep({ step, phase }: Position): Promise<{ outOfView: stri
         box.left >= left - 1 && box.right <= right + 1 && box.top >= top - 1 && box.bottom <= bottom + 1,
     );
   }
-  const hasOptions = phase === 'asking' || phase === 'observing';
+  const hasOptions = phase === 'asking' || phase === 'askingWhatHappened';
   const required = [
     { name: 'the picture', elements: all(pictureSelector), minCount: 1 },
     { name: 'the question', elements: all('[data-prompt] h3'), minCount: phase === 'reading' ? 0 : 1 },

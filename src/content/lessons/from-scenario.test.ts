@@ -120,6 +120,6 @@ test('the timeline of a stale read begins before the write that the read missed'
   const { steps } = loadAsLesson('stale-read').lesson;
   const write = steps.findIndex(({ text }) => text.startsWith('C2 writes x=2'));
   const beforeWrite = steps[write - 1]!.startMarker;
-  expect(steps[write]!.question!.answerSlide!.pictureStartMarker).toBe(beforeWrite);
-  expect(steps[write + 1]!.slide!.pictureStartMarker).toBe(beforeWrite);
+  expect(steps[write]!.question!.answerSlide!.showEventsSinceMarker).toBe(beforeWrite);
+  expect(steps[write + 1]!.slide!.showEventsSinceMarker).toBe(beforeWrite);
 });

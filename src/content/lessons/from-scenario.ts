@@ -80,7 +80,7 @@ export function lessonFromScenario(
     if (repeatsAnswer(i, previousShownStep) && !skippedSteps.includes(stepMarker(previousShownStep!))) return [];
     const lessonStep = toLessonStep(step, i, {
       ...slide,
-      pictureStartMarker: findPictureStartMarker(slide.focus, shownSteps.slice(0, position)),
+      showEventsSinceMarker: findFirstMarkerToShow(slide.focus, shownSteps.slice(0, position)),
     });
     if (step.question === null) return [lessonStep];
     const question = toLessonQuestion(step.question, findDecidingMarker(i, playedStory));
@@ -93,7 +93,7 @@ export function lessonFromScenario(
       headline: replacesDecidingSlide ? decidingSlide.headline : headlineOfAnswer(step.question),
       caption: question.because,
       focus,
-      pictureStartMarker: findPictureStartMarker(focus, shownSteps.slice(0, position + 1)),
+      showEventsSinceMarker: findFirstMarkerToShow(focus, shownSteps.slice(0, position + 1)),
     };
     const speakerNotes = replacesDecidingSlide ? story[decidingStep]!.note : '';
     return [{ ...lessonStep, speakerNotes, question: { ...question, answerSlide } }];
@@ -124,7 +124,7 @@ function headlineOfAnswer(question: MultipleChoiceQuestion): string {
  * Returns the marker where a picture begins, which is normally the previous step. A timeline of client operations begins
  * one step earlier, because a read is fresh or stale only in comparison with the write before it.
  */
-function findPictureStartMarker({ views, clients, messages }: Focus, earlierSteps: readonly number[]): RunMarker {
+function findFirstMarkerToShow({ views, clients, messages }: Focus, earlierSteps: readonly number[]): RunMarker {
   const comparesOperations = views.join() === 'timeline' && clients !== undefined && messages === undefined;
   const step = earlierSteps.at(comparesOperations ? -2 : -1);
   return step === undefined ? 'start' : stepMarker(step);

@@ -103,8 +103,8 @@ describe.each(ALL_LESSONS.map((lesson) => [lesson.id, lesson] as const))('%s', (
       });
       const lastVisibleEvent = lastVisibleMarker === null ? Infinity : lessonRun.worldAt(lastVisibleMarker).events;
       for (const proof of [
-        question.proofMarker,
-        ...wrongFeedbackOf(question).map((feedback) => feedback.proofMarker),
+        question.answerEvidenceMarker,
+        ...wrongFeedbackOf(question).map((feedback) => feedback.answerEvidenceMarker),
       ]) {
         if (proof === undefined) continue;
         expect(

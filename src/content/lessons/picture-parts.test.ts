@@ -25,9 +25,9 @@ test('two runs are labeled with their titles, if the lesson gives them any', () 
 });
 
 test.each<[string, LessonPhase, string]>([
-  ['an-ordered-log/two-writes', 'observing', 'logs'],
+  ['an-ordered-log/two-writes', 'askingWhatHappened', 'logs'],
   ['deaf-leader/deaf', 'asking', 'logs'],
-  ['deaf-leader/deaf', 'watching', 'cluster'],
+  ['deaf-leader/deaf', 'playingOutcome', 'cluster'],
   ['deaf-leader/deaf', 'explaining', 'logs'],
   ['bug-of-2015/refused', 'reading', 'votes'],
   ['minority-partition/cut', 'reading', 'cluster'],

@@ -61,11 +61,11 @@ test('a wrong answer is explained only after the student has watched and answere
   expect(positionAfter(lesson, ARRIVED)).toMatchObject({ phase: 'asking' });
   expect(positionAfter(lesson, ARRIVED, CONTINUE)).toMatchObject({ step: 0, phase: 'asking' });
   expect(positionAfter(lesson, ARRIVED, SUBMIT_WRONG_ANSWER)).toMatchObject({
-    phase: 'watching',
+    phase: 'playingOutcome',
     answer: SUBMIT_WRONG_ANSWER.answer,
   });
-  expect(positionAfter(lesson, ARRIVED, SUBMIT_WRONG_ANSWER, CONTINUE)).toMatchObject({ phase: 'watching' });
-  expect(positionAfter(lesson, ARRIVED, SUBMIT_WRONG_ANSWER, ARRIVED)).toMatchObject({ phase: 'observing' });
+  expect(positionAfter(lesson, ARRIVED, SUBMIT_WRONG_ANSWER, CONTINUE)).toMatchObject({ phase: 'playingOutcome' });
+  expect(positionAfter(lesson, ARRIVED, SUBMIT_WRONG_ANSWER, ARRIVED)).toMatchObject({ phase: 'askingWhatHappened' });
   const correctObservationEvents = [ARRIVED, SUBMIT_WRONG_ANSWER, ARRIVED, answerObservation(1)];
   expect(positionAfter(lesson, ...correctObservationEvents)).toMatchObject({
     phase: 'explaining',
@@ -98,7 +98,7 @@ test('a wrong observation starts a replay, and a second one leads to the explana
     positionAfter(lesson, ARRIVED, SUBMIT_WRONG_ANSWER, ARRIVED, answerObservation(7)),
     'there is no such option',
   ).toMatchObject({
-    phase: 'observing',
+    phase: 'askingWhatHappened',
     observationAnswers: [],
   });
 });
@@ -108,7 +108,7 @@ test('a correct answer is explained immediately, but a class poll gets the obser
   const phaseAfter = (answer: LessonAnswer) =>
     positionAfter(lesson, ARRIVED, { kind: 'submitAnswer', answer }, ARRIVED).phase;
   expect(phaseAfter({ kind: 'server', servers: [2] })).toBe('explaining');
-  expect(phaseAfter({ kind: 'classPoll', voteCounts: [1, 9] })).toBe('observing');
+  expect(phaseAfter({ kind: 'classPoll', voteCounts: [1, 9] })).toBe('askingWhatHappened');
 });
 
 test('slides skip the observation question', () => {
@@ -173,7 +173,7 @@ test('playback is limited to the next question, and answering extends the limit 
   expect(targetAt(0, 'movingToStep').lastVisibleMarker).toBe('b');
   expect(targetAt(0, 'reading').lastVisibleMarker).toBe('b');
   expect(targetAt(1, 'asking').lastVisibleMarker).toBe('b');
-  expect(targetAt(1, 'watching')).toMatchObject({
+  expect(targetAt(1, 'playingOutcome')).toMatchObject({
     fromMarker: 'b',
     toMarker: 'decided',
     mode: 'playAndLinger',
@@ -185,7 +185,7 @@ test('playback is limited to the next question, and answering extends the limit 
     mode: 'slowReplay',
     lastVisibleMarker: 'decided',
   });
-  expect(targetAt(1, 'observing')).toMatchObject({ toMarker: null, lastVisibleMarker: 'decided' });
+  expect(targetAt(1, 'askingWhatHappened')).toMatchObject({ toMarker: null, lastVisibleMarker: 'decided' });
   expect(targetAt(1, 'explaining')).toMatchObject({ toMarker: 'decided', lastVisibleMarker: null });
   expect(playbackTargetFor(lesson, startLesson(lesson, 2)), 'starts at the deciding event').toMatchObject({
     toMarker: 'decided',

@@ -11,9 +11,9 @@ export type LessonPhase =
   | 'doingTask'
   | 'asking'
   /** The answer was submitted, and the run is playing to the deciding event. */
-  | 'watching'
+  | 'playingOutcome'
   /** After a wrong answer or a class poll, the lesson asks what the student saw. */
-  | 'observing'
+  | 'askingWhatHappened'
   /** The observation was wrong, so the same events are replayed slowly. */
   | 'replaying'
   | 'explaining'
@@ -82,7 +82,7 @@ export function reduceLesson(lesson: Lesson, position: LessonPosition, event: Le
       return continueLesson(lesson, position);
     case 'submitAnswer':
       if (position.phase !== 'asking') return position;
-      return { ...position, phase: step.question?.isUngraded ? 'ended' : 'watching', answer: event.answer };
+      return { ...position, phase: step.question?.isUngraded ? 'ended' : 'playingOutcome', answer: event.answer };
     case 'answerObservation':
       return answerObservation(step, position, event.option);
     case 'taskDone':
@@ -101,14 +101,14 @@ function phaseAfterArriving(
   switch (phase) {
     case 'movingToStep':
       return question !== undefined ? 'asking' : task !== undefined ? 'doingTask' : 'reading';
-    case 'watching':
+    case 'playingOutcome':
       // A student who was right has seen the expected outcome. A class poll has no grade, because some students were
       // wrong.
       return skipsObservation || question!.observationQuestion === null || gradeAnswer(step, answer)?.isCorrect
         ? 'explaining'
-        : 'observing';
+        : 'askingWhatHappened';
     case 'replaying':
-      return 'observing';
+      return 'askingWhatHappened';
     default:
       return phase;
   }
@@ -123,7 +123,7 @@ function continueLesson({ steps }: Lesson, position: LessonPosition): LessonPosi
 /** A wrong observation starts a replay, except for the last allowed one, so that no student gets stuck. */
 function answerObservation({ question }: LessonStep, position: LessonPosition, option: number): LessonPosition {
   const chosenOption = question?.observationQuestion?.answers[option];
-  if (position.phase !== 'observing' || chosenOption === undefined) return position;
+  if (position.phase !== 'askingWhatHappened' || chosenOption === undefined) return position;
   const observationAnswers = [...position.observationAnswers, option];
   return {
     ...position,
@@ -163,16 +163,16 @@ export function playbackTargetFor(lesson: Lesson, position: LessonPosition): Pla
         lastVisibleMarker: playbackLimit(lesson, step),
       };
     }
-    case 'watching':
+    case 'playingOutcome':
     case 'replaying':
       return {
         runName,
         toMarker: question!.playUntilMarker,
-        mode: phase === 'watching' ? 'playAndLinger' : 'slowReplay',
+        mode: phase === 'playingOutcome' ? 'playAndLinger' : 'slowReplay',
         fromMarker: stepStart,
         lastVisibleMarker: question!.playUntilMarker,
       };
-    case 'observing':
+    case 'askingWhatHappened':
       return { runName, toMarker: null, mode: 'jump', fromMarker: null, lastVisibleMarker: question!.playUntilMarker };
     case 'reading':
     case 'doingTask':

@@ -18,7 +18,7 @@ export interface Slide {
   /** The moment that the picture shows. */
   readonly marker: RunMarker;
   /** The picture shows the messages and the timeline from this moment on. */
-  readonly pictureStartMarker: RunMarker;
+  readonly showEventsSinceMarker: RunMarker;
   readonly comparison?: SlideComparison;
 }
 
@@ -54,12 +54,12 @@ function slidesOfStep(lesson: Lesson, step: number): readonly Slide[] {
     runName,
     runNotice: step === 0 || continuesRun ? '' : describeRunSwitch(lesson, step),
     marker,
-    pictureStartMarker: continuesRun ? markerOfStep(lesson, step - 1) : 'start',
+    showEventsSinceMarker: continuesRun ? markerOfStep(lesson, step - 1) : 'start',
     ...content,
   };
   if (question === null || question.isUngraded) return [slide];
   const { playUntilMarker, because, answerSlide } = question;
-  const pictureStartMarker = content?.pictureStartMarker ?? marker;
+  const showEventsSinceMarker = content?.showEventsSinceMarker ?? marker;
   return [
     slide,
     {
@@ -68,7 +68,7 @@ function slidesOfStep(lesson: Lesson, step: number): readonly Slide[] {
       runNotice: '',
       caption: because,
       marker: playUntilMarker,
-      pictureStartMarker,
+      showEventsSinceMarker,
       ...answerSlide,
     },
   ];

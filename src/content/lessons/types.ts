@@ -113,7 +113,7 @@ export interface SlideContent {
    * The picture shows the messages and the timeline from this marker on. The default is the start of the previous step,
    * or of the run. On an answer slide, it is the moment of the question.
    */
-  readonly pictureStartMarker?: RunMarker;
+  readonly showEventsSinceMarker?: RunMarker;
   /** The concepts that the headline and the caption define. A plan must show this slide before any other that uses them. */
   readonly introduces?: readonly Concept[];
   /** Splits the picture. The step's run and `caption` are on the left, so that run must be the one without the feature. */
@@ -129,7 +129,7 @@ export type SlideComparison = { readonly caption: string } &
     | {
         readonly run: string;
         readonly marker: RunMarker;
-        readonly pictureStartMarker?: RunMarker;
+        readonly showEventsSinceMarker?: RunMarker;
         readonly names?: readonly [string, string];
       }
   );
@@ -154,7 +154,7 @@ export interface LessonQuestion {
   /** The slide that reveals the answer. By default, it keeps the focus of the question's slide. */
   readonly answerSlide?: Omit<SlideContent, 'focus'> & Partial<SlideContent>;
   /** The event that the student can revisit as evidence for the correct answer. The default is `playUntilMarker`. */
-  readonly proofMarker?: RunMarker;
+  readonly answerEvidenceMarker?: RunMarker;
 }
 
 /** How the student answers a question. Where possible, the student clicks in the visualization. */

@@ -60,7 +60,7 @@ async function lessonOfScenario(
   const end: PicturedMoment = {
     source,
     marker: 'end',
-    pictureStartMarker: 'end',
+    showEventsSinceMarker: 'end',
     focus: { views: ['cluster', 'logs'] },
   };
   return (
@@ -94,7 +94,7 @@ async function lessonOfRun(
 }
 
 function oneStepLesson(title: string, picture: PicturedMoment, question?: MultipleChoiceQuestion): Lesson {
-  const { source, marker, pictureStartMarker, focus } = picture;
+  const { source, marker, showEventsSinceMarker, focus } = picture;
   return {
     id: 'plan-item',
     topic: 'first-steps',
@@ -109,7 +109,7 @@ function oneStepLesson(title: string, picture: PicturedMoment, question?: Multip
       {
         id: stepMarker(0),
         text: '',
-        slide: { headline: question?.text ?? title, caption: '', focus, pictureStartMarker },
+        slide: { headline: question?.text ?? title, caption: '', focus, showEventsSinceMarker },
         startMarker: marker,
         jumpsToStartMarker: true,
         ...(question && { question: questionAt(marker, question) }),

@@ -21,7 +21,7 @@ export type ScenarioPlayer = (
 export interface PicturedMoment {
   readonly source: Lesson['runs'][string];
   readonly marker: RunMarker;
-  readonly pictureStartMarker: RunMarker;
+  readonly showEventsSinceMarker: RunMarker;
   readonly focus: Focus;
 }
 
@@ -69,7 +69,7 @@ function momentOfRun(source: InlineLessonRun): PicturedMoment {
     views: hasEntries ? ['cluster', 'logs'] : ['cluster'],
     messages: clock === 'manual' ? [] : [{ only: 'inFlight' }],
   };
-  return { source, marker: PICTURE_MARKER, pictureStartMarker: PICTURE_MARKER, focus };
+  return { source, marker: PICTURE_MARKER, showEventsSinceMarker: PICTURE_MARKER, focus };
 }
 
 /**
@@ -100,7 +100,7 @@ function momentOfLessonStep(id: string, stepId: string): PicturedMoment | Proble
   const lesson = LESSONS.find((candidate) => candidate.id === id);
   if (lesson === undefined) return { problem: planContentText.unknown('lesson', id) };
   const slides = slidesOf(lesson);
-  const { runName, marker, pictureStartMarker, focus } =
+  const { runName, marker, showEventsSinceMarker, focus } =
     slides.find(({ step }) => lesson.steps[step]!.id === stepId) ?? slides[0]!;
-  return { source: lesson.runs[runName]!, marker, pictureStartMarker, focus };
+  return { source: lesson.runs[runName]!, marker, showEventsSinceMarker, focus };
 }

@@ -36,8 +36,17 @@ test('the core course has at most 14 lessons, takes at most 90 minutes and has n
 
 test('skipping a step changes no other slide', () => {
   const picturesOf = (lesson: Lesson) =>
-    slidesOf(lesson).map(({ step, kind, headline, runName, marker, pictureStartMarker, focus, comparison }) =>
-      JSON.stringify([lesson.steps[step]!.id, kind, headline, runName, marker, pictureStartMarker, focus, comparison]),
+    slidesOf(lesson).map(({ step, kind, headline, runName, marker, showEventsSinceMarker, focus, comparison }) =>
+      JSON.stringify([
+        lesson.steps[step]!.id,
+        kind,
+        headline,
+        runName,
+        marker,
+        showEventsSinceMarker,
+        focus,
+        comparison,
+      ]),
     );
   for (const lesson of LESSONS) {
     const pictures = new Set(picturesOf(lesson));

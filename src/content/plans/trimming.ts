@@ -31,13 +31,13 @@ export function trimLesson(lesson: Lesson, skippedSteps: readonly string[]): Les
 function withoutPreviousStep(lesson: Lesson, i: number): LessonStep {
   const step = lesson.steps[i]!;
   const [slide, answer] = slidesOf(lesson).filter((candidate) => candidate.step === i);
-  const { headline, caption, focus, pictureStartMarker, marker } = slide!;
+  const { headline, caption, focus, showEventsSinceMarker, marker } = slide!;
   return {
     ...step,
     run: runNameOfStep(lesson, i),
     startMarker: marker,
     jumpsToStartMarker: true,
-    slide: { ...step.slide, headline, caption, focus, pictureStartMarker },
+    slide: { ...step.slide, headline, caption, focus, showEventsSinceMarker },
     ...(step.question &&
       answer && {
         question: {
@@ -46,7 +46,7 @@ function withoutPreviousStep(lesson: Lesson, i: number): LessonStep {
             ...step.question.answerSlide,
             headline: answer.headline,
             caption: answer.caption,
-            pictureStartMarker: answer.pictureStartMarker,
+            showEventsSinceMarker: answer.showEventsSinceMarker,
           },
         },
       }),

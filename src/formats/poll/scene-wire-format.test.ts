@@ -8,6 +8,8 @@ test('a scene has its released names on the wire', () => {
     options: [{ text: 'S1' }],
     scene: {
       messages: [{ kind: 'appendEntriesSuccess' }],
+      reservedColorTerms: [1, 2],
+      comparison: { scene: { reservedColorTerms: [1] } },
       disabledRules: ['skipsCatchUp', 'commitsByCount'],
       network: { options: { configurationAtApply: true, preVote: false } },
     },
@@ -16,6 +18,8 @@ test('a scene has its released names on the wire', () => {
     options: [{ text: 'S1' }],
     scene: {
       messages: [{ kind: 'stored' }],
+      lastingTerms: [1, 2],
+      comparison: { scene: { lastingTerms: [1] } },
       disabledRules: ['addsBehind', 'commitsByCount'],
       network: { options: { membersAtApply: true, preVote: false } },
     },

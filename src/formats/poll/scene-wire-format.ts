@@ -16,6 +16,7 @@ const FORMER_KINDS = new Map<unknown, string>(Array.from(STANDARD_KINDS, ([forme
 export function toWireValue(key: string, value: unknown): unknown {
   if (KIND_FIELDS.has(key)) return FORMER_KINDS.get(value) ?? value;
   if (key === 'disabledRules') return (value as readonly DisabledRuleId[]).map(releasedRuleId);
+  if (key === 'scene' && isRecord(value)) return renameField(value, 'reservedColorTerms', 'lastingTerms');
   if (key === 'options' && isRecord(value))
     return Object.fromEntries(Object.entries(value).map(([id, isOn]) => [formerName(id) ?? id, isOn]));
   // JSON has no Infinity, which a scene uses for a period that has not ended.
@@ -27,9 +28,14 @@ export function fromWireValue(key: string, value: unknown): unknown {
   if (KIND_FIELDS.has(key)) return STANDARD_KINDS.get(value) ?? value;
   if (key === 'disabledRules' && Array.isArray(value)) return value.map(standardName);
   if (!isRecord(value)) return value;
+  if (key === 'scene') return renameField(value, 'lastingTerms', 'reservedColorTerms');
   if (key === 'options') return withStandardKeys(value);
   if ('nonFinite' in value) return Number(value['nonFinite']);
   return 'what' in value ? { ...addedOutcomeFields(value), ...value } : value;
+}
+
+function renameField(record: object, from: string, to: string): object {
+  return Object.fromEntries(Object.entries(record).map(([field, value]) => [field === from ? to : field, value]));
 }
 
 /** Derives the fields of an event outcome that the first release doesn't send, from the rule and its facts. */

@@ -67,14 +67,14 @@ function nextPosition(
   const { observationAnswers } = position;
   switch (position.phase) {
     case 'movingToStep':
-    case 'watching':
+    case 'playingOutcome':
     case 'replaying':
       return reduceLesson(lesson, position, { kind: 'playbackArrived' });
     case 'doingTask':
       return reduceLesson(lesson, position, { kind: 'taskDone' });
     case 'asking':
       return reduceLesson(lesson, position, { kind: 'submitAnswer', answer: student.answer(question!, clusterSize) });
-    case 'observing':
+    case 'askingWhatHappened':
       return reduceLesson(lesson, position, {
         kind: 'answerObservation',
         option: student.answerObservation(question!, observationAnswers.length),

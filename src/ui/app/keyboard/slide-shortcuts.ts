@@ -18,7 +18,7 @@ export const slideSpaceShortcut: Shortcut = {
   group: 'presentation',
   action: 'pauseOrNextSlide',
   run: ({ state: { lesson } }) => {
-    const isAnimating = lesson?.position.phase === 'movingToStep' || lesson?.position.phase === 'watching';
+    const isAnimating = lesson?.position.phase === 'movingToStep' || lesson?.position.phase === 'playingOutcome';
     if (isAnimating) actions.togglePlay();
     else actions.presentNext();
   },

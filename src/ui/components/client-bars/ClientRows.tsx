@@ -7,7 +7,7 @@ import type { OperationBar } from '../../../history/client-verdict.ts';
 import type { Micros } from '../../../sim/state/types.ts';
 import { actions, live, useStore } from '../../store/index.ts';
 import { useRovingGrid } from '../../hooks/use-roving-grid.ts';
-import { selectShowsVerdicts } from '../question/lesson-selectors.ts';
+import { selectShowsAnswerSpoilers } from '../question/lesson-selectors.ts';
 import { ClientShape } from '../../kit/glyphs/index.ts';
 import { SlidingStrip } from '../time-axis/SlidingStrip.tsx';
 import { useTranslateX } from '../time-axis/use-translate-x.ts';
@@ -62,7 +62,7 @@ export const ClientRows = memo(function ClientRows({
   const { bars, windowStart, currentTime, playing } = useClientBars(clients, getLeftEdgeTime, width / scale);
   // The operations whose results together violate linearizability.
   const conflictingOperations = useStore(selectConflictingOperations);
-  const showsVerdicts = useStore(selectShowsVerdicts);
+  const showsAnswerSpoilers = useStore(selectShowsAnswerSpoilers);
   const selectedClient = useStore(selectSelectedClient);
   const selectedEvent = useStore(({ selection }) => (selection.kind === 'event' ? selection.event : null));
   // The bars are dimmed while "View as" shows only what one server knows.
@@ -71,7 +71,7 @@ export const ClientRows = memo(function ClientRows({
   const barsByRow = useMemo(() => {
     const labeledBars = (bars ?? conflictingOperations.toSorted((a, b) => a.id - b.id)).map((bar) => {
       const conflictNumber = conflictingOperations.findIndex(({ id }) => id === bar.id) + 1;
-      const displayedBar = showsVerdicts && conflictNumber === 0 ? bar : withoutVerdict(bar);
+      const displayedBar = showsAnswerSpoilers && conflictNumber === 0 ? bar : withoutVerdict(bar);
       return { bar: displayedBar, labelVariants: barLabels(displayedBar), conflictNumber };
     });
     const layout = { originTime: windowStart, scale, rowHeight, width, now: currentTime, playing };
@@ -85,7 +85,18 @@ export const ClientRows = memo(function ClientRows({
         ),
       ),
     );
-  }, [bars, conflictingOperations, showsVerdicts, clients, windowStart, currentTime, playing, scale, rowHeight, width]);
+  }, [
+    bars,
+    conflictingOperations,
+    showsAnswerSpoilers,
+    clients,
+    windowStart,
+    currentTime,
+    playing,
+    scale,
+    rowHeight,
+    width,
+  ]);
 
   // During playback, the bars are clipped at the playhead, so a pending operation's bar appears to grow.
   const getLayerOffsets = useCallback(() => {

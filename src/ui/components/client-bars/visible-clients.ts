@@ -3,14 +3,14 @@ import { useEffect, useMemo } from 'react';
 import { chooseVisibleClients } from '../../geometry/timeline/client-bars.ts';
 import type { OperationBar } from '../../../history/client-verdict.ts';
 import { actions, type State, useStore, NO_EVENT } from '../../store/index.ts';
-import { selectShowsVerdicts } from '../question/lesson-selectors.ts';
+import { selectShowsAnswerSpoilers } from '../question/lesson-selectors.ts';
 
 const NO_BARS: readonly OperationBar[] = [];
 const NO_CLIENT = 0;
 
 /** Selects the operations that make the history non-linearizable. There are none while a lesson question is open. */
 export const selectConflictingOperations = (state: State): readonly OperationBar[] =>
-  state.clientVerdict.kind === 'notLinearizable' && selectShowsVerdicts(state)
+  state.clientVerdict.kind === 'notLinearizable' && selectShowsAnswerSpoilers(state)
     ? state.clientVerdict.conflict.operations
     : NO_BARS;
 

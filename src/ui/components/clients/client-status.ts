@@ -4,7 +4,7 @@ import type { LinearizabilityConflict } from '../../../history/client-verdict.ts
 import type { ClientStatus } from '../../../sim/index.ts';
 import type { ClientOperationState, State } from '../../store/index.ts';
 import { withoutDemoWrites } from '../../store/run/demo-run.ts';
-import { selectShowsVerdicts } from '../question/lesson-selectors.ts';
+import { selectShowsAnswerSpoilers } from '../question/lesson-selectors.ts';
 import { NO_SERVER } from '../../geometry/server-ids.ts';
 
 type OperationStatus = ClientStatus & Partial<Pick<ClientOperationState, 'result' | 'remark' | 'isOpeningSession'>>;
@@ -34,7 +34,7 @@ export const selectClientsAreNumbered = ({ network, clientVerdict }: State): boo
 
 /** Selects the first linearizability violation, or undefined if there is none or a lesson is hiding the answer. */
 export const selectLinearizabilityConflict = (state: State): LinearizabilityConflict | undefined =>
-  state.clientVerdict.kind === 'notLinearizable' && selectShowsVerdicts(state)
+  state.clientVerdict.kind === 'notLinearizable' && selectShowsAnswerSpoilers(state)
     ? state.clientVerdict.conflict
     : undefined;
 
@@ -67,7 +67,7 @@ export function wrongResponseLine(
  */
 export function selectClientName(state: State, id = 1): string {
   const operation =
-    state.viewpointServer === NO_SERVER && (selectClientsAreNumbered(state) || selectShowsVerdicts(state))
+    state.viewpointServer === NO_SERVER && (selectClientsAreNumbered(state) || selectShowsAnswerSpoilers(state))
       ? selectLatestOperation(state, id)
       : undefined;
   const name = describeClient(operation, selectClientsAreNumbered(state) ? `C${id}` : 'Client');

@@ -10,10 +10,10 @@ import type { PictureViewProps } from './types.ts';
 
 const INITIAL_BOX = { width: 1280, height: 440 };
 
-export type FittedPictureProps = FetchedScene & Pick<PictureViewProps, 'hidesVerdicts' | 'half'>;
+export type FittedPictureProps = FetchedScene & Pick<PictureViewProps, 'hidesAnswerSpoilers' | 'half'>;
 
 /** Fills its parent with a picture whose text stays readable. If the parent is too small for that, the picture scrolls. */
-export function FittedPicture({ scene, isOutdated, hidesVerdicts, half }: FittedPictureProps) {
+export function FittedPicture({ scene, isOutdated, hidesAnswerSpoilers, half }: FittedPictureProps) {
   const root = useRef<HTMLDivElement>(null);
   const hasTargets = useContext(TargetContext) !== null;
   const box = useSize(root, INITIAL_BOX);
@@ -34,7 +34,9 @@ export function FittedPicture({ scene, isOutdated, hidesVerdicts, half }: Fitted
       onKeyDown={hasTargets ? (event) => moveRovingFocus(event, '[role=button]', 'vertical') : undefined}
     >
       <div style={sizeOnScreen} data-picture="picture">
-        {scene && <Picture scene={scene} width={width} height={height} hidesVerdicts={hidesVerdicts} half={half} />}
+        {scene && (
+          <Picture scene={scene} width={width} height={height} hidesAnswerSpoilers={hidesAnswerSpoilers} half={half} />
+        )}
       </div>
     </div>
   );

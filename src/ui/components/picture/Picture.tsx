@@ -51,7 +51,7 @@ export function Picture(props: PictureViewProps) {
 const TIMELINE_SHARE = 0.37;
 const MAX_SHORT_HEIGHT = 560;
 
-function Views({ scene, width, height, hidesVerdicts }: PictureViewProps) {
+function Views({ scene, width, height, hidesAnswerSpoilers }: PictureViewProps) {
   const views = viewsOf(scene);
   const isStacked = stacksViews(width);
   const hasShortTimeline = isStacked && height <= MAX_SHORT_HEIGHT && views[1] === TimelinePicture;
@@ -62,8 +62,8 @@ function Views({ scene, width, height, hidesVerdicts }: PictureViewProps) {
     const view = scene.focus.views.find((name) => VIEWS[name] === View);
     return (
       <g key={i} transform={`translate(${isStacked ? `0 ${start * height}` : `${start * width} 0`})`}>
-        <ReservedColorTermsContext value={scene.lastingTerms}>
-          <View scene={view ? sceneForView(scene, view) : scene} {...box} hidesVerdicts={hidesVerdicts} />
+        <ReservedColorTermsContext value={scene.reservedColorTerms}>
+          <View scene={view ? sceneForView(scene, view) : scene} {...box} hidesAnswerSpoilers={hidesAnswerSpoilers} />
         </ReservedColorTermsContext>
       </g>
     );

@@ -32,13 +32,15 @@ test('repeated heartbeats add only one consistency check to a scene', async () =
 test('a timeline can be drawn after the tracks have dropped its time range', () => {
   const { history } = runSteps(MANUAL_CLUSTER, [{ do: 'elect', server: 'S1', via: ['S2'] }]);
   for (const { items } of history.timeline.tracks) items.length = 0;
-  expect(describePicture(buildScene(history, { focus: { views: ['timeline'] }, since: START }))).toContain('S1');
+  expect(describePicture(buildScene(history, { focus: { views: ['timeline'] }, showEventsSince: START }))).toContain(
+    'S1',
+  );
 });
 
 test('a compared branch reports how far it got before the time limit', { tags: ['slow'] }, () => {
   const { history } = runSteps({ servers: 5 }, [{ after: 300_000 }]);
   const branch = runSteps({ servers: 5 }, [{ after: 1 }]).history;
-  const second = followBranch({ history, since: START }, branch, () => true);
+  const second = followBranch({ history, showEventsSince: START }, branch, () => true);
   expect(outcomeOf(second).stoppedEarlyAt).toBeLessThan(history.world.now);
 });
 
@@ -47,7 +49,7 @@ test('a scene has the latest violation, however many came before it', () => {
   const [first] = toArray(history.world.violations);
   const items = [...Array.from({ length: 20 }, () => ({ ...first! })), { ...first!, check: 'logMatching' as const }];
   const world = { ...history.world, violations: { items, length: items.length } };
-  const { violations } = buildScene({ ...history, world }, { focus: { views: ['cluster'] }, since: START });
+  const { violations } = buildScene({ ...history, world }, { focus: { views: ['cluster'] }, showEventsSince: START });
   expect(violations.at(-1)!.check).toBe('logMatching');
   expect(violations.length).toBeLessThan(items.length);
 });
@@ -64,7 +66,7 @@ test('after a violation, a tally gives no count for an entry that may be in a sn
   const { violations } = unsafeHistory().world;
   const focus = { views: ['replicas'], entries: [{ index: 1 }] } as const;
   const text = describePicture(
-    buildScene({ ...history, world: { ...history.world, violations } }, { focus, since: START }),
+    buildScene({ ...history, world: { ...history.world, violations } }, { focus, showEventsSince: START }),
   );
   expect(text).toContain('S2: in a snapshot');
   expect(text).not.toContain('no majority');

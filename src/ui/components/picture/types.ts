@@ -14,7 +14,7 @@ export interface PictureViewProps {
   readonly width: number;
   readonly height: number;
   /** Set while a question is open. The view then omits conclusions, such as "no majority" or "stale". */
-  readonly hidesVerdicts: boolean;
+  readonly hidesAnswerSpoilers: boolean;
   /** Draws only this half of a split view, counted from 0. */
   readonly half?: number | undefined;
 }

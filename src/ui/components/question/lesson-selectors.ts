@@ -10,12 +10,16 @@ export const selectLessonPhase = (state: State) => state.lesson?.position.phase 
 export const currentLessonStep = ({ lesson, position }: OpenLesson): LessonStep => lesson.steps[position.step]!;
 
 /**
- * The phases between asking a question and explaining its answer. The student predicts ('asking'), watches the
- * outcome ('watching'), is asked what happened ('observing'), and may watch again ('replaying'). Views hide verdicts
- * during these phases, and while the run advances to a question.
+ * The phases between asking a question and explaining its answer. During these phases, and while the run advances to a
+ * question, views hide spoilers: anything that would give the answer away, such as the label "no majority".
  */
-const QUESTION_PHASES: ReadonlySet<LessonPhase> = new Set(['asking', 'watching', 'observing', 'replaying']);
-export const selectShowsVerdicts = ({ lesson }: State): boolean =>
+const QUESTION_PHASES: ReadonlySet<LessonPhase> = new Set([
+  'asking',
+  'playingOutcome',
+  'askingWhatHappened',
+  'replaying',
+]);
+export const selectShowsAnswerSpoilers = ({ lesson }: State): boolean =>
   lesson?.position.phase === 'movingToStep'
     ? currentLessonStep(lesson).question === undefined
     : !lesson || !QUESTION_PHASES.has(lesson.position.phase);
@@ -28,7 +32,7 @@ const HIGHLIGHT_PHASES: ReadonlySet<LessonPhase> = new Set([
   'reading',
   'doingTask',
   'asking',
-  'observing',
+  'askingWhatHappened',
   'explaining',
 ]);
 

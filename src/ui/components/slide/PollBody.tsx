@@ -45,7 +45,7 @@ export function PollBody({ slide, scene, choices, size, poll, optionControls, he
       {scene !== null && partCount > 0 && (
         <div className={styles.picture} style={{ width: pictureSize.width }}>
           <div style={{ flexBasis: pictureSize.height }}>
-            <Picture scene={scene} hidesVerdicts={!isRevealed} {...pictureSize} />
+            <Picture scene={scene} hidesAnswerSpoilers={!isRevealed} {...pictureSize} />
           </div>
           {isCaptionBelowPicture && <Paragraph runs={caption} />}
         </div>

@@ -64,7 +64,7 @@ export function SlideView({
   const lessonFooterHeight = useMemo(() => footerHeightOf(lesson, size), [lesson, size]);
   // A split view shares no positions with the other slides, and it needs all the height that it can get.
   const footerHeight = content.isSplit ? footer.height : Math.max(footer.height, lessonFooterHeight);
-  const hidesVerdicts = slide.kind === 'question';
+  const hidesAnswerSpoilers = slide.kind === 'question';
   const isComplete = scene !== null && !isBusy && !isApproaching;
   // Without a picture, the options fill the slide as they do in a poll. A footer would repeat a question in the headline.
   const isPoll =
@@ -82,9 +82,9 @@ export function SlideView({
         {...{ size, controls, status }}
         headline={isApproaching ? lesson.title : headline}
         runNotice={slide.runNotice}
-        warning={scene === null ? '' : warningOf(scene, hidesVerdicts)}
+        warning={scene === null ? '' : warningOf(scene, hidesAnswerSpoilers)}
         details={positionTexts(lesson, slide, !isApproaching && headline !== lesson.title)}
-        isViolation={scene !== null && !hidesVerdicts && violatedPropertyIn(scene) !== ''}
+        isViolation={scene !== null && !hidesAnswerSpoilers && violatedPropertyIn(scene) !== ''}
       />
       {pollHeadings ? (
         <PollBody {...{ slide, scene, choices, size, poll, optionControls }} headings={pollHeadings} />
@@ -94,7 +94,7 @@ export function SlideView({
             {children ??
               (scene && (
                 <Picture
-                  {...{ scene, hidesVerdicts }}
+                  {...{ scene, hidesAnswerSpoilers }}
                   {...pictureSizeFor(size, footerHeight, countPictureParts(scene), Boolean(sidePanel))}
                 />
               ))}

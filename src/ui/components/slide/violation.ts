@@ -26,8 +26,8 @@ export function violatedPropertyIn({ focus, violations, linearizability, compari
 }
 
 /** Names the violated property, or else the disabled rules. Returns '' if there are neither. */
-export function warningOf(scene: Scene, hidesVerdicts: boolean): string {
-  const violatedProperty = hidesVerdicts ? '' : violatedPropertyIn(scene);
+export function warningOf(scene: Scene, hidesAnswerSpoilers: boolean): string {
+  const violatedProperty = hidesAnswerSpoilers ? '' : violatedPropertyIn(scene);
   if (violatedProperty !== '') return slideText.violated(violatedProperty);
   // A rule that is off in only one half of a split view is named by that half's title.
   const { disabledRules, comparison } = scene;

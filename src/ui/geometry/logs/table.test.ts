@@ -41,8 +41,8 @@ describe('logRowCells', () => {
   });
 
   test('hides overwritten entries and duplicates while a lesson hides conclusions that would reveal its answer', () => {
-    const cells = (showsVerdicts: boolean) =>
-      logRowCells(logOfServer(window, 1, 0), { first: 2, last: 3 }, showsVerdicts);
+    const cells = (showsAnswerSpoilers: boolean) =>
+      logRowCells(logOfServer(window, 1, 0), { first: 2, last: 3 }, showsAnswerSpoilers);
     expect(cells(true)).toMatchObject([{ entry: { duplicateOfIndex: 1 } }, { entry: { willBeOverwritten: true } }]);
     expect(cells(false)).toMatchObject([
       { entry: { duplicateOfIndex: undefined } },

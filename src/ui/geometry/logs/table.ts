@@ -39,10 +39,10 @@ export const visibleIndexRange = (window: LogWindowData, columns: number): LogCo
 export const columnIndexes = ({ first, last }: LogColumnRange): Index[] => range(first, last + 1);
 
 /**
- * One row of the table. While a lesson's question is open, `showsVerdicts` is false: the cells then don't reveal that an
- * entry will be overwritten, or that it is a duplicate that won't be executed.
+ * One row of the table. Without `showsAnswerSpoilers`, the cells don't reveal that an entry will be overwritten, or
+ * that it is a duplicate that won't be executed.
  */
-export function logRowCells(log: LogRowSource, columns: LogColumnRange, showsVerdicts = true): LogTableCell[] {
+export function logRowCells(log: LogRowSource, columns: LogColumnRange, showsAnswerSpoilers = true): LogTableCell[] {
   return columnIndexes(columns).map((index) => {
     if (index <= log.snapshotIndex) return { index, state: 'snapshot', entry: null };
     const entry = log.entryAt(index);
@@ -50,7 +50,7 @@ export function logRowCells(log: LogRowSource, columns: LogColumnRange, showsVer
     return {
       index,
       state: entryState(entry),
-      entry: showsVerdicts ? entry : { ...entry, duplicateOfIndex: undefined, willBeOverwritten: false },
+      entry: showsAnswerSpoilers ? entry : { ...entry, duplicateOfIndex: undefined, willBeOverwritten: false },
     };
   });
 }

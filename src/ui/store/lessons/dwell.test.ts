@@ -25,7 +25,7 @@ interface Segment {
 }
 
 const FRAME_MS = 50;
-const WAITING_PHASES = new Set(['reading', 'asking', 'observing', 'explaining', 'doingTask', 'ended']);
+const WAITING_PHASES = new Set(['reading', 'asking', 'askingWhatHappened', 'explaining', 'doingTask', 'ended']);
 
 async function playLesson(lesson: Lesson, reducedMotion: boolean): Promise<readonly Segment[]> {
   const testStore = await startTestStore((environment) => (environment.reducedMotion = reducedMotion));
@@ -53,7 +53,7 @@ async function playLesson(lesson: Lesson, reducedMotion: boolean): Promise<reado
     if (phase === 'asking') {
       await actions.draftAnswer(correctAnswerTo(lesson.steps[step]!.question!.prompt));
       await actions.submitAnswer();
-    } else if (phase === 'observing')
+    } else if (phase === 'askingWhatHappened')
       await actions.submitObservation(correctObservationOption(lesson.steps[step]!.question!));
     else if (phase === 'doingTask') await actions.skipTask();
     else await actions.continueLesson();

@@ -293,9 +293,9 @@ export function createLessonPlayer({
     const { lesson } = getState();
     const phase = lesson?.position.phase;
     // Continue skips an animation. In self-study, the student must watch a question's outcome, so Continue only resumes it.
-    if (phase === 'movingToStep' || (phase === 'watching' && showsSlides()))
+    if (phase === 'movingToStep' || (phase === 'playingOutcome' && showsSlides()))
       void driveRun((target) => ({ ...target, fromMarker: null, mode: 'jump' }));
-    else if (phase === 'watching' || phase === 'replaying')
+    else if (phase === 'playingOutcome' || phase === 'replaying')
       void driveRun((target) => ({ ...target, fromMarker: null }));
     else dispatch({ kind: 'continue' });
   }
@@ -305,10 +305,11 @@ export function createLessonPlayer({
     const { lesson } = getState();
     const step = lesson?.lesson.steps[lesson.position.step];
     if (!lesson || !step?.question || lesson.position.phase !== 'explaining') return;
-    const { proofMarker, playUntilMarker } = step.question;
+    const { answerEvidenceMarker, playUntilMarker } = step.question;
     const marker =
-      (evidence === 'disprovesUserAnswer' ? lesson.grade?.wrongAnswerFeedback?.proofMarker : proofMarker) ??
-      playUntilMarker;
+      (evidence === 'disprovesUserAnswer'
+        ? lesson.grade?.wrongAnswerFeedback?.answerEvidenceMarker
+        : answerEvidenceMarker) ?? playUntilMarker;
     void driver.locateMarker(marker).then((moment) => {
       if (moment !== null && moment.events > 0) seek.seekEvent(moment.events - 1);
     });

@@ -63,14 +63,14 @@ test('a question holds the run until it is answered, and a wrong observation cau
   await actions.draftAnswer(wrongAnswer);
   expect(state().lesson!.answerDraft).toEqual(wrongAnswer);
   await actions.submitAnswer();
-  expect(currentLessonPosition(testStore).phase).toBe('watching');
-  await advanceToPhase(testStore, 'observing');
+  expect(currentLessonPosition(testStore).phase).toBe('playingOutcome');
+  await advanceToPhase(testStore, 'askingWhatHappened');
   const eventsAfterAnswer = state().eventCount;
   expect(eventsAfterAnswer).toBeGreaterThan(eventsBeforeAnswer);
   await actions.submitObservation(wrongObservationOption(question));
   expect(currentLessonPosition(testStore).phase).toBe('replaying');
   await testStore.advanceUntil(({ eventCount }) => eventCount === eventsBeforeAnswer);
-  await advanceToPhase(testStore, 'observing');
+  await advanceToPhase(testStore, 'askingWhatHappened');
   expect(state().eventCount).toBe(eventsAfterAnswer);
   await actions.submitObservation(correctObservationOption(question));
   expect(currentLessonPosition(testStore)).toMatchObject({
@@ -88,7 +88,7 @@ test('a question holds the run until it is answered, and a wrong observation cau
 /** Plays the lesson to its end with correct answers. */
 async function completeLesson(testStore: TestStore): Promise<void> {
   for (;;) {
-    await advanceToPhase(testStore, 'reading', 'asking', 'observing', 'explaining', 'ended', 'doingTask');
+    await advanceToPhase(testStore, 'reading', 'asking', 'askingWhatHappened', 'explaining', 'ended', 'doingTask');
     const { lesson } = testStore.state();
     const { question } = lesson!.lesson.steps[lesson!.position.step]!;
     switch (lesson!.position.phase) {
@@ -98,7 +98,7 @@ async function completeLesson(testStore: TestStore): Promise<void> {
         await testStore.actions.draftAnswer(correctAnswerTo(question!.prompt));
         await testStore.actions.submitAnswer();
         break;
-      case 'observing':
+      case 'askingWhatHappened':
         await testStore.actions.submitObservation(correctObservationOption(question!));
         break;
       case 'doingTask':

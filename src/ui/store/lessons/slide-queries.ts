@@ -1,4 +1,4 @@
-/** Builds the queries for the picture of a slide. A picture shows the messages and the timeline from `since` on. */
+/** Builds the queries for the picture of a slide: which run and moment the worker should draw. */
 import type { Slide } from '../../../content/lessons/slides.ts';
 import type { SlideComparison } from '../../../content/lessons/types.ts';
 import type { ComparisonQuery } from '../../../workers/simulation/scene/comparison.ts';
@@ -7,24 +7,24 @@ import type { LoadedLessonRuns } from './lesson-runs.ts';
 
 /** Returns a query that follows the open run, so the picture moves while the run plays toward the slide. */
 export function liveSceneQuery(
-  { focus, runName, pictureStartMarker, comparison }: Slide,
+  { focus, runName, showEventsSinceMarker, comparison }: Slide,
   runs: LoadedLessonRuns,
 ): SceneQuery {
   return {
     focus,
-    since: runs[runName]!.momentOf(pictureStartMarker)!,
+    showEventsSince: runs[runName]!.momentOf(showEventsSinceMarker)!,
     ...(comparison && { comparison: comparisonQuery(comparison, runs) }),
   };
 }
 
 function comparisonQuery(comparison: SlideComparison, runs: LoadedLessonRuns): ComparisonQuery {
   if ('enabled' in comparison) return { enabled: comparison.enabled };
-  const { run, marker, pictureStartMarker = 'start', names } = comparison;
+  const { run, marker, showEventsSinceMarker = 'start', names } = comparison;
   const { storedRun, momentOf } = runs[run]!;
   return {
     run: storedRun.run,
     moment: momentOf(marker)!,
-    since: momentOf(pictureStartMarker)!,
+    showEventsSince: momentOf(showEventsSinceMarker)!,
     ...(names && { names }),
   };
 }

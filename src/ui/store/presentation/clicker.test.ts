@@ -79,7 +79,7 @@ test('the answer follows the outcome directly, and going back keeps the hand cou
   await pressClicker(testStore, '><');
   expect(phaseOf(testStore), 'Previous cancels the reveal').toBe('asking');
   await pressClicker(testStore, '>');
-  await testStore.advanceUntil(({ lesson }) => lesson!.position.phase !== 'watching');
+  await testStore.advanceUntil(({ lesson }) => lesson!.position.phase !== 'playingOutcome');
   expect(phaseOf(testStore)).toBe('explaining');
   await pressClicker(testStore, '><');
   expect(currentLessonPosition(testStore)).toMatchObject({
@@ -112,7 +112,7 @@ test('a presentation that starts at "What did you see?" shows the answer', async
   const testStore = await openTestLesson(QUESTION_STEP);
   testStore.actions.draftAnswer(wrongAnswersTo(questionAt(QUESTION_STEP).prompt, 5)[0]!);
   testStore.actions.submitAnswer();
-  await testStore.advanceUntil(({ lesson }) => lesson!.position.phase === 'observing');
+  await testStore.advanceUntil(({ lesson }) => lesson!.position.phase === 'askingWhatHappened');
   testStore.actions.startPresentation();
   await advanceToPhase(testStore, 'explaining');
 });

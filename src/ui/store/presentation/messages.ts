@@ -30,8 +30,8 @@ const question = v.object({
 });
 
 const PHASES = [
-  ...(['noLesson', 'movingToStep', 'reading', 'doingTask', 'asking', 'watching'] as const),
-  ...(['observing', 'replaying', 'explaining', 'ended'] as const),
+  ...(['noLesson', 'movingToStep', 'reading', 'doingTask', 'asking', 'playingOutcome'] as const),
+  ...(['askingWhatHappened', 'replaying', 'explaining', 'ended'] as const),
 ] as const;
 
 const talkTimer = v.object({

@@ -27,7 +27,7 @@ test('the clicker goes through every slide of a plan in both directions, and ski
   for (const place of places) {
     expect(placeIn(testStore)).toEqual(place);
     await pressClicker(testStore, '>');
-    if (/movingToStep|watching/.test(state().lesson!.position.phase)) await pressClicker(testStore, '>');
+    if (/movingToStep|playingOutcome/.test(state().lesson!.position.phase)) await pressClicker(testStore, '>');
   }
   await pressClicker(testStore, '>');
   expect(state().lesson).toMatchObject({ plan: { part: 6 }, position: { phase: 'ended' } });

@@ -147,7 +147,7 @@ export function createPresenter(dependencies: PresenterDependencies, browser: Pr
     if (!lesson.isFromScenario || lesson.plan) setState({ detour: null });
     const { step, phase } = lesson.position;
     // Only self-study has these phases.
-    if (phase === 'observing' || phase === 'replaying') lessons.jumpTo(lastSlidePosition(lesson, step));
+    if (phase === 'askingWhatHappened' || phase === 'replaying') lessons.jumpTo(lastSlidePosition(lesson, step));
   }
 
   return {

@@ -34,6 +34,8 @@ const VALUE_NAMES: Names = [
   ['noLesson', 'free'],
   ['movingToStep', 'going'],
   ['doingTask', 'doing'],
+  ['playingOutcome', 'watching'],
+  ['askingWhatHappened', 'observing'],
   ['toggleQrCode', 'code'],
 ];
 

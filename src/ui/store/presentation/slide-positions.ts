@@ -26,12 +26,12 @@ export function slidePosition(openLesson: OpenLesson, step: number, phase: Lesso
 export function previousSlidePosition(openLesson: OpenLesson): LessonPosition | null {
   const { step, phase } = openLesson.position;
   if (phase === 'ended') return lastSlidePosition(openLesson, step);
-  if (phase === 'explaining' || phase === 'watching') return startLesson(openLesson.lesson, step);
+  if (phase === 'explaining' || phase === 'playingOutcome') return startLesson(openLesson.lesson, step);
   return step === 0 ? null : lastSlidePosition(openLesson, step - 1);
 }
 
 /** Whether the lesson's last slide is complete, so that only the ending can follow. */
 export function isOnLastSlide({ lesson, position }: OpenLesson): boolean {
-  const isAnimating = position.phase === 'movingToStep' || position.phase === 'watching';
+  const isAnimating = position.phase === 'movingToStep' || position.phase === 'playingOutcome';
   return !isAnimating && slideAt(lesson, position) === slidesOf(lesson).at(-1);
 }

@@ -9,13 +9,13 @@ import { joinText } from './text.ts';
 
 interface Props {
   readonly scene: Scene | 'too-large';
-  readonly hidesVerdicts: boolean;
+  readonly hidesAnswerSpoilers: boolean;
 }
 
 const noPictureNote = <p className={styles.note}>{joinText.noPicture}</p>;
 
 /** The slide's picture, at the smallest size that keeps its text readable. */
-export function PhonePicture({ scene, hidesVerdicts }: Props) {
+export function PhonePicture({ scene, hidesAnswerSpoilers }: Props) {
   const element = useRef<HTMLDivElement>(null);
   const boxWidth = useWidth(element, 360);
   return (
@@ -24,24 +24,24 @@ export function PhonePicture({ scene, hidesVerdicts }: Props) {
         noPictureNote
       ) : (
         <PictureBoundary scene={scene}>
-          <Drawing {...{ scene, hidesVerdicts, boxWidth }} />
+          <Drawing {...{ scene, hidesAnswerSpoilers, boxWidth }} />
         </PictureBoundary>
       )}
     </div>
   );
 }
 
-function Drawing(props: { readonly scene: Scene; readonly hidesVerdicts: boolean; readonly boxWidth: number }) {
-  const { scene, hidesVerdicts, boxWidth } = props;
+function Drawing(props: { readonly scene: Scene; readonly hidesAnswerSpoilers: boolean; readonly boxWidth: number }) {
+  const { scene, hidesAnswerSpoilers, boxWidth } = props;
   // The page can scroll, so each view of a split view gets its full height.
   const partCount = countPictureParts(scene) * (scene.comparison ? countPictureParts(scene.comparison.scene) : 1);
   const { width, height } = fitPicture({ width: boxWidth, height: 0 }, partCount);
-  const warning = warningOf(scene, hidesVerdicts);
+  const warning = warningOf(scene, hidesAnswerSpoilers);
   return (
     <>
       {warning !== '' && <p className={styles.warning}>{warning}</p>}
       <div style={{ aspectRatio: width / height }}>
-        <Picture {...{ scene, width, height, hidesVerdicts }} />
+        <Picture {...{ scene, width, height, hidesAnswerSpoilers }} />
       </div>
     </>
   );

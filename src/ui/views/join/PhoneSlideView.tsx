@@ -54,7 +54,7 @@ export function PhoneSlideView({ slide, question, answers, optionList, onChoose 
           </p>
         )}
       </div>
-      {scene !== null && <PhonePicture scene={scene} hidesVerdicts={kind === 'question'} />}
+      {scene !== null && <PhonePicture scene={scene} hidesAnswerSpoilers={kind === 'question'} />}
       <div className={styles.details}>
         {kind === 'answer' && text !== headline && (
           <h2>

@@ -1,7 +1,7 @@
 import { useShallow } from 'zustand/shallow';
 import { StatusHeadline } from '../../components/headline/StatusHeadline.tsx';
 import { HIDDEN_STATUS_TEXT } from '../../components/headline/text.ts';
-import { selectShowsVerdicts } from '../../components/question/lesson-selectors.ts';
+import { selectShowsAnswerSpoilers } from '../../components/question/lesson-selectors.ts';
 import { useLayout } from '../../hooks/use-screen.ts';
 import { Button } from '../../kit/controls/index.ts';
 import { actions, useStore } from '../../store/index.ts';
@@ -21,7 +21,7 @@ export function LessonHeadline() {
   const runNotice = useStore((state) => (isPhoneWithPicture && slide?.comparison ? '' : selectRunNotice(state)));
   const statusDetail = isPhoneWithPicture && headline.detail === HIDDEN_STATUS_TEXT.reason ? '' : headline.detail;
   // An event could answer the open question. With two runs in the picture, it would be unclear which one it is in.
-  const mayDescribeEvent = useStore(selectShowsVerdicts) && !slide?.comparison;
+  const mayDescribeEvent = useStore(selectShowsAnswerSpoilers) && !slide?.comparison;
   const stepText = useStepText();
   const detail = mayDescribeEvent && stepText !== '' ? stepText : statusDetail;
   return (

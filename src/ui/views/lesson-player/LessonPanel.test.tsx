@@ -85,7 +85,7 @@ describe('the lesson panel', () => {
     expect(submitButton()).not.toHaveAttribute('aria-disabled', 'true');
   });
   test('hides the feedback during playback and the follow-up question', () => {
-    for (const phase of ['watching', 'observing'] as const)
+    for (const phase of ['playingOutcome', 'askingWhatHappened'] as const)
       expect(renderPanel(lessonInPhase(phase)).innerHTML).not.toContain('Common misconception');
   });
   test('shows both answers, the misconception and its correction', () => {
@@ -121,5 +121,5 @@ describe('screen reader announcements', () => {
       'Not quite. Your answer: No. Correct answer: Yes. It has not voted yet. Common misconception: S3 is still led by S1. In fact: Term 4 is newer.',
     ));
   test('do not reveal the answer before the explanation', () =>
-    expect(lessonAnnouncement(lessonInPhase('watching'))).not.toContain('Yes'));
+    expect(lessonAnnouncement(lessonInPhase('playingOutcome'))).not.toContain('Yes'));
 });

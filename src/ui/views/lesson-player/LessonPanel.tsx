@@ -28,8 +28,8 @@ const PHASES = {
   reading: ReadingPhase,
   doingTask: TaskPhase,
   asking: QuestionPhase,
-  watching: PlayingPhase,
-  observing: ObservationPhase,
+  playingOutcome: PlayingPhase,
+  askingWhatHappened: ObservationPhase,
   replaying: PlayingPhase,
   explaining: ExplanationPhase,
   ended: LessonSummary,
@@ -177,11 +177,11 @@ export function lessonAnnouncement(openLesson: OpenLesson): string {
       const options = question?.prompt.kind === 'choice' ? numberedList(question.prompt.answers) : '';
       return `${heading} ${step.text} ${question?.text ?? ''} ${options}`;
     }
-    case 'watching':
-      return lessonPlayerText.watching;
+    case 'playingOutcome':
+      return lessonPlayerText.playingOutcome;
     case 'replaying':
       return lessonPlayerText.replaying;
-    case 'observing':
+    case 'askingWhatHappened':
       return question?.observationQuestion
         ? `${question.observationQuestion.text} ${numberedList(question.observationQuestion.answers)}`
         : '';

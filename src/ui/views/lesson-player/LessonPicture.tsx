@@ -3,7 +3,7 @@ import { picturePartsOf, relevantPartOf } from '../../../content/lessons/picture
 import type { LessonPhase } from '../../../content/lessons/player.ts';
 import type { Slide } from '../../../content/lessons/slides.ts';
 import { InteractivePicture } from '../../components/picture/InteractivePicture.tsx';
-import { selectShowsVerdicts } from '../../components/question/lesson-selectors.ts';
+import { selectShowsAnswerSpoilers } from '../../components/question/lesson-selectors.ts';
 import { useScene } from '../../hooks/use-scene.ts';
 import { useLayout } from '../../hooks/use-screen.ts';
 import { ToggleGroup } from '../../kit/controls/index.ts';
@@ -32,11 +32,11 @@ export function LessonPicture({ slide, phase, onReservedColorTerms }: Props) {
   const fetchedScene = useScene(query);
   const settledScene = fetchedScene.isOutdated ? null : fetchedScene.scene;
   useEffect(() => {
-    if (settledScene !== null) onReservedColorTerms(settledScene.lastingTerms);
+    if (settledScene !== null) onReservedColorTerms(settledScene.reservedColorTerms);
   }, [settledScene, onReservedColorTerms]);
   return (
     <div className={styles.picture} data-step-picture="">
-      <InteractivePicture {...fetchedScene} half={half} hidesVerdicts={!useStore(selectShowsVerdicts)} />
+      <InteractivePicture {...fetchedScene} half={half} hidesAnswerSpoilers={!useStore(selectShowsAnswerSpoilers)} />
       {parts.length > 1 && (
         <ToggleGroup
           className={styles.parts}

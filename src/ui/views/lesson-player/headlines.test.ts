@@ -66,10 +66,10 @@ test('the headline describes the cluster without mentioning the manual clock or 
 });
 
 test('next to the lesson panel, the status appears only once the answer is submitted, and never an unexplained violation', () => {
-  for (const phase of ['movingToStep', 'asking', 'observing'] as const)
+  for (const phase of ['movingToStep', 'asking', 'askingWhatHappened'] as const)
     expect(lessonHeadline(stateAt(1, phase)).text).not.toContain('S1');
-  expect(lessonHeadline(stateAt(1, 'watching')).text).toContain('S1');
-  expect(lessonHeadline(stateAt(1, 'watching', true))).toMatchObject({
+  expect(lessonHeadline(stateAt(1, 'playingOutcome')).text).toContain('S1');
+  expect(lessonHeadline(stateAt(1, 'playingOutcome', true))).toMatchObject({
     text: 'Watch what happens',
     isViolation: false,
   });

@@ -1,6 +1,6 @@
 /** The headline text for lessons and presentations. */
 import { HIDDEN_STATUS_TEXT } from '../../components/headline/text.ts';
-import { selectLessonPhase, selectShowsVerdicts } from '../../components/question/lesson-selectors.ts';
+import { selectLessonPhase, selectShowsAnswerSpoilers } from '../../components/question/lesson-selectors.ts';
 import { TOUR_ID } from '../../../content/lessons/next-lesson.ts';
 import type { LessonPhase } from '../../../content/lessons/player.ts';
 import { headlineOf } from '../../../narration/index.ts';
@@ -37,11 +37,11 @@ export function lessonHeadline(state: State): HeadlineText {
   const phase = selectLessonPhase(state);
   const slide = selectShownSlide(state);
   // With two runs in the picture, it would be unclear which one the note is about.
-  const commitNote = selectShowsVerdicts(state) && !slide?.comparison ? unknownCommitText(state) : '';
+  const commitNote = selectShowsAnswerSpoilers(state) && !slide?.comparison ? unknownCommitText(state) : '';
   // The supporting sentence uses terms that the tour has not introduced.
   if (state.lesson?.lesson.id === TOUR_ID) return { ...status, detail: commitNote };
   if (slide !== null && SLIDE_PHASES.has(phase) && isRunAtSlide(state, slide)) {
-    const isViolation = status.isViolation && selectShowsVerdicts(state);
+    const isViolation = status.isViolation && selectShowsAnswerSpoilers(state);
     return {
       term: latestTerm(state),
       text: slide.headline,
@@ -50,9 +50,10 @@ export function lessonHeadline(state: State): HeadlineText {
     };
   }
   // Next to a picture, the supporting sentence would describe things that aren't drawn.
-  if (selectShowsVerdicts(state)) return state.isPictureShown ? { ...status, detail: commitNote } : status;
-  if ((phase === 'watching' || phase === 'replaying') && !status.isViolation) return { ...status, detail: '' };
-  const text = phase === 'asking' || phase === 'observing' ? HIDDEN_STATUS_TEXT[phase] : HIDDEN_STATUS_TEXT.playing;
+  if (selectShowsAnswerSpoilers(state)) return state.isPictureShown ? { ...status, detail: commitNote } : status;
+  if ((phase === 'playingOutcome' || phase === 'replaying') && !status.isViolation) return { ...status, detail: '' };
+  const text =
+    phase === 'asking' || phase === 'askingWhatHappened' ? HIDDEN_STATUS_TEXT[phase] : HIDDEN_STATUS_TEXT.playing;
   return { term: latestTerm(state), text, detail: HIDDEN_STATUS_TEXT.reason, isViolation: false };
 }
 

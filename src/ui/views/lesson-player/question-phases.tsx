@@ -104,8 +104,8 @@ export function PlayingPhase({ openLesson: { position }, step: { question }, chi
       <p className={styles.text}>
         {isApproaching
           ? lessonPlayerText.approaching
-          : phase === 'watching'
-            ? lessonPlayerText.watching
+          : phase === 'playingOutcome'
+            ? lessonPlayerText.playingOutcome
             : lessonPlayerText.replaying}
       </p>
       {question && answer && answer.kind !== 'classPoll' && (

@@ -7,7 +7,7 @@ import type { State } from '../../store/index.ts';
 import { getRootBranch } from '../../store/run/story.ts';
 
 /** The student watches the outcome of a question in the picture of its answer, which draws the deciding event. */
-const OUTCOME_PHASES: ReadonlySet<LessonPhase> = new Set(['watching', 'observing', 'replaying']);
+const OUTCOME_PHASES: ReadonlySet<LessonPhase> = new Set(['playingOutcome', 'askingWhatHappened', 'replaying']);
 
 /** A task needs the Playground's own views, in which the student can act. */
 const hasPicture = ({ slide, task }: LessonStep): boolean => slide !== undefined && task === undefined;

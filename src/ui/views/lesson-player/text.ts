@@ -14,8 +14,8 @@ export const lessonPlayerText = {
     reading: 'Read',
     doingTask: 'Your turn',
     asking: 'Predict',
-    watching: 'Watch',
-    observing: 'What did you see?',
+    playingOutcome: 'Watch',
+    askingWhatHappened: 'What did you see?',
     replaying: 'Watch again',
     explaining: 'Explanation',
     ended: 'Lesson complete',
@@ -43,7 +43,7 @@ export const lessonPlayerText = {
 
   approaching: 'The simulation will run until it reaches the next step.',
   skipAhead: 'Skip ahead',
-  watching: 'Your answer has been submitted. Watch what happens.',
+  playingOutcome: 'Your answer has been submitted. Watch what happens.',
   replaying: 'That is not what happened. Watch it again in slow motion.',
 
   submit: 'Submit answer',

@@ -48,7 +48,7 @@ export function useLessonKeys(): void {
 function advance(lesson: OpenLesson): boolean {
   const { phase } = lesson.position;
   // Enter doesn't skip a task or the follow-up question.
-  if (phase === 'ended' || phase === 'doingTask' || phase === 'observing') return false;
+  if (phase === 'ended' || phase === 'doingTask' || phase === 'askingWhatHappened') return false;
   const { question } = currentLessonStep(lesson);
   if (phase === 'asking' && !(question && isCompleteAnswer(question.prompt, lesson.answerDraft))) return false;
   requestPanelFocus();
@@ -75,7 +75,7 @@ function choose(lesson: OpenLesson, option: number): boolean {
     if (option < question.prompt.answers.length) actions.draftAnswer({ kind: 'choice', option });
     return true;
   }
-  if (phase !== 'observing' || !question?.observationQuestion) return false;
+  if (phase !== 'askingWhatHappened' || !question?.observationQuestion) return false;
   if (option < question.observationQuestion.answers.length) {
     requestPanelFocus();
     actions.submitObservation(option);

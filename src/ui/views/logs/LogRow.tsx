@@ -1,7 +1,7 @@
 import { memo } from 'react';
 import { useShallow } from 'zustand/shallow';
 import { IndexPointer } from '../../components/log-entry/IndexPointer.tsx';
-import { createEntryMarksSelector, selectShowsVerdicts } from '../../components/question/lesson-selectors.ts';
+import { createEntryMarksSelector, selectShowsAnswerSpoilers } from '../../components/question/lesson-selectors.ts';
 import { selectHasMembershipChanged } from '../../components/quorum/configuration-names.ts';
 import type { LogColumns } from '../../geometry/logs/columns.ts';
 import { CELL_GAP, type LogEntryData, entryAt, JOINT_ENTRY_NAMES } from '../../geometry/logs/cells.ts';
@@ -61,12 +61,16 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
   const lessonMarks = useStore(createEntryMarksSelector(id)).split(',');
   const selectedEntry = useStore((state) => (state.selection.kind === 'entry' ? state.selection : null));
   // False while a lesson question is open, so that the cells don't reveal which entries will be overwritten.
-  const showsVerdicts = useStore(selectShowsVerdicts);
+  const showsAnswerSpoilers = useStore(selectShowsAnswerSpoilers);
   const { columnPitch, cellWidth } = layout;
   const isDown = status === 'down';
   const xOfIndex = (index: number) => (index - originIndex) * columnPitch;
   const snapshotIndex = snapshotIndexes[id] ?? 0;
-  const cells = logRowCells(logOfServer(logWindow, id, snapshotIndex), { first: drawnFirst, last }, showsVerdicts);
+  const cells = logRowCells(
+    logOfServer(logWindow, id, snapshotIndex),
+    { first: drawnFirst, last },
+    showsAnswerSpoilers,
+  );
   const showsApplied = props.showsApplied && isShown;
   // A pointer that has to overlap its cell moves to the corner, away from the text.
   const pointerOffset = spaceBelowCells(rows) >= POINTER_HEIGHT ? cellWidth / 2 : cellWidth - 5;

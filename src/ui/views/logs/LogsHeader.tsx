@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { selectShowsVerdicts } from '../../components/question/lesson-selectors.ts';
+import { selectShowsAnswerSpoilers } from '../../components/question/lesson-selectors.ts';
 import { selectHasMembershipChanged } from '../../components/quorum/configuration-names.ts';
 import { type State, useStore } from '../../store/index.ts';
 import styles from './Logs.module.css';
@@ -17,7 +17,7 @@ function committedAheadOfServers({ servers, logs }: State): number {
 /** Selects a note about the current moment or branch, or '' if there is none. */
 function selectStatusNote(state: State): string {
   // During playback this note would flash with every write, and during a lesson's question it could be the answer.
-  const committedIndex = !state.playing && selectShowsVerdicts(state) ? committedAheadOfServers(state) : 0;
+  const committedIndex = !state.playing && selectShowsAnswerSpoilers(state) ? committedAheadOfServers(state) : 0;
   if (committedIndex > 0) return logsText.committedAhead(committedIndex);
   return state.branches.length > 1 ? logsText.branch(state.branch) : '';
 }

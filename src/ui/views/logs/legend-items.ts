@@ -1,7 +1,7 @@
 /** Finds the marks that the logs currently show, so that the legend explains exactly those. */
 import { useShallow } from 'zustand/shallow';
 import { findIncomingSnapshot } from '../../components/incoming-snapshot.ts';
-import { selectShowsVerdicts } from '../../components/question/lesson-selectors.ts';
+import { selectShowsAnswerSpoilers } from '../../components/question/lesson-selectors.ts';
 import { hasUnsafeCommitIndex } from '../../geometry/logs/cells.ts';
 import type { LogColumns } from '../../geometry/logs/columns.ts';
 import { placeLogPrefix } from '../../geometry/logs/snapshots.ts';
@@ -58,7 +58,7 @@ const selectRowMarks =
 export function useLegend(source: LegendSource): readonly { readonly item: LegendItem; readonly term: number }[] {
   const { serverIds, visible, layout } = source;
   // False while a lesson hides conclusions, such as which entry will be deleted, that would reveal its answer.
-  const showsVerdicts = useStore(selectShowsVerdicts);
+  const showsAnswerSpoilers = useStore(selectShowsAnswerSpoilers);
   const rowMarks = useStore(useShallow(selectRowMarks(source)));
   const termByItem = new Map<LegendItem, number>();
   const add = (item: LegendItem, term = 0) => termByItem.set(item, Math.max(term, termByItem.get(item) ?? 0));
@@ -68,7 +68,7 @@ export function useLegend(source: LegendSource): readonly { readonly item: Legen
     // A snapshot block needs a legend item only if it is too narrow for the word "snapshot".
     if (block && !snapshotBlockText(snapshotIndex, block.width, visible.fontSize).fitsFullLabel) add('snapshot');
     const log = logOfServer(visible.logWindow, id, snapshotIndex);
-    for (const { state, entry } of logRowCells(log, visible, showsVerdicts)) {
+    for (const { state, entry } of logRowCells(log, visible, showsAnswerSpoilers)) {
       if (state !== 'snapshot') add(state, entry?.term);
       if (!entry) continue;
       const command = layout.commandOf(entry);

@@ -19,7 +19,7 @@ export function SplitViewDialog({ onClose }: { readonly onClose: () => void }) {
     // The branch with the higher id was created later, usually from the other one.
     const forkMoment = branches.find(({ id }) => id === Math.max(branch, comparedBranch))!.fork;
     const names = [`Branch ${branch} (current)`, `Branch ${comparedBranch}`] as const;
-    return { focus: { views: [view] }, since: forkMoment, comparison: { branch: comparedBranch, names } };
+    return { focus: { views: [view] }, showEventsSince: forkMoment, comparison: { branch: comparedBranch, names } };
   }, [view, branches, branch, comparedBranch]);
   return (
     <PictureDialog title="Branches side by side" views={VIEWS} onViewChange={setView} {...{ view, query, onClose }} />

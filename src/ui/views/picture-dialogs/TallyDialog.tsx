@@ -23,7 +23,7 @@ export function TallyDialog({ onClose }: { readonly onClose: () => void }) {
   const { selection } = openingState;
   const query = useMemo((): SceneQuery => {
     const entry = selection.kind === 'entry' && { entries: [{ server: selection.server, index: selection.index }] };
-    return { focus: { views: [view], ...entry }, since: { events: 0, now: 0 } };
+    return { focus: { views: [view], ...entry }, showEventsSince: { events: 0, now: 0 } };
   }, [view, selection]);
   return <PictureDialog title="Quorum tally" views={VIEWS} onViewChange={setView} {...{ view, query, onClose }} />;
 }

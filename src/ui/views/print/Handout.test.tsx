@@ -117,7 +117,7 @@ test('the logs show which entries are committed only if the handout has no quest
 
 test('a compacted log is printed with its snapshot', () => {
   const servers = sampleState.servers.map((server) => (server?.id === 1 ? { ...server, snapshotIndex: 3 } : server));
-  const markup = renderToStaticMarkup(<PrintedLogs state={{ ...sampleState, servers }} hidesVerdicts={false} />);
+  const markup = renderToStaticMarkup(<PrintedLogs state={{ ...sampleState, servers }} hidesAnswerSpoilers={false} />);
   expect(markup.match(/field:snapshot:\d/g)).toEqual(['field:snapshot:1']);
   expect(textOf(markup)).toMatch(/Snapshot.*1–3/);
 });

@@ -64,7 +64,7 @@ function QuestionSheet({ notes, questions, logs }: StudentSheet & Pick<HandoutPr
   return (
     <>
       <StepList notes={notes} />
-      {logs && <PrintedLogs state={logs} hidesVerdicts />}
+      {logs && <PrintedLogs state={logs} hidesAnswerSpoilers />}
       {questions.map(({ text, options }, i) => (
         <section key={i} className={styles.question}>
           {i === 1 && <p>{handoutText.runContinues}</p>}
@@ -123,7 +123,7 @@ function ExplanationSheet({
         </figcaption>
         {diagram ? <PrintedPicture picture={diagram} /> : <PrintedCluster state={cluster} />}
       </figure>
-      {logs && <PrintedLogs state={logs} hidesVerdicts={false} />}
+      {logs && <PrintedLogs state={logs} hidesAnswerSpoilers={false} />}
       <StepList notes={notes} />
       <HandoutFooter link={link} linkTarget={linkTarget} />
       <WritingLines title={handoutText.notes} lines={6} />

@@ -18,20 +18,20 @@ const ROW_HEIGHTS = { tall: 68, compact: 33 };
 const MAX_SERVERS_WITH_TALL_ROWS = 7;
 
 export const PrintedCluster = ({ state }: { readonly state: PrintedState }) => (
-  <Picture scene={sceneOf(state, { views: ['cluster'] })} width={WIDTH} height={CLUSTER_HEIGHT} hidesVerdicts />
+  <Picture scene={sceneOf(state, { views: ['cluster'] })} width={WIDTH} height={CLUSTER_HEIGHT} hidesAnswerSpoilers />
 );
 
 /** Next to a question, the logs don't show which entries are committed, because that could reveal the answer. */
 export function PrintedLogs({
   state,
-  hidesVerdicts,
+  hidesAnswerSpoilers,
 }: {
   readonly state: PrintedState;
-  readonly hidesVerdicts: boolean;
+  readonly hidesAnswerSpoilers: boolean;
 }) {
   const { logs, serverCount, clock } = state;
   if (logs.longestLogLength === 0) return null;
-  const entries = hidesVerdicts
+  const entries = hidesAnswerSpoilers
     ? logs.entries.map((entry) => ({ ...entry, committed: false, isCommitStatusUnknown: true as const }))
     : logs.entries;
   const focus: Focus = { views: ['logs'], fields: selectHasMembershipChanged(state) ? ['configuration'] : [] };
@@ -41,7 +41,7 @@ export function PrintedLogs({
   return (
     <figure>
       <figcaption>{handoutText.logs(formatClock(clock))}</figcaption>
-      <Picture {...{ scene, height, hidesVerdicts }} width={WIDTH} />
+      <Picture {...{ scene, height, hidesAnswerSpoilers }} width={WIDTH} />
     </figure>
   );
 }
@@ -57,7 +57,7 @@ function sceneOf({ clock, logs, network, membership, ...state }: PrintedState, f
     messages: [],
     hasOmittedMessages: false,
     tally: { decisions: [], change: null },
-    lastingTerms: [],
+    reservedColorTerms: [],
     timeline: null,
     clientOperations: [],
     linearizability: null,

@@ -38,7 +38,7 @@ export function LessonSlide({ openLesson, taskControls, onShown, ...slideProps }
   const { step, phase } = position;
   const slide = slideAt(lesson, position);
   // The question stays on the screen while its outcome plays, but the picture already shows what the answer needs.
-  const pictureSlide = phase === 'watching' ? slideAt(lesson, { step, phase: 'explaining' }) : slide;
+  const pictureSlide = phase === 'playingOutcome' ? slideAt(lesson, { step, phase: 'explaining' }) : slide;
   const isMoving = phase === 'movingToStep';
   const isJumping = isMoving && playbackTargetFor(lesson, position).mode === 'jump';
   const task = taskControls ? currentLessonStep(openLesson).task : undefined;
@@ -49,7 +49,7 @@ export function LessonSlide({ openLesson, taskControls, onShown, ...slideProps }
   );
   const { scene, isOutdated } = useScene(query);
   const isTaskDone = useStore((state) => state.isConditionMet) && phase === 'reading';
-  const completeScene = isMoving || isOutdated || phase === 'watching' ? null : scene;
+  const completeScene = isMoving || isOutdated || phase === 'playingOutcome' ? null : scene;
   useEffect(() => {
     if (completeScene !== null) onShown?.(slide, completeScene);
   }, [onShown, slide, completeScene]);
@@ -60,7 +60,7 @@ export function LessonSlide({ openLesson, taskControls, onShown, ...slideProps }
         slide={isTaskDone && task?.because ? { ...slide, caption: task.because } : slide}
         instruction={task && !isTaskDone ? task.instruction : ''}
         isApproaching={isMoving && !isJumping}
-        isBusy={phase === 'watching' || (isOutdated && task === undefined)}
+        isBusy={phase === 'playingOutcome' || (isOutdated && task === undefined)}
         sidePanel={task && taskControls}
       />
     </SelectableTargets>

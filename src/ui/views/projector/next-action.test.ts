@@ -8,7 +8,7 @@ test.each<[LessonPhase, NextAction]>([
   ['reading', 'nextSlide'],
   ['doingTask', 'skipTask'],
   ['asking', 'reveal'],
-  ['watching', 'skipAnimation'],
+  ['playingOutcome', 'skipAnimation'],
   ['explaining', 'nextSlide'],
   ['ended', 'nextLesson'],
 ])('in the %s phase, the next press is %s', (phase, action) => {

@@ -9,7 +9,7 @@ export function nextActionOf(openLesson: OpenLesson | null): NextAction {
   switch (position.phase) {
     case 'movingToStep':
       return position.enteredByJump ? 'nextSlide' : 'skipAnimation';
-    case 'watching':
+    case 'playingOutcome':
       return 'skipAnimation';
     case 'doingTask':
       return 'skipTask';

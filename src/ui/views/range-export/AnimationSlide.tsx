@@ -23,7 +23,7 @@ export function AnimationSlide(props: { readonly title: string; readonly headlin
         details={headline === '' ? [time] : [`${title} · ${time}`, time]}
         isViolation={isViolation}
       />
-      <Picture scene={scene} hidesVerdicts={false} {...pictureSizeFor(SLIDE_SIZE, 0, scene.focus.views.length)} />
+      <Picture scene={scene} hidesAnswerSpoilers={false} {...pictureSizeFor(SLIDE_SIZE, 0, scene.focus.views.length)} />
     </SlideSurface>
   );
 }

@@ -56,9 +56,9 @@ describe('the animation of Figure 8', () => {
     ['S1 becomes the leader of term 4', ['RequestVoteResponse 3>1']],
     ['S2 deletes entry 2 from its log', ['AppendEntries 5>2', 'AppendEntriesResponse 2>5']],
   ])('shows only the messages of “%s”', (text, expected) => {
-    const { moment, since, messageIds } = frames.find(({ headline }) => headline === text)!;
+    const { moment, showEventsSince, messageIds } = frames.find(({ headline }) => headline === text)!;
     const focus = { views: ['cluster'], messages: [{}] } as const;
-    const { messages } = buildScene(forkHistory(history, moment), { focus, since, messageIds });
+    const { messages } = buildScene(forkHistory(history, moment), { focus, showEventsSince, messageIds });
     expect(messages.map(({ type, from, to }) => `${type} ${from}>${to}`)).toEqual(expected);
   });
 });

@@ -9,7 +9,7 @@ import type { Moment } from '../../store/index.ts';
 export interface AnimationFrame {
   readonly moment: Moment;
   /** The frame shows the changes from this moment on. */
-  readonly since: Moment;
+  readonly showEventsSince: Moment;
   /** Describes the latest key event, or is '' before the first. */
   readonly headline: string;
   /** The messages that the headline is about. */
@@ -33,14 +33,14 @@ export function planAnimation(sequence: EventSequence): readonly AnimationFrame[
   });
   const keyFrames = selectKeyEvents(keyEvents, MAX_KEY_FRAMES).map(({ row: { id, at }, headline }): AnimationFrame => ({
     moment: { events: id + 1, now: at },
-    since: { events: id, now: at },
+    showEventsSince: { events: id, now: at },
     headline,
     messageIds: messagesOfEvent(id, events[id - start.events]!.message, messages).map((message) => message.id),
     duration: FRAME_MS.keyEvent,
   }));
   const stillAt = (moment: Moment, headline: string, duration: number): AnimationFrame => ({
     moment,
-    since: moment,
+    showEventsSince: moment,
     headline,
     // Without a key event, the animation is about the heartbeats.
     messageIds: keyEvents.length === 0 ? messages.filter(({ sentAt }) => sentAt >= start.now).map(({ id }) => id) : [],
@@ -82,7 +82,7 @@ function withMovingFrames(
     const movingFrames = Array.from({ length: Math.max(0, stepCount - 1) }, (_, step) => {
       const gap = stops[i + 1]!.moment.now - stop.moment.now;
       const moment = momentAt(stop.moment.now + Math.floor((gap * (step + 1)) / stepCount));
-      return { ...stop, moment, since: moment, duration: FRAME_MS.moving };
+      return { ...stop, moment, showEventsSince: moment, duration: FRAME_MS.moving };
     });
     return [stop, ...movingFrames];
   });

@@ -32,8 +32,8 @@ export async function saveAnimation(range: TimeRange, picture: AnimationPicture,
   const frames = planAnimation(sequence);
   const focus = focusOf(picture, sequence);
   const gif = createGifWriter();
-  for (const [i, { moment, since, headline, messageIds, duration }] of frames.entries()) {
-    const query = { focus, messageIds, since: picture === 'timeline' ? sequence.start : since };
+  for (const [i, { moment, showEventsSince, headline, messageIds, duration }] of frames.entries()) {
+    const query = { focus, messageIds, showEventsSince: picture === 'timeline' ? sequence.start : showEventsSince };
     const scene = await actions.fetchRangeData({ type: 'getSceneAt', query, moment });
     if (scene === null) throw new ExportProblem(fileExportText.simulationFailed);
     const svg = paintSlide(<AnimationSlide title={runTitle(state)} headline={headline} scene={scene} />);

@@ -19,8 +19,8 @@ export function ScenarioPicture() {
     // The open scenario keeps only the text of its file. A run with the user's own notes has no file.
     const shows = scenario.text === '' ? defaultViewFor(run) : SHOWS_LOGS.test(scenario.text) ? 'logs' : 'timeline';
     const { focus } = slidesOfStory(steps, run, { title: scenario.title, shows })[stepIndex]!;
-    return { focus, since: steps[stepIndex - 1]?.moment ?? RUN_START };
+    return { focus, showEventsSince: steps[stepIndex - 1]?.moment ?? RUN_START };
   }, [scenario, run, steps, stepIndex]);
   const isQuestionOpen = useStore(selectStepWithOpenQuestion) !== null;
-  return <InteractivePicture {...useScene(query)} hidesVerdicts={isQuestionOpen} />;
+  return <InteractivePicture {...useScene(query)} hidesAnswerSpoilers={isQuestionOpen} />;
 }

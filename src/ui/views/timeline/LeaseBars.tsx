@@ -1,5 +1,5 @@
 import { memo } from 'react';
-import { selectShowsVerdicts } from '../../components/question/lesson-selectors.ts';
+import { selectShowsAnswerSpoilers } from '../../components/question/lesson-selectors.ts';
 import { timelineText } from '../../components/timeline/text.ts';
 import { timelineRowY } from '../../components/timeline/tile-layers.tsx';
 import { leasesOf } from '../../components/timeline/tiles.ts';
@@ -23,7 +23,7 @@ const MIN_NAME_DISTANCE = 280;
 
 /** Draws each lease as a thick bar on its leader's row, and a band through all rows wherever two leases overlap. */
 export const LeaseBars = memo(function LeaseBars({ tiles, originTime, scale, ids, rowHeight, height }: Props) {
-  const showsVerdicts = useStore(selectShowsVerdicts);
+  const showsAnswerSpoilers = useStore(selectShowsAnswerSpoilers);
   const pausedTime = useStore(selectPausedTime);
   const leases = leasesOf(tiles);
   // A tile is the cached data for one span of time. Draw one tile past the last, because time passes after a fetch.
@@ -32,14 +32,16 @@ export const LeaseBars = memo(function LeaseBars({ tiles, originTime, scale, ids
   const barHeight = Math.min(22, rowHeight - 2);
   return (
     <>
-      {(showsVerdicts ? leaseOverlaps(leases) : []).map(({ at, until }) => (
+      {(showsAnswerSpoilers ? leaseOverlaps(leases) : []).map(({ at, until }) => (
         <rect key={at} className={styles.overlap} x={x(at)} width={x(until) - x(at)} height={height} />
       ))}
       {leases.map(({ server, term, at, until, event }) => {
         const y = timelineRowY(ids, rowHeight, server);
         if (y === undefined) return null;
         const name = timelineText.leaseName(server);
-        const overlapped = showsVerdicts ? leases.find((other) => other.event < event && other.until > at) : undefined;
+        const overlapped = showsAnswerSpoilers
+          ? leases.find((other) => other.event < event && other.until > at)
+          : undefined;
         const texts = [...(overlapped ? [`${name} overlaps S${overlapped.server}’s`] : []), name];
         // While paused, a name ends before the playhead.
         const fits = (text: string, left: number) =>

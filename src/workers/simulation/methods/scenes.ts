@@ -17,23 +17,23 @@ export function createSceneMethods(context: MethodContext): RpcMethods<SceneApi>
 
   function secondRunOf(first: ComparedRun, query: ComparisonQuery): ComparedRun | null {
     if ('enabled' in query) return replayWithFeature(first, query.enabled, context.startDeadline(MAX_REPLAY_MS));
-    if ('run' in query) return { history: open(query.run, query.moment), since: query.since };
+    if ('run' in query) return { history: open(query.run, query.moment), showEventsSince: query.showEventsSince };
     const branch = branchById(requireSession(context).branches, query.branch);
     return branch === undefined ? null : followBranch(first, branch.history, context.startDeadline(MAX_REPLAY_MS));
   }
 
   return {
     getScene({ query }) {
-      const { source, since, comparison } = query;
+      const { source, showEventsSince, comparison } = query;
       const history = source ? open(source.run, source.moment) : currentHistory(requireSession(context));
       const scene = buildScene(history, query);
-      const second = comparison && secondRunOf({ history, since }, comparison);
+      const second = comparison && secondRunOf({ history, showEventsSince }, comparison);
       if (!second) return scene;
       return {
         ...scene,
         comparison: {
-          scene: buildScene(second.history, { ...query, since: second.since }),
-          outcomes: [outcomeOf({ history, since }), outcomeOf(second)],
+          scene: buildScene(second.history, { ...query, showEventsSince: second.showEventsSince }),
+          outcomes: [outcomeOf({ history, showEventsSince }), outcomeOf(second)],
           names: comparison.names ?? null,
         },
       };

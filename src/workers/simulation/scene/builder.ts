@@ -29,12 +29,12 @@ const MAX_EARLY_VIOLATIONS = 8;
 const MAX_TERMS_WITH_RESERVED_COLOR = 8;
 
 export function buildScene(history: History, query: SceneQuery): Scene {
-  const { focus, since } = query;
+  const { focus, showEventsSince } = query;
   const { world } = history;
   const logs = logsOf(world, focus);
-  const earlierWorld = since.events < world.events ? worldAt(history, since) : world;
+  const earlierWorld = showEventsSince.events < world.events ? worldAt(history, showEventsSince) : world;
   const servers = serverStates(world);
-  const events = recentEvents(history, since);
+  const events = recentEvents(history, showEventsSince);
   const { messages, hasOmittedMessages } = sceneMessages(history, query);
   return {
     focus,
@@ -46,9 +46,9 @@ export function buildScene(history: History, query: SceneQuery): Scene {
     messages,
     hasOmittedMessages,
     activity: serverActivity(history, events, messages),
-    tally: buildTally(history, focus, since),
-    lastingTerms: termsWithReservedColor(world),
-    timeline: focus.views.includes('timeline') ? sceneTimeline(history, focus, since) : null,
+    tally: buildTally(history, focus, showEventsSince),
+    reservedColorTerms: termsWithReservedColor(world),
+    timeline: focus.views.includes('timeline') ? sceneTimeline(history, focus, showEventsSince) : null,
     network: networkState(world, UNUSED_REVISION),
     membership: membershipState(world),
     clientOperations: newestOperations(world).map((operation) => clientOperation(world, operation)),

@@ -23,7 +23,7 @@ export type ComparisonQuery = {
 } & (
   | { readonly enabled: ComparedFeature }
   | { readonly branch: BranchId }
-  | { readonly run: Run; readonly moment: Moment; readonly since: Moment }
+  | { readonly run: Run; readonly moment: Moment; readonly showEventsSince: Moment }
 );
 
 /** What a replay of the first run turns on. `rule` stands for the first rule that is disabled. */
@@ -32,7 +32,7 @@ export type ComparedFeature = 'rule' | DisabledRuleId | OptionId | ReadModeId;
 /** A history whose present is the moment to show, and the moment from which to show messages and the timeline. */
 export interface ComparedRun {
   readonly history: History;
-  readonly since: Moment;
+  readonly showEventsSince: Moment;
   /** Whether the time limit ended the simulation before the run reached the moment to show. */
   readonly hasStoppedEarly?: boolean;
 }
@@ -70,10 +70,14 @@ function stopAtSameEvent(first: ComparedRun, other: History, isOutOfTime: () => 
   );
   const momentAt = (time: Micros): Moment => ({ events: worldAtTime(other, time).events, now: time });
   if (!isComplete && other.world.now < now)
-    return { history: other, since: momentAt(Math.min(first.since.now, other.world.now)), hasStoppedEarly: true };
+    return {
+      history: other,
+      showEventsSince: momentAt(Math.min(first.showEventsSince.now, other.world.now)),
+      hasStoppedEarly: true,
+    };
   const arrival = findSameArrival(first.history, other);
   const history = forkHistory(other, arrival === null ? momentAt(now) : momentAfter(other, arrival.id));
-  return { history, since: momentAt(first.since.now) };
+  return { history, showEventsSince: momentAt(first.showEventsSince.now) };
 }
 
 function findSameArrival(history: History, other: History): SimEvent | null {

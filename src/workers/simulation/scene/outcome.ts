@@ -16,7 +16,7 @@ export interface RunOutcome {
   readonly stoppedEarlyAt?: Micros;
 }
 
-export function outcomeOf({ history: { world }, since, hasStoppedEarly }: ComparedRun): RunOutcome {
+export function outcomeOf({ history: { world }, showEventsSince, hasStoppedEarly }: ComparedRun): RunOutcome {
   const leader = leaderOf(world);
   const elections = world.ghostState === null ? [] : [...allLeaders(world.ghostState)];
   const [last, previous] = elections.toSorted((a, b) => b.electionEventId - a.electionEventId);
@@ -26,7 +26,7 @@ export function outcomeOf({ history: { world }, since, hasStoppedEarly }: Compar
       term: leader.server.persistent.currentTerm,
       canCommit: whyLeaderIsStuck(world, leader) === '',
     },
-    electionCount: elections.filter(({ electionEventId }) => electionEventId >= since.events).length,
+    electionCount: elections.filter(({ electionEventId }) => electionEventId >= showEventsSince.events).length,
     hasChangedLeader: previous !== undefined && previous.server !== last!.server,
     ...(hasStoppedEarly && { stoppedEarlyAt: world.now }),
   };

@@ -18,7 +18,7 @@ export interface SceneQuery {
   /** The views, servers, messages and entries that the picture shows. */
   readonly focus: Focus;
   /** The picture shows the messages and the timeline from this moment on. */
-  readonly since: Moment;
+  readonly showEventsSince: Moment;
   /** Leaves out all other messages, even if the focus selects them. The timeline ignores this. */
   readonly messageIds?: readonly MessageId[];
   /** The run and the moment to show. The default is the current moment of the open run. */
@@ -33,7 +33,7 @@ export interface Scene {
   readonly now: Micros;
   /** In order of their ids, so S1 comes first. */
   readonly servers: readonly ServerState[];
-  /** The servers as they were at the query's `since`. Servers that were added later are missing. */
+  /** The servers as they were at the query's `showEventsSince`. Servers that were added later are missing. */
   readonly earlierServers: readonly ServerState[];
   readonly logs: LogWindow;
   /** One for each server, or none if the focus doesn't have the logs view. */
@@ -45,11 +45,8 @@ export interface Scene {
   /** In the same order as `servers`. */
   readonly activity: readonly ServerActivity[];
   readonly tally: Tally;
-  /**
-   * The terms that reserve a color: the first ones that had a leader or are in a log, in ascending order. The poll
-   * protocol has released this name.
-   */
-  readonly lastingTerms: readonly Term[];
+  /** The terms that reserve a color: the first ones that had a leader or are in a log, in ascending order. */
+  readonly reservedColorTerms: readonly Term[];
   /** Null unless the focus has the `timeline` view. */
   readonly timeline: SceneTimeline | null;
   readonly network: NetworkState;

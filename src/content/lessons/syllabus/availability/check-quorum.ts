@@ -141,7 +141,7 @@ export const checkQuorumLesson: Lesson = {
         caption:
           'The majority elects S4 with or without CheckQuorum. The benefit is that S1 steps down, so its clients can retry with another server.',
         focus: { views: ['timeline'], servers: [1, 4], clients: [1] },
-        pictureStartMarker: 's1-leads',
+        showEventsSinceMarker: 's1-leads',
       },
     },
   ],

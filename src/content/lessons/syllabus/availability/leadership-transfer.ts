@@ -31,7 +31,7 @@ export const leadershipTransfer: Lesson = {
         headline: 'S1 is asked to transfer leadership to S2',
         caption: 'S2, the target, is missing two entries. A client is about to send z=3 to S1.',
         focus: { views: ['cluster', 'logs'], servers: [1, 2], clients: [1] },
-        pictureStartMarker: 's2-lags',
+        showEventsSinceMarker: 's2-lags',
       },
       question: {
         text: 'What will S2’s log be when S2 starts its election? Enter the term of each entry.',
@@ -100,7 +100,7 @@ export const leadershipTransfer: Lesson = {
             { type: 'RequestVote', from: 2, to: 1 },
           ],
         },
-        pictureStartMarker: 'asked',
+        showEventsSinceMarker: 'asked',
       },
     },
     {
@@ -112,7 +112,7 @@ export const leadershipTransfer: Lesson = {
         headline: 'For comparison, the new leader crashes',
         caption: 'This time, no server receives TimeoutNow.',
         focus: { views: ['timeline'], servers: [1, 2] },
-        pictureStartMarker: 'asked',
+        showEventsSinceMarker: 'asked',
       },
       question: {
         text: 'How long will the cluster be without a leader after the crash, compared with the transfer?',
@@ -148,7 +148,7 @@ export const leadershipTransfer: Lesson = {
         answerSlide: {
           headline: 'A crash leaves no leader for about 155 ms',
           caption: 'Most of that time passes before a follower’s election timer expires.',
-          pictureStartMarker: 'asked',
+          showEventsSinceMarker: 'asked',
         },
       },
     },
@@ -162,7 +162,7 @@ export const leadershipTransfer: Lesson = {
         headline: 'The target crashes before TimeoutNow arrives',
         caption: 'S1 was asked to transfer leadership to S2, so it has stopped accepting writes.',
         focus: { views: ['cluster'], messages: [{ type: 'TimeoutNow', from: 1, to: 2 }] },
-        pictureStartMarker: 's1-leads',
+        showEventsSinceMarker: 's1-leads',
       },
       question: {
         text: 'Which server will be the leader half a second from now?',
@@ -194,7 +194,7 @@ export const leadershipTransfer: Lesson = {
           caption:
             'S1 keeps sending heartbeats. After an election timeout, it gives up the transfer and accepts writes again.',
           focus: { views: ['timeline'], servers: [1, 2], clients: [1] },
-          pictureStartMarker: 's1-leads',
+          showEventsSinceMarker: 's1-leads',
         },
       },
     },
@@ -209,7 +209,7 @@ export const leadershipTransfer: Lesson = {
         caption:
           'In this run, the target’s RequestVote is not exempt from leader stickiness. The other servers have just heard from S1, so they ignore S2.',
         focus: { views: ['cluster'], messages: [{ type: 'RequestVote', from: 2, fields: ['term'] }] },
-        pictureStartMarker: 'asked',
+        showEventsSinceMarker: 'asked',
       },
     },
     {
@@ -226,7 +226,7 @@ export const leadershipTransfer: Lesson = {
           messages: [{ type: 'AppendEntriesResponse', from: 2, to: 1, only: 'rejected', fields: ['term'] }],
           spacing: 'time',
         },
-        pictureStartMarker: 'asked',
+        showEventsSinceMarker: 'asked',
       },
     },
     {
@@ -239,7 +239,7 @@ export const leadershipTransfer: Lesson = {
         headline: 'Transfer leadership yourself',
         caption: 'S1 is the leader of term 3, and S2 is down. Choose a running server as the target.',
         focus: { views: ['cluster'], messages: [{ type: 'TimeoutNow' }] },
-        pictureStartMarker: 'end',
+        showEventsSinceMarker: 'end',
       },
       task: {
         instruction: 'Select S1 and choose More. Choose “Transfer leadership”, and then choose the target server.',
@@ -266,7 +266,7 @@ export const leadershipTransfer: Lesson = {
             { type: 'RequestVote', from: 2, to: 1 },
           ],
         },
-        pictureStartMarker: 'asked',
+        showEventsSinceMarker: 'asked',
       },
     },
   ],

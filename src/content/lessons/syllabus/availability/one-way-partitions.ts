@@ -37,7 +37,7 @@ export const oneWayPartitions: Lesson = {
             { type: 'AppendEntriesResponse', from: 2, to: 1 },
           ],
         },
-        pictureStartMarker: 'deaf',
+        showEventsSinceMarker: 'deaf',
       },
       question: {
         text: 'What value will S1’s commitIndex reach during the one-way partition?',
@@ -83,7 +83,7 @@ export const oneWayPartitions: Lesson = {
         caption:
           'Heartbeats keep the followers from timing out, and S1 sees no higher term. Three seconds later, S1 is still the leader, and the client has given up.',
         focus: { views: ['cluster', 'timeline'], servers: [1, 2], clients: [1] },
-        pictureStartMarker: 'deaf',
+        showEventsSinceMarker: 'deaf',
       },
     },
     {
@@ -97,7 +97,7 @@ export const oneWayPartitions: Lesson = {
         caption: 'Under CheckQuorum, a leader that hears from no majority steps down. S1 still receives no messages.',
         introduces: ['CheckQuorum'],
         focus: { views: ['cluster'] },
-        pictureStartMarker: 'deaf',
+        showEventsSinceMarker: 'deaf',
       },
       question: {
         text: 'Which server will cause S3 to step down?',
@@ -154,7 +154,7 @@ export const oneWayPartitions: Lesson = {
         caption:
           'S1 keeps timing out, and its rising term forces one leader after another to step down. S1 loses each election, because no vote reaches it.',
         focus: { views: ['timeline'], servers: [1, 3, 4, 5] },
-        pictureStartMarker: 's3-leads',
+        showEventsSinceMarker: 's3-leads',
       },
       speakerNotes: 'This cycle does not occur in etcd, because its CheckQuorum option includes leader stickiness.',
     },
@@ -173,7 +173,7 @@ export const oneWayPartitions: Lesson = {
           views: ['cluster'],
           messages: [{ type: 'RequestVote', from: 1, only: 'delivered', fields: ['term'] }],
         },
-        pictureStartMarker: 's3-leads',
+        showEventsSinceMarker: 's3-leads',
       },
       question: {
         text: 'How many more times will S1 depose a leader?',
@@ -230,7 +230,7 @@ export const oneWayPartitions: Lesson = {
         caption:
           'S1 keeps sending PreVote requests but receives no pre-votes. It stays in term 1, and S3 remains the leader of term 2.',
         focus: { views: ['cluster', 'timeline'], servers: [1, 3] },
-        pictureStartMarker: 'deaf',
+        showEventsSinceMarker: 'deaf',
       },
     },
     {
@@ -243,7 +243,7 @@ export const oneWayPartitions: Lesson = {
         headline: 'After the partition heals, S1 simply follows S3',
         caption: 'S1 accepts S3’s next heartbeat and becomes a follower in term 2. No election is needed.',
         focus: { views: ['cluster'], messages: [{ type: 'AppendEntries', from: 3, to: 1, only: 'delivered' }] },
-        pictureStartMarker: 'quiet',
+        showEventsSinceMarker: 'quiet',
       },
     },
     {
@@ -256,7 +256,7 @@ export const oneWayPartitions: Lesson = {
         headline: 'CheckQuorum works best together with PreVote',
         caption: 'CheckQuorum makes S1 step down, but S1 then deposes one leader after another.',
         focus: { views: ['cluster'] },
-        pictureStartMarker: 'deaf',
+        showEventsSinceMarker: 'deaf',
         comparison: {
           caption: 'S1 steps down and stays in term 1, so the next leader remains in place.',
           enabled: 'preVote',

@@ -144,7 +144,7 @@ export const partialConnectivity: Lesson = {
         caption:
           'Whichever server leads, S4 or S5 misses its heartbeats and starts an election. The higher term then deposes the leader.',
         focus: { views: ['timeline'], servers: [4, 2, 3, 5] },
-        pictureStartMarker: 'five-links',
+        showEventsSinceMarker: 'five-links',
       },
     },
     {
@@ -155,7 +155,7 @@ export const partialConnectivity: Lesson = {
         headline: 'PreVote keeps S3 in place despite the broken links',
         caption: 'A timeout of S4 or S5 raises the term, which deposes the leader.',
         focus: { views: ['timeline'], servers: [4, 2, 3] },
-        pictureStartMarker: 'five-links',
+        showEventsSinceMarker: 'five-links',
         comparison: {
           caption: 'S2 still hears from S3, so it denies S4’s PreVote requests. No term grows.',
           enabled: 'preVote',
@@ -172,7 +172,7 @@ export const partialConnectivity: Lesson = {
         headline: 'With PreVote on, the leader can reach only S2',
         caption: 'S5 is down. S1, S2 and S3 can reach each other, and S1 is about to request pre-votes.',
         focus: { views: ['cluster'], messages: [{ type: 'AppendEntries', from: 4, to: 2, only: 'delivered' }] },
-        pictureStartMarker: 's5-down',
+        showEventsSinceMarker: 's5-down',
       },
       question: {
         text: 'Which other servers will grant S1 a pre-vote? Select all that apply.',
@@ -225,7 +225,7 @@ export const partialConnectivity: Lesson = {
         caption:
           'S4 reaches no majority, so x=1 stays uncommitted. As long as S2 hears from S4, no server can collect three pre-votes.',
         focus: { views: ['cluster', 'timeline'], servers: [1, 2, 3, 4], clients: [1] },
-        pictureStartMarker: 's2-alone',
+        showEventsSinceMarker: 's2-alone',
       },
     },
     {
@@ -236,7 +236,7 @@ export const partialConnectivity: Lesson = {
         headline: 'CheckQuorum removes the leader that has no majority',
         caption: 'S4’s heartbeats keep reaching S2, so S2 denies every pre-vote.',
         focus: { views: ['cluster'] },
-        pictureStartMarker: 's5-down',
+        showEventsSinceMarker: 's5-down',
         comparison: {
           caption: 'S4 steps down and stops sending heartbeats. S2 then wins term 2.',
           enabled: 'checkQuorum',
@@ -250,7 +250,7 @@ export const partialConnectivity: Lesson = {
         headline: 'Use PreVote and CheckQuorum together',
         caption: 'PreVote protects a leader, even one that has lost its majority.',
         focus: { views: ['timeline'], servers: [1, 2, 4] },
-        pictureStartMarker: 's5-down',
+        showEventsSinceMarker: 's5-down',
         comparison: {
           caption: 'CheckQuorum makes that leader step down, so that it can be replaced.',
           enabled: 'checkQuorum',

@@ -48,7 +48,7 @@ export const preVoteRejoin: Lesson = {
         headline: 'Every timeout increments S5’s term',
         caption: 'S5 has started 16 elections and is in term 17. S1 and the other servers are still in term 1.',
         focus: { views: ['timeline'], servers: [1, 5] },
-        pictureStartMarker: 's1-leads',
+        showEventsSinceMarker: 's1-leads',
       },
     },
     {
@@ -121,7 +121,7 @@ export const preVoteRejoin: Lesson = {
         headline: 'The cluster has no leader',
         caption: 'S5’s log is empty, and the other four servers have x=1.',
         focus: { views: ['logs'] },
-        pictureStartMarker: 's1-steps-down',
+        showEventsSinceMarker: 's1-steps-down',
       },
       question: {
         text: 'Which servers could win the next election? Select all that apply.',
@@ -189,7 +189,7 @@ export const preVoteRejoin: Lesson = {
           'After a timeout, a server first requests pre-votes. It starts an election once a majority grants them.',
         introduces: ['PreVote'],
         focus: { views: ['cluster'] },
-        pictureStartMarker: 'cut-off',
+        showEventsSinceMarker: 'cut-off',
       },
       question: {
         text: 'What will S5’s term be after its third election timeout?',
@@ -237,7 +237,7 @@ export const preVoteRejoin: Lesson = {
             servers: [1, 5],
             messages: [{ type: 'PreVote', from: 5, to: 1, only: 'lost' }],
           },
-          pictureStartMarker: 'cut-off',
+          showEventsSinceMarker: 'cut-off',
         },
       },
       modelCheckerClaims: [],
@@ -256,7 +256,7 @@ export const preVoteRejoin: Lesson = {
           servers: [1, 5],
           messages: [{ type: 'AppendEntriesResponse', from: 5, to: 1, only: 'delivered', fields: ['term'] }],
         },
-        pictureStartMarker: 'cut-off',
+        showEventsSinceMarker: 'cut-off',
         comparison: {
           caption: 'S5 gets no majority of pre-votes, so it stays in term 1 and follows S1 again.',
           enabled: 'preVote',
@@ -272,7 +272,7 @@ export const preVoteRejoin: Lesson = {
         headline: 'PreVote stops an isolated server’s term from growing',
         caption: 'A higher term forces an election, even if it comes from a server with an outdated log.',
         focus: { views: ['timeline'], servers: [1, 5] },
-        pictureStartMarker: 'cut-off',
+        showEventsSinceMarker: 'cut-off',
         comparison: { caption: 'S5’s term does not grow, so S5 rejoins without an election.', enabled: 'preVote' },
       },
     },

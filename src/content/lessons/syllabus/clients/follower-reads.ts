@@ -30,7 +30,7 @@ export const followerReads: Lesson = {
         headline: 'Any server may serve reads in this run',
         caption: 'The write x=2 has completed, and C1 has just read 2 from S1.',
         focus: { views: ['logs'], clients: [1], fields: ['commitIndex'] },
-        pictureStartMarker: 'reads-2',
+        showEventsSinceMarker: 'reads-2',
       },
       modelCheckerClaims: ['followers-learn-of-commits'],
       question: {
@@ -44,7 +44,7 @@ export const followerReads: Lesson = {
               answer: 3,
               misconception: 'A follower applies an entry as soon as it stores the entry.',
               because: 'S2 had stored x=2, but it had not yet learned that the entry is committed.',
-              proofMarker: 'reads-2',
+              answerEvidenceMarker: 'reads-2',
             },
           ],
           defaultFeedback: {
@@ -68,7 +68,7 @@ export const followerReads: Lesson = {
           caption:
             'When C1 got 2, neither follower had applied x=2. S2 did so soon after, but C1’s next read went to S3.',
           focus: { views: ['timeline'], servers: [1, 2, 3], clients: [1], fields: ['lastApplied'] },
-          pictureStartMarker: 'slow',
+          showEventsSinceMarker: 'slow',
         },
       },
     },
@@ -92,7 +92,7 @@ export const followerReads: Lesson = {
           fields: ['stateMachine'],
           messages: [{ type: 'ClientResponse', fields: ['index'] }],
         },
-        pictureStartMarker: 'slow',
+        showEventsSinceMarker: 'slow',
       },
       question: {
         text: 'C1 and C3 both read x from S3. Which values do they get?',
@@ -148,7 +148,7 @@ export const followerReads: Lesson = {
         headline: 'Followers ask their leader for a readIndex',
         caption: 'C1 reads x from S2, and C2 reads x from S4.',
         focus: { views: ['cluster'], clients: [1, 2] },
-        pictureStartMarker: 'asked',
+        showEventsSinceMarker: 'asked',
       },
       question: {
         text: 'Which servers return a value to a client while the network is partitioned? Select all that apply.',
@@ -218,7 +218,7 @@ export const followerReads: Lesson = {
             { type: 'ReadIndexResponse', fields: ['readIndex'] },
           ],
         },
-        pictureStartMarker: 'asked',
+        showEventsSinceMarker: 'asked',
       },
     },
   ],

@@ -39,7 +39,7 @@ export const leases: Lesson = {
           'A lease is a period in which S1 expects followers to ignore RequestVote after its heartbeat (leader stickiness). All clocks are accurate.',
         introduces: ['lease', 'leader stickiness'],
         focus: { views: ['timeline'], servers: [1, 3], clients: [1] },
-        pictureStartMarker: 'parted',
+        showEventsSinceMarker: 'parted',
       },
       question: {
         text: 'What happens when C1 immediately reads x from S1?',
@@ -75,7 +75,7 @@ export const leases: Lesson = {
           headline: 'No leader can be elected during S1’s lease',
           caption:
             'The followers ignore RequestVote until after the lease expires, so S1 can respond without contacting them.',
-          pictureStartMarker: 'parted',
+          showEventsSinceMarker: 'parted',
         },
       },
     },
@@ -90,7 +90,7 @@ export const leases: Lesson = {
         caption:
           'S1 falls back to ReadIndex for the second read. It reaches no majority, so C1 waits instead of getting a stale value.',
         focus: { views: ['timeline'], servers: [1, 3], clients: [2, 1], fields: ['pendingReads'] },
-        pictureStartMarker: 'parted',
+        showEventsSinceMarker: 'parted',
       },
     },
     {
@@ -105,7 +105,7 @@ export const leases: Lesson = {
         headline: 'S1’s clock runs at a quarter of normal speed',
         caption: 'S1’s clock has been slow since the partition began.',
         focus: { views: ['timeline'], servers: [1, 3], clients: [2, 1] },
-        pictureStartMarker: 'parted',
+        showEventsSinceMarker: 'parted',
       },
       question: {
         text: 'Which servers now believe that they hold a lease? Select all that apply.',
@@ -143,7 +143,7 @@ export const leases: Lesson = {
         answerSlide: {
           headline: 'A slow clock causes a stale read at S1',
           caption: 'S1 still uses its lease after S3 is elected, so C1 reads x=1 although the write x=2 has completed.',
-          pictureStartMarker: 'parted',
+          showEventsSinceMarker: 'parted',
         },
       },
     },
@@ -161,7 +161,7 @@ export const leases: Lesson = {
         caption:
           'The followers’ clocks end leader stickiness too early, so S2 is elected while S1’s lease is still valid.',
         focus: { views: ['timeline'], servers: [1, 2], clients: [2, 1] },
-        pictureStartMarker: 'parted',
+        showEventsSinceMarker: 'parted',
       },
     },
     {
@@ -178,7 +178,7 @@ export const leases: Lesson = {
         caption:
           'S1 was paused together with its clock, like a suspended virtual machine. When S1 resumes, its lease still appears valid.',
         focus: { views: ['timeline'], servers: [1, 3], clients: [2, 1] },
-        pictureStartMarker: 'stands',
+        showEventsSinceMarker: 'stands',
       },
     },
     {
@@ -196,7 +196,7 @@ export const leases: Lesson = {
         caption:
           'S1’s clock keeps running, so S1 sees that its lease has expired. A garbage collection pause is still a threat to a clock that stops with the process.',
         focus: { views: ['timeline'], servers: [1, 3], clients: [2, 1], fields: ['pendingReads'] },
-        pictureStartMarker: 'stands',
+        showEventsSinceMarker: 'stands',
       },
     },
     {
@@ -216,7 +216,7 @@ export const leases: Lesson = {
           clients: [],
           messages: [{ type: 'RequestVote', to: 2 }],
         },
-        pictureStartMarker: 'campaigns',
+        showEventsSinceMarker: 'campaigns',
       },
       question: {
         text: 'Which servers will be leaders after S3 receives S2’s reply? Select all that apply.',
@@ -261,7 +261,7 @@ export const leases: Lesson = {
             clients: [],
             messages: [{ type: 'RequestVote', to: 2 }, { type: 'RequestVoteResponse' }],
           },
-          pictureStartMarker: 'campaigns',
+          showEventsSinceMarker: 'campaigns',
         },
       },
     },
@@ -273,7 +273,7 @@ export const leases: Lesson = {
         headline: 'A stale read occurs without any clock drift',
         caption: 'C2 writes x=2 through S3. S1 still holds its lease, so it returns the old value to C1.',
         focus: { views: ['timeline'], servers: [1, 3], clients: [2, 1] },
-        pictureStartMarker: 'campaigns',
+        showEventsSinceMarker: 'campaigns',
       },
     },
     {
@@ -290,7 +290,7 @@ export const leases: Lesson = {
         caption:
           'S2 restarts and immediately votes for S3 during S1’s lease. To keep leases safe, a restarted server must wait 150 ms before it votes.',
         focus: { views: ['timeline'], servers: [1, 2, 3], clients: [2, 1], fields: ['votedFor'] },
-        pictureStartMarker: 'restarted',
+        showEventsSinceMarker: 'restarted',
       },
     },
     {
@@ -308,7 +308,7 @@ export const leases: Lesson = {
         caption:
           'That requires bounded clock drift, and leader stickiness even across restarts. ReadIndex depends on neither assumption.',
         focus: { views: ['timeline'], servers: [1, 3], clients: [] },
-        pictureStartMarker: 'parted',
+        showEventsSinceMarker: 'parted',
       },
     },
   ],

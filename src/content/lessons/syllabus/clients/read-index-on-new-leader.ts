@@ -89,7 +89,7 @@ export const readIndexOnNewLeader: Lesson = {
         headline: 'With the rule on, S2 delays the read',
         caption: 'C1’s read has reached the new leader, S2.',
         focus: { views: ['logs'], clients: [1], fields: ['commitIndex', 'pendingReads'] },
-        pictureStartMarker: 'held',
+        showEventsSinceMarker: 'held',
       },
       modelCheckerClaims: ['earlier-entries-commit-indirectly'],
       question: {
@@ -149,7 +149,7 @@ export const readIndexOnNewLeader: Lesson = {
           fields: ['pendingReads'],
           messages: [{ type: 'ClientRequest' }, { type: 'ClientResponse' }],
         },
-        pictureStartMarker: 's2-leads',
+        showEventsSinceMarker: 's2-leads',
       },
     },
   ],

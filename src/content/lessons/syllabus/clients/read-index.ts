@@ -32,7 +32,7 @@ export const readIndexLesson: Lesson = {
         headline: 'A read can go through the log like a write',
         caption: 'Each leader appends the read to its log. C1 will read x from S1, and C2 from S3.',
         focus: { views: ['logs'], clients: [1, 2] },
-        pictureStartMarker: 'x-is-2',
+        showEventsSinceMarker: 'x-is-2',
       },
       question: {
         text: 'Which leaders respond while the network is partitioned? Select all that apply.',
@@ -101,7 +101,7 @@ export const readIndexLesson: Lesson = {
           clients: [1],
           messages: [{ type: 'ClientRequest' }, { type: 'AppendEntries', from: 1 }],
         },
-        pictureStartMarker: 'x-is-2',
+        showEventsSinceMarker: 'x-is-2',
       },
       question: {
         text: 'What does C1 receive while the network is partitioned?',
@@ -145,7 +145,7 @@ export const readIndexLesson: Lesson = {
         headline: 'C2 reads x from S3 with ReadIndex',
         caption: 'S3’s log has four entries.',
         focus: { views: ['logs'], servers: [3, 4, 5], clients: [2] },
-        pictureStartMarker: 'waits',
+        showEventsSinceMarker: 'waits',
       },
       question: {
         text: 'What will S3’s log be when C2 receives its response? Enter the term of each entry.',
@@ -207,7 +207,7 @@ export const readIndexLesson: Lesson = {
           clients: [1],
           messages: [{ type: 'ClientRequest' }, { type: 'ClientResponse' }],
         },
-        pictureStartMarker: 'x-is-2',
+        showEventsSinceMarker: 'x-is-2',
       },
     },
     {
@@ -222,7 +222,7 @@ export const readIndexLesson: Lesson = {
         headline: 'Without the heartbeat round, the read is stale',
         caption: 'Nothing in S1’s own state shows that S1 has been replaced as leader.',
         focus: { views: ['timeline'], servers: [1, 3], clients: [2, 1], fields: ['stateMachine'] },
-        pictureStartMarker: 'parted',
+        showEventsSinceMarker: 'parted',
       },
     },
     {
@@ -250,7 +250,7 @@ export const readIndexLesson: Lesson = {
             { type: 'AppendEntriesResponse', to: 3, only: 'delivered' },
           ],
         },
-        pictureStartMarker: 'waits',
+        showEventsSinceMarker: 'waits',
       },
     },
   ],

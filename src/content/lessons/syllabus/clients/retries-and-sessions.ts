@@ -41,7 +41,7 @@ export const retriesAndSessions: Lesson = {
           fields: ['stateMachine', 'lastApplied'],
           messages: [{ type: 'ClientRequest' }, { type: 'ClientResponse' }],
         },
-        pictureStartMarker: 'sent',
+        showEventsSinceMarker: 'sent',
       },
     },
     {
@@ -58,7 +58,7 @@ export const retriesAndSessions: Lesson = {
           fields: ['stateMachine'],
           messages: [{ type: 'ClientRequest' }, { type: 'ClientResponse' }],
         },
-        pictureStartMarker: 'sent',
+        showEventsSinceMarker: 'sent',
       },
       question: {
         text: 'Which value of x will C1 receive in the response?',
@@ -99,7 +99,7 @@ export const retriesAndSessions: Lesson = {
             clients: [1],
             fields: ['stateMachine'],
           },
-          pictureStartMarker: 's2-leads',
+          showEventsSinceMarker: 's2-leads',
         },
       },
     },
@@ -125,7 +125,7 @@ export const retriesAndSessions: Lesson = {
           entries: [{ index: 4 }, { index: 6 }],
           fields: ['sessions'],
         },
-        pictureStartMarker: 'again',
+        showEventsSinceMarker: 'again',
       },
       question: {
         text: 'Which entry’s execution produced the response? Click it in S2’s log.',
@@ -179,7 +179,7 @@ export const retriesAndSessions: Lesson = {
           entries: [{ index: 4 }, { index: 5 }],
           fields: ['lastApplied', 'sessions'],
         },
-        pictureStartMarker: 'again',
+        showEventsSinceMarker: 'again',
       },
     },
     {
@@ -208,7 +208,7 @@ export const retriesAndSessions: Lesson = {
         caption:
           'S3 received a snapshot, a saved copy of the state machine, instead of the original x+1 entry. It still recognizes the retry as a duplicate.',
         focus: { views: ['logs'], servers: [3], entries: [{ index: 6 }], fields: ['stateMachine', 'sessions'] },
-        pictureStartMarker: 'once',
+        showEventsSinceMarker: 'once',
       },
     },
     {
@@ -230,7 +230,7 @@ export const retriesAndSessions: Lesson = {
           fields: ['sessions'],
           messages: [{ type: 'ClientResponse', only: 'lost' }],
         },
-        pictureStartMarker: 'sent',
+        showEventsSinceMarker: 'sent',
       },
       question: {
         text: 'What will C1 learn about its command when it retries?',
@@ -273,7 +273,7 @@ export const retriesAndSessions: Lesson = {
             fields: ['sessions'],
             messages: [{ type: 'ClientRequest' }, { type: 'ClientResponse' }],
           },
-          pictureStartMarker: 'sent',
+          showEventsSinceMarker: 'sent',
         },
       },
     },
@@ -297,7 +297,7 @@ export const retriesAndSessions: Lesson = {
           fields: ['sessions', 'stateMachine'],
           messages: [{ type: 'ClientRequest' }, { type: 'ClientResponse' }],
         },
-        pictureStartMarker: 'sent',
+        showEventsSinceMarker: 'sent',
       },
     },
   ],

@@ -27,7 +27,7 @@ export const staleRead: Lesson = {
         headline: 'A read overlaps a write',
         caption: 'Each bar runs from a request to its response. The key x had no value before this write.',
         focus: { views: ['timeline'], servers: [], clients: [1, 2], spacing: 'events' },
-        pictureStartMarker: 'overlap',
+        showEventsSinceMarker: 'overlap',
       },
       question: {
         text: 'Which result would be correct for C2’s read?',
@@ -63,7 +63,7 @@ export const staleRead: Lesson = {
         answerSlide: {
           headline: 'Overlapping operations can take effect in any order',
           caption: 'In this run, the read took effect first, so it returned “no value”.',
-          pictureStartMarker: 'overlap',
+          showEventsSinceMarker: 'overlap',
         },
       },
     },
@@ -81,7 +81,7 @@ export const staleRead: Lesson = {
           'A history is linearizable if each operation appears to take effect on a single copy of the data at one instant between its request and its response.',
         introduces: ['linearizability'],
         focus: { views: ['timeline'], servers: [], clients: [1, 2] },
-        pictureStartMarker: 'overlap',
+        showEventsSinceMarker: 'overlap',
       },
       speakerNotes:
         'A history consists of the requests and responses and the times at which they occurred. Point out that ' +
@@ -111,7 +111,7 @@ export const staleRead: Lesson = {
         caption:
           'S3 is now the leader of term 2, and S1 has not responded. The write x=5 may take effect later, or not at all.',
         focus: { views: ['timeline'], servers: [1, 3], clients: [1] },
-        pictureStartMarker: 'parted',
+        showEventsSinceMarker: 'parted',
       },
     },
     {
@@ -168,7 +168,7 @@ export const staleRead: Lesson = {
             clients: [2, 1],
             fields: ['stateMachine'],
           },
-          pictureStartMarker: 'unknown',
+          showEventsSinceMarker: 'unknown',
         },
       },
     },
@@ -183,7 +183,7 @@ export const staleRead: Lesson = {
         caption:
           'The write x=2 ends before the read begins. Wherever you place the linearization points, the read comes after the write, so it must not return 1.',
         focus: { views: ['timeline'], servers: [], clients: [2, 1] },
-        pictureStartMarker: 'unknown',
+        showEventsSinceMarker: 'unknown',
       },
     },
     {
@@ -245,7 +245,7 @@ export const staleRead: Lesson = {
         headline: 'Followers lag even on the majority side',
         caption: 'The write x=2 has completed, but S4 and S5 have not applied it yet.',
         focus: { views: ['logs'], servers: [3, 4, 5], clients: [1], fields: ['stateMachine'] },
-        pictureStartMarker: 'x-is-2',
+        showEventsSinceMarker: 'x-is-2',
       },
       task: {
         instruction:
@@ -269,7 +269,7 @@ export const staleRead: Lesson = {
         caption:
           'A leader may have been replaced without knowing it, so reading from its state machine without further checks is not safe.',
         focus: { views: ['timeline'], servers: [1, 3], clients: [2, 1], fields: ['stateMachine'] },
-        pictureStartMarker: 'parted',
+        showEventsSinceMarker: 'parted',
       },
     },
   ],

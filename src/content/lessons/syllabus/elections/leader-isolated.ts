@@ -24,7 +24,7 @@ export const leaderIsolated: Lesson = {
       slide: {
         headline: 'All five servers store two committed entries',
         caption: 'S1 is the leader of term 1, and every server knows that entries 1 and 2 are committed.',
-        pictureStartMarker: 'two-committed',
+        showEventsSinceMarker: 'two-committed',
         focus: { views: ['logs'], fields: ['commitIndex'] },
       },
     },
@@ -101,7 +101,7 @@ export const leaderIsolated: Lesson = {
         caption:
           'S2 stops receiving heartbeats and wins with votes from S3 and S4. S1 still considers itself the leader.',
         focus: { views: ['cluster'] },
-        pictureStartMarker: 'three-more',
+        showEventsSinceMarker: 'three-more',
       },
       speakerNotes:
         'Two servers are now labeled as leaders. Ask whether this is a bug. Raft allows two leaders as long as their terms differ.',
@@ -136,7 +136,7 @@ export const leaderIsolated: Lesson = {
           servers: [1, 2],
           messages: [{ type: 'AppendEntries', from: 2, to: 1, only: 'inFlight' }],
         },
-        pictureStartMarker: 'healed',
+        showEventsSinceMarker: 'healed',
       },
       question: {
         text: 'What will S1’s log be after S2’s AppendEntries arrives? Enter the term of each entry.',
@@ -201,7 +201,7 @@ export const leaderIsolated: Lesson = {
         caption:
           'A leader that steps down cannot tell whether a later leader will keep the entries that it was still replicating.',
         focus: { views: ['cluster'], servers: [1], clients: [1], messages: [{ type: 'ClientResponse', from: 1 }] },
-        pictureStartMarker: 's1-follows',
+        showEventsSinceMarker: 's1-follows',
       },
       modelCheckerClaims: [],
     },
@@ -212,7 +212,7 @@ export const leaderIsolated: Lesson = {
         headline: 'Raft does not merge logs after a partition',
         caption: 'The committed entries survived. The three entries that only S1 stored were deleted.',
         focus: { views: ['logs'] },
-        pictureStartMarker: 'both-sides',
+        showEventsSinceMarker: 'both-sides',
       },
       modelCheckerClaims: ['committed-entries-never-conflict'],
     },

@@ -84,7 +84,7 @@ export const normalElection: Lesson = {
         headline: 'S4 votes for itself and requests votes',
         caption: 'S4 increments its currentTerm to 1 and sends RequestVote to all the other servers in parallel.',
         focus: { views: ['cluster'], messages: [{ type: 'RequestVote', fields: ['term'] }], fields: ['votedFor'] },
-        pictureStartMarker: 'nearly',
+        showEventsSinceMarker: 'nearly',
       },
     },
     {
@@ -101,7 +101,7 @@ export const normalElection: Lesson = {
           messages: [{ type: 'RequestVote', to: 5, fields: ['term'] }],
           fields: ['votedFor'],
         },
-        pictureStartMarker: 'nearly',
+        showEventsSinceMarker: 'nearly',
       },
       speakerNotes:
         'Point out that S5 does not compare candidates. S5 votes for the first candidate that asks, provided that the candidate’s log is at least as up-to-date as its own.',
@@ -126,7 +126,7 @@ export const normalElection: Lesson = {
               'A candidate does not win at the moment when it has three of the five votes, including its own.',
             because:
               'A majority of five is three. S4 votes for itself, then receives a second vote from S5 and a third from S2.',
-            proofMarker: 'third-vote',
+            answerEvidenceMarker: 'third-vote',
           },
         },
         hint: 'A majority of five is three, and S4 has already voted for itself.',
@@ -158,7 +158,7 @@ export const normalElection: Lesson = {
         headline: 'The last two votes change nothing',
         caption: 'The votes from S1 and S3 arrive after S4 has already won.',
         focus: { views: ['cluster'], servers: [1, 3, 4], messages: [{ type: 'RequestVoteResponse' }] },
-        pictureStartMarker: 'third-vote',
+        showEventsSinceMarker: 'third-vote',
       },
     },
     {
@@ -168,7 +168,7 @@ export const normalElection: Lesson = {
         headline: 'The leader sends periodic heartbeats',
         caption: 'No timeout is longer than 300 ms, and nothing fails.',
         focus: { views: ['cluster'], messages: [{ type: 'AppendEntries' }], fields: ['electionTimer'] },
-        pictureStartMarker: 'all-voted',
+        showEventsSinceMarker: 'all-voted',
       },
       question: {
         text: 'How many new elections will start in the next 350 ms?',
@@ -185,7 +185,7 @@ export const normalElection: Lesson = {
               detail: 'Every timer expires in that time.',
               misconception: 'Election timers expire even while heartbeats are arriving.',
               because: 'A follower resets its election timer every time it receives a heartbeat from S4.',
-              proofMarker: 'heartbeat',
+              answerEvidenceMarker: 'heartbeat',
             },
             {
               text: 'Two',
@@ -207,7 +207,7 @@ export const normalElection: Lesson = {
         },
         because:
           'S4’s heartbeats reset each follower’s election timer before it expires, so the cluster stays in term 1.',
-        proofMarker: 'heartbeat',
+        answerEvidenceMarker: 'heartbeat',
         answerSlide: {
           headline: 'Heartbeats keep the followers from timing out',
           caption: 'Each heartbeat resets a follower’s election timer.',
@@ -218,7 +218,7 @@ export const normalElection: Lesson = {
             fields: ['electionTimer'],
             spacing: 'time',
           },
-          pictureStartMarker: 'late-votes',
+          showEventsSinceMarker: 'late-votes',
         },
       },
     },
@@ -236,7 +236,7 @@ export const normalElection: Lesson = {
           servers: [5, 4, 2],
           messages: [{ type: 'RequestVote' }, { type: 'RequestVoteResponse' }],
         },
-        pictureStartMarker: 'nearly',
+        showEventsSinceMarker: 'nearly',
       },
     },
   ],

@@ -107,7 +107,7 @@ export const randomTimeouts: Lesson = {
         headline: 'Four candidates each need three votes',
         caption: 'Every message takes exactly the same time to arrive.',
         focus: { views: ['cluster'], fields: ['electionTimer'] },
-        pictureStartMarker: 'all-ask',
+        showEventsSinceMarker: 'all-ask',
       },
       question: {
         text: 'When will the four remaining servers elect a leader?',
@@ -120,7 +120,7 @@ export const randomTimeouts: Lesson = {
               misconception: 'A candidate withdraws its vote for itself to support another candidate.',
               because:
                 'Each candidate has already voted for itself in term 2, and a vote is final for its term, so every vote request is denied (§5.2).',
-              proofMarker: 'refused',
+              answerEvidenceMarker: 'refused',
             },
             {
               text: 'In term 3',
@@ -128,7 +128,7 @@ export const randomTimeouts: Lesson = {
               misconception: 'After a split vote, one server times out first even if the timeouts are equal.',
               because:
                 'The four election timers were reset at the same instant again, so term 3 starts exactly as term 2 did.',
-              proofMarker: 'term-3',
+              answerEvidenceMarker: 'term-3',
             },
             {
               text: 'Not with equal timeouts',
@@ -160,7 +160,7 @@ export const randomTimeouts: Lesson = {
           headline: 'With equal timeouts, the split vote repeats',
           caption: 'No server gets a head start.',
           focus: { views: ['timeline'] },
-          pictureStartMarker: 'together',
+          showEventsSinceMarker: 'together',
         },
       },
       speakerNotes: 'Pause here, and ask students what they would change before the next step reveals the fix.',
@@ -175,7 +175,7 @@ export const randomTimeouts: Lesson = {
         headline: 'Term 3 also ends in a split vote',
         caption: 'Break the tie by making the election timeouts random again.',
         focus: { views: ['timeline'] },
-        pictureStartMarker: 'together',
+        showEventsSinceMarker: 'together',
       },
       task: {
         instruction: 'Raise “Maximum election timeout” above 150 ms, and let the simulation run.',
@@ -195,7 +195,7 @@ export const randomTimeouts: Lesson = {
         caption:
           'The servers pick different timeouts again. S4 times out first, and its requests arrive while a majority can still vote for it.',
         focus: { views: ['timeline'] },
-        pictureStartMarker: 'together',
+        showEventsSinceMarker: 'together',
       },
     },
     {
@@ -208,7 +208,7 @@ export const randomTimeouts: Lesson = {
         caption:
           'These timeouts were picked between 150 and 300 ms. The experiment in Figure 16 of the paper measures the trade-off for six ranges.',
         focus: { views: ['timeline'], servers: [1, 2, 4, 5], fields: ['electionTimer'] },
-        pictureStartMarker: 'term-5',
+        showEventsSinceMarker: 'term-5',
       },
       relatedPage: 'experiment',
       speakerNotes:

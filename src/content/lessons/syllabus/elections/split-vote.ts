@@ -62,7 +62,7 @@ export const splitVote: Lesson = {
               misconception: 'A server can change its vote within a term.',
               because:
                 'S4 denied its vote to S1, and S2 denied its vote to S3, because a vote is final for its term (§5.2).',
-              proofMarker: 's4-refuses',
+              answerEvidenceMarker: 's4-refuses',
             },
             {
               text: 'No server',
@@ -110,7 +110,7 @@ export const splitVote: Lesson = {
         headline: 'S1 and S3 remain candidates until they time out',
         caption: 'Each candidate picked a new random timeout when it started its election.',
         focus: { views: ['cluster'], fields: ['electionTimer'] },
-        pictureStartMarker: 'nobody-wins',
+        showEventsSinceMarker: 'nobody-wins',
       },
     },
     {
@@ -173,7 +173,7 @@ export const splitVote: Lesson = {
         headline: 'A split vote only delays the election',
         caption: 'Term 1 will never have a leader. The next timeout started term 2, and no log entries were lost.',
         focus: { views: ['timeline'] },
-        pictureStartMarker: 'start',
+        showEventsSinceMarker: 'start',
       },
       modelCheckerClaims: ['a-tie-has-no-leader'],
     },

@@ -328,7 +328,7 @@ export const electionRestriction: Lesson = {
             { server: 3, index: 2 },
           ],
         },
-        pictureStartMarker: 's3-asks',
+        showEventsSinceMarker: 's3-asks',
       },
     },
     {

@@ -33,7 +33,7 @@ export const failureRecovery: Lesson = {
         headline: 'S1, the leader, has crashed',
         caption: '',
         focus: { views: ['cluster'] },
-        pictureStartMarker: 'leader-crashes',
+        showEventsSinceMarker: 'leader-crashes',
       },
       startMarker: 'leader-crashes',
       question: {
@@ -50,13 +50,13 @@ export const failureRecovery: Lesson = {
               text: 'S1 transfers its leadership',
               misconception: 'A crashed leader can still choose the next leader.',
               because: 'A crashed server sends no messages. S4 started the election on its own.',
-              proofMarker: 'first-candidate',
+              answerEvidenceMarker: 'first-candidate',
             },
             {
               text: 'A client reports the failure',
               misconception: 'An election starts when a client gets no response.',
               because: 'S4 started an election even though no client had sent a request since the crash.',
-              proofMarker: 'first-candidate',
+              answerEvidenceMarker: 'first-candidate',
             },
             {
               text: 'An operator chooses a leader',
@@ -76,12 +76,12 @@ export const failureRecovery: Lesson = {
         },
         because:
           'S4 received no more heartbeats, so its election timer expired. S4 then sent RequestVote to the other servers and won the election for term 2 (§5.2).',
-        proofMarker: 'first-candidate',
+        answerEvidenceMarker: 'first-candidate',
         answerSlide: {
           headline: 'A follower times out and wins an election',
           caption: 'No more heartbeats arrived, so S4’s election timer expired. S4 then won the election for term 2.',
           focus: { views: ['timeline'], servers: [1, 4], fields: ['electionTimer'] },
-          pictureStartMarker: 'all-well',
+          showEventsSinceMarker: 'all-well',
         },
       },
       speakerNotes: 'Point to the clock and ask how long the cluster was without a leader.',
@@ -99,7 +99,7 @@ export const failureRecovery: Lesson = {
           clients: [1],
           messages: [{ type: 'ClientRequest' }, { type: 'ClientResponse' }],
         },
-        pictureStartMarker: 'next-leader',
+        showEventsSinceMarker: 'next-leader',
       },
       startMarker: 'writes-again',
     },
@@ -124,13 +124,13 @@ export const failureRecovery: Lesson = {
               answer: 1,
               misconception: 'A leader that restarts becomes the leader again.',
               because: 'S1 was the leader of term 1, but S4 has since won term 2. Every server restarts as a follower.',
-              proofMarker: 'back',
+              answerEvidenceMarker: 'back',
             },
             {
               answer: [1, 4],
               misconception: 'The old leader and the new leader share the role until one of them gives up.',
               because: 'A server does not remember its role after a crash, so S1 restarts as a follower.',
-              proofMarker: 'back',
+              answerEvidenceMarker: 'back',
             },
           ],
           defaultFeedback: {
@@ -249,7 +249,7 @@ export const failureRecovery: Lesson = {
         caption:
           'Timeouts, votes and retries handled every failure. An operator has to step in if a majority stays down or a server loses its disk.',
         focus: { views: ['timeline'] },
-        pictureStartMarker: 'all-well',
+        showEventsSinceMarker: 'all-well',
       },
     },
   ],

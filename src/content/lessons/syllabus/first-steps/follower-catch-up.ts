@@ -171,7 +171,7 @@ export const followerCatchUp: Lesson = {
               answer: '1 1 1 1 2',
               misconception: 'Every AppendEntries message carries all the entries that the follower is missing.',
               because: 'This message carries only entry 5. Entry 4 arrives in S2’s next message.',
-              proofMarker: 'level-again',
+              answerEvidenceMarker: 'level-again',
             },
           ],
           defaultFeedback: {
@@ -218,7 +218,7 @@ export const followerCatchUp: Lesson = {
             { server: 5, index: 5 },
           ],
         },
-        pictureStartMarker: 'refused',
+        showEventsSinceMarker: 'refused',
       },
     },
     {

@@ -58,14 +58,14 @@ export const majorities: Lesson = {
               misconception: 'A majority of the servers that are up is enough.',
               because:
                 'After the first follower replied, S1 knew of two copies of x=2 and did not advance commitIndex.',
-              proofMarker: 'first-answer-2',
+              answerEvidenceMarker: 'first-answer-2',
             },
             {
               answer: [1, 3],
               misconception: 'A majority of the servers that are up is enough.',
               because:
                 'After the first follower replied, S1 knew of two copies of x=2 and did not advance commitIndex.',
-              proofMarker: 'first-answer-2',
+              answerEvidenceMarker: 'first-answer-2',
             },
             {
               answer: [2, 3],
@@ -140,7 +140,7 @@ export const majorities: Lesson = {
               misconception: 'A majority means more than half of the servers that are up.',
               because:
                 'S2 has stored x=3, but the entry is not committed, because two servers out of five are not a majority.',
-              proofMarker: 'two-copies',
+              answerEvidenceMarker: 'two-copies',
             },
             { text: 'It is stored but not committed', right: true },
             {
@@ -168,7 +168,7 @@ export const majorities: Lesson = {
         },
         because:
           'A majority is three of the five servers, no matter how many are up. S1 keeps waiting for a third copy of x=3, so the client gets no response yet.',
-        proofMarker: 'two-copies',
+        answerEvidenceMarker: 'two-copies',
         answerSlide: {
           headline: 'Two of five servers are not a majority',
           caption: 'A majority is three servers, no matter how many are up. S1 keeps waiting for a third copy.',

@@ -26,7 +26,7 @@ export const replicatedLog: Lesson = {
           'A log is a numbered list of entries, and an entry’s position is called its index. All three logs are still empty.',
         introduces: ['index'],
         focus: { views: ['logs'] },
-        pictureStartMarker: 'ready',
+        showEventsSinceMarker: 'ready',
       },
     },
     {
@@ -50,7 +50,7 @@ export const replicatedLog: Lesson = {
               misconception: 'Writes are ordered by the time they were sent.',
               because:
                 'x=2 arrived first, so S1 put it at index 1. A request does not include the time at which it was sent.',
-              proofMarker: 'x2-arrives',
+              answerEvidenceMarker: 'x2-arrives',
             },
             { text: 'x=2 first on every server', detail: 'It reaches S1 first.', right: true },
             {
@@ -68,7 +68,7 @@ export const replicatedLog: Lesson = {
         },
         because:
           'S1 assigned index 1 to x=2 because x=2 arrived first. S1 then sent the entries to S2 and S3 in AppendEntries messages, which tell a follower where each entry belongs (§5.3).',
-        proofMarker: 'x2-arrives',
+        answerEvidenceMarker: 'x2-arrives',
         answerSlide: {
           headline: 'The leader’s log decides the order',
           caption:
@@ -80,7 +80,7 @@ export const replicatedLog: Lesson = {
             messages: [{ type: 'ClientRequest' }],
             entries: [{ index: 1 }],
           },
-          pictureStartMarker: 'ready',
+          showEventsSinceMarker: 'ready',
         },
       },
       speakerNotes: 'Emphasize that the leader’s log is the only thing that determines the order of the two writes.',
@@ -95,7 +95,7 @@ export const replicatedLog: Lesson = {
         caption: 'The state machine holds the value of x. To apply an entry is to execute its write, in log order.',
         introduces: ['state machine'],
         focus: { views: ['logs'], fields: ['stateMachine'] },
-        pictureStartMarker: 'same-order',
+        showEventsSinceMarker: 'same-order',
       },
       question: {
         text: 'Which entry determines the final value of x? Select that entry in any server’s log.',
@@ -144,7 +144,7 @@ export const replicatedLog: Lesson = {
           servers: [1, 3],
           messages: [{ type: 'AppendEntries', from: 1, to: 3, only: 'inFlight', fields: ['entries'] }],
         },
-        pictureStartMarker: 'quiet',
+        showEventsSinceMarker: 'quiet',
       },
       question: {
         text: 'What will S3’s log be after the duplicate message arrives? Enter the term of each entry.',
@@ -205,7 +205,7 @@ export const replicatedLog: Lesson = {
           'Each server applies (executes) the committed entries in order on its state machine, here the value of x. If that is deterministic, all reach the same state.',
         introduces: ['state machine'],
         focus: { views: ['logs'], fields: ['stateMachine'] },
-        pictureStartMarker: 'old-message',
+        showEventsSinceMarker: 'old-message',
       },
       speakerNotes:
         'Make sure that students can explain the term “replicated state machine”. The next lesson shows how the leader is chosen.',

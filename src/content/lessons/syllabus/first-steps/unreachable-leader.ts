@@ -40,7 +40,7 @@ export const unreachableLeader: Lesson = {
         caption: 'No message can cross the partition.',
         introduces: ['partition'],
         focus: { views: ['cluster'], fields: ['electionTimer'] },
-        pictureStartMarker: 'cut',
+        showEventsSinceMarker: 'cut',
       },
       startMarker: 'cut',
       question: {
@@ -100,7 +100,7 @@ export const unreachableLeader: Lesson = {
         caption:
           'S4 votes for itself and sends RequestVote to the other servers. The partition stops two of the four requests.',
         focus: { views: ['cluster'], messages: [{ type: 'RequestVote', from: 4, fields: ['term'] }] },
-        pictureStartMarker: 'one-round',
+        showEventsSinceMarker: 'one-round',
       },
       startMarker: 's4-starts',
       speakerNotes:
@@ -278,7 +278,7 @@ export const unreachableLeader: Lesson = {
         caption:
           'During the partition, S1 was the leader of term 3 and S4 the leader of term 4. Only S4 could get a new write committed.',
         focus: { views: ['timeline'], servers: [1, 4], fields: ['commitIndex'] },
-        pictureStartMarker: 'cut',
+        showEventsSinceMarker: 'cut',
       },
       startMarker: 'whole-again',
       modelCheckerClaims: ['two-leaders-in-different-terms', 'stale-leader-cannot-commit-new-entries'],

@@ -184,7 +184,7 @@ export const removingTheLeader: Lesson = {
           'A server ignores RequestVote if it has heard from a leader within the minimum election timeout. S2 is still the leader of term 1.',
         introduces: ['leader stickiness'],
         focus: { views: ['timeline'], servers: [1, 2] },
-        pictureStartMarker: 'removed',
+        showEventsSinceMarker: 'removed',
       },
     },
     {
@@ -197,7 +197,7 @@ export const removingTheLeader: Lesson = {
         headline: 'Leader stickiness stops a disruptive server',
         caption: 'A removed follower is not notified, so it keeps starting elections.',
         focus: { views: ['timeline'], servers: [1, 2] },
-        pictureStartMarker: 'removed',
+        showEventsSinceMarker: 'removed',
         comparison: {
           enabled: 'stickiness',
           caption: 'Servers that hear from their leader ignore those elections.',

@@ -199,11 +199,11 @@ export const replacingAServer: Lesson = {
         headline: 'Add the new server before removing a healthy one',
         caption: 'With two voters, one crash stops the cluster. If the old server has failed, either order works.',
         focus: { views: ['votes'] },
-        pictureStartMarker: 's1-down',
+        showEventsSinceMarker: 's1-down',
         comparison: {
           run: 'addFirst',
           marker: 's2-leads',
-          pictureStartMarker: 's1-down',
+          showEventsSinceMarker: 's1-down',
           names: ['Remove S3 first', 'Add S4 first'],
           caption: 'Four voters survive the same crash. Give the new server a new ID.',
         },

@@ -45,7 +45,7 @@ export const deposedLeader: Lesson = {
         headline: 'The deposed leader is still replicating x=1',
         caption: 'S1’s AppendEntries is about to reach S3, which is still in term 1.',
         focus: { views: ['logs'], messages: [{ type: 'AppendEntries', from: 1, to: 3, only: 'entries' }] },
-        pictureStartMarker: 's1-leads',
+        showEventsSinceMarker: 's1-leads',
       },
       question: {
         text: 'What will happen to x=1?',
@@ -68,7 +68,7 @@ export const deposedLeader: Lesson = {
               misconception: 'A new leader might be missing an entry that was committed in an earlier term.',
               because:
                 'S2 stored x=1 before it was elected, and a leader never deletes or overwrites entries in its own log.',
-              proofMarker: 'two-copies',
+              answerEvidenceMarker: 'two-copies',
             },
             {
               text: 'It is committed and is never overwritten',
@@ -190,7 +190,7 @@ export const deposedLeader: Lesson = {
           servers: [1, 4],
           messages: [{ type: 'AppendEntriesResponse', from: 4, to: 1, fields: ['term'] }],
         },
-        pictureStartMarker: 's4-refuses',
+        showEventsSinceMarker: 's4-refuses',
       },
     },
     {
@@ -205,7 +205,7 @@ export const deposedLeader: Lesson = {
           servers: [2, 3],
           messages: [{ type: 'AppendEntries', from: 2, to: 3, only: 'inFlight' }],
         },
-        pictureStartMarker: 's1-steps-down',
+        showEventsSinceMarker: 's1-steps-down',
       },
       question: {
         text: 'What will S3’s log be after S2’s AppendEntries RPCs arrive? Enter the term of each entry.',
@@ -261,7 +261,7 @@ export const deposedLeader: Lesson = {
         caption:
           'A majority stored x=1 in term 1, so the new leader has it. S1 appended y=2 after the election, too late to commit it in term 1.',
         focus: { views: ['logs'], entries: [{ index: 1 }] },
-        pictureStartMarker: 'takes-z',
+        showEventsSinceMarker: 'takes-z',
       },
       modelCheckerClaims: ['a-deposed-leader-can-commit', 'stale-leader-cannot-commit-new-entries'],
     },

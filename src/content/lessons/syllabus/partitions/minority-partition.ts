@@ -48,7 +48,7 @@ export const minorityPartition: Lesson = {
         headline: 'No message can cross the partition',
         caption: 'Suppose that any follower could time out next.',
         focus: { views: ['cluster'] },
-        pictureStartMarker: 's1-takes',
+        showEventsSinceMarker: 's1-takes',
       },
       question: {
         text: 'Which servers could win an election now? Select all that apply.',
@@ -96,7 +96,7 @@ export const minorityPartition: Lesson = {
         },
         because:
           'S3, S4 and S5 form a majority, so any of them could win. In this run, S3 won term 2 with three of the five votes, and none of its RequestVote RPCs reached S1.',
-        proofMarker: 's5-votes',
+        answerEvidenceMarker: 's5-votes',
         answerSlide: {
           headline: 'The side with a majority can elect a leader',
           caption: 'S3, S4 and S5 are three of the five servers. In this run, S3 wins.',
@@ -114,7 +114,7 @@ export const minorityPartition: Lesson = {
         caption:
           'Election Safety allows at most one leader per term. The danger would be split brain, in which both sides commit conflicting writes.',
         focus: { views: ['cluster'] },
-        pictureStartMarker: 's3-leads',
+        showEventsSinceMarker: 's3-leads',
       },
       modelCheckerClaims: ['two-leaders-in-different-terms', 'one-leader-per-term'],
     },
@@ -196,7 +196,7 @@ export const minorityPartition: Lesson = {
           servers: [1, 3],
           messages: [{ type: 'AppendEntries', from: 3, to: 1, only: 'inFlight' }],
         },
-        pictureStartMarker: 'healed',
+        showEventsSinceMarker: 'healed',
       },
       question: {
         text: 'Which entry will be deleted when S3’s AppendEntries reaches S1? Select that entry.',
@@ -241,7 +241,7 @@ export const minorityPartition: Lesson = {
         caption:
           'S3 confirms its committed write. S1 stepped down before x=1 was committed, so it cannot tell whether a later leader keeps x=1.',
         focus: { views: ['cluster'], servers: [1, 3], clients: [1], messages: [{ type: 'ClientResponse' }] },
-        pictureStartMarker: 's1-follows',
+        showEventsSinceMarker: 's1-follows',
       },
       modelCheckerClaims: [],
     },
@@ -253,7 +253,7 @@ export const minorityPartition: Lesson = {
         caption:
           'A stale leader that cannot reach a majority cannot get any new entries committed. Its uncommitted entry is replaced.',
         focus: { views: ['logs'] },
-        pictureStartMarker: 's3-commits',
+        showEventsSinceMarker: 's3-commits',
       },
       modelCheckerClaims: ['one-leader-per-term', 'committed-entries-never-conflict', 'commits-with-a-majority'],
     },

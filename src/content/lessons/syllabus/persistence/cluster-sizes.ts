@@ -42,7 +42,7 @@ export const clusterSizes: Lesson = {
         headline: 'One of the two servers crashes',
         caption: 'A client sends x=2 to S1, which is still the leader.',
         focus: { views: ['cluster'], clients: [1], messages: [{ type: 'ClientRequest' }] },
-        pictureStartMarker: 's2-down',
+        showEventsSinceMarker: 's2-down',
       },
       question: {
         text: 'Can x=2 be committed while S2 is down?',
@@ -114,7 +114,7 @@ export const clusterSizes: Lesson = {
         headline: 'Three servers: the leader crashes',
         caption: 'All three servers have stored x=1, and S1 stays down.',
         focus: { views: ['logs'] },
-        pictureStartMarker: 'first-write',
+        showEventsSinceMarker: 'first-write',
       },
       question: {
         text: 'Which servers could become the next leader? Select all that apply.',
@@ -196,7 +196,7 @@ export const clusterSizes: Lesson = {
         headline: 'A partition splits four servers in half',
         caption: 'S4 has restarted, and a client sends a write to S1.',
         focus: { views: ['cluster'], clients: [1], messages: [{ type: 'ClientRequest' }] },
-        pictureStartMarker: 'halves',
+        showEventsSinceMarker: 'halves',
       },
       question: {
         text: 'Which half of the cluster can make progress?',
@@ -269,11 +269,11 @@ export const clusterSizes: Lesson = {
         headline: 'A fourth server adds no fault tolerance',
         caption: 'Three servers need a majority of two, so they tolerate one failure.',
         focus: { views: ['replicas'] },
-        pictureStartMarker: 'sent',
+        showEventsSinceMarker: 'sent',
         comparison: {
           run: 'four',
           marker: 'three-copies',
-          pictureStartMarker: 'sent',
+          showEventsSinceMarker: 'sent',
           names: ['Three servers', 'Four servers'],
           caption: 'Four servers need three, so they also tolerate just one. It takes five to tolerate two.',
         },

@@ -110,7 +110,7 @@ export const commitIndexAndRestarts: Lesson = {
         caption:
           'Each new leader first appends a no-op, an entry that changes no data. All three servers know that the no-op and x=1 are committed.',
         focus: RESTART_FOCUS,
-        pictureStartMarker: 'known-everywhere',
+        showEventsSinceMarker: 'known-everywhere',
       },
     },
     {
@@ -121,7 +121,7 @@ export const commitIndexAndRestarts: Lesson = {
         headline: 'All three servers crash',
         caption: 'Each server had commitIndex 2, and will restart with only its persistent state.',
         focus: { views: ['timeline'], fields: ['commitIndex'] },
-        pictureStartMarker: 's1-takes',
+        showEventsSinceMarker: 's1-takes',
       },
       question: {
         text: 'What will S1’s commitIndex be after the restart?',
@@ -156,12 +156,12 @@ export const commitIndexAndRestarts: Lesson = {
         },
         because:
           'The servers reload their logs from disk, but commitIndex is volatile state, which means that a crash erases it. Each server restarts with a commitIndex of 0 and has to rebuild its state machine from the log.',
-        proofMarker: 's1-restarts',
+        answerEvidenceMarker: 's1-restarts',
         answerSlide: {
           headline: 'The logs survive, but commitIndex restarts at 0',
           caption: 'commitIndex and the state machine are volatile, so a crash erases them.',
           focus: RESTART_FOCUS,
-          pictureStartMarker: 'known-everywhere',
+          showEventsSinceMarker: 'known-everywhere',
         },
       },
       speakerNotes:
@@ -176,7 +176,7 @@ export const commitIndexAndRestarts: Lesson = {
         headline: 'S2 wins term 2 and appends a no-op',
         caption: 'S2 does not know yet which entries are committed.',
         focus: RESTART_FOCUS,
-        pictureStartMarker: 's2-leads',
+        showEventsSinceMarker: 's2-leads',
       },
       question: {
         text: 'Which entry’s replicas will S2 count to advance commitIndex?',

@@ -29,7 +29,7 @@ export const persistentState: Lesson = {
           'With its own vote and S2’s, S1 wins term 1. Raft assumes that the persistent state (currentTerm, votedFor and the log) survives a crash.',
         introduces: ['persistent state'],
         focus: STATE_ON_DISK,
-        pictureStartMarker: 's1-leads',
+        showEventsSinceMarker: 's1-leads',
       },
     },
     {
@@ -52,7 +52,7 @@ export const persistentState: Lesson = {
               misconception: 'A server can tell from its term and its log that it has already voted.',
               because:
                 'The only record of S2’s vote was votedFor. Neither currentTerm nor the log shows that S2 has voted.',
-              proofMarker: 'second-vote',
+              answerEvidenceMarker: 'second-vote',
             },
             {
               answer: 3,
@@ -143,7 +143,7 @@ export const persistentState: Lesson = {
               detail: 'S1 will resend it to S2.',
               misconception: 'The leader always restores a lost entry in time.',
               because: 'S2 can vote without waiting to hear from S1, so S3’s RequestVote can reach S2 first.',
-              proofMarker: 's2-votes',
+              answerEvidenceMarker: 's2-votes',
             },
             {
               text: 'Yes',
@@ -170,7 +170,7 @@ export const persistentState: Lesson = {
         },
         because:
           'The election restriction (§5.4.1, rule RV-3) compares the candidate’s log only with the voter’s own log. S2 has lost x=1, so it votes for S3, and S3 becomes the leader of term 2 without the committed entry.',
-        proofMarker: 's2-votes',
+        answerEvidenceMarker: 's2-votes',
         answerSlide: {
           headline: 'S3 is elected without the committed entry',
           caption: 'S2’s log is now as empty as S3’s, so the election restriction lets S2 vote for S3.',
@@ -235,7 +235,7 @@ export const persistentState: Lesson = {
         caption:
           'A server saves all three before it replies to an RPC. After a restart, it relearns commitIndex and rebuilds its in-memory state machine from the log.',
         focus: { views: ['state'], fields: ['votedFor', 'disk', 'commitIndex', 'stateMachine'] },
-        pictureStartMarker: 'client-told',
+        showEventsSinceMarker: 'client-told',
       },
     },
   ],

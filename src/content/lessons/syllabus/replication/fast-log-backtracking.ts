@@ -46,7 +46,7 @@ export const fastLogBacktracking: Lesson = {
         caption:
           'With fast log backtracking, a follower reports where its log ends or where its conflicting term begins. S2 reports that it needs index 10 next.',
         focus: repairOf(2, ['conflictIndex']),
-        pictureStartMarker: 'elected',
+        showEventsSinceMarker: 'elected',
       },
       speakerNotes:
         'In the previous lesson, a rejection carried no information about the follower’s log. Ask the class how ' +
@@ -61,7 +61,7 @@ export const fastLogBacktracking: Lesson = {
         headline: 'S3’s log ends at index 4',
         caption: 'Without fast log backtracking, S3 rejected six AppendEntries RPCs.',
         focus: repairOf(3, ['conflictIndex']),
-        pictureStartMarker: 'a-repaired',
+        showEventsSinceMarker: 'a-repaired',
       },
       question: {
         text: 'How many times will S3 reject AppendEntries now?',
@@ -122,7 +122,7 @@ export const fastLogBacktracking: Lesson = {
         caption:
           'The first rejection reported where S6’s log ends. The second reported that its entries from term 4 begin at index 4.',
         focus: repairOf(6),
-        pictureStartMarker: 'b-repaired',
+        showEventsSinceMarker: 'b-repaired',
       },
     },
     {
@@ -132,7 +132,7 @@ export const fastLogBacktracking: Lesson = {
         headline: 'S7’s log differs from S1’s after index 3',
         caption: 'S7 has eleven entries, one more than S1.',
         focus: repairOf(7),
-        pictureStartMarker: 'e-repaired',
+        showEventsSinceMarker: 'e-repaired',
       },
       question: {
         text: 'What will S7’s log be after S1 repairs it? Enter the term of each entry.',
@@ -191,7 +191,7 @@ export const fastLogBacktracking: Lesson = {
         headline: 'S1 sends its first entry of term 8',
         caption: 'S1 has appended a new write as entry 11.',
         focus: { ...NEW_ENTRY, entries: [{ server: 1, index: 11 }] },
-        pictureStartMarker: 'written',
+        showEventsSinceMarker: 'written',
       },
       question: {
         text: 'Which servers will delete entries when entry 11 arrives? Select all that apply.',
@@ -254,7 +254,7 @@ export const fastLogBacktracking: Lesson = {
         caption:
           'With or without fast log backtracking, the leader only appends to its log, and the followers change their logs to match it.',
         focus: { views: ['logs'], messages: [{ type: 'AppendEntries', only: 'entries', fields: ['prevLogIndex'] }] },
-        pictureStartMarker: 'elected',
+        showEventsSinceMarker: 'elected',
       },
       modelCheckerClaims: ['leaders-only-append'],
     },

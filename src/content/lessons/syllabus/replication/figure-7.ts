@@ -123,7 +123,7 @@ export const figure7: Lesson = {
         caption:
           'S2 had no entry 10, so it rejected prevLogIndex 10. S1 retried with prevLogIndex 9, which matched, and S2 appended the missing entry.',
         focus: repairOf(2),
-        pictureStartMarker: 'elected',
+        showEventsSinceMarker: 'elected',
       },
     },
     {
@@ -137,7 +137,7 @@ export const figure7: Lesson = {
         caption:
           'Heartbeats get the consistency check too. S1 starts with prevLogIndex 10 and moves back one entry after each rejection.',
         focus: repairOf(3),
-        pictureStartMarker: 'a-repaired',
+        showEventsSinceMarker: 'a-repaired',
       },
       question: {
         text: 'How many times will S3 reject AppendEntries?',
@@ -197,7 +197,7 @@ export const figure7: Lesson = {
         headline: 'S4 has an entry that the leader doesn’t have',
         caption: 'S1’s heartbeat, an AppendEntries with no entries, is about to reach S4.',
         focus: { ...repairOf(4), entries: [{ server: 4, index: 11 }] },
-        pictureStartMarker: 'b-repaired',
+        showEventsSinceMarker: 'b-repaired',
       },
       question: {
         text: 'What will S4’s log be after the heartbeat? Enter the term of each entry.',
@@ -251,7 +251,7 @@ export const figure7: Lesson = {
         caption:
           'S5 keeps its two extra entries. S6’s entries 6 and 7 conflicted with the leader’s, so S6 replaced them after five rejections.',
         focus: repairOf(5, 6),
-        pictureStartMarker: 'c-heartbeat',
+        showEventsSinceMarker: 'c-heartbeat',
       },
     },
     {
@@ -263,7 +263,7 @@ export const figure7: Lesson = {
         caption:
           'The logs match up to index 3. After seven rejections, S7 deletes its eight conflicting entries and appends the leader’s.',
         focus: repairOf(7),
-        pictureStartMarker: 'e-repaired',
+        showEventsSinceMarker: 'e-repaired',
       },
     },
     {
@@ -277,7 +277,7 @@ export const figure7: Lesson = {
         caption:
           'S1’s new entry 11 conflicts with the extra entries of S4 and S5, so both servers finally delete them.',
         focus: NEW_ENTRY,
-        pictureStartMarker: 'f-repaired',
+        showEventsSinceMarker: 'f-repaired',
       },
       modelCheckerClaims: ['conflict-deletes-later-entries'],
     },

@@ -62,7 +62,7 @@ export const leaderCrashes: Lesson = {
         headline: 'S1 restarts with a different entry 1',
         caption: 'S2 is now the leader of term 2, and its entry y=2 is committed.',
         focus: { ...replication(2, 1), servers: [1, 2] },
-        pictureStartMarker: 's1-restarts',
+        showEventsSinceMarker: 's1-restarts',
       },
       question: {
         text: 'What will S1’s log be after S2’s entry arrives? Enter the term of each entry.',
@@ -147,7 +147,7 @@ export const leaderCrashes: Lesson = {
               misconception: 'Entries from an earlier term can never be committed.',
               because:
                 'An entry from an earlier term is committed indirectly, when a later entry from the leader’s current term is committed.',
-              proofMarker: 'both-committed',
+              answerEvidenceMarker: 'both-committed',
             },
           ],
         },
@@ -180,7 +180,7 @@ export const leaderCrashes: Lesson = {
         caption:
           'A majority stores y=2, from S2’s own term, so both entries are committed. The write x=1 took effect although its client never got a response.',
         focus: { ...replication(2, 3, 4), fields: ['commitIndex'] },
-        pictureStartMarker: 'on-majority',
+        showEventsSinceMarker: 'on-majority',
       },
       modelCheckerClaims: ['earlier-entries-commit-indirectly', 'a-write-can-outlive-its-leader'],
     },
@@ -260,7 +260,7 @@ export const leaderCrashes: Lesson = {
         caption:
           'S3 appends y=2 at index 1 in term 2 and sends it to S2. The entry conflicts with x=1, so S2 replaces x=1.',
         focus: replication(3, 2),
-        pictureStartMarker: 'heartbeat',
+        showEventsSinceMarker: 'heartbeat',
       },
       modelCheckerClaims: [],
     },
@@ -272,11 +272,11 @@ export const leaderCrashes: Lesson = {
         headline: 'With no response, the write’s outcome is unknown',
         caption: 'The write x=1 is deleted, as in case 1. Its client gets no response.',
         focus: { views: ['logs'] },
-        pictureStartMarker: 'heartbeat',
+        showEventsSinceMarker: 'heartbeat',
         comparison: {
           run: 'survives',
           marker: 'answered',
-          pictureStartMarker: 'answered',
+          showEventsSinceMarker: 'answered',
           names: ['Case 3', 'Case 2'],
           caption: 'The write x=1 is committed. Its client gets no response either.',
         },

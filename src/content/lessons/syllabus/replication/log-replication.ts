@@ -37,7 +37,7 @@ export const logReplication: Lesson = {
         caption:
           'Log replication is how the leader copies its entries to the followers. This lesson follows one write from the client to every server.',
         focus: WRITE,
-        pictureStartMarker: 's1-leads',
+        showEventsSinceMarker: 's1-leads',
       },
     },
     {
@@ -70,14 +70,14 @@ export const logReplication: Lesson = {
               answer: 1,
               misconception: 'An entry is committed as soon as the leader has stored it.',
               because: 'If S1 had the only copy of x=1, the write could be lost when S1 crashed.',
-              proofMarker: 'two-copies',
+              answerEvidenceMarker: 'two-copies',
             },
             {
               answer: 2,
               misconception: 'One copy in addition to the leader’s is enough.',
               because:
                 'With two copies, entry 1 was not committed, because S3, S4 and S5 could still have elected a leader that did not have x=1.',
-              proofMarker: 'two-copies',
+              answerEvidenceMarker: 'two-copies',
             },
             {
               answer: 4,
@@ -120,7 +120,7 @@ export const logReplication: Lesson = {
         headline: 'S1 has sent its response to the client',
         caption: 'A server applies an entry by executing its command.',
         focus: WRITE,
-        pictureStartMarker: 'committed',
+        showEventsSinceMarker: 'committed',
       },
       question: {
         text: 'Which servers will have applied x=1 when the client receives the response? Select all that apply.',
@@ -156,7 +156,7 @@ export const logReplication: Lesson = {
           headline: 'Only the leader has applied x=1',
           caption: 'S2 and S3 have stored the entry, but they don’t know yet that it is committed.',
           focus: APPLIED,
-          pictureStartMarker: 'appended',
+          showEventsSinceMarker: 'appended',
         },
       },
       modelCheckerClaims: ['followers-learn-of-commits'],
@@ -170,7 +170,7 @@ export const logReplication: Lesson = {
         caption:
           'The followers’ commitIndex is still 0. A server applies an entry only after it learns that the entry is committed.',
         focus: APPLIED,
-        pictureStartMarker: 'answered',
+        showEventsSinceMarker: 'answered',
       },
       modelCheckerClaims: [],
     },
@@ -181,7 +181,7 @@ export const logReplication: Lesson = {
         headline: 'S1 is about to send a heartbeat',
         caption: 'A heartbeat is an AppendEntries RPC with no entries.',
         focus: HEARTBEAT,
-        pictureStartMarker: 'everywhere',
+        showEventsSinceMarker: 'everywhere',
       },
       question: {
         text: 'What will the followers do when the heartbeat arrives?',
@@ -229,7 +229,7 @@ export const logReplication: Lesson = {
         caption:
           'When the client got its response, entry 1 was committed. Three servers had stored it, but only S1 knew that it was committed and had applied it.',
         focus: APPLIED,
-        pictureStartMarker: 'appended',
+        showEventsSinceMarker: 'appended',
       },
       modelCheckerClaims: ['committed-entries-never-conflict', 'followers-learn-of-commits'],
     },

@@ -31,7 +31,7 @@ export const slowFollower: Lesson = {
         headline: 'All five servers are up, and S1 is the leader',
         caption: 'S1 is the leader of term 1 and handles the client’s writes. One of the followers is about to crash.',
         focus: CLUSTER,
-        pictureStartMarker: 's1-leads',
+        showEventsSinceMarker: 's1-leads',
       },
     },
     {
@@ -91,7 +91,7 @@ export const slowFollower: Lesson = {
         caption:
           'S1 and two followers were enough for each write. S5 is still down, so it has missed all five entries.',
         focus: { views: ['logs'], messages: [{ type: 'AppendEntries', to: 5 }] },
-        pictureStartMarker: 'first-commit',
+        showEventsSinceMarker: 'first-commit',
       },
     },
     {
@@ -102,7 +102,7 @@ export const slowFollower: Lesson = {
         headline: 'S5 restarts with an empty log',
         caption: 'The clients send no more writes.',
         focus: CATCH_UP,
-        pictureStartMarker: 's5-restarts',
+        showEventsSinceMarker: 's5-restarts',
       },
       question: {
         text: 'What will S5’s log be after S1’s next AppendEntries arrives? Enter the term of each entry.',
@@ -150,7 +150,7 @@ export const slowFollower: Lesson = {
         caption:
           'A write waits only until a majority has stored it. Slow or crashed followers receive the entry later.',
         focus: { views: ['timeline'], servers: [1, 5], fields: ['commitIndex'] },
-        pictureStartMarker: 's1-leads',
+        showEventsSinceMarker: 's1-leads',
       },
       modelCheckerClaims: ['commit-needs-only-a-majority'],
     },

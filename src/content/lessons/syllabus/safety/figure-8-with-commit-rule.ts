@@ -35,7 +35,7 @@ export const figure8WithCommitRule: Lesson = {
             { server: 2, index: 2 },
           ],
         },
-        pictureStartMarker: 'two-copies',
+        showEventsSinceMarker: 'two-copies',
       },
     },
     {
@@ -86,7 +86,7 @@ export const figure8WithCommitRule: Lesson = {
           ],
           fields: ['commitIndex'],
         },
-        pictureStartMarker: 'third-copy',
+        showEventsSinceMarker: 'third-copy',
       },
       question: {
         text: 'What will S1 do when S2’s reply arrives?',
@@ -151,7 +151,7 @@ export const figure8WithCommitRule: Lesson = {
         caption: 'S1 counted replicas and applied x=A at index 2. S5 later did the same with x=B.',
         introduces: ['State Machine Safety'],
         focus: { views: ['logs'], entries: [{ server: 1, index: 2 }] },
-        pictureStartMarker: 'applied-twice',
+        showEventsSinceMarker: 'applied-twice',
         comparison: { caption: 'S1 did not apply x=A, so overwriting it is harmless.', enabled: 'rule' },
       },
     },
@@ -167,7 +167,7 @@ export const figure8WithCommitRule: Lesson = {
         headline: '(e) S1 appends an entry from its own term',
         caption: 'This is another way to continue from (c). Entry 3, y=C, is from term 4.',
         focus: { views: ['logs'], entries: [{ server: 1, index: 3 }], fields: ['commitIndex'] },
-        pictureStartMarker: 'c-appended',
+        showEventsSinceMarker: 'c-appended',
       },
     },
     {
@@ -177,7 +177,7 @@ export const figure8WithCommitRule: Lesson = {
         headline: 'S1 is about to replicate entry 3 to S2 and S3',
         caption: 'S2 and S3 already have entry 2.',
         focus: { views: ['logs'], entries: [{ server: 1, index: 3 }], fields: ['commitIndex'] },
-        pictureStartMarker: 'c-appended',
+        showEventsSinceMarker: 'c-appended',
       },
       question: {
         text: 'What will S1’s commitIndex be after S2 and S3 reply?',

@@ -118,7 +118,7 @@ export const figure8WithThreeServers: Lesson = {
         headline: 'S2 leads term 5 after the fourth election',
         caption: 'S2 now sends its own entry 2 to S3.',
         focus: { views: ['logs'] },
-        pictureStartMarker: 's2-leads-again',
+        showEventsSinceMarker: 's2-leads-again',
       },
       question: {
         text: 'What will S3’s log be afterward? Enter the term of each entry.',
@@ -183,7 +183,7 @@ export const figure8WithThreeServers: Lesson = {
             { candidate: 2, term: 5 },
           ],
         },
-        pictureStartMarker: 'entry-1',
+        showEventsSinceMarker: 'entry-1',
       },
       modelCheckerClaims: ['counting-fails-with-three-servers', 'counting-fails-after-four-elections'],
     },
@@ -271,7 +271,7 @@ export const figure8WithThreeServers: Lesson = {
         caption:
           'No safety property is violated: x=A was not committed, and no client was told that the write succeeded.',
         focus: { views: ['logs'] },
-        pictureStartMarker: 's5-leads-again',
+        showEventsSinceMarker: 's5-leads-again',
       },
     },
     {
@@ -287,7 +287,7 @@ export const figure8WithThreeServers: Lesson = {
         caption:
           'An entry from an earlier term can be overwritten even if four of five servers store it, so the commit rule doesn’t count its replicas.',
         focus: { views: ['replicas'], entries: [{ server: 1, index: 1 }] },
-        pictureStartMarker: 'four-copies',
+        showEventsSinceMarker: 'four-copies',
       },
       modelCheckerClaims: ['entry-on-four-of-five-can-be-lost', 'commits-need-current-term-entry'],
     },

@@ -96,7 +96,7 @@ export const figure8: Lesson = {
           ],
           fields: ['stateMachine'],
         },
-        pictureStartMarker: 'third-copy',
+        showEventsSinceMarker: 'third-copy',
       },
       question: {
         text: 'What will S1 do, given that the current-term check is turned off?',
@@ -150,7 +150,7 @@ export const figure8: Lesson = {
         headline: 'x=A is on a majority, and S1 has applied it',
         caption: 'Next, S1 will crash. Any server that is down can restart.',
         focus: { views: ['logs'], fields: ['stateMachine'] },
-        pictureStartMarker: 'counted',
+        showEventsSinceMarker: 'counted',
       },
       question: {
         text: 'Which server could win an election and overwrite x=A at index 2? Select that server.',
@@ -222,7 +222,7 @@ export const figure8: Lesson = {
         headline: '(d) The leader of term 5 does not have x=A',
         caption: 'S5 now replicates its log to S2 and S3.',
         focus: { views: ['logs'], entries: [{ server: 5, index: 2 }] },
-        pictureStartMarker: 's5-leads-again',
+        showEventsSinceMarker: 's5-leads-again',
       },
       question: {
         text: 'What will S3’s log be afterward? Enter the term of each entry.',
@@ -281,7 +281,7 @@ export const figure8: Lesson = {
         caption:
           'Even S1 deletes x=A when it restarts. Counting replicas does not make an entry from an earlier term safe.',
         focus: { views: ['logs'] },
-        pictureStartMarker: 's5-leads-again',
+        showEventsSinceMarker: 's5-leads-again',
       },
       modelCheckerClaims: ['entry-on-four-of-five-can-be-lost'],
     },

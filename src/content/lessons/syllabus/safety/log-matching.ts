@@ -32,7 +32,7 @@ export const logMatching: Lesson = {
             { server: 3, index: 2 },
           ],
         },
-        pictureStartMarker: 'second-stored',
+        showEventsSinceMarker: 'second-stored',
       },
       modelCheckerClaims: ['same-entry-same-log'],
     },
@@ -46,7 +46,7 @@ export const logMatching: Lesson = {
         caption:
           'Go back to entry 1 and its command, the write x=1. A term has at most one leader, which creates at most one entry at each index, and an entry never moves.',
         focus: { views: ['logs'], entries: [{ server: 1, index: 1 }] },
-        pictureStartMarker: 'first-entry',
+        showEventsSinceMarker: 'first-entry',
       },
       modelCheckerClaims: ['one-leader-per-term', 'leaders-only-append'],
     },
@@ -77,7 +77,7 @@ export const logMatching: Lesson = {
           messages: [{ type: 'AppendEntries', from: 2, to: 3, fields: PREVIOUS_ENTRY, only: 'entries' }],
           entries: [{ server: 3, index: 2 }],
         },
-        pictureStartMarker: 'second-entry',
+        showEventsSinceMarker: 'second-entry',
       },
     },
     {
@@ -142,7 +142,7 @@ export const logMatching: Lesson = {
         headline: 'The terms in S3’s log are 1, 2 and 3',
         caption: 'S3 is about to retry from entry 2.',
         focus: { views: ['logs'] },
-        pictureStartMarker: 'rejected',
+        showEventsSinceMarker: 'rejected',
       },
       startMarker: 'rejected',
       question: {
@@ -200,7 +200,7 @@ export const logMatching: Lesson = {
         caption:
           'A leader appends in its current term, which is at least as high as any term in its log. A log can skip a term, because a term can end without any entries.',
         focus: { views: ['logs'] },
-        pictureStartMarker: 'end',
+        showEventsSinceMarker: 'end',
       },
       modelCheckerClaims: ['terms-grow-along-a-log'],
     },

@@ -38,7 +38,7 @@ export const multiPaxos: Lesson = {
         caption:
           'In Raft, S1 could not win with this log, even after a restart. In Multi-Paxos, any server can become leader, and it then learns the missing entries from a majority.',
         focus: { views: ['logs'], entries: [{ server: 1, index: 2 }] },
-        pictureStartMarker: 'second-stored',
+        showEventsSinceMarker: 'second-stored',
       },
       modelCheckerClaims: ['no-vote-for-outdated-log', 'only-leaders-change-logs'],
     },
@@ -51,7 +51,7 @@ export const multiPaxos: Lesson = {
         headline: 'A new leader resends an entry from an earlier term',
         caption: 'In this Raft cluster, S3 leads term 3 and is about to send entry 2 to S1.',
         focus: { views: ['logs'], entries: [{ server: 3, index: 2 }] },
-        pictureStartMarker: 'rejected',
+        showEventsSinceMarker: 'rejected',
       },
       question: {
         text: 'Which term will that entry have in S1’s log?',
@@ -96,7 +96,7 @@ export const multiPaxos: Lesson = {
         caption:
           'Multi-Paxos can commit entries out of order, and it has many variants. Raft gives up that flexibility to be easier to understand, at similar speed.',
         focus: { views: ['logs'] },
-        pictureStartMarker: 'end',
+        showEventsSinceMarker: 'end',
       },
     },
   ],

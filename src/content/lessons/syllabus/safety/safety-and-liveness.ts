@@ -50,7 +50,7 @@ export const safetyAndLiveness: Lesson = {
         caption:
           'Each server picks a new election timeout between 150 and 300 ms. S1 times out first and wins term 2 before another server can compete.',
         focus: { views: ['timeline'] },
-        pictureStartMarker: 'clock-runs',
+        showEventsSinceMarker: 'clock-runs',
       },
       modelCheckerClaims: ['a-later-term-ends-a-tie'],
     },
@@ -151,7 +151,7 @@ export const safetyAndLiveness: Lesson = {
         caption:
           'The timeout must be much longer than a round trip to all servers (broadcastTime), and much shorter than the mean time between a server’s failures (MTBF).',
         focus: { views: ['timeline'] },
-        pictureStartMarker: 'crashed',
+        showEventsSinceMarker: 'crashed',
       },
     },
     {

@@ -283,7 +283,7 @@ export const safetyArgument: Lesson = {
           argument: diagramThrough('State Machine Safety', 'Apply after commit'),
           views: ['logs'],
         },
-        pictureStartMarker: 'applied',
+        showEventsSinceMarker: 'applied',
       },
       modelCheckerClaims: ['applies-only-committed-entries', 'committed-entries-never-conflict'],
     },

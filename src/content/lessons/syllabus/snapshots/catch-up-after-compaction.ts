@@ -35,7 +35,7 @@ export const catchUpAfterCompaction: Lesson = {
         headline: 'S3 is isolated and misses ten writes',
         caption: 'S1 and S2 are a majority, so all ten entries are committed without S3.',
         focus: LOGS_AND_STATE,
-        pictureStartMarker: 'ten-entries',
+        showEventsSinceMarker: 'ten-entries',
       },
     },
     {
@@ -194,7 +194,7 @@ export const catchUpAfterCompaction: Lesson = {
             { type: 'AppendEntries', from: 1, to: 3, only: 'delivered' },
           ],
         },
-        pictureStartMarker: 'healed',
+        showEventsSinceMarker: 'healed',
       },
     },
   ],

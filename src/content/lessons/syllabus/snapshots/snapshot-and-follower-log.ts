@@ -41,7 +41,7 @@ export const snapshotAndFollowerLog: Lesson = {
         headline: 'Case 1: S3’s log conflicts with the snapshot',
         caption: 'S3, the old leader, appended entries 5 to 7 while it was isolated.',
         focus: { views: ['logs'], servers: [1, 3], fields: ['snapshot', 'stateMachine'] },
-        pictureStartMarker: 'healed',
+        showEventsSinceMarker: 'healed',
       },
       question: {
         text: 'How many of S3’s seven entries will remain in its log after it installs the snapshot?',
@@ -114,7 +114,7 @@ export const snapshotAndFollowerLog: Lesson = {
             { server: 3, index: 5 },
           ],
         },
-        pictureStartMarker: 'snapshot',
+        showEventsSinceMarker: 'snapshot',
       },
       question: {
         text: 'What happens to entries 4 and 5 in S3’s log?',
@@ -175,7 +175,7 @@ export const snapshotAndFollowerLog: Lesson = {
         caption:
           'S1 counted S3’s delayed reply and advanced commitIndex to 5. Then S1 crashed, leaving S3 as the one running server with those committed entries.',
         focus: { views: ['logs'], entries: [{ index: 4 }, { index: 5 }] },
-        pictureStartMarker: 'kept',
+        showEventsSinceMarker: 'kept',
       },
     },
     {
@@ -191,7 +191,7 @@ export const snapshotAndFollowerLog: Lesson = {
         headline: 'Case 3: an old snapshot arrives late',
         caption: 'The network has duplicated the chunks of an old snapshot with a=1 and b=1.',
         focus: LATE_SNAPSHOT,
-        pictureStartMarker: 'own-snapshot',
+        showEventsSinceMarker: 'own-snapshot',
       },
       question: {
         text: 'What will the value of b be in S3’s state machine after the duplicates arrive?',
@@ -256,7 +256,7 @@ export const snapshotAndFollowerLog: Lesson = {
             { server: 3, index: 5 },
           ],
         },
-        pictureStartMarker: 'on-its-way',
+        showEventsSinceMarker: 'on-its-way',
       },
     },
   ],

@@ -33,7 +33,7 @@ export const takingASnapshot: Lesson = {
           'Four entries have produced just two values. A server needs its log to rebuild that state after a restart, unless it saves a copy of the state, called a snapshot.',
         introduces: ['snapshot'],
         focus: LOGS_AND_STATE,
-        pictureStartMarker: 'four-applied',
+        showEventsSinceMarker: 'four-applied',
       },
     },
     {
@@ -47,7 +47,7 @@ export const takingASnapshot: Lesson = {
         headline: 'S3 is about to compact its log',
         caption: 'S3 will save its state machine to disk, and then discard the entries that it no longer needs.',
         focus: LOGS_AND_LAST_APPLIED,
-        pictureStartMarker: 'five-stored',
+        showEventsSinceMarker: 'five-stored',
       },
       question: {
         text: 'Which is the last entry that S3 can discard?',
@@ -121,7 +121,7 @@ export const takingASnapshot: Lesson = {
             { server: 1, index: 5 },
           ],
         },
-        pictureStartMarker: 'healed',
+        showEventsSinceMarker: 'healed',
       },
       question: {
         text: 'How will S3 reply to the resent entries?',
@@ -181,7 +181,7 @@ export const takingASnapshot: Lesson = {
         caption:
           'Each server decides independently when to write a snapshot and discard the applied entries that the snapshot covers.',
         focus: LOGS_AND_STATE,
-        pictureStartMarker: 'end',
+        showEventsSinceMarker: 'end',
       },
     },
   ],

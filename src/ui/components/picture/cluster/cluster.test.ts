@@ -25,10 +25,10 @@ function sceneAfter(steps: readonly object[], focus: Omit<Focus, 'views'> = {}, 
   };
   const { history, result } = runScenarioWithHistory(parseValidScenario(JSON.stringify(file)));
   expect(result.failures).toEqual([]);
-  return buildScene(history, { focus: { views: ['cluster'], ...focus }, since: result.markers['elected']! });
+  return buildScene(history, { focus: { views: ['cluster'], ...focus }, showEventsSince: result.markers['elected']! });
 }
 
-const propsOf = (scene: Scene, width = 1280, height = 440) => ({ scene, width, height, hidesVerdicts: false });
+const propsOf = (scene: Scene, width = 1280, height = 440) => ({ scene, width, height, hidesAnswerSpoilers: false });
 const labelsOf = (scene: Scene): readonly string[] =>
   drawCluster(propsOf(scene)).labels.map(({ lines }) => lines.map(({ text }) => text).join(' '));
 

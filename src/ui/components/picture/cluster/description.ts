@@ -14,7 +14,7 @@ const FAULT_TEXT = {
 } as const;
 
 export function describeCluster(
-  { scene, hidesVerdicts }: PictureViewProps,
+  { scene, hidesAnswerSpoilers }: PictureViewProps,
   { layout, clients }: ClusterDrawing,
 ): string {
   const withLines = (name: string, lines: readonly ClusterLabelLine[]): string =>
@@ -28,7 +28,7 @@ export function describeCluster(
         isServerInFocus(scene.focus, server.id) ? serverDetailLines(scene, server) : [],
       ),
     ),
-    ...[...clients.keys()].map((id) => withLines(`Client C${id}`, clientLabelLines(scene, id, hidesVerdicts))),
+    ...[...clients.keys()].map((id) => withLines(`Client C${id}`, clientLabelLines(scene, id, hidesAnswerSpoilers))),
     ...(partitionBands.length > 0 ? [partitionLines(scene.network).join(' ')] : []),
     ...links.map(({ kind, from, to, label }) => FAULT_TEXT[kind](`S${from}`, `S${to}`, label)),
     ...notes.map((lines) => lines.join(' ')),

@@ -40,7 +40,7 @@ const CORNER_COUNT = 4;
 const MIN_HEIGHT_FOR_ALL_LABELS = 340;
 const MIN_WIDTH_FOR_ALL_LABELS = 1000;
 
-export function drawCluster({ scene, width, height, hidesVerdicts }: PictureViewProps): ClusterDrawing {
+export function drawCluster({ scene, width, height, hidesAnswerSpoilers }: PictureViewProps): ClusterDrawing {
   const clientIds = [
     ...new Set([...(scene.focus.clients ?? []), ...scene.messages.flatMap(({ client }) => client ?? [])]),
   ];
@@ -69,7 +69,7 @@ export function drawCluster({ scene, width, height, hidesVerdicts }: PictureView
     return symbolRequest(`S${server.id}`, lines, outwardDirection(layout, server.id));
   });
   const clientRequests = [...clients].flatMap(([id, { y }]) => {
-    const lines = clientLabelLines(scene, id, hidesVerdicts);
+    const lines = clientLabelLines(scene, id, hidesAnswerSpoilers);
     if (lines.length === 0) return [];
     const request = symbolRequest(`C${id}`, lines, { x: 0, y: y < layout.center.y ? 1 : -1 });
     return { ...request, detachedLines: lines.map((line) => ({ ...line, text: `C${id}: ${line.text}` })) };

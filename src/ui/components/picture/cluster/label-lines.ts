@@ -129,8 +129,12 @@ function voteLines(
   }));
 }
 
-export function clientLabelLines(scene: Scene, client: number, hidesVerdicts: boolean): readonly ClusterLabelLine[] {
-  const { status, verdict } = clientLabel(scene, client, hidesVerdicts);
+export function clientLabelLines(
+  scene: Scene,
+  client: number,
+  hidesAnswerSpoilers: boolean,
+): readonly ClusterLabelLine[] {
+  const { status, verdict } = clientLabel(scene, client, hidesAnswerSpoilers);
   // Next to a client's arrows, its status would repeat them or be mistaken for their label.
   const hasArrows = scene.messages.some((message) => message.client === client);
   const { cutFrom = [] } = scene.network.clients[client - 1] ?? {};

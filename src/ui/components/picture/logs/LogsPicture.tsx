@@ -16,20 +16,22 @@ import { PartitionLines } from './PartitionLines.tsx';
 import { PictureLogRow } from './PictureLogRow.tsx';
 
 /** The servers' logs, one above the other as in the figures of the paper. */
-export function LogsPicture({ scene, width, height, hidesVerdicts }: PictureViewProps) {
-  const layout = layOutLogs(scene, { width, height, hidesVerdicts, otherScene: useContext(OtherHalfContext) });
+export function LogsPicture({ scene, width, height, hidesAnswerSpoilers }: PictureViewProps) {
+  const layout = layOutLogs(scene, { width, height, hidesAnswerSpoilers, otherScene: useContext(OtherHalfContext) });
   const { servers, rows, columns, bracketY, footerLines, margin } = layout;
   const rowYs = new Map(servers.map(({ id }, row) => [id, rowY(rows, row)]));
   return (
     <>
-      <Description text={describeLogs(scene, servers, columns, hidesVerdicts)} width={width} height={height} />
+      <Description text={describeLogs(scene, servers, columns, hidesAnswerSpoilers)} width={width} height={height} />
       <Titles layout={layout} pointedIndexes={(scene.focus.entries ?? []).map(({ index }) => index)} />
       <PartitionLines layout={layout} />
       {servers.map(({ id }, row) => (
-        <PictureLogRow key={id} {...{ scene, layout, row, hidesVerdicts }} />
+        <PictureLogRow key={id} {...{ scene, layout, row, hidesAnswerSpoilers }} />
       ))}
       {layout.hasArrows && <MessageArrows messages={scene.messages} left={layout.logsRight + 4} rowYs={rowYs} />}
-      {bracketY !== null && !hidesVerdicts && <CommitBrackets {...{ scene, servers, columns, width }} y={bracketY} />}
+      {bracketY !== null && !hidesAnswerSpoilers && (
+        <CommitBrackets {...{ scene, servers, columns, width }} y={bracketY} />
+      )}
       {footerLines.map((line, i) => (
         <PictureText key={i} x={margin} isBold {...line} />
       ))}

@@ -26,14 +26,14 @@ interface PictureLogRowProps {
   readonly layout: LogsLayout;
   /** The row's position, starting at 0. */
   readonly row: number;
-  readonly hidesVerdicts: boolean;
+  readonly hidesAnswerSpoilers: boolean;
 }
 
 /** A shorter row has no room for a server's full symbol. */
 const MIN_PITCH_FOR_SYMBOL = 55;
 
 /** One server in the logs view: its symbol, its log, and everything that is said about them. */
-export function PictureLogRow({ scene, layout, row, hidesVerdicts }: PictureLogRowProps) {
+export function PictureLogRow({ scene, layout, row, hidesAnswerSpoilers }: PictureLogRowProps) {
   const { servers, rows, columns, notes, fieldColumns, logsRight, showsCommands } = layout;
   const server = servers[row]!;
   const details = scene.logDetails[server.id - 1]!;
@@ -49,7 +49,7 @@ export function PictureLogRow({ scene, layout, row, hidesVerdicts }: PictureLogR
     <Dimmed when={!isServerInFocus(scene.focus, server.id)}>
       <RowHead server={server} left={layout.margin} y={y} pitch={rows.pitch} />
       <RowCells
-        {...{ scene, server, columns, y, showsCommands, hidesVerdicts }}
+        {...{ scene, server, columns, y, showsCommands, hidesAnswerSpoilers }}
         height={rows.cellHeight}
         deletedEntries={deletedInCells}
       />
@@ -63,7 +63,7 @@ export function PictureLogRow({ scene, layout, row, hidesVerdicts }: PictureLogR
           height={spaceBelow.deletedHeight}
         />
       )}
-      {!hidesVerdicts && details.conflictingApplication && (
+      {!hidesAnswerSpoilers && details.conflictingApplication && (
         <ConflictTag
           application={details.conflictingApplication}
           lastIndex={server.lastIndex}

@@ -22,7 +22,7 @@ interface RowCellsProps {
   /** Entries to draw crossed out, in their empty slots or next to the entries that replaced them. */
   readonly deletedEntries: readonly LogCell[];
   readonly showsCommands: boolean;
-  readonly hidesVerdicts: boolean;
+  readonly hidesAnswerSpoilers: boolean;
 }
 
 /** The share of a cell's width that a replaced entry keeps. */
@@ -30,7 +30,7 @@ const DELETED_SHARE = 0.44;
 
 /** One server's log: its snapshot, its entries, and empty slots after them. */
 export function RowCells(props: RowCellsProps) {
-  const { scene, server, columns, y, height, deletedEntries, showsCommands, hidesVerdicts } = props;
+  const { scene, server, columns, y, height, deletedEntries, showsCommands, hidesAnswerSpoilers } = props;
   const { logs, focus } = scene;
   const { id, snapshotIndex } = server;
   const details = scene.logDetails[id - 1];
@@ -44,7 +44,7 @@ export function RowCells(props: RowCellsProps) {
     const isConfiguration = entry.kind === 'configuration';
     const commands =
       showsCommands || isConfiguration
-        ? commandTexts(hidesVerdicts ? { ...entry, duplicateOfIndex: undefined } : entry)
+        ? commandTexts(hidesAnswerSpoilers ? { ...entry, duplicateOfIndex: undefined } : entry)
         : [];
     return <PictureEntry term={entry.term} {...{ commands, look, isConfiguration, box }} />;
   };
@@ -77,7 +77,7 @@ export function RowCells(props: RowCellsProps) {
           <Target
             key={index}
             target={{ kind: 'entry', server: id, index }}
-            label={`S${id}, ${describeEntry(entry, hidesVerdicts)}`}
+            label={`S${id}, ${describeEntry(entry, hidesAnswerSpoilers)}`}
             box={insetBox(box, -5)}
           >
             <g data-draws={`entry:${id}:${index}`}>

@@ -28,15 +28,15 @@ export interface FooterLine {
 const CLIENT_TEXT_SIZE = 28;
 
 /** Describes an entry for screen readers, such as "entry 2, term 1, x=1, committed". */
-export function describeEntry(entry: LogEntryData, hidesVerdicts: boolean): string {
+export function describeEntry(entry: LogEntryData, hidesAnswerSpoilers: boolean): string {
   const state = entryState(entry);
-  const status = hidesVerdicts || state === 'unknown' ? '' : `, ${ENTRY_LABELS[state].toLowerCase()}`;
+  const status = hidesAnswerSpoilers || state === 'unknown' ? '' : `, ${ENTRY_LABELS[state].toLowerCase()}`;
   return `entry ${entry.index}, term ${entry.term}, ${commandTexts({ ...entry, duplicateOfIndex: undefined })[0]}${status}`;
 }
 
-export function logClientLines(scene: Scene, hidesVerdicts: boolean): readonly FooterLine[] {
+export function logClientLines(scene: Scene, hidesAnswerSpoilers: boolean): readonly FooterLine[] {
   return (scene.focus.clients ?? []).map((client) => {
-    const { status, verdict } = clientLabel(scene, client, hidesVerdicts);
+    const { status, verdict } = clientLabel(scene, client, hidesAnswerSpoilers);
     const line = { size: CLIENT_TEXT_SIZE, draws: `client:${client}` };
     if (verdict === '') return { ...line, text: `Client C${client}: ${status || 'No request yet'}` };
     const { command, result } = selectLatestOperation(scene, client)!;
@@ -89,14 +89,14 @@ export function describeLogs(
   scene: Scene,
   servers: readonly ServerState[],
   columns: LogColumns,
-  hidesVerdicts: boolean,
+  hidesAnswerSpoilers: boolean,
 ): string {
   const rows = servers.flatMap((server) => {
     const { id, snapshotIndex, lastIndex } = server;
     const details = scene.logDetails[id - 1]!;
     const entries = range(Math.max(columns.first, snapshotIndex + 1), columns.last + 1)
       .flatMap((index) => entryAt(scene.logs, id, index) ?? [])
-      .map((entry) => describeEntry(entry, hidesVerdicts));
+      .map((entry) => describeEntry(entry, hidesAnswerSpoilers));
     const parts = snapshotIndex > 0 ? [`a snapshot of ${entryRangeText(1, snapshotIndex)}`, ...entries] : entries;
     const deleted = details.deletedEntries.map((entry) => describeEntry(entry, true)).join('; ');
     return [
@@ -108,7 +108,7 @@ export function describeLogs(
     ];
   });
   const messages = messageSummaries(scene).map(({ text }) => `${text}.`);
-  const conflict = hidesVerdicts ? '' : conflictText(scene);
+  const conflict = hidesAnswerSpoilers ? '' : conflictText(scene);
   const partition = scene.network.sides.length > 0 ? [`${partitionText(scene)}.`] : [];
   return [
     'Logs.',
@@ -116,6 +116,6 @@ export function describeLogs(
     ...partition,
     ...(conflict ? [`${conflict}.`] : []),
     ...messages,
-    ...logClientLines(scene, hidesVerdicts).map(({ text }) => `${text}.`),
+    ...logClientLines(scene, hidesAnswerSpoilers).map(({ text }) => `${text}.`),
   ].join(' ');
 }

@@ -67,7 +67,7 @@ const footerHeightOf = (lines: readonly SizedFooterLine[]): number => sum(lines,
 interface LayoutOptions {
   readonly width: number;
   readonly height: number;
-  readonly hidesVerdicts: boolean;
+  readonly hidesAnswerSpoilers: boolean;
   /** The other half of a split view, which gets the same rows and columns. */
   readonly otherScene?: Scene | null;
 }
@@ -87,7 +87,7 @@ const drawsDeletions = (scene: Scene, { servers, columns, deletedHeights }: Logs
 
 /** Text about deleted entries goes beside the logs, or else below them. */
 function layOut(scene: Scene, options: LayoutOptions, hasDeletionText: boolean): LogsLayout {
-  const { width, height, hidesVerdicts, otherScene } = options;
+  const { width, height, hidesAnswerSpoilers, otherScene } = options;
   const isNarrow = width < MIN_WIDTH_FOR_NOTES;
   const [margin, left] = width < HALF_SLIDE_WIDTH ? [8, 104] : isNarrow ? [30, 126] : [32, 140];
   const scenes = otherScene ? [scene, otherScene] : [scene];
@@ -95,7 +95,7 @@ function layOut(scene: Scene, options: LayoutOptions, hasDeletionText: boolean):
   const otherLines = otherScene ? planRowsAndFooter(otherScene, options, margin, hasDeletionText).lines : [];
   const footerHeight = Math.max(footerHeightOf(lines), footerHeightOf(otherLines));
   const footerTop = height - footerHeight - (footerHeight > 0 ? 4 : 8);
-  const hasConflict = !hidesVerdicts && scenes.some((each) => conflictText(each) !== '');
+  const hasConflict = !hidesAnswerSpoilers && scenes.some((each) => conflictText(each) !== '');
   const freeHeight = footerTop - INDEX_ROW_HEIGHT;
   const hasBrackets =
     !hasConflict &&
@@ -108,7 +108,9 @@ function layOut(scene: Scene, options: LayoutOptions, hasDeletionText: boolean):
   const pointerFields = hasLabels
     ? fields.filter((field) => pointerShapeOf(field) !== null).slice(0, isNarrow ? 1 : 2)
     : [];
-  const pointers = servers.map((server) => (hasLabels ? rowPointers(scene, server, pointerFields, hidesVerdicts) : []));
+  const pointers = servers.map((server) =>
+    hasLabels ? rowPointers(scene, server, pointerFields, hidesAnswerSpoilers) : [],
+  );
 
   const columnFields = fields.filter(
     (field) => !pointerFields.includes(field) && SERVER_FIELDS[field].inLogsPicture !== 'partOfLog',
@@ -151,7 +153,7 @@ function layOut(scene: Scene, options: LayoutOptions, hasDeletionText: boolean):
 }
 
 function planRowsAndFooter(scene: Scene, options: LayoutOptions, margin: number, hasDeletionText: boolean) {
-  const { width, height, hidesVerdicts, otherScene } = options;
+  const { width, height, hidesAnswerSpoilers, otherScene } = options;
   const isNarrow = width < MIN_WIDTH_FOR_NOTES;
   const maxRowsHeight = height - INDEX_ROW_HEIGHT - footerLineHeight(MIN_TEXT_SIZE);
   const maxRowCount = Math.max(1, Math.floor(maxRowsHeight / MIN_ROW_PITCH));
@@ -162,12 +164,12 @@ function planRowsAndFooter(scene: Scene, options: LayoutOptions, margin: number,
   const partitionRows =
     partitionStartRows?.length && heightOfRows(partitionStartRows) > maxRowsHeight ? null : partitionStartRows;
   // The heading of a split view already states the violation.
-  const conflict = hidesVerdicts || otherScene ? '' : conflictText(scene);
+  const conflict = hidesAnswerSpoilers || otherScene ? '' : conflictText(scene);
   const texts: readonly FooterLine[] = [
     ...(conflict ? [{ text: conflict, tone: 'danger', size: CONCLUSION_SIZE } as const] : []),
     ...(omittedCount > 0 ? [{ text: omittedServersText(omittedCount) }] : []),
     ...(partitionRows === null ? [{ text: partitionText(scene), draws: 'partition' }] : []),
-    ...logClientLines(scene, hidesVerdicts),
+    ...logClientLines(scene, hidesAnswerSpoilers),
     ...(isNarrow ? [...(hasDeletionText ? deletionLines(scene, servers) : []), ...messageSummaries(scene)] : []),
   ];
   const maxWidth = width - 2 * margin;

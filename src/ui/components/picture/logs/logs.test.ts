@@ -8,10 +8,10 @@ import { describePicture, sceneOfScenario } from '../testing/scenario-scenes.ts'
 import { layOutLogs } from './layout.ts';
 import { LogsPicture } from './LogsPicture.tsx';
 
-const SLIDE = { width: 1280, height: 460, hidesVerdicts: false };
+const SLIDE = { width: 1280, height: 460, hidesAnswerSpoilers: false };
 
-function visibleTexts(scene: Scene, hidesVerdicts = false): readonly string[] {
-  const markup = renderToStaticMarkup(createElement(LogsPicture, { scene, ...SLIDE, hidesVerdicts }));
+function visibleTexts(scene: Scene, hidesAnswerSpoilers = false): readonly string[] {
+  const markup = renderToStaticMarkup(createElement(LogsPicture, { scene, ...SLIDE, hidesAnswerSpoilers }));
   return [...markup.matchAll(/<text[^>]*>([^<]*)/g)].map(([, text]) => text!);
 }
 
@@ -19,7 +19,7 @@ const REPAIR: Focus = { views: ['logs'], messages: [{ type: 'AppendEntries', fie
 
 test('shows the failed consistency checks and the deleted entries of a repair', async () => {
   const focus = { ...REPAIR, servers: [1, 7] };
-  const scene = await sceneOfScenario('figure-7', 'f-repaired', { focus, since: 'e-repaired' });
+  const scene = await sceneOfScenario('figure-7', 'f-repaired', { focus, showEventsSince: 'e-repaired' });
   const { deletedEntries, consistencyChecks } = scene.logDetails[6]!;
   expect(deletedEntries.map(({ term }) => term).join(' ')).toBe('2 2 2 3 3 3 3 3');
   expect(consistencyChecks.map(({ prevLogIndex }) => prevLogIndex)).toEqual([10, 9, 8, 7, 6, 5, 4, 3]);
@@ -35,7 +35,7 @@ test('has room for all of Figure 7 on a phone', async () => {
   const { servers, columns } = layOutLogs(await sceneOfScenario('figure-7', 'elected', { focus: REPAIR }), {
     width: 600,
     height: 440,
-    hidesVerdicts: false,
+    hidesAnswerSpoilers: false,
   });
   expect([servers.length, columns.first, columns.last]).toEqual([7, 1, 12]);
 });
@@ -85,7 +85,10 @@ test('keeps entries in their places when fields and messages are added', async (
 
 test('the state table tells what has changed, and what a crash has lost', async () => {
   const focus: Focus = { views: ['state'], fields: ['disk', 'stateMachine'] };
-  const scene = await sceneOfScenario('leader-crash-entry-survives', 'both-committed', { focus, since: 'on-majority' });
+  const scene = await sceneOfScenario('leader-crash-entry-survives', 'both-committed', {
+    focus,
+    showEventsSince: 'on-majority',
+  });
   const description = describePicture(scene);
   expect(description).toContain(
     'S1, down, term 1. currentTerm: 1. votedFor: S1. log: 1 entry. State machine: lost in crash.',

@@ -28,12 +28,12 @@ export function rowPointers(
   scene: Scene,
   server: ServerState,
   fields: readonly PrintedField[],
-  hidesVerdicts: boolean,
+  hidesAnswerSpoilers: boolean,
 ): readonly RowPointer[] {
   return [
     ...fields.flatMap((field) => fieldPointer(scene, server, field) ?? []),
     ...incomingSnapshotPointers(scene, server),
-    ...(hidesVerdicts ? [] : duplicatePointers(scene, server)),
+    ...(hidesAnswerSpoilers ? [] : duplicatePointers(scene, server)),
   ];
 }
 

@@ -10,10 +10,11 @@ export interface ClientLabel {
   readonly verdict: string;
 }
 
-export function clientLabel(scene: Scene, client: number, hidesVerdicts: boolean): ClientLabel {
+export function clientLabel(scene: Scene, client: number, hidesAnswerSpoilers: boolean): ClientLabel {
   const { linearizability } = scene;
   const operation = selectLatestOperation(scene, client);
-  const conflict = linearizability?.kind === 'notLinearizable' && !hidesVerdicts ? linearizability.conflict : undefined;
+  const conflict =
+    linearizability?.kind === 'notLinearizable' && !hidesAnswerSpoilers ? linearizability.conflict : undefined;
   return {
     status: operation ? statusText(operation) : '',
     verdict: capitalize(wrongResponseLine(conflict, operation)?.[0] ?? ''),

@@ -23,13 +23,15 @@ const MAX_TITLE_SIZE = 30;
 const MIN_ONE_LINE_TEXT_SIZE = 24;
 
 /** Draws two runs with the same views at the same scale: side by side, or above each other in a narrow box. */
-export function SplitPicture({ scene, comparison, width, height, hidesVerdicts, half, Views }: Props) {
+export function SplitPicture({ scene, comparison, width, height, hidesAnswerSpoilers, half, Views }: Props) {
   const halves = halvesOf(scene, comparison);
   const shown = halves.filter((_, i) => half === undefined || i === half);
   const isStacked = stacksViews(width);
   const box = isStacked ? { width, height: height / shown.length } : { width: width / shown.length, height };
   // A term's color depends on which other terms the scene shows, and it must be the same in both halves.
-  const lastingTerms = [...new Set([...scene.lastingTerms, ...comparison.scene.lastingTerms])].sort((a, b) => a - b);
+  const reservedColorTerms = [...new Set([...scene.reservedColorTerms, ...comparison.scene.reservedColorTerms])].sort(
+    (a, b) => a - b,
+  );
   const focus = { ...scene.focus, spacing: commonSpacing([scene, comparison.scene], box.width) };
   const heading = layOutHeading(halves, box.width - 2 * MARGIN);
   return (
@@ -38,9 +40,12 @@ export function SplitPicture({ scene, comparison, width, height, hidesVerdicts, 
       {shown.map(({ scene: halfScene, title, outcome }, i) => (
         <g key={i} transform={`translate(${isStacked ? `0 ${i * box.height}` : `${i * box.width} 0`})`}>
           <rect className={styles.heading} width={box.width} height={heading.height} />
-          <Description text={hidesVerdicts || outcome.text === '' ? title : `${title}: ${outcome.text}`} {...box} />
+          <Description
+            text={hidesAnswerSpoilers || outcome.text === '' ? title : `${title}: ${outcome.text}`}
+            {...box}
+          />
           <PictureText {...heading.text} x={MARGIN} y={PADDING} text={title} />
-          {!hidesVerdicts && (
+          {!hidesAnswerSpoilers && (
             <PictureText
               {...heading.text}
               x={heading.isOnOneLine ? box.width - MARGIN : MARGIN}
@@ -53,10 +58,10 @@ export function SplitPicture({ scene, comparison, width, height, hidesVerdicts, 
           <g transform={`translate(0 ${heading.height})`}>
             <OtherHalfContext value={halves[1 - (half ?? i)]!.scene}>
               <Views
-                scene={{ ...halfScene, focus, lastingTerms }}
+                scene={{ ...halfScene, focus, reservedColorTerms }}
                 width={box.width}
                 height={box.height - heading.height}
-                hidesVerdicts={hidesVerdicts}
+                hidesAnswerSpoilers={hidesAnswerSpoilers}
               />
             </OtherHalfContext>
           </g>

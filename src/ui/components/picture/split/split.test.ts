@@ -10,7 +10,7 @@ test('replays a run with an option turned on, and stops at the same reply', asyn
   const scene = await sceneOfScenario('back-with-term-17', 's1-steps-down', {
     focus: { views: ['cluster'], messages: [{ type: 'AppendEntriesResponse', from: 5, to: 1 }] },
     comparison: { enabled: 'preVote' },
-    since: 'cut-off',
+    showEventsSince: 'cut-off',
   });
   expect(describePicture(scene)).toMatch(/Without PreVote: No leader.*With PreVote: S1 is still leader/);
   expect(scene.comparison!.scene.servers.map(({ currentTerm }) => currentTerm)).toEqual([1, 1, 1, 1, 1]);
@@ -55,7 +55,7 @@ test('does not call a server that was elected again the new leader', () => {
     { do: 'restart', server: 'S1' },
     elect,
   ]);
-  expect(outcomeOf({ history, since: { events: 0, now: 0 } })).toMatchObject({
+  expect(outcomeOf({ history, showEventsSince: { events: 0, now: 0 } })).toMatchObject({
     electionCount: 2,
     hasChangedLeader: false,
   });

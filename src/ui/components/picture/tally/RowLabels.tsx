@@ -19,7 +19,7 @@ interface Props {
   readonly width: number;
   /** The titles of all rows, which get the same size. */
   readonly titles: readonly string[];
-  readonly hidesVerdicts: boolean;
+  readonly hidesAnswerSpoilers: boolean;
 }
 
 /** A row's title, its count and its verdict. */
@@ -27,10 +27,10 @@ export function RowLabels(props: Props) {
   return props.layout.isWide ? <LabelsBeside {...props} /> : <LabelsAbove {...props} />;
 }
 
-const toneOf = ({ hasMajority }: TallyRow, hidesVerdicts: boolean) =>
-  hidesVerdicts ? 'muted' : hasMajority ? 'safe' : 'danger';
+const toneOf = ({ hasMajority }: TallyRow, hidesAnswerSpoilers: boolean) =>
+  hidesAnswerSpoilers ? 'muted' : hasMajority ? 'safe' : 'danger';
 
-function LabelsBeside({ row, layout, top, titles, hidesVerdicts }: Props) {
+function LabelsBeside({ row, layout, top, titles, hidesAnswerSpoilers }: Props) {
   const { margin, left, right, frameHeight } = layout;
   const { title, groupName, detail, hasMajority } = row;
   const y = top + frameHeight / 2;
@@ -45,7 +45,7 @@ function LabelsBeside({ row, layout, top, titles, hidesVerdicts }: Props) {
   const size = Math.min(...[...titles, ...group].map((line) => fittingTextSize(line, maxWidth, maxSize, true)));
   const titleY = y - detailHeight / 2;
   const [countSize, verdictSize] = frameHeight < 76 ? [26, MIN_TEXT_SIZE] : [38, 28];
-  const [x, tone] = [right + 28, toneOf(row, hidesVerdicts)] as const;
+  const [x, tone] = [right + 28, toneOf(row, hidesAnswerSpoilers)] as const;
   const verdictY = y + 0.62 * countSize;
   return (
     <>
@@ -62,13 +62,13 @@ function LabelsBeside({ row, layout, top, titles, hidesVerdicts }: Props) {
       )}
       <PictureText
         x={x}
-        y={hidesVerdicts ? y : y - 0.62 * verdictSize}
-        text={countText(row, hidesVerdicts)}
+        y={hidesAnswerSpoilers ? y : y - 0.62 * verdictSize}
+        text={countText(row, hidesAnswerSpoilers)}
         size={countSize}
         isBold
         tone={tone}
       />
-      {!hidesVerdicts && (
+      {!hidesAnswerSpoilers && (
         <>
           <VerdictMark kind={hasMajority ? 'tick' : 'cross'} x={x + 12} y={verdictY} />
           <PictureText x={x + 34} y={verdictY} text={verdictText(row)} size={verdictSize} isBold tone={tone} />
@@ -78,10 +78,10 @@ function LabelsBeside({ row, layout, top, titles, hidesVerdicts }: Props) {
   );
 }
 
-function LabelsAbove({ row, layout: { margin }, top, width, hidesVerdicts }: Props) {
+function LabelsAbove({ row, layout: { margin }, top, width, hidesAnswerSpoilers }: Props) {
   const { title, groupName, detail } = row;
   const y = top - ROW_HEADING_HEIGHT / 2 - 4;
-  const count = hidesVerdicts ? countText(row, true) : `${countText(row, false)}: ${verdictText(row)}`;
+  const count = hidesAnswerSpoilers ? countText(row, true) : `${countText(row, false)}: ${verdictText(row)}`;
   const maxWidth = width - 2 * margin - lineWidth(count, MIN_TEXT_SIZE, true) - 8;
   const titleInGroup = groupName === '' ? title : `${title} in ${groupName}`;
   const variants = detail === '' ? [titleInGroup] : [`${titleInGroup} (${detail})`, titleInGroup];
@@ -90,7 +90,7 @@ function LabelsAbove({ row, layout: { margin }, top, width, hidesVerdicts }: Pro
   return (
     <>
       <PictureText {...common} x={margin} text={text} />
-      <PictureText {...common} x={width - margin} anchor="end" text={count} tone={toneOf(row, hidesVerdicts)} />
+      <PictureText {...common} x={width - margin} anchor="end" text={count} tone={toneOf(row, hidesAnswerSpoilers)} />
     </>
   );
 }

@@ -18,7 +18,7 @@ import { TallyRowShape } from './TallyRowShape.tsx';
 const EMPTY_TEXT = { votes: 'No election yet', replicas: 'No entry to count', acknowledgments: 'No replies to count' };
 
 /** A quorum tally: a column for each server, and a row for each decision and configuration. */
-export function TallyPicture({ scene, width, height, hidesVerdicts }: PictureViewProps) {
+export function TallyPicture({ scene, width, height, hidesAnswerSpoilers }: PictureViewProps) {
   const { focus, servers } = scene;
   const rows = tallyRows(scene);
   // Both halves of a split view get the layout of the one that needs more room.
@@ -35,7 +35,7 @@ export function TallyPicture({ scene, width, height, hidesVerdicts }: PictureVie
   const { frameHeight, left, right } = layout;
   const frameTops = layout.frameTops.slice(-Math.max(1, rows.length));
   const visibleRows = fittingRows(rows, frameTops.length);
-  const conclusion = hidesVerdicts ? null : conclusionOf(scene, rows);
+  const conclusion = hidesAnswerSpoilers ? null : conclusionOf(scene, rows);
   const omittedCount = rows.length - visibleRows.length;
   const footer: Conclusion | null =
     omittedCount > 0
@@ -46,7 +46,7 @@ export function TallyPicture({ scene, width, height, hidesVerdicts }: PictureVie
   const description = [
     'Quorum tally.',
     describeServers(scene, showsConfigurations),
-    ...rows.map((row) => describeRow(row, hidesVerdicts || isCountUnknown(row))),
+    ...rows.map((row) => describeRow(row, hidesAnswerSpoilers || isCountUnknown(row))),
     conclusion?.text ?? emptyText,
   ];
   return (
@@ -65,7 +65,7 @@ export function TallyPicture({ scene, width, height, hidesVerdicts }: PictureVie
       ))}
       <TallyHeader scene={scene} layout={layout} />
       {visibleRows.map((row, i) => {
-        const hidesCount = hidesVerdicts || isCountUnknown(row);
+        const hidesCount = hidesAnswerSpoilers || isCountUnknown(row);
         const isBlocking = !hidesCount && !row.hasMajority && isJoint(row.decision.configuration);
         return (
           <g key={i}>
@@ -76,7 +76,7 @@ export function TallyPicture({ scene, width, height, hidesVerdicts }: PictureVie
               layout={layout}
               top={frameTops[i]!}
               width={width}
-              hidesVerdicts={hidesCount}
+              hidesAnswerSpoilers={hidesCount}
             />
           </g>
         );

@@ -11,8 +11,8 @@ export function configurationLabelOf({ membership, servers, tally }: Scene, serv
   return configuration.learners.includes(server) ? 'learner' : configurationLabel(configuration, tally.change);
 }
 
-export const countText = ({ agreeingServers, members }: TallyRow, hidesVerdicts: boolean): string =>
-  `${hidesVerdicts ? '?' : agreeingServers.length} of ${members.length}`;
+export const countText = ({ agreeingServers, members }: TallyRow, hidesAnswerSpoilers: boolean): string =>
+  `${hidesAnswerSpoilers ? '?' : agreeingServers.length} of ${members.length}`;
 
 export const verdictText = ({ hasMajority }: TallyRow): string => (hasMajority ? 'majority' : 'no majority');
 
@@ -22,7 +22,7 @@ export function describeServers(scene: Scene, showsConfigurations: boolean): str
   return scene.servers.map((server) => `${describeServer(server)}${configurationOf(server.id)}.`).join(' ');
 }
 
-export function describeRow(row: TallyRow, hidesVerdicts: boolean): string {
+export function describeRow(row: TallyRow, hidesAnswerSpoilers: boolean): string {
   const { title, groupName, detail, members, decision, agreeingServers } = row;
   const agreeingNonVoters = agreeingServersOf(decision).filter((id) => !members.includes(id));
   const notes = members.flatMap((id) => {
@@ -35,6 +35,6 @@ export function describeRow(row: TallyRow, hidesVerdicts: boolean): string {
     `The voters are ${serverNames(members)}.`,
     ...notes,
     ...(agreeingNonVoters.length === 0 ? [] : [`Also ${serverNames(agreeingNonVoters)}, outside these voters.`]),
-    ...(hidesVerdicts ? [] : [`${countText(row, false)}, ${verdictText(row)}.`]),
+    ...(hidesAnswerSpoilers ? [] : [`${countText(row, false)}, ${verdictText(row)}.`]),
   ].join(' ');
 }

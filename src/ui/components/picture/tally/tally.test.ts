@@ -4,8 +4,8 @@ import { describePicture, sceneAfterSteps, sceneOfScenario } from '../testing/sc
 
 const VOTES: Focus = { views: ['votes'] };
 const replicasOf = (index: number, server = 1): Focus => ({ views: ['replicas'], entries: [{ server, index }] });
-const tallyAt = async (scenario: string, marker: string, focus: Focus, hidesVerdicts = false): Promise<string> =>
-  describePicture(await sceneOfScenario(scenario, marker, { focus }), hidesVerdicts);
+const tallyAt = async (scenario: string, marker: string, focus: Focus, hidesAnswerSpoilers = false): Promise<string> =>
+  describePicture(await sceneOfScenario(scenario, marker, { focus }), hidesAnswerSpoilers);
 
 describe('a tally of votes', () => {
   test('gives each of two leaders a row in its own configuration, and finds no shared server', async () => {

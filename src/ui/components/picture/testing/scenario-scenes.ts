@@ -10,9 +10,9 @@ import { Picture } from '../Picture.tsx';
 
 const methods = createSceneMethods({ session: null, startDeadline: () => () => false, historyOptions: {} });
 
-type LabeledQuery = Pick<SceneQuery, 'focus' | 'comparison'> & { readonly since?: string };
+type LabeledQuery = Pick<SceneQuery, 'focus' | 'comparison'> & { readonly showEventsSince?: string };
 
-/** The scene runs from the scenario's step labeled `query.since` (or from the start) to the step labeled `marker`. */
+/** The scene runs from the step labeled `query.showEventsSince` (or from the start) to the step labeled `marker`. */
 export function sceneOfScenario(name: string, marker: string, query: LabeledQuery): Promise<Scene> {
   return sceneAt(parseValidScenario(findLibraryScenario(name)!.text), marker, query);
 }
@@ -26,14 +26,18 @@ export function sceneAfterSteps(
   return sceneAt(buildScenario({ ...MANUAL_CLUSTER, ...cluster }, [...steps, { label: 'last' }]), 'last', query);
 }
 
-async function sceneAt(scenario: Scenario, marker: string, { since, ...query }: LabeledQuery): Promise<Scene> {
+async function sceneAt(
+  scenario: Scenario,
+  marker: string,
+  { showEventsSince, ...query }: LabeledQuery,
+): Promise<Scene> {
   const { run, markers, failures } = runScenarioWithHistory(scenario).result;
   if (failures.length > 0) throw new Error(failures[0]!.problem);
-  const start = since === undefined ? { events: 0, now: 0 } : markers[since]!;
-  return methods.getScene({ query: { ...query, since: start, source: { run, moment: markers[marker]! } } });
+  const start = showEventsSince === undefined ? { events: 0, now: 0 } : markers[showEventsSince]!;
+  return methods.getScene({ query: { ...query, showEventsSince: start, source: { run, moment: markers[marker]! } } });
 }
 
-export function describePicture(scene: Scene, hidesVerdicts = false): string {
-  const markup = renderToStaticMarkup(createElement(Picture, { scene, width: 1280, height: 460, hidesVerdicts }));
+export function describePicture(scene: Scene, hidesAnswerSpoilers = false): string {
+  const markup = renderToStaticMarkup(createElement(Picture, { scene, width: 1280, height: 460, hidesAnswerSpoilers }));
   return [...markup.matchAll(/aria-label="([^"]*)"/g)].map(([, label]) => label).join(' ');
 }

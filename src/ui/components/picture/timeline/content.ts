@@ -10,7 +10,7 @@ import { labelOffsetOf, operationEnd, type ShownOperation } from './client-layer
 import { STATE_MACHINE_ROOM } from './server-layers.tsx';
 import { clockLines } from './text.ts';
 
-/** With `hidesVerdicts`, the content has no conflict, overlap or wrong result, because they could reveal an answer. */
+/** With `hidesAnswerSpoilers`, the content has no conflict, overlap or wrong result. */
 export interface TimelineContent {
   readonly plot: TimelinePlot;
   readonly operations: readonly ShownOperation[];
@@ -27,19 +27,20 @@ export interface TimelineContent {
 /** The height of a row that has room for the two lines of a state machine. */
 const MIN_STATE_MACHINE_PITCH = 56;
 
-export function timelineContent({ scene, width, height, hidesVerdicts }: PictureViewProps): TimelineContent {
+export function timelineContent({ scene, width, height, hidesAnswerSpoilers }: PictureViewProps): TimelineContent {
   const { focus, linearizability } = scene;
   const timeline = scene.timeline!;
   const servers = timeline.servers.map(({ server }) => scene.servers[server - 1]!);
   const hasServers = servers.length > 0;
   const isWide = width >= MIN_WIDE_PLOT;
 
-  const conflict = !hidesVerdicts && linearizability?.kind === 'notLinearizable' ? linearizability.conflict : null;
-  const showsLinearizationPoints = !hasServers && !hidesVerdicts && conflict === null;
+  const conflict =
+    !hidesAnswerSpoilers && linearizability?.kind === 'notLinearizable' ? linearizability.conflict : null;
+  const showsLinearizationPoints = !hasServers && !hidesAnswerSpoilers && conflict === null;
   const operations = timeline.operations.map(({ linearizationPoint, isStale, ...operation }): ShownOperation => ({
     ...operation,
     ...(linearizationPoint !== undefined && showsLinearizationPoints && { linearizationPoint }),
-    isNonLinearizable: !hidesVerdicts && (isStale === true || operation.id === conflict?.offendingOperation.id),
+    isNonLinearizable: !hidesAnswerSpoilers && (isStale === true || operation.id === conflict?.offendingOperation.id),
   }));
   const operationLabelSize = !isWide ? 22 : hasServers ? 24 : 28;
   const operationLabels = operations
@@ -54,7 +55,7 @@ export function timelineContent({ scene, width, height, hidesVerdicts }: Picture
     }));
 
   // If only the lease that lasts too long were left out, the picture would claim that its leader has none.
-  const hidesLeases = hidesVerdicts && timeline.leases.some((lease) => lastsTooLong(lease, timeline));
+  const hidesLeases = hidesAnswerSpoilers && timeline.leases.some((lease) => lastsTooLong(lease, timeline));
   const revealedLeases = hidesLeases ? [] : timeline.leases;
   const hasClockDrift = servers.some(({ clockRate }) => clockRate !== undefined);
   const clockLabels = new Map(hasClockDrift ? servers.map((server) => [server.id, clockLines(server, !isWide)]) : []);
@@ -81,7 +82,7 @@ export function timelineContent({ scene, width, height, hidesVerdicts }: Picture
     operationLabelSize,
     conflict,
     revealedLeases,
-    overlaps: hidesVerdicts ? [] : leaseOverlaps(timeline.leases),
+    overlaps: hidesAnswerSpoilers ? [] : leaseOverlaps(timeline.leases),
     clockLabels,
     showsStateMachines,
   };

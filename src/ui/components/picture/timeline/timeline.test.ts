@@ -6,11 +6,15 @@ import type { Scene } from '../../../../workers/simulation/scene/types.ts';
 import { describePicture, sceneOfScenario } from '../testing/scenario-scenes.ts';
 import { TimelinePicture } from './TimelinePicture.tsx';
 
-const timelineScene = (name: string, since: string, marker: string, focus: Omit<Focus, 'views'>): Promise<Scene> =>
-  sceneOfScenario(name, marker, { since, focus: { views: ['timeline'], ...focus } });
+const timelineScene = (
+  name: string,
+  showEventsSince: string,
+  marker: string,
+  focus: Omit<Focus, 'views'>,
+): Promise<Scene> => sceneOfScenario(name, marker, { showEventsSince, focus: { views: ['timeline'], ...focus } });
 
-function textsOf(scene: Scene, { width = 1280, height = 460, hidesVerdicts = false } = {}): readonly string[] {
-  const markup = renderToStaticMarkup(createElement(TimelinePicture, { scene, width, height, hidesVerdicts }));
+function textsOf(scene: Scene, { width = 1280, height = 460, hidesAnswerSpoilers = false } = {}): readonly string[] {
+  const markup = renderToStaticMarkup(createElement(TimelinePicture, { scene, width, height, hidesAnswerSpoilers }));
   expect(markup).not.toMatch(/NaN|Infinity|="-[\d.]+" height/);
   return [...markup.matchAll(/<text[^>]*>([^<]*)</g)].map(([, text]) => text!);
 }
@@ -33,7 +37,7 @@ describe('leases', () => {
     );
     expect(describePicture(scene)).toContain('The leases overlap. C1’s result is not linearizable.');
 
-    const question = [...textsOf(scene, { hidesVerdicts: true }), describePicture(scene, true)].join();
+    const question = [...textsOf(scene, { hidesAnswerSpoilers: true }), describePicture(scene, true)].join();
     expect(question).toContain('S1’s lease on an accurate clock');
     expect(question).not.toMatch(/overlap|slow clock|S1 holds a lease|linearizable|!/);
   });
@@ -53,7 +57,7 @@ describe('leases', () => {
 test('without servers, the picture shows the linearization points, unless a question is open', async () => {
   const scene = await timelineScene('stale-read', 'overlap', 'x-is-1', { servers: [], clients: [1, 2] });
   expect(textsOf(scene)).toEqual(expect.arrayContaining(['Takes effect first', 'Takes effect second']));
-  expect(textsOf(scene, { hidesVerdicts: true }).join()).not.toContain('Takes effect');
+  expect(textsOf(scene, { hidesAnswerSpoilers: true }).join()).not.toContain('Takes effect');
 });
 
 test('messages are spaced by their order, without a time axis', async () => {

@@ -14,7 +14,7 @@ export function askedQuestionOf(
   serverCount: number,
 ): AskedQuestion | null {
   const { id, question } = lesson.steps[position.step]!;
-  if (question === undefined || !['asking', 'watching', 'explaining'].includes(position.phase)) return null;
+  if (question === undefined || !['asking', 'playingOutcome', 'explaining'].includes(position.phase)) return null;
   const optionsFor = (servers: number) =>
     pollChoicesFor(question.prompt, servers).map((choice) => ({
       text: optionText(choice),

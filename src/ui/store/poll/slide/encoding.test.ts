@@ -12,8 +12,8 @@ import { choicesOf } from '../../../components/slide/footer-content.ts';
 import { createSceneLoader } from '../../../components/slide/testing/lesson-scenes.ts';
 import { decodeSlide, encodeSlide } from './encoding.ts';
 
-const draw = (scene: Scene, hidesVerdicts: boolean): string =>
-  renderToStaticMarkup(createElement(Picture, { scene, width: 600, height: 880, hidesVerdicts }));
+const draw = (scene: Scene, hidesAnswerSpoilers: boolean): string =>
+  renderToStaticMarkup(createElement(Picture, { scene, width: 600, height: 880, hidesAnswerSpoilers }));
 
 /** These lessons have hidden violations, stale reads and leases, and split views. */
 const lessons = LESSONS.filter(({ id }) => ['figure-8', 'two-majorities', 'stale-read', 'leases'].includes(id));
@@ -39,7 +39,7 @@ test.each(lessons)('a phone draws the slides of $id like the projector, without 
 test('a picture that is too large is left out', async () => {
   const slide = slidesOf(LESSONS[0]!)[0]!;
   const noise = Array.from({ length: 40_000 }, (_, i) => Math.sin(i));
-  const text = await encodeSlide(slide, [], { focus: slide.focus, lastingTerms: noise } as unknown as Scene);
+  const text = await encodeSlide(slide, [], { focus: slide.focus, reservedColorTerms: noise } as unknown as Scene);
   expect(await decodeSlide(text)).toMatchObject({ headline: slide.headline, scene: 'too-large' });
 });
 

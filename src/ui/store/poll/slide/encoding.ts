@@ -8,7 +8,7 @@ import type { AnswerOption } from '../../../../formats/multiple-choice.ts';
 import { MAX_SLIDE_LENGTH } from '../../../../formats/poll/messages.ts';
 import { fromWireValue, toWireValue } from '../../../../formats/poll/scene-wire-format.ts';
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
-import { withoutVerdicts } from './verdicts.ts';
+import { withoutAnswerSpoilers } from './answer-spoilers.ts';
 
 /** Each option is named by a letter. */
 const MAX_OPTIONS = 26;
@@ -55,7 +55,11 @@ export async function encodeSlide(
       because: kind === 'answer' ? because : '',
     })),
     scene:
-      scene === null || scene.focus.views.length === 0 ? null : kind === 'question' ? withoutVerdicts(scene) : scene,
+      scene === null || scene.focus.views.length === 0
+        ? null
+        : kind === 'question'
+          ? withoutAnswerSpoilers(scene)
+          : scene,
   };
   const text = await pack(slide);
   return text.length <= MAX_SLIDE_LENGTH ? text : pack({ ...slide, scene: 'too-large' });

@@ -1,5 +1,5 @@
 /** Labels each server with its own state or, when viewing as one server, with what that server believes about it. */
-import { selectShowsVerdicts } from '../../../components/question/lesson-selectors.ts';
+import { selectShowsAnswerSpoilers } from '../../../components/question/lesson-selectors.ts';
 import { useStore } from '../../../store/index.ts';
 import { NO_SERVER, isOutsideViewpoint } from '../../../geometry/server-ids.ts';
 import type { ClusterViewLayout } from '../layout/cluster-layout.ts';
@@ -40,7 +40,7 @@ export function ServerLabels({
   hintedLeader,
 }: Props) {
   const { labelSlots, fontScale, frame, showsDetails } = clusterLayout;
-  const showsVerdicts = useStore(selectShowsVerdicts);
+  const showsAnswerSpoilers = useStore(selectShowsAnswerSpoilers);
   const { viewpointServer, beliefs, diffLabels } = perspective;
   // Only leases need the time. Without them, a constant avoids a render on every tick.
   const now = useStore(({ clock, network }) => (network.options.leases ? clock : 0));
@@ -81,7 +81,8 @@ export function ServerLabels({
       omitsRoutine: !showsDetails,
     });
     // A server can't know that it is stale, and a lesson may be asking about it.
-    const isStale = !showsDetails && showsVerdicts && viewpointServer === NO_SERVER && isStaleLeader(server, cluster);
+    const isStale =
+      !showsDetails && showsAnswerSpoilers && viewpointServer === NO_SERVER && isStaleLeader(server, cluster);
     const incomingSnapshot = lineCount === 1 || snapshotLabel ? undefined : snapshotInFlightTo(server, cluster);
     return (
       <ServerLabel

@@ -1,5 +1,5 @@
 import { nextDecision } from '../../../components/quorum/pending-decisions.ts';
-import { selectShowsVerdicts } from '../../../components/question/lesson-selectors.ts';
+import { selectShowsAnswerSpoilers } from '../../../components/question/lesson-selectors.ts';
 import { DisabledRuleChip } from '../../../components/rules/DisabledRuleChip.tsx';
 import { OptionsChip } from '../../../components/rules/OptionsChip.tsx';
 import { useStoreFields } from '../../../hooks/use-store-fields.ts';
@@ -17,7 +17,7 @@ export function ClusterDetails() {
   const decision = nextDecision(
     useStoreFields('serverCount', 'servers', 'membership', 'network', 'logs', 'disabledRules'),
   );
-  const isQuestionOpen = useStore((state) => state.isScenarioQuestionOpen || !selectShowsVerdicts(state));
+  const isQuestionOpen = useStore((state) => state.isScenarioQuestionOpen || !selectShowsAnswerSpoilers(state));
   return (
     <>
       <PanelNote size="small">{HINT}</PanelNote>

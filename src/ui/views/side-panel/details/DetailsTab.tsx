@@ -1,5 +1,5 @@
 import { type ReactNode, useEffect, useRef } from 'react';
-import { selectLessonPhase, selectShowsVerdicts } from '../../../components/question/lesson-selectors.ts';
+import { selectLessonPhase, selectShowsAnswerSpoilers } from '../../../components/question/lesson-selectors.ts';
 import { useStoreFields } from '../../../hooks/use-store-fields.ts';
 import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
 import {
@@ -37,10 +37,10 @@ const EXPLANATIONS_HIDDEN = 'Explanations are hidden until you answer the questi
 export function DetailsTab({ children }: { readonly children?: ReactNode }) {
   const { selection, comparedBranch } = useStoreFields('selection', 'comparedBranch');
   const isInLesson = useStore((state) => state.lesson !== null);
-  const showsVerdicts = useStore(selectShowsVerdicts);
+  const showsAnswerSpoilers = useStore(selectShowsAnswerSpoilers);
   const messageDetail = useWorkerQuery(actions.fetchMessage, selection.kind === 'message' ? selection.message : null);
   const isScenarioQuestionOpen = useStore((state) => state.isScenarioQuestionOpen);
-  const showsWhy = showsVerdicts && !isScenarioQuestionOpen;
+  const showsWhy = showsAnswerSpoilers && !isScenarioQuestionOpen;
   const why = useWhy(showsWhy, messageDetail ? questionAboutMessage(messageDetail) : null);
   // While the user steps through an explanation, the data of each step would keep moving the explanation.
   const showsData = why.pinnedStep === null || !showsWhy;
@@ -56,7 +56,7 @@ export function DetailsTab({ children }: { readonly children?: ReactNode }) {
       )}
       {showsWhy && <WhySection why={why} />}
       {isScenarioQuestionOpen && <PanelNote size="small">{EXPLANATIONS_HIDDEN}</PanelNote>}
-      {showsData && showsVerdicts && !(isScenarioQuestionOpen && selection.kind === 'none') && (
+      {showsData && showsAnswerSpoilers && !(isScenarioQuestionOpen && selection.kind === 'none') && (
         <div className={styles.more}>
           {!isInLesson && <ModelCheckerSection explanation={why.explanation ?? null} />}
           {(!isInLesson || selection.kind === 'server') && (

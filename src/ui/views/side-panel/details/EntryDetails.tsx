@@ -8,7 +8,7 @@ import {
 import { NO_SERVER } from '../../../geometry/server-ids.ts';
 import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
 import { useStoreFields } from '../../../hooks/use-store-fields.ts';
-import { selectShowsVerdicts } from '../../../components/question/lesson-selectors.ts';
+import { selectShowsAnswerSpoilers } from '../../../components/question/lesson-selectors.ts';
 import { entryAt } from '../../../geometry/logs/cells.ts';
 import { serversStoringEntry, leaderOf, plainText, pluralize } from '../../../../narration/index.ts';
 import { STATE_TEXT } from '../../../../narration/state/state-text.ts';
@@ -56,7 +56,7 @@ export function EntryDetails({ server, index, term }: { server: number; index: n
   const logs = useStore((state) => state.logs);
   const servers = useStore((state) => state.servers);
   const serverCount = useStore((state) => state.serverCount);
-  const showsVerdicts = useStore(selectShowsVerdicts);
+  const showsAnswerSpoilers = useStore(selectShowsAnswerSpoilers);
   const hasViolation = useStore((state) => state.violations.length > 0);
   const leader = useStore(leaderOf);
   const matches = (cell: State['logs']['entries'][number] | undefined) => cell?.index === index && cell.term === term;
@@ -85,12 +85,12 @@ export function EntryDetails({ server, index, term }: { server: number; index: n
   return (
     <>
       <DetailsHeading title={labels.title(index)} description={labels.inLogOf(server)} />
-      {showsVerdicts && !isUnknownToLeader && (
+      {showsAnswerSpoilers && !isUnknownToLeader && (
         <PanelNote>
           {isFromInitialLogs ? labels.safety[diagnosis?.safety ?? 'undecided'] : labels[commitStatus]}
         </PanelNote>
       )}
-      {showsVerdicts && isUnknownToLeader && <PanelNote>{labels.unknownCommit(leader.id, index)}</PanelNote>}
+      {showsAnswerSpoilers && isUnknownToLeader && <PanelNote>{labels.unknownCommit(leader.id, index)}</PanelNote>}
       <FieldList>
         <FieldRow name="term" isVariable>
           <TermValue term={term} />
@@ -98,14 +98,16 @@ export function EntryDetails({ server, index, term }: { server: number; index: n
         <FieldRow name={entry.kind === 'configuration' ? 'configuration' : 'command'} isVariable>
           {entry.kind === 'noop' ? labels.noop : entry.command}
         </FieldRow>
-        {showsVerdicts && effectOf(entry) && <FieldRow name={labels.effect}>{effectOf(entry)}</FieldRow>}
+        {showsAnswerSpoilers && effectOf(entry) && <FieldRow name={labels.effect}>{effectOf(entry)}</FieldRow>}
         <StoredOnField holders={holders} />
         {compactedOn.length > 0 && <FieldRow name={labels.compacted}>{sidePanelText.servers(compactedOn)}</FieldRow>}
-        <FieldRow name={showsVerdicts && isWronglyCommitted ? labels.treatedAsCommitted : labels.withinCommitIndex}>
+        <FieldRow
+          name={showsAnswerSpoilers && isWronglyCommitted ? labels.treatedAsCommitted : labels.withinCommitIndex}
+        >
           {sidePanelText.servers(awareOfCommit)}
         </FieldRow>
       </FieldList>
-      {showsVerdicts && !entry.committed && <CommitQuorum index={index} term={term} />}
+      {showsAnswerSpoilers && !entry.committed && <CommitQuorum index={index} term={term} />}
     </>
   );
 }

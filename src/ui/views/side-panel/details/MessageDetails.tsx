@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { FieldGroup, FieldRow, isTermField, TermValue } from '../../../components/fields/fields.tsx';
-import { selectShowsVerdicts } from '../../../components/question/lesson-selectors.ts';
+import { selectShowsAnswerSpoilers } from '../../../components/question/lesson-selectors.ts';
 import { NO_SERVER } from '../../../geometry/server-ids.ts';
 import { cx } from '../../../kit/controls/index.ts';
 import { MessageGlyph } from '../../../kit/glyphs/index.ts';
@@ -24,7 +24,7 @@ const labels = {
 export function MessageDetails({ detail }: { readonly detail: MessageDetail }) {
   const { message, request, reply } = detail;
   const { id, kind, term, entryCount, type } = message;
-  const showsVerdicts = useStore(selectShowsVerdicts);
+  const showsAnswerSpoilers = useStore(selectShowsAnswerSpoilers);
   return (
     <>
       <DetailsHeading
@@ -33,7 +33,7 @@ export function MessageDetails({ detail }: { readonly detail: MessageDetail }) {
         description={routeText(message)}
       />
       <p className={styles.status}>
-        <b>{statusLabel(detail)}</b> <span>{timesText(message, showsVerdicts)}</span>
+        <b>{statusLabel(detail)}</b> <span>{timesText(message, showsAnswerSpoilers)}</span>
       </p>
       {message.isDuplicate && <PanelNote>{labels.copy}</PanelNote>}
       {reply?.id === id ? (

@@ -1,5 +1,5 @@
 import { FieldGroup, FieldRow, TermValue } from '../../../components/fields/fields.tsx';
-import { selectShowsVerdicts } from '../../../components/question/lesson-selectors.ts';
+import { selectShowsAnswerSpoilers } from '../../../components/question/lesson-selectors.ts';
 import { useStoreFields } from '../../../hooks/use-store-fields.ts';
 import { RoleGlyph } from '../../../kit/glyphs/index.ts';
 import { formatClock, formatDuration, leaderOf, pluralize } from '../../../../narration/index.ts';
@@ -49,7 +49,7 @@ export function ServerDetails({ server }: { readonly server: ServerState }) {
   const states = { server, previousServer: usePreviousServerState(server) };
   const { id, role, status, currentTerm } = server;
   const isDown = status === 'down';
-  const showsVerdicts = useStore(selectShowsVerdicts);
+  const showsAnswerSpoilers = useStore(selectShowsAnswerSpoilers);
   return (
     <>
       <DetailsHeading
@@ -67,13 +67,13 @@ export function ServerDetails({ server }: { readonly server: ServerState }) {
           <Variable name="log[]" getValue={labels.logLength} className={styles.shownInLogs} {...states} />
         </FieldGroup>
         {/* A lesson may ask what a crash erases. */}
-        {(showsVerdicts || !isDown) && <VolatileState {...states} showsStateMachine={showsVerdicts} />}
+        {(showsAnswerSpoilers || !isDown) && <VolatileState {...states} showsStateMachine={showsAnswerSpoilers} />}
       </FieldColumns>
       {!isDown && role === 'leader' && <ReplicationProgress {...states} />}
       {!isDown && role === 'follower' && <FollowerState {...states} />}
       {!isDown && (role === 'candidate' || role === 'preCandidate') && <CandidateState role={role} {...states} />}
       <ViewpointKnowledge id={id} />
-      {showsVerdicts && <RemovedServerNotice server={id} />}
+      {showsAnswerSpoilers && <RemovedServerNotice server={id} />}
       <ReplacementGuide server={id} />
     </>
   );

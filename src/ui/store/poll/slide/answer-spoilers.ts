@@ -12,7 +12,7 @@ import { lastsTooLong } from '../../../geometry/timeline/lease-overlaps.ts';
 
 const NO_OUTCOME: RunOutcome = { leader: null, electionCount: 0, hasChangedLeader: false };
 
-export function withoutVerdicts(scene: Scene): Scene {
+export function withoutAnswerSpoilers(scene: Scene): Scene {
   const { logs, activity, messages, clientOperations, logDetails, tally, timeline, comparison } = scene;
   return {
     ...scene,
@@ -29,7 +29,7 @@ export function withoutVerdicts(scene: Scene): Scene {
     tally: { ...tally, decisions: tally.decisions.map(withoutResult) },
     timeline: timeline && timelineWithoutVerdicts(timeline),
     ...(comparison && {
-      comparison: { ...comparison, scene: withoutVerdicts(comparison.scene), outcomes: [NO_OUTCOME, NO_OUTCOME] },
+      comparison: { ...comparison, scene: withoutAnswerSpoilers(comparison.scene), outcomes: [NO_OUTCOME, NO_OUTCOME] },
     }),
   };
 }
