@@ -1,4 +1,4 @@
-/** Reports on the client history of a run. */
+/** Reports whether the operations of a simulated run's clients are linearizable, which is the verdict. */
 import { checkHistory, type LinearizabilityVerdict } from '../linearizability/index.ts';
 import { clientHistory } from '../sim/clients/client-history.ts';
 import type { SimOperation } from '../sim/state/operation.ts';

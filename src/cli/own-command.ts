@@ -6,7 +6,7 @@ import { npxCommand } from '../formats/site-package.ts';
 /** The name of the installed command, which help texts and messages use. */
 const INSTALLED_COMMAND = 'raftarium';
 
-/** Returns the command that the entry point has recorded. */
+/** Returns the command, which `bin.ts` has stored in the environment. */
 export const ownCommand = (): string => process.env['RAFTARIUM_COMMAND'] ?? INSTALLED_COMMAND;
 
 /** Returns a line to print after a text that suggests commands, unless they work as they are written. */

@@ -56,7 +56,7 @@ function openOutput(stream: NodeJS.WriteStream): Output {
 const PROGRESS_INTERVAL_MS = 10_000;
 const ERASE_LINE = '\r\u001b[K';
 
-/** A closed pipe only ends the output. The command still writes its files, and exits with its verdict. */
+/** A closed pipe only ends the output. The command still writes its files, and exits with the code for its result. */
 export function processTerminal(): Terminal {
   const [stdout, stderr] = [openOutput(process.stdout), openOutput(process.stderr)];
   const isTerminal = process.stderr.isTTY;

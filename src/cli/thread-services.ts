@@ -1,4 +1,6 @@
-/** The code that worker threads run. */
+/**
+ * The code that worker threads run: random runs for `swarm`, and the model checker's successor states for `expander`.
+ */
 import { createExpanderService } from '../workers/model-checker/expander-service.ts';
 import type { MessagePortLike } from '../workers/rpc/port.ts';
 import { serveRpc } from '../workers/rpc/server.ts';

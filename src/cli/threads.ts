@@ -4,7 +4,10 @@ import { Worker } from 'node:worker_threads';
 import type { WorkerLike } from '../workers/rpc/port.ts';
 import { readNumber } from './options.ts';
 
-/** The services that a thread can run. `thread-services.ts` has their code. */
+/**
+ * The work that a thread can do: simulate random runs (`swarm`), or compute the model checker's successor states
+ * (`expander`). `thread-services.ts` has their code.
+ */
 export type ThreadService = 'swarm' | 'expander';
 
 /** Starts a thread for `connectWorker`. The thread keeps the process alive until it is terminated. */

@@ -1,4 +1,7 @@
-/** Grades submissions against the instructor's copy of an assignment. */
+/**
+ * Grades submissions against the instructor's copy of an assignment. A task is that assignment, prepared for grading: a
+ * quiz, a log puzzle, or a simulator run that must reach some goals.
+ */
 import type { Assignment, PuzzleAssignment, QuizAssignment, Submission } from '../formats/assignment/types.ts';
 import { pluralize } from '../sim/util/english.ts';
 import { gradePuzzle, gradeQuiz, PUZZLE_POINTS } from './answers.ts';

@@ -1,4 +1,7 @@
-/** Decides which rows belong to the same student. Only the id from an LMS proves that, because names repeat. */
+/**
+ * Decides which rows of a grade report belong to the same student. Only the id from a learning management system (LMS)
+ * proves that, because names repeat.
+ */
 import { formatList, pluralize } from '../sim/util/english.ts';
 import type { GradeRow, LmsStudent } from './types.ts';
 

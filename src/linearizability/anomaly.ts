@@ -86,8 +86,8 @@ function duplicateCandidates(
 }
 
 /** Whether `write` wrote the value that `read` observed, or appended the end of that value. */
-function wroteObservedValue({ precondition }: Register, write: OperationInterval, read: OperationInterval): boolean {
-  const observedValue = precondition(read.requestWithResult, ANY_VALUE);
+function wroteObservedValue({ valuesBefore }: Register, write: OperationInterval, read: OperationInterval): boolean {
+  const observedValue = valuesBefore(read.requestWithResult, ANY_VALUE);
   const { requestWithResult } = write;
   if (!hasOnlyListedValues(observedValue) || precedes(read, write)) return false;
   if (requestWithResult.op === 'append')

@@ -1,4 +1,4 @@
-/** Limits work in steps rather than time, so that a history gets the same verdict on every machine. */
+/** Limits work in steps rather than time, so that a history gets the same result on every machine. */
 export class StepBudget {
   stepsLeft: number;
   readonly #parent: StepBudget | undefined;

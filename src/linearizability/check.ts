@@ -55,7 +55,11 @@ export function checkHistory(
   for (const [{ intervals }, decision] of decisions) {
     if (decision.outcome !== 'unknown') continue;
     const { operation, index, callPosition } = decision.stuckInterval;
-    const openOperationCount = new IntervalIndex(intervals).openBetween(callPosition, callPosition, () => true).length;
+    const openOperationCount = new IntervalIndex(intervals).intervalsOpenBetween(
+      callPosition,
+      callPosition,
+      () => true,
+    ).length;
     return {
       kind: 'undecided',
       key: operation.key,

@@ -1,4 +1,7 @@
-/** Reduces a non-linearizable history of one key to its first wrong result and the few results that contradict it. */
+/**
+ * Reduces a non-linearizable history of one key to its first wrong result and the few results that contradict it. A
+ * register is that history, an interval is one of its operations, and the budget limits the steps of the search.
+ */
 import { hasResult, type OperationInterval, byReturn, precedes } from './intervals.ts';
 import type { StepBudget } from './budget.ts';
 import { firstWhere } from './collections.ts';
@@ -27,7 +30,10 @@ export const trySearch = (
   budget: StepBudget,
 ): OrderSearchOutcome => new OrderSearch(register, enforcedIntervals, budget.subBudget(budget.stepsLeft / 8)).run();
 
-/** Sorts the suspects by return time, and returns the shortest prefix that is known to be contradictory. */
+/**
+ * Sorts the suspects (operations that no order explains together) by return time, and returns the shortest prefix that
+ * is known to be contradictory.
+ */
 export function shortestFailingPrefix(
   register: Register,
   suspects: readonly OperationInterval[],

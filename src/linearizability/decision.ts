@@ -1,8 +1,9 @@
 /**
  * Decides whether the history of one key is linearizable. When the search gets stuck, it checks just the nearby
  * operations. If those have no valid order, neither does the whole history, which saves trying every order of the rest.
- * The search runs backward in time, so an operation's interval opens at its return and closes at its call.
- * Enforced operations must return their recorded results. The results of all other operations are ignored.
+ * The search runs backward in time, so an operation's interval opens at its return and closes at its call. A position
+ * is how far back the search has come, counted in calls. Enforced operations must return their recorded results. The
+ * results of all other operations are ignored.
  */
 import { type OperationInterval, type IntervalIndex, precedes } from './intervals.ts';
 import type { StepBudget } from './budget.ts';

@@ -52,7 +52,7 @@ export class IntervalIndex {
   }
 
   /** Returns the first `limit` intervals that are open anywhere from `from` to `to` and pass `test`. */
-  openBetween(
+  intervalsOpenBetween(
     from: number,
     to: number,
     test: (interval: OperationInterval) => boolean,

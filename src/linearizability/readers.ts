@@ -1,8 +1,9 @@
 /**
- * Tracks which writes each result can have come from, so that the search can immediately discard a move that leaves a
+ * Tracks which writes each result can have come from, so that the search can immediately discard a choice that leaves a
  * result without a source.
  *
- * An operation is an interval of search positions, which count backward in time.
+ * A reader is an operation whose result reveals a value. Each operation is an interval of search positions, which
+ * number the calls from the latest to the earliest.
  */
 import { hasResult, type OperationInterval, IntervalIndex, precedes } from './intervals.ts';
 import type { StepBudget } from './budget.ts';
@@ -80,8 +81,8 @@ export class ReaderIndex {
   /** Traces the value that `observer` saw back to the writes that can have produced it. */
   #trace(observer: OperationInterval): void {
     let interval = observer;
-    const { writes, precondition } = this.#register;
-    let observedValues = precondition(interval.requestWithResult, ANY_VALUE);
+    const { writes, valuesBefore } = this.#register;
+    let observedValues = valuesBefore(interval.requestWithResult, ANY_VALUE);
     for (
       let listsAllSources = true, assumedIncrementCount = 0;
       hasOnlyListedValues(observedValues) && this.#budget.stepsLeft > 0;
@@ -111,12 +112,12 @@ export class ReaderIndex {
         )
           return;
         this.incrementOnlyValues.add(observedValues);
-        observedValues = precondition(unknownIncrement.requestOnly, observedValues);
+        observedValues = valuesBefore(unknownIncrement.requestOnly, observedValues);
       } else {
         if (sources.length > 1 || source.requestOnly.op !== 'append' || this.#tracedAppends.has(source)) return;
         // The result of an append depends on the previous value, so trace that value too.
         this.#tracedAppends.add((interval = source));
-        observedValues = precondition(source.requestOnly, observedValues);
+        observedValues = valuesBefore(source.requestOnly, observedValues);
       }
     }
   }
@@ -139,7 +140,7 @@ export class ReaderIndex {
         ? observedValues.listedValues.map((v) => this.#incrementsByResult.get(v))
         : [group]) {
         sources.push(
-          ...(equalWrites?.openBetween(
+          ...(equalWrites?.intervalsOpenBetween(
             interval.returnPosition,
             overwritePosition,
             (other) => other !== interval,

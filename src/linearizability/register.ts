@@ -13,12 +13,12 @@ import { WriteIndex } from './writes.ts';
 
 export interface Register {
   readonly initial: RegisterValue;
-  /** Indexed by search position, so the latest call comes first. */
+  /** One for each operation, with the latest call first. An index into this list is a search position. */
   readonly intervals: readonly OperationInterval[];
   readonly answeredIntervals: readonly OperationInterval[];
   readonly writes: WriteIndex;
   /** Computes the values that the key can have before an action, given those that it can have afterward. */
-  readonly precondition: Precondition;
+  readonly valuesBefore: Precondition;
 }
 
 /** `indexes` selects the operations in `history` that belong to the key. */
@@ -63,7 +63,7 @@ export function createRegister(
     intervals,
     answeredIntervals: intervals.filter(isAnswered),
     writes: new WriteIndex(intervals, initial),
-    precondition: createPrecondition(mayHavePaddedNumbers),
+    valuesBefore: createPrecondition(mayHavePaddedNumbers),
   };
 }
 

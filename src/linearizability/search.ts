@@ -4,8 +4,8 @@
  * The order is built backward, from the last operation to the first. Each operation is an interval that opens at its
  * return and closes at its call. A move places one interval in the order or skips it, which gives a new state.
  *
- * A state's `position` is how far back it has come, and its `condition` is the set of values that the key can have
- * there. `lastUnconstrainedPosition` is the most recent position at which any value was allowed.
+ * A state's `position` is how many calls it has passed on its way back, and its `condition` is the set of values that
+ * the key can have there. `lastUnconstrainedPosition` is the most recent position at which any value was allowed.
  */
 import type { OperationInterval } from './intervals.ts';
 import type { StepBudget } from './budget.ts';

@@ -1,6 +1,6 @@
 /**
- * The states of the search and the moves between them. The search builds an order backward, from the last operation to
- * the first.
+ * The states of the search for a linearization order, and the moves between them. A move puts one operation at the
+ * front of the order, or skips it. The search builds an order backward, from the last operation to the first.
  *
  * Positions number the calls from the latest to the earliest. An operation's interval is the range of positions at
  * which it can take effect: it opens at the operation's return and closes at its call. A reader is an operation whose
@@ -28,7 +28,7 @@ export interface OrderSearchState {
   readonly position: number;
   /** The intervals that are still open but already placed in the order, sorted by `callPosition`. */
   readonly placedOpenIntervals: readonly OperationInterval[];
-  /** The values that the key can have at this point for the order so far to produce its results. */
+  /** The values that the key may have at this point, if the operations placed so far are to return their results. */
   readonly condition: ValueCondition;
   /**
    * The most recent position at which any value was allowed. A write that was open there can be placed there without
@@ -126,7 +126,7 @@ export class OrderSearchSpace {
     const isImplied = ({ requestWithResult }: OperationInterval): boolean =>
       hasOnlyListedValues(condition)
         ? condition.listedValues.every((value) => matchesRecordedResult(requestWithResult, value))
-        : requestWithResult.op !== 'get' && this.#register.precondition(requestWithResult, condition) === condition;
+        : requestWithResult.op !== 'get' && this.#register.valuesBefore(requestWithResult, condition) === condition;
     const [read] = this.#unplacedOpenIntervals(state, this.#reads, isImplied, 1);
     return read === undefined ? null : this.#nextState(state, read, condition, 0);
   }
@@ -189,7 +189,7 @@ export class OrderSearchSpace {
       steps++;
       return !isAlreadyPlaced(state, interval) && test(interval);
     };
-    const found = intervals.openBetween(state.position, state.position, passes, limit);
+    const found = intervals.intervalsOpenBetween(state.position, state.position, passes, limit);
     this.#budget.spend(steps);
     return found;
   }
@@ -203,7 +203,7 @@ export class OrderSearchSpace {
     const action = this.#actionOf(interval);
     // An optional compare-and-set is useful only if it succeeds.
     const effectiveAction = isOptional && action.op === 'cas' ? { ...action, result: true } : action;
-    const condition = this.#register.precondition(effectiveAction, state.condition);
+    const condition = this.#register.valuesBefore(effectiveAction, state.condition);
     this.#budget.spend(preconditionCost(state.condition));
     if (condition === IMPOSSIBLE || (isOptional && implies(condition, state.condition))) return null;
     if (isOptional && action.op === 'increment' && this.#isTooLow(state, condition)) return null;
@@ -242,7 +242,7 @@ export class OrderSearchSpace {
 
   /** Whether the condition requires a lower number than was observed earlier, with only increments in between. */
   #isTooLow(state: OrderSearchState, { rule, listedValues }: ValueCondition): boolean {
-    const [next] = this.enforcedIntervals.openBetween(
+    const [next] = this.enforcedIntervals.intervalsOpenBetween(
       state.position,
       Infinity,
       (interval) => !isAlreadyPlaced(state, interval),
@@ -280,7 +280,7 @@ export class OrderSearchSpace {
         0,
         placedInterval,
       );
-    if (!this.#register.writes.canReach(condition, position, placedOpenIntervals)) return null;
+    if (!this.#register.writes.canSatisfy(condition, position, placedOpenIntervals)) return null;
     const lastUnconstrainedPosition = condition === ANY_VALUE ? position : parent.lastUnconstrainedPosition;
     return {
       position,

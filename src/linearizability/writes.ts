@@ -1,8 +1,8 @@
 /**
  * The writes to one key, indexed by the values that they can produce.
  *
- * An operation is an interval of search positions, which count backward in time, so it opens at its return and closes
- * at its call.
+ * An operation is an interval of search positions, which number the calls from the latest to the earliest, so it opens
+ * at its return and closes at its call. A condition is the set of values that the key may have at some point.
  */
 import { type OperationInterval, IntervalIndex, isAnswered } from './intervals.ts';
 import { addToGroup, firstWhere, getOrCreate } from './collections.ts';
@@ -64,7 +64,7 @@ export class WriteIndex {
   /**
    * Returns false only if the writes from `position` onward, excluding those already placed, cannot satisfy the condition.
    */
-  canReach(condition: ValueCondition, position: number, placedIntervals: readonly OperationInterval[]): boolean {
+  canSatisfy(condition: ValueCondition, position: number, placedIntervals: readonly OperationInterval[]): boolean {
     if (!hasOnlyListedValues(condition) || holdsForValue(condition, this.#initial)) return true;
     return this.sourcesOf(condition).some((group) => {
       let remainingWrites = group.all.length - group.countClosedBefore(position);
@@ -76,7 +76,7 @@ export class WriteIndex {
 
   /** Whether increments are the only writes that are open between two positions. */
   hasOnlyIncrementsBetween(from: number, to: number): boolean {
-    return this.#nonIncrements.openBetween(from, to, () => true, 1).length === 0;
+    return this.#nonIncrements.intervalsOpenBetween(from, to, () => true, 1).length === 0;
   }
 
   /** Returns the fewest increments that reach `number` from a lower initial or written value. */

@@ -1,4 +1,7 @@
-/** Turns input files into checked runs and client histories. The CLI and the page's worker both start here. */
+/**
+ * Turns input files into checked runs and client histories. The CLI and the page's worker both start here. A run is the
+ * life of one cluster, and its observations are the facts that its log lines give about each server.
+ */
 import type { RegisterValue } from '../linearizability/types.ts';
 import { checkRun } from './checks/check-run.ts';
 import type { CheckResults } from './checks/types.ts';
@@ -59,7 +62,10 @@ export interface LogAnalysis {
   readonly hasInvalidHistory: boolean;
   /** The systems without a reader whose logs are among the files. */
   readonly unsupportedSystems: readonly UnsupportedSystem[];
-  /** Returns up to `count` lines, without color codes and the fields of an export. `firstLine` is counted from 1. */
+  /**
+   * Returns up to `count` lines, without color codes and the fields that a log service added. `firstLine` is counted
+   * from 1.
+   */
   readLines(file: number, firstLine: number, count: number): Promise<string[]>;
 }
 
@@ -69,7 +75,7 @@ export interface AnalysisProgress {
   readonly fraction: number;
 }
 
-/** Reading takes about this part of the time. */
+/** Reading the files takes about this fraction of the whole analysis. */
 const READING_SHARE = 0.8;
 /** The number of lines that are searched for signs of a system that has no reader. */
 const UNSUPPORTED_SYSTEM_LINES = 2000;

@@ -77,8 +77,8 @@ export interface SavedState {
 }
 
 export type ObservedEvent =
-  /** The process started. `isForced` is set if an operator forced a new cluster, which bypasses Raft's rules. */
-  | { readonly type: 'start'; readonly isForced?: boolean }
+  /** The process started. An operator can force it to form a new cluster, which bypasses Raft's rules. */
+  | { readonly type: 'start'; readonly forcesNewCluster?: boolean }
   /** The server itself logged that it is stopping. Silence is never a stop. */
   | { readonly type: 'stop' }
   /** The simulator or the test crashed the server. */

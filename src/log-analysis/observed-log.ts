@@ -1,4 +1,7 @@
-/** Reads the entries of a Raft log that a log line shows. */
+/**
+ * Reads the entries of a Raft log that a log line shows. `ObservedLog` has the terms, and sometimes the commands, of
+ * the entries after the snapshot.
+ */
 import type { Index, Term } from '../raft/core/types.ts';
 import type { LogEnd, ObservedLog } from './observation.ts';
 

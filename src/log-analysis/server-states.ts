@@ -1,4 +1,7 @@
-/** Looks up a server's state at a position in a run whose observations are in the order in which they happened. */
+/**
+ * Looks up a server's state at a position in a run whose observations are in the order in which they happened. An
+ * observation is what one log line says about one server, and a position is an index into the observations.
+ */
 import { addToGroup } from '../linearizability/collections.ts';
 import { countWhile } from '../sim/util/binary-search.ts';
 import type { Observation, ServerKey } from './observation.ts';

@@ -1,4 +1,7 @@
-/** Detects a server whose output depends on more than its inputs, by comparing two runs (trials) of the same test. */
+/**
+ * Detects a server whose output depends on more than its inputs, by comparing two runs (trials) of the same test. A
+ * step is one input to a server together with its output.
+ */
 import type { RecordedEvent } from '../formats/lockstep/recording.ts';
 import { deepEqual } from '../sim/util/deep-equal.ts';
 import { failedCheck } from './simulation/failures.ts';

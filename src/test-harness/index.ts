@@ -1,4 +1,7 @@
-/** Tests an implementation of Raft in the simulator. The caller provides the servers, usually as processes. */
+/**
+ * Tests an implementation of Raft in the simulator. The caller provides the servers, usually as processes. A trial is
+ * one run of one test, and shrinking removes the faults that a failure doesn't need.
+ */
 import type { LockstepCluster } from '../formats/lockstep/protocol.ts';
 import { type RecordingHeader, serializeRecording } from '../formats/lockstep/recording.ts';
 import type { ServerFailure } from '../formats/lockstep/server-failure.ts';

@@ -1,4 +1,7 @@
-/** An implementation can take part in only some of the simulator's commands and options, so a replay rejects the others. */
+/**
+ * Decides whether `raftarium test` can replay a recorded run. A user's implementation can take part in only some of the
+ * simulator's commands and options.
+ */
 import { type CommandName, defaultRun, type Run } from '../sim/index.ts';
 import { deepEqual } from '../sim/util/deep-equal.ts';
 

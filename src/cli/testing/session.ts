@@ -37,7 +37,10 @@ export function createTempFolder(): TempFolder {
   };
 }
 
-/** Returns a scenario with a manual clock that elects S1, runs `steps`, and then checks `expect`. */
+/**
+ * Returns a scenario in which time doesn't pass by itself (a manual clock). It elects S1, runs `steps`, and then checks
+ * `expect`.
+ */
 export const scenarioText = (expect: object, steps: readonly object[] = []): string =>
   JSON.stringify(
     {

@@ -1,4 +1,7 @@
-/** Fills the scores and the feedback into the gradebook of an LMS. */
+/**
+ * Fills the scores and the feedback into the gradebook of a learning management system (LMS). A row is a graded
+ * submission, and an entry is a student in the gradebook.
+ */
 import { pluralize } from '../../sim/util/english.ts';
 import { groupRows } from '../report.ts';
 import { isAnonymousMoodleName, lettersOf, possibleIds } from '../submissions/lms-names.ts';

@@ -1,4 +1,7 @@
-/** Reads the gradebook of either LMS, and finds an assignment's column in it. */
+/**
+ * Reads the gradebook of either learning management system (LMS), Canvas or Moodle, and finds an assignment's column in
+ * it.
+ */
 import { ASSIGNMENT_HEADING, readCanvasGradebook } from './canvas.ts';
 import { readMoodleWorksheet } from './moodle.ts';
 import { readSheet } from './sheet.ts';

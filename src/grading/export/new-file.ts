@@ -1,4 +1,4 @@
-/** Writes a file for an LMS from the grades, without a gradebook to start from. */
+/** Writes a file for a learning management system (LMS) from the grades, without a gradebook to start from. */
 import { pluralize } from '../../sim/util/english.ts';
 import { listMaximums } from '../report.ts';
 import { isFromMoodleDownload } from '../submissions/lms-names.ts';

@@ -1,11 +1,14 @@
-/** Chooses the one score that each student gets in an LMS, and explains the rows that have none. */
+/**
+ * Chooses the one score that each student gets in a learning management system (LMS), and explains the rows (graded
+ * submissions) that have none.
+ */
 import { describeVersions, groupRows } from '../report.ts';
 import { isGraded, listStudents, studentKey } from '../students.ts';
 import { isAnonymousCanvasId, possibleIds } from '../submissions/lms-names.ts';
 import type { GradeRow } from '../types.ts';
 import { type ExportFormat, type IdentifiedRow, LMS_NAMES } from './types.ts';
 
-/** Names a student with an id only once. Returns no warning if there are no rows. */
+/** Returns a warning that lists the rows' students after `text`, or none without rows. It lists each id only once. */
 export function warnAbout(rows: readonly GradeRow[], text: string): string[] {
   const students = new Map(rows.map((row) => [row.student ? studentKey(row) : row, row]));
   return rows.length === 0 ? [] : [`${text}: ${listStudents([...students.values()])}.`];

@@ -1,4 +1,7 @@
-/** Reads the text of a file that can be replayed: a scenario, a trace or a run. */
+/**
+ * Reads the text of a file that can be replayed: a scenario, a trace or a run. A scenario is a script of steps and
+ * expectations, a run is a seed with the commands that were given, and a trace lists a run's events.
+ */
 import type { LinkPosition, SharedRun } from '../../formats/link/types.ts';
 import { readScenario, type Scenario, type TextProblem } from '../../formats/scenario/index.ts';
 import { looksLikeTrace, readTraceHeader } from '../../formats/trace/index.ts';

@@ -84,7 +84,7 @@ function playScenario(scenario: Scenario, position: LinkPosition | undefined, ov
   const playedToEnd = { history, failures: result.failures, notice: '', isPartial: false };
   if (position === undefined) return playedToEnd;
   const { end } = history;
-  // Time doesn't pass under the manual clock, so the page also opens such a link at the end.
+  // With a manual clock, time doesn't pass by itself, so the web app also opens such a link at the end.
   if (position.at > end.now && end.isClockManual) {
     const notice = `The scenario ends at ${timeText(end.now)}, before the time in the link (${timeText(position.at)}).`;
     return { ...playedToEnd, notice };
@@ -103,7 +103,7 @@ function playScenario(scenario: Scenario, position: LinkPosition | undefined, ov
   };
 }
 
-/** If there are fewer events at that time than the position expects, the run stops after the last of them. */
+/** Plays up to the time `at`, and then up to `eventsAtTime` of the events that happen at exactly that time. */
 function playToPosition(history: History, { at, eventsAtTime }: LinkPosition, overrides: PlayOverrides): void {
   const { maxEvents = Infinity, shouldStop } = overrides;
   playUntil(history, { events: maxEvents, now: at - 1 }, overrides);

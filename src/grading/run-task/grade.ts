@@ -1,4 +1,4 @@
-/** Replays a submitted run and scores it. */
+/** Replays a submitted run and scores it. Each goal of the task that is unmet at its start is worth one point. */
 import { PAGE_LIMITS } from '../limits.ts';
 import { type PlayedInput, playInput, type PlayOverrides } from '../replay/playback.ts';
 import type { InputProblems, ReplayInput } from '../replay/input.ts';

@@ -1,4 +1,7 @@
-/** Explains the score of a run, starting with what a student or an instructor most needs to know. */
+/**
+ * Explains the score of a submitted run, starting with what a student or an instructor most needs to know. A deviation
+ * is a way in which the run departs from the task, and the opening is the task's own steps before the student acts.
+ */
 import { checkName } from '../../sim/checks/index.ts';
 import { type Violation, violationSentence } from '../../sim/index.ts';
 import { type PlayedInput, unexpectedViolations } from '../replay/playback.ts';

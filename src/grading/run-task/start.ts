@@ -1,6 +1,7 @@
 /**
  * Compares the start of a submission with the cluster and the opening steps of its task, which play before the student
- * acts.
+ * acts. A world is the simulator's whole state, and a command's `eventsAtTime` counts the earlier events at its exact
+ * time.
  */
 import { statedCluster } from '../../formats/assignment/run-task.ts';
 import { DISABLED_RULE_IDS, DISABLED_RULES } from '../../raft/disabled-rules/index.ts';

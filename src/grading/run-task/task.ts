@@ -19,7 +19,9 @@ export interface HomeworkTask extends RunAssignment {
   readonly fieldsSetByTask: ReadonlySet<string>;
   /** False if the task has no cluster and no opening steps: then a submission may use any cluster. */
   readonly definesStart: boolean;
-  /** The world after the opening steps, where the student takes over; null if there are no opening steps. */
+  /**
+   * The simulator's state after the opening steps, where the student takes over; null if there are no opening steps.
+   */
   readonly openingWorld: World | null;
   /** The names of the expectations that don't hold yet when the student takes over. Each is worth one point. */
   readonly initiallyUnmetGoals: readonly string[];

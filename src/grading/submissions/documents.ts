@@ -36,7 +36,7 @@ const isSystemFile = (path: string): boolean =>
   /(^|\/)(\._|~\$|__MACOSX(\/|$)|(\.DS_Store|thumbs\.db|desktop\.ini)$)/i.test(path);
 
 /** Whether to skip this path inside a folder or an archive. */
-export const isJunk = (path: string): boolean => /(^|\/)\.[^/.]/.test(path) || isSystemFile(path);
+export const isHiddenOrSystemFile = (path: string): boolean => /(^|\/)\.[^/.]/.test(path) || isSystemFile(path);
 
 const unreadable = (path: string, text: string): SubmittedDocument => ({ path, kind: 'unreadable', text });
 const tooLarge = (path: string, limit: number): SubmittedDocument =>
@@ -79,7 +79,12 @@ function open(
   if (!isArchive && !/\.(docx|odt)$/i.test(path)) return [readDocument(path, bytes, size, maxBytes)];
   if (size > bytes.length) return [tooLarge(path, maxBytes)];
   const entries = isArchive
-    ? unzip(bytes, MAX_UNPACKED_BYTES_BY_DEPTH[depth] ?? -1, budget, (name) => !isJunk(name) && !name.endsWith('/'))
+    ? unzip(
+        bytes,
+        MAX_UNPACKED_BYTES_BY_DEPTH[depth] ?? -1,
+        budget,
+        (name) => !isHiddenOrSystemFile(name) && !name.endsWith('/'),
+      )
     : unzip(bytes, LARGE_FILE_BYTES, budget, (name) =>
         /^(word\/(_rels\/)?document\.xml(\.rels)?|content\.xml)$/.test(name),
       );

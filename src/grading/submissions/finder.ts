@@ -1,7 +1,10 @@
-/** Finds each student's submission in a set of files. */
+/**
+ * Finds each student's submission in a set of files. A submission is usually a link. A packed link contains a whole
+ * run, whereas any other link only names a scenario.
+ */
 import { PAGE_LIMITS } from '../limits.ts';
 import type { FoundSubmission, SubmittedFile } from '../types.ts';
-import { isJunk, isSpreadsheet, openFile, type SubmittedDocument } from './documents.ts';
+import { isHiddenOrSystemFile, isSpreadsheet, openFile, type SubmittedDocument } from './documents.ts';
 import { type LinkedLine, linkedLines } from './linked-lines.ts';
 import { countDistinctLinks, distinctLinks, isPackedLink } from './links.ts';
 import { type ListEntry, readList } from './list.ts';
@@ -30,7 +33,7 @@ export function findSubmissions(files: readonly SubmittedFile[]): FoundSubmissio
   const root = commonFolder(files);
   // The first part of a path is a file or a folder that the instructor chose, so it counts even if it is hidden.
   const isChosen = ({ path }: SubmittedFile): boolean =>
-    !path.includes('/') || !isJunk(path.slice((root || outermostFolder(path)).length));
+    !path.includes('/') || !isHiddenOrSystemFile(path.slice((root || outermostFolder(path)).length));
   return submissionsInDocuments(files.filter(isChosen).flatMap((file) => openFile(file, PAGE_LIMITS.fileBytes)));
 }
 

@@ -1,4 +1,7 @@
-/** Reads a list of names and links: a spreadsheet's export, or lines of text. */
+/**
+ * Reads a list of names and links: a spreadsheet's export, or lines of text. A packed link contains a whole run,
+ * whereas any other link only names a scenario.
+ */
 import { getOrCreate } from '../../linearizability/collections.ts';
 import type { LmsStudent } from '../types.ts';
 import { distinctLinks, isPackedLink, linksIn } from './links.ts';
@@ -86,8 +89,8 @@ function findParticipant({ cells: [identifier = ''] }: TableRow): LmsStudent | u
 const linksInRow = ({ cells }: TableRow): string[] => cells.flatMap(linksIn);
 
 /**
- * If the text has a link to a run, drops each link to a scenario that is in a sentence, because it quotes the task.
- * A link to a scenario next to just a name is kept.
+ * If the text has a link to a run, drops each link to a built-in scenario that is in a sentence, because it quotes the
+ * task. A link to a scenario next to just a name is kept.
  */
 function withoutQuotations(lines: readonly ListEntry[]): readonly ListEntry[] {
   if (!lines.some(({ links }) => links.some(isPackedLink))) return lines;

@@ -1,4 +1,4 @@
-/** Finds the student to whom a file in the download of an LMS belongs. */
+/** Finds the student to whom a file in the download of a learning management system (LMS) belongs. */
 import { isSpreadsheet, type SubmittedDocument } from './documents.ts';
 import { hasSameLetters, isAnonymousCanvasId, type LmsFileName, readLmsFileName } from './lms-names.ts';
 

@@ -197,7 +197,7 @@ describe('logs that are printed before the disk is written', () => {
   });
 
   test('blames forced restarts for two leaders', () => {
-    const forced = { type: 'start', isForced: true } as const;
+    const forced = { type: 'start', forcesNewCluster: true } as const;
     const [finding] = check([['0 F2', forced], ['1 F2', forced], '0 L3', '1 L3'], 'etcd').findings;
     expect(finding!.cause!.text).toBe('S0 and S1 were restarted with --force-new-cluster.');
     expect(finding!.advice).toContain('Raft is not at fault');

@@ -1,6 +1,7 @@
 /**
  * Checks a run's lines for violations. Clocks can be skewed and lines can be missing, so a proof relies on terms and on
- * the order of each server's own lines.
+ * the order of each server's own lines. Each check reports what it suspects, and this file turns those reports into
+ * findings and one verdict per check.
  */
 import type { ObservedRun } from '../observation.ts';
 import {
@@ -55,9 +56,9 @@ export function checkRun(run: ObservedRun): CheckResults {
   else if (run.format === 'stateLines') checkMinorityCommits(context);
   reports.sort((a, b) => lastPositionOf(a) - lastPositionOf(b));
 
-  const forcedStarts: number[] = [];
+  const forcedRestartPositions: number[] = [];
   context.forEachLine(({ event }, position) => {
-    if (event?.type === 'start' && event.isForced === true) forcedStarts.push(position);
+    if (event?.type === 'start' && event.forcesNewCluster === true) forcedRestartPositions.push(position);
   });
   // With RPCs, one bug breaks several rules many times, and the repetitions would push its cause out of view.
   const isFirstOfKind = (report: Report): boolean =>
@@ -67,7 +68,7 @@ export function checkRun(run: ObservedRun): CheckResults {
   const shown = rpcContext === undefined ? reports : reports.filter(isFirstOfKind);
   const explained = shown
     .toSorted((a, b) => rankOf(a) - rankOf(b))
-    .map((report) => explain(context, report, reports, forcedStarts));
+    .map((report) => explain(context, report, reports, forcedRestartPositions));
   // After a safety violation, a stall is only one of its consequences.
   const hasSafetyViolation = reports.some((report) => rankOf(report) === RANKS.safetyProperty);
   const findings = withRecordedFailure(run, [

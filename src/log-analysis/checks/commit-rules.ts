@@ -1,4 +1,7 @@
-/** Checks the rules about commitIndex that need only one server's lines. */
+/**
+ * Checks the rules about commitIndex that need only one server's lines. A parsed log line is an observation, and its
+ * position is its index among the run's observations.
+ */
 import type { Index } from '../../raft/core/types.ts';
 import type { Observation, ObservedLog, ServerKey } from '../observation.ts';
 import { termIn } from '../observed-log.ts';
@@ -6,7 +9,7 @@ import type { CheckContext } from './context.ts';
 import { committedIndexIn, differencePhrase, entryPhrase, firstLostIndex } from './log-comparison.ts';
 
 export function checkCommittedEntriesRemain({ run, forEachLine, nameOf, cite, report }: CheckContext): void {
-  // A restart resets commitIndex, so `position` is the last line in which it reached `index`. `log` is the latest log.
+  // A restart resets commitIndex, so `index` is its highest value, last shown at `position`. `log` is the latest log.
   const committedByServer = new Map<ServerKey, { index: Index; position: number; log: ObservedLog }>();
   forEachLine((observation, position) => {
     const { server, term = 0, log, mayBeUnsaved } = observation;

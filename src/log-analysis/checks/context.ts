@@ -1,4 +1,7 @@
-/** What every check gets: the run's lines, and a way to report what it finds. */
+/**
+ * What every check of a log gets: the parsed lines (observations) of one cluster's run, and a way to report what it
+ * finds.
+ */
 import type { Term } from '../../raft/core/types.ts';
 import type { Observation, ObservedRun, ServerKey } from '../observation.ts';
 import { createServerLabeler } from '../server-label.ts';
@@ -6,9 +9,10 @@ import { findHalfUpdatedLines } from './half-updated-lines.ts';
 import { RoleLines } from './role-lines.ts';
 import type { Evidence, LogCheckId, StateField } from './types.ts';
 
-/** A finding before its cause and its rule's text are added. */
+/** A violation that a check has found or suspects, before its likely cause and the text of its rule are added. */
 export interface Report {
   readonly check: LogCheckId;
+  /** False if a correct implementation can also print these lines. */
   readonly isProven: boolean;
   readonly headline: string;
   readonly servers: readonly ServerKey[];
@@ -24,7 +28,10 @@ export type LineVisitor = (observation: Observation, position: number) => void;
 
 export interface CheckContext {
   readonly run: ObservedRun;
-  /** Whether the format has a line for every restart. A state line doesn't say that its server has restarted. */
+  /**
+   * Whether the format has a line for every restart. A state line (`RAFT {...}`, printed by the user's code) doesn't
+   * say that its server has restarted.
+   */
   readonly showsRestarts: boolean;
   /** The first line in which a server is leader or candidate in a term. */
   readonly leaders: RoleLines;

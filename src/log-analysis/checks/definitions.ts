@@ -1,4 +1,7 @@
-/** The name, rule, advice and lesson of every check of a log, and what the log must show for it. */
+/**
+ * The name, rule, advice and lesson of every check of a log, and what the log must show for it. `causes` lists the
+ * checks whose failure can lead to a failure of this one.
+ */
 import { CHECKS } from '../../sim/checks/definitions.ts';
 import { RPC_RULES } from './rpcs/definitions.ts';
 import type { LogCheckDefinition, LogCheckId, SafetyPropertyId } from './types.ts';

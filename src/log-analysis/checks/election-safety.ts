@@ -1,4 +1,7 @@
-/** Checks Election Safety: a term has at most one leader (§5.2). */
+/**
+ * Checks Election Safety: a term has at most one leader (§5.2). `leaders` has the positions of the log lines
+ * (observations) that show each term's leaders.
+ */
 import { formatList } from '../../sim/util/english.ts';
 import type { CheckContext } from './context.ts';
 

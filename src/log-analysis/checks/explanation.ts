@@ -1,4 +1,7 @@
-/** Completes a report with its rule, its likely cause and advice. */
+/**
+ * Turns a report, which is a check's bare statement of a violation, into a finding for the user: it adds the rule, the
+ * likely cause and advice. A position is an index into the run's parsed log lines (observations).
+ */
 import { formatList, plural } from '../../sim/util/english.ts';
 import type { CheckContext, Report } from './context.ts';
 import { LOG_CHECKS } from './definitions.ts';
@@ -10,7 +13,10 @@ type Explanation = Pick<Finding, 'cause' | 'advice' | 'lesson'>;
 export const lastPositionOf = ({ evidence }: Report): number =>
   evidence.reduce((last, { observation }) => Math.max(last, observation), 0);
 
-/** `reports` are all reports of the run, in its order. `forcedStarts` are the positions of the forced restarts. */
+/**
+ * `reports` are all reports of the run, in its order. `forcedStarts` are the positions of the restarts at which an
+ * operator forced a new cluster.
+ */
 export function explain(
   context: CheckContext,
   report: Report,

@@ -1,6 +1,6 @@
 /**
- * By induction, Log Matching holds if all entries with the same index and term have the same command and follow an entry
- * with the same term.
+ * Checks Log Matching in the Raft logs that the printed lines (observations) show. By induction, it holds if all
+ * entries with the same index and term have the same command and follow an entry with the same term.
  */
 import type { Index, Term } from '../../raft/core/types.ts';
 import type { ObservedLog, ServerKey } from '../observation.ts';

@@ -1,6 +1,7 @@
 /**
  * Warns of a commit without a majority in a log that has no RPCs. A server that lacks an entry when it enters a later
- * term did not acknowledge it. That is no proof, because the log doesn't say which servers vote.
+ * term did not acknowledge it. That is no proof, because the log doesn't say which servers vote. A position is an index
+ * into the run's parsed log lines (observations).
  */
 import type { Term } from '../../raft/core/types.ts';
 import { countWhile } from '../../sim/util/binary-search.ts';

@@ -1,4 +1,7 @@
-/** Checks that a server votes for at most one candidate in a term (§5.2). */
+/**
+ * Checks that a server votes for at most one candidate in a term (§5.2). A vote's position is the index of the log line
+ * that shows it.
+ */
 import type { Term } from '../../raft/core/types.ts';
 import type { ServerKey } from '../observation.ts';
 import type { CheckContext } from './context.ts';
@@ -56,6 +59,7 @@ export function citeVote({ nameOf, cite }: CheckContext, { voter, candidate, ter
   return { ...cite(position, '', ['term', 'votedFor']), text: `${nameOf(voter)} ${predicate} in term ${term}` };
 }
 
+/** Returns a function that says whether a server restarted after position `from`, up to position `to`. */
 function createRestartFinder({ forEachLine }: CheckContext): (server: ServerKey, from: number, to: number) => boolean {
   const startsByServer = new Map<ServerKey, number[]>();
   forEachLine(({ server, event }, position) => {

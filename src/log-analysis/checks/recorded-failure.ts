@@ -2,8 +2,8 @@ import type { ObservedRun } from '../observation.ts';
 import type { Finding } from './types.ts';
 
 /**
- * Puts a recording's own failure first. The simulator knew more than the lines show, so that failure replaces the same
- * finding from the log checks.
+ * For a recording that `raftarium test` saved, puts the failure that the simulator reported before the other findings.
+ * The simulator knew more than the lines show, so that failure replaces the same finding from the log checks.
  */
 export function withRecordedFailure({ failure, observations }: ObservedRun, findings: Finding[]): Finding[] {
   if (failure === undefined) return findings;

@@ -1,4 +1,7 @@
-/** Determines which checks a run's lines make possible. */
+/**
+ * Determines what a log fails to show, such as votes or commitIndex, so that the checks that require it are reported as
+ * impossible instead of passed.
+ */
 import type { LogFormat, ObservedRun } from '../observation.ts';
 import type { Requirement } from './types.ts';
 import { countsFromSnapshot, hasUndeclaredSnapshots } from './undeclared-snapshots.ts';
@@ -16,7 +19,7 @@ export function findMissingInformation(run: ObservedRun): MissingInformation {
     shown.log ||= log !== undefined;
     shown.commitIndex ||= commitIndex !== undefined || lastApplied !== undefined;
   }
-  const names = format === 'stateLines' ? FIELD_NAMES : DESCRIPTIONS;
+  const names = format === 'stateLines' ? STATE_LINE_FIELD_NAMES : NAMES_IN_OTHER_FORMATS;
   const missingLog = format === 'stateLines' && hasUndeclaredSnapshots(observations) ? 'snapshotIndex' : null;
   const log = shown.log ? (missingLog ?? undefined) : names.log;
   return {
@@ -45,8 +48,8 @@ function findMissingEvents({ observations, rpcs }: ObservedRun): MissingInformat
   };
 }
 
-const FIELD_NAMES = { votes: 'votedFor', log: 'log' } as const;
-const DESCRIPTIONS = { votes: 'votes', log: 'log entries' } as const;
+const STATE_LINE_FIELD_NAMES = { votes: 'votedFor', log: 'log' } as const;
+const NAMES_IN_OTHER_FORMATS = { votes: 'votes', log: 'log entries' } as const;
 
 /** These formats show commitIndex only occasionally, such as when a server starts. */
 const FORMATS_WITHOUT_COMMIT_PROGRESS: readonly LogFormat[] = ['etcd', 'hashicorp'];

@@ -1,7 +1,10 @@
 import type { Term } from '../../raft/core/types.ts';
 import type { Observation, ServerKey } from '../observation.ts';
 
-/** For each term, one line of each server that had a certain role in it. A log can have a million terms. */
+/**
+ * For each term, the first log line (observation) of each server that had a certain role in it. Only a line's position
+ * among the observations is kept, because a log can have a million terms.
+ */
 export class RoleLines {
   readonly positionsByTerm = new Map<Term, readonly number[]>();
   readonly #observations: readonly Observation[];
@@ -10,6 +13,7 @@ export class RoleLines {
     this.#observations = observations;
   }
 
+  /** Returns the position of the line, or undefined if no line shows the server in the role in that term. */
   find(term: Term, server: ServerKey): number | undefined {
     return this.positionsByTerm.get(term)?.find((position) => this.#observations[position]!.server === server);
   }

@@ -1,4 +1,7 @@
-/** Checks that no server's term decreases. A crash may legally undo a term that was not on disk yet. */
+/**
+ * Checks that no server's term decreases. A crash may legally undo a term that was not on disk yet. A position is an
+ * index into the run's parsed log lines (observations).
+ */
 import type { Term } from '../../raft/core/types.ts';
 import type { ServerKey } from '../observation.ts';
 import type { CheckContext } from './context.ts';

@@ -1,4 +1,7 @@
-/** The results of checking one run. */
+/**
+ * The results of checking the log of one cluster (a run): a finding for each violation or warning, and a verdict for
+ * each check. A state line is a `RAFT {...}` line that the user's own code prints.
+ */
 import type { LinePosition, ServerKey } from '../observation.ts';
 
 /** The five safety properties of Figure 3. */
@@ -60,7 +63,7 @@ export interface LogCheckDefinition {
 export type StateField = 'server' | 'term' | 'role' | 'votedFor' | 'commitIndex' | 'log';
 
 export interface Evidence extends LinePosition {
-  /** The position in the run's observations. */
+  /** The line's index among the run's parsed lines (observations). */
   readonly observation: number;
   /** What the line shows, such as "S0 is leader in term 3". */
   readonly text: string;

@@ -1,6 +1,7 @@
 /**
- * Detects state lines that list a compacted log without saying where it starts, or that count from there. Every index
- * would be misread, and the compaction would look like the loss of committed entries.
+ * Detects an implementation that prints a compacted log without saying where it starts, or that counts its indexes from
+ * there. The observations are its printed lines. Every index would be misread, and the compaction would look like the
+ * loss of committed entries.
  */
 import type { Observation, ObservedLog, ServerKey } from '../observation.ts';
 

@@ -1,4 +1,4 @@
-/** Extracts the votes from a run's lines, with what is known about each vote. */
+/** Extracts the votes from a run's parsed log lines (observations), with what is known about each vote. */
 import type { Term } from '../../raft/core/types.ts';
 import type { Observation, ServerKey } from '../observation.ts';
 import type { CheckContext } from './context.ts';
@@ -8,6 +8,7 @@ export interface Vote {
   /** Null if the line shows that the voter has no vote in the term. */
   readonly candidate: ServerKey | null;
   readonly term: Term;
+  /** The index of the observation that shows the vote. */
   readonly position: number;
   readonly isLoggedByVoter: boolean;
   /** Whether the vote was on the voter's disk. */

@@ -1,4 +1,7 @@
-/** What to check next for each cause, and the scenario that shows it. */
+/**
+ * For each reason why a real cluster has no leader or lost one: what the operator should check next, and the built-in
+ * scenario that demonstrates it.
+ */
 
 interface Advice {
   readonly nextStep: string;

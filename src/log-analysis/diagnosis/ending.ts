@@ -1,4 +1,8 @@
-/** Says how a run ends: who leads, or since when there has been no leader, and what the lines say about why. */
+/**
+ * Says how a run ends: who leads, or since when there has been no leader, and what the lines say about why. A position
+ * is an index into the parsed log lines (observations), a view is what they show about one server at their end, and a
+ * tenure is one leader's time in office.
+ */
 import { majorityOf } from '../../raft/core/configuration.ts';
 import { plural } from '../../sim/util/english.ts';
 import type { ServerKey } from '../observation.ts';

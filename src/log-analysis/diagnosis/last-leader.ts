@@ -1,4 +1,8 @@
-/** Decides who leads at the end of a run, if its lines show it. */
+/**
+ * Decides who leads at the end of a run, if its lines show it. A position is an index into the parsed log lines
+ * (observations), a view is what they show about one server at their end, and `tenure` is the latest leader's time in
+ * office.
+ */
 import type { Term } from '../../raft/core/types.ts';
 import type { ServerKey } from '../observation.ts';
 import { areWithin } from '../timeline/time-spans.ts';
@@ -77,11 +81,11 @@ function findNamedLeader(
   views: ReadonlyMap<ServerKey, ServerView>,
 ): PossibleLeader {
   for (let position = observations.length - 1; position >= (endedTenure?.end ?? 0); position--) {
-    const { server: witness, event } = observations[position]!;
+    const { server: rejectingVoter, event } = observations[position]!;
     const server = event?.type === 'rejection' ? (event.leader ?? null) : null;
     if (server === null || server === endedTenure?.server) continue;
     if (views.get(server)?.leaderless) return null;
-    const hasLostIt = (views.get(witness)!.leaderless?.last ?? -1) > position;
+    const hasLostIt = (views.get(rejectingVoter)!.leaderless?.last ?? -1) > position;
     return hasLostIt
       ? null
       : { leader: { server, term: null, position, isElected: false }, confirmedPosition: position };

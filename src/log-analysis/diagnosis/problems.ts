@@ -1,4 +1,7 @@
-/** States the problems that the servers still have at the end of a run. */
+/**
+ * States the problems that the servers still have at the end of a run. A view is what the log shows about one server at
+ * its end, and a position is an index into the parsed log lines (observations).
+ */
 import { addToGroup } from '../../linearizability/collections.ts';
 import { plural } from '../../sim/util/english.ts';
 import { isLostDataPanic, type ConnectionError, type RejectionReason, type ServerKey } from '../observation.ts';
@@ -28,7 +31,7 @@ export interface ProblemContext {
   readonly label: Labeler;
   readonly views: ReadonlyMap<ServerKey, ServerView>;
   readonly leader: ServerKey | undefined;
-  /** Rejections and slowness up to this observation belong to an election or a tenure that has ended. */
+  /** Rejections and slowness up to this observation belong to an election or a leadership that has ended. */
   readonly lastChangePosition: number;
 }
 

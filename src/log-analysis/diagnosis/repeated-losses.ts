@@ -1,4 +1,7 @@
-/** States each cause of lost leaders once for each server, with its count. */
+/**
+ * States each cause of lost leaders once for each server, with its count. A tenure is one leader's time in office, a
+ * loss is why it ended, and a draft is a diagnosis whose log lines are not quoted yet.
+ */
 import type { ServerKey } from '../observation.ts';
 import { formatTimes, type Labeler } from '../timeline/cluster-phrases.ts';
 import { deposerOf, describeLoss, citedPositionsOf } from '../timeline/leader-loss-text.ts';

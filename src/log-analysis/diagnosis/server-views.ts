@@ -1,4 +1,7 @@
-/** Follows each server to the end of a run: whether it has a leader, and what it complains about. */
+/**
+ * Follows each server to the end of a run: whether it has a leader, and what it complains about. An observation is one
+ * parsed log line, and a tenure is one leader's time in office.
+ */
 import { getOrCreate } from '../../linearizability/collections.ts';
 import { isMoreUpToDate } from '../checks/log-comparison.ts';
 import type { Observation, ObservedEvent, RejectionReason, ServerKey, VoteEvent } from '../observation.ts';

@@ -1,4 +1,7 @@
-/** Recognizes and checks the client histories among the input files. */
+/**
+ * Recognizes and checks the client histories among the input files. A client history lists the operations on a
+ * key-value store, and is checked for linearizability.
+ */
 import { readHistory } from '../../formats/history-file/reader.ts';
 import { suggestInitialValue } from '../../formats/history-file/report.ts';
 import { JEPSEN_LOG_EVENT, syntaxOf } from '../../formats/history-file/syntax.ts';
@@ -36,7 +39,7 @@ export async function readHistoryRecords(input: LogInput, initialValue: Register
   return typeof text === 'string' ? readHistory(text, initialValue) : { ok: false, ...text };
 }
 
-/** A Jepsen text log is unwrapped like any other log. */
+/** Reads the operations of a Jepsen text log, after removing the prefixes that tools added to its lines. */
 export async function readJepsenLog(file: UnwrappedFile, initialValue: RegisterValue): Promise<ReadHistoryResult> {
   const texts: string[] = [];
   // Maps a line of the joined text, counted from 1, to its line in the file. Line 0 means the whole file.

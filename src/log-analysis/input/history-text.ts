@@ -1,4 +1,4 @@
-/** Turns the bytes of a history file into text, for both commands and for the page. */
+/** Turns the bytes of a history file into text, for the `history` and `log` commands and for the web app. */
 import type { HistoryProblem } from '../../formats/history-file/types.ts';
 import { decodeText } from '../../formats/scenario/file/encoding.ts';
 import { WHOLE_FILE } from '../observation.ts';

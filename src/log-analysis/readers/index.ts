@@ -6,7 +6,10 @@ import { createHashicorpReader } from './hashicorp/reader.ts';
 import { createRecordingReader } from './recording/reader.ts';
 import { createStateLineReader } from './state-lines/reader.ts';
 
-/** A line goes to one reader after the other, until a reader accepts it. The more specific formats come first. */
+/**
+ * Creates one reader for each log format. A line goes to one reader after the other, until a reader accepts it. The
+ * more specific formats come first.
+ */
 export const READER_FACTORIES: readonly ((fileNames: readonly string[]) => FormatReader)[] = [
   createRecordingReader,
   createEtcdTraceReader,

@@ -1,2 +1,4 @@
-/** A reader completes an observation or a message when later lines say more about it. */
+/**
+ * Removes `readonly`, so that a log reader can complete a parsed line or a message when later lines say more about it.
+ */
 export type Mutable<T> = { -readonly [Field in keyof T]: T[Field] };

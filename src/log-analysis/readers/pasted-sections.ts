@@ -1,4 +1,7 @@
-/** People paste the logs of several servers into one text, with a label such as "Node 2:" above each. */
+/**
+ * Finds the server that wrote each line when the logs of several servers were pasted into one text, with a label such
+ * as "Node 2:" above each.
+ */
 import type { LogLine } from '../observation.ts';
 
 const MAX_LABEL_LENGTH = 80;

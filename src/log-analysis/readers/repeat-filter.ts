@@ -1,4 +1,7 @@
-/** A server repeats some complaints many times a second. A few of them show that the problem continues. */
+/**
+ * Drops repetitions of a log message. A server repeats some complaints many times a second, and a few of them are
+ * enough to show that the problem continues.
+ */
 
 const REPEAT_INTERVAL_MS = 30_000;
 

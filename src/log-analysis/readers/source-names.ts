@@ -3,7 +3,10 @@ import { withoutPid } from '../input/unwrap/line-clock.ts';
 
 export interface SourceName {
   readonly folder: string;
-  /** The prefix or the file's name, without what log rotation adds. */
+  /**
+   * The lines' prefix (their `origin`, such as a container's name) or else the file's name, without what log rotation
+   * adds.
+   */
   readonly stem: string;
 }
 

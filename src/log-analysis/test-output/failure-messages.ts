@@ -3,7 +3,10 @@
 interface MessageFormat {
   /** Matches the first line. If it has a group, the message starts there. */
   readonly start: RegExp;
-  /** A `fatal` message ends its test. A `logged` one or an `exception` may be harmless, so the last one counts. */
+  /**
+   * A `fatal` message ends its test. A `race` is Go's report of a data race, and a `raceNotice` only mentions one. A
+   * `logged` one or an `exception` may be harmless, so the last one counts.
+   */
   readonly kind: 'fatal' | 'logged' | 'race' | 'exception' | 'raceNotice';
   /** Returns the lines after the first that belong to the message. */
   readonly continuation: (following: readonly string[]) => string[];

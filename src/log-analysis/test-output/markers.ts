@@ -1,4 +1,4 @@
-/** Recognizes the lines with which test runners announce a test and give its verdict. */
+/** Recognizes the lines with which test runners announce a test and give its verdict, such as passed or failed. */
 
 export type MarkerVerdict = 'passed' | 'failed' | 'skipped' | 'interrupted';
 

@@ -1,4 +1,7 @@
-/** Finds the tests in a test runner's output: their names, their lines, their verdicts and why they failed. */
+/**
+ * Finds the tests in a test runner's output: their names, their lines, their verdicts and why they failed. A marker is
+ * a line with which the runner announces or ends a test, and a verdict is the test's outcome, such as passed.
+ */
 import { copyText } from '../copy-text.ts';
 import type { TestResult } from '../observation.ts';
 import {

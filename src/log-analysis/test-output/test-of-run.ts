@@ -1,4 +1,4 @@
-/** Finds the test that a run belongs to. */
+/** Finds the test that printed a run, which is the log lines (observations) of one cluster. */
 import { countWhile } from '../../sim/util/binary-search.ts';
 import type { LogFormat, ObservedRun, TestResult } from '../observation.ts';
 import type { TestOutput } from './reader.ts';

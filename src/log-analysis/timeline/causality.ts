@@ -1,4 +1,7 @@
-/** Finds the observations of different servers whose order follows from Raft itself, whatever their clocks say. */
+/**
+ * Finds the observations of different servers whose order follows from Raft itself, whatever their clocks say. An
+ * observation is one parsed log line, and is identified by its index.
+ */
 import { getOrCreate } from '../../linearizability/collections.ts';
 import type { Term } from '../../raft/core/types.ts';
 import type { Observation, ServerKey } from '../observation.ts';
@@ -32,15 +35,15 @@ class FirstInTerm {
 export function findCauses(observations: readonly Observation[]): Causes {
   const candidacies = new FirstInTerm();
   const wins = new FirstInTerm();
-  const leaders: { readonly index: number; readonly term: Term; readonly isForced: boolean }[] = [];
+  const leaders: { readonly index: number; readonly term: Term; readonly followsForcedRestart: boolean }[] = [];
   const sends = new Map<number, number>();
-  const forced = new Set<ServerKey>();
+  const forcedServers = new Set<ServerKey>();
   observations.forEach(({ server, term, role, event }, index) => {
     if (term !== undefined && role === 'candidate') candidacies.add(server, term, index);
     if (term !== undefined && role === 'leader' && wins.add(server, term, index))
-      leaders.push({ index, term, isForced: forced.has(server) });
+      leaders.push({ index, term, followsForcedRestart: forcedServers.has(server) });
     if (event?.type === 'messages') for (const { id } of event.sent) sends.set(id, index);
-    if (event?.type === 'start' && event.isForced) forced.add(server);
+    if (event?.type === 'start' && event.forcesNewCluster) forcedServers.add(server);
   });
 
   const causeOf = new Int32Array(observations.length).fill(NO_CAUSE);
@@ -49,7 +52,7 @@ export function findCauses(observations: readonly Observation[]): Causes {
   let earlier: (typeof leaders)[number] | undefined;
   for (const leader of leaders.sort((a, b) => a.term - b.term)) {
     if (earlier && earlier.term < leader.term) causeOf[leader.index] = earlier.index;
-    if (!leader.isForced) earlier = leader;
+    if (!leader.followsForcedRestart) earlier = leader;
   }
 
   const votes = new FirstInTerm();

@@ -1,4 +1,7 @@
-/** Explains a leader change from the lines since the previous one. It names a cause only if a line shows it. */
+/**
+ * Explains a leader change from the lines since the previous one. It names a cause only if a line shows it. A position
+ * is an index into the parsed log lines (observations), and a tenure is one leader's time in office.
+ */
 import { addToGroup, firstWhere } from '../../linearizability/collections.ts';
 import type { Term } from '../../raft/core/types.ts';
 import type { LogFormat, ObservedEvent, ObservedRun, ServerKey } from '../observation.ts';
@@ -89,7 +92,7 @@ export function createChangeExplainer(
   const label = createServerLabeler(run.servers);
   const forcedStarts = new Map<ServerKey, number[]>();
   run.observations.forEach(({ server, event }, index) => {
-    if (event?.type === 'start' && event.isForced) addToGroup(forcedStarts, server, index);
+    if (event?.type === 'start' && event.forcesNewCluster) addToGroup(forcedStarts, server, index);
   });
   /** A timeout is often only the consequence of whatever ended the previous tenure. */
   function refine(cause: LeaderChangeCause, next: Leadership): LeaderChangeCause {

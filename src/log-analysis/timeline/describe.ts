@@ -1,4 +1,4 @@
-/** Describes an observation in a sentence or two, from only what the log shows. */
+/** Describes an observation (one parsed log line) in a sentence or two, from only what the log shows. */
 import { formatList, pluralize } from '../../sim/util/english.ts';
 import type { Observation, ObservedEvent, ObservedMessage, ObservedRun, ServerKey, VoteEvent } from '../observation.ts';
 import { lastIndexOf, termIn } from '../observed-log.ts';
@@ -147,7 +147,7 @@ function describeEvent(
   const formatServerSet = (servers: readonly ServerKey[]): string => `{${servers.map(label).join(', ')}}`;
   switch (event.type) {
     case 'start':
-      return event.isForced ? 'starts with a configuration that an operator forced' : `starts${inTerm(term)}`;
+      return event.forcesNewCluster ? 'starts with a configuration that an operator forced' : `starts${inTerm(term)}`;
     case 'stop':
       return 'shuts down';
     case 'crash':

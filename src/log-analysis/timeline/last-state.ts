@@ -1,4 +1,7 @@
-/** Describes where a cluster stood when its test failed. It states facts, and leaves the blame to the checks. */
+/**
+ * Describes where a cluster stood when its test failed. It states facts, and leaves the blame to the checks. It takes
+ * each server's latest state from the parsed log lines (observations).
+ */
 import type { Index } from '../../raft/core/types.ts';
 import { formatList, plural } from '../../sim/util/english.ts';
 import { findHalfUpdatedLines } from '../checks/half-updated-lines.ts';

@@ -1,4 +1,8 @@
-/** Finds why each leader of a real cluster was lost. One server's lines are enough, without any election. */
+/**
+ * Finds why each leader of a real cluster was lost. One server's lines are enough, without any election. A position is
+ * an index into the parsed log lines (observations). A tenure is one leader's time in office, and is inferred if no
+ * line announces that leader.
+ */
 import { getOrCreate } from '../../linearizability/collections.ts';
 import type { ObservedEvent, ServerKey } from '../observation.ts';
 import { isMoreSpecific } from './cluster-phrases.ts';
@@ -11,7 +15,7 @@ const CLUE_DISTANCE_MS = 15_000;
 /** The search for clues begins this many events before an inferred tenure, and ends this many after the loss. */
 const EXTRA_EVENTS_SEARCHED = 12;
 
-const OWN_REASONS: Readonly<Partial<Record<ObservedEvent['type'], LeaderLoss['reason']>>> = {
+const LOSS_REASON_BY_EVENT: Readonly<Partial<Record<ObservedEvent['type'], LeaderLoss['reason']>>> = {
   stop: 'shutdown',
   panic: 'panic',
   start: 'restart',
@@ -60,7 +64,7 @@ export function findLoss(run: OrderedRun, tenure: Tenure, next: Tenure | undefin
     ...overrides,
   });
 
-  const ownReason = endingEvent && OWN_REASONS[endingEvent.type];
+  const ownReason = endingEvent && LOSS_REASON_BY_EVENT[endingEvent.type];
   if (ownReason) return toLoss(ownReason, observation);
   const slowReportPositions = [...clues.slowReportPositions.values()];
   if (endingEvent?.type === 'quorumLost')

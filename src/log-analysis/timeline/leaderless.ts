@@ -1,4 +1,7 @@
-/** Finds the periods without a leader. It counts only the time that lines show, so the result is a lower bound. */
+/**
+ * Finds the periods without a leader. It counts only the time that lines show, so the result is a lower bound. An
+ * observation is one parsed log line.
+ */
 import type { Observation, ServerKey } from '../observation.ts';
 import type { LeaderChange, LeaderlessPeriod, OrderedRun } from './types.ts';
 

@@ -1,6 +1,7 @@
 /**
  * Finds each leader's tenure, which is its time as leader, in the log of a real cluster. An excerpt often lacks the
- * election, so a line that only a leader prints, or a follower's line about its leader, begins a tenure too.
+ * election, so a line that only a leader prints, or a follower's line about its leader, begins a tenure too. An
+ * observation is one parsed log line.
  */
 import type { Term } from '../../raft/core/types.ts';
 import type { Observation, ObservedEvent, ServerKey } from '../observation.ts';

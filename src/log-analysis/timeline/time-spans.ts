@@ -8,7 +8,7 @@ const NEARBY_EVENTS = 20;
 /** In seconds. */
 const [MINUTE, HOUR] = [60, 3600];
 
-/** Whether two observations are at most `milliseconds` apart, in either order. */
+/** Whether the log lines at indexes `a` and `b` are at most `milliseconds` apart, in either order. */
 export const areWithin = ({ hasClock, times }: OrderedRun, a: number, b: number, milliseconds: number): boolean =>
   hasClock ? Math.abs(times[a]! - times[b]!) <= milliseconds : Math.abs(a - b) <= NEARBY_EVENTS;
 

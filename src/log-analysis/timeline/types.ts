@@ -1,4 +1,7 @@
-/** A run in the order in which it is shown, and the summary of its leaders. No check depends on either. */
+/**
+ * A run in the order in which it is shown, and the summary of its leaders. No check depends on either. A run is the
+ * life of one cluster, and each observation is one parsed line of its log.
+ */
 import type { Term } from '../../raft/core/types.ts';
 import type { LinePosition, ObservedRun, ServerKey } from '../observation.ts';
 

@@ -1,4 +1,7 @@
-/** Finds the votes of each term. It keeps only their positions, because a large log can have millions. */
+/**
+ * Finds the votes of each term. It keeps only their positions among the parsed log lines (observations), because a
+ * large log can have millions.
+ */
 import { firstWhere } from '../../linearizability/collections.ts';
 import type { Term } from '../../raft/core/types.ts';
 import type { Observation, ServerKey } from '../observation.ts';

@@ -1,6 +1,7 @@
 /**
  * Stands in for the built-in protocol: it sends each of the simulator's inputs to a server under test, and converts the
- * output to the simulator's state and effects.
+ * output to the simulator's state and effects. One such exchange is a step, and its position is its index among the
+ * recorded events. The world's `ghostState` is the history that only the simulator's safety checks use.
  */
 import type {
   JsonValue,

@@ -1,4 +1,4 @@
-/** The checks that can fail in a test, with their text. */
+/** The checks that can fail in a test, with their text. A step is one input to a server together with its output. */
 import { FIRST_EVENT_LINE, type RecordedFailure } from '../../formats/lockstep/recording.ts';
 import { LOG_CHECKS } from '../../log-analysis/checks/definitions.ts';
 import { type CheckId, checkOf, type Violation } from '../../sim/index.ts';

@@ -1,6 +1,6 @@
 /**
- * The end of every test: the faults stop, and the cluster must make progress. It assumes nothing about the faults, so it
- * stays valid when the shrinker removes some of them.
+ * The end of every test: the faults stop, and the cluster must make progress. It assumes nothing about the faults, so
+ * it stays valid when some of them are removed to shrink a failure.
  */
 import { majorityOf } from '../../raft/core/configuration.ts';
 import { DEFAULT_SETTINGS, partitionSides, type SimNode, type World } from '../../sim/index.ts';

@@ -1,4 +1,7 @@
-/** One run of the simulator with the servers under test. It records the events, and throws at the first failed check. */
+/**
+ * One run of the simulator with the servers under test. It records the events, and throws at the first failed check. A
+ * step is one input to a server together with its output.
+ */
 import type { LockstepCluster } from '../../formats/lockstep/protocol.ts';
 import type { RecordedEvent } from '../../formats/lockstep/recording.ts';
 import { passTimeTo, processNextEventDueBy } from '../../sim/event-loop.ts';

@@ -1,7 +1,8 @@
 /**
- * Checks one step of a server under test, before the simulator's own checks see it. The simulator assumes that a state
- * is well formed, and these checks also point to the step that has the bug instead of a later consequence. They read only
- * states, because implementations choose their own messages.
+ * Checks one step (an input and its output) of a server under test, before the simulator's own checks see it. The
+ * simulator assumes that a state is well formed, and these checks also point to the step that has the bug instead of a
+ * later consequence. They read only states, because implementations choose their own messages. The world's `ghostState`
+ * is the history that the simulator keeps for its safety checks.
  */
 import { majorityOf } from '../../raft/core/configuration.ts';
 import { entryAt, lastIndex, type Log, sameEntry } from '../../raft/core/log.ts';

@@ -28,10 +28,10 @@ export function printRunResult(
     for (const line of [`FAILED ${name}`, ...lines]) terminal.err(line);
     return EXIT_CODES.failure;
   }
-  const verdict = taskLines !== null || expectsSomething(input) ? 'ok' : 'no expectations in';
+  const statusText = taskLines !== null || expectsSomething(input) ? 'ok' : 'no expectations in';
   const clients = checkClients(history.end);
   const clientVerdict = clients === null ? '' : `, ${VERDICT_LABELS[clients.verdict.kind]}`;
-  const result = `${verdict} ${name} (${history.end.events} events, state hash ${stateHashText(history)}${clientVerdict})`;
+  const result = `${statusText} ${name} (${history.end.events} events, state hash ${stateHashText(history)}${clientVerdict})`;
   for (const line of [result, ...lines]) terminal.out(line);
   return EXIT_CODES.success;
 }

@@ -3,7 +3,7 @@ import { closeSync, openSync, readdirSync, readFileSync, readSync } from 'node:f
 import { join, sep } from 'node:path';
 import { readLink } from '../../../formats/link/index.ts';
 import { CLI_LIMITS, PAGE_LIMITS } from '../../../grading/limits.ts';
-import { isJunk, openFile } from '../../../grading/submissions/documents.ts';
+import { isHiddenOrSystemFile, openFile } from '../../../grading/submissions/documents.ts';
 import { runsInDocument, submissionsInDocuments } from '../../../grading/submissions/finder.ts';
 import { isPackedLink, linksIn, repairLinks } from '../../../grading/submissions/links.ts';
 import type { FoundSubmission, SubmittedContent, SubmittedFile } from '../../../grading/types.ts';
@@ -59,7 +59,7 @@ const withSlashes = (path: string): string => path.replaceAll(sep, '/');
 
 function filesIn(folder: string): string[] {
   const paths = readdirSync(resolveUserPath(folder), { recursive: true, encoding: 'utf8' })
-    .filter((path) => !isJunk(withSlashes(path)))
+    .filter((path) => !isHiddenOrSystemFile(withSlashes(path)))
     .sort()
     .map((path) => join(folder, path))
     .filter((path) => statUserPath(resolveUserPath(path))?.isFile() === true);

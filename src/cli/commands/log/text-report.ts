@@ -1,4 +1,7 @@
-/** The text that `log` prints. It stays short for any input, unless the user asks for everything. */
+/**
+ * The text that `log` prints. It stays short for any input, unless the user asks for everything. A run is the log of
+ * one cluster, and a finding is a violation, a warning, or a lack of progress (a stall).
+ */
 import type { AnalyzedRun, LogAnalysis } from '../../../log-analysis/analysis.ts';
 import type { LogFormat, TestResult } from '../../../log-analysis/observation.ts';
 import { countLabel } from '../../../narration/core/numbers.ts';

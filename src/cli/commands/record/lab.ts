@@ -1,4 +1,7 @@
-/** Finds the Go files of a student's MIT 6.5840 Raft lab that `raftarium record` needs to instrument. */
+/**
+ * Finds the Go files of a student's MIT 6.5840 Raft lab that `raftarium record` needs to instrument. The tester is the
+ * course's own test code.
+ */
 import { spawnSync } from 'node:child_process';
 import { errorLine } from '../../escape-controls.mjs';
 import { resolveUserPath } from '../../input.ts';

@@ -1,4 +1,7 @@
-/** `record`: runs the tests of a course lab, records what the servers do, and explains a failure. */
+/**
+ * `record`: runs the tests of a course lab, records what the servers do, and explains a failure. The state function is
+ * the Go code that reads a server's state from the student's Raft struct.
+ */
 import { accessSync, constants, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
 import { dirname, join, relative } from 'node:path';

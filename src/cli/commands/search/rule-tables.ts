@@ -1,4 +1,7 @@
-/** `search --rule all`: prints Markdown tables that show why each rule is needed. */
+/**
+ * `search --rule all`: prints Markdown tables that show why each of Raft's rules is needed. A rule's necessity is the
+ * evidence for that: a search that finds a violation without the rule, or an example.
+ */
 import { boundsText } from '../../../model-checker/bounds.ts';
 import { type RuleNecessity, getRuleNecessity, worldAfterLastCommand } from '../../../model-checker/index.ts';
 import { RULES } from '../../../raft/catalog/index.ts';

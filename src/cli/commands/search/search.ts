@@ -1,4 +1,7 @@
-/** `search`: runs the model checker, and prints the shortest run that answers the question. */
+/**
+ * `search`: runs the model checker, and prints the shortest run that answers the question. A world is the simulator's
+ * whole state, and a witness is a run that the search has found.
+ */
 import { writeRunLink } from '../../../formats/link/index.ts';
 import { BOUNDS } from '../../../model-checker/bounds.ts';
 import {

@@ -1,4 +1,7 @@
-/** Builds the starting state of a search from a point in a run or from `--logs` or `--servers`. */
+/**
+ * Builds the starting state of a search from a point in a run or from `--logs` or `--servers`. A world is the
+ * simulator's whole state.
+ */
 import {
   impossibleLogsWarning,
   impossibleStartWarning,

@@ -1,4 +1,6 @@
-/** The lines that `swarm` prints for a failed run. */
+/**
+ * The lines that `swarm` prints for a failed random run. Shrinking removes the actions that the failure doesn't need.
+ */
 import { writeRunLink } from '../../../formats/link/index.ts';
 import { describeActions } from '../../../sim/shrinking/action-list.ts';
 import { pluralize } from '../../../sim/util/english.ts';

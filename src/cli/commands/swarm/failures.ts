@@ -1,4 +1,7 @@
-/** Finds and describes what went wrong in a random run. */
+/**
+ * Finds and describes what went wrong in a random run. A run with clients has a `verdict` on whether their history is
+ * linearizable.
+ */
 import type { ClientRunResult } from '../../../sim/random-runs/client-runs.ts';
 import type { CombinedRunResult } from '../../../sim/random-runs/combined-runs.ts';
 import type { RandomRunResult } from '../../../sim/random-runs/fault-runs.ts';

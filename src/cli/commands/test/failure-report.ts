@@ -1,4 +1,7 @@
-/** The text that describes a failed test of the user's own Raft implementation. */
+/**
+ * The text that describes a failed test of the user's own Raft implementation. A step is one input to a server together
+ * with its output, and the recording lists the steps and faults of the failed run.
+ */
 import { writeLessonLink } from '../../../formats/link/readable/writer.ts';
 import { FIRST_EVENT_LINE, type RecordedEvent } from '../../../formats/lockstep/recording.ts';
 import { ServerFailure } from '../../../formats/lockstep/server-failure.ts';

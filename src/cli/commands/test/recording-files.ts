@@ -1,4 +1,4 @@
-/** Reads and saves the recordings of failed runs. */
+/** Reads and saves the recordings of `raftarium test`, which list the inputs, outputs and faults of a failed run. */
 import { writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { isRecordingHeader, parseRecordingHeader, type RecordingHeader } from '../../../formats/lockstep/recording.ts';

@@ -1,11 +1,14 @@
-/** Checks that all servers apply the same commands, in order and once each. The "service" is the state machine. */
+/**
+ * Checks that all servers apply the same commands, in order and once each. The "service" is the state machine, as the
+ * MIT 6.5840 labs call it. A position is an index into the run's parsed log lines (observations).
+ */
 import type { Index } from '../../../raft/core/types.ts';
 import type { ObservedLog, ObservedRun, ServerKey } from '../../observation.ts';
 import { commandIn } from '../../observed-log.ts';
 import type { RpcContext } from './rpc-context.ts';
 
 interface ApplyProgress {
-  /** The position and index of the last applied entry. After a start, that line's position and null. */
+  /** The line and the log index of the last applied entry. Directly after a start, the start's line and null. */
   readonly position: number;
   readonly index: Index | null;
   /** The snapshots since then. A service may reject them, so the next entry can follow any of these or the last entry. */

@@ -1,4 +1,7 @@
-/** The rules of Figure 2 that need event lines. */
+/**
+ * The rules of Figure 2 that can be checked only in a log that shows RPCs, saves and applied entries, as `raftarium
+ * record` writes it. `requires` lists what else the log must show.
+ */
 import type { LogCheckDefinition, RpcRuleId } from '../types.ts';
 
 type Rule = Omit<LogCheckDefinition, 'isSafetyProperty' | 'causes'> & Partial<Pick<LogCheckDefinition, 'causes'>>;

@@ -1,4 +1,7 @@
-/** Checks that a leader has a majority for its election and for each commit. */
+/**
+ * Checks that a leader has a majority for its election and for each commit. A position, including an RPC's
+ * `returnedAt`, is an index into the run's parsed log lines (observations).
+ */
 import type { Term } from '../../../raft/core/types.ts';
 import { formatList, plural, pluralize } from '../../../sim/util/english.ts';
 import type { ServerKey } from '../../observation.ts';
@@ -70,7 +73,7 @@ export function checkCommitMajority(context: RpcContext, commits: readonly Commi
 }
 
 export function checkElectionMajority(context: RpcContext): void {
-  const { run, rpcs, leaders, candidates, majority, sentIn, nameOf, cite, citeRequest, report } = context;
+  const { run, rpcs, leaders, candidates, majority, rpcsSentIn, nameOf, cite, citeRequest, report } = context;
   const requests = rpcs.filter(({ kind }) => kind === 'RequestVote');
   if (!requests.some(({ isAccepted }) => isAccepted === true)) return;
   for (const [term, positions] of leaders.positionsByTerm) {
@@ -80,7 +83,7 @@ export function checkElectionMajority(context: RpcContext): void {
         rpc.kind === 'RequestVote' && rpc.isAccepted === true && hasReturnedBy(rpc, position);
       const voteCount = new Set([
         server,
-        ...sentIn(server, term)
+        ...rpcsSentIn(server, term)
           .filter(isVote)
           .map(({ to }) => to),
       ]).size;

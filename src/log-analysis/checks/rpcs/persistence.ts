@@ -1,4 +1,7 @@
-/** Checks that a server saves its persistent state before others rely on it, and restores it after a restart. */
+/**
+ * Checks that a server saves its persistent state before others rely on it, and restores it after a restart. A
+ * position, including an RPC's `receivedAt` and `repliedAt`, is an index into the run's parsed log lines.
+ */
 import type { Index } from '../../../raft/core/types.ts';
 import { countWhile } from '../../../sim/util/binary-search.ts';
 import type { ObservedLog, SavedState, ServerKey } from '../../observation.ts';
@@ -172,13 +175,13 @@ function checkRestarts(context: RpcContext, findSaves: SaveFinder): void {
 
 const FIELD_NAMES = { term: 'currentTerm', votedFor: 'votedFor', log: 'the log' } as const;
 
-interface Loss {
+interface LostState {
   readonly field: keyof typeof FIELD_NAMES;
   readonly lostState: string;
   readonly restoredAs: string;
 }
 
-const findUnsavedState = (beforeRestart: ServerState, { term = 0 }: ServerState): Loss | null =>
+const findUnsavedState = (beforeRestart: ServerState, { term = 0 }: ServerState): LostState | null =>
   term < (beforeRestart.term ?? 0) && beforeRestart.role !== 'candidate'
     ? { field: 'term', lostState: 'its term, because it had never saved', restoredAs: `in term ${term}` }
     : null;
@@ -188,7 +191,7 @@ function findUnrestoredState(
   { state: saved }: Save,
   beforeRestart: ServerState,
   restored: ServerState,
-): Loss | null {
+): LostState | null {
   const { term, votedFor, log } = restored;
   if (saved === undefined || term === undefined) return null;
   if (term < saved.term)

@@ -1,4 +1,7 @@
-/** Checks what a leader does with a reply from another term. */
+/**
+ * Checks what a leader does with a reply from another term. A position, including an RPC's `sentAt` and `returnedAt`,
+ * is an index into the run's parsed log lines.
+ */
 import { termIn } from '../../observed-log.ts';
 import { hasEntry, type RpcContext } from './rpc-context.ts';
 

@@ -1,4 +1,8 @@
-/** Checks what a server does with a request, and who sends AppendEntries. */
+/**
+ * Checks what a server does with a request, and who sends AppendEntries. A position, including an RPC's `sentAt` and
+ * `repliedAt`, is an index into the run's parsed log lines. An RPC's `logIndex` and `logTerm` are prevLogIndex and
+ * prevLogTerm in AppendEntries.
+ */
 import { lastIndexOf, termIn } from '../../observed-log.ts';
 import { coveredIndexOf, entryCountOf, type ObservedRpc, termInRequest } from '../../observed-rpc.ts';
 import type { ServerState } from '../../server-states.ts';
@@ -142,12 +146,12 @@ function checkTruncation(
   after: ServerState,
   leader: ServerState,
 ): void {
-  const { sentIn, nameOf, cite, citeRequest, report } = context;
+  const { rpcsSentIn, nameOf, cite, citeRequest, report } = context;
   const index = firstLostIndex(before.log!, after.log!);
   if (index > lastIndexOf(leader.log!) || index <= leader.log!.snapshotIndex || index <= lastIndexOf(after.log!))
     return;
   if (rpc.isAccepted === false || entriesDiffer(before.log!, leader.log!, index)) return;
-  const acknowledgment = sentIn(rpc.from, rpc.term!).find(
+  const acknowledgment = rpcsSentIn(rpc.from, rpc.term!).find(
     (other) =>
       other.to === rpc.to &&
       other.isAccepted === true &&

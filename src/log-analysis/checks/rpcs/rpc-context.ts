@@ -1,6 +1,7 @@
 /**
  * The context for checking a run that shows its RPCs. The lines of such a run are in the order in which things
- * happened.
+ * happened. A position, including an RPC's `sentAt` and `repliedAt`, is an index into those parsed lines
+ * (observations).
  */
 import { addToGroup } from '../../../linearizability/collections.ts';
 import { majorityOf } from '../../../raft/core/configuration.ts';
@@ -18,10 +19,11 @@ export interface RpcContext extends CheckContext {
   readonly states: ServerStates;
   readonly majority: number;
   /** Returns the RPCs that a server sent in a term. */
-  readonly sentIn: (server: ServerKey, term: Term) => readonly ObservedRpc[];
+  readonly rpcsSentIn: (server: ServerKey, term: Term) => readonly ObservedRpc[];
   /** Visits each state together with the one before it, unless the server has restarted in between. */
   readonly forEachChange: (visit: (before: ServerState, after: ServerState) => void) => void;
   readonly timeAt: (position: number) => number;
+  /** Returns the line in which the request is sent, as evidence for a finding. */
   readonly citeRequest: (rpc: ObservedRpc) => Evidence;
 }
 
@@ -35,7 +37,7 @@ export function createRpcContext(context: CheckContext, rpcs: readonly ObservedR
     rpcs,
     states,
     majority: majorityOf(run.servers),
-    sentIn: (server, term) => rpcsBySenderAndTerm.get(`${term} ${server}`) ?? [],
+    rpcsSentIn: (server, term) => rpcsBySenderAndTerm.get(`${term} ${server}`) ?? [],
     forEachChange(visit) {
       context.forEachLine((after, position) => {
         const before = after.role && states.before(after.server, position);

@@ -1,4 +1,7 @@
-/** Explains why an entry that has been replicated is not applied. */
+/**
+ * Explains why a replicated entry is still not committed or applied when a failed test ends. Such a lack of progress is
+ * a stall. A position, including an RPC's `sentAt`, is an index into the run's parsed log lines (observations).
+ */
 import { formatList } from '../../../sim/util/english.ts';
 import { commandIn, lastIndexOf, termIn } from '../../observed-log.ts';
 import { coveredIndexOf, type ObservedRpc } from '../../observed-rpc.ts';
@@ -12,12 +15,12 @@ function checkLeader(
   ending: RunEnding,
   { server, term = 0, commitIndex, log, matchIndex, position }: ServerState,
 ): Stall | undefined {
-  const { majority, sentIn, endTime, timeAt, timeSince, nameOf, cite } = ending;
+  const { majority, rpcsSentIn, endTime, timeAt, timeSince, nameOf, cite } = ending;
   if (log === undefined || commitIndex === undefined) return undefined;
   let index = commitIndex + 1;
   while (index <= lastIndexOf(log) && termIn(log, index) !== term) index++;
   const acknowledgments = new Map<string, ObservedRpc>();
-  for (const rpc of sentIn(server, term)) {
+  for (const rpc of rpcsSentIn(server, term)) {
     const isAcknowledgment =
       rpc.kind === 'AppendEntries' &&
       rpc.isAccepted === true &&
@@ -64,7 +67,7 @@ function checkLeader(
 }
 
 function checkFollowers(ending: RunEnding, { server, term = 0, commitIndex = 0 }: ServerState): Stall | undefined {
-  const { run, connectedMajority, states, finalState, sentIn, timeSince, nameOf, cite, citeRequest } = ending;
+  const { run, connectedMajority, states, finalState, rpcsSentIn, timeSince, nameOf, cite, citeRequest } = ending;
   for (const follower of connectedMajority.filter((other) => other !== server)) {
     const followerState = finalState(follower);
     if (
@@ -77,7 +80,7 @@ function checkFollowers(ending: RunEnding, { server, term = 0, commitIndex = 0 }
     const commitState = states
       .during(server, 0, run.observations.length)
       .findLast((state, i, all) => state.commitIndex! >= index && (all[i - 1]?.commitIndex ?? 0) < index);
-    const accepted = sentIn(server, term).filter(
+    const accepted = rpcsSentIn(server, term).filter(
       (rpc) =>
         rpc.kind === 'AppendEntries' &&
         rpc.to === follower &&

@@ -1,6 +1,6 @@
 import type { Finding } from '../types.ts';
 
-/** The kinds of stall, each with the rule whose effect is missing. */
+/** The ways in which a cluster can stop making progress (stalls), each with the rule whose effect is missing. */
 export const STALLS = {
   serverStopsResponding: {
     label: 'A server stops responding',

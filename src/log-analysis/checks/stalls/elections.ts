@@ -1,4 +1,7 @@
-/** Explains why a connected majority has no leader, or keeps replacing it. */
+/**
+ * Explains why a connected majority has no leader when a failed test ends, or keeps replacing it. Such a lack of
+ * progress is a stall. A position, including an RPC's `sentAt`, is an index into the run's parsed log lines.
+ */
 import { formatList, pluralize } from '../../../sim/util/english.ts';
 import type { LogEnd } from '../../observation.ts';
 import { endOf } from '../../observed-log.ts';
@@ -70,8 +73,8 @@ function explainNoElection({ connectedMajority, finalState, cite }: RunEnding): 
 }
 
 /** Groups the requests by candidate and term. */
-const electionsOf = ({ sentIn }: RunEnding, requests: readonly ObservedRpc[]): (readonly ObservedRpc[])[] =>
-  [...new Set(requests.map(({ from, term = 0 }) => sentIn(from, term)))].filter((election) => election.length > 0);
+const electionsOf = ({ rpcsSentIn }: RunEnding, requests: readonly ObservedRpc[]): (readonly ObservedRpc[])[] =>
+  [...new Set(requests.map(({ from, term = 0 }) => rpcsSentIn(from, term)))].filter((election) => election.length > 0);
 
 function explainUncountedVotes(ending: RunEnding, requests: readonly ObservedRpc[]): Explanation | undefined {
   const { majority, states, endTime, timeAt, nameOf, cite } = ending;

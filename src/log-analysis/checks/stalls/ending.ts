@@ -1,4 +1,7 @@
-/** The situation at the end of a run, in which the tester has given up waiting. Times are in milliseconds. */
+/**
+ * The situation at the end of a run, in which the tester has given up waiting. Times are in milliseconds. A position is
+ * an index into the run's parsed log lines (observations).
+ */
 import type { ServerKey } from '../../observation.ts';
 import type { ServerState } from '../../server-states.ts';
 import type { RpcContext } from '../rpcs/rpc-context.ts';

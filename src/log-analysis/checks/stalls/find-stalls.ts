@@ -1,4 +1,6 @@
-/** Explains why a cluster makes no progress at the end of a test that didn't pass. */
+/**
+ * Explains why a cluster makes no progress at the end of a test that didn't pass. Such a lack of progress is a stall.
+ */
 import type { ServerState } from '../../server-states.ts';
 import type { RpcContext } from '../rpcs/rpc-context.ts';
 import type { Finding } from '../types.ts';

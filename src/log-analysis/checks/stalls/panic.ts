@@ -1,4 +1,7 @@
-/** Explains a test that ended with a Go panic. */
+/**
+ * Explains a test that ended with a Go panic. An RPC's `receivedAt` and `repliedAt` are indexes into the run's parsed
+ * log lines (observations).
+ */
 import { lastIndexOf } from '../../observed-log.ts';
 import { requestNameOf } from '../../observed-rpc.ts';
 import type { RpcContext } from '../rpcs/rpc-context.ts';

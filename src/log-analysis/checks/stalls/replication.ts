@@ -1,4 +1,7 @@
-/** Explains why a connected follower doesn't get the leader's entries. */
+/**
+ * Explains why a connected follower still lacks the leader's entries when a failed test ends. Such a lack of progress
+ * is a stall. A position, including an RPC's `sentAt`, is an index into the run's parsed log lines.
+ */
 import { pluralize } from '../../../sim/util/english.ts';
 import type { ServerKey } from '../../observation.ts';
 import { lastIndexOf, termIn } from '../../observed-log.ts';
@@ -93,7 +96,7 @@ function checkFollower(
   { server, term = 0, log }: ServerState,
   follower: ServerKey,
 ): Stall | undefined {
-  const { run, leaders, states, finalState, sentIn, timeSince, nameOf, cite, citeRequest } = ending;
+  const { run, leaders, states, finalState, rpcsSentIn, timeSince, nameOf, cite, citeRequest } = ending;
   const followerState = finalState(follower);
   if (log === undefined || followerState?.log === undefined) return undefined;
   let index = Math.min(lastIndexOf(followerState.log), lastIndexOf(log)) + 1;
@@ -106,7 +109,7 @@ function checkFollower(
   if (firstStateWithEntry === undefined || !endsInOwnTerm || timeSince(firstStateWithEntry.position) < MIN_STALL_MS)
     return undefined;
 
-  const requests = sentIn(server, term).filter(
+  const requests = rpcsSentIn(server, term).filter(
     ({ kind, to, sentAt }) =>
       kind !== 'RequestVote' &&
       to === follower &&

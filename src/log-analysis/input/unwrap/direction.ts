@@ -1,6 +1,7 @@
 /**
- * Decides whether a file lists its newest line first. The steps from one line to the next decide, and not the first and
- * last lines, because joined files, restarted clocks and midnight all make a correct log end earlier than it begins.
+ * Decides whether a file lists its newest line first. The changes in time and term from one line to the next (steps)
+ * decide, and not the first and last lines, because joined files, restarted clocks and midnight all make a correct log
+ * end earlier than it begins.
  */
 import { findTestMarker } from '../../test-output/markers.ts';
 import { hasFullDate } from '../timestamps.ts';
@@ -29,7 +30,10 @@ const ENOUGH_STEPS = 200;
 const MAX_SEARCHED_LENGTH = 500;
 
 interface LineTimes {
-  /** The times of the collector, of the program with and without a date, and of a state line. The first one that differs counts. */
+  /**
+   * The line's times from the log collector, from the program with and without a date, and from a `RAFT {...}` state
+   * line. The first one that differs between two lines decides their order.
+   */
   readonly times: readonly (number | null)[];
   term: number | null;
   readonly text: string;

@@ -1,4 +1,7 @@
-/** Decides from the beginning of a file how the file stores its records. */
+/**
+ * Decides from the beginning of a file how the file stores its records. A record is what the file stores for one
+ * message: a line, several wrapped lines, a table row or a JSON object.
+ */
 import { createJsonSplitter, findJsonDocument } from './json-documents.ts';
 import { type RecordSplitter, splitLines, splitPlainLines } from './records.ts';
 import { createRowSplitter, findTable, type Table } from './tables.ts';
@@ -10,7 +13,7 @@ export interface Layout {
   readonly split: RecordSplitter;
   readonly table?: Table;
   readonly isJsonDocument?: boolean;
-  /** What the user must know to understand the positions. */
+  /** What the user must know to understand the reported line numbers. */
   readonly note?: string;
 }
 

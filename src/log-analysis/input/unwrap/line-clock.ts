@@ -1,4 +1,7 @@
-/** Finds the time of each line, and completes it from the neighboring lines. */
+/**
+ * Finds the time of each line, and completes it from the neighboring lines. A line can have two times: the program's
+ * own, and the collection time that a tool such as journald put before it.
+ */
 import { findTimestamp, hasFullDate, unixTimeToMillis } from '../timestamps.ts';
 import { parseCollectionTime, type WrappedText } from './export-fields.ts';
 

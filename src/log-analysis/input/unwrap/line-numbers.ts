@@ -1,12 +1,12 @@
 /**
- * The readers and the ordering of a run rely on line numbers that rise with time, so they get a newest-first file's
- * numbers negated. Everything after them gets the true numbers.
+ * Restores the line numbers of a file that lists its newest line first. They are negated while the file is read,
+ * because parsing and ordering rely on line numbers that rise with time.
  */
 
-/** These have no positions, and can be large. */
+/** These fields contain no line numbers, and can be large. */
 const SKIPPED_FIELDS: ReadonlySet<string> = new Set(['log', 'event', 'rpc', 'rpcs', 'times']);
 
-/** Changes every position in the value in place. */
+/** Makes every negative `line` field inside the value positive, in place. */
 export function restoreLineNumbers(value: unknown): void {
   if (typeof value !== 'object' || value === null) return;
   if (Array.isArray(value)) return value.forEach(restoreLineNumbers);

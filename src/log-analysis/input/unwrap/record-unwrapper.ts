@@ -1,6 +1,6 @@
 /**
  * Removes the prefixes and the JSON that tools have wrapped around a record, until only the program's own lines are
- * left.
+ * left. A record is what a file stores for one message, and an export is a file of records that a log service wrote.
  */
 import { parseJson, parseObjectIn, stringifyJson } from '../json.ts';
 import { removeTerminalCodes } from '../terminal-codes.ts';

@@ -12,7 +12,7 @@ export interface FileRecord {
 
 /** All that is needed to continue splitting in the middle of a file. */
 export interface SplitState {
-  /** The beginning of a record whose end is in a later slice. */
+  /** The beginning of a record whose end is in a later slice (the next part of the file that is read). */
   readonly rest: string;
   /** The line on which `rest` begins. */
   readonly line: number;

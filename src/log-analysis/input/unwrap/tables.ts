@@ -1,4 +1,4 @@
-/** Finds the rows and columns of an export in CSV (RFC 4180), in TSV or in a Markdown table. */
+/** Finds the rows and columns of a log service's export in CSV (RFC 4180), in TSV or in a Markdown table. */
 import { findTimestamp } from '../timestamps.ts';
 import { roleOfField } from './export-fields.ts';
 import { LEVEL_NAME } from './prefixes.ts';

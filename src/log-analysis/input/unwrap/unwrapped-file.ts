@@ -1,6 +1,7 @@
 /**
- * Turns a file of any layout into the lines that the programs printed, oldest first. Only the position of each slice is
- * kept, so that any record can be read again without keeping the text in memory.
+ * Turns a file of any layout into the lines that the programs printed, oldest first. The file is read in slices, which
+ * are split into records (one for each message). Only the position of each slice is kept, so that any record can be
+ * read again without keeping the text in memory.
  */
 import type { InputNote, LogLine } from '../../observation.ts';
 import { copyText } from '../../copy-text.ts';

@@ -3,7 +3,8 @@ import type { WrappedText } from './export-fields.ts';
 import type { LineClock } from './line-clock.ts';
 
 /**
- * A line of a log without its wrapping. Most lines are not about Raft, so the time is parsed only when a reader asks.
+ * A line of a log without the prefixes and JSON that tools wrapped around it. Most lines are not about Raft, so the
+ * time is parsed only when a reader asks.
  */
 export class UnwrappedLine implements LogLine {
   readonly text: string;

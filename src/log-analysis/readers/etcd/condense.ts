@@ -1,6 +1,7 @@
 /**
- * Reduces a server's entries to one observation for each event. etcd logs several lines for one event, and some lines
- * mean different things depending on the lines before them.
+ * Reduces a server's entries (its parsed log lines, not Raft log entries) to one observation for each event. An
+ * observation is an entry with a term or an event, and any other entry only helps to identify the server. etcd logs
+ * several lines for one event, and some lines mean different things depending on the lines before them.
  */
 import type { RoleName } from '../../../raft/core/types.ts';
 import { isLostDataPanic, type ObservedEvent, type ServerKey } from '../../observation.ts';
@@ -17,7 +18,7 @@ export function condenseEntries(entries: readonly EtcdEntry[]): EtcdEntry[] {
   return condenser.result;
 }
 
-/** Keeps only the entry's hints about the server's identity. */
+/** Keeps only the fields that help to identify the server. */
 const withoutObservation = ({ server, file, line, time, peer, name, isOtherProcess }: EtcdEntry): EtcdEntry => ({
   server,
   file,
@@ -51,7 +52,7 @@ class Condenser {
 
   add(original: EtcdEntry): void {
     const entry = original.event === undefined ? original : this.#interpret(original, original.event);
-    if (entry.hasClosed === true) this.#closedPeers.add(entry.peer);
+    if (entry.hasClosedConnection === true) this.#closedPeers.add(entry.peer);
     if (entry.role !== undefined) {
       this.#role = entry.role;
       this.#leader = undefined;
@@ -162,7 +163,7 @@ class Condenser {
       return entry;
     }
     // Only the announcement shows that the start was forced, so findings must quote that line.
-    if (announcement.event.isForced === true) return { ...entry, event: undefined };
+    if (announcement.event.forcesNewCluster === true) return { ...entry, event: undefined };
     this.#retractPrevious();
     return { ...entry, clusterId: announcement.clusterId };
   }

@@ -1,14 +1,20 @@
-/** What the readers of etcd's logs and traces collect for each server, before they know the runs. */
+/**
+ * What the readers of etcd's logs and traces collect for each server, before they know which cluster it belongs to. An
+ * entry is one parsed log line, not a Raft log entry.
+ */
 import type { Observation, ServerKey } from '../../observation.ts';
 
-/** An observation, plus hints about the server's identity. An entry can consist of hints only. */
+/**
+ * What the line says about the server's state or an event (an observation), plus hints about the server's identity. An
+ * entry can consist of hints only.
+ */
 export interface EtcdEntry extends Observation {
   readonly clusterId?: string | undefined;
   readonly name?: string | undefined;
   /** Another member of the server's cluster, or the server itself if it counted its own vote. */
   readonly peer?: ServerKey | undefined;
   /** Set if the server closed its connection to `peer` itself. */
-  readonly hasClosed?: boolean | undefined;
+  readonly hasClosedConnection?: boolean | undefined;
   /** Set on the first entry of a process that ran at the same time as another one with the same id. */
   readonly isOtherProcess?: boolean | undefined;
 }

@@ -1,6 +1,7 @@
 /**
  * Splits a server's history into incarnations. An incarnation lasts as long as the server keeps its data directory, so
- * a new one begins after a lost disk, a restore from a snapshot, or a rebuild of the cluster with the same ids.
+ * a new one begins after a lost disk, a restore from a snapshot, or a rebuild of the cluster with the same ids. An
+ * entry is one parsed log line, not a Raft log entry.
  */
 import type { Term } from '../../../raft/core/types.ts';
 import { isLostDataPanic, type LinePosition, type ServerKey } from '../../observation.ts';
@@ -10,7 +11,7 @@ import type { EtcdEntry } from './entry.ts';
 export interface Incarnation {
   readonly server: ServerKey;
   readonly entries: readonly EtcdEntry[];
-  /** The position among the server's incarnations, and their number. */
+  /** The position among the server's incarnations, counted from 0. */
   readonly ordinal: number;
   readonly incarnationCount: number;
   readonly clusterId: string | null;
@@ -115,7 +116,7 @@ function summarize(segments: readonly Segment[], ordinal: number): Incarnation {
   const oldTerm = segments[ordinal - 1]?.lastSavedTerm ?? 0;
   const elections: ElectionResults = new Map();
   let [start, end] = [Infinity, -Infinity];
-  let [isForced, hasPanicked, hasRepeatedElection] = [false, false, false];
+  let [hasForcedNewCluster, hasPanicked, hasRepeatedElection] = [false, false, false];
   for (const entry of entries) {
     const { time, term, event } = entry;
     if (time !== null && term !== undefined) {
@@ -124,8 +125,8 @@ function summarize(segments: readonly Segment[], ordinal: number): Incarnation {
     }
     hasPanicked ||= event?.type === 'panic' && isLostDataPanic(event.text);
     // After a forced restart, servers of the same cluster can disagree.
-    isForced ||= event?.type === 'start' && event.isForced === true;
-    if (isForced || term === undefined) continue;
+    hasForcedNewCluster ||= event?.type === 'start' && event.forcesNewCluster === true;
+    if (hasForcedNewCluster || term === undefined) continue;
     const leader = leaderIn(entry);
     if (leader !== null) addResult(elections, LEADERS_KEY, term, leader);
     if (event?.type === 'vote' && event.decision === 'granted' && !event.isPreVote) {

@@ -152,7 +152,7 @@ describe('runs', () => {
     for (const member of ['a', 'b'] as const) logs.start(member, 2, 'forcing restart member').elect(member, 3, []);
     expect(summarizeFiles(logs.files)).toEqual(['2c 3a 3b electionSafety']);
     const forced = readFiles(logs.files).runs[0]!.observations.filter(
-      ({ event }) => event?.type === 'start' && event.isForced,
+      ({ event }) => event?.type === 'start' && event.forcesNewCluster,
     );
     expect(forced.map(({ server }) => server).sort()).toEqual([a, b]);
   });

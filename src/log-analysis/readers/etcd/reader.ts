@@ -1,4 +1,7 @@
-/** Reads the logs of etcd, and of other programs that use its Raft library. */
+/**
+ * Reads the logs of etcd, and of other programs that use its Raft library. An entry is one parsed log line, not a Raft
+ * log entry, and a run is the life of one cluster.
+ */
 import { getOrCreate } from '../../../linearizability/collections.ts';
 import { findTimestamp } from '../../input/timestamps.ts';
 import { TIKV_LINE } from '../../input/unsupported-systems.ts';
@@ -14,7 +17,10 @@ import { findRaftSentence, MIN_RANDOM_ID_LENGTH, type RaftSentence } from './raf
 import { splitIntoRuns } from './runs.ts';
 import { findServerMessage } from './server-messages.ts';
 
-/** The lines of one file that have the same source. Some lines don't name their server, and the origin decides it. */
+/**
+ * The lines of one file that have the same prefix, such as a container's name. A line that doesn't name its server is
+ * assigned to one by the other lines of its origin.
+ */
 interface Origin {
   readonly name: string;
   readonly logs: Set<ServerLog>;
@@ -70,7 +76,13 @@ export function createEtcdReader(fileNames: readonly string[]): FormatReader {
     // Many lines only mention a peer, and one mention after each start is enough.
     const { term, event, peer } = entry;
     if (event?.type === 'start') log.peers.clear();
-    if (peer !== undefined && log.peers.has(peer) && term === undefined && event === undefined && !entry.hasClosed)
+    if (
+      peer !== undefined &&
+      log.peers.has(peer) &&
+      term === undefined &&
+      event === undefined &&
+      !entry.hasClosedConnection
+    )
       return;
     if (peer !== undefined) log.peers.add(peer);
     log.entries.push(entry);

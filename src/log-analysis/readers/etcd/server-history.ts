@@ -1,4 +1,7 @@
-/** Joins one server's logs from several files into the order in which its lines were written. */
+/**
+ * Joins one server's logs from several files into the order in which its lines were written. An entry is one parsed log
+ * line, not a Raft log entry.
+ */
 import { hasFullDate } from '../../input/timestamps.ts';
 import type { EtcdEntry } from './entry.ts';
 

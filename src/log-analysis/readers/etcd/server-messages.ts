@@ -52,16 +52,18 @@ const matching =
     return groups === undefined ? null : parse(...groups.map(intern));
   };
 
-const start = (isForced: boolean): EtcdFacts => ({ event: isForced ? { type: 'start', isForced } : { type: 'start' } });
+const start = (forcesNewCluster: boolean): EtcdFacts => ({
+  event: forcesNewCluster ? { type: 'start', forcesNewCluster } : { type: 'start' },
+});
 
 const jsonStart =
-  (isForced: boolean): MessageParser =>
-  (text, intern) => ({ facts: { ...start(isForced), clusterId: clusterId(text, intern) } });
+  (forcesNewCluster: boolean): MessageParser =>
+  (text, intern) => ({ facts: { ...start(forcesNewCluster), clusterId: clusterId(text, intern) } });
 
-const textStart = (isForced: boolean): MessageParser =>
+const textStart = (forcesNewCluster: boolean): MessageParser =>
   matching(/member ([0-9a-f]{1,16}) in cluster ([0-9a-f]{1,16})/, (server, id) => ({
     server,
-    facts: { ...start(isForced), clusterId: id },
+    facts: { ...start(forcesNewCluster), clusterId: id },
   }));
 
 const always =
@@ -88,7 +90,7 @@ const aboutPeer =
 
 const contactLost: MessageParser = aboutPeer((peer, text) => {
   if (text.includes(REMOVED)) return { peer, event: { type: 'removed' } };
-  if (text.includes('context canceled')) return { peer, hasClosed: true };
+  if (text.includes('context canceled')) return { peer, hasClosedConnection: true };
   const error = classifyError(text);
   // A stream is also lost when a new one replaces it, and a health check can be unhealthy before its first result.
   const isHarmless =

@@ -1,4 +1,7 @@
-/** Parses the object of an event line. Nearly all are valid JSON, for which the built-in parser is much faster. */
+/**
+ * Parses the object of a `RAFT {...}` line that `raftarium record` wrote. Nearly all are valid JSON, for which the
+ * built-in parser is much faster.
+ */
 import { parsePrintedObject, PrintedObject, type PrintedValue } from '../state-lines/printed-object.ts';
 
 function toPrintedValue(value: unknown): PrintedValue {

@@ -1,4 +1,7 @@
-/** Reads state lines together with event lines, which show RPCs, saves, applied entries and faults. docs/labs.md has the format. */
+/**
+ * Reads the `RAFT {...}` lines that `raftarium record` writes: state lines, which show a server's state, and event
+ * lines, which show RPCs, saves, applied entries and faults. docs/labs.md has the format.
+ */
 import type {
   FormatReader,
   InputNote,
@@ -77,7 +80,10 @@ export function createEventLineReader(): FormatReader {
     return key === undefined || (key !== null && toInteger(term)! > 0 && cluster.servers.includes(key)) ? key : null;
   }
 
-  /** A line without a log keeps the previous one. */
+  /**
+   * A line without a log keeps the previous one. With `logKept`, the line lists only the entries that follow that many
+   * entries of the previous log.
+   */
   function readLog(previous: ObservedLog | undefined, { fields, get }: Line): ObservedLog | undefined {
     if (fields.log === undefined) return previous;
     const keptEntryCount = toInteger(get('logKept')) ?? 0;

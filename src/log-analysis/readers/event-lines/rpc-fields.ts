@@ -48,7 +48,7 @@ function toEntryRuns(value: PrintedValue | undefined): EntryRun[] | undefined {
   return runs.every((run) => run !== undefined) ? runs : undefined;
 }
 
-/** The positions are filled in later. */
+/** The caller fills in the lines at which the RPC is sent, received and answered (`sentAt` and so on). */
 export function readRequest(from: string, to: string, method: string, args: PrintedObject): ObservedRpc {
   const kind = kindOf(method, args);
   const integer = (name: RegExp | false): number | undefined => (name ? toInteger(valueOf(args, name)) : undefined);
@@ -71,8 +71,11 @@ export function readRequest(from: string, to: string, method: string, args: Prin
 }
 
 export function readReply(kind: ObservedRpc['kind'], reply: PrintedObject): Reply {
-  const verdict = valueOf(reply, kind === 'RequestVote' ? VOTE_GRANTED : SUCCESS);
-  return { replyTerm: toInteger(valueOf(reply, TERM)), isAccepted: typeof verdict === 'boolean' ? verdict : undefined };
+  const acceptedField = valueOf(reply, kind === 'RequestVote' ? VOTE_GRANTED : SUCCESS);
+  return {
+    replyTerm: toInteger(valueOf(reply, TERM)),
+    isAccepted: typeof acceptedField === 'boolean' ? acceptedField : undefined,
+  };
 }
 
 function valueText(value: PrintedValue): string {

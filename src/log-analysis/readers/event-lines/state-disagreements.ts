@@ -1,4 +1,7 @@
-/** Compares the printed state with the RPCs. The function that prints it was guessed or written by hand, so it can be wrong. */
+/**
+ * Compares the printed state with the RPCs. The function that prints it was guessed or written by hand, so it can be
+ * wrong. A position, including an RPC's `sentAt`, is an index into the cluster's parsed log lines (observations).
+ */
 import type { LinePosition } from '../../observation.ts';
 import { lastIndexOf, termIn } from '../../observed-log.ts';
 import { coveredIndexOf, entryCountOf, type ObservedRpc, termInRequest } from '../../observed-rpc.ts';

@@ -1,5 +1,7 @@
 /**
  * Removes the parts of the printed state that the RPCs contradict, so that no check blames the implementation for them.
+ * The state function is the Go code that prints that state for `raftarium record`, and each printed line is an
+ * observation.
  */
 import type { Observation, ObservedRun, ServerKey } from '../../observation.ts';
 import type { ObservedRpc } from '../../observed-rpc.ts';

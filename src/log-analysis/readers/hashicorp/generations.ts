@@ -8,9 +8,12 @@ import type { Term } from '../../../raft/core/types.ts';
 import type { ServerKey } from '../../observation.ts';
 import { isUuid } from './identities.ts';
 import { campaignTermIn, type Incarnation } from './incarnations.ts';
-import { needsNoState } from './statements.ts';
+import { canOccurWithoutState } from './statements.ts';
 
-/** The consecutive processes (incarnations) of one server that use the same disk. */
+/**
+ * The consecutive processes (incarnations) of one server that use the same disk. An event's `statement` is what its log
+ * line says.
+ */
 export interface DiskLifetime {
   readonly server: ServerKey;
   readonly incarnations: Incarnation[];
@@ -81,7 +84,7 @@ function divideIntoLifetimes(server: ServerKey, incarnations: readonly Incarnati
       !incarnation.isEmpty ||
       incarnation.isFounder ||
       incarnation.events.some(
-        ({ statement }) => !['start', 'stop'].includes(statement.type) && !needsNoState(statement),
+        ({ statement }) => !['start', 'stop'].includes(statement.type) && !canOccurWithoutState(statement),
       ) ||
       incarnation.addedServers.size > 1;
   }
@@ -144,7 +147,10 @@ function orderLifetimes(lifetimesByServer: readonly (readonly DiskLifetime[])[])
   return [lifetimes.sort((a, b) => sortKeys.get(a)! - sortKeys.get(b)!)];
 }
 
-/** A win of a term, or a vote in it. Two facts with one key are a violation, or are from different clusters. */
+/**
+ * A win of a term, or a vote in it. The key is the term, plus the voter for a vote, so two facts with the same key are
+ * either a violation or from different clusters.
+ */
 interface ElectionFact {
   readonly key: Term | string;
   readonly lifetime: DiskLifetime;
@@ -181,7 +187,8 @@ const MAX_EXCERPT_DELAY_MS = 20_000;
  */
 function mayBeRebuiltBetween(a: ElectionFact, b: ElectionFact, rebuildTimes: readonly number[]): boolean {
   // Recovering two servers from peers.json divides a cluster, whenever it is done.
-  if ([a, b].every(({ lifetime }) => lifetime.incarnations.some(({ isForced }) => isForced))) return false;
+  if ([a, b].every(({ lifetime }) => lifetime.incarnations.some(({ forcesNewCluster }) => forcesNewCluster)))
+    return false;
   const [earlier, later] = a.time <= b.time ? [a, b] : [b, a];
   const nextRebuild =
     rebuildTimes[firstWhere(rebuildTimes.length, (index) => rebuildTimes[index]! > earlier.time)] ?? Infinity;

@@ -1,10 +1,13 @@
-/** Divides a log into incarnations. An incarnation is the lines of one process, from its start to its end. */
+/**
+ * Divides a log into incarnations. An incarnation is the lines of one process, from its start to its end. An entry is
+ * one parsed line of hashicorp/raft, not a Raft log entry, and its `statement` is what the line says.
+ */
 import { getOrCreate } from '../../../linearizability/collections.ts';
 import type { Term } from '../../../raft/core/types.ts';
 import {
   type SourceLine,
   isLeaseCheck,
-  needsNoState,
+  canOccurWithoutState,
   type RaftEvent,
   type ServerReference,
   type Source,
@@ -19,7 +22,7 @@ export interface Incarnation {
   /** Whether it started without Raft state. */
   isEmpty: boolean;
   /** Whether an operator forced its configuration with peers.json. */
-  isForced: boolean;
+  forcesNewCluster: boolean;
   /** Whether it bootstrapped a cluster, or campaigned in a cluster's first election. */
   isFounder: boolean;
   /** Whether its lines were picked out of a log in which servers cannot be told apart by their prefixes. */
@@ -118,7 +121,7 @@ function createIncarnation(source: Source, isFromMixedLog: boolean, followsGap: 
     events: [],
     boot: null,
     isEmpty: false,
-    isForced: false,
+    forcesNewCluster: false,
     isFounder: false,
     isFromMixedLog,
     followsGap,
@@ -148,7 +151,7 @@ function addEntry(incarnation: Incarnation, entry: SourceLine): void {
       incarnation.id = statement.id ?? incarnation.id;
       incarnation.name = statement.name ?? incarnation.name;
       incarnation.isEmpty ||= statement.isEmpty === true;
-      incarnation.isForced ||= statement.isForced === true;
+      incarnation.forcesNewCluster ||= statement.forcesNewCluster === true;
       return;
     case 'ownId':
       incarnation.id = statement.id;
@@ -201,7 +204,7 @@ function isTruncated(entries: readonly SourceLine[], index: number, lowestNextTe
 
 /** Whether the incarnation may have had Raft state. An incarnation that started empty has state only after a campaign. */
 const showsState = ({ isEmpty, lowestNextTerm, events }: Incarnation): boolean =>
-  lowestNextTerm > 0 || (!isEmpty && events.some(({ statement }) => !needsNoState(statement)));
+  lowestNextTerm > 0 || (!isEmpty && events.some(({ statement }) => !canOccurWithoutState(statement)));
 
 const isNotFailedVoteRequest = ({ statement }: SourceLine): boolean =>
   statement.type !== 'contactLost' || statement.source !== 'campaign';

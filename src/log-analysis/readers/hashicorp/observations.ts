@@ -1,4 +1,8 @@
-/** Turns the events of one cluster into a run. */
+/**
+ * Turns the parsed log lines of one hashicorp/raft cluster into a run: a list of observations, which each give a
+ * server's role, term or event in a form that all log formats share. An incarnation is the lines of one process, and an
+ * entry's `statement` is what its line says.
+ */
 import { getOrCreate } from '../../../linearizability/collections.ts';
 import type { Term } from '../../../raft/core/types.ts';
 import type { Observation, ObservedEvent, ObservedRun, ServerKey } from '../../observation.ts';
@@ -51,8 +55,8 @@ function startsWithPreVote(events: readonly SourceLine<RaftEvent>[], index: numb
   return null;
 }
 
-const startEventOf = ({ isForced }: Incarnation): ObservedEvent =>
-  isForced ? { type: 'start', isForced } : { type: 'start' };
+const startEventOf = ({ forcesNewCluster }: Incarnation): ObservedEvent =>
+  forcesNewCluster ? { type: 'start', forcesNewCluster } : { type: 'start' };
 
 const STEP_DOWNS: readonly ObservedEvent['type'][] = ['timeout', 'quorumLost', 'higherTerm', 'leaderLost'];
 

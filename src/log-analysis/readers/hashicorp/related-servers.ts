@@ -1,4 +1,7 @@
-/** Tells unrelated clusters apart, by the addresses and ids that their servers mention. */
+/**
+ * Tells unrelated clusters apart, by the addresses and ids that their servers mention. An incarnation is the log lines
+ * of one process, and an excerpt is a log too short to show who else is in the cluster.
+ */
 import { addToGroup, getOrCreate } from '../../../linearizability/collections.ts';
 import { nameSource } from './identities.ts';
 import type { Incarnation } from './incarnations.ts';

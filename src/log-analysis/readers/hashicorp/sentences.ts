@@ -1,4 +1,7 @@
-/** The messages whose values are in the text: those of versions before 2020, of the gossip layer, and of Consul's banner. */
+/**
+ * The messages of hashicorp/raft whose values are inside a sentence instead of named fields: those of versions before
+ * 2020, of the gossip layer, and of Consul's banner.
+ */
 import { MESSAGES, parseServer, toAddress, toCount, toFields } from './messages.ts';
 import type { ParsedLine } from './statements.ts';
 

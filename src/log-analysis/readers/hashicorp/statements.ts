@@ -71,7 +71,7 @@ export type Hint =
       readonly id?: string;
       readonly name?: string;
       readonly isEmpty?: true;
-      readonly isForced?: true;
+      readonly forcesNewCluster?: true;
     }
   | { readonly type: 'peer'; readonly id: string; readonly address: string }
   | { readonly type: 'ownId'; readonly id: string }
@@ -81,7 +81,7 @@ export type Hint =
   | { readonly type: 'bootstrap' | 'usesPreVote' };
 
 /** Whether a server that has no Raft state can print the event. */
-export const needsNoState = ({ type }: RaftEvent): boolean =>
+export const canOccurWithoutState = ({ type }: RaftEvent): boolean =>
   ['follower', 'cannotCampaign', 'connectionRejected', 'noLeader', 'logMismatch'].includes(type);
 
 export type ParsedLine = RaftEvent | Hint;

@@ -1,4 +1,4 @@
-/** Validates a line of a recording, which may have been edited or truncated. */
+/** Validates a line of a recording that `raftarium test` saved, which may have been edited or truncated. */
 import { parseOutput } from '../../../formats/lockstep/output-parser.ts';
 import type { LockstepInput } from '../../../formats/lockstep/protocol.ts';
 import { parseRecordingLine, type RecordedEvent } from '../../../formats/lockstep/recording.ts';

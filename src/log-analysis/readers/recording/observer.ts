@@ -1,4 +1,7 @@
-/** Converts the events of a recording to observations. */
+/**
+ * Converts the events of a recording that `raftarium test` saved to observations, the form in which all log formats say
+ * what one line shows about one server. A step is one input to a server together with its output.
+ */
 import type { LockstepInput, LockstepMessage, LockstepState } from '../../../formats/lockstep/protocol.ts';
 import type { RecordedEvent, RecordedStep } from '../../../formats/lockstep/recording.ts';
 import type { ServerId } from '../../../raft/core/types.ts';

@@ -1,4 +1,8 @@
-/** Reads the state lines that people print from their own implementation: `RAFT {"server":0,"term":3,"role":"leader"}`. */
+/**
+ * Reads the state lines that people print from their own implementation: `RAFT {"server":0,"term":3,"role":"leader"}`.
+ * A run is the life of one cluster, and a marker is a test runner's line, such as `=== RUN`, that helps to separate
+ * runs.
+ */
 import { findTimestamp } from '../../input/timestamps.ts';
 import type { FormatReader, InputNote, LogLine, ObservedLog, ObservedRun, ServerKey } from '../../observation.ts';
 import { findTestMarker, type TestMarker } from '../../test-output/markers.ts';

@@ -2,7 +2,10 @@ import type { RoleName, Term } from '../../../raft/core/types.ts';
 import type { Observation } from '../../observation.ts';
 import type { Mutable } from '../mutable.ts';
 
-/** The observation from a state line. The reader corrects some fields after it has seen the whole input. */
+/**
+ * A parsed `RAFT {...}` line that the user's own code printed. The reader corrects some fields after it has seen the
+ * whole input.
+ */
 export type StateLine = Mutable<Observation> & { term: Term; role: RoleName };
 
 /** Adds a note about a line. Notes with the same text are counted as one. */

@@ -1,4 +1,7 @@
-/** Finds the runs in all files. A file can hold a whole cluster or one server, and one test or many. */
+/**
+ * Divides the printed state lines of all files into runs, one for each cluster. A file can hold a whole cluster or one
+ * server, and one test or many. A marker is a test runner's line, such as `=== RUN`.
+ */
 import type { ServerKey } from '../../../observation.ts';
 import type { AddNote, StateLine } from '../state-line.ts';
 import { joinServerFiles } from './server-files.ts';

@@ -1,4 +1,7 @@
-/** Recognizes lines that the servers of a finished test print after the next test has started. */
+/**
+ * Recognizes lines that the servers of a finished test print after the next test has started. A run is the lines of one
+ * test's cluster, and a restart sign suggests that a line is from a new cluster.
+ */
 import { endOf } from '../../../observed-log.ts';
 import type { ServerKey } from '../../../observation.ts';
 import type { StateLine } from '../state-line.ts';

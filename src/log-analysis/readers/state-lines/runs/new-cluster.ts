@@ -1,6 +1,7 @@
 /**
- * Decides whether a server that starts over belongs to a new cluster, or has lost its state while its cluster continues.
- * Merging two clusters would show violations that never happened, so a tie counts as a new cluster.
+ * Decides whether a server that starts over belongs to a new cluster, or has lost its state while its cluster
+ * continues. Merging two clusters would show violations that never happened, so a tie counts as a new cluster. A
+ * restart sign is a change between two lines of one server, such as a lower term, that suggests that it started over.
  */
 import type { ServerKey } from '../../../observation.ts';
 import type { StateLine } from '../state-line.ts';
@@ -8,7 +9,7 @@ import {
   campaignsAgain,
   clockWentBack,
   findRestartSign,
-  isBeforeLoading,
+  isBeforeDiskIsRead,
   isEarlyState,
   keepsLog,
   MAX_LOOKAHEAD,
@@ -44,7 +45,7 @@ export function startsNewCluster(
     const lineBeforeStart = lastLines.get(line.server);
     const previous = latestLines.get(line.server) ?? lineBeforeStart;
     const restartSign = previous === undefined ? null : findRestartSign(previous, line);
-    if (restartSign !== null && isBeforeLoading(previous!, lines, position)) continue;
+    if (restartSign !== null && isBeforeDiskIsRead(previous!, lines, position)) continue;
     let behavior = behaviors.get(line.server);
     const isInNewCluster = behavior === 'startsOver' || behavior === 'joins';
     const isPastStartup = ordinaryLineCount > MAX_STARTUP_LINES;

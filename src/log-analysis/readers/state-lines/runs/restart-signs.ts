@@ -83,7 +83,7 @@ const changesOnlyRole = (earlier: StateLine, later: StateLine): boolean =>
   (later.votedFor !== later.server || isSameUpdate(earlier, later));
 
 /** Whether the line at `position` shows the initial values of a restarted server that has not read its disk yet. */
-export function isBeforeLoading(earlier: StateLine, lines: readonly StateLine[], position: number): boolean {
+export function isBeforeDiskIsRead(earlier: StateLine, lines: readonly StateLine[], position: number): boolean {
   const line = lines[position]!;
   if (line.term > 0 || isEarlyState(earlier)) return false;
   const end = Math.min(lines.length, position + (line.time === null ? MAX_LOADING_LINES : MAX_LOOKAHEAD));

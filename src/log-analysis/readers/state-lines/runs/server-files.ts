@@ -1,6 +1,7 @@
 /**
- * Joins files that each show different servers of a cluster. If the files hold several runs, their parts must be paired
- * without trusting the clocks. Parts that can't be paired with certainty stay separate runs.
+ * Joins files that each show different servers of a cluster. If the files hold several runs (one for each test or
+ * cluster), their parts must be paired without trusting the clocks. Parts that can't be paired with certainty stay
+ * separate runs.
  */
 import type { AddNote, StateLine } from '../state-line.ts';
 import { clockWentBack, findRestartSign } from './restart-signs.ts';

@@ -1,9 +1,12 @@
-/** Splits the state lines of one file into runs: at the markers of tests, and where the servers form a new cluster. */
+/**
+ * Splits the printed state lines of one file into runs, one for each cluster: at a test runner's markers, such as `===
+ * RUN`, and where the servers form a new cluster.
+ */
 import type { TestMarker } from '../../../test-output/markers.ts';
 import type { AddNote, StateLine } from '../state-line.ts';
 import { createLateLineFilter, followsDirectly, type RunProgress } from './late-lines.ts';
 import { startsNewCluster } from './new-cluster.ts';
-import { clockWentBack, findRestartSign, isBeforeLoading, isEarlyState, lastLogIndexOf } from './restart-signs.ts';
+import { clockWentBack, findRestartSign, isBeforeDiskIsRead, isEarlyState, lastLogIndexOf } from './restart-signs.ts';
 
 export interface LineSource {
   readonly file: number;
@@ -137,7 +140,7 @@ export function splitSource(
       return mayBeNewCluster && startsNewCluster(run.lastLines, lines, position, end);
     }
     const sign = findRestartSign(earlier, line);
-    if (sign === null || (scope === 'oneTest' && sign !== 'clear') || isBeforeLoading(earlier, lines, position))
+    if (sign === null || (scope === 'oneTest' && sign !== 'clear') || isBeforeDiskIsRead(earlier, lines, position))
       return false;
     return isOneOfSeveralFiles || startsNewCluster(run.lastLines, lines, position, end);
   }
