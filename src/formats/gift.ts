@@ -1,4 +1,7 @@
-/** Writes multiple-choice questions in GIFT, the text format that Moodle imports. */
+/**
+ * Writes multiple-choice questions in GIFT, the text format that Moodle imports. An option's `right` marks it as
+ * correct, and `because` explains why it is correct or wrong.
+ */
 import { escapeHtml } from './html.ts';
 import { type AnswerOption, type MultipleChoiceQuestion, optionText } from './multiple-choice.ts';
 import { withoutRuleIds } from './prose.ts';

@@ -3,7 +3,10 @@
  * only says which rule to link to. Readers never see it.
  */
 
-/** Lists the prefixes, because importing the rules would add their download to every scenario. */
+/**
+ * Matches an id such as RV-3, whose letters name a group of rules, here RequestVote.
+ * Lists the prefixes, because importing the rules would add their download to every scenario.
+ */
 export const RULE_ID = String.raw`\b(?:AE|AP|CL|CM|CQ|EL|JC|LL|LN|LR|LT|MC|PS|PV|RI|RO|RV|SN|TM)-\d{1,2}\b`;
 const RULE_LIST = `(?:rules? )?${RULE_ID}(?:(?:,| and) ${RULE_ID})*`;
 /** Matches the rule in "(§5.2, rule EL-3)", and all of " (LL-2)". */

@@ -1,4 +1,7 @@
-/** Converts a simulator world from `prepareWorld` into the model that a search starts from. */
+/**
+ * Converts a simulator world from `prepareWorld` into the model that a search starts from. The search target supplies
+ * the goal and says what the model must track to recognize it.
+ */
 import type { ModelMessage } from './engine/choice.ts';
 import { withoutRounds, withoutRound } from './engine/heartbeat-rounds.ts';
 import type { RaftModel, ModelNode } from './engine/types.ts';

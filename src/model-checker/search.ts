@@ -1,4 +1,7 @@
-/** Runs a query from a simulator world, either as a search or one user-chosen step at a time. */
+/**
+ * Runs a query from a simulator world, either as a search or one user-chosen step at a time. An expander computes the
+ * successors of a batch of states, and a witness is a found run that the simulator can play.
+ */
 import { BreadthFirstSearch, type SearchOutcome } from './engine/search/breadth-first-search.ts';
 import { followStepCodes, reachesGoal, successors } from './engine/scripted-steps.ts';
 import type { ModelStep } from './engine/types.ts';

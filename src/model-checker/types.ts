@@ -1,4 +1,8 @@
-/** The model checker's queries and results. Everything but `ModelCheck` is plain data that a worker can send. */
+/**
+ * The model checker's queries and results. Everything but `ModelCheck` is plain data that a worker can send. Under the
+ * manual clock, nothing happens until the user chooses the next event. A moment is a point in a run: the number of
+ * events so far (`events`) and the simulated time (`now`).
+ */
 import type { Batch, ExpandedBatch } from './engine/search/batch.ts';
 import type { SearchRoot } from './engine/search/expander.ts';
 import type { ModelChoice } from './engine/choice.ts';

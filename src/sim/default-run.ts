@@ -1,4 +1,7 @@
-/** Separate from `world-factory.ts`, because the page's first download needs a run but no world. */
+/**
+ * Separate from `world-factory.ts`, because the page's first download needs a run but no world. A run is the initial
+ * setup of a simulation plus the user's commands, and a world is its state at one instant.
+ */
 import { PRESET_OPTIONS, type PresetId, presetNamed, toRunOptions } from './settings/options.ts';
 import { toRunSettings } from './settings/settings.ts';
 import { type Run, SIMULATOR_VERSION } from './state/types.ts';

@@ -1,6 +1,8 @@
 /**
  * The event loop. It advances the clock to the next event, calls the event's handler, and returns what happened as
  * data.
+ * The commands that the user issued are replayed between the events. `eventsAtTime` counts the events that come before
+ * a command at exactly its time `at`.
  */
 import { timeOutRequest, findPendingOperation, retryOperation, startWorkloadOperation } from './clients/client.ts';
 import { clientOf } from './state/clients.ts';

@@ -1,6 +1,8 @@
 /**
  * Validates a run. A run from a file or from storage must first go through `formats/released-run.ts`, and the error
  * messages name its fields as they are written there.
+ * A run is the initial setup of a simulation plus the user's commands. `eventsAtTime` counts the events that come
+ * before a command at exactly its time `at`.
  */
 import { MAX_SERVER_ID } from './commands/params.ts';
 import { DEFAULT_READ_MODE, isReadModeId, READ_MODE_IDS } from './settings/read-modes.ts';

@@ -1,4 +1,7 @@
-/** States the expectations of a task as sentences for students. */
+/**
+ * States the expectations of a task as sentences for students. An expectation is a field of a scenario's `expect`
+ * object, such as `leader`, that the student's run must satisfy.
+ */
 import { type RuleId, RULES } from '../../raft/catalog/index.ts';
 import { checkOf } from '../../sim/checks/index.ts';
 import { formatList, pluralize } from '../../sim/util/english.ts';

@@ -26,7 +26,7 @@ async function unpack(packed: string): Promise<{ readonly text: string } | Probl
 }
 
 /**
- * The messages for a run's link suggest its scenario file. A submission has none, and a task's file has the answers.
+ * Removes the advice to ask for the scenario file. A submission has none, and a task's file has the answers.
  */
 const withoutFileAdvice = (message: string): Problem => ({
   problem: message.replace(/, or (ask the sender )?for the scenario file/, ''),

@@ -1,4 +1,7 @@
-/** Computes the answer key of a log puzzle. */
+/**
+ * Computes the answer key of a log puzzle. The key lists the servers that can win an election, and the last entry that
+ * no future leader can overwrite.
+ */
 import type { Index } from '../../raft/core/types.ts';
 import { type Electability, electabilityOf } from '../../sim/starting-logs/electability.ts';
 import { type EntrySafetyRange, entrySafetyRanges } from '../../sim/starting-logs/entry-safety.ts';

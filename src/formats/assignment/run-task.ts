@@ -1,4 +1,7 @@
-/** The parts of a task that starts from a run: its opening steps, and the copy that students receive. */
+/**
+ * The parts of a task that starts from a run: its opening steps, and the copy that students receive. The task is stored
+ * as a scenario file. The student continues its run until the expectations in `expect` hold.
+ */
 import type { Run } from '../../sim/index.ts';
 import { parseJson } from '../scenario/file/json-parser.ts';
 import { printJson } from '../scenario/file/json-printer.ts';
@@ -45,7 +48,7 @@ const isEndMarker = ({ wait, action, note, question, expect }: ScenarioStep): bo
 
 type WrittenCluster = Readonly<Record<string, unknown>>;
 
-/** A parsed scenario has its defaults filled in, so only the text shows what the instructor wrote. */
+/** Returns the file's `cluster` field as the instructor wrote it, without the defaults that parsing fills in. */
 export function statedCluster(text: string): WrittenCluster | undefined {
   const parsed = parseJson(text);
   return parsed.ok ? (parsed.value as { readonly cluster?: WrittenCluster }).cluster : undefined;

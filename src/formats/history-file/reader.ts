@@ -1,4 +1,7 @@
-/** Reads a history file in any supported format, or says where and why it can't be read. */
+/**
+ * Reads a history file in any supported format, or says where and why it can't be read. A history lists client
+ * operations with their times and results, for the linearizability checker.
+ */
 import type { RegisterValue } from '../../linearizability/types.ts';
 import { toPlainText } from '../scenario/values/plain-text.ts';
 import { parseEdnRecord } from './edn.ts';

@@ -1,4 +1,7 @@
-/** Describes a checked history in text that both the CLI and the web app show. */
+/**
+ * Describes a checked history in text that both the CLI and the web app show. A conflict is a set of operations that
+ * the linearizability checker could not put in any valid order.
+ */
 import type { HistoryConflict, RegisterValue } from '../../linearizability/types.ts';
 import { pluralize } from '../../sim/util/english.ts';
 import type { HistoryFile, SourceSpan } from './types.ts';

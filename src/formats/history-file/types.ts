@@ -1,4 +1,7 @@
-/** The result of reading a history file: its operations, or an error. */
+/**
+ * The result of reading a history file: its operations, or an error. A history lists client operations with their times
+ * and results, for the linearizability checker.
+ */
 import type { HistoryOperation } from '../../linearizability/types.ts';
 
 /**

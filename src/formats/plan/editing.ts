@@ -1,4 +1,7 @@
-/** Changes a plan. A change that could make the plan invalid is checked, so that its link and its file always open. */
+/**
+ * Changes a plan. A change that could make the plan invalid is checked, so that its link and its file always open. A
+ * plan is an instructor's list of lessons, scenarios and questions for one class.
+ */
 import { validatePlan } from './schema.ts';
 import type { Plan, PlanItem, PlanResult } from './types.ts';
 

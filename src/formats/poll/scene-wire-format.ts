@@ -1,6 +1,7 @@
 /**
  * Translates the scene in a poll's slide to and from version 1 of the poll protocol, because the instructor and a phone
  * may have different builds of the app. It covers every value that a picture reads and that has changed since then.
+ * A scene is the simulator data from which the slide's picture is drawn.
  */
 import type { DisabledRuleId } from '../../raft/disabled-rules/index.ts';
 import { releasedRuleId } from '../../raft/disabled-rules/released-ids.ts';
@@ -40,6 +41,8 @@ function renameField(record: object, from: string, to: string): object {
 
 /** Derives the fields of an event outcome that the first release doesn't send, from the rule and its facts. */
 function addedOutcomeFields({ what, rule, facts }: Readonly<Record<string, unknown>>): object {
+  // `what` is the outcome's kind. Rule SN-7 keeps a log that has the snapshot's last entry, and AE-2 is the
+  // AppendEntries consistency check.
   if (what === 'needsNoSnapshot') return { hasLastEntry: rule === 'SN-7' };
   if (!isRecord(facts)) return {};
   if (what === 'rejectsEntries') return { isLogMismatch: rule === 'AE-2' };

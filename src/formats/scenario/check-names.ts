@@ -1,4 +1,7 @@
-/** Matches the names of safety checks in scenario files to violations. */
+/**
+ * Matches the names of safety checks in scenario files to violations. The early checks, commitRule and applyOrder, can
+ * fail before any property of Figure 3 does.
+ */
 import { type CheckId, isEarlyCheck } from '../../sim/index.ts';
 
 /**

@@ -9,6 +9,6 @@ import type { ScenarioQuestion } from './types.ts';
  */
 export const OWN_STEP = '(this step)';
 
-/** A question that plays until a later labeled step plays until the end instead. */
+/** If a later labeled step reveals the answer, returns the question with its answer revealed at the end instead. */
 export const withoutStepLabel = (question: ScenarioQuestion | null): ScenarioQuestion | null =>
   question === null || question.until === '' || question.until === OWN_STEP ? question : { ...question, until: 'end' };

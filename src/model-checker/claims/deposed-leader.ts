@@ -1,4 +1,8 @@
-/** Claims about a leader that has been replaced but doesn't know it yet. */
+/**
+ * Claims about a leader that has been replaced but doesn't know it yet. A claim says that a state is reachable or
+ * unreachable, and a search verifies it. `ghostState` records the leader of each term and the longest log prefix that
+ * any commitIndex has covered.
+ */
 import { termAt } from '../../raft/index.ts';
 import { isLeading } from '../engine/predicates.ts';
 import { replicate, type Claim, campaign, clientWrite } from './claim.ts';

@@ -1,4 +1,7 @@
-/** Claims about elections. */
+/**
+ * Claims about elections. A claim says that a state is reachable or unreachable, and a search verifies it. `ghostState`
+ * records the leader of each term and the longest log prefix that any commitIndex has covered.
+ */
 import { NOBODY } from '../../raft/index.ts';
 import { sharePrefix, electedIn, isLeading } from '../engine/predicates.ts';
 import { exchangeRpc, type Claim, campaign } from './claim.ts';

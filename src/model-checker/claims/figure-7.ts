@@ -1,4 +1,7 @@
-/** The claim that the logs of Figure 7 can result from ordinary elections, writes and messages. */
+/**
+ * The claim that the logs of Figure 7 can result from ordinary elections, writes and messages. `setupSteps` scripts the
+ * run up to its last step, which a search then finds.
+ */
 import { type Log, termAt } from '../../raft/index.ts';
 import { replicate, type Claim, restart, campaign, clientWrite } from './claim.ts';
 

@@ -1,4 +1,8 @@
-/** Claims that hold in every run. A single search from a new cluster checks all of them. */
+/**
+ * Claims that hold in every run. A single search from a new cluster checks all of them. A step is one transition of the
+ * model, and its `choice` says what happened. `ghostState` records the leader of each term and the longest log prefix
+ * that any commitIndex has covered.
+ */
 import { lastIndex, majorityOf, NOBODY, termAt } from '../../raft/index.ts';
 import type { CommitGhostState } from '../engine/commit-ghost.ts';
 import type { ModelStep } from '../engine/types.ts';

@@ -1,4 +1,8 @@
-/** Claims about states that look like violations of the properties in Figure 3, but are not. */
+/**
+ * Claims about states that look like violations of the properties in Figure 3, but are not. A claim says that a state
+ * is reachable or unreachable, and a search verifies it. `committedLog` is the longest log prefix that any commitIndex
+ * has covered.
+ */
 import { entryAt, lastIndex } from '../../raft/index.ts';
 import { isLeading, sharePrefix } from '../engine/predicates.ts';
 import { campaign, type Claim, clientWrite } from './claim.ts';

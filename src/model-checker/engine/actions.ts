@@ -1,4 +1,7 @@
-/** Lists the actions that can happen at one server, other than receiving a message. */
+/**
+ * Lists the actions that can happen at one server, other than receiving a message. An action's `choice` describes it as
+ * a step of a run, and its `input` is what Raft receives.
+ */
 import { configurationOf, allVotersIn, union } from '../../raft/core/configuration.ts';
 import { type Command, lastIndex, NOBODY, type Server, type ServerId } from '../../raft/index.ts';
 import { plannedConfiguration } from '../../raft/membership/changes.ts';

@@ -1,4 +1,8 @@
-/** The ghost state for claims: global knowledge of past leaders and committed entries, which no single server has. */
+/**
+ * The ghost state for claims: global knowledge of past leaders and committed entries, which no single server has. An
+ * observer updates that state after each event of a search. A shape is a hash that keeps server ids apart from all
+ * other data.
+ */
 import { type Log, NOBODY, type Server, type ServerId, truncate } from '../../raft/index.ts';
 import { logShape } from './value-shapes.ts';
 import { addShapes, addServers } from './shape.ts';

@@ -1,4 +1,7 @@
-/** Applies one input to a node, which is a server with its disk and its unsent requests. */
+/**
+ * Applies one input to a node, which is a server with its disk and its unsent requests. The list of those requests is
+ * the node's outbox.
+ */
 import type { Options, Server } from '../../raft/index.ts';
 import type { ModelMessage } from './choice.ts';
 import { messageShape } from './value-shapes.ts';

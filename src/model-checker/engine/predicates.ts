@@ -1,4 +1,7 @@
-/** Helper functions for writing the goals of claims. */
+/**
+ * Helper functions for writing the goals of claims. A claim is a statement about Raft that a search verifies, and its
+ * goal is the state or step to look for.
+ */
 import {
   type Entry,
   entryAt,

@@ -1,4 +1,7 @@
-/** Follows a script by matching each of its steps against the steps that the model allows. */
+/**
+ * Follows a script by matching each of its steps against the steps that the model allows. A state is stored as a row of
+ * integers, and a step code is an integer that selects one of the steps from a state.
+ */
 import type { ReplyFate, ModelChoice, ModelMessage } from './choice.ts';
 import type { StateSpace, StateRow } from './state-space.ts';
 import type { StepCode } from './step-code.ts';

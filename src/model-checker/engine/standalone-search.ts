@@ -1,4 +1,7 @@
-/** Runs a whole search in one call, without the simulator. Claims and tests use it. */
+/**
+ * Runs a whole search in one call, without the simulator. Claims and tests use it. A claim is a statement about Raft
+ * that a lesson relies on. The ghost state records past leaders and commits.
+ */
 import { BreadthFirstSearch } from './search/breadth-first-search.ts';
 import { Expander } from './search/expander.ts';
 import { type ScriptedStep, followStepCodes, followWholeScript } from './scripted-steps.ts';

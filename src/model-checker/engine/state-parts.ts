@@ -4,6 +4,8 @@
  *
  * A node is a server with its disk and its outbox of requests. A budget counts the writes, crashes and other bounded
  * actions that are still allowed.
+ * A ghost state records facts about the run's past that no server stores. A shape is a hash that keeps server ids apart
+ * from all other data.
  */
 import type { Log, Server } from '../../raft/index.ts';
 import { createPersistentState, createServerState } from '../../raft/core/state.ts';

@@ -1,6 +1,8 @@
 /**
  * The state after a step, which is built by changing a copy of the state before it. Changes can be undone, so the steps
  * from one state share that copy, and its hash is updated instead of recomputed.
+ * The ghost state records facts about the run's past, and the budget counts the writes, crashes and other bounded
+ * actions that are still allowed.
  */
 import { type ObsoleteMessageTest, obsoleteMessageTest } from './obsolete-messages.ts';
 import type { MessagePart, NodePart, NodeTransition, StateParts } from './state-parts.ts';

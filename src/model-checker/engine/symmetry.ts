@@ -1,6 +1,7 @@
 /**
  * Determines which servers are interchangeable. Anything in the model that refers to a specific server breaks the
  * symmetry.
+ * A shape is a hash that keeps server ids apart from all other data.
  */
 import { messageShape } from './value-shapes.ts';
 import { emptyShape, addShapes, addServers, addValue, type HashShape } from './shape.ts';

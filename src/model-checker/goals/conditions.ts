@@ -1,4 +1,7 @@
-/** Turns the conditions of the simulator's "Run until" menu, such as "a leader is elected", into search goals. */
+/**
+ * Turns the conditions of the simulator's "Run until" menu, such as "a leader is elected", into search goals. A target
+ * is the goal of a search, together with what the model must track to recognize it.
+ */
 import { predicateFor } from '../../sim/conditions/predicates/index.ts';
 import { haveAppliedSameLog } from '../../sim/conditions/predicates/replication.ts';
 import { isLeading } from '../engine/predicates.ts';

@@ -1,4 +1,8 @@
-/** Search goals for elections: whether a server can win, and whether it can vote for a given candidate. */
+/**
+ * Search goals for elections: whether a server can win, and whether it can vote for a given candidate. A target is the
+ * goal of a search, together with what the model must track to recognize it. These goals need no ghost state, which is
+ * a record of the run's past.
+ */
 import { isLeading } from '../engine/predicates.ts';
 import { NO_GHOST_STATE } from '../engine/commit-ghost.ts';
 import type { ModelCluster, ModelEvent, ModelStep } from '../engine/types.ts';

@@ -1,4 +1,8 @@
-/** Search goals for log entries: whether an entry can be lost, overwritten, committed or applied. */
+/**
+ * Search goals for log entries: whether an entry can be lost, overwritten, committed or applied. A target is the goal
+ * of a search, together with what the model must track to recognize it. `checkerState` is the safety checks' global
+ * record of committed entries.
+ */
 import { isLeading } from '../engine/predicates.ts';
 import { NO_GHOST_STATE } from '../engine/commit-ghost.ts';
 import type { ModelEvent, ModelStep } from '../engine/types.ts';
@@ -129,6 +133,7 @@ export function holdsEntry(log: Log, entry: Entry): boolean {
   return storedEntry === undefined ? entry.index <= log.base.index : sameEntry(storedEntry, entry);
 }
 
+/** Whether no server stores the entry, or some server treats another entry at its index as committed. */
 function isLost(entry: Entry, servers: readonly Server[]): boolean {
   let isStored = false;
   for (const {

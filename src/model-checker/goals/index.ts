@@ -1,4 +1,7 @@
-/** Translates each kind of query into a search target. */
+/**
+ * Translates each kind of query into a search target. A target is the goal of a search, together with what the model
+ * must track to recognize it. Its `ghostObserver` records facts about the run's past that no server stores.
+ */
 import { commitObserver } from '../engine/commit-ghost.ts';
 import type { Claim } from '../claims/claim.ts';
 import { getClaim } from '../claims/index.ts';

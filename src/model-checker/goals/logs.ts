@@ -1,4 +1,7 @@
-/** The search goal for whether the servers can end up with the given logs. */
+/**
+ * The search goal for whether the servers can end up with the given logs. A target is the goal of a search, together
+ * with what the model must track to recognize it.
+ */
 import { NO_GHOST_STATE } from '../engine/commit-ghost.ts';
 import type { ModelCluster, ModelStep } from '../engine/types.ts';
 import { type Log, termAt } from '../../raft/index.ts';

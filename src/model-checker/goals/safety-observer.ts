@@ -2,6 +2,8 @@
  * Runs the simulator's safety checks and their ghost state as a search observer.
  *
  * Each event is replayed in a simulator world so that the checks can run.
+ * The ghost state is the global record of leaders, entries and commits that no server can see. An observer updates it
+ * after each event of a search. A shape is a hash that keeps server ids apart from all other data.
  */
 import { addConfigurationShape, entryShape, logShape } from '../engine/value-shapes.ts';
 import { isLeading } from '../engine/predicates.ts';

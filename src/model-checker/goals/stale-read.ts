@@ -1,4 +1,7 @@
-/** The search goal for a stale read: a read that misses a write that completed before the read began (§8). */
+/**
+ * The search goal for a stale read: a read that misses a write that completed before the read began (§8). The
+ * `ghostObserver` tracks the read's progress, which no server stores, as part of each search state.
+ */
 import { PLACEHOLDER_WRITE } from '../engine/actions.ts';
 import { stepServer } from '../engine/server-step.ts';
 import { addValue } from '../engine/shape.ts';

@@ -1,4 +1,7 @@
-/** Chooses the step of a found run that best explains its result. */
+/**
+ * Chooses the step of a found run that best explains its result. A rule report records that a protocol rule acted in an
+ * event. It `isViolated` if the rule was off and that mattered.
+ */
 import { findDecisiveElectionEvent } from '../../history/describe/elections/elections.ts';
 import { describeEvent } from '../../history/index.ts';
 import { becomesLeader } from '../../sim/conditions/predicates/event-tests.ts';

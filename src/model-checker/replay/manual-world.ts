@@ -1,4 +1,7 @@
-/** Puts a simulator world under the manual clock, so that it does exactly what a search chooses. */
+/**
+ * Puts a simulator world under the manual clock, so that it does exactly what a search chooses. In that mode, no timer
+ * fires and no message arrives except by a command.
+ */
 import type { ServerId } from '../../raft/index.ts';
 import { serverNames } from '../../sim/util/english.ts';
 import {

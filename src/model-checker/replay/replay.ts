@@ -38,7 +38,7 @@ export function replaySteps(
   const world = forkWorld(prepared.world);
   const messageMap = createMessageMap(world);
   /** For each remaining event, the messages that it delivers or sends. */
-  const messageUses = run.flatMap((step) => step.events.map((event) => usesOf(event, step, world.options)));
+  const messageUses = run.flatMap((step) => step.events.map((event) => messageUsesOf(event, step, world.options)));
   messageUses.push(keptMessages.map((modelMessage) => ({ modelMessage, isDelivered: true })));
   if (run.length > 0) messageMap.dropUnneeded(messageUses.flat());
   const setupCommands = world.run.commands.slice(prepared.originalCommandCount);
@@ -66,7 +66,7 @@ export function replaySteps(
 
 const momentIn = ({ events, now }: World): Moment => ({ events, now });
 
-function usesOf({ input, before }: ModelEvent, { choice }: ModelStep, options: Options): MessageUse[] {
+function messageUsesOf({ input, before }: ModelEvent, { choice }: ModelStep, options: Options): MessageUse[] {
   if (input === HEARTBEAT && 'rpc' in choice) return [{ modelMessage: choice.rpc, isDelivered: false }];
   const { server, sentMessages } = stepServer(before.server, input, options);
   const guaranteedSends = sentMessages
@@ -94,7 +94,7 @@ function playEvent(
 ): SimEvent {
   const { input, before, after } = event;
   const { sentMessages, clientResponses } = stepServer(before.server, input, world.options);
-  const simEvent = commandFor(world, messageMap, event, laterUses);
+  const simEvent = issueCommandsFor(world, messageMap, event, laterUses);
   messageMap.recordSent(simEvent, sentMessages);
   const [modelSummary, simulatorSummary] = [after.server, nodeOf(world, after.server.id).server].map(summarize);
   if (modelSummary !== simulatorSummary)
@@ -117,7 +117,7 @@ const summarize = ({
   JSON.stringify({ id, role: role.name, currentTerm, votedFor, commitIndex, last: [lastIndex(log), lastTerm(log)] });
 
 /** Issues the commands for one model event, and returns the simulator event in which the server handles the input. */
-function commandFor(
+function issueCommandsFor(
   world: World,
   messageMap: MessageMap,
   { input, before }: ModelEvent,

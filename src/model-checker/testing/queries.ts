@@ -1,3 +1,4 @@
+/** Test helpers for the model checker. A witness is a found run that the simulator can play. */
 import { createWorld, parseRun, type SimEvent, processNextEvent, type World } from '../../sim/index.ts';
 import {
   type ModelCheckBounds,

@@ -1,4 +1,8 @@
-/** Determines whether an entry is stored, on a majority, committed or applied. */
+/**
+ * Determines whether an entry is stored, on a majority, committed or applied. The ghost state is the global record of
+ * leaders, entries and commits that no server can see. Starting logs are the logs that the user gave the servers before
+ * the run.
+ */
 import { isMajority } from '../../raft/core/configuration.ts';
 import { type Entry, entryAt, type Log, sameEntry } from '../../raft/core/log.ts';
 import type { Index, ServerId } from '../../raft/core/types.ts';

@@ -41,7 +41,7 @@ export function findElectionDeadlock(world: World): ElectionDeadlock | null {
   return { candidate: bestCandidate.id, configuration, blockers };
 }
 
-/** A late message from an earlier leader can still extend a log, and a crash can still shorten one. */
+/** Whether a late message from an earlier leader can still extend a log, or a crash can still shorten one. */
 function logsMayChange(world: World): boolean {
   const hasUnwrittenLog = ({ server, durable }: SimNode): boolean => server.persistent.log !== durable.log;
   const carriesLog = ({ body }: Pick<Envelope, 'body'>): boolean =>

@@ -1,4 +1,7 @@
-/** The data that the page needs to draw one log entry. */
+/**
+ * The data that the page needs to draw one log entry. Starting logs are the logs that the user gave the servers before
+ * the run.
+ */
 import type { Entry, Index, Log, Term } from '../../raft/index.ts';
 import { type Serial, serialOf } from '../../raft/clients/sessions.ts';
 import {

@@ -1,4 +1,8 @@
-/** An election or a commit, with the servers that formed its quorum. */
+/**
+ * An election or a commit, with the servers that formed its quorum. Finds the election or commit that an event
+ * completed, and the servers that formed its quorum. A rule report, in an event's `firedRules`, records that a rule of
+ * the protocol took effect or rejected something.
+ */
 import { latestConfigurationIndex, configurationOf } from '../../raft/core/configuration.ts';
 import { lastIndex } from '../../raft/core/log.ts';
 import { withServerValue } from '../../raft/core/state.ts';

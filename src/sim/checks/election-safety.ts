@@ -1,3 +1,7 @@
+/**
+ * This safety check runs at every election. The ghost state is the global record of leaders, entries and commits that
+ * no server can see.
+ */
 import { findTermRecord } from '../state/ghost.ts';
 import type { CheckHooks } from './hooks.ts';
 

@@ -1,3 +1,8 @@
+/**
+ * Checks Leader Completeness (§5.4). The ghost state is the global record of leaders, entries and commits that no
+ * server can see. Its `committedMatchIndex` says how far each server's log is already known to match the committed
+ * entries.
+ */
 import { entryAt, sameEntry } from '../../raft/core/log.ts';
 import type { CommittedRecord } from '../state/commits.ts';
 import { allLeaders } from '../state/ghost.ts';

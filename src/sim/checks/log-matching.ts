@@ -17,8 +17,8 @@ export const logMatching: CheckHooks = {
       // The entry was created in this event, so there is nothing to compare it with.
       if (creation === undefined) continue;
       const prevTerm = termAt(log, index - 1);
-      const isInPlace = entry.index === index && entry.prevTerm === prevTerm;
-      if (isInPlace && sameEntry(creation.entry, entry)) continue;
+      const followsPredecessor = entry.index === index && entry.prevTerm === prevTerm;
+      if (followsPredecessor && sameEntry(creation.entry, entry)) continue;
       report('logMatching', {
         conflictingEvent: creation.event,
         servers: [server, creation.server],

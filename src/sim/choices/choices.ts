@@ -1,6 +1,7 @@
 /**
  * Lists what can happen next (message deliveries, disk writes and timeouts), with the commands that make each happen.
  * Client timeouts are not listed, because no command triggers them. They don't occur under the manual clock.
+ * Under the manual clock, nothing happens until the user chooses the next event.
  */
 import { commandRejection } from '../command-handlers/execution.ts';
 import type { TypedCommand } from '../commands/index.ts';

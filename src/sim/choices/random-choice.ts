@@ -1,4 +1,7 @@
-/** Picks a random next event under the manual clock. */
+/**
+ * Picks a random next event under the manual clock. In that mode, nothing happens by itself. A choice is a message
+ * delivery, a disk write or a timeout that can come next.
+ */
 import type { TypedCommand } from '../commands/index.ts';
 import { drawRandom, RandomPurpose, scaleRandom, streamOf } from '../util/random.ts';
 import type { World } from '../state/world.ts';

@@ -5,6 +5,7 @@
  * `unknown`.
  *
  * `NOBODY` and `ANY_SERVER` are 0, so `server || fallback` uses the fallback if no server is known or chosen.
+ * Under the manual clock, nothing happens until the user chooses the next event.
  */
 import { type Command, type Index, NOBODY, type RequestId, type ServerId } from '../../raft/core/types.ts';
 import type { ClientResponse, Envelope } from '../state/envelope.ts';
@@ -15,7 +16,7 @@ import { CLIENT, type EventId, EventMark, type Micros, NO_EVENT } from '../state
 import type { World } from '../state/world.ts';
 import { anotherServer, firstServer, needsLeader } from './server-selection.ts';
 import type { SimOperation, OperationOutcome, PendingStep } from '../state/operation.ts';
-import { mustQueue, withSequenceNum, requestFor } from './requests.ts';
+import { mustWaitForSession, withSequenceNum, requestFor } from './requests.ts';
 import { type SimClient, clientOf, clientSetting, NO_SESSION, NO_OPERATION } from '../state/clients.ts';
 import type { ReadModeId } from '../settings/read-modes.ts';
 import { isOpenLoop, nextWorkloadCommand, scheduleNextOperation } from './workload.ts';
@@ -238,7 +239,7 @@ export function markDuplicated(world: World, request: RequestId): void {
 function sendRequest(world: World, operation: SimOperation, server: ServerId, step: PendingStep): void {
   const { clients } = world;
   const numberedOperation = withSequenceNum(clientOf(clients, operation.client), operation);
-  const isQueued = mustQueue(clients, numberedOperation);
+  const isQueued = mustWaitForSession(clients, numberedOperation);
   const sentOperation: SimOperation = {
     ...numberedOperation,
     attempts: operation.attempts + (isQueued ? 0 : 1),

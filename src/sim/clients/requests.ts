@@ -14,8 +14,14 @@ export function withSequenceNum(client: SimClient, operation: SimOperation): Sim
   return { ...operation, needsSession: false, clientId: client.clientId, sequenceNum: ++client.sequenceNum };
 }
 
-/** A client registers only one session at a time, because concurrent registrations could expire each other. */
-export const mustQueue = ({ pendingOperations }: ClientPool, { id, client, needsSession }: SimOperation): boolean =>
+/**
+ * Whether the operation must wait for a session that another operation is registering. A client registers only one
+ * session at a time, because concurrent registrations could expire each other.
+ */
+export const mustWaitForSession = (
+  { pendingOperations }: ClientPool,
+  { id, client, needsSession }: SimOperation,
+): boolean =>
   needsSession &&
   pendingOperations.some(
     (other) =>

@@ -7,12 +7,12 @@ import { FIRST_CLIENT } from '../commands/params.ts';
 import { cutClientFrom } from '../network/network.ts';
 import { isReadModeId } from '../settings/read-modes.ts';
 import type { CommandHandlers } from './handler.ts';
-import { rejectCommand, unknownServer } from './preconditions.ts';
+import { rejectCommand, rejectIfUnknownServer } from './preconditions.ts';
 import { ANY_SERVER } from '../util/wildcards.ts';
 
 export const CLIENT_HANDLERS: CommandHandlers<typeof CLIENT_COMMANDS> = {
   write: {
-    check: (world, { target }) => (target === ANY_SERVER ? null : unknownServer(world, target)),
+    check: (world, { target }) => (target === ANY_SERVER ? null : rejectIfUnknownServer(world, target)),
     apply: (world, { op, key, value, target, client = FIRST_CLIENT }) => {
       // The last argument of `invokeOperation` is the read mode, which is null for a write.
       const command = op === 'set' ? { op, key, value } : { op, key };
@@ -20,7 +20,7 @@ export const CLIENT_HANDLERS: CommandHandlers<typeof CLIENT_COMMANDS> = {
     },
   },
   read: {
-    check: (world, { target }) => (target === ANY_SERVER ? null : unknownServer(world, target)),
+    check: (world, { target }) => (target === ANY_SERVER ? null : rejectIfUnknownServer(world, target)),
     apply: (world, { key, mode: readMode, target, client = FIRST_CLIENT }) => {
       invokeOperation(
         world,
@@ -36,7 +36,7 @@ export const CLIENT_HANDLERS: CommandHandlers<typeof CLIENT_COMMANDS> = {
       const disconnectedServers = world.clients.all[client - 1]?.disconnectedServers ?? [];
       if (countDifferences(disconnectedServers, servers) === 0)
         return rejectCommand('clientLinksUnchanged', { client });
-      return unknownServer(world, Math.max(1, ...servers));
+      return rejectIfUnknownServer(world, Math.max(1, ...servers));
     },
     apply: (world, { client = FIRST_CLIENT, servers }) => {
       cutClientFrom(world, ensureClient(world, client), servers);

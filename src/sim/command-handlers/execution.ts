@@ -1,4 +1,7 @@
-/** Executes commands. Each command is one event, even if it is rejected. */
+/**
+ * Executes commands. Each command is one event, even if it is rejected. Its `marks` are bit flags that classify it,
+ * here as a user action or a fault.
+ */
 import { type CommandInput, type CommandName, isClientCommand, isFault } from '../commands/index.ts';
 import { parseCommand } from '../commands/parse.ts';
 import type { CommandRejection } from '../commands/rejections.ts';

@@ -5,12 +5,12 @@ import { degradeLink, findDegradedLink } from '../network/degraded-links.ts';
 import { cutLink, openLink, restoreLink } from '../network/network.ts';
 import { isCut, LINK_CUT, type World } from '../state/world.ts';
 import type { CommandHandlers } from './handler.ts';
-import { isFaulty, rejectCommand, unknownLink, unknownServer } from './preconditions.ts';
+import { isLinkFaulty, rejectCommand, rejectIfUnknownLink, rejectIfUnknownServer } from './preconditions.ts';
 
 export const LINK_HANDLERS: CommandHandlers<typeof LINK_COMMANDS> = {
   cut: {
     check: (world, { a, b }) =>
-      unknownLink(world, a, b) ??
+      rejectIfUnknownLink(world, a, b) ??
       (isCut(world, a, b) && isCut(world, b, a) ? rejectCommand('linkIsCut', { from: a, to: b }) : null),
     apply: (world, { a, b }) => {
       cutLink(world, a, b);
@@ -19,14 +19,15 @@ export const LINK_HANDLERS: CommandHandlers<typeof LINK_COMMANDS> = {
   },
   cutOneWay: {
     check: (world, { from, to }) =>
-      unknownLink(world, from, to) ?? (isCut(world, from, to) ? rejectCommand('linkIsCut', { from, to }) : null),
+      rejectIfUnknownLink(world, from, to) ??
+      (isCut(world, from, to) ? rejectCommand('linkIsCut', { from, to }) : null),
     apply: (world, { from, to }) => {
       cutLink(world, from, to);
     },
   },
   flakyLink: {
     check: (world, { from, to, loss }) =>
-      unknownLink(world, from, to) ??
+      rejectIfUnknownLink(world, from, to) ??
       (findDegradedLink(world, from, to)?.loss === loss ? rejectCommand('linkUnchanged', { from, to }) : null),
     apply: (world, { from, to, loss }) => {
       degradeLink(world, from, to, { loss });
@@ -34,7 +35,7 @@ export const LINK_HANDLERS: CommandHandlers<typeof LINK_COMMANDS> = {
   },
   slowLink: {
     check: (world, { from, to, by: delay }) =>
-      unknownLink(world, from, to) ??
+      rejectIfUnknownLink(world, from, to) ??
       (findDegradedLink(world, from, to)?.delay === delay ? rejectCommand('linkUnchanged', { from, to }) : null),
     apply: (world, { from, to, by: delay }) => {
       degradeLink(world, from, to, { delay });
@@ -42,8 +43,8 @@ export const LINK_HANDLERS: CommandHandlers<typeof LINK_COMMANDS> = {
   },
   healLink: {
     check: (world, { a, b }) =>
-      unknownLink(world, a, b) ??
-      (isFaulty(world, a, b) || isFaulty(world, b, a) ? null : rejectCommand('linkIsOpen', { from: a, to: b })),
+      rejectIfUnknownLink(world, a, b) ??
+      (isLinkFaulty(world, a, b) || isLinkFaulty(world, b, a) ? null : rejectCommand('linkIsOpen', { from: a, to: b })),
     apply: (world, { a, b }) => {
       restoreLink(world, a, b);
       restoreLink(world, b, a);
@@ -51,8 +52,8 @@ export const LINK_HANDLERS: CommandHandlers<typeof LINK_COMMANDS> = {
   },
   healOneWay: {
     check: (world, { from, to }) =>
-      unknownLink(world, from, to) ??
-      (isFaulty(world, from, to) ? null : rejectCommand('directionIsOpen', { from, to })),
+      rejectIfUnknownLink(world, from, to) ??
+      (isLinkFaulty(world, from, to) ? null : rejectCommand('directionIsOpen', { from, to })),
     apply: (world, { from, to }) => {
       restoreLink(world, from, to);
     },
@@ -60,7 +61,7 @@ export const LINK_HANDLERS: CommandHandlers<typeof LINK_COMMANDS> = {
   partition: {
     check: (world, { sides }) => {
       for (const server of sides.flat()) {
-        const rejection = unknownServer(world, server);
+        const rejection = rejectIfUnknownServer(world, server);
         if (rejection !== null) return rejection;
       }
       if (sides.length === 1 && sides[0]!.length === world.nodes.length) return rejectCommand('oneSide');

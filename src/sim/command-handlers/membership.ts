@@ -14,14 +14,14 @@ import { stepServer } from '../engine/raft-driver.ts';
 import { setEventServer } from '../state/event-draft.ts';
 import { nodeOf, type World } from '../state/world.ts';
 import type { CommandHandlers } from './handler.ts';
-import { notRunning, rejectCommand, unknownServer } from './preconditions.ts';
+import { rejectIfNotRunning, rejectCommand, rejectIfUnknownServer } from './preconditions.ts';
 import { ANY_SERVER } from '../util/wildcards.ts';
 
 export const MEMBERSHIP_HANDLERS: CommandHandlers<typeof MEMBERSHIP_COMMANDS> = {
   promote: {
     check: (world, { server, leader }) =>
-      unknownServer(world, server) ??
-      noLeader(world, leader) ??
+      rejectIfUnknownServer(world, server) ??
+      rejectIfNoLeader(world, leader) ??
       (pendingConfiguration(world, leader).voters.includes(server) ? rejectCommand('alreadyVoter', { server }) : null),
     apply: (world, { server, leader }) => {
       requestMembershipChanges(world, leader, withMemberStatus(pendingConfiguration(world, leader), server, 'voter'));
@@ -29,7 +29,7 @@ export const MEMBERSHIP_HANDLERS: CommandHandlers<typeof MEMBERSHIP_COMMANDS> = 
   },
   demote: {
     check: (world, { server, leader }) => {
-      const problem = unknownServer(world, server) ?? noLeader(world, leader);
+      const problem = rejectIfUnknownServer(world, server) ?? rejectIfNoLeader(world, leader);
       if (problem !== null) return problem;
       const { voters, learners } = pendingConfiguration(world, leader);
       if (learners.includes(server)) return rejectCommand('alreadyLearner', { server });
@@ -41,7 +41,8 @@ export const MEMBERSHIP_HANDLERS: CommandHandlers<typeof MEMBERSHIP_COMMANDS> = 
   },
   replaceServer: {
     check: (world, { server, leader }) => {
-      const problem = unknownServer(world, server) ?? clusterFull(world) ?? noLeader(world, leader);
+      const problem =
+        rejectIfUnknownServer(world, server) ?? rejectIfClusterFull(world) ?? rejectIfNoLeader(world, leader);
       if (problem !== null) return problem;
       const { voters, learners } = pendingConfiguration(world, leader);
       return voters.includes(server) || learners.includes(server) ? null : rejectCommand('notAMember', { server });
@@ -59,7 +60,7 @@ export const MEMBERSHIP_HANDLERS: CommandHandlers<typeof MEMBERSHIP_COMMANDS> = 
   },
   removeServer: {
     check: (world, { server, leader }) => {
-      const problem = unknownServer(world, server) ?? noLeader(world, leader);
+      const problem = rejectIfUnknownServer(world, server) ?? rejectIfNoLeader(world, leader);
       if (problem !== null) return problem;
       const { voters, learners } = pendingConfiguration(world, leader);
       if (!voters.includes(server) && !learners.includes(server)) return rejectCommand('notAMember', { server });
@@ -70,7 +71,7 @@ export const MEMBERSHIP_HANDLERS: CommandHandlers<typeof MEMBERSHIP_COMMANDS> = 
     },
   },
   addServer: {
-    check: (world, { leader }) => clusterFull(world) ?? noLeader(world, leader),
+    check: (world, { leader }) => rejectIfClusterFull(world) ?? rejectIfNoLeader(world, leader),
     apply: (world, { as: memberStatus, leader }) => {
       const plannedMembers = pendingConfiguration(world, leader);
       const newServerId = addServerNode(world, targetLeader(world, leader));
@@ -79,7 +80,7 @@ export const MEMBERSHIP_HANDLERS: CommandHandlers<typeof MEMBERSHIP_COMMANDS> = 
   },
   changeMembership: {
     check: (world, { voters, learners, leader }) => {
-      const problem = noLeader(world, leader);
+      const problem = rejectIfNoLeader(world, leader);
       if (problem !== null) return problem;
       // New servers must have the next unused ids, without a gap.
       const outOfOrderId = newServersIn(world, voters, learners).find((id, i) => id !== world.nodes.length + 1 + i);
@@ -99,14 +100,14 @@ export const MEMBERSHIP_HANDLERS: CommandHandlers<typeof MEMBERSHIP_COMMANDS> = 
 };
 
 /** Rejects unless `leader` is a running leader. `ANY_SERVER` means the leader of the highest term. */
-function noLeader(world: World, leader: ServerId): CommandRejection | null {
+function rejectIfNoLeader(world: World, leader: ServerId): CommandRejection | null {
   if (leader === ANY_SERVER) {
     const currentLeader = newestLeader(world);
-    if (currentLeader !== null) return notRunning(world, currentLeader.id);
+    if (currentLeader !== null) return rejectIfNotRunning(world, currentLeader.id);
     if (findElectionDeadlock(world) !== null) return rejectCommand('electionDeadlock');
     return rejectCommand(hasMajority(connectivityOf(world)) ? 'clusterHasNoLeader' : 'noMajority');
   }
-  const rejection = notRunning(world, leader);
+  const rejection = rejectIfNotRunning(world, leader);
   if (rejection !== null) return rejection;
   return nodeOf(world, leader).server.volatile.role.name === 'leader'
     ? null
@@ -145,7 +146,7 @@ function withMemberStatus(
   };
 }
 
-const clusterFull = (world: World): CommandRejection | null =>
+const rejectIfClusterFull = (world: World): CommandRejection | null =>
   world.nodes.length < MAX_SERVER_ID ? null : rejectCommand('tooManyServers', { servers: MAX_SERVER_ID });
 
 /** The listed servers that don't exist yet, in order. */

@@ -1,14 +1,17 @@
-/** Executes the commands that apply to one message in flight. */
+/**
+ * Executes the commands that apply to one message in flight. A message's `fate` says whether it will arrive, will be
+ * lost, or is held until the user releases it.
+ */
 import { markDuplicated } from '../clients/client.ts';
 import type { MESSAGE_COMMANDS } from '../commands/messages.ts';
 import { deliverMessage, loseMessage } from '../engine/event-handlers.ts';
 import { messageInFlight, removeFromFlight, rescheduleMessage, sendDuplicate } from '../network/network.ts';
 import type { CommandHandlers } from './handler.ts';
-import { notInFlight, rejectCommand } from './preconditions.ts';
+import { rejectIfNotInFlight, rejectCommand } from './preconditions.ts';
 
 export const MESSAGE_HANDLERS: CommandHandlers<typeof MESSAGE_COMMANDS> = {
   deliver: {
-    check: (world, { message }) => notInFlight(world, message),
+    check: (world, { message }) => rejectIfNotInFlight(world, message),
     apply: (world, { message }) => {
       const envelope = messageInFlight(world, message)!;
       removeFromFlight(world, message);
@@ -16,7 +19,7 @@ export const MESSAGE_HANDLERS: CommandHandlers<typeof MESSAGE_COMMANDS> = {
     },
   },
   drop: {
-    check: (world, { message }) => notInFlight(world, message),
+    check: (world, { message }) => rejectIfNotInFlight(world, message),
     apply: (world, { message }) => {
       const envelope = messageInFlight(world, message)!;
       removeFromFlight(world, message);
@@ -25,7 +28,7 @@ export const MESSAGE_HANDLERS: CommandHandlers<typeof MESSAGE_COMMANDS> = {
   },
   delay: {
     check: (world, { message }) =>
-      notInFlight(world, message) ??
+      rejectIfNotInFlight(world, message) ??
       (messageInFlight(world, message)!.fate === 'held' ? rejectCommand('messageIsHeld', { message }) : null),
     apply: (world, { message, by: delay }) => {
       const envelope = messageInFlight(world, message)!;
@@ -34,7 +37,7 @@ export const MESSAGE_HANDLERS: CommandHandlers<typeof MESSAGE_COMMANDS> = {
     },
   },
   duplicate: {
-    check: (world, { message }) => notInFlight(world, message),
+    check: (world, { message }) => rejectIfNotInFlight(world, message),
     apply: (world, { message }) => {
       const envelope = messageInFlight(world, message)!;
       world.currentEvent.envelope = envelope;
@@ -44,7 +47,7 @@ export const MESSAGE_HANDLERS: CommandHandlers<typeof MESSAGE_COMMANDS> = {
   },
   hold: {
     check: (world, { message }) =>
-      notInFlight(world, message) ??
+      rejectIfNotInFlight(world, message) ??
       (messageInFlight(world, message)!.fate === 'held' ? rejectCommand('messageIsHeld', { message }) : null),
     apply: (world, { message }) => {
       const envelope = messageInFlight(world, message)!;
@@ -55,7 +58,7 @@ export const MESSAGE_HANDLERS: CommandHandlers<typeof MESSAGE_COMMANDS> = {
   release: {
     check: (world, { message }) => {
       if (world.isClockManual) return rejectCommand('manualClock');
-      const rejection = notInFlight(world, message);
+      const rejection = rejectIfNotInFlight(world, message);
       if (rejection !== null) return rejection;
       return messageInFlight(world, message)!.fate === 'held' ? null : rejectCommand('messageIsNotHeld', { message });
     },

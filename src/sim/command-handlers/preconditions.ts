@@ -11,22 +11,22 @@ export function rejectCommand(reason: CommandRejectionReason, facts: CommandReje
 }
 
 /** Whether the link is cut, flaky or slow in this direction. */
-export const isFaulty = (world: World, from: ServerId, to: ServerId): boolean =>
+export const isLinkFaulty = (world: World, from: ServerId, to: ServerId): boolean =>
   isCut(world, from, to) || findDegradedLink(world, from, to) !== undefined;
 
-export function unknownServer(world: World, server: ServerId): CommandRejection | null {
+export function rejectIfUnknownServer(world: World, server: ServerId): CommandRejection | null {
   const servers = world.nodes.length;
   return server >= 1 && server <= servers ? null : rejectCommand('unknownServer', { server, servers });
 }
 
-export function unknownLink(world: World, from: ServerId, to: ServerId): CommandRejection | null {
+export function rejectIfUnknownLink(world: World, from: ServerId, to: ServerId): CommandRejection | null {
   if (from === to) return rejectCommand('sameServer', { server: from });
-  return unknownServer(world, from) ?? unknownServer(world, to);
+  return rejectIfUnknownServer(world, from) ?? rejectIfUnknownServer(world, to);
 }
 
 /** Returns a rejection unless the server exists, has started, and is neither down nor paused. */
-export function notRunning(world: World, server: ServerId): CommandRejection | null {
-  const unknown = unknownServer(world, server);
+export function rejectIfNotRunning(world: World, server: ServerId): CommandRejection | null {
+  const unknown = rejectIfUnknownServer(world, server);
   if (unknown !== null) return unknown;
   const { status, hasBooted } = nodeOf(world, server);
   if (!hasBooted) return rejectCommand('notStarted', { server });
@@ -34,7 +34,7 @@ export function notRunning(world: World, server: ServerId): CommandRejection | n
   return status === 'paused' ? rejectCommand('serverIsPaused', { server }) : null;
 }
 
-export function notInFlight(world: World, message: MessageId): CommandRejection | null {
+export function rejectIfNotInFlight(world: World, message: MessageId): CommandRejection | null {
   if (message >= world.nextMessageId) return rejectCommand('messageUnknown', { message });
   return messageInFlight(world, message) === null ? rejectCommand('messageGone', { message }) : null;
 }

@@ -14,13 +14,13 @@ import { enqueue, FROM_INBOX, NOT_QUEUED, ScheduledKind } from '../state/event-q
 import { EMPTY_STATE_MACHINE, stateMachineAt } from '../state/state-machine.ts';
 import { nodeOf, type World } from '../state/world.ts';
 import type { CommandHandlers } from './handler.ts';
-import { notRunning, rejectCommand, unknownServer } from './preconditions.ts';
+import { rejectIfNotRunning, rejectCommand, rejectIfUnknownServer } from './preconditions.ts';
 import { ALL_APPLIED_ENTRIES } from '../util/wildcards.ts';
 
 export const SERVER_HANDLERS: CommandHandlers<typeof SERVER_COMMANDS> = {
   crash: {
     check: (world, { server }) =>
-      unknownServer(world, server) ??
+      rejectIfUnknownServer(world, server) ??
       (nodeOf(world, server).status === 'down' ? rejectCommand('serverIsDown', { server }) : null),
     /** Volatile state and unfinished disk writes are lost. `node.server` is kept so that the page can still show it. */
     apply: (world, { server }) => {
@@ -43,7 +43,7 @@ export const SERVER_HANDLERS: CommandHandlers<typeof SERVER_COMMANDS> = {
   },
   restart: {
     check: (world, { server }) =>
-      unknownServer(world, server) ??
+      rejectIfUnknownServer(world, server) ??
       (nodeOf(world, server).status === 'down' ? null : rejectCommand('serverIsNotDown', { server })),
     apply: (world, { server, lose }) => {
       const node = nodeOf(world, server);
@@ -61,12 +61,12 @@ export const SERVER_HANDLERS: CommandHandlers<typeof SERVER_COMMANDS> = {
     },
   },
   pause: {
-    check: (world, { server }) => notRunning(world, server),
+    check: (world, { server }) => rejectIfNotRunning(world, server),
     apply: (world, { server }) => pauseServer(world, server),
   },
   resume: {
     check: (world, { server }) =>
-      unknownServer(world, server) ??
+      rejectIfUnknownServer(world, server) ??
       (nodeOf(world, server).status === 'paused' ? null : rejectCommand('serverIsNotPaused', { server })),
     apply: (world, { server }) => {
       const node = nodeOf(world, server);
@@ -94,7 +94,7 @@ export const SERVER_HANDLERS: CommandHandlers<typeof SERVER_COMMANDS> = {
   },
   timeout: {
     check: (world, { server }) => {
-      const rejection = notRunning(world, server);
+      const rejection = rejectIfNotRunning(world, server);
       if (rejection !== null) return rejection;
       const { role } = nodeOf(world, server).server.volatile;
       // A leader has an election timer during a leadership transfer.
@@ -107,7 +107,7 @@ export const SERVER_HANDLERS: CommandHandlers<typeof SERVER_COMMANDS> = {
   },
   heartbeat: {
     check: (world, { server }) => {
-      const rejection = notRunning(world, server);
+      const rejection = rejectIfNotRunning(world, server);
       if (rejection !== null) return rejection;
       const isLeader = nodeOf(world, server).server.volatile.role.name === 'leader';
       return isLeader ? null : rejectCommand('noHeartbeat', { server });
@@ -118,7 +118,7 @@ export const SERVER_HANDLERS: CommandHandlers<typeof SERVER_COMMANDS> = {
   },
   completeWrite: {
     check: (world, { server }) =>
-      unknownServer(world, server) ??
+      rejectIfUnknownServer(world, server) ??
       (nodeOf(world, server).pendingWrites.length === 0 ? rejectCommand('nothingToWrite', { server }) : null),
     apply: (world, { server }) => {
       finishWrite(world, nodeOf(world, server));
@@ -126,7 +126,7 @@ export const SERVER_HANDLERS: CommandHandlers<typeof SERVER_COMMANDS> = {
   },
   compact: {
     check: (world, { server, upTo }) => {
-      const rejection = notRunning(world, server);
+      const rejection = rejectIfNotRunning(world, server);
       if (rejection !== null) return rejection;
       const { stateMachine, server: raftServer } = nodeOf(world, server);
       const { base: snapshotBase } = raftServer.persistent.log;
@@ -149,7 +149,8 @@ export const SERVER_HANDLERS: CommandHandlers<typeof SERVER_COMMANDS> = {
   },
   transfer: {
     check: (world, { server, to }) => {
-      const problem = unknownServer(world, server) ?? unknownServer(world, to) ?? notRunning(world, server);
+      const problem =
+        rejectIfUnknownServer(world, server) ?? rejectIfUnknownServer(world, to) ?? rejectIfNotRunning(world, server);
       if (problem !== null) return problem;
       const { role } = nodeOf(world, server).server.volatile;
       if (role.name !== 'leader') return rejectCommand('transferNeedsLeader', { server });
@@ -168,7 +169,7 @@ export const SERVER_HANDLERS: CommandHandlers<typeof SERVER_COMMANDS> = {
   },
   checkQuorum: {
     check: (world, { server }) => {
-      const rejection = notRunning(world, server);
+      const rejection = rejectIfNotRunning(world, server);
       if (rejection !== null) return rejection;
       // Check the option, not the timer: during a leadership transfer, the timer also runs without CheckQuorum.
       const isLeader = nodeOf(world, server).server.volatile.role.name === 'leader';
@@ -180,7 +181,7 @@ export const SERVER_HANDLERS: CommandHandlers<typeof SERVER_COMMANDS> = {
   },
   expireMinTimeout: {
     check: (world, { server }) => {
-      const rejection = notRunning(world, server);
+      const rejection = rejectIfNotRunning(world, server);
       if (rejection !== null) return rejection;
       return nodeOf(world, server).minElectionTimer.deadline === Infinity
         ? rejectCommand('minTimeoutNotRunning', { server })
@@ -192,7 +193,7 @@ export const SERVER_HANDLERS: CommandHandlers<typeof SERVER_COMMANDS> = {
   },
   // A stall is a pause during which the server's clock keeps running.
   stall: {
-    check: (world, { server }) => notRunning(world, server),
+    check: (world, { server }) => rejectIfNotRunning(world, server),
     apply: (world, { server }) => {
       pauseServer(world, server);
       nodeOf(world, server).isPausedWithClockRunning = true;
@@ -200,7 +201,7 @@ export const SERVER_HANDLERS: CommandHandlers<typeof SERVER_COMMANDS> = {
   },
   drift: {
     check: (world, { server, rate }) =>
-      notRunning(world, server) ??
+      rejectIfNotRunning(world, server) ??
       (nodeOf(world, server).clock.ratePercent === rate ? rejectCommand('clockRateUnchanged', { server, rate }) : null),
     apply: (world, { server, rate }) => {
       const node = nodeOf(world, server);

@@ -1,4 +1,7 @@
-/** Executes the commands that change settings, options and rules during a run. */
+/**
+ * Executes the commands that change settings, options and rules during a run. A setting is a number such as the
+ * latency, an option is a protocol feature such as PreVote, and a rule is a part of Raft that the user can turn off.
+ */
 import { NOBODY } from '../../raft/core/types.ts';
 import { conflictingDisabledRule, sortDisabledRules } from '../../raft/disabled-rules/index.ts';
 import { usesLeases, withoutLease } from '../../raft/replication/heartbeat-rounds.ts';

@@ -1,4 +1,7 @@
-/** The registry of commands, and the types that check a command's name and arguments at compile time. */
+/**
+ * The registry of commands, and the types that check a command's name and arguments at compile time. A command is
+ * something that the user does to a run, such as crashing a server.
+ */
 import { CLIENT_COMMANDS } from './clients.ts';
 import type { CommandDefinition } from './define.ts';
 import { LINK_COMMANDS } from './links.ts';

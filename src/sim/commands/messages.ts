@@ -1,4 +1,6 @@
-/** Commands that apply to one message in flight. */
+/**
+ * Commands that apply to one message in flight. A message's `fate` is `held` while it waits for the user to release it.
+ */
 import { defineCommand } from './define.ts';
 
 const MESSAGE_PARAM = { name: 'message', type: 'message', label: 'Message' } as const;

@@ -1,4 +1,7 @@
-/** The parameters of commands and conditions, and the argument types that follow from them. */
+/**
+ * The parameters of commands and conditions, and the argument types that follow from them. A command is something that
+ * the user does to a run, and a condition is something that a run can wait for.
+ */
 import type { ServerId } from '../../raft/core/types.ts';
 import { ANY_SERVER } from '../util/wildcards.ts';
 

@@ -1,4 +1,7 @@
-/** The name, parameters and text of every condition. The code that evaluates them is in `predicates/`. */
+/**
+ * The name, parameters and text of every condition. The code that evaluates them is in `predicates/`. A condition is
+ * something that a run can wait for, such as a leader being elected.
+ */
 import type { SessionEvent } from '../../raft/clients/sessions.ts';
 import type { ServerId, WaitingRead } from '../../raft/core/types.ts';
 import { checkName, CHECKS } from '../checks/index.ts';

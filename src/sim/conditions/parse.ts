@@ -1,4 +1,7 @@
-/** Validates conditions from untrusted input. */
+/**
+ * Validates conditions from untrusted input. A condition is something that a run can wait for, such as a leader being
+ * elected.
+ */
 import type { CommandArgs } from '../commands/params.ts';
 import { parseArgs } from '../commands/parse.ts';
 import { describeAllowed } from '../util/spelling.ts';

@@ -2,6 +2,7 @@
  * The simulated disk. Writes complete in order, each `diskLatency` after it was issued. They overlap, as with group
  * commit, so a slow disk adds delay but builds no backlog. A message that depends on a write is held until the write is
  * durable. A crash loses the pending writes and the held messages.
+ * Under the manual clock, a write completes only when the user chooses it.
  */
 import type { Message } from '../../raft/core/messages.ts';
 import type { Effect, ServerId, WriteId } from '../../raft/core/types.ts';

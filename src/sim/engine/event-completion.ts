@@ -1,5 +1,7 @@
 /**
  * Finishes an event: runs the safety checks, sets the marks that classify it, and adds it to the hash of all events.
+ * Marks are bit flags, such as "role change" or "commit", by which the page filters events. A rule report, in an
+ * event's `firedRules`, records that a rule of the protocol took effect or rejected something.
  */
 import type { RuleReport } from '../../raft/core/reports.ts';
 import { lastIndex, lastTerm, termAt, lastConfigurationEntry } from '../../raft/core/log.ts';
@@ -53,7 +55,7 @@ function changeMarks(world: World, before: Server, after: Server): number {
   return marks;
 }
 
-/** Followers only copy the entry, so the leader's append is the step of the membership change. */
+/** Whether a leader appended a configuration entry. Followers don't count, because they only copy the entry. */
 const appendsConfiguration = ({ persistent }: Server, after: Server): boolean =>
   after.volatile.role.name === 'leader' &&
   (lastConfigurationEntry(after.persistent.log)?.index ?? 0) > lastIndex(persistent.log);
@@ -100,9 +102,9 @@ function hasNotableRejection(reports: readonly RuleReport[]): boolean {
 
 function isRoutineRejection(report: RuleReport): boolean {
   const { rule } = report;
-  // The rules for stale replies, counting votes, never lowering commitIndex, and lowering nextIndex.
+  // TM-3 ignores stale replies, EL-3 counts votes, CM-3 never lowers commitIndex, and LR-5 lowers nextIndex.
   if (rule === 'TM-3' || rule === 'EL-3' || rule === 'CM-3' || rule === 'LR-5') return true;
-  // A follower read nearly always has to wait briefly for its readIndex.
+  // RI-4 makes a follower read wait for its readIndex, which nearly every such read does briefly.
   if (rule === 'RI-4') return true;
   // The commit rule routinely fails for lack of replicas. Only its failure for an earlier term (Figure 8) is
   // noteworthy.

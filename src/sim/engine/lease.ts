@@ -1,7 +1,7 @@
 /** Converts a leader's lease from its own clock to simulated time. */
 import { hasCommittedInOwnTerm } from '../../raft/clients/read-index.ts';
 import { heartbeatRoundsOf, usesLeases } from '../../raft/replication/heartbeat-rounds.ts';
-import { realDuration, serverTime } from './server-clock.ts';
+import { simulatedDuration, serverTime } from './server-clock.ts';
 import type { SimNode } from '../state/node.ts';
 import type { Micros } from '../state/types.ts';
 import type { World } from '../state/world.ts';
@@ -17,5 +17,5 @@ export function leaseEndOf(world: World, node: SimNode): Micros | null {
   if (!usesLeases(world.options) || !hasCommittedInOwnTerm(server, world.options)) return null;
   const isFrozen = status === 'paused' && !isPausedWithClockRunning && serverTime(world, node) < leaseUntil;
   // `leaseUntil` is on the server's own clock, which read `readingAtAnchor` at the simulated time `anchorTime`.
-  return isFrozen ? Infinity : clock.anchorTime + realDuration(node, leaseUntil - clock.readingAtAnchor);
+  return isFrozen ? Infinity : clock.anchorTime + simulatedDuration(node, leaseUntil - clock.readingAtAnchor);
 }

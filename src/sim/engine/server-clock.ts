@@ -19,7 +19,7 @@ export function serverTime(
 }
 
 /** Returns the simulated time that passes while this server's clock advances by `duration`. */
-export const realDuration = ({ clock: { ratePercent } }: SimNode, duration: Micros): Micros =>
+export const simulatedDuration = ({ clock: { ratePercent } }: SimNode, duration: Micros): Micros =>
   ratePercent === ACCURATE_CLOCK.ratePercent
     ? duration
     : Math.ceil((duration * ACCURATE_CLOCK.ratePercent) / ratePercent);

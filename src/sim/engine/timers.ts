@@ -2,12 +2,13 @@
  * Server timers. An election timeout is drawn again each time it is set. Heartbeats keep postponing the
  * deadlines, so most never arrive. The queue therefore has one entry per timer, and the deadline is rechecked when that
  * entry is due.
+ * Under the manual clock, timers are not queued, and fire only when the user chooses them.
  */
 import type { TimerKind } from '../../raft/core/types.ts';
 import { activeRules } from '../../raft/core/rules.ts';
 import { ELECTION_TIMER_RULES } from '../../raft/roles/election-timer.ts';
 import type { SimNode, ServerTimer } from '../state/node.ts';
-import { realDuration } from './server-clock.ts';
+import { simulatedDuration } from './server-clock.ts';
 import { enqueue, NOT_QUEUED, ScheduledKind } from '../state/event-queue.ts';
 import { drawRandom, RandomPurpose, scaleRandom, streamOf } from '../util/random.ts';
 import type { Micros } from '../state/types.ts';
@@ -30,7 +31,7 @@ export function setTimer(world: World, node: SimNode, kind: TimerKind): void {
   const timer = timerOf(node, kind);
   timer.setAt = world.now;
   timer.setEventId = world.events;
-  startTimer(world, node, kind, world.now + realDuration(node, durationOf(world, node, kind)));
+  startTimer(world, node, kind, world.now + simulatedDuration(node, durationOf(world, node, kind)));
 }
 
 function durationOf(world: World, node: SimNode, kind: TimerKind): Micros {

@@ -63,7 +63,7 @@ export function extendLinearization(checkedWorld: CheckedWorld, budget?: number)
       end,
       ({ returnEventId }) => returnEventId < linearization.checkedEventCount,
     );
-    let conflict = checkBefore(
+    let conflict = linearizeResponsesBefore(
       checkedWorld,
       uncheckedOperations,
       uncheckedOperations[BATCH_SIZE]?.returnEventId ?? end.events,
@@ -72,7 +72,7 @@ export function extendLinearization(checkedWorld: CheckedWorld, budget?: number)
     while (conflict !== null) {
       // Another key may have an earlier conflict. If not, this call linearizes the responses before the conflicting
       // one.
-      const earlierConflict = checkBefore(
+      const earlierConflict = linearizeResponsesBefore(
         checkedWorld,
         uncheckedOperations,
         conflict.operations.at(-1)!.returnEventId,
@@ -86,7 +86,7 @@ export function extendLinearization(checkedWorld: CheckedWorld, budget?: number)
 }
 
 /** Linearizes all responses before `event`. If they conflict, it records none of them and returns the conflict. */
-function checkBefore(
+function linearizeResponsesBefore(
   checkedWorld: CheckedWorld,
   uncheckedOperations: SimOperation[],
   event: EventId,

@@ -1,4 +1,7 @@
-/** Plays planned terms in the simulator, under the manual clock. */
+/**
+ * Plays planned terms in the simulator, under the manual clock. In that mode, only the commands below make anything
+ * happen. A term's plan names its leader, its number of writes, and how far each follower's log is replicated.
+ */
 import { termAt } from '../../raft/core/log.ts';
 import type { Index, ServerId } from '../../raft/core/types.ts';
 import { executeCommand } from '../command-handlers/execution.ts';

@@ -28,7 +28,7 @@ export function planFirstTerm(random: RandomSource): TermPlan {
   const servers = Array.from({ length: SERVER_COUNT }, (_, i) => ({ id: i + 1, currentTerm: 0, log: [] }));
   const writeCount = 1 + random(MAX_WRITES_PER_TERM - 1);
   const replicatedIndexes = servers.map(() => 1 + random(writeCount - 1));
-  return withOutcome(servers, { leader: pickRandom(servers, random).id, writeCount, replicatedIndexes });
+  return withPredictedLogs(servers, { leader: pickRandom(servers, random).id, writeCount, replicatedIndexes });
 }
 
 export function planNextTerm({ servers }: TermPlan, random: RandomSource): TermPlan {
@@ -40,10 +40,10 @@ export function planNextTerm({ servers }: TermPlan, random: RandomSource): TermP
   const replicatedIndexes = servers.map(() =>
     random(99) < reachPercent ? Math.max(0, length + writeCount - random(MAX_FOLLOWER_LAG)) : 0,
   );
-  return withOutcome(servers, { leader, writeCount, replicatedIndexes });
+  return withPredictedLogs(servers, { leader, writeCount, replicatedIndexes });
 }
 
-function withOutcome(servers: readonly ServerLog[], plan: Omit<TermPlan, 'servers'>): TermPlan {
+function withPredictedLogs(servers: readonly ServerLog[], plan: Omit<TermPlan, 'servers'>): TermPlan {
   const { currentTerm, log: logAtElection } = servers[plan.leader - 1]!;
   const term = currentTerm + 1;
   const leaderLog = [...logAtElection, ...Array<Term>(plan.writeCount).fill(term)];

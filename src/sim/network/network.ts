@@ -1,4 +1,8 @@
-/** The simulated network. A message's latency, loss and duplication are drawn when it is sent. */
+/**
+ * The simulated network. A message's latency, loss and duplication are drawn when it is sent. Its `fate` says whether
+ * it will arrive, be lost, or be held until the user acts on it. Under the manual clock, where the user chooses every
+ * event, all messages are held.
+ */
 import type { ServerId } from '../../raft/core/types.ts';
 import type { SimClient } from '../state/clients.ts';
 import { clientOfEnvelope, type Envelope, type MessageFate } from '../state/envelope.ts';

@@ -55,13 +55,13 @@ export function simulateClientRun(seed: number, options: ClientRunOptions = {}):
   const random = createRandomSource(seed);
   const modes = [pickRandom(readModes, random), pickRandom(readModes, random)];
   const world = createWorld(randomClientRun(seed, random, modes, options));
-  const breaksClocks = allowsClockFaults || !modes.includes('lease');
+  const mayDisturbClocks = allowsClockFaults || !modes.includes('lease');
   const changesMembers = oneIn(4, random);
   for (let step = 0; step < steps; step++) {
     // Wait for up to 4 ms to 0.5 s, with the limit drawn on a logarithmic scale.
     advanceTo(world, world.now + random(1 << (12 + random(7))));
-    if (changesMembers && oneIn(6, random)) changeMembershipRandomly(world, random, breaksClocks);
-    else injectFault(world, random, modes, breaksClocks);
+    if (changesMembers && oneIn(6, random)) changeMembershipRandomly(world, random, mayDisturbClocks);
+    else injectFault(world, random, modes, mayDisturbClocks);
     readAtEveryLeader(world, random, modes);
     onStep?.(world);
   }
@@ -78,10 +78,10 @@ export function injectFault(
   world: World,
   random: RandomSource,
   modes: readonly ReadModeId[],
-  breaksClocks: boolean,
+  mayDisturbClocks: boolean,
 ): void {
-  if (oneIn(10, random)) replaceLeader(world, random, pickRandom(modes, random), breaksClocks);
-  else executeRandomFault(world, random, breaksClocks ? [...FAULTS, ...CLOCK_FAULTS] : FAULTS);
+  if (oneIn(10, random)) replaceLeader(world, random, pickRandom(modes, random), mayDisturbClocks);
+  else executeRandomFault(world, random, mayDisturbClocks ? [...FAULTS, ...CLOCK_FAULTS] : FAULTS);
 }
 
 /** Without these reads, clients would soon stop contacting a partitioned leader. */
@@ -188,7 +188,7 @@ function executeRandomFault(world: World, random: RandomSource, faults: readonly
  * Makes a rival start an election just after the other servers have acknowledged the leader. As soon as a new leader
  * has completed a write, the key is read from the old leader. Random faults rarely fit all of this into one lease.
  */
-function replaceLeader(world: World, random: RandomSource, mode: ReadModeId, breaksClocks: boolean): void {
+function replaceLeader(world: World, random: RandomSource, mode: ReadModeId, mayDisturbClocks: boolean): void {
   healClientFaults(world);
   const oldLeader = newestLeader(world);
   const rival = pickRandom(world.nodes, random);
@@ -200,7 +200,7 @@ function replaceLeader(world: World, random: RandomSource, mode: ReadModeId, bre
   executeCommand(world, 'cut', { a: oldLeader.id, b: rival.id });
   advanceUntil(world, () => rival.server.volatile.role.name !== 'follower');
   executeCommand(world, 'partition', { sides: [[oldLeader.id]] });
-  if (breaksClocks) executeCommand(world, 'drift', { server: oldLeader.id, rate: 10 + random(90) });
+  if (mayDisturbClocks) executeCommand(world, 'drift', { server: oldLeader.id, rate: 10 + random(90) });
   if (oneIn(2, random))
     for (const node of world.nodes) if (node !== oldLeader && node !== rival) crashAndRestart(world, node.id);
   advanceUntil(world, () => (newestLeader(world) ?? oldLeader) !== oldLeader);

@@ -57,7 +57,7 @@ export function simulateCombinedRun(seed: number, options: ClientRunOptions = {}
   const random = createRandomSource(seed);
   const modes = [pickRandom(readModes, random), pickRandom(readModes, random)];
   const run = randomClientRun(seed, random, modes, options);
-  const world = createWorld(oneIn(3, random) ? run : { ...run, initial: randomStart(run, random) });
+  const world = createWorld(oneIn(3, random) ? run : { ...run, initial: randomInitialServers(run, random) });
   // Leases assume that no clock stops or jumps.
   const mayDisturbClocks = allowsClockFaults || !modes.includes('lease');
   for (let step = 0; step < steps; step++) {
@@ -82,7 +82,7 @@ export function simulateCombinedRun(seed: number, options: ClientRunOptions = {}
 }
 
 /** Takes the disks of another short random run, so the starting state is always one that Raft can reach. */
-function randomStart({ seed, options: { servers } }: Run, random: RandomSource): readonly InitialServer[] {
+function randomInitialServers({ seed, options: { servers } }: Run, random: RandomSource): readonly InitialServer[] {
   const run = defaultRun(seed, servers);
   const world = createWorld(
     { ...run, options: { ...run.options, settings: toRunSettings({ writeRate: 10 }) } },
@@ -172,18 +172,19 @@ function isCatchUpPhaseStuck(world: World, random: RandomSource): boolean {
   executeCommand(world, 'changeSetting', { setting: 'writeRate', value: writeRate });
   advanceTo(world, world.now + SECOND);
   addSeveralServers(world, random, MAX_RANDOM_SERVERS + 3);
-  const catchUpBefore = catchUpOf(world);
-  return catchUpBefore !== null && !awaitReplication(world, () => catchUpOf(world) !== catchUpBefore);
+  const catchUpBefore = catchUpPhaseOf(world);
+  return catchUpBefore !== null && !awaitReplication(world, () => catchUpPhaseOf(world) !== catchUpBefore);
 }
 
 /**
  * Returns a value that identifies the leader's catch-up phase, or null. All rounds of one phase share the same array.
  */
-function catchUpOf(world: World): readonly ServerId[] | null {
+function catchUpPhaseOf(world: World): readonly ServerId[] | null {
   const role = newestLeader(world)?.server.volatile.role;
   return role?.name === 'leader' && catchUpBlockerOf(role) !== null ? role.extras.catchUp!.servers : null;
 }
 
+/** Heals the clients' faults, stops their writes, and checks that the cluster makes progress. */
 function recover(world: World, random: RandomSource): LivenessFailure {
   healClientFaults(world);
   executeCommand(world, 'changeSetting', { setting: 'writeRate', value: 0 });

@@ -2,6 +2,7 @@
  * Random commands with valid arguments, derived from the registry.
  *
  * `random(max)` returns an integer from 0 to `max`, inclusive.
+ * Under the manual clock, nothing happens until the user chooses the next event.
  */
 import { newestLeader } from '../analysis/configuration.ts';
 import {

@@ -7,7 +7,7 @@ import type { RuleId } from '../../raft/catalog/index.ts';
 
 interface Definition {
   readonly id: string;
-  /** The main rule that describes the option. */
+  /** The id of the main rule that describes the option, such as 'PV-1' for the first PreVote rule. */
   readonly rule: RuleId;
   readonly label: string;
   /** What a server does when the option is on. */
@@ -137,7 +137,7 @@ export function toRunOptions(enabledIds: readonly OptionId[]): RunOptionValues {
   return Object.fromEntries(storedEntries) as RunOptionValues;
 }
 
-/** Servers that hear from a leader reject other candidates, so an isolated or removed server can't depose it. */
+/** Whether servers that hear from a leader reject other candidates, so an isolated or removed one can't depose it. */
 export const preventsDisruptiveServers = ({
   preVote,
   stickiness,

@@ -12,7 +12,10 @@ export interface ShrinkOptions {
 
 const DEFAULT_MAX_ATTEMPTS = 1000;
 
-/** The remaining commands keep their times. Commands that have become pointless are rejected, which is harmless. */
+/**
+ * Returns the smallest failing run that it finds. The remaining commands keep their times. Commands that have become
+ * pointless are rejected, which is harmless.
+ */
 export function shrinkRun(
   run: Run,
   stillFails: (candidate: Run) => boolean,

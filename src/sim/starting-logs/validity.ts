@@ -115,6 +115,7 @@ function twoLeadersProblem(
   return null;
 }
 
+/** Reports each term whose first entry follows a log with which no candidate could have won that term. */
 function unwinnableTerms(
   servers: readonly ServerLog[],
   termStarts: ReadonlyMap<Term, TermStart>,

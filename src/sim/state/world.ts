@@ -1,6 +1,8 @@
 /**
  * The complete state of a run at one instant. Events mutate it in place. `forkWorld` makes an independent copy cheaply,
  * because servers, logs, state machines and ghost lists are immutable and shared.
+ * A run is the initial setup of a simulation plus the user's commands. The ghost state is the global record of leaders,
+ * entries and commits that no server can see.
  */
 import type { DisabledRuleId } from '../../raft/disabled-rules/index.ts';
 import type { Input, Options, ServerId, Step } from '../../raft/core/types.ts';
@@ -27,7 +29,7 @@ export interface World {
   disabledRules: readonly DisabledRuleId[];
   /** Set forever once a rule has been off or a disk has lost data, because Raft's guarantees then no longer apply. */
   hasLostSafetyGuarantees: boolean;
-  /** Whether the clock is manual; see `engine/manual-clock.ts`. */
+  /** Whether the user chooses each event, so that no timer fires and no message arrives by itself. */
   isClockManual: boolean;
   /** The current settings. */
   settings: Settings;

@@ -13,7 +13,7 @@ export const RandomPurpose = {
   duplication: 6,
   duplicateLatency: 7,
   clientChoice: 8,
-  /** Picks a random next event under the manual clock. */
+  /** Picks a random next event while events wait to be chosen (the manual clock). */
   manualClockChoice: 9,
   diskWriteJitter: 10,
   // The delay before a candidate sends RequestVote while its new term is still being written to disk.

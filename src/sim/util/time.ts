@@ -4,7 +4,7 @@ export const SECOND = 1_000_000;
 export const MINUTE = 60_000_000;
 export const HOUR = 3_600_000_000;
 
-/** The time that each step takes under the manual clock, so that the steps appear apart on the timeline. */
+/** The time that each event takes when the user chooses events by hand, so that they appear apart on the timeline. */
 export const MANUAL_STEP_TIME = MS;
 
 /** The maximum length of a run: one year. */

@@ -38,7 +38,7 @@ export async function writeLogPuzzleLink({ servers, firstIndex }: LogPuzzle): Pr
 }
 
 export async function readLogPuzzle(params: LinkParameters): Promise<{ readonly logPuzzle: LogPuzzle } | Problem> {
-  const texts = await readTexts(params);
+  const texts = await readLogTexts(params);
   if ('problem' in texts) return texts;
   const badValue = (name: 'terms' | 'down'): Problem => ({
     problem: linkMessages.badValue(
@@ -59,7 +59,7 @@ export async function readLogPuzzle(params: LinkParameters): Promise<{ readonly 
   return { logPuzzle: { firstIndex, servers } };
 }
 
-async function readTexts(params: LinkParameters): Promise<readonly string[] | Problem> {
+async function readLogTexts(params: LinkParameters): Promise<readonly string[] | Problem> {
   const packedTexts = params.get('text');
   if (packedTexts !== undefined && !params.has('logs')) {
     const unpacked = await unpackValue(packedTexts);

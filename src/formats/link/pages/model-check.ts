@@ -1,4 +1,7 @@
-/** Reads and writes a link to a model checker query: `#model-checker?query=<packed value>`. */
+/**
+ * Reads and writes a link to a model checker query: `#model-checker?query=<packed value>`. Links keep the names of
+ * conditions and rules from the first releases, so both directions translate them.
+ */
 import { linkMessages } from '../messages.ts';
 import { decodePayload } from '../payload/decoder.ts';
 import { encodePayload } from '../payload/encoder.ts';
@@ -35,7 +38,7 @@ export async function readModelCheck(
   return { modelCheck: { query, startInRun: { run, moment } } };
 }
 
-/** Links have the former names of conditions and message kinds. A malformed query is returned as it is. */
+/** Renames the query's conditions and message kinds. A malformed query is returned as it is. */
 function renameConditions(query: unknown, rename: (word: string) => string): unknown {
   if (!isRecord(query) || !isRecord(query['question'])) return query;
   const question = { ...query['question'] };
@@ -50,7 +53,7 @@ function renameConditions(query: unknown, rename: (word: string) => string): unk
   return { ...query, question };
 }
 
-/** Links have the released ids of disabled rules. A malformed query is returned as it is. */
+/** Renames the ids of the query's disabled rules. A malformed query is returned as it is. */
 function renameDisabledRules(query: unknown, rename: (id: string) => string): unknown {
   if (!isRecord(query) || !isRecord(query['start'])) return query;
   const start = { ...query['start'] };

@@ -1,6 +1,7 @@
 /**
  * Decodes a link's payload into a shared run. The payload is untrusted, so every field is validated. It is an array
  * with the positions of `FIELDS`.
+ * A moment is a point in a run: the number of events so far (`events`) and the simulated time (`now`).
  */
 import { isBefore, type StoredBranches, type Moment, MAX_BRANCHES, parseMoment } from '../../../history/index.ts';
 import { parseRun, type Run, type RunCommand, SIMULATOR_VERSION } from '../../../sim/index.ts';

@@ -3,6 +3,7 @@
  * stores differences instead of absolute values.
  *
  * A run's story is its notes and questions.
+ * A moment is a point in a run: the number of events so far (`events`) and the simulated time (`now`).
  */
 import type { StoredBranch, StoredBranches } from '../../../history/index.ts';
 import type { Run } from '../../../sim/index.ts';

@@ -1,5 +1,6 @@
 /**
  * Encodes the options or settings that differ from their base values, as a flat list: name, value, name, value, ...
+ * Links keep the names of the first releases, which `releasedName` and `currentName` translate to and from.
  */
 import { NewerLinkError, InvalidLinkError } from './errors.ts';
 import { decodeKeyword, isList, encodeKeyword } from './values.ts';

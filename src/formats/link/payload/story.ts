@@ -1,6 +1,7 @@
 /**
  * Encodes a shared run's notes and questions as positional arrays. Each step's event count and time are relative to the
  * previous step.
+ * A moment is a point in a run: the number of events so far (`events`) and the simulated time (`now`).
  */
 import { OWN_STEP } from '../../scenario/deciding-step.ts';
 import type { ScenarioAnswer } from '../../scenario/types.ts';

@@ -1,4 +1,7 @@
-/** Generates runs that resemble a user's session: playing, pausing, stepping and issuing commands. */
+/**
+ * Generates runs that resemble a user's session: playing, pausing, stepping and issuing commands. A history is a
+ * simulated run in which the user can go back in time.
+ */
 import {
   issueOnBranch,
   advance,

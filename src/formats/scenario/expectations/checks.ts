@@ -1,4 +1,7 @@
-/** The `holds` and `breaks` expectations, which test whether safety properties have been violated so far. */
+/**
+ * The `holds` and `breaks` expectations, which test whether safety properties have been violated so far. `check`
+ * returns '' if the expectation holds, and otherwise a failure message.
+ */
 import * as v from 'valibot';
 import type { History } from '../../../history/index.ts';
 import { checkOf, CHECKS, isEarlyCheck, toArray, type Violation, violationSentence } from '../../../sim/index.ts';

@@ -1,4 +1,7 @@
-/** Expectations about client operations and their responses. */
+/**
+ * Expectations about client operations and their responses. `check` returns '' if the expectation holds, and otherwise
+ * a failure message.
+ */
 import * as v from 'valibot';
 import type { SimOperation, OperationOutcome } from '../../../sim/state/operation.ts';
 import { toArray, type World } from '../../../sim/index.ts';

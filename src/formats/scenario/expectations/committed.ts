@@ -1,4 +1,7 @@
-/** Checks a scenario file's expectation about which entries are committed. */
+/**
+ * Checks a scenario file's expectation about which entries are committed. The ghost state is the global record of
+ * leaders, entries and commits that no server can see.
+ */
 import * as v from 'valibot';
 import type { Term } from '../../../raft/index.ts';
 import { type Commits, commitsAt, highestCommittedIndex } from '../../../sim/state/commits.ts';

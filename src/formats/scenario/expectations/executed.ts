@@ -1,4 +1,7 @@
-/** Checks a scenario file's expectation about how many times the state machine executed each write. */
+/**
+ * Checks a scenario file's expectation about how many times the state machine executed each write. `check` returns ''
+ * if the expectation holds, and otherwise a failure message.
+ */
 import * as v from 'valibot';
 import { toArray, type World } from '../../../sim/index.ts';
 import { clientCommandText } from '../../../sim/state/command-text.ts';

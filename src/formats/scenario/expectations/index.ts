@@ -1,4 +1,6 @@
-/** The registry of all kinds of expectation. */
+/**
+ * The registry of all kinds of expectation. An expectation is an assertion in the `expect` object of a scenario file.
+ */
 import { breaks, holds } from './checks.ts';
 import { clients, response, waiting } from './clients.ts';
 import { committed } from './committed.ts';

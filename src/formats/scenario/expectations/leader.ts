@@ -1,4 +1,7 @@
-/** Checks a scenario file's expectation about which server is the leader now. */
+/**
+ * Checks a scenario file's expectation about which server is the leader now. `check` returns '' if the expectation
+ * holds, and otherwise a failure message.
+ */
 import * as v from 'valibot';
 import { serverSchema } from '../values/schemas.ts';
 import { defineExpectation } from './define.ts';

@@ -1,4 +1,7 @@
-/** Checks a scenario file's expectation about which server led each term. */
+/**
+ * Checks a scenario file's expectation about which server led each term. `check` returns '' if the expectation holds,
+ * and otherwise a failure message.
+ */
 import * as v from 'valibot';
 import { allTerms } from '../../../sim/state/ghost.ts';
 import { serverSchema, recordSchema } from '../values/schemas.ts';

@@ -1,4 +1,7 @@
-/** Checks a scenario file's expectation about whether the clients' history is linearizable. */
+/**
+ * Checks a scenario file's expectation about whether the clients' history is linearizable. `check` returns '' if the
+ * expectation holds, and otherwise a failure message.
+ */
 import * as v from 'valibot';
 import { checkHistory } from '../../../linearizability/index.ts';
 import { clientHistory } from '../../../sim/clients/client-history.ts';

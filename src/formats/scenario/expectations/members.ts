@@ -1,6 +1,7 @@
 /**
  * Expectations for the cluster's configuration. That is the leader's configuration, or the newest configuration entry
  * if there is no leader.
+ * `check` returns '' if the expectation holds, and otherwise a failure message.
  */
 import * as v from 'valibot';
 import { currentConfiguration } from '../../../sim/index.ts';

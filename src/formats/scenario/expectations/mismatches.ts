@@ -1,4 +1,7 @@
-/** The `mismatches` expectation: how many AppendEntries consistency checks have failed at each server. */
+/**
+ * The `mismatches` expectation: how many AppendEntries consistency checks have failed at each server. `check` returns
+ * '' if the expectation holds, and otherwise a failure message.
+ */
 import { eventsFrom } from '../../../history/index.ts';
 import { isLogMismatch } from '../../../raft/replication/reports.ts';
 import { integerSchema } from '../values/schemas.ts';

@@ -1,4 +1,7 @@
-/** The `fires` and `rejects` expectations, which test what rules have done so far. */
+/**
+ * The `fires` and `rejects` expectations, which test what rules have done so far. A rule's verdict says whether it took
+ * effect or rejected something.
+ */
 import * as v from 'valibot';
 import type { RuleCount } from '../../../history/index.ts';
 import { countRuleFirings } from '../../../history/queries/rule-firings.ts';

@@ -1,4 +1,7 @@
-/** The `store` expectation: the contents of each server's key-value store. */
+/**
+ * The `store` expectation: the contents of each server's key-value store. `check` returns '' if the expectation holds,
+ * and otherwise a failure message.
+ */
 import * as v from 'valibot';
 import { recordSchema, textSchema } from '../values/schemas.ts';
 import { defineExpectation } from './define.ts';

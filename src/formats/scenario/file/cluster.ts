@@ -1,6 +1,7 @@
 /**
  * Converts the `cluster` field of a scenario file to a run without commands, and back. Default values are omitted from
  * files.
+ * In a file, `unsafe` lists the disabled rules, `reads` is the read mode, and `initial` has the servers' starting logs.
  */
 import { DEFAULT_READ_MODE, optionsRequiredBy } from '../../../sim/settings/read-modes.ts';
 import {

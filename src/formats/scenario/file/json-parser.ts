@@ -76,7 +76,7 @@ const wholeFileProblem = (problem: string): ParsedJson => ({
   problems: [{ line: 0, column: 0, path: '', problem }],
 });
 
-/** The parser is recursive, so reject text whose nesting could overflow the stack before parsing it. */
+/** Returns a problem if the nesting is deep enough to overflow the recursive parser's stack, and otherwise null. */
 function depthProblem(text: string): TextProblem | null {
   let depth = 0;
   const scanner = createScanner(text, true);

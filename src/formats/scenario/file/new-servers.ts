@@ -1,5 +1,6 @@
 /**
  * Validates the steps that add servers. New servers are numbered in order, so a step can only name the next unused id.
+ * A step's `verb` is the name in its `do` field.
  */
 import type { ServerId } from '../../../raft/core/types.ts';
 import type { StepAction, StepActionArgs } from '../types.ts';
@@ -50,7 +51,7 @@ export function checkNewServers(
   return otherArgs;
 }
 
-/** A list is missing from `args` if it failed validation. */
+/** Lists the voters and learners in `args`. A list is missing there if it failed validation. */
 const membersIn = (args: StepActionArgs) =>
   ['voters', 'learners'].flatMap((list) =>
     ((args[list] ?? []) as readonly ServerId[]).map((server) => ({ list, server })),

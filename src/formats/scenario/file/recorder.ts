@@ -1,4 +1,7 @@
-/** Converts an interactive run to a scenario, with one step for each command at its exact position. */
+/**
+ * Converts an interactive run to a scenario, with one step for each command at its exact position. A note's headline
+ * and focus choose the title and the picture of its slide.
+ */
 import type { Micros, Run } from '../../../sim/index.ts';
 import { OWN_STEP } from '../deciding-step.ts';
 import type { SlideFields } from '../slide-fields.ts';
@@ -59,7 +62,7 @@ export function recordScenario({ run, end, title, notes = [] }: ScenarioRecordin
 export const defaultViewFor = ({ initial, commands }: Run): Scenario['shows'] =>
   initial !== undefined || commands.some(({ name }) => name === 'write') ? 'logs' : 'timeline';
 
-/** In a file, a question that its own step decides has to name that step's label. */
+/** Labels a step that reveals the answer to its own question, because a file refers to that step by label. */
 const withOwnLabel = (step: Partial<ScenarioStep>, label: string): Partial<ScenarioStep> =>
   step.question?.until === OWN_STEP ? { ...step, label, question: { ...step.question, until: label } } : step;
 

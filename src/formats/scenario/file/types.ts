@@ -58,6 +58,7 @@ export interface FileStep extends FileArgs {
   readonly note?: string;
   readonly ask?: FileQuestion;
   readonly headline?: string;
+  /** What the step's picture shows. */
   readonly focus?: FileFocus;
   readonly label?: string;
   readonly expect?: FileExpect;

@@ -1,4 +1,7 @@
-/** Serializes a scenario so that `readScenario` returns an equal one. Fields with default values are omitted. */
+/**
+ * Serializes a scenario so that `readScenario` returns an equal one. Fields with default values are omitted. A step's
+ * `focus` says what its picture shows, and `n` counts the events that come before it at exactly the time `at`.
+ */
 import { standardName } from '../../former-names.ts';
 import type { ScenarioExpectation, ScenarioQuestion, Scenario, ScenarioStep } from '../types.ts';
 import { writeArgs } from './args.ts';

@@ -1,4 +1,7 @@
-/** Runs a scenario. The result is an ordinary run, and is the same every time. */
+/**
+ * Runs a scenario. The result is an ordinary run, and is the same every time. The result's `story` lists the steps with
+ * a note or a question, and `markers` maps each step label to its point in the run.
+ */
 import { endMoment, type History, type Moment, currentMoment } from '../../../history/index.ts';
 import type { EventId } from '../../../sim/index.ts';
 import { findExpectation } from '../expectations/index.ts';

@@ -1,4 +1,7 @@
-/** Advances the simulation to the point at which a step runs. */
+/**
+ * Advances the simulation to the point at which a step runs. Under the manual clock, timers and messages wait for
+ * explicit steps.
+ */
 import { findCondition } from '../../../sim/conditions/index.ts';
 import { type NamedCondition, parseCondition } from '../../../sim/conditions/parse.ts';
 import { eventById } from '../../../history/index.ts';

@@ -1,6 +1,7 @@
 /**
  * Formats a scenario's run for the golden files. Each line has an event, the state that it changed, and the rules that
  * fired.
+ * A rule's verdict says whether it took effect or rejected something. The story is the scenario's notes and questions.
  */
 import type { Server } from '../../../raft/index.ts';
 import type { RuleReport } from '../../../raft/core/reports.ts';

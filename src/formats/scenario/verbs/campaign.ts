@@ -1,4 +1,6 @@
-/** The step of a scenario file that runs one round of an election. */
+/**
+ * The step of a scenario file that runs one round of an election. Like every verb, it expands to simulator commands.
+ */
 import { requestVotes, CANDIDACY_PARAMS, runCandidacy } from './candidacy.ts';
 import type { ScenarioVerb } from './define.ts';
 

@@ -1,4 +1,7 @@
-/** The code that `elect` and `campaign` share: one election attempt with a given list of voters. */
+/**
+ * The code that `elect` and `campaign` share: one election attempt with a given list of voters. Both are verbs:
+ * scenario steps that expand to several simulator commands.
+ */
 import { hasRecentLeaderContact } from '../../../raft/roles/leader-stickiness.ts';
 import type { ServerId, Term } from '../../../raft/core/types.ts';
 import { type MessageId, messagesInFlight, nodeOf, type World } from '../../../sim/index.ts';

@@ -1,4 +1,7 @@
-/** The steps of a scenario file that deliver a client's write or read immediately. */
+/**
+ * The steps of a scenario file that deliver a client's write or read immediately. Such a step, which expands to several
+ * simulator commands, is called a verb.
+ */
 import type { ServerId } from '../../../raft/core/types.ts';
 import { CLIENT, commandDefinition, type CommandParam, type World } from '../../../sim/index.ts';
 import type { StepActionArgs } from '../types.ts';

@@ -1,4 +1,7 @@
-/** The step of a scenario file that delivers every message in flight. */
+/**
+ * The step of a scenario file that delivers every message in flight. Like every verb, it expands to simulator commands.
+ * `perform` returns a failure message, or '' on success.
+ */
 import { messagesInFlight } from '../../../sim/index.ts';
 import type { ScenarioVerb } from './define.ts';
 import { deliverMessage, finishDiskWrites, runUntilFailure } from './messages.ts';

@@ -1,4 +1,7 @@
-/** The step of a scenario file that makes a server win an election. */
+/**
+ * The step of a scenario file that makes a server win an election. Like every verb, it expands to simulator commands.
+ * `perform` returns a failure message, or '' on success.
+ */
 import type { ServerId } from '../../../raft/core/types.ts';
 import type { World } from '../../../sim/index.ts';
 import { requestVotes, CANDIDACY_PARAMS, runCandidacy, rejectsCandidates, roleOf, termOf } from './candidacy.ts';

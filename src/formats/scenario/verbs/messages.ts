@@ -1,9 +1,10 @@
 /**
  * Helpers that verbs use to deliver messages and complete disk writes. They return '' on success, and otherwise a
  * failure message.
+ * A verb is a scenario step that expands to several simulator commands.
  */
 import { formatList } from '../../../sim/util/english.ts';
-import { notRunning } from '../../../sim/command-handlers/preconditions.ts';
+import { rejectIfNotRunning } from '../../../sim/command-handlers/preconditions.ts';
 import type { Envelope } from '../../../sim/state/envelope.ts';
 import {
   commandRejectionText,
@@ -36,7 +37,7 @@ export function messagesBetween<T extends Type>(
 
 /** Returns why the server is not running, or '' if it is. */
 export function whyUnavailable(world: World, server: ServerId): string {
-  const rejection = notRunning(world, server);
+  const rejection = rejectIfNotRunning(world, server);
   return rejection === null ? '' : commandRejectionText(rejection);
 }
 

@@ -1,4 +1,7 @@
-/** The step of a scenario file that makes a server compact its log. */
+/**
+ * The step of a scenario file that makes a server compact its log. Like every verb, it expands to simulator commands.
+ * `perform` returns a failure message, or '' on success.
+ */
 import type { Index, ServerId } from '../../../raft/core/types.ts';
 import type { ScenarioVerb } from './define.ts';
 import { finishDiskWrites } from './messages.ts';

@@ -2,6 +2,7 @@
  * The queue of a breadth-first search, and the set of states that it has seen. It hands out the queue in batches, and
  * merges their successors in the same order. The result therefore doesn't depend on the size of the batches or on the
  * threads that expand them, and the first run that reaches the goal is a shortest one.
+ * To expand a state is to compute its successors. States are recognized by their 64-bit fingerprints (`low`, `high`).
  */
 import type { StepCode } from '../step-code.ts';
 import { FingerprintSet } from '../storage/fingerprint-set.ts';

@@ -2,6 +2,7 @@
  * Computes the successors of each state in a batch, and checks them against the goal. This is most of a search's work.
  * An expander has only caches, so any number of them can share a search, and one can be replaced at any time. Each must
  * get its batches in the order of the queue.
+ * The ghost state is the part of a state that records facts about the run's past, which no server stores.
  */
 import { matchesCluster } from '../scripted-steps.ts';
 import type { GhostPart } from '../state-parts.ts';

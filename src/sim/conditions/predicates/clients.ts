@@ -1,4 +1,8 @@
-/** Evaluates the conditions about client operations. */
+/**
+ * Evaluates the conditions about client operations. A condition is something that a run can wait for. Each predicate
+ * says whether an event made its condition true. An event's `marks` are bit flags that say what kind of thing happened
+ * in it.
+ */
 import { sessionEventOf } from '../../../raft/clients/sessions.ts';
 import { isLeaseRenewal } from '../../../raft/replication/heartbeat-rounds.ts';
 import { FIRST_CLIENT } from '../../commands/params.ts';

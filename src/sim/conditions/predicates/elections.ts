@@ -1,4 +1,8 @@
-/** Evaluates the conditions about elections and leaders. */
+/**
+ * Evaluates the conditions about elections and leaders. A condition is something that a run can wait for. Each
+ * predicate says whether an event made its condition true. An event's `marks` are bit flags that say what kind of thing
+ * happened in it.
+ */
 import type { Server } from '../../../raft/index.ts';
 import { isVoteRejection } from '../../../raft/elections/reports.ts';
 import { EventMark } from '../../state/types.ts';

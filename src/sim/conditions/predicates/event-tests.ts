@@ -1,4 +1,7 @@
-/** Tests on an event that several predicates share. */
+/**
+ * Tests on an event that several predicates share. An event's `before` and `after` are the states of the server at
+ * which it happened, or null if there is none.
+ */
 import { configurationAt } from '../../../raft/core/configuration.ts';
 import type { Configuration, Server, ServerId } from '../../../raft/core/types.ts';
 import type { CommandName } from '../../commands/index.ts';

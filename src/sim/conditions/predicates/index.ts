@@ -1,4 +1,7 @@
-/** The code that evaluates conditions. Only the simulation imports it; the page needs just their definitions. */
+/**
+ * The code that evaluates conditions. Only the simulation imports it; the page needs just their definitions. A
+ * condition is something that a run can wait for. Each predicate says whether an event made its condition true.
+ */
 import type { ConditionName } from '../index.ts';
 import { CLIENT_PREDICATES } from './clients.ts';
 import { ELECTION_PREDICATES } from './elections.ts';

@@ -1,4 +1,7 @@
-/** Evaluates the conditions about messages, crashes and partitions. */
+/**
+ * Evaluates the conditions about messages, crashes and partitions. A condition is something that a run can wait for.
+ * Each predicate says whether an event made its condition true.
+ */
 import { endsMessage } from '../../network/message-end.ts';
 import { messageKind } from '../../network/message-kind.ts';
 import { partitionSides } from '../../network/network.ts';

@@ -1,4 +1,8 @@
-/** Evaluates the conditions about logs, commitment and membership changes. */
+/**
+ * Evaluates the conditions about logs, commitment and membership changes. A condition is something that a run can wait
+ * for. Each predicate says whether an event made its condition true. An event's `marks` are bit flags that say what
+ * kind of thing happened in it.
+ */
 import { lastIndex, lastTerm, sameConfiguration } from '../../../raft/core/log.ts';
 import type { Configuration, Server, ServerId } from '../../../raft/core/types.ts';
 import { lacksOwnTermEntry } from '../../../raft/replication/reports.ts';

@@ -5,8 +5,8 @@ import { isCut, type World } from '../../state/world.ts';
 import { isLeader } from './event-tests.ts';
 
 /**
- * Two or more candidates can reach a majority, but no server can get a majority of the votes in this term. As in the
- * dissertation (§9.2), only available servers cast the remaining votes.
+ * Whether two or more candidates can reach a majority, but no server can get a majority of the votes in this term.
+ * As in the dissertation (§9.2), only available servers cast the remaining votes.
  */
 export function isSplitVote(world: World, servers: readonly Server[], term: Term): boolean {
   const isUp = (id: ServerId): boolean => world.nodes[id - 1]?.status === 'up';

@@ -1,3 +1,4 @@
+/** A condition is something that a run can wait for, such as a leader being elected. */
 import type { ArgsOf, CommandArgs } from '../../commands/params.ts';
 import type { SimEvent } from '../../state/types.ts';
 import type { World } from '../../state/world.ts';

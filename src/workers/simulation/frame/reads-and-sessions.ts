@@ -4,7 +4,7 @@ import type { Index, WaitingRead } from '../../../raft/core/types.ts';
 import { leaseEndOf } from '../../../sim/engine/lease.ts';
 import type { Micros, SimNode, World } from '../../../sim/index.ts';
 import { ACCURATE_CLOCK } from '../../../sim/state/node.ts';
-import { leaseDuration, realDuration } from '../../../sim/engine/server-clock.ts';
+import { leaseDuration, simulatedDuration } from '../../../sim/engine/server-clock.ts';
 
 export interface ReadsAndSessionsState {
   /** The number of pending reads at this server, and what the oldest one is waiting for. */
@@ -52,7 +52,7 @@ function waitingReadsState(reads: readonly WaitingRead[]): Pick<ReadsAndSessions
 
 function leaseOf(world: World, node: SimNode): Pick<ReadsAndSessionsState, 'lease'> {
   const endsAt = leaseEndOf(world, node);
-  return endsAt === null ? {} : { lease: { endsAt, duration: realDuration(node, leaseDuration(world.settings)) } };
+  return endsAt === null ? {} : { lease: { endsAt, duration: simulatedDuration(node, leaseDuration(world.settings)) } };
 }
 
 const MAX_SESSIONS = 8;
