@@ -1,4 +1,5 @@
 /** Small UI preferences that are kept in `localStorage`. If storage is unavailable, they are not remembered. */
+/** Whether the instructor's notes are unfolded, the side panel's width, and whether the list of next events is open. */
 type Preference = 'teachersNote' | 'panelWidth' | 'choicesOpen';
 
 const keyOf = (name: Preference): string => `raftarium.${name}`;

@@ -1,4 +1,4 @@
-/** Helpers for jumping to the first violation. A safety violation takes precedence over a linearizability one. */
+/** Jumps to the first violation of a Raft safety property, or else of linearizability (reported in `clientVerdict`). */
 import { actions, mainViolation, type State, useStore } from '../store/index.ts';
 
 export const selectHasViolation = ({ violations, clientVerdict }: State): boolean =>

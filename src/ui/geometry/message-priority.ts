@@ -1,7 +1,4 @@
-/**
- * At most this many messages are labeled at a time. Election messages have priority, then replication, and heartbeats
- * come last.
- */
+/** At most this many messages are labeled at a time: election messages first, then replication, then heartbeats. */
 import { sort } from 'd3';
 import type { MessageKind } from '../../sim/index.ts';
 

@@ -8,10 +8,7 @@ const callbacks = new Set<FrameCallback>();
 let beforeDrawCallbacks: ((now: DOMHighResTimeStamp) => void)[] = [];
 let frameRequestId = 0;
 
-/**
- * Registers a callback, starting with the next frame. The callback returns true while it needs more frames. Returns a
- * function that unregisters it.
- */
+/** Calls `callback` on each frame until the returned function is called. It returns true while it needs more frames. */
 export function onAnimationFrame(callback: FrameCallback): () => void {
   callbacks.add(callback);
   wakeAnimationLoop();

@@ -1,4 +1,4 @@
-/** Terms cycle through eight colors. Rims around a term's bullet distinguish terms that share a color. */
+/** Terms cycle through eight colors (slots). Rims, which are rings around a term's number, tell equal colors apart. */
 
 const COLOR_COUNT = 8;
 /** If a term's color is taken, it tries the opposite one in the cycle, because the next terms are often shown too. */

@@ -10,10 +10,7 @@ const ITEMS = [
   ['conflict', 'not linearizable'],
 ] as const;
 
-/**
- * The legend for the operation bars. It is hidden from screen readers, because each bar's accessible name has the same
- * information.
- */
+/** The legend for the bars of client operations. Screen readers skip it, because each bar's name says the same. */
 export function BarLegend() {
   return <BarLegendItems hasPoints hasConflict={useStore(selectConflictingOperations).length > 0} isSingleRow />;
 }

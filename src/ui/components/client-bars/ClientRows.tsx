@@ -41,14 +41,12 @@ interface Props {
 
 const SLIDING_LAYERS = ['playheadClip', 'barStrip'] as const;
 /** Removes the checker's findings from a bar: its linearization point and its stale-read flag. */
-const withoutVerdict = ({ linearizationPoint: _point, isStale: _stale, ...bar }: OperationBar): OperationBar => bar;
+const withoutCheckerFindings = ({ linearizationPoint: _point, isStale: _stale, ...bar }: OperationBar): OperationBar =>
+  bar;
 /** The width, without its text, of the chip that stands for a conflicting operation left of the view. In pixels. */
 const CHIP_WIDTH = 34;
 
-/**
- * Draws each client's operations up to the current time. The rows go below the servers of a diagram and share its time
- * axis.
- */
+/** Draws each client's operations up to the current time, below a diagram's servers and on the same time axis. */
 export const ClientRows = memo(function ClientRows({
   rowCount,
   rowHeight,
@@ -71,7 +69,7 @@ export const ClientRows = memo(function ClientRows({
   const barsByRow = useMemo(() => {
     const labeledBars = (bars ?? conflictingOperations.toSorted((a, b) => a.id - b.id)).map((bar) => {
       const conflictNumber = conflictingOperations.findIndex(({ id }) => id === bar.id) + 1;
-      const displayedBar = showsAnswerSpoilers && conflictNumber === 0 ? bar : withoutVerdict(bar);
+      const displayedBar = showsAnswerSpoilers && conflictNumber === 0 ? bar : withoutCheckerFindings(bar);
       return { bar: displayedBar, labelVariants: barLabels(displayedBar), conflictNumber };
     });
     const layout = { originTime: windowStart, scale, rowHeight, width, now: currentTime, playing };
@@ -98,7 +96,7 @@ export const ClientRows = memo(function ClientRows({
     width,
   ]);
 
-  // During playback, the bars are clipped at the playhead, so a pending operation's bar appears to grow.
+  // During playback, the bars are clipped at the playhead (the current time), so a pending operation's bar grows.
   const getLayerOffsets = useCallback(() => {
     const leftEdgeTime = getLeftEdgeTime();
     const clipX = !playing

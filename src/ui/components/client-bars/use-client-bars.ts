@@ -26,7 +26,7 @@ function refreshInterval(): number {
   return playing ? refreshIntervalAt(speed) : 0;
 }
 
-/** Returns the bars of the client operations that are on the screen. They are refreshed a few times per second. */
+/** Returns a bar (request to response) for each client operation in the visible time window, a few times per second. */
 export function useClientBars(
   clients: readonly number[],
   getWindowStart: () => Micros,

@@ -10,8 +10,8 @@ import { NO_SERVER } from '../../geometry/server-ids.ts';
 type OperationStatus = ClientStatus & Partial<Pick<ClientOperationState, 'result' | 'remark' | 'isOpeningSession'>>;
 
 /**
- * Selects the client's most recently updated operation, or undefined if the client has no operations yet. A late
- * response to one of the writes of the opening demo doesn't replace an operation of the user.
+ * Selects the client's most recently updated operation, or undefined if it has none yet. A late response to one of the
+ * automatic writes that a first visit starts with (the demo writes) doesn't replace an operation of the user.
  */
 export function selectLatestOperation(
   { clientOperations, run }: Pick<State, 'clientOperations'> & Partial<Pick<State, 'run'>>,
@@ -29,7 +29,7 @@ export function selectLatestOperation(
 
 /** Whether clients are called C1, C2 and so on. A single client that only writes, without a session, is "Client". */
 export const selectClientsAreNumbered = ({ network, clientVerdict }: State): boolean =>
-  // The verdict's client count is 0 unless the history is checked for linearizability.
+  // `clientVerdict` is the linearizability checker's result. Its client count is 0 unless the history is checked.
   clientVerdict.clientCount > 0 || network.clients.length > 1 || network.options.sessions;
 
 /** Selects the first linearizability violation, or undefined if there is none or a lesson is hiding the answer. */

@@ -39,10 +39,7 @@ export const findMissingParameter = (
 const isOptional = (param: CommandParam, isFault = false): boolean =>
   param.type === 'target' || (param.type === 'integer' && param.default !== undefined && !isFault);
 
-/**
- * Sorts buttons by label length, shortest first. More buttons then fit in a row, and the most common actions have the
- * shortest labels.
- */
+/** Sorts buttons by label length, shortest first. More then fit in a row, and the most common actions come first. */
 export const sortByLabelLength = <Named extends { readonly label: string }>(
   commands: readonly Named[],
 ): readonly Named[] => [...commands].sort((a, b) => a.label.length - b.label.length);

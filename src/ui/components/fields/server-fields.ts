@@ -1,4 +1,4 @@
-/** Defines each server field: its name, its value as text, and where the Details panel and the pictures show it. */
+/** Defines each server variable (field): its name, its text, and where the Details panel and slide pictures show it. */
 import type { FocusField } from '../../../formats/focus.ts';
 import { pluralize, serverSet, shortServerSet } from '../../../narration/index.ts';
 import type { KeyValues, ServerState } from '../../../workers/simulation/frame/types.ts';
@@ -196,6 +196,7 @@ function sessionTexts({ sessions }: ServerState): string[] {
 function pendingReadTexts({ pendingReads }: ServerState): string[] {
   if (pendingReads === undefined) return [EMPTY_TEXTS.none];
   const [full, short] = pendingReadsTexts(pendingReads);
+  // 'round' means that the read waits for a majority to reply to a round of heartbeats.
   const hasReadIndex = pendingReads.waitsFor === 'round';
   return [...(hasReadIndex ? [`${full}; readIndex ${pendingReads.readIndex}`] : []), full!, short!];
 }

@@ -1,3 +1,6 @@
+/**
+ * The dialog that downloads the quiz questions of the chosen topics in GIFT, Moodle's format for importing questions.
+ */
 import { useState } from 'react';
 import { Button, Dialog } from '../../kit/controls/index.ts';
 import { PageLoadStatus } from '../page/PageLoadStatus.tsx';

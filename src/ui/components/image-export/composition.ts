@@ -1,4 +1,6 @@
-/** Composes an exported image: the headline at the top, the chosen views, and a footer with the link and the time. */
+/**
+ * Composes an exported image: the term in a circle (its bullet), the headline, the views, and a footer with the link.
+ */
 import { termColorSlot } from '../../kit/term-colors.ts';
 import { paintElement } from './dom-painter.ts';
 import { arrangeRegions, type ExportScope, findRegion, regionsOf } from './regions.ts';

@@ -66,10 +66,7 @@ function separatorBetween({ line, spaceWidth }: Piece, { line: next }: Piece): s
   return gap > 0 && Math.abs(gap - spaceWidth) <= 2 * TOLERANCE ? ' ' : null;
 }
 
-/**
- * Splits a text node into its rendered lines by measuring each character. Collapsed white space has no box, so it is
- * skipped.
- */
+/** Splits a text node into its rendered lines by measuring each character. Collapsed white space is skipped. */
 function linesOf(node: Text): Line[] {
   const lines: Line[] = [];
   const range = document.createRange();

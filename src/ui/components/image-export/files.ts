@@ -110,10 +110,7 @@ async function fontFaces(): Promise<string> {
   return faces.join('');
 }
 
-/**
- * Returns an `@font-face` rule with the font embedded. If the font can't be loaded, returns '', and the image uses a
- * fallback font.
- */
+/** Returns an `@font-face` rule with the font embedded, or '' if it can't be loaded, which leaves a fallback font. */
 async function fontFaceRule(family: string, url: string): Promise<string> {
   const data = await fetchAsBase64(url).catch(() => '');
   const source = `url(data:font/woff2;base64,${data}) format('woff2')`;

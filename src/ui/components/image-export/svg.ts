@@ -1,7 +1,4 @@
-/**
- * Helpers that create the SVG elements of an exported image. Styles are written as attributes, because the image has no
- * style sheet.
- */
+/** Creates the SVG elements of an exported image. Styles are written as attributes, because it has no style sheet. */
 export const SVG_NAMESPACE = 'http://www.w3.org/2000/svg';
 
 export function createSvgElement<Name extends keyof SVGElementTagNameMap>(

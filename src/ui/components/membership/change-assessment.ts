@@ -21,10 +21,7 @@ export interface MembershipChangeAssessment {
   readonly text: string;
 }
 
-/**
- * Describes how a membership change would proceed, or why it is invalid. `skipsJointConsensus` is set if the rule that
- * requires overlapping majorities is disabled.
- */
+/** Describes how a change would proceed, or why it is invalid. `skipsJointConsensus`: that safety rule is disabled. */
 export function assessMembershipChange(
   currentMembers: PlannedConfiguration,
   targetMembers: PlannedConfiguration,

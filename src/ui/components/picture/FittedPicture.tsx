@@ -12,9 +12,10 @@ const INITIAL_BOX = { width: 1280, height: 440 };
 
 export type FittedPictureProps = FetchedScene & Pick<PictureViewProps, 'hidesAnswerSpoilers' | 'half'>;
 
-/** Fills its parent with a picture whose text stays readable. If the parent is too small for that, the picture scrolls. */
+/** Fills its parent with a picture of a scene (one moment of a run). It scrolls if its text would get too small. */
 export function FittedPicture({ scene, isOutdated, hidesAnswerSpoilers, half }: FittedPictureProps) {
   const root = useRef<HTMLDivElement>(null);
+  // Targets are the servers, entries and messages that the user can click.
   const hasTargets = useContext(TargetContext) !== null;
   const box = useSize(root, INITIAL_BOX);
   const { width, height, scale } = fitPicture(box, scene === null || half !== undefined ? 1 : countPictureParts(scene));

@@ -17,7 +17,7 @@ export function InteractivePicture(props: FittedPictureProps) {
   );
 }
 
-/** Connects the servers, entries and messages of the pictures inside it to the selection. */
+/** Makes a click on a target (a server, entry or message in the pictures inside it) change the app's selection. */
 export function SelectableTargets({
   children,
   isEnabled = true,

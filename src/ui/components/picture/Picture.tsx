@@ -24,7 +24,9 @@ const VIEWS: Readonly<Record<FocusView, ComponentType<PictureViewProps>>> = {
   timeline: TimelinePicture,
 };
 
-/** Returns the components to draw. The set removes duplicates, because several views can share one `TallyPicture`. */
+/**
+ * Returns a component for each view that the scene's `focus` asks for. Views that share `TallyPicture` get only one.
+ */
 const viewsOf = ({ focus }: Scene) => [
   ...(focus.argument ? [ArgumentPicture] : []),
   ...new Set(focus.views.map((view) => VIEWS[view])),
@@ -33,7 +35,7 @@ const viewsOf = ({ focus }: Scene) => [
 /** Counts the parts that are side by side in a wide picture, and above each other in a narrow one. */
 export const countPictureParts = (scene: Scene): number => (scene.comparison ? 2 : viewsOf(scene).length);
 
-/** Draws a scene as one SVG that scales to fit its parent. It reads no state, so it can show any moment of any run. */
+/** Draws a scene, which is the data for one moment of a run, as an SVG that scales to its parent. It reads no state. */
 export function Picture(props: PictureViewProps) {
   const { scene, width, height } = props;
   return (

@@ -1,4 +1,4 @@
-/** Divides a scene between two views, so that they don't both draw the same thing. */
+/** Divides what a picture shows (its scene's `focus`) between two views, so that they don't draw the same thing. */
 import type { FocusField, FocusView } from '../../../formats/focus.ts';
 import type { Scene } from '../../../workers/simulation/scene/types.ts';
 import { SERVER_FIELDS } from '../fields/server-fields.ts';

@@ -5,7 +5,7 @@ import { joinDetailsOf } from './join-details.ts';
 import styles from './poll.module.css';
 import { pollText } from './text.ts';
 
-/** The QR code, the URL and the join code, as two elements that the parent lays out. The text scales with the parent's. */
+/** Shows how to join a live poll (`room`): a QR code, and the URL with the join code. The parent lays out the two. */
 export function JoinInstructions({ room }: { readonly room: PollRoom }) {
   const { qrCode, address, code } = useMemo(() => joinDetailsOf(room), [room]);
   return (

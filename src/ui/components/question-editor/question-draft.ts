@@ -7,6 +7,7 @@ import {
 import type { ScenarioAnswer } from '../../../formats/scenario/types.ts';
 import { questionEditorText } from './text.ts';
 
+/** An answer's `text`, whether it is `right`, and its explanation (`because`). */
 export type EditedOption = ScenarioAnswer & Pick<AnswerOption, 'detail'>;
 
 export interface EditedQuestion {

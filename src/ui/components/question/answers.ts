@@ -48,10 +48,7 @@ export function findMessage(messages: readonly MessageInFlight[], ref: AnswerMes
     .find((candidate) => isSameMessageRef(messageRefOf(candidate), ref));
 }
 
-/**
- * Returns the messages that can be chosen as an answer: one per type, sender and receiver, sorted by sender and then
- * receiver.
- */
+/** Returns the messages that can be an answer: one per type, sender and receiver, sorted by sender and receiver. */
 export function selectableMessages(messages: readonly MessageInFlight[]): readonly MessageInFlight[] {
   const earliestMessages = messages.filter((candidate) => findMessage(messages, messageRefOf(candidate)) === candidate);
   return earliestMessages.sort((a, b) => a.from - b.from || a.to - b.to || a.id - b.id);
@@ -64,10 +61,7 @@ export const entriesOfServer = ({ rows, entries }: LogWindow, server: number): L
 /** This is longer than any log that a lesson asks for. */
 export const MAX_ANSWER_LOG_LENGTH = 12;
 
-/**
- * Parses a typed log such as "1 1 4" into terms, ignoring other characters. With single-digit terms, "114" gives the
- * same result.
- */
+/** Parses a typed log such as "1 1 4" into terms, ignoring other characters. "114" works for single-digit terms. */
 export function parseLogAnswer(text: string, hasSingleDigitTerms: boolean): readonly number[] {
   const numbers = text.match(hasSingleDigitTerms ? /\d/g : /\d+/g) ?? [];
   return numbers.slice(0, MAX_ANSWER_LOG_LENGTH).map(Number);
@@ -124,7 +118,7 @@ export function correctAnswerText(prompt: AnswerPrompt): string {
   }
 }
 
-/** The feedback for a wrong answer as one line. A scenario file may leave out either part. */
+/** The feedback for a wrong answer as one line: the misconception, and why it is wrong. Either part may be missing. */
 export function feedbackText({ misconception, because: explanation }: WrongAnswerFeedback): string {
   if (misconception === '') return explanation;
   const belief = `${questionText.misconception} ${asSentence(misconception)}`;

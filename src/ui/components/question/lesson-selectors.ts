@@ -24,10 +24,7 @@ export const selectShowsAnswerSpoilers = ({ lesson }: State): boolean =>
     ? currentLessonStep(lesson).question === undefined
     : !lesson || !QUESTION_PHASES.has(lesson.position.phase);
 
-/**
- * The phases that show a step's highlights. While the run is advancing to the step, the highlighted items may not exist
- * yet.
- */
+/** The phases that show a step's highlights. Until the run reaches the step, the highlighted items may not exist. */
 const HIGHLIGHT_PHASES: ReadonlySet<LessonPhase> = new Set([
   'reading',
   'doingTask',
@@ -36,7 +33,9 @@ const HIGHLIGHT_PHASES: ReadonlySet<LessonPhase> = new Set([
   'explaining',
 ]);
 
-/** Selects the focus whose servers and entries the Playground's own views highlight during a lesson. */
+/**
+ * Selects the slide's focus (what it is about), whose servers and entries the Playground highlights during a lesson.
+ */
 export function selectHighlightedFocus({ lesson }: State): Focus | null {
   return lesson && HIGHLIGHT_PHASES.has(lesson.position.phase)
     ? (currentLessonStep(lesson).slide?.focus ?? null)

@@ -1,4 +1,4 @@
-/** Groups the quiz questions by the topics of the syllabus. */
+/** Groups the quiz questions by the topics of the syllabus. A quiz item has several variants, each a question. */
 import { CORE_COURSE_ID } from '../../../content/lessons/next-lesson.ts';
 import { coreCourseOf } from '../../../content/lessons/sequences.ts';
 import type { QuizItem } from '../../../content/quiz/types.ts';

@@ -36,10 +36,7 @@ export function configurationName(membership: Membership, id: number): string {
   return paperNameOf(ownConfiguration, joint && changeOf(joint)) ?? serverSet(ownConfiguration.voters);
 }
 
-/**
- * Finds a joint configuration that a current member uses. Removed servers don't count, because they may keep using it
- * forever.
- */
+/** Finds a joint configuration that a current member uses. A removed server may keep one forever, so it is ignored. */
 function findJointConfiguration({
   current: currentConfiguration,
   configurationByServer,

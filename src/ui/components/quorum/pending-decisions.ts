@@ -1,7 +1,4 @@
-/**
- * Computes the next decision that needs a majority, and which servers have agreed to it. The side panel, the cluster
- * view and presentations all use this.
- */
+/** Computes the next decision (an election or a commit) that needs a majority, and which servers have agreed to it. */
 import { isJoint, leaderOf, configurationKnownTo, leaderCommitProgress } from '../../../narration/index.ts';
 import type { Configuration } from '../../../raft/core/types.ts';
 import type { QuorumDecision } from '../../../sim/index.ts';

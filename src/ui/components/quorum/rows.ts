@@ -1,4 +1,4 @@
-/** Builds the rows of a quorum grid, one for each group of servers that must agree to a decision. */
+/** Builds the rows of a table of who has agreed to an election or commit: one for each group that needs a majority. */
 import { type QuorumRow, quorumRows, quorumSentence, shortServerSet } from '../../../narration/index.ts';
 import type { Configuration } from '../../../raft/core/types.ts';
 import type { QuorumGridRow } from './QuorumGrid.tsx';

@@ -16,10 +16,7 @@ const labels = {
   more: (count: number) => `Show ${count} more ${plural(count, 'rule', 'rules')}`,
 } as const;
 
-/**
- * Shows the rules that were applied in an event, with the values that they used. The rule that the event's sentence
- * mentions comes first.
- */
+/** Shows the Raft rules that a server applied in an event, with their values. The event's main rule comes first. */
 export function FiredRuleCards({ row }: { row: EventRow }) {
   const [isExpanded, setExpanded] = useState(false);
   const mainRule = sentenceOf(row).rule;
@@ -45,7 +42,7 @@ export function FiredRuleCards({ row }: { row: EventRow }) {
   );
 }
 
-/** These switches remove the whole check that a rule makes. The other switches only weaken their rule. */
+/** The ways to disable a rule that remove its whole check. The other `DisabledRuleId`s only weaken their rule. */
 const REMOVED_CHECKS: readonly DisabledRuleId[] = [
   'votesTwice',
   'votesForAnyLog',

@@ -31,7 +31,8 @@ export function menuActionsFor(target: ActionTarget, context: ActionContext): Se
       return serverActions(target.server, context);
     case 'message': {
       const message = context.messagesInFlight.find(({ id }) => id === target.message);
-      // A message that is no longer in flight lists the usual commands, and the simulator explains why it rejects them.
+      // A message that has ended is treated as one that will arrive, and the simulator explains why it rejects
+      // commands.
       return commandsForMessage(message ?? { fate: 'arrive' }).map((command) =>
         commandAction(command, { message: target.message }, context.serverCount),
       );

@@ -1,4 +1,4 @@
-/** The buttons for a selection. Each kind of target always has the same number of them, in the same order. */
+/** The row of buttons for the selected server, message, client, link or entry. Each kind has a fixed set and order. */
 import type { ComponentType } from 'react';
 import { COMMAND_HELP } from '../../../narration/index.ts';
 import type { CommandName } from '../../../sim/index.ts';

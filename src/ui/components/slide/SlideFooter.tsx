@@ -11,7 +11,9 @@ interface Props {
   readonly children?: ReactNode;
 }
 
-/** The caption and the question below a slide's picture. */
+/**
+ * The caption and the question below a slide's picture. A paragraph consists of runs: pieces of text with one style.
+ */
 export function SlideFooter({ paragraphs, layout: { fontSize, hasColumns, isTight }, height, children }: Props) {
   return (
     <div

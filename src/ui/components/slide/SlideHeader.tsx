@@ -8,7 +8,7 @@ import { SlideText } from './SlideText.tsx';
 interface Props {
   readonly size: ElementSize;
   readonly headline: string;
-  /** A tag at the start of the second line. */
+  /** A tag at the start of the second line, which says that the slide shows a different run than the previous one. */
   readonly runNotice?: string;
   /** The bold start of the second line's text, such as a violated property. */
   readonly warning?: string;

@@ -19,7 +19,7 @@ import { violatedPropertyIn, warningOf } from './violation.ts';
 interface Props {
   readonly lesson: Lesson;
   readonly slide: Slide;
-  /** Null while it loads. */
+  /** The data for the slide's picture, which shows one moment of a run. Null while it loads. */
   readonly scene: Scene | null;
   /** In slide units. `ScaledSlide` supplies the size that fills a box. */
   readonly size?: ElementSize;

@@ -1,4 +1,4 @@
-/** The text and the options in a slide's footer. */
+/** The text and the answer options in a slide's footer. A slide with a `comparison` shows two runs side by side. */
 import { max } from 'd3';
 import { pollChoicesFor, pollQuestionText } from '../../../content/lessons/poll-choices.ts';
 import { type Slide, slidesOf } from '../../../content/lessons/slides.ts';

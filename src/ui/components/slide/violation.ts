@@ -1,4 +1,6 @@
-/** Decides whether a slide reports a violation or a disabled rule. */
+/**
+ * Decides whether a slide reports a violation or a disabled Raft rule. A scene's `focus` lists what its picture draws.
+ */
 import type { FocusView } from '../../../formats/focus.ts';
 import { checkName } from '../../../narration/index.ts';
 import { disabledRulesSummary } from '../../../narration/rules/disabled-rules.ts';
@@ -11,7 +13,7 @@ const VIEWS_OF_ENTRIES: ReadonlySet<FocusView> = new Set(['logs', 'replicas', 's
 
 /** Returns the name of a violated property that the picture shows, or '' if it shows none. */
 export function violatedPropertyIn({ focus, violations, linearizability, comparison }: Scene): string {
-  // Each half of a split view reports its own outcome.
+  // In a comparison of two runs (a split view), each half reports its own outcome.
   if (comparison) return '';
   // Every view draws roles and terms, so every view shows two leaders.
   const isDrawn = ({ check }: Violation) =>

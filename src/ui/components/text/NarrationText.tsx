@@ -4,7 +4,7 @@ import { sentence } from '../../kit/jsx/text-run.ts';
 import type { RichText } from '../../../narration/index.ts';
 import { subscriptedParts } from './SubscriptText.tsx';
 
-/** Renders a sentence of the narration. Term numbers can be drawn as colored bullets. */
+/** Renders a sentence that describes an event. Term numbers can be drawn in colored circles, called bullets. */
 export const NarrationText = memo(function NarrationText({
   parts,
   showsTermBullets = false,

@@ -1,4 +1,6 @@
-/** Text search: splits a query into terms, tests whether a text matches, and locates the matches. */
+/**
+ * Text search: splits a query into terms (words, not Raft terms), tests whether a text matches, and locates matches.
+ */
 
 /** Splits a query into lowercase words. */
 export const searchTermsOf = (text: string): readonly string[] => text.toLowerCase().split(/\s+/).filter(Boolean);

@@ -16,7 +16,9 @@ interface OverviewSliderProps extends TimeSlider {
   readonly children: ReactNode;
 }
 
-/** The whole run under a time axis, with the playhead and a frame around the visible range. It is a slider through time. */
+/**
+ * A slider through the whole run, with a line at the current time (the playhead) and a frame around the visible range.
+ */
 export function OverviewSlider(props: OverviewSliderProps) {
   const { width, frameWidth, getPositions, onDrag, children, ...slider } = props;
   const { frame: frameRef, now: playheadRef } = useTranslateX(MOVING_PARTS, getPositions);

@@ -1,10 +1,7 @@
 import type { ReactNode, RefCallback } from 'react';
 import styles from './time-axis.module.css';
 
-/**
- * A strip that is moved horizontally through `stripRef`. Its SVG content is offset by `top` pixels and may
- * overflow the strip.
- */
+/** A wide SVG drawing that the caller slides horizontally through `stripRef`. Its content is offset by `top` pixels. */
 export function SlidingStrip(props: {
   readonly stripRef: RefCallback<HTMLElement>;
   readonly top?: number;

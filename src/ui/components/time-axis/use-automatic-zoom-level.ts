@@ -11,6 +11,7 @@ const selectSpeed = ({ speedMode }: State) => (speedMode.kind === 'auto' ? SPEED
 export function useAutomaticZoomLevel(): number {
   const speed = useStore(selectSpeed);
   const [level, setLevel] = useState<number>(DEFAULT_ZOOM_LEVEL);
+  // With the manual clock, time doesn't run by itself: the user chooses each next event.
   const hasManualClock = useStore((state) => state.isManualClock);
   const targetLevel = zoomLevelForSpeed(speed, level);
   if (targetLevel !== level) setLevel(targetLevel);

@@ -42,11 +42,13 @@ interface Props {
   readonly rowsHeight: number;
   /** Whether to omit the labels, as on a phone. */
   readonly hidesLabels: boolean;
-  /** The playhead's flag while playback is paused. Labels must not overlap it. */
+  /** The label on the line at the current time (the playhead), while playback is paused. Labels must not overlap it. */
   readonly playheadFlag: HeaderObstacle | null;
 }
 
-/** Draws faults and key events above the rows, each with a guide line down through the rows. */
+/**
+ * Draws a symbol (mark) for each fault, command or key event above the rows, with a guide line down through the rows.
+ */
 export const TimelineHeader = memo(function TimelineHeader({
   tiles,
   bookmarks,
@@ -178,8 +180,8 @@ interface HeaderItem {
 }
 
 /**
- * Builds the header items for events. With the manual clock, nearly every event is a command, so crowded commands are
- * drawn small to let faults and elections stand out.
+ * Builds the header items for events. If the user triggers each event by hand, nearly every event is a command, so
+ * crowded commands are drawn small to let faults and elections stand out.
  */
 function itemsOfMarks(tiles: readonly TimelineTile[], scale: number): readonly HeaderItem[] {
   const marks = headerMarksOf(tiles);

@@ -2,10 +2,7 @@
 import { useEffect, useState } from 'react';
 import { actions, type TimelineData, useStore } from '../../store/index.ts';
 
-/**
- * Returns the refresh interval in wall-clock milliseconds. It is shorter at slow speeds, where the user can follow each
- * event.
- */
+/** Returns the refresh interval in real milliseconds. It is shorter at slow speeds, where each event is visible. */
 export const refreshIntervalAt = (speed: number): number => (speed > 0.5 ? 260 : 120);
 /** The refresh interval for the overview of the whole run, which changes slowly. */
 const WHOLE_RUN_INTERVAL = 700;

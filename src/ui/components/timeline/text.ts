@@ -1,4 +1,6 @@
-/** The text of the timeline. */
+/**
+ * The text of the timeline. A mark is a fault or key event, and a lifeline segment is a period with one role and term.
+ */
 import { STATE_TEXT } from '../../../narration/state/state-text.ts';
 import type { RoleName } from '../../../raft/core/types.ts';
 import { MS, SECOND } from '../../geometry/time-axis/units.ts';

@@ -156,7 +156,7 @@ export const lifelineSegmentsOf = (tiles: readonly TimelineTile[], server: numbe
 const marksWithin = ({ from, to, timeline }: TimelineTile): readonly TimelineMark[] =>
   timeline.marks.filter(({ at }) => at >= from && at < to);
 
-/** Returns the marks for the header, without automatic snapshots, which are numerous and appear on the rows. */
+/** Returns the notable events (marks) for the header, without automatic snapshots, which appear on the rows instead. */
 export const headerMarksOf = (tiles: readonly TimelineTile[]): readonly TimelineMark[] =>
   tiles.flatMap((tile) => marksWithin(tile).filter(({ kind }) => kind !== 'snapshot'));
 
@@ -177,8 +177,7 @@ export function configurationSpansOf(tiles: readonly TimelineTile[]): readonly T
 }
 
 /**
- * Returns each interval of cut links according to the newest tile that includes it, because an older tile may not have
- * the end time.
+ * Returns each interval of cut links according to the newest tile that has it, because an older one may lack its end.
  */
 export function linkCutIntervalsOf(tiles: readonly TimelineTile[]): readonly LinkCutInterval[] {
   const cuts = new Map<Micros, LinkCutInterval>();

@@ -8,8 +8,8 @@ import { SECOND } from '../../geometry/time-axis/units.ts';
 const MAX_TRANSFER_TIME = SECOND;
 
 /**
- * Maps each event in which a transfer's target became leader to the preceding time without a leader. `marks` must be
- * sorted by time.
+ * Maps each event in which a transfer's target became leader to the preceding time without a leader. `marks` are the
+ * timeline's commands and elections, sorted by time.
  */
 export function leaderlessTimesAfterTransfers(
   marks: readonly TimelineMark[],

@@ -7,10 +7,7 @@ import { selectTourTargets } from './targets.ts';
 const GAP = 3;
 const MARGIN = 2;
 
-/**
- * Draws a ring around the control that the tour's step mentions. It is only visual, because the step's text
- * names the control too.
- */
+/** Draws a ring around the control that a step of the guided tour names. Screen readers get the step's text instead. */
 export function TourPointer() {
   const selectors = useStore(selectTourTargets);
   const ring = useRef<HTMLDivElement>(null);

@@ -71,10 +71,7 @@ export function layOutHistory(operations: readonly ChartOperation[], minWidth: n
   return { width, height, rows, bars };
 }
 
-/**
- * Keeps a label inside its bar, even if it then crosses the linearization point. Every bar here is wide enough for its
- * label.
- */
+/** Keeps a label inside its bar, which is always wide enough, even if the label crosses the linearization point. */
 function labelInside({ label, labelVariants, left, right }: PlacedClientBar): PlacedClientBar['label'] {
   if (label !== null && label.x > left && label.x < right) return label;
   return { text: labelVariants[0]!, x: left + LABEL_INSET, anchor: 'start', crossesLinearizationPoint: true };

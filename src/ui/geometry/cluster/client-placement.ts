@@ -8,10 +8,7 @@ export interface ClientPlacement extends Box {
   readonly nameBox: Box;
   /** How many lines of status text fit. They go below the name, or next to it in a list. */
   readonly statusLineCount: 0 | 1 | 2;
-  /**
-   * Where the client's messages start and end. This is set only in a list, so that a message can't be mistaken for a
-   * neighbor's.
-   */
+  /** Where the client's messages start and end. Set only in a list, where they could be mistaken for a neighbor's. */
   readonly messageAnchor?: Point;
 }
 

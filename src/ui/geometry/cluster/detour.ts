@@ -1,6 +1,5 @@
 /**
- * Curves the route from a client to a server around labels and the other servers. A route through a server would seem
- * to end there.
+ * Finds a detour: a curved route from a client to a server, around labels and the other servers that are in the way.
  */
 import { range, sum } from 'd3';
 import { type Box, distance, distanceToBox, distanceToSegment, type Point, segmentIntersectsBox } from '../plane.ts';

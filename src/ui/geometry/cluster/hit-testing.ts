@@ -71,10 +71,7 @@ export function targetsAt(
 
 const MAX_SIDEWAYS_RATIO = 1.2;
 
-/**
- * Returns the index of the nearest point in the direction of an arrow key, or -1 if there is none. Sideways distance
- * counts double.
- */
+/** Returns the index of the nearest point in an arrow key's direction, or -1. Sideways distance counts double. */
 export function nextInDirection(from: Point, points: readonly Point[], direction: Point): number {
   return minIndex(points, (p) => {
     const [dx, dy] = [p.x - from.x, p.y - from.y];

@@ -8,10 +8,7 @@ interface LinkLabelInput {
   readonly width: number;
   readonly height: number;
   readonly frame: Box;
-  /**
-   * The center of the ring. The side of the link that faces away from it is preferred, because other messages cross the
-   * inside.
-   */
+  /** The center of the ring of servers. The link's outer side is preferred, because other messages cross the inside. */
   readonly center: Point;
   readonly serverPositions: readonly Point[];
   /** The distance to keep from a server's center. */

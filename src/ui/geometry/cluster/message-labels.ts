@@ -1,4 +1,4 @@
-/** Places the label of a moving message next to its glyph, where it overlaps the least along the route. */
+/** Places the label of a moving message next to its glyph (its symbol), where it overlaps the least along the route. */
 import { least, range } from 'd3';
 import { boxesOverlap, distanceToBox, type Box, type Point } from '../plane.ts';
 import { pointOnRoute, type MessageRoute } from './routes.ts';

@@ -1,4 +1,4 @@
-/** Lines up the messages that are held in the network. If a route has too many, some are collapsed into a count. */
+/** Lines up the messages that wait in the network until the user delivers them. Too many are collapsed into a count. */
 import { group } from 'd3';
 
 export interface WaitingMessage {

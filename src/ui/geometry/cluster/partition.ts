@@ -56,8 +56,7 @@ export function separatingBand(
 }
 
 /**
- * Returns the fraction of the way from `a` to `b` at which a route is `margin` pixels from the band, or null if it
- * doesn't cross the band.
+ * Returns the fraction of the way from `a` to `b` that is `margin` pixels before the band, or null if none is crossed.
  */
 export function bandCrossingFraction(a: Point, b: Point, band: PartitionBand, margin = 0): number | null {
   const length = distance(band.a, band.b);

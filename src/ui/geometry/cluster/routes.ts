@@ -11,10 +11,7 @@ export interface MessageRoute {
   readonly curve?: { readonly height: number; readonly span: number };
 }
 
-/**
- * Creates a straight route that stays `endClearance` pixels from each center. `sideOffset` shifts it to its right, which separates
- * a duplicate from the original.
- */
+/** Creates a straight route that stays `endClearance` pixels from each center, shifted `sideOffset` to its right. */
 export function createRoute(from: Point, to: Point, endClearance: number, sideOffset = 0): MessageRoute {
   const centerDistance = distance(from, to);
   const angle = Math.atan2(to.y - from.y, to.x - from.x);
@@ -93,10 +90,7 @@ export function trailDashes(route: MessageRoute, routeDistance: number, isDashed
 /** The fraction of its route at which a held message waits and a lost message ends. */
 export const ROUTE_MIDPOINT = 0.5;
 
-/**
- * Returns the fraction of its route that a message has covered at `now`. There is no easing, so the position shows the
- * true progress in simulated time.
- */
+/** Returns the fraction of its route that a message has covered at `now`, in proportion to simulated time. */
 export function routeProgress(sentAt: number, deliverAt: number, now: number): number {
   if (!Number.isFinite(deliverAt)) return ROUTE_MIDPOINT;
   if (deliverAt <= sentAt) return 1;

@@ -23,10 +23,7 @@ export interface LabelSlot extends Box {
   readonly anchor: 'start' | 'end' | 'middle';
   /** Where the slot is relative to its server. Text that doesn't fill the slot stays close to the server. */
   readonly side: 'beside' | 'above' | 'below';
-  /**
-   * What fits: 3 for the role, a status line and the votes; 2 for the role and one of those; 1 for only the role; 0 for
-   * nothing.
-   */
+  /** 3 lines fit the role, a status and the votes; 2 fit the role and one of those; 1 fits only the role. */
   readonly lineCount: 0 | 1 | 2 | 3;
 }
 

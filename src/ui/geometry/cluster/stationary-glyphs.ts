@@ -1,11 +1,13 @@
-/** Slides the glyphs of paused messages along their routes, so that they cover neither text nor each other. */
+/**
+ * Slides the glyphs (symbols) of paused messages along their routes, so that they cover neither text nor each other.
+ */
 import { range } from 'd3';
 import { type Box, distance, distanceToBox, type Point } from '../plane.ts';
 import { type MessageRoute, pointOnRoute } from './routes.ts';
 
 export interface StationaryGlyph {
   readonly id: number;
-  /** The messages in one lane keep their order. */
+  /** Names one direction of one link. The messages in a lane keep their order. */
   readonly lane: string;
   readonly route: MessageRoute;
   /** The true distance along the route, in pixels. */

@@ -1,4 +1,6 @@
-/** The column layout of the log table. As the logs grow, the cells narrow, then drop their commands, and then scroll. */
+/**
+ * The columns of the log table, for a `window` of indexes. As logs grow, cells narrow, drop their commands and scroll.
+ */
 import type { Index } from '../../../raft/core/types.ts';
 import { textWidth } from '../text-width.ts';
 import { CELL_GAP, commandTexts, type LogColumnLayout, type LogEntryData, type LogWindowData } from './cells.ts';

@@ -29,7 +29,7 @@ export function logRows(availableHeight: number, serverCount: number): LogRowLay
   return { rowHeight, cellTop, cellHeight: Math.min(maxCellHeight, rowHeight - heightAroundCells), isStacked };
 }
 
-/** Returns the free height below a row's cells, where its marks go. */
+/** Returns the free height below a row's cells, where markers such as nextIndex go. */
 export const spaceBelowCells = ({ rowHeight, cellTop, cellHeight }: LogRowLayout): number =>
   rowHeight - cellTop - cellHeight;
 

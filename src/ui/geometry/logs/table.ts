@@ -1,4 +1,4 @@
-/** The content of a table of logs: one cell for each server and index. */
+/** The content of a table of logs: one cell for each server and index. A window is the loaded range of indexes. */
 import { range } from 'd3';
 import type { Index, ServerId } from '../../../raft/core/types.ts';
 import type { EntryState } from '../../kit/glyphs/EntryGlyph.tsx';

@@ -1,4 +1,4 @@
-/** Keeps marks and labels along one row from overlapping. Lengths are in pixels. */
+/** Keeps the symbols and labels along one row of a timeline from overlapping. Lengths are in pixels. */
 
 export interface Span {
   readonly left: number;

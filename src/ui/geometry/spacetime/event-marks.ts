@@ -1,4 +1,4 @@
-/** An event with its `EventMark` bit flags. */
+/** An event whose `marks` is a bit mask of `EventMark`s: the kinds of things that happened in it, such as a commit. */
 import { KEY_EVENT_MARKS, EventMark } from '../../../sim/state/types.ts';
 
 interface MarkedEvent {

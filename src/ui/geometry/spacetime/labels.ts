@@ -23,10 +23,7 @@ export interface LabelRequest {
   readonly text: string;
   /** The radius of the shape that is drawn at the point. */
   readonly shapeRadius: number;
-  /**
-   * The direction of the line through the point, which the label avoids: 1 is down to the right, -1 is up, and 0 is
-   * horizontal.
-   */
+  /** The line through the point, which the label avoids: 1 falls to the right, -1 rises, and 0 is horizontal. */
   readonly slope: -1 | 0 | 1;
   /** The vertical clearance from a horizontal line, for example from a thick lifeline. Defaults to `shapeRadius`. */
   readonly verticalClearance?: number;

@@ -2,7 +2,7 @@ import { CLIENT_ENDPOINT } from '../server-ids.ts';
 
 /** The row heights and shape sizes of the space-time diagram, in pixels. */
 export interface DiagramLayout {
-  /** The height above the first row, which holds the time labels and the playhead's flag. */
+  /** The height above the first row, which holds the time labels and the label of the current time. */
   readonly headerHeight: number;
   readonly rowHeight: number;
   /** The width of the column of servers to the left of the plot. */
@@ -15,7 +15,7 @@ export interface DiagramLayout {
   readonly height: number;
   /** Half the height of a message's glyph. */
   readonly glyphHalfHeight: number;
-  /** The radius of a term's bullet. */
+  /** The radius of the circle that shows a term's number. */
   readonly bulletRadius: number;
   /** The radius of a server's symbol in the gutter. */
   readonly serverRadius: number;

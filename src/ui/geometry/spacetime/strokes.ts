@@ -1,4 +1,6 @@
-/** Lays out the messages of the space-time diagram, collapses heartbeats, and finds the message under the pointer. */
+/**
+ * Lays out the space-time diagram's messages as strokes (lines), collapses heartbeats, and finds a stroke by position.
+ */
 import { least } from 'd3';
 import type { TimelineMessage } from '../../../history/index.ts';
 import type { Micros } from '../../../sim/index.ts';
@@ -45,7 +47,7 @@ export interface StrokePlacementInput {
 }
 
 const CROSS_ARM_LENGTH = 4;
-/** A held message has no arrival time, so its line ends at least this many pixels after its start. */
+/** A message that is held in the network has no arrival time, so its line is at least this many pixels wide. */
 const MIN_HELD_MESSAGE_WIDTH = 24;
 
 export function placeStrokes({

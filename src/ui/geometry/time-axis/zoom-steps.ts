@@ -9,7 +9,7 @@ export const ZOOM_LEVEL_SPANS: readonly Micros[] = [
 ];
 /** The level for Auto speed and for speeds up to 0.1x. Faster speeds use higher levels. */
 export const DEFAULT_ZOOM_LEVEL = 5;
-/** The level for the manual clock, where consecutive actions are one millisecond apart. */
+/** The level for the manual clock, where the user triggers each event and the events are one millisecond apart. */
 export const MANUAL_CLOCK_ZOOM_LEVEL = 1;
 /** The playhead should cross the window in about this much wall-clock time, in microseconds. */
 const CROSSING_TIME = 3_500_000;

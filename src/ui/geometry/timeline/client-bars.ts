@@ -182,10 +182,7 @@ function labelOf(bar: PlacedClientBar, occupiedSpans: readonly Span[], rightLimi
   return (bar.conflictNumber > 0 && labels.find(({ text }) => text === bar.labelVariants[0])) || (labels[0] ?? null);
 }
 
-/**
- * Chooses which clients get a row: first the selected client (0 for none), then the conflicting
- * clients, and then the selected client's neighbors.
- */
+/** Chooses the clients that get a row: the selected one (0 for none), then `conflicting`, then its neighbors. */
 export function chooseVisibleClients(
   clientCount: number,
   rowCount: number,

@@ -1,6 +1,6 @@
 /**
- * A mark in the timeline's header. Each label goes next to its mark without overlaps, and lower-priority labels are
- * omitted if there is no room.
+ * A mark (the symbol of a fault or key event) in the timeline's header. Each label goes next to its mark without
+ * overlaps, and lower-priority labels are omitted if there is no room.
  */
 
 export interface HeaderMark {
@@ -17,7 +17,7 @@ export type HeaderLabelSide = 'left' | 'right' | 'none';
 const MARK_HALF_WIDTH = 8;
 const GAP = 4;
 
-/** A horizontal range that labels must avoid, such as the playhead's flag. */
+/** A horizontal range that labels must avoid, such as the label on the playhead (the line at the current time). */
 export interface HeaderObstacle {
   readonly from: number;
   readonly to: number;

@@ -74,7 +74,7 @@ export function leaderBars(tracks: readonly Track[], end: Micros, scale: number)
   return bars;
 }
 
-/** Returns the bars that have room for a term bullet at their start. Where two would overlap, the later one is kept. */
+/** Returns the bars that have room for a bullet (a circle with the term) at their start. A later bar takes priority. */
 export function spacedBullets(bars: readonly LeaderBar[], halfWidthOf: (term: Term) => number): readonly LeaderBar[] {
   const kept: LeaderBar[] = [];
   for (const bar of bars.toReversed()) {

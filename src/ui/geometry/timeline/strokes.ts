@@ -48,6 +48,7 @@ const LOSS_FRACTION = 0.6;
 const CROSS_ARM_LENGTH = 4;
 const TICK_HALF_HEIGHT = 4;
 
+/** Lays out the messages that were sent within one tile, which is a fixed time range of the timeline. */
 export function layOutTileStrokes(
   messages: readonly TimelineMessage[],
   { from, scale, to }: ScaledTimeRange,

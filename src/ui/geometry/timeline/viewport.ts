@@ -48,7 +48,7 @@ export const timelineLimits = (end: Micros, { originX, scale }: AxisScale): Orig
   max: end,
 });
 
-/** The playhead pushes the axis forward, moves freely while it is visible, and is brought back when it leaves on the left. */
+/** Returns the origin that keeps the playhead (the current time) in view. The axis moves only if it would leave. */
 export function followedOrigin(previousOrigin: Micros, { now, end }: RunExtent, axis: AxisScale): Micros {
   const origin = Math.min(previousOrigin, end);
   if (now >= origin) return now;

@@ -4,10 +4,7 @@
  */
 import type { KeyboardEvent } from 'react';
 
-/**
- * Handles the arrow keys, Home and End by moving the focus among the descendants that match `selector`. Returns whether
- * it handled the key.
- */
+/** Moves the focus among the matches of `selector` on an arrow key, Home or End. Returns whether it handled the key. */
 export function moveRovingFocus(
   event: KeyboardEvent<HTMLElement>,
   selector: string,

@@ -2,10 +2,7 @@ import { memo } from 'react';
 import { InlineGlyph } from './InlineGlyph.tsx';
 import styles from './glyphs.module.css';
 
-/**
- * The symbol for a disk write in progress: an arrow that points down at a line, inside a box. It is centered on (0, 0),
- * and `unit` is half its height.
- */
+/** The symbol for a disk write in progress: a down arrow in a box, centered on (0, 0). `unit` is half its height. */
 export const DiskWriteShape = memo(function DiskWriteShape({ unit }: { readonly unit: number }) {
   return (
     <>

@@ -1,7 +1,7 @@
 import { useTermColorSlot } from './use-term-color-slot.ts';
 import styles from './EntryGlyph.module.css';
 
-/** `unknown` is for an entry whose history is unknown, such as one that a user typed in. */
+/** `unknown` is for an entry that may or may not be committed, such as one in a log that a user typed in. */
 export type EntryState = 'committed' | 'uncommitted' | 'unknown';
 /** Besides an entry, a place in a log can show one that was just deleted, a snapshot, or nothing. */
 export type EntryLook = EntryState | 'deleted' | 'snapshot' | 'missing';

@@ -4,7 +4,7 @@ import { InlineGlyph } from './InlineGlyph.tsx';
 import { diamondDashes } from './outlines.ts';
 import styles from './glyphs.module.css';
 
-/** The same names as the simulator's `MessageKind`, repeated here because `kit` imports no other layer. */
+/** The simulator's `MessageKind`, repeated because `kit` imports no other layer. `oldTerm` rejects a stale request. */
 export type MessageGlyphKind =
   | 'requestVote'
   | 'voteGranted'

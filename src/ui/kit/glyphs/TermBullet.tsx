@@ -30,7 +30,7 @@ const RIM_SPACING = 3;
 export const termBulletHalfWidth = (term: number, radius: number, rims = termRimCount(term)): number =>
   fillHalfWidth(term, radius) + rims * RIM_SPACING + 1;
 
-/** Draws a term's number in a colored bullet, centered on (x, y) inside an SVG. */
+/** Draws a term's bullet, which is a colored circle with its number, centered on (x, y) inside an SVG. */
 export const TermBulletShape = memo(function TermBulletShape(props: ShapeProps) {
   const { term, radius, x = 0, y = 0, rimCount = termRimCount(term) } = props;
   const halfWidth = fillHalfWidth(term, radius);

@@ -1,6 +1,6 @@
 /**
- * Defines the eight term patterns and two hatch patterns, which `url(#...)` fills use throughout the page. Mount
- * `TermPatterns` once.
+ * Defines a pattern for each of the eight term colors, for printing without color, and two hatch patterns. Fills
+ * throughout the page refer to them by id, so mount `TermPatterns` once.
  */
 
 const PATTERN_PATHS = [

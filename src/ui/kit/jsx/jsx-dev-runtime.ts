@@ -1,4 +1,4 @@
-/** The development server and the tests use this instead of `jsx-runtime.ts`. */
+/** The JSX runtime for the development server and tests. It wraps React's, so that a browser can translate the text. */
 import { jsxDEV as reactJsxDEV } from 'react/jsx-dev-runtime';
 import { type Props, translatableProps } from './translatable-props.ts';
 

@@ -1,4 +1,6 @@
-/** The compiler turns all JSX into calls of these functions. They are React's own, with text made safe to translate. */
+/**
+ * The compiler turns JSX into calls of these. They wrap React's own, so that a browser can translate the page's text.
+ */
 import type { ElementType, Key, ReactElement } from 'react';
 import { jsx as reactJsx, jsxs as reactJsxs } from 'react/jsx-runtime';
 import { type Props, translatableProps } from './translatable-props.ts';

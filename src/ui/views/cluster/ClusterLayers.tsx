@@ -21,7 +21,9 @@ import type { DisplayedCluster } from './servers/status-lines.ts';
 import { NoReplyText, placeUnanswered, UnansweredRequests } from './servers/UnansweredRequests.tsx';
 import type { ServerPerspective } from './servers/use-server-perspective.ts';
 
-/** The props that the drawing and its interactive controls share. */
+/**
+ * The props that the drawing and its controls share. `perspective` has the labels for "View as" and branch comparison.
+ */
 export interface ClusterViewContent {
   readonly clusterLayout: ClusterViewLayout;
   readonly cluster: DisplayedCluster;

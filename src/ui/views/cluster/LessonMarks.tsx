@@ -12,7 +12,7 @@ import styles from './ClusterView.module.css';
 const MARK_MARGINS = { lessonHighlight: 0.52, chosenAnswer: 0.32 };
 type MarkKind = keyof typeof MARK_MARGINS;
 
-/** Draws a lesson's highlights under the servers and messages. */
+/** Draws a ring under the servers that a lesson's step is about, and under the student's chosen servers or message. */
 export function LessonMarks({ clusterLayout, messages, animator }: ClusterViewContent) {
   const highlightedServers = useStore(selectHighlightedFocus)?.servers ?? [];
   const pickedAnswer = useStore(selectPickedAnswer);

@@ -8,8 +8,8 @@ import { partitionSideLine } from './servers/status-lines.ts';
 import { clusterText } from './text.ts';
 
 /**
- * A caption for each side of a partition, with its number of running voters and whether it can elect a leader or
- * commit. Screen readers also get the parts that have no room.
+ * A caption for each side of a partition, with its running voters and whether it can elect a leader or commit. Screen
+ * readers also get the parts that have no room. `data-spoiler` hides an element during a lesson question.
  */
 export const SideCaptions = memo(function SideCaptions(props: Pick<ClusterViewContent, 'clusterLayout' | 'cluster'>) {
   const { clusterLayout, cluster } = props;

@@ -25,6 +25,7 @@ export function ArgumentPicture({ scene, width, height }: PictureViewProps) {
       <PictureText {...heading} x={layout.rulesRight} text="Rules" anchor="end" />
       <PictureText {...heading} x={layout.boxCenter} text="Properties" anchor="middle" />
       {rows.map(({ property, rules, restsOn, status }, i) => {
+        // A row's status is 'open' until the lesson has explained its property.
         const { y, box } = layout.rows[i]!;
         return (
           <g key={property}>

@@ -18,7 +18,7 @@ import { type ClusterDrawing, drawCluster } from './drawing.ts';
 import { MessageArrow } from './MessageArrow.tsx';
 import { Network } from './Network.tsx';
 
-/** The servers, the clients and the network between them, with the scene's messages as labeled arrows. */
+/** Draws one moment of a run (the scene): servers, clients, links and messages. Servers that it isn't about fade. */
 export function ClusterPicture(props: PictureViewProps) {
   const { scene, width, height } = props;
   const drawing = drawCluster(props);

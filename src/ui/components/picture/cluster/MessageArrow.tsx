@@ -8,7 +8,7 @@ import { describeMessage, drawnMessageName } from '../parts/message-text.ts';
 import { Target } from '../parts/Target.tsx';
 import { TermColor } from '../parts/TermColor.tsx';
 import { TONE_CLASSES, toneOfMessage } from '../parts/tones.ts';
-import { VerdictMark } from '../parts/VerdictMark.tsx';
+import { PictureTickOrCross } from '../parts/PictureTickOrCross.tsx';
 import styles from './cluster.module.css';
 import type { DrawnMessage } from './routing.ts';
 
@@ -47,7 +47,7 @@ export function MessageArrow({ message, route, coveredShare }: DrawnMessage) {
             {...strokeOf(lineOfMessage({ kind, status: 'delivered' }), 5)}
           />
           {status === 'lost' ? (
-            <VerdictMark kind="cross" {...tip} size={30} />
+            <PictureTickOrCross kind="cross" {...tip} size={30} />
           ) : status === 'inFlight' ? (
             <g transform={`translate(${tip.x} ${tip.y})`} aria-hidden="true">
               <MessageShape {...{ kind, term, entryCount, direction }} unit={14} minFontSize={MIN_TEXT_SIZE} />

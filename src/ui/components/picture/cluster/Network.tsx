@@ -3,7 +3,7 @@ import { segmentsPath } from '../../../geometry/paths.ts';
 import { piecesOutside } from '../../../geometry/picture/cluster/routes.ts';
 import { type Box, distance, pointBetween } from '../../../geometry/plane.ts';
 import { Arrow } from '../parts/Arrow.tsx';
-import { VerdictMark } from '../parts/VerdictMark.tsx';
+import { PictureTickOrCross } from '../parts/PictureTickOrCross.tsx';
 import styles from './cluster.module.css';
 import type { ClusterDrawing } from './drawing.ts';
 import type { DrawnLinkFault } from './routing.ts';
@@ -42,7 +42,7 @@ function FaultyLink({ fault, labelBoxes }: { readonly fault: DrawnLinkFault; rea
     <>
       <path className={styles.faultyLink} d={segmentsPath(pieces)} />
       {kind === 'oneWayCut' && <Arrow from={beforeMark(48)} to={beforeMark(13)} tone="danger" thickness={3.5} />}
-      {kind !== 'degraded' && <VerdictMark kind="cross" {...mark} size={30} />}
+      {kind !== 'degraded' && <PictureTickOrCross kind="cross" {...mark} size={30} />}
     </>
   );
 }

@@ -1,4 +1,4 @@
-/** Describes the cluster picture for screen readers. */
+/** Describes the cluster picture for screen readers. Only the servers that it is about (its `focus`) get details. */
 import { describeMessage } from '../parts/message-text.ts';
 import { isServerInFocus } from '../parts/focus.ts';
 import { describeServer } from '../parts/server-text.ts';

@@ -1,4 +1,4 @@
-/** Computes everything that the cluster picture draws: symbols, arrows, network faults and labels. */
+/** Computes what the cluster picture draws for a `Scene`: one moment of a run, whose `focus` says what to show. */
 import { cross, groups } from 'd3';
 import type { ServerId } from '../../../../raft/core/types.ts';
 import type { SceneMessage } from '../../../../workers/simulation/scene/messages.ts';

@@ -1,4 +1,4 @@
-/** Chooses the text next to the servers and clients of the cluster picture. */
+/** Chooses the text beside a picture's servers and clients. The scene's `focus` lists the variables to show. */
 import type { EventOutcome } from '../../../../history/index.ts';
 import { formatDue } from '../../../../narration/core/numbers.ts';
 import { configurationKnownTo, pluralize, quorumRows, serverNames } from '../../../../narration/index.ts';
@@ -30,7 +30,7 @@ const OUTCOMES_SHOWN_BY_REPLIES: ReadonlySet<EventOutcome['what']> = new Set([
   'rejectsEntries',
   'followsLeader',
 ]);
-/** An event lists its outcomes by importance. Chronologically, a new term comes first and a commit comes last. */
+/** An event's outcomes (what the server did) come by importance. In time, a new term is first and a commit is last. */
 const CHRONOLOGICAL_RANK: Readonly<Partial<Record<EventOutcome['what'], number>>> = { adoptsTerm: -1, commits: 1 };
 /** A longer value is replaced by its shorter form, if it has one. */
 const MAX_VALUE_LENGTH = 40;

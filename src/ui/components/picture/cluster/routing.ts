@@ -22,7 +22,7 @@ export interface DrawnLinkFault extends LinkFault {
   readonly mark: Point;
 }
 
-/** A server or a client. */
+/** A server or a client. Routes stay out of its `discs`: its symbol, and the circle with its term (the bullet). */
 interface Endpoint {
   readonly center: Point;
   readonly box: Box;
@@ -39,11 +39,11 @@ type Line = SceneMessage | LinkFault;
 
 /** The share of its route that the arrow of a message in flight covers, when it has just left and when it is due. */
 const [LEAVING_SHARE, ARRIVING_SHARE] = [0.45, 0.8];
-/** A held message makes no progress, so it gets a fixed place. */
+/** A message that is held in the network has no arrival time, so it is drawn as if it had made this much progress. */
 const HELD_PROGRESS = 0.4;
 /** The shares of its route at which a lost message stops. */
 const [PAST_MIDDLE, NEAR_RECIPIENT] = [0.6, 0.88];
-/** A blocked message stops this far from the partition's band. */
+/** A blocked message stops this far from the partition's band, which is the thick line between the sides. */
 const BAND_CLEARANCE = 24;
 /** The places along a link that are tried for the cross of a cut, best first. */
 const CROSS_FRACTIONS = [0.5, 0.6, 0.4, 0.7, 0.3];

@@ -7,6 +7,7 @@ import { applicationText } from './description.ts';
 import styles from './logs.module.css';
 
 interface ConflictTagProps {
+  /** The entry that this server applied at an index where another server applied a different one. */
   readonly application: Application;
   /** The last index of the server's log. */
   readonly lastIndex: Index;

@@ -15,7 +15,7 @@ import { MessageArrows } from './MessageArrows.tsx';
 import { PartitionLines } from './PartitionLines.tsx';
 import { PictureLogRow } from './PictureLogRow.tsx';
 
-/** The servers' logs, one above the other as in the figures of the paper. */
+/** The servers' logs, one above the other as in the paper. The scene's `focus` lists the entries to point out. */
 export function LogsPicture({ scene, width, height, hidesAnswerSpoilers }: PictureViewProps) {
   const layout = layOutLogs(scene, { width, height, hidesAnswerSpoilers, otherScene: useContext(OtherHalfContext) });
   const { servers, rows, columns, bracketY, footerLines, margin } = layout;

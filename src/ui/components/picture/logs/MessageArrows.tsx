@@ -6,7 +6,7 @@ import { describeMessage, drawnMessageName } from '../parts/message-text.ts';
 import { Target } from '../parts/Target.tsx';
 import { TermColor } from '../parts/TermColor.tsx';
 import { TONE_CLASSES, toneOfMessage } from '../parts/tones.ts';
-import { VerdictMark } from '../parts/VerdictMark.tsx';
+import { PictureTickOrCross } from '../parts/PictureTickOrCross.tsx';
 import styles from './logs.module.css';
 import { isReply } from './message-notes.ts';
 
@@ -70,7 +70,7 @@ export function MessageArrows({ messages, left, rowYs }: MessageArrowsProps) {
               <path className={styles.route} d={`M${left + 4},${fromY}H${x}V${toY}h-3`} {...strokeOf(line, 4)} />
             )}
             {isLost ? (
-              <VerdictMark kind="cross" x={x - 16} y={y} size={28} />
+              <PictureTickOrCross kind="cross" x={x - 16} y={y} size={28} />
             ) : (
               <Arrow from={from} to={to} thickness={4} tone={tone} line={line} />
             )}

@@ -5,7 +5,7 @@ import { cellBox, columnCenter, columnLeft, hasColumn, type LogColumns } from '.
 import { lineWidth, MIN_TEXT_SIZE } from '../../../geometry/picture/text.ts';
 import { Arrow } from '../parts/Arrow.tsx';
 import { PictureText } from '../parts/PictureText.tsx';
-import { VerdictMark } from '../parts/VerdictMark.tsx';
+import { PictureTickOrCross } from '../parts/PictureTickOrCross.tsx';
 import styles from './logs.module.css';
 import { showsConsistencyChecks } from './message-notes.ts';
 import { PictureEntry } from './PictureEntry.tsx';
@@ -46,7 +46,7 @@ export function MessageLane({ message, checks, columns, y, height }: MessageLane
               />
             )}
             <circle className={styles.checkBadge} cx={xs[i]} cy={y} r={BADGE_RADIUS} />
-            <VerdictMark kind={hasPassed ? 'tick' : 'cross'} x={xs[i]!} y={y} size={22} />
+            <PictureTickOrCross kind={hasPassed ? 'tick' : 'cross'} x={xs[i]!} y={y} size={22} />
           </g>
         ))}
         <LaneLabel

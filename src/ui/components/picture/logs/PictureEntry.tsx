@@ -23,7 +23,7 @@ export const rectOf = ({ left, top, right, bottom }: Box) => ({
   height: bottom - top,
 });
 
-/** `EntryShape` with its text, in the size of a picture. */
+/** A log entry with its term and command, in a picture. `look` is its style, such as committed or deleted. */
 export function PictureEntry({ commands = [], box, ...shape }: PictureEntryProps) {
   const { look, term } = shape;
   const tone = look === 'committed' ? 'onTerm' : look === 'deleted' ? 'danger' : 'ink';

@@ -29,10 +29,10 @@ interface PictureLogRowProps {
   readonly hidesAnswerSpoilers: boolean;
 }
 
-/** A shorter row has no room for a server's full symbol. */
+/** Rows with a smaller pitch (the distance from one row to the next) have no room for a server's full symbol. */
 const MIN_PITCH_FOR_SYMBOL = 55;
 
-/** One server in the logs view: its symbol, its log, and everything that is said about them. */
+/** One server in the logs view: its symbol, its log and their labels. It is dimmed unless the picture is about it. */
 export function PictureLogRow({ scene, layout, row, hidesAnswerSpoilers }: PictureLogRowProps) {
   const { servers, rows, columns, notes, fieldColumns, logsRight, showsCommands } = layout;
   const server = servers[row]!;
@@ -107,7 +107,9 @@ function planSpaceBelow(scene: Scene, { servers, columns, pointers, deletedHeigh
   return { deleted, deletedHeight, height: pointersHeight + (deletedHeight && deletedHeight + DELETED_CLEARANCE) };
 }
 
-/** Places the `MessageLane` on the side of the row that faces the sender. Returns null if there is no room for it. */
+/**
+ * Places the lane, a strip that shows an incoming AppendEntries, on the sender's side of the row. Null without room.
+ */
 function planLane(scene: Scene, layout: LogsLayout, row: number) {
   const { id } = layout.servers[row]!;
   const message = scene.messages.findLast(({ type, to }) => type === 'AppendEntries' && to === id);

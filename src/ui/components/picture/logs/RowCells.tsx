@@ -28,7 +28,9 @@ interface RowCellsProps {
 /** The share of a cell's width that a replaced entry keeps. */
 const DELETED_SHARE = 0.44;
 
-/** One server's log: its snapshot, its entries, and empty slots after them. */
+/**
+ * One server's log: its snapshot, its entries and empty slots. The entries that `scene.focus` lists are highlighted.
+ */
 export function RowCells(props: RowCellsProps) {
   const { scene, server, columns, y, height, deletedEntries, showsCommands, hidesAnswerSpoilers } = props;
   const { logs, focus } = scene;

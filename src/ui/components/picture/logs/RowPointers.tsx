@@ -14,7 +14,7 @@ interface RowPointersProps {
   readonly right: number;
 }
 
-/** The pointers below one log, each with its label. A pointer to an index outside the columns stays at their edge. */
+/** The labeled markers below one log, such as commitIndex. One for an index outside the columns stays at their edge. */
 export function RowPointers({ pointers, columns, top, bottom, right }: RowPointersProps) {
   const halfGap = (columns.pitch - columns.cellWidth) / 2;
   const placed = pointers.map((pointer) => {

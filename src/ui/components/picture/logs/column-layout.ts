@@ -1,4 +1,6 @@
-/** Divides the width of the logs view among the logs, the arrows, the notes and the columns of fields. */
+/**
+ * Divides the logs view's width among logs, message arrows, notes and columns of fields (variables such as votedFor).
+ */
 import type { Index } from '../../../../raft/core/types.ts';
 import type { ServerState } from '../../../../workers/simulation/frame/types.ts';
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
@@ -33,7 +35,7 @@ interface ColumnContent {
   readonly fields: readonly PrintedField[];
   readonly hasArrows: boolean;
   readonly hasNotes: boolean;
-  /** The scenes that must get the same columns, including this one. */
+  /** The scenes (moments of a run) that must get the same columns: this one, and any that is shown beside it. */
   readonly scenes: readonly Scene[];
 }
 
@@ -112,7 +114,7 @@ function chooseColumns(scenes: readonly Scene[], left: number, right: number): L
   const pointedIndexes = (focus.entries ?? []).map(({ index }) => index);
   // Two runs can share their columns only if the scenes have all entries for both.
   const scenesWithSameStart = scenes.filter((scene) => scene.logs.first === logs.first);
-  // A half of a split view has no conclusion below its logs, so it needs a column for the `ConflictTag`.
+  // Two runs side by side have no footer for a violation, so they need a column for the `ConflictTag` that states it.
   const hasTagColumn = scenes.length > 1 && scenes.some((scene) => conflictText(scene) !== '');
   const last =
     Math.max(...scenesWithSameStart.map(lastWantedIndex)) +

@@ -1,4 +1,6 @@
-/** The logs view as text: the lines of its footer, and the description for screen readers. */
+/**
+ * The logs view as text, for its footer and for screen readers. A verdict says what is wrong with a client's result.
+ */
 import { range } from 'd3';
 import { formatList, shortServerSet } from '../../../../narration/index.ts';
 import type { ServerState } from '../../../../workers/simulation/frame/types.ts';

@@ -1,4 +1,4 @@
-/** Decides what the logs view has room for, and where it goes. */
+/** Decides what the logs view has room for, and where it goes. A pitch is the distance from one row to the next. */
 import { sum } from 'd3';
 import type { ServerState } from '../../../../workers/simulation/frame/types.ts';
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
@@ -45,7 +45,7 @@ export interface LogsLayout extends ColumnLayout {
 type SizedFooterLine = FooterLine & { readonly size: number };
 type PlacedFooterLine = SizedFooterLine & { readonly y: number };
 
-/** Larger clusters show only the servers in the focus. */
+/** Larger clusters show only the servers that the scene's `focus` lists, which are those that the slide is about. */
 const MAX_SERVERS_ALWAYS_SHOWN = 5;
 const MIN_PITCH_WITH_BRACKETS = 56;
 const MIN_WIDTH_FOR_COMMANDS = 100;
@@ -68,7 +68,7 @@ interface LayoutOptions {
   readonly width: number;
   readonly height: number;
   readonly hidesAnswerSpoilers: boolean;
-  /** The other half of a split view, which gets the same rows and columns. */
+  /** The run that is shown next to this one for comparison (a split view). It gets the same rows and columns. */
   readonly otherScene?: Scene | null;
 }
 

@@ -1,4 +1,4 @@
-/** The labeled pointers below a log, such as its commitIndex. */
+/** The labeled markers below a log, such as its commitIndex, for the variables that `scene.focus.fields` asks for. */
 import type { Index } from '../../../../raft/core/types.ts';
 import type { ServerState } from '../../../../workers/simulation/frame/types.ts';
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';

@@ -26,7 +26,7 @@ export const strokeOf = (line: LineStyle, thickness: number) => ({
   ...(line === 'dotted' && { strokeDasharray: `0.1 ${2.2 * thickness}`, strokeLinecap: 'round' as const }),
 });
 
-/** A straight arrow. */
+/** A straight arrow. `tone` names its color, where 'ink' is the color of ordinary text. */
 export function Arrow({ from, to, tone = 'ink', thickness = 5, line = 'solid' }: ArrowProps) {
   const length = distance(from, to);
   const headLength = Math.min(length, 8 + 2.6 * thickness);

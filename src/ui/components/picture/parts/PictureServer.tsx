@@ -15,7 +15,7 @@ interface PictureServerProps {
   readonly hidesTerm?: boolean;
 }
 
-/** A server's role, name and term, centered on (x, y). It is a `Target`. */
+/** A server's role, name and term (in a small circle, the bullet), centered on (x, y). `Target` makes it clickable. */
 export function PictureServer({ server, x, y, radius = 36, hidesTerm = false }: PictureServerProps) {
   const { id, role, status, currentTerm: term, nonVoterStatus } = server;
   const bullet = termBulletOffset(radius);

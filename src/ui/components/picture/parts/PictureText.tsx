@@ -28,7 +28,9 @@ const SHARE_ABOVE = { top: 0, middle: 0.5, bottom: 1 } as const;
 const BASELINE_OFFSET = 0.34;
 const SUBSCRIPT_SHIFT = 0.22;
 
-/** Text in a picture. Screen readers skip it, because they get the view's `Description` instead. */
+/**
+ * Text in a picture, in the color `tone`. Screen readers skip it, because they get the view's `Description` instead.
+ */
 export function PictureText(props: PictureTextProps) {
   const { x, y, text, anchor = 'start', verticalAnchor = 'middle', isBold = false, tone = 'ink', maxWidth } = props;
   const size = Math.max(MIN_TEXT_SIZE, props.size ?? 24);

@@ -22,7 +22,7 @@ interface TargetProps {
   readonly children: ReactNode;
 }
 
-/** Makes a server, an entry or a message a button, if the `TargetContext` accepts it. */
+/** Turns a target (a server, an entry or a message) into a button, if the handler in `TargetContext` can pick it. */
 export function Target({ target, label, box, children }: TargetProps) {
   const handler = useContext(TargetContext);
   if (handler === null) return children;

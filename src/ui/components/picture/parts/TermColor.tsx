@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { useTermColorSlot } from '../../../kit/glyphs/use-term-color-slot.ts';
 
-/** Gives its children the colors of a term: `--term-paint`, `--term-fill`, `--term-on` and `--term-line`. */
+/** Gives its children the CSS variables with a term's colors, such as `--term-fill` and `--term-line`. */
 export function TermColor({ term, children }: { readonly term: number; readonly children: ReactNode }) {
   return <g data-term={useTermColorSlot(term)}>{children}</g>;
 }

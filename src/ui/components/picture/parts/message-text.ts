@@ -16,7 +16,7 @@ export const MESSAGE_STATUS_LABELS = {
 /** Names a message in `data-draws`, the attribute through which tests find what a picture shows. */
 export const drawnMessageName = ({ type, from, to }: SceneMessage): string => `message:${type}:${from}:${to}`;
 
-/** Returns a message's name, followed by the fields that the focus asks for. */
+/** Returns a message's name, followed by the RPC fields that the slide's author chose to show. */
 export const messageLines = (message: SceneMessage): readonly string[] => [
   messageName(message),
   ...message.chosenFields.map((field) => fieldText(field, message)),

@@ -22,7 +22,7 @@ const PADDING = 9;
 const MAX_TITLE_SIZE = 30;
 const MIN_ONE_LINE_TEXT_SIZE = 24;
 
-/** Draws two runs with the same views at the same scale: side by side, or above each other in a narrow box. */
+/** Draws two runs with the same views and scale, side by side or stacked. A `half` of 0 or 1 draws only that run. */
 export function SplitPicture({ scene, comparison, width, height, hidesAnswerSpoilers, half, Views }: Props) {
   const halves = halvesOf(scene, comparison);
   const shown = halves.filter((_, i) => half === undefined || i === half);

@@ -1,4 +1,4 @@
-/** Names the two halves of a split view after the settings that differ, and states how each run has gone. */
+/** For a picture of two runs side by side, names each half after the settings that differ, and states its outcome. */
 import { formatClock, formatList, plainText, violationHeadline } from '../../../../narration/index.ts';
 import { featuresOf } from '../../../../narration/rules/features.ts';
 import type { RunOutcome } from '../../../../workers/simulation/scene/outcome.ts';

@@ -21,7 +21,9 @@ const CELL_GAP = 10;
 /** The width of the column that says "On disk" and "In memory". */
 const STORAGE_WIDTH = 114;
 
-/** A table of variables, with one column for each server. */
+/**
+ * A table of the variables that `scene.focus` asks for, one column per server. A pitch is a row's or column's spacing.
+ */
 export function StatePicture({ scene, width, height }: PictureViewProps) {
   const isNarrow = width < MIN_WIDE_WIDTH;
   const [margin, titleSize] = isNarrow ? [8, 22] : [36, 30];

@@ -1,4 +1,4 @@
-/** The values of a server's variables as text, for the state table and for the columns beside the logs. */
+/** The values of a server's variables (fields) as text. A scene's `focus` lists the fields and servers to show. */
 import type { ServerState } from '../../../../workers/simulation/frame/types.ts';
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
 import { EMPTY_TEXTS, type PrintedField, SERVER_FIELDS } from '../../fields/server-fields.ts';

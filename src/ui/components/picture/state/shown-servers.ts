@@ -1,4 +1,4 @@
-/** Chooses the servers of a view that has one row or column for each. */
+/** Chooses the servers that get a row or column. Those "in the focus" are the ones that the picture is about. */
 import { pluralize } from '../../../../narration/index.ts';
 import type { ServerState } from '../../../../workers/simulation/frame/types.ts';
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';

@@ -1,4 +1,4 @@
-/** The rows of the state table. */
+/** The rows of a picture's table of server variables: one for each field that the slide asks for in `scene.focus`. */
 import type { ServerState } from '../../../../workers/simulation/frame/types.ts';
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
 import { SERVER_FIELDS, type PrintedField, logLengthText, votedForText } from '../../fields/server-fields.ts';

@@ -7,7 +7,7 @@ import {
   LINE_HEIGHT_FACTOR,
 } from '../../../geometry/picture/text.ts';
 import { PictureText } from '../parts/PictureText.tsx';
-import { VerdictMark } from '../parts/VerdictMark.tsx';
+import { PictureTickOrCross } from '../parts/PictureTickOrCross.tsx';
 import { countText, verdictText } from './description.ts';
 import type { TallyRow } from './rows.ts';
 
@@ -22,7 +22,9 @@ interface Props {
   readonly hidesAnswerSpoilers: boolean;
 }
 
-/** A row's title, its count and its verdict. */
+/**
+ * The labels of a row that counts votes or replicas: its title, its count and its verdict (majority or no majority).
+ */
 export function RowLabels(props: Props) {
   return props.layout.isWide ? <LabelsBeside {...props} /> : <LabelsAbove {...props} />;
 }
@@ -70,7 +72,7 @@ function LabelsBeside({ row, layout, top, titles, hidesAnswerSpoilers }: Props) 
       />
       {!hidesAnswerSpoilers && (
         <>
-          <VerdictMark kind={hasMajority ? 'tick' : 'cross'} x={x + 12} y={verdictY} />
+          <PictureTickOrCross kind={hasMajority ? 'tick' : 'cross'} x={x + 12} y={verdictY} />
           <PictureText x={x + 34} y={verdictY} text={verdictText(row)} size={verdictSize} isBold tone={tone} />
         </>
       )}

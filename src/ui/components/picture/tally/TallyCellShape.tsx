@@ -2,7 +2,7 @@ import type { TallyCell } from '../../../../workers/simulation/scene/tally/types
 import { lineHeightOf, lineWidth, MIN_TEXT_SIZE, wrapText } from '../../../geometry/picture/text.ts';
 import { cx } from '../../../kit/controls/cx.ts';
 import { PictureText } from '../parts/PictureText.tsx';
-import { VerdictMark } from '../parts/VerdictMark.tsx';
+import { PictureTickOrCross } from '../parts/PictureTickOrCross.tsx';
 import { type CellText, cellText } from './cell-text.ts';
 import styles from './tally.module.css';
 
@@ -22,7 +22,7 @@ interface Props {
 /** A narrower cell has no marks, and is drawn only if its server has agreed. */
 const MIN_MARKED_WIDTH = 22;
 
-/** One server's part in a decision: a filled cell with a check mark, or a dashed cell with the reason why there is none. */
+/** One server's part in an election or commit: a filled cell with a check mark, or a dashed cell that says why not. */
 export function TallyCellShape({ cell, x, y, width, height, usesSymbols, nonVoterNote }: Props) {
   const text = cellText(cell);
   const isNonVoter = nonVoterNote !== undefined;
@@ -63,7 +63,7 @@ function Agreement({ width, height, note, isNonVoter }: Size & { note: string; i
   const tone = isNonVoter ? 'muted' : 'onTerm';
   return (
     <>
-      <VerdictMark kind="tick" x={0} y={-textHeight / 2} size={size} tone={tone} />
+      <PictureTickOrCross kind="tick" x={0} y={-textHeight / 2} size={size} tone={tone} />
       <PictureText x={0} y={size / 2} text={lines} size={MIN_TEXT_SIZE} anchor="middle" tone={tone} />
     </>
   );
@@ -81,7 +81,7 @@ function Reason({ width, height, text, usesSymbols }: Size & { text: CellText; u
     return <PictureText x={0} y={0} text={lines} size={size} anchor="middle" isBold={isPending} tone={tone} />;
   }
   const size = Math.min(0.5 * width, 0.6 * height, 36);
-  if (text.outlook === 'denied') return <VerdictMark kind="cross" x={0} y={0} size={size} tone="muted" />;
+  if (text.outlook === 'denied') return <PictureTickOrCross kind="cross" x={0} y={0} size={size} tone="muted" />;
   if (!isPending) return <path className={styles.dash} d={`M${-size / 2},0h${size}`} />;
   return fitsAt(['?'], MIN_TEXT_SIZE) && <PictureText x={0} y={0} text="?" size={size} anchor="middle" isBold />;
 }

@@ -10,7 +10,7 @@ import { candidateOrLeaderOf } from './rows.ts';
 
 const NAME_WIDTH = 48;
 
-/** The servers above their columns, each with the configuration that it uses. */
+/** The header of a table that counts votes or replicas (a tally): each server, with the configuration that it uses. */
 export function TallyHeader({ scene, layout }: { readonly scene: Scene; readonly layout: TallyLayout }) {
   const { isWide, margin, columnWidth, serverRadius, serverY, configurationY } = layout;
   const candidatesAndLeaders = scene.tally.decisions.map(candidateOrLeaderOf);

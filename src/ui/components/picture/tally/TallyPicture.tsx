@@ -17,11 +17,13 @@ import { TallyRowShape } from './TallyRowShape.tsx';
 
 const EMPTY_TEXT = { votes: 'No election yet', replicas: 'No entry to count', acknowledgments: 'No replies to count' };
 
-/** A quorum tally: a column for each server, and a row for each decision and configuration. */
+/**
+ * A table of who has agreed to each decision (an election, commit or heartbeat round), with a column for each server.
+ */
 export function TallyPicture({ scene, width, height, hidesAnswerSpoilers }: PictureViewProps) {
   const { focus, servers } = scene;
   const rows = tallyRows(scene);
-  // Both halves of a split view get the layout of the one that needs more room.
+  // Two runs that are shown side by side both get the layout of the one that needs more room.
   const otherHalf = useContext(OtherHalfContext) ?? scene;
   const showsConfigurations =
     focus.fields?.includes('configuration') || [scene, otherHalf].some(hasSeveralConfigurations);

@@ -19,7 +19,7 @@ interface Props {
 /** With more servers, the cells show symbols instead of reasons. */
 const MAX_SERVERS_WITH_REASONS = 5;
 
-/** The cells of a row, with a frame around those of its voters. */
+/** Draws which servers have agreed to one decision, such as an election or a commit, with a frame around its voters. */
 export function TallyRowShape({ row, layout, top, isBlocking }: Props) {
   const { decision, members, groupName } = row;
   const { cells, term, configuration } = decision;

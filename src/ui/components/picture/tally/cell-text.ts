@@ -1,4 +1,4 @@
-/** The text in a quorum tally's cell, which says why a server has not agreed, or qualifies its agreement. */
+/** In a table of votes or replicas (a tally), the text that says why a server has not agreed, or qualifies its vote. */
 import type { TallyCell, TallyNote } from '../../../../workers/simulation/scene/tally/types.ts';
 
 export interface CellText {

@@ -1,4 +1,4 @@
-/** Describes a tally for screen readers. */
+/** Describes a tally, the table of which servers have agreed to each election or commit, for screen readers. */
 import { configurationKnownTo, serverNames } from '../../../../narration/index.ts';
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
 import { describeServer } from '../parts/server-text.ts';

@@ -1,4 +1,4 @@
-/** Turns the decisions of a tally into rows: one for each configuration in which a decision needs a majority. */
+/** Turns each decision (an election, commit or heartbeat round) into a table row per majority that it needs. */
 import { type QuorumRow, quorumRows, shortServerSet } from '../../../../narration/index.ts';
 import type { Configuration, ServerId } from '../../../../raft/core/types.ts';
 import type { Tally, TallyDecision } from '../../../../workers/simulation/scene/tally/types.ts';

@@ -1,4 +1,6 @@
-/** Builds scenes of library scenarios with the real worker methods, and reads what their pictures tell a screen reader. */
+/**
+ * For tests: builds scenes (the data of a picture) with the real worker methods, and reads their screen reader text.
+ */
 import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { findLibraryScenario } from '../../../../content/scenarios/index.ts';

@@ -18,7 +18,7 @@ import { leaderlessLayer, lifelineLayer, rowHeadLayer, stateMachineLayer, symbol
 import { describeTimeline, LEASE_OVERLAP_LABEL } from './text.ts';
 import styles from './timeline.module.css';
 
-/** One row for each server and client in the focus, with time running to the right. */
+/** Draws a row for each server and client that the picture is about, with time running to the right. */
 export function TimelinePicture(props: PictureViewProps) {
   const { width, height } = props;
   const content = timelineContent(props);
@@ -125,7 +125,8 @@ function buildLayers(
     ...overlaps.map((overlap, i) => overlapLayer(plot, overlap, i === 0)),
     ...(showsLeaderlessPeriods ? [leaderlessLayer(plot)] : []),
   ];
-  const verdictLayers =
+  // Without server rows, the picture shows why the clients' results are or aren't linearizable.
+  const linearizabilityLayers =
     rows.length > 0
       ? []
       : [conflict ? missedOperationLayer(plot, operations, conflict) : linearizationLayer(plot, operations)];
@@ -136,7 +137,7 @@ function buildLayers(
     ...operationLayers.toReversed(),
     ...barLayers,
     ...bandLayers,
-    ...verdictLayers,
+    ...linearizabilityLayers,
     ...faultLayers,
     messages,
   ];
@@ -150,7 +151,7 @@ function buildLayers(
       ),
       ...faultLayers,
       ...(showsStateMachines ? rows.map(({ server, y }) => stateMachineLayer(plot, server, y)) : []),
-      ...verdictLayers,
+      ...linearizabilityLayers,
       ...barLayers,
       ...operationLayers,
       messages,

@@ -1,4 +1,4 @@
-/** Draws a client's operations as bars from request to response. */
+/** Draws a client's operations as bars from request to response. A spot is a candidate position for a label. */
 import type { LinearizabilityConflict } from '../../../../history/client-verdict.ts';
 import { barLabels } from '../../../../narration/linearizability/operation-text.ts';
 import type { Instant, TimedOperation } from '../../../../workers/simulation/scene/timeline-types.ts';
@@ -10,7 +10,7 @@ import type { Box } from '../../../geometry/plane.ts';
 import { Arrow } from '../parts/Arrow.tsx';
 import { ClientShape } from '../../../kit/glyphs/index.ts';
 import { PictureText } from '../parts/PictureText.tsx';
-import { VerdictMark } from '../parts/VerdictMark.tsx';
+import { PictureTickOrCross } from '../parts/PictureTickOrCross.tsx';
 import { type Layer, singleLines, type TimelineLabel } from './layer.ts';
 import styles from './timeline.module.css';
 
@@ -37,13 +37,13 @@ export function clientHeadLayer(
 ): Layer {
   const top = y - clientPitch / 2;
   const width = right + margin >= MIN_WIDE_PLOT ? 110 : 46;
-  const hasRule = serverIds.length > 0 || top > clientsTop + 1;
-  const ruleAt = (x: number) => ({ x, y: top });
+  const hasDivider = serverIds.length > 0 || top > clientsTop + 1;
+  const dividerPointAt = (x: number) => ({ x, y: top });
   return {
-    lines: hasRule ? [[ruleAt(margin), ruleAt(right)]] : [],
+    lines: hasDivider ? [[dividerPointAt(margin), dividerPointAt(right)]] : [],
     shapes: (
       <>
-        {hasRule && <path className={styles.rule} d={`M${margin},${top}H${right}`} />}
+        {hasDivider && <path className={styles.rule} d={`M${margin},${top}H${right}`} />}
         <g transform={`translate(${margin + width / 2} ${y})`} data-draws={`client:${client}`} aria-hidden="true">
           <ClientShape id={client} width={width} height={32} fontSize={MIN_TEXT_SIZE} />
         </g>
@@ -126,7 +126,7 @@ export function operationLayer(plot: TimelinePlot, operation: ShownOperation, si
             rx={6}
           />
         )}
-        {hasMark && !isNonLinearizable && <VerdictMark kind="tick" x={markX} y={y} size={22} />}
+        {hasMark && !isNonLinearizable && <PictureTickOrCross kind="tick" x={markX} y={y} size={22} />}
         {isNonLinearizable && <PictureText x={markX} y={y} text="!" size={28} anchor="middle" isBold tone="inverse" />}
         {pointX !== null && <path className={styles.linearizationPoint} d={`M${pointX},${top - 4}V${bottom + 14}`} />}
       </>

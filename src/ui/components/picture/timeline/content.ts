@@ -1,4 +1,6 @@
-/** Decides what a timeline picture shows, and how much room that takes. */
+/**
+ * Decides what a timeline picture shows, given what the slide asks for (`scene.focus`), and how much room that takes.
+ */
 import type { LinearizabilityConflict } from '../../../../history/client-verdict.ts';
 import { barLabels } from '../../../../narration/linearizability/operation-text.ts';
 import type { SceneLease, SceneTimeline } from '../../../../workers/simulation/scene/timeline-types.ts';

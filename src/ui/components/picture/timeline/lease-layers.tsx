@@ -43,7 +43,7 @@ function spanOf(
   return { left: x(instantAt(at)), right: until > (axisEnd ?? timeline.now.at) ? right + margin : x(instantAt(until)) };
 }
 
-/** Returns a place in each part of a bar that no symbol covers. */
+/** Returns a spot (a candidate position for a label) in each part of a bar that no symbol covers. */
 function spotsOn(box: Box, symbols: readonly Box[]): readonly LabelSpot[] {
   const coveringSymbols = symbols
     .filter(({ left, right }) => right > box.left && left < box.right)

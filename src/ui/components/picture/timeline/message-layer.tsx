@@ -11,7 +11,7 @@ import { describeMessage, messageLines, drawnMessageName } from '../parts/messag
 import { Target } from '../parts/Target.tsx';
 import { TermColor } from '../parts/TermColor.tsx';
 import { toneOfMessage } from '../parts/tones.ts';
-import { VerdictMark } from '../parts/VerdictMark.tsx';
+import { PictureTickOrCross } from '../parts/PictureTickOrCross.tsx';
 import type { Layer, TimelineLabel } from './layer.ts';
 import { bandYBelow } from './link-fault-layers.tsx';
 import styles from './timeline.module.css';
@@ -26,7 +26,7 @@ interface MessageArrow {
 const IN_FLIGHT_WIDTH = 36;
 /** Equal labels are repeated only if their arrows are at least this far apart. */
 const REPEAT_DISTANCE = 320;
-/** The cross of a blocked message stays this far from the middle of the band, which may have its label there. */
+/** The cross of a blocked message stays this far from the middle of the partition's hatched band, which has a label. */
 const CROSS_CLEARANCE = 22;
 const WRAP_WIDTH = 220;
 /** More arrows than this are drawn thinner. */
@@ -81,7 +81,7 @@ export function messageLayer(plot: TimelinePlot, obstacles: readonly Box[]): Lay
                   line={lineOfMessage(message)}
                 />
               )}
-              {isLost && <VerdictMark kind="cross" {...to} size={crossSize} />}
+              {isLost && <PictureTickOrCross kind="cross" {...to} size={crossSize} />}
             </g>
           </TermColor>
         </Target>
@@ -90,7 +90,7 @@ export function messageLayer(plot: TimelinePlot, obstacles: readonly Box[]): Lay
   };
 }
 
-/** Returns the lane of the operation that a message begins or ends, and otherwise its client's first lane. */
+/** Returns the client's row (lane) with the operation that a message begins or ends, and otherwise its first row. */
 function laneOf({ clientLanes }: TimelinePlot, { client, sent, ended }: TimedMessage): number {
   const lane = clientLanes.findIndex(({ operations }) =>
     operations.some(

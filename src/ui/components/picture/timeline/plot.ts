@@ -1,4 +1,4 @@
-/** The frame of a timeline picture: where each row is, and where each instant is. */
+/** Places the rows of a timeline picture, and each instant (a time and an event number). A pitch is a row's height. */
 import type { ServerId } from '../../../../raft/core/types.ts';
 import type { Micros } from '../../../../sim/state/types.ts';
 import type {
@@ -136,7 +136,7 @@ function showsTime({ focus }: Scene, timeline: SceneTimeline, width: number): bo
   return !focus.messages?.length && !isCrowded;
 }
 
-/** Chooses one spacing for timelines that are compared. */
+/** Chooses whether timelines that are compared all space their events in proportion to time, or only by their order. */
 export function commonSpacing(scenes: readonly Scene[], width: number): 'time' | 'events' {
   const timed = scenes.filter((scene) => scene.timeline !== null && showsTime(scene, scene.timeline, width));
   return timed.length === scenes.length || timed.some(({ timeline }) => hasLeasesOrTimers(timeline!))

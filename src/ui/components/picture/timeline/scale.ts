@@ -1,4 +1,4 @@
-/** Maps the instants of a timeline picture to positions, either in proportion to time or by the order of events. */
+/** Maps instants (a time `at` and an `event` number) to positions, in proportion to time or by the order of events. */
 import { bisector } from 'd3';
 import type { Micros } from '../../../../sim/state/types.ts';
 import type { Instant } from '../../../../workers/simulation/scene/timeline-types.ts';

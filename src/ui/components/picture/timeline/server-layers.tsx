@@ -38,7 +38,7 @@ const STATE_MACHINE_WIDTH = lineWidth(STATE_MACHINE_TITLE, MIN_TEXT_SIZE);
 /** The room that `stateMachineLayer` needs after the current time. */
 export const STATE_MACHINE_ROOM = STATE_MACHINE_OFFSET + STATE_MACHINE_WIDTH;
 
-/** A term's bullet would cover the name in a small symbol. */
+/** On a small server symbol, the circle with the term number would cover the name. */
 const hasTermInRowHeader = ({ serverRadius }: TimelinePlot): boolean => serverRadius !== null && serverRadius >= 26;
 
 /** Draws the server's symbol or name at the start of its row, with the speed of its clock if that matters. */
@@ -239,7 +239,9 @@ const MAX_LABELED_PERIODS = 2;
 /** The label of a narrower period is centered on it, or it would seem to belong to something else. */
 const MIN_WIDTH_FOR_OFF_CENTER_LABEL = 240;
 
-/** Shades the times between leaders. Their lengths are left out under the manual clock, where they mean nothing. */
+/**
+ * Shades the times between leaders. Their lengths are omitted if the user orders the events by hand (`isClockManual`).
+ */
 export function leaderlessLayer({ x, timeline, top, clientsTop }: TimelinePlot): Layer {
   const periods = timeline.leaderlessPeriods
     .map(({ from, until }) => ({

@@ -21,7 +21,7 @@ export interface LabelLine {
   readonly isOptional?: boolean;
 }
 
-/** What a label names. It goes next to a symbol, beside one of several routes, or on one of several points. */
+/** What a label names. It goes next to a symbol, beside one of several routes (arrows), or on one of several points. */
 export type LabelSubject =
   | { readonly kind: 'symbol'; readonly box: Box; readonly preferredDirection: Point }
   | { readonly kind: 'routes'; readonly routes: readonly Route[] }

@@ -21,7 +21,7 @@ interface ClusterToolbarProps {
 /** A lesson offers the tools only while it asks the student to use them. */
 const selectOffersTools = ({ lesson }: State): boolean => lesson === null || lesson.position.phase === 'doingTask';
 
-/** The tools of the cluster view, and a note about the active tool or perspective. */
+/** The tools of the cluster view, and a note about the active tool, or about viewing only what one server knows. */
 export const ClusterToolbar = memo(function ClusterToolbar({ form, width }: ClusterToolbarProps) {
   const { pointerTool, viewpointServer, isWelcomeOpen } = useStoreFields(
     'pointerTool',

@@ -1,7 +1,4 @@
-/**
- * Pointer handling for the cluster view: selecting, double-clicking, dragging servers, drawing faults and opening
- * menus.
- */
+/** Pointer handling for the cluster view: clicks, menus, dragging servers, and drawing a stroke to partition or cut. */
 import { useRef, useState, type MouseEvent, type PointerEvent, type TouchEvent } from 'react';
 import { pointerPositionIn } from '../../../components/pointer-position.ts';
 import { useStoreFields } from '../../../hooks/use-store-fields.ts';

@@ -60,7 +60,9 @@ export interface ClusterAnimator {
   setMessageTrail(id: number, trail: Trail | null): void;
   /** Registers a message's keyboard button, which then follows the glyph. */
   setMessageButton(id: number, element: HTMLElement | null): void;
-  /** Updates all elements for the current playhead. Returns whether another frame is needed. */
+  /**
+   * Updates all elements for `live.playhead`, the simulated time being shown. Returns whether another frame is needed.
+   */
   drawFrame(): boolean;
   /** Returns the position of a message's glyph, or null if it isn't visible. */
   messagePosition(id: number): Point | null;
@@ -252,8 +254,10 @@ const fetchTimerFractions = async (): Promise<ReadonlyMap<number, number> | null
   );
 };
 
-/** With the manual clock, freezes the timer rings so that they show the order in which the timers would expire. */
-export function useManualTimers(animator: ClusterAnimator): void {
+/**
+ * With the manual clock (the user picks each next event), freezes the timer rings in the order that they would expire.
+ */
+export function useManualClockTimerRings(animator: ClusterAnimator): void {
   const { isManualClock } = useStoreFields('isManualClock');
   const fixedFractions = useWorkerQuery(fetchTimerFractions, isManualClock ? NO_ARGUMENTS : null);
   useEffect(

@@ -1,6 +1,4 @@
-/**
- * Computes the layout of the cluster view. It runs when the servers, the cuts or the size change, never on every frame.
- */
+/** Lays out the cluster view. This runs when the servers, the cut links or the size change, never on every frame. */
 import { cross, range } from 'd3';
 import { placeCaption } from '../../../geometry/cluster/captions.ts';
 import {
@@ -172,7 +170,7 @@ function layOutWithClients(input: ClusterViewLayoutInput, singleClientForm: Clie
   const { ring, clients, serverArea } = layOutRingAndClients(input, freeArea, reservedBoxes, singleClientForm);
   const positions = ring.positions.map((p, id) => draggedPositions.get(id) ?? p);
   const fixedBoxes = [...reservedBoxes, ...clients];
-  const partitionBand = bandBetween(sides, positions, ring, serverArea, fixedBoxes);
+  const partitionBand = placePartitionBand(sides, positions, ring, serverArea, fixedBoxes);
   const bandHealButton =
     partitionBand &&
     placeHealButton(partitionBand, {
@@ -246,7 +244,7 @@ function layOutRingAndClients(
 
 const pointsOf = (ids: readonly number[], positions: readonly Point[]) => ids.flatMap((id) => positions[id] ?? []);
 
-function bandBetween(
+function placePartitionBand(
   sides: ClusterViewLayoutInput['sides'],
   positions: readonly Point[],
   { mode, serverRadius }: RingLayout,

@@ -1,4 +1,6 @@
-/** Computes the shape and state of each link between servers. */
+/**
+ * Computes each link's shape and state. A cut link gets a stop sign, unless it crosses the band that shows a partition.
+ */
 import { isDirectionCut } from '../../../components/commands/available-commands.ts';
 import { type PartitionBand, placeStopSigns } from '../../../geometry/cluster/partition.ts';
 import { pointBetween, type Box, type Point } from '../../../geometry/plane.ts';

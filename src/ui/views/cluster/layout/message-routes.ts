@@ -50,7 +50,7 @@ export function routeBetween(
   return fate === 'lose' ? { ...fullRoute, length: fullRoute.length * ROUTE_MIDPOINT } : fullRoute;
 }
 
-/** Routes are needed on every frame, and finding a detour is expensive. */
+/** Routes are needed on every frame, and finding a detour (a curved route around obstacles) is expensive. */
 const detourCache = new WeakMap<ClusterViewLayout, Map<string, MessageRoute | null>>();
 
 /** Returns a curved route between a client and a server that avoids servers and labels, or null if none is in the way. */

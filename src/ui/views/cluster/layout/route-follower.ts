@@ -4,10 +4,7 @@ import { createTransformTrack } from '../../../kit/transform-track.ts';
 
 /** Moves an element that is positioned at the cluster view's origin along a route. */
 export interface RouteFollower {
-  /**
-   * With `usesOwnLayer`, the browser moves the element without repainting anything. Without it, the element is
-   * sharper, and takes no memory for a layer.
-   */
+  /** With its own compositor layer, the element moves without a repaint, but is less sharp and takes more memory. */
   moveTo(routeDistance: number, usesOwnLayer: boolean): void;
   release(): void;
 }

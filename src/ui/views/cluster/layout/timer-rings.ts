@@ -1,4 +1,4 @@
-/** Shortens the servers' timer rings as the playhead advances. */
+/** Shortens the rings that show the servers' timers, as the simulated time on screen (`live.playhead`) advances. */
 import { timerFractionLeft } from '../../../geometry/cluster/routes.ts';
 import { live } from '../../../store/index.ts';
 import { liveTimerOf } from '../../../components/live-timer.ts';
@@ -17,7 +17,9 @@ interface Ring {
 export interface TimerRings {
   /** Registers one arc of a server's ring, or removes it if `element` is null. */
   setArc(server: number, arc: Arc, element: SVGGeometryElement | null): void;
-  /** Fixes each server's ring at a fraction from 0 to 1, for the manual clock. Null restores the animation. */
+  /**
+   * Fixes each ring at a fraction from 0 to 1, for when the user picks each next event. Null restores the animation.
+   */
   setFixedFractions(fractions: ReadonlyMap<number, number> | null): void;
   /** Whether any ring differs from its timer by more than this many percent. */
   lagsBy(percent: number): boolean;

@@ -6,7 +6,9 @@ import { jointQuorumProgress } from './groups.ts';
 import styles from './JointTallies.module.css';
 import { groupText } from './text.ts';
 
-/** Names the outlines of C_old and C_new, and shows how many servers in each have agreed to the next decision. */
+/**
+ * Names the outlines of C_old and C_new, and shows how many servers in each have agreed to the next election or commit.
+ */
 export function JointTallies({ box, cluster }: { readonly box: Box; readonly cluster: DisplayedCluster }) {
   const { rows, decision } = jointQuorumProgress(cluster);
   return (

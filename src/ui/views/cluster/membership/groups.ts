@@ -1,6 +1,4 @@
-/**
- * The server groups that the cluster view outlines: C_old and C_new during joint consensus, or two disjoint majorities.
- */
+/** The groups that the cluster view outlines: C_old and C_new during joint consensus, or two disjoint majorities. */
 import { useMemo } from 'react';
 import {
   activeJointConfiguration,

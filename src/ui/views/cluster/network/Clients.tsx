@@ -43,7 +43,7 @@ interface ClientsProps {
 
 const NAME_FONT_SIZE = 13.5;
 
-/** Draws the clients, each with its status. */
+/** Draws the clients, each with its status, and a warning if its response is part of a linearizability `conflict`. */
 export const Clients = memo(function Clients({ clusterLayout, selectedClientId, isDimmed }: ClientsProps) {
   const clientOperations = useStore((state) => state.clientOperations);
   const run = useStore((state) => state.run);
@@ -91,7 +91,7 @@ export const Clients = memo(function Clients({ clusterLayout, selectedClientId, 
               clientStatusLine(operation),
               wrongResponse ?? (isSingleClient ? [] : responseSourceTexts(operation)),
             ]}
-            hideInQuestion={isSingleClient}
+            hidesStatusInQuestion={isSingleClient}
           />
         )}
       </g>
@@ -112,12 +112,12 @@ const GAP = 10;
 function StatusLines({
   placement,
   lines,
-  hideInQuestion,
+  hidesStatusInQuestion,
 }: {
   readonly placement: ClientPlacement;
   readonly lines: readonly (readonly string[])[];
   /** Whether a lesson question hides the lines. A numbered client's status stays, because questions rely on it. */
-  readonly hideInQuestion: boolean;
+  readonly hidesStatusInQuestion: boolean;
 }) {
   const { nameBox, right, bottom } = placement;
   // Only the clients in a list have a `messageAnchor`.
@@ -134,7 +134,7 @@ function StatusLines({
       y={top + (i + 1) * LINE_HEIGHT - 5}
       fontSize={STATUS_FONT_SIZE}
       textAnchor={isBesideName ? 'start' : undefined}
-      data-spoiler={hideInQuestion ? '' : undefined}
+      data-spoiler={hidesStatusInQuestion ? '' : undefined}
     >
       {firstThatFits(texts, right - left, STATUS_FONT_SIZE)}
     </text>

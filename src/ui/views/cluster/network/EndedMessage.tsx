@@ -45,7 +45,7 @@ export function placeEndedMessage(
   clusterLayout: ClusterViewLayout,
 ): EndedMessagePlacement | null {
   const { positions, ring, occupiedBoxes, frame } = clusterLayout;
-  // A message to a crashed server travels the whole way.
+  // A message travels the whole way if its receiver was down, or crashed while it was queued ('discarded').
   const isLostOnTheWay = !wasDelivered(message) && message.status !== 'down' && message.status !== 'discarded';
   const fate = isLostOnTheWay ? 'lose' : 'arrive';
   const wholeRoute = routeBetween({ ...message, fate, duplicate: message.isDuplicate }, clusterLayout);

@@ -53,7 +53,7 @@ export const MessagesInFlight = memo(function MessagesInFlight(props: MessagesIn
   } = props;
   // Phones and large clusters have no room for message labels.
   const hasRoomForLabels = !clusterLayout.compact && clusterLayout.ring.mode === 'ring';
-  // With the manual clock, every message waits, so none is marked as held.
+  // With the manual clock, every message waits for the user to deliver it, so none is marked as held.
   const { isManualClock, reducedMotion } = useStoreFields('isManualClock', 'reducedMotion');
   const pausedTime = useStore(selectPausedTime);
   const labeledIds = useMemo(() => chooseLabeledMessages(messages), [messages]);

@@ -19,6 +19,7 @@ interface MovingMessageProps extends RouteProps {
   /** The label's placement while paused. */
   readonly pausedLabel: MessageLabelPlacement | null;
   readonly isSelected: boolean;
+  /** Whether the user delivers every message by hand. A held message then gets no pause icon. */
   readonly isManualClock: boolean;
   /** The fraction of the route at which the message is parked, or null if it moves. */
   readonly fixedFraction: number | null;

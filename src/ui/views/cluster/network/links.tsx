@@ -153,10 +153,7 @@ interface BlockedProps {
   readonly clusterLayout: ClusterViewLayout;
 }
 
-/**
- * Draws a dashed line from the sender to a stop sign. Only the newest message in each direction is drawn, because an
- * isolated leader's heartbeats would otherwise pile up.
- */
+/** Draws a dashed line from the sender to a stop sign, for only the newest blocked message in each direction. */
 export const BlockedMessages = memo(function BlockedMessages({ blocked, clusterLayout }: BlockedProps) {
   const { positions, partitionBand, links, ring } = clusterLayout;
   if (ring.mode !== 'ring') return null;
@@ -209,7 +206,7 @@ export const LostMessages = memo(function LostMessages({ clusterLayout, messages
   useEffect(() => {
     const previous = previousRender.current;
     previousRender.current = { messages, jumps: jumpCount, showsGlyphs };
-    // Messages that disappear because of a jump in time weren't lost.
+    // `jumpCount` changes when the user jumps to another time. Messages that disappear because of that weren't lost.
     if (previous.jumps !== jumpCount || !previous.showsGlyphs) return;
     const stillInFlight = new Set(messages.map(({ id }) => id));
     const newLosses = previous.messages.flatMap((message) => {

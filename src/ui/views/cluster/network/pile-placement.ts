@@ -26,8 +26,8 @@ export const pileKey = ({ from, to }: Pick<MessageInFlight, 'from' | 'to'>): str
 const BEFORE_RUN = -1;
 
 /**
- * Returns the time up to which sent messages count as old, or a time before the run if the user isn't following a
- * scenario's notes.
+ * Returns the time up to which sent messages count as old: that of the previous step in the scenario's `story` (its
+ * steps with notes). Returns `BEFORE_RUN` if the user isn't following a scenario.
  */
 export function selectOldMessageCutoff(state: State): number {
   if (state.scenario === null || hasLeftScenario(state)) return BEFORE_RUN;

@@ -57,9 +57,7 @@ export const QuorumRing = memo(function QuorumRing({
  */
 const COUNT_DROP_DELAY_MS = 400;
 
-/**
- * Returns how many voters have replied to each leader since its last check, indexed by id. Other servers get undefined.
- */
+/** Returns, by server id, how many voters have replied to a leader since its last check, or undefined for others. */
 export function useQuorumReplyCounts(cluster: DisplayedCluster): readonly (number | undefined)[] {
   const playing = useStore((state) => state.playing);
   // A string, so that equal counts compare as equal.

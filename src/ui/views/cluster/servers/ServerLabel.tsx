@@ -18,7 +18,7 @@ interface LabelProps {
   /** A second status line, shown unless the vote boxes or `diffLabel` need its space. */
   readonly secondStatusVariants?: string;
   /** Whether to hide the status lines during a lesson question, because they could give away the answer. */
-  readonly hideInQuestion: boolean;
+  readonly hidesStatusInQuestion: boolean;
   readonly term: number;
   /** A candidate's votes. There are two rows during joint consensus. */
   readonly tallyRows?: readonly VoteTallyRow[] | undefined;
@@ -44,7 +44,7 @@ type Row = (top: number) => ReactNode;
 /** Reserves a line for the second row of a tally. */
 const EMPTY_ROW: Row = () => null;
 
-/** Draws a server's role, status lines and votes in its label slot. */
+/** Draws a server's role, status lines and votes in its slot, which is the space that is reserved next to its icon. */
 export const ServerLabel = memo(function ServerLabel(props: LabelProps) {
   const { slot, fontScale } = props;
   if (slot.lineCount === 0) return null;
@@ -63,7 +63,7 @@ export const ServerLabel = memo(function ServerLabel(props: LabelProps) {
 
 /** Returns the lines that fit in the slot, from top to bottom. */
 function rowsOf(props: LabelProps): readonly Row[] {
-  const { slot, fontScale, roleVariants, statusVariants, hideInQuestion, term, diffLabel, viewWidth } = props;
+  const { slot, fontScale, roleVariants, statusVariants, hidesStatusInQuestion, term, diffLabel, viewWidth } = props;
   const { secondStatusVariants = '', hintVariants = '', tallyRows = [], isPreVote = false } = props;
   const { receivedChunks = 0, totalChunks = 0 } = props;
   const [roleSize, statusSize] = [ROLE_FONT_SIZE * fontScale, Math.max(MIN_FONT_SIZE, STATUS_FONT_SIZE * fontScale)];
@@ -84,7 +84,7 @@ function rowsOf(props: LabelProps): readonly Row[] {
     ];
   };
   const statusRow = (variants: string) =>
-    textRow(fit(variants), statusSize, { className: styles.line, 'data-spoiler': hideInQuestion || undefined });
+    textRow(fit(variants), statusSize, { className: styles.line, 'data-spoiler': hidesStatusInQuestion || undefined });
 
   const roleText = fit(roleVariants, roleSize, true) || roleVariants.split('\n').at(-1)!;
   // `data-control` keeps the hint out of exported images.

@@ -53,7 +53,7 @@ export function ServerLabels({
       slot,
       fontScale,
       term: currentTerm,
-      hideInQuestion: role === 'leader',
+      hidesStatusInQuestion: role === 'leader',
       diffLabel,
       viewWidth: frame.right,
     };

@@ -1,4 +1,4 @@
-/** Label text for what a server believes about the others, and for how the compared branch differs. */
+/** Label text for what a server last heard about the others, and for how another branch of the run differs. */
 import { formatDuration } from '../../../../narration/index.ts';
 import { otherBranchText } from '../../../../narration/navigation/differences.ts';
 import { lastKnownStateText } from '../../../../narration/state/knowledge.ts';

@@ -136,9 +136,7 @@ const ARCS = [
   { arc: 'warning', length: 20, thickness: 2 },
 ] as const;
 
-/**
- * A ring that is full after a reset and drains clockwise. The last 20% is twice as thick. The animator moves both arcs.
- */
+/** The election timer: a ring that is full after a reset and drains clockwise. The `animator` shortens both arcs. */
 function Timer({
   id,
   radius,

@@ -21,10 +21,7 @@ export type DisplayedCluster = Pick<
   'servers' | 'serverCount' | 'membership' | 'network' | 'logs' | 'disabledRules'
 >;
 
-/**
- * Returns the alternatives for a server's main label, longest first. Being down, paused or a non-voter takes priority
- * over the role.
- */
+/** Returns the alternatives for a server's main label, longest first. Down, paused or non-voter replaces the role. */
 export function roleLabels(server: ServerState, cluster: DisplayedCluster): readonly string[] {
   if (server.status === 'down') return [clusterText.down];
   if (server.status === 'paused') return [server.isPausedWithClockRunning ? clusterText.stalled : clusterText.paused];
@@ -138,7 +135,7 @@ function votesLine(server: ServerState, cluster: DisplayedCluster): Line {
   return clusterText.jointVotes(oldVotes!, newVotes!);
 }
 
-/** Whether a leader that can reach a majority has an entry that it hasn't committed yet. */
+/** Whether a leader can reach a majority and has an entry that its commitIndex doesn't cover yet. */
 const isCommitting = (server: ServerState, cluster: DisplayedCluster): boolean =>
   whyLeaderIsIsolated(cluster, server) === '' && leaderCommitProgress(cluster, server).needs !== 'nothing';
 
@@ -166,9 +163,7 @@ function leaderLine(server: ServerState, cluster: DisplayedCluster, { omitsRouti
   }
 }
 
-/**
- * Returns the snapshot that is being sent to a server and how many chunks have arrived, or undefined if there is none.
- */
+/** Returns the snapshot that is being sent to a server and how many chunks have arrived, or undefined for none. */
 export function snapshotInFlightTo(server: ServerState, cluster: Pick<DisplayedCluster, 'servers' | 'network'>) {
   const { id, currentTerm, incomingSnapshot, snapshotIndex } = server;
   const leader = cluster.servers.find((other) => other?.outgoingSnapshots && other.currentTerm >= currentTerm);

@@ -35,9 +35,7 @@ export function useServerPerspective(): ServerPerspective {
 const NO_BELIEFS: ServerPerspective['beliefs'] = new Map();
 const NO_DIFF_LABELS: ServerPerspective['diffLabels'] = new Map();
 
-/**
- * Loads the label text lazily. Resolves to a function of the time, because "last heard" changes as the clock advances.
- */
+/** Loads what `server` believes about the others. Resolves to a function of the time, because "last heard" changes. */
 async function fetchBeliefs(server: number): Promise<((now: number) => ServerPerspective['beliefs']) | null> {
   const [{ beliefsOf }, knowledge] = await Promise.all([import('./beliefs.ts'), actions.fetchServerKnowledge(server)]);
   return knowledge && ((now) => beliefsOf(knowledge, now));

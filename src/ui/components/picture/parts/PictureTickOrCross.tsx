@@ -2,7 +2,7 @@ import { cx } from '../../../kit/controls/cx.ts';
 import styles from './parts.module.css';
 import { type Tone, TONE_CLASSES } from './tones.ts';
 
-interface VerdictMarkProps {
+interface PictureTickOrCrossProps {
   readonly kind: 'tick' | 'cross';
   readonly x: number;
   readonly y: number;
@@ -16,7 +16,13 @@ interface VerdictMarkProps {
 const PATHS = { tick: 'M-.46,0l.3,.32l.62,-.68', cross: 'M-.38,-.38l.76,.76m0,-.76l-.76,.76' } as const;
 
 /** A check mark or a cross, centered on (x, y). */
-export function VerdictMark({ kind, x, y, size = 24, tone = kind === 'tick' ? 'safe' : 'danger' }: VerdictMarkProps) {
+export function PictureTickOrCross({
+  kind,
+  x,
+  y,
+  size = 24,
+  tone = kind === 'tick' ? 'safe' : 'danger',
+}: PictureTickOrCrossProps) {
   return (
     <path
       className={cx(styles.stroke, TONE_CLASSES[tone])}
