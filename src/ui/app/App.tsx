@@ -27,7 +27,7 @@ const EmbedLayout = lazyComponent(async () => (await import('./embed/EmbedLayout
 /** The full-screen layout for presenting to a class. */
 const ProjectorLayout = lazyComponent(async () => (await import('./projector/ProjectorLayout.tsx')).ProjectorLayout);
 
-/** Offers the way back to a slide that the presenter has left. */
+/** Offers the way back to a slide while the presenter is on a detour, which is a visit to another page. */
 const DetourBar = lazyComponent(async () => (await import('./detour/DetourBar.tsx')).DetourBar);
 
 /** Shows the goals of the assignment that the run belongs to. */
@@ -54,7 +54,7 @@ export function App() {
 function FullApp() {
   useEffect(watchFileDrops, []);
   const presenting = useStore((state) => state.presenting);
-  // After a reload, hide everything until the slide is back, so that no answer is given away. A crash must stay visible.
+  // After a reload, hide everything but a crash until the slide is back, so that no answer is given away.
   const isRestoring = useStore((state) => state.isRestoringPresentation && state.phase !== 'stopped');
   return (
     <>

@@ -12,7 +12,7 @@ import { PageContent } from './pages/OpenPage.tsx';
 
 export function startBackgroundLoading(): void {
   const firstInput = afterFirstInput().then(afterFirstPaint);
-  const settled = afterFirstPaint().then(() => whenState(hasSettled));
+  const settled = afterFirstPaint().then(() => whenState(hasStartupFinished));
 
   void firstInput.then(preloadControls);
   void firstInput.then(loadDeferredSlices).catch(() => undefined);
@@ -45,13 +45,13 @@ async function preloadControls(): Promise<void> {
   }
 }
 
-/** Whether the run is paused or hidden, or has elected a leader and committed the welcome's writes, if there are any. */
-function hasSettled({ playing, servers, isWelcomeOpen }: State): boolean {
+/** Whether the run is paused or hidden, or has elected a leader and committed any writes of the first visit's demo. */
+function hasStartupFinished({ playing, servers, isWelcomeOpen }: State): boolean {
   if (!playing || document.hidden) return true;
   // The leader's no-op takes the first index.
   const lastDemoIndex = isWelcomeOpen ? DEMO_WRITES.length + 1 : 0;
   return servers.some((server) => server?.role === 'leader' && server.commitIndex >= lastDemoIndex);
 }
 
-/** The first screen has loaded only the clock's characters. Without the others, the side panel would open in a fallback font. */
+/** At first only the clock's characters are loaded, so the side panel would open in a fallback font. */
 const loadMonospaceLetters = (): Promise<unknown> => document.fonts.load("1em 'Atkinson Hyperlegible Mono'", 'a');

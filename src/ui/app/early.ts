@@ -1,6 +1,7 @@
 /**
- * The page's entry point. It checks that the browser is supported, shows the first screen, starts the simulation worker
- * and loads the app. The first paint waits for this file and its static imports, so keep them small.
+ * The page's entry point. It checks that the browser is supported, shows the first screen (static HTML that stands in
+ * for the app), starts the simulation worker and loads the app. The first paint waits for this file and its static
+ * imports, so keep them small.
  */
 import { browserEnvironment } from '../store/browser-environment.ts';
 import { beginFirstRender } from '../store/first-render.ts';
@@ -47,7 +48,7 @@ function afterNextPaint(): Promise<void> {
 async function loadPage(): Promise<void> {
   try {
     if (isApp) prestartSimulationWorker();
-    // Each import runs in its own task, so that a slow phone stays responsive. The worker opens the run in the meantime.
+    // Each import runs in its own task, so that a slow phone stays responsive. Meanwhile, the worker opens the run.
     const [, { createRoot }, { showPage }] = await Promise.all([
       isApp && startStore(),
       import('react-dom/client'),

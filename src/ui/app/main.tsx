@@ -28,7 +28,7 @@ async function preparePage(): Promise<ReactNode> {
   const presentationName = getNotesWindowPresentationName();
   if (presentationName !== undefined)
     return (await import('../views/notes-window/NotesWindow.tsx')).connectNotesWindow(presentationName);
-  // The first screen stays until the default run can replace it in one step. A link may need long downloads first.
+  // The static first screen in index.html stays until the default run can replace it. A link may take longer to load.
   if (isEmptyHash(window.location.hash)) await whenState(({ phase }) => phase !== 'loading');
   return <StartingApp />;
 }

@@ -13,7 +13,7 @@ const selectIdIfNotInFlight = ({ selection, messagesInFlight }: State): number |
 export function useEndedMessage(): MessageRecord | 'notSent' | null {
   const detail = useWorkerQuery(actions.fetchMessage, useStore(selectIdIfNotInFlight));
   if (detail === null) return 'notSent';
-  // A frame omits some messages of a large cluster, so the message can still be in flight.
+  // The store omits some messages of a large cluster, so the message can still be in flight.
   return detail !== undefined && detail.message.endEventId !== NO_EVENT ? detail.message : null;
 }
 

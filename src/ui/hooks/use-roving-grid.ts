@@ -7,10 +7,7 @@ export interface RovingCell {
 }
 export type RovingGrid = ReturnType<typeof useSparseRovingGrid>;
 
-/**
- * Handles a key. Returns true if it consumed the key, a cell to move the focus there, or false for the default
- * behavior.
- */
+/** Returns true if it consumed the key, a cell to move the focus there, or false for the default behavior. */
 type OnKey = (event: KeyboardEvent, activeCell: RovingCell) => boolean | RovingCell;
 
 /** A grid whose rows and columns are numbered from 0. `columns(row)` returns the number of cells in a row. */
@@ -23,10 +20,7 @@ export const useRovingGrid = (rows: number, columns: (row: number) => number, on
 /** A position before every cell, so that the grid starts at its first cell. */
 const START: RovingCell = { row: -1, column: -1 };
 
-/**
- * A grid whose rows and columns have arbitrary numbers. `nearestCell` maps any position to the closest cell that
- * exists.
- */
+/** A grid with arbitrary row and column numbers. `nearestCell` maps any position to the closest existing cell. */
 export function useSparseRovingGrid(nearestCell: (requestedCell: RovingCell) => RovingCell, onKey: OnKey) {
   const ref = useRef<HTMLDivElement>(null);
   const [requestedCell, setRequestedCell] = useState(START);

@@ -34,14 +34,11 @@ export interface ScenarioStoryPosition {
   readonly step: StoryStep | null;
   /** Whether the user is on their own branch, past the point where it diverged from the scenario. */
   readonly isOffScenario: boolean;
-  /**
-   * Whether this is a what-if replay of the scenario's commands, in which case a note may describe something that
-   * doesn't happen.
-   */
+  /** Whether the scenario is replayed with a rule or option changed, so that a note may no longer be true. */
   readonly isWhatIfReplay: boolean;
 }
 
-/** Returns the narrated steps of the open scenario, and the playhead's position among them. */
+/** Returns the open scenario's story (its notes and questions, as steps), and which step the run has reached. */
 export function useScenarioStory(): ScenarioStoryPosition {
   const steps = useStore((state) => state.scenario?.story ?? NO_STEPS);
   const stepIndex = useStore(getCurrentStoryStepIndex);

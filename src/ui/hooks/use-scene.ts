@@ -1,4 +1,4 @@
-/** A hook that fetches the scene for a picture, and keeps it up to date while the run moves. */
+/** A hook that fetches a scene (the data that a picture draws), and keeps it up to date while the run moves. */
 import { useEffect, useState } from 'react';
 import type { Scene, SceneQuery } from '../../workers/simulation/scene/types.ts';
 import { actions, type State, useStore } from '../store/index.ts';
@@ -7,7 +7,7 @@ import { actions, type State, useStore } from '../store/index.ts';
 const PLAYBACK_INTERVAL_MS = 80;
 
 export interface FetchedScene {
-  /** Null until the first scene arrives. A scene stays until the next one arrives, so that the picture doesn't flicker. */
+  /** Null until the first scene arrives. A scene stays until the next one, so that the picture doesn't flicker. */
   readonly scene: Scene | null;
   /** Whether `scene` belongs to an earlier query or position, or the run is still playing. */
   readonly isOutdated: boolean;
@@ -19,7 +19,7 @@ interface Reply {
   readonly scene: Scene | null;
 }
 
-/** A query with its own source doesn't depend on the position, but it is repeated if the worker restarts. */
+/** Identifies the run's current moment. A query with its own run (`source`) is repeated only if the worker restarts. */
 function positionKeyOf(query: SceneQuery, { phase, historyVersion, eventCount, clock, playing }: State): string {
   return query.source === undefined ? `${phase} ${historyVersion} ${eventCount} ${clock} ${playing}` : phase;
 }

@@ -9,10 +9,7 @@ import {
 import type { ScreenClass } from '../geometry/row-layout.ts';
 import { type State, useStore } from '../store/index.ts';
 
-/**
- * Subscribes to a value that is derived from the window size. The component renders only when the value changes, not on
- * every resize.
- */
+/** Subscribes to a value derived from the window size. The component renders only when that value changes. */
 export const useWindowValue = <T extends string | number | boolean>(
   read: (size: WindowSize) => T,
   valueWithoutWindow: T,

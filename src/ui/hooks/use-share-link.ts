@@ -2,17 +2,11 @@
 import { useEffect, useReducer, useState } from 'react';
 import { actions, type LinkStart, type ShareLink, type State, useStore } from '../store/index.ts';
 
-/**
- * Selects a key for the paused position, or '' during playback. The key can still change until the worker's last frame
- * arrives.
- */
+/** Selects a key for the paused moment, or '' during playback. It can change until the worker's last update arrives. */
 const selectMoment = ({ playing, historyVersion, clock, eventCount, eventsAtCurrentTime }: State) =>
   playing ? '' : `${historyVersion} ${clock} ${eventCount} ${eventsAtCurrentTime}`;
 
-/**
- * Pauses playback, so that the shared position is fixed. Returns a key for that position, or '' until playback has
- * stopped.
- */
+/** Pauses playback, so that the shared moment is fixed. Returns a key for it, or '' until playback has stopped. */
 export function usePausedMoment(): string {
   useEffect(() => actions.pause(), []);
   return useStore(selectMoment);

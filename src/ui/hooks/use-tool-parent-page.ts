@@ -1,5 +1,5 @@
 import { useStore } from '../store/index.ts';
 
-/** Returns the page that a practice tool leads back to. Lessons open some tools, and expect the student to return. */
+/** Returns the page that a tool such as the model checker leads back to: the open lesson, or else Practice. */
 export const useToolParentPage = (): 'run' | 'practice' =>
   useStore(({ lesson }) => (lesson === null ? 'practice' : 'run'));

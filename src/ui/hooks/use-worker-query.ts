@@ -1,6 +1,4 @@
-/**
- * A hook that queries the worker about the current position in the run, and queries again when the position changes.
- */
+/** A hook that queries the simulation worker, and queries again whenever the run moves to another event or branch. */
 import { useEffect, useState } from 'react';
 import { type State, useStore } from '../store/index.ts';
 

@@ -1,4 +1,4 @@
-/** Builds the store from its slices, lowest first. A slice receives only slices that were created before it. */
+/** Builds the store from its slices (one per feature). A slice receives only slices that were created before it. */
 import { create } from 'zustand';
 import { createBookmarks } from './commands/bookmarks.ts';
 import { createBranches } from './commands/branches.ts';

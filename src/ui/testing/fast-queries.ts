@@ -1,9 +1,9 @@
 /**
- * Shortcuts for the happy-dom functions in which a query by role spends most of its time. They give the same answers,
- * and leave every unusual case to happy-dom.
+ * Faster versions of the happy-dom functions in which a query by role spends most of its time. They give the same
+ * answers, and leave every unusual case to happy-dom.
  */
 
-/** Returns a function that removes the shortcuts. */
+/** Returns a function that restores the original functions. */
 export function installFastQueries(): () => void {
   const { getComputedStyle } = window;
   const { matches } = Element.prototype;
@@ -21,7 +21,7 @@ export function installFastQueries(): () => void {
   };
 }
 
-/** Captures the tag or the attribute that a selector requires, as in `a[href]`, `*[role~="tab"]` or `details > summary`. */
+/** Captures the tag or attribute that a selector requires, as in `a[href]`, `*[role~="tab"]` or `details > summary`. */
 const SIMPLE_SELECTOR = /^(?:\w+ > )?(?:([a-z][a-z\d]*)|\*?\[([a-z-]+)[^\]]*\])(?:\[[^\]]*\]|:not\(\[[^\]]*\]\))*$/;
 
 /** happy-dom searches the whole tree once for each selector of a list. This filters one cached search instead. */

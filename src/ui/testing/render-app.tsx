@@ -163,9 +163,7 @@ async function settle(): Promise<void> {
   await advanceTime(FRAME);
 }
 
-/**
- * Runs imports, worker messages, due timers and renders until none of them causes another. The clock doesn't advance.
- */
+/** Runs imports, worker messages, due timers and renders until none causes another. The clock doesn't advance. */
 async function flush(): Promise<void> {
   hasActivity = true;
   for (let round = 0; hasActivity; round++) {

@@ -203,10 +203,10 @@ const eventRows: readonly EventRow[] = [
     cause: 133,
     previousEventAtServer: 120,
     message: 78,
-    // A bit set of `EventMark` values.
+    // The kinds of the event, as a bit mask of `EventMark` flags. 4 is a vote, and 3 a change of role and term.
     marks: 4,
     outcomes: [{ what: 'votes', candidate: 4, term: 4, isRepeat: false }],
-    // The rules that were evaluated in the event.
+    // The rules that the event evaluated. RV-3 is the election restriction, and EL-1 starts an election.
     firedRules: [{ rule: 'RV-3', verdict: 'tookEffect', facts: {} }],
   },
   {

@@ -18,7 +18,7 @@ const RETURN_SHORTCUTS = [{ chords: ['Shift+P', 'F', 'F5', 'Shift+F5'], run: act
 /** Other pages need Page Down and Page Up for scrolling. */
 const PLAYGROUND_RETURN_SHORTCUTS = [...RETURN_SHORTCUTS, { chords: ['PageDown', 'PageUp'], run: actions.endDetour }];
 
-/** Shown above every page while the presenter has left a slide, with a button that returns to it. */
+/** Shown during a detour, when the presenter has left a slide for another page. Its button returns to the slide. */
 export function DetourBar() {
   const lesson = useStore(({ detour }) => detour?.lesson);
   usePageShortcuts(useStore(({ page }) => page === 'run') ? PLAYGROUND_RETURN_SHORTCUTS : RETURN_SHORTCUTS, true);

@@ -6,7 +6,7 @@ import styles from './EmbedLayout.module.css';
 import { showSlides } from './slides.ts';
 import { embedText } from './text.ts';
 
-/** The scenario's current note and question in the player, and the button that switches to the slides. */
+/** The scenario's current note and question, and a button that opens the slides or returns from a detour to the run. */
 export function EmbedCaption() {
   const story = useStore(({ scenario }) => scenario?.story) ?? [];
   const currentStep = useStore(getCurrentStoryStepIndex);

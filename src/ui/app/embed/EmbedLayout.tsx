@@ -126,7 +126,7 @@ const sharedShortcuts = filterShortcuts({
   excluded: ['togglePlay', 'goTo', 'runUntil', 'bookmark', 'bookmarks', 'inspectSelection'],
   keptFromPageGroup: ['spaceTime', 'announce', 'escape'],
 }).map(
-  // An embed offers no choice of the next event, so a run with the manual clock can't go past its last event.
+  // A run whose events are chosen by hand (the manual clock) ends at its last event, because an embed offers no choice.
   overrideShortcut(['step', 'nextKeyEvent', 'nextArrival', 'nudgeForward'], (context, runOriginal) =>
     isPlaybackOver(context.state)
       ? context.enterMode({ kind: 'status', text: embedText.endOfRun })

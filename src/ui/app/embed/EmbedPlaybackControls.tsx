@@ -57,7 +57,7 @@ const FALLBACK_SIZE = { width: 220, height: 292 };
 /** Pixels above the first row and below the last. */
 const VERTICAL_PADDING = 3;
 const MAX_ROW_HEIGHT = 11;
-/** The shortest span, in microseconds, with the manual clock, where each chosen event takes one millisecond. */
+/** The timeline's shortest span in microseconds, if the events were chosen by hand. Each then takes one millisecond. */
 const MANUAL_CLOCK_SPAN = 12_000;
 
 const selectSpan = ({ recordedEnd, clock, isManualClock }: State) =>

@@ -13,6 +13,7 @@ import styles from './EmbedSlides.module.css';
 import { OpenLink } from './OpenLink.tsx';
 import { embedText } from './text.ts';
 
+/** Leaves the slide for the interactive run. The reader can return from this detour to the same slide. */
 const explore = () => actions.startDetour('run');
 
 const shortcuts: readonly Shortcut[] = [

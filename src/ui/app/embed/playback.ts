@@ -17,9 +17,7 @@ export function startEmbedPlayback({ from, to, autoplay }: EmbedAttributes): () 
   });
 }
 
-/**
- * With the manual clock, playback ends at the last recorded event, because an embed offers no choice of the next one.
- */
+/** Whether a run whose events are chosen by hand (the manual clock) is at its end. An embed offers no such choice. */
 export const isPlaybackOver = isManualClockIdle;
 
 /** Whether playback is over and the run has no events to play. */

@@ -1,4 +1,4 @@
-/** Decides whether an embedded scenario appears as slides, and switches from the player to the slides. */
+/** Decides whether an embedded scenario appears as slides, one per note of its story, or in the interactive player. */
 import { actions, type State, useStore } from '../../store/index.ts';
 import { isScenarioUnchanged } from '../../store/run/story.ts';
 import type { EmbedAttributes } from './attributes.ts';
@@ -8,7 +8,7 @@ const MIN_FRAME_HEIGHT = 340;
 
 type ScenarioState = Pick<State, 'scenario' | 'run' | 'clock' | 'eventCount' | 'historyView' | 'singleView'>;
 
-/** Whether the embed asks for something that only the player can do: autoplay, a time range, a view or a short frame. */
+/** Whether the embed needs the player, because of autoplay, a time range, a view or a short frame. */
 export const needsPlayer = ({ autoplay, from, to, view }: EmbedAttributes, frameHeight: number): boolean =>
   autoplay || from !== null || to !== null || view !== null || frameHeight < MIN_FRAME_HEIGHT;
 
@@ -24,7 +24,7 @@ export function startsAsSlides(attributes: EmbedAttributes, state: ScenarioState
 export const selectHasSlides = ({ detour, scenario }: State): boolean =>
   detour !== null || (scenario?.story.length ?? 0) > 0;
 
-/** Returns to the slide that the reader left, or opens the scenario's slides at the current note. */
+/** Returns to the slide that the reader left (which ends the detour), or opens the slides at the current note. */
 export function showSlides(): void {
   const state = useStore.getState();
   if (state.detour !== null) actions.endDetour();

@@ -1,6 +1,7 @@
 /**
- * The first screen's controls have no code, so the app receives the focus and the last click after it replaces them.
- * Each control has a `data-control-id`, which is the same in the first screen and in the app.
+ * The first screen is static HTML that is shown while the app loads. Its controls have no code, so the app receives the
+ * focus and the last click after it replaces them. Each control has a `data-control-id`, which is the same in the first
+ * screen and in the app.
  */
 
 let clickedId: string | undefined;

@@ -1,4 +1,4 @@
-/** Adapts the first screen in index.html to this visitor, and shows it. */
+/** Adapts the first screen (the static HTML that stands in while the app loads) to this visitor, and shows it. */
 import { isEmptyHash } from '../../../formats/link/empty-hash.ts';
 import { hasBottomSheet, layoutOf } from '../../geometry/frame-layout.ts';
 import { browserEnvironment } from '../../store/browser-environment.ts';

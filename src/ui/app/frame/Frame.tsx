@@ -86,5 +86,5 @@ export function useTimelineSize(screen: ScreenClass): { readonly height: number;
   return { height, style: style as CSSProperties };
 }
 
-/** Shown until the first frame arrives. */
+/** Shown until the simulation worker has sent the run's first state. */
 export const LoadingPlaceholder = () => <p className={styles.loading}>{appText.loading}</p>;

@@ -1,4 +1,4 @@
-/** The views around the cluster. Each one loads when the layout first shows it, but not before the cluster has appeared. */
+/** The views around the cluster. Each loads when the layout first shows it, but not before the cluster has appeared. */
 import { afterFirstPaint } from '../../components/loading/first-paint.ts';
 import { lazyComponent } from '../../kit/lazy-component.tsx';
 

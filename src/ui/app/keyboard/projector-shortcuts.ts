@@ -1,4 +1,7 @@
-/** The shortcuts of the projector view: the presenter's own, plus those for a slide or for the live views. */
+/**
+ * The shortcuts of the projector view: the presenter's own, plus those for a slide or for the live views (the
+ * interactive cluster, logs and timeline). A detour leaves the slide for another page, and later returns to it.
+ */
 import { actions, useStore, type State } from '../../store/index.ts';
 import { pollActions } from '../../store/instructor-polls.ts';
 import { selectPresenterControlsRun, toggleProjectorLogs } from '../../views/projector/logs-visibility.ts';
@@ -106,7 +109,7 @@ export const projectorOnlyShortcuts: readonly Shortcut[] = [
 ];
 
 /** Appends the shortcuts in `others`, without the keys that `table` already binds. */
-function addUnbound(table: readonly Shortcut[], others: readonly Shortcut[]): readonly Shortcut[] {
+function withUnboundShortcuts(table: readonly Shortcut[], others: readonly Shortcut[]): readonly Shortcut[] {
   const boundChords = new Set(table.flatMap(({ chords }) => chords));
   const unbound = others
     .map((shortcut) => ({ ...shortcut, chords: shortcut.chords.filter((chord) => !boundChords.has(chord)) }))
@@ -117,7 +120,7 @@ function addUnbound(table: readonly Shortcut[], others: readonly Shortcut[]): re
 const PAGE_ACTIONS: readonly Shortcut['action'][] = ['qrCode', 'announce', 'showShortcuts'];
 
 /** The shortcuts while the live views are shown: the normal ones, except for features that the projector view lacks. */
-export const liveProjectorShortcuts = addUnbound(
+export const liveProjectorShortcuts = withUnboundShortcuts(
   [...presenterShortcuts, ...liveViewShortcuts],
   filterShortcuts({
     excluded: ['goTo', 'runUntil', 'bookmark', 'bookmarks', 'autoSpeed', 'inspectSelection', 'menu'],
@@ -133,7 +136,7 @@ const VIEW_ACTIONS: ReadonlySet<Shortcut['action']> = new Set([
   'spaceTime',
   'members',
 ]);
-const taskShortcuts = addUnbound(
+const taskShortcuts = withUnboundShortcuts(
   slideArrowShortcuts,
   liveProjectorShortcuts.filter(({ action }) => !VIEW_ACTIONS.has(action)),
 );
@@ -147,7 +150,7 @@ const slideShortcuts: readonly Shortcut[] = [
 ];
 
 /** Changing the run would make the picture contradict the slide's text, so those keys point to the Playground. */
-const slideShortcutsWithHints = addUnbound(
+const slideShortcutsWithHints = withUnboundShortcuts(
   slideShortcuts,
   liveProjectorShortcuts.map(({ chords, group, action }) => ({
     chords,

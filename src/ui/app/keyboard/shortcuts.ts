@@ -1,4 +1,4 @@
-/** The table of keyboard shortcuts. Both the key handler and the shortcuts dialog read it. */
+/** The table of keyboard shortcuts, for the key handler and the shortcuts dialog. A chord is a key with modifiers. */
 import type { ServerId } from '../../../raft/core/types.ts';
 import type { CommandFunction, CommandName } from '../../../sim/index.ts';
 import type { MessageId } from '../../../sim/state/types.ts';

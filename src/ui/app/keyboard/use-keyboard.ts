@@ -47,7 +47,7 @@ export function usePageShortcuts(
   }, [table, capture]);
 }
 
-/** Handles a layout's keyboard shortcuts, and returns the current keyboard mode. */
+/** Handles a layout's shortcuts. Returns the keyboard mode: a status message, or a shortcut that awaits more keys. */
 export function useKeyboard(layoutShortcuts: readonly Shortcut[] = shortcuts): KeyboardMode {
   const [mode, setMode] = useState<KeyboardMode>(NO_MODE);
   const shortcutsByChord = useMemo(

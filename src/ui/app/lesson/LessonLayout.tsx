@@ -68,10 +68,9 @@ const MAX_ANNOUNCED_EVENTS = 60;
  */
 function OutcomeAnnouncement() {
   const phase = useStore(selectLessonPhase);
-  // Announce the events before asking about them. After a correct answer that question is skipped, so announce them
-  // then.
+  // Announce the events before asking about them. A correct answer skips that question, so announce them then.
   const shouldAnnounce = useStore(
-    ({ lesson }) => phase === 'askingWhatHappened' || (phase === 'explaining' && skippedObservation(lesson)),
+    ({ lesson }) => phase === 'askingWhatHappened' || (phase === 'explaining' && skippedFollowUpQuestion(lesson)),
   );
   const eventCountAtQuestion = useRef(0);
   const [announcedSentences, setAnnouncedSentences] = useState<readonly string[]>([]);
@@ -110,7 +109,8 @@ function OutcomeAnnouncement() {
 }
 
 /** Whether the user has given no answer to the follow-up question about what happened. */
-const skippedObservation = (lesson: OpenLesson | null): boolean => lesson?.position.observationAnswers.length === 0;
+const skippedFollowUpQuestion = (lesson: OpenLesson | null): boolean =>
+  lesson?.position.observationAnswers.length === 0;
 
 /** Removes consecutive duplicates. */
 const withoutRepeats = (sentences: readonly string[]): readonly string[] =>

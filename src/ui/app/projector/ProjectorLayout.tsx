@@ -18,7 +18,7 @@ import styles from './ProjectorLayout.module.css';
 import { TaskControls } from './TaskControls.tsx';
 
 /** Whether to dim everything but the selected server or message. */
-const selectSpotlight = ({ isSpotlightOn, selection: { kind } }: State) =>
+const selectDimsUnselected = ({ isSpotlightOn, selection: { kind } }: State) =>
   isSpotlightOn && (kind === 'server' || kind === 'message');
 
 const controls = <PresenterButtons onOpenNotes={openNotesWindow} />;
@@ -46,7 +46,7 @@ export function ProjectorLayout() {
       data-presentation=""
       data-lesson={useStore(selectLessonPhase) ?? undefined}
       data-idle={isPointerIdle || undefined}
-      data-spotlight={useStore(selectSpotlight) || undefined}
+      data-spotlight={useStore(selectDimsUnselected) || undefined}
       onClickCapture={blockLinks}
     >
       <Frame

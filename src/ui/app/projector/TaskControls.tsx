@@ -17,7 +17,7 @@ const labels = {
   addServer: 'Add a server',
 } as const;
 
-/** The controls that a task's instruction names, large enough for a class to see. */
+/** The controls that a lesson's hands-on task needs, large enough for a class to see. */
 export function TaskControls() {
   const openLesson = useStore(selectLesson);
   const isPlaying = useStore((state) => state.playing);
@@ -25,6 +25,7 @@ export function TaskControls() {
   const hasSelection = useStore((state) => state.selection.kind !== 'none');
   if (openLesson === null) return null;
   const { task, highlightedControl } = currentLessonStep(openLesson);
+  // `focus.fields` lists the server fields that the slide's picture shows.
   const isAboutMembership = slideAt(openLesson.lesson, openLesson.position).focus.fields?.includes('configuration');
   return (
     <div className={styles.panel} role="group" aria-label={labels.group}>

@@ -16,7 +16,7 @@ const ScenarioPicture = lazyComponent(
 const selectShowsPicture = (state: State): boolean =>
   state.isPictureShown && getCurrentStoryStepIndex(state) >= 0 && !hasLeftScenario(state);
 
-/** The Playground: the run with its headline, the side panel and all playback controls. */
+/** The Playground: the run, its side panel and its controls. A scenario's note may show a picture of the run. */
 export function RunLayout() {
   const isWelcomeOpen = useStore((state) => state.isWelcomeOpen);
   const showsPicture = useStore(selectShowsPicture);

@@ -27,9 +27,7 @@ const PANEL_SHORTCUTS: readonly Shortcut['action'][] = [
   'events',
   'panel',
 ];
-/**
- * Commands that other results cover: each setting and option has its own result, and healing a link heals both ways.
- */
+/** Commands that other results cover: each setting and option has its own, and healing a link heals both ways. */
 const COVERED_ELSEWHERE: readonly CatalogCommand['id'][] = ['changeSetting', 'setOption', 'healOneWay'];
 
 const openDialog = (dialog: State['dialog']) => () => actions.openDialog(dialog);

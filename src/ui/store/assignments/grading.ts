@@ -17,7 +17,7 @@ export interface GradeChange {
   readonly summary: string;
   readonly before: readonly GradeRow[];
   readonly after: readonly GradeRow[];
-  /** The earlier rows in `after` that share only the name with a new row, so the instructor decides about them. */
+  /** The earlier rows in `after` that share only the student's name with a new row. The instructor may drop them. */
   readonly namesakes: ReadonlySet<GradeRow>;
 }
 

@@ -6,7 +6,7 @@ import { readStoredRun } from '../run/stored-run-reader.ts';
 import { type StoredRun, toStorageValue } from '../run/stored-run.ts';
 import type { DeviceStorage } from '../storage/device-storage.ts';
 
-/** Each kind of assignment uses one of `choices`, `answers` and `run`. */
+/** A quiz uses `choices`, a log puzzle uses `answers`, and a task in the Playground uses `run`. */
 export interface WorkInProgress {
   readonly name: string;
   /** The chosen option of each answered question, by the question's position. */

@@ -1,4 +1,4 @@
-/** Opens the run of a task or a submission in the Playground, and saves the student's run while they work on it. */
+/** Opens the run of a task (an assignment done in the Playground) or a submission, and saves the student's work. */
 import { assignmentId } from '../../../formats/assignment/file.ts';
 import type { RunAssignment } from '../../../formats/assignment/types.ts';
 import type { SharedRun } from '../../../formats/link/types.ts';

@@ -1,4 +1,4 @@
-/** Creates, switches and compares the branches of the run. Undo and redo also switch branches. */
+/** Creates, switches and compares the run's branches (its alternative histories). Undo and redo switch branches too. */
 import type { BranchId, EventRow, WhatIfSwitch } from '../../../history/index.ts';
 import { branchesRemovedText } from '../../../narration/index.ts';
 import type { DisabledRuleId } from '../../../raft/disabled-rules/index.ts';
@@ -35,6 +35,7 @@ export function createBranches({ store, notices, player, search, runs, lessonPol
       setState({ comparedBranch: NO_BRANCH });
   });
 
+  /** Sends a request that changes the current moment or branch. Resolves with false if the worker rejects it. */
   async function move(request: MoveRequest): Promise<boolean> {
     search.cancelTimeSearch();
     const reply = await player.pauseAndRequest(request);
@@ -89,7 +90,7 @@ export function createBranches({ store, notices, player, search, runs, lessonPol
       if (showIfRejected(lessonPolicy.whyCommandsBlocked())) return;
       if ((await move({ type: 'replayWith', switchId: whatIfChange })) && compare) compareWithBranch(branch);
     },
-    /** Goes back to just before an event that delivered a message, turns the rule off, and delivers the message again. */
+    /** Goes back to just before a message's delivery, turns the rule off, and delivers the message again. */
     async replayDeliveryWithoutRule(
       { id: event, message }: Pick<EventRow, 'id' | 'message'>,
       rule: DisabledRuleId,
@@ -100,7 +101,7 @@ export function createBranches({ store, notices, player, search, runs, lessonPol
       await move({ type: 'runCommand', name: 'deliver', args: { message } });
       setState({ selection: { kind: 'message', message }, explanationQuery: null });
     },
-    /** With the manual clock, chooses the next event at random. */
+    /** Runs one of the possible next events, chosen at random. */
     takeRandomEvent: (): void =>
       void (showIfRejected(lessonPolicy.whyCommandsBlocked()) || move({ type: 'takeRandomChoice' })),
   };

@@ -1,6 +1,4 @@
-/**
- * The text of the polite live region. It loads on demand, which keeps the event narration out of the first download.
- */
+/** The text that screen readers announce. It loads on demand, to keep event narration out of the first download. */
 import { seekAnnouncement, newBranchText, announcementOf } from '../../../narration/index.ts';
 import { speakState } from '../../../narration/state/spoken-state.ts';
 import type { Frame } from '../../../workers/simulation/frame/types.ts';

@@ -1,4 +1,7 @@
-/** Writes screen reader announcements: rate-limited during playback, and one for each event when stepping. */
+/**
+ * Writes screen reader announcements: rate-limited during playback, and one for each event when stepping. A frame is
+ * the worker's update of the run's state, and its client verdict says whether the clients' history is linearizable.
+ */
 import type { EventRow } from '../../../history/describe/types.ts';
 import { violationAlert } from '../../../narration/index.ts';
 import { conflictAlert } from '../../../narration/linearizability/conflict-headline.ts';
@@ -82,7 +85,7 @@ export function createAnnouncer({ store, environment, frames }: Dependencies) {
         void announcePolitely((texts, state) => texts.jumpAnnouncement(state, frame));
       return clearPending(frame);
     }
-    // Events mention clients and rules, which the welcome hasn't introduced. A first visit then needs no event narration.
+    // Events mention clients and rules, which the welcome hasn't introduced, so announce only the headline.
     if (isWelcomeOpen && playing && announcementLevel === 'key') {
       announceHeadline(realTime);
       return clearPending(frame);

@@ -1,4 +1,8 @@
-/** Opens lessons, advances through their steps, records the progress, and keeps the run in step with the lesson. */
+/**
+ * Opens lessons, advances through their steps, records the progress, and keeps the run in step with the lesson. A
+ * marker is a named point in a lesson's run. An observation is the follow-up question about what the student saw
+ * happen. A plan is a teacher's list of lessons and scenarios, and its parts are the items that can be presented.
+ */
 import type { LinkedQuestion } from '../../../content/lessons/from-scenario.ts';
 import { gradeAnswer } from '../../../content/lessons/grading.ts';
 import {
@@ -24,7 +28,7 @@ import type { OpenScenario, RunState } from '../run/state.ts';
 import type { StoredRun } from '../run/stored-run.ts';
 import { getCurrentStoryStepIndex } from '../run/story.ts';
 import type { Scenarios } from '../scenarios/scenarios.ts';
-import { findIncompleteQuestion } from '../scenarios/story-editor.ts';
+import { whyAnyQuestionIncomplete } from '../scenarios/story-editor.ts';
 import type { SliceStore } from '../slice.ts';
 import type { ViewState } from '../view/state.ts';
 import { createAnswerActions, createEmptyHandCounts } from './answers.ts';
@@ -148,7 +152,7 @@ export function createLessonPlayer({
       dispatch({ kind: 'taskDone' });
   }
 
-  /** Moves the run to match the lesson.  */
+  /** Moves the run to match the lesson. With `startsTask`, it then waits for the step's task, if there is one. */
   async function syncRun(startsTask: boolean): Promise<void> {
     const { lesson } = getState();
     const problem = await driveRun((target) => target);
@@ -243,7 +247,7 @@ export function createLessonPlayer({
     const loadedScenario = scenario && (await scenarios.load({ text: await textOf(scenario) }));
     const { lessonFromScenario } = await import('../../../content/lessons/from-scenario.ts');
     const lesson = loadedScenario && lessonFromScenario(loadedScenario, loadedScenario.text, loadedScenario.result);
-    if (lesson === null) return notices.show('info', lessonText.noNotes(findIncompleteQuestion(scenario)));
+    if (lesson === null) return notices.show('info', lessonText.noNotes(whyAnyQuestionIncomplete(scenario)));
     const reachedMarkers = Array.from({ length: getCurrentStoryStepIndex(getState()) + 1 }, (_, step) =>
       stepMarker(step),
     );
@@ -292,7 +296,7 @@ export function createLessonPlayer({
   function continueLesson(): void {
     const { lesson } = getState();
     const phase = lesson?.position.phase;
-    // Continue skips an animation. In self-study, the student must watch a question's outcome, so Continue only resumes it.
+    // Continue skips an animation. In self-study, it only resumes a question's outcome, which the student must watch.
     if (phase === 'movingToStep' || (phase === 'playingOutcome' && showsSlides()))
       void driveRun((target) => ({ ...target, fromMarker: null, mode: 'jump' }));
     else if (phase === 'playingOutcome' || phase === 'replaying')

@@ -1,4 +1,4 @@
-/** Loads the runs of a lesson, and resolves the lesson's markers to moments in them. */
+/** Loads the runs of a lesson, and resolves each marker (a named point in a run) to its event count and time. */
 import { stepMarker } from '../../../content/lessons/step-marker.ts';
 import type { InlineLessonRun, Lesson, RunMarker, LessonRunSource } from '../../../content/lessons/types.ts';
 import type { Moment } from '../../../history/index.ts';
@@ -9,9 +9,7 @@ import { toScenarioRun } from '../scenarios/runner.ts';
 import type { Scenarios } from '../scenarios/scenarios.ts';
 
 export interface LoadedLessonRun {
-  /**
-   * The fully simulated run, positioned at its start. Its scenario has no notes, because the lesson supplies the text.
-   */
+  /** The fully simulated run, at its start. Its scenario has no notes, because the lesson supplies the text. */
   readonly storedRun: StoredRun;
   /** Returns undefined for an unknown marker. */
   momentOf(marker: RunMarker): Moment | undefined;

@@ -1,4 +1,4 @@
-/** Prepares a plan for presenting. This module loads on demand. */
+/** Prepares a lesson plan for presenting. Its parts are the items that can be presented. This loads on demand. */
 import type { ScenarioPlayer } from '../../../content/plans/linked-moment.ts';
 import { resolvePlan } from '../../../content/plans/resolve.ts';
 import { planContentText } from '../../../content/plans/text.ts';

@@ -1,4 +1,4 @@
-/** The quiz: finds the questions that are due, records answers, and opens the runs that prove them. */
+/** The quiz: finds the questions that are due for review, records answers, and opens the runs that prove them. */
 import { gradeOption, optionText } from '../../../formats/multiple-choice.ts';
 import { type DueQuizItem, quizVariantKey, dueQuizItems } from '../../../content/quiz/review-schedule.ts';
 import type { CommentaryState } from '../commentary/state.ts';
@@ -32,7 +32,7 @@ export function createQuiz({ store, notices, pages, runs, scenarios, progress }:
       const completedLessons = Object.keys(lessons).filter((id) => lessons[id]!.done);
       return dueQuizItems(QUIZ, LESSONS, { done: completedLessons, answers });
     },
-    /** Opens the quiz at this item. `variantIndex` is zero-based. */
+    /** Opens the quiz at this item. An item has several versions of its question, and `variantIndex` is zero-based. */
     openQuizItem(item: string, variantIndex: number): void {
       pages.setPage('quiz');
       store.setState({ quizPreset: { item, variantIndex } });

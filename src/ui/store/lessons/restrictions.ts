@@ -1,4 +1,4 @@
-/** What the user may not do while a lesson is open, and why. */
+/** What the user may not do while a lesson is open. Each `why…Blocked` returns the reason, or '' if it is allowed. */
 import type { LessonPhase } from '../../../content/lessons/player.ts';
 import type { LessonPolicy } from '../run/lesson-policy.ts';
 import type { RunState } from '../run/state.ts';

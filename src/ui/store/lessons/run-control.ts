@@ -1,7 +1,4 @@
-/**
- * The operations that a lesson uses to control the run: hold it at a question, play it to a moment, and wait for a
- * task.
- */
+/** How a lesson controls the run: holds it at a question, plays it to a moment, and waits until a task is done. */
 import type { Moment } from '../../../history/index.ts';
 import type { CommandArgs } from '../../../sim/index.ts';
 import type { Player } from '../playback/player.ts';

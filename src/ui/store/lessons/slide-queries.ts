@@ -5,7 +5,7 @@ import type { ComparisonQuery } from '../../../workers/simulation/scene/comparis
 import type { SceneQuery } from '../../../workers/simulation/scene/types.ts';
 import type { LoadedLessonRuns } from './lesson-runs.ts';
 
-/** Returns a query that follows the open run, so the picture moves while the run plays toward the slide. */
+/** Returns a query that follows the open run as it plays. `focus` says which views and servers the picture shows. */
 export function liveSceneQuery(
   { focus, runName, showEventsSinceMarker, comparison }: Slide,
   runs: LoadedLessonRuns,
@@ -29,7 +29,7 @@ function comparisonQuery(comparison: SlideComparison, runs: LoadedLessonRuns): C
   };
 }
 
-/** Returns a query for the slide's own moment, whichever run is open. */
+/** Returns a query for the slide's own marker (a named point in the lesson's run), whichever run is open. */
 export function stillSceneQuery(slide: Slide, runs: LoadedLessonRuns): SceneQuery {
   const { storedRun, momentOf } = runs[slide.runName]!;
   return { ...liveSceneQuery(slide, runs), source: { run: storedRun.run, moment: momentOf(slide.marker)! } };

@@ -41,7 +41,7 @@ export interface OpenLesson {
   readonly earlierHandCounts?: Readonly<Record<number, readonly number[]>>;
 }
 
-/** The events that the explanation of a question can show. */
+/** Which event the explanation of a question shows to the user. */
 export type Evidence = 'provesCorrectAnswer' | 'disprovesUserAnswer';
 
 /** The parts of a plan are those of its items that can be presented. */

@@ -16,11 +16,12 @@ export function createStepView(
       const { historyView, singleView, isPictureShown, comparedBranch } = getState();
       userViews ??= { historyView, singleView, isPictureShown };
       const { slide, task } = lesson.steps[step]!;
+      // `focus.views` lists the views that the slide's picture shows.
       const isAboutLogs = task === undefined && slide?.focus.views[0] === 'logs';
       setState({
         historyView: 'timeline',
         singleView: isAboutLogs ? 'logs' : 'cluster',
-        // A task needs the Playground's own views, in which the student can act.
+        // A task needs the interactive views instead of the slide's picture, so that the student can act.
         isPictureShown: slide !== undefined && task === undefined,
         selection: { kind: 'none' },
       });

@@ -21,9 +21,7 @@ interface Dependencies {
 
 export function createInitialLogs({ environment, notices, runs }: Dependencies) {
   return {
-    /**
-     * Opens a paused run whose servers, from S1 on, start with these logs. Resolves when it has opened or been rejected.
-     */
+    /** Opens a paused run whose servers, from S1 on, start with these logs. Shows a notice if it is rejected. */
     async startWithLogs(servers: readonly StartingServer[]): Promise<void> {
       const { run, recordedEnd } = createRunWithLogs(environment.randomSeed(), servers);
       const storedRun = { ...toStoredRun(run), events: recordedEnd.events, recordedEnd };
@@ -44,7 +42,7 @@ function createRunWithLogs(
   const serverCount = servers.length;
   const states = servers.map(({ currentTerm, log }, i) => ({ id: i + 1, currentTerm, log }));
   const initialServers = states.map((state) => ({ ...state, votedFor: inferVotedFor(state, states) }));
-  // The crashes come after the boot events, of which there is one per server.
+  // The crashes follow the boot events (one per server). `eventsAtTime` counts the events before a command at `at`.
   const commands = servers
     .flatMap(({ down }, i) => (down ? [i + 1] : []))
     .map((server, i): RunCommand => ({ at: 0, eventsAtTime: serverCount + i, name: 'crash', args: { server } }));

@@ -95,10 +95,7 @@ export function createRuns({
     return '';
   }
 
-  /**
-   * Warns about starting logs that Raft can't produce. The run still opens, because the user may want to see what
-   * happens.
-   */
+  /** Warns about starting logs that Raft can't produce. The run still opens, so that the user can see what happens. */
   async function warnIfImpossible(run: Run, openId: number): Promise<void> {
     const problem = await import('../../../narration/safety/impossible-logs.ts').then(
       ({ impossibleStartWarning }) => impossibleStartWarning(run),
@@ -144,7 +141,7 @@ export function createRuns({
 
   // Undo returns to the previous run until the user gives a command in this one. A lesson has its own way to leave.
   frames.onPublish(({ run, undoLabel: lastCommandLabel }) => {
-    // The demo's writes are not the user's to undo.
+    // The demo of a first visit sends writes by itself, and those are not the user's to undo.
     const commandLabel = areAllDemoWrites(run?.commands ?? [], getState().demoWriteCount) ? '' : lastCommandLabel;
     const canReturn =
       runBeforeSwitch !== null &&

@@ -132,9 +132,7 @@ async function readPage({ page, section, logPuzzle, modelCheck }: PageLinkTarget
   return { ...target, contents: { modelCheckPreset: result.preset, shownModelCheck: result.preset }, warning };
 }
 
-/**
- * Returns the shared question if the story ends with a question that has no correct answer marked, and otherwise null.
- */
+/** Returns the question for the recipient, if the story ends with one that has no answer marked as correct. */
 function getLinkedQuestion({ run, title, story }: SharedRun): LinkedQuestion | null {
   if (typeof story !== 'object' || story.at(-1)?.question?.answers.some(({ right }) => right) !== false) return null;
   return { title, run: { ...run, simulatorVersion: SIMULATOR_VERSION }, story };
@@ -179,7 +177,7 @@ async function readScenario(
     };
   const { events: _, ...rest } = storedRun;
   const end = storedRun.recordedEnd.now;
-  // With the automatic clock, the run can continue past the scenario's last step.
+  // A run continues past the scenario's last step, unless its clock is manual, so that the user picks each event.
   const isPastEnd = linkPosition.at > end && endsOnManualClock(storedRun.run);
   const positionedRun: StoredRun = isPastEnd
     ? { ...rest, at: end, events: storedRun.recordedEnd.events }

@@ -1,4 +1,7 @@
-/** Builds the URL hash for the current state: a short readable form if there is one, and otherwise the encoded run. */
+/**
+ * Builds the URL hash for the current state: a short readable form if there is one, and otherwise the encoded run. A
+ * moment is an event count and a time, and `eventsAtTime` counts only the events at exactly the given time.
+ */
 import { writeClusterLink, writeScenarioLink } from '../../../formats/link/readable/writer.ts';
 import { type LinkedPage, writePageLink } from '../../../formats/link/page-paths.ts';
 import type { LinkViewState, SharedRun } from '../../../formats/link/types.ts';

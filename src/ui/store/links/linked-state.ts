@@ -8,7 +8,7 @@ import type { ViewState } from '../view/state.ts';
 type State = ViewState & RunState & LessonState;
 
 /** The state fields that affect the URL. */
-export const LINKED_FIELDS = [
+export const FIELDS_AFFECTING_URL = [
   'run',
   'scenario',
   'eventCount',

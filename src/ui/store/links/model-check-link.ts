@@ -1,4 +1,4 @@
-/** Converts between a model checker query and its link. This module loads on demand. */
+/** Converts between a preset (the query that the model checker opens with) and its link. This loads on demand. */
 import { writeModelCheckLink } from '../../../formats/link/pages/model-check.ts';
 import type { LinkedModelCheck } from '../../../formats/link/types.ts';
 import {

@@ -1,6 +1,4 @@
-/**
- * Prepares a scenario's notes and questions for a link, either with the answers or as a question for the recipient.
- */
+/** Prepares a story (a scenario's notes and questions) for a link, with its answers or for the recipient to answer. */
 import { stepMarker } from '../../../content/lessons/step-marker.ts';
 import type { SharedRun, SharedStep } from '../../../formats/link/types.ts';
 import { withoutStepLabel } from '../../../formats/scenario/deciding-step.ts';

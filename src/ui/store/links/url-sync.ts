@@ -26,7 +26,7 @@ import type { WelcomeState } from '../welcome/state.ts';
 import { createBrokenLinkNotice, type BrokenLink } from './broken-link.ts';
 import type { LinkResolver, LinkTarget } from './link-target.ts';
 import type { RunHashWriter } from './link-writer.ts';
-import { LINKED_FIELDS, loadRunEncoder, writeLessonHash } from './linked-state.ts';
+import { FIELDS_AFFECTING_URL, loadRunEncoder, writeLessonHash } from './linked-state.ts';
 import { linkText } from './text.ts';
 import { fromViewParams, toViewParams } from './view-params.ts';
 import { createVisitedRuns } from './visited-runs.ts';
@@ -44,7 +44,7 @@ const entryKindOf = (state: State): EntryKind =>
 
 const userCommandsOf = ({ run }: State): readonly RunCommand[] => withoutDemoWrites(run?.commands ?? []);
 
-/** A task's URL leads to the saved work, which is current even while the run plays. */
+/** The URL of an assignment's task leads to the student's saved work, which is current even while the run plays. */
 const taskHashOf = ({ scenario }: State): string | undefined =>
   scenario?.assignment && `assignment/${scenario.assignment}/run`;
 
@@ -117,7 +117,7 @@ export function createUrlSync({
 
   let cancelPendingWrite = () => {};
   subscribe((state, previousState) => {
-    if (LINKED_FIELDS.every((key) => state[key] === previousState[key])) return;
+    if (FIELDS_AFFECTING_URL.every((key) => state[key] === previousState[key])) return;
     cancelPendingWrite();
     if (!isFollowingUrl && !state.embedded) recordNavigation(state, previousState);
     // The encoder is loaded early, so that leaving for a page doesn't wait for the network.

@@ -25,7 +25,7 @@ export interface TitledFoundRun {
 const truncateTitle = (title: string): string =>
   title.length > STORY_LIMITS.title ? `${title.slice(0, STORY_LIMITS.title - 1)}…` : title;
 const endOf = ({ start, steps }: RunDiagram): Moment => steps.at(-1)?.end ?? start;
-/** `openingNote`, if given, is shown before the first step. */
+/** Returns a story: a note that describes each step. `openingNote`, if given, is shown before the first step. */
 function storyOf({ start, steps }: RunDiagram, openingNote = '') {
   const notes = steps.map(({ end, description }) => ({ moment: end, note: `${description}.` }));
   if (openingNote !== '') notes.unshift({ moment: start, note: openingNote });
@@ -46,7 +46,7 @@ export function createFoundRuns({ store, player, runs, actions }: Dependencies) 
   const { getState } = store;
   const seek = (moment: Moment) => player.pauseAndRequest({ type: 'seek', to: { kind: 'moment', moment } });
 
-  async function branchOff(forkMoment: Moment, { run, title }: TitledFoundRun): Promise<string> {
+  async function addAsBranch(forkMoment: Moment, { run, title }: TitledFoundRun): Promise<string> {
     const rejection = whyCommandsBlocked(getState());
     if (rejection !== '') return rejection;
     await seek(forkMoment);
@@ -86,15 +86,13 @@ export function createFoundRuns({ store, player, runs, actions }: Dependencies) 
   }
 
   return {
-    /**
-     * Plays it as a new branch if it starts in the current run, and otherwise as a new run. Resolves with '' or an error.
-     */
+    /** Plays it as a branch if it starts in the open run, and otherwise as a new run. Resolves with '' or an error. */
     async play(foundRun: TitledFoundRun): Promise<string> {
       const { start } = foundRun;
       const { run, recordedEnd, reducedMotion } = getState();
       const startsInCurrentRun =
         start.kind === 'moment' && deepEqual(start.run, run) && !isBefore(recordedEnd, start.moment);
-      const problem = await (startsInCurrentRun ? branchOff(start.moment, foundRun) : open(foundRun));
+      const problem = await (startsInCurrentRun ? addAsBranch(start.moment, foundRun) : open(foundRun));
       if (problem !== '') return problem;
       showRun();
       if (!reducedMotion) actions.play();

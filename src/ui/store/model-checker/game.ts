@@ -1,6 +1,7 @@
 /**
  * The "Break it" game: the user chooses events to cause a violation with one rule disabled, and then tries with all
- * rules enabled.
+ * rules enabled. A level is one such rule, and a round is one attempt at a level. Its `GamePosition` is the run so far
+ * and the possible next steps.
  */
 import { create } from 'zustand';
 import type { ModelChoice } from '../../../model-checker/types.ts';
@@ -34,7 +35,7 @@ export interface GameScore {
   readonly hints: number;
 }
 
-/** How many steps the user may take beyond par, which is the length of the shortest solution. */
+/** How many more steps than the shortest solution the user may take. */
 const EXTRA_STEPS = 2;
 const KEY = 'scores';
 

@@ -151,9 +151,9 @@ export function createQueryForm(
 
   return {
     useQueryForm,
-    /** Fills in the form, and starts the search immediately if the preset has a start or a question. */
+    /** Fills in the form from a preset (a link's or a button's query). Searches if it has a start or a question. */
     applyPreset: (preset: ModelCheckPreset): Promise<void> => enqueue(() => applyPreset(preset)),
-    /** Defaults to the current moment of the run. */
+    /** Sets the state that the search starts from. It defaults to the current moment of the run. */
     setStart: (start?: ModelCheckStart): Promise<void> =>
       enqueue(async () => void (await fillForm(start ?? (await getCurrentStart()), null))),
     setDisabledRule(disabledRule: DisabledRuleId | undefined): Promise<void> {
@@ -168,9 +168,7 @@ export function createQueryForm(
     setBounds: (bounds: Partial<ModelCheckBounds>): void =>
       changeForm({ customBounds: { ...getState().form?.customBounds, ...bounds } }),
     search: (): Promise<void> => withForm(search),
-    /**
-     * Restores an earlier search in the form and shows its result. With `bounds`, repeats the search with those bounds.
-     */
+    /** Restores an earlier search in the form and shows its result. With `bounds`, searches again with those. */
     restoreSearch: ({ id, query }: ModelCheckEntry, bounds?: ModelCheckBounds): Promise<void> =>
       enqueue(async () => {
         const form = await fillForm(query.start, query.question);

@@ -1,4 +1,4 @@
-/** The model checker searches since the page was loaded, newest first. */
+/** The model checker searches since the page was loaded, newest first. Releasing a search terminates its worker. */
 import { create } from 'zustand';
 import type { ModelCheckRequest } from '../../../workers/model-checker/protocol.ts';
 import type { WorkerLike } from '../../../workers/rpc/port.ts';

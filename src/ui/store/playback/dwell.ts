@@ -1,13 +1,13 @@
 /**
- * While a lesson plays the run, playback dwells (lingers) for about a second after each important event, at any speed
- * and with either clock. For a repeated kind of event, such as a vote, it dwells only once per other server, because
- * the rest is predictable.
+ * While a lesson plays the run, playback dwells (lingers) for about a second after each important event, at any speed.
+ * For a repeated kind of event, such as a vote, it dwells only once per other server, because the rest is predictable.
+ * An event's marks are a bit mask of its kinds.
  */
 import { KEY_EVENT_MARKS, EventMark } from '../../../sim/state/types.ts';
 
 /**
- * The events to dwell on. User actions are excluded, because with the manual clock every event is one. Appends are
- * included, because many lessons are about replication.
+ * The events to dwell on. User actions are excluded, because in a run whose events were chosen by hand, every event is
+ * one. Appends are included, because many lessons are about replication.
  */
 export const DWELL_MARKS = (KEY_EVENT_MARKS & ~EventMark.userAction) | EventMark.fault | EventMark.append;
 /** In real time. */

@@ -1,7 +1,8 @@
 /**
- * Chooses the playback pace. Auto speed skips through idle time, slows down so that key messages can be seen, and
- * speeds up heartbeats the longer nothing else happens. With the manual clock there is no speed: playback goes event by
- * event, with time to read the notes. A speed is the ratio of simulated to real time.
+ * Chooses the playback pace. Auto speed skips through idle time, slows down so that key (important) messages can be
+ * seen, and speeds up heartbeats the longer nothing else happens. With the manual clock (the user or a scenario chooses
+ * each event) there is no speed: playback goes event by event, with time to read the scenario's notes. A speed is the
+ * ratio of simulated to real time.
  */
 import { EventMark, type MessageKind, type Micros } from '../../../sim/state/types.ts';
 import type { MessageInFlight } from '../../../workers/simulation/frame/types.ts';
@@ -41,9 +42,7 @@ const MAX_SPEED = 100;
 
 const ROUTINE_KINDS: ReadonlySet<MessageKind> = new Set<MessageKind>(['heartbeat', 'appendEntriesSuccess']);
 
-/**
- * Every message is a key message except heartbeats and successful replies, which count only if a read waits for them.
- */
+/** Whether to slow down for a message: always, except for heartbeats and successful replies that no read awaits. */
 export function isKeyMessage(message: Pick<MessageInFlight, 'kind' | 'isAwaitedByRead'>): boolean {
   return !ROUTINE_KINDS.has(message.kind) || message.isAwaitedByRead === true;
 }
@@ -51,7 +50,7 @@ export function isKeyMessage(message: Pick<MessageInFlight, 'kind' | 'isAwaitedB
 export interface ManualStep {
   /** The note to show for this event; '' if there is no new one. */
   readonly note: string;
-  /** The event's `EventMark` flags; 0 for none. */
+  /** The kinds of the event, such as a vote or a commit, as a bit mask of `EventMark` flags; 0 for none. */
   readonly eventMarks: number;
   /** The number of events before the first note, or 0 once that note has been reached. */
   readonly eventsBeforeNote: number;

@@ -34,7 +34,7 @@ export function createPlayback({ store, notices, player, search }: Dependencies)
     player.pause();
   }
   const setSpeed = (speed: number) => player.setSpeedMode({ kind: 'fixed', speed });
-  /** Sets the speed at which a run with the manual clock is replayed: one of `MANUAL_SPEEDS`. */
+  /** Sets the replay speed for the manual clock, under which each event is chosen by hand: one of `MANUAL_SPEEDS`. */
   const setManualSpeed = (manualSpeed: number): void => setState({ manualSpeed });
   /**
    * Moves to the next faster or slower step. It starts from the chosen speed, or from the current one in Auto mode. The

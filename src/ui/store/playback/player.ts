@@ -1,4 +1,8 @@
-/** Plays the run: connects the clock, the pace and the worker's frames, and reports the actual speed. */
+/**
+ * Plays the run: connects the playback clock, the pace and the worker's frames (its state updates), and reports the
+ * actual speed. With the manual clock, the user or a scenario has chosen each event, so playback goes event by event.
+ * To dwell is to linger after an important event of a lesson, and an event's marks are a bit mask of its kinds.
+ */
 import type { Moment } from '../../../history/index.ts';
 import { KEY_EVENT_MARKS, type Micros } from '../../../sim/state/types.ts';
 import type { Frame } from '../../../workers/simulation/frame/types.ts';
@@ -47,7 +51,7 @@ interface Dependencies {
   readonly environment: StoreEnvironment;
   readonly live: WritableLiveState;
   readonly view: Pick<ViewSlice, 'getViewport' | 'onViewportChange'>;
-  readonly session: Pick<WorkerSession, 'request' | 'onBeforeMove'>;
+  readonly session: Pick<WorkerSession, 'request' | 'onBeforeRunChange'>;
   readonly frames: FramePublisher;
   readonly lessonPolicy: Pick<LessonPolicy, 'whyPlaybackLimited'>;
 }
@@ -224,7 +228,7 @@ export function createPlayer({ store, environment, live, view, session, frames, 
   });
 
   view.onViewportChange(clock.refresh);
-  session.onBeforeMove(clock.catchUp);
+  session.onBeforeRunChange(clock.catchUp);
 
   return {
     /** With `guidance`, playback pauses at the given moment. Otherwise, it continues until the user pauses. */

@@ -17,6 +17,7 @@ import type { TimeSearchActions } from './time-search.ts';
 
 type State = ViewState & RunState & PlaybackState;
 
+/** A change to any of these fields means that the run has moved. */
 const MOVING_FIELDS = ['playing', 'clock', 'eventCount', 'historyVersion'] as const;
 
 interface Dependencies {

@@ -1,4 +1,4 @@
-/** Measures the speed that the machine really reaches. */
+/** Measures the playback speed that the machine really reaches, as the ratio of simulated to real time. */
 import type { Micros } from '../../../sim/state/types.ts';
 
 /** The real time over which the speed is measured. */
@@ -8,9 +8,7 @@ export function createSpeedometer() {
   let windowStart: { readonly playhead: Micros; readonly realTime: number } | null = null;
   let speed: number | null = null;
   return {
-    /**
-     * Records the playhead at a real time. Returns the speed over the last complete window, or null before the first.
-     */
+    /** Records the simulated time on screen. Returns the speed over the last complete window; null before the first. */
     read(playhead: Micros, realTime: number): number | null {
       windowStart ??= { playhead, realTime };
       if (realTime - windowStart.realTime >= WINDOW_MS) {

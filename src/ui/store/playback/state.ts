@@ -3,11 +3,11 @@ import type { Micros } from '../../../sim/state/types.ts';
 
 export interface PlaybackState {
   readonly speedMode: SpeedMode;
-  /** One of `MANUAL_SPEEDS`, used with the manual clock. */
+  /** One of `MANUAL_SPEEDS`. */
   readonly manualSpeed: number;
   /** Whether the machine can't reach the chosen speed. */
   readonly isTooSlow: boolean;
-  /** The kinds of events that count as key events. */
+  /** The kinds of events that count as key events, which are the ones that "Next key event" stops at. */
   readonly keyEventKinds: readonly KeyEventKind[];
   readonly timeSearch: TimeSearch | null;
   /** Whether the user reached the current moment by stepping one event forward or back. */
@@ -18,7 +18,7 @@ export type SpeedMode = { readonly kind: 'auto' } | { readonly kind: 'fixed'; re
 /** The steps of the speed control, as ratios of simulated to real time. */
 export const SPEEDS = [0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 50, 100] as const;
 
-/** The playback speeds with the manual clock, as multiples of the normal reading pace. */
+/** The replay speeds with the manual clock (each event is chosen by hand), as multiples of the normal reading pace. */
 export const MANUAL_SPEEDS = [0.25, 0.5, 1, 2, 4] as const;
 
 /** The kinds of events at which "Next key event" can stop. The user's choice is stored in `keyEventKinds`. */

@@ -1,6 +1,6 @@
 /**
- * Searches through time for a key event, a message or a condition. The worker searches in slices, so the page can show
- * the progress and cancel the search at any point.
+ * Searches through time for a key event (one of the kinds that the user has chosen), a message or a condition. The
+ * worker searches in short slices of real time, so the page can show the progress and cancel the search at any point.
  */
 import { formatClock } from '../../../narration/core/numbers.ts';
 import type { CommandArgs } from '../../../sim/index.ts';
@@ -23,9 +23,7 @@ type SearchRequest = SliceRequest extends infer S
     : never
   : never;
 
-/**
- * How far past the recorded end to search, in simulated microseconds: a minute for events, and an hour for conditions.
- */
+/** How far to search past the end of what has been simulated, in microseconds: a minute, or an hour for conditions. */
 const EVENT_SEARCH_RANGE = 60_000_000;
 const CONDITION_SEARCH_RANGE = 3_600_000_000;
 /** The real time per slice. */
@@ -93,7 +91,7 @@ export function createTimeSearch({ store, notices, player }: Dependencies) {
     if (isGoalMet === false)
       notices.show('info', direction === 1 ? whyNotFound(notFoundText) : notFoundText, 'playbackControls');
   }
-  /** Explains a failed forward search. A lesson's playback limit or the manual clock takes precedence as the reason. */
+  /** Explains a failed search. A lesson's limit or the manual clock (the user picks each event) takes precedence. */
   function whyNotFound(notFoundText: string): string {
     if (isAtPlaybackLimit(getState())) return player.whyCannotAdvance();
     return endsOnManualClock(getState().run) ? storeText.manualClockIdle : notFoundText;
@@ -143,7 +141,7 @@ export function createTimeSearch({ store, notices, player }: Dependencies) {
   };
 }
 
-/** The simulator's event marks for each kind of key event. */
+/** The simulator tags each event with a bit mask of `EventMark` flags. These are the flags of each key event kind. */
 const MARKS_BY_KIND: Record<KeyEventKind, number> = {
   role: EventMark.roleChange,
   vote: EventMark.vote,

@@ -1,6 +1,4 @@
-/**
- * The channel between the projector view and its notes window. It is named after the presentation, to keep others out.
- */
+/** The channel between the projector view and its notes window. Each presentation has its own channel name. */
 
 export interface PresentationChannel {
   send(message: unknown): void;

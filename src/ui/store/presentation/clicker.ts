@@ -18,7 +18,7 @@ interface Dependencies {
   readonly search: Pick<TimeSearchActions, 'nextKeyEvent' | 'previousKeyEvent'>;
 }
 
-/** Opens the neighbors of a lesson that is not a part of an open plan. */
+/** Opens the lessons before and after one that is not a part of an open lesson plan. */
 interface Neighbors {
   openNextLesson(currentLesson: OpenLesson): Promise<void>;
   openPreviousLesson(currentLesson: OpenLesson): Promise<void>;
@@ -52,7 +52,7 @@ export function createClicker(
 
   return {
     reveal,
-    /** Does one thing: finishes an animation, closes a round, reveals an answer, or goes on to the next slide. */
+    /** Does one thing: finishes an animation, closes a poll's round of voting, reveals an answer, or goes on. */
     next(): void | Promise<void> {
       const { lesson, embedded } = store.getState();
       if (lesson === null) return search.nextKeyEvent();

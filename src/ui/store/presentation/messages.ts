@@ -1,5 +1,6 @@
 /**
- * The messages between the projector view and the notes window. A message may come from another version of the app, so anything that doesn't match these schemas is ignored.
+ * The messages between the projector view and the notes window. A message may come from another version of the app, so
+ * anything that doesn't match these schemas is ignored.
  */
 import * as v from 'valibot';
 import { fromReleasedNames } from './released-names.ts';
@@ -9,7 +10,7 @@ const count = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(9999));
 const id = v.pipe(v.string(), v.minLength(1), v.maxLength(64));
 
 const poll = v.object({
-  /** The latest round. */
+  /** The latest round of voting on the question. */
   round: v.object({ number: count, isOpen: v.boolean(), total: count }),
   /** The count of each option, in each round that has an answer. */
   counts: v.pipe(v.array(v.pipe(v.array(count), v.maxLength(64))), v.maxLength(64)),

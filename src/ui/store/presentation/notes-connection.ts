@@ -1,11 +1,9 @@
-/**
- * The notes window's end of the channel. It follows the first presentation that replies, until that one stops replying.
- */
+/** The speaker notes window's end of the channel. It follows the first presentation to reply, until that one stops. */
 import type { PresentationChannel } from './channel.ts';
 import { parseProjectorMessage, type NotesWindowMessage, type SpeakerNotes, type NotesCommand } from './messages.ts';
 import { toReleasedNames } from './released-names.ts';
 
-/** The time between two polls. The presentation counts as closed after `TIMEOUT_MS` without a reply. */
+/** The time between two requests for the notes. The presentation counts as closed after `TIMEOUT_MS` of silence. */
 export const POLL_INTERVAL_MS = 1000;
 const TIMEOUT_MS = 3500;
 
@@ -46,7 +44,7 @@ export function createNotesConnection(channel: PresentationChannel, time: () => 
     lastReplyAt = time();
     setState({ presentationStatus: 'open', speakerNotes: message.note });
   });
-  /** Polls the presentation. Call every `POLL_INTERVAL_MS`. */
+  /** Requests the current notes from the presentation. Call every `POLL_INTERVAL_MS`. */
   function poll(): void {
     if (time() - lastReplyAt > TIMEOUT_MS) disconnect();
     send({ kind: 'requestNotes', presentation: presentationId });

@@ -1,4 +1,4 @@
-/** Keeps the polls in step with the presentation. */
+/** Tells the class polls which question is on the projector. A round is one vote on a question. */
 import type { LessonState, OpenLesson } from '../lessons/state.ts';
 import { askedQuestionOf } from '../poll/instructor/asked-question.ts';
 import type { Polls } from '../poll/instructor/polls.ts';
@@ -26,7 +26,7 @@ export function syncPollsWithPresentation(store: SliceStore<State>, polls: Polls
   let secretOfIntroducedPoll = '';
 
   /** Makes this tab the one that hosts the poll. */
-  const takeOver = (): void => actions.resume('presentation');
+  const takeOverPoll = (): void => actions.resume('presentation');
 
   function syncQuestion(): void {
     const { presenting, lesson, serverCount } = store.getState();
@@ -36,10 +36,10 @@ export function syncPollsWithPresentation(store: SliceStore<State>, polls: Polls
   store.subscribe((state, previousState) => {
     const { presenting, lesson, detour } = state;
     const hasToggled = presenting !== previousState.presenting;
-    if (presenting && hasToggled) takeOver();
+    if (presenting && hasToggled) takeOverPoll();
     if (hasToggled || (presenting && lesson?.position !== previousState.lesson?.position)) syncQuestion();
     if (previousState.presenting) lastPresentedRuns = previousState.lesson?.runs;
-    // During a detour, the phones keep the slide, so that students can go on answering.
+    // While the presenter is away from the slide (a detour), the phones keep it, so that students can still answer.
     const showsNoSlide = presenting ? lesson?.position.phase === 'ended' || (lesson === null && !hasToggled) : !detour;
     const hasMoved = hasToggled || detour !== previousState.detour || lesson !== previousState.lesson;
     if (showsNoSlide && hasMoved) void actions.showOnPhones(null);
@@ -50,13 +50,13 @@ export function syncPollsWithPresentation(store: SliceStore<State>, polls: Polls
   });
 
   return {
-    takeOver,
+    takeOverPoll,
     /** Call when the user starts a presentation, but not when a reload returns to one. */
     begin(): void {
       const { presenting, lesson, detour } = store.getState();
       if (!presenting) return;
       if (detour === null && (lesson === null || lesson.runs !== lastPresentedRuns)) actions.endShowOfHands();
-      takeOver();
+      takeOverPoll();
       const { poll } = polls.store.getState();
       if (poll?.room && toResults(poll).questions.length === 0 && poll.room.secret !== secretOfIntroducedPoll) {
         secretOfIntroducedPoll = poll.room.secret;

@@ -1,4 +1,7 @@
-/** Carries out what a presenter does, and connects the projector view to the notes window. It loads on demand. */
+/**
+ * Carries out what a presenter does, and connects the projector view to the speaker notes window. It loads on demand.
+ * On a detour, the presenter has left the slide for the Playground or another page, and can return to it.
+ */
 import { findFollowingLesson } from '../lessons/following-lesson.ts';
 import type { OpenLesson } from '../lessons/state.ts';
 import type { LessonCatalog } from '../lessons/syllabus.ts';
@@ -20,7 +23,7 @@ export function createPresenter(dependencies: PresenterDependencies, browser: Pr
   const { store, environment, pages, runCapture, lessons, syllabusActions } = dependencies;
   const { getState, setState } = store;
   const polls = pollsOf(dependencies.storage);
-  const pollLink = syncPollsWithPresentation(store, polls);
+  const pollSync = syncPollsWithPresentation(store, polls);
   const clicker = createClicker({ ...dependencies, polls }, { openNextLesson, openPreviousLesson });
   const detour = createDetour(dependencies);
   const id = browser.randomToken();
@@ -72,13 +75,13 @@ export function createPresenter(dependencies: PresenterDependencies, browser: Pr
   const isTalkInProgress = (): boolean => !getState().embedded && (getState().presenting || getState().detour !== null);
 
   function press(button: keyof Clicker): void {
-    pollLink.takeOver();
+    pollSync.takeOverPoll();
     void enqueue(() => (isOnDetour() ? detour.end() : clicker[button]()));
   }
 
   function runCommand(command: ProjectorCommand): void {
     const { isScreenBlank, dialog } = getState();
-    // While the screen is blank, a command only shows the presentation again, as any key on the projector does. The QR code is the exception.
+    // While the screen is blank, any command but the QR code only shows the presentation again, as a key press does.
     if (isScreenBlank && command !== 'toggleQrCode') return setState({ isScreenBlank: false });
     switch (command) {
       case 'next':
@@ -125,7 +128,7 @@ export function createPresenter(dependencies: PresenterDependencies, browser: Pr
 
   store.subscribe((state, previousState) => {
     if (state.presenting !== previousState.presenting || state.detour !== previousState.detour) updateConnection();
-    // A plan exits to the page that it was started from. Its slide stays open, so that the talk can go on.
+    // A lesson plan exits to the Teach page, where it was started. Its slide stays open, so that the talk can go on.
     const hasExited = previousState.presenting && !state.presenting && state.detour === null;
     if (hasExited && state.lesson?.plan && state.page === 'run') setState({ page: 'teach' });
   });
@@ -153,7 +156,7 @@ export function createPresenter(dependencies: PresenterDependencies, browser: Pr
   return {
     /** Prepares a presentation that has just started. */
     begin(): Promise<void> {
-      pollLink.begin();
+      pollSync.begin();
       return enqueue(begin);
     },
     /** Returns to the place that was saved before a reload. */

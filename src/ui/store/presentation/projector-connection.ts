@@ -28,7 +28,7 @@ export type ProjectorCommand = Exclude<NotesCommand, 'start' | 'stop' | 'reset'>
 
 interface Dependencies {
   readonly channel: PresentationChannel;
-  /** Identifies this tab. A duplicated tab has the same channel name and a different id. */
+  /** Identifies this browser tab in each message. A duplicated tab has the same channel name and a different id. */
   readonly id: string;
   readonly store: Pick<SliceStore<State>, 'getState' | 'subscribe'>;
   readonly environment: Pick<StoreEnvironment, 'setTimer'> &

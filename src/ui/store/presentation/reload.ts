@@ -1,4 +1,4 @@
-/** Saves the place of a presentation when the page closes, and returns to it after a reload. */
+/** Saves the place of a presentation (its slide or run) when the page closes, and returns to it after a reload. */
 import * as v from 'valibot';
 import { readPlanJson, toPlanJson } from '../../../formats/plan/schema.ts';
 import type { LessonPlayer } from '../lessons/lesson-player.ts';
@@ -13,7 +13,7 @@ import { toStorageValue } from '../run/stored-run.ts';
 
 const count = v.pipe(v.number(), v.integer(), v.minValue(0));
 
-/** The stored value is a `StoredRun` with this field added. A lesson from the syllabus or a plan needs only this field. */
+/** The stored value is a `StoredRun` plus this field. A lesson from the syllabus or a plan needs only this field. */
 const storedSlide = v.object({
   slide: v.object({
     /** '' for a lesson that was built from a scenario. */
@@ -58,12 +58,12 @@ export async function restorePlace(
   await lessons.whenSettled();
   const storedPlan = readPlanJson(slide?.plan?.json);
   if (slide?.plan && 'plan' in storedPlan) {
-    // Go to the slide before presenting, so that a question at the start of the item doesn't open a round.
+    // Go to the slide before presenting, so that a question on the item's first slide doesn't start a class poll.
     if (await lessons.actions.openPlan(storedPlan.plan, slide.plan.item))
       lessons.jumpTo(slidePosition(getState().lesson!, slide.step, slide.phase));
     await lessons.whenSettled();
   } else if (slide?.lessonId && slide.lessonId !== getState().lesson?.lesson.id) {
-    // After a reload during a detour, the URL names something other than the lesson.
+    // If the presenter had left the slide for another page, the URL names that page instead of the lesson.
     await lessons.openAt(slide.lessonId, '', 'keepHistoryEntry');
   } else if (run !== null && !getState().lesson?.isFromScenario) {
     if (getState().lesson !== null) lessons.actions.leaveLesson();

@@ -1,4 +1,4 @@
-/** Builds the contents of the speaker notes window from the state. */
+/** Builds the contents of the speaker notes window. On a detour (a visit to another page), the slide's notes stay. */
 import { type AnswerOption, optionText } from '../../../formats/multiple-choice.ts';
 import { pollChoicesFor } from '../../../content/lessons/poll-choices.ts';
 import { slideAt } from '../../../content/lessons/slides.ts';

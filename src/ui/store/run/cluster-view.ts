@@ -21,8 +21,9 @@ export function toClusterView(state: ClusterState): ClusterView {
 }
 
 /**
- * Counts the possible next events with the manual clock, without asking the worker: one per message, per disk with a
- * pending write, and per timer of a running server. Returns undefined until all servers have started.
+ * With the manual clock, the user chooses each event. Counts the choices without asking the worker: one per message,
+ * per disk with a pending write, and per timer of a running server. Returns undefined with the automatic clock, and
+ * until all servers have started.
  */
 function countChoices({
   isManualClock,

@@ -1,6 +1,7 @@
 /**
- * The run that plays next to the welcome. It opens with a leader and two committed writes, and the welcome sends the
- * other writes as it plays. No write is scheduled ahead, so the user's first command never creates a branch.
+ * The run that plays next to a first-time visitor's welcome. It opens with a leader and two committed writes, and the
+ * welcome sends the other writes as it plays. No write is scheduled ahead, so the user's first command never creates a
+ * branch.
  */
 import { defaultRun, type RunCommand } from '../../../sim/index.ts';
 import { MS } from '../../../sim/util/time.ts';

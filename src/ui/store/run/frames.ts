@@ -1,6 +1,7 @@
 /**
- * Publishes the worker's frames to the state. During playback, changes are limited to about ten a second. While paused,
- * everything is published immediately. Values that change faster are in `live`.
+ * Publishes the worker's frames (its updates of the simulation's state) to the store. During playback, changes are
+ * limited to about ten a second. While paused, everything is published immediately. Values that change faster are in
+ * `live`. The client verdict says whether the clients' history is linearizable.
  */
 import type { ClientVerdict } from '../../../history/client-verdict.ts';
 import { headlineOf } from '../../../narration/index.ts';
@@ -19,7 +20,7 @@ import type { HeadlineText, RunState } from './state.ts';
 import { NO_SERVER } from '../../geometry/server-ids.ts';
 
 const PUBLISH_INTERVAL_MS = 85;
-/** With the manual clock, playback can take events in quicker succession, and each of them should be shown. */
+/** With the manual clock, playback replays hand-picked events in quick succession, and each should be shown. */
 const MANUAL_CLOCK_INTERVAL_MS = 50;
 /** Fitting a new headline forces a layout, so during playback it gets an animation frame of its own. */
 const HEADLINE_DELAY_MS = 35;

@@ -1,6 +1,6 @@
 /**
- * Merges the worker's frames into the full state of the run. A frame omits what hasn't changed, and cloning loses
- * object identity, so unchanged values are reused here: components compare by identity.
+ * Merges the worker's frames (its state updates) into the full state of the run. A frame omits what hasn't changed, and
+ * cloning loses object identity, so unchanged values are reused here: components compare by identity.
  */
 import type { Moment } from '../../../history/index.ts';
 import { undoText } from '../../../narration/index.ts';

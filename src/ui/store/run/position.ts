@@ -1,9 +1,9 @@
-/** Where the current moment is relative to the limits of the run. */
+/** Where the current moment is relative to the run's limits. With the manual clock, the user chooses each event. */
 import type { Moment } from '../../../history/record/moment.ts';
 import type { Micros, Run } from '../../../sim/state/types.ts';
 import type { RunState } from './state.ts';
 
-/** Whether the position (`events`, `now`) is at or past `moment`. */
+/** Whether the run, with `events` events so far and at the time `now`, is at or past `moment`. */
 export const hasReached = (moment: Moment | null | undefined, events: number, now: Micros): boolean =>
   moment != null && events >= moment.events && now >= moment.now;
 

@@ -68,9 +68,9 @@ export function createQueries({ store, session }: Dependencies) {
   }
 
   return {
-    /** Returns the row of one event, which may be in the future. */
+    /** Returns one event as the event list shows it. The event may be later than the current moment. */
     fetchEvent: (event: EventId): Promise<EventRow | null> => query({ type: 'getEventRow', event }),
-    /** Returns the newest event, or the newest key event, up to the current moment. */
+    /** Returns the newest event, or the newest key (important) event, up to the current moment. */
     fetchLatestEvent: async (filter: 'all' | 'key'): Promise<EventRow | null> =>
       (await query({ type: 'getEvents', query: { filter, server: ANY_SERVER, before: Infinity, limit: 1 } }))
         ?.rows[0] ?? null,

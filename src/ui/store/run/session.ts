@@ -1,4 +1,4 @@
-/** The connection to the simulation worker and the run that is open in it. `lifecycle/crash-recovery.ts` handles crashes. */
+/** The connection to the simulation worker and its open run. `lifecycle/crash-recovery.ts` handles crashes. */
 import { formatClock } from '../../../narration/index.ts';
 import type { Micros } from '../../../sim/state/types.ts';
 import type { Frame } from '../../../workers/simulation/frame/types.ts';
@@ -11,7 +11,7 @@ import { connectSimulation, type SimulationConnection, isFrame } from './connect
 import type { RunState } from './state.ts';
 import { restoreBookmarks, type StoredRun } from './stored-run.ts';
 
-/** A frame is the reply either to the playback clock's request, or to a seek or a command. */
+/** A frame is the worker's update of the run's state, in reply to the playback clock, a seek or a command. */
 export type FrameListener = (frame: Frame, isReplyToClock: boolean) => void;
 
 interface Dependencies {
@@ -26,7 +26,7 @@ export function createWorkerSession({ store, environment, notices }: Dependencie
   let connection: SimulationConnection | null = null;
   let lastOpenedRun: StoredRun | null = null;
   const frameArrival = createSliceEvent<Parameters<FrameListener>>();
-  const beforeMove = createSliceEvent();
+  const beforeRunChange = createSliceEvent();
   const crash = createSliceEvent();
 
   function handleCrash(): void {
@@ -38,7 +38,7 @@ export function createWorkerSession({ store, environment, notices }: Dependencie
   /** Resolves with null if the worker is gone. A frame in the reply is shown before this resolves. */
   const request: SimulationCall<null> = async (message) => {
     // Only the requests that reply with a frame have a viewport.
-    if ('view' in message && message.type !== 'advance') beforeMove.emit();
+    if ('view' in message && message.type !== 'advance') beforeRunChange.emit();
     const usedConnection = connection;
     const reply = (await usedConnection?.request(message)) ?? null;
     if (reply === null || usedConnection !== connection) return null;
@@ -78,7 +78,7 @@ export function createWorkerSession({ store, environment, notices }: Dependencie
     connect: (): void => void (store.getState().phase !== 'stopped' && ensureConnected()),
     onFrame: frameArrival.subscribe,
     /** A command, a seek or another request that depends on the worker's current time is about to be sent. */
-    onBeforeMove: beforeMove.subscribe,
+    onBeforeRunChange: beforeRunChange.subscribe,
     /** The worker has crashed or stopped responding. The next `open` starts a new one. */
     onCrash: crash.subscribe,
   };

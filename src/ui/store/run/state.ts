@@ -17,7 +17,7 @@ import type {
 } from '../../../workers/simulation/frame/types.ts';
 
 export interface RunState {
-  /** `loading` means that no frame has arrived yet. `stopped` means that the worker crashed and awaits a restart. */
+  /** `loading` lasts until the worker's first frame (state update). `stopped` means that the worker has crashed. */
   readonly phase: 'loading' | 'ready' | 'stopped';
   readonly run: Run | null;
   /** Changes whenever another run or branch is shown, so that replies about the old one can be ignored. */
@@ -50,7 +50,7 @@ export interface RunState {
   readonly playbackLimit: Moment | null;
   /** Whether the condition that a lesson's task is waiting for has been met. */
   readonly isConditionMet: boolean;
-  /** The end of the recorded part of this branch. */
+  /** How far this branch has been simulated. It is past the current moment after a seek backward. */
   readonly recordedEnd: Moment;
   /** The number of events that have happened at exactly `clock`. It is exact only while paused. */
   readonly eventsAtCurrentTime: number;
@@ -78,7 +78,7 @@ export interface OpenScenario {
   /** Its name in the library; '' for one from a file or a link. */
   readonly name: string;
   readonly title: string;
-  /** In the order of their moments. */
+  /** The scenario's notes and questions, in the order of their moments. */
   readonly story: readonly StoryStep[];
   /** The scenario's own commands. Its story stops applying where a branch's commands differ from these. */
   readonly commands: readonly RunCommand[];

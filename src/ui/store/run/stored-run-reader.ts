@@ -1,4 +1,4 @@
-/** Validates a run that was read from storage. */
+/** Validates a run that was read from storage. A scenario's story is its list of notes and questions. */
 import type { Focus } from '../../../formats/focus.ts';
 import type { StoryStep } from '../../../formats/scenario/index.ts';
 import type { Moment } from '../../../history/index.ts';
@@ -74,6 +74,7 @@ function readStoryStep(value: unknown): StoryStep | null {
   return { index, moment: at, note, question, ...slideFields };
 }
 
+/** A step's focus says which views and servers its picture shows. */
 const isFocus = (value: unknown): value is Focus => Array.isArray((value as Partial<Focus> | null)?.views);
 
 function isQuestion(value: unknown): value is StoryStep['question'] {

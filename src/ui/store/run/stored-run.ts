@@ -25,7 +25,7 @@ export interface StoredRun {
   readonly scenario: OpenScenario | null;
 }
 
-/** Returns the value to write to storage, which has the field names of released versions. */
+/** Returns the value to write to storage, which keeps the field names of earlier releases, such as `known`. */
 export const toStorageValue = ({ run, recordedEnd, branches, scenario, ...fields }: StoredRun): object => ({
   ...fields,
   run: toReleasedRun(run),

@@ -21,10 +21,7 @@ const isNotRuleChange = ({ name }: RunCommand): boolean => name !== 'setRule';
 const isSame = (a: RunCommand | undefined, b: RunCommand | undefined): boolean =>
   a !== undefined && b !== undefined && keyOf(a) === keyOf(b);
 
-/**
- * Finds the first difference. Rule changes are ignored, because they alter the outcome of commands but not the
- * commands.
- */
+/** Finds the first difference. Turning a rule on or off doesn't count, because the other commands stay the same. */
 export function findDivergence(inScenario: readonly RunCommand[], inBranch: readonly RunCommand[]): Divergence {
   if (inScenario === inBranch) return NO_DIVERGENCE;
   const [scenarioCommands, branchCommands] = [inScenario.filter(isNotRuleChange), inBranch.filter(isNotRuleChange)];
@@ -120,7 +117,7 @@ export function getCurrentStoryStepIndex(state: PositionState): number {
   );
 }
 
-/** Returns the moment of the first question on this branch that the position has not reached, or null if there is none. */
+/** Returns the moment of the first question on this branch that the run has not reached, or null if there is none. */
 export function findNextQuestionMoment(state: PositionState): Moment | null {
   const { scenario, eventCount, clock } = state;
   const step = scenario?.story.find(

@@ -109,7 +109,7 @@ export function createScenarios({ store, environment, notices, storage, session,
       await switchToRun(toScenarioRun(outcome.result, { name: '', title: outcome.title, text }), false);
       return [];
     },
-    /** Exports the current branch, up to its recorded end, as a scenario file with its notes and questions. */
+    /** Exports the current branch, as far as it has been simulated, as a scenario file with its notes and questions. */
     async fetchScenarioText(title: string): Promise<string> {
       const state = store.getState();
       const { bookmarks, branch, scenario } = state;

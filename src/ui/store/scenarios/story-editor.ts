@@ -98,7 +98,7 @@ export function whyQuestionIncomplete({ text, answers }: ScenarioQuestion): stri
 }
 
 /** Returns why one of the scenario's questions is incomplete, or '' if all are complete. */
-export const findIncompleteQuestion = (scenario: OpenScenario | null): string =>
+export const whyAnyQuestionIncomplete = (scenario: OpenScenario | null): string =>
   scenario?.story.map(({ question }) => (question === null ? '' : whyQuestionIncomplete(question))).find(Boolean) ?? '';
 
 /** Returns the question without its empty answers, or null if it is incomplete. */

@@ -43,7 +43,7 @@ export function createSavedScenarios(storage: () => StorageLike) {
       return '';
     }, errorText.full);
   const scenariosExcept = (name: string) => loadScenarios().filter((entry) => entry.name !== name);
-  const isSeen = ({ name, text }: SavedScenario) =>
+  const wasSeenByThisTab = ({ name, text }: SavedScenario) =>
     lastSeenScenarios.some((entry) => entry.name === name && entry.text === text);
 
   return {
@@ -51,15 +51,15 @@ export function createSavedScenarios(storage: () => StorageLike) {
     fetchSavedScenarios: (): Promise<readonly SavedScenario[]> =>
       Promise.resolve((lastSeenScenarios = loadScenarios())),
     /**
-     * Overwrites any scenario with this name. If another tab has saved a version that this tab hasn't seen, that version
-     * is kept under a numbered name.
+     * Overwrites any scenario with this name. If another tab has saved a version that this tab hasn't seen, that
+     * version is kept under a numbered name.
      */
     saveScenario: (untrimmedName: string, text: string): Promise<string> => {
       const name = untrimmedName.trim();
       const list = loadScenarios();
       const takenNames = new Set(list.map((entry) => entry.name));
       const versionsFromOtherTab = list
-        .filter((entry) => entry.name === name && entry.text !== text && !isSeen(entry))
+        .filter((entry) => entry.name === name && entry.text !== text && !wasSeenByThisTab(entry))
         .map((entry) => ({ name: toUniqueName(name, takenNames, MAX_NAME_LENGTH), text: entry.text }));
       return Promise.resolve(
         nameProblem(name) || write([...scenariosExcept(name), { name, text }, ...versionsFromOtherTab]),

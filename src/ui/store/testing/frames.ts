@@ -1,4 +1,4 @@
-/** Builders for test frames and messages. */
+/** Builders for test frames (the worker's updates of the run's state) and messages. */
 import type { Frame, MessageInFlight } from '../../../workers/simulation/frame/types.ts';
 
 export function makeFrame(changes: Partial<Frame> = {}): Frame {
@@ -35,7 +35,7 @@ export function makeFrame(changes: Partial<Frame> = {}): Frame {
     hasNewViolation: false,
     recentEvents: [],
     skippedEventCount: 0,
-    // The `EventMark` flags of the event that ended the frame early.
+    // The kinds of the event that ended the frame early, as a bit mask of `EventMark` flags.
     stoppedOnMarks: 0,
     rejection: null,
     canUndo: null,

@@ -7,7 +7,7 @@ export function createFakeModelCheckerWorkers() {
   const workers: FakeWorker<ModelCheckerApi>[] = [];
   function start(): FakeWorker<ModelCheckerApi> {
     const worker = new FakeWorker<ModelCheckerApi>();
-    // Each clock reading advances by a quarter of a slice, so slices are identical on every machine.
+    // Each clock reading advances by a quarter of a search's time slice, so slices are identical on every machine.
     let now = 0;
     const handle = createModelCheckerService({ cores: 1, startThread: start, wallClock: () => (now += 125) });
     worker.serve = (request) => new Promise((resolve) => setImmediate(() => resolve(handle(structuredClone(request)))));

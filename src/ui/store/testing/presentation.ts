@@ -34,7 +34,7 @@ export async function pressClicker({ actions }: TestStore, presses: string): Pro
   await settle();
 }
 
-/** Returns the index of the slide on screen, and whether the run is at that slide's moment. */
+/** Returns the index of the slide on screen, and whether the run is at the point (`marker`) that it describes. */
 export function shownSlide({ state }: TestStore): { readonly index: number; readonly isAtMoment: boolean } {
   const { lesson, position, runs } = state().lesson!;
   const slide = slideAt(lesson, position);

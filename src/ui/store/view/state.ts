@@ -11,7 +11,7 @@ import { NO_BRANCH } from '../../../history/branches/types.ts';
 import { NO_SERVER } from '../../geometry/server-ids.ts';
 
 export interface ViewState {
-  /** The open page. 'run' is the Playground, or the open lesson. The run keeps its state while another page is open. */
+  /** The open page. 'run' is the Playground or the open lesson. The run keeps its state behind other pages. */
   readonly page: 'run' | LinkedPage;
   /** The open part of the page, such as a topic id or 'glossary'; '' for the page's start. It appears in the URL. */
   readonly pageSection: string;
@@ -48,8 +48,8 @@ export interface ViewState {
   /** How many server rows of the timeline and the logs are scrolled out of view at the top. */
   readonly firstServerRow: number;
   /**
-   * The client that was selected last, which keeps its timeline row until a new linearizability conflict needs the space.
-   * `conflictEvent` identifies the conflict that was shown when it was selected, or is `NO_EVENT`.
+   * The client that was selected last, which keeps its timeline row until a new linearizability conflict needs the
+   * space. `conflictEvent` identifies the conflict that was shown when it was selected, or is `NO_EVENT`.
    */
   readonly pinnedClient: { readonly client: number; readonly conflictEvent: number };
   readonly panelTab: PanelTab;
@@ -70,7 +70,7 @@ export interface ViewState {
   readonly explanationQuery: ExplanationQuery | null;
   /** The view that is shown where there is no room for both, as in an embed or on a small phone. */
   readonly singleView: 'cluster' | 'logs';
-  /** Whether the picture of a lesson's or scenario's step replaces the cluster and the logs, if there is such a step. */
+  /** Whether the picture of a lesson's or scenario's current step, if any, replaces the cluster and the logs. */
   readonly isPictureShown: boolean;
   readonly theme: 'system' | 'light' | 'dark';
   readonly reducedMotion: boolean;

@@ -1,4 +1,4 @@
-/** Opens the welcome on a first visit, sends the demo's writes, and closes the welcome once the user does anything. */
+/** Opens the welcome panel on a first visit, sends the writes of its demo run, and closes it once the user acts. */
 import { isEmptyHash } from '../../../formats/link/empty-hash.ts';
 import type { StoreEnvironment } from '../environment.ts';
 import type { LifecycleState } from '../lifecycle/state.ts';
@@ -14,7 +14,7 @@ import type { WelcomeState } from './state.ts';
 type State = ViewState & RunState & LifecycleState & WelcomeState;
 
 /** A change to any of these fields means that the user has opened something. */
-const CLOSING_FIELDS = [
+const FIELDS_THAT_CLOSE_WELCOME = [
   'page',
   'dialog',
   'presenting',
@@ -80,6 +80,6 @@ function hasUserActed(state: State, previousState: State): boolean {
   return (
     state.selection.kind !== 'none' ||
     withoutDemoWrites(state.run?.commands ?? []).length > 0 ||
-    CLOSING_FIELDS.some((field) => state[field] !== previousState[field])
+    FIELDS_THAT_CLOSE_WELCOME.some((field) => state[field] !== previousState[field])
   );
 }

@@ -1,4 +1,4 @@
-/** The store of the Your Raft page. This module loads with the page, and keeps its state while another page is open. */
+/** The store of the Your Raft page, which analyzes log files. It keeps its state while another page is open. */
 import { actions } from '../index.ts';
 import { startLogViewerWorker } from '../workers.ts';
 import { createYourRaftStore } from './your-raft.ts';

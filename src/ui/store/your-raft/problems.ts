@@ -1,4 +1,4 @@
-/** The reasons why the Your Raft page cannot show a log. */
+/** The reasons why the Your Raft page cannot show the log files of the user's own Raft implementation. */
 import { formatList } from '../../../sim/util/english.ts';
 import type { LogOverview } from '../../../workers/log-viewer/protocol.ts';
 import { testOutcome } from './test-outcome.ts';

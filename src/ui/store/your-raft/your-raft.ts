@@ -1,4 +1,7 @@
-/** The log that the Your Raft page shows, and the client of the worker that reads it. Nothing here is stored. */
+/**
+ * The state of the Your Raft page, which analyzes the log files of the user's own Raft implementation, and the client
+ * of the worker that reads them. A finding is a problem that the log shows. Nothing here is stored.
+ */
 import { create } from 'zustand';
 import { LOG_SAMPLES, type LogSample } from '../../../content/your-raft/samples.ts';
 import type { ExcerptQuery } from '../../../formats/history-file/excerpt.ts';
@@ -29,7 +32,7 @@ export interface YourRaftState {
   readonly part: LogPart | null;
   readonly report: RunReport | null;
   readonly history: HistoryReport | null;
-  /** One of the report's findings, or a part of its diagnosis. Both are null while the page shows the leader changes. */
+  /** One of the report's findings, or a part of its diagnosis. Both are null while the leader changes are shown. */
   readonly finding: QuotedFinding | null;
   readonly diagnosis: Diagnosis | null;
   /** The position of the selected observation, which is a fact from a log line, in the run's display order. */

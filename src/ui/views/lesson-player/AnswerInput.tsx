@@ -1,7 +1,4 @@
-/**
- * The inputs for answering a lesson's question. Anything that can be clicked in the cluster view also has a button
- * here.
- */
+/** The inputs for answering a lesson's question. Anything clickable in the cluster view also has a button here. */
 import { range } from 'd3';
 import { type ReactNode, useEffect } from 'react';
 import { Button } from '../../kit/controls/index.ts';

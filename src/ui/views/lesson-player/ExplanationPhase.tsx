@@ -82,7 +82,7 @@ function Outcome({ openLesson: { position, grade }, question }: AnsweredProps) {
   );
 }
 
-/** Says what happened, if the user answered the follow-up question incorrectly twice. */
+/** Says what happened, if the user twice gave a wrong answer to the observation question ("What did you see?"). */
 function MissedObservation({ openLesson, question }: AnsweredProps) {
   const { observationAnswers: observationAttempts } = openLesson.position;
   const options = question.observationQuestion?.answers ?? [];
@@ -96,7 +96,7 @@ function MissedObservation({ openLesson, question }: AnsweredProps) {
   return <AnswerVerdict isCorrect label={lessonPlayerText.whatHappened} text={correctOption.text} />;
 }
 
-/** Describes the deciding event and the rules that fired. The run is paused at that event. */
+/** Describes the event that settles the question, and the Raft rules that it triggered. The run is paused there. */
 function DecidingEvent({ event }: { readonly event: number }) {
   const row = useEventRow(event);
   const section = useRef<HTMLElement>(null);

@@ -19,13 +19,14 @@ interface Props {
   readonly onReservedColorTerms: (terms: readonly number[]) => void;
 }
 
-/** The picture of a slide of the open lesson. It follows the run. A phone shows one part of it, and offers the other. */
+/** The picture of the open lesson's slide. It follows the run. A phone shows one part of it at a time. */
 export function LessonPicture({ slide, phase, onReservedColorTerms }: Props) {
   const isPhone = useLayout() === 'phone';
   const parts = useMemo(() => (isPhone ? picturePartsOf(slide) : []), [isPhone, slide]);
   // The user's choice lasts until the lesson moves on.
   const [choice, setChoice] = useState<{ slide: Slide; phase: LessonPhase; name: string } | null>(null);
   const partName = choice?.slide === slide && choice.phase === phase ? choice.name : relevantPartOf(slide, phase);
+  // `focus` says which views and servers to draw, and `half` which side of a split view.
   const { focus, half } = parts.find(({ name }) => name === partName) ?? { focus: slide.focus };
   const runs = useStore((state) => state.lesson?.runs);
   const query = useMemo(() => (runs ? liveSceneQuery({ ...slide, focus }, runs) : null), [slide, focus, runs]);

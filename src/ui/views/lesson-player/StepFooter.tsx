@@ -13,10 +13,7 @@ export interface LessonPhaseProps {
   readonly children: ReactNode;
 }
 
-/**
- * The navigation buttons, which stay at the bottom of the panel so that they are always visible and easy to reach on a
- * phone.
- */
+/** The navigation buttons. They stay at the bottom of the panel, where they are always visible and easy to reach. */
 export function StepFooter({
   hidesBackButton = false,
   children,

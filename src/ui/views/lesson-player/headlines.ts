@@ -13,8 +13,8 @@ type HeadlineText = State['headline'];
 const SLIDE_PHASES: ReadonlySet<LessonPhase | null> = new Set(['reading', 'asking', 'explaining', 'ended']);
 
 /**
- * Describes only the state of the cluster. Notes about the manual clock and the recording are omitted, because an
- * audience doesn't need them.
+ * Describes only the state of the cluster. An audience doesn't need to know how far the recording continues, or that
+ * the events were chosen by hand (the manual clock).
  */
 export function runStatusHeadline(state: State): HeadlineText {
   const { lesson, branch, branches, isManualClock, recordedEnd, clock } = state;
@@ -29,8 +29,9 @@ export function runStatusHeadline(state: State): HeadlineText {
 }
 
 /**
- * The headline next to the lesson panel: the slide's headline while the run rests at the slide, and otherwise the status.
- * While an answer's outcome plays, the status has no supporting sentence, and a violation is withheld until it is explained.
+ * The headline next to the lesson panel: the slide's headline while the run rests at the slide, and otherwise the
+ * status. While an answer's outcome plays, the status has no supporting sentence, and a violation is withheld until it
+ * is explained.
  */
 export function lessonHeadline(state: State): HeadlineText {
   const status = runStatusHeadline(state);

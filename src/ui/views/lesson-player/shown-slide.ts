@@ -25,7 +25,7 @@ export function selectRunNotice({ lesson }: State): string {
   return runNotice && `${runNotice}.`;
 }
 
-/** Whether the run is at the moment that the slide describes. The student may have moved it elsewhere. */
+/** Whether the run is at the slide's marker, the point that it describes. The student may have moved elsewhere. */
 export function isRunAtSlide({ lesson, eventCount, branch, branches }: State, { runName, marker }: Slide): boolean {
   const isOnLessonBranch = branch === getRootBranch(branches, branch);
   return isOnLessonBranch && lesson?.runs[runName]?.momentOf(marker)?.events === eventCount;

@@ -14,9 +14,7 @@ const selectLatestTerm = ({ servers }: State) => Math.max(1, max(servers, (serve
 /** Only the latest terms get a button. Earlier terms must be typed. */
 const MAX_TERM_BUTTONS = 9;
 
-/**
- * An input for a log, written as the terms of its entries. The length isn't shown, because it is part of the answer.
- */
+/** An input for a log, written as the terms of its entries. Its length is part of the answer, so it isn't shown. */
 export function LogAnswerField({ server, correctAnswer }: { readonly server: number; readonly correctAnswer: string }) {
   const id = useId();
   const latestTerm = useStore(selectLatestTerm);

@@ -29,7 +29,7 @@ export function useLessonKeys(): void {
       const target = event.target instanceof Element ? event.target : document.body;
       const submitsTypedAnswer = event.key === 'Enter' && target.matches('[data-typed-answer]');
       if (target.closest(HANDLES_OWN_KEYS) && !submitsTypedAnswer) return;
-      // A control has passive focus if it was focused by a click or by code, so Enter is not meant for that control.
+      // If a control was focused by a click or by code, Enter is not meant for that control.
       const handled =
         event.key === 'Enter'
           ? (target.closest(ACTIVATABLE) === null || wasFocusedWithoutKeyboard(target)) && advance(lesson)
@@ -47,7 +47,7 @@ export function useLessonKeys(): void {
 
 function advance(lesson: OpenLesson): boolean {
   const { phase } = lesson.position;
-  // Enter doesn't skip a task or the follow-up question.
+  // Enter doesn't skip a task, or the follow-up question about what the user saw happen.
   if (phase === 'ended' || phase === 'doingTask' || phase === 'askingWhatHappened') return false;
   const { question } = currentLessonStep(lesson);
   if (phase === 'asking' && !(question && isCompleteAnswer(question.prompt, lesson.answerDraft))) return false;
@@ -64,10 +64,7 @@ function goBack({ position }: OpenLesson): boolean {
   return true;
 }
 
-/**
- * Chooses an option by its number. For questions about servers this returns false, so that the global shortcut selects
- * the server.
- */
+/** Chooses an option by index. Returns false for a question about servers, where a digit selects the server. */
 function choose(lesson: OpenLesson, option: number): boolean {
   const { phase } = lesson.position;
   const { question } = currentLessonStep(lesson);

@@ -6,10 +6,7 @@ import styles from './model-checker.module.css';
 
 const MAX_BARS = 40;
 
-/**
- * Shows the search's statistics and a progress bar for each depth. A bar is full when all runs of that length have been
- * checked.
- */
+/** Shows the search's statistics and a bar for each depth, which is full once all runs of that length are checked. */
 export function DepthProgress({ search }: { readonly search: ModelCheckState }) {
   const { depth, depthFraction, result } = search.progress;
   const { steps } = search.query.bounds;

@@ -1,4 +1,4 @@
-/** The instructor's connection to the relay. It sends slides and receipts, and receives answers. */
+/** The instructor's connection to the relay (the polls' server). It sends slides and receipts, and receives answers. */
 import { type FromInstructor, splitIntoBatches, ToInstructor } from '../../../../formats/poll/messages.ts';
 import type { PollAnswer, PollBroadcast } from '../../../../formats/poll/types.ts';
 import { openRelaySocket, type RelayTransport } from './relay-socket.ts';

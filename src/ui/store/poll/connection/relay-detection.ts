@@ -1,7 +1,7 @@
 /**
- * Whether the server of this page has a relay. Every build contains `relay.json`, which the relay replaces, so the
- * request succeeds on a static host too. The result is false while the server is unreachable, so a poll that is already
- * running should connect without asking.
+ * Whether this page's server has a relay, which passes poll messages between the instructor and the phones. Every build
+ * contains `relay.json`, which the relay replaces, so the request succeeds on a static host too. The result is false
+ * while the server is unreachable, so a poll that is already running should connect without asking.
  */
 export async function hasRelay(): Promise<boolean> {
   if (!import.meta.env.PROD || import.meta.env['VITE_SINGLE']) return false;

@@ -1,4 +1,4 @@
-/** A phone's connection to the relay. It receives slides, and resends each answer until the instructor has stored it. */
+/** A phone's connection to the relay (the polls' server). It receives slides, and resends answers until confirmed. */
 import { type FromStudent, ToStudent } from '../../../../formats/poll/messages.ts';
 import type { PollBroadcast, RoundId } from '../../../../formats/poll/types.ts';
 import { openRelaySocket, type RelayTransport } from './relay-socket.ts';
@@ -105,7 +105,7 @@ export function connectStudent(options: StudentOptions) {
   }
 
   return {
-    /** Sends an answer until it has a receipt. This works at any time, so pass the unconfirmed answers after a reload. */
+    /** Sends an answer until it has a receipt. This works at any time, so pass unconfirmed answers after a reload. */
     answer(answer: StudentAnswer): void {
       if (answer.version < (unconfirmed.get(answer.round)?.version ?? 0)) return;
       unconfirmed.set(answer.round, answer);

@@ -1,4 +1,4 @@
-/** Opens and closes the rounds of the question on the projector, and counts raised hands. */
+/** Opens and closes the rounds of voting on the question on the projector, and counts raised hands. */
 import type { LessonPhase } from '../../../../content/lessons/player.ts';
 import type { SliceStore } from '../../slice.ts';
 import type { PollStorage } from './poll-storage.ts';
@@ -37,7 +37,7 @@ export function createQuestionActions(
   }
 
   return {
-    /** Call whenever the presentation moves. Leaving a question keeps its round open, and revealing it closes the round. */
+    /** Call whenever the presentation moves. Leaving a question keeps its round open, and the reveal closes it. */
     followQuestion(askedQuestion: AskedQuestion | null, phase: LessonPhase | undefined): void {
       const isAsking = askedQuestion !== null && phase === 'asking';
       setState({ askedQuestion, isAsking, ...NOT_COUNTING });

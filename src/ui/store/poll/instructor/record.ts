@@ -1,4 +1,4 @@
-/** The stored form of polls and their results. Its field names are fixed. */
+/** The stored form of class polls and their results, with fixed field names. A round is one vote on a question. */
 import * as v from 'valibot';
 
 const count = v.pipe(v.number(), v.integer(), v.minValue(0));
@@ -42,7 +42,7 @@ const room = v.object({
 const poll = v.object({
   startedAt: time,
   changedAt: time,
-  /** Null for a show of hands without phones. */
+  /** How phones join the poll. Null for a show of hands without phones. */
   room: v.nullable(room),
   questions: v.array(question),
 });

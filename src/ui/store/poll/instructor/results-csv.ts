@@ -1,4 +1,4 @@
-/** Writes a poll's results as CSV, with one row for each option in each round. */
+/** Writes a poll's results as CSV, with one row for each option in each round of voting on each question. */
 import { formatCsvForExcel } from '../../../../formats/csv.ts';
 import type { PollResults } from './record.ts';
 

@@ -1,6 +1,7 @@
 /**
- * Removes from a scene the conclusions that a picture hides while its question is open. Students' phones receive the
- * scene, so any new kind of conclusion must be removed here too.
+ * Removes from a scene (the data of a slide's picture) whatever would give away the answer to an open question:
+ * conclusions such as a violation or an election's winner. Students' phones receive the scene, so any new kind of
+ * conclusion must be removed here too.
  */
 import type { EventOutcome } from '../../../../history/index.ts';
 import type { SceneMessage } from '../../../../workers/simulation/scene/messages.ts';

@@ -1,4 +1,4 @@
-/** Packs a slide for the students' phones. The relay passes the text on without reading it. */
+/** Encodes a slide for the students' phones. The relay (the polls' server) passes the text on without reading it. */
 import * as v from 'valibot';
 import { pollQuestionText } from '../../../../content/lessons/poll-choices.ts';
 import type { Slide } from '../../../../content/lessons/slides.ts';
@@ -24,7 +24,7 @@ const PhoneSlide = v.object({
     v.array(v.object({ text: v.string(), detail: v.string(), because: v.string() })),
     v.maxLength(MAX_OPTIONS),
   ),
-  /** The phone doesn't validate a scene. It shows a note instead of a picture that it can't draw. */
+  /** The data of the slide's picture. The phone doesn't validate it, and shows a note if it can't draw it. */
   scene: v.nullable(v.union([v.literal('too-large'), v.custom<Scene>((value) => typeof value === 'object')])),
 });
 export type PhoneSlide = v.InferOutput<typeof PhoneSlide>;

@@ -42,8 +42,8 @@ const goalByKey = (key: string): QueryGoal =>
     .find(({ goal }) => keyOf(goal) === key)!.goal;
 
 /**
- * The form for a custom question: a safety property, a "Run until" condition or a scenario expectation, with an
- * optional condition that excludes runs.
+ * The form for a custom question. Its goal, which the model checker searches for, is a violated safety property, a "Run
+ * until" condition or a scenario file's `expect` clause. An optional second condition excludes runs.
  */
 export function CustomQuery({
   question,

@@ -11,12 +11,12 @@ import { StepReason } from './StepReason.tsx';
 import { runPictureText } from './text.ts';
 import styles from './RunPicture.module.css';
 
-/** In pixels. */
+/** The pixels that a narrow window needs beside the logs, for the server names. */
 const NARROW_WIDTH_BESIDE_LOGS = 110;
 
 interface RunPictureProps {
   readonly run: RunDiagram;
-  /** Whether more steps may follow, in which case no step is marked as the key step yet. */
+  /** Whether more steps may follow, in which case none is marked as the key step, which explains the result. */
   readonly isUnfinished?: boolean;
   /**
    * For the "Break it" game, in which the user picks the steps. Reserves a fixed number of slots on one line, so that

@@ -26,7 +26,7 @@ interface Props {
   readonly serverCount: number;
 }
 
-/** Draws one step of a run as a slice of a timeline, with the timeline's own geometry and shapes. */
+/** Draws one step of a run as a slice of a timeline: a row per server, its messages, and marks (icons) for faults. */
 export function StepDiagram({ clusterBefore, step, serverCount }: Props) {
   const root = useRef<SVGSVGElement>(null);
   const { width, height } = useSize(root, DEFAULT_SIZE);
@@ -40,7 +40,7 @@ export function StepDiagram({ clusterBefore, step, serverCount }: Props) {
   const rows = clusterAfter.servers.map((after, i) => {
     const before = clusterBefore.servers[i];
     const { x, y } = pointAt(after.id === reply?.to ? REPLY_ARRIVES : REQUEST_ARRIVES, after.id);
-    // The earlier state begins left of the step, so that its term gets no bullet.
+    // The earlier state begins left of the step, so that it gets no bullet (the badge that shows a new term).
     const segments = [...(before ? [{ ...before, at: -Infinity }] : []), { ...after, at: x }];
     const { bars, termBullets } = layOutRow(segments, { from: 0, to: width, scale: 1 });
     const faultMarks =

@@ -6,11 +6,11 @@ import { runPictureText } from './text.ts';
 interface ReasonProps {
   readonly step: RunDiagramStep;
   readonly number: number;
-  /** The deciding event and rule if this is the run's key step, or null otherwise. */
+  /** The event and rule if this is the run's key step, the one that best explains its result. Otherwise null. */
   readonly keyStep: RunDiagram['decisiveEvent'];
 }
 
-/** Explains the rule behind a step, with the values that the rule used. */
+/** Explains the Raft rule behind a step. A firing is one application of a rule, with the values that it used. */
 export function StepReason({ step, number, keyStep }: ReasonProps) {
   const firings = step.rows.flatMap((row) => row.firedRules.map((firing) => ({ row, firing })));
   // The leader may have to resend a message for this step, so prefer the rules that fired at the receiver.

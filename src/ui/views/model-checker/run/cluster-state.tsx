@@ -15,9 +15,7 @@ const ENTRY_GAP = 3;
 const DIGIT_WIDTH = 9;
 const FONT_SIZE = 13;
 
-/**
- * Shows each server's role and term. The CSS variables `--row` and `--head` set the heights of the rows and the header.
- */
+/** Shows each server's role and term. The CSS variables `--row` and `--head` set the row and header heights. */
 export function ClusterServers({ cluster }: { readonly cluster: RunDiagramCluster }) {
   return (
     <ul className={styles.names}>

@@ -147,9 +147,7 @@ const clientChoices = (count: number) =>
     (id) => [id, id > count ? labels.newClient(id) : sidePanelText.client(id)] as const,
   );
 
-/**
- * Returns the name of the parameter that an error message is about, or ''. Messages start with "command: Parameter".
- */
+/** Returns the name of the parameter that an error message ("command: Parameter …") is about, or ''. */
 function fieldOf(problem: string): string {
   const message = problem.replace(/^\w+: /, '');
   return findCommand('write')!.params.find((param) => message.startsWith(`${param.label} `))?.name ?? '';

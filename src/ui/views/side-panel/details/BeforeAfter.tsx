@@ -97,7 +97,7 @@ const Terms = ({ terms }: { terms: readonly number[] }) => (
   </>
 );
 
-/** A value as text, or a term, which is drawn as its bullet. */
+/** A value as text, or a term, which is drawn as a bullet: a colored badge with the term's number. */
 type Cell = string | { readonly term: number };
 interface ChangeRow {
   readonly name: string;

@@ -14,6 +14,7 @@ const HINT = 'Select a server, message or log entry to see its state.';
 
 /** With nothing selected, Details shows any rules and options that differ from the paper, and any membership change. */
 export function ClusterDetails() {
+  // The election or commit that is waiting for a quorum.
   const decision = nextDecision(
     useStoreFields('serverCount', 'servers', 'membership', 'network', 'logs', 'disabledRules'),
   );

@@ -30,9 +30,9 @@ import { ServerDetails } from './ServerDetails.tsx';
 const EXPLANATIONS_HIDDEN = 'Explanations are hidden until you answer the question or show its answer.';
 
 /**
- * The Details tab: the selection's data, then Why?, then everything else about the selection. `children` go above the
- * data, in the same scroll area. In a lesson, the tab has no links to the model checker. It explains nothing while a
- * question of a lesson or a scenario is open.
+ * The Details tab: the selection's data, then the "Why?" section that explains it, then everything else about the
+ * selection. `children` go above the data, in the same scroll area. In a lesson, the tab has no links to the model
+ * checker. It explains nothing while a question of a lesson or a scenario is open.
  */
 export function DetailsTab({ children }: { readonly children?: ReactNode }) {
   const { selection, comparedBranch } = useStoreFields('selection', 'comparedBranch');

@@ -10,7 +10,7 @@ const labels = {
   goTo: 'Go to the event in which this message arrived',
 } as const;
 
-/** Shows what the server knows while the user views the cluster as that server. */
+/** Shows what the server knows about the others, while "View as" shows the cluster from that server's viewpoint. */
 export function ViewpointKnowledge({ id }: { id: number }) {
   const isActive = useStore((state) => state.viewpointServer) === id;
   const knowledge = useWorkerQuery(actions.fetchServerKnowledge, isActive ? id : null);

@@ -24,7 +24,7 @@ const labels = {
 
   /** Labels for events that the user or the network caused, rather than a rule. */
   causes: { you: 'you', cut: 'cut', lost: 'lost', slow: 'slow' },
-  /** What screen readers announce for each kind of marker. */
+  /** What screen readers announce for each shape of the marker icon next to an event. */
   mark: { solid: '', hollow: 'Rejected: ', fault: 'Fault: ', userAction: '' },
 } as const;
 /** Older rows are loaded when the list is scrolled to within this many pixels of its end. */

@@ -30,10 +30,7 @@ const labels = {
   showAll: 'Show all',
 } as const;
 
-/**
- * The Events tab. The list freezes while it has the pointer or the focus, and a button above it counts the newer
- * events.
- */
+/** The Events tab. The list freezes while it has the pointer or the focus, and a button counts the newer events. */
 export function EventsTab() {
   const eventList = useStore((state) => state.eventList);
   const selectedEventId = useStore(selectSelectedEventId);

@@ -16,7 +16,7 @@ const labels = {
     `The leader aborted the change at ${clock} s, because a new server didn’t catch up with the leader’s log (dissertation §4.2.1).`,
 } as const;
 
-/** The membership change that the leader has queued, and what the change is waiting for. */
+/** The membership change that the leader has queued, what it waits for, and the new servers' catch-up rounds. */
 export function PendingChange() {
   const change = useStore((state) => state.membership.change);
   const firings = useWorkerQuery(actions.fetchRuleFirings, CATCH_UP_QUERY);

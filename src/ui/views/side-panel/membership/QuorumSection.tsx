@@ -76,7 +76,7 @@ export function QuorumSection({ decision, isSubsection = false, isReached = fals
   );
 }
 
-/** Explains what a joint quorum still lacks. Students often assume that a majority of all servers is enough (§6). */
+/** Explains what a quorum still lacks under rule JC-1, joint consensus (§6). A majority of all servers isn't enough. */
 function JointQuorumNote({ kind, server, index, configuration, agreeingServers }: PendingDecision) {
   const rows = quorumRows(configuration, agreeingServers);
   const groupsWithoutMajority = rows.filter((row) => row.agreeingServers.length < row.quorumSize);

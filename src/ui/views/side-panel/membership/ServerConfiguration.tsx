@@ -82,9 +82,7 @@ function membershipStatus({ role, nonVoterStatus }: ServerState, isNew: boolean)
   return isNew ? 'new' : 'removed';
 }
 
-/**
- * Describes each configuration that differs from this server's, along with the servers that use it: "S4 and S5: {S1, S2, S3}".
- */
+/** Describes each configuration that differs from this server's, with its users: "S4 and S5: {S1, S2, S3}". */
 function otherConfigurations(
   { configurationByServer, configurationsInUse: knownConfigurations }: State['membership'],
   ownPosition: number,

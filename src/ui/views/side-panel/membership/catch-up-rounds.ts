@@ -3,7 +3,7 @@ import type { Micros } from '../../../../sim/state/types.ts';
 import type { EventRow } from '../../../../history/describe/types.ts';
 import type { FiringsQuery } from '../../../store/index.ts';
 
-/** Rule MC-7 fires when a catch-up round starts or ends. The limit covers the most rounds that a change can take. */
+/** Finds the events in which a catch-up round (rule MC-7) starts or ends. `limit` covers the longest catch-up. */
 export const CATCH_UP_QUERY: FiringsQuery = { rule: 'MC-7', verdict: 'both', before: Infinity, limit: 20 };
 
 export interface CatchUpRoundSummary {

@@ -24,7 +24,7 @@ const labels = {
 } as const;
 const selectIsManualClock = (state: State) => state.isManualClock;
 
-/** Lists the events that can happen next while the run is paused. It is collapsible unless the manual clock is on. */
+/** Lists the possible next events while paused. It stays open with the manual clock, where the user picks each one. */
 export function NextEvents() {
   const isManualClock = useStore(selectIsManualClock);
   const playing = useStore((state) => state.playing) && !isManualClock;

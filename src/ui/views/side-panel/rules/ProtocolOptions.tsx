@@ -44,7 +44,7 @@ export function ProtocolOptions() {
         {preset !== undefined && preset.id !== 'paper' && <PresetDifferences preset={preset.id} name={preset.label} />}
       </div>
       <OptionSwitches options={optionsIn('leadership')} />
-      {/* The warning comes after the options that it is about, so none of them moves under the pointer. */}
+      {/* Rule CQ-4 is the need for CheckQuorum. Its warning follows the options, so that none of them moves. */}
       {needsCheckQuorum(optionValues) && (
         <div role="status">
           <RuleCard rule="CQ-4">{labels.whyStuck(optionValues.preVote ? 'PreVote' : 'leader stickiness')}</RuleCard>

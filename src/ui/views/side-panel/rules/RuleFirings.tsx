@@ -44,7 +44,10 @@ function useRetainedFirings(
   return nextState.rows;
 }
 
-/** Lists the events in which a rule fired, newest first. Clicking one seeks to it. */
+/**
+ * Lists a rule's firings, newest first: the events in which it allowed or rejected something (its verdict). Clicking
+ * one seeks to it. `byConstruction` is set for a rule that no event reports, and says why.
+ */
 export function RuleFirings({
   rule: { id, section, byConstruction: whyNeverReported },
   hasRejections,

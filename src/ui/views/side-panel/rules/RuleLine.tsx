@@ -50,7 +50,10 @@ interface Props {
   readonly disabledRules: readonly DisabledRuleId[];
 }
 
-/** A rule's name, id, statement and count, highlighted if it fired in the current event. It expands to list its firings. */
+/**
+ * A Raft rule's name, id, statement and count of firings, which are the times that it allowed or rejected something. It
+ * is highlighted if it fired in the current event, and expands to list its firings.
+ */
 export function RuleLine({ rule, count, firings, highlightedEvent, isOpen, disabledRules }: Props) {
   const { id, name, line: statement, byConstruction: whyNeverReported } = rule;
   const verdict = firings.some(({ verdict }) => verdict === 'rejected')

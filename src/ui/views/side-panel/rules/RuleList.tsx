@@ -20,9 +20,7 @@ const labels = {
 } as const;
 const FIGURE_2_BOXES = ruleGroups();
 
-/**
- * Settings > Rules: a paraphrase of Figure 2, with how often each rule has fired and what it did in the current event.
- */
+/** Settings > Rules: Figure 2 paraphrased, with how often each rule has fired (been applied) and its latest effect. */
 export function RuleList() {
   const counts = useWorkerQuery(actions.fetchRuleCounts, NO_ARGUMENTS) ?? [];
   const highlightedEvent = useHighlightedEvent();

@@ -27,7 +27,7 @@ const labels = {
   overlapping: 'The two quorums overlap, so the configurations did not cause this violation.',
 } as const;
 
-/** Shows the quorums behind two conflicting decisions, and whether any server was in both (Figure 10). */
+/** Shows the quorums behind two conflicting elections or commits, and whether any server was in both (Figure 10). */
 export function ConflictingDecisions({ conflict }: { readonly conflict: QuorumConflict }) {
   const selectedEvent = useStore(selectSelectedEventId);
   const { title, decisions, overlappingServers: sharedServers } = disjointQuorumsText(conflict);

@@ -47,9 +47,7 @@ export function LinearizabilitySection() {
   );
 }
 
-/**
- * Moves the focus to this panel's tab, because the clicked button disappears when it changes the tab, time or branch.
- */
+/** Focuses this panel's tab, because the clicked button disappears when it changes the tab, time or branch. */
 function keepFocus({ target, currentTarget }: MouseEvent): void {
   const tab = currentTarget.closest('[role=tabpanel]')?.getAttribute('aria-labelledby');
   if (tab && (target as Element).closest('button:not([aria-haspopup])')) focusAsIfClicked(document.getElementById(tab));

@@ -32,7 +32,7 @@ const labels = {
   compareReadModes: 'Compare read modes',
 } as const;
 
-/** Shows the operations that can't be linearized, the Raft event that caused this, and a replay with a fix. */
+/** Shows the client operations (`bar`s) that can't be linearized, the Raft event behind it, and a replay with a fix. */
 export function LinearizabilityViolation({ conflict }: { readonly conflict: LinearizabilityConflict }) {
   const { operations, cause } = conflict;
   return (

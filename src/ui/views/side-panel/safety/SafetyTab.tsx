@@ -59,7 +59,7 @@ const labels = {
 export function SafetyTab() {
   const violations = useStore((state) => state.violations);
   const disabledRules = useStore((state) => state.disabledRules);
-  // Used as a key, so that switching branches scrolls back to the verdict at the top.
+  // Used as a key, so that switching branches scrolls back to the top.
   const branch = useStore((state) => state.branch);
   const hasViolation = useStore(selectHasViolation);
   return (

@@ -128,9 +128,7 @@ const unitOf = ({ unit }: SettingDefinition): string => UNITS[unit].suffix;
 const MIN_ROUND_TRIPS = 5;
 const TOTAL_LOSS_PER_MILLE = 1000;
 
-/**
- * Returns notes on how the settings affect the run, by setting. Raft needs broadcastTime << electionTimeout (§5.6).
- */
+/** Returns a note per setting on how it affects the run. Raft needs broadcastTime << electionTimeout (§5.6). */
 export function settingEffectNotes(settings: Settings): Readonly<Partial<Record<SettingId, string>>> {
   const notes: Partial<Record<SettingId, string>> = { jitter: roundTripNote(settings) };
   const { effectNotes } = labels;
@@ -146,9 +144,7 @@ export function settingEffectNotes(settings: Settings): Readonly<Partial<Record<
   return notes;
 }
 
-/**
- * A round trip includes two disk writes, because the candidate and the voter each persist their vote before sending.
- */
+/** A round trip includes two disk writes, because the candidate and the voter each persist their vote first. */
 function roundTripNote(settings: Settings): string {
   const { latency, jitter, diskLatency, electionTimeoutMin, electionTimeoutMax, timerJitter } = settings;
   const { effectNotes } = labels;

@@ -156,7 +156,7 @@ export const voteDetail: EventDetail = {
   ...{ firstLogIndex: 1, logBefore: [1, 1, 2, 3, 3], logAfter: [1, 1, 2, 3, 3] },
 };
 
-/** How often each rule allowed something and rejected something. */
+/** How often the election restriction (RV-3), election start (EL-1) and commit rule (CM-1) took effect or rejected. */
 export const sampleRuleCounts: readonly RuleCount[] = [
   { rule: 'RV-3', tookEffect: 4, rejected: 2 },
   { rule: 'EL-1', tookEffect: 1, rejected: 0 },

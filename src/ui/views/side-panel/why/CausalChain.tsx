@@ -164,7 +164,7 @@ function Step({ timeText, mark, isCurrent = false, isExplained = false, name, on
   );
 }
 
-/** Faults and user actions keep their markers. Other causes are hollow, and the explained event is solid. */
+/** Returns the shape of a step's icon. Faults and user actions keep theirs. Only the explained event is solid. */
 function markerFor(mark: SentenceMark, isExplained: boolean): SentenceMark {
   if (mark === 'fault' || mark === 'userAction') return mark;
   return isExplained ? 'solid' : 'hollow';

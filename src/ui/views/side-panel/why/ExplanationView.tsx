@@ -25,8 +25,8 @@ interface Props {
 }
 
 /**
- * An explanation as a chain of events, followed by the rule that decided. If the question is why something has not
- * happened, the chain ends with the present.
+ * An explanation as a chain of events, followed by the Raft rule that decided. If the question is why something has not
+ * happened, the chain ends with a diagnosis of what is preventing it now.
  */
 export function ExplanationView({ explanation, question, showsEffects = true, currentEvent, onJump }: Props) {
   const { now, event, causes, diagnosis } = explanation;

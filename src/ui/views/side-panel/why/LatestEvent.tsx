@@ -8,7 +8,7 @@ import { actions } from '../../../store/index.ts';
 import { LinkButton } from '../shared/parts.tsx';
 import styles from './why.module.css';
 
-/** What just happened and why. Selecting the event shows its causes, its effects and its other rules. */
+/** What just happened, and the Raft rule that fired (applied). Selecting the event shows its causes and effects. */
 export function LatestEvent({ title, row }: { readonly title: string; readonly row: EventRow }) {
   const { reason, rule } = sentenceOf(row);
   const firing = row.firedRules.find((candidate) => candidate.rule === rule);

@@ -49,8 +49,8 @@ function selectOutOfSyncServer({ selection, servers, membership: { configuration
 }
 
 /**
- * Returns the client that has waited longest if any server has a pending read, and null otherwise. It is always null during
- * playback, when reads finish too quickly to ask about.
+ * Returns the client that has waited longest if any server has a pending read, and null otherwise. It is always null
+ * during playback, when reads finish too quickly to ask about.
  */
 function selectWaitingClient({ playing, servers, clientOperations }: State): number | null {
   if (playing || !servers.slice(1).some(({ pendingReads }) => pendingReads !== undefined)) return null;
@@ -66,7 +66,7 @@ function selectLeaderWithPendingCommit(state: State): ServerState | undefined {
 interface Props {
   /** The question that is already being answered. */
   readonly currentQuestion: ExplanationQuery | null;
-  /** The diagnosis that is already shown, so that no question repeats it. */
+  /** The reason already shown for why something hasn't happened, so that no question repeats it. */
   readonly diagnosis: Explanation['diagnosis'];
 }
 

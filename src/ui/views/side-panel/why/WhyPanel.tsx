@@ -3,7 +3,7 @@ import { useWhy } from './use-why.ts';
 import { WhySection } from './WhySection.tsx';
 import styles from './why.module.css';
 
-/** Why? by itself in a scroll area, for presentations, which have no Details tab. */
+/** The "Why?" section, which explains the selection, by itself. It is for presentations, which have no Details tab. */
 export function WhyPanel() {
   return (
     <TabScrollArea className={styles.panel}>

@@ -1,7 +1,7 @@
 import type { EventId } from '../../../../sim/state/types.ts';
 import { actions, type Explanation, type ExplanationQuery, useStore } from '../../../store/index.ts';
 
-/** The query without a selection or question: the event that the user stepped to, or else the latest key event. */
+/** The default subject to explain: the event that the user stepped to, or else the latest key (important) event. */
 export const LATEST_EVENT = 'latest';
 
 export async function loadExplanation(query: ExplanationQuery | typeof LATEST_EVENT): Promise<Explanation | null> {

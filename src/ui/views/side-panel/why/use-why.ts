@@ -23,7 +23,7 @@ export interface WhyState extends Answer {
 
 const loadAnswer = ({ query }: WhySubject) => loadExplanation(query);
 
-/** Loads the answer that Why? shows, unless `isEnabled` is false. */
+/** Loads the explanation that the side panel's "Why?" section shows, unless `isEnabled` is false. */
 export function useWhy(isEnabled: boolean, messageQuestion: MessageQuestion | null): WhyState {
   // Selecting JSON keeps the query's identity stable for as long as its contents are unchanged.
   const subjectJson = useStore((state) => JSON.stringify(whySubjectOf(state, messageQuestion)));

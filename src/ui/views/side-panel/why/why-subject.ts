@@ -1,4 +1,4 @@
-/** Chooses the question that Why? answers. */
+/** Chooses the question that the "Why?" section answers. Key events are the important ones, such as role changes. */
 import { range } from 'd3';
 import { whyQueryFor } from '../../../components/why-query.ts';
 import { entryAt } from '../../../geometry/logs/cells.ts';
@@ -9,7 +9,7 @@ import { LATEST_EVENT } from './explanation.ts';
 export interface WhySubject {
   readonly question: string;
   readonly query: ExplanationQuery | typeof LATEST_EVENT;
-  /** Makes the latest key event a new subject after each command, so that even during playback it updates immediately. */
+  /** Makes the latest key event a new subject after each command, so that it updates immediately during playback. */
   readonly commandCount?: number;
 }
 
