@@ -1,4 +1,7 @@
-/** The types that report client operations and the result of the linearizability check to the UI. */
+/**
+ * The types that report client operations and the result of the linearizability check to the UI. The present is the
+ * point of the recorded run that the user is viewing.
+ */
 import type { DisabledRuleId } from '../raft/disabled-rules/index.ts';
 import type { Index, ServerId } from '../raft/core/types.ts';
 import type { OperationOutcome } from '../sim/state/operation.ts';

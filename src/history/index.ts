@@ -24,7 +24,7 @@ export { isBefore, type Moment } from './record/moment.ts';
 // `worldAt` and `worldAtTime` return the simulator's state at an earlier point.
 export { eventById, eventsBackFrom, eventsFrom, worldAt, worldAtTime } from './record/replay.ts';
 export { forkHistory } from './record/fork.ts';
-// Advances to a given moment within a real-time budget. It is unrelated to a new server's catch-up.
+// Advances to a given moment within a real-time budget.
 export { advanceToMoment } from './record/advance-to-moment.ts';
 export { truncateHistory } from './record/truncate.ts';
 export { describeRecordedEvent } from './record/event-rows.ts';
@@ -49,5 +49,5 @@ export { parseMoment } from './record/parse-moment.ts';
 export * from './branches/index.ts';
 export type * from './explain/types.ts';
 export type { EventRow, DescribedReport } from './describe/types.ts';
-// A choice is an event that the user can pick next under the manual clock.
+// A choice is an event that the user can pick next when the clock is manual, so that nothing happens by itself.
 export { listChoices, type NextEventChoice } from './choices/choice-previews.ts';

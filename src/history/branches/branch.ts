@@ -1,4 +1,4 @@
-/** The tree of branches of one run, and which branch is shown. */
+/** The tree of branches of one run, and which branch is shown. A branch is an alternative continuation of a run. */
 import { thinSharedCheckpoints } from '../record/checkpoint.ts';
 import { dropCaches } from '../record/fork.ts';
 import type { History } from '../record/history.ts';

@@ -1,4 +1,6 @@
-/** Compares two branches, both at the current time and at their ends. */
+/**
+ * Compares two branches, both at the current time and at their ends. A branch is an alternative continuation of a run.
+ */
 import { diffWorlds } from './differences.ts';
 import { isBefore } from '../record/moment.ts';
 import { endMoment, currentMoment } from '../record/navigation.ts';

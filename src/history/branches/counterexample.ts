@@ -1,4 +1,7 @@
-/** Opens a counterexample from the model checker as a branch. A single undo reverts all of its commands. */
+/**
+ * Opens a counterexample from the model checker as a branch. A single undo reverts all of its commands. A
+ * counterexample is a list of commands that leads to a violation. A branch is an alternative continuation of a run.
+ */
 import { advanceToMoment } from '../record/advance-to-moment.ts';
 import { forkHistory } from '../record/fork.ts';
 import type { Moment } from '../record/moment.ts';

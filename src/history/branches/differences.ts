@@ -1,4 +1,7 @@
-/** Lists the differences between two worlds, most important first, for comparing two branches of a run. */
+/**
+ * Lists the differences between two worlds, most important first, for comparing two branches of a run. A world is the
+ * state of the whole simulation at one moment.
+ */
 import { lastIndex, type Log } from '../../raft/core/log.ts';
 import { type ServerId, Vote } from '../../raft/core/types.ts';
 import { FIRST_CLIENT } from '../../sim/commands/params.ts';
@@ -68,9 +71,9 @@ export function diffWorlds(a: World, b: World): readonly BranchDifference[] {
  */
 function diffResponses(a: World, b: World): BranchDifference[] {
   const [inA, inB] = [operationsOf(a), operationsOf(b)];
-  const isPlain = ({ client, readMode, retries }: SimOperation) =>
+  const isPlainWrite = ({ client, readMode, retries }: SimOperation) =>
     client === FIRST_CLIENT && readMode === null && retries === 0;
-  if (inA.every(isPlain) && inB.every(isPlain)) return [];
+  if (inA.every(isPlainWrite) && inB.every(isPlainWrite)) return [];
   const [textsA, textsB] = [inA.map(responseText), inB.map(responseText)];
   const [onlyA, onlyB] = [subtractItems(textsA, textsB), subtractItems(textsB, textsA)];
   if (onlyA.length === 0 && onlyB.length === 0) return [];

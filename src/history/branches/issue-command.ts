@@ -1,4 +1,8 @@
-/** Issues a command. At the end of the record it extends the shown branch, and in the past it creates a new branch. */
+/**
+ * Adds a user's command, such as a crash, to a run. At the end of the recorded run it extends the branch on the screen,
+ * and at an earlier point it creates a new branch. Under the manual clock, nothing happens until the user picks the
+ * next event.
+ */
 import type { CommandInput, CommandName } from '../../sim/index.ts';
 import { MANUAL_STEP_TIME } from '../../sim/util/time.ts';
 import { forkHistory } from '../record/fork.ts';
@@ -14,7 +18,8 @@ export type IssueResult =
   | { readonly ok: false; readonly problem: 'tooManyBranches' };
 
 /**
- * Issues a command at the present. The manual clock does not advance by itself, so it is first moved on by one step.
+ * Issues a command at the point that the user is viewing. The manual clock does not advance by itself, so it is first
+ * moved on by one step.
  */
 export function issueOnBranch<Name extends CommandName>(
   branches: Branches,

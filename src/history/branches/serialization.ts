@@ -1,4 +1,7 @@
-/** Converts branches to plain data from which `restoreBranches` can rebuild them. */
+/**
+ * Converts branches to plain data from which `restoreBranches` can rebuild them. A branch is an alternative
+ * continuation of a run.
+ */
 import { endMoment } from '../record/navigation.ts';
 import { countWhile } from '../../sim/util/binary-search.ts';
 import type { Branch, Branches } from './branch.ts';

@@ -1,4 +1,4 @@
-/** The types that describe branches to the UI and to storage. */
+/** The types that describe branches to the UI and to storage. A branch is an alternative continuation of a run. */
 import type { DisabledRuleId } from '../../raft/disabled-rules/index.ts';
 import type { ServerId, Term } from '../../raft/core/types.ts';
 import type { ReadModeId } from '../../sim/settings/read-modes.ts';

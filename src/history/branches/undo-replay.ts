@@ -1,6 +1,7 @@
 /**
- * Undo and redo for what-if replays and model checker counterexamples. Either kind of replay counts as one step,
- * however many commands it contains. `enabledSwitch` is the rule, option or read mode that a what-if replay turned on.
+ * Undo and redo for what-if replays and model checker counterexamples. A what-if replay repeats a run with one rule or
+ * option turned on. Either kind opens a new branch and counts as one step, however many commands it contains.
+ * `enabledSwitch` is the rule, option or read mode that a what-if replay turned on.
  */
 import { dropCaches } from '../record/fork.ts';
 import { isBefore, type Moment } from '../record/moment.ts';

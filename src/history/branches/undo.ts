@@ -1,6 +1,7 @@
 /**
  * Undo and redo. If anything happened after an undone command, that part of the run stays as a branch. Redo swaps the
- * two branches back, so neither operation loses recorded events.
+ * two branches back, so neither operation loses recorded events. A branch is an alternative continuation of a run.
+ * Under the manual clock, nothing happens until the user picks the next event.
  */
 import { forkHistory, dropCaches } from '../record/fork.ts';
 import type { History } from '../record/history.ts';

@@ -59,7 +59,7 @@ export function forkWithSwitch(
   const fork = forkPointOf(history, id);
   if (fork === null) return null;
   const forkedHistory = forkHistory(history, fork);
-  const isOff = isDisabledIn(forkedHistory.world, id);
+  const isOff = isSwitchOffIn(forkedHistory.world, id);
   const { name, args } = commandThatEnables(id);
   const firstCommand = isOff ? issueCommand(forkedHistory, name, args).command : null;
   const { world } = forkedHistory;
@@ -86,12 +86,12 @@ function forkPointOf(history: History, id: WhatIfSwitch): Moment | null {
       : setsSwitch(command, id) && command.args['state'] === 'off';
     return turnsOff || setsSwitch(command, id) ? [{ event, turnsOff }] : [];
   });
-  if (isDisabledIn(world, id) && switches[0]?.event !== start.events) return start;
+  if (isSwitchOffIn(world, id) && switches[0]?.event !== start.events) return start;
   const turnOffEvent = switches.find((candidate) => candidate.turnsOff);
   return turnOffEvent === undefined ? null : momentBefore(history, turnOffEvent.event);
 }
 
-function isDisabledIn({ disabledRules, options, clients }: World, id: WhatIfSwitch): boolean {
+function isSwitchOffIn({ disabledRules, options, clients }: World, id: WhatIfSwitch): boolean {
   if (isReadModeId(id)) return clients.readMode !== id;
   return isDisabledRuleId(id) ? disabledRules.includes(id) : options[id] !== true;
 }
@@ -111,8 +111,9 @@ const selectsOtherReadMode = ({ args: { mode } }: RunCommand, id: WhatIfSwitch):
   isReadModeId(id) && isReadModeId(mode) && mode !== id;
 
 /**
- * Removes the commands that set this switch, and makes every read use the new read mode. A command's `eventsAtTime` is
- * adjusted for the removed commands and for the one added at `addedAt`, if any.
+ * Removes the commands that set this switch, and makes every read use the new read mode. A command's `eventsAtTime`,
+ * the number of events before it with the same timestamp, is adjusted for the removed commands and for the one added at
+ * `addedAt`, if any.
  */
 function withoutSwitchCommands(
   id: WhatIfSwitch,

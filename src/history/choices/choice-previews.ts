@@ -1,4 +1,7 @@
-/** The choices for the next event, each with a description of what it would do. */
+/**
+ * Lists the events that the user can pick next under the manual clock, where nothing happens by itself. Each choice has
+ * a default command, such as delivering its message, and a preview of what that would do.
+ */
 import { type EnabledChoice, enabledChoices } from '../../sim/choices/choices.ts';
 import { executeCommand } from '../../sim/command-handlers/execution.ts';
 import { advanceTo } from '../../sim/event-loop.ts';
@@ -18,11 +21,11 @@ export function listChoices(world: World): readonly NextEventChoice[] {
   // After seeking back, the run's later commands must not execute before the choice does.
   baseWorld.run = { ...world.run, commands: [] };
   baseWorld.nextCommandIndex = 0;
-  return enabledChoices(world).map((choice) => ({ ...choice, preview: outcomeOf(baseWorld, choice) }));
+  return enabledChoices(world).map((choice) => ({ ...choice, preview: previewOf(baseWorld, choice) }));
 }
 
-/** Executes the default command on a copy of the world. */
-function outcomeOf(baseWorld: World, { commands: [defaultCommand] }: EnabledChoice): EventRow {
+/** Executes the default command on a copy of the simulation's state, and describes the event. */
+function previewOf(baseWorld: World, { commands: [defaultCommand] }: EnabledChoice): EventRow {
   const world = forkWorld(baseWorld);
   if (world.isClockManual) advanceTo(world, world.now + MANUAL_STEP_TIME);
   const event = executeCommand(world, defaultCommand!.name, defaultCommand!.args);

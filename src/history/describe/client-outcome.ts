@@ -1,5 +1,6 @@
 /**
  * The outcomes of clients and of the servers that respond to them. A `value` of null means that the key has no value.
+ * An outcome describes one thing that happened in an event, and `what` names its kind.
  */
 import type { SkipRule } from '../../raft/clients/sessions.ts';
 import type { Index, ServerId, WaitingRead } from '../../raft/core/types.ts';

@@ -1,51 +1,52 @@
 /**
- * The values behind each rule's decision. To keep a step cheap, the core reports only what the states before and after the
- * event do not show. The features' rule readers recover the rest on demand.
+ * The values behind each rule's decision. To keep a step cheap, the Raft implementation reports only what the states
+ * before and after the event do not show. Each protocol feature has functions (readers) that recover the other values
+ * (facts) on demand. A rule's report says whether it took effect or rejected something (`verdict`).
  */
 import type { RuleId } from '../../raft/catalog/index.ts';
 import type { RuleReport } from '../../raft/core/reports.ts';
 import type { SimEvent } from '../../sim/state/types.ts';
-import { CHECK_QUORUM_READERS } from './availability/check-quorum.ts';
-import { STICKINESS_READERS } from './availability/leader-stickiness.ts';
-import { PREVOTE_READERS } from './availability/prevote.ts';
-import { TRANSFER_READERS } from './availability/transfer.ts';
-import { LEASE_READERS } from './clients/leases.ts';
-import { READ_READERS } from './clients/reads.ts';
-import { REQUEST_READERS } from './clients/requests.ts';
-import { SESSION_READERS } from './clients/sessions.ts';
+import { CHECK_QUORUM_FACT_READERS } from './availability/check-quorum.ts';
+import { STICKINESS_FACT_READERS } from './availability/leader-stickiness.ts';
+import { PREVOTE_FACT_READERS } from './availability/prevote.ts';
+import { TRANSFER_FACT_READERS } from './availability/transfer.ts';
+import { LEASE_FACT_READERS } from './clients/leases.ts';
+import { READ_FACT_READERS } from './clients/reads.ts';
+import { REQUEST_FACT_READERS } from './clients/requests.ts';
+import { SESSION_FACT_READERS } from './clients/sessions.ts';
 import type { RuleReaders } from './core/rule-reader.ts';
 import { type RuleContext, reportOf } from './core/rule-context.ts';
-import { ELECTION_READERS } from './elections/elections.ts';
-import { TERM_READERS } from './elections/terms.ts';
+import { ELECTION_FACT_READERS } from './elections/elections.ts';
+import { TERM_FACT_READERS } from './elections/terms.ts';
 import type { EventOutcome } from './outcome.ts';
-import { MEMBERSHIP_READERS } from './membership/changes.ts';
-import { JOINT_QUORUM_READERS } from './membership/quorums.ts';
-import { PERSISTENCE_READERS } from './persistence/persistence.ts';
-import { COMMITMENT_READERS } from './replication/commitment.ts';
-import { FOLLOWER_READERS } from './replication/follower.ts';
-import { LEADER_READERS } from './replication/leader.ts';
-import { SNAPSHOT_READERS } from './snapshots/snapshots.ts';
+import { MEMBERSHIP_FACT_READERS } from './membership/changes.ts';
+import { JOINT_QUORUM_FACT_READERS } from './membership/quorums.ts';
+import { PERSISTENCE_FACT_READERS } from './persistence/persistence.ts';
+import { COMMITMENT_FACT_READERS } from './replication/commitment.ts';
+import { FOLLOWER_FACT_READERS } from './replication/follower.ts';
+import { LEADER_FACT_READERS } from './replication/leader.ts';
+import { SNAPSHOT_FACT_READERS } from './snapshots/snapshots.ts';
 import type { DescribedReport } from './types.ts';
 
 /** Violated rules are listed in this order. */
 export const RULE_READERS: RuleReaders = {
-  ...PERSISTENCE_READERS,
-  ...TERM_READERS,
-  ...ELECTION_READERS,
-  ...FOLLOWER_READERS,
-  ...LEADER_READERS,
-  ...COMMITMENT_READERS,
-  ...MEMBERSHIP_READERS,
-  ...JOINT_QUORUM_READERS,
-  ...SNAPSHOT_READERS,
-  ...PREVOTE_READERS,
-  ...CHECK_QUORUM_READERS,
-  ...STICKINESS_READERS,
-  ...TRANSFER_READERS,
-  ...REQUEST_READERS,
-  ...SESSION_READERS,
-  ...READ_READERS,
-  ...LEASE_READERS,
+  ...PERSISTENCE_FACT_READERS,
+  ...TERM_FACT_READERS,
+  ...ELECTION_FACT_READERS,
+  ...FOLLOWER_FACT_READERS,
+  ...LEADER_FACT_READERS,
+  ...COMMITMENT_FACT_READERS,
+  ...MEMBERSHIP_FACT_READERS,
+  ...JOINT_QUORUM_FACT_READERS,
+  ...SNAPSHOT_FACT_READERS,
+  ...PREVOTE_FACT_READERS,
+  ...CHECK_QUORUM_FACT_READERS,
+  ...STICKINESS_FACT_READERS,
+  ...TRANSFER_FACT_READERS,
+  ...REQUEST_FACT_READERS,
+  ...SESSION_FACT_READERS,
+  ...READ_FACT_READERS,
+  ...LEASE_FACT_READERS,
 };
 
 /** Returns the event's rule reports with their values, named as in Figure 2. Violated rules come first. */

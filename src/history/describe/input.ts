@@ -1,4 +1,7 @@
-/** Describes an event's input, but not its consequences, by dispatching to the protocol feature that handles it. */
+/**
+ * Describes an event's input, but not its consequences, by dispatching to the protocol feature that handles it. The
+ * input is a message, a timer or a finished disk write, and an outcome is one thing that happened in the event.
+ */
 import type { Server, TimerKind } from '../../raft/core/types.ts';
 import { clientOfMessage, messageKind } from '../../sim/network/message-kind.ts';
 import type { Envelope } from '../../sim/state/envelope.ts';

@@ -1,4 +1,7 @@
-/** Computes what one server can know about the others from the messages it has received since it last started. */
+/**
+ * Computes what one server can know about the others from the messages it has received since it last started. An
+ * event's marks are bit flags for its categories, such as a role change or a commit.
+ */
 import type { ServerId, Term } from '../../raft/core/types.ts';
 import type { Envelope } from '../../sim/state/envelope.ts';
 import { findLastEvent } from '../queries/event-search.ts';
@@ -10,8 +13,8 @@ import { eventOf } from './lookup/events.ts';
 import type { LastHeard, ServerKnowledge } from './types.ts';
 
 /**
- * After scanning this many events, the search skips back to the last role change or command, since servers stop talking
- * to each other only at such points.
+ * After scanning this many events, the search skips back to the last role change or command (a turning point), since
+ * servers stop talking to each other only at such points.
  */
 const SCAN_BATCH = 300;
 const TURNING_POINT_MARKS = EventMark.roleChange | EventMark.userAction;

@@ -281,7 +281,7 @@ export type Diagnosis =
       readonly deadlock?: ElectionDeadlock;
       /**
        * The server whose election timer expires first, and when. `nextToTimeOut` is 0 if every server hears from a
-       * leader or the clock is manual.
+       * leader or the clock is manual, so that timers expire only when the user says so.
        */
       readonly nextToTimeOut: ServerId;
       readonly at: Micros;

@@ -34,8 +34,8 @@ export function operationBarsIn(
   clients: readonly number[],
 ): OperationBar[] | null {
   const { world } = history;
-  const closedOperations = finishedOperationsOf(world, ({ returnedAt }) => returnedAt < from);
-  const allOperations = [...closedOperations, ...world.clients.pendingOperations].filter(
+  const finishedOperations = finishedOperationsOf(world, ({ returnedAt }) => returnedAt < from);
+  const allOperations = [...finishedOperations, ...world.clients.pendingOperations].filter(
     ({ invokedAt }) => invokedAt <= to,
   );
   const shownOperations = allOperations.filter(({ client }) => clients.includes(client)).sort((a, b) => a.id - b.id);
@@ -50,13 +50,13 @@ export function operationBarsIn(
   return shownOperations.map((operation): OperationBar => {
     if (operation.returnEventId > conflictEvent && isStale(world, operation))
       return { ...toOperationBar(operation), isStale: true };
-    const point = hasEffect(operation) ? points.get(operation.id) : undefined;
+    const point = isWriteOrCompletedRead(operation) ? points.get(operation.id) : undefined;
     return { ...toOperationBar(operation), ...(point !== undefined && { linearizationPoint: timeOf(point) }) };
   });
 }
 
 /** A pending read is excluded, even if a response after the present has already placed it in the linearization. */
-const hasEffect = (operation: SimOperation): boolean => isWrite(operation) || operation.outcome === 'done';
+const isWriteOrCompletedRead = (operation: SimOperation): boolean => isWrite(operation) || operation.outcome === 'done';
 
 /**
  * Returns the length of the prefix of `order` that the responses up to the present require. Pending writes after the
@@ -121,7 +121,7 @@ export function linearizationTail(history: History): LinearizationTail {
   const listedOperations = tailCalls
     .sort((a, b) => a.point - b.point)
     .flatMap(({ id, operation }) => pendingById.get(id) ?? operation ?? [])
-    .filter(hasEffect);
+    .filter(isWriteOrCompletedRead);
   const earlierCount = orders.reduce((sum, { end }) => sum + end, -tailCalls.length);
   return {
     lastOperations: listedOperations.slice(-MAX_LISTED_OPERATIONS).map(toOperationBar),

@@ -1,6 +1,7 @@
 /**
  * Finds the Raft event that caused a linearizability conflict. The log order is a valid linearization unless a read was
- * served from a stale state machine or an operation has two entries, so those are the two causes to look for.
+ * served from a stale state machine or an operation has two entries, so those are the two causes to look for. The ghost
+ * state is the simulator's global record of all leaders and committed entries.
  */
 import type { Entry } from '../../raft/core/log.ts';
 import { serialOf } from '../../raft/clients/sessions.ts';

@@ -10,22 +10,22 @@ const countCache = new WeakMap<Run, number>();
 
 /** Returns the number of clients in the branch, or 0 if a single client only writes and nothing is sent twice. */
 export function countClientsToCheck({ end: { run }, timeline }: History): number {
-  const count = countCache.get(run) ?? clientsIn(run);
+  const count = countCache.get(run) ?? countClientsIn(run);
   countCache.set(run, count);
-  // The timeline has a mark for each command. A client's request that the user duplicated is also sent twice.
+  // The timeline has a record (a mark) of each command. A client's request that the user duplicated is also sent twice.
   const { items: commandMarks } = timeline.marks.command;
   return count || Number(commandMarks.some(({ name, message }) => name === 'duplicate' && message?.from === CLIENT));
 }
 
-function clientsIn({ options, commands }: Run): number {
+function countClientsIn({ options, commands }: Run): number {
   let count = Math.max(
-    ...Object.entries(options.settings).map(([setting, value]) => clientsImpliedBy({ setting, value })),
+    ...Object.entries(options.settings).map(([setting, value]) => countClientsImpliedBy({ setting, value })),
   );
-  for (const { name, args } of commands) count = Math.max(count, clientsImpliedBy(args), Number(name === 'read'));
+  for (const { name, args } of commands) count = Math.max(count, countClientsImpliedBy(args), Number(name === 'read'));
   return count;
 }
 
-function clientsImpliedBy({ client = 0, setting: settingId, value }: CommandArgs): number {
+function countClientsImpliedBy({ client = 0, setting: settingId, value }: CommandArgs): number {
   // The arguments may name a client or change a setting. A single client counts only if it reads or retries.
   const highestClient = Number(settingId === 'clients' ? value : client);
   return highestClient > 1

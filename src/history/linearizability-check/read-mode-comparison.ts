@@ -1,5 +1,6 @@
 /**
  * Replays a branch with each read mode, using the same start and commands, and compares the results that clients get.
+ * The present is the point of the recorded run that the user is viewing.
  */
 import { checkHistory } from '../../linearizability/check.ts';
 import { SECOND } from '../../sim/util/time.ts';
@@ -28,7 +29,7 @@ export function compareReadModes(history: History, isOutOfTime: () => boolean): 
   const read = readToCompare(history);
   const outcomes: ReadModeOutcome[] = [];
   for (const readMode of READ_MODE_IDS) {
-    // A fork that uses this read mode, or undefined if the history already uses it.
+    // A copy of the history that uses this read mode, or undefined if the history already uses it.
     const switchedHistory = forkWithSwitch(history, readMode)?.history;
     const replay = switchedHistory ?? forkUnchanged(history);
     if (!advanceToMoment(replay, { events: Infinity, now: replayEnd }, isOutOfTime)) return null;

@@ -1,4 +1,8 @@
-/** Checks whether the client history is linearizable, either up to the present or within a time range. */
+/**
+ * Checks whether the client history is linearizable, either within a time range or up to the present, which is the
+ * point that the user is viewing. A call is a client operation as the checker sees it, and the verdict is the checker's
+ * result.
+ */
 import { checkHistory } from '../../linearizability/check.ts';
 import { requestOf } from '../../linearizability/model.ts';
 import type { LinearizabilityVerdict } from '../../linearizability/types.ts';

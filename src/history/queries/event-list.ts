@@ -1,4 +1,8 @@
-/** Builds pages of the Events list on demand, filtered and up to the present. */
+/**
+ * Builds pages of the Events list on demand, filtered and up to the present. The present is the point of the recorded
+ * run that the user is viewing. A tally has the cumulative counts at the start of a segment, which is a fixed-size
+ * block of events.
+ */
 import type { ServerId } from '../../raft/core/types.ts';
 import { type EventId, NO_EVENT, type SimEvent } from '../../sim/state/types.ts';
 import { ANY_SERVER } from '../../sim/util/wildcards.ts';

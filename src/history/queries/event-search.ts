@@ -1,6 +1,7 @@
 /**
- * Searches a history for events with given marks, which are `EventMark` bit flags. Each segment's tally says which
- * marks occur in it, so segments without a match are skipped.
+ * Searches a history for events with given marks, which are `EventMark` bit flags for categories such as a role change.
+ * Events are stored in fixed-size segments, and each segment's summary (its tally) says which marks occur in it, so
+ * segments without a match are skipped.
  */
 import type { ServerId } from '../../raft/core/types.ts';
 import type { EventId, SimEvent } from '../../sim/state/types.ts';

@@ -1,4 +1,8 @@
-/** Counts and lists the events in which each Raft rule fired, up to the present. */
+/**
+ * Counts and lists the events in which each Raft rule fired, up to the present. The present is the point of the
+ * recorded run that the user is viewing. A tally has the cumulative counts at the start of a segment, which is a
+ * fixed-size block of events.
+ */
 import type { RuleId } from '../../raft/catalog/index.ts';
 import { type EventId, NO_EVENT, type SimEvent } from '../../sim/state/types.ts';
 import type { EventRow } from '../describe/types.ts';
@@ -46,7 +50,7 @@ export function countRuleFirings(history: History): RuleCount[] {
   return [...counts.values()].filter(({ tookEffect, rejected }) => tookEffect + rejected > 0);
 }
 
-/** Returns the events in which a rule gave this verdict, newest first. */
+/** Returns the events in which a rule took effect or rejected something, as `verdict` selects, newest first. */
 export function listRuleFirings(history: History, { rule, verdict, before, limit }: RuleFiringsQuery): EventRow[] {
   const { tallies, ruleNumbers } = history;
   const ruleNumber = ruleNumbers.get(rule);

@@ -1,4 +1,7 @@
-/** Lists the individual messages and events of a time range, if there are few enough to draw. */
+/**
+ * Lists the individual messages and events of a time range, if there are few enough to draw. A checkpoint is a saved
+ * state of the simulation.
+ */
 import { isIgnoredVoteRequest } from '../../raft/roles/leader-stickiness.ts';
 import { clientStatusChange } from '../../sim/clients/client-status.ts';
 import { messageKind, messageTerm } from '../../sim/network/message-kind.ts';
@@ -20,7 +23,7 @@ const MAX_LOOKAHEAD = 2000;
 export function messagesBetween(history: History, from: Micros, to: Micros, limit: number): TimelineMessage[] | null {
   if (minDeliveries(history, from, to) > limit) return null;
   const messages = new Map<MessageId, TimelineMessage>();
-  const firstEventId = firstEvent(history, from);
+  const firstEventId = scanStartFor(history, from);
   let scannedCount = 0;
   let lastEventId = NO_EVENT;
   for (const event of eventsFrom(history, firstEventId)) {
@@ -40,8 +43,8 @@ export function messagesBetween(history: History, from: Micros, to: Micros, limi
 /** Returns the events at servers and clients; null if there are more than `limit`. */
 export function eventsBetween(history: History, from: Micros, to: Micros, limit: number): TimelineEvent[] | null {
   const events: TimelineEvent[] = [];
-  const firstEventId = firstEvent(history, from);
-  if (firstEvent(history, to) - firstEventId > limit + 2 * history.segmentSize) return null;
+  const firstEventId = scanStartFor(history, from);
+  if (scanStartFor(history, to) - firstEventId > limit + 2 * history.segmentSize) return null;
   for (const event of eventsFrom(history, firstEventId)) {
     const { id, at, server, marks, operation } = event;
     if (at > to) break;
@@ -101,7 +104,7 @@ function toTimelineMessage(envelope: Envelope, endEvent: SimEvent | null): Timel
 }
 
 /** Returns the first event of the last checkpoint before `time`, as a starting point for a scan. */
-function firstEvent({ checkpoints }: History, time: Micros): EventId {
+function scanStartFor({ checkpoints }: History, time: Micros): EventId {
   const earlierCheckpoints = countWhile(checkpoints, ({ now }) => now < time);
   return earlierCheckpoints === 0 ? 0 : checkpoints[earlierCheckpoints - 1]!.events;
 }

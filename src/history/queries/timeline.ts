@@ -1,5 +1,6 @@
 /**
- * Queries what the timeline draws for a time range: server tracks, marks, partitions, and messages if there are few.
+ * Queries what the timeline draws for a time range: server tracks, marks, partitions, and messages if there are few. A
+ * track is one server's role, term and status over time, and a mark is a symbol for a notable event.
  */
 import type { Configuration, ServerId, Term } from '../../raft/core/types.ts';
 import { isClientCommand } from '../../sim/commands/index.ts';
@@ -116,7 +117,7 @@ export function queryTimeline(history: History, { from, to, maxMessages, maxEven
   const events = maxEvents === 0 ? [] : eventsBetween(history, from, to, maxEvents);
   const limit = Math.floor(MAX_TRACK_SEGMENTS / tracks.length);
   const recordedMarks = Object.values(marks).flatMap(({ items }) =>
-    sampleEvenly(timeOf(items), items.length, from, to, MAX_MARKS).map((position) => items[position]!),
+    sampleEvenly(timeGetterFor(items), items.length, from, to, MAX_MARKS).map((position) => items[position]!),
   );
   const leases = history.timeline.leases.items
     .map(({ period }) => period)
@@ -126,7 +127,7 @@ export function queryTimeline(history: History, { from, to, maxMessages, maxEven
     from,
     to,
     tracks: tracks.map(({ items }, i) => ({ server: i + 1, segments: trackSegmentsIn(items, from, to, limit) })),
-    marks: [...recordedMarks, ...operationsIn(history, from, to)].sort((a, b) => a.event - b.event),
+    marks: [...recordedMarks, ...clientOperationMarksIn(history, from, to)].sort((a, b) => a.event - b.event),
     commits: commitsBetween(commits, from, to, MAX_COMMITS),
     messages: messages ?? [],
     messagesOmitted: messages === null,
@@ -138,7 +139,7 @@ export function queryTimeline(history: History, { from, to, maxMessages, maxEven
   };
 }
 
-const timeOf =
+const timeGetterFor =
   (items: readonly { readonly at: Micros }[]) =>
   (position: number): Micros =>
     items[position]!.at;
@@ -151,7 +152,13 @@ const positionInEffectAt = (points: readonly { readonly at: Micros }[], time: Mi
 function trackSegmentsIn(points: readonly TrackSegment[], from: Micros, to: Micros, limit: number): TrackSegment[] {
   const firstPosition = positionInEffectAt(points, from);
   const firstStartTime = points[firstPosition]!.at;
-  const laterPositions = sampleEvenly(timeOf(points), points.length, Math.max(from, firstStartTime + 1), to, limit);
+  const laterPositions = sampleEvenly(
+    timeGetterFor(points),
+    points.length,
+    Math.max(from, firstStartTime + 1),
+    to,
+    limit,
+  );
   return [firstPosition, ...laterPositions].map((position) => {
     const { at, role, term, status } = points[position]!;
     return { at, role, term, status };
@@ -159,11 +166,11 @@ function trackSegmentsIn(points: readonly TrackSegment[], from: Micros, to: Micr
 }
 
 /** Returns marks for client writes and reads, taken from the run's commands. */
-function operationsIn({ end, commandEvents }: History, from: Micros, to: Micros): TimelineMark[] {
+function clientOperationMarksIn({ end, commandEvents }: History, from: Micros, to: Micros): TimelineMark[] {
   const { commands } = end.run;
   const marks: TimelineMark[] = [];
   let previousPosition = -1;
-  for (const position of sampleEvenly(timeOf(commands), commandEvents.length, from, to, MAX_MARKS)) {
+  for (const position of sampleEvenly(timeGetterFor(commands), commandEvents.length, from, to, MAX_MARKS)) {
     // A sample stands for several neighboring commands. Use the last client operation among them, if there is one.
     let commandPosition = position;
     while (
@@ -189,7 +196,13 @@ function configurationsBetween(
   if (points.length === 1) return [];
   const firstPosition = positionInEffectAt(points, from);
   const firstStartTime = points[firstPosition]!.at;
-  const laterPositions = sampleEvenly(timeOf(points), points.length, Math.max(from, firstStartTime + 1), to, MAX_MARKS);
+  const laterPositions = sampleEvenly(
+    timeGetterFor(points),
+    points.length,
+    Math.max(from, firstStartTime + 1),
+    to,
+    MAX_MARKS,
+  );
   return [firstPosition, ...laterPositions].map((position, i, positions) => {
     const { at, configuration } = points[position]!;
     const nextPoint = points[positions[i + 1] ?? position + 1];
@@ -204,7 +217,7 @@ function partitionsBetween(points: readonly PartitionPoint[], from: Micros, to: 
   const firstStartTime = points[firstPosition]?.at ?? 0;
   for (const position of [
     firstPosition,
-    ...sampleEvenly(timeOf(points), points.length, Math.max(from, firstStartTime + 1), to, MAX_MARKS),
+    ...sampleEvenly(timeGetterFor(points), points.length, Math.max(from, firstStartTime + 1), to, MAX_MARKS),
   ]) {
     const { at, sides } = points[position] ?? { at: 0, sides: [] };
     const until = points[position + 1]?.at ?? Infinity;

@@ -1,4 +1,4 @@
-/** Advances a history to a given moment within a real-time budget. */
+/** Plays a recorded run (a history) forward to a given event count and time (a moment), within a wall-time budget. */
 import type { History } from './history.ts';
 import type { Moment } from './moment.ts';
 import { advance } from './navigation.ts';

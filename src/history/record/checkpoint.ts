@@ -1,4 +1,7 @@
-/** Checkpoints are past worlds from which the history can be replayed. */
+/**
+ * Limits the number of checkpoints, which are saved states of the whole simulation (worlds) from which a recorded run
+ * can be replayed. A segment is a fixed-size block of consecutive events.
+ */
 import type { World } from '../../sim/state/world.ts';
 
 /** The world just before event `events`, without the run's commands. It is only ever forked, never advanced. */

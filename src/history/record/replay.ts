@@ -1,4 +1,8 @@
-/** Gives access to any recorded event or past world, replaying from a checkpoint when necessary. */
+/**
+ * Gives access to any recorded event or past world, replaying from a checkpoint when necessary. A world is the state of
+ * the whole simulation at one moment. A checkpoint is a saved world, and the present is the world that the user sees. A
+ * segment is a fixed-size block of consecutive events.
+ */
 import { nextEventTime, passTimeTo, processNextEventDueBy } from '../../sim/event-loop.ts';
 import type { EventId, Micros, SimEvent } from '../../sim/state/types.ts';
 import { forkWorld, type World } from '../../sim/state/world.ts';

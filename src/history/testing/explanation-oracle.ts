@@ -1,6 +1,7 @@
 /**
  * Slow but simple reference implementations that inspect the whole world. Tests compare the UI and the explanations
- * with them.
+ * with them. A world is the state of the whole simulation at one moment. The ghost state is the simulator's global
+ * record of all leaders and committed entries.
  */
 import { appliedConfigurationIndex, lastConfigurationEntry } from '../../raft/core/log.ts';
 import type { Envelope, SimEvent, World } from '../../sim/index.ts';
@@ -167,7 +168,7 @@ export function commitRequirement(world: World, leader: Node) {
   return { needs: copies < needed ? 'copies' : 'answers', own: ownTermEntry.index, copies, needed };
 }
 
-/** A message that was sent, and whether it was lost. */
+/** A message that an event involved, and whether it was lost. */
 export interface EndedMessage {
   readonly envelope: Envelope;
   readonly lost: boolean;

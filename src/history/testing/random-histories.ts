@@ -45,8 +45,9 @@ const STARTING_LOGS = [
 
 /**
  * Simulates three or five servers with frequent leader changes and few writes, so that many inherited entries stay
- * uncommitted. It covers both clocks and one-way cuts, and every fourth seed adds snapshots and extensions. `watch` is
- * called after every step, and `lose` is the data that a disk loses in a restart.
+ * uncommitted. It covers the automatic clock, the manual clock (where each event must be picked) and one-way cuts, and
+ * every fourth seed adds snapshots and extensions. `watch` is called after every step, and `lose` is the data that a
+ * disk loses in a restart.
  */
 export function simulateLeaderChurn(
   seed: number,

@@ -51,8 +51,9 @@ function describeContact(
 }
 
 /**
- * The text for each rule id. The fact `outgoing` is reported only during joint consensus. The fact `without` is
- * reported if the leader does not count itself.
+ * The text for each rule id, built from the named values (facts) that the rule reported at server `me`. The fact
+ * `outgoing` is reported only during joint consensus. The fact `without` is reported if the leader does not count
+ * itself.
  */
 export const CHECK_QUORUM_RULE_TEXT: RuleNarrations = {
   'CQ-1': {

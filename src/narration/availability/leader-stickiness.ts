@@ -57,7 +57,7 @@ export const LEADER_CONTACT_EXPIRED = textFromFacts(['leaderId'], (me, leader) =
     : richText`${serverRef(me)} has not heard from ${serverRef(leader)} recently, so it is free to vote for a new leader.`,
 );
 
-/** The text for each rule id. */
+/** The text for each rule id, built from the named values (facts) that the rule reported at server `me`. */
 export const STICKINESS_RULE_TEXT: RuleNarrations = {
   'CQ-3': {
     whenApplied: LEADER_CONTACT_EXPIRED,

@@ -69,8 +69,8 @@ export const electionAfterPreVote = (me: ServerId, term: Term): Sentence =>
   );
 
 /**
- * The text for each rule id. The fact `outgoing` is reported only during joint consensus, and says whether the count is
- * for C_old.
+ * The text for each rule id, built from the named values (facts) that the rule reported at server `me`. The fact
+ * `outgoing` is reported only during joint consensus, and says whether the count is for C_old.
  */
 export const PREVOTE_RULE_TEXT: RuleNarrations = {
   'PV-1': {

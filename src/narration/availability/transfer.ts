@@ -52,7 +52,7 @@ export const TRANSFER_CHANGE_WAIT = {
   },
 } satisfies Partial<Record<RuleId, ChangeDelayText>>;
 
-/** The text for each rule id. */
+/** The text for each rule id, built from the named values (facts) that the rule reported at server `me`. */
 export const TRANSFER_RULE_TEXT: RuleNarrations = {
   'LT-1': {
     whenApplied: textFromFacts(['transferee'], transferInProgressText),

@@ -25,7 +25,7 @@ export const LEASE_SENTENCES = {
 
 const FALLBACK_TEXT = 'The read falls back to ReadIndex.';
 
-/** The text for each rule id. */
+/** The text for each rule id, built from the named values (facts) that the rule reported at server `me`. */
 export const LEASE_RULE_TEXT: RuleNarrations = {
   'LL-1': {
     whenApplied: textFromFacts(

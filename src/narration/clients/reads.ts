@@ -99,7 +99,7 @@ export const READ_SENTENCES = {
         ),
 } satisfies Partial<SentenceWriters>;
 
-/** The text for each rule id. */
+/** The text for each rule id, built from the named values (facts) that the rule reported at server `me`. */
 export const READ_RULE_TEXT: RuleNarrations = {
   'CL-1': {
     whenRejected: textFromFacts(['leaderId'], (me, leader) =>

@@ -54,7 +54,7 @@ export const REQUEST_SENTENCES = {
   },
 } satisfies Partial<SentenceWriters>;
 
-/** The text for each rule id. */
+/** The text for each rule id, built from the named values (facts) that the rule reported at server `me`. */
 export const REQUEST_RULE_TEXT: RuleNarrations = {
   'LR-1': {
     whenApplied: textFromFacts(

@@ -19,6 +19,7 @@ export const SESSION_SENTENCES = {
       richText`The session table is full, and session ${session} is the least recently used.`,
     ),
   skipsCommand: ({ index, command, session, rule }, me) => {
+    // Keyed by the id of the rule that skipped the command.
     const reasons = {
       'CL-3': `Entry ${index} is a duplicate of an earlier command in session ${session}.`,
       'CL-4': `Session ${session} has expired, so the state machine cannot tell whether entry ${index} is a duplicate.`,
@@ -34,7 +35,7 @@ export const SESSION_SENTENCES = {
 
 const SESSION_FACTS = ['clientId', 'sequenceNum'] as const;
 
-/** The text for each rule id. */
+/** The text for each rule id, built from the named values (facts) that the rule reported at server `me`. */
 export const SESSION_RULE_TEXT: RuleNarrations = {
   'CL-2': {
     whenApplied: textFromFacts(

@@ -1,4 +1,7 @@
-/** Phrases that the text of several features shares. */
+/**
+ * Phrases that the text of several features shares. `me` is the server that the sentence is about, and facts are the
+ * named values that a rule reported.
+ */
 import { NOBODY } from '../../raft/core/ids.ts';
 import type { Configuration, Index, ServerId, Term } from '../../raft/core/types.ts';
 import { type DisabledRuleId, DISABLED_RULES } from '../../raft/disabled-rules/index.ts';

@@ -32,7 +32,10 @@ export interface RuleNarration {
   readonly whenRejected?: readonly RuleTemplate[];
   /** Why the rule rejected a message, as the Events list shows it. May use the extra fact `sender`. */
   readonly rejectionReason?: readonly RuleTemplate[];
-  /** The earlier outcomes that can explain a rejection, most relevant first. */
+  /**
+   * The kinds of earlier outcome (things that the server did, such as voting) that can explain a rejection, most
+   * relevant first.
+   */
   readonly outcomesThatCauseRejection?: readonly EventOutcome['what'][];
   /** Describes how a server violated the rule while the rule was turned off. */
   readonly whenDisabled?: readonly RuleTemplate[];

@@ -7,7 +7,10 @@ import type { RuleId } from '../../raft/catalog/index.ts';
 import type { ServerId } from '../../raft/core/types.ts';
 import type { RichText } from './parts.ts';
 
-/** The bullet next to a sentence. It is solid if something happened, and hollow if a rule rejected something. */
+/**
+ * The icon in front of a sentence: a solid dot if something happened, a hollow dot if a rule rejected something, or the
+ * symbol for a fault or a user's action.
+ */
 export type SentenceMark = 'solid' | 'hollow' | 'fault' | 'userAction';
 /** The label at the right of the row: the rule that applied, 'you' for a user action, or a network fault. */
 export type SentenceRule = RuleId | 'you' | NetworkFaultLabel | '';
@@ -41,7 +44,7 @@ export const rejectionSentence = (rule: SentenceRule, headline: RichText, reason
 
 /** The event that an outcome belongs to. */
 export interface SentenceContext {
-  /** The reports of the rules that were evaluated in the event. */
+  /** The rules that were evaluated in the event, each with its decision and the values (`facts`) behind it. */
   readonly ruleReports: readonly DescribedReport[];
   /** Whether the user triggered the event. A timer that the user fires has not run for its timeout. */
   readonly isUserTriggered: boolean;

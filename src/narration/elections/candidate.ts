@@ -76,7 +76,10 @@ export const CANDIDATE_SENTENCES = {
     ),
 } satisfies Partial<SentenceWriters>;
 
-/** The text for each rule id. The fact `outgoing` is reported only during joint consensus. */
+/**
+ * The text for each rule id, built from the named values (facts) that the rule reported at server `me`. The fact
+ * `outgoing` is reported only during joint consensus.
+ */
 export const CANDIDATE_RULE_TEXT: RuleNarrations = {
   'EL-1': {
     whenApplied: [

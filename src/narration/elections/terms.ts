@@ -34,6 +34,7 @@ export const TERM_SENTENCES = {
         : richText`${serverRef(leader)} is the leader of term ${termRef(term)}.`,
     ),
   ignores: (ignoredMessage, me, { ruleReports, rejectionReasonFor }) => {
+    // Rule TM-3 drops stale replies.
     const messageNoun = ignoredMessage.rule === 'TM-3' ? 'reply' : 'message';
     return rejectionSentence(
       ignoredMessage.rule,
@@ -45,10 +46,11 @@ export const TERM_SENTENCES = {
   },
 } satisfies Partial<SentenceWriters>;
 
+/** Whether the server obeyed rule TM-1, which makes it adopt a message's higher term. */
 const isTermAdoption = ({ rule, verdict, isViolated }: DescribedReport): boolean =>
   rule === 'TM-1' && verdict === 'tookEffect' && !isViolated;
 
-/** The text for each rule id. */
+/** The text for each rule id, built from the named values (facts) that the rule reported at server `me`. */
 export const TERM_RULE_TEXT: RuleNarrations = {
   'TM-1': {
     whenApplied: textFromFacts(

@@ -34,7 +34,7 @@ export const VOTER_SENTENCES = {
 
 const LOG_END_FACTS = ['candidateId', 'lastLogTerm', 'lastLogIndex', 'ownLastLogTerm', 'ownLastLogIndex'] as const;
 
-/** The text for each rule id. */
+/** The text for each rule id, built from the named values (facts) that the rule reported at server `me`. */
 export const VOTER_RULE_TEXT: RuleNarrations = {
   'RV-1': {
     whenRejected: textFromFacts(

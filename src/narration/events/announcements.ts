@@ -1,11 +1,11 @@
-/** The polite screen-reader announcement of the newest events. */
+/** The screen-reader announcement of the newest events, for an `aria-live="polite"` region. */
 import { EventMark } from '../../sim/state/types.ts';
 import type { EventRow } from '../../history/describe/types.ts';
 import { plainText } from '../core/parts.ts';
 import { sentenceOf, spokenSentence } from './event-sentence.ts';
 import { STATE_TEXT, type StateMessages } from '../state/state-text.ts';
 
-/** Event marks, from the most to the least worth announcing. */
+/** Categories of event, as bit flags in a row's `marks`, from the most to the least worth announcing. */
 const MARKS_BY_PRIORITY = [
   EventMark.violation,
   EventMark.roleChange,

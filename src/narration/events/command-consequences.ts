@@ -1,3 +1,4 @@
+/** The sentences that say what each of the user's commands does to the cluster. */
 import type { EventOutcomeOf } from '../../history/describe/outcome.ts';
 import type { CommandName } from '../../sim/index.ts';
 

@@ -1,4 +1,7 @@
-/** Describes an event: chooses its most relevant outcome, and lets the outcome's feature write the sentence. */
+/**
+ * Describes an event: chooses its most relevant outcome (one thing that happened in it), and lets the protocol feature
+ * that owns the outcome write the sentence. A sentence's `mark` selects its icon.
+ */
 import type { EventOutcome } from '../../history/describe/outcome.ts';
 import type { EventRow } from '../../history/describe/types.ts';
 import { NOBODY } from '../../raft/core/ids.ts';

@@ -1,4 +1,7 @@
-/** Selects and describes the events that an exported animation or sequence diagram points out. */
+/**
+ * Selects and describes the events that an exported animation or sequence diagram points out. An event's marks are bit
+ * flags for its categories, such as a role change or a commit.
+ */
 import type { EventOutcome } from '../../history/describe/outcome.ts';
 import type { EventRow } from '../../history/describe/types.ts';
 import { EventMark, KEY_EVENT_MARKS } from '../../sim/state/types.ts';
@@ -11,8 +14,8 @@ const isTrigger = (outcome: EventOutcome): boolean =>
   outcome.what === 'userCommand' && TRIGGER_COMMANDS.has(outcome.name);
 
 /**
- * Returns null for a routine event. Under the manual clock the user triggers every event, so such an event is judged and
- * described by its effect.
+ * Returns null for a routine event. When the clock is manual, the user triggers every event with a command such as
+ * "deliver", so such an event is judged and described by its effect.
  */
 export function notableHeadlineOf(row: EventRow): string | null {
   const outcomes = row.outcomes.filter((outcome) => !isTrigger(outcome));

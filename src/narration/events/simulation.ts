@@ -1,5 +1,6 @@
 /**
- * Text for what happens outside the protocol: the user's commands, lost and waiting messages, and safety violations.
+ * Text for what happens outside the protocol: the user's commands, lost and waiting messages, and safety violations. A
+ * sentence's `mark` selects its icon, and its `rule` is the label at the end of its row.
  */
 import type { EventOutcomeOf } from '../../history/describe/outcome.ts';
 import type { ServerId } from '../../raft/core/types.ts';

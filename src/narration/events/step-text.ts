@@ -1,4 +1,4 @@
-/** The headline's second sentence after the user has stepped to an event. */
+/** The second line of the status headline above the cluster, after the user has stepped to an event. */
 import type { EventRow } from '../../history/describe/types.ts';
 import { plainText } from '../core/parts.ts';
 import { sentenceOf, spokenSentence } from './event-sentence.ts';
@@ -6,7 +6,10 @@ import { sentenceOf, spokenSentence } from './event-sentence.ts';
 /** A longer text would make the headline on a phone taller, and move the cluster. */
 const MAX_LENGTH = 140;
 
-/** Says what the event did, followed by `stateNote`. If there is no note, the event's reason follows if it fits. */
+/**
+ * Says what the event did, followed by `stateNote`, a sentence about the cluster's state. If there is no note, the
+ * event's reason follows if it fits.
+ */
 export function stepText(row: EventRow, stateNote: string): string {
   const sentence = sentenceOf(row);
   const fullText = plainText(spokenSentence(sentence));

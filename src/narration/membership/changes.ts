@@ -166,7 +166,10 @@ export const pendingChangeStatus = ({ leader, waitsFor, catchUp }: PendingChange
 const tooFewAgree = (agreedCount: number, total: number, isOldConfiguration: number): RichText =>
   richText`Only ${agreedCount} of the ${total} servers in the ${oldOrNewLabel(isOldConfiguration)} configuration ${agreedCount === 1 ? 'agrees' : 'agree'}`;
 
-/** The text for each rule id. The fact `outgoing` is reported only during joint consensus. */
+/**
+ * The text for each rule id, built from the named values (facts) that the rule reported at server `me`. The fact
+ * `outgoing` is reported only during joint consensus.
+ */
 export const MEMBERSHIP_RULE_TEXT: RuleNarrations = {
   'MC-1': {
     whenApplied: textFromFacts(

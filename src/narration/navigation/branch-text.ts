@@ -1,4 +1,4 @@
-/** The text for branches. */
+/** The text for branches. A branch is an alternative continuation of a run. */
 import type { CommandArgs } from '../../sim/commands/params.ts';
 import { commandDefinition, type CommandName, shortMessageName } from '../../sim/index.ts';
 import type { MessageSummary } from '../../sim/state/types.ts';

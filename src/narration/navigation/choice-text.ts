@@ -1,4 +1,4 @@
-/** The text for the events that can happen next. */
+/** The text for the choices: the events that the user can pick next when the clock is manual. */
 import type { Index, ServerId } from '../../raft/core/types.ts';
 import { commandDefinition, type CommandName } from '../../sim/index.ts';
 import type { MessageId } from '../../sim/state/types.ts';

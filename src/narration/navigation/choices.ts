@@ -1,4 +1,7 @@
-/** Describes an event that can happen next: its title, its result and the verbs of its actions. */
+/**
+ * Describes a choice, which is an event that the user can pick next when the clock is manual: its title, its result and
+ * the verbs of its actions.
+ */
 import type { NextEventChoice } from '../../history/index.ts';
 import type { ChoiceSubject } from '../../sim/index.ts';
 import type { EventRow } from '../../history/describe/types.ts';

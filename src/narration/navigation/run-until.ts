@@ -1,4 +1,7 @@
-/** The text for "Run until". It is loaded on demand, because it imports the registry of conditions. */
+/**
+ * The text for "Run until", which plays the simulation until a chosen condition holds. It is loaded on demand, because
+ * it imports the registry of conditions.
+ */
 import type { CommandArgs } from '../../sim/commands/params.ts';
 import type { ConditionDefinition } from '../../sim/conditions/define.ts';
 import { findCondition, CONDITIONS } from '../../sim/conditions/index.ts';

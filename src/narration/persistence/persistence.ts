@@ -31,7 +31,7 @@ const reportsDurability = ({ firedRules: ruleReports }: EventRow, fact: string):
 const logUpTo = (index: Index): RichText =>
   index === 0 ? richText`an empty log` : richText`the log through entry ${index}`;
 
-/** The text for each rule id. */
+/** The text for each rule id, built from the named values (facts) that the rule reported at server `me`. */
 export const PERSISTENCE_RULE_TEXT: RuleNarrations = {
   'PS-1': {
     whenApplied: textFromFacts(

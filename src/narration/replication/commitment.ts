@@ -86,7 +86,10 @@ const advanceText = (me: ServerId, from: Index, to: Index, term: Term): RichText
 const ownTermWaitText = (me: ServerId, index: Index, term: Term, currentTerm: Term): RichText =>
   richText`Because entry ${index} is from term ${termRef(term)}, ${serverRef(me)} cannot advance commitIndex until a majority stores an entry from term ${termRef(currentTerm)}.`;
 
-/** The text for each rule id. The fact `outgoing` is reported only during joint consensus. */
+/**
+ * The text for each rule id, built from the named values (facts) that the rule reported at server `me`. The fact
+ * `outgoing` is reported only during joint consensus.
+ */
 export const COMMITMENT_RULE_TEXT: RuleNarrations = {
   'CM-1': {
     whenApplied: [

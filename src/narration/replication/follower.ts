@@ -34,6 +34,7 @@ export const FOLLOWER_SENTENCES = {
         ? richText`The AppendEntries request contains no entries.`
         : richText`${serverRef(me)} already has the leader’s entries through index ${lastIndex}.`,
     ),
+  // Rule SN-4 rejects an InstallSnapshot from an earlier term.
   rejectsEntries: (rejection, me, { rejectionReasonFor }) =>
     rejectionSentence(
       rejection.rule,
@@ -70,7 +71,7 @@ const noEntryAt = (me: ServerId, index: Index, term: Term, lastIndex: Index): Ri
 
 const CHECK_IS_OFF = 'The consistency check for this kind of request is turned off.';
 
-/** The text for each rule id. */
+/** The text for each rule id, built from the named values (facts) that the rule reported at server `me`. */
 export const FOLLOWER_RULE_TEXT: RuleNarrations = {
   'AE-1': {
     whenRejected: textFromFacts(

@@ -26,6 +26,7 @@ export const LEADER_SENTENCES = {
           richText`At least one follower has not yet acknowledged all of ${serverRef(me)}’s entries.`,
         );
   },
+  // Rule LR-5 lowers nextIndex after a rejection, and rule LR-6 is fast log backtracking.
   lowersNextIndex: ({ follower, nextIndex, previousNextIndex: oldNextIndex }, me, { ruleReports }) =>
     actionSentence(
       ruleReports.some(({ rule }) => rule === 'LR-6') ? 'LR-6' : 'LR-5',
@@ -39,7 +40,7 @@ const STALE_RESPONSE = richText`The message is a rejection of an older AppendEnt
 const decreaseText = (me: ServerId, follower: ServerId, oldNextIndex: Index, nextIndex: Index): RichText =>
   richText`${serverRef(me)} decreases nextIndex for ${serverRef(follower)} from ${oldNextIndex} to ${nextIndex}`;
 
-/** The text for each rule id. */
+/** The text for each rule id, built from the named values (facts) that the rule reported at server `me`. */
 export const LEADER_RULE_TEXT: RuleNarrations = {
   'AE-6': {
     whenApplied: textFromFacts(

@@ -10,7 +10,7 @@ export interface RuleText {
   readonly line: string;
 }
 
-/** Returns `undefined` for an event source that is not a rule, such as `you`, `cut` or `lost`. */
+/** Returns `undefined` for a label in the Events list that is not a rule id, such as `you`, `cut` or `lost`. */
 export function ruleText(rule: string): RuleText | undefined {
   return rule in RULES ? RULES[rule as RuleId] : undefined;
 }

@@ -1,4 +1,7 @@
-/** The descriptions of the disabled rules. They are separate from `raft/disabled-rules` to keep them out of the first download. */
+/**
+ * The descriptions of the disabled rules. They are separate from `raft/disabled-rules` to keep them out of the first
+ * download. Each id names a faulty behavior that the user can substitute for a rule of Raft.
+ */
 import type { RuleId } from '../../raft/catalog/index.ts';
 import type { DisabledRule } from '../../raft/disabled-rules/define.ts';
 import { DISABLED_RULE_IDS, DISABLED_RULES, type DisabledRuleId } from '../../raft/disabled-rules/index.ts';

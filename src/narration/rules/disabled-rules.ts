@@ -2,6 +2,7 @@
 import type { RuleId } from '../../raft/catalog/index.ts';
 import { DISABLED_RULES, type DisabledRuleId } from '../../raft/disabled-rules/index.ts';
 
+/** Returns the rule of Raft that this faulty behavior replaces. */
 export const catalogRuleOf = (id: DisabledRuleId): RuleId => DISABLED_RULES[id].rule;
 
 /**

@@ -53,7 +53,7 @@ export const SNAPSHOT_SENTENCES = {
     ),
 } satisfies Partial<SentenceWriters>;
 
-/** The text for each rule id. */
+/** The text for each rule id, built from the named values (facts) that the rule reported at server `me`. */
 export const SNAPSHOT_RULE_TEXT: RuleNarrations = {
   'SN-1': {
     whenApplied: textFromFacts(

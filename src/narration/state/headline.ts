@@ -1,6 +1,7 @@
 /**
  * The headline: the most important thing to say about a state, with a supporting sentence. It claims only what follows
- * from the state, so it allows for replies that may be in flight.
+ * from the state, so it allows for replies that may be in flight. Under the manual clock, nothing happens until the
+ * user picks the next event.
  */
 import { allVotersIn, isJoint } from '../../raft/core/configuration.ts';
 import { NOBODY } from '../../raft/core/ids.ts';
@@ -90,7 +91,7 @@ function withBranchAndTimeNotes(view: ClusterView, detail: string, strings: Stat
   return timeBehind > 0 ? `${prefixed} ${strings.recordedUpTo(clock + timeBehind)}` : prefixed;
 }
 
-interface Overview {
+interface ClusterOverview {
   /** Whether each server votes once per term and votes count only in their own term, so that a rejection is final. */
   readonly votesAreFinal: boolean;
   readonly allServers: readonly ServerView[];
@@ -109,7 +110,7 @@ interface Overview {
   readonly hasRepliesInFlight: (to: ServerId) => boolean;
 }
 
-function overviewOf(view: ClusterView): Overview {
+function overviewOf(view: ClusterView): ClusterOverview {
   const allServers = serversOf(view);
   const upServers = allServers.filter(({ status }) => status === 'up');
   const byTerm = (role: ServerView['role']) =>
@@ -141,7 +142,7 @@ const headline = (term: Term, text: RichText, detail: RichText): Headline => ({
 
 function violationHeadline(
   { violations }: ClusterView,
-  { highestTerm }: Overview,
+  { highestTerm }: ClusterOverview,
   strings: StateMessages,
 ): Headline | undefined {
   const violation = mainViolation(violations);
@@ -156,14 +157,21 @@ function violationHeadline(
   };
 }
 
-function notLinearizableHeadline({ clientVerdict }: ClusterView, { highestTerm }: Overview): Headline | undefined {
+function notLinearizableHeadline(
+  { clientVerdict }: ClusterView,
+  { highestTerm }: ClusterOverview,
+): Headline | undefined {
   if (clientVerdict?.kind !== 'notLinearizable') return undefined;
   const { conflict } = clientVerdict;
   return { term: highestTerm, text: conflictHeadline(conflict), detail: conflictDetail(conflict), isViolation: true };
 }
 
 /** The headline for when too few servers are up or can reach each other, and no vote in flight can change that. */
-function noMajorityHeadline(view: ClusterView, overview: Overview, strings: StateMessages): Headline | undefined {
+function noMajorityHeadline(
+  view: ClusterView,
+  overview: ClusterOverview,
+  strings: StateMessages,
+): Headline | undefined {
   const { upServers, highestTerm, leaders, candidates } = overview;
   if (candidates.some(overview.mayStillWin) || upServers.some(overview.reachesQuorum)) return undefined;
   const upStatus = quorumStatusForCluster(view, idsOf(upServers));
@@ -177,7 +185,7 @@ function noMajorityHeadline(view: ClusterView, overview: Overview, strings: Stat
 }
 
 /** The headline for a candidate whose term is higher than that of any running leader. */
-function electionHeadline(view: ClusterView, overview: Overview, strings: StateMessages): Headline | undefined {
+function electionHeadline(view: ClusterView, overview: ClusterOverview, strings: StateMessages): Headline | undefined {
   const { candidates, leaders } = overview;
   const term = candidates[0]?.currentTerm ?? 0;
   const contenders = candidates.filter(({ currentTerm }) => currentTerm === term);
@@ -246,7 +254,7 @@ function voteTallyOf(view: ClusterView, server: ServerView) {
  */
 function isSplitVote(
   view: ClusterView,
-  { allServers, highestTerm, candidates, votesAreFinal }: Overview,
+  { allServers, highestTerm, candidates, votesAreFinal }: ClusterOverview,
   term: Term,
 ): boolean {
   if (new Set(view.membership?.configurationByServer.slice(1)).size > 1) return false;
@@ -293,7 +301,7 @@ function oldLeaderText(view: ClusterView, rival: ServerView, leader: ServerView 
     : strings.oldLeader(id, currentTerm, !isRuleDisabled(view, 'ignoresTermOfReplies'));
 }
 
-function leaderHeadline(view: ClusterView, overview: Overview, strings: StateMessages): Headline | undefined {
+function leaderHeadline(view: ClusterView, overview: ClusterOverview, strings: StateMessages): Headline | undefined {
   const { leaders, candidates, preCandidates } = overview;
   const leader = leaderOf(view);
   if (leader === undefined) return undefined;
@@ -318,7 +326,7 @@ function leaderHeadline(view: ClusterView, overview: Overview, strings: StateMes
 }
 
 /** Describes pending reads. The leader's come first, because a follower's read depends on the leader. */
-function waitingReads({ leaders, upServers }: Overview, strings: StateMessages): RichText | undefined {
+function waitingReads({ leaders, upServers }: ClusterOverview, strings: StateMessages): RichText | undefined {
   const server = [...leaders, ...upServers].find(({ pendingReads }) => pendingReads !== undefined);
   return server?.pendingReads && strings.readsWait(server.id, server.pendingReads);
 }
@@ -338,7 +346,11 @@ function explainStuckLeader(view: ClusterView, leader: ServerView, strings: Stat
 }
 
 /** The headline for when there is no leader and servers are still requesting pre-votes. */
-function preVoteHeadline(view: ClusterView, { preCandidates }: Overview, strings: StateMessages): Headline | undefined {
+function preVoteHeadline(
+  view: ClusterView,
+  { preCandidates }: ClusterOverview,
+  strings: StateMessages,
+): Headline | undefined {
   const [preCandidate] = preCandidates;
   if (preCandidate === undefined) return undefined;
   const ids = [...idsOf(preCandidates)].sort((a, b) => a - b);
@@ -354,7 +366,7 @@ const idsOf = (servers: readonly ServerView[]): readonly ServerId[] => servers.m
 
 function waitingHeadline(
   { network }: ClusterView,
-  { allServers, highestTerm }: Overview,
+  { allServers, highestTerm }: ClusterOverview,
   strings: StateMessages,
 ): Headline {
   const timerNote = strings.firstTimeoutNote(network.options?.preVote === true);

@@ -60,7 +60,7 @@ function snapshotActivity(
 /** Ignores a pre-candidate in a higher term, because the leader steps down as soon as it sees that term. */
 function preVoteActivity(view: ClusterView, { id, currentTerm }: ServerView, strings: StateMessages) {
   const rival = rivalsOf(view).find((server) => {
-    return server.role === 'preCandidate' && server.currentTerm <= currentTerm && isBlocked(view, server);
+    return server.role === 'preCandidate' && server.currentTerm <= currentTerm && isBlockedByStickyVoters(view, server);
   });
   return rival && { text: strings.remainsLeader(id, rival.id), detail: strings.tooFewPreVotes(rival.id) };
 }
@@ -87,7 +87,7 @@ export function rivalsBlockedBy(view: ClusterView, { id, currentTerm }: ServerVi
       !isCut(view, id, server.id)
     );
   });
-  const rivals = rivalsOf(view).filter((rival) => isBlocked(view, rival));
+  const rivals = rivalsOf(view).filter((rival) => isBlockedByStickyVoters(view, rival));
   return stickyFollowers.length === 0 || rivals.length === 0
     ? undefined
     : { stickyFollowers: idsOf(stickyFollowers), rivals: idsOf(rivals) };
@@ -98,7 +98,7 @@ const idsOf = (servers: readonly ServerView[]): readonly ServerId[] => servers.m
  * Whether so many servers hear from a leader that the rest are not a majority. Those servers always deny a pre-vote,
  * but they ignore RequestVote only with leader stickiness.
  */
-function isBlocked(view: ClusterView, rival: ServerView): boolean {
+function isBlockedByStickyVoters(view: ClusterView, rival: ServerView): boolean {
   if (rival.role !== 'preCandidate' && view.network.options?.stickiness !== true) return false;
   const reachableServers = serverReachability(view, rival.id).responding;
   const possibleVoters = serversOf(view).filter(({ id, role, hasRecentLeaderContact = false }) => {

@@ -30,7 +30,7 @@ function selfRemovalActivity(
   };
 }
 
-/** Counts the next entry's replicas in C_old and in C_new, or says that C_new alone now decides. */
+/** Counts the next entry's replicas in C_old and in C_new, or says that only C_new now decides. */
 function jointConsensusActivity(
   view: ClusterView,
   leader: ServerView,

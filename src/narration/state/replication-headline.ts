@@ -1,4 +1,4 @@
-/** The headline's second sentence while a leader is replicating its log. */
+/** The second sentence of the status headline above the cluster, while a leader is replicating its log. */
 import { membersIn } from '../../raft/core/configuration.ts';
 import type { EntryReplication } from '../../sim/analysis/commit-progress.ts';
 import { plainText, type RichText, richText } from '../core/parts.ts';

@@ -51,8 +51,8 @@ function votesNeeded({ agreedCount, needed, group }: VoteCount, noun: 'vote' | '
   return `${count} ${isPlural ? 'they need' : 'it needs'}${group === undefined ? '' : ` from C_${group}`}`;
 }
 
-type Reads = NonNullable<ServerView['pendingReads']>;
-function readsWait({ count, waitsFor, readIndex }: Reads): string {
+type PendingReads = NonNullable<ServerView['pendingReads']>;
+function readsWait({ count, waitsFor, readIndex }: PendingReads): string {
   const waitDescriptions = {
     commit: 'an entry from the leader’s term to be committed',
     round: 'heartbeat replies from a majority',
@@ -61,7 +61,8 @@ function readsWait({ count, waitsFor, readIndex }: Reads): string {
   };
   return `${count === 1 ? 'a read' : `the first of ${count} pending reads`} is waiting for ${waitDescriptions[waitsFor]}`;
 }
-const readsWaitAt = (id: ServerId, reads: Reads): RichText => richText`At ${serverRef(id)}, ${readsWait(reads)}.`;
+const readsWaitAt = (id: ServerId, reads: PendingReads): RichText =>
+  richText`At ${serverRef(id)}, ${readsWait(reads)}.`;
 
 /**
  * Returns the noun for what a quorum is counted among: "servers", "voters", or "voters in C_old" during joint
@@ -94,7 +95,7 @@ const entryRange = (first: Index, last: Index): string =>
   first === last ? `Entry ${last}` : `Entries ${first} ${last === first + 1 ? 'and' : 'to'} ${last}`;
 const jointConsensusNote = richText`During joint consensus, every decision needs a majority of C_old and a majority of C_new.`;
 
-interface Tally {
+interface CandidateVotes {
   readonly id: ServerId;
   readonly votes: number;
   /** Whether the candidate is a voter, so that its own vote counts as soon as it is on disk. */
@@ -149,7 +150,7 @@ export const STATE_TEXT = {
   rejections: (id: ServerId, rejections: QuorumStatus, clusterSize: number): RichText =>
     richText`${serverRef(id)}’s RequestVote was rejected by ${formatCountOfTotal(rejections, clusterSize)}.`,
   splitVote: (term: Term): RichText => richText`Split vote in term ${termRef(term)}`,
-  votesPerCandidate: (tallies: readonly Tally[]): RichText => {
+  votesPerCandidate: (tallies: readonly CandidateVotes[]): RichText => {
     const [first, ...rest] = tallies;
     if (rest.length > 0 && rest.every((other) => other.votes === first!.votes))
       return richText`${servers(tallies.map(({ id }) => id))} have ${votes(first!.votes)} ${first!.votes === 0 ? 'yet' : 'each'}.${tallies.every(({ isVoter }) => isVoter) ? noVotesNote(first!.votes) : ''}`;
@@ -242,7 +243,7 @@ export const STATE_TEXT = {
     richText`${serverRef(id)}, the leader of term ${termRef(term)}, is ${isStalled ? 'stalled' : 'paused'}`,
   readsWait: readsWaitAt,
   /** For a leader that has been replaced. */
-  oldLeaderWithReads: (id: ServerId, term: Term, reads: Reads): RichText =>
+  oldLeaderWithReads: (id: ServerId, term: Term, reads: PendingReads): RichText =>
     richText`${stillLeaderText(id, term)}. ${readsWaitAt(id, reads)}`,
   oldLeaderWithLease: (id: ServerId, term: Term): RichText =>
     richText`${stillLeaderText(id, term)}, and according to its own clock its lease is still valid.`,

@@ -1,4 +1,7 @@
-/** The API of the grading worker. `task` is the text of `task.json`. An invalid task fails with `invalidTask`. */
+/**
+ * The API of the grading worker. `task` is the text of `task.json`. An invalid task fails with `invalidTask`. A task is
+ * an instructor's assignment, and a submission is a student's answer to it.
+ */
 import type { FoundSubmission, Grade, GradeRow, SubmittedFile } from '../../grading/types.ts';
 import type { Moment } from '../../history/index.ts';
 import type { Run } from '../../sim/index.ts';

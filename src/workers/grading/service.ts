@@ -1,4 +1,7 @@
-/** The methods of the grading worker. */
+/**
+ * The methods of the grading worker. A task is an instructor's assignment, and a submission is a student's answer to
+ * it.
+ */
 import { readAssignment } from '../../formats/assignment/file.ts';
 import { evaluate, type PreparedTask, prepareTask, toGrade } from '../../grading/grader.ts';
 import { inputAtMoment } from '../../grading/replay/input.ts';

@@ -1,4 +1,8 @@
-/** Prepares a checked history for the page: a summary of the verdict, and excerpts of the operations. */
+/**
+ * Prepares a checked history for the page: a summary of the verdict, and excerpts of the operations. The history is a
+ * file of client operations, the verdict says whether it is linearizable, and a conflict is a set of operations that
+ * cannot be linearized together.
+ */
 import { createExcerptReader, type ExcerptQuery, type HistoryExcerpt } from '../../formats/history-file/excerpt.ts';
 import {
   describeSize,

@@ -1,4 +1,7 @@
-/** The entry point of the worker that checks a history file. The page cancels a check by terminating it. */
+/**
+ * The entry point of the worker that checks a file of client operations for linearizability. The page cancels a check
+ * by terminating it.
+ */
 import { serveRpc } from '../rpc/server.ts';
 import { createHistoryCheckService } from './service.ts';
 

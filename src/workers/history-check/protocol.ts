@@ -1,4 +1,7 @@
-/** The API of the worker that checks a history file. The history stays in the worker, and the page gets bounded excerpts. */
+/**
+ * The API of the worker that checks a file of client operations (a history) for linearizability. The history stays in
+ * the worker, and the page gets bounded excerpts.
+ */
 import type { ExcerptQuery, HistoryExcerpt } from '../../formats/history-file/excerpt.ts';
 import type { HistoryProblem } from '../../formats/history-file/types.ts';
 import type { LinearizabilityVerdict, RegisterValue } from '../../linearizability/types.ts';

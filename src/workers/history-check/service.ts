@@ -1,5 +1,5 @@
 /**
- * The methods of the worker that checks a history file.
+ * The methods of the worker that checks a file of client operations (a history) for linearizability.
  *
  * An excerpt is the part of the history that the page shows at one time.
  */

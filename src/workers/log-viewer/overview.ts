@@ -1,4 +1,7 @@
-/** Lists the parts of a log file (runs, tests and client histories), and chooses the one that the page shows first. */
+/**
+ * Lists the parts of a log file (runs, tests and client histories), and chooses the one that the page shows first. A
+ * test's verdict says whether it passed, and a history's whether it is linearizable.
+ */
 import type { LogAnalysis } from '../../log-analysis/analysis.ts';
 import type { TestResult } from '../../log-analysis/observation.ts';
 import { shorten } from './display-text.ts';

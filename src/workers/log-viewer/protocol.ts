@@ -1,7 +1,8 @@
 /**
  * The API of the worker that reads log files. The analysis stays in the worker, and every reply is bounded. `run` and
- * `history` are positions in the lists of runs and client histories, and an observation is a position in a run's display
- * order.
+ * `history` are positions in the lists of runs and client histories, and an observation, which is what one line of a
+ * file says about one server, is given by its position in the run. A finding is a suspected or proven safety violation,
+ * and its evidence is the lines that show it.
  */
 import type { ExcerptQuery, HistoryExcerpt } from '../../formats/history-file/excerpt.ts';
 import type { RegisterValue } from '../../linearizability/types.ts';

@@ -1,4 +1,8 @@
-/** Turns an analysis into the bounded reports that the page shows. */
+/**
+ * Turns the analysis of the user's log files into reports of limited size for the page. A finding is a suspected or
+ * proven safety violation, and its evidence is the lines that show it. An observation is what one line of a log file
+ * says about one server.
+ */
 import type { AnalyzedRun, LogAnalysis } from '../../log-analysis/analysis.ts';
 import { createServerLabeler } from '../../log-analysis/server-label.ts';
 import type { LeaderChangeRow, RunReport } from './protocol.ts';

@@ -1,4 +1,7 @@
-/** The methods of the worker that reads log files. */
+/**
+ * The methods of the worker that reads log files. An observation is what one line of a log file says about one server,
+ * and a history is a list of client operations.
+ */
 import type { LogAnalysis } from '../../log-analysis/analysis.ts';
 import { type CheckedHistory, prepareHistory } from '../history-check/checked-history.ts';
 import { createRpcHandler } from '../rpc/server.ts';

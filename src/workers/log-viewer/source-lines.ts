@@ -1,4 +1,4 @@
-/** Reads a log's lines again for the page, and marks the fields that a finding depends on. */
+/** Reads a log's lines again for the page, and highlights the fields that are evidence for a safety violation. */
 import type { LogAnalysis } from '../../log-analysis/analysis.ts';
 import type { Evidence, StateField } from '../../log-analysis/checks/types.ts';
 import { UnreadableInputError } from '../../log-analysis/input/log-input.ts';

@@ -1,6 +1,7 @@
 /**
  * The entry point of the model checker worker. Each check has its own worker, so terminating it frees the check's
- * memory. A long check starts more workers from this same file, and those end with it.
+ * memory. A long check starts more workers from this same file, and those end with it. They are called expanders,
+ * because they compute the successors of states.
  */
 import { MAX_DEFAULT_THREADS } from '../../model-checker/limits.ts';
 import { serveRpc } from '../rpc/server.ts';

@@ -84,7 +84,7 @@ export function runInParallel(check: ModelCheck, { cores, startThread, wallClock
     }
   }
 
-  async function takeTurn(): Promise<ModelCheckProgress> {
+  async function processNextBatch(): Promise<ModelCheckProgress> {
     handOutBatches();
     const oldestResult = pendingResults.shift();
     const result = oldestResult && (await oldestResult);
@@ -109,8 +109,8 @@ export function runInParallel(check: ModelCheck, { cores, startThread, wallClock
       }
       const startedAt = wallClock();
       try {
-        let progress = await takeTurn();
-        while (progress.result === null && wallClock() - startedAt < budgetMs) progress = await takeTurn();
+        let progress = await processNextBatch();
+        while (progress.result === null && wallClock() - startedAt < budgetMs) progress = await processNextBatch();
         if (progress.result !== null) stopThreads();
         return progress;
       } catch (error) {

@@ -1,4 +1,7 @@
-/** The model checker worker's API. A worker runs at most one check, and the page cancels it by terminating the worker. */
+/**
+ * The model checker worker's API. A worker runs at most one check, and the page cancels it by terminating the worker.
+ * Bounds limit what a search may try, and a witness is a run that it found.
+ */
 import type { ClaimId } from '../../model-checker/claims/index.ts';
 import type { Index, DisabledRuleId, RoleName, ServerId, Term } from '../../raft/index.ts';
 import type { EventRow, Moment } from '../../history/index.ts';
@@ -41,6 +44,7 @@ export interface ModelCheckerApi {
     readonly start: ModelCheckStart;
     readonly question: ModelCheckQuery | null;
   }): ModelCheckProposal;
+  // Returns the search that shows what goes wrong without the rule, or the reason why no search can.
   getRuleNecessity(params: { readonly rule: DisabledRuleId }): RuleNecessity;
   /** Starts this worker's check and returns its assumptions. */
   startCheck(params: ModelCheckRequest): readonly string[];
@@ -49,7 +53,10 @@ export interface ModelCheckerApi {
   getNextOutcomes(params: { readonly start: ModelCheckStart }): readonly NextOutcome[];
   playChoices(params: { readonly start: ModelCheckStart; readonly choices: readonly ModelChoice[] }): RunDiagram;
   getGameLevels(): readonly GameLevel[];
-  /** Returns the position in the "Break it" game after the player has taken `priorSteps`. */
+  /**
+   * Returns the state of the "Break it" game, in which the player picks steps to violate a safety property, after the
+   * player has taken `priorSteps`.
+   */
   getGamePosition(params: ModelCheckRequest): GamePosition;
 }
 

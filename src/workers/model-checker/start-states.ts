@@ -1,4 +1,7 @@
-/** Turns the page's description of a start state into the world that the model checker searches. */
+/**
+ * Turns the page's description of a start state into the world that the model checker searches. A world is the state of
+ * the whole simulation at one moment. A problem is a run to start from, with a query and the bounds of the search.
+ */
 import { advanceToMoment, createHistory } from '../../history/index.ts';
 import { executeCommand, forkWorld, type World } from '../../sim/index.ts';
 import {

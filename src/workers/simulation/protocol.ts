@@ -1,6 +1,8 @@
 /**
  * The simulation worker's API. Replies are plain data and bounded in size, except where a comment says otherwise.
- * `service.ts` says which module implements each request.
+ * `service.ts` says which module implements each request. A frame is the state update that the worker sends to the
+ * page. Key events are the important ones, such as elections. Under the manual clock, nothing happens until the user
+ * picks the next event.
  */
 import type { ScenarioResult, TextProblem } from '../../formats/scenario/index.ts';
 import type { ScenarioMetadata } from '../../formats/scenario/metadata.ts';
@@ -83,7 +85,7 @@ export interface MoveApi {
       readonly stopOnNonRoutineMessage: boolean;
       /** Stop after one event. */
       readonly singleEvent?: boolean;
-      /** Stop after the first event with one of these marks. */
+      /** Stop after the first event in one of these categories, given as `EventMark` bit flags. */
       readonly stopOnMarks?: number;
       /** Stop at this moment at the latest. */
       readonly stopAt?: Moment;
@@ -156,7 +158,10 @@ export interface QueryApi {
 
 /** Reads the clients' history up to the current moment. */
 export interface ClientHistoryApi {
-  /** Loads the linearizability checker and returns its verdict. From then on, frames carry the verdict. */
+  /**
+   * Loads the linearizability checker and returns its verdict: whether the history is linearizable. From then on,
+   * frames carry the verdict.
+   */
   startLinearizabilityCheck(): Frame['clientVerdict'];
   /** `bars` is null if there are too many operations to draw. */
   getOperationBars(params: { readonly range: CheckedTimeRange; readonly clients: readonly number[] }): {
@@ -216,8 +221,9 @@ export interface NameAndArgs {
 }
 
 /**
- * One slice of a search. The frame's `search` says whether the search is over. The page cancels a search by sending no
- * more slices. A search that finds nothing returns to where it began and discards what it simulated.
+ * One slice of a search: the part that fits into `budgetMs` of wall time. The frame's `search` says whether the search
+ * is over. The page cancels a search by sending no more slices. A search that finds nothing returns to where it began
+ * and discards what it simulated.
  */
 export interface EventSearchSlice extends WithViewport {
   readonly isFirstSlice: boolean;
@@ -362,7 +368,7 @@ export interface SequenceEvent {
   readonly client: number;
   /** The message that arrives or is lost in the event. */
   readonly message: SequenceMessage | null;
-  /** Null if the event has no marks, like most heartbeats. */
+  /** Null if the event is in no `EventMark` category, like most heartbeats. */
   readonly row: EventRow | null;
 }
 

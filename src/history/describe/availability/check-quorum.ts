@@ -37,7 +37,9 @@ export function responseTally(context: RuleContext): QuorumTally | null {
 const leaderNotCounted: FactReader = (context, reportedFacts) =>
   quorumGroupOf(context, reportedFacts).countedServers.includes(context.before.id) ? undefined : { without: 1 };
 
-export const CHECK_QUORUM_READERS: RuleReaders = {
+/** For each rule id, functions that read from an event the values (facts) behind the rule's decision. */
+export const CHECK_QUORUM_FACT_READERS: RuleReaders = {
+  // A leader steps down without responses from a majority.
   'CQ-1': {
     tookEffect: leaderNotCounted,
     rejected: leaderNotCounted,

@@ -30,7 +30,9 @@ export function leaderContactTimeoutOutcomes({
 /** Reads the id of the leader that the server has stopped hearing from. */
 export const readSilentLeaderId: FactReader = ({ before }) => ({ leaderId: before.volatile.leaderId });
 
-export const STICKINESS_READERS: RuleReaders = {
+/** For each rule id, functions that read from an event the values (facts) behind the rule's decision. */
+export const STICKINESS_FACT_READERS: RuleReaders = {
+  // A server that has recently heard from a leader ignores RequestVote.
   'CQ-3': {
     tookEffect: readSilentLeaderId,
     rejected: senderFactReader('candidateId'),

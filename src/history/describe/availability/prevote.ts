@@ -78,8 +78,11 @@ export function preVoteResponseOutcomes(
 
 const requestFacts = onMessage('PreVoteRequest', ({ candidateId, term }) => ({ candidateId, term }));
 
-export const PREVOTE_READERS: RuleReaders = {
+/** For each rule id, functions that read from an event the values (facts) behind the rule's decision. */
+export const PREVOTE_FACT_READERS: RuleReaders = {
+  // A server requests pre-votes before it starts an election.
   'PV-1': { tookEffect: ({ before }) => ({ term: before.persistent.currentTerm + 1 }) },
+  // A server grants a pre-vote only if it could vote and has not heard from a leader recently.
   'PV-2': {
     tookEffect: (context, reportedFacts) =>
       requestFacts(context, reportedFacts) ?? readSilentLeaderId(context, reportedFacts),
@@ -94,12 +97,14 @@ export const PREVOTE_READERS: RuleReaders = {
       return votedFor === undefined ? 'term' : 'vote';
     },
   },
+  // A granted pre-vote carries the requested term.
   'PV-3': {
     findViolation: onMessage('PreVoteRequest', ({ candidateId, term: askedTerm }, context) => {
       const { term = askedTerm } = reportOf(context, 'PV-2')?.facts ?? {};
       return didRuleTakeEffect(context, 'PV-2') && term !== askedTerm ? { candidateId, askedTerm, term } : undefined;
     }),
   },
+  // A majority of pre-votes starts the election.
   'PV-4': {
     findViolation: (context, reportedFacts) => {
       if (!didRuleTakeEffect(context, 'PV-4')) return undefined;

@@ -1,4 +1,7 @@
-/** Leadership transfer (diss. §3.10), at the leader and at the target. */
+/**
+ * Leadership transfer (diss. §3.10), at the leader and at the target. It refers to rule MC-6 (the leader accepts a
+ * request for a membership change).
+ */
 import { lastIndex } from '../../../raft/core/log.ts';
 import { NOBODY, type Server, type ServerId } from '../../../raft/core/types.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';
@@ -48,8 +51,11 @@ export const blockingTransferTarget = (event: SimEvent): ServerId | undefined =>
 const targetOf = ({ before, after }: RuleContext): ServerId =>
   (leaderRoleIn(after) ?? leaderRoleIn(before))?.extras.transferee ?? NOBODY;
 
-export const TRANSFER_READERS: RuleReaders = {
+/** For each rule id, functions that read from an event the values (facts) behind the rule's decision. */
+export const TRANSFER_FACT_READERS: RuleReaders = {
+  // The leader accepts no commands during a transfer.
   'LT-1': { rejectionDependsOn: () => 'transfer' },
+  // The leader first brings the target's log up to date.
   'LT-2': {
     // A removed leader steps down in the same event and loses matchIndex. The target is up to date in that case.
     tookEffect: (context) => {
@@ -58,6 +64,7 @@ export const TRANSFER_READERS: RuleReaders = {
       return { transferee, matchIndex: leaderRoleIn(context.after)?.matchIndex[transferee] ?? lastIndex(log) };
     },
   },
+  // TimeoutNow makes the target start an election.
   'LT-3': {
     // This rule fires both at the leader that sends TimeoutNow and at the target that receives it.
     tookEffect: (context, reportedFacts) =>
@@ -67,6 +74,7 @@ export const TRANSFER_READERS: RuleReaders = {
     rejected: senderFactReader('leaderId'),
     rejectionDependsOn: () => 'role',
   },
+  // The leader aborts a transfer.
   'LT-4': {
     // A transfer ends when it times out or when a new transfer replaces it. The `successor` fact is the new target.
     tookEffect: ({ after, command }) =>

@@ -1,4 +1,6 @@
-/** Leader leases (diss. §6.4.1). */
+/**
+ * Leader leases (diss. §6.4.1). It refers to rule LL-3 (a lease serves reads only after a commit in the leader's term).
+ */
 import { activeRules } from '../../../raft/core/rules.ts';
 import { hasSentTimeoutNow, LEASE_RULES } from '../../../raft/replication/heartbeat-rounds.ts';
 import { RECOVERY_RULES } from '../../../raft/persistence/recovery.ts';
@@ -29,8 +31,11 @@ export function noLeaseReasonOf({ firedRules, after }: SimEvent): NoLeaseReason 
 /** Whether the server began to ignore candidates in this event because a lease may still depend on it (rule LL-2). */
 export const startsHonoringLease = (event: SimEvent): boolean => didRuleTakeEffect(event, 'LL-2');
 
-export const LEASE_READERS: RuleReaders = {
+/** For each rule id, functions that read from an event the values (facts) behind the rule's decision. */
+export const LEASE_FACT_READERS: RuleReaders = {
+  // Responses from a majority renew the lease.
   'LL-1': { rejected: ({ after }) => (hasSentTimeoutNow(after) ? { sentTimeoutNow: 1 } : undefined) },
+  // A lease needs leader stickiness, even after a restart.
   'LL-2': {
     findViolation: (context) => {
       const { leases = false, stickiness = false } = context.options;

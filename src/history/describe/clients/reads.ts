@@ -1,4 +1,7 @@
-/** Reads that wait at a server, and the heartbeat rounds of ReadIndex (diss. §6.4). */
+/**
+ * Reads that wait at a server, and the heartbeat rounds of ReadIndex (diss. §6.4). It refers to rule RI-2 (the leader
+ * records commitIndex as the readIndex).
+ */
 import { waitingReadsOf, READ_INDEX_RULES } from '../../../raft/clients/read-index.ts';
 import { isLeaseRead } from '../../../raft/clients/reads.ts';
 import { termAt } from '../../../raft/core/log.ts';
@@ -20,7 +23,7 @@ import { leaseOutcomes, noLeaseReasonOf } from './leases.ts';
 export function pendingReadOutcomes(event: SimEvent, before: Server, after: Server): EventOutcome[] {
   return [
     ...waitingReadOutcomes(event, before, after),
-    ...roundCountOutcomes(event, after),
+    ...heartbeatResponseOutcomes(event, after),
     ...followerReplyOutcomes(event, before, after),
     ...leaseOutcomes(event),
   ];
@@ -57,7 +60,7 @@ function waitingReadOutcomes(event: SimEvent, before: Server, after: Server): Ev
   ];
 }
 
-function roundCountOutcomes(event: SimEvent, after: Server): EventOutcome[] {
+function heartbeatResponseOutcomes(event: SimEvent, after: Server): EventOutcome[] {
   const { envelope, options } = event;
   const read = waitingReadsOf(after).find(({ waitsFor }) => waitsFor === 'round');
   if (read === undefined || envelope?.body.type !== 'AppendEntriesResponse') return [];
@@ -101,7 +104,9 @@ function readIndexRequestIn({ envelope }: SimEvent): WaitingRead[] {
   return [{ request: envelope.body.request, follower: envelope.from, waitsFor: 'commit', readIndex: 0, round: 0 }];
 }
 
-export const READ_READERS: RuleReaders = {
+/** For each rule id, functions that read from an event the values (facts) behind the rule's decision. */
+export const READ_FACT_READERS: RuleReaders = {
+  // A read waits for a commit in the leader's term.
   'RI-1': {
     findViolation: (context) => {
       if (!didRuleTakeEffect(context, 'RI-2') && !context.firedRules.some(isLeaseRead)) return undefined;
@@ -112,11 +117,13 @@ export const READ_READERS: RuleReaders = {
     },
     rejectionDependsOn: () => 'election',
   },
+  // A majority confirms the leader in a new heartbeat round.
   'RI-3': {
     findViolation: (context, { heard: responseCount = 0, needed = 0 }) =>
       didRuleTakeEffect(context, 'RI-3') && !READ_INDEX_RULES.isLeadershipConfirmed(responseCount, needed)
         ? { needed }
         : undefined,
   },
+  // A follower asks the leader for a readIndex.
   'RI-5': { rejected: senderFactReader('follower') },
 };

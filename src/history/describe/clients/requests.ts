@@ -15,11 +15,14 @@ export function clientRequestOutcomes(delivery: MessageDelivery, { client, comma
   return [{ what: 'appendsCommand', index: lastIndex(log), command: clientCommandText(command), term, client }];
 }
 
-export const REQUEST_READERS: RuleReaders = {
+/** For each rule id, functions that read from an event the values (facts) behind the rule's decision. */
+export const REQUEST_FACT_READERS: RuleReaders = {
+  // The leader appends a client's command.
   'LR-1': {
     tookEffect: newestEntryFacts,
     rejectionDependsOn: () => 'role',
   },
+  // The leader responds after it has applied the command.
   'LR-2': {
     tookEffect: ({ before, after }) => {
       const { lastApplied } = after.volatile;
@@ -27,5 +30,6 @@ export const REQUEST_READERS: RuleReaders = {
       return { index: leaderRoleIn(before)?.pending[0]?.index ?? lastApplied, lastApplied };
     },
   },
+  // A follower redirects clients to its leader.
   'AE-9': { tookEffect: ({ after }) => ({ leaderId: after.volatile.leaderId }) },
 };

@@ -24,7 +24,7 @@ function describeResponse(event: SimEvent, servedRequest: ServedRequest): Reques
     return { what: 'redirectsClient', client, leader, command: text, ...(transferee !== undefined && { transferee }) };
   }
   if (answer.status === 'unknown' || command['op'] !== 'get')
-    return { what: 'respondsToClient', client, command: text, status: statusOf(servedRequest), result };
+    return { what: 'respondsToClient', client, command: text, status: responseStatusOf(servedRequest), result };
   const value = remark === 'noValue' ? null : result;
   return {
     what: 'servesRead',
@@ -36,7 +36,7 @@ function describeResponse(event: SimEvent, servedRequest: ServedRequest): Reques
   };
 }
 
-function statusOf({
+function responseStatusOf({
   request,
   response: { answer, remark },
 }: ServedRequest): EventOutcomeOf<'respondsToClient'>['status'] {

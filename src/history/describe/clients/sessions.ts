@@ -2,7 +2,9 @@
  * Describes how client sessions handled the entries that a server applied (diss. §6.3).
  *
  * `serialOf` returns a command's session id and sequence number, or null if it has none. Applying an entry can open a
- * session, expire one, or skip a command.
+ * session, expire one, or skip a command. It refers to rules CL-2 (a registration opens a session), CL-5 (the least
+ * recently used session expires), CL-4 (a command of an expired session is not executed) and CL-7 (a command that its
+ * client no longer waits for is not executed).
  */
 import { serialOf } from '../../../raft/clients/sessions.ts';
 import { entryAt, type Log } from '../../../raft/core/log.ts';
@@ -15,7 +17,9 @@ import type { RuleReaders } from '../core/rule-reader.ts';
 import { didRuleTakeEffect, onMessage } from '../core/rule-context.ts';
 import type { EventOutcome } from '../outcome.ts';
 
-/** Relies on one rule report, in log order, for each command in the index range that has a sequence number. */
+/**
+ * Relies on `firedRules` having one item, in log order, for each command in the index range that has a sequence number.
+ */
 export function sessionOutcomes(
   { firedRules }: SimEvent,
   log: Log,
@@ -53,7 +57,9 @@ export function* numberedCommands(
   }
 }
 
-export const SESSION_READERS: RuleReaders = {
+/** For each rule id, functions that read from an event the values (facts) behind the rule's decision. */
+export const SESSION_FACT_READERS: RuleReaders = {
+  // A duplicate command is not executed again.
   'CL-3': {
     // The rule is violated if the leader appended the command (rule LR-1) without its session id and sequence number.
     findViolation: onMessage('ClientRequest', ({ command }, context) => {

@@ -31,8 +31,8 @@ export interface QuorumTally {
 }
 
 /**
- * Returns the group that a rule report refers to. The `outgoing` fact is present only during joint consensus, and is 1
- * for C_old and 0 for C_new.
+ * Returns the group that a rule counted, given the values (facts) that the rule reported. The `outgoing` fact is
+ * present only during joint consensus, and is 1 for C_old and 0 for C_new.
  */
 export function quorumGroupOf(event: ServerTransition, { outgoing }: Facts, index: Index = 0): QuorumGroup {
   const rules = activeRules(QUORUM_RULES, event.options);

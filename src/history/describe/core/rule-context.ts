@@ -31,7 +31,10 @@ export interface RuleContext {
 export type FactReader = (context: RuleContext, reportedFacts: Facts) => Facts | undefined;
 type Body<Type extends Envelope['body']['type']> = Extract<Envelope['body'], { type: Type }>;
 
-/** Returns the rule's report, or undefined if the rule did not fire. */
+/**
+ * Returns the rule's report, which says whether it took effect or rejected something (`verdict`) and on which facts, or
+ * undefined if the rule did not fire.
+ */
 export const reportOf = ({ firedRules }: Pick<RuleContext, 'firedRules'>, rule: RuleId): RuleReport | undefined =>
   firedRules.find((report) => report.rule === rule);
 export const didRuleTakeEffect = (context: Pick<RuleContext, 'firedRules'>, rule: RuleId): boolean =>

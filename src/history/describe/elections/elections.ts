@@ -1,4 +1,8 @@
-/** Leader election (§5.2, §5.4.1), at the candidate and at the voters. */
+/**
+ * Leader election (§5.2, §5.4.1), at the candidate and at the voters. It refers to rules PV-1 (a server requests
+ * pre-votes before it starts an election) and PV-2 (a server grants a pre-vote only if it could vote and has not heard
+ * from a leader recently).
+ */
 import type { RuleId } from '../../../raft/catalog/index.ts';
 import { lastIndex, lastTerm } from '../../../raft/core/log.ts';
 import type { RequestVoteRequest, RequestVoteResponse } from '../../../raft/core/messages.ts';
@@ -152,16 +156,19 @@ function ballotsIn(context: RuleContext): readonly number[] {
   return ballots;
 }
 
-const candidateReader = senderFactReader('candidateId');
+const readCandidateId = senderFactReader('candidateId');
 
-export const ELECTION_READERS: RuleReaders = {
+/** For each rule id, functions that read from an event the values (facts) behind the rule's decision. */
+export const ELECTION_FACT_READERS: RuleReaders = {
+  // A RequestVote from an earlier term is rejected.
   'RV-1': {
-    rejected: candidateReader,
+    rejected: readCandidateId,
     rejectionDependsOn: () => 'term',
   },
+  // A server votes at most once per term.
   'RV-2': {
     tookEffect: onRequestVote(({ candidateId, term }) => ({ candidateId, term })),
-    rejected: candidateReader,
+    rejected: readCandidateId,
     findViolation: onRequestVote(({ candidateId, term }, context) => {
       const { votedFor, currentTerm } = context.before.persistent;
       const mayVote = term > currentTerm || REQUEST_VOTE_RULES.mayVoteFor(votedFor, candidateId);
@@ -169,13 +176,14 @@ export const ELECTION_READERS: RuleReaders = {
     }),
     rejectionDependsOn: () => 'vote',
   },
+  // The candidate's log must be at least as up-to-date as the voter's.
   'RV-3': {
     tookEffect: onRequestVote(({ candidateId, lastLogTerm, lastLogIndex }, { before }) => {
       const { log } = before.persistent;
       const ownLogFacts = { ownLastLogTerm: lastTerm(log), ownLastLogIndex: lastIndex(log) };
       return { candidateId, lastLogTerm, lastLogIndex, ...ownLogFacts };
     }),
-    rejected: candidateReader,
+    rejected: readCandidateId,
     findViolation: (context) => {
       const { body } = context.envelope ?? {};
       if (body?.type !== 'RequestVoteRequest' && body?.type !== 'PreVoteRequest') return undefined;
@@ -196,15 +204,18 @@ export const ELECTION_READERS: RuleReaders = {
     },
     rejectionDependsOn: () => 'lastEntry',
   },
+  // The vote is persisted before the reply.
   'RV-4': { tookEffect: onRequestVote(({ candidateId, term }) => ({ candidateId, term })) },
+  // Only a granted vote resets the election timer.
   'RV-5': {
     tookEffect: onRequestVote(({ candidateId }) => ({ candidateId })),
-    rejected: candidateReader,
+    rejected: readCandidateId,
     findViolation: onRequestVote((_, context) => {
       const deniesVote = context.outcomes.some(({ what }) => what === 'deniesVote');
       return deniesVote && didRuleTakeEffect(context, 'RV-5') ? {} : undefined;
     }),
   },
+  // A server starts an election.
   'EL-1': {
     // The election was started by a timer, by TimeoutNow or by a majority of pre-votes (rule PV-4).
     tookEffect: ({ after, envelope, firedRules }) => {
@@ -214,23 +225,28 @@ export const ELECTION_READERS: RuleReaders = {
       return votes === undefined ? { currentTerm } : { currentTerm, votes };
     },
   },
+  // A majority of votes wins the election.
   'EL-3': {
     findViolation: (context, reportedFacts) =>
       didRuleTakeEffect(context, 'EL-3') ? majorityShortfallFacts(context, reportedFacts, 'votes') : undefined,
   },
+  // A candidate that times out starts a new election.
   'EL-4': {
     tookEffect: ({ before, after }) => ({
       term: before.persistent.currentTerm,
       currentTerm: after.persistent.currentTerm,
     }),
   },
+  // A new leader initializes nextIndex and matchIndex.
   'EL-5': {
     tookEffect: ({ before, after }) => ({
       currentTerm: after.persistent.currentTerm,
       nextIndex: lastIndex(before.persistent.log) + 1,
     }),
   },
+  // A new leader appends a no-op.
   'EL-6': { tookEffect: newestEntryFacts },
+  // A server forgets its leader when the term changes.
   'EL-8': {
     tookEffect: ({ before, after }) => ({
       leaderId: before.volatile.leaderId,

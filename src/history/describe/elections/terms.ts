@@ -4,7 +4,9 @@ import { carriesProposedTerm } from '../../../raft/roles/terms.ts';
 import type { RuleReaders } from '../core/rule-reader.ts';
 import { reportOf, senderFactReader } from '../core/rule-context.ts';
 
-export const TERM_READERS: RuleReaders = {
+/** For each rule id, functions that read from an event the values (facts) behind the rule's decision. */
+export const TERM_FACT_READERS: RuleReaders = {
+  // A server adopts a higher term.
   'TM-1': {
     tookEffect: ({ before, envelope }) => {
       if (envelope === null || !('term' in envelope.body)) return undefined;
@@ -21,6 +23,7 @@ export const TERM_READERS: RuleReaders = {
         : undefined;
     },
   },
+  // A stale response is dropped.
   'TM-3': {
     rejected: senderFactReader('sender'),
     findViolation: (context) => {
@@ -36,7 +39,9 @@ export const TERM_READERS: RuleReaders = {
     },
     rejectionDependsOn: ({ term }, { currentTerm }) => (term === currentTerm ? 'role' : 'term'),
   },
+  // A server starts as a follower.
   'RO-1': { tookEffect: ({ after }) => ({ currentTerm: after.persistent.currentTerm }) },
+  // A candidate yields to the leader of its term.
   'RO-2': {
     tookEffect: ({ after }) => ({ term: after.persistent.currentTerm, leaderId: after.volatile.leaderId }),
     rejectionDependsOn: () => 'election',

@@ -1,4 +1,8 @@
-/** Membership changes (§6, diss. §4): configuration entries, catching up, and servers that are not voters. */
+/**
+ * Membership changes (§6, diss. §4): configuration entries, catching up, and servers that are not voters. It refers to
+ * rules MC-9 (a removed leader does not count itself, and steps down once its removal is committed), LN-1 (a non-voter
+ * starts no election) and JC-2 (C_new follows once C_old,new is committed).
+ */
 import { latestConfigurationIndex, configurationAt, latestConfiguration } from '../../../raft/core/configuration.ts';
 import {
   configurationEntryUpTo,
@@ -105,9 +109,11 @@ function learnedConfigurationOutcomes({ options }: SimEvent, before: Server, aft
   return [{ what: 'learnsConfiguration', index: isReverted ? 0 : index, configuration }];
 }
 
-export const MEMBERSHIP_READERS: RuleReaders = {
+/** For each rule id, functions that read from an event the values (facts) behind the rule's decision. */
+export const MEMBERSHIP_FACT_READERS: RuleReaders = {
+  // A single-server change adds or removes one voter.
   'MC-1': {
-    findViolation: onConfigurationChange(
+    findViolation: configurationChangeReader(
       ({ index, oldConfiguration, newConfiguration }) =>
         MEMBERSHIP_CHANGE_RULES.needsJointConsensus(oldConfiguration.voters, newConfiguration.voters)
           ? { index }
@@ -117,7 +123,7 @@ export const MEMBERSHIP_READERS: RuleReaders = {
   },
   // The previous configuration entry must be committed first.
   'MC-4': {
-    findViolation: onConfigurationChange(({ previousIndex, commitIndex }) =>
+    findViolation: configurationChangeReader(({ previousIndex, commitIndex }) =>
       MEMBERSHIP_CHANGE_RULES.isPreviousChangeCommitted(previousIndex, commitIndex)
         ? undefined
         : { index: previousIndex, commitIndex },
@@ -126,7 +132,7 @@ export const MEMBERSHIP_READERS: RuleReaders = {
   },
   // An entry from the leader's current term must be committed first.
   'MC-5': {
-    findViolation: onConfigurationChange(
+    findViolation: configurationChangeReader(
       ({ committedTerm }, { after }) => {
         const { currentTerm } = after.persistent;
         return MEMBERSHIP_CHANGE_RULES.hasCommittedInCurrentTerm(currentTerm, committedTerm)
@@ -137,10 +143,11 @@ export const MEMBERSHIP_READERS: RuleReaders = {
       'joint',
     ),
   },
+  // New servers catch up before they become voters.
   'MC-7': {
     // The fact `silent` means that the change was aborted because a new server made no progress.
     rejected: ({ envelope }, { givenUp }) => (givenUp === 1 && envelope === null ? { silent: 1 } : undefined),
-    findViolation: onConfigurationChange(
+    findViolation: configurationChangeReader(
       ({ oldConfiguration, newConfiguration }, context) => {
         const [newServer] = newConfiguration.voters.filter(
           (server) => server !== context.before.id && !oldConfiguration.voters.includes(server),
@@ -153,6 +160,7 @@ export const MEMBERSHIP_READERS: RuleReaders = {
       'joint',
     ),
   },
+  // A server is removed.
   'MC-8': {
     findViolation: (context) => {
       const report = reportOf(context, 'MC-9');
@@ -178,8 +186,11 @@ interface ConfigurationChange {
   readonly committedTerm: Term;
 }
 
-/** Reads a configuration entry that a leader has just appended in one of these steps, or in any step if none is given. */
-function onConfigurationChange(
+/**
+ * Returns a reader that calls `read` for a configuration entry that a leader has just appended in one of these steps,
+ * or in any step if none is given.
+ */
+function configurationChangeReader(
   read: (change: ConfigurationChange, context: RuleContext) => Facts | undefined,
   ...steps: readonly ConfigurationStep[]
 ): FactReader {

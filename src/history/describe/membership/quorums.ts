@@ -1,6 +1,6 @@
 /**
- * Detects violated rules about whose majority counts during a membership change, by counting again with the published
- * rule.
+ * Detects violated rules about whose majority counts during a membership change, by counting again with the paper's
+ * version of the rule. The user can replace a rule with a faulty version, which is called disabling it.
  */
 import {
   countQuorum,
@@ -20,14 +20,18 @@ import type { RuleContext } from '../core/rule-context.ts';
 import { voteTally } from '../elections/elections.ts';
 import { replicaTally } from '../replication/commitment.ts';
 
-export const JOINT_QUORUM_READERS: RuleReaders = {
+/** For each rule id, functions that read from an event the values (facts) behind the rule's decision. */
+export const JOINT_QUORUM_FACT_READERS: RuleReaders = {
+  // Joint consensus needs separate majorities of C_old and C_new.
   'JC-1': {
     // With a disabled rule, servers merge C_old and C_new into one group (rule JC-1), or count only C_new (rule JC-3).
     findViolation: (context) => (countsOldVoters(context) ? recount(context, 'quorumGroups') : undefined),
   },
+  // C_old still counts during joint consensus.
   'JC-3': {
     findViolation: (context) => (countsOldVoters(context) ? undefined : recount(context, 'quorumGroups')),
   },
+  // A removed leader does not count itself, and steps down once its removal is committed.
   'MC-9': { findViolation: (context) => (recount(context, 'countedServers') === undefined ? undefined : {}) },
 };
 

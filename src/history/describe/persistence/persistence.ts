@@ -13,7 +13,9 @@ const lostEntriesReader = onRestart(({ persistent, volatile }, after) => {
   return isTailLost ? { lost: lastLogIndex } : undefined;
 });
 
-export const PERSISTENCE_READERS: RuleReaders = {
+/** For each rule id, functions that read from an event the values (facts) behind the rule's decision. */
+export const PERSISTENCE_FACT_READERS: RuleReaders = {
+  // currentTerm is on disk before the server replies.
   'PS-1': {
     tookEffect: ({ after }) => ({ currentTerm: after.persistent.currentTerm }),
     findViolation: onRestart(({ persistent, volatile }, after) =>
@@ -22,6 +24,7 @@ export const PERSISTENCE_READERS: RuleReaders = {
         : undefined,
     ),
   },
+  // votedFor is on disk, and is cleared only by a new term.
   'PS-2': {
     tookEffect: ({ before, after }) => ({
       votedFor: before.persistent.votedFor,
@@ -34,6 +37,7 @@ export const PERSISTENCE_READERS: RuleReaders = {
       return isTermDurable(volatile.writes) && isVoteLost ? { votedFor, currentTerm } : undefined;
     }),
   },
+  // Entries are on disk before they are acknowledged or counted.
   'PS-3': {
     tookEffect: ({ after }) => {
       const leader = leaderRoleIn(after);
@@ -43,6 +47,7 @@ export const PERSISTENCE_READERS: RuleReaders = {
     },
     findViolation: (context) => lostEntriesReader(context) ?? findUnpersistedReplica(context),
   },
+  // All other state is volatile.
   'PS-4': { tookEffect: startupFacts },
 };
 

@@ -125,8 +125,12 @@ export function replicaTally(context: RuleContext): QuorumTally | null {
     : { valuesByServer: matchIndexesIn(context), threshold: index, index };
 }
 
-/** In the facts, `from` and `to` are the first and last index of the entries that were committed or applied. */
-export const COMMITMENT_READERS: RuleReaders = {
+/**
+ * For each rule id, functions that read from an event the values (facts) behind the rule's decision. In the facts,
+ * `from` and `to` are the first and last index of the entries that were committed or applied.
+ */
+export const COMMITMENT_FACT_READERS: RuleReaders = {
+  // The leader advances commitIndex to an entry of its term that a majority stores.
   'CM-1': {
     tookEffect: (context, { to = 0 }) => ({
       term: termAt(logContainingIndex(context, to), to),
@@ -148,6 +152,7 @@ export const COMMITMENT_READERS: RuleReaders = {
       return mayCommit ? undefined : { to, copies, term: termAt(log, to), currentTerm };
     },
   },
+  // Committing an entry commits all earlier entries.
   'CM-2': {
     tookEffect: ({ before, after }) => {
       const from = before.volatile.commitIndex + 1;
@@ -157,6 +162,7 @@ export const COMMITMENT_READERS: RuleReaders = {
       return { from, term: termAt(before.persistent.log, from), to, lastTerm: termAt(log, to), currentTerm };
     },
   },
+  // commitIndex never decreases.
   'CM-3': {
     rejected: onAppendEntries(({ leaderId }) => ({ leaderId })),
     findViolation: onAppendEntries((_, { before, after }) => {
@@ -165,6 +171,7 @@ export const COMMITMENT_READERS: RuleReaders = {
       return commitIndex < previousCommitIndex ? { was: previousCommitIndex, commitIndex } : undefined;
     }),
   },
+  // Committed entries are applied in order.
   'AP-1': {
     tookEffect: ({ before, after }) => ({ from: before.volatile.lastApplied + 1, to: after.volatile.lastApplied }),
   },

@@ -1,4 +1,7 @@
-/** AppendEntries at a follower (§5.3): the consistency check, and the changes to its log. */
+/**
+ * AppendEntries at a follower (§5.3): the consistency check, and the changes to its log. It refers to rule RO-2 (a
+ * candidate yields to the leader of its term, but a leader does not).
+ */
 import { lastIndex, termAt } from '../../../raft/core/log.ts';
 import type { AppendEntriesRequest } from '../../../raft/core/messages.ts';
 import type { ServerId } from '../../../raft/core/types.ts';
@@ -60,7 +63,9 @@ function logChangeOutcomes({ before, after }: MessageDelivery, leader: ServerId)
   return outcomes;
 }
 
-export const FOLLOWER_READERS: RuleReaders = {
+/** For each rule id, functions that read from an event the values (facts) behind the rule's decision. */
+export const FOLLOWER_FACT_READERS: RuleReaders = {
+  // An AppendEntries from an earlier term is rejected.
   'AE-1': {
     rejected: onAppendEntries(({ leaderId }) => ({ leaderId })),
     findViolation: onAppendEntries(({ leaderId, term }, context) => {
@@ -70,6 +75,7 @@ export const FOLLOWER_READERS: RuleReaders = {
     }),
     rejectionDependsOn: () => 'term',
   },
+  // The consistency check at prevLogIndex.
   'AE-2': {
     tookEffect: onAppendEntries(({ prevLogIndex, prevLogTerm }, { before }) => {
       const { index } = before.persistent.log.base;
@@ -87,6 +93,7 @@ export const FOLLOWER_READERS: RuleReaders = {
     }),
     rejectionDependsOn: () => 'prevEntry',
   },
+  // A conflicting entry is deleted, with all that follow it.
   'AE-3': {
     findViolation: onAppendEntries((request, context) => {
       const conflictIndex = undeletedConflictIndex(request, context);
@@ -95,6 +102,7 @@ export const FOLLOWER_READERS: RuleReaders = {
       return deletesMatchingEntries(request, context) ? reportOf(context, 'AE-3')!.facts : undefined;
     }),
   },
+  // Missing entries are appended.
   'AE-4': {
     tookEffect: ({ outcomes }) => {
       const storeOutcome = outcomes.find((outcome) => outcome.what === 'storesEntries');
@@ -106,6 +114,7 @@ export const FOLLOWER_READERS: RuleReaders = {
         : undefined,
     ),
   },
+  // A follower advances commitIndex toward leaderCommit.
   'AE-5': {
     tookEffect: onAppendEntries(({ leaderCommit }, { after }) => ({
       leaderCommit,
@@ -123,6 +132,7 @@ export const FOLLOWER_READERS: RuleReaders = {
       return commitIndex > maxCommitIndex ? { verified: lastVerifiedIndex, commitIndex } : undefined;
     }),
   },
+  // A repeated request changes nothing.
   'AE-8': {
     tookEffect: onAppendEntries(({ prevLogIndex, entries }) => ({
       from: prevLogIndex + 1,

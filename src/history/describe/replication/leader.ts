@@ -48,8 +48,11 @@ export function appendResponseOutcomes(
 /** Whether the leader ignored a response because its sender is not a member (rule MC-8). */
 export const isFromNonMember = (delivery: MessageDelivery): boolean => rejectionByRules(delivery, 'MC-8') !== null;
 
-export const LEADER_READERS: RuleReaders = {
+/** For each rule id, functions that read from an event the values (facts) behind the rule's decision. */
+export const LEADER_FACT_READERS: RuleReaders = {
+  // The leader sends heartbeats.
   'AE-6': { tookEffect: ({ after }) => ({ currentTerm: after.persistent.currentTerm }) },
+  // The leader sends entries from nextIndex on.
   'LR-3': {
     tookEffect: (context) => {
       const leader = leaderRoleIn(context.after);
@@ -64,6 +67,7 @@ export const LEADER_READERS: RuleReaders = {
       };
     },
   },
+  // A successful response advances matchIndex and nextIndex.
   'LR-4': {
     tookEffect: ({ before, after, envelope }) =>
       readFollower(after, envelope, (leader, id) => ({
@@ -72,10 +76,12 @@ export const LEADER_READERS: RuleReaders = {
         nextIndex: leader.nextIndex[id]!,
       })) ?? finalResponseFacts(before, envelope),
   },
+  // A rejection lowers nextIndex.
   'LR-5': {
     tookEffect: backtrackFacts,
     rejected: senderFactReader('follower'),
   },
+  // Fast log backtracking.
   'LR-6': { tookEffect: backtrackFacts },
 };
 

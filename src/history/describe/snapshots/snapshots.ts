@@ -1,4 +1,8 @@
-/** Log compaction and InstallSnapshot (§7, Figure 13), at the leader and at the follower. */
+/**
+ * Log compaction and InstallSnapshot (§7, Figure 13), at the leader and at the follower. It refers to rules RO-2 (a
+ * candidate yields to the leader of its term, but a leader does not), SN-8 (the snapshot replaces the whole log) and
+ * AE-2 (the consistency check at prevLogIndex).
+ */
 import type { InstallSnapshotRequest, InstallSnapshotResponse } from '../../../raft/core/messages.ts';
 import type { Facts } from '../../../raft/core/reports.ts';
 import type { Server } from '../../../raft/core/types.ts';
@@ -102,18 +106,23 @@ export function sentChunkOutcomes(event: SimEvent): EventOutcome[] {
   });
 }
 
-export const SNAPSHOT_READERS: RuleReaders = {
+/** For each rule id, functions that read from an event the values (facts) behind the rule's decision. */
+export const SNAPSHOT_FACT_READERS: RuleReaders = {
+  // The leader sends a snapshot if it has compacted the entry at nextIndex.
   'SN-3': { tookEffect: chunkFacts },
+  // An InstallSnapshot from an earlier term is rejected.
   'SN-4': {
     tookEffect: onMessage('InstallSnapshotRequest', ({ leaderId, term }) => ({ leaderId, term })),
     rejected: onMessage('InstallSnapshotRequest', ({ leaderId }) => ({ leaderId })),
     rejectionDependsOn: () => 'term',
   },
+  // Chunks are accepted only in order.
   'SN-5': {
     tookEffect: onMessage('InstallSnapshotRequest', ({ lastIncludedIndex }) => ({ lastIncludedIndex })),
     // The leader ignores the acknowledgment of a chunk that it is no longer waiting for.
     rejected: onMessage('InstallSnapshotResponse', (_, { envelope }) => ({ follower: envelope!.from })),
   },
+  // A snapshot that commitIndex already covers is not installed.
   'SN-6': {
     findViolation: onMessage('InstallSnapshotRequest', ({ lastIncludedIndex }, context) => {
       const { commitIndex } = context.before.volatile;
@@ -126,6 +135,7 @@ export const SNAPSHOT_READERS: RuleReaders = {
       return isUnnecessary ? { lastIncludedIndex, commitIndex } : undefined;
     }),
   },
+  // A follower that has the snapshot's last entry keeps its log.
   'SN-7': {
     findViolation: onMessage('InstallSnapshotRequest', ({ lastIncludedIndex, lastIncludedTerm }, context) => {
       const { persistent, volatile } = context.before;
@@ -138,6 +148,7 @@ export const SNAPSHOT_READERS: RuleReaders = {
         : undefined;
     }),
   },
+  // Entries in a snapshot pass the consistency check.
   'SN-9': {
     findViolation: onAppendEntries((request, context) => {
       const { log } = context.before.persistent;

@@ -1,6 +1,6 @@
 /**
- * Finds one step back in a causal chain. Repeated heartbeats and client retries are skipped in favor of the entry,
- * election or operation that they serve.
+ * Finds the direct cause of an event, which is one step back in the chain of causes that the "Why?" panel shows.
+ * Repeated heartbeats and client retries are skipped in favor of the entry, election or operation that they serve.
  */
 import { lastIndex, termAt } from '../../../raft/core/log.ts';
 import { waitingReadsOf } from '../../../raft/clients/read-index.ts';

@@ -1,4 +1,7 @@
-/** Builds the causal chain of an event: its direct causes, plus other events that decided its outcome. */
+/**
+ * Builds the causal chain of an event: its direct causes, plus other events that decided its outcome. Each event of the
+ * chain is a step, and becomes a link in the result.
+ */
 import type { History } from '../../record/history.ts';
 import { cachedEventRow } from '../../record/event-rows.ts';
 import type { EventId, SimEvent } from '../../../sim/state/types.ts';

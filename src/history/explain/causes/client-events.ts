@@ -1,4 +1,7 @@
-/** Finds the earlier events that explain a client response, a retry or a skipped command, beyond its own messages. */
+/**
+ * Finds the earlier events that explain a client response, a retry or a skipped command, beyond its own messages. An
+ * event's marks are bit flags for its categories, such as a role change or a commit.
+ */
 import { isLeaseRead } from '../../../raft/clients/reads.ts';
 import { sessionEventOf } from '../../../raft/clients/sessions.ts';
 import { termAt } from '../../../raft/core/log.ts';
@@ -32,7 +35,7 @@ import {
 import { activeDriftCommand, findLinkDegradationEvent } from '../lookup/degradations.ts';
 import { firstExecutionIndex, logBeforeCompaction, explainStaleRead, writeObservedBy } from '../lookup/reads.ts';
 
-type Candidates = readonly (SimEvent | null)[];
+type PossibleCauses = readonly (SimEvent | null)[];
 
 /** Leaves room for the rest of the chain. */
 const MAX_STEPS = 8;
@@ -45,7 +48,7 @@ export function relatedClientEvents(history: History, event: SimEvent): SimEvent
   const candidates = [
     ...(response === null ? [] : readCauses(history, response)),
     ...skippedCommandCauses(history, serverEvent),
-    ...(isTimeout(event) ? timeoutCauses(history, event) : retryCauses(history, operation, event.id)),
+    ...(isRequestTimeout(event) ? timeoutCauses(history, event) : retryCauses(history, operation, event.id)),
     lastLeaseRenewal(history, serverEvent),
     timeoutNowEvent(history, response?.arrival ?? event),
     ...(operation?.retries ? [response?.arrival ?? null, eventOf(history, operation.invokeEventId)] : []),
@@ -54,7 +57,7 @@ export function relatedClientEvents(history: History, event: SimEvent): SimEvent
   return [...new Map(earlierEvents.map((other) => [other.id, other])).values()].slice(0, MAX_STEPS);
 }
 
-function readCauses(history: History, response: ServerResponse): Candidates {
+function readCauses(history: History, response: ServerResponse): PossibleCauses {
   // The server sent the response in `event`, and received the request in `arrival`.
   const { event, arrival, operation } = response;
   if (!operation?.readMode) return [];
@@ -86,7 +89,7 @@ function readCauses(history: History, response: ServerResponse): Candidates {
  * Finds what allowed an election during a lease: clock drift, a pause, a forced timeout, or a voter that restarted and
  * did not wait.
  */
-function leaseViolationCauses(history: History, read: SimEvent, election: SimEvent): Candidates {
+function leaseViolationCauses(history: History, read: SimEvent, election: SimEvent): PossibleCauses {
   const renewalEventId = lastLeaseRenewal(history, read)?.id ?? 0;
   const commandEvent = lastCommand(history, election.id, ({ name, args }) => {
     if (name === 'restart') return !activeRules(RECOVERY_RULES, read.options).delaysVoteAfterRestart();
@@ -116,7 +119,7 @@ function timeoutNowEvent(history: History, arrival: SimEvent): SimEvent | null {
 }
 
 /** For a skipped command, returns the duplicate that was executed or the event that expired its session. */
-function skippedCommandCauses(history: History, event: SimEvent): Candidates {
+function skippedCommandCauses(history: History, event: SimEvent): PossibleCauses {
   const skipOutcome = describeEvent(event).outcomes.find((outcome) => outcome.what === 'skipsCommand');
   if (skipOutcome === undefined) return [];
   // The reason is 'refuses' if the session had expired, and 'repeat' if the command was a duplicate.
@@ -135,11 +138,11 @@ function skippedCommandCauses(history: History, event: SimEvent): Candidates {
 }
 
 /** Whether the event is a client's request timeout. */
-const isTimeout = ({ kind, operation }: SimEvent): boolean =>
+const isRequestTimeout = ({ kind, operation }: SimEvent): boolean =>
   kind === 'client' && (operation?.pendingStep === 'retrying' || operation?.outcome === 'unknown');
 
 /** Returns the operation's most recent retry and the events that caused it. */
-function retryCauses(history: History, operation: SimOperation | null, before: EventId): Candidates {
+function retryCauses(history: History, operation: SimOperation | null, before: EventId): PossibleCauses {
   if (operation === null || operation.retries === 0) return [];
   // The search stops at the start of the operation.
   const retry = lastEventWhere(history, before, EventMark.client, ANY_SERVER, ({ id, operation: other }) => {
@@ -148,11 +151,11 @@ function retryCauses(history: History, operation: SimOperation | null, before: E
       (other?.id === operation.id && other.pendingStep === 'retrying' && other.lastRequestEventId === id)
     );
   });
-  return [retry, ...(retry !== null && isTimeout(retry) ? timeoutCauses(history, retry) : [])];
+  return [retry, ...(retry !== null && isRequestTimeout(retry) ? timeoutCauses(history, retry) : [])];
 }
 
 /** Returns the events that handled a request that timed out, and the fault that stopped it. */
-function timeoutCauses(history: History, { id, cause, operation }: SimEvent): Candidates {
+function timeoutCauses(history: History, { id, cause, operation }: SimEvent): PossibleCauses {
   const { request, contactedServer: targetServer } = operationSentIn(
     history,
     cause,
@@ -175,12 +178,12 @@ function timeoutCauses(history: History, { id, cause, operation }: SimEvent): Ca
     return [...requestEvents, latestEvent.lossReason === 'cut' ? cutThatDropped(history, latestEvent) : null];
   return [
     ...requestEvents,
-    ...awaitedBy(history, latestEvent).map((other) => activeSeparation(history, id, targetServer, other)),
+    ...serversAwaitedAfter(history, latestEvent).map((other) => activeSeparation(history, id, targetServer, other)),
   ];
 }
 
 /** Returns the servers that a request is waiting on: the leader for a follower read, and otherwise all servers. */
-function awaitedBy({ end }: History, { after }: SimEvent): readonly ServerId[] {
+function serversAwaitedAfter({ end }: History, { after }: SimEvent): readonly ServerId[] {
   const asksLeader = after !== null && waitingReadsOf(after).some(({ waitsFor }) => waitsFor === 'leader');
   return asksLeader ? [after.volatile.leaderId] : end.nodes.map(({ id }) => id);
 }

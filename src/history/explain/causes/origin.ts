@@ -1,4 +1,8 @@
-/** Finds the event that a query is about, such as the one that appended an entry, set a role or sent a message. */
+/**
+ * Finds the event that a query is about, such as the one that appended an entry, set a role or sent a message. An
+ * event's marks are bit flags for its categories, such as a role change or a commit. The present is the point of the
+ * recorded run that the user is viewing.
+ */
 import { type Index, NOBODY, type ServerId, type Term } from '../../../raft/core/types.ts';
 import { activeConfigurationIndex } from '../../../raft/core/configuration.ts';
 import { termAt } from '../../../raft/core/log.ts';
@@ -57,8 +61,8 @@ export function originOf(history: History, query: ExplanationQuery): SimEvent | 
 }
 
 /**
- * An entry may be as old as the run, so an exponential search over the history's segments first finds where the log
- * gained it.
+ * An entry may be as old as the run, so an exponential search over the history's segments, which are fixed-size blocks
+ * of events, first finds where the log gained it.
  */
 function originOfEntry(history: History, server: ServerId, index: Index, term: Term): SimEvent | null {
   const { world, segmentSize } = history;

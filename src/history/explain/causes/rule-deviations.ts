@@ -37,7 +37,7 @@ export function findRuleDeviations(history: History, roots: readonly EventId[]):
 const voidsGuarantees = ({ name, args }: RunCommand): boolean =>
   /^(setRule|restart)$/.test(name) && isFault(name, args);
 
-/** Whether the event is an unsafe command, or has a rule report that deviates from the published rule. */
+/** Whether the event is an unsafe command, or a server decided differently in it than the paper requires. */
 const deviatesFromRaft = (event: SimEvent): boolean =>
   (event.command !== null && event.rejection === null && voidsGuarantees(event.command)) ||
   describeEvent(event).firedRules.some(({ isViolated }) => isViolated);

@@ -1,6 +1,6 @@
 /**
- * Explains why a follower is sent a snapshot: the fault that made it fall behind, the compaction of the entry that it
- * needs, and the command that reconnected it.
+ * Explains why a follower is sent a snapshot: the cut, crash or pause (the separation) that made it fall behind, the
+ * compaction of the entry that it needs, and the command that reconnected it.
  */
 import { snapshotTransferTo, snapshotTransfersOf } from '../../../raft/replication/snapshot-chunks.ts';
 import type { Index, ServerId } from '../../../raft/core/types.ts';
@@ -16,10 +16,10 @@ import type { CausalLinkKind, MissingReplica } from '../types.ts';
 const MAX_SCANNED_EVENTS = 4000;
 
 /** Whether a leader begins to send `to` a snapshot in this event. */
-const beginsSending = ({ before, after }: SimEvent, to: ServerId): boolean =>
-  isSending(after, to) && !isSending(before, to);
+const beginsSendingSnapshot = ({ before, after }: SimEvent, to: ServerId): boolean =>
+  isSendingSnapshot(after, to) && !isSendingSnapshot(before, to);
 
-function isSending(server: SimEvent['after'], to: ServerId): boolean {
+function isSendingSnapshot(server: SimEvent['after'], to: ServerId): boolean {
   const role = server?.volatile.role;
   return role?.name === 'leader' && snapshotTransferTo(role, to) !== undefined;
 }
@@ -32,10 +32,10 @@ export function snapshotTransferStart(history: History, event: SimEvent | null, 
   let currentEvent = event;
   for (
     let scannedCount = 0;
-    currentEvent !== null && isSending(currentEvent.after, to) && scannedCount < MAX_SCANNED_EVENTS;
+    currentEvent !== null && isSendingSnapshot(currentEvent.after, to) && scannedCount < MAX_SCANNED_EVENTS;
     scannedCount++
   ) {
-    if (!isSending(currentEvent.before, to)) return currentEvent;
+    if (!isSendingSnapshot(currentEvent.before, to)) return currentEvent;
     currentEvent = eventOf(history, currentEvent.previousAtServer);
   }
   return null;
@@ -49,8 +49,8 @@ export function snapshotCauses(history: History, path: readonly SimEvent[]): rea
   for (const [i, event] of path.entries()) {
     const { volatile } = event.after ?? {};
     const transfers = volatile?.role.name === 'leader' ? snapshotTransfersOf(volatile.role) : [];
-    const to = path[i - 1]?.envelope?.to ?? transfers.find((transfer) => beginsSending(event, transfer.to))?.to;
-    if (to !== undefined && beginsSending(event, to)) return causesOfTransfer(history, event, to);
+    const to = path[i - 1]?.envelope?.to ?? transfers.find((transfer) => beginsSendingSnapshot(event, transfer.to))?.to;
+    if (to !== undefined && beginsSendingSnapshot(event, to)) return causesOfTransfer(history, event, to);
   }
   return [];
 }

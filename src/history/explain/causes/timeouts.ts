@@ -1,6 +1,8 @@
 /**
  * Explains timeouts. A timeout is caused by a message that did not arrive, so it has no direct cause. These functions
- * search for a fault in the time since the server last heard from the server that it was waiting for.
+ * search for a fault in the time since the server last heard from the server that it was waiting for. An event's marks
+ * are bit flags for its categories, such as a role change or a commit. A separation is a command that cut the link
+ * between two servers or stopped one of them.
  */
 import { membersOf } from '../../../raft/core/configuration.ts';
 import { NOBODY, type ServerId } from '../../../raft/core/types.ts';
@@ -20,7 +22,7 @@ import { activeDriftCommand, findLinkDegradationEvent } from '../lookup/degradat
  */
 export function findTimeoutCause(history: History, timeout: SimEvent): SimEvent | null {
   const { before, server, id } = timeout;
-  const awaitedServer = before === null ? NOBODY : awaitedBy(before);
+  const awaitedServer = before === null ? NOBODY : serverAwaitedBy(before);
   if (awaitedServer === NOBODY || awaitedServer === server) return null;
   const lastContact = lastContactWith(history, timeout, awaitedServer);
   const removal = removalOf(history, timeout, lastContact);
@@ -49,8 +51,8 @@ export function findTimeoutCause(history: History, timeout: SimEvent): SimEvent 
     messageFault ??
     stepDown ??
     findLinkDegradationEvent(history, id, 'slowLink', awaitedServer, server) ??
-    slowClock(history, id, awaitedServer) ??
-    slowSettingChange(history, timeout)
+    findSlowClockCommand(history, id, awaitedServer) ??
+    findSlowingSettingChange(history, timeout)
   );
 }
 
@@ -107,7 +109,7 @@ export function findMissingResponseCauses(history: History, event: SimEvent): re
 const NO_FAULT: SimEvent | null = null as SimEvent | null;
 
 /** Returns the server that this one expects to hear from: its leader, or otherwise the candidate that it voted for. */
-function awaitedBy({ persistent, volatile }: NonNullable<SimEvent['before']>): ServerId {
+function serverAwaitedBy({ persistent, volatile }: NonNullable<SimEvent['before']>): ServerId {
   return volatile.leaderId === NOBODY ? persistent.votedFor : volatile.leaderId;
 }
 
@@ -132,7 +134,7 @@ const wasDeposed = ({ before, after }: SimEvent): boolean =>
   before?.volatile.role.name === 'leader' && after?.volatile.role.name === 'follower';
 
 /** Returns the command that slowed the sender's clock, which also slows its heartbeats. */
-function slowClock(history: History, before: EventId, sender: ServerId): SimEvent | null {
+function findSlowClockCommand(history: History, before: EventId, sender: ServerId): SimEvent | null {
   const drift = activeDriftCommand(history, before, sender);
   return Number(drift?.command!.args['rate']) < ACCURATE_CLOCK.ratePercent ? drift : null;
 }
@@ -141,7 +143,7 @@ function slowClock(history: History, before: EventId, sender: ServerId): SimEven
  * Returns the last change to the heartbeat interval, latency or jitter, if its value is at least the time the server
  * waited.
  */
-function slowSettingChange(history: History, { id, at, waitStartedAt: timerSetAt }: SimEvent): SimEvent | null {
+function findSlowingSettingChange(history: History, { id, at, waitStartedAt: timerSetAt }: SimEvent): SimEvent | null {
   const waitTime: Micros = at - timerSetAt;
   const matchingEvent = lastCommand(
     history,

@@ -1,4 +1,7 @@
-/** Finds the events behind a safety violation: the conflicting event, rule deviations and double votes. */
+/**
+ * Finds the events behind a safety violation: the conflicting event, rule deviations and double votes. An event's marks
+ * are bit flags for its categories, such as a role change or a commit.
+ */
 import type { History } from '../../record/history.ts';
 import { toArray } from '../../../sim/util/append-only-list.ts';
 import { EventMark, type SimEvent, type Violation } from '../../../sim/state/types.ts';

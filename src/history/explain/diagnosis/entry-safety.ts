@@ -1,4 +1,7 @@
-/** Whether an entry from the starting logs is safe: no future leader can overwrite it. */
+/**
+ * Whether an entry from the starting logs is safe: no future leader can overwrite it. The starting logs are those that
+ * the user entered before the run, so their history is unknown.
+ */
 import { entryAt, lastIndex, type Log, lastConfigurationEntry } from '../../../raft/core/log.ts';
 import type { Index, Term } from '../../../raft/core/types.ts';
 import { type ServerLog, findLogProblems, startingLogs } from '../../../sim/starting-logs/validity.ts';
@@ -15,7 +18,7 @@ export function entrySafetyOf(world: World, index: Index, term: Term): EntrySafe
   // An entry that was safe at the start stays safe.
   if (isOnEveryServer(world, index, term) || futureLeadersAmong(startingLogs(world.run))?.every(hasEntry))
     return 'safe';
-  const leaders = hasPlainLogs(world) ? futureLeadersAmong(world.nodes.map(serverLogOf)) : null;
+  const leaders = hasNoSnapshotsOrMembershipChanges(world) ? futureLeadersAmong(world.nodes.map(serverLogOf)) : null;
   if (leaders === null) return 'undecided';
   if (!leaders.every(hasEntry)) return 'unsafe';
   // The logs on disk do not show votes already granted or entries still in flight, and either could change the outcome.
@@ -40,7 +43,7 @@ const termsOf = (log: Log): readonly Term[] =>
   Array.from({ length: lastIndex(log) }, (_, i) => entryAt(log, i + 1)!.term);
 
 /** The analysis of logs covers neither snapshots nor membership changes. */
-const hasPlainLogs = ({ nodes, run }: World): boolean =>
+const hasNoSnapshotsOrMembershipChanges = ({ nodes, run }: World): boolean =>
   nodes.length === run.options.servers &&
   nodes.every(({ durable, server }) =>
     [durable.log, server.persistent.log].every((log) => log.base.index === 0 && lastConfigurationEntry(log) === null),

@@ -15,7 +15,7 @@ export function isOnEveryServer(world: World, index: Index, term: Term): boolean
   const { nodes, hasLostSafetyGuarantees } = world;
   if (
     hasLostSafetyGuarantees ||
-    !nodes.every((node) => versionsOf(node).every(({ log }) => logMatchesAt(log, index, term)))
+    !nodes.every((node) => persistentStatesOf(node).every(({ log }) => logMatchesAt(log, index, term)))
   )
     return false;
   const { log } = nodes[0]!.durable;
@@ -34,7 +34,7 @@ export const entriesOfFormerLeaders = (world: World): readonly Entry[] =>
   );
 
 /** Returns every persistent state that the server could have after a crash, as well as its state in memory. */
-function versionsOf({ status, server, durable, pendingWrites }: SimNode): readonly Persistent[] {
+function persistentStatesOf({ status, server, durable, pendingWrites }: SimNode): readonly Persistent[] {
   return status === 'down'
     ? [durable]
     : [durable, ...pendingWrites.map(({ persistent }) => persistent), server.persistent];

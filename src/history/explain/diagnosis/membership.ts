@@ -26,7 +26,10 @@ import { progressOfLeader, leaderStateOf, replicatesTo } from '../lookup/leaders
 import type { Diagnosis, MembershipChangeWait } from '../types.ts';
 import { NOBODY } from '../../../raft/core/types.ts';
 
-/** Returns what the requested or ongoing membership change is waiting for; null if there is no such change. */
+/**
+ * Returns what the requested or ongoing membership change is waiting for, including the id of the `rule` that delays
+ * it; null if there is no such change.
+ */
 export function membershipChangeWait(world: World): MembershipChangeWait | null {
   const leader = newestLeader(world);
   if (leader === null) return waitWithoutLeader(world);

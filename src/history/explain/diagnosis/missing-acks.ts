@@ -1,4 +1,7 @@
-/** Explains why a leader is missing an acknowledgment, using the global state that no single server can see. */
+/**
+ * Explains why a leader is missing an acknowledgment, using the global state that no single server can see. If the
+ * clock is manual, the user picks each event, so no timer has a known expiry time.
+ */
 import { lastIndex, termAt } from '../../../raft/core/log.ts';
 import { heartbeatRoundsOf } from '../../../raft/replication/heartbeat-rounds.ts';
 import type { Index, Persistent, Term } from '../../../raft/core/types.ts';

@@ -1,4 +1,7 @@
-/** Explains why a candidate is missing a vote, or why a pre-candidate is missing a pre-vote. */
+/**
+ * Explains why a candidate is missing a vote, or why a pre-candidate is missing a pre-vote. If the clock is manual, the
+ * user picks each event, so no timer has a known expiry time.
+ */
 import { configurationOf, allVotersIn, isVoterIn } from '../../../raft/core/configuration.ts';
 import { lastIndex, lastTerm } from '../../../raft/core/log.ts';
 import { hasRecentLeaderContact } from '../../../raft/roles/leader-stickiness.ts';

@@ -24,7 +24,7 @@ import type { OperationWait, PendingOperationDiagnosis } from '../types.ts';
 
 export function diagnosePendingOperation(history: History, operation: SimOperation): PendingOperationDiagnosis {
   const { client, command, contactedServer, needsSession } = operation;
-  const timeoutAt = timeoutOf(history.world, operation);
+  const timeoutAt = requestDeadlineOf(history.world, operation);
   const wait = waitOf(history, operation);
   // A lease read waits for a heartbeat round only if it could not use the lease.
   const arrival = operation.readMode === 'lease' && wait.for === 'round' ? arrivalOf(history, operation) : null;
@@ -47,7 +47,7 @@ const arrivalOf = (history: History, { contactedServer, request }: SimOperation)
     isAboutRequest(envelope, request),
   );
 
-function timeoutOf({ queue }: World, { request }: SimOperation): Micros {
+function requestDeadlineOf({ queue }: World, { request }: SimOperation): Micros {
   const timeout = queuedEntries(queue).find(
     ({ kind, data }) => kind === ScheduledKind.clientTimeout && data === request,
   );

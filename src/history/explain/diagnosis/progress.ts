@@ -1,4 +1,7 @@
-/** Diagnoses missing progress: an uncommitted entry, a lagging commitIndex, a pending transfer or a missing leader. */
+/**
+ * Diagnoses missing progress: an uncommitted entry, a lagging commitIndex, a pending transfer or a missing leader. If
+ * the clock is manual, the user picks each event, so no timer has a known expiry time.
+ */
 import { type Entry, lastIndex, NOOP } from '../../../raft/core/log.ts';
 import { configurationOf, allVotersIn } from '../../../raft/core/configuration.ts';
 import { hasRecentLeaderContact } from '../../../raft/roles/leader-stickiness.ts';

@@ -8,7 +8,10 @@ import { ANY_SERVER } from '../../../sim/util/wildcards.ts';
 import { entryAt, lastIndex, type Log, termAt } from '../../../raft/core/log.ts';
 import { type Index, type Server, type ServerId, type Term } from '../../../raft/core/types.ts';
 
-/** A search gives up after this many segments without a match, because each segment may have to be replayed. */
+/**
+ * A search gives up after this many segments (fixed-size blocks of events) without a match, because each segment may
+ * have to be replayed.
+ */
 const MAX_SEGMENTS = 40;
 
 export function eventOf(history: History, id: EventId): SimEvent | null {

@@ -1,4 +1,8 @@
-/** Follows a message to its delivery or loss, and pairs requests with replies. Nothing after the present is used. */
+/**
+ * Follows a message to its delivery or loss, and pairs requests with replies. Nothing after the present is used. An
+ * event's marks are bit flags for its categories, such as a role change or a commit. The present is the point of the
+ * recorded run that the user is viewing.
+ */
 import { processNextEventDueBy } from '../../../sim/event-loop.ts';
 import { endsMessage } from '../../../sim/network/message-end.ts';
 import { messageInFlight, messagesWaiting, scheduledMessages } from '../../../sim/network/network.ts';

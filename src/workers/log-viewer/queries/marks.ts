@@ -1,6 +1,6 @@
 /**
- * Describes an observation as a mark on its server's row of the timeline. An observation is what one line of a log file
- * says about one server, and is referred to by its position in the run.
+ * Describes an observation as a mark, or symbol, on its server's row of the timeline. An observation is what one line
+ * of a log file says about one server, and is referred to by its position in the run.
  */
 import type { ServerKey } from '../../../log-analysis/observation.ts';
 import { changeAt, type RunIndex } from './run-index.ts';

@@ -50,8 +50,8 @@ export function momentAt(index: RunIndex, query: MomentQuery): Omit<RunMoment, '
   const lastIndex = Math.max(0, ...knownLogs.map(lastIndexOf));
   const ownLog = logs[mark.row];
   const previousLog = ownLog && latest(tracks[mark.row]!, 'log', observation - 1);
-  const focusIndex = (previousLog && firstRemovedIndex(previousLog, ownLog)) ?? firstConflictIndex(knownLogs);
-  const wantedIndex = query.firstIndex ?? (focusIndex ?? Infinity) - Math.floor((entryCount - 1) / 2);
+  const centerIndex = (previousLog && firstRemovedIndex(previousLog, ownLog)) ?? firstConflictIndex(knownLogs);
+  const wantedIndex = query.firstIndex ?? (centerIndex ?? Infinity) - Math.floor((entryCount - 1) / 2);
   const firstIndex = Math.max(1, Math.min(wantedIndex, lastIndex - entryCount + 1));
 
   function serverMoment(track: ServerTrack, row: number): ServerMoment {
@@ -62,7 +62,8 @@ export function momentAt(index: RunIndex, query: MomentQuery): Omit<RunMoment, '
     return {
       role,
       term,
-      // A silence starts only after the server's last line.
+      // A server is 'silent' if it has no lines although others have moved on, which starts only after the server's
+      // last line.
       status: status === 'silent' && row === mark.row ? 'up' : status,
       vote: isVoteCurrent ? { candidate: vote.candidate && labelOf(vote.candidate), term: vote.term } : null,
       commitIndex: features.has('commitIndex') ? latest(track, 'commitIndex') : null,

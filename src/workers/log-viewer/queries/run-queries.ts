@@ -1,4 +1,7 @@
-/** The worker's methods for the run panel. */
+/**
+ * The worker's methods for the panel that draws one run of a cluster from a log file. An observation is what one line
+ * of a log file says about one server, and a mark is its symbol on the timeline.
+ */
 import type { AnalyzedRun } from '../../../log-analysis/analysis.ts';
 import { createObservationDescriber } from '../../../log-analysis/timeline/describe.ts';
 import type { RpcMethods } from '../../rpc/server.ts';

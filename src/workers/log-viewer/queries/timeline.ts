@@ -1,6 +1,7 @@
 /**
  * Summarizes a range of a run for the timeline. The size of the result depends on the width, and not on the run. An
- * observation is what one line of a log file says about one server, and is referred to by its position in the run.
+ * observation is what one line of a log file says about one server, and is referred to by its position in the run. A
+ * row is one server, and a mark is the symbol for an observation. `pinned` observations always get one.
  */
 import type { LeaderlessPeriod } from '../../../log-analysis/timeline/types.ts';
 import { countWhile, partitionPoint } from '../../../sim/util/binary-search.ts';

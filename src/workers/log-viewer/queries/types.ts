@@ -1,6 +1,7 @@
 /**
- * The queries behind the panel that draws one run of a log. An observation is a position in the run's display order, and
- * a row is a position in its list of servers. Null always means that the log doesn't say.
+ * The queries behind the panel that draws one run of a log. An observation is what one line of a log file says about
+ * one server, and is given by its position in the run. A row is a position in the run's list of servers, and a mark is
+ * the symbol for an observation on the timeline. Null always means that the log doesn't say.
  */
 import type { TimelineMessage } from '../../../history/index.ts';
 import type { LinePosition, ObservedMessage } from '../../../log-analysis/observation.ts';

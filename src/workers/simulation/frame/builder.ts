@@ -1,4 +1,8 @@
-/** Builds a frame: a message of bounded size about the state at one instant, without what the page already has. */
+/**
+ * Builds a frame: a message of bounded size about the state at one instant, without what the page already has. The
+ * ghost state is the simulator's global record of all leaders and committed entries. Key events are the important ones,
+ * such as elections.
+ */
 import type { Log } from '../../../raft/index.ts';
 import {
   type BranchId,
@@ -79,7 +83,7 @@ export function buildFrame(
     nextEventAt: visibleNextEventTime(history),
     eventsAtCurrentTime: world.eventsAtCurrentTime,
     end: endMoment(history),
-    // A frozen history ends here, so that a lesson doesn't reveal what comes next.
+    // A lesson can freeze the history, which stops playback at its end and so hides what comes next.
     playbackLimit: history.isFrozen ? endMoment(history) : null,
     branches: newBranches(sent, branches),
     run: null,

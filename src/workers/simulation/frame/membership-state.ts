@@ -1,6 +1,6 @@
 /**
  * Builds the membership part of a frame: the current configuration, the one that each server uses, and any change in
- * progress.
+ * progress. A frame is the state update that the worker sends to the page.
  */
 import {
   latestConfigurationIndex,

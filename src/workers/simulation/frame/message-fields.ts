@@ -1,5 +1,6 @@
 /**
- * Lists the fields of a message. To keep frames small, only scenes and the details of a message include them.
+ * Lists the fields of a message. To keep the worker's regular updates small, only the data for pictures and the details
+ * of a message include them.
  */
 import type { Entry } from '../../../raft/index.ts';
 import { serialOf } from '../../../raft/clients/sessions.ts';

@@ -1,6 +1,6 @@
 /**
  * Selects and describes the messages in flight that a frame includes. If there are too many, it keeps the most
- * interesting.
+ * interesting. A frame is the state update that the worker sends to the page.
  */
 import { waitingReadsOf } from '../../../raft/clients/read-index.ts';
 import { heartbeatRoundsOf } from '../../../raft/replication/heartbeat-rounds.ts';
@@ -41,12 +41,12 @@ function messageState(world: World, envelope: Envelope): MessageInFlight {
     term: messageTerm(envelope),
     sentAt,
     deliverAt,
-    count: countOf(body),
+    count: entryCountOrMatchIndex(body),
     fate,
     duplicate: duplicateOf !== NO_MESSAGE,
     ...('client' in body && { client: body.client }),
     ...(body.type === 'ClientRequest' && REQUEST_KINDS[String(body.command['op'])]),
-    ...(isForRead(world, envelope) && { isAwaitedByRead: true }),
+    ...(isHeartbeatForRead(world, envelope) && { isAwaitedByRead: true }),
   };
 }
 
@@ -57,7 +57,7 @@ const REQUEST_KINDS: Readonly<Record<string, Pick<MessageInFlight, 'requestKind'
 };
 
 // Whether the message is a heartbeat whose reply a pending read is waiting for.
-function isForRead({ nodes }: World, { from, to, body }: Envelope): boolean {
+function isHeartbeatForRead({ nodes }: World, { from, to, body }: Envelope): boolean {
   if (body.type !== 'AppendEntriesRequest' || body.round === undefined || body.entries.length > 0) return false;
   const { server } = nodes[from - 1]!;
   // `answered` has the latest heartbeat round that each follower has replied to.
@@ -68,7 +68,7 @@ function isForRead({ nodes }: World, { from, to, body }: Envelope): boolean {
 }
 
 /** Returns the number of entries in an AppendEntries request, or the index that a reply acknowledges. */
-function countOf(body: Envelope['body']): number {
+function entryCountOrMatchIndex(body: Envelope['body']): number {
   if (body.type === 'AppendEntriesRequest') return body.entries.length;
   return body.type === 'AppendEntriesResponse' ? body.matchIndex : 0;
 }

@@ -1,4 +1,7 @@
-/** Records what has been sent to the page, so that a frame can leave out what has not changed. */
+/**
+ * Records what has been sent to the page, so that a frame can leave out what has not changed. A frame is the state
+ * update that the worker sends to the page.
+ */
 import type { DisabledRuleId } from '../../../raft/disabled-rules/index.ts';
 import type { ClientVerdict } from '../../../history/client-verdict.ts';
 import type { BranchInfo } from '../../../history/index.ts';

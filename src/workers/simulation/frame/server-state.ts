@@ -1,4 +1,7 @@
-/** Builds a server's state for a frame. While the server is down, the page sees what is on its disk. */
+/**
+ * Builds a server's state for a frame. While the server is down, the page sees what is on its disk. A frame is the
+ * state update that the worker sends to the page.
+ */
 import {
   type Configuration,
   type Follower,

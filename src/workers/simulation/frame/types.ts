@@ -78,7 +78,7 @@ export interface Frame {
   readonly branches: readonly BranchInfo[] | null;
   /**
    * Set after `findEvent` and `runUntil`. `found` says whether the goal was met. Until `isFinished` is true, the page
-   * requests more slices.
+   * asks the worker to continue the search.
    */
   readonly search: { readonly found: boolean; readonly isFinished: boolean } | null;
   /** The run as the worker parsed it. Set only after `openRun` and `restoreRun`. */
@@ -113,12 +113,12 @@ export interface Frame {
   readonly hasNewViolation: boolean;
   /**
    * Up to four events since the last frame, newest first, for the narration. `skippedEventCount` counts the rest. They
-   * are key events only, except after a step or a command. A full-state frame has at most the event that led to its
-   * state.
+   * are only the key events, such as elections, except after a step or a command. A full-state frame has at most the
+   * event that led to its state.
    */
   readonly recentEvents: readonly EventRow[];
   readonly skippedEventCount: number;
-  /** The marks of the event at which `stopOnMarks` stopped playback, or 0. */
+  /** The `EventMark` category flags of the event at which `stopOnMarks` stopped playback, or 0. */
   readonly stoppedOnMarks: number;
   /** Why the request's command was rejected, or null if it wasn't. */
   readonly rejection: CommandRejection | null;

@@ -1,4 +1,7 @@
-/** The methods that examine the client history. This chunk contains the linearizability checker. */
+/**
+ * The methods that examine the client history. This chunk contains the linearizability checker. A bar is a client
+ * operation in the form that the page draws.
+ */
 import { serializeHistory } from '../../../linearizability/serialization.ts';
 import { operationBarsIn, linearizationTail } from '../../../history/linearizability-check/bars.ts';
 import { checkLinearizabilityIn, checkLinearizability } from '../../../history/linearizability-check/verdict.ts';
@@ -15,7 +18,8 @@ export function createClientHistoryMethods(context: MethodContext): RpcMethods<C
   return {
     startLinearizabilityCheck() {
       const session = requireSession(context);
-      // From now on, every frame uses this function to compute its verdict.
+      // From now on, every update for the page uses this function to say whether the history is linearizable (the
+      // verdict).
       session.checkLinearizability = checkLinearizability;
       return takeChangedVerdict(session);
     },

@@ -49,7 +49,7 @@ export function eventDetail(history: History, id: EventId): EventDetail | null {
   };
 }
 
-/** Only frames use a server's revision number, to tell whether its state has changed. */
+/** Only the worker's regular updates (frames) use a server's revision number, to tell whether its state has changed. */
 const UNUSED_REVISION = 0;
 
 const stateOf = (world: World, node: SimNode) =>

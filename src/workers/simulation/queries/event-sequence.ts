@@ -1,4 +1,7 @@
-/** Lists the events of a time range in order, for an animation or a sequence diagram. */
+/**
+ * Lists the events of a time range in order, for an animation or a sequence diagram. A routine event, which has no
+ * category flags in `marks`, gets no description (`row`).
+ */
 import { isReply } from '../../../history/explain/lookup/messages.ts';
 import { describeRecordedEvent } from '../../../history/record/event-rows.ts';
 import type { History } from '../../../history/record/history.ts';

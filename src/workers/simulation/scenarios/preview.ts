@@ -32,7 +32,7 @@ export function buildScenarioPreview(
 }
 
 function previewCurrentMoment(history: History): ScenarioPreview {
-  // A session's first frame is a full-state frame, so it has the logs and all servers.
+  // The first state update (frame) of a new session is complete, so it has the logs and all servers.
   const { servers, logs } = buildSessionFrame(createSession(createBranches(history)), VIEWPORT, { eventFilter: 'key' });
   return { logs: logs!, servers };
 }

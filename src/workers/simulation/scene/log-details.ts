@@ -1,4 +1,8 @@
-/** What the logs view needs besides the servers' current state: recent changes, and the data in snapshots. */
+/**
+ * What the logs view needs besides the servers' current state: recent changes, and the data in snapshots. A scene is
+ * the data behind one picture of a run. The ghost state is the simulator's global record of all leaders and committed
+ * entries.
+ */
 import { type Entry, entryAt, lastIndex, type Log, sameEntry, snapshotOf } from '../../../raft/core/log.ts';
 import type { Index, Term } from '../../../raft/core/types.ts';
 import { isLogDiscard } from '../../../raft/snapshots/follower.ts';
@@ -38,6 +42,7 @@ export interface ConsistencyCheck {
   readonly hasPassed: boolean;
 }
 
+/** An entry that a server applied to its state machine. */
 export interface Application {
   readonly index: Index;
   readonly term: Term;
@@ -86,7 +91,7 @@ function lastCheckPerIndex(checks: readonly ConsistencyCheck[], { first, last }:
 }
 
 /** Limits the work in long logs. */
-const MAX_INDEXES = 32;
+const MAX_SCANNED_INDEXES = 32;
 
 const applicationOf = (entry: Entry): Application => ({
   index: entry.index,
@@ -105,7 +110,7 @@ function conflictingApplications({ violations, ghostState, nodes }: World): Part
   if (laterServer === firstServer) return {};
   const { persistent, volatile } = nodes[laterServer - 1]!.server;
   // Two different commands show the harm better than the no-ops or configurations before them.
-  for (let i = index; i <= Math.min(volatile.lastApplied, index + MAX_INDEXES); i++) {
+  for (let i = index; i <= Math.min(volatile.lastApplied, index + MAX_SCANNED_INDEXES); i++) {
     const [first, later] = [itemAt(ghostState.firstApplications, i - 1), entryAt(persistent.log, i)];
     if (first?.server !== firstServer || later === undefined || sameEntry(first.entry, later)) break;
     if (first.entry.payload.kind === 'command' && later.payload.kind === 'command')
@@ -128,7 +133,7 @@ function deletedEntries(
   if (earlierNode === undefined) return [];
   const earlierLog = persistentStateOf(earlierNode).log;
   const earlierEntries: Entry[] = [];
-  for (let index = first; index <= Math.min(lastIndex(earlierLog), first + MAX_INDEXES); index++) {
+  for (let index = first; index <= Math.min(lastIndex(earlierLog), first + MAX_SCANNED_INDEXES); index++) {
     const earlierEntry = entryAt(earlierLog, index);
     if (earlierEntry !== undefined) earlierEntries.push(earlierEntry);
   }

@@ -1,4 +1,7 @@
-/** Sums up how a run has gone, for the title of its half of a split view. */
+/**
+ * Sums up how a run has gone, for the title of its half of a picture that shows two runs side by side. The ghost state
+ * is the simulator's global record of all leaders and committed entries.
+ */
 import { leaderOf, whyLeaderIsStuck } from '../../../history/explain/lookup/leaders.ts';
 import type { ServerId, Term } from '../../../raft/core/types.ts';
 import { allLeaders } from '../../../sim/state/ghost.ts';

@@ -1,3 +1,4 @@
+/** Lists the events in the time range of a scene, which is the data behind one picture of a run. */
 import { eventsBackFrom, type History, type Moment } from '../../../history/index.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';
 

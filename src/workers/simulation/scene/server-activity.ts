@@ -1,4 +1,8 @@
-/** What the cluster view says about each server besides its state: its election timer, and what it did recently. */
+/**
+ * What the cluster view says about each server besides its state: its election timer, and what it did recently. A scene
+ * is the data behind one picture of a run. An event's marks are bit flags for its categories, such as a role change or
+ * a commit.
+ */
 import { describeRecordedEvent, type EventOutcome, type History } from '../../../history/index.ts';
 import { EventMark, type Micros, type SimEvent } from '../../../sim/state/types.ts';
 import { timersOf } from '../frame/builder.ts';
@@ -37,7 +41,7 @@ export function serverActivity(
   return nodes.map(({ id, statusChangedAt }, i) => {
     const [setAt, deadline] = [timers[2 * i]!, timers[2 * i + 1]!];
     return {
-      // Under the manual clock, a timer can be overdue.
+      // If the clock is manual, a timer fires only when the user says so, and can be overdue.
       electionTimer: Number.isNaN(deadline)
         ? null
         : { timeLeft: Math.max(0, deadline - now), timeout: deadline - setAt },

@@ -1,4 +1,7 @@
-/** The part of a scene that the timeline picture draws. */
+/**
+ * The part of a scene that the timeline picture draws. A scene is the data behind one picture of a run. Its focus lists
+ * the servers, clients, messages and fields to show.
+ */
 import type { FocusField } from '../../../formats/focus.ts';
 import type { OperationBar } from '../../../history/client-verdict.ts';
 import type { EventOutcome, LeasePeriod, TrackSegment } from '../../../history/index.ts';
@@ -16,6 +19,7 @@ export interface Instant {
 export interface SceneTimeline {
   readonly start: Instant;
   readonly now: Instant;
+  /** Whether the user picks each event, instead of timers and network delays deciding the order. */
   readonly isClockManual: boolean;
   /** In the order of the focus's servers. */
   readonly servers: readonly ServerHistory[];

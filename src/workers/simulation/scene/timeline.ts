@@ -1,4 +1,7 @@
-/** Builds the timeline of a scene: what the focus's servers and clients did from `since` to the current moment. */
+/**
+ * Builds the timeline of a scene: what the focus's servers and clients did from `since` to the current moment. A scene
+ * is the data behind one picture of a run. Its focus lists the servers, clients, messages and fields to show.
+ */
 import type { Focus, FocusField } from '../../../formats/focus.ts';
 import {
   describeRecordedEvent,
@@ -157,7 +160,7 @@ function outcomesOf(
     .slice(-MAX_OUTCOMES);
 }
 
-/** A message can change what a read waits for without giving its event a mark. */
+/** A message can change what a read waits for without putting its event in any `EventMark` category. */
 const hasReads = ({ after }: SimEvent): boolean => (after?.volatile.reads?.length ?? 0) > 0;
 
 const isLinkChange = ({ command, rejection }: SimEvent): boolean =>

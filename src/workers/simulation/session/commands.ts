@@ -1,4 +1,8 @@
-/** The requests that change the run: commands, undo, redo, and showing, renaming or removing a branch. */
+/**
+ * The requests that change the run: commands, undo, redo, and showing, renaming or removing a branch. A `MoveResult` is
+ * a failure, or says which events the next update for the page describes: 'all', or only 'key' events such as
+ * elections. A branch is an alternative continuation of a run.
+ */
 import {
   issueOnBranch,
   branchInfos,

@@ -1,6 +1,7 @@
 /**
  * Watches for a condition without slowing down the simulator's loop. Before each frame, it replays the new events in a
- * separate world and tests each one. This module is loaded on demand.
+ * separate world and tests each one. This module is loaded on demand. A `MoveResult` is a failure, or says which events
+ * the next update for the page describes: 'all', or only 'key' events such as elections.
  */
 import { parseCondition } from '../../../sim/conditions/parse.ts';
 import { forkHistory } from '../../../history/record/fork.ts';

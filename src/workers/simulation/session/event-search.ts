@@ -1,7 +1,8 @@
 /**
  * Searches a run for an event, in slices of wall time. The recorded part is searched by its event marks, and beyond
  * that the run is simulated. A successful search stops at the event, and a failed search returns to where it began.
- * Event marks are category bits, such as a role change.
+ * Event marks are category bits, such as a role change. A `MoveResult` is a failure, or says which events the next
+ * update for the page describes: 'all', or only 'key' events such as elections.
  */
 import {
   advance,

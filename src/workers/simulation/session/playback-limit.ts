@@ -40,7 +40,7 @@ export function setPlaybackLimit(
   const endAfter = endMoment(currentHistory(session));
   // The set of visible events has changed.
   if (endAfter.events !== endBefore.events || endAfter.now !== endBefore.now) bumpHistoryVersion(session);
-  // The next frame reports only key events.
+  // The next update for the page describes only key events, such as elections.
   return { eventFilter: 'key' };
 }
 

@@ -1,5 +1,8 @@
 /**
  * Moves the current moment of the shown branch: advancing, stepping and seeking. Moving back keeps the recorded future.
+ * A `MoveResult` is a failure, or says which events the next update for the page describes: 'all', or only 'key' events
+ * such as elections. An event's marks are bit flags for its categories, such as a role change or a commit. The verdict
+ * says whether the client history is linearizable.
  */
 import {
   endMoment,

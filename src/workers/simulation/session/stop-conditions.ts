@@ -21,7 +21,7 @@ export interface StopConditions {
   readonly stopOnNonRoutineMessage: boolean;
   /** Stop after the first event. */
   readonly singleEvent?: boolean;
-  /** Stop after the first event with one of these marks. */
+  /** Stop after the first event in one of these categories, given as `EventMark` bit flags. */
   readonly stopOnMarks?: number;
   /** Stop at this moment at the latest. */
   readonly stopAt?: Moment | undefined;
@@ -61,7 +61,9 @@ const NO_STOP: Moment = { events: Infinity, now: Infinity };
 const eventCountUntil = ({ world }: History, { events }: Moment, limit: number): number =>
   Math.max(0, Math.min(limit, events - world.events));
 
-/** Under the manual clock, time can't pass beyond the last recorded event or command. */
+/**
+ * Under the manual clock, where the user picks each event, time can't pass beyond the last recorded event or command.
+ */
 export function latestReachableTime({ end }: History): Micros {
   return end.isClockManual ? Math.max(end.now, end.run.commands.at(-1)?.at ?? 0) : Infinity;
 }
@@ -114,7 +116,8 @@ export function seekToOpenPosition(
   position: OpenPosition,
   isOutOfTime: StopConditions['isOutOfTime'],
 ): void {
-  // A position has either `events`, which counts from the start of the run, or `eventsAtTime`.
+  // A position has either `events`, which counts from the start of the run, or `eventsAtTime`, which counts only the
+  // events at exactly the time `at`.
   const { recordedEnd, events, eventsAtTime } = position;
   // Under the manual clock, don't move past the recorded time.
   const at = recordedEnd === undefined ? position.at : Math.min(position.at, latestReachableTime(history));

@@ -1,4 +1,4 @@
-/** Builds the page's view of a world directly, without a worker. */
+/** Builds the page's view of the simulation's state directly, without a worker. */
 import type { ClusterView } from '../../../narration/state/cluster-view.ts';
 import { currentConfiguration, type World } from '../../../sim/index.ts';
 import { selectMessagesInFlight } from '../frame/messages-in-flight.ts';

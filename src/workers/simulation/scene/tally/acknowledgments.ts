@@ -1,4 +1,7 @@
-/** Tallies the replies with which a leader confirms that it still has a majority. */
+/**
+ * Tallies the replies with which a leader confirms that it still has a majority. A tally has one cell for each server,
+ * which says whether it has agreed, or why not. The focus lists what the picture shows.
+ */
 import type { Focus } from '../../../../formats/focus.ts';
 import { lastEventWhere } from '../../../../history/explain/lookup/events.ts';
 import type { History, Moment } from '../../../../history/index.ts';

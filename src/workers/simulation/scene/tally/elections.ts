@@ -1,4 +1,8 @@
-/** Reconstructs elections from their events, because a server forgets its votes as soon as it stops being a candidate. */
+/**
+ * Reconstructs elections from their events, because a server forgets its votes as soon as it stops being a candidate. A
+ * tally has one cell for each server, which says whether it has agreed, or why not. The focus lists what the picture
+ * shows.
+ */
 import type { Focus } from '../../../../formats/focus.ts';
 import { lastEventWhere } from '../../../../history/explain/lookup/events.ts';
 import { eventsFrom, type History } from '../../../../history/index.ts';

@@ -1,4 +1,8 @@
-/** Tallies the servers that have stored an entry. */
+/**
+ * Tallies the servers that have stored an entry. A tally has one cell for each server, which says whether it has
+ * agreed, or why not. The focus lists what the picture shows. The ghost state is the simulator's global record of all
+ * leaders and committed entries.
+ */
 import type { EntryPattern, Focus } from '../../../../formats/focus.ts';
 import { leadersOf, leaderStateOf } from '../../../../history/explain/lookup/leaders.ts';
 import { configurationAt, configurationOf, isMajority } from '../../../../raft/core/configuration.ts';
