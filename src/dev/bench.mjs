@@ -1,5 +1,6 @@
 // `npm run bench` runs the benchmarks and prints each result next to its reference and its target. A missed target is
-// only reported. The exit code is 1 only if an argument is invalid, or a part fails or times out.
+// only reported. The exit code is 1 only if an argument is invalid, or one of the benchmarks (a "part") fails or times
+// out.
 import { availableParallelism, cpus } from 'node:os';
 import { errorLine } from '../cli/escape-controls.mjs';
 import { HELP, PART_NAMES, PARTS, readBenchOptions } from './bench/harness/options.mjs';

@@ -11,6 +11,7 @@ import { missingPackages, requireSupportedNode, repositoryRoot } from './setup/i
 requireSupportedNode();
 const cache = `${repositoryRoot}/node_modules/.cache/raftarium`;
 const bundle = `${cache}/main.js`;
+/** The source folders that the CLI is built from. */
 const layers = [
   'raft',
   'linearizability',
@@ -31,6 +32,7 @@ const args = process.argv.slice(2);
 if (asksForServer(args) && args.includes('--classroom')) await serveClassroom(args);
 else {
   if (newestSourceTime([...layers, 'src/dev/raftarium.mjs']) > modifiedTime(bundle)) await rebuild();
+  // The CLI prints this command in its help and its hints.
   process.env['RAFTARIUM_COMMAND'] = commandOfClone();
   await import(pathToFileURL(bundle).href);
 }

@@ -1,4 +1,7 @@
-/** The experiments, as data. Their simulation code is in `trial-runners.ts`, which only the worker loads. */
+/**
+ * The settings of the experiments, which repeat measurements of the Raft paper in the simulator. Their simulation code
+ * is in `trial-runners.ts`, which only the worker loads.
+ */
 import { TIMEOUT_RANGES } from './random-timeouts/settings.ts';
 import type { Experiment } from './types.ts';
 

@@ -1,13 +1,13 @@
-/** The code that runs each experiment's trials in the simulator. */
+/** The code that runs each experiment's trials in the simulator. A trial is one simulated run with its own seed. */
 import { TIMEOUT_RANGES } from './random-timeouts/settings.ts';
 import { measureTrial, buildTrialScenario } from './random-timeouts/trial.ts';
 import type { ExperimentId, TrialRunner } from './types.ts';
 
-const rangeOf = (settingId: string) => TIMEOUT_RANGES.find(({ id }) => id === settingId)!;
+const findTimeoutRange = (settingId: string) => TIMEOUT_RANGES.find(({ id }) => id === settingId)!;
 
 export const TRIAL_RUNNERS: Readonly<Record<ExperimentId, TrialRunner>> = {
   'random-timeouts': {
-    measure: (settingId, seed) => measureTrial(rangeOf(settingId), seed),
-    buildScenario: (settingId, seed) => buildTrialScenario(rangeOf(settingId), seed),
+    measure: (settingId, seed) => measureTrial(findTimeoutRange(settingId), seed),
+    buildScenario: (settingId, seed) => buildTrialScenario(findTimeoutRange(settingId), seed),
   },
 };

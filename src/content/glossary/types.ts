@@ -9,13 +9,13 @@ export interface GlossaryEntry {
   readonly aliases: readonly string[];
   /** A textbook definition. If the simulator doesn't cover the term, the definition says so. */
   readonly definition: string;
-  /** The sources of the definition, in the same form as for rules. */
+  /** The sections of the paper and the dissertation that the definition comes from, such as "§7, diss. §5". */
   readonly section: string;
   /** The top search results for the term, with the most relevant of each kind first. */
   readonly links: readonly GlossaryLink[];
 }
 
-/** Refers to a lesson or one of its steps, a scenario, a quiz item or a rule by its id. */
+/** Refers to a lesson or one of its steps, a scenario, a quiz item, a Raft rule or a user action by its id. */
 export type GlossaryLink =
   | `lesson/${string}`
   | `scenario/${string}`

@@ -14,7 +14,7 @@ import type { ScenarioMetadata } from '../../formats/scenario/metadata.ts';
 import type { Run } from '../../sim/index.ts';
 
 /** What all pictures of one scenario have in common. */
-export interface ScenarioSubject {
+export interface ScenarioTraits {
   /** The view of a step whose text calls for no other. */
   readonly mainView: 'cluster' | 'logs' | 'timeline';
   /** The servers that any step names. */
@@ -29,8 +29,8 @@ const SERVER_NAME = /\bS(\d\d?)\b/g;
 /** With more servers than this, a picture shows only those that the scenario names. */
 const MAX_SERVERS_TO_SHOW_ALL = 7;
 
-/** @param text The notes and questions of all steps. */
-export function scenarioSubjectOf(text: string, run: Run, shows: ScenarioMetadata['shows']): ScenarioSubject {
+/** `text` has the notes and questions of all steps. `shows` is the default view that the scenario's file asks for. */
+export function scenarioTraitsOf(text: string, run: Run, shows: ScenarioMetadata['shows']): ScenarioTraits {
   const hasCommand = (pattern: RegExp) => run.commands.some(({ name }) => pattern.test(name));
   const namedClients = capturedNumbers(/\bC(\d\d?)\b/g, text);
   const isAboutReads = hasCommand(/^read$/) && namedClients.length > 0;
@@ -50,7 +50,7 @@ export const ABOUT_LOGS =
   /\blogs?\b|\bentr(y|ies)\b|commit|\b(store|append|execute)[sd]?\b|\bappl(y|ies|ied)\b|snapshot/i;
 const ABOUT_LOG_CONTENTS = /\blogs?\b(?! Matching)|\bentr(y|ies)\b/i;
 /** The logs and the timeline can draw a partition, but not single links. */
-const ABOUT_LINKS = /\blinks?\b(?! between C)|(?<!’s )one-way|\breach only|(cannot|do not|no longer) reach/i;
+const ABOUT_NETWORK_LINKS = /\blinks?\b(?! between C)|(?<!’s )one-way|\breach only|(cannot|do not|no longer) reach/i;
 const ABOUT_TIME =
   /\bseconds?\b(?! (round|time|rejection))|\d ms\b|after another|repeat|\bkeeps? \w+ing|(many|\d+) elections/i;
 const ABOUT_ALL_SERVERS = /\b(all|each) (\w+ )?(server|candidate|follower)/i;
@@ -94,14 +94,14 @@ const REPLY_TYPES: Readonly<Partial<Record<FocusMessageType, FocusMessageType>>>
 };
 
 /** The note describes the pictured moment. The question may be about later events, so it affects less of the focus. */
-export function defaultFocus(note: string, question: string, subject: ScenarioSubject): Focus {
+export function defaultFocus(note: string, question: string, traits: ScenarioTraits): Focus {
   const text = `${note} ${question}`;
-  const views = viewsFor(note, text, subject);
-  const namesServers = subject.isLargeCluster || (views.join() === 'timeline' && !ABOUT_ALL_SERVERS.test(note));
-  const showsClients = /\bclients?\b|\bC\d/i.test(text) || subject.mainView === 'timeline';
+  const views = viewsFor(note, text, traits);
+  const showsOnlyNamedServers = traits.isLargeCluster || (views.join() === 'timeline' && !ABOUT_ALL_SERVERS.test(note));
+  const showsClients = /\bclients?\b|\bC\d/i.test(text) || traits.mainView === 'timeline';
   const lists = {
-    servers: namesServers ? subject.servers : [],
-    clients: showsClients ? subject.clients : [],
+    servers: showsOnlyNamedServers ? traits.servers : [],
+    clients: showsClients ? traits.clients : [],
     messages: messagesIn(note, views),
     entries: capturedNumbers(/\b(?:entry|index) (\d{1,9})\b/gi, note).map((index) => ({ index })),
     // A field that only the last sentence of the question names could be its answer.
@@ -111,24 +111,24 @@ export function defaultFocus(note: string, question: string, subject: ScenarioSu
 }
 
 /** Adds the logs to the picture of an answer that is explained by what they contain. */
-export function withLogsFor(explanation: string, focus: Focus): Focus {
+export function addLogsViewIfMentioned(explanation: string, focus: Focus): Focus {
   const { views } = focus;
   if (!ABOUT_LOG_CONTENTS.test(explanation) || views.includes('logs') || views.includes('replicas')) return focus;
   return { ...focus, views: ['logs', views.at(-1)!] };
 }
 
 /** Prefers a single view, because it gets the whole width. */
-function viewsFor(note: string, text: string, { mainView, changesMembership }: ScenarioSubject): readonly FocusView[] {
+function viewsFor(note: string, text: string, { mainView, changesMembership }: ScenarioTraits): readonly FocusView[] {
   const isAboutLogs = ABOUT_LOGS.test(text);
   if (mainView === 'timeline') {
     // The timeline ends at the present, so it can't show that a partition has just begun or ended.
     if (CHANGES_PARTITION.test(note)) return ['cluster'];
-    if (ABOUT_LINKS.test(note)) return ['cluster', 'timeline'];
+    if (ABOUT_NETWORK_LINKS.test(note)) return ['cluster', 'timeline'];
     return ABOUT_STATE.test(note) ? ['state', 'timeline'] : ['timeline'];
   }
   if (CAST_VOTES.test(note)) return isAboutLogs ? ['logs', 'votes'] : ['votes'];
   if (changesMembership && COUNTED_REPLICAS.test(note)) return ['replicas'];
-  if (ABOUT_LINKS.test(note)) return isAboutLogs ? ['cluster', 'logs'] : ['cluster'];
+  if (ABOUT_NETWORK_LINKS.test(note)) return isAboutLogs ? ['cluster', 'logs'] : ['cluster'];
   if (mainView === 'logs') return ['logs'];
   if (ABOUT_TIME.test(note)) return isAboutLogs ? ['logs', 'timeline'] : ['timeline'];
   return isAboutLogs ? ['logs'] : ['cluster'];

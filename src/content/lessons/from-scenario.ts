@@ -10,16 +10,17 @@ import { OWN_STEP } from '../../formats/scenario/deciding-step.ts';
 import { defaultViewFor } from '../../formats/scenario/file/recorder.ts';
 import { isBefore } from '../../history/record/moment.ts';
 import type { Run } from '../../sim/index.ts';
-import { withLogsFor } from './default-focus.ts';
+import { addLogsViewIfMentioned } from './default-focus.ts';
 import { countNewKeywords, fitsHeadline, type NarratedStep, slidesOfStory } from './scenario-slides.ts';
 import { stepMarker } from './step-marker.ts';
 import type { Lesson, LessonStep, RunMarker, LessonQuestion, SlideContent } from './types.ts';
 import { correctExplanation, type MultipleChoiceQuestion } from '../../formats/multiple-choice.ts';
 
+/** A scenario after it has been simulated. A question is decided by the event that shows which answer is correct. */
 type PlayedStory = Pick<ScenarioResult, 'run' | 'story' | 'markers' | 'end'>;
 
 /** A note that adds fewer keywords than this to the answer before it counts as a repetition of that answer. */
-const MIN_KEYWORDS_OF_NEW_POINT = 7;
+const MIN_NEW_KEYWORDS_FOR_OWN_SLIDE = 7;
 
 /** A question that is shared as a link. The question is the last step of `story`, and the run ends there. */
 export interface LinkedQuestion {
@@ -50,7 +51,7 @@ export function lessonFromQuestion({ title, run, story }: LinkedQuestion): Lesso
 }
 
 /**
- * Returns null if the scenario has no notes and no questions. If a plan leaves out a question, its id is in
+ * Returns null if the scenario has no notes and no questions. If an instructor leaves out a question, its id is in
  * `skippedSteps`, and the outcome that the answer would have shown gets its own step.
  */
 export function lessonFromScenario(
@@ -72,7 +73,7 @@ export function lessonFromScenario(
     if (question === null || findDecidingStep(questionStep, playedStory) !== i) return false;
     const { headline, caption } = slides[i]!;
     const answerText = [headline, question.text, correctAnswerOf(question), correctExplanation(question)].join(' ');
-    return countNewKeywords(caption, answerText) < MIN_KEYWORDS_OF_NEW_POINT;
+    return countNewKeywords(caption, answerText) < MIN_NEW_KEYWORDS_FOR_OWN_SLIDE;
   }
 
   const steps = shownSteps.flatMap((i, position): LessonStep[] => {
@@ -87,7 +88,7 @@ export function lessonFromScenario(
     // The answer slide shows the moment that decides the question, so it has the picture of that moment.
     const decidingStep = findDecidingStep(i, playedStory);
     const decidingSlide = slides[decidingStep] ?? slide;
-    const focus = withLogsFor(question.because, decidingSlide.focus);
+    const focus = addLogsViewIfMentioned(question.because, decidingSlide.focus);
     const replacesDecidingSlide = decidingStep > i && repeatsAnswer(decidingStep, i);
     const answerSlide = {
       headline: replacesDecidingSlide ? decidingSlide.headline : headlineOfAnswer(step.question),

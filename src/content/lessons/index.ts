@@ -1,4 +1,4 @@
-/** The syllabus, and the state machine that takes a student through a lesson. */
+/** The lessons, and the reducer that takes a student through one. The tour is a short introduction to the controls. */
 import { arrangeLessonOptions } from './option-order.ts';
 import { SYLLABUS_TOPICS } from './topics.ts';
 import { createLessonPlans } from './plans.ts';

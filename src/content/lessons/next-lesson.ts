@@ -1,4 +1,7 @@
-/** The order in which a student takes lessons. A student follows a sequence, which is a lesson plan or a topic. */
+/**
+ * The order in which a student takes lessons. A student follows a sequence, which is either a lesson plan (a selection
+ * of lessons, such as the core course) or all lessons of a topic.
+ */
 import type { Lesson, LessonPlan } from './types.ts';
 
 export interface NextLesson {
@@ -8,7 +11,7 @@ export interface NextLesson {
   readonly plan: { readonly title: string; readonly position: number; readonly total: number } | null;
 }
 
-/** The id of the tour, which comes before the first lesson. */
+/** The id of the tour of the controls, which comes before the first lesson. */
 export const TOUR_ID = 'tour';
 
 /** The id of the lesson plan that a new student follows. */

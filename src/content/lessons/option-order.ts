@@ -1,7 +1,7 @@
 /**
- * Moves the correct option of a built-in question, because authors tend to write it second. The position depends only on
- * the question, so every slide, poll, handout and export shows the same order. Instructors' questions and scenario files
- * never pass through here.
+ * Moves the correct option of a built-in multiple-choice question to a pseudorandom position, because authors tend to
+ * write it second. The position depends only on the question, so every slide, poll, handout and export shows the same
+ * order. Instructors' questions and scenario files never pass through here.
  */
 import { type AnswerOption, type MultipleChoiceQuestion, optionText } from '../../formats/multiple-choice.ts';
 import { textHash } from '../../sim/util/random.ts';
@@ -20,13 +20,13 @@ function textBeforeAmount({ text }: AnswerOption): string | null {
 }
 
 /** Whether the options form a scale, such as "Term 1" and "Term 2": two of them have the same text before an amount. */
-function formsScale(options: readonly AnswerOption[]): boolean {
+function areOrderedByAmount(options: readonly AnswerOption[]): boolean {
   const leadIns = options.flatMap((option) => textBeforeAmount(option) ?? []);
   return new Set(leadIns).size < leadIns.length;
 }
 
 export function placeCorrectOption({ text, answers }: MultipleChoiceQuestion): readonly AnswerOption[] {
-  if (formsScale(answers)) return answers;
+  if (areOrderedByAmount(answers)) return answers;
   // An option such as "Both" refers to the options before it, so the correct option must not move past it.
   const referringOptionIndex = answers.findIndex((option, i) => i > 0 && REFERS_TO_EARLIER_OPTIONS.test(option.text));
   const lastPosition = (referringOptionIndex < 0 ? answers.length : referringOptionIndex) - 1;

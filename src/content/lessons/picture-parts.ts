@@ -1,10 +1,13 @@
-/** Divides a slide's picture into parts, for a screen that has room for only one, and picks the part to show first. */
+/**
+ * Divides a slide's picture into parts, for a screen that has room for only one, and picks the part to show first. A
+ * focus lists the views (cluster, logs and so on) that a picture draws, and the items in them.
+ */
 import type { Focus, FocusView } from '../../formats/focus.ts';
 import { ABOUT_LOGS } from './default-focus.ts';
 import type { LessonPhase } from './player.ts';
 import type { Slide } from './slides.ts';
 
-/** `argument` is the diagram of the safety argument, and the two runs are the halves of a split view. */
+/** `argument` is the diagram of Raft's safety argument (§5.4.3), and the two runs are the halves of a split view. */
 type PicturePartName = FocusView | 'argument' | 'firstRun' | 'secondRun';
 
 const LABELS: Readonly<Record<PicturePartName, string>> = {
@@ -48,7 +51,7 @@ export function picturePartsOf({ focus, comparison }: Pick<Slide, 'focus' | 'com
   ];
 }
 
-const CUES: readonly (readonly [words: RegExp, part: PicturePartName])[] = [
+const PARTS_BY_KEYWORDS: readonly (readonly [words: RegExp, part: PicturePartName])[] = [
   [ABOUT_LOGS, 'logs'],
   [/\belect|\bvote/i, 'votes'],
 ];
@@ -56,17 +59,17 @@ const CUES: readonly (readonly [words: RegExp, part: PicturePartName])[] = [
 /** Returns the part that the open question or the headline mentions, and otherwise the first view. */
 export function relevantPartOf(slide: Slide, phase: LessonPhase): PicturePartName {
   const names = picturePartsOf(slide).map(({ name }) => name);
-  // If no property is being explained, the step is about the argument as a whole.
+  // If none of the safety properties in the diagram is being explained, the step is about the argument as a whole.
   if (slide.focus.argument?.every(({ status }) => status !== 'current')) return 'argument';
   const subject = currentSlideText(slide, phase);
-  const cue = CUES.find(([words, name]) => names.includes(name) && words.test(subject));
-  return cue?.[1] ?? names.find((name) => name !== 'argument')!;
+  const match = PARTS_BY_KEYWORDS.find(([words, name]) => names.includes(name) && words.test(subject));
+  return match?.[1] ?? names.find((name) => name !== 'argument')!;
 }
 
 function currentSlideText({ kind, headline, question }: Slide, phase: LessonPhase): string {
   if (question !== null && kind === 'question') return question.text;
   const observation = question?.observationQuestion;
   if (!observation || phase === 'explaining' || phase === 'ended') return headline;
-  // The student watches the outcome in the part that the next question is about.
+  // The student watches the outcome in the part that the follow-up question ("What did you see?") is about.
   return [observation, ...observation.answers].map(({ text }) => text).join(' ');
 }

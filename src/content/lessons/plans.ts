@@ -1,6 +1,7 @@
 /**
- * The ready-made lesson plans. Each one skips enough steps to fit into its class with polls and discussion. `lessonIds`
- * are released ids, so some differ from the lessons' titles. The lessons are in `syllabus`.
+ * The ready-made lesson plans. Each one skips enough steps to fit into its class with polls and discussion. The strings
+ * are the ids of lessons and steps in the `syllabus` folder. Links contain them, so they keep their first wording even
+ * where a title has changed.
  */
 import { CORE_COURSE_ID } from './next-lesson.ts';
 import type { Lesson, LessonPlan } from './types.ts';

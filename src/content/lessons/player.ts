@@ -1,6 +1,7 @@
 /**
  * A reducer for the student's position in a lesson. The page, the tests and the notes window all use it.
- * `playbackTargetFor` derives from the position which moment of the run must be shown.
+ * `playbackTargetFor` derives from the position which moment of the run must be shown. A marker is the name of a point
+ * in a simulated run. An observation is the answer to "What did you see?", which follows a wrong prediction.
  */
 import type { LessonAnswer, Lesson, LessonStep, RunMarker } from './types.ts';
 import { gradeAnswer } from './grading.ts';
@@ -10,7 +11,7 @@ export type LessonPhase =
   | 'reading'
   | 'doingTask'
   | 'asking'
-  /** The answer was submitted, and the run is playing to the deciding event. */
+  /** The answer was submitted, and the run is playing to the event that shows which answer is correct. */
   | 'playingOutcome'
   /** After a wrong answer or a class poll, the lesson asks what the student saw. */
   | 'askingWhatHappened'
@@ -160,7 +161,7 @@ export function playbackTargetFor(lesson: Lesson, position: LessonPosition): Pla
         toMarker: staysInPlace ? null : stepStart,
         mode,
         fromMarker: null,
-        lastVisibleMarker: playbackLimit(lesson, step),
+        lastVisibleMarker: nextQuestionMarker(lesson, step),
       };
     }
     case 'playingOutcome':
@@ -182,7 +183,7 @@ export function playbackTargetFor(lesson: Lesson, position: LessonPosition): Pla
         toMarker: null,
         mode: 'jump',
         fromMarker: null,
-        lastVisibleMarker: playbackLimit(lesson, step),
+        lastVisibleMarker: nextQuestionMarker(lesson, step),
       };
     case 'explaining':
     case 'ended':
@@ -192,13 +193,13 @@ export function playbackTargetFor(lesson: Lesson, position: LessonPosition): Pla
         toMarker: phase === 'explaining' ? question!.playUntilMarker : null,
         mode: 'jump',
         fromMarker: null,
-        lastVisibleMarker: playbackLimit(lesson, step + 1, runName),
+        lastVisibleMarker: nextQuestionMarker(lesson, step + 1, runName),
       };
   }
 }
 
 /** Returns the marker of the run's next question, searching from step `from`. Later events would reveal its answer. */
-function playbackLimit(lesson: Lesson, from: number, run = runNameOfStep(lesson, from)): RunMarker | null {
+function nextQuestionMarker(lesson: Lesson, from: number, run = runNameOfStep(lesson, from)): RunMarker | null {
   const questionStep = lesson.steps.findIndex(
     ({ question }, i) => i >= from && question !== undefined && runNameOfStep(lesson, i) === run,
   );

@@ -3,7 +3,7 @@ import { withoutRuleIds } from '../../formats/prose.ts';
 import type { StoryStep } from '../../formats/scenario/index.ts';
 import type { ScenarioMetadata } from '../../formats/scenario/metadata.ts';
 import type { Run } from '../../sim/index.ts';
-import { defaultFocus, scenarioSubjectOf } from './default-focus.ts';
+import { defaultFocus, scenarioTraitsOf } from './default-focus.ts';
 import type { SlideContent } from './types.ts';
 
 export type NarratedStep = Omit<StoryStep, 'index'>;
@@ -24,20 +24,23 @@ const CONSEQUENCE = /^(.*), (?:and|so) ([SC]\d(?!.*\b(?:it|them|that)\b).*)$/;
 export const fitsHeadline = (text: string): boolean =>
   text !== '' && text.length <= MAX_HEADLINE_LENGTH && !text.includes('\n');
 
-/** Returns one slide for each step of the story. */
+/**
+ * Returns one slide for each step of the story, which is the scenario's list of notes and questions. A slide's focus
+ * says which views and items its picture shows.
+ */
 export function slidesOfStory(
   story: readonly NarratedStep[],
   run: Run,
   { title, shows }: Pick<ScenarioMetadata, 'title' | 'shows'>,
 ): readonly SlideContent[] {
-  const subject = scenarioSubjectOf(
+  const traits = scenarioTraitsOf(
     story.map((step) => `${step.note} ${step.question?.text ?? ''}`).join(' '),
     run,
     shows,
   );
   return story.map(({ note, question, headline, focus }) => ({
     ...(headline === undefined ? splitNote(withoutRuleIds(note), title) : { headline, caption: note }),
-    focus: focus ?? defaultFocus(note, question?.text ?? '', subject),
+    focus: focus ?? defaultFocus(note, question?.text ?? '', traits),
   }));
 }
 

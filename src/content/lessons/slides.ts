@@ -11,14 +11,17 @@ export interface Slide {
   readonly caption: string;
   /** Null on a statement slide. */
   readonly question: LessonQuestion | null;
+  /** The views, servers, messages and entries that the picture shows. */
   readonly focus: Focus;
+  /** The simulated run that the picture shows, as a key of the lesson's `runs`. */
   readonly runName: string;
   /** Says that the previous slide showed another run, or is '' if it showed this one. */
   readonly runNotice: string;
-  /** The moment that the picture shows. */
+  /** The name of the moment in that run that the picture shows. */
   readonly marker: RunMarker;
   /** The picture shows the messages and the timeline from this moment on. */
   readonly showEventsSinceMarker: RunMarker;
+  /** A second run to draw next to the first. */
   readonly comparison?: SlideComparison;
 }
 
@@ -33,7 +36,7 @@ export function slidesOf(lesson: Lesson): readonly Slide[] {
   return slides;
 }
 
-/** Returns the slide that belongs to a position. The answer slide appears once the deciding event has happened. */
+/** Returns the slide that belongs to a position. The answer slide appears once the run has shown the outcome. */
 export function slideAt(lesson: Lesson, { step, phase }: Pick<LessonPosition, 'step' | 'phase'>): Slide {
   const slides = slidesOf(lesson).filter((slide) => slide.step === step);
   return phase === 'explaining' || phase === 'ended' ? slides.at(-1)! : slides[0]!;

@@ -1,7 +1,7 @@
 import type { RunMarker } from './types.ts';
 
 /**
- * Returns the marker of a scenario's note or question, counting from 0. It can't clash with a scenario's labels, which
- * contain no spaces.
+ * Returns a name (a marker) for the moment of a scenario's note or question. `step` counts from 0. The name can't clash
+ * with the labels that authors give to steps, which contain no spaces.
  */
 export const stepMarker = (step: number): RunMarker => `step ${step + 1}`;

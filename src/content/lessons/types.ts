@@ -76,7 +76,10 @@ export interface LessonStep {
   readonly id: string;
   /** Mentions of servers (S3), terms (term 4) and rule ids get special formatting. */
   readonly text: string;
-  /** Self-study shows the slide's headline and picture next to `text`. Only the tour has steps without a slide. */
+  /**
+   * Self-study shows the slide's headline and picture next to `text`. Only the introductory tour of the controls has
+   * steps without a slide.
+   */
   readonly slide?: SlideContent;
   /** A key of the lesson's `runs`. The default is the run of the previous step. */
   readonly run?: string;
@@ -90,15 +93,18 @@ export interface LessonStep {
   readonly question?: LessonQuestion;
   /** A task that the student carries out by controlling the run. */
   readonly task?: LessonTask;
-  /** Whether to show the Why? explanation of the latest event once the task is done. */
+  /**
+   * Whether to show the "Why?" panel, which explains the latest event by the Raft rules that applied, once the task is
+   * done.
+   */
   readonly showsWhyPanel?: boolean;
   /** A related page, which the step links to with a button. */
   readonly relatedPage?: 'experiment';
   /** Notes that appear only in the presenter's notes window. */
   readonly speakerNotes?: string;
   /**
-   * The model checker claims that back the step's general statements. The list is empty if words such as "always" refer
-   * only to this run.
+   * The ids of the statements about all runs that the model checker verifies, and that this step's text relies on. The
+   * list is empty if words such as "always" refer only to this run.
    */
   readonly modelCheckerClaims?: readonly ClaimId[];
 }
@@ -108,6 +114,7 @@ export interface SlideContent {
   readonly headline: string;
   /** One or two short sentences below the picture. If the step has a question, they lead up to it and may be empty. */
   readonly caption: string;
+  /** The views, servers, messages and entries that the picture shows. */
   readonly focus: Focus;
   /**
    * The picture shows the messages and the timeline from this marker on. The default is the start of the previous step,
@@ -122,7 +129,10 @@ export interface SlideContent {
 
 /** The right half of a split view. */
 export type SlideComparison = { readonly caption: string } &
-  /** A replay of the step's run with an option, a read mode or the disabled rule turned on. */
+  /**
+   * A replay of the step's run with a Raft extension or a read mode turned on. 'rule' restores the Raft rule that the
+   * run has disabled.
+   */
   (
     | { readonly enabled: 'rule' | OptionId | ReadModeId }
     /** Another run of the lesson. If both runs have the same settings, `names` supplies the titles of the halves. */
@@ -134,6 +144,7 @@ export type SlideComparison = { readonly caption: string } &
       }
   );
 
+/** The controls and servers that a step can point out. */
 export type TourTarget = 'play' | 'leader' | 'crashedServer' | 'write';
 
 export interface LessonQuestion {

@@ -1,4 +1,7 @@
-/** Turns each kind of plan item into a lesson, so that all of them are presented in the same way. */
+/**
+ * Turns each kind of plan item into a lesson, so that all of them are presented in the same way. A plan is the list of
+ * lessons, scenarios and questions that an instructor presents in a class.
+ */
 import { readLink } from '../../formats/link/reader.ts';
 import { correctExplanation, correctOptions, type MultipleChoiceQuestion } from '../../formats/multiple-choice.ts';
 import type { PlanItem } from '../../formats/plan/types.ts';
@@ -112,7 +115,7 @@ function oneStepLesson(title: string, picture: PicturedMoment, question?: Multip
         slide: { headline: question?.text ?? title, caption: '', focus, showEventsSinceMarker },
         startMarker: marker,
         jumpsToStartMarker: true,
-        ...(question && { question: questionAt(marker, question) }),
+        ...(question && { question: toLessonQuestion(marker, question) }),
       },
     ],
     quizItemIds: [],
@@ -120,7 +123,7 @@ function oneStepLesson(title: string, picture: PicturedMoment, question?: Multip
 }
 
 /** The answer's slide shows the same moment as the question's. */
-const questionAt = (playUntilMarker: string, question: MultipleChoiceQuestion): LessonQuestion => ({
+const toLessonQuestion = (playUntilMarker: string, question: MultipleChoiceQuestion): LessonQuestion => ({
   text: question.text,
   prompt: { kind: 'choice', answers: question.answers },
   playUntilMarker,

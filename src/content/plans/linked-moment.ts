@@ -18,6 +18,7 @@ export type ScenarioPlayer = (
   source: LessonRunSource,
 ) => Promise<(ScenarioMetadata & { readonly text: string; readonly result: ScenarioResult }) | null>;
 
+/** A picture: its run, the name of its moment in that run (`marker`), and the views and items to draw (`focus`). */
 export interface PicturedMoment {
   readonly source: Lesson['runs'][string];
   readonly marker: RunMarker;
@@ -51,7 +52,10 @@ export async function findLinkedMoment(link: string, play: ScenarioPlayer): Prom
 /** A slide without a picture still needs a run, because a lesson always has one. */
 export const NO_PICTURE: PicturedMoment = { ...startOfRun(defaultRun(DEFAULT_SEED)), focus: { views: [] } };
 
-/** Marks the run for replay by the current simulator version. The last marker must be the end of the run. */
+/**
+ * Wraps a run for a lesson, to be replayed by the current simulator version. The last marker must be the end of the
+ * run.
+ */
 export function inlineRun(title: string, run: Run, markers: Readonly<Record<RunMarker, Moment>>): InlineLessonRun {
   return { title, run: { ...run, simulatorVersion: SIMULATOR_VERSION }, markers };
 }
@@ -64,7 +68,8 @@ function startOfRun(run: Run): PicturedMoment {
 function momentOfRun(source: InlineLessonRun): PicturedMoment {
   const { initial = [], commands, clock } = source.run;
   const hasEntries = initial.some(({ log }) => log.length > 0) || commands.some(({ name }) => name === 'write');
-  // With the manual clock, old messages stay in flight and would clutter the picture.
+  // If the user delivered each message by hand (the manual clock), old messages stay in flight and would clutter the
+  // picture.
   const focus: Focus = {
     views: hasEntries ? ['cluster', 'logs'] : ['cluster'],
     messages: clock === 'manual' ? [] : [{ only: 'inFlight' }],

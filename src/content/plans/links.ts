@@ -1,4 +1,7 @@
-/** Reads the links that a user opens or pastes as a plan, or as items of one. */
+/**
+ * Reads the links that a user opens or pastes as a plan, or as items of one. A plan is the list of lessons, scenarios
+ * and questions that an instructor presents in a class.
+ */
 import { cleanUpHash } from '../../formats/link/cleanup.ts';
 import { readLink } from '../../formats/link/reader.ts';
 import { readPlanLink } from '../../formats/plan/link.ts';
@@ -9,7 +12,10 @@ import { toPlan } from './ready-made.ts';
 import { resolveItem } from './resolve.ts';
 import { planContentText } from './text.ts';
 
-/** Accepts a whole URL, a hash, or the Teach page's section. Returns null if the link is not a plan's. */
+/**
+ * Accepts a whole URL, its hash, or only the part of the hash that selects a section of the Teach page. Returns null if
+ * the link is not a plan's.
+ */
 export async function loadLinkedPlan(link: string): Promise<PlanResult | null> {
   const contents = await readPlanLink(link);
   if (contents === null || !('id' in contents)) return contents;

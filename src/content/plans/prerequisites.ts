@@ -1,4 +1,4 @@
-/** Finds the concepts that a sequence of lessons uses before it introduces them. */
+/** Finds the Raft concepts, such as "term", that a sequence of lessons uses before it introduces them. */
 import { optionText } from '../../formats/multiple-choice.ts';
 import { type Concept, findConcepts } from '../lessons/concepts.ts';
 import { LESSONS } from '../lessons/index.ts';

@@ -1,4 +1,4 @@
-/** Gives a ready-made plan the same form as a plan that a user made. */
+/** Converts a built-in selection of lessons for a class (`LessonPlan`) to the form that instructors edit (`Plan`). */
 import type { Plan } from '../../formats/plan/types.ts';
 import type { LessonPlan } from '../lessons/types.ts';
 

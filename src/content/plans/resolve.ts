@@ -1,4 +1,7 @@
-/** Looks up what the items of a plan refer to: their titles, steps, times and slides. */
+/**
+ * Looks up what the items of a plan refer to: their titles, steps, times and slides. A plan is the list of lessons,
+ * scenarios and questions that an instructor presents in a class.
+ */
 import type { Plan, PlanItem } from '../../formats/plan/types.ts';
 import { pollQuestionText } from '../lessons/poll-choices.ts';
 import type { Lesson } from '../lessons/types.ts';
@@ -26,7 +29,7 @@ export interface ItemStep {
   readonly title: string;
   readonly kind: 'statement' | 'question' | 'task';
   readonly isShown: boolean;
-  /** The step is about the result of a task, so it is skipped together with the previous step. */
+  /** The step is about the result of a hands-on task in the previous step, so it is skipped together with that step. */
   readonly needsPreviousStep: boolean;
 }
 

@@ -5,7 +5,9 @@ import type { Lesson } from '../lessons/types.ts';
 const SPOKEN_WORDS_PER_MINUTE = 130;
 /** The animation, and a moment for the class to take in the picture. */
 const MINUTES_PER_SLIDE = 0.25;
-/** A minute for the first round, and the average time for discussion and a second round, which not every question needs. */
+/**
+ * A minute for the first vote, and the average time for discussion and a second vote, which not every question needs.
+ */
 const MINUTES_PER_POLL = 2.5;
 const MINUTES_PER_TASK = 2;
 

@@ -3,7 +3,9 @@ import { runNameOfStep } from '../lessons/player.ts';
 import { slidesOf } from '../lessons/slides.ts';
 import type { Lesson, LessonStep } from '../lessons/types.ts';
 
-/** Whether step `i` describes the result of a task, because it continues from wherever that task left the run. */
+/**
+ * Whether step `i` describes the result of a hands-on task, because it continues from wherever that task left the run.
+ */
 export const needsPreviousStep = ({ steps }: Pick<Lesson, 'steps'>, i: number): boolean =>
   i > 0 &&
   steps[i]!.startMarker === undefined &&
@@ -22,13 +24,16 @@ export function trimLesson(lesson: Lesson, skippedSteps: readonly string[]): Les
   const shown = findShownSteps(lesson, skippedSteps);
   const steps = lesson.steps.flatMap((step, i) => {
     if (!shown[i]) return [];
-    return i === 0 || shown[i - 1] ? step : withoutPreviousStep(lesson, i);
+    return i === 0 || shown[i - 1] ? step : toSelfContainedStep(lesson, i);
   });
   return { ...lesson, steps };
 }
 
-/** Spells out everything that step `i` inherits from the previous step. */
-function withoutPreviousStep(lesson: Lesson, i: number): LessonStep {
+/**
+ * Returns step `i` with everything spelled out that it would inherit from the previous step: its run, the named moment
+ * (marker) where it starts, and the range of its picture.
+ */
+function toSelfContainedStep(lesson: Lesson, i: number): LessonStep {
   const step = lesson.steps[i]!;
   const [slide, answer] = slidesOf(lesson).filter((candidate) => candidate.step === i);
   const { headline, caption, focus, showEventsSinceMarker, marker } = slide!;

@@ -9,8 +9,8 @@ export interface QuizItem {
   readonly variants: readonly [MultipleChoiceQuestion, MultipleChoiceQuestion, ...MultipleChoiceQuestion[]];
   /** Most people get a hard item wrong, so it takes three correct answers to finish instead of two. */
   readonly isHard?: true;
-  /** The moment of a run that proves the answer. */
+  /** A simulated run that demonstrates the correct answer, and the label of the moment in it to show. */
   readonly proof: { readonly run: LessonRunSource; readonly marker: RunMarker };
-  /** The model checker claims that back the item's general statements. */
+  /** The ids of the statements about all runs that the model checker verifies, and that this item's text relies on. */
   readonly modelCheckerClaims?: readonly ClaimId[];
 }

@@ -101,7 +101,8 @@ export type { LibraryScenario } from './types.ts';
 
 /**
  * Links use each `name`, so it can't change, and it doesn't always match the name of the file. Related scenarios share
- * a `number`, `group` is the file's folder, and `claims` are the model checker claims that back the scenario's text.
+ * a `number`, and `group` is the file's folder. `claims` are the ids of the statements about all runs that the model
+ * checker verifies, and that the scenario's notes rely on.
  */
 export const SCENARIO_LIBRARY: readonly LibraryScenario[] = [
   {

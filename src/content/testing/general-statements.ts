@@ -1,7 +1,9 @@
+/** Finds the sentences of lessons and scenarios that generalize, so that tests can demand a model check for each. */
+
 /** Words that suggest a statement about all runs, and not just about the run shown. */
 const GENERALIZING_WORDS = /\b(always|never|at most|only|cannot|can[’']t)\b/i;
 
-/** Every sentence in a piece of data, at any depth, except for the ids of claims. */
+/** Every sentence in a piece of data, at any depth, except in `claims` fields, which hold only ids. */
 export function sentencesIn(data: unknown): readonly string[] {
   if (typeof data === 'string') return data.split(/(?<=[.!?:;])\s+/);
   if (typeof data !== 'object' || data === null) return [];

@@ -1,4 +1,7 @@
-/** Code that prints a state line, for people to paste into their implementation of Raft. */
+/**
+ * Code for people to paste into their implementation of Raft. It prints a state line: the prefix `RAFT` and a server's
+ * state as JSON, which the log analyzer reads.
+ */
 
 export const STATE_LINE_EXAMPLE =
   'RAFT {"time":2960,"server":0,"term":3,"role":"leader","votedFor":0,"commitIndex":2,"log":[1,1,2]}';

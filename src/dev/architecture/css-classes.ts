@@ -1,3 +1,5 @@
+/** Checks that scripts and their CSS modules agree on the class names. */
+
 /** A script or a style sheet. The path is relative to the repository. */
 interface TextFile {
   readonly path: string;

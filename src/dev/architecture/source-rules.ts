@@ -1,10 +1,11 @@
+/** Rules for source files, which the architecture tests enforce. Each function returns one message per finding. */
 import ts from 'typescript';
 
 /**
  * The members of Math that give identical results in every engine: constants, integer functions and exactly rounded
  * ones.
  */
-const exactMath = /^(abs|ceil|floor|round|trunc|min|max|sign|imul|clz32|fround|sqrt|[A-Z0-9_]+)$/;
+const deterministicMathMembers = /^(abs|ceil|floor|round|trunc|min|max|sign|imul|clz32|fround|sqrt|[A-Z0-9_]+)$/;
 
 /** Globals that depend on the real clock, randomness, the locale or the machine. */
 const impureNames =
@@ -20,7 +21,8 @@ export function findNondeterminism(path: string, source: ts.SourceFile): string[
   return collectFindings(source, (node) => {
     if (ts.isPropertyAccessExpression(node)) {
       const name = node.name.text;
-      if (node.expression.getText(source) === 'Math') return exactMath.test(name) ? undefined : `Math.${name}`;
+      if (node.expression.getText(source) === 'Math')
+        return deterministicMathMembers.test(name) ? undefined : `Math.${name}`;
       return localeMethods.test(name) ? `.${name}` : undefined;
     }
     if (isPowerOfVariables(node)) return '** of anything but two literals';

@@ -1,7 +1,10 @@
 /** Finds nonstandard phrases in the project's text, so that students and contributors see the Raft paper's terms. */
 import ts from 'typescript';
 
-/** Each nonstandard phrase, and what to write instead. Ids are single words, so released names never match. */
+/**
+ * Each nonstandard phrase, and what to write instead. Ids, which may keep an old wording, are not
+ * prose and are not checked.
+ */
 const PHRASES: readonly (readonly [avoid: RegExp, write: string])[] = [
   // Raft terms
   [/\b(go|goes|going|went) by\b/i, 'uses configuration {S1, S2, S3}'],

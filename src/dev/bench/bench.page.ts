@@ -11,10 +11,11 @@ declare global {
   interface Window {
     runEngineBenchmark(): Promise<unknown>;
     runLinearizabilityBenchmark(): Promise<unknown>;
+    /** Times seeking and stepping in the recorded history of a long run. */
     runHistoryBenchmark(): Promise<unknown>;
     runModelCheckerBenchmark(): Promise<ModelCheckerTiming>;
     /** Runs the history benchmark from the page, so the times include messaging and structured cloning. */
-    runChannelBenchmark(): Promise<readonly NavigationTimes[]>;
+    runPageToWorkerBenchmark(): Promise<readonly NavigationTimes[]>;
     /** Simulates a long run on the main thread, where the heap size can be measured. */
     simulateLongRun(): void;
     longSession?: LongSession;
@@ -35,7 +36,7 @@ window.runLinearizabilityBenchmark = () =>
   runWorker(new Worker(new URL('./linearizability/linearizability.worker.ts', import.meta.url), { type: 'module' }));
 window.runHistoryBenchmark = () =>
   runWorker(new Worker(new URL('./history/navigation.worker.ts', import.meta.url), { type: 'module' }));
-window.runChannelBenchmark = async () => {
+window.runPageToWorkerBenchmark = async () => {
   const results: NavigationTimes[] = [];
   for (const { servers, events, repetitions } of PAGE_TO_WORKER_WORKLOADS) {
     const worker = new Worker(new URL('../../workers/simulation/entry.ts', import.meta.url), { type: 'module' });
@@ -49,6 +50,7 @@ window.runModelCheckerBenchmark = async () => {
   const worker = new Worker(new URL('../../workers/model-checker/entry.ts', import.meta.url), { type: 'module' });
   const { request } = connectWorker<ModelCheckerApi>(worker);
   const start = { kind: 'smallCluster' } as const;
+  // The worker proposes its default property to check (`question`), and the limits of the search.
   const { question, bounds } = (await request({ type: 'proposeCheck', start, question: null }))!.value!;
   const startedAt = performance.now();
   await request({ type: 'startCheck', start, question, bounds });

@@ -6,8 +6,8 @@ import { repositoryRoot } from '../setup/install.mjs';
 
 /**
  * Without groups, every set of modules that two lazy views share becomes its own file, and one screen needs about a
- * hundred of them. A group takes the listed files and their dependencies, unless an earlier group
- * has taken them. A screen that needs one module of a group downloads all of it, so widely used code comes first.
+ * hundred of them. A group takes the listed files and their dependencies, unless an earlier group has taken them. A
+ * screen that needs one module of a group downloads all of it, so widely used code comes first.
  */
 const GROUPS: readonly { readonly name: string; readonly files: readonly string[] }[] = [
   // `early.ts` imports these three, and the browser runs each of them in its own task.

@@ -6,7 +6,7 @@ const HASH_LENGTH = 6;
 
 /**
  * Names a class after itself and its style sheet. Vite's default also appends the line number, which compresses badly.
- * The page and its first screen must use the same names.
+ * The app and the HTML that is prerendered into index.html must use the same names.
  */
 export const CSS_MODULES: CSSModulesOptions = {
   generateScopedName: (name, _file, css) => `_${name}_${hash('sha256', css).slice(0, HASH_LENGTH)}`,

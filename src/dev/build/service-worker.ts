@@ -21,6 +21,7 @@ export function serviceWorker(): Plugin {
       order: 'post',
       async handler(_, bundle) {
         const files = siteFiles(bundle, publicFolder)
+          // This file says whether the server offers live polls, so it must not come from the offline cache.
           .filter(([path]) => path !== RELAY_FILE)
           .map(([path, content]) => [path === 'index.html' ? '' : path, integrityOf(content)] as const)
           .sort(([a], [b]) => (a < b ? -1 : 1));

@@ -1,6 +1,6 @@
 /**
- * A Vite plugin that adds the npm package to the site. The package gets the page from this same build, so the page
- * can't contain the package's name, which has a hash of its contents. The page reads that name from `cli.json`.
+ * A Vite plugin that adds the npm package to the site. The package's file name has a hash of its contents, which
+ * include the app. The app therefore can't contain that name, and reads it from `cli.json`.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,3 +1,4 @@
+// Checks the version of Node and installs the npm dependencies, so that the scripts work in a fresh clone.
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { sep } from 'node:path';

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { repositoryRoot } from '../setup/install.mjs';
 
-/** The test files with this ending that mention the `slow` tag. */
+/** The test files whose names have this ending, such as '.test.ts', and that mention the `slow` tag. */
 export const filesWithSlowTests = (ending: string): string[] =>
   findTestFiles(ending, (text) => /@module-tag slow\b|tags: .*'slow'/.test(text));
 

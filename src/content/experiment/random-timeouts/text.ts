@@ -1,4 +1,4 @@
-/** The title and notes of a trial that is opened as a run. */
+/** The title and notes that the user sees after opening one trial of the election timeout experiment. */
 import type { Micros } from '../../../sim/state/types.ts';
 import { MS } from '../../../sim/util/time.ts';
 import { SECOND } from '../../../sim/util/time.ts';

@@ -63,7 +63,7 @@ export function createTrialRun({ maxTimeout, timerJitter }: TimeoutRangeSetting,
       },
     },
     initial: INITIAL_LOG_TERMS.map((log, i) => ({ id: i + 1, currentTerm: 1, votedFor: NOBODY, log })),
-    // S1 times out at time 0, after the boot event of each server.
+    // S1 times out at time 0. `eventsAtTime` is how many events of that time come first: one boot event per server.
     commands: [{ at: 0, eventsAtTime: SERVER_COUNT, name: 'timeout', args: { server: FIRST_LEADER } }],
   };
 }

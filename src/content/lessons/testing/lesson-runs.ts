@@ -1,4 +1,7 @@
-/** Plays the runs of a lesson, and inspects the simulator's state at their markers. */
+/**
+ * Plays the runs of a lesson, and inspects the simulator's state at their markers. A marker is the name of a point in a
+ * simulated run.
+ */
 import { lastIndex, termAt } from '../../../raft/core/log.ts';
 import { endMoment, type Moment, worldAt } from '../../../history/index.ts';
 import { getOrCreate } from '../../../linearizability/collections.ts';

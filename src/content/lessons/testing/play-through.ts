@@ -1,4 +1,7 @@
-/** Steps through a lesson as the page does, and checks that the run can reach every playback target. */
+/**
+ * Steps through a lesson as the page does, and checks that the run can reach every moment that the lesson wants to
+ * show. Such a moment is named by a marker.
+ */
 import { startLesson, reduceLesson, type LessonPosition, playbackTargetFor } from '../player.ts';
 import type { LessonAnswer, Lesson, LessonQuestion } from '../types.ts';
 import { playLessonRuns } from './lesson-runs.ts';
@@ -7,7 +10,7 @@ const MAX_POSITIONS_PER_STEP = 50;
 
 export interface ScriptedStudent {
   answer(question: LessonQuestion, clusterSize: number): LessonAnswer;
-  /** Returns the option to choose for the observation question. `attempt` counts from 0. */
+  /** Returns the option to choose for the question "What did you see?". `attempt` counts from 0. */
   answerObservation(question: LessonQuestion, attempt: number): number;
 }
 

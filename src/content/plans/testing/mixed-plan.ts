@@ -1,4 +1,4 @@
-/** A plan with every kind of item. */
+/** A sample plan for a class, with every kind of item that an instructor can add. */
 import { writeRunLink } from '../../../formats/link/writer.ts';
 import type { Plan } from '../../../formats/plan/types.ts';
 import { defaultRun } from '../../../sim/index.ts';

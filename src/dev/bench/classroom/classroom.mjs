@@ -1,4 +1,5 @@
-// Measures `raftarium --classroom` with thousands of phones on the loopback interface.
+// Measures `raftarium --classroom`, the relay server for live polls, with thousands of phones on the loopback
+// interface.
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -23,6 +23,7 @@ export interface LectureResult {
   readonly slideMs: number;
   readonly givenAnswers: number;
   readonly countedAnswers: number;
+  /** The peak memory of the relay. */
   readonly relayBytes: number;
 }
 
@@ -78,6 +79,7 @@ async function openRoom(size: number, onSlide: () => void) {
   });
   await waitFor('a code', () => room.code !== '');
   const students = Array.from({ length: size }, () => {
+    // `version` numbers a student's answers, so that the latest one counts. A receipt confirms a version.
     const student = { version: 0, confirmedVersion: 0 };
     const connection = connectStudent({
       code: room.code,

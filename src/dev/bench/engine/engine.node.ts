@@ -1,4 +1,4 @@
-/** The engine benchmark in Node: prints its result as one line of JSON. */
+/** Measures the simulator's message throughput in Node, and prints the result as one line of JSON. */
 import { compareEngines, measureSlowdownOverTime } from './throughput.ts';
 import { ENGINE_WORKLOADS, SLOWDOWN_SERVER_COUNT } from '../harness/workloads.ts';
 

@@ -1,4 +1,4 @@
-/** Runs the engine benchmark in a Web Worker, which is where the app runs the simulator. */
+/** Measures the simulator's message throughput in a Web Worker, which is where the app runs the simulator. */
 import { compareEngines, measureSlowdownOverTime } from './throughput.ts';
 import { ENGINE_WORKLOADS, SLOWDOWN_SERVER_COUNT } from '../harness/workloads.ts';
 

@@ -1,7 +1,8 @@
 /**
- * Compares the simulator's message deliveries per second with those of the reference loop, in Node or in a worker. Both
- * run the same workload: n servers, a stable leader, heartbeats every 50 ms, election timeouts of 150-300 ms, a one-way
- * latency of 10-15 ms, and one client command every 100 simulated ms. Only messages between servers count.
+ * Compares the simulator's message deliveries per second with those of a minimal Raft event loop (the reference loop),
+ * in Node or in a worker. Both run the same workload: n servers, a stable leader, heartbeats every 50 ms, election
+ * timeouts of 150-300 ms, a one-way latency of 10-15 ms, and one client command every 100 simulated ms. Only messages
+ * between servers count.
  */
 import { advance, createHistory } from '../../../history/index.ts';
 import { advanceTo, createWorld, defaultRun } from '../../../sim/index.ts';
@@ -12,7 +13,9 @@ import { MinimalLoop } from './minimal-loop.ts';
 
 const COMMAND_INTERVAL_MICROS = 100_000;
 
-/** The reference loop, or the simulator without or with its history and safety checks. */
+/**
+ * The reference loop, or the simulator without or with its safety checks and its history (the record for rewinding).
+ */
 export type EngineVariant = 'reference' | 'withoutHistory' | 'withHistory';
 
 /** One measurement: the simulated time covered, the messages delivered between servers, and the real time taken. */

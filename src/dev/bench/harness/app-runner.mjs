@@ -64,7 +64,8 @@ export async function withBuilds(otherBuild, use) {
  * Shows the other build's values as the references.
  * @param {{ own: import('./row.d.ts').BenchRow[], other: import('./row.d.ts').BenchRow[] | undefined }} rows
  */
-export const pairRows = ({ own, other }) => own.map((row, i) => ({ ...row, reference: other?.[i]?.value ?? '' }));
+export const mergeRowsOfBuilds = ({ own, other }) =>
+  own.map((row, i) => ({ ...row, reference: other?.[i]?.value ?? '' }));
 
 /**
  * Serves a build in the same way as the package does: with gzip and cache headers.

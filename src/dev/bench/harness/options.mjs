@@ -1,4 +1,4 @@
-// The benchmark's command line.
+// The command line of `npm run bench`. A part is one benchmark that can be run by itself.
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';

@@ -1,6 +1,8 @@
+/** The sizes of the simulator benchmarks: message throughput (engine), and moving around in a long recorded run. */
+
 /**
- * The simulated time for each cluster size is chosen so that one round of the reference loop takes tens of
- * milliseconds.
+ * The simulated time for each cluster size is chosen so that one timed round of the baseline, a minimal Raft event
+ * loop, takes tens of milliseconds.
  */
 export const ENGINE_WORKLOADS = [
   { servers: 5, simulatedSeconds: 1500, rounds: 7 },

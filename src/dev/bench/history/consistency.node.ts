@@ -1,4 +1,4 @@
-/** Runs the history consistency check in Node and prints its result as one line of JSON. */
+/** Checks in Node that revisiting a moment of a run shows the same state, and prints the result as one line of JSON. */
 import { CONSISTENCY_WORKLOAD } from '../harness/workloads.ts';
 import { checkConsistency } from './consistency.ts';
 

@@ -1,6 +1,6 @@
 /**
- * Hashes keyframes (frames with the full state) and identifies their positions, to check that a position looks the same
- * however it was reached.
+ * Helps to check that a position in a run looks the same however it was reached. A frame is the simulation worker's
+ * reply with the state to draw, and a keyframe has the full state instead of only the changes.
  */
 import type { RunCommand } from '../../../sim/index.ts';
 import type { Frame } from '../../../workers/simulation/frame/types.ts';
@@ -46,7 +46,7 @@ function jsonReplacer(key: string, value: unknown): unknown {
   return typeof value === 'number' && !Number.isFinite(value) ? String(value) : value;
 }
 
-/** Reconstructs the current branch's list of commands from the updates in its frames. */
+/** Reconstructs the current list of user commands, such as crashes and writes, from the updates in the frames. */
 export class CommandTracker {
   private commands: readonly RunCommand[] = [];
   /** `hashes[n]` is the hash of the first n commands. */
@@ -59,6 +59,8 @@ export class CommandTracker {
 
   /** Returns a key for the frame's position: its event count, its time, and a hash of the commands executed so far. */
   positionOf({ now, events, eventsAtCurrentTime }: Frame): string {
+    // A binary search for the number of executed commands. `eventsAtTime` orders a command among the events of its
+    // time.
     let [low, high] = [0, this.commands.length];
     while (low < high) {
       const middle = (low + high) >> 1;
@@ -76,7 +78,10 @@ export class CommandTracker {
   }
 }
 
-/** Combines an FNV-1a hash and a Murmur-style hash into 52 bits, enough to make collisions among tens of thousands of keyframes unlikely. */
+/**
+ * Combines an FNV-1a hash and a Murmur-style hash into 52 bits, enough to make collisions among tens of thousands of
+ * keyframes unlikely.
+ */
 function hash(text: string, seed = 0): number {
   let a = 0x811c9dc5 ^ seed;
   let b = 0x41c6ce57 ^ seed;

@@ -1,4 +1,4 @@
-// Measures the navigation speed and memory use of a long run in Chromium.
+// Measures in Chromium how fast the user can seek and step in a long recorded run, and how much memory the run takes.
 import { heapRow, navigationRows } from './rows.mjs';
 import { measureOnBenchPage } from '../harness/browser-runner.mjs';
 
@@ -11,7 +11,7 @@ export async function measure() {
   return measureOnBenchPage(title, async (page) => {
     const workerTimes = /** @type {any} */ (await page.evaluate('runHistoryBenchmark()'));
     // The same benchmark, requested from the page, so that the times include messaging with the worker.
-    const pageTimes = /** @type {any} */ (await page.evaluate('runChannelBenchmark()'));
+    const pageTimes = /** @type {any} */ (await page.evaluate('runPageToWorkerBenchmark()'));
     // A worker's heap can't be measured from outside, so the same run is simulated on the main thread instead.
     await page.evaluate('simulateLongRun()');
     const session = await page.context().newCDPSession(page);

@@ -1,4 +1,5 @@
-// Measures the navigation speed and memory use of a long run in Node, and checks that its history is consistent.
+// Measures in Node how fast the user can seek and step in a long recorded run, and how much memory the run takes. It
+// also checks that revisiting a moment shows the same state.
 import { heapRow, navigationRows, consistencyRows, seekAccuracyRows, memoryRows } from './rows.mjs';
 import { runInNode } from '../harness/node-runner.mjs';
 

@@ -1,4 +1,6 @@
-/** Runs the navigation benchmark in Node against the worker's request handler, and prints one line of JSON. */
+/**
+ * Times seeking and stepping in a long run in Node, against the worker's request handler, and prints one line of JSON.
+ */
 import { createSimulationService } from '../../../workers/simulation/service.ts';
 import { type NavigationTimes, measureNavigation } from './navigation.ts';
 import { NAVIGATION_WORKLOADS } from '../harness/workloads.ts';

@@ -22,7 +22,9 @@ export interface NavigationTimes {
   /** Seeks to a nearby time, as when the user drags the timeline. */
   readonly drag: LatencyPercentiles;
   readonly stepBack: LatencyPercentiles;
+  /** Searches for the previous role change. */
   readonly find: LatencyPercentiles;
+  /** Fetches the data for a timeline of the whole run. */
   readonly timeline: LatencyPercentiles;
 }
 
@@ -60,7 +62,8 @@ export async function measureNavigation(
     const at = nearbyTime < 0 || nearbyTime > end.now ? randomUpTo(end.now) : nearbyTime;
     return navigate({ type: 'seek', to: { kind: 'time', at }, view: BENCH_VIEWPORT });
   };
-  // Searches backward for a role change. A search runs in time slices, and this requests only the first one.
+  // Searches backward for a role change (`marks` is a bit mask of event kinds). A search runs in time slices, and this
+  // requests only the first one.
   const find = () =>
     navigate({
       type: 'findEvent',

@@ -1,4 +1,4 @@
-/** Runs the navigation benchmark in a Web Worker, which is where the app runs the simulator. */
+/** Times seeking and stepping in a long run in a Web Worker, which is where the app runs the simulator. */
 import { createSimulationService } from '../../../workers/simulation/service.ts';
 import { type NavigationTimes, measureNavigation } from './navigation.ts';
 import { NAVIGATION_WORKLOADS } from '../harness/workloads.ts';

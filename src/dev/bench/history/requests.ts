@@ -1,4 +1,7 @@
-/** Constants and helpers for sending requests to the simulation worker, shared by the history benchmarks. */
+/**
+ * Helps benchmarks send requests to the simulation worker. The worker replies with a frame, which has the state that
+ * the page would draw in the given viewport.
+ */
 import type { Frame, FrameViewport } from '../../../workers/simulation/frame/types.ts';
 import type { SimulationReply } from '../../../workers/simulation/protocol.ts';
 

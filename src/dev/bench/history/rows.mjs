@@ -1,6 +1,6 @@
-// Formats the history benchmarks' results as table rows, for both Node and the browser.
-// A keyframe is a frame with the full state, and `mismatches` counts the keyframes that differ when they are revisited.
-// A move is a seek, a step, a command, an undo, a redo or a branch switch.
+// Formats the results of the benchmarks that seek and step in a long recorded run as table rows, for both Node and the
+// browser. A keyframe is the full state to draw at one moment, and `mismatches` counts the keyframes that differ when
+// they are revisited. A move is a seek, a step, a command, an undo, a redo or a branch switch.
 
 /** @param {import('./navigation.ts').LatencyPercentiles} times */
 const formatPercentiles = ({ p50, p95, max }) =>

@@ -10,6 +10,7 @@ import {
 } from '../../../linearizability/workloads.ts';
 import type { BenchRow } from '../harness/row.d.ts';
 
+/** The shape of a generated client history. `mix` names the kinds of operations in it, such as gets and puts. */
 type Workload = readonly [
   mix: keyof typeof OPERATION_MIXES,
   operations: number,

@@ -2,10 +2,11 @@
 import { measureCli } from '../harness/node-process.mjs';
 import { runInNode } from '../harness/node-runner.mjs';
 import { showProgress } from '../harness/progress.mjs';
-import { FULL_SEARCH, formatTiming } from './rows.mjs';
+import { FULL_SEARCH_LABEL, formatTiming } from './rows.mjs';
 
 export const title = 'Model checker, Node';
 
+/** `--cannot` expects the answer "no". The other options bound the search. */
 const FULL_SEARCH_ARGUMENTS = [
   ...['search', '--servers', '3', '--cannot', 'Can a safety property be violated?'],
   ...'--steps any --term 3 --writes 2 --crashes 0 --in-flight 2'.split(' '),
@@ -20,7 +21,7 @@ export async function measure() {
   const states = Number(/Explored ([\d,]+) states/.exec(stdout)?.[1]?.replaceAll(',', ''));
   const megabytes = Math.round((usage.maxRSS * 1024) / 1e6);
   return [
-    { metric: FULL_SEARCH, value: formatTiming({ states, seconds }) },
+    { metric: FULL_SEARCH_LABEL, value: formatTiming({ states, seconds }) },
     {
       metric: 'peak memory of that search',
       value: `${megabytes} MB`,

@@ -1,4 +1,7 @@
-/** Compares the model checker with a bit-packed reference model of the same protocol, and prints one line of JSON. */
+/**
+ * Compares the model checker with an independent model of Raft that packs each state into bits, and prints one line of
+ * JSON.
+ */
 import { BreadthFirstSearch } from '../../../model-checker/engine/search/breadth-first-search.ts';
 import { Expander } from '../../../model-checker/engine/search/expander.ts';
 import { referenceStates } from '../../../model-checker/engine/testing/reference-model.ts';
@@ -25,7 +28,7 @@ function timeSearch(countStates: () => number): ModelCheckerTiming {
   return { states, seconds: (user + system) / 1e6 };
 }
 
-function statesOf(world: World, query: ModelCheckQuery, bounds: ModelCheckBounds): number {
+function countExploredStates(world: World, query: ModelCheckQuery, bounds: ModelCheckBounds): number {
   const startResult = startModelCheck(world, query, bounds);
   if (!startResult.ok) throw new Error(startResult.problem);
   const { stateCount, result } = startResult.search.advance(Infinity);
@@ -38,12 +41,13 @@ const fiveServerTiming = timeSearch(() => {
   const world = createWorld(defaultRun(1));
   advanceTo(world, 1_000_000);
   const query: ModelCheckQuery = { kind: 'committedEntryLost' };
-  return statesOf(world, query, defaultBoundsFor(world, query));
+  return countExploredStates(world, query, defaultBoundsFor(world, query));
 });
 
 // `term` is the highest term in which a server may start an election.
 const bounds = { term: 4, maxLogLength: 2, messagesInFlight: 0 };
 const smallModelTiming = timeSearch(() => {
+  // The expander generates the successors of a state. This search only counts states, and checks no property.
   const expander = new Expander(new StateSpace(createPlainModel({ servers: 3, fastBacktrack: false }, bounds)), {});
   const search = new BreadthFirstSearch(expander.root);
   search.advance(expander);

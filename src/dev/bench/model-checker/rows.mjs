@@ -1,6 +1,6 @@
 // The text that the model checker's benchmarks in Node and in the browser share.
 
-export const FULL_SEARCH = 'all cores: 3 servers, 3 terms, 2 writes, 2 messages in flight';
+export const FULL_SEARCH_LABEL = 'all cores: 3 servers, 3 terms, 2 writes, 2 messages in flight';
 
 /** @param {import('./model-checker.node.ts').ModelCheckerTiming} timing */
 export const formatTiming = ({ states, seconds }) =>

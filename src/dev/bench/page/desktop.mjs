@@ -1,5 +1,5 @@
 // Measures frame times, main-thread work and worker message sizes in headless Chromium at 1440x900, without a GPU.
-import { pairRows, withBuilds } from '../harness/app-runner.mjs';
+import { mergeRowsOfBuilds, withBuilds } from '../harness/app-runner.mjs';
 import { SHORT_WAIT_MS, withTimeout } from '../harness/deadline.mjs';
 import { DESKTOP } from './devices.mjs';
 import { startPlaying, droppedFramePercent, p95FrameTime, WARM_UP_MS, recordFrameTimes } from './frame-times.mjs';
@@ -26,7 +26,7 @@ export function measure({ otherBuild }) {
     /** @param {string} name @param {(page: Page, url: string) => Promise<BenchRow[]>} measureRows */
     async function addRows(name, measureRows) {
       const pair = await measureBuilds(name, DESKTOP, (page, { url }) => measureRows(page, url));
-      for (const row of pairRows(pair)) rows.push({ ...row, metric: `${name}, ${row.metric}` });
+      for (const row of mergeRowsOfBuilds(pair)) rows.push({ ...row, metric: `${name}, ${row.metric}` });
     }
     for (const cluster of CLUSTERS) {
       const name = `${cluster.servers} servers`;
@@ -192,7 +192,7 @@ function installMessageCounter() {
       super(url, options);
       this.addEventListener('message', (event) => {
         if (!isMeasuring) return;
-        // Only frames have the field `isFullState`, so other replies are not counted.
+        // Only updates of the drawn state have the field `isFullState`, so other replies are not counted.
         if (event.data.reply.value?.isFullState !== undefined) count++;
         largest = Math.max(largest, sizeOf(event.data));
       });

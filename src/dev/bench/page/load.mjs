@@ -10,7 +10,9 @@ export const title = 'First visit, 10 s, gzip, software rendering';
 /** @typedef {{ own: Visit, other: Visit | undefined }} VisitPair */
 /** @typedef {{ max?: number, maxRatio?: number }} Target */
 
-/** Times depend on the machine, so their targets are ratios to a build of this commit, which `--against` must name. */
+/**
+ * Times depend on the machine, so their targets are ratios to a build of the commit below, which `--against` must name.
+ */
 const BASELINE_COMMIT = '9dcba91c';
 
 /** @type {readonly { key: keyof Visit, label: string, unit: string, desktop?: Target, phone?: Target }[]} */

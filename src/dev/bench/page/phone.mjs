@@ -1,11 +1,11 @@
 // Measures frame times on an emulated phone: 390x844, no GPU, and the CPU throttled to a quarter of its speed.
-import { pairRows, withBuilds } from '../harness/app-runner.mjs';
+import { mergeRowsOfBuilds, withBuilds } from '../harness/app-runner.mjs';
 import { DESKTOP, PHONE, throttleCpu } from './devices.mjs';
 import { startPlaying, droppedFramePercent, p95FrameTime, WARM_UP_MS, recordFrameTimes } from './frame-times.mjs';
 
 export const title = 'Phone, 390x844, 4x CPU throttling, software rendering';
 
-// The numbers are multiples of real time.
+// The numbers are multiples of real time, and 'auto' is the playback speed that adapts to the events.
 const SPEEDS = ['auto', 1, 100];
 const MAX_DROPPED_PERCENT = 5;
 
@@ -32,7 +32,7 @@ export function measure({ otherBuild }) {
           },
         ];
       });
-      rows.push(...pairRows(pair));
+      rows.push(...mergeRowsOfBuilds(pair));
     }
     return rows;
   });
