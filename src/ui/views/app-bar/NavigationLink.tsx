@@ -35,7 +35,7 @@ export function NavigationLink(props: {
 }) {
   const { page } = props;
   const isCurrent = useStore(selectCurrentItem) === page;
-  // The link to the open page stays in its section, so that it adds no history entry.
+  // The link to the open page keeps the URL's current subpage (`section`), so that it adds no history entry.
   const section = useStore((state) => (state.page === page ? state.pageSection : ''));
   return (
     <PageLink
@@ -43,7 +43,7 @@ export function NavigationLink(props: {
       section={section}
       data-control-id={page}
       aria-current={isCurrent ? 'page' : undefined}
-      // The page 'run' is the Playground. An open lesson takes its place, so this link ends the lesson.
+      // The page 'run' is the Playground, the simulator. An open lesson takes its place, so this link ends the lesson.
       onClick={page === 'run' ? actions.leaveLesson : undefined}
     />
   );

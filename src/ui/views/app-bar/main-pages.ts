@@ -1,2 +1,2 @@
-/** The pages in the main navigation, in order. 'run' is the Playground. */
+/** The pages in the main navigation, in order. 'run' is the Playground, where the user controls a cluster. */
 export const MAIN_PAGES = ['run', 'learn', 'practice', 'teach', 'yourRaft'] as const;

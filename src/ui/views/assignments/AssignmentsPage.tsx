@@ -5,7 +5,7 @@ import { NewAssignment } from './create/NewAssignment.tsx';
 import { AssignmentReview } from './review/AssignmentReview.tsx';
 import { ProblemPage } from './shared/ProblemPage.tsx';
 
-/** The instructor's page. The URL's section is a kind of assignment to create, or a saved assignment's id. */
+/** The instructor's page. `pageSection`, the URL's last part, is a kind of assignment to create or a saved one's id. */
 export function AssignmentsPage(): ReactNode {
   const section = useStore((state) => state.pageSection) || 'run';
   const saved = useSavedAssignments(({ list }) => list.find(({ id }) => id === section));

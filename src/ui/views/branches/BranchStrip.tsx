@@ -28,7 +28,7 @@ export const branchStripText = {
 
 const BUTTONS_PER_ROW = 3;
 
-/** Shows the run's branches as thin parallel lines above the timeline. */
+/** Shows the run's branches, the alternative histories made by rewinding and acting, as lines above the timeline. */
 export const BranchStrip = memo(function BranchStrip({ layout, axis }: { layout: RowLayout; axis: TimelineScale }) {
   const branches = useStore((state) => state.branches);
   const currentBranchId = useStore((state) => state.branch);

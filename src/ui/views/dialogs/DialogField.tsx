@@ -9,7 +9,6 @@ interface FieldProps extends Omit<ComponentProps<'input'>, 'id' | 'onChange' | '
   readonly hint?: string;
   /** The validation error, or '' if the value is valid. */
   readonly error?: string;
-  /** Whether the field receives the focus when the dialog opens. */
   readonly hasInitialFocus?: boolean;
   readonly onChange: (text: string) => void;
 }

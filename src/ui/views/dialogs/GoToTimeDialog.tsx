@@ -17,7 +17,7 @@ export function GoToTimeDialog({ onClose }: { readonly onClose: () => void }) {
   const [text, setText] = useState(() => formatClock(clock));
   const [problem, setProblem] = useState('');
   const [timePastEnd, setTimePastEnd] = useState<Micros | null>(null);
-  // Time doesn't advance by itself under the manual clock, so don't offer to run until a later time.
+  // With the manual clock, the user picks each event and time doesn't pass by itself, so don't offer to run on.
   const offeredTime = useStore((state) => state.isManualClock) ? null : timePastEnd;
   const go = () => {
     const requestedTime = parseTypedTime(text);
@@ -71,9 +71,7 @@ export function GoToTimeDialog({ onClose }: { readonly onClose: () => void }) {
   );
 }
 
-/**
- * Parses a time such as '1.288', '1,288 s' or '1288 ms'. The default unit is seconds. Returns NaN for invalid input.
- */
+/** Parses a time such as '1.288', '1,288 s' or '1288 ms'. The default unit is seconds. Invalid input gives NaN. */
 export function parseTypedTime(text: string): Micros {
   const [, digits, unit] = /^(\d+(?:[.,]\d+)?|[.,]\d+)\s*(s|ms)?$/i.exec(text.trim()) ?? [];
   if (digits === undefined) return Number.NaN;

@@ -3,7 +3,7 @@ import { actions, KEY_EVENT_KINDS, useStore } from '../../store/index.ts';
 import { dialogText } from './text.ts';
 import styles from './dialogs.module.css';
 
-/** Lets the user choose the kinds of events at which "Next key event" stops. */
+/** Lets the user choose which kinds of events are key events, at which the "Next key event" button stops. */
 export function KeyEventsDialog({ onClose }: { readonly onClose: () => void }) {
   const selectedKinds = useStore((state) => state.keyEventKinds);
   return (

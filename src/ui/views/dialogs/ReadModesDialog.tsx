@@ -31,7 +31,7 @@ const labels = {
   note: 'An unsafe read mode often returns the correct value by luck. Choosing lease reads also turns on leader stickiness and CheckQuorum.',
 } as const;
 
-/** Shows what the clients would have read in each read mode, with a button to replay the run in that mode. */
+/** Replays the run with each way of serving reads, such as ReadIndex or leases, and shows what the clients read. */
 export function ReadModesDialog({ onClose }: { readonly onClose: () => void }) {
   // Pause playback, because every change of the current time would trigger six more replays.
   useEffect(() => actions.pause(), []);

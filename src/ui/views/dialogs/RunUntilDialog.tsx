@@ -20,7 +20,7 @@ type Params = OfferedCondition['params'];
 const toModelCheckerQuestion = (condition: OfferedCondition, args?: CommandArgs) =>
   ({ kind: 'condition', condition: buildCondition(condition, args) }) as const;
 
-/** Lists the conditions to run until. Choosing a condition that has parameters opens a form for them. */
+/** Runs the simulation, or the model checker, until a chosen condition holds. A condition's parameters get a form. */
 export function RunUntilDialog({ onClose }: { readonly onClose: () => void }) {
   const [expandedId, setExpandedId] = useState('');
   const [scope, setScope] = useState<'thisRun' | 'allRuns'>('thisRun');

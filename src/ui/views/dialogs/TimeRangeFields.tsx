@@ -42,7 +42,7 @@ export function TimeRangeFields(props: {
   );
 }
 
-/** `range` is null if a field has a problem. `tooLateText` is the problem of a time after `latest`. */
+/** Parses the fields. `range` is null if either is invalid. `tooLateText` is the error for a time after `latest`. */
 export function parseTimeRange(texts: TimeRangeTexts, latest: Micros, tooLateText: string) {
   const [from, to] = [parseTypedTime(texts.from), parseTypedTime(texts.to)];
   const validate = (at: Micros): string =>

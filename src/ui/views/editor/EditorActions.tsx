@@ -17,7 +17,6 @@ interface Props {
   readonly onJump: JumpToPosition;
 }
 
-/** The controls to open, download, save and check the scenario. */
 export function EditorActions({ text, isValid, onSave, onStatus, onJump }: Props) {
   const [typedName, setTypedName] = useState<string | null>(null);
   const id = useId();
@@ -66,9 +65,7 @@ export function EditorActions({ text, isValid, onSave, onStatus, onJump }: Props
   );
 }
 
-/**
- * Runs the scenario and lists the expectations that fail. The parent resets this component whenever the text changes.
- */
+/** Runs the scenario and lists its `expect` conditions that fail. The parent resets this whenever the text changes. */
 function ScenarioTest({ text, isValid, onJump }: Pick<Props, 'text' | 'isValid' | 'onJump'>) {
   const [isChecking, setChecking] = useState(false);
   /** Null until the scenario has finished running. */

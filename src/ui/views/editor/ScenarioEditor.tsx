@@ -19,7 +19,7 @@ interface LastActionStatus {
   readonly replacedDraft?: boolean;
 }
 
-/** The page for editing a scenario as JSON. It doesn't change the current run. */
+/** The page for editing a scenario, a JSON script for the simulator. It doesn't change the current run. */
 export function ScenarioEditor() {
   const codeEditor = useRef<CodeEditorHandle>(null);
   const middleColumn = useRef<HTMLDivElement>(null);

@@ -25,7 +25,7 @@ export function watchFileDrops(): () => void {
   };
 }
 
-/** Any file that is not a plan, a history or a log goes to the editor, which also reports unreadable files. */
+/** Opens a lesson plan, an assignment, a client history or server logs. Other files go to the scenario editor. */
 export async function openFiles(files: readonly File[]): Promise<void> {
   const isOpened = await import('./other-files.ts')
     .then(({ openOtherFile }) => openOtherFile(files))

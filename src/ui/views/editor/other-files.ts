@@ -11,7 +11,7 @@ const BYTES_TO_DETECT_FORMAT = 65_536;
 const STATE_LINE_PREFIX = 'RAFT {';
 const LOG_FILE_NAME = /\.(log|out|gz)(\.\d+)?$/i;
 
-/** Opens a plan, an assignment, a history or logs. The first file decides. Returns false for any other file. */
+/** Opens a lesson plan, an assignment, a client history or server logs, judging by the first file. Otherwise false. */
 export async function openOtherFile(files: readonly File[]): Promise<boolean> {
   const file = files[0]!;
   const firstBytes = new Uint8Array(await file.slice(0, BYTES_TO_DETECT_FORMAT).arrayBuffer());

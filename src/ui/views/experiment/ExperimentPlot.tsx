@@ -24,7 +24,7 @@ const Y_AXIS_TICKS = [0, 0.25, 0.5, 0.75, 1];
 const [LABEL_WIDTH, SHORT_LABEL_WIDTH] = [64, 40];
 const FIRST_LABEL_INSET = 44;
 
-/** Plots the cumulative distribution of election times, over the paper's curves. */
+/** Plots the cumulative distribution of election times for each timeout range (`setting`), over the paper's curves. */
 export function ExperimentPlot() {
   const allSeries = useExperiment(selectSeries);
   const box = useRef<HTMLDivElement>(null);

@@ -13,7 +13,7 @@ import styles from './ResultTable.module.css';
 
 const QUANTILES = [0.5, 0.9, 0.99] as const;
 
-/** The statistics of each timeout range next to the paper's. This table is the text equivalent of the plot. */
+/** The election times of each timeout range (`setting`) next to the paper's, as a text equivalent of the plot. */
 export function ResultTable() {
   const allSeries = useExperiment(selectSeries);
   return (

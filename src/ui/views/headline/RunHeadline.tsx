@@ -17,11 +17,11 @@ const StepHeadline = lazyComponent(async () => (await load()).StepHeadline);
 const selectHeadlineEvent = ({ historyView, selection, headline }: State) =>
   historyView === 'spaceTime' && selection.kind === 'event' && !headline.isViolation ? selection.event : null;
 
-/** Describes the current state of the cluster, what one server knows, the selected event or the latest step. */
+/** The headline above the run: the cluster's status, what one server knows, the selected event or the latest step. */
 export function RunHeadline() {
   const headline = useStore((state) => state.headline);
   const event = useStore(selectHeadlineEvent);
-  // A safety violation is shown even if the chosen server can't know about it.
+  // The user can view the run as one server sees it. A safety violation is shown even if that server can't know it.
   const viewpointServer = useStore((state) => (state.headline.isViolation ? NO_SERVER : state.viewpointServer));
   // The cluster's status could answer a scenario's question.
   const questionStep = useStore(selectStepWithOpenQuestion);

@@ -25,9 +25,7 @@ const CLIENT_FONT_SIZE = 14;
 const REVEAL_POSITION = 0.8;
 const REVEAL_MARGIN = 8;
 
-/**
- * Draws each operation as a bar from its request to its response. A line connects the linearization points in order.
- */
+/** Draws each client operation as a bar from request to response. A line joins the linearization points in order. */
 export function HistoryChart({
   operations,
   conflictSize,

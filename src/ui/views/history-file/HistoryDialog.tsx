@@ -6,7 +6,7 @@ import { HistoryRejection, HistoryVerdict } from './HistoryVerdict.tsx';
 import { historyFileText } from './text.ts';
 import styles from './History.module.css';
 
-/** The verdict on a history file that was dropped or opened, with a chart of its operations. */
+/** Says whether the client operations in a file that was dropped or opened are linearizable, and charts them. */
 export function HistoryDialog({ onClose }: { readonly onClose: () => void }): ReactNode {
   const { file, initialValue, result } = useHistoryCheck();
   const status = useRef<HTMLDivElement>(null);

@@ -21,7 +21,7 @@ const SCOPES: readonly ToggleOption<HistoryExcerpt['scope']>[] = [
   { value: 'all', label: historyFileText.scopes.all },
 ];
 
-/** Shows an excerpt of a checked history as a chart and a table, with the controls that choose the excerpt. */
+/** Shows one page of a history's client operations: all, or only the conflict, those that violate linearizability. */
 export function HistoryOperations({ summary, excerpt, onQuery }: Props): ReactNode {
   const { scope, key, previousPageStart, nextPageStart } = excerpt;
   const { keys, conflictSize, failedKey } = summary;

@@ -5,19 +5,19 @@ import type { HistoryOperationsProps } from './HistoryChart.tsx';
 import { historyFileText } from './text.ts';
 import styles from './History.module.css';
 
-/** The operations of the chart as text, with one tab stop. The arrow keys move the selection. */
+/** Lists the client operations of a linearizability check, with one tab stop. The arrow keys move the selection. */
 export function HistoryTable(props: HistoryOperationsProps & { readonly isLinearized: boolean }): ReactNode {
   const { operations, conflictSize, selectedId, scrollToId, onSelect, isLinearized } = props;
   const { gridProps, cellProps } = useRovingGrid(operations.length, () => 1);
   const { ref } = gridProps;
-  // Operations are numbered by their position in the linearization order or in the conflict. 0 means no number.
+  // Operations are numbered in linearization order, or among those that violate linearizability. 0 means no number.
   const hasNumbers = isLinearized || conflictSize > 0;
 
   useEffect(() => {
     const scroller = ref.current;
     const row = scroller?.querySelector<HTMLElement>(`[data-operation="${scrollToId}"]`);
     if (!scroller || !row) return;
-    // scrollIntoView would also scroll the dialog, and move the verdict out of view.
+    // scrollIntoView would also scroll the dialog, and move the check's result out of view.
     const minScrollTop = row.offsetTop + row.offsetHeight - scroller.clientHeight;
     const maxScrollTop = row.offsetTop - scroller.querySelector('thead')!.offsetHeight;
     scroller.scrollTop = Math.min(maxScrollTop, Math.max(minScrollTop, scroller.scrollTop));

@@ -15,6 +15,7 @@ interface VerdictProps {
   readonly onCheckWithInitialValue?: (initial: string) => void;
 }
 
+/** Says whether a file's client operations are linearizable. If not, `conflictSize` of them contradict each other. */
 export function HistoryVerdict({
   fileName,
   summary,

@@ -5,7 +5,7 @@ import styles from './Join.module.css';
 import { joinText } from './text.ts';
 
 interface Props {
-  /** A code that the poll server has rejected. */
+  /** The join code for a classroom poll that the student entered last, if the poll server has rejected it. */
   readonly wrongCode?: string;
   readonly onJoin: (code: string) => void;
 }

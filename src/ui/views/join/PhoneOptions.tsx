@@ -12,7 +12,7 @@ interface Props {
   readonly ref: Ref<HTMLOListElement>;
   readonly options: PhoneSlide['options'];
   readonly question: BroadcastQuestion | null;
-  /** The student's answer in each round, if any. */
+  /** The student's answer, if any, in each round. A new round starts each time the instructor asks the question. */
   readonly chosenOptions: readonly (number | undefined)[];
   readonly onChoose: (option: number) => void;
 }

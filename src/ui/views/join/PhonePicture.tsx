@@ -14,7 +14,7 @@ interface Props {
 
 const noPictureNote = <p className={styles.note}>{joinText.noPicture}</p>;
 
-/** The slide's picture, at the smallest size that keeps its text readable. */
+/** Draws a slide's picture from its data, `scene`, at the smallest size that keeps its text readable on a phone. */
 export function PhonePicture({ scene, hidesAnswerSpoilers }: Props) {
   const element = useRef<HTMLDivElement>(null);
   const boxWidth = useWidth(element, 360);

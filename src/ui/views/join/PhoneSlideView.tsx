@@ -20,7 +20,7 @@ interface Props extends Pick<StudentState, 'question' | 'answers'> {
 
 const FALLBACK_OPTION_COUNT = 5;
 
-/** A student can still answer by letter, and read the options on the projector. */
+/** Replaces a slide that can't be decoded. A student can still answer by letter, and read the projector. */
 const DAMAGED_SLIDE: PhoneSlide = {
   kind: 'question',
   headline: joinText.damagedSlide,

@@ -1,4 +1,4 @@
-/** Tells a student what to do now, and what has become of their answer. */
+/** Tells a student in a live poll what to do, and what became of their answer. Asking again starts a new round. */
 import { questionText } from '../../components/question/text.ts';
 import { answerIn, hasUnconfirmedAnswer } from '../../store/poll/student/joined-polls.ts';
 import type { StudentState } from '../../store/poll/student/student-poll.ts';

@@ -1,6 +1,6 @@
 import type { KeyboardEvent, ReactNode } from 'react';
 
-/** Lets the arrow keys, Home and End move the focus among the descendants that have `data-card`. */
+/** Lets the arrow keys, Home and End move the focus among the lesson and scenario links, which have `data-card`. */
 export function CardList({ children }: { readonly children: ReactNode }) {
   return <div onKeyDown={moveFocus}>{children}</div>;
 }

@@ -16,7 +16,7 @@ import styles from './LessonCard.module.css';
 interface Props {
   readonly content: CatalogContent;
   readonly lesson: Lesson;
-  /** The plan or topic that "Next" follows after the lesson. */
+  /** The id of the lesson plan or topic whose order decides which lesson comes after this one. */
   readonly sequenceId: string;
   readonly subtitle: string;
   readonly isSuggested: boolean;

@@ -1,4 +1,4 @@
-/** Decides which scenarios of the library each lesson's card lists. */
+/** Decides which built-in scenarios (scripted runs, each described by a `LibraryCard`) are listed under a lesson. */
 import type { Lesson } from '../../../content/lessons/types.ts';
 import type { LibraryCard } from '../../store/index.ts';
 

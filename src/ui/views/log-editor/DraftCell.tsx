@@ -4,8 +4,8 @@ import { EntryBox } from '../../components/log-entry/EntryBox.tsx';
 import styles from './LogEditor.module.css';
 
 /**
- * Logs that a user typed in have no history, so every entry's commitment is unknown. Safety has separate marks: a frame
- * around a safe entry, and a stop sign on an entry that will be overwritten.
+ * One entry of a log that the user typed. Such logs have no history, so commitment is unknown. An entry that no future
+ * leader can overwrite ('safe') gets a frame, and one that will be overwritten ('removed') gets a stop sign.
  */
 export function DraftCell(props: {
   readonly term: Term;

@@ -2,7 +2,7 @@ import { DraftCell } from './DraftCell.tsx';
 import { logEditorText } from './text.ts';
 import styles from './LogEditor.module.css';
 
-/** Explains the styles of the analyzed entries. Screen readers get the same facts from the analysis. */
+/** The legend for entries that are safe, may be lost ('open') or will be overwritten ('removed'). */
 export const EntryKey = () => (
   <ul className={styles.key} aria-hidden="true">
     {(['safe', 'open', 'removed'] as const).map((status) => (

@@ -14,8 +14,8 @@ import { analysisLines, logEditorText } from './text.ts';
 import styles from './LogAnalysis.module.css';
 
 /**
- * Shows which servers can win an election, whose votes they can get, and which entries are safe. For invalid logs, it
- * explains the problem instead.
+ * For logs that the user entered, shows which servers can win an election, whose votes they can get, and which entries
+ * are safe (no future leader can overwrite them). For invalid logs, it explains the problem instead.
  */
 export function LogAnalysis(props: {
   readonly analysis: DraftAnalysis;
@@ -102,10 +102,7 @@ function InvalidLogs({ problems }: { readonly problems: readonly DraftProblem[] 
   );
 }
 
-/**
- * A table with a row for each candidate and a column for each voter. Each row is followed by the reasons for its denied
- * votes.
- */
+/** A table of candidates (rows) and voters (columns). Each row is followed by the reasons for its denied votes. */
 function Votes({ electability, logs }: { readonly electability: Electability; readonly logs: readonly ServerLog[] }) {
   const { candidates, majoritySize: votesNeeded } = electability;
   const isUp = (id: number) => candidates.some((candidate) => candidate.id === id);
@@ -164,7 +161,7 @@ function Votes({ electability, logs }: { readonly electability: Electability; re
   );
 }
 
-/** Shows the rule in the side panel. The form keeps its contents while the editor is closed. */
+/** Shows the election restriction in the side panel. The form keeps its contents while the editor is closed. */
 function openRule(): void {
   actions.openRule(logEditorText.electionRestrictionId);
   actions.setPage('run');

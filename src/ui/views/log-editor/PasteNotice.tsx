@@ -10,10 +10,7 @@ interface Props {
   readonly onChoose: (alternative: PastedLogs) => void;
 }
 
-/**
- * Explains how pasted text was interpreted or why it was rejected. For ambiguous text, it offers the other
- * interpretation.
- */
+/** Says how pasted logs were read or why they were rejected. For ambiguous text, it offers the other reading. */
 export function PasteNotice({ paste, onChoose }: Props) {
   const text = paste?.problem ? logEditorText.notPasted(paste.problem) : (paste?.notes.join(' ') ?? '');
   const alternative = paste?.alternative;

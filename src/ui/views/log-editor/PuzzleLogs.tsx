@@ -6,7 +6,7 @@ import type { ServerLog } from '../../../narration/safety/impossible-logs.ts';
 import { SmallLogTable, type SmallLogRow } from '../../components/log-entry/SmallLogTable.tsx';
 import styles from './PuzzleLogs.module.css';
 
-/** The logs of a puzzle, without any mark that says whether an entry is safe. */
+/** The logs of a puzzle, drawn without giving away which entries a future leader could overwrite. */
 export function PuzzleLogs(props: { readonly puzzle: LogPuzzle; readonly logs: readonly ServerLog[] }): ReactNode {
   const { puzzle, logs } = props;
   const indexes = range(puzzle.firstIndex, Math.max(...logs.map(({ log }) => log.length)) + 1);

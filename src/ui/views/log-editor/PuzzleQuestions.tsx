@@ -51,7 +51,7 @@ export function PuzzleQuestions({ onReveal, ...puzzle }: PuzzleQuestionsProps) {
   );
 }
 
-/** The two questions of a log puzzle. */
+/** Asks which servers can win an election, and up to which index entries are safe from being overwritten (0: none). */
 export function PuzzleFields(
   props: Puzzle & { readonly answers: PuzzleAnswers; readonly onChange: (answers: PuzzleAnswers) => void },
 ) {

@@ -1,4 +1,4 @@
-/** The state of the log editor's form, and the analysis of that state. */
+/** The logs that the user types into the log editor, and their analysis: who can win, and which entries are safe. */
 import { MAX_PUZZLE_ENTRIES } from '../../../formats/assignment/puzzle.ts';
 import type { LogPuzzle } from '../../../formats/link/types.ts';
 import type { Index, ServerId, Term } from '../../../raft/core/types.ts';

@@ -60,9 +60,7 @@ const rejected = (form: LogEditorForm, problem: string): PastedLogs => ({
   alternative: null,
 });
 
-/**
- * Fills in the rows, adding servers if needed. A table with several rows that starts at S1 also resets the first index.
- */
+/** Fills in the rows, adding servers if needed. A table of several rows from S1 on also resets the first index. */
 function applyTable(form: LogEditorForm, table: ParsedLogTable): PastedLogs {
   const { rows, firstServer, notes } = table;
   const lastServer = firstServer + rows.length - 1;

@@ -1,4 +1,3 @@
-/** The text of the log editor and its analysis. */
 import type { Electability, EntrySafetyStatus, EntrySafetyRange } from '../../../narration/safety/impossible-logs.ts';
 import { pluralize, formatList, plural } from '../../../narration/index.ts';
 import type { PuzzleLevel } from '../../../sim/log-puzzles/levels.ts';
@@ -130,6 +129,7 @@ export const logEditorText = {
   wins: (votes: number) => `Wins with ${pluralize(votes, 'vote', 'votes')}`,
   tooFewVotes: (votes: number, votesNeeded: number) => `Has ${votes}, needs ${votesNeeded}`,
 
+  /** The id of the election restriction (§5.4.1) in the app's list of Raft rules. */
   electionRestrictionId: 'RV-3',
   openRule: 'Open rule',
   electionRestriction:
@@ -191,10 +191,7 @@ export const logEditorText = {
   },
 } as const;
 
-/**
- * Returns one range for each line of the analysis. The safe entries are a prefix of one log, so they are merged into
- * one line.
- */
+/** Returns one range per line of the analysis. The safe entries are a prefix of one log, so they share a line. */
 export function analysisLines(ranges: readonly EntrySafetyRange[]): readonly EntrySafetyRange[] {
   const withStatus = (status: EntrySafetyStatus) => ranges.filter((range) => range.status === status);
   const [firstSafeRange, lastSafeRange] = [withStatus('safe')[0], withStatus('safe').at(-1)];

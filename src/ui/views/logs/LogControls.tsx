@@ -13,7 +13,7 @@ interface LogControlsProps {
   readonly onShowCommands: (isShown: boolean) => void;
 }
 
-/** The buttons for long logs: they bring back the commands, and scroll through the entries. */
+/** The buttons for long logs: they show or hide the entries' commands, and scroll through the entries. */
 export function LogControls({ visible, layout, isMinimal, onShowCommands }: LogControlsProps) {
   const { columnCount, termsOnly } = layout;
   const { last, mergedColumnCount, logWindow } = visible;

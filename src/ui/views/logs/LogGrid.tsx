@@ -28,7 +28,7 @@ export interface LogGridProps {
   readonly hasNotes?: boolean;
 }
 
-/** The strip's origin moves after this many entries, so that coordinates stay small even with a million entries. */
+/** The index at x = 0 moves after this many entries, so that coordinates stay small even with a million entries. */
 const REBASE_INTERVAL = 1000;
 /** Leaves room for a commitIndex bar to the left of the first cell. */
 const MARGIN = CELL_GAP;
@@ -130,9 +130,7 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
   );
 });
 
-/**
- * Returns the log index that should be in the last visible column after a key press, or null if the key doesn't scroll.
- */
+/** Returns the log index for the last visible column after a key press, or null if the key doesn't scroll. */
 function lastIndexAfterKey(
   key: string,
   at: RovingCell,

@@ -13,7 +13,7 @@ interface LegendProps extends LegendSource {
   readonly linksToHelp?: boolean;
 }
 
-/** These items explain a text in a cell, so their label includes the mark. */
+/** These items explain a text in a cell, "reg" or "*", so their label includes that text and they have no swatch. */
 const TEXT_ITEMS: readonly LegendItem[] = ['registerClient', 'duplicate'];
 /** The footer of the logs always has room for this many lines. */
 const RESERVED_LINES = 3;
@@ -27,13 +27,13 @@ const ENTRY_LOOKS: Readonly<Partial<Record<LegendItem, EntryLook>>> = {
   snapshot: 'snapshot',
 };
 
-/** The legend below the logs. It explains only the marks that are currently visible. */
+/** The legend below the logs. It explains only the symbols and cell styles that are currently visible. */
 export const LogLegend = memo(function LogLegend({ form, linksToHelp = false, ...source }: LegendProps) {
   const allItems = useLegend(source);
   const items = form === 'minimal' ? allItems.filter(({ item }) => item !== 'missing') : allItems;
   const labelOf = (item: LegendItem): string =>
     item === 'match' || item === 'next' ? logsText.legend[item](source.leader) : logsText.legend[item];
-  // If both groups fit in the reserved lines, entries go in the first column and progress marks in the second.
+  // If both groups fit, entry styles go in the first column, and symbols such as commitIndex in the second.
   const entryCount = items.filter(({ item }) => !PROGRESS_ITEMS.some((other) => other === item)).length;
   const lineCount =
     Math.max(entryCount, items.length - entryCount) <= RESERVED_LINES ? entryCount : Math.ceil(items.length / 2);

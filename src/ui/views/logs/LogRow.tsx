@@ -58,7 +58,8 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
   const progress = useLogProgress(id, logWindow);
   const { commitIndex, lastApplied, status, isCommitUnsafe, isShown } = progress;
   const [matchIndex, nextIndex] = useStore(useShallow(selectReplication(leader, id)));
-  const lessonMarks = useStore(createEntryMarksSelector(id)).split(',');
+  // The entries that a lesson points out or that the student picked, such as "highlighted 3" and "chosen 4".
+  const entryHighlights = useStore(createEntryMarksSelector(id)).split(',');
   const selectedEntry = useStore((state) => (state.selection.kind === 'entry' ? state.selection : null));
   // False while a lesson question is open, so that the cells don't reveal which entries will be overwritten.
   const showsAnswerSpoilers = useStore(selectShowsAnswerSpoilers);
@@ -106,9 +107,9 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
         };
         const applied = index > lastApplied || !showsApplied ? 'no' : isDown ? 'beforeCrash' : 'yes';
         const styleProps = {
-          ...({ applied, isHighlighted: lessonMarks.includes(`highlighted ${index}`) } as const),
+          ...({ applied, isHighlighted: entryHighlights.includes(`highlighted ${index}`) } as const),
           selected:
-            lessonMarks.includes(`chosen ${index}`) ||
+            entryHighlights.includes(`chosen ${index}`) ||
             (index >= first &&
               index === selectedEntry?.index &&
               entryAt(logWindow, id, index)?.term === selectedEntry.term),

@@ -14,7 +14,7 @@ function committedAheadOfServers({ servers, logs }: State): number {
   return Math.max(0, ...logs.entries.map(({ index, committed }) => (committed && index > maxCommitIndex ? index : 0)));
 }
 
-/** Selects a note about the current moment or branch, or '' if there is none. */
+/** Selects a note about a commit that no server knows of yet, or else the branch's number, or ''. */
 function selectStatusNote(state: State): string {
   // During playback this note would flash with every write, and during a lesson's question it could be the answer.
   const committedIndex = !state.playing && selectShowsAnswerSpoilers(state) ? committedAheadOfServers(state) : 0;

@@ -62,9 +62,7 @@ export const EntryCell = memo(function EntryCell(props: EntryCellProps) {
 
 interface CoveredProps extends GridCellProps, Partial<Pick<EntryCellProps, 'applied' | 'selected' | 'isHighlighted'>> {}
 
-/**
- * A transparent cell for entries that are in a snapshot or scrolled out of view. `LogPrefix` draws the block under it.
- */
+/** A transparent cell for entries in a snapshot or scrolled out of view. `LogPrefix` draws the block under it. */
 export const CoveredCell = memo(function CoveredCell(props: CoveredProps) {
   const { applied, selected = false, isHighlighted = false } = props;
   return (

@@ -1,4 +1,4 @@
-/** Finds the marks that the logs currently show, so that the legend explains exactly those. */
+/** Finds the symbols and cell styles that the logs currently show, so that the legend explains exactly those. */
 import { useShallow } from 'zustand/shallow';
 import { findIncomingSnapshot } from '../../components/incoming-snapshot.ts';
 import { selectShowsAnswerSpoilers } from '../../components/question/lesson-selectors.ts';

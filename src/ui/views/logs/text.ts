@@ -1,4 +1,3 @@
-/** The text of the logs view. */
 import type { IncomingSnapshot } from '../../components/incoming-snapshot.ts';
 import { ENTRY_LABELS, entryStateText } from '../../components/log-entry/text.ts';
 import type { LogEntryData } from '../../geometry/logs/cells.ts';

@@ -17,7 +17,7 @@ const selectProgress = (id: number) => (state: State) => {
   return { commitIndex, lastApplied, lastIndex, status, isShown: showsProgressOf(state, status) };
 };
 
-/** Returns a server's log indexes and status, and whether its commitIndex covers an uncommitted entry. */
+/** Returns a server's log indexes and status. `isCommitUnsafe` means that commitIndex covers an uncommitted entry. */
 export function useLogProgress(id: number, logWindow: LogWindow) {
   const progress = useStore(useShallow(selectProgress(id)));
   const { commitIndex } = progress;

@@ -3,9 +3,7 @@ import { actions, useStore } from '../../store/index.ts';
 
 const FOLLOW_NEWEST_ENTRIES = 0;
 
-/**
- * Scrolls so that index `end` is in the last column. At the end of the longest log, the view follows new entries again.
- */
+/** Scrolls so that index `end` is in the last column. At the end of the longest log, the view follows new entries. */
 export function scrollLogsTo(end: number, columns: number): void {
   const { longestLogLength } = useStore.getState().logs;
   const clampedEnd = Math.max(Math.min(columns, longestLogLength), end);

@@ -4,7 +4,7 @@ import { visibleColumnsWithSnapshots, type VisibleColumns } from '../../geometry
 import type { LogColumnLayout } from '../../geometry/logs/cells.ts';
 import { type LogWindow, type State, useStore } from '../../store/index.ts';
 
-/** The part of the logs that is on the screen. */
+/** The part of the logs that is on the screen. `logWindow` has the entries that the simulation worker has sent. */
 export interface VisibleLogs extends VisibleColumns {
   readonly logWindow: LogWindow;
   /** The last index in each server's snapshot, indexed by server id. 0 means no snapshot. */
@@ -13,7 +13,6 @@ export interface VisibleLogs extends VisibleColumns {
   readonly fontSize: number;
 }
 
-/** Whether any server has a snapshot. */
 export const selectHasSnapshot = ({ servers }: State): boolean =>
   servers.some((server) => server && server.snapshotIndex > 0);
 

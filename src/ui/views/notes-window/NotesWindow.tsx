@@ -12,10 +12,7 @@ import { QuestionNotes } from './QuestionNotes.tsx';
 import styles from './NotesWindow.module.css';
 import { notesWindowText } from './text.ts';
 
-/**
- * Connects to the named presentation and returns the speaker notes. The window polls the presentation until it is
- * closed.
- */
+/** Connects to the named presentation, checks on it until this window closes, and returns the speaker notes. */
 export function connectNotesWindow(presentation: string): ReactNode {
   const channel = isPresentationName(presentation) ? openPresentationChannel(presentation) : null;
   if (channel === null)
@@ -32,7 +29,8 @@ export function connectNotesWindow(presentation: string): ReactNode {
 }
 
 /**
- * The speaker's private view: notes, the next step, clocks and poll counts, plus remote controls for the presentation.
+ * The speaker's private view: notes, the next step, clocks, poll counts and remote controls. `isOnDetour` means that
+ * the presenter has left the slides for another page of the app.
  */
 function NotesWindow({ connection }: { readonly connection: NotesConnection }) {
   const { presentationStatus, speakerNotes } = useSyncExternalStore(connection.onChange, connection.getState);
@@ -163,10 +161,7 @@ function Notes({ notes, connection, isConnected }: Props) {
   );
 }
 
-/**
- * The time of day and the talk's elapsed time. The presentation owns the timer, so it keeps running if this window
- * closes.
- */
+/** The time of day and the talk's elapsed time. The presentation owns the timer, so it outlasts this window. */
 function Clocks({ notes: { talkTimer }, connection, isConnected }: Props) {
   const now = useNow();
   const { startedAt, earlierTotalMs } = talkTimer;

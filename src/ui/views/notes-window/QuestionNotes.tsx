@@ -16,7 +16,7 @@ interface Props extends Pick<SpeakerNotes, 'phase'> {
 
 type Options = Props['question']['options'];
 
-/** Shows the question with its correct answer and explanation, which the class can't see yet, and the counts of its rounds. */
+/** Shows the speaker a question, its correct answer, and the class's votes in each round (each time it is asked). */
 export function QuestionNotes({
   question: { prompt, options, handCounts, explanation, poll },
   phase,

@@ -26,7 +26,7 @@ interface Props<View extends FocusView> {
   readonly onClose: () => void;
 }
 
-/** Shows a large picture of the open run, with buttons that step through the run. */
+/** Shows a large picture of the open run, with buttons that step through it. `query` says what the picture shows. */
 export function PictureDialog<View extends FocusView>({
   title,
   views,

@@ -16,7 +16,10 @@ function initialViewOf(state: State): (typeof VIEWS)[number]['value'] {
   return state.selection.kind === 'entry' || hasEntryToCommit ? 'replicas' : 'votes';
 }
 
-/** Tallies the votes of the latest election, or the replicas of the selected entry or of the leader's last one. */
+/**
+ * Counts the votes of the latest election, or the replicas of the selected entry or of the leader's last one. The
+ * query's `focus` says what the picture draws.
+ */
 export function TallyDialog({ onClose }: { readonly onClose: () => void }) {
   const [openingState] = useState(useStore.getState);
   const [view, setView] = useState(() => initialViewOf(openingState));

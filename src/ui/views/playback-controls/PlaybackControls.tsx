@@ -18,7 +18,10 @@ const RunOverview = lazyComponent(async () => (await import('./RunOverview.tsx')
 /** The bar's size in a 1366 px window, which is used until the bar has been measured. */
 const DEFAULT_SIZE = { width: 996, height: 60 };
 
-/** The playback controls: play, step, the clock, the speed, an overview of the run, and the timeline's controls. */
+/**
+ * The playback controls: play, step, the clock, the speed, an overview of the run, and the timeline's controls. With
+ * the manual clock, the user chooses each event. `isGuided` means that a lesson controls the run.
+ */
 export function PlaybackControls() {
   const element = useRef<HTMLElement>(null);
   const { width } = useSize(element, DEFAULT_SIZE);

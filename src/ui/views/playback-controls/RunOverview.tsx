@@ -27,7 +27,7 @@ const END_INSET = 22;
 const MIN_FRAME_WIDTH = 12;
 /** A frame that would cover more of the run is hidden, because it would leave no room to seek by dragging. */
 const MAX_FRAME_FRACTION = 0.8;
-/** The minimum span under the manual clock, in microseconds. Each step takes only one millisecond. */
+/** The minimum span in microseconds when the user chooses each event (the manual clock), which takes only 1 ms. */
 const MANUAL_CLOCK_SPAN = 12_000;
 const MOVING_PARTS = ['future', 'frame', 'line', 'playhead'] as const;
 

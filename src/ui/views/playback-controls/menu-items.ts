@@ -99,7 +99,7 @@ const editingItems = ({ branches, bookmarks, isManualClock, redoLabel }: State):
     : menuItem('manualClock', '', switchToManualClock),
 ];
 
-/** Also opens the Events tab, which lists the possible next events. */
+/** Lets the user choose every event from now on, and opens the Events tab, which lists the possible next events. */
 function switchToManualClock(): void {
   void actions.command('setClock', { clock: 'manual' });
   actions.openPanel('events');

@@ -1,4 +1,4 @@
-/** The two drawings of the run's overview. The line of the run is at y = 0, and the run starts at x = 0. */
+/** The drawings on the time slider, which shows the whole run. Its line is at y = 0, and the run starts at x = 0. */
 import { memo, useMemo } from 'react';
 import type { Micros } from '../../../sim/state/types.ts';
 import {
@@ -50,7 +50,7 @@ export const OverviewBars = memo(function OverviewBars({ timeline, scale, span }
   );
 });
 
-/** Draws faults, violations, bookmarks, and the term at the start of each leader's bar. */
+/** Draws symbols (marks) for faults, violations and bookmarks, and a circled term (bullet) on each leader's bar. */
 export const OverviewMarks = memo(function OverviewMarks({ timeline, scale }: Props) {
   const bookmarks = useBranchBookmarks();
   const { marks, bullets } = useMemo(() => {

@@ -1,4 +1,4 @@
-/** The playback speeds that the user can choose. With the manual clock, they scale the pace of the replay instead. */
+/** The playback speeds. With the manual clock, the user chooses each event, and a speed only paces their replay. */
 import { actions, MANUAL_SPEEDS, SPEEDS, type State } from '../../store/index.ts';
 import { playbackText } from './text.ts';
 

@@ -70,7 +70,7 @@ export function ClockDisplay() {
 }
 
 const selectActualSpeedText = (state: State) => {
-  // A replay with the manual clock has no speed in simulated time.
+  // With the manual clock, the user chooses each event, so a replay has no speed in simulated time.
   if (!state.playing || state.isManualClock) return '';
   if (state.speedMode.kind === 'auto') return playbackText.actualSpeed(state.speed, null);
   // If the simulation can't keep up, show the actual speed next to the requested speed.

@@ -6,7 +6,7 @@ import type { State } from '../../store/index.ts';
 export const selectIsGuided = (state: State): boolean =>
   state.lesson !== null && selectLessonPhase(state) !== 'doingTask';
 
-/** Whether the manual clock has no recorded events left to play, so that the user must choose the next one. */
+/** Whether the user chooses each event (the manual clock), and has no recorded events left to replay. */
 export const selectIsWaitingForChoice = (state: State): boolean =>
   state.isManualClock && state.eventCount >= state.recordedEnd.events && !selectIsGuided(state);
 

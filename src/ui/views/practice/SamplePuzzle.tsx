@@ -10,7 +10,7 @@ const labels = practiceText.puzzles;
 /** S2 has one of the longest logs but cannot win, which is the usual trap in an exam. */
 const SAMPLE_LOGS = ['1 1 2', '1 1 1 1', '1 1 2 2', '1 1', '1 1 2'];
 
-/** A log puzzle with the verdicts of the real analysis. */
+/** A solved example of a log puzzle: which servers can win an election, and which entry is the last safe one. */
 export function SamplePuzzle() {
   const { logs, result } = analyzeDraft(SAMPLE_LOGS.map(createDraftRow));
   const { electability, safetyRanges } = result!;

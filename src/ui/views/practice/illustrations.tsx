@@ -1,4 +1,4 @@
-/** The pictures on the cards of the Practice page. They are decorative, so each card hides its picture from screen readers. */
+/** The pictures on the Practice page's cards. They are decorative, so the cards hide them from screen readers. */
 import { linkHorizontal, range, scaleLinear } from 'd3';
 import { TIMEOUT_RANGES } from '../../../content/experiment/random-timeouts/settings.ts';
 import { icons } from '../../kit/controls/index.ts';

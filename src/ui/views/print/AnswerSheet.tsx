@@ -11,7 +11,7 @@ import { handoutText } from './text.ts';
  * The answer key, with every step and the explanation of each answer. A blank page before it keeps it on a separate
  * sheet in double-sided printing.
  */
-export function AnswerSheet({ title, metadata, steps, link, linkTarget }: HandoutProps) {
+export function AnswerSheet({ title, metadata, steps, link, opensAt }: HandoutProps) {
   const { goal, misconception, correction, instructorNotes: teacherNotes } = metadata;
   const questionSteps = steps.filter(({ question }) => question !== null);
   const lines = [
@@ -81,7 +81,7 @@ export function AnswerSheet({ title, metadata, steps, link, linkTarget }: Handou
             </li>
           ))}
         </ol>
-        <HandoutFooter link={link} linkTarget={linkTarget} />
+        <HandoutFooter link={link} opensAt={opensAt} />
       </section>
     </>
   );

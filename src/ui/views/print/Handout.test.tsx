@@ -34,7 +34,7 @@ function sheets(steps: readonly HandoutStep[], metadata: HandoutMetadata = empty
       diagram={null}
       logs={sampleState}
       link="https://example.org/raft/#run"
-      linkTarget="start"
+      opensAt="start"
     />,
   );
   const [studentText = '', answerKeyText = ''] = markup.split(handoutText.blankPage);

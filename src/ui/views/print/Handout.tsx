@@ -97,7 +97,7 @@ function ExplanationSheet({
   logs,
   notes,
   link,
-  linkTarget,
+  opensAt,
 }: HandoutProps & Pick<StudentSheet, 'notes'>) {
   const { goal, misconception, correction } = metadata;
   return (
@@ -125,7 +125,7 @@ function ExplanationSheet({
       </figure>
       {logs && <PrintedLogs state={logs} hidesAnswerSpoilers={false} />}
       <StepList notes={notes} />
-      <HandoutFooter link={link} linkTarget={linkTarget} />
+      <HandoutFooter link={link} opensAt={opensAt} />
       <WritingLines title={handoutText.notes} lines={6} />
     </>
   );

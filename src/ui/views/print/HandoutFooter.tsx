@@ -5,11 +5,12 @@ import { handoutText } from './text.ts';
 export interface HandoutLink {
   /** The URL, or '' if it would work only on this device. */
   readonly link: string;
-  readonly linkTarget: keyof typeof handoutText.linkDescriptions;
+  /** What the link opens: the scenario's start, the printed moment of the run, or the lesson. */
+  readonly opensAt: keyof typeof handoutText.linkDescriptions;
 }
 
 /** Prints the link to the run, with a QR code. */
-export function HandoutFooter({ link, linkTarget }: HandoutLink) {
+export function HandoutFooter({ link, opensAt }: HandoutLink) {
   if (link === '') return null;
   const code = encodeQrCode(link);
   return (
@@ -25,7 +26,7 @@ export function HandoutFooter({ link, linkTarget }: HandoutLink) {
         </svg>
       )}
       <p>
-        {handoutText.linkDescriptions[linkTarget]}
+        {handoutText.linkDescriptions[opensAt]}
         <br />
         <span translate="no">{link}</span>
       </p>

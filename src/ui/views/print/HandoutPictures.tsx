@@ -46,7 +46,10 @@ export function PrintedLogs({
   );
 }
 
-/** Printing from the browser's menu can't wait for the worker, so this scene has the state but no recent events. */
+/**
+ * Returns the data for a picture of the views in `focus`. It has the state but no recent events, because printing from
+ * the browser's menu can't wait for the worker.
+ */
 function sceneOf({ clock, logs, network, membership, ...state }: PrintedState, focus: Focus): Scene {
   const servers = state.servers.slice(1);
   const noChanges = { deletedEntries: [], consistencyChecks: [], failedCheckCount: 0, conflictingApplication: null };

@@ -47,15 +47,15 @@ export function prepareBrowserPrint(): () => void {
   return () => window.removeEventListener('beforeprint', onBeforePrint);
 }
 
-const NO_LINK: HandoutLink = { link: '', linkTarget: 'start' };
+const NO_LINK: HandoutLink = { link: '', opensAt: 'start' };
 
 async function linkToStart(): Promise<HandoutLink> {
   const { scenario, lesson } = useStore.getState();
   if (lesson && !lesson.isFromScenario) return linkToLesson(lesson);
-  const linkTarget = scenario ? 'start' : 'moment';
-  const link = await actions.fetchLink(linkTarget);
+  const opensAt = scenario ? 'start' : 'moment';
+  const link = await actions.fetchLink(opensAt);
   // A local link points to this machine or to a file, so other people can't open it.
-  return link && !link.isLocal ? { link: link.url, linkTarget } : NO_LINK;
+  return link && !link.isLocal ? { link: link.url, opensAt } : NO_LINK;
 }
 
 /**
@@ -71,9 +71,9 @@ function linkFromState({ scenario, lesson }: State): HandoutLink {
 const linkToLesson = ({ lesson }: OpenLesson): HandoutLink =>
   shareableLink(`#lesson/${lesson.id}/${lesson.steps[0]!.id}`, 'lesson');
 
-function shareableLink(hash: string, linkTarget: HandoutLink['linkTarget']): HandoutLink {
+function shareableLink(hash: string, opensAt: HandoutLink['opensAt']): HandoutLink {
   const link = actions.getShareBaseUrl() + hash;
-  return isLocalUrl(link) ? NO_LINK : { link, linkTarget };
+  return isLocalUrl(link) ? NO_LINK : { link, opensAt };
 }
 
 let removeHandout: (() => void) | null = null;
@@ -148,7 +148,7 @@ export function metadataFromScenarioText(text: string): HandoutMetadata {
   };
 }
 
-/** Turns the commands up to `until` into steps, for a run that has no scenario. */
+/** Turns the user's commands up to `until` into a `story`, a list of annotated steps, for a run without a scenario. */
 export function handoutStepsOfRun(run: Run, until: Micros): OpenScenario['story'] {
   return run.commands
     .filter(({ at }) => at <= until)

@@ -1,4 +1,4 @@
-/** Fetches the logs as they are when the first question is asked. */
+/** Fetches the Raft logs for a printed handout, as they are when a lesson or scenario asks its first question. */
 import { runNameOfStep } from '../../../content/lessons/player.ts';
 import {
   actions,
@@ -11,9 +11,7 @@ import {
 } from '../../store/index.ts';
 import type { PrintedState } from './HandoutPictures.tsx';
 
-/**
- * Returns the point at which the first question is asked, or null if that point is unreachable or on another branch.
- */
+/** Returns the point in the run of the first question, or null if it is unreachable or on another branch. */
 export function firstQuestionMoment(state: State): Moment | null {
   const { lesson, scenario, recordedEnd, playbackLimit } = state;
   if (lesson) return isFirstQuestionAhead(lesson) ? playbackLimit : null;

@@ -1,4 +1,4 @@
-/** Splits a lesson or a scenario into the students' sheet, which has the questions, and the answer key. */
+/** Splits a lesson or a scenario into the students' sheet and the answer key. `because` is an answer's explanation. */
 import type { ScenarioAnswer } from '../../../formats/scenario/types.ts';
 import type { Lesson, LessonStep, AnswerPrompt, LessonQuestion } from '../../../content/lessons/types.ts';
 import { gradeOption, optionText, type WrongAnswerFeedback } from '../../../formats/multiple-choice.ts';

@@ -3,7 +3,7 @@ import { actions, useStore } from '../../store/index.ts';
 import { selectNextClosesRound, usePolls } from '../../store/instructor-polls.ts';
 import { isOnLastSlide } from '../../store/presentation/slide-positions.ts';
 import styles from './projector.module.css';
-import { nextActionOf } from './next-action.ts';
+import { nextButtonActionOf } from './next-action.ts';
 import { projectorText } from './text.ts';
 import { useNextLesson } from './use-next-lesson.ts';
 
@@ -12,7 +12,7 @@ export const keepFocus = (event: { preventDefault(): void }): void => event.prev
 
 /** The previous and next buttons, for presenting without a clicker. */
 export function ClickerButtons() {
-  const action = useStore(({ lesson }) => nextActionOf(lesson));
+  const action = useStore(({ lesson }) => nextButtonActionOf(lesson));
   const endedLesson = useStore(({ lesson }) => (lesson?.position.phase === 'ended' ? lesson : null));
   const isEndOfCourse = useNextLesson(endedLesson)?.next === null;
   const isEndOfEmbed = useStore(({ embedded, lesson }) => embedded && lesson !== null && isOnLastSlide(lesson));

@@ -14,19 +14,19 @@ import { liveSceneQuery } from '../../store/lessons/slide-queries.ts';
 
 interface Props {
   readonly openLesson: OpenLesson;
-  /** In slide units, from `ScaledSlide`. */
+  /** The slide's size before `ScaledSlide` scales it to the screen. */
   readonly size: ElementSize;
   readonly controls: ReactNode;
   readonly status?: ReactNode;
   readonly poll?: SlidePoll | undefined;
   readonly optionControls?: OptionControls | undefined;
-  /** Called when a slide is complete, with its picture. */
+  /** Called with the slide and its picture's data (`scene`), once the run has reached the slide's moment. */
   readonly onShown?: ((slide: Slide, scene: Scene) => void) | undefined;
   /** The controls that appear next to the picture of a step that has a task. Without them, the task is left out. */
   readonly taskControls?: ReactNode;
 }
 
-/** A task's controls take the place of a second view. */
+/** A slide's `focus` says what its picture shows. This keeps one view, to make room for a task's controls. */
 const withOneView = (slide: Slide): Slide => ({
   ...slide,
   focus: { ...slide.focus, views: slide.focus.views.slice(0, 1) },

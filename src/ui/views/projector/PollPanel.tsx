@@ -16,7 +16,7 @@ import { projectorText } from './text.ts';
 
 const { poll: text } = projectorText;
 
-/** The column next to a poll's options: how to join, how many have answered, and the button for another round. */
+/** The column next to a poll's options: how to join its `room`, how many have answered, and a button to ask again. */
 export function PollPanel() {
   const room = usePolls(selectRoom);
   const round = usePolls(useShallow((state) => roundStatusOf(selectQuestion(state))));

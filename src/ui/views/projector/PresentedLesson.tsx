@@ -24,7 +24,7 @@ interface Props {
 
 const panel = <PollPanel />;
 
-/** A lesson's slide in front of a class, which answers on phones or with a show of hands. */
+/** A lesson's slide in front of a class, which answers on phones if a poll `room` is open, or with a show of hands. */
 export function PresentedLesson({ openLesson, ...slideProps }: Props) {
   const poll = useSlidePoll(openLesson);
   const problem = usePolls(selectProblem);

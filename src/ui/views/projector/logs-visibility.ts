@@ -6,7 +6,7 @@ import { actions, type State, useStore } from '../../store/index.ts';
 export const selectPresenterControlsRun = ({ lesson }: State): boolean =>
   lesson === null || (lesson.position.phase !== 'ended' && currentLessonStep(lesson).task !== undefined);
 
-/** By default, the logs appear once they have entries, unless client operations need the space. */
+/** By default, the logs appear once they have entries, unless the run has clients, whose rows need the space. */
 const showsLogsByDefault = ({ logs, clientVerdict }: State): boolean =>
   logs.longestLogLength > 0 && clientVerdict.clientCount === 0;
 

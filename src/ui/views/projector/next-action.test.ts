@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { LessonPhase } from '../../../content/lessons/player.ts';
 import type { OpenLesson } from '../../store/index.ts';
-import { type NextAction, nextActionOf } from './next-action.ts';
+import { type NextAction, nextButtonActionOf } from './next-action.ts';
 
 test.each<[LessonPhase, NextAction]>([
   ['movingToStep', 'skipAnimation'],
@@ -13,7 +13,8 @@ test.each<[LessonPhase, NextAction]>([
   ['ended', 'nextLesson'],
 ])('in the %s phase, the next press is %s', (phase, action) => {
   const openLesson = { lesson: { steps: [{}] }, position: { step: 0, phase } } as unknown as OpenLesson;
-  expect(nextActionOf(openLesson)).toBe(action);
+  expect(nextButtonActionOf(openLesson)).toBe(action);
 });
 
-test('without a lesson, the next press goes to a key event', () => expect(nextActionOf(null)).toBe('nextKeyEvent'));
+test('without a lesson, the next press goes to a key event', () =>
+  expect(nextButtonActionOf(null)).toBe('nextKeyEvent'));

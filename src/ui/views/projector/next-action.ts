@@ -1,9 +1,9 @@
-/** Describes what the next press of a clicker will do. Keep this in sync with `store/presentation/clicker.ts`. */
+/** Names what Next on a presentation remote will do. Keep this in sync with `store/presentation/clicker.ts`. */
 import type { OpenLesson } from '../../store/index.ts';
 
 export type NextAction = 'nextSlide' | 'skipAnimation' | 'skipTask' | 'reveal' | 'nextLesson' | 'nextKeyEvent';
 
-export function nextActionOf(openLesson: OpenLesson | null): NextAction {
+export function nextButtonActionOf(openLesson: OpenLesson | null): NextAction {
   if (openLesson === null) return 'nextKeyEvent';
   const { lesson, position } = openLesson;
   switch (position.phase) {

@@ -1,6 +1,4 @@
-/**
- * Hooks for presenting: full screen, a wake lock, hiding the idle pointer, and a guard against leaving by accident.
- */
+/** Hooks for presenting: full screen, a wake lock, hiding the idle pointer, and a guard against leaving by mistake. */
 import { useEffect, useState } from 'react';
 import { useStore } from '../../store/index.ts';
 
@@ -13,10 +11,7 @@ interface KeyboardLock {
 const WINDOW_OPENING_MS = 3000;
 let windowOpeningUntil = 0;
 
-/**
- * Call this before opening a second window. Browsers exit full screen when one opens, which must not end the
- * presentation.
- */
+/** Call this before opening a second window. Browsers then exit full screen, which must not end the presentation. */
 export function expectSecondWindow(): void {
   windowOpeningUntil = performance.now() + WINDOW_OPENING_MS;
 }

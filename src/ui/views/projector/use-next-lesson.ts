@@ -3,7 +3,7 @@ import { type OpenLesson, useStore } from '../../store/index.ts';
 import { findFollowingLesson } from '../../store/lessons/following-lesson.ts';
 import { useLessonCatalog } from '../../components/question/use-lesson-catalog.ts';
 
-/** Returns the lesson that follows the open one, or undefined until the syllabus has loaded. Null loads nothing. */
+/** Returns the lesson after `openLesson`, or undefined if that is null or the list of lessons hasn't loaded yet. */
 export function useNextLesson(openLesson: OpenLesson | null): NextLesson | undefined {
   const syllabus = useLessonCatalog(openLesson !== null);
   const planId = useStore(({ progress }) => progress.plan ?? '');

@@ -13,11 +13,11 @@ const withPhoneHeadline = (slide: Slide, lessonTitle: string): Slide =>
     ? { ...slide, headline: pollQuestionText(slide.question) }
     : slide;
 
-/** The projector shows `runNotice` in the slide's header, which a phone doesn't have. */
+/** `runNotice` says that the slide shows another run than the last one. A phone has no slide header to put it in. */
 const withRunNoticeInCaption = (slide: Slide): Slide =>
   slide.runNotice === '' ? slide : { ...slide, caption: `${slide.runNotice}. ${slide.caption}` };
 
-/** Returns a function that sends a slide of this lesson to the phones, or undefined without a live poll. */
+/** Returns a function that sends a slide and its picture's data to students' phones, or undefined without a poll. */
 export function useShowOnPhones({
   lesson,
   position,

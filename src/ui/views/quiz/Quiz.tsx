@@ -49,7 +49,7 @@ async function fetchContent(): Promise<Content> {
   return { syllabus, due };
 }
 
-/** The quiz page, with review questions and the user's results. */
+/** The quiz page, with the user's results. `due` questions are those that it is time to review after a lesson. */
 export function Quiz() {
   const [content, retry] = useAsyncResult(fetchContent);
   return (
@@ -69,7 +69,7 @@ export function Quiz() {
 
 const sectionIdOf = (visits: readonly QuizVisit[]): string => visits.at(-1)?.sectionId ?? OVERVIEW_ID;
 
-/** Returns the visit to the question that the store asks for, or no visit for the overview. */
+/** Starts the list of visited questions: the one that a link or the search asks for, or none for the overview. */
 function requestedVisits(sections: readonly QuizSection[], state: State): readonly QuizVisit[] {
   const { quizPreset, pageSection, progress } = state;
   const position =

@@ -30,10 +30,7 @@ interface Props {
   readonly onShowExampleRun: () => void;
 }
 
-/**
- * Shows one question, and its explanation after submission. Digit keys choose an option, and Enter submits or
- * continues.
- */
+/** Shows a question, and its explanation once it is submitted. Digits choose an option. Enter submits or continues. */
 export function QuizQuestionCard({
   question,
   positionLabel,
@@ -106,9 +103,7 @@ export function QuizQuestionCard({
   );
 }
 
-/**
- * Shows the user's answer, the misconception behind it if it is wrong, and the correct answer with its explanation.
- */
+/** Shows the user's answer, the misconception behind it if it is wrong, and the correct answer, explained. */
 function Answered({
   variant,
   chosenIndex,

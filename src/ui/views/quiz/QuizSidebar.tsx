@@ -20,7 +20,7 @@ const withOverview = (sections: readonly QuizSection[]): readonly QuizSection[] 
   },
 ];
 
-/** Links to the questions that are due, to the core course, to each topic, and to the overview of all questions. */
+/** Links to the questions due for review, to those of the core course and of each topic, and to all of them. */
 export function QuizSidebar({
   sections,
   currentSectionId,

@@ -10,10 +10,7 @@ export interface QuizVisit extends QuizPosition {
 
 /** The state of the quiz page, which is saved while an example run is shown. */
 export interface QuizViewState {
-  /**
-   * The questions that were due when the page opened. The list is fixed, so that answering a question doesn't remove
-   * it.
-   */
+  /** The questions that were due for review when the page opened. Answering one doesn't remove it from this list. */
   readonly dueQuestions: readonly DueQuizItem[];
   /** The visited questions in order, ending with the current one. Empty for the overview of all questions. */
   readonly visits: readonly QuizVisit[];

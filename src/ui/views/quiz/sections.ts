@@ -26,7 +26,7 @@ export const quizSections = (syllabus: Syllabus, due: readonly DueQuizItem[]): r
   ...quizTopics(syllabus),
 ];
 
-/** Finds a variant of a quiz item in the topic sections. `variantIndex` is the variant's zero-based index. */
+/** Finds a question in the topic sections. A quiz item has several questions on one idea, which are its variants. */
 export function positionOfQuestion(
   sections: readonly QuizSection[],
   item: string,
@@ -43,7 +43,7 @@ export interface NextQuizQuestion extends QuizPosition {
   readonly kind: (typeof KINDS_BY_PRIORITY)[number];
 }
 
-/** Returns the question to ask next, which always exists.  */
+/** Returns the next question of a review in progress, or else the best by `KINDS_BY_PRIORITY`. There always is one. */
 export function nextQuestionAfter(
   sections: readonly QuizSection[],
   { sectionId, questionIndex }: QuizPosition,

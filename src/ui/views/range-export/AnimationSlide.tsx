@@ -8,7 +8,7 @@ import { slideText } from '../../components/slide/text.ts';
 import { violatedPropertyIn } from '../../components/slide/violation.ts';
 import { rangeExportText } from './text.ts';
 
-/** One frame of an animation: a slide without a footer. Before the first key event, the title is the headline. */
+/** One frame of a GIF: a slide with the picture that `scene` describes. An empty headline is replaced by the title. */
 export function AnimationSlide(props: { readonly title: string; readonly headline: string; readonly scene: Scene }) {
   const { title, headline, scene } = props;
   const violatedProperty = violatedPropertyIn(scene);

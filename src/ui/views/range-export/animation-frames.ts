@@ -1,4 +1,4 @@
-/** Chooses the frames of an animation. It stops at key events, and hurries through the time between them. */
+/** Chooses the frames of a GIF, which stops at key events, such as votes and commits, and hurries between them. */
 import { sum } from 'd3';
 import { type KeyEvent, selectKeyEvents } from '../../../narration/events/key-event-selection.ts';
 import { notableHeadlineOf } from '../../../narration/events/notable-headline.ts';
@@ -20,7 +20,7 @@ export interface AnimationFrame {
 
 export const MAX_ANIMATION_SECONDS = 20;
 const FRAME_MS = { first: 1000, moving: 80, keyEvent: 1200, last: 2200 };
-/** A gap between two stops gets frames by its weight. This limit keeps a short range from playing in slow motion. */
+/** A gap's weight is the square root of its milliseconds. This limit keeps a short range out of slow motion. */
 const MAX_FRAMES_PER_WEIGHT = 1.5;
 const MAX_KEY_FRAMES = Math.floor((MAX_ANIMATION_SECONDS * 1000 - FRAME_MS.first - FRAME_MS.last) / FRAME_MS.keyEvent);
 

@@ -25,7 +25,7 @@ const PIXEL_DENSITY = 0.75;
 /** More clients than this would crowd out the servers. */
 const MAX_CLIENTS = 3;
 
-/** Resolves with the file's name. */
+/** Resolves with the file's name. `focus` says what every frame shows, and `scene` is the data for one frame. */
 export async function saveAnimation(range: TimeRange, picture: AnimationPicture, job: ExportJob): Promise<string> {
   const state = useStore.getState();
   const sequence = await fetchEventSequence(range);

@@ -70,7 +70,7 @@ export function mermaidDiagram(sequence: EventSequence, title: string, includesH
 
 const participantOf = (id: number, client = 1): string => (id === CLIENT_ENDPOINT ? `C${client}` : `S${id}`);
 
-/** Returns '' if the event needs no note. The arrow of a lost message already says what happened to it. */
+/** Returns the note for an event, or '' if it needs none. The arrow of a lost message already says what happened. */
 function noteOf({ row, message }: SequenceEvent): string {
   return row !== null && (message === null || message.fate === 'arrived') ? (notableHeadlineOf(row) ?? '') : '';
 }

@@ -1,4 +1,4 @@
-/** Chooses the time range that an export dialog suggests. */
+/** Chooses the time range that an export dialog suggests. It should have a key event, such as a vote or a commit. */
 import { notableHeadlineOf } from '../../../narration/events/notable-headline.ts';
 import type { Micros } from '../../../sim/state/types.ts';
 import type { EventSequence, TimeRange } from '../../../workers/simulation/protocol.ts';

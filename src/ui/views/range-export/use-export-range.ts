@@ -11,7 +11,7 @@ import { rangeExportText } from './text.ts';
 
 const fitsAlways: FitsExport = () => true;
 
-/** `range` is null while a field has a problem, and until the default range is known. `fits` must be a stable function. */
+/** `range` is null while a field is invalid, and until the default is known. `fits` must keep its identity. */
 export function useExportRange(fits: FitsExport = fitsAlways) {
   const [{ clock, recordedEnd }] = useState(useStore.getState);
   const [texts, setTexts] = useState<TimeRangeTexts | null>(null);

@@ -13,7 +13,7 @@ import styles from './ScenarioPanel.module.css';
 import { StepQuestion } from './StepQuestion.tsx';
 import { scenarioPanelText } from './text.ts';
 
-/** The open scenario's title, and the note and question of its current step. Renders nothing without a scenario. */
+/** The open scenario's title and current step, if any. Its story is the list of steps with a note or a question. */
 export function ScenarioPanel() {
   const scenario = useStore((state) => state.scenario);
   const story = useScenarioStory();

@@ -10,7 +10,7 @@ import { useStore } from '../../store/index.ts';
 const SHOWS_LOGS = /"shows"\s*:\s*"logs"/i;
 const RUN_START = { events: 0, now: 0 };
 
-/** The picture of the open scenario's current step, as its slide shows it. */
+/** Draws the scenario's current step as its slide would. `focus` says which views, servers and messages to show. */
 export function ScenarioPicture() {
   const { steps, stepIndex } = useScenarioStory();
   const { scenario, run } = useStoreFields('scenario', 'run');

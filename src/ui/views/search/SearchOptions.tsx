@@ -30,9 +30,7 @@ export const topicOptions = (concepts: readonly GlossarySection[]): readonly Sea
 export const optionsForScenarios = (hits: readonly SearchHit[]): readonly SearchOptionGroup[] =>
   hits.length === 0 ? [] : [{ title: searchText.kinds.scenario, options: hits.map((hit) => ({ kind: 'hit', hit })) }];
 
-/**
- * Builds the list from at most `maxRows` results. If `expandedKind` is set, it lists all results of that kind instead.
- */
+/** Builds the list from at most `maxRows` results, or from all results of `expandedKind` if that is set. */
 export function optionsForResults(
   { groups, topic, suggestions }: SearchResults,
   maxRows: number,
@@ -70,10 +68,7 @@ interface Props {
   readonly onChoose: (choice: SearchOption) => void;
 }
 
-/**
- * The list of results. The focus stays in the search field, which refers to the active option with
- * `aria-activedescendant`.
- */
+/** The list of results. The focus stays in the search field, whose `aria-activedescendant` names the active one. */
 export function SearchOptions({ id, groups, ...groupProps }: Props) {
   return (
     <div id={id} role="listbox" aria-label={searchText.results} className={styles.list}>

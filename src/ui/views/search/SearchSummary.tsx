@@ -3,10 +3,7 @@ import type { SearchResults } from './results.ts';
 import { searchText } from './text.ts';
 import styles from './SearchDialog.module.css';
 
-/**
- * The text above the results: any spelling correction, the glossary definition with its citation, and the number of
- * results.
- */
+/** The text above the results: any spelling correction, the glossary's definition, and the number of results. */
 export function SearchSummary(props: {
   readonly query: string;
   readonly results: SearchResults | null;

@@ -19,9 +19,7 @@ export interface SearchEntry {
   readonly secondaryText: string;
   /** The sentences to search. The first one describes the entry. */
   readonly texts: readonly string[];
-  /**
-   * The id of the lesson or quiz item that the entry belongs to. One result for each id is listed before any repeats.
-   */
+  /** The id of the entry's lesson or quiz item. One result for each id is listed before any repeats. */
   readonly parentId: string;
   readonly open: () => void;
 }

@@ -1,7 +1,4 @@
-/**
- * Recognizes exam questions about logs, such as which server can win or which entries are safe. The log editor answers
- * those.
- */
+/** Recognizes search queries that the log editor can answer, such as which server can win with some given logs. */
 import { containsAllTerms } from '../../components/text/text-search.ts';
 
 /** Matches the terms of a log, such as "1 1 2" or "1, 1, 2". */

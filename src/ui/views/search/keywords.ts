@@ -19,9 +19,7 @@ const MIN_FRACTION_OF_BEST_SCORE = 0.6;
 /** A keyword in the title says more about an entry's subject than one in a sentence. */
 const TITLE_WEIGHT = 1.5;
 
-/**
- * Returns the entries that contain the most keywords, with more weight on rare words and on titles.
- */
+/** Returns the entries with the most keywords, weighting rare words and titles more. A lower `rank` is better. */
 export function rankByKeywords(
   entries: readonly SearchEntry[],
   words: readonly string[],

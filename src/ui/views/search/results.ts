@@ -165,9 +165,7 @@ function rankOf({ title, texts }: SearchEntry, phrasings: Phrasings): number {
   return containsAllTerms(texts, topicName) ? RANK.textContainsTopic : RANK.noMatch;
 }
 
-/**
- * Returns the sentence to show for a result: one with all the terms if possible, or otherwise the one with the most.
- */
+/** Returns the sentence to show for a result: one with all the terms if possible, or else the one with the most. */
 function excerptOf({ title, texts }: SearchEntry, phrasings: Phrasings): string {
   const [description = ''] = texts;
   const fullMatch = texts.find((text) => phrasings.some((terms) => containsAllTerms([text], terms)));

@@ -134,7 +134,7 @@ const saveTrace = (): Promise<string> =>
     return pieces;
   });
 
-/** Saves the history up to the current time, so that `raftarium history` gives the verdict that the page shows. */
+/** Saves the client operations so far, so that `raftarium history` agrees with the page's linearizability check. */
 const saveHistory = (): Promise<string> =>
   save('jsonl', async () => {
     const text = await actions.fetchHistoryFile();

@@ -15,7 +15,7 @@ const labels = {
   runQrCode: 'Show the QR code for this run',
 } as const;
 
-/** A presentation with a live poll shows the code for joining it first, and otherwise the code for the run. */
+/** Shows the QR code for joining the live poll (`room`) during a presentation, and otherwise the one for the run. */
 export function PollOrRunQrCodeDialog({ onClose }: { readonly onClose: () => void }) {
   const room = usePolls(selectRoom);
   const [showsRun, setShowsRun] = useState(() => !useStore.getState().presenting);

@@ -69,7 +69,7 @@ export function ShareDialog({ onClose }: { readonly onClose: () => void }) {
   );
 }
 
-/** Returns the hash of the current state, or '' until it is known. */
+/** Returns the hash of the simulation's state, by which two devices can compare runs, or '' until it is known. */
 function useStateHash(): string {
   const [stateHash, setStateHash] = useState('');
   const pausedMomentKey = usePausedMoment();

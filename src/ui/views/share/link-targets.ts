@@ -1,4 +1,4 @@
-/** Decides which targets a link can open, and which target the large QR code shows. */
+/** Decides where a shared link can open the run (its targets), and which of these the large QR code uses. */
 import { type LinkStart, countUserCommands, type State } from '../../store/index.ts';
 import { hasShareableQuestion } from '../../store/links/shared-story.ts';
 
@@ -9,8 +9,8 @@ const DEFAULT_TARGETS: readonly LinkStart[] = ['moment', 'start', 'withoutComman
 const QUESTION_FIRST_TARGETS: readonly LinkStart[] = ['question', 'moment', 'start', 'withoutCommands'];
 
 /**
- * Returns the possible targets of a link, with the default first. In a lesson the default is the step, so that
- * recipients can answer for themselves.
+ * Returns the points at which a link can open the run, with the default first. In a lesson, that is the step, so that
+ * recipients can answer for themselves. 'withoutCommands' is a new cluster, and 'moment' is the current time.
  */
 export function linkTargetsIn(state: State): readonly LinkStart[] {
   const { lesson, scenario, run } = state;

@@ -1,4 +1,3 @@
-/** The text of the share dialog and the QR code dialog. */
 import { writePageLink } from '../../../formats/link/page-paths.ts';
 import { formatCount } from '../../../narration/core/numbers.ts';
 import type { LinkStart, ShareLink } from '../../store/index.ts';

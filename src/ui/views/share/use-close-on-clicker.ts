@@ -1,9 +1,7 @@
 import { useEffect } from 'react';
 import { useStore } from '../../store/index.ts';
 
-/**
- * The keys that presentation clickers send. Escape isn't listed, because the browser already closes dialogs on Escape.
- */
+/** The keys that presentation remotes (clickers) send, except Escape, on which the browser already closes dialogs. */
 const CLICKER_KEYS: ReadonlySet<string> = new Set(
   'PageUp PageDown ArrowLeft ArrowRight ArrowUp ArrowDown Space . F5'.split(' '),
 );

@@ -43,7 +43,10 @@ const Y_ABOVE_ROWS = -14;
 const PARTITION_LABEL_WIDTH = 250;
 const PLAYHEAD_NOTE_WIDTH = 210;
 
-/** Draws the glyphs on messages, the labels of messages and events, and the ring around the selected event. */
+/**
+ * Annotates the space-time diagram with an icon (glyph) on each message's line (stroke, from `a` to `b`), labels for
+ * messages and for marked events such as faults, and a ring around the selected event.
+ */
 export const Annotations = memo(function Annotations(props: AnnotationsProps) {
   const { causalChain, ids, layout, compact } = props;
   const fontSize = compact ? 13 : 15;
@@ -146,7 +149,7 @@ function layOutAnnotations(props: AnnotationsProps, fontSize: number) {
   }));
   if (firstWriteTime !== null) obstacles.push({ ...frame, top: clientY - 4, bottom: clientY + 22 });
   if (layout.clients.length > 0) obstacles.push({ ...frame, top: rowHeight * ids.length, bottom: layout.height });
-  // Reserve space for the term bullets at the left edge, the partition labels, and the note next to the playhead.
+  // Reserve space for the circled term numbers at the left edge, the partition labels, and the playhead's note.
   for (let i = 0; i < ids.length; i++)
     occupiedBoxes.push(boxAround({ x: frame.left + 17, y: diagramRowY(i, rowHeight) }, bulletRadius));
   for (const { y } of props.partitionBands)
@@ -267,7 +270,7 @@ function labelsOf(glyphs: readonly PlacedGlyph[], glyphSize: number) {
 const isClientEvent = ({ server, outcomes }: EventRow): boolean =>
   server === CLIENT_ROW_ID && outcomes.some(({ what }) => what.startsWith('client'));
 
-/** Whether a mark is a step of the manual clock. Such a step needs no label, because its effect has one. */
+/** Whether the user delivered a message or completed a disk write by hand. Only the effect of that needs a label. */
 const isManualStep = ({ name, args }: TimelineMark): boolean => 'message' in args || name === 'completeWrite';
 
 /** Returns the server whose row gets a mark's label. A network command has none, and is labeled above all rows. */
@@ -276,7 +279,7 @@ const serverOfMark = ({ server, args }: TimelineMark): number => {
   return server || (typeof serverArg === 'number' ? serverArg : NO_SERVER);
 };
 
-/** Returns the positions of the bullets that mark a new term or a pre-vote. */
+/** Returns the positions of the small circles (bullets) that mark a new term or a pre-vote. */
 function bulletPositions({ diagram, ids, layout, originTime, scale }: AnnotationsProps): readonly Point[] {
   const rowY = (server: number) =>
     ids.includes(server) ? diagramRowY(ids.indexOf(server), layout.rowHeight) : undefined;

@@ -21,13 +21,12 @@ const FONT_SIZE = 13.5;
 const GAP = 14;
 
 interface ClientRowProps extends DiagramLayerProps {
-  /** Whether to omit the labels. */
   readonly hidesLabels: boolean;
 }
 
 /**
- * Draws a dot for each client event, labeled with what the client knows afterward. A dot is hollow until a response
- * confirms the write.
+ * Draws the client's row of the space-time diagram: a dot for each event, labeled with what the client knows afterward.
+ * A dot is hollow until a response confirms the write. The row is dimmed in one server's view of the run.
  */
 export const ClientRow = memo(function ClientRow(props: ClientRowProps) {
   const { diagram, ids, layout, originTime, scale, viewpointServer, hidesLabels } = props;

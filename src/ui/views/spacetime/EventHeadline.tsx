@@ -8,7 +8,7 @@ import { spaceTimeText } from './text.ts';
 
 const selectTerm = (server: number) => (state: State) => state.servers[server]?.currentTerm ?? state.headline.term;
 
-/** Shows the selected event in the headline, or `placeholder` until the event has loaded. */
+/** Describes the event with id `event` in the headline above the diagram, or shows `placeholder` until it loads. */
 export function EventHeadline({ event, placeholder }: { readonly event: number; readonly placeholder: ReactNode }) {
   const eventRow = useEventRow(event);
   const term = useStore(useMemo(() => selectTerm(eventRow?.server ?? NO_SERVER), [eventRow]));

@@ -102,7 +102,7 @@ interface RunThumbnailProps {
   readonly scale: number;
 }
 
-/** With more messages than this, none are drawn, because they would blur together. */
+/** With more messages than this, their lines (strokes) are not drawn, because they would blur together. */
 const MAX_STROKES = 400;
 
 /** Draws the whole run in rows a few pixels high, with roles, messages and partitions. */

@@ -32,8 +32,8 @@ const DEFAULT_SIZE = { width: 1020, height: 640 };
 /** By default, the diagram is zoomed in this many times more than the timeline. */
 const ZOOM_OVER_TIMELINE = 7;
 /**
- * The shortest default span, in microseconds. It fits about twenty steps of the manual clock, and the user can zoom in
- * further.
+ * The shortest default time span, in microseconds. It fits about twenty events under the manual clock, where the user
+ * chooses each event. The user can zoom in further.
  */
 const MIN_DEFAULT_SPAN = 20_000;
 /** Below this width, the diagram uses smaller text and a narrower gutter. */
@@ -46,8 +46,8 @@ const MAX_UNCOLLAPSED_MESSAGES = 700;
 const HIT_RADIUS = 14;
 
 /**
- * The space-time diagram, which draws servers as lifelines and messages as slanted lines between them. An embedded
- * diagram omits the toolbar, the minimap, and all labels except those of the selection.
+ * The space-time diagram, which draws servers as horizontal lifelines and messages as slanted lines (strokes). An
+ * embedded diagram omits the toolbar, the minimap, and all labels except those of the selection.
  */
 export const SpaceTime = memo(function SpaceTime({ isEmbedded = false }: { readonly isEmbedded?: boolean }) {
   const scroller = useRef<HTMLDivElement>(null);

@@ -223,7 +223,7 @@ function useStrips({ originTime, axis, fixedOrigin }: SpaceTimePlotProps) {
 
 /** In shorter rows, a partition's label would cover the lifeline above it. */
 const MIN_ROW_HEIGHT_FOR_PARTITION_LABEL = 52;
-/** A label at the left edge starts after the term bullets there. */
+/** A label at the left edge starts after the circled term numbers (bullets) there. */
 const EDGE_BULLET_WIDTH = 22;
 const NO_BANDS: readonly TimelinePartitionBand[] = [];
 
@@ -301,7 +301,10 @@ function isInView(
   );
 }
 
-/** Groups the messages into those in the causal chain, those that `viewpointServer` can't know about, and the others. */
+/**
+ * Groups the message lines into the selection's causes and effects (its chain), those unknown to `viewpointServer`, the
+ * server as which the user views the run, and the others.
+ */
 function groupStrokes(
   strokes: readonly PlacedStroke[],
   chain: HighlightedChain | null,

@@ -192,7 +192,7 @@ interface StrokePlacementOptions extends Omit<StrokePlacementInput, 'messages' |
   readonly clientY?: (client: number) => number | undefined;
 }
 
-/** Computes the positions of partitions, messages and collapsed heartbeats. */
+/** Computes the positions of partitions, message lines (strokes) and heartbeats that are collapsed into ticks. */
 export function useStrokePlacement({
   diagram,
   ids,

@@ -16,15 +16,15 @@ import { spaceTimeText } from './text.ts';
 interface StrokesProps {
   readonly strokes: readonly PlacedStroke[];
   /**
-   * `chain` is in the selected causal chain, `faint` is outside it, and `unknown` is invisible from the chosen server's
-   * perspective.
+   * `chain` is for the selected event's causes and effects, `faint` for the other messages, and `unknown` for those
+   * that the server chosen with "View as" can't know about.
    */
   readonly emphasis: 'plain' | 'faint' | 'unknown' | 'chain';
   /** Whether this layer is to the right of the playhead, where all messages are dotted. */
   readonly isAfterPlayhead: boolean;
 }
 
-/** Draws messages, with a cross where a message was lost. */
+/** Draws each message as a line (stroke) in the space-time diagram, with a cross where a message was lost. */
 export const MessageStrokes = memo(function MessageStrokes({ strokes, emphasis, isAfterPlayhead }: StrokesProps) {
   const paths = useMemo(() => strokePaths(strokes), [strokes]);
   const crosses = useMemo(() => lostMessageCrossesPath(strokes), [strokes]);

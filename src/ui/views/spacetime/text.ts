@@ -1,4 +1,3 @@
-/** The text of the space-time diagram. */
 import { CLIENT_ROW_ID } from '../../geometry/spacetime/rows.ts';
 import { formatClock } from '../../../narration/index.ts';
 import type { Micros } from '../../../sim/state/types.ts';

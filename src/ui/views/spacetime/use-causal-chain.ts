@@ -28,7 +28,7 @@ export function useCausalChain(): HighlightedChain | null {
   return useMemo(() => (explanation ? highlightedChainOf(explanation, selection) : null), [explanation, selection]);
 }
 
-/** A selected server gets no chain, because the diagram already shows how it got its role. */
+/** Returns the query for the selection's causes and effects, or null. A server has none: its row shows its history. */
 export const chainQueryFor = (selection: Selection): ExplanationQuery | null =>
   selection.kind === 'server' ? null : whyQueryFor(selection);
 

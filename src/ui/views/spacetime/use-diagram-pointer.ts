@@ -10,7 +10,6 @@ import { panDiagramBy, getVisibleDiagramWindow, zoomDiagramBy } from '../../stor
 interface DiagramPointerOptions {
   /** The width of the margin to the left of the plot, in pixels. */
   readonly gutterWidth: number;
-  /** The width of the plot. */
   readonly width: number;
   readonly onClick: (at: Point) => void;
   readonly onDoubleClick: (at: Point) => void;

@@ -1,4 +1,4 @@
-/** Describes lessons and scenarios in one form, so that the Teach page can list, open and present both. */
+/** Gives lessons and scenarios one form, a "material", so that the Teach page can list, open and present both. */
 import type { Lesson, LessonPlan } from '../../../content/lessons/types.ts';
 import { toPlan } from '../../../content/plans/ready-made.ts';
 import { teachingTimeOf } from '../../../content/plans/timing.ts';

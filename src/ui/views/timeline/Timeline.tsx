@@ -30,24 +30,24 @@ import { CLIENT_ENDPOINT } from '../../geometry/server-ids.ts';
 import { type HighlightRing, useSelectedEventChain } from './overlays.tsx';
 import { TimelinePlot } from './TimelinePlot.tsx';
 import { TimelineGrid } from './TimelineGrid.tsx';
-import { useRowDrag, useTimelineWheel } from './use-timeline-pointer.ts';
+import { useRowTouchScroll, useTimelineWheel } from './use-timeline-pointer.ts';
 import { useTiles } from './use-tiles.ts';
 import styles from '../../components/timeline/Timeline.module.css';
 
 /** The margin to the right of the plot. */
 const MARGIN = 20;
 const MIN_PLOT_WIDTH = 120;
-/**
- * In a presentation or on a phone, the timeline can be narrow. This many pixels are reserved so that the playhead's flag isn't
- * clipped.
- */
+/** The pixels that are reserved in a presentation or on a phone, so that the playhead's "Now" flag isn't clipped. */
 const FLAG_WIDTH = 66;
 /** Below this width, the timeline shows a shorter time span, so that messages don't overlap. */
 const NARROW_WIDTH = 480;
 /** The width that is assumed until the timeline has been measured. */
 const DEFAULT_WIDTH = 1020;
 
-/** The timeline has a row for each server, with time running to the right and messages drawn between the rows. */
+/**
+ * The timeline has a row for each server, with time running to the right and messages drawn between the rows. Its data
+ * comes in tiles, each for a fixed span of time. Marks are the symbols for events such as faults.
+ */
 export const Timeline = memo(function Timeline() {
   const screen = useScreenClass();
   const rows = useServerRows(screen);
@@ -86,7 +86,7 @@ export const Timeline = memo(function Timeline() {
     onPan: (pixels) => panTimeline(pixels, axis),
     onScrollRows: (steps) => scrollRows(steps, rows),
   });
-  const dragHandlers = useRowDrag(layout.rowHeight, (steps) => scrollRows(steps, rows));
+  const dragHandlers = useRowTouchScroll(layout.rowHeight, (steps) => scrollRows(steps, rows));
   const { tiles, messageTiles } = useTiles(axis);
   const chain = useSelectedEventChain();
 

@@ -18,10 +18,7 @@ import type { HighlightRing } from './overlays.tsx';
 import shapeStyles from '../../components/timeline/shapes.module.css';
 import styles from '../../components/timeline/Timeline.module.css';
 
-/**
- * The maximum number of commit cells in a row. The limit is lower during playback, when the cells change too quickly to
- * navigate.
- */
+/** The maximum number of commit cells in a row. It is lower during playback, when cells change too fast to navigate. */
 const MAX_COMMITS = 150;
 const MAX_COMMITS_WHILE_PLAYING = 12;
 
@@ -34,9 +31,9 @@ interface Props {
 }
 
 /**
- * The keyboard and screen reader interface of the timeline. The row headers are visible. The cells, one for each role
- * period and each commit in view, are invisible, because the plot draws them and their focus ring. The first row
- * contains the header's marks.
+ * The keyboard and screen reader interface of the timeline. Its cells, one for each role period and commit in view, are
+ * invisible, because the plot draws them. The first row has the marks: events such as faults and violations. `tiles`
+ * hold the data, each for a fixed span of time.
  */
 export const TimelineGrid = memo(function TimelineGrid({ rows, tiles, showsSideLetters, onFocusRingChange }: Props) {
   const { layout, ids } = rows;

@@ -70,17 +70,17 @@ interface Props extends ViewportTiles {
 
 const LeaseBars = lazyComponent(async () => (await import('./LeaseBars.tsx')).LeaseBars);
 
-/** Two term bullets that are closer than this many pixels overlap. */
+/** Two term bullets (circled term numbers) that are closer than this many pixels overlap. */
 const BULLET_WIDTH = 20;
 
-/** A mark within this many pixels of the playhead would be covered by the playhead's flag. */
+/** A mark (an event's symbol) within this many pixels of the playhead would be covered by its "Now" flag. */
 const FLAG_CLEARANCE = 34;
 /** A shorter axis has no room for the labels of ticks. */
 const MIN_RULER_HEIGHT = 20;
 
 /**
- * The scrolling plot to the right of the row headers. It is hidden from screen readers, which use `TimelineGrid`
- * instead.
+ * The scrolling plot to the right of the row headers. It is drawn from tiles, each with the data for a fixed span of
+ * time. It is hidden from screen readers, which use `TimelineGrid` instead.
  */
 export const TimelinePlot = memo(function TimelinePlot({
   rows: { layout, ids: serverIds },
@@ -108,8 +108,7 @@ export const TimelinePlot = memo(function TimelinePlot({
   const segments = useMemo(() => serverIds.map((id) => lifelineSegmentsOf(tiles, id)), [tiles, serverIds]);
   const bookmarks = useBranchBookmarks();
 
-  // This deliberately reads a value that isn't React state. `rerender` is called when a term at the edge
-  // changes.
+  // This deliberately reads a value that isn't React state. `rerender` is called when a term at the edge changes.
   const edgeTime = getLeftEdgeTime(axis) + EDGE_INSET / scale;
   const {
     terms: edgeTerms,

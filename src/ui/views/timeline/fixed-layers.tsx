@@ -91,7 +91,7 @@ export const FutureRows = memo(function FutureRows({ layout, width }: { layout: 
 interface Props {
   readonly layout: RowLayout;
   readonly elementRef: RefCallback<HTMLElement>;
-  /** Whether a mark is near the playhead, so that the flag must move aside. */
+  /** Whether an event's symbol (mark) is near the playhead, so that the "Now" flag must move aside. */
   readonly flagMovesAside: boolean;
 }
 

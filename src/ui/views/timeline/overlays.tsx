@@ -14,6 +14,7 @@ import { useWorkerQuery } from '../../hooks/use-worker-query.ts';
 import styles from '../../components/timeline/Timeline.module.css';
 
 export interface TimelineLayerProps {
+  /** The timeline's data, in pieces that each cover a fixed span of time. */
   readonly tiles: readonly TimelineTile[];
   /** The time at x = 0. */
   readonly originTime: Micros;

@@ -82,7 +82,7 @@ function reuseUnchangedTiles(newTiles: readonly TimelineTile[], previous: Viewpo
   return areSameTiles(tiles, previous.tiles) ? previous.tiles : tiles;
 }
 
-/** Under the manual clock, a message has no arrival time, so it is drawn as arriving in the next step. */
+/** Under the manual clock, the user delivers each message, so one in flight is drawn as arriving in the next step. */
 async function fetchTile(from: Micros, to: Micros): Promise<TimelineData> {
   const timeline = await actions.fetchTimeline(from, to, MAX_MESSAGES);
   const { isManualClock, recordedEnd } = useStore.getState();

@@ -51,7 +51,7 @@ export function useTimelinePointer(axis: TimelineScale, onTap: (point: Point) =>
   }).handlers;
 }
 
-/** A click within this many pixels of a mark counts as a click on the mark. */
+/** A click within this many pixels of a mark (the symbol of an event, such as a fault) counts as a click on it. */
 const HIT_RADIUS = 12;
 
 interface TimelineClick extends Omit<TimelineLayerProps, 'originTime'> {
@@ -125,7 +125,7 @@ export function useTimelineWheel(element: RefObject<HTMLElement | null>, wheel: 
 }
 
 /** A finger that moves up or down over the rows scrolls them, one row for each row's height. */
-export function useRowDrag(rowHeight: number, onStep: (steps: number) => void) {
+export function useRowTouchScroll(rowHeight: number, onStep: (steps: number) => void) {
   const anchorY = useRef<number | null>(null);
   const endDrag = () => {
     anchorY.current = null;

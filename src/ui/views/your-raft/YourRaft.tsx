@@ -8,7 +8,7 @@ import { ResultView } from './result/ResultView.tsx';
 import { StartView } from './start/StartView.tsx';
 import styles from './YourRaft.module.css';
 
-/** The page that draws and checks the log of any Raft implementation. The URL's section names a sample. */
+/** The page that draws and checks the log files of any Raft implementation. The URL can name a sample log to open. */
 export function YourRaft(): ReactNode {
   const overview = useYourRaft((state) => state.overview);
   const isEmpty = useYourRaft((state) => state.fileNames.length === 0);

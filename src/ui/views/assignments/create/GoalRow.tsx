@@ -4,7 +4,7 @@ import layout from '../shared/layout.module.css';
 import styles from './create.module.css';
 import { type Goal, GOAL_KINDS, goalKindOf, type RunFacts, suggestGoal } from './goals.ts';
 
-/** One goal of a task. Choosing a kind or a server fills in the value from the run. */
+/** Edits one goal, a condition that a student's run must meet. A new kind or server takes its value from `facts`. */
 export function GoalRow(props: {
   readonly number: number;
   readonly goal: Goal;

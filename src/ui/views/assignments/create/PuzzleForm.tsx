@@ -17,7 +17,7 @@ import { useDraft } from './draft.ts';
 const DEFAULT_TITLE = 'Log puzzle';
 const EXAMPLES = Object.keys(exampleDrafts) as (keyof typeof exampleDrafts)[];
 
-/** Creates an assignment from the logs on the log puzzle page. The answer key is computed. */
+/** Creates an assignment that asks who can win and which entries are safe, given the log puzzle page's logs. */
 export function PuzzleForm(): ReactNode {
   const puzzle = useStore((state) => state.logPuzzle);
   const result = toAssignment(puzzle, useDraft());

@@ -21,7 +21,10 @@ const DEFAULT_TITLE = 'Raft task';
 /** Only the latest actions are offered as a start, because a run can have thousands. */
 const MAX_LISTED_ACTIONS = 50;
 
-/** Creates a task from the run that is open in the Playground. */
+/**
+ * Creates a task in which students continue the open run until it meets some goals. A point in the run is a time, `at`,
+ * and the number of events that have already happened at exactly that time, `eventsAtTime`.
+ */
 export function RunTaskForm(): ReactNode {
   const { run, clock, eventsAtCurrentTime, headline } = useStoreFields(
     'run',
@@ -38,7 +41,7 @@ export function RunTaskForm(): ReactNode {
     beginning: { at: 0, eventsAtTime: 0 },
     ...Object.fromEntries(pastActions.entries()),
   };
-  // The chosen action is gone if the instructor has opened another run since.
+  // The chosen action is gone if the instructor has opened another run in the meantime.
   const chosenStart = startsByOption[draft.start];
   const start = chosenStart ?? { at: clock, eventsAtTime: eventsAtCurrentTime };
   const hasLaterActions = pastActions.length < run!.commands.length;

@@ -1,10 +1,10 @@
-/** The goals that the form offers, their values in the open run, and their conversion to a task's expectations. */
+/** The goals that a student's run can be asked to meet, their current values, and their form in a task's file. */
 import { isCoveredBy } from '../../../../formats/scenario/check-names.ts';
 import type { ScenarioExpectation } from '../../../../formats/scenario/types.ts';
 import { NO_SERVER } from '../../../geometry/server-ids.ts';
 import { catalog, isEarlyCheck, type State } from '../../../store/index.ts';
 
-/** `servers` is indexed by server id, so its element 0 is unused. */
+/** The open run's current state. `servers` is indexed by server id, so its element 0 is unused. */
 export type RunFacts = Pick<State, 'servers' | 'logs' | 'membership' | 'violations'>;
 
 export interface Goal {
@@ -54,7 +54,7 @@ const numericGoalKind = (name: 'currentTerm' | 'commitIndex'): GoalKind => ({
   toValue: (text) => (/^\d+$/.test(text) ? Number(text) : text),
 });
 
-/** Each key is the name of an expectation in a scenario file. */
+/** Each key is the name of an expectation: a condition that a scenario file checks at the end of the run. */
 export const GOAL_KINDS = {
   leader: {
     label: 'The leader',

@@ -10,7 +10,7 @@ import {
 } from '../../../store/assignments/index.ts';
 import layout from '../shared/layout.module.css';
 
-/** Says how the grades last changed, with Undo. `namesakes` are earlier rows that share only a name with a new row. */
+/** Says how the grades last changed, with Undo. `namesakes` are older rows with the same student name as a new row. */
 export function LastChange({ saved }: { readonly saved: SavedAssignment }): ReactNode {
   const change = useGrading((state) => state.lastChange);
   if (change === null || !canUndo(change, saved)) return null;

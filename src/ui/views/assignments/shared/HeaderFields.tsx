@@ -5,7 +5,6 @@ import layout from './layout.module.css';
 
 export type Header = Pick<Assignment, 'title' | 'instructions'>;
 
-/** The title and the instructions of an assignment. */
 export function HeaderFields(props: {
   readonly header: Header;
   /** The title that is used if the field stays empty. */

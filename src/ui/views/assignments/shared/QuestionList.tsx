@@ -30,7 +30,7 @@ export function QuestionList({ questions, onChange }: Props): ReactNode {
     setListBeforeRemoval(changedList.length < questions.length ? questions : null);
     onChange(changedList);
   };
-  /** Removing and undoing both remove the button that has the focus. */
+  /** Moves the focus to "Write a question", because Remove and Undo both disappear when they are clicked. */
   const changeAndFocus = (changedList: Props['questions']) => {
     change(changedList);
     writeButton.current!.focus();

@@ -9,7 +9,7 @@ interface RemarkProps {
   readonly children: ReactNode;
 }
 
-/** A verdict or a warning, with an icon so that it doesn't depend on color. */
+/** A message about a success, a warning or a problem, with an icon so that it doesn't depend on color. */
 export function Remark({ tone, children }: RemarkProps): ReactNode {
   const Icon = ICONS[tone];
   return (

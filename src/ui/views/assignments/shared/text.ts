@@ -1,4 +1,3 @@
-/** Text that several assignment pages share. */
 import type { PuzzleAnswers, StudentAssignment } from '../../../../formats/assignment/types.ts';
 import { pluralize } from '../../../../narration/index.ts';
 import { logEditorText, serverNames } from '../../log-editor/text.ts';

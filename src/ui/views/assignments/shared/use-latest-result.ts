@@ -1,9 +1,6 @@
 import { useEffect, useState } from 'react';
 
-/**
- * Calls `load` whenever its identity changes. The result is undefined until that call has finished, so a link or a
- * verdict is never shown for input that has changed since.
- */
+/** Calls `load` whenever its identity changes. Returns undefined until that call finishes, never an older result. */
 export function useLatestResult<Result>(load: () => Promise<Result>): Result | undefined {
   const [loaded, setLoaded] = useState<{ readonly load: typeof load; readonly result: Result } | null>(null);
   useEffect(() => {

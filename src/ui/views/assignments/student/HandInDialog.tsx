@@ -12,7 +12,7 @@ import { useLatestResult } from '../shared/use-latest-result.ts';
 /** Gives the student the link to hand in. `children` say whether the work is complete. */
 export function HandInDialog(props: {
   readonly assignment: StudentAssignment;
-  /** Null while a run is still pausing. Memoize it, because a new object rebuilds the link. */
+  /** Null until the simulation has paused. Memoize it, because a new object rebuilds the link. */
   readonly work: StudentWork | null;
   readonly onClose: () => void;
   readonly children: ReactNode;

@@ -19,7 +19,7 @@ import { useSavedWork } from './use-saved-work.ts';
 /** Longer goals would take too much of the Playground's height, so they are only on the assignment's page. */
 const MAX_GOALS_LENGTH = 160;
 
-/** Keeps a task in view above the Playground while the student works on it. */
+/** Shows an assignment's goals and its Hand in button above the simulator while the student works on it. */
 export function TaskBar({ link }: { readonly link: string }): ReactNode {
   const parsedLink = useLinkedAssignment(link);
   if (parsedLink === undefined || !('assignment' in parsedLink)) return null;

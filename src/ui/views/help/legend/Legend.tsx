@@ -7,7 +7,7 @@ import type { LegendGroup, LegendMark } from './types.ts';
 import helpStyles from '../Help.module.css';
 import styles from './Legend.module.css';
 
-/** Every mark of the Playground, by group. Selecting a mark shows its definition below it. */
+/** Lists every symbol (mark) that the simulator draws, by group. Selecting one shows its definition below it. */
 export function Legend() {
   const [selectedMark, setSelectedMark] = useState<LegendMark | null>(null);
   const closeOnEscape = (event: KeyboardEvent<HTMLElement>) => {

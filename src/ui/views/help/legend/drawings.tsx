@@ -1,4 +1,4 @@
-/** The frames in which the legend draws its marks. Every drawing is centered on (0, 0). */
+/** The small drawings of the symbols that the Help page's legend explains. Every drawing is centered on (0, 0). */
 import type { ComponentProps, ReactNode } from 'react';
 import { EntryBox } from '../../../components/log-entry/EntryBox.tsx';
 import { Lifeline } from '../../../components/timeline/shapes.tsx';

@@ -21,7 +21,7 @@ interface Option {
 const LINK = /(https?|file):\/\/|^#\S|\/#\S/i;
 const MAX_QUERY_LENGTH = 300;
 
-/** A search field that adds a lesson, a scenario, a question or a link to the end of the open plan. */
+/** A search field that adds a lesson, a scenario, a question or a link to the end of the open lesson plan. */
 export function AddItemField(props: {
   readonly ref: Ref<HTMLInputElement>;
   readonly content: CatalogContent;

@@ -17,7 +17,7 @@ function setClassMinutes(classMinutes: number): string {
     : planText.invalidClassLength(PLAN_LIMITS.classMinutes);
 }
 
-/** The open plan's title and class length, and whether it is saved. */
+/** The open lesson plan's title and class length, and whether it is saved. */
 export function EditorHeader() {
   const { plans, openId, openPlan, hasUnsavedChanges, unreadableCount } = usePlans();
   const hasStorageProblem = useStore((state) => state.hasStorageProblem);

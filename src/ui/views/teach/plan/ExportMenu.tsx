@@ -12,7 +12,7 @@ import { planText } from './text.ts';
 import { useMenu } from './use-menu.tsx';
 import styles from './PlanFooter.module.css';
 
-/** Saves a plan's file, slides or questions. While an export runs, the same button cancels it. */
+/** Saves a lesson plan's file, slides or questions. While an export runs, the same button cancels it. */
 export function ExportMenu(props: { readonly plan: Plan; readonly presentableItems: readonly ResolvedItem[] }) {
   const { plan, presentableItems } = props;
   const { state, isRunning, start, cancel } = useExportJob();

@@ -4,7 +4,7 @@ import { planText } from './text.ts';
 import { useMenu } from './use-menu.tsx';
 import styles from './ItemList.module.css';
 
-/** Moves an item by dragging, with the arrow keys, or from its menu. */
+/** The handle that moves an item of a lesson plan by dragging, with the arrow keys, or from its menu. */
 export function ItemHandle(props: {
   readonly title: string;
   readonly index: number;

@@ -5,7 +5,7 @@ import type { Plan } from '../../../../formats/plan/types.ts';
 import { Button, IconButton, icons } from '../../../kit/controls/index.ts';
 import { planActions, usePlans } from '../../../store/plans/index.ts';
 import { ItemHandle } from './ItemHandle.tsx';
-import { isPresentable, keyOf } from './items.ts';
+import { isPresentable, rowKeyOf } from './items.ts';
 import { ItemSteps } from './ItemSteps.tsx';
 import { ItemTitle } from './ItemTitle.tsx';
 import { focusPanel, presentPlan } from './plan-actions.ts';
@@ -15,7 +15,7 @@ import { planText } from './text.ts';
 import { useRowDrag } from './use-row-drag.ts';
 import styles from './ItemList.module.css';
 
-/** The items of a plan in order. With `onEditQuestion`, the plan is the one in the editor, and can be changed. */
+/** Lists a lesson plan's items, editable if `onEditQuestion` is set. `resolvedItems` are their loaded contents. */
 export function ItemList(props: {
   readonly plan: Plan;
   readonly resolvedItems: readonly (ResolvedItem | undefined)[];
@@ -47,7 +47,7 @@ export function ItemList(props: {
   return (
     <ol ref={list} className={styles.list} aria-label={planText.items}>
       {plan.items.map((item, index) => {
-        const key = keyOf(item);
+        const key = rowKeyOf(item);
         const resolved = resolvedItems[index];
         const title = resolved?.title ?? planText.loading;
         const isUnfolded = key === unfoldedKey;

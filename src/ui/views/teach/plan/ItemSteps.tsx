@@ -8,7 +8,7 @@ import { updateItem } from './items.ts';
 import { planText } from './text.ts';
 import styles from './ItemList.module.css';
 
-/** A checkbox for each step of an item. A step that is cleared has no slide. */
+/** A checkbox for each step of a lesson plan's item, once loaded (`resolved`). An unchecked step gets no slide. */
 export function ItemSteps(props: {
   readonly resolved: ResolvedItem;
   readonly isEditable: boolean;

@@ -7,7 +7,7 @@ import { planText } from './text.ts';
 import { isPresentable } from './items.ts';
 import styles from './ItemList.module.css';
 
-/** An item's title and size, or its problem. The title of a lesson, a scenario or a run is a link to it. */
+/** The title and step count of a lesson plan's item, or its problem. `resolved` is the item's content, once loaded. */
 export function ItemTitle(props: {
   readonly item: PlanItem;
   readonly resolved: ResolvedItem | undefined;

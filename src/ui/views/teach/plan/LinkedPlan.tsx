@@ -11,7 +11,7 @@ import { PlanFooter } from './PlanFooter.tsx';
 import { planText } from './text.ts';
 import styles from './Panel.module.css';
 
-/** Shows the plan in a link, without saving it. `fragment` is the part of the URL after "#". */
+/** Shows the lesson plan that a link encodes, without saving it. `fragment` is the part of the URL after "#". */
 export function LinkedPlan({ fragment }: { readonly fragment: string }) {
   const [result] = useAsyncResult(useCallback(() => loadLinkedPlan(fragment), [fragment]));
   // On a narrow screen, this scrolls past the ready-made plans.

@@ -4,7 +4,7 @@ import { PANEL_HEADING_ID, showPanel } from './plan-actions.ts';
 import { planText } from './text.ts';
 import styles from './Panel.module.css';
 
-/** The top of a middle column that is shown instead of the editor, with a button that leads back to the editor. */
+/** The header of the Teach page's middle column while it doesn't show the plan editor, with a button back to it. */
 export function PanelHeader(props: { readonly title: string; readonly text: string; readonly children?: ReactNode }) {
   return (
     <div className={styles.header}>

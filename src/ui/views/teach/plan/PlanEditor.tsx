@@ -12,7 +12,7 @@ import { QuestionDialog, type QuestionTarget } from './QuestionDialog.tsx';
 import { planText } from './text.ts';
 import styles from './Panel.module.css';
 
-/** Edits the plan that the user has opened from My plans. */
+/** Edits the lesson plan, an ordered list of lessons, scenarios and questions, that was opened from My plans. */
 export function PlanEditor({ content }: { readonly content: CatalogContent }) {
   const { openId, openPlan: plan } = usePlans();
   const resolvedItems = useResolvedItems(plan);

@@ -14,7 +14,7 @@ import { TimeBar } from './TimeBar.tsx';
 import { isPresentable } from './items.ts';
 import styles from './PlanFooter.module.css';
 
-/** A plan's time and link, and the buttons that export and present it. */
+/** A lesson plan's duration, link and buttons. `resolvedItems` are its items' contents, undefined until loaded. */
 export function PlanFooter(props: {
   readonly plan: Plan;
   readonly resolvedItems: readonly (ResolvedItem | undefined)[];

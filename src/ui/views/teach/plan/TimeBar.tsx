@@ -2,7 +2,7 @@ import { type TeachingTime, totalTime } from '../../../../content/plans/timing.t
 import { planText } from './text.ts';
 import styles from './PlanFooter.module.css';
 
-/** Shows how the items' times fill the class. `classMinutes` is 0 if there is no limit. */
+/** Shows how much of the class the items of a lesson plan fill. `classMinutes` is 0 if there is no limit. */
 export function TimeBar(props: { readonly times: readonly TeachingTime[]; readonly classMinutes: number }) {
   const { times, classMinutes } = props;
   const { minutes, slideMinutes, pollMinutes } = totalTime(times);

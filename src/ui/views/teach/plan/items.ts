@@ -1,4 +1,4 @@
-/** Identifies the items of a plan while they move and change, and looks up their titles, steps and times. */
+/** Gives the items of a lesson plan stable keys, and resolves them, which loads their titles, steps and times. */
 import { useEffect, useState } from 'react';
 import { type ResolvedItem, resolveItem } from '../../../../content/plans/resolve.ts';
 import { addItems, replaceItem } from '../../../../formats/plan/editing.ts';
@@ -10,7 +10,7 @@ const keys = new WeakMap<PlanItem, number>();
 let lastKey = 0;
 
 /** An item has no id, but its row needs a key to keep the focus. */
-export function keyOf(item: PlanItem): number {
+export function rowKeyOf(item: PlanItem): number {
   if (!keys.has(item)) keys.set(item, ++lastKey);
   return keys.get(item)!;
 }
@@ -20,7 +20,7 @@ export function keyOf(item: PlanItem): number {
  * Returns '', or the reason why the item was rejected.
  */
 export function updateItem(previousItem: PlanItem, item: PlanItem): string {
-  keys.set(item, keyOf(previousItem));
+  keys.set(item, rowKeyOf(previousItem));
   return planActions.edit((plan) => {
     const index = plan.items.indexOf(previousItem);
     return index < 0 ? addItems(plan, [item]) : replaceItem(plan, index, item);
@@ -38,16 +38,16 @@ function resolveOnce(item: PlanItem): Promise<ResolvedItem> {
 /** Whether the item has loaded and has slides to show. */
 export const isPresentable = (resolved: ResolvedItem | undefined): boolean => Boolean(resolved?.lesson);
 
-/** Returns one entry per item, which is undefined at first. A changed item keeps its old entry until the new one is ready. */
+/** Returns each item's content, or undefined until it loads. A changed item keeps its old content until then. */
 export function useResolvedItems({ items }: Plan): readonly (ResolvedItem | undefined)[] {
   const [resolvedByKey, setResolvedByKey] = useState<ReadonlyMap<number, ResolvedItem>>(new Map());
   useEffect(() => {
     let isCurrent = true;
     for (const item of items)
       void resolveOnce(item).then((resolved) => {
-        if (isCurrent) setResolvedByKey((previous) => new Map(previous).set(keyOf(item), resolved));
+        if (isCurrent) setResolvedByKey((previous) => new Map(previous).set(rowKeyOf(item), resolved));
       });
     return () => void (isCurrent = false);
   }, [items]);
-  return items.map((item) => resolvedByKey.get(keyOf(item)));
+  return items.map((item) => resolvedByKey.get(rowKeyOf(item)));
 }

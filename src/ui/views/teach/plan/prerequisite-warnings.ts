@@ -1,4 +1,4 @@
-/** Words the plan editor's warnings about concepts that a plan uses before it introduces them. */
+/** Writes the editor's warnings about concepts that a lesson plan uses before it introduces them. */
 import { LESSON_PLANS } from '../../../../content/lessons/index.ts';
 import { CORE_COURSE_ID } from '../../../../content/lessons/next-lesson.ts';
 import type { Lesson } from '../../../../content/lessons/types.ts';

@@ -1,4 +1,4 @@
-/** Reorders the rows of a list by dragging. It uses pointer events, because HTML drag and drop ignores most touch screens. */
+/** Reorders a list's rows by dragging. It uses pointer events, as HTML drag and drop ignores most touch screens. */
 import { type PointerEvent, type RefObject, useEffect, useRef, useState } from 'react';
 
 const DRAG_THRESHOLD_PIXELS = 5;

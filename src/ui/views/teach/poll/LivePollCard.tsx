@@ -14,7 +14,7 @@ import styles from './LivePollCard.module.css';
 import { PastResults } from './PastResults.tsx';
 import { livePollText } from './text.ts';
 
-/** The Teach page's card for starting and ending a live poll, and for its results. */
+/** Starts and ends a live poll, and lists its results. A `room` is a running poll on the poll server (the relay). */
 export function LivePollCard() {
   const id = useId();
   const room = usePolls(selectRoom);

@@ -6,7 +6,7 @@ import { downloadResults } from './download-results.ts';
 import styles from './LivePollCard.module.css';
 import { livePollText } from './text.ts';
 
-/** The results of ended polls and of shows of hands, newest first. */
+/** The results of ended polls and of shows of hands, newest first. A show of hands has no `room` on a poll server. */
 export function PastResults() {
   const poll = usePolls((state) => state.poll);
   const pastResults = usePolls((state) => state.pastResults);

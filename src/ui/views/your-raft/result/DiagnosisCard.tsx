@@ -17,7 +17,10 @@ interface Props {
   readonly shown: Diagnosis;
 }
 
-/** Pages through a diagnosis: first how the log ends, then the `losses`, which say why earlier leaders were lost. */
+/**
+ * Explains a cluster's health from its log files: first how they end, then the `losses`, which say why earlier leaders
+ * were lost. Each piece of evidence is a logged event, identified by its number, `observation`.
+ */
 export function DiagnosisCard({ cluster, shown }: Props): ReactNode {
   const { ending, losses, omittedLosses, isHealthy } = cluster;
   const { headline, text, evidence, advice, scenario } = shown;

@@ -21,7 +21,7 @@ interface Props {
   readonly finding: QuotedFinding;
 }
 
-/** A violation, a stall or a warning, with the lines that show it, its likely cause and its lesson. */
+/** A problem found in a log file (a violation, a lack of progress or a warning), with its evidence and likely cause. */
 export function FindingCard({ report, finding }: Props): ReactNode {
   const { findings, omittedFindings, format } = report;
   const { check, isProven, headline, label, section, statement, evidence, cause, advice, lesson } = finding;
@@ -29,7 +29,7 @@ export function FindingCard({ report, finding }: Props): ReactNode {
   const kind = kindOfFinding(finding);
   const sameKind = findings.filter((other) => kindOfFinding(other) === kind);
   const position = sameKind.length > 1 ? ` ${sameKind.indexOf(finding) + 1} of ${sameKind.length}` : '';
-  // A state line prints its term and role, so the quoted lines of two leaders need no captions.
+  // In the 'stateLines' format, every line has a term and a role, so the lines of two leaders need no captions.
   const hasCaptions = check !== 'electionSafety' || format !== 'stateLines';
   return (
     <section className={resultStyles.card} data-tone={isProven ? 'violation' : 'warning'} aria-label="Finding">
@@ -94,6 +94,7 @@ interface QuoteProps {
   readonly hasText: boolean;
 }
 
+/** A quoted line is split into pieces that alternate between plain text and a field to highlight. */
 const isKeyField = (pieceIndex: number): boolean => pieceIndex % 2 === 1;
 
 function Quote({ evidence, hasCaption, hasText }: QuoteProps): ReactNode {

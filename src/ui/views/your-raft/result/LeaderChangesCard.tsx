@@ -13,14 +13,14 @@ import resultStyles from './ResultView.module.css';
 
 const PAGE_SIZE = 100;
 
-/** Each leader of a run with the logged cause of the change, and the time without a leader. */
+/** Each leader in a log file, with the cause of the change. `observation` is the number of the logged event. */
 export function LeaderChangesCard({ report }: { readonly report: RunReport }): ReactNode {
   const { run, findings, diagnosis, hasClock, leaderChangeCount: total, timeWithoutLeader } = report;
   const [start, setStart] = useState(0);
   const changes = useLatestReply(
     useCallback(() => queryLog({ type: 'getLeaderChanges', run, start, count: PAGE_SIZE }), [run, start]),
   );
-  // If the run has a diagnosis, that card gives the verdict instead.
+  // If the run has a diagnosis of the cluster's health, that card says whether all is well instead.
   const isSafe = diagnosis === null && !findings.some(({ isProven }) => isProven);
   const wasLeaderless = timeWithoutLeader !== null && timeWithoutLeader > 0;
   const facts = [

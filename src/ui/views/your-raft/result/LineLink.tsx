@@ -13,7 +13,7 @@ interface Props {
   readonly format?: (label: string) => string;
 }
 
-/** Selects a line's event on the timeline. `line.observation` is the event's position in the run. */
+/** A link to a log file's line, which selects its event on the timeline. `observation` is that event's number. */
 export function LineLink({ line, className = styles.link, format = (label) => label }: Props): ReactNode {
   const label = useYourRaft(({ fileNames }) => lineLabel(line, fileNames));
   const isSelected = useYourRaft(({ selectedObservation }) => selectedObservation === line.observation);

@@ -31,7 +31,7 @@ const pageAround = ({ file, line }: LinePosition): FilePage => ({
 
 const close = (): void => yourRaftActions.viewLine(null);
 
-/** Shows the text of a log file one page at a time, including the lines that the analysis ignored. */
+/** Shows a log file one page at a time. A line's `observation` is the number of the Raft event read from it, if any. */
 export function LogFileDialog({ files, position }: Props): ReactNode {
   const [page, setPage] = useState(pageAround(position));
   const { file, start } = page;

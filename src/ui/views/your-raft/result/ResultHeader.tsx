@@ -26,7 +26,7 @@ interface Props {
   readonly part: LogPart;
 }
 
-/** Names the open log, and has the controls that choose what the page shows. */
+/** Names the open log file, and lets the user choose a `part` of it (a run, a test or a client history) and a card. */
 export function ResultHeader({ overview, part }: Props): ReactNode {
   const { testCount, failedTestCount } = overview;
   const fileNames = useYourRaft((state) => state.fileNames);
@@ -67,7 +67,7 @@ export function ResultHeader({ overview, part }: Props): ReactNode {
 function PartPicker({ overview: { parts, runCount }, part: shownPart }: Props): ReactNode {
   if (parts.length === 1) return null;
   const labelOf = ({ type, index, title, hasViolation, test }: LogPart): string => {
-    // The verdict comes before the name, because a narrow menu cuts off the end.
+    // The test's result comes before its title, because a narrow menu cuts off the end.
     const name = { run: `Run ${index + 1} of ${runCount}`, test: 'No run', history: 'Client history' }[type];
     const outcome = [test && TEST_VERDICTS[test.verdict], hasViolation && 'violation'].filter(Boolean).join(', ');
     return `${name}${outcome && ` (${outcome})`}${title === null ? '' : `: ${title}`}`;

@@ -14,7 +14,10 @@ import { VerdictsCard } from './VerdictsCard.tsx';
 import { RevealTimelineContext } from './reveal-timeline.ts';
 import styles from './ResultView.module.css';
 
-/** The page while a log is open: one of its runs, tests or client histories. */
+/**
+ * Shows one `part` of the open log file: a run, a test or a client history. A finding is a problem that a check found,
+ * and a diagnosis explains the cluster's health.
+ */
 export function ResultView({ overview }: { readonly overview: LogOverview }): ReactNode {
   const part = useYourRaft((state) => state.part!);
   const report = useYourRaft((state) => state.report);

@@ -3,7 +3,7 @@ import type { RunReport } from '../../../../workers/log-viewer/protocol.ts';
 import { FileLink } from './LineLink.tsx';
 import styles from './Notice.module.css';
 
-/** Says that a run's state lines contradict its RPCs, or that its state function failed. */
+/** Says that the state that a user's Raft logged contradicts its RPCs, or that the code that logs it failed. */
 export function StateProblemsCard({ problems }: { readonly problems: RunReport['stateProblems'] }): ReactNode {
   return (
     <section className={styles.notice} aria-label="State problems">

@@ -18,7 +18,7 @@ const VERDICTS: Readonly<Record<CheckVerdict['verdict'], { readonly text: string
 /** A longer list scrolls, with the violated rules first, so that the timeline stays in view. */
 const MAX_VISIBLE_ROWS = 7;
 
-/** The verdict on each safety property, and on each rule that implementations often break. */
+/** Says whether a log file violates each safety property, and each rule that implementations often break. */
 export function VerdictsCard({ report: { verdicts, findings, format } }: { readonly report: RunReport }): ReactNode {
   const properties = verdicts.filter(({ isSafetyProperty }) => isSafetyProperty);
   const rules = verdicts.filter(({ isSafetyProperty }) => !isSafetyProperty);

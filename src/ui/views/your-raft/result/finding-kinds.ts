@@ -1,6 +1,6 @@
 import type { Finding } from '../../../../log-analysis/checks/types.ts';
 
-/** The log proves a violation, shows a lack of progress (a stall), or only looks suspicious (a warning). */
+/** What a check finds in a log file: a proven violation, a lack of progress (stall), or a suspicion (warning). */
 export const FINDING_KINDS = ['violation', 'stall', 'warning'] as const;
 
 export const kindOfFinding = ({ isProven, isStall }: Finding): (typeof FINDING_KINDS)[number] =>

@@ -18,7 +18,7 @@ interface Props {
 const MAX_COMMAND_LENGTH = 8;
 const SNAPSHOT_COLUMN_WIDTH = 48;
 
-/** A few columns of each server's Raft log, with buttons that page through longer logs. */
+/** A few columns of each server's Raft log at the selected line of a log file, with buttons that page through them. */
 export function LogsTable(props: Props): ReactNode {
   const { headingId, serverNames, moment, entryCount, onFirstIndexChange } = props;
   const { firstIndex, lastIndex, servers } = moment;

@@ -35,7 +35,7 @@ export function markHalfWidth({ kind, term }: Mark): number {
   return HALF_WIDTHS[kind];
 }
 
-/** Draws the symbol of an event, centered on (0, 0). An unknown term has no color and no number. */
+/** Draws a mark, the symbol of a logged event, centered on (0, 0). An unknown term has no color or number. */
 export function MarkShape(mark: Mark): ReactNode {
   const { kind, role, term } = mark;
   const colorSlot = termColorSlot(term ?? 0);

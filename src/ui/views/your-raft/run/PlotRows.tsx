@@ -19,7 +19,10 @@ interface LayerProps {
 const TICK_HALF_HEIGHT = 4;
 const SELECTION_RADIUS = 17;
 
-/** The rows of the timeline, with the selected event and RPC highlighted. */
+/**
+ * The rows of a log file's timeline, with the selected event and RPC highlighted. A mark is a logged event, and
+ * `observation` is its number. `finding` is the problem that is shown, and a bullet is a circled term number.
+ */
 export function PlotRows({ plot, selectedRpc }: LayerProps & { readonly selectedRpc: number | undefined }): ReactNode {
   const { axis, scale, width, rowHeight, rowCount, arrows, selected } = plot;
   const height = rowCount * rowHeight;

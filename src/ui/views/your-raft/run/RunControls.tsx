@@ -14,7 +14,7 @@ interface Props {
   readonly stepping: Stepping;
 }
 
-/** The buttons that step through the run, and the selected event as a sentence. */
+/** The buttons that step through a log file's events, and the selected event (`mark`) as a sentence. */
 export function RunControls({ outline: { duration, features }, moment, stepping }: Props): ReactNode {
   const { isPlaying, skipsRoutine, previous, next, select } = stepping;
   const { position, mark, sentence } = moment;

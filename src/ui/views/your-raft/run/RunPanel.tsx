@@ -15,7 +15,10 @@ import { useStepping } from './use-stepping.ts';
 
 const DEFAULT_WINDOW_HEIGHT = 900;
 
-/** The timeline of one run, the servers' logs at the selected line, and the controls that step through the run. */
+/**
+ * A log file's timeline, the Raft logs at the selected event, and the step controls. `observation` is that event's
+ * number, `moment` is the cluster's state there, and `outline` says what the whole run has to show.
+ */
 export function RunPanel({ ref, report }: { readonly ref: Ref<HTMLElement>; readonly report: RunReport }): ReactNode {
   const { run } = report;
   const outline = useLatestReply(useCallback(() => queryLog({ type: 'getRunOutline', run }), [run]));

@@ -8,7 +8,7 @@ interface Props {
   readonly shortName: string;
 }
 
-/** A server's name. It is red if a proven finding is about the server. */
+/** A server's name in a log file. It is red if the shown problem (`finding`) is a violation that involves it. */
 export function ServerName({ row, fullName, shortName }: Props): ReactNode {
   const isFlagged = useYourRaft(
     ({ finding, report }) => finding?.isProven === true && finding.servers.includes(report?.serverKeys[row] ?? ''),

@@ -41,7 +41,10 @@ const ZOOM_STEP = 2.5;
 const WHEEL_DELTA_PER_DOUBLING = 60;
 const EVENTS_AROUND_FINDING = { before: 40, after: 10 };
 
-/** Each server's roles and terms over time. For the keyboard and screen readers, it is a slider through the events. */
+/**
+ * Each server's roles and terms over time. For the keyboard and screen readers, it is a slider through the logged
+ * events, whose numbers are called observations. It zooms to `finding`, the problem that the page shows.
+ */
 export function TimelinePane({ report, outline, layout, moment, stepping }: Props): ReactNode {
   const { run, observationCount } = report;
   const { names, nameWidth, rowHeight } = layout;

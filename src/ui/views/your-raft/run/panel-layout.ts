@@ -1,4 +1,4 @@
-/** The sizes in the run panel, in pixels. They depend only on the run's outline, so nothing moves while the user steps. */
+/** The pixel sizes of a log file's timeline panel. They depend only on the whole run, so stepping moves nothing. */
 import type { RunOutline } from '../../../../workers/log-viewer/queries/types.ts';
 import { textWidth } from '../../../geometry/text-width.ts';
 import { elide, type ServerView } from './text.ts';

@@ -1,4 +1,7 @@
-/** Places the marks, labels, flags and arrows of a log's timeline. Lengths are in pixels, and y starts at the first row. */
+/**
+ * Lays out a log file's timeline: marks (logged events), labels, message arrows, and flags on the lines quoted by
+ * `finding`, the problem that the page shows. Lengths are in pixels, and y starts at the first row.
+ */
 import { groups, least, range } from 'd3';
 import type { Finding } from '../../../../log-analysis/checks/types.ts';
 import type {

@@ -7,7 +7,7 @@ const PLAYBACK_MS_PER_EVENT = 700;
 export interface Stepping {
   readonly isPlaying: boolean;
   readonly skipsRoutine: boolean;
-  /** The observations that Previous and Next select, or null at an end of the run. */
+  /** The numbers of the events that Previous and Next select, or null at an end of the run. */
   readonly previous: number | null;
   readonly next: number | null;
   /** The RPC that the page shows, out of those of the selected event. */

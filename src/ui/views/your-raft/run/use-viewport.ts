@@ -36,8 +36,8 @@ export interface ViewportControl {
 }
 
 /**
- * The visible part of a run of `count` observations. It moves to show each newly selected event, and zooms to the range
- * between the two `findingBounds` whenever they change.
+ * The visible part of a timeline of `count` logged events, numbered by `observation`. It moves to show each newly
+ * selected event, and zooms to `findingBounds`, the two events around the shown problem, whenever they change.
  */
 export function useViewport(
   { duration, features }: RunOutline,

@@ -16,7 +16,7 @@ interface Props {
   readonly stepping: Stepping;
 }
 
-/** The selected event's RPC and its line in the file, and the leader's state and the partition at that time. */
+/** The RPC and log file line of the selected event (`moment`), and the leader's state and any partition there. */
 export function EventDetails({
   outline: { features, serverLabels },
   moment,

@@ -16,7 +16,10 @@ interface Props {
   readonly onSelect: Stepping['select'];
 }
 
-/** One RPC of the selected event: its arguments and results, with links to the events that send and receive them. */
+/**
+ * One RPC of the selected event (`mark`), with its arguments and results. It links to the logged events that send and
+ * receive them, each of which has a number, `observation`.
+ */
 export function RpcDetails({ moment: { mark, rpcs, omittedMessages }, rpc, onSelect }: Props): ReactNode {
   const { id, request, reply } = rpc;
   const endLink = (end: MessageEnd, text: string): ReactNode => (
