@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { MS, SECOND } from '../../../sim/util/time.ts';
+import { MS, SECOND } from '../../geometry/time-axis/units.ts';
 import { Button, Dialog } from '../../kit/controls/index.ts';
 import { formatClock } from '../../../narration/core/numbers.ts';
 import type { Micros } from '../../../sim/state/types.ts';

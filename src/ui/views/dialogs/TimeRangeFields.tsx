@@ -1,5 +1,5 @@
 import type { Micros } from '../../../sim/state/types.ts';
-import { MS } from '../../../sim/util/time.ts';
+import { MS } from '../../geometry/time-axis/units.ts';
 import type { TimeRange } from '../../../workers/simulation/protocol.ts';
 import styles from './dialogs.module.css';
 import { DialogField } from './DialogField.tsx';
