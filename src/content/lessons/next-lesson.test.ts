@@ -15,7 +15,7 @@ test.each([
   ['the last topic ends before its review', 'commit', 'safety', null, null],
   ['nothing follows a scenario', 'scenario', 'core', null, null],
 ])('%s', (_, lessonId, followedId, nextId, position) => {
-  const { next, plan } = findNextLesson(SAMPLE_SYLLABUS, lessonId, followedId);
+  const { next, planPosition: plan } = findNextLesson(SAMPLE_SYLLABUS, lessonId, followedId);
   expect(next?.id ?? null).toBe(nextId);
   expect(plan && `${plan.title} ${plan.position}/${plan.total}`).toBe(position);
 });

@@ -8,7 +8,7 @@ export interface NextLesson {
   /** Null after the last lesson. */
   readonly next: Lesson | null;
   /** The current lesson's position in the plan that the student follows, counting from 1. It is null in a topic. */
-  readonly plan: { readonly title: string; readonly position: number; readonly total: number } | null;
+  readonly planPosition: { readonly title: string; readonly position: number; readonly total: number } | null;
 }
 
 /** The id of the tour of the controls, which comes before the first lesson. */
@@ -47,12 +47,12 @@ export function findNextLesson(syllabus: LessonsAndPlans, lessonId: string, foll
   const plan = plans.find(({ id }) => id === sequenceId);
   if (plan === undefined) {
     const laterLessons = sequenceId === '' ? [] : lessons.slice(lessons.findIndex(({ id }) => id === lessonId) + 1);
-    return { next: laterLessons.find(({ reviewOf }) => reviewOf === undefined) ?? null, plan: null };
+    return { next: laterLessons.find(({ reviewOf }) => reviewOf === undefined) ?? null, planPosition: null };
   }
   const { title, lessonIds } = plan;
   const position = lessonIds.indexOf(lessonId) + 1;
   return {
     next: lessons.find(({ id }) => id === lessonIds[position]) ?? null,
-    plan: lessonId === TOUR_ID ? null : { title, position, total: lessonIds.length },
+    planPosition: lessonId === TOUR_ID ? null : { title, position, total: lessonIds.length },
   };
 }

@@ -3,10 +3,16 @@ import type { ServerKey } from '../observation.ts';
 import { areWithin } from './time-spans.ts';
 import type { OrderedRun } from './types.ts';
 
-/** A server logs its campaign immediately after its timeout. An excerpt can end in between, but not this long before the others. */
+/**
+ * A server logs its campaign right after its timeout, unless the log ends between the two. If the cluster's log goes on
+ * for longer than this after the timeout, the campaign's line was removed.
+ */
 const CAMPAIGN_DELAY_MS = 5000;
 
-/** Both libraries log a timeout and a campaign together, so a log that repeatedly has only one of them is filtered. */
+/**
+ * etcd/raft and hashicorp/raft log an election timeout together with the campaign that it starts, so a log that
+ * repeatedly has only one of the two is filtered.
+ */
 export function isFiltered(run: OrderedRun): boolean {
   const { observations } = run;
   const timeoutsWithoutCampaign = new Map<ServerKey, number>();
@@ -20,9 +26,9 @@ export function isFiltered(run: OrderedRun): boolean {
     } else if (role !== undefined) {
       timeoutsWithoutCampaign.delete(server);
       if (role === 'candidate' || role === 'preCandidate') campaigns++;
-      // The same role in a new line, other than a vote for it, is a new campaign.
-      const isOwnLine = event?.type !== 'vote' || event.voter === server;
-      if (role === 'candidate' && lastRoles.get(server) === role && isOwnLine) repeatedCampaigns++;
+      // A candidate that logs its role again has started a new campaign, unless the line reports another server's vote.
+      const isPeerVote = event?.type === 'vote' && event.voter !== server;
+      if (role === 'candidate' && lastRoles.get(server) === role && !isPeerVote) repeatedCampaigns++;
       lastRoles.set(server, role);
     }
   });

@@ -1,6 +1,7 @@
 /**
  * Follows a script by matching each of its steps against the steps that the model allows. A state is stored as a row of
- * integers, and a step code is an integer that selects one of the steps from a state.
+ * integers, and a step code is an integer that selects one of the steps from a state. `Ghost` is the type of the ghost
+ * state: facts about the run's past that the checker tracks, but no server stores.
  */
 import type { ReplyFate, ModelChoice, ModelMessage } from './choice.ts';
 import type { StateSpace, StateRow } from './state-space.ts';
@@ -52,7 +53,10 @@ export function followScript<Ghost>(
   return { run, state };
 }
 
-/** Rebuilds a run that a search has found. States keep the server ids with which they were reached, so it is a real run. */
+/**
+ * Rebuilds a run that a search has found. Symmetry reduction treats states that differ only in their server ids as
+ * duplicates, but never renumbers the servers of a stored state, so the codes can be replayed as they are.
+ */
 export function followStepCodes<Ghost>(
   space: StateSpace<Ghost>,
   codes: readonly StepCode[],

@@ -4,13 +4,20 @@ import type * as reports from '../core/reports.ts';
 import type * as core from '../core/types.ts';
 import type { Rules } from './rule-table.ts';
 
-/** The `silence` timer lasts the minimum election timeout. */
+/**
+ * The `silence` timer lasts the minimum election timeout. It tells a follower that it has not heard from the leader
+ * recently, so that it may grant votes again under PreVote or CheckQuorum. A leader uses it to time a round of catching
+ * up a new server.
+ */
 export type TimerKind = 'election' | 'heartbeat' | 'silence';
 
 export type Input =
   | Exclude<core.Input, { type: 'timeout' | 'read' }>
   | { readonly type: 'timeout'; readonly timer: TimerKind }
-  /** `way` is the read mode, and `seen` is the highest index that the client has seen (rule RI-6). */
+  /**
+   * `way` is the read mode. The read waits until the server has applied `seen`, the highest index that the client has
+   * seen, so that a client never reads older data than before (monotonic reads, §6.4.1 of the Raft dissertation).
+   */
   | {
       readonly type: 'read';
       readonly request: core.RequestId;

@@ -9,11 +9,11 @@ import { createFirstVisitHint } from './commentary/first-visit-hint.ts';
 import { createDeferredSliceLoader } from './deferred-actions.ts';
 import type { StoreEnvironment } from './environment.ts';
 import { createProgressTracker } from './lessons/progress.ts';
-import { createLessonPolicy } from './lessons/restrictions.ts';
+import { createLessonLimits } from './lessons/restrictions.ts';
 import { createAutosave } from './lifecycle/autosave.ts';
 import { createCrashRecovery } from './lifecycle/crash-recovery.ts';
 import { createPreviousRun } from './lifecycle/previous-run.ts';
-import { createRunCapture } from './lifecycle/run-capture.ts';
+import { createRunSerializer } from './lifecycle/run-serializer.ts';
 import { createRuns } from './lifecycle/runs.ts';
 import type { LinkResolver } from './links/link-target.ts';
 import { createUrlSync } from './links/url-sync.ts';
@@ -44,7 +44,7 @@ export type Actions = AppStore['actions'];
 
 export function createAppStore(environment: StoreEnvironment, presentationEnvironment?: PresentationEnvironment) {
   const store = create<State>()(() => ({ ...initialState }));
-  const lessonPolicy = createLessonPolicy(store.getState);
+  const lessonLimits = createLessonLimits(store.getState);
 
   // Notices, storage and view
   const notices = createNotices(store);
@@ -64,7 +64,7 @@ export function createAppStore(environment: StoreEnvironment, presentationEnviro
   expireNoticesOnJump(store, notices);
 
   // Playback
-  const player = createPlayer({ store, environment, live, view, session, frames, lessonPolicy });
+  const player = createPlayer({ store, environment, live, view, session, frames, lessonLimits });
   const search = createTimeSearch({ store, notices, player });
   const playback = createPlayback({ store, notices, player, search });
   // A message is in flight only briefly, so the run stops while the user reads it.
@@ -78,7 +78,7 @@ export function createAppStore(environment: StoreEnvironment, presentationEnviro
   const hint = createFirstVisitHint({ store, storage, player });
 
   // Lifecycle
-  const runCapture = createRunCapture({ store, session, lessonPolicy });
+  const runSerializer = createRunSerializer({ store, session, lessonLimits });
   const previousRun = createPreviousRun({ store, environment, storage });
   const runs = createRuns({
     store,
@@ -87,17 +87,17 @@ export function createAppStore(environment: StoreEnvironment, presentationEnviro
     session,
     frames,
     player,
-    runCapture,
+    runSerializer,
     previousRun,
-    lessonPolicy,
+    lessonLimits,
   });
-  const autosave = createAutosave({ store, environment, player, runCapture, previousRun, runs });
-  const crashRecovery = createCrashRecovery({ store, live, notices, session, player, runCapture });
+  const autosave = createAutosave({ store, environment, player, runSerializer, previousRun, runs });
+  const crashRecovery = createCrashRecovery({ store, live, notices, session, player, runSerializer });
   const welcome = createWelcome({ store, environment, view, session, player });
 
   // Commands
-  const commands = createCommands({ store, notices, view, session, search, eventList, hint, lessonPolicy });
-  const branchActions = createBranches({ store, notices, player, search, runs, lessonPolicy });
+  const commands = createCommands({ store, notices, view, session, search, eventList, hint, lessonLimits });
+  const branchActions = createBranches({ store, notices, player, search, runs, lessonLimits });
   const bookmarks = createBookmarks({ store, seek, branchActions });
 
   // Scenarios, lessons and sharing
@@ -106,7 +106,7 @@ export function createAppStore(environment: StoreEnvironment, presentationEnviro
   const deferred = createDeferredSliceLoader({
     store,
     environment,
-    lessonPolicy,
+    lessonLimits,
     notices,
     storage,
     session,
@@ -115,7 +115,7 @@ export function createAppStore(environment: StoreEnvironment, presentationEnviro
     playback,
     seek,
     pages,
-    runCapture,
+    runSerializer,
     runs,
     branchActions,
     progress,
@@ -136,7 +136,7 @@ export function createAppStore(environment: StoreEnvironment, presentationEnviro
     environment,
     notices,
     pages,
-    runCapture,
+    runSerializer,
     previousRun,
     runs,
     resolveLink,
@@ -151,7 +151,7 @@ export function createAppStore(environment: StoreEnvironment, presentationEnviro
       player,
       search,
       pages,
-      runCapture,
+      runSerializer,
       runs,
       syllabusActions: deferred.actions,
       lessonActions: deferred.actions,
@@ -214,6 +214,6 @@ export function createAppStore(environment: StoreEnvironment, presentationEnviro
     session,
     player,
     runs,
-    runCapture,
+    runSerializer,
   };
 }

@@ -7,7 +7,7 @@ import type { ProgressTracker } from './lessons/progress.ts';
 import { createQuiz } from './lessons/quiz.ts';
 import { createSyllabus } from './lessons/syllabus.ts';
 import { createInitialLogs } from './lifecycle/initial-logs.ts';
-import type { RunCapture } from './lifecycle/run-capture.ts';
+import type { RunSerializer } from './lifecycle/run-serializer.ts';
 import type { Runs } from './lifecycle/runs.ts';
 import { createRunHashWriter } from './links/link-writer.ts';
 import type { Notices } from './notices/notices.ts';
@@ -15,12 +15,12 @@ import type { PageActions } from './playback/pages.ts';
 import type { PlaybackActions } from './playback/playback.ts';
 import type { Player } from './playback/player.ts';
 import type { SeekActions } from './playback/seek.ts';
-import type { LessonPolicy } from './run/lesson-policy.ts';
+import type { LessonLimits } from './run/lesson-limits.ts';
 import type { QueryActions } from './run/queries.ts';
 import type { WorkerSession } from './run/session.ts';
 import { createPuzzles } from './scenarios/puzzles.ts';
 import { createScenarios } from './scenarios/scenarios.ts';
-import { createStoryEditor } from './scenarios/story-editor.ts';
+import { createNotesEditor } from './scenarios/notes-editor.ts';
 import type { BaseUrlActions } from './sharing/base-url.ts';
 import { createSharing } from './sharing/sharing.ts';
 import type { State } from './state.ts';
@@ -37,7 +37,7 @@ type DeferrableAction = (...args: never[]) => Promise<unknown> | void;
 export interface DeferredSliceDependencies {
   readonly store: StoreApi<State>;
   readonly environment: StoreEnvironment;
-  readonly lessonPolicy: LessonPolicy;
+  readonly lessonLimits: LessonLimits;
   readonly notices: Notices;
   readonly storage: DeviceStorage;
   readonly session: WorkerSession;
@@ -46,7 +46,7 @@ export interface DeferredSliceDependencies {
   readonly playback: PlaybackActions;
   readonly seek: SeekActions;
   readonly pages: PageActions;
-  readonly runCapture: RunCapture;
+  readonly runSerializer: RunSerializer;
   readonly runs: Runs;
   readonly branchActions: BranchActions;
   readonly progress: ProgressTracker;
@@ -62,7 +62,7 @@ export function createDeferredSlices(dependencies: DeferredSliceDependencies) {
     ...createPuzzles(dependencies),
     ...createSavedScenarios(dependencies.environment.storage),
     ...scenarios.actions,
-    ...createStoryEditor(dependencies),
+    ...createNotesEditor(dependencies),
     ...lessons.actions,
     ...createQuiz({ ...dependencies, scenarios }),
     ...createSyllabus(dependencies),

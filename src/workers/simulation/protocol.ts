@@ -45,7 +45,7 @@ import type { Scene, SceneQuery } from './scene/types.ts';
 import type { EventFilter } from '../../history/record/event-filter.ts';
 
 export interface SimulationApi
-  extends OpenRunApi, MoveApi, QueryApi, ClientHistoryApi, ScenarioApi, PuzzleApi, SceneApi, RangeExportApi {}
+  extends OpenRunApi, PlayAndEditApi, QueryApi, ClientHistoryApi, ScenarioApi, PuzzleApi, SceneApi, RangeExportApi {}
 
 /** The failures that the page expects. It has its own text for the kinds that come without a message. */
 export type SimulationErrorKind =
@@ -62,10 +62,10 @@ export type SimulationParams<Type extends keyof SimulationApi> = RpcParams<Simul
 export type SimulationReply<Value> = RpcReply<Value, SimulationErrorKind>;
 export type SimulationCall<NoReply = never> = RpcCall<SimulationApi, SimulationErrorKind, NoReply>;
 
-/** A request of `MoveApi` without its viewport, for callers that leave it to the sender. */
-export type MoveRequest = {
-  [Type in keyof MoveApi]: { readonly type: Type } & Omit<SimulationParams<Type>, 'view'>;
-}[keyof MoveApi];
+/** A request of `PlayAndEditApi` without its viewport, for callers that leave it to the sender. */
+export type PlayOrEditRequest = {
+  [Type in keyof PlayAndEditApi]: { readonly type: Type } & Omit<SimulationParams<Type>, 'view'>;
+}[keyof PlayAndEditApi];
 
 /** Replaces the open run. The frame repeats the run, so it is as large as the run. */
 export interface OpenRunApi {
@@ -75,7 +75,7 @@ export interface OpenRunApi {
 }
 
 /** Moves through the open run or changes it, and replies with a frame of the new state. */
-export interface MoveApi {
+export interface PlayAndEditApi {
   /** Plays up to the time `to`, for at most `budgetMs` of wall time. The page sends one of these at a time. */
   advance(
     params: WithViewport & {

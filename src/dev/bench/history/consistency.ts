@@ -7,7 +7,7 @@
  */
 import type { BranchId, Moment } from '../../../history/index.ts';
 import { SECOND } from '../../../sim/util/time.ts';
-import type { MoveRequest } from '../../../workers/simulation/protocol.ts';
+import type { PlayOrEditRequest } from '../../../workers/simulation/protocol.ts';
 import { createSimulationService } from '../../../workers/simulation/service.ts';
 import type { Frame } from '../../../workers/simulation/frame/types.ts';
 import { unwrapFrame, UNLIMITED_BUDGET_MS, BENCH_VIEWPORT } from './requests.ts';
@@ -52,7 +52,7 @@ export async function checkConsistency(
     return frame;
   };
   /** Returns null if the request is rejected, such as when there is nothing to undo. */
-  const request = async (move: MoveRequest): Promise<Frame | null> => {
+  const request = async (move: PlayOrEditRequest): Promise<Frame | null> => {
     const reply = await handle({ ...move, view: BENCH_VIEWPORT });
     return reply.ok ? track(reply.value) : null;
   };
@@ -146,7 +146,7 @@ export async function checkConsistency(
 }
 
 /** Estimates the run's event rate, so that the samples can be spread over the whole run. */
-async function eventsPerSecond(request: (move: MoveRequest) => Promise<Frame | null>): Promise<number> {
+async function eventsPerSecond(request: (move: PlayOrEditRequest) => Promise<Frame | null>): Promise<number> {
   const frame = (await request({
     type: 'advance',
     to: 100 * SECOND,

@@ -4,7 +4,7 @@
  */
 import { EventMark } from '../../../sim/index.ts';
 import { SECOND } from '../../../sim/util/time.ts';
-import type { SimulationCall, SimulationRequest, MoveApi } from '../../../workers/simulation/protocol.ts';
+import type { SimulationCall, SimulationRequest, PlayAndEditApi } from '../../../workers/simulation/protocol.ts';
 import { unwrapFrame, BENCH_VIEWPORT } from './requests.ts';
 import { createBenchRandom, createFaultyRun } from './faulty-run.ts';
 
@@ -52,7 +52,7 @@ export async function measureNavigation(
   const { end } = frame;
   const randomUpTo = createBenchRandom();
 
-  const navigate = async (move: SimulationRequest<keyof MoveApi>) => {
+  const navigate = async (move: SimulationRequest<keyof PlayAndEditApi>) => {
     frame = unwrapFrame(await request(move));
   };
   const seekRandomly = () =>

@@ -1,6 +1,6 @@
 import { memo, type ReactNode } from 'react';
 import { TermBullet } from '../../kit/glyphs/index.ts';
-import { sentence } from '../../kit/jsx/text-run.ts';
+import { sentenceWithKey } from '../../kit/jsx/text-run.ts';
 import type { RichText } from '../../../narration/index.ts';
 import { subscriptedParts } from './SubscriptText.tsx';
 
@@ -17,5 +17,5 @@ export const NarrationText = memo(function NarrationText({
     if ('server' in part) return `S${part.server}`;
     return showsTermBullets ? <TermBullet term={part.term} size={20} label={String(part.term)} /> : part.term;
   };
-  return sentence(JSON.stringify([parts, showsTermBullets]), parts.flatMap(drawPart));
+  return sentenceWithKey(JSON.stringify([parts, showsTermBullets]), parts.flatMap(drawPart));
 });

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { sentence, untranslatedName } from '../../kit/jsx/text-run.ts';
+import { sentenceWithKey, noAutoTranslate } from '../../kit/jsx/text-run.ts';
 import styles from './SubscriptText.module.css';
 
 interface SubscriptTextProps {
@@ -20,15 +20,15 @@ export const splitAtSubscripts = (text: string): readonly string[] =>
 /** The `dy` of a piece in SVG text: down for a subscript, and back up after it. */
 const svgShiftOf = (position: number): number => (position === 0 ? 0 : position % 2 === 1 ? SVG_SHIFT : -SVG_SHIFT);
 
-/** Returns the parts of a `sentence`, in which each configuration name has a real subscript. */
+/** Splits a text into inline parts, in which each configuration name has a real subscript. */
 export const subscriptedParts = (text: string): ReactNode[] =>
   text
     .split(CONFIGURATION_SUBSCRIPT)
-    .map((piece, i) => (i % 2 === 1 ? untranslatedName('C', <sub className={styles.subscript}>{piece}</sub>) : piece));
+    .map((piece, i) => (i % 2 === 1 ? noAutoTranslate('C', <sub className={styles.subscript}>{piece}</sub>) : piece));
 
 /** Draws text, with real subscripts in the paper's configuration names C_old, C_old,new and C_new. */
 export function SubscriptText({ text, inSvg = false }: SubscriptTextProps): ReactNode {
-  if (!inSvg) return sentence(text, subscriptedParts(text));
+  if (!inSvg) return sentenceWithKey(text, subscriptedParts(text));
   return splitAtSubscripts(text).map((piece, i) => (
     <tspan key={i} dy={svgShiftOf(i) || undefined}>
       {piece}

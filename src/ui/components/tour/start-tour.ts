@@ -4,5 +4,5 @@ import { actions } from '../../store/index.ts';
 /** Opens the tour at its first step, even if the user left it partway before, because it takes only two minutes. */
 export function startTour(): void {
   actions.openDialog('none');
-  void actions.openLesson(TOUR_ID, 'first-election');
+  void actions.openLesson(TOUR_ID, { stepId: 'first-election' });
 }

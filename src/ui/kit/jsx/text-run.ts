@@ -5,7 +5,7 @@ import { splitAtNames } from './names.ts';
 export const TEXT_RUN = 'text-run';
 
 /** Draws a name that a browser's page translation leaves as it is. */
-export const untranslatedName = (...parts: readonly ReactNode[]): ReactElement =>
+export const noAutoTranslate = (...parts: readonly ReactNode[]): ReactElement =>
   createElement('var', { translate: 'no' }, ...parts);
 
 /**
@@ -13,11 +13,11 @@ export const untranslatedName = (...parts: readonly ReactNode[]): ReactElement =
  * must never update them. The sentence is replaced as a whole instead.
  * @param key must change whenever a part changes
  */
-export function sentence(key: string, parts: readonly ReactNode[]): ReactElement {
+export function sentenceWithKey(key: string, parts: readonly ReactNode[]): ReactElement {
   return createElement(TEXT_RUN, { key }, ...parts.flatMap(markNames));
 }
 
 function markNames(part: ReactNode): ReactNode[] {
   if (typeof part !== 'string') return [part];
-  return splitAtNames(part).map((piece, i) => (i % 2 === 1 ? untranslatedName(piece) : piece));
+  return splitAtNames(part).map((piece, i) => (i % 2 === 1 ? noAutoTranslate(piece) : piece));
 }

@@ -5,7 +5,7 @@
  */
 import { createElement, type ElementType, Fragment, type ReactElement, type ReactNode } from 'react';
 import { hasNames, hasOnlyNames } from './names.ts';
-import { sentence, TEXT_RUN } from './text-run.ts';
+import { sentenceWithKey, TEXT_RUN } from './text-run.ts';
 
 export interface Props {
   readonly children?: ReactNode;
@@ -33,7 +33,7 @@ export function translatableProps(type: ElementType, props: Props): Props {
   if (CODE_TAGS.has(type) || (holdsPlainText && text !== undefined && hasOnlyNames(text)))
     return { translate: 'no', ...props, children: wrapped };
   const marksNames = text !== undefined && !holdsPlainText && props.translate !== 'no' && hasNames(text);
-  return withChildren(props, marksNames ? sentence(text, [text]) : wrapped);
+  return withChildren(props, marksNames ? sentenceWithKey(text, [text]) : wrapped);
 }
 
 const withChildren = (props: Props, children: ReactNode): Props =>
@@ -74,7 +74,7 @@ function wrapTexts(children: ReactNode, wrap: TextWrapper): ReactNode {
 const hasText = (node: ReactNode): boolean => isText(node) || (Array.isArray(node) && node.some(hasText));
 
 const htmlText: TextWrapper = (text, key) => {
-  if (hasNames(text)) return sentence(`${key} ${text}`, [text]);
+  if (hasNames(text)) return sentenceWithKey(`${key} ${text}`, [text]);
   return createElement(TEXT_RUN, { key, 'data-whitespace': text.trim() === '' ? '' : undefined }, text);
 };
 

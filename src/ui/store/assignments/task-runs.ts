@@ -28,7 +28,7 @@ const toRunAt = (
 
 /** The functions that open a run resolve with '', or with an error message. `link` is the text after `#assignment/`. */
 export function createTaskRuns(
-  { store, actions, runs, runCapture }: Pick<AppStore, 'store' | 'actions' | 'runs' | 'runCapture'>,
+  { store, actions, runs, runSerializer }: Pick<AppStore, 'store' | 'actions' | 'runs' | 'runSerializer'>,
   { loadWork, updateWork }: StudentWorkStore,
 ) {
   async function showOnceOpen(opening: Promise<string>): Promise<string> {
@@ -55,7 +55,7 @@ export function createTaskRuns(
       if (timer === null) return;
       clearTimeout(timer);
       timer = null;
-      const run = runCapture.getCurrent();
+      const run = runSerializer.getCurrent();
       if (run?.scenario?.assignment === link) updateWork(assignmentId(task), () => ({ run }));
     }
     const unsubscribe = store.subscribe((state, previousState) => {

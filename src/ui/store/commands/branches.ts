@@ -2,12 +2,12 @@
 import type { BranchId, EventRow, WhatIfSwitch } from '../../../history/index.ts';
 import { branchesRemovedText } from '../../../narration/index.ts';
 import type { DisabledRuleId } from '../../../raft/disabled-rules/index.ts';
-import type { BranchChange, MoveRequest } from '../../../workers/simulation/protocol.ts';
+import type { BranchChange, PlayOrEditRequest } from '../../../workers/simulation/protocol.ts';
 import type { Runs } from '../lifecycle/runs.ts';
 import type { Notices } from '../notices/notices.ts';
 import type { Player } from '../playback/player.ts';
 import type { TimeSearchActions } from '../playback/time-search.ts';
-import type { LessonPolicy } from '../run/lesson-policy.ts';
+import type { LessonLimits } from '../run/lesson-limits.ts';
 import type { RunState } from '../run/state.ts';
 import type { SliceStore } from '../slice.ts';
 import type { ViewState } from '../view/state.ts';
@@ -19,12 +19,12 @@ interface Dependencies {
   readonly player: Pick<Player, 'pauseAndRequest'>;
   readonly search: Pick<TimeSearchActions, 'cancelTimeSearch'>;
   readonly runs: Pick<Runs, 'undoNewRun' | 'hasOnlyDemoWrites'>;
-  readonly lessonPolicy: Pick<LessonPolicy, 'whyCommandsBlocked' | 'whyUndoBlocked'>;
+  readonly lessonLimits: Pick<LessonLimits, 'whyCommandsBlocked' | 'whyUndoBlocked'>;
 }
 
 export type BranchActions = ReturnType<typeof createBranches>;
 
-export function createBranches({ store, notices, player, search, runs, lessonPolicy }: Dependencies) {
+export function createBranches({ store, notices, player, search, runs, lessonLimits }: Dependencies) {
   const { getState, setState, subscribe } = store;
 
   subscribe(({ branches, branch, comparedBranch }, previousState) => {
@@ -36,7 +36,7 @@ export function createBranches({ store, notices, player, search, runs, lessonPol
   });
 
   /** Sends a request that changes the current moment or branch. Resolves with false if the worker rejects it. */
-  async function move(request: MoveRequest): Promise<boolean> {
+  async function move(request: PlayOrEditRequest): Promise<boolean> {
     search.cancelTimeSearch();
     const reply = await player.pauseAndRequest(request);
     if (!reply?.error) return true;
@@ -71,7 +71,7 @@ export function createBranches({ store, notices, player, search, runs, lessonPol
 
   return {
     undo(): void {
-      if (showIfRejected(lessonPolicy.whyUndoBlocked()) || runs.undoNewRun() || runs.hasOnlyDemoWrites()) return;
+      if (showIfRejected(lessonLimits.whyUndoBlocked()) || runs.undoNewRun() || runs.hasOnlyDemoWrites()) return;
       void move({ type: 'undo' });
     },
     redo: (): void => void move({ type: 'redo' }),
@@ -87,7 +87,7 @@ export function createBranches({ store, notices, player, search, runs, lessonPol
     /** Replays the run on a new branch with one rule, option or read mode changed, and optionally compares the two. */
     async startWhatIfReplay(whatIfChange: WhatIfSwitch, { compare = false } = {}): Promise<void> {
       const { branch } = getState();
-      if (showIfRejected(lessonPolicy.whyCommandsBlocked())) return;
+      if (showIfRejected(lessonLimits.whyCommandsBlocked())) return;
       if ((await move({ type: 'replayWith', switchId: whatIfChange })) && compare) compareWithBranch(branch);
     },
     /** Goes back to just before a message's delivery, turns the rule off, and delivers the message again. */
@@ -95,7 +95,7 @@ export function createBranches({ store, notices, player, search, runs, lessonPol
       { id: event, message }: Pick<EventRow, 'id' | 'message'>,
       rule: DisabledRuleId,
     ): Promise<void> {
-      if (showIfRejected(lessonPolicy.whyCommandsBlocked())) return;
+      if (showIfRejected(lessonLimits.whyCommandsBlocked())) return;
       if (!(await move({ type: 'seek', to: { kind: 'before', event } }))) return;
       if (!(await move({ type: 'runCommand', name: 'setRule', args: { rule, state: 'off' } }))) return;
       await move({ type: 'runCommand', name: 'deliver', args: { message } });
@@ -103,6 +103,6 @@ export function createBranches({ store, notices, player, search, runs, lessonPol
     },
     /** Runs one of the possible next events, chosen at random. */
     takeRandomEvent: (): void =>
-      void (showIfRejected(lessonPolicy.whyCommandsBlocked()) || move({ type: 'takeRandomChoice' })),
+      void (showIfRejected(lessonLimits.whyCommandsBlocked()) || move({ type: 'takeRandomChoice' })),
   };
 }

@@ -7,7 +7,7 @@ import type { FirstVisitHintActions } from '../commentary/first-visit-hint.ts';
 import type { LifecycleState } from '../lifecycle/state.ts';
 import type { Notices } from '../notices/notices.ts';
 import type { TimeSearchActions } from '../playback/time-search.ts';
-import type { LessonPolicy } from '../run/lesson-policy.ts';
+import type { LessonLimits } from '../run/lesson-limits.ts';
 import type { WorkerSession } from '../run/session.ts';
 import type { RunState } from '../run/state.ts';
 import type { SliceStore } from '../slice.ts';
@@ -27,15 +27,15 @@ interface Dependencies {
   readonly search: Pick<TimeSearchActions, 'cancelTimeSearch'>;
   readonly eventList: Pick<EventList, 'refresh'>;
   readonly hint: FirstVisitHintActions;
-  readonly lessonPolicy: Pick<LessonPolicy, 'whyCommandsBlocked'>;
+  readonly lessonLimits: Pick<LessonLimits, 'whyCommandsBlocked'>;
 }
 
-export function createCommands({ store, notices, view, session, search, eventList, hint, lessonPolicy }: Dependencies) {
+export function createCommands({ store, notices, view, session, search, eventList, hint, lessonLimits }: Dependencies) {
   const { getState, setState } = store;
 
   /** Runs a command at the current time. Resolves with '', or with the reason for the rejection. */
   async function command(name: CommandName, args: CommandArgs): Promise<string> {
-    const rejection = lessonPolicy.whyCommandsBlocked();
+    const rejection = lessonLimits.whyCommandsBlocked();
     if (rejection !== '') return rejection;
     const { selection, eventCount, serverCount } = getState();
     const isLatestEventSelected = selection.kind === 'event' && selection.event === eventCount - 1;

@@ -7,11 +7,15 @@ import {
 import type { LessonState, OpenLesson } from './state.ts';
 import type { LessonCatalog } from './syllabus.ts';
 
-/** Returns the next lesson of the open plan, or otherwise of the ready-made plan or topic that `planId` names. */
-export function findFollowingLesson({ lesson, plan }: OpenLesson, syllabus: LessonCatalog, planId: string): NextLesson {
-  if (plan === undefined) return findNextLesson(syllabus, lesson.id, planId);
-  const { source, lessons, part } = plan;
-  return { next: lessons[part + 1] ?? null, plan: { title: source.title, position: part + 1, total: lessons.length } };
+/** The id of the ready-made plan or topic that the student follows; '' if there is none. */
+export const selectFollowedSequenceId = ({ progress }: LessonState): string => progress.plan ?? '';
+
+/** Returns the next lesson of the teacher's plan, or otherwise of the ready-made plan or topic. */
+export function findFollowingLesson(openLesson: OpenLesson, syllabus: LessonCatalog, sequenceId: string): NextLesson {
+  if (openLesson.parentPlan === undefined) return findNextLesson(syllabus, openLesson.lesson.id, sequenceId);
+  const { definition, lessons, lessonIndex } = openLesson.parentPlan;
+  const planPosition = { title: definition.title, position: lessonIndex + 1, total: lessons.length };
+  return { next: lessons[lessonIndex + 1] ?? null, planPosition };
 }
 
 /**
@@ -25,8 +29,8 @@ export function findContinuingSequenceId(
 ): string {
   if (openLesson?.position.phase !== 'ended') return findSequenceId(syllabus, lessonId, followedSequenceId);
   const { id: endedLessonId, topic } = openLesson.lesson;
-  const { next, plan } = findNextLesson(syllabus, endedLessonId, followedSequenceId);
-  const isPlanOver = plan !== null && next === null;
+  const { next, planPosition } = findNextLesson(syllabus, endedLessonId, followedSequenceId);
+  const isPlanOver = planPosition !== null && next === null;
   if (next?.id !== lessonId) return findSequenceId(syllabus, lessonId, isPlanOver ? '' : followedSequenceId);
   const sequenceId = findSequenceId(syllabus, endedLessonId, followedSequenceId);
   return sequenceId === topic ? next.topic : sequenceId;

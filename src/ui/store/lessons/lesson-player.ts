@@ -1,7 +1,7 @@
 /**
  * Opens lessons, advances through their steps, records the progress, and keeps the run in step with the lesson. A
  * marker is a named point in a lesson's run. An observation is the follow-up question about what the student saw
- * happen. A plan is a teacher's list of lessons and scenarios, and its parts are the items that can be presented.
+ * happen. A plan is a teacher's list of lessons and scenarios, each of which is presented as a lesson.
  */
 import type { LinkedQuestion } from '../../../content/lessons/from-scenario.ts';
 import { gradeAnswer } from '../../../content/lessons/grading.ts';
@@ -18,7 +18,7 @@ import type { Lesson, LessonTask } from '../../../content/lessons/types.ts';
 import type { Plan } from '../../../formats/plan/types.ts';
 import type { BranchActions } from '../commands/branches.ts';
 import { deepEqual } from '../deep-equal.ts';
-import type { RunCapture } from '../lifecycle/run-capture.ts';
+import type { RunSerializer } from '../lifecycle/run-serializer.ts';
 import type { Runs } from '../lifecycle/runs.ts';
 import type { Notices } from '../notices/notices.ts';
 import type { Player } from '../playback/player.ts';
@@ -28,7 +28,7 @@ import type { OpenScenario, RunState } from '../run/state.ts';
 import type { StoredRun } from '../run/stored-run.ts';
 import { getCurrentStoryStepIndex } from '../run/story.ts';
 import type { Scenarios } from '../scenarios/scenarios.ts';
-import { whyAnyQuestionIncomplete } from '../scenarios/story-editor.ts';
+import { whyAnyQuestionIncomplete } from '../scenarios/notes-editor.ts';
 import type { SliceStore } from '../slice.ts';
 import type { ViewState } from '../view/state.ts';
 import { createAnswerActions, createEmptyHandCounts } from './answers.ts';
@@ -45,8 +45,8 @@ import { lessonText } from './text.ts';
 
 export type LessonOpenMode = 'initialLoad' | 'pushHistoryEntry' | 'keepHistoryEntry';
 
-type LessonOrigin = Pick<OpenLesson, 'isFromScenario' | 'sourceScenario' | 'sourceRun' | 'sharedLinkHash' | 'plan'>;
-const SYLLABUS_ORIGIN: LessonOrigin = { isFromScenario: false };
+type Origin = Pick<OpenLesson, 'isFromScenario' | 'sourceScenario' | 'sourceRun' | 'sharedLinkHash' | 'parentPlan'>;
+const SYLLABUS_ORIGIN: Origin = { isFromScenario: false };
 
 type State = ViewState & RunState & LessonState;
 
@@ -55,7 +55,7 @@ interface Dependencies {
   readonly notices: Notices;
   readonly player: Pick<Player, 'pauseAndRequest' | 'play' | 'endGuidedPlayback'>;
   readonly seek: Pick<SeekActions, 'seekEvent'>;
-  readonly runCapture: Pick<RunCapture, 'getCurrent'>;
+  readonly runSerializer: Pick<RunSerializer, 'getCurrent'>;
   readonly runs: Pick<Runs, 'load' | 'switchTo'>;
   readonly branchActions: Pick<BranchActions, 'compareWithBranch'>;
   readonly scenarios: Pick<Scenarios, 'load' | 'actions'>;
@@ -70,7 +70,7 @@ export function createLessonPlayer({
   notices,
   player,
   seek,
-  runCapture,
+  runSerializer,
   runs,
   branchActions,
   scenarios,
@@ -187,7 +187,7 @@ export function createLessonPlayer({
   async function start(
     lesson: Lesson,
     startAt: number | LessonPosition,
-    origin: LessonOrigin,
+    origin: Origin,
     openMode: LessonOpenMode,
   ): Promise<string> {
     const lessonRuns = await loadLessonRuns(lesson, scenarios);
@@ -224,13 +224,10 @@ export function createLessonPlayer({
     const lookup = await findLesson(id);
     if ('problem' in lookup) return lookup.problem;
     const { lesson } = lookup;
-    if (stepId === '')
-      return start(
-        lesson,
-        findResumeStep(lesson, findStep(lesson, progress.getResumeStep(id)).stepIndex),
-        SYLLABUS_ORIGIN,
-        openMode,
-      );
+    if (stepId === '') {
+      const lastVisited = findStep(lesson, progress.getResumeStep(id));
+      return start(lesson, findResumeStep(lesson, lastVisited.stepIndex), SYLLABUS_ORIGIN, openMode);
+    }
     const { stepIndex, problem } = findStep(lesson, stepId);
     if (problem !== '') notices.show('info', problem);
     return start(lesson, stepIndex, SYLLABUS_ORIGIN, openMode);
@@ -243,7 +240,7 @@ export function createLessonPlayer({
   /** Opens the current scenario as a lesson that consists of its notes and questions. */
   async function openScenarioAsLesson(): Promise<void> {
     const { scenario, branches } = getState();
-    const sourceRun = branches.length > 1 ? runCapture.getCurrent() : null;
+    const sourceRun = branches.length > 1 ? runSerializer.getCurrent() : null;
     const loadedScenario = scenario && (await scenarios.load({ text: await textOf(scenario) }));
     const { lessonFromScenario } = await import('../../../content/lessons/from-scenario.ts');
     const lesson = loadedScenario && lessonFromScenario(loadedScenario, loadedScenario.text, loadedScenario.result);
@@ -287,10 +284,10 @@ export function createLessonPlayer({
     return start(lesson, lesson.steps.length - 1, { isFromScenario: true, sharedLinkHash }, openMode);
   }
 
-  /** Opens the plan's current part, by default at its start. Resolves like `openAt`. */
-  function openPlanPart(plan: OpenPlan, openMode: LessonOpenMode, position?: LessonPosition): Promise<string> {
-    const isFromScenario = plan.source.items[plan.itemIndexes[plan.part]!]!.kind !== 'lesson';
-    return start(plan.lessons[plan.part]!, position ?? 0, { isFromScenario, plan }, openMode);
+  /** Opens the plan's current lesson, by default at its start. Resolves like `openAt`. */
+  function openPlanLesson(plan: OpenPlan, openMode: LessonOpenMode, position?: LessonPosition): Promise<string> {
+    const isFromScenario = plan.definition.items[plan.itemIndexByLesson[plan.lessonIndex]!]!.kind !== 'lesson';
+    return start(plan.lessons[plan.lessonIndex]!, position ?? 0, { isFromScenario, parentPlan: plan }, openMode);
   }
 
   function continueLesson(): void {
@@ -326,17 +323,17 @@ export function createLessonPlayer({
 
   const actions = {
     /**
-     * If `stepId` is '', the lesson resumes where the user stopped. `planId` names the lesson plan or topic to follow.
-     * By default, the current one continues if it contains the lesson.
+     * By default, the lesson resumes where the user stopped, and the sequence (a lesson plan or a topic) that the user
+     * follows continues if it contains the lesson.
      */
-    async openLesson(id: string, stepId = '', planId?: string): Promise<void> {
-      progress.setPlan(planId ?? (await fetchContinuingSequenceId(id)));
-      const problem = await openAt(id, stepId, 'pushHistoryEntry');
+    async openLesson(id: string, options: { stepId?: string | undefined; sequenceId?: string } = {}): Promise<void> {
+      progress.setPlan(options.sequenceId ?? (await fetchContinuingSequenceId(id)));
+      const problem = await openAt(id, options.stepId ?? '', 'pushHistoryEntry');
       if (problem !== '') notices.show('problem', problem);
     },
     /** Opens a plan at the item with this index, ready for `startPresentation`. Resolves with whether it is open. */
     openPlan: async (plan: Plan, firstItem = 0): Promise<boolean> =>
-      (await import('./open-plan.ts')).openPlan({ notices, play: scenarios.load, openPlanPart }, plan, firstItem),
+      (await import('./open-plan.ts')).openPlan({ notices, play: scenarios.load, openPlanLesson }, plan, firstItem),
     openScenarioAsLesson,
     /** Simulates the runs of a lesson without opening it. Resolves with null if the simulation has stopped. */
     fetchLessonRuns: (lesson: Lesson): Promise<LoadedLessonRuns | null> => loadLessonRuns(lesson, scenarios),
@@ -376,7 +373,7 @@ export function createLessonPlayer({
     actions,
     openAt,
     openLinkedQuestion,
-    openPlanPart,
+    openPlanLesson,
     open,
     jumpTo,
     /** Resolves when the run has reached the lesson's position or is playing toward it. */

@@ -119,7 +119,7 @@ test(
 test('a comparison step shows a replay with the rule enabled, and leaves the open run unchanged', async () => {
   const testStore = await startTestStore();
   const { actions, state } = testStore;
-  await actions.openLesson('two-majorities', 'with-the-rule');
+  await actions.openLesson('two-majorities', { stepId: 'with-the-rule' });
   await advanceToPhase(testStore, 'reading');
   const { lesson, position, runs } = state().lesson!;
   const scene = await actions.fetchScene(liveSceneQuery(slideAt(lesson, position), runs));

@@ -15,7 +15,7 @@ test('a plan stays active across its lessons and a reload, and ends when an unre
   const store = new FakeStorage();
   const { actions, state } = await startTestStore((environment) => void (environment.localStorage = store));
   // The empty string means that no particular step is requested.
-  await actions.openLesson(firstLesson!, '', plan.id);
+  await actions.openLesson(firstLesson!, { sequenceId: plan.id });
   await actions.openLesson(secondLesson!);
   expect(state().progress.plan).toBe(plan.id);
 

@@ -28,8 +28,7 @@ export interface OpenLesson {
   readonly sourceRun?: StoredRun;
   /** For a shared question, the URL hash that opened it. */
   readonly sharedLinkHash?: string;
-  /** The plan that the lesson is a part of, if it was opened through one. */
-  readonly plan?: OpenPlan;
+  readonly parentPlan?: OpenPlan;
   readonly position: LessonPosition;
   /** The answer that the user has chosen but not submitted yet. */
   readonly answerDraft: LessonAnswer | null;
@@ -44,14 +43,12 @@ export interface OpenLesson {
 /** Which event the explanation of a question shows to the user. */
 export type Evidence = 'provesCorrectAnswer' | 'disprovesUserAnswer';
 
-/** The parts of a plan are those of its items that can be presented. */
+/** A teacher's plan, with a lesson for each of its items that can be presented. */
 export interface OpenPlan {
-  readonly source: Plan;
-  /** Each part's lesson, and its index in the plan's items. */
+  readonly definition: Plan;
   readonly lessons: readonly Lesson[];
-  readonly itemIndexes: readonly number[];
-  /** The index of the open part. */
-  readonly part: number;
+  readonly itemIndexByLesson: readonly number[];
+  readonly lessonIndex: number;
 }
 
 /** The user's progress on this device. This is the stored format, so its field names are fixed. */

@@ -4,7 +4,7 @@ import type { Player } from '../playback/player.ts';
 import type { RunState } from '../run/state.ts';
 import type { SliceStore } from '../slice.ts';
 import type { PreviousRun } from './previous-run.ts';
-import type { RunCapture } from './run-capture.ts';
+import type { RunSerializer } from './run-serializer.ts';
 import type { Runs } from './runs.ts';
 
 const DEBOUNCE_MS = 400;
@@ -15,21 +15,21 @@ interface Dependencies {
   readonly store: SliceStore<RunState>;
   readonly environment: Pick<StoreEnvironment, 'setTimer'>;
   readonly player: Pick<Player, 'onTick'>;
-  readonly runCapture: RunCapture;
+  readonly runSerializer: RunSerializer;
   readonly previousRun: PreviousRun;
   readonly runs: Pick<Runs, 'isUntouched'>;
 }
 
-export function createAutosave({ store, environment, player, runCapture, previousRun, runs }: Dependencies) {
+export function createAutosave({ store, environment, player, runSerializer, previousRun, runs }: Dependencies) {
   let savedAt = -Infinity;
   let cancelPendingSave = () => {};
 
   function save(): void {
     cancelPendingSave();
-    const storedRun = runCapture.getCurrent();
+    const storedRun = runSerializer.getCurrent();
     if (storedRun === null || store.getState().phase === 'loading') return;
     // Saving before the worker has sent the other branches would lose them.
-    if (!runCapture.hasAllBranches()) return;
+    if (!runSerializer.hasAllBranches()) return;
     // A run that the user only watched must not replace the previous one.
     if (previousRun.get() !== null && runs.isUntouched(storedRun)) return;
     previousRun.overwrite(storedRun);

@@ -10,7 +10,7 @@ import type { WorkerSession } from '../run/session.ts';
 import type { RunState } from '../run/state.ts';
 import type { SliceStore } from '../slice.ts';
 import { storeText } from '../text.ts';
-import type { RunCapture } from './run-capture.ts';
+import type { RunSerializer } from './run-serializer.ts';
 
 interface Dependencies {
   readonly store: SliceStore<RunState>;
@@ -18,14 +18,14 @@ interface Dependencies {
   readonly notices: Notices;
   readonly session: Pick<WorkerSession, 'open' | 'getLastOpened' | 'onCrash'>;
   readonly player: Pick<Player, 'pause'>;
-  readonly runCapture: RunCapture;
+  readonly runSerializer: RunSerializer;
 }
 
-export function createCrashRecovery({ store, live, notices, session, player, runCapture }: Dependencies) {
+export function createCrashRecovery({ store, live, notices, session, player, runSerializer }: Dependencies) {
   let hasCrashed = false;
 
   function restartWorker(): void {
-    const currentRun = runCapture.getCurrent();
+    const currentRun = runSerializer.getCurrent();
     // There is no current run if the worker crashed before its first frame.
     const runToRestore = currentRun ? { ...currentRun, at: Math.floor(live.playhead) } : session.getLastOpened();
     if (runToRestore !== null) void session.open(runToRestore);
@@ -37,7 +37,7 @@ export function createCrashRecovery({ store, live, notices, session, player, run
       store.setState({ phase: 'stopped' });
     } else {
       hasCrashed = true;
-      notices.show('info', storeText.restarted(formatClock(live.playhead), runCapture.hasAllBranches()));
+      notices.show('info', storeText.restarted(formatClock(live.playhead), runSerializer.hasAllBranches()));
       restartWorker();
     }
   });

@@ -7,7 +7,7 @@ import type { Notices } from '../notices/notices.ts';
 import type { Player } from '../playback/player.ts';
 import { areAllDemoWrites } from '../run/demo-run.ts';
 import type { FramePublisher } from '../run/frames.ts';
-import type { LessonPolicy } from '../run/lesson-policy.ts';
+import type { LessonLimits } from '../run/lesson-limits.ts';
 import { isManualClockIdle } from '../run/position.ts';
 import type { WorkerSession } from '../run/session.ts';
 import type { RunState } from '../run/state.ts';
@@ -16,7 +16,7 @@ import { createSliceEvent, type SliceStore } from '../slice.ts';
 import { storeText } from '../text.ts';
 import type { ViewState } from '../view/state.ts';
 import type { PreviousRun } from './previous-run.ts';
-import type { RunCapture } from './run-capture.ts';
+import type { RunSerializer } from './run-serializer.ts';
 import type { LifecycleState } from './state.ts';
 import { NO_BRANCH } from '../../../history/branches/types.ts';
 import { NO_SERVER } from '../../geometry/server-ids.ts';
@@ -43,9 +43,9 @@ interface Dependencies {
   readonly session: Pick<WorkerSession, 'open'>;
   readonly frames: Pick<FramePublisher, 'onPublish'>;
   readonly player: Pick<Player, 'play' | 'pause'>;
-  readonly runCapture: Pick<RunCapture, 'getCurrent'>;
+  readonly runSerializer: Pick<RunSerializer, 'getCurrent'>;
   readonly previousRun: PreviousRun;
-  readonly lessonPolicy: Pick<LessonPolicy, 'isLessonOpen'>;
+  readonly lessonLimits: Pick<LessonLimits, 'isLessonOpen'>;
 }
 
 export type Runs = ReturnType<typeof createRuns>;
@@ -58,9 +58,9 @@ export function createRuns({
   session,
   frames,
   player,
-  runCapture,
+  runSerializer,
   previousRun,
-  lessonPolicy,
+  lessonLimits,
 }: Dependencies) {
   const { getState, setState } = store;
   let runBeforeSwitch: StoredRun | null = null;
@@ -108,7 +108,7 @@ export function createRuns({
   async function switchTo(storedRun: StoredRun, { playing, addHistoryEntry }: SwitchOptions): Promise<string> {
     previousRun.discard();
     const previousUndoTarget = runBeforeSwitch;
-    runBeforeSwitch = runCapture.getCurrent();
+    runBeforeSwitch = runSerializer.getCurrent();
     const openedEvent = createSliceEvent();
     if (addHistoryEntry) leaveEvent.emit(runBeforeSwitch, openedEvent.subscribe);
     const problem = await open(storedRun, playing);
@@ -145,7 +145,7 @@ export function createRuns({
     const commandLabel = areAllDemoWrites(run?.commands ?? [], getState().demoWriteCount) ? '' : lastCommandLabel;
     const canReturn =
       runBeforeSwitch !== null &&
-      !lessonPolicy.isLessonOpen() &&
+      !lessonLimits.isLessonOpen() &&
       run?.commands.length === openedRun?.run.commands.length;
     const undoLabel =
       canReturn && (commandLabel === '' || openedRun === prebuiltRun) ? storeText.undoNewRun : commandLabel;

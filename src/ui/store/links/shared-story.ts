@@ -7,7 +7,7 @@ import { slideFieldsOf } from '../../../formats/scenario/slide-fields.ts';
 import type { LessonState, OpenLesson } from '../lessons/state.ts';
 import type { RunState } from '../run/state.ts';
 import { hasLeftScenario, getCurrentStoryStepIndex, getBranchStory } from '../run/story.ts';
-import { toCompleteQuestion } from '../scenarios/story-editor.ts';
+import { toCompleteQuestion } from '../scenarios/notes-editor.ts';
 
 type State = RunState & LessonState;
 

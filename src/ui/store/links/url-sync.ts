@@ -11,7 +11,7 @@ import { deepEqual } from '../deep-equal.ts';
 import type { StoreEnvironment } from '../environment.ts';
 import type { LessonState } from '../lessons/state.ts';
 import type { PreviousRun } from '../lifecycle/previous-run.ts';
-import type { RunCapture } from '../lifecycle/run-capture.ts';
+import type { RunSerializer } from '../lifecycle/run-serializer.ts';
 import type { Runs } from '../lifecycle/runs.ts';
 import type { Notices } from '../notices/notices.ts';
 import type { NoticeState } from '../notices/state.ts';
@@ -56,7 +56,7 @@ interface Dependencies {
   readonly environment: StoreEnvironment;
   readonly notices: Notices;
   readonly pages: Pick<PageActions, 'setPage'>;
-  readonly runCapture: RunCapture;
+  readonly runSerializer: RunSerializer;
   readonly previousRun: Pick<PreviousRun, 'offer'>;
   readonly runs: Pick<Runs, 'load' | 'switchTo' | 'onLeaveRun'>;
   readonly resolveLink: LinkResolver;
@@ -68,7 +68,7 @@ export function createUrlSync({
   environment,
   notices,
   pages,
-  runCapture,
+  runSerializer,
   previousRun,
   runs,
   resolveLink,
@@ -162,8 +162,8 @@ export function createUrlSync({
 
   /** Updates the entry of a run that is left for a page. After a reload, that link is all that Back can open. */
   function refreshRunEntry(runState: State): void {
-    const storedRun = runCapture.getCurrent();
-    const fetchedBranches = runCapture.fetchBranches();
+    const storedRun = runSerializer.getCurrent();
+    const fetchedBranches = runSerializer.fetchBranches();
     queueNavigation(async (isCurrent) => {
       const branches = await fetchedBranches;
       const hash = await hashToWrite(runState, branches);
@@ -206,8 +206,8 @@ export function createUrlSync({
 
   function rememberCurrentRun(): void {
     const state = getState();
-    if (runCapture.hasAllBranches() && writeLessonHash(state) === null)
-      visitedRuns.remember(openRunHash, runCapture.getCurrent(), toViewParams(state));
+    if (runSerializer.hasAllBranches() && writeLessonHash(state) === null)
+      visitedRuns.remember(openRunHash, runSerializer.getCurrent(), toViewParams(state));
   }
 
   const hashOf = async (state: State, branches: StoredBranches | null): Promise<string> =>
@@ -217,7 +217,7 @@ export function createUrlSync({
 
   const fetchHashOfState = async (): Promise<string> => {
     const state = getState();
-    return state.run ? hashOf(state, await runCapture.fetchBranches()) : '';
+    return state.run ? hashOf(state, await runSerializer.fetchBranches()) : '';
   };
 
   /** Keeps an empty hash empty while the default run is unchanged or the welcome is open. */
@@ -233,7 +233,7 @@ export function createUrlSync({
       if (writeId !== lastWriteId || state.embedded || state.phase !== 'ready') return;
       // Don't write while a link is loading, because that link must stay in the address bar.
       if (isOpeningLink()) return;
-      const hash = await hashToWrite(state, await runCapture.fetchBranches());
+      const hash = await hashToWrite(state, await runSerializer.fetchBranches());
       const keepsBrokenLink = await brokenLinkNotice.shouldKeepUrl(hash);
       if (!keepsBrokenLink && isCurrent() && writeId === lastWriteId) updateHash(hash, state, 'replace');
     });

@@ -6,10 +6,10 @@
 import type { Moment } from '../../../history/index.ts';
 import { KEY_EVENT_MARKS, type Micros } from '../../../sim/state/types.ts';
 import type { Frame } from '../../../workers/simulation/frame/types.ts';
-import type { SimulationReply, MoveRequest } from '../../../workers/simulation/protocol.ts';
+import type { SimulationReply, PlayOrEditRequest } from '../../../workers/simulation/protocol.ts';
 import type { StoreEnvironment } from '../environment.ts';
 import type { FramePublisher } from '../run/frames.ts';
-import type { LessonPolicy } from '../run/lesson-policy.ts';
+import type { LessonLimits } from '../run/lesson-limits.ts';
 import type { WritableLiveState } from '../run/live.ts';
 import { hasReached, isAtPlaybackLimit, isManualClockIdle } from '../run/position.ts';
 import type { WorkerSession } from '../run/session.ts';
@@ -53,12 +53,12 @@ interface Dependencies {
   readonly view: Pick<ViewSlice, 'getViewport' | 'onViewportChange'>;
   readonly session: Pick<WorkerSession, 'request' | 'onBeforeRunChange'>;
   readonly frames: FramePublisher;
-  readonly lessonPolicy: Pick<LessonPolicy, 'whyPlaybackLimited'>;
+  readonly lessonLimits: Pick<LessonLimits, 'whyPlaybackLimited'>;
 }
 
 export type Player = ReturnType<typeof createPlayer>;
 
-export function createPlayer({ store, environment, live, view, session, frames, lessonPolicy }: Dependencies) {
+export function createPlayer({ store, environment, live, view, session, frames, lessonLimits }: Dependencies) {
   const speedometer = createSpeedometer();
   const tick = createSliceEvent<[number]>();
   const getViewport = () => view.getViewport(store.getState().serverCount);
@@ -253,7 +253,7 @@ export function createPlayer({ store, environment, live, view, session, frames, 
     },
     resumeAfterHidden: clock.resumeAfterHidden,
     /** Pauses, and sends a request that changes the current moment. */
-    async pauseAndRequest(request: MoveRequest): Promise<SimulationReply<Frame> | null> {
+    async pauseAndRequest(request: PlayOrEditRequest): Promise<SimulationReply<Frame> | null> {
       if (live.playing) pause();
       clock.suspendRequests();
       const reply = await session.request({ ...request, view: getViewport() });
@@ -268,7 +268,7 @@ export function createPlayer({ store, environment, live, view, session, frames, 
     /** Why time can't advance from the current moment; '' if it can. */
     whyCannotAdvance(): string {
       const state = store.getState();
-      if (isAtPlaybackLimit(state)) return lessonPolicy.whyPlaybackLimited();
+      if (isAtPlaybackLimit(state)) return lessonLimits.whyPlaybackLimited();
       return isManualClockIdle(state) ? storeText.manualClockIdle : '';
     },
     /** Fires on each animation frame while playing. */

@@ -5,7 +5,7 @@
 import { formatClock } from '../../../narration/core/numbers.ts';
 import type { CommandArgs } from '../../../sim/index.ts';
 import { EventMark, type Micros } from '../../../sim/state/types.ts';
-import type { EventSearchGoal, MoveRequest } from '../../../workers/simulation/protocol.ts';
+import type { EventSearchGoal, PlayOrEditRequest } from '../../../workers/simulation/protocol.ts';
 import type { Notices } from '../notices/notices.ts';
 import { endsOnManualClock, isAtPlaybackLimit } from '../run/position.ts';
 import type { RunState } from '../run/state.ts';
@@ -15,7 +15,7 @@ import type { ViewState } from '../view/state.ts';
 import type { Player } from './player.ts';
 import type { KeyEventKind, PlaybackState, TimeSearch } from './state.ts';
 
-type SliceRequest = Extract<MoveRequest, { giveUpAt: Micros }>;
+type SliceRequest = Extract<PlayOrEditRequest, { giveUpAt: Micros }>;
 /** A search request without the fields that `find` fills in. */
 type SearchRequest = SliceRequest extends infer S
   ? S extends SliceRequest

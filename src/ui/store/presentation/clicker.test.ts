@@ -37,7 +37,7 @@ test('Next and Previous visit each slide once, and Next skips an animation', asy
 test('the clicker visits each slide of every lesson', { tags: ['slow'] }, async () => {
   const testStore = await presentTestLesson();
   for (const lesson of LESSONS) {
-    await testStore.actions.openLesson(lesson.id, lesson.steps[0]!.id);
+    await testStore.actions.openLesson(lesson.id, { stepId: lesson.steps[0]!.id });
     await expectEveryPressToWork(testStore, lesson);
   }
 });
@@ -45,11 +45,11 @@ test('the clicker visits each slide of every lesson', { tags: ['slow'] }, async 
 test('Previous on a lesson’s first slide goes to the last slide of the lesson before it, if there is one', async () => {
   const [first, second] = LESSONS as [Lesson, Lesson];
   const testStore = await presentTestLesson();
-  await testStore.actions.openLesson(second.id, second.steps[0]!.id);
+  await testStore.actions.openLesson(second.id, { stepId: second.steps[0]!.id });
   await pressClicker(testStore, '<');
   expect(testStore.state().lesson!.lesson.id).toBe(first.id);
   expect(shownSlide(testStore)).toEqual({ index: slidesOf(first).length - 1, isAtMoment: true });
-  await testStore.actions.openLesson(first.id, first.steps[0]!.id);
+  await testStore.actions.openLesson(first.id, { stepId: first.steps[0]!.id });
   await pressClicker(testStore, '<');
   expect([testStore.state().lesson!.lesson.id, shownSlide(testStore).index]).toEqual([first.id, 0]);
 });
@@ -104,7 +104,7 @@ test('after the first round, Previous asks again, and both rounds survive reopen
   expect([phaseOf(testStore), getCounts()]).toEqual(['asking', [7, 9]]);
   await pressClicker(testStore, '<');
   expect(store.getState().askedQuestion, 'after two rounds, Previous goes back').toBeNull();
-  await testStore.actions.openLesson(TEST_LESSON.id, QUESTION_STEP);
+  await testStore.actions.openLesson(TEST_LESSON.id, { stepId: QUESTION_STEP });
   expect(getCounts()).toEqual([7, 9]);
 });
 

@@ -40,13 +40,13 @@ export function createClicker(
     lessons.actions.revealAnswer();
   }
 
-  /** Opens the next part of a plan at its first slide, or the previous one at its last slide. */
-  async function changePart(plan: OpenPlan, offset: 1 | -1): Promise<void> {
-    const part = plan.part + offset;
-    const lesson = plan.lessons[part];
+  /** Opens the next lesson of a plan at its first slide, or the previous one at its last slide. */
+  async function changePlanLesson(plan: OpenPlan, offset: 1 | -1): Promise<void> {
+    const lessonIndex = plan.lessonIndex + offset;
+    const lesson = plan.lessons[lessonIndex];
     if (lesson === undefined) return;
     const position = offset === 1 ? undefined : lastSlidePosition({ lesson }, lesson.steps.length - 1);
-    const problem = await lessons.openPlanPart({ ...plan, part }, 'keepHistoryEntry', position);
+    const problem = await lessons.openPlanLesson({ ...plan, lessonIndex }, 'keepHistoryEntry', position);
     if (problem !== '') notices.show('problem', problem);
   }
 
@@ -58,8 +58,8 @@ export function createClicker(
       if (lesson === null) return search.nextKeyEvent();
       // An embed shows only the lesson that its author chose.
       if (embedded && isOnLastSlide(lesson)) return;
-      const { plan } = lesson;
-      if (plan && plan.part < plan.lessons.length - 1 && isOnLastSlide(lesson)) return changePart(plan, 1);
+      const plan = lesson.parentPlan;
+      if (plan && plan.lessonIndex < plan.lessons.length - 1 && isOnLastSlide(lesson)) return changePlanLesson(plan, 1);
       switch (lesson.position.phase) {
         case 'doingTask':
           return lessons.actions.skipTask();
@@ -79,7 +79,7 @@ export function createClicker(
       if (pollState.isAsking && previousAsksAgain(selectQuestion(pollState))) return polls.actions.askAgain();
       const position = previousSlidePosition(lesson);
       if (position !== null) return lessons.jumpTo(position);
-      if (lesson.plan) return changePart(lesson.plan, -1);
+      if (lesson.parentPlan) return changePlanLesson(lesson.parentPlan, -1);
       if (!embedded) return openPreviousLesson(lesson);
     },
   };

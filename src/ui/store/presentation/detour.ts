@@ -1,7 +1,7 @@
 /** A detour leaves the presentation for the Playground, and later returns to the same slide whatever has changed. */
 import type { LessonPlayer } from '../lessons/lesson-player.ts';
 import type { LessonState, OpenLesson } from '../lessons/state.ts';
-import type { RunCapture } from '../lifecycle/run-capture.ts';
+import type { RunSerializer } from '../lifecycle/run-serializer.ts';
 import type { Runs } from '../lifecycle/runs.ts';
 import type { Notices } from '../notices/notices.ts';
 import type { Player } from '../playback/player.ts';
@@ -14,12 +14,12 @@ interface Dependencies {
   readonly store: SliceStore<ViewState & LessonState & PresentationState>;
   readonly notices: Pick<Notices, 'show'>;
   readonly player: Pick<Player, 'pause'>;
-  readonly runCapture: Pick<RunCapture, 'getCurrent'>;
+  readonly runSerializer: Pick<RunSerializer, 'getCurrent'>;
   readonly runs: Pick<Runs, 'switchTo'>;
   readonly lessons: LessonPlayer;
 }
 
-export function createDetour({ store, notices, player, runCapture, runs, lessons }: Dependencies) {
+export function createDetour({ store, notices, player, runSerializer, runs, lessons }: Dependencies) {
   const { getState, setState } = store;
 
   function reopen(lesson: OpenLesson): Promise<string> {
@@ -30,7 +30,7 @@ export function createDetour({ store, notices, player, runCapture, runs, lessons
   return {
     start(): void {
       player.pause();
-      setState({ ...NOT_PRESENTING, detour: { lesson: getState().lesson, run: runCapture.getCurrent() } });
+      setState({ ...NOT_PRESENTING, detour: { lesson: getState().lesson, run: runSerializer.getCurrent() } });
       lessons.actions.leaveLesson();
     },
     async end(): Promise<void> {

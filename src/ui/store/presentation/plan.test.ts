@@ -7,7 +7,7 @@ import { startTestStore, type TestStore } from '../testing/test-store.ts';
 import { parseProjectorMessage } from './messages.ts';
 import { eventually } from '../testing/eventually.ts';
 
-const placeIn = (testStore: TestStore) => ({ part: testStore.state().lesson!.plan?.part, ...shownSlide(testStore) });
+const placeIn = (tab: TestStore) => ({ part: tab.state().lesson!.parentPlan?.lessonIndex, ...shownSlide(tab) });
 
 async function presentPlan(firstItem: number): Promise<TestStore> {
   const testStore = await startTestStore();
@@ -20,7 +20,7 @@ async function presentPlan(firstItem: number): Promise<TestStore> {
 test('the clicker goes through every slide of a plan in both directions, and skips an unknown item', async () => {
   const testStore = await presentPlan(0);
   const { state } = testStore;
-  const places = state().lesson!.plan!.lessons.flatMap((lesson, part) =>
+  const places = state().lesson!.parentPlan!.lessons.flatMap((lesson, part) =>
     slidesOf(lesson).map((_, index) => ({ part, index, isAtMoment: true })),
   );
   expect(places.at(-1)!.part).toBe(6);
@@ -30,7 +30,7 @@ test('the clicker goes through every slide of a plan in both directions, and ski
     if (/movingToStep|playingOutcome/.test(state().lesson!.position.phase)) await pressClicker(testStore, '>');
   }
   await pressClicker(testStore, '>');
-  expect(state().lesson).toMatchObject({ plan: { part: 6 }, position: { phase: 'ended' } });
+  expect(state().lesson).toMatchObject({ parentPlan: { lessonIndex: 6 }, position: { phase: 'ended' } });
   for (const place of [...places.toReversed(), places[0]]) {
     await pressClicker(testStore, '<');
     expect(placeIn(testStore)).toEqual(place);

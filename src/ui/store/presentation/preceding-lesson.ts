@@ -4,9 +4,9 @@ import type { LessonCatalog } from '../lessons/syllabus.ts';
 
 /** Returns the previous lesson: in the lesson plan `planId` if that has this lesson, and otherwise in the syllabus. */
 export function findPrecedingLesson(syllabus: LessonCatalog, lessonId: string, planId: string): Lesson | undefined {
-  const planTitle = findNextLesson(syllabus, lessonId, planId).plan?.title;
+  const planTitle = findNextLesson(syllabus, lessonId, planId).planPosition?.title;
   return syllabus.lessons.find(({ id }) => {
-    const { next, plan } = findNextLesson(syllabus, id, planId);
-    return next?.id === lessonId && plan?.title === planTitle;
+    const { next, planPosition } = findNextLesson(syllabus, id, planId);
+    return next?.id === lessonId && planPosition?.title === planTitle;
   });
 }

@@ -69,8 +69,9 @@ test('a presentation that ends while its code is loading does not answer the not
 
 test('at the end of a lesson, Next opens the next lesson in the plan or the syllabus, if there is one', async () => {
   const testStore = await presentTestLesson();
-  async function lessonAfter(id: string, planId = ''): Promise<string> {
-    await testStore.actions.openLesson(id, LESSONS.find((lesson) => lesson.id === id)!.steps.at(-1)!.id, planId);
+  async function lessonAfter(id: string, sequenceId = ''): Promise<string> {
+    const stepId = LESSONS.find((lesson) => lesson.id === id)!.steps.at(-1)!.id;
+    await testStore.actions.openLesson(id, { stepId, sequenceId });
     while (testStore.state().lesson!.position.phase !== 'ended') await pressClicker(testStore, '>');
     await pressClicker(testStore, '>');
     return testStore.state().lesson!.lesson.id;

@@ -3,7 +3,7 @@ import type { StoreEnvironment } from '../environment.ts';
 import type { LessonActions, LessonPlayer } from '../lessons/lesson-player.ts';
 import type { LessonState } from '../lessons/state.ts';
 import type { SyllabusActions } from '../lessons/syllabus.ts';
-import type { RunCapture } from '../lifecycle/run-capture.ts';
+import type { RunSerializer } from '../lifecycle/run-serializer.ts';
 import type { Runs } from '../lifecycle/runs.ts';
 import type { Notices } from '../notices/notices.ts';
 import type { PageActions } from '../playback/pages.ts';
@@ -26,7 +26,7 @@ export interface PresenterDependencies {
   readonly player: Pick<Player, 'pause'>;
   readonly search: Pick<TimeSearchActions, 'nextKeyEvent' | 'previousKeyEvent'>;
   readonly pages: Pick<PageActions, 'openModelChecker'>;
-  readonly runCapture: Pick<RunCapture, 'getCurrent'>;
+  readonly runSerializer: Pick<RunSerializer, 'getCurrent'>;
   readonly runs: Pick<Runs, 'load' | 'switchTo'>;
   readonly lessons: LessonPlayer;
   readonly syllabusActions: Pick<SyllabusActions, 'fetchLessonCatalog'>;
@@ -72,7 +72,8 @@ export function createPresentation(
       setState(NOT_PRESENTING);
       const { lesson } = getState();
       // Close a lesson that was built from the scenario, but keep a shared question and the place in a plan.
-      if (lesson?.isFromScenario && lesson.sharedLinkHash === undefined && !lesson.plan) lessonActions.leaveLesson();
+      if (lesson?.isFromScenario && lesson.sharedLinkHash === undefined && !lesson.parentPlan)
+        lessonActions.leaveLesson();
     },
     /** Handles the clicker: goes to the next slide, or to the next key event if no lesson is open. */
     presentNext: (): void => withPresenter((presenter) => presenter.press('next')),

@@ -20,7 +20,7 @@ import { presentationText } from './text.ts';
 export type Presenter = ReturnType<typeof createPresenter>;
 
 export function createPresenter(dependencies: PresenterDependencies, browser: PresentationEnvironment) {
-  const { store, environment, pages, runCapture, lessons, syllabusActions } = dependencies;
+  const { store, environment, pages, runSerializer, lessons, syllabusActions } = dependencies;
   const { getState, setState } = store;
   const polls = pollsOf(dependencies.storage);
   const pollSync = syncPollsWithPresentation(store, polls);
@@ -48,7 +48,7 @@ export function createPresenter(dependencies: PresenterDependencies, browser: Pr
   async function openNextLesson(currentLesson: OpenLesson): Promise<void> {
     await loadSyllabus();
     const nextLesson = getNextLesson(currentLesson);
-    if (nextLesson) await lessons.actions.openLesson(nextLesson.id, nextLesson.steps[0]?.id);
+    if (nextLesson) await lessons.actions.openLesson(nextLesson.id, { stepId: nextLesson.steps[0]?.id });
   }
 
   /** Goes to the last slide of the lesson from which Next leads to this one. */
@@ -130,14 +130,14 @@ export function createPresenter(dependencies: PresenterDependencies, browser: Pr
     if (state.presenting !== previousState.presenting || state.detour !== previousState.detour) updateConnection();
     // A lesson plan exits to the Teach page, where it was started. Its slide stays open, so that the talk can go on.
     const hasExited = previousState.presenting && !state.presenting && state.detour === null;
-    if (hasExited && state.lesson?.plan && state.page === 'run') setState({ page: 'teach' });
+    if (hasExited && state.lesson?.parentPlan && state.page === 'run') setState({ page: 'teach' });
   });
   polls.store.subscribe(() => connection?.refresh());
   browser.onShow(updateConnection);
   browser.onHide(() => {
     const { lesson, detour: detourPlace } = getState();
     if (isTalkInProgress())
-      browser.savePosition(serializePlace(isOnDetour() ? detourPlace! : { lesson, run: runCapture.getCurrent() }));
+      browser.savePosition(serializePlace(isOnDetour() ? detourPlace! : { lesson, run: runSerializer.getCurrent() }));
     disconnect();
   });
 
@@ -147,7 +147,7 @@ export function createPresenter(dependencies: PresenterDependencies, browser: Pr
     updateConnection();
     if (lesson === null) return scenario?.story.length ? lessons.actions.openScenarioAsLesson() : undefined;
     // Presenting another lesson of the syllabus or a plan moves the talk on, so there is no earlier slide to return to.
-    if (!lesson.isFromScenario || lesson.plan) setState({ detour: null });
+    if (!lesson.isFromScenario || lesson.parentPlan) setState({ detour: null });
     const { step, phase } = lesson.position;
     // Only self-study has these phases.
     if (phase === 'askingWhatHappened' || phase === 'replaying') lessons.jumpTo(lastSlidePosition(lesson, step));

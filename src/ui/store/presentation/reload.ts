@@ -28,13 +28,13 @@ const storedSlide = v.object({
 export function serializePlace({ lesson: openLesson, run }: PresentationPlace): string {
   const runValue = run && toStorageValue(run);
   if (openLesson === null) return JSON.stringify(runValue);
-  const { lesson, isFromScenario, position, handCounts, earlierHandCounts, plan } = openLesson;
+  const { lesson, isFromScenario, position, handCounts, earlierHandCounts, parentPlan: plan } = openLesson;
   const slide = {
     lessonId: isFromScenario ? '' : lesson.id,
     step: position.step,
     phase: position.phase,
     handCounts: { ...earlierHandCounts, ...(handCounts.length > 0 && { [position.step]: handCounts }) },
-    plan: plan && { json: toPlanJson(plan.source), item: plan.itemIndexes[plan.part] },
+    plan: plan && { json: toPlanJson(plan.definition), item: plan.itemIndexByLesson[plan.lessonIndex] },
   };
   return JSON.stringify({ ...(isFromScenario && !plan && runValue), slide });
 }

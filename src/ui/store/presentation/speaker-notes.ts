@@ -67,21 +67,21 @@ function notesOfLesson(openLesson: OpenLesson, serverCount: number, nextLessonTi
 }
 
 function upNextNotes(
-  { lesson, position: { step, phase }, plan, isFromScenario }: OpenLesson,
+  { lesson, position: { step, phase }, parentPlan, isFromScenario }: OpenLesson,
   nextLessonTitle: string,
 ): Pick<StepNotes, 'nextStepText' | 'nextQuestion'> {
   const nextStep = phase === 'ended' ? undefined : lesson.steps[step + 1];
   if (nextStep) return { nextStepText: nextStep.text, nextQuestion: nextStep.question?.text ?? '' };
-  if (plan === undefined && isFromScenario) return { nextStepText: presentationText.endOfScenario, nextQuestion: '' };
-  if (plan === undefined)
+  if (!parentPlan && isFromScenario) return { nextStepText: presentationText.endOfScenario, nextQuestion: '' };
+  if (!parentPlan)
     return {
       nextStepText: presentationText[phase === 'ended' ? 'nextLesson' : 'lastStep'](nextLessonTitle),
       nextQuestion: '',
     };
-  const nextPart = plan.lessons[plan.part + 1];
+  const nextPlanLesson = parentPlan.lessons[parentPlan.lessonIndex + 1];
   return {
-    nextStepText: nextPart ? presentationText.nextInPlan(nextPart.title) : presentationText.endOfPlan,
-    nextQuestion: nextPart?.steps[0]!.question?.text ?? '',
+    nextStepText: nextPlanLesson ? presentationText.nextInPlan(nextPlanLesson.title) : presentationText.endOfPlan,
+    nextQuestion: nextPlanLesson?.steps[0]!.question?.text ?? '',
   };
 }
 

@@ -7,7 +7,7 @@ import { isFault } from '../catalog.ts';
 import type { StoreEnvironment } from '../environment.ts';
 import type { Runs } from '../lifecycle/runs.ts';
 import type { Notices } from '../notices/notices.ts';
-import type { LessonPolicy } from '../run/lesson-policy.ts';
+import type { LessonLimits } from '../run/lesson-limits.ts';
 import type { WorkerSession } from '../run/session.ts';
 import type { RunState } from '../run/state.ts';
 import type { StoredRun } from '../run/stored-run.ts';
@@ -19,7 +19,7 @@ import { trackCompletion } from './completion.ts';
 import { loadLibrary, loadScenarioText } from './library.ts';
 import { createScenarioRunner, toScenarioRun } from './runner.ts';
 import type { ScenarioState } from './state.ts';
-import { toCompleteQuestion } from './story-editor.ts';
+import { toCompleteQuestion } from './notes-editor.ts';
 import { scenarioText } from './text.ts';
 
 type Source = { readonly scenario: string } | { readonly text: string };
@@ -34,7 +34,7 @@ interface Dependencies {
   readonly storage: DeviceStorage;
   readonly session: Pick<WorkerSession, 'request' | 'connect'>;
   readonly runs: Pick<Runs, 'switchTo'>;
-  readonly lessonPolicy: Pick<LessonPolicy, 'isLessonOpen'>;
+  readonly lessonLimits: Pick<LessonLimits, 'isLessonOpen'>;
 }
 
 /** Resolves with null if the library has no scenario with the given name. */
@@ -43,7 +43,7 @@ const textOf = async (source: Source): Promise<string | null> =>
 
 export type Scenarios = ReturnType<typeof createScenarios>;
 
-export function createScenarios({ store, environment, notices, storage, session, runs, lessonPolicy }: Dependencies) {
+export function createScenarios({ store, environment, notices, storage, session, runs, lessonLimits }: Dependencies) {
   const runner = createScenarioRunner(session);
   trackCompletion({ store, storage }, runner.getCached);
 
@@ -119,7 +119,7 @@ export function createScenarios({ store, environment, notices, storage, session,
         scenario?.text &&
         scenario.title === title &&
         bookmarksWithNotes.length === 0 &&
-        !lessonPolicy.isLessonOpen() &&
+        !lessonLimits.isLessonOpen() &&
         isScenarioUnchanged(state)
       )
         return scenario.text;

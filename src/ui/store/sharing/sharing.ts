@@ -2,7 +2,7 @@
 import type { RangeExportApi, SimulationApi, SimulationParams } from '../../../workers/simulation/protocol.ts';
 import type { RpcValue } from '../../../workers/rpc/types.ts';
 import type { LessonState } from '../lessons/state.ts';
-import type { RunCapture } from '../lifecycle/run-capture.ts';
+import type { RunSerializer } from '../lifecycle/run-serializer.ts';
 import type { LinkStart, RunHashWriter } from '../links/link-writer.ts';
 import type { WorkerSession } from '../run/session.ts';
 import type { RunState } from '../run/state.ts';
@@ -35,13 +35,13 @@ interface Dependencies {
   readonly store: SliceStore<ViewState & RunState & LessonState>;
   readonly baseUrl: Pick<BaseUrlActions, 'getShareBaseUrl'>;
   readonly session: Pick<WorkerSession, 'request'>;
-  readonly runCapture: Pick<RunCapture, 'fetchBranches'>;
+  readonly runSerializer: Pick<RunSerializer, 'fetchBranches'>;
   readonly writeRunHash: RunHashWriter;
 }
 
 export type SharingActions = ReturnType<typeof createSharing>;
 
-export function createSharing({ store, baseUrl, session, runCapture, writeRunHash }: Dependencies) {
+export function createSharing({ store, baseUrl, session, runSerializer, writeRunHash }: Dependencies) {
   const { getState } = store;
 
   return {
@@ -50,7 +50,7 @@ export function createSharing({ store, baseUrl, session, runCapture, writeRunHas
       const state = getState();
       const { run, branches } = state;
       if (run === null) return null;
-      const hash = `#${await writeRunHash({ state, branches: await runCapture.fetchBranches(), opensAt })}`;
+      const hash = `#${await writeRunHash({ state, branches: await runSerializer.fetchBranches(), opensAt })}`;
       const url = baseUrl.getShareBaseUrl() + hash;
       const omitsCommands = opensAt === 'withoutCommands' || opensAt === 'lessonStep' || opensAt === 'page';
       return {

@@ -24,7 +24,7 @@ export async function advanceToPhase(testStore: TestStore, ...phases: readonly s
 
 export async function openTestLesson(step = '', prepare?: Parameters<typeof startTestStore>[0]): Promise<TestStore> {
   const testStore = await startTestStore(prepare);
-  await testStore.actions.openLesson(TEST_LESSON_ID, step);
+  await testStore.actions.openLesson(TEST_LESSON_ID, { stepId: step });
   await advanceToPhase(testStore, 'reading', 'asking');
   return testStore;
 }

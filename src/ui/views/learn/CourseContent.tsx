@@ -55,13 +55,11 @@ function CourseProgress({ course: { id, lessons } }: { readonly course: CoreCour
   const isStarted = lessons.some((lesson) => lesson.id in progress.lessons);
   const minutes = sum(lessons, (lesson) => lesson.minutes);
   const descriptionId = useId();
+  const openNext = () =>
+    nextLesson ? void actions.openLesson(nextLesson.id, { sequenceId: id }) : actions.setPage('quiz', id);
   return (
     <div className={styles.progress}>
-      <Button
-        variant="primary"
-        aria-describedby={descriptionId}
-        onClick={() => (nextLesson ? void actions.openLesson(nextLesson.id, '', id) : actions.setPage('quiz', id))}
-      >
+      <Button variant="primary" aria-describedby={descriptionId} onClick={openNext}>
         <icons.Play />
         {nextLesson === null ? learnText.startQuiz : isStarted ? text.continue : learnText.start}
       </Button>

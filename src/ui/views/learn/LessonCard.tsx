@@ -38,7 +38,7 @@ export function LessonCard({ content: { syllabus, library }, lesson, sequenceId,
         <RunLink
           className={styles.link}
           fragment={`lesson/${lesson.id}`}
-          onOpen={() => void actions.openLesson(lesson.id, '', sequenceId)}
+          onOpen={() => void actions.openLesson(lesson.id, { sequenceId })}
           title={lesson.goal}
           data-card
         >

@@ -5,6 +5,7 @@ import type { Lesson } from '../../../content/lessons/types.ts';
 import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import { Button } from '../../kit/controls/index.ts';
 import { actions, type OpenLesson, type LessonCatalog, useStore } from '../../store/index.ts';
+import { selectFollowedSequenceId } from '../../store/lessons/following-lesson.ts';
 import { lessonPlayerText } from './text.ts';
 import styles from './LessonPanel.module.css';
 
@@ -15,12 +16,10 @@ interface CourseEnding {
 const text = lessonPlayerText.courseEnd;
 
 /** Returns null unless the student follows the core course, and the lesson is its last. */
-export function useCourseEnding(
-  { lesson, plan }: OpenLesson,
-  syllabus: LessonCatalog | undefined,
-): CourseEnding | null {
+export function useCourseEnding({ lesson, parentPlan }: OpenLesson, syllabus?: LessonCatalog): CourseEnding | null {
   const progress = useStore((state) => state.progress);
-  if (plan || !syllabus || findSequenceId(syllabus, lesson.id, progress.plan ?? '') !== CORE_COURSE_ID) return null;
+  const sequenceId = useStore(selectFollowedSequenceId);
+  if (parentPlan || !syllabus || findSequenceId(syllabus, lesson.id, sequenceId) !== CORE_COURSE_ID) return null;
   const { lessons } = coreCourseOf(syllabus);
   if (lessons.at(-1)!.id !== lesson.id) return null;
   return { unfinishedLessons: lessons.filter(({ id }) => !progress.lessons[id]?.done) };
@@ -37,7 +36,7 @@ export function CourseEndingText({ unfinishedLessons: { length } }: CourseEnding
 
 export function CourseEndingButton({ unfinishedLessons: [lesson] }: CourseEnding) {
   return lesson ? (
-    <Button variant="primary" onClick={() => void actions.openLesson(lesson.id, '', CORE_COURSE_ID)}>
+    <Button variant="primary" onClick={() => void actions.openLesson(lesson.id, { sequenceId: CORE_COURSE_ID })}>
       <SubscriptText text={lessonPlayerText.nextLesson(lesson.title)} />
     </Button>
   ) : (

@@ -33,7 +33,7 @@ export function ExplanationPhase({ openLesson, step: { question }, children }: L
       <p className={styles.text}>
         <Prose text={question.because} />
       </p>
-      <div className={styles.proofs}>
+      <div className={styles.buttonRow}>
         <Button aria-pressed={shownEvidence === 'provesCorrectAnswer'} onClick={() => show('provesCorrectAnswer')}>
           {lessonPlayerText.showWhyCorrect}
         </Button>

@@ -47,12 +47,12 @@ export function LessonHeader({ openLesson, note }: { readonly openLesson: OpenLe
 }
 
 /** Returns text such as "Core course, lesson 3 of 14" or "Safety, lesson 2", or '' for a lesson outside the syllabus. */
-function usePlaceInSyllabus({ lesson, plan: openPlan }: OpenLesson): string {
+function usePlaceInSyllabus({ lesson, parentPlan }: OpenLesson): string {
   const syllabus = useLessonCatalog();
   const followedId = useStore(({ progress }) => progress.plan ?? '');
   if (!syllabus?.lessons.some(({ id }) => id === lesson.id)) return '';
-  const { plan } = findNextLesson(syllabus, lesson.id, followedId);
-  if (plan && !openPlan) return lessonPlayerText.placeInPlan(plan);
+  const { planPosition } = findNextLesson(syllabus, lesson.id, followedId);
+  if (planPosition && !parentPlan) return lessonPlayerText.placeInPlan(planPosition);
   const { title } = syllabus.topics.find(({ id }) => id === lesson.topic)!;
   const index = mainLessonsOf(syllabus, lesson.topic).findIndex(({ id }) => id === lesson.id);
   return index < 0 ? lessonPlayerText.placeOfReview(title) : lessonPlayerText.place(title, index + 1);

@@ -13,7 +13,7 @@ import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import { CourseEndingButton, CourseEndingText, useCourseEnding } from './CourseEnding.tsx';
 import { StepFooter, type LessonPhaseProps } from './StepFooter.tsx';
 import { lessonPlayerText } from './text.ts';
-import { findFollowingLesson } from '../../store/lessons/following-lesson.ts';
+import { findFollowingLesson, selectFollowedSequenceId } from '../../store/lessons/following-lesson.ts';
 import styles from './LessonPanel.module.css';
 
 /** More review questions than this would feel like an exam. */
@@ -21,14 +21,16 @@ const MAX_REVIEW_QUESTIONS = 2;
 
 /** The end of a lesson: review questions, the lesson's goal, and a link to the next lesson. */
 export function LessonSummary({ openLesson, children }: LessonPhaseProps) {
-  const { lesson, isFromScenario, plan: openPlan } = openLesson;
+  const { lesson, isFromScenario, parentPlan } = openLesson;
   const syllabus = useLessonCatalog();
   const answers = useStore((state) => state.progress.answers);
-  const planId = useStore((state) => state.progress.plan ?? '');
-  const { next: nextLesson = null, plan = null } = syllabus ? findFollowingLesson(openLesson, syllabus, planId) : {};
+  const sequenceId = useStore(selectFollowedSequenceId);
+  const { next: nextLesson, planPosition } = syllabus ? findFollowingLesson(openLesson, syllabus, sequenceId) : {};
   const courseEnding = useCourseEnding(openLesson, syllabus);
   const openNext = (id: string) =>
-    openPlan ? actions.openPlan(openPlan.source, openPlan.itemIndexes[openPlan.part + 1]) : actions.openLesson(id);
+    parentPlan
+      ? actions.openPlan(parentPlan.definition, parentPlan.itemIndexByLesson[parentPlan.lessonIndex + 1])
+      : actions.openLesson(id);
   // Only the latest answer to each of this lesson's questions counts.
   const correctByQuestion = new Map(
     answers
@@ -51,7 +53,7 @@ export function LessonSummary({ openLesson, children }: LessonPhaseProps) {
       {correctByQuestion.size > 0 && (
         <p className={styles.note}>{lessonPlayerText.score(correctCount, correctByQuestion.size)}</p>
       )}
-      {plan && <p className={styles.note}>{lessonPlayerText.inPlan(plan)}</p>}
+      {planPosition && <p className={styles.note}>{lessonPlayerText.inPlan(planPosition)}</p>}
       {children}
       <StepFooter hidesBackButton>
         {nextLesson && (
@@ -135,7 +137,7 @@ function QuizQuestion({ dueItem, takesFocus, onNext }: QuestionProps) {
         )}
       </div>
       {chosenOption && (
-        <div className={styles.proofs}>
+        <div className={styles.buttonRow}>
           {onNext && <Button onClick={onNext}>{lessonPlayerText.nextQuestion}</Button>}
           <Button onClick={() => void actions.openQuizExampleRun(dueItem.item.id)}>
             {lessonPlayerText.showExampleRun}

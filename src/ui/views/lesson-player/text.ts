@@ -2,7 +2,7 @@ import { pluralize } from '../../../narration/index.ts';
 import type { NextLesson } from '../../../content/lessons/next-lesson.ts';
 import type { LessonPhase } from '../../../content/lessons/player.ts';
 
-type PlanPosition = NonNullable<NextLesson['plan']>;
+type PlanPosition = NonNullable<NextLesson['planPosition']>;
 
 const server = (id: number) => `S${id}`;
 

@@ -19,9 +19,9 @@ interface Props {
 export function EndingSlide({ openLesson, size, controls }: Props) {
   const { ending } = projectorText;
   const { lesson, isFromScenario } = openLesson;
-  const { next: nextLesson, plan } = useNextLesson(openLesson) ?? {};
-  const finishedPlan = openLesson.plan?.lessons.at(-1) === lesson ? openLesson.plan.source : null;
-  const details = plan ? [`${lesson.title} (${ending.inPlan(plan.position, plan.total)})`] : [];
+  const { next: nextLesson, planPosition } = useNextLesson(openLesson) ?? {};
+  const finishedPlan = openLesson.parentPlan?.lessons.at(-1) === lesson ? openLesson.parentPlan.definition : null;
+  const details = planPosition ? [`${lesson.title} (${ending.inPlan(planPosition.position, planPosition.total)})`] : [];
   const headline = finishedPlan ? ending.planEnd : isFromScenario ? ending.scenarioEnd : ending.end;
   return (
     <SlideSurface size={size}>

@@ -1,11 +1,11 @@
 import type { NextLesson } from '../../../content/lessons/next-lesson.ts';
 import { type OpenLesson, useStore } from '../../store/index.ts';
-import { findFollowingLesson } from '../../store/lessons/following-lesson.ts';
+import { findFollowingLesson, selectFollowedSequenceId } from '../../store/lessons/following-lesson.ts';
 import { useLessonCatalog } from '../../components/question/use-lesson-catalog.ts';
 
 /** Returns the lesson after `openLesson`, or undefined if that is null or the list of lessons hasn't loaded yet. */
 export function useNextLesson(openLesson: OpenLesson | null): NextLesson | undefined {
   const syllabus = useLessonCatalog(openLesson !== null);
-  const planId = useStore(({ progress }) => progress.plan ?? '');
-  return openLesson === null ? undefined : syllabus && findFollowingLesson(openLesson, syllabus, planId);
+  const sequenceId = useStore(selectFollowedSequenceId);
+  return openLesson === null ? undefined : syllabus && findFollowingLesson(openLesson, syllabus, sequenceId);
 }

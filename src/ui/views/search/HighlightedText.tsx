@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { sentence } from '../../kit/jsx/text-run.ts';
+import { sentenceWithKey } from '../../kit/jsx/text-run.ts';
 import { CONFIGURATION_SUBSCRIPT, subscriptedParts } from '../../components/text/SubscriptText.tsx';
 import { splitAtMatches } from '../../components/text/text-search.ts';
 import styles from './SearchDialog.module.css';
@@ -15,7 +15,7 @@ export function HighlightedText({ text, terms }: HighlightProps): ReactNode {
   const parts = text
     .split(CONFIGURATION_SUBSCRIPT)
     .flatMap((piece, i) => (i % 2 === 1 ? subscriptedParts(`C_${piece}`) : withMarkedMatches(piece, terms)));
-  return sentence([text, ...terms].join('\n'), parts);
+  return sentenceWithKey([text, ...terms].join('\n'), parts);
 }
 
 const withMarkedMatches = (text: string, terms: readonly string[]): ReactNode[] =>

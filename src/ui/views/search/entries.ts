@@ -114,7 +114,7 @@ function lessonEntries(
     secondaryText: searchText.step(i + 1, steps.length),
     texts: [...sentencesOf(step.text), ...(step.question ? [step.question.text] : [])],
     parentId: id,
-    open: () => void actions.openLesson(id, step.id),
+    open: () => void actions.openLesson(id, { stepId: step.id }),
   }));
   return [lesson, ...stepEntries];
 }

@@ -20,7 +20,8 @@ export function ReadyMadePlanFooter(props: { readonly list: MaterialList; readon
   const lessons = lessonIds.map((lessonId) => ({ id: lessonId }));
   const nextIndex = useStore(({ progress }) => lessonIds.indexOf(suggestNextLesson(lessons, progress)?.id ?? ''));
   const isFinished = nextIndex < 0;
-  const start = () => (isFinished ? list.materials[0]!.open() : actions.openLesson(lessonIds[nextIndex]!, '', id));
+  const start = () =>
+    isFinished ? list.materials[0]!.open() : actions.openLesson(lessonIds[nextIndex]!, { sequenceId: id });
   return (
     <div className={styles.footer}>
       <TimeBar times={times} classMinutes={plan.classMinutes} />

@@ -30,7 +30,7 @@ function continuePlan(): void {
 /** The page for instructors: lesson plans, the notes for every lesson and scenario, and tools for the classroom. */
 export function Teach() {
   const [content, retry] = useAsyncResult(fetchCatalogContent);
-  const hasOpenPlan = useStore(({ lesson }) => lesson?.plan !== undefined);
+  const hasOpenPlan = useStore(({ lesson }) => lesson?.parentPlan !== undefined);
   return (
     <Page className={styles.page} title={teachText.title} onEscape={isTyping}>
       <div className={styles.header}>

@@ -83,7 +83,7 @@ function lessonMaterial(lesson: Lesson, plan?: LessonPlan): TeachingMaterial {
     references: sections,
     slidesSource: { lesson },
     openLabel: teachText.openFromStart,
-    open: () => actions.openLesson(id, steps[0]?.id, plan?.id ?? lesson.topic),
+    open: () => actions.openLesson(id, { stepId: steps[0]?.id, sequenceId: plan?.id ?? lesson.topic }),
   };
 }
 

@@ -3,7 +3,7 @@ import { connectOverChannel } from '../../rpc/testing/channel.ts';
 import type { RpcValue } from '../../rpc/types.ts';
 import { FOLLOW_LOG_END, type Frame, type FrameViewport } from '../frame/types.ts';
 import type {
-  MoveApi,
+  PlayAndEditApi,
   OpenRunApi,
   SimulationApi,
   SimulationCall,
@@ -23,7 +23,7 @@ export const TEST_VIEWPORT: FrameViewport = {
   maxMessages: 100,
 };
 
-export type FrameRequest = SimulationRequest<keyof OpenRunApi | keyof MoveApi>;
+export type FrameRequest = SimulationRequest<keyof OpenRunApi | keyof PlayAndEditApi>;
 
 export interface TestClient {
   readonly request: SimulationCall;

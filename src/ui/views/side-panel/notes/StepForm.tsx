@@ -5,7 +5,7 @@ import { useShareLink } from '../../../hooks/use-share-link.ts';
 import { Button } from '../../../kit/controls/index.ts';
 import { STORY_LIMITS } from '../../../../formats/scenario/file/limits.ts';
 import { actions, type StoryStep } from '../../../store/index.ts';
-import { whyQuestionIncomplete } from '../../../store/scenarios/story-editor.ts';
+import { whyQuestionIncomplete } from '../../../store/scenarios/notes-editor.ts';
 import { PanelNote } from '../shared/parts.tsx';
 import { NoteField } from './NoteField.tsx';
 import styles from './NotesEditor.module.css';

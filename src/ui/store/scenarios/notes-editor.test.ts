@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { readStoredRun } from '../run/stored-run-reader.ts';
 import { startTestStore } from '../testing/test-store.ts';
 import { getCurrentStoryStepIndex, countEventsSharedWithScenario } from '../run/story.ts';
-import { toCompleteQuestion, whyQuestionIncomplete } from './story-editor.ts';
+import { toCompleteQuestion, whyQuestionIncomplete } from './notes-editor.ts';
 
 // A scenario's story is its list of steps, each of which has a note, a question or both.
 test('notes and questions are sorted by time, and a removed one can be restored', async () => {

@@ -25,7 +25,7 @@ interface Dependencies {
   readonly playback: Pick<PlaybackActions, 'pause'>;
 }
 
-export function createStoryEditor({ store, notices, session, playback }: Dependencies) {
+export function createNotesEditor({ store, notices, session, playback }: Dependencies) {
   const { getState, setState } = store;
 
   /** Makes the story a custom one and applies the change. Only the steps on the current branch are kept. */

@@ -3,7 +3,7 @@
  * state has only the current branch, so the others are fetched from the worker whenever they change.
  */
 import type { StoredBranches } from '../../../history/index.ts';
-import type { LessonPolicy } from '../run/lesson-policy.ts';
+import type { LessonLimits } from '../run/lesson-limits.ts';
 import type { WorkerSession } from '../run/session.ts';
 import type { RunState } from '../run/state.ts';
 import type { StoredRun } from '../run/stored-run.ts';
@@ -12,12 +12,12 @@ import type { SliceStore } from '../slice.ts';
 interface Dependencies {
   readonly store: SliceStore<RunState>;
   readonly session: Pick<WorkerSession, 'request'>;
-  readonly lessonPolicy: Pick<LessonPolicy, 'getPresentedScenario'>;
+  readonly lessonLimits: Pick<LessonLimits, 'getPresentedScenario'>;
 }
 
-export type RunCapture = ReturnType<typeof createRunCapture>;
+export type RunSerializer = ReturnType<typeof createRunSerializer>;
 
-export function createRunCapture({ store, session, lessonPolicy }: Dependencies) {
+export function createRunSerializer({ store, session, lessonLimits }: Dependencies) {
   const { getState, subscribe } = store;
   let exportedBranches: StoredBranches | null = null;
 
@@ -39,7 +39,7 @@ export function createRunCapture({ store, session, lessonPolicy }: Dependencies)
 
   return {
     /** Null when there is no run yet. */
-    getCurrent: (): StoredRun | null => storedRun(getState(), exportedBranches, lessonPolicy.getPresentedScenario()),
+    getCurrent: (): StoredRun | null => storedRun(getState(), exportedBranches, lessonLimits.getPresentedScenario()),
     hasAllBranches,
     /** Returns all branches, fetching them if necessary, or null if there is only one. */
     async fetchBranches(): Promise<StoredBranches | null> {

@@ -4,7 +4,7 @@
  */
 import type { OpenScenario } from './state.ts';
 
-export interface LessonPolicy {
+export interface LessonLimits {
   isLessonOpen(): boolean;
   /** Why commands are rejected right now; '' if they are allowed. */
   whyCommandsBlocked(): string;
