@@ -319,7 +319,7 @@ test(
       'notCommitted olderTerm',
       'commitUnknown olderTerm',
       'commitUnknown noLeader',
-      'commitUnknown unreached',
+      'commitUnknown leaderCannotReachServer',
       'commitUnknown ',
       'commitIndexNotSent',
       'lost',
