@@ -21,7 +21,7 @@ export function PictureServer({ server, x, y, radius = 36, hidesTerm = false }: 
   const bullet = termBulletOffset(radius);
   const bulletRadius = Math.max(TERM_BULLET_RADIUS, 0.46 * radius);
   // The bullet of a long number grows away from the name.
-  const bulletX = bullet.x + termBulletHalfWidth(term, bulletRadius, 0) - bulletRadius - 1;
+  const bulletX = bullet.x + termBulletHalfWidth(term, bulletRadius, 0) - bulletRadius + 1;
   return (
     <Target
       target={{ kind: 'server', server: id }}
