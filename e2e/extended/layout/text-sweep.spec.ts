@@ -1,6 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { parse } from 'jsonc-parser';
 import type { Page } from 'playwright/test';
 import { SYLLABUS_TOPICS } from '../../../src/content/lessons/topics.ts';
 import { PAGE_PATHS } from '../../../src/formats/link/page-paths.ts';
@@ -62,12 +61,13 @@ test('no page has clipped, overlapping, covered or tiny text', async ({ page }) 
 });
 
 const libraryFolder = join(import.meta.dirname, '../../../src/content/scenarios');
+// Each scenario's transcript is named after its id, and starts with a line such as "26. Title".
 const scenarios = readdirSync(libraryFolder, { recursive: true, encoding: 'utf8' })
-  .filter((path) => path.endsWith('.json'))
+  .filter((path) => path.endsWith('.txt'))
   .map((path) => ({
-    name: basename(path, '.json'),
+    name: basename(path, '.txt'),
     folder: path.split(/[\\/]/)[0]!,
-    title: parse(readFileSync(join(libraryFolder, path), 'utf8')).title as string,
+    title: /^\S+ (.*)/.exec(readFileSync(join(libraryFolder, path), 'utf8'))![1]!,
   }));
 
 const testWithSharedPage = createTestWithSharedPage();
