@@ -102,7 +102,7 @@ test('a log can be dropped, pasted or chosen', async ({ page }) => {
       .getByText('Nothing leaves your browser.')
       .evaluate((note) => getComputedStyle(note).color);
     await expect(page.getByText('No violation found', { exact: true }).first()).toHaveCSS('color', neutral);
-    await page.getByRole('slider').locator('[data-look=heavy]').click({ force: true });
+    await page.getByRole('slider').locator('[data-look=default]').click({ force: true });
     await expect(page.getByRole('region', { name: 'RPC' })).toContainText(/PrevLogIndex7.*Lost: .*Successfalse/);
     await expectAccessible(page);
   });
