@@ -72,7 +72,7 @@ export function voteDenialReasonOf({ rule, verdict, facts }: RuleReport): VoteDe
 
 /** Whether a report gives the reason for a denied vote. */
 export const isVoteRejection = ({ rule, verdict }: RuleReport): boolean =>
-  verdict === 'rejected' && (rule === 'RV-1' || rule === 'RV-2' || rule === 'RV-3');
+  verdict === 'rejected' && rule in DENIAL_REASONS;
 
 // The candidate
 

@@ -6,8 +6,8 @@ import type { Rules } from './rule-table.ts';
 
 /**
  * The `silence` timer lasts the minimum election timeout. It tells a follower that it has not heard from the leader
- * recently, so that it may grant votes again under PreVote or CheckQuorum. A leader uses it to time a round of catching
- * up a new server.
+ * recently, so that it may grant votes again under PreVote or leader stickiness. A leader uses it to time a round of
+ * catching up a new server.
  */
 export type TimerKind = 'election' | 'heartbeat' | 'silence';
 

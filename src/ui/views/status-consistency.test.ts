@@ -324,7 +324,7 @@ test(
       'commitIndexNotSent',
       'lost',
       'voteBlockedByCut',
-      'votedFor',
+      'votedForAnother',
       'leader without a quorum',
       'manual clock',
       'slow',

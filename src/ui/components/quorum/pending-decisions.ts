@@ -3,12 +3,11 @@ import { isJoint, leaderOf, configurationKnownTo, leaderCommitProgress } from '.
 import type { Configuration } from '../../../raft/core/types.ts';
 import type { QuorumDecision } from '../../../sim/index.ts';
 import { NO_SERVER } from '../../geometry/server-ids.ts';
+import { Vote } from '../../geometry/votes.ts';
 import type { ServerState, State } from '../../store/index.ts';
 
 /** A decision that is still open, and therefore has no deciding event. */
 export type PendingDecision = Omit<QuorumDecision, 'event'>;
-
-export const VOTE_GRANTED = 1;
 
 type QuorumState = Pick<State, 'serverCount' | 'servers' | 'membership' | 'network' | 'logs' | 'disabledRules'>;
 
@@ -23,7 +22,7 @@ export const pendingElection = (
   index: 0,
   configuration: configurationKnownTo(state, id).configuration,
   // `votes` is indexed by server id.
-  agreeingServers: votes.flatMap((vote, voter) => (vote === VOTE_GRANTED ? [voter] : [])),
+  agreeingServers: votes.flatMap((vote, voter) => (vote === Vote.granted ? [voter] : [])),
 });
 
 /** Returns the commit of an entry, with the servers that store the entry according to the leader's matchIndex. */

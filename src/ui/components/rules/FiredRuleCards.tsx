@@ -4,7 +4,7 @@ import type { RuleId } from '../../../raft/catalog/index.ts';
 import type { EventRow } from '../../../history/describe/types.ts';
 import { catalogRuleOf } from '../../../narration/rules/disabled-rules.ts';
 import type { DisabledRuleId } from '../../../raft/disabled-rules/index.ts';
-import { actions, useStore } from '../../store/index.ts';
+import { actions, NO_MESSAGE, useStore } from '../../store/index.ts';
 import { NarrationText } from '../text/NarrationText.tsx';
 import { openRuleLabel } from '../text/rule-label.ts';
 import { SubscriptText } from '../text/SubscriptText.tsx';
@@ -50,8 +50,6 @@ const REMOVED_CHECKS: readonly DisabledRuleId[] = [
   'appendsUnchecked',
   'commitsByCount',
 ];
-
-const NO_MESSAGE = 0;
 
 /** Offers to repeat the delivery of a message on a new branch, without the rule that rejected something. */
 function ReplayLink({ row, rule }: { readonly row: EventRow; readonly rule: RuleId }) {

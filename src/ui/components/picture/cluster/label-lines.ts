@@ -4,6 +4,7 @@ import { formatDue } from '../../../../narration/core/numbers.ts';
 import { configurationKnownTo, pluralize, quorumRows, serverNames } from '../../../../narration/index.ts';
 import type { ServerState } from '../../../../workers/simulation/frame/types.ts';
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
+import { Vote } from '../../../geometry/votes.ts';
 import type { LabelLine } from '../../../geometry/picture/cluster/labels.ts';
 import { SERVER_FIELDS } from '../../fields/server-fields.ts';
 import { clientLabel } from '../parts/client-text.ts';
@@ -35,7 +36,6 @@ const CHRONOLOGICAL_RANK: Readonly<Partial<Record<EventOutcome['what'], number>>
 /** A longer value is replaced by its shorter form, if it has one. */
 const MAX_VALUE_LENGTH = 40;
 const MAX_ACTION_LINES = 2;
-const VOTE_GRANTED = 1;
 
 /** Returns the lines that follow a server's role: the focus's fields, what it just did, and its votes. */
 export function serverDetailLines(scene: Scene, server: ServerState, isShort = false): readonly ClusterLabelLine[] {
@@ -122,7 +122,7 @@ function voteLines(
   const isAboutVotes = focus.fields?.includes('votedFor') || messages.some(({ type }) => type.endsWith('VoteResponse'));
   if (votes.length === 0 || !isAboutVotes) return [];
   const { configuration } = configurationKnownTo({ membership, serverCount: servers.length }, id);
-  const voters = servers.filter((server) => votes[server.id] === VOTE_GRANTED).map((server) => server.id);
+  const voters = servers.filter((server) => votes[server.id] === Vote.granted).map((server) => server.id);
   const noun = role === 'candidate' ? 'vote' : 'pre-vote';
   return quorumRows(configuration, voters).map(({ group, agreeingServers }) => ({
     text: `Has received ${pluralize(agreeingServers.length, noun, `${noun}s`)}${group === 'all' ? '' : ` in C_${group}`}`,

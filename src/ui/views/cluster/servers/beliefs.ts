@@ -3,7 +3,7 @@ import { formatDuration } from '../../../../narration/index.ts';
 import { otherBranchText } from '../../../../narration/navigation/differences.ts';
 import { lastKnownStateText } from '../../../../narration/state/knowledge.ts';
 import { plainText } from '../../../../narration/core/parts.ts';
-import type { BranchComparisonResult, ServerKnowledge } from '../../../store/index.ts';
+import { type BranchComparisonResult, NO_EVENT, type ServerKnowledge } from '../../../store/index.ts';
 import { clusterText } from '../text.ts';
 
 /** A server's believed role and when it was last heard from. Each is a list of alternative texts, longest first. */
@@ -12,7 +12,6 @@ export interface ServerBelief {
   readonly statusVariants: readonly string[];
 }
 
-const NO_EVENT = -1;
 const capitalize = (text: string) => text.charAt(0).toUpperCase() + text.slice(1);
 
 export function beliefsOf(knowledge: ServerKnowledge, now: number): ReadonlyMap<number, ServerBelief> {

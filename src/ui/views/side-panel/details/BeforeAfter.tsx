@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { ChangedLabel } from '../../../components/fields/fields.tsx';
-import { VOTE_GRANTED } from '../../../components/quorum/pending-decisions.ts';
+import { Vote } from '../../../geometry/votes.ts';
 import { NO_SERVER } from '../../../geometry/server-ids.ts';
 import { TermBullet } from '../../../kit/glyphs/index.ts';
 import { formatDuration, formatEntryRange, plural } from '../../../../narration/index.ts';
@@ -124,7 +124,7 @@ export function serverChangesOf({ before, after, timerBefore, timerAfter }: Even
     ...row(labels.term, ({ currentTerm }) => ({ term: currentTerm }), true),
     ...row(labels.votedFor, ({ votedFor }) => sidePanelText.serverOrNone(votedFor), true),
     ...row(labels.role, ({ role }) => sidePanelText.role[role], true),
-    ...row(labels.votes, ({ votes }) => String(votes.filter((vote) => vote === VOTE_GRANTED).length)),
+    ...row(labels.votes, ({ votes }) => String(votes.filter((vote) => vote === Vote.granted).length)),
     ...timerRow(timerBefore, timerAfter),
     ...row(labels.log, ({ lastIndex }) => labels.entries(lastIndex), true),
     ...row(labels.snapshot, ({ snapshotIndex }) => labels.upTo(snapshotIndex)),

@@ -4,7 +4,8 @@ import {
   findDegradedDirection,
   isDirectionCut,
 } from '../../../components/commands/available-commands.ts';
-import { useStore, MS } from '../../../store/index.ts';
+import { MS } from '../../../geometry/time-axis/units.ts';
+import { useStore } from '../../../store/index.ts';
 import { PanelNote } from '../shared/parts.tsx';
 import { DetailsHeading } from './DetailsHeading.tsx';
 

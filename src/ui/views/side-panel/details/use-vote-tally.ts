@@ -1,5 +1,5 @@
 import { configurationKnownTo, quorumOf, quorumRows } from '../../../../narration/index.ts';
-import { VOTE_GRANTED } from '../../../components/quorum/pending-decisions.ts';
+import { Vote } from '../../../geometry/votes.ts';
 import { useStoreFields } from '../../../hooks/use-store-fields.ts';
 import type { ServerState } from '../../../store/index.ts';
 
@@ -24,7 +24,7 @@ export function useVoteTally(id: number): VoteTally {
     }));
   return {
     describeVotes: ({ votes }) =>
-      groupsOf(votes.flatMap((vote, voter) => (vote === VOTE_GRANTED ? [voter] : [])))
+      groupsOf(votes.flatMap((vote, voter) => (vote === Vote.granted ? [voter] : [])))
         .map(({ voteCount, needed, suffix }) => `has ${voteCount}${suffix}, needs ${needed}`)
         .join('; '),
     quorumText: groupsOf([])
