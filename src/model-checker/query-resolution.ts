@@ -1,6 +1,6 @@
 /**
- * Fills in the details that a query leaves open, and adds notes about the starting state that help to interpret the
- * result.
+ * Fills in the details that a model checker query leaves open, such as an entry's term. Also adds notes about the starting
+ * state, `world`, that help to interpret the result.
  */
 import { ANY_SERVER } from '../sim/util/wildcards.ts';
 import { isUpToDate, isLeading } from './engine/predicates.ts';
@@ -14,7 +14,7 @@ import { entryText } from './text.ts';
 
 export type ResolvedQuery = Pick<ModelCheck, 'query' | 'notes'>;
 
-/** Throws `UnsupportedQueryError`. */
+/** Throws `UnsupportedQueryError` if the query leaves out an entry's term and the starting logs don't determine it. */
 export function resolveQuery(world: World, query: ModelCheckQuery): ResolvedQuery {
   switch (query.kind) {
     case 'entryLost':

@@ -5,7 +5,7 @@
 import { type CommandName, defaultRun, type Run } from '../sim/index.ts';
 import { deepEqual } from '../sim/util/deep-equal.ts';
 
-/** The commands that the suites use, with the values that some of their arguments must have. */
+/** The commands that the test suites use, with the values that some of their arguments must have. */
 const SUPPORTED_COMMANDS: Readonly<Partial<Record<CommandName, Readonly<Record<string, readonly unknown[]>>>>> = {
   timeout: {},
   partition: {},
@@ -20,10 +20,13 @@ const SUPPORTED_COMMANDS: Readonly<Partial<Record<CommandName, Readonly<Record<s
 };
 
 export function isReplayable({ seed, options, clock, initial, commands }: Run): boolean {
-  const standard = defaultRun(seed, options.servers);
-  if (initial !== undefined || clock !== standard.clock || !deepEqual(options, standard.options)) return false;
+  const defaults = defaultRun(seed, options.servers);
+  if (initial !== undefined || clock !== defaults.clock || !deepEqual(options, defaults.options)) return false;
   return commands.every(({ name, args }) => {
-    const allowed = SUPPORTED_COMMANDS[name];
-    return allowed && Object.entries(args).every(([key, value]) => allowed[key]?.includes(value) ?? true);
+    const allowedValuesByArg = SUPPORTED_COMMANDS[name];
+    return (
+      allowedValuesByArg &&
+      Object.entries(args).every(([key, value]) => allowedValuesByArg[key]?.includes(value) ?? true)
+    );
   });
 }

@@ -1,6 +1,5 @@
 import type { GlossarySection } from './types.ts';
 
-/** The lesson `what-may-go` is about which entries a server can discard. */
 export const snapshots: GlossarySection = {
   title: 'Snapshots and log compaction',
   entries: [
@@ -11,11 +10,11 @@ export const snapshots: GlossarySection = {
         'A snapshot is a saved copy of the state machine, along with the index and term of the last entry that it covers and the latest configuration as of that entry. Once the snapshot is on stable storage, the server can discard the covered entries, which is called log compaction.',
       section: '§7, diss. §5',
       links: [
-        'lesson/what-may-go',
+        'lesson/what-may-go', // Which entries a server can discard
         'lesson/entry-3-is-gone',
         'scenario/own-snapshots',
         'question/q28',
-        'rule/SN-1',
+        'rule/SN-1', // Log compaction
         'action/compact',
         'action/compactAfter',
       ],
@@ -34,8 +33,8 @@ export const snapshots: GlossarySection = {
         'scenario/late-snapshot',
         'question/q29',
         'question/q30',
-        'rule/SN-3',
-        'rule/SN-7',
+        'rule/SN-3', // Snapshot transfer
+        'rule/SN-7', // Log suffix retention
       ],
     },
   ],

@@ -52,9 +52,9 @@ export interface Lesson {
   /** The lesson's runs, by names that are local to the lesson. The lesson starts in the first run. */
   readonly runs: Readonly<Record<string, LessonRunSource | InlineLessonRun>>;
   readonly steps: readonly LessonStep[];
-  /** The ids of the quiz items that the lesson covers. They are asked at its end, and again two lessons later. */
+  /** The ids of the quiz questions that the lesson covers. They are asked at its end, and again two lessons later. */
   readonly quizItemIds: readonly string[];
-  /** Set while the lesson is presented as a part of a plan. `part` counts from 1. */
+  /** Set while the lesson is presented as a part of a lesson plan. `part` counts from 1. */
   readonly planPosition?: { readonly part: number; readonly total: number };
 }
 
@@ -65,6 +65,7 @@ export type LessonRunSource = { readonly scenario: string } | { readonly text: s
 export interface InlineLessonRun {
   readonly title: string;
   readonly run: Run;
+  /** The position of each marker in the run: a time and the number of events so far. */
   readonly markers: Readonly<Record<RunMarker, Moment>>;
 }
 
@@ -74,7 +75,7 @@ export type RunMarker = string;
 export interface LessonStep {
   /** Unique within the lesson. The id appears in links, so it must never change. */
   readonly id: string;
-  /** Mentions of servers (S3), terms (term 4) and rule ids get special formatting. */
+  /** Mentions of servers (S3), terms (term 4) and the ids of Raft rules get special formatting. */
   readonly text: string;
   /**
    * Self-study shows the slide's headline and picture next to `text`. Only the introductory tour of the controls has
@@ -121,9 +122,12 @@ export interface SlideContent {
    * or of the run. On an answer slide, it is the moment of the question.
    */
   readonly showEventsSinceMarker?: RunMarker;
-  /** The concepts that the headline and the caption define. A plan must show this slide before any other that uses them. */
+  /** The concepts that the headline and the caption define. A lesson plan must show this slide before any other that uses them. */
   readonly introduces?: readonly Concept[];
-  /** Splits the picture. The step's run and `caption` are on the left, so that run must be the one without the feature. */
+  /**
+   * Splits the picture to compare a run without a feature (left) to a run with it (right). The left half shows the
+   * step's own run and `caption`.
+   */
   readonly comparison?: SlideComparison;
 }
 
@@ -199,7 +203,7 @@ export type AnswerPrompt =
 
 /** The feedback for specific wrong answers. Any other wrong answer gets `defaultFeedback`. */
 interface WrongAnswers<Answer> {
-  /** The options for a class, in order and including the correct one, if the generated ones don't suit the question. */
+  /** Replaces the generated options of a class poll. The list is in display order and includes the correct answer. */
   readonly pollOptions?: readonly Answer[];
   readonly wrongAnswerFeedback?: readonly ({ readonly answer: Answer } & WrongAnswerFeedback)[];
   readonly defaultFeedback: WrongAnswerFeedback;

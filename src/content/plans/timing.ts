@@ -11,8 +11,9 @@ const MINUTES_PER_SLIDE = 0.25;
 const MINUTES_PER_POLL = 2.5;
 const MINUTES_PER_TASK = 2;
 
-/** In whole minutes, so that the times of a plan's items add up to its total. */
+/** In whole minutes, so that the times of the items in a lesson plan add up to the plan's total. */
 export interface TeachingTime {
+  /** For everything except polls: speaking, animations and tasks. */
   readonly slideMinutes: number;
   /** For polls and discussion. */
   readonly pollMinutes: number;

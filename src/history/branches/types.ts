@@ -10,7 +10,10 @@ import type { MessageSummary, Micros, RunCommand } from '../../sim/state/types.t
 export type BranchId = number;
 export const NO_BRANCH: BranchId = 0;
 
-/** A rule, option or read mode that a what-if replay can turn on. The three kinds of id never collide. */
+/**
+ * A what-if replay repeats a run with one disabled rule, option or read mode turned on. This is its id. The three kinds
+ * of id never collide.
+ */
 export type WhatIfSwitch = DisabledRuleId | OptionId | ReadModeId;
 
 /** A summary of one branch: a run that shares everything before `fork` with its parent. */
@@ -20,7 +23,7 @@ export interface BranchInfo {
   readonly name: string;
   /** NO_BRANCH for the root branch. */
   readonly parent: BranchId;
-  /** The moment at which the branch diverges from its parent. For the root, this is the start of the run. */
+  /** The moment (a time and an event count) at which the branch diverges from its parent. For the root, this is the start of the run. */
   readonly fork: Moment;
   /**
    * The command that created the branch; null for the root and for a branch that only omits a command of its parent.
@@ -57,7 +60,7 @@ export interface StoredBranches {
 
 /**
  * One difference between two branches at the same time. Server fields are named as in Figure 2. `members` is the
- * configuration.
+ * configuration, and `cuts` are the network links that are cut.
  */
 export interface BranchDifference {
   readonly what:

@@ -22,12 +22,12 @@ export interface LeasePeriod {
 
 export interface RecordedLease {
   readonly period: LeasePeriod;
-  /** No later event has changed the period's end. */
+  /** The last event that set the period's end. */
   readonly lastEvent: EventId;
 }
 
-/** A stale leader's period can be followed by those of later leaders, so it is looked up among this many. */
-const MAX_OPEN_PERIODS = 64;
+/** How many recent periods are searched for a server's latest one. Later leaders' periods can follow a stale leader's. */
+const MAX_SEARCHED_PERIODS = 64;
 
 /** Updates the periods after the world's latest event. A command, such as turning leases off, can affect every server. */
 export function updateLeases(leases: BoundedList<RecordedLease>, world: World): void {
@@ -54,12 +54,12 @@ function updateLease(leases: BoundedList<RecordedLease>, world: World, node: Sim
 
 /** Returns the position of the server's latest period, or -1 if it has no recent one. */
 function latestPosition(leases: readonly RecordedLease[], server: ServerId): number {
-  const firstPosition = Math.max(0, leases.length - MAX_OPEN_PERIODS);
+  const firstPosition = Math.max(0, leases.length - MAX_SEARCHED_PERIODS);
   for (let i = leases.length - 1; i >= firstPosition; i--) if (leases[i]!.period.server === server) return i;
   return -1;
 }
 
-/** Returns the leases as they were in an earlier world of the same history. */
+/** Returns the leases as they were in an earlier world of the same history. `world.events` is the id of its next event. */
 export const leasesAsOf = ({ items }: BoundedList<RecordedLease>, world: World): RecordedLease[] =>
   items
     .filter(({ period }) => period.event < world.events)

@@ -33,6 +33,7 @@ export function runStandaloneSearch(query: StandaloneQuery): StandaloneResult {
   const search = new BreadthFirstSearch(expander.root, { maxSteps: query.bounds.steps });
   const outcome = search.advance(expander);
   return {
+    // The search stores steps as compact codes, so they are replayed to get the full run.
     run: outcome?.kind === 'found' ? followStepCodes(space, outcome.steps).run : null,
     stateCount: search.stateCount,
   };

@@ -13,8 +13,8 @@ import { normalize } from './normalization.ts';
 
 type Field = 'server' | 'candidate' | 'index' | 'term' | 'missingEntryIndex' | 'missingEntryTerm';
 /** The numbers in a sentence. A rule reads only the fields that its patterns capture. */
-type Numbers = Readonly<Record<Field, number>>;
-type Rule = readonly [build: (numbers: Numbers) => QueryGoal, ...patterns: string[]];
+type CapturedNumbers = Readonly<Record<Field, number>>;
+type GrammarRule = readonly [build: (numbers: CapturedNumbers) => QueryGoal, ...patterns: string[]];
 
 const numberPattern = (field: Field): string => `(?<${field}>[1-9]\\d{0,6})`;
 const entryPattern = (noun: string, index: Field, term: Field): string =>
@@ -61,17 +61,17 @@ const namePattern = (...spellings: string[]): string =>
 
 const entryGoal =
   (kind: EntryQuery['kind']) =>
-  (numbers: Numbers): QueryGoal => ({ kind, ...numbers });
+  (numbers: CapturedNumbers): QueryGoal => ({ kind, ...numbers });
 const condition = (name: ConditionName, args: CommandArgs = {}): QueryGoal => ({
   kind: 'condition',
   condition: { name, args },
 });
 const serverConditionGoal =
   (name: ConditionName) =>
-  (numbers: Partial<Numbers>): QueryGoal =>
+  (numbers: Partial<CapturedNumbers>): QueryGoal =>
     condition(name, { server: ANY_SERVER, ...numbers });
 
-const RULES: readonly Rule[] = [
+const GRAMMAR_RULES: readonly GrammarRule[] = [
   [entryGoal('entryLost'), `${EXISTING_ENTRY} ${BE}lost`, `(?:we )?lose ${EXISTING_ENTRY}`],
   [
     entryGoal('entryOverwritten'),
@@ -145,18 +145,19 @@ const RULES: readonly Rule[] = [
     () => ({ kind: 'violatesProperty', property: 'any' }),
     ...violationPatterns('(?:(?:any |some )?(?:safety )?(?:property|invariant)|safety|anything)'),
   ],
-  ...CHECKS.map(({ id, label }): Rule => [
+  // One rule for each safety property that the simulator checks.
+  ...CHECKS.map(({ id, label }): GrammarRule => [
     () => ({ kind: 'violatesProperty', property: id }),
     ...violationPatterns(`${namePattern(label, id)}(?: property)?`),
   ]),
   [() => ({ kind: 'staleRead' }), existencePattern(STALE_READ)],
-  ...READ_MODES.map(({ id, label, sentencePhrase: description }): Rule => [
+  ...READ_MODES.map(({ id, label, sentencePhrase }): GrammarRule => [
     () => ({ kind: 'staleRead', readMode: id }),
-    `${existencePattern(STALE_READ)} (?:${namePattern(description, LEGACY_READ_MODE_PHRASES[id])}|(?:by|with|using) ${namePattern(id, label)})`,
+    `${existencePattern(STALE_READ)} (?:${namePattern(sentencePhrase, LEGACY_READ_MODE_PHRASES[id])}|(?:by|with|using) ${namePattern(id, label)})`,
   ]),
 ];
 
-const COMPILED_RULES = RULES.flatMap(([build, ...patterns]) =>
+const COMPILED_RULES = GRAMMAR_RULES.flatMap(([build, ...patterns]) =>
   patterns.map((pattern) => ({ build, pattern: new RegExp(`^${pattern}$`) })),
 );
 
@@ -172,7 +173,9 @@ export function matchGrammar(normalizedText: string): QueryGoal | null {
     const capturedGroups = Object.entries<string | undefined>(match.groups ?? {}).filter(
       ([, digits]) => digits !== undefined,
     );
-    return build(Object.fromEntries(capturedGroups.map(([field, digits]) => [field, Number(digits)])) as Numbers);
+    return build(
+      Object.fromEntries(capturedGroups.map(([field, digits]) => [field, Number(digits)])) as CapturedNumbers,
+    );
   }
   return null;
 }

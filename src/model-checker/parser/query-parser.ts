@@ -54,7 +54,10 @@ function notUnderstoodText(input: string): string {
   return `The model checker does not understand “${excerpt}”.`;
 }
 
-/** Parses a question that contains a scenario's `expect` object. It accepts the same clauses as any other question. */
+/**
+ * Parses a question that contains a scenario's `expect` object. Like any other question, it may have clauses such as
+ * "while S1 is down".
+ */
 function readExpectation(input: string): ParsedQuery {
   const start = input.indexOf('{');
   const end = input.lastIndexOf('}') + 1 || input.length;
@@ -64,14 +67,15 @@ function readExpectation(input: string): ParsedQuery {
     return { ok: false, problem: `The expectation is not valid. ${json.problems[0]!.problem} ${example}` };
   }
   const expect = { ...(json.value as Record<string, unknown>) };
-  function matchMain(mainText: string): QueryGoal | null {
-    if (/^(?:expectation )?\{ \}(?: come true| holds?| be (?:met|true))?$/.test(mainText))
+  // The text has no clauses left, and "{ }" stands for the JSON object.
+  function matchExpectationGoal(goalText: string): QueryGoal | null {
+    if (/^(?:expectation )?\{ \}(?: come true| holds?| be (?:met|true))?$/.test(goalText))
       return { kind: 'expect', expect, isNegated: false };
-    return /^(?:not \{ \}|(?:expectation )?\{ \} (?:fails?|be false))$/.test(mainText)
+    return /^(?:not \{ \}|(?:expectation )?\{ \} (?:fails?|be false))$/.test(goalText)
       ? { kind: 'expect', expect, isNegated: true }
       : null;
   }
-  const query = matchQuery(normalize(`${input.slice(0, start)} {} ${input.slice(end)}`), matchMain);
+  const query = matchQuery(normalize(`${input.slice(0, start)} {} ${input.slice(end)}`), matchExpectationGoal);
   if (query !== null) return { ok: true, query };
   const forms = ['{...}', 'not {...}', '{...} before S1 crashes'].map((form) => `“${form}”`);
   return {

@@ -8,16 +8,17 @@ import { beginReadIndex, enqueueRead, hasCommittedInOwnTerm } from './read-index
 import { redirectClient } from './requests.ts';
 
 /**
- * Rule RI-6: in every mode, the read waits until lastApplied reaches `lastSeenIndex`, the highest index that the client
+ * Monotonic reads (RI-6): in every mode, the read waits until lastApplied reaches `lastSeenIndex`, the highest index that the client
  * has seen.
  */
 export function handleRead(context: StepContext, request: RequestId, mode: ReadMode, lastSeenIndex: Index): void {
   const { role, leaderId, lastApplied } = context.server.volatile;
   const read: WaitingRead = { request, follower: NOBODY, waitsFor: 'apply', readIndex: lastSeenIndex, round: NO_ROUND };
+  // These modes read the local state of any server, or of a server that believes it is the leader, so they can be stale.
   const skipsLeadershipCheck = mode === 'any' || mode === 'leader';
   if (role.name !== 'leader' && mode !== 'any') {
     if (mode === 'follower' && leaderId !== NOBODY) requestReadIndex(context, read);
-    else redirectClient(context, request, 'CL-1');
+    else redirectClient(context, request, 'CL-1'); // Client redirection
   } else if (skipsLeadershipCheck || (mode === 'lease' && holdsLease(context))) {
     if (lastSeenIndex > lastApplied) reportRejected(context, 'RI-6', { seen: lastSeenIndex, lastApplied });
     enqueueRead(context, read);
@@ -26,7 +27,10 @@ export function handleRead(context: StepContext, request: RequestId, mode: ReadM
   }
 }
 
-/** LL-1 to LL-3: whether the leader may serve a read from its lease. If not, the read falls back to ReadIndex. */
+/**
+ * Whether the leader may serve a read from its lease. If not, the read falls back to ReadIndex. It reports the rules
+ * "Leader lease" (LL-1), "Lease assumptions" (LL-2) and "Lease read" (LL-3).
+ */
 function holdsLease(context: StepContext): boolean {
   const { server, options, clock } = context;
   if (clock === undefined || !usesLeases(options)) {

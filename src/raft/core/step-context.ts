@@ -1,5 +1,5 @@
 /**
- * A step in progress. Handlers mutate this context, which is then returned as the step's result and never changed
+ * A step in progress, in which one server handles one input. Handlers mutate this context, which is then returned as the step's result and never changed
  * again. If an input changes nothing, `server` stays the same object.
  *
  * The functions here list every volatile field in the same order instead of using the spread syntax, which is slower.
@@ -26,6 +26,7 @@ import {
 export interface StepContext extends Step {
   server: Server;
   effects: readonly Effect[];
+  /** Each report records that a rule of the protocol took effect or rejected something. */
   reports: readonly RuleReport[];
   /** `NO_WRITE` until the step changes the persistent state. */
   issuedWrite: WriteId;

@@ -11,14 +11,14 @@ import type { Leader, ServerId } from '../core/types.ts';
 import { stepDown } from './terms.ts';
 
 export const CHECK_QUORUM_RULES = {
-  /** Rule CQ-1: a majority must have replied since the last check. The leader counts itself if it is a voter. */
+  /** CheckQuorum (CQ-1): a majority must have replied since the last check. The leader counts itself if it is a voter. */
   hasHeardFromMajority: (replyCount: number, needed: number): boolean => replyCount >= needed,
 };
 
-/** CQ-2: the followers that have replied since the last check. */
+/** Returns the followers that have replied since the last check. */
 export const recentRespondersOf = (leader: Leader): readonly ServerId[] => leaderExtrasOf(leader).heard;
 
-/** CQ-2: counts a follower toward the next check, whether its reply is a success or a rejection. */
+/** Counts a follower toward the next check, whether its reply is a success or a rejection. */
 export function recordResponse(context: StepContext, leader: Leader, from: ServerId): Leader {
   const responders = recentRespondersOf(leader);
   if (responders.includes(from)) return leader;
@@ -27,12 +27,13 @@ export function recordResponse(context: StepContext, leader: Leader, from: Serve
   return updatedLeader;
 }
 
-/** CQ-1: runs once per election timeout. */
+/** Runs once per election timeout, and makes the leader step down unless a majority has replied since the last run. */
 export function checkQuorum(context: StepContext, leader: Leader): void {
   const { server, options } = context;
   const responders = recentRespondersOf(leader);
   const quorum = quorumOfServer(server, options);
   const count = countQuorum(quorum, (id) => id === server.id || responders.includes(id));
+  // The values behind the decision, for its report. During joint consensus, they say if C_old or C_new was counted.
   const facts = withJointConsensusGroup({ heard: count.agreedCount, needed: count.needed }, quorum, count);
   if (!activeRules(CHECK_QUORUM_RULES, options).hasHeardFromMajority(count.agreedCount, count.needed)) {
     reportRejected(context, 'CQ-1', facts);
@@ -40,6 +41,7 @@ export function checkQuorum(context: StepContext, leader: Leader): void {
     return;
   }
   reportTookEffect(context, 'CQ-1', facts);
+  // Empty the list of responders for the next check.
   changeRole(context, withExtras(leader, { heard: NO_EXTRAS.heard }));
   emitEffect(context, SET_ELECTION_TIMER);
 }

@@ -8,15 +8,16 @@ import type { StepContext } from '../core/step-context.ts';
 import type { Index } from '../core/types.ts';
 
 export const COMPACTION_RULES = {
-  /** Rule SN-1: a snapshot may replace only applied entries. */
+  /** Log compaction (SN-1): a snapshot may replace only applied entries. */
   mayCompact: (index: Index, lastApplied: Index): boolean => index <= lastApplied,
 };
 
 /**
- * SN-1, SN-2: `data` is the state machine as of entry `index`. A single write stores the snapshot and discards the
- * entries, so a crash can't separate the two. A leader may compact entries that followers still need (SN-10).
+ * `data` is the state machine as of entry `index`. A single write stores the snapshot and discards the
+ * entries, so a crash can't separate the two. A leader may compact entries that followers still need.
  */
 export function compact(context: StepContext, index: Index, data: string): void {
+  // A run can disable a rule to show why it is needed.
   const rules = activeRules(COMPACTION_RULES, context.options);
   const { persistent, volatile } = context.server;
   const { log } = persistent;

@@ -10,7 +10,7 @@ import type { SimNode } from '../state/node.ts';
 import { EventMark } from '../state/types.ts';
 import type { World } from '../state/world.ts';
 
-const NO_REPLY: ApplyResult = { result: '', remark: '' };
+const EMPTY_RESULT: ApplyResult = { result: '', remark: '' };
 
 /** Stores the request and returns the corresponding input for Raft. */
 export function acceptRequest(node: SimNode, clientRequest: ClientRequest): Input {
@@ -26,14 +26,16 @@ export function closeRequest(world: World, node: SimNode, request: RequestId, an
   const position = node.requests.findIndex((openRequest) => openRequest.request === request);
   const clientRequest = node.requests.splice(position, 1)[0]!;
   const { client, command } = clientRequest;
-  let reply = NO_REPLY;
+  let applyResult = EMPTY_RESULT;
   // `applyResults` has the results of the entries applied in this event, starting at log index `firstResultIndex`.
-  if (answer.status === 'applied') reply = world.applyResults[answer.index - world.firstResultIndex] ?? NO_REPLY;
-  if (answer.status === 'read') reply = readKey(node.stateMachine, String(command['key']));
-  const body: ClientResponse = { type: 'ClientResponse', client, request, answer, result: reply.result };
+  if (answer.status === 'applied')
+    applyResult = world.applyResults[answer.index - world.firstResultIndex] ?? EMPTY_RESULT;
+  if (answer.status === 'read') applyResult = readKey(node.stateMachine, String(command['key']));
+  const body: ClientResponse = { type: 'ClientResponse', client, request, answer, result: applyResult.result };
   // A remark marks a duplicate command, an expired session, or a read of a key without a value.
-  const response = reply.remark === '' ? body : { ...body, remark: reply.remark };
+  const response = applyResult.remark === '' ? body : { ...body, remark: applyResult.remark };
   world.currentEvent.servedRequests = withItem(world.currentEvent.servedRequests, { request: clientRequest, response });
+  // `marks` are bit flags that classify the event for filtering.
   if (answer.status === 'read') world.currentEvent.marks |= EventMark.client;
   return response;
 }

@@ -21,7 +21,7 @@ import { voteRequestDelay, clearTimer, setTimer } from './timers.ts';
 import { CLIENT } from '../state/types.ts';
 import type { World } from '../state/world.ts';
 
-/** Session rules are reported for at most this many applied entries per event. */
+/** Applying an entry can report client session rules. An event keeps those reports for at most this many entries. */
 const MAX_SESSION_REPORTS = 16;
 
 export function stepServer(world: World, node: SimNode, input: Input): void {
@@ -30,7 +30,7 @@ export function stepServer(world: World, node: SimNode, input: Input): void {
       ? step(node.server, input, world.options, leaseClock(world, node))
       : world.externalStep(node, input);
   node.server = server;
-  // If the log has a configuration entry, the quorum may change within this event, so check after each step.
+  // If the log has a configuration entry, the quorum may change within this event, so check safety after each step.
   if (world.ghostState !== null && lastConfigurationEntry(server.persistent.log) !== null)
     checkServer(world, world.ghostState, node);
   reportFiredRules(world, reports);
@@ -90,9 +90,9 @@ export function compactServerLog(world: World, node: SimNode, machine: StateMach
 
 type EffectOf<Type extends Effect['type']> = Extract<Effect, { type: Type }>;
 
-function send(world: World, node: SimNode, { to, message, after: requiredWrite }: EffectOf<'send'>): void {
-  if (requiredWrite <= node.lastDurableWriteId) sendMessage(world, node, to, message);
-  else sendAfterWrite(world, node, to, message, requiredWrite);
+function send(world: World, node: SimNode, { to, message, after: requiredWriteId }: EffectOf<'send'>): void {
+  if (requiredWriteId <= node.lastDurableWriteId) sendMessage(world, node, to, message);
+  else sendAfterWrite(world, node, to, message, requiredWriteId);
 }
 
 function sendAfterWrite(world: World, node: SimNode, to: ServerId, message: Message, requiredWriteId: WriteId): void {
@@ -114,7 +114,7 @@ function apply(world: World, node: SimNode, index: Index, entry: Entry): void {
   }
   if (world.applyResults.length === 0) world.firstResultIndex = index;
   world.applyResults = withItem(world.applyResults, machine);
-  // A restarted server applies its whole log in one event.
+  // The reports are limited because a restarted server applies its whole log in one event.
   if (world.applyResults.length <= MAX_SESSION_REPORTS) reportFiredRules(world, machine.firedRules);
 }
 
@@ -128,5 +128,7 @@ function respond(world: World, node: SimNode, { request, answer, after: required
  * Whether the server's log is durable. Votes are granted for the log that RequestVote describes (§5.4.1). If a crash
  * could still lose part of that log, they could elect a server that no longer has it.
  */
-const hasWrittenLog = ({ server, lastDurableWriteId }: SimNode): boolean =>
-  server.volatile.writes.log <= lastDurableWriteId;
+function hasWrittenLog({ server, lastDurableWriteId }: SimNode): boolean {
+  const lastLogWriteId = server.volatile.writes.log;
+  return lastLogWriteId <= lastDurableWriteId;
+}

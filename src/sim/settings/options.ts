@@ -7,14 +7,14 @@ import type { RuleId } from '../../raft/catalog/index.ts';
 
 interface Definition {
   readonly id: string;
-  /** The id of the main rule that describes the option, such as 'PV-1' for the first PreVote rule. */
+  /** The id of the main rule in the rule catalog that describes the option, such as 'PV-1' for the first PreVote rule. */
   readonly rule: RuleId;
   readonly label: string;
   /** What a server does when the option is on. */
   readonly help: string;
   /** Whether the option is on in a new cluster. The defaults follow the paper. */
   readonly default: boolean;
-  /** Options of one group are shown together. Presets leave the `clients` group unchanged. */
+  /** Options of one group are shown together. `PRESETS` leave the `clients` group unchanged. */
   readonly group: 'leadership' | 'log' | 'clients';
 }
 
@@ -126,7 +126,7 @@ export const PRESET_OPTIONS = OPTIONS.filter((option): option is PresetOption =>
 /** The options of a new cluster. */
 export const DEFAULT_OPTIONS = Object.fromEntries(OPTIONS.map((option) => [option.id, option.default])) as OptionValues;
 
-/** Returns the current options of a world, or the initial options of a run. */
+/** Returns the current options of a simulation's state (a `World`), or the initial options of a run. */
 export const optionValuesOf = ({ options }: { readonly options: Partial<OptionValues> }): OptionValues =>
   Object.fromEntries(OPTION_IDS.map((id) => [id, options[id] === true])) as OptionValues;
 

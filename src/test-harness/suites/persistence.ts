@@ -1,6 +1,9 @@
-/** Tests that crash and restart servers. */
+/** Tests that crash and restart the servers of a user's Raft implementation. */
 import { divergeLogs, playFigure8 } from './replication.ts';
 import { ROUND_TRIP_MS, type TestCase } from './test-driver.ts';
+
+const WRITE_COUNT = 2;
+const WAIT_BEFORE_RESTART_MS = 100;
 
 export const PERSISTENCE_TESTS: readonly TestCase[] = [
   {
@@ -19,8 +22,8 @@ export const PERSISTENCE_TESTS: readonly TestCase[] = [
     clusterSizes: [3],
     script: (driver) => {
       for (let round = 0; round < 2; round++) {
-        driver.replicate(driver.awaitLeader(), 2);
-        driver.wait(100);
+        driver.replicate(driver.awaitLeader(), WRITE_COUNT);
+        driver.wait(WAIT_BEFORE_RESTART_MS);
         driver.restart(...driver.servers);
       }
       driver.read(driver.awaitLeader());
@@ -32,7 +35,7 @@ export const PERSISTENCE_TESTS: readonly TestCase[] = [
     script: (driver) => {
       for (let round = 0; round < 3; round++) {
         const leader = driver.awaitLeader();
-        driver.replicate(leader, 2);
+        driver.replicate(leader, WRITE_COUNT);
         driver.crash(leader);
         driver.replicate(driver.awaitLeader(driver.others(leader)));
         if (round < 2) driver.restart(leader);

@@ -23,6 +23,7 @@ class Patches {
   replace(files: readonly GoFile[], pattern: RegExp, replacement: (match: RegExpExecArray) => string): boolean {
     let hasMatch = false;
     for (const original of files) {
+      // `code` is `text` with spaces in place of comments and string contents, so positions are the same in both.
       const { path, text, code } = this.files.get(original.path) ?? original;
       const matches = [...code.matchAll(pattern)];
       if (matches.length === 0) continue;
@@ -135,35 +136,35 @@ export function findMutex(files: readonly GoFile[]): { readonly name: string; re
 /** Gives the mutex a type that tells the recorder when it is locked and unlocked. */
 function patchMutex(patches: Patches, { raftFiles }: Lab, { name, type }: { name: string; type: string }): void {
   const { file, start, end } = findStruct(raftFiles, 'Raft')!;
-  const embedded = type.split('.')[1]!;
+  const embeddedField = type.split('.')[1]!;
   patches.replace([file], new RegExp(`\\b${name}\\s+${type}\\b`, 'g'), (match) =>
     match.index > start && match.index < end ? `${name} raftariumMutex` : match[0],
   );
   patches.replace(raftFiles, new RegExp(`(?<=\\b${name}:\\s*)${type}\\{\\}`, 'g'), ({ 0: value, index, input }) => {
     const literal = [...input.slice(0, index).matchAll(/\bRaft\{/g)].at(-1);
     return literal !== undefined && findClosingBracket(input, literal.index) > index
-      ? `raftariumMutex{${embedded}: ${value}}`
+      ? `raftariumMutex{${embeddedField}: ${value}}`
       : value;
   });
-  patches.replace(raftFiles, new RegExp(`\\brf\\.${name}(?=\\s*=[^=])`, 'g'), ([field]) => `${field}.${embedded}`);
+  patches.replace(raftFiles, new RegExp(`\\brf\\.${name}(?=\\s*=[^=])`, 'g'), ([field]) => `${field}.${embeddedField}`);
   // A condition variable needs the whole mutex, but other functions expect the original type.
   patches.replace(
     raftFiles,
     new RegExp(`(?<!NewCond\\(\\s*|\\bL\\s*[:=]\\s*|Cond\\{)&rf\\.${name}\\b`, 'g'),
-    ([pointer]) => `${pointer}.${embedded}`,
+    ([pointer]) => `${pointer}.${embeddedField}`,
   );
   patches.append(
     file,
     `//line raftarium.go:1
 type raftariumMutex struct { ${type}; recorder raftarium.Lock }
-func (m *raftariumMutex) Lock() { m.${embedded}.Lock(); m.recorder.Locked() }
-func (m *raftariumMutex) Unlock() { m.recorder.Unlocking(); m.${embedded}.Unlock() }
+func (m *raftariumMutex) Lock() { m.${embeddedField}.Lock(); m.recorder.Locked() }
+func (m *raftariumMutex) Unlock() { m.recorder.Unlocking(); m.${embeddedField}.Unlock() }
 type raftariumState = raftarium.State`,
   );
 }
 
 function patchMake(patches: Patches, { raftFiles }: Lab, mutexName: string | undefined): void {
-  const watch =
+  const watchStatement =
     mutexName === undefined ? '' : `server.Watch(&rf.${mutexName}.recorder, &rf.${mutexName}, rf.raftariumState);`;
   patches.replaceOrThrow(
     'Make(peers, me, persister, applyCh)',
@@ -171,12 +172,15 @@ function patchMake(patches: Patches, { raftFiles }: Lab, mutexName: string | und
     /^(func Make\(\s*(\w+) \[\]\*(\w+)\.ClientEnd,\s*(\w+) int,\s*(\w+) [^,]+,\s*(\w+) chan[^,)]+,?\s*\)) ([\w.*]+) \{/gm,
     ([, signature, peers, rpcPackage, me, persister, applyCh, result]) =>
       `${signature} (raftariumResult ${result}) { defer func(server *raftarium.Server) { ` +
-      `if rf, _ := interface{}(raftariumResult).(*Raft); rf != nil { server.Attach(rf); ${watch} } ` +
+      `if rf, _ := interface{}(raftariumResult).(*Raft); rf != nil { server.Attach(rf); ${watchStatement} } ` +
       `}(${rpcPackage}.RaftariumStart(${peers}, ${me}, ${persister}, ${applyCh}));`,
   );
 }
 
-/** Returns the text of each file to replace or add, by its path. Without a state function, only events are recorded. */
+/**
+ * Returns the text of each file to replace or add, by its path. `stateFile` has the Go function that reads a server's
+ * Raft state. Without it, only events such as RPCs and crashes are recorded.
+ */
 export function instrument(lab: Lab, stateFile: { path: string; text: string } | null): Map<string, string> {
   const patches = new Patches();
   const mutex = stateFile === null ? undefined : findMutex(lab.raftFiles);

@@ -8,6 +8,9 @@ import {
   type RunCommand,
 } from '../../../sim/index.ts';
 import { SECOND } from '../../../sim/util/time.ts';
+import { ANY_SERVER } from '../../../sim/util/wildcards.ts';
+
+const RUN_SEED = 1;
 
 /** The duration of one round of faults: a crash, a restart, a partition and its healing. */
 const ROUND_DURATION = 20 * SECOND;
@@ -18,8 +21,7 @@ export function createFaultyRun(servers: number, duration: Micros, roundsPerFaul
   const addCommand = <Name extends CommandName>(at: Micros, name: Name, args: CommandInput<Name>) =>
     commands.push({ at, eventsAtTime: 0, name, args });
   for (let at = SECOND; at < duration; at += SECOND / 10) {
-    // A `target` of 0 lets the client choose the server.
-    addCommand(at, 'write', { op: 'set', key: 'x', value: String(commands.length % 1000), target: 0 });
+    addCommand(at, 'write', { op: 'set', key: 'x', value: String(commands.length % 1000), target: ANY_SERVER });
     const round = Math.floor(at / ROUND_DURATION);
     if (round % roundsPerFaultyRound !== 0) continue;
     const faultyServer = 1 + ((round / roundsPerFaultyRound) % servers);
@@ -37,7 +39,7 @@ export function createFaultyRun(servers: number, duration: Micros, roundsPerFaul
         addCommand(at, 'healAll', {});
     }
   }
-  return { ...defaultRun(1, servers), commands };
+  return { ...defaultRun(RUN_SEED, servers), commands };
 }
 
 /** Returns a minority of the servers that includes `first`. */

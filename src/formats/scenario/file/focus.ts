@@ -1,4 +1,4 @@
-/** Validates, reads and writes the `focus` field of a step, which chooses what the step's picture shows. */
+/** Validates, reads and writes the `focus` field of a scenario step, which chooses what the step's picture shows. */
 import * as v from 'valibot';
 import { CLIENT } from '../../../sim/index.ts';
 import { isRecord, showValue } from '../../../sim/util/validation.ts';
@@ -31,10 +31,10 @@ import type { JsonPath } from './json-parser.ts';
 import type { ProblemReporter } from './problem-reporter.ts';
 
 const optional = v.exactOptional;
-const described = <Schema extends v.GenericSchema>(description: string, schema: Schema) =>
+const optionalWithDescription = <Schema extends v.GenericSchema>(description: string, schema: Schema) =>
   optional(v.pipe(schema, v.description(description)));
 
-/** Also accepts just the value of the object's main field. */
+/** Extends an object schema to also accept just the value of `field`, such as `3` for `{ "index": 3 }`. */
 const withShorthand = <Schema extends v.GenericSchema>(schema: Schema, field: string, shorthand: v.GenericSchema) =>
   lenientSchema(schema, (value) => (isScalar(value) || Array.isArray(value) ? { [field]: value } : value), shorthand);
 
@@ -85,16 +85,28 @@ export const focusSchema = v.pipe(
   withShorthand(
     objectSchema('“focus”', {
       views: v.pipe(viewsSchema, v.description('One view, or two views side by side.')),
-      servers: described('The servers that matter. Default: all of them.', serverListSchema('“servers”')),
-      clients: described('The clients to draw.', clientListSchema('“clients”')),
-      messages: described('The messages to draw.', listSchema('“messages”', messageSchema, FOCUS_LIMITS.items)),
-      entries: described('The log entries to point out.', listSchema('“entries”', entrySchema, FOCUS_LIMITS.items)),
-      elections: described('The elections to tally.', listSchema('“elections”', electionSchema, FOCUS_LIMITS.items)),
-      fields: described(
+      servers: optionalWithDescription('The servers that matter. Default: all of them.', serverListSchema('“servers”')),
+      clients: optionalWithDescription('The clients to draw.', clientListSchema('“clients”')),
+      messages: optionalWithDescription(
+        'The messages to draw.',
+        listSchema('“messages”', messageSchema, FOCUS_LIMITS.items),
+      ),
+      entries: optionalWithDescription(
+        'The log entries to point out.',
+        listSchema('“entries”', entrySchema, FOCUS_LIMITS.items),
+      ),
+      elections: optionalWithDescription(
+        'The elections to tally.',
+        listSchema('“elections”', electionSchema, FOCUS_LIMITS.items),
+      ),
+      fields: optionalWithDescription(
         'The server variables to show.',
         listSchema('“fields”', keywordSchema('A field', FOCUS_FIELDS), FOCUS_LIMITS.items),
       ),
-      spacing: described('What distances on the timeline stand for.', keywordSchema('“spacing”', FOCUS_SPACINGS)),
+      spacing: optionalWithDescription(
+        'What distances on the timeline stand for.',
+        keywordSchema('“spacing”', FOCUS_SPACINGS),
+      ),
     }),
     'views',
     viewsSchema,

@@ -1,5 +1,5 @@
 /**
- * The step of a scenario file that runs one round of an election. Like every verb, it expands to simulator commands.
+ * The step of a scenario file that runs one round of an election. It is a verb: a step that expands to simulator commands.
  */
 import { requestVotes, CANDIDACY_PARAMS, runCandidacy } from './candidacy.ts';
 import type { ScenarioVerb } from './define.ts';

@@ -1,6 +1,6 @@
 /**
- * AppendEntries at a follower (§5.3): the consistency check, and the changes to its log. It refers to rule RO-2 (a
- * candidate yields to the leader of its term, but a leader does not).
+ * Describes the outcomes of AppendEntries at a follower (§5.3): the consistency check, and the changes to its log.
+ * `before` and `after` are the follower's states around the event.
  */
 import { lastIndex, termAt } from '../../../raft/core/log.ts';
 import type { AppendEntriesRequest } from '../../../raft/core/messages.ts';
@@ -18,7 +18,7 @@ export function appendRequestOutcomes(
   { leaderId: leader, term, entries }: AppendEntriesRequest,
 ): EventOutcome[] {
   const { before, after } = delivery;
-  const rejection = rejectionByRules(delivery, 'AE-1', 'AE-2');
+  const rejection = rejectionByRules(delivery, 'AE-1', 'AE-2'); // Stale AppendEntries, Consistency check
   const followLeaderOutcomes = newLeaderOutcomes(delivery, leader, term);
   if (rejection !== null)
     return [
@@ -31,6 +31,7 @@ export function appendRequestOutcomes(
         facts: rejection.facts,
       },
     ];
+  // Leader recognition: a candidate yields to the leader of its term, but another leader of that term does not.
   if (rejectionByRules(delivery, 'RO-2') !== null) return ignoredMessageOutcomes(delivery);
   // A heartbeat changes the log, or identical entries are rewritten, only if a rule is disabled.
   const changes = before.persistent.log === after.persistent.log ? [] : logChangeOutcomes(delivery, leader);
@@ -63,7 +64,10 @@ function logChangeOutcomes({ before, after }: MessageDelivery, leader: ServerId)
   return outcomes;
 }
 
-/** For each rule id, functions that read from an event the values (facts) behind the rule's decision. */
+/**
+ * For each rule id, functions that read from an event the values (facts) behind the rule's decision. `findViolation`
+ * returns facts only if the server broke the rule.
+ */
 export const FOLLOWER_FACT_READERS: RuleReaders = {
   // An AppendEntries from an earlier term is rejected.
   'AE-1': {

@@ -10,7 +10,7 @@ import type { SimNode } from '../../../sim/state/node.ts';
 import { nodeOf, type World } from '../../../sim/state/world.ts';
 import { logMatchesAt } from '../lookup/events.ts';
 
-/** Whether every server has the entry and no pending write or message can remove it. */
+/** Whether every server in the simulation, `world`, has the entry and no pending write or message can remove it. */
 export function isOnEveryServer(world: World, index: Index, term: Term): boolean {
   const { nodes, hasLostSafetyGuarantees } = world;
   if (
@@ -49,8 +49,8 @@ function unhandledMessages(world: World): readonly { readonly from: ServerId; re
   return [
     // Skips client messages, which have no term, and messages that the network is going to lose.
     ...envelopes.flatMap(({ from, body, fate }) => (fate === 'lose' || !('term' in body) ? [] : [{ from, body }])),
-    ...nodes.flatMap(({ id: from, sendsAwaitingDisk: heldOutputs }) =>
-      heldOutputs.flatMap(({ message: body }) => (body === null ? [] : [{ from, body }])),
+    ...nodes.flatMap(({ id: from, sendsAwaitingDisk }) =>
+      sendsAwaitingDisk.flatMap(({ message: body }) => (body === null ? [] : [{ from, body }])),
     ),
   ];
 }

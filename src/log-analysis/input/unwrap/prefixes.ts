@@ -1,4 +1,7 @@
-/** Removes what journald, container tools, `grep` and pasting put before a program's line. */
+/**
+ * Removes what journald, container tools, `grep` and pasting put before a Raft program's log line. A prefix may give the
+ * time, the source (such as a host or a pod) and the stream within that source (such as a container).
+ */
 import { findTestMarker } from '../../test-output/markers.ts';
 import type { ExportReader, WrappedText } from './export-fields.ts';
 
@@ -17,7 +20,7 @@ const WEEKDAY_TIME = String.raw`[A-Z][a-z]{2} \d{4}-\d\d-\d\d ${TIME} (?:[A-Z][A
 const UPTIME = String.raw`\[ *\d+\.\d+(?: < *\d+\.\d+[ *]>| {16})?\]`;
 const NAME = String.raw`[\w.@/-]+`;
 const LEVEL = String.raw`\[[A-Z]{3,5}\]`;
-/** How the lines of the programs begin. */
+/** How the Raft programs' own log lines begin: with a timestamp, a JSON record or a log level. */
 const PROGRAM_LINE_START = String.raw`(?:raft ?|\[|time="?)?\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:|[IWEF]\d{4,6} \d\d:|\{"(?:level"|@|log")|${LEVEL} `;
 
 /** The most common lines that have no prefix, or none left. */
@@ -28,7 +31,8 @@ const HAS_NO_PREFIX = new RegExp(
 const MAY_HAVE_PREFIX =
   /^\s*(?:[\d[<>|]|std|[^\s:]*:|[^\s.]*\.\S*-\d|(?:\S+\s+){1,4}?(?:[|[{]|\d\d:|\d\d\d\d[-/]|[IWEF]\d\d|raft|RAFT|time=))/;
 
-const isName = (word: string): boolean => !LEVEL_NAME.test(word) && !/^(?:[\d.:[\]()-]*|[A-Z]+:?)$/.test(word);
+/** Whether a word can name a source. Log levels, numbers and words in capitals can't. */
+const isSourceName = (word: string): boolean => !LEVEL_NAME.test(word) && !/^(?:[\d.:[\]()-]*|[A-Z]+:?)$/.test(word);
 
 type Prefix = Partial<Omit<WrappedText, 'text'>>;
 
@@ -66,27 +70,27 @@ const PREFIXES: readonly (readonly [pattern: string, read: (first: string, secon
   // A table that was copied from a log service without its header
   [
     String.raw`\|\s+(${SYSLOG_TIME}|${RFC_3339}|${DATE_AND_TIME})\s+\|((?: +${NAME} +\|){0,3}) ?`,
-    (collectionTime, cells) => ({ collectionTime, source: cells.split(/[ |]+/).filter(isName).join(' ') }),
+    (collectionTime, cells) => ({ collectionTime, source: cells.split(/[ |]+/).filter(isSourceName).join(' ') }),
   ],
   // `cat -n`, but not the process number of a Jepsen log
   [String.raw`(?<= )\d{1,5}\t(?!:)|\d{6,9}\t`, () => ({})],
   // `grep -n`
   [String.raw`(?!\d\d:\d\d:\d\d(?![:\d])|\d{4}-\d\d-\d\d)[1-9]\d{0,8}[:-]`, () => ({})],
-  // A quote in Markdown, an uptime or a stream. pytest marks code like a quote, but with more spaces.
+  // A quote in Markdown, an uptime, or "stdout" or "stderr". pytest marks code like a quote, but with more spaces.
   [String.raw`>(?: ?(?! )| +(?=${PROGRAM_LINE_START}))|${UPTIME} |std(?:out|err):? `, () => ({})],
 ];
 
 const PATTERNS: readonly RegExp[] = PREFIXES.map(([pattern]) => new RegExp(`^ *(?:${pattern})`));
 
-/** logcli prints the labels in which the streams differ. */
+/** Grafana Loki's logcli starts a line with labels, such as `{pod="etcd-0"}`. */
 const LABELS = /^\{((?:\w+="[^"]*"(?:, )?)*)\}(?: |$)/;
 
-/** Any few words before the start of a program's line, such as the pod and the container from stern. */
 const WORD = String.raw`[\w[(/][\w.@/$[\]()-]*(?::\d+)?:?`;
-const NAMES = new RegExp(
+/** Up to four words before a program's line, such as the pod and the container that the Kubernetes tool stern prints. */
+const SOURCE_NAMES_PREFIX = new RegExp(
   String.raw`^ *((?:${WORD}[ \t]+){0,3}?${WORD})(?:[ \t]+[|-])?(?:[ \t]|(?<=:))(?=[ \t]*(?:${PROGRAM_LINE_START}))|^([a-z][\w.]*[-/][\w./-]+(?: [a-z][\w-]*)?) (?=RAFT \{)`,
 );
-/** One process can have several of these, such as `[store]` and `[raft]`. */
+/** A logger's name is not a source, because one process can have several loggers, such as `[store]` and `[raft]`. */
 const GO_LOGGER_NAME = /^\[[a-z]+\] ?\d{4}\//;
 const SOURCE_CODE = /\.(?:go|py|rs|java):/;
 const MAX_KNOWN_NAMES = 200;
@@ -109,10 +113,11 @@ export function createPrefixReader(exportReader: ExportReader): PrefixReader {
   }
 
   function readNames(text: string): WrappedText | null {
-    const match = GO_LOGGER_NAME.test(text) ? null : NAMES.exec(text);
+    const match = GO_LOGGER_NAME.test(text) ? null : SOURCE_NAMES_PREFIX.exec(text);
     if (match === null) return readKnownNames(text);
     const words = (match[1] ?? match[2]!).split(/[ \t]+/);
-    const names = words.filter(isName);
+    const names = words.filter(isSourceName);
+    // A source code location or a test runner's line (a test marker) only looks like a prefix.
     if (names.length === 0 || SOURCE_CODE.test(match[0]) || findTestMarker(text) !== null) return null;
     const source = names.map((name) => name.replace(/^[[(](.*)[\])]:?$|:$/, '$1')).join(' ');
     if (names.length === words.length && sourcesByPrefix.size < MAX_KNOWN_NAMES && /[\d-]/.test(source))

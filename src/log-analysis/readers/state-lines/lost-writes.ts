@@ -1,6 +1,6 @@
 /**
- * Recognizes a restart that undoes a server's last changes. A correct server can print that if it prints a change before
- * the change is on disk, so the checks must not take those lines as proof.
+ * Recognizes a restart that undoes a server's last changes, in the lines in which servers print their state. A correct
+ * server may print a change and crash before it is on disk, so the safety checks must not rely on those lines.
  */
 import type { ServerKey } from '../../observation.ts';
 import { keepsLog, lastLogIndexOf } from './runs/restart-signs.ts';
@@ -33,7 +33,7 @@ function findLostLines(recent: readonly StateLine[], restart: StateLine): readon
   const lostLines = restoredPosition < 0 ? [] : recent.slice(restoredPosition + 1);
   const [first, last] = [lostLines[0], lostLines.at(-1)];
   if (first === undefined || last === undefined) return [];
-  // Clearing the vote or the log within a term is a common bug that needs no restart, so commitIndex must show one.
+  // Clearing the vote or the log within a term is also a common bug, so it counts as a restart only if commitIndex fell.
   const isUndone =
     last.term > restart.term ||
     (last.term === restart.term && restart.commitIndex! < last.commitIndex! && !keepsVoteAndLog(last, restart));
@@ -41,8 +41,8 @@ function findLostLines(recent: readonly StateLine[], restart: StateLine): readon
     first.time === null || last.time === null
       ? lostLines.length <= MAX_LOST_LINES_WITHOUT_TIMES
       : last.time - first.time <= MAX_WRITE_TIME_MS;
-  // A leader's term was on disk before it asked for votes. Forgetting a commit is not excused either.
   const highestKeptIndex = restart.log === undefined && restart.term > 0 ? Infinity : lastLogIndexOf(restart);
+  // A leader's term was on disk before it asked for votes, and a committed entry must also survive a restart.
   const mustHaveBeenSaved = lostLines.some(
     (line) => (line.role === 'leader' && line.term > restart.term) || line.commitIndex! > highestKeptIndex,
   );

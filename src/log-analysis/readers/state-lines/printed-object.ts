@@ -3,7 +3,10 @@
  * JSON with missing quotes or trailing commas. Text that is truncated or interleaved with other output fails to parse.
  */
 
-/** An integer that is too long for a number is a string. Strings may be slices of the input, so don't keep them. */
+/**
+ * An integer that is too long for a number is a string. Strings may be slices of the input, so storing one can keep the
+ * whole input in memory.
+ */
 export type PrintedValue = null | boolean | number | string | readonly PrintedValue[] | PrintedObject;
 
 export class PrintedObject {
@@ -82,14 +85,14 @@ function readList(closingBracket: number, depth: number): PrintedValue[] | undef
   return list;
 }
 
-function readValue(first: number, depth: number): PrintedValue | undefined {
-  if (isQuote(first)) return readString(first);
-  const integer = readInteger(first);
+function readValue(firstCharCode: number, depth: number): PrintedValue | undefined {
+  if (isQuote(firstCharCode)) return readString(firstCharCode);
+  const integer = readInteger(firstCharCode);
   if (integer !== undefined) return integer;
   if (depth > MAX_DEPTH) return undefined;
-  if (first === OPEN_BRACE) return readObject(depth + 1);
-  if (first === OPEN_BRACKET) return readList(CLOSE_BRACKET, depth + 1);
-  return first === OPEN_PARENTHESIS ? readList(CLOSE_PARENTHESIS, depth + 1) : readWord(depth);
+  if (firstCharCode === OPEN_BRACE) return readObject(depth + 1);
+  if (firstCharCode === OPEN_BRACKET) return readList(CLOSE_BRACKET, depth + 1);
+  return firstCharCode === OPEN_PARENTHESIS ? readList(CLOSE_PARENTHESIS, depth + 1) : readWord(depth);
 }
 
 function readWord(depth: number): PrintedValue | undefined {
@@ -103,14 +106,14 @@ function readWord(depth: number): PrintedValue | undefined {
 }
 
 /** The fast path for the most common value. */
-function readInteger(first: number): number | undefined {
+function readInteger(firstCharCode: number): number | undefined {
   let value = 0;
   let end = position;
-  let next = first;
+  let next = firstCharCode;
   for (; next >= ZERO && next <= ZERO + 9; next = text.charCodeAt(++end)) value = value * 10 + next - ZERO;
-  const isWhole =
+  const endsAtDelimiter =
     next === COMMA || next === CLOSE_BRACKET || next === CLOSE_BRACE || next === SPACE || next === CLOSE_PARENTHESIS;
-  if (end === position || end - position > MAX_EXACT_DIGITS || !isWhole) return undefined;
+  if (end === position || end - position > MAX_EXACT_DIGITS || !endsAtDelimiter) return undefined;
   position = end;
   return value;
 }

@@ -1,5 +1,5 @@
 /**
- * Tests on an event that several predicates share. An event's `before` and `after` are the states of the server at
+ * Tests on a simulation event, shared by the conditions that a run can wait for. An event's `before` and `after` are the states of the server at
  * which it happened, or null if there is none.
  */
 import { configurationAt } from '../../../raft/core/configuration.ts';

@@ -12,8 +12,8 @@ export function isSplitVote(world: World, servers: readonly Server[], term: Term
   const isUp = (id: ServerId): boolean => world.nodes[id - 1]?.status === 'up';
   const areConnected = (a: ServerId, b: ServerId): boolean =>
     isUp(a) && isUp(b) && !isCut(world, a, b) && !isCut(world, b, a);
-  const hasMajority = (server: Server, voterCounts: (candidate: ServerId, voter: ServerId) => boolean): boolean =>
-    isMajority(configurationOf(server, world.options), (voter) => voterCounts(server.id, voter));
+  const hasMajority = (server: Server, isVoterCounted: (candidate: ServerId, voter: ServerId) => boolean): boolean =>
+    isMajority(configurationOf(server, world.options), (voter) => isVoterCounted(server.id, voter));
 
   function mayVoteFor(candidate: ServerId, voter: ServerId): boolean {
     const voterState = servers[voter - 1]?.persistent;

@@ -13,6 +13,7 @@ const ScenarioPicture = lazyComponent(
   async () => (await import('../../views/scenario/ScenarioPicture.tsx')).ScenarioPicture,
 );
 
+/** A scenario's story is its list of notes and questions. Their pictures apply only while the run follows the scenario. */
 const selectShowsPicture = (state: State): boolean =>
   state.isPictureShown && getCurrentStoryStepIndex(state) >= 0 && !hasLeftScenario(state);
 
@@ -30,6 +31,7 @@ export function RunLayout() {
       panelKind={isWelcomeOpen ? 'welcome' : 'tabs'}
       panel={isWelcomeOpen ? <Welcome /> : <SidePanel />}
       playback={<PlaybackControls />}
+      // With this attribute, the style sheet hides labels that would reveal the answer.
       data-undecided={isQuestionOpen || undefined}
     />
   );

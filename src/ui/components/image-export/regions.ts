@@ -1,6 +1,9 @@
 /** Finds the regions of the page that can be exported, and arranges them in an image. */
 
-/** The views that can be exported. Each marks its root element with `data-picture`. */
+/**
+ * The views that can be exported. Each marks its root element with `data-picture`. 'picture' is the illustration of a
+ * lesson's or scenario's step, and 'spaceTime' is the space-time diagram.
+ */
 const EXPORTABLE_VIEWS = ['picture', 'cluster', 'logs', 'spaceTime', 'timeline'] as const;
 export type ExportRegion = (typeof EXPORTABLE_VIEWS)[number];
 

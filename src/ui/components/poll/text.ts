@@ -1,4 +1,4 @@
-/** Text for a live poll that the Teach page and the presentation share. */
+/** The instructor's text about a live poll. The Teach page and the presentation both use it. */
 import { pluralize } from '../../../narration/index.ts';
 import type { PollState } from '../../store/instructor-polls.ts';
 

@@ -13,12 +13,13 @@ export interface ClusterHitAreas {
   readonly serverRadius: number;
   readonly clients: readonly (Box & { readonly id: number })[];
   readonly messages: readonly { readonly id: number; readonly at: Point; readonly deliverAt: number }[];
+  /** Each link is drawn from the point `a` to the point `b`. */
   readonly links: readonly { readonly from: number; readonly to: number; readonly a: Point; readonly b: Point }[];
   /** How far a hit area extends beyond its shape, in pixels: 24 for a mouse and 46 for touch. */
   readonly hitMargin: number;
 }
 
-const GLYPH_RADIUS = 14;
+const MESSAGE_RADIUS = 14;
 /** A server's shape includes its timer ring, which ends this many radii from the center. */
 const SERVER_HIT_RADII = 1.3;
 
@@ -32,7 +33,7 @@ export function targetsAt(
 ): ClusterTarget[] {
   // `edgeDistance` is negative or 0 inside the shape.
   const messageHits = messages
-    .map((message) => ({ message, edgeDistance: distance(p, message.at) - GLYPH_RADIUS }))
+    .map((message) => ({ message, edgeDistance: distance(p, message.at) - MESSAGE_RADIUS }))
     .filter(({ edgeDistance }) => edgeDistance <= hitMargin)
     .sort((a, b) => a.message.deliverAt - b.message.deliverAt);
   const serverHits = servers
@@ -69,6 +70,7 @@ export function targetsAt(
   ];
 }
 
+/** A point is in a direction only if its sideways distance is at most this many times its forward distance. */
 const MAX_SIDEWAYS_RATIO = 1.2;
 
 /** Returns the index of the nearest point in an arrow key's direction, or -1. Sideways distance counts double. */

@@ -20,6 +20,7 @@ interface MovingLabelPlacement extends MessageLabelPlacement {
 }
 
 const LABEL_HEIGHT = 14;
+/** A route with a smaller slope counts as horizontal, and gets its label above or below. */
 const MAX_FLAT_SLOPE = 0.34;
 /** In pixels along the route. */
 const COLLISION_CHECK_SPACING = 4;
@@ -42,7 +43,7 @@ export function placeMessageLabel(
   width: number,
   serverPositions: readonly Point[],
   serverClearanceRadius: number,
-  boxes: readonly Box[],
+  occupiedBoxes: readonly Box[],
 ): MovingLabelPlacement {
   const slope = Math.tan(route.angle);
   const candidates: readonly LabelOffset[] =
@@ -51,18 +52,18 @@ export function placeMessageLabel(
       : slope > 0
         ? [messageLabelCandidates.right, messageLabelCandidates.lowerLeft]
         : [messageLabelCandidates.left, messageLabelCandidates.lowerRight];
-  const countCollisions = (spot: LabelOffset) => {
+  const countCollisions = (offset: LabelOffset) => {
     let count = 0;
     for (const fraction of SAMPLED_FRACTIONS) {
-      const box = messageLabelBox(pointOnRoute(route, route.length * fraction), spot, width);
-      count += boxes.filter((other) => boxesOverlap(box, other)).length;
+      const box = messageLabelBox(pointOnRoute(route, route.length * fraction), offset, width);
+      count += occupiedBoxes.filter((other) => boxesOverlap(box, other)).length;
       count += serverPositions.filter((center) => distanceToBox(center, box) < serverClearanceRadius).length;
     }
     return count;
   };
-  const spot = least(candidates, countCollisions)!;
+  const offset = least(candidates, countCollisions)!;
   const isClearAt = (routeDistance: number, obstacles: readonly Box[] = []) => {
-    const box = messageLabelBox(pointOnRoute(route, routeDistance), spot, width);
+    const box = messageLabelBox(pointOnRoute(route, routeDistance), offset, width);
     return (
       serverPositions.every((center) => distanceToBox(center, box) >= serverClearanceRadius) &&
       !obstacles.some((other) => boxesOverlap(box, other))
@@ -75,9 +76,9 @@ export function placeMessageLabel(
   while (endDistance > halfLength && !isClearAt(endDistance)) endDistance -= COLLISION_CHECK_SPACING;
   [startDistance, endDistance] = [Math.min(startDistance, halfLength), Math.max(endDistance, halfLength)];
   const isFree = range(startDistance, endDistance + COLLISION_CHECK_SPACING, COLLISION_CHECK_SPACING).every(
-    (routeDistance) => isClearAt(Math.min(routeDistance, endDistance), boxes),
+    (routeDistance) => isClearAt(Math.min(routeDistance, endDistance), occupiedBoxes),
   );
-  return { ...spot, minDistance: startDistance, maxDistance: endDistance, isFree };
+  return { ...offset, minDistance: startDistance, maxDistance: endDistance, isFree };
 }
 
 /** Returns the box of a label of the given width next to a glyph at `p`. */

@@ -24,9 +24,12 @@ export interface OpenLesson {
   readonly isFromScenario: boolean;
   /** The scenario that the lesson was built from, if any. It is restored when the lesson closes. */
   readonly sourceScenario?: OpenScenario;
-  /** That scenario's run, if it has several branches. It is restored too, because a lesson has only one branch. */
+  /**
+   * That scenario's run, if it has several branches (alternative continuations). It is restored too, because a lesson
+   * keeps only one branch.
+   */
   readonly sourceRun?: StoredRun;
-  /** For a shared question, the URL hash that opened it. */
+  /** If the lesson is a question that someone shared as a link, the URL hash of that link. */
   readonly sharedLinkHash?: string;
   readonly parentPlan?: OpenPlan;
   readonly position: LessonPosition;
@@ -43,11 +46,13 @@ export interface OpenLesson {
 /** Which event the explanation of a question shows to the user. */
 export type Evidence = 'provesCorrectAnswer' | 'disprovesUserAnswer';
 
-/** A teacher's plan, with a lesson for each of its items that can be presented. */
+/** A teacher's lesson plan, which is a list of items. Each item that can be presented has a lesson in `lessons`. */
 export interface OpenPlan {
   readonly definition: Plan;
   readonly lessons: readonly Lesson[];
+  /** For each of `lessons`, the index of its item in `definition`. */
   readonly itemIndexByLesson: readonly number[];
+  /** The index of the open lesson in `lessons`. */
   readonly lessonIndex: number;
 }
 
@@ -62,7 +67,7 @@ export interface LessonProgress {
 }
 
 export interface GivenAnswer {
-  /** Either "lesson/step", or a quiz item's id and variant, as in "q07/2". */
+  /** Either "lesson/step", or a quiz question's id and the number of its variant, as in "q07/2". */
   readonly question: string;
   readonly right: boolean;
   /** The answer as text, such as "S3", "1 1 4" or the text of the chosen option. */

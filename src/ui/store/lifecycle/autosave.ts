@@ -9,7 +9,7 @@ import type { Runs } from './runs.ts';
 
 const DEBOUNCE_MS = 400;
 const PLAYING_INTERVAL_MS = 2000;
-const SAVED_FIELDS = ['run', 'branches', 'bookmarks', 'scenario'] as const;
+const FIELDS_THAT_TRIGGER_SAVE = ['run', 'branches', 'bookmarks', 'scenario'] as const;
 
 interface Dependencies {
   readonly store: SliceStore<RunState>;
@@ -28,15 +28,16 @@ export function createAutosave({ store, environment, player, runSerializer, prev
     cancelPendingSave();
     const storedRun = runSerializer.getCurrent();
     if (storedRun === null || store.getState().phase === 'loading') return;
-    // Saving before the worker has sent the other branches would lose them.
+    // The simulation worker holds the run's other branches (alternative continuations). Saving before it has sent them
+    // would lose them.
     if (!runSerializer.hasAllBranches()) return;
-    // A run that the user only watched must not replace the previous one.
+    // A run that the user only watched must not replace the run that is already in storage.
     if (previousRun.get() !== null && runs.isUntouched(storedRun)) return;
     previousRun.overwrite(storedRun);
   }
 
   store.subscribe((state, previousState) => {
-    if (SAVED_FIELDS.every((key) => state[key] === previousState[key])) return;
+    if (FIELDS_THAT_TRIGGER_SAVE.every((key) => state[key] === previousState[key])) return;
     cancelPendingSave();
     cancelPendingSave = environment.setTimer(DEBOUNCE_MS, save);
   });

@@ -17,7 +17,7 @@ export type DeviceStorage = ReturnType<typeof createDeviceStorage>;
 
 export function createDeviceStorage({ environment, notices, onProblemChange }: Dependencies) {
   const showProblem = (text: string) => notices.show('problem', text);
-  let hasReported = false;
+  let hasShownFailureNotice = false;
   const failedKeys = new Set<string>();
   function setFailed(key: string, hasFailed: boolean): void {
     const hadProblem = failedKeys.size > 0;
@@ -29,12 +29,12 @@ export function createDeviceStorage({ environment, notices, onProblemChange }: D
 
   function tryStorage<T>(key: string, operation: (storage: StorageLike) => T, fallback: T): T {
     try {
-      // An embed doesn't use storage.
+      // A page that is embedded in another site doesn't use storage.
       if (environment.isEmbeddedPage()) return fallback;
       return operation(environment.storage());
     } catch {
-      if (!hasReported) showProblem(storeText.storageFails);
-      hasReported = true;
+      if (!hasShownFailureNotice) showProblem(storeText.storageFails);
+      hasShownFailureNotice = true;
       setFailed(key, true);
       return fallback;
     }
@@ -42,7 +42,7 @@ export function createDeviceStorage({ environment, notices, onProblemChange }: D
 
   return {
     has: (key: string): boolean => tryStorage(key, (storage) => storage.getItem(PREFIX + key) !== null, false),
-    /** Returns the value, or null if there is none. If `read` returns null, the stored text is moved to a backup key. */
+    /** Returns the value, or null if there is none. If `read` rejects the value by returning null, the stored text is moved to a backup key. */
     load: <T>(key: string, read: (value: unknown) => T | null): T | null =>
       tryStorage(
         key,

@@ -37,7 +37,7 @@ export class FakeEnvironment implements StoreEnvironment {
   private frameCallbacks: ((realTime: number) => void)[] = [];
   private timers: { readonly at: number; readonly callback: () => void }[] = [];
   private visibilityListeners: (() => void)[] = [];
-  private leaveListeners: (() => void)[] = [];
+  private pageHideListeners: (() => void)[] = [];
   private hashListeners: (() => void)[] = [];
 
   startWorker = (): FakeWorker<SimulationApi> => {
@@ -59,7 +59,7 @@ export class FakeEnvironment implements StoreEnvironment {
   realTime = (): number => this.now;
   isPageHidden = (): boolean => this.isHidden;
   onVisibilityChange = (callback: () => void): void => void this.visibilityListeners.push(callback);
-  onPageHide = (callback: () => void): void => void this.leaveListeners.push(callback);
+  onPageHide = (callback: () => void): void => void this.pageHideListeners.push(callback);
   prefersReducedMotion = (): boolean => this.reducedMotion;
   randomSeed = (): number => 4242;
   getHash = (): string => this.hash;
@@ -90,7 +90,7 @@ export class FakeEnvironment implements StoreEnvironment {
     for (const callback of this.visibilityListeners) callback();
   }
   closePage(): void {
-    for (const callback of this.leaveListeners) callback();
+    for (const callback of this.pageHideListeners) callback();
   }
   /** The browser history entries before the current one. */
   readonly historyEntries: string[] = [];

@@ -23,9 +23,9 @@ export function RunHeadline() {
   const event = useStore(selectHeadlineEvent);
   // The user can view the run as one server sees it. A safety violation is shown even if that server can't know it.
   const viewpointServer = useStore((state) => (state.headline.isViolation ? NO_SERVER : state.viewpointServer));
-  // The cluster's status could answer a scenario's question.
+  // While a scenario asks the user a question, the cluster's status is hidden, because it could reveal the answer.
   const questionStep = useStore(selectStepWithOpenQuestion);
-  const isStepping = useStore((state) => state.isStepping);
+  const isSteppingByEvent = useStore((state) => state.isStepping);
   const clusterHeadline =
     questionStep === null ? (
       <StatusHeadline {...headline} text={headline.text || LOADING_TEXT} />
@@ -40,5 +40,5 @@ export function RunHeadline() {
   const whileLoading = { placeholder: clusterHeadline, fallback: clusterHeadline };
   if (viewpointServer !== NO_SERVER) return <PerspectiveHeadline viewpointServer={viewpointServer} {...whileLoading} />;
   if (event !== null) return <EventHeadline event={event} {...whileLoading} />;
-  return isStepping && questionStep === null ? <StepHeadline fallback={clusterHeadline} /> : clusterHeadline;
+  return isSteppingByEvent && questionStep === null ? <StepHeadline fallback={clusterHeadline} /> : clusterHeadline;
 }

@@ -12,12 +12,14 @@ interface Props {
   readonly hidesAnswerSpoilers: boolean;
 }
 
+const WIDTH_BEFORE_MEASURING = 360;
+
 const noPictureNote = <p className={styles.note}>{joinText.noPicture}</p>;
 
 /** Draws a slide's picture from its data, `scene`, at the smallest size that keeps its text readable on a phone. */
 export function PhonePicture({ scene, hidesAnswerSpoilers }: Props) {
   const element = useRef<HTMLDivElement>(null);
-  const boxWidth = useWidth(element, 360);
+  const boxWidth = useWidth(element, WIDTH_BEFORE_MEASURING);
   return (
     <div ref={element} className={styles.picture}>
       {scene === 'too-large' ? (
@@ -33,7 +35,8 @@ export function PhonePicture({ scene, hidesAnswerSpoilers }: Props) {
 
 function Drawing(props: { readonly scene: Scene; readonly hidesAnswerSpoilers: boolean; readonly boxWidth: number }) {
   const { scene, hidesAnswerSpoilers, boxWidth } = props;
-  // The page can scroll, so each view of a split view gets its full height.
+  // A picture has a part for each view, and a comparison of two runs repeats them. A phone stacks the parts, and the page
+  // can scroll, so a height of 0 asks for the smallest readable picture instead of fitting it to the screen.
   const partCount = countPictureParts(scene) * (scene.comparison ? countPictureParts(scene.comparison.scene) : 1);
   const { width, height } = fitPicture({ width: boxWidth, height: 0 }, partCount);
   const warning = warningOf(scene, hidesAnswerSpoilers);

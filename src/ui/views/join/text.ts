@@ -1,3 +1,4 @@
+/** The text of the page on which a student joins a live poll and answers it. A question can have several rounds of voting. */
 import { formatJoinCode } from '../../../formats/poll/join-code.ts';
 import { formatList } from '../../../narration/index.ts';
 
@@ -31,7 +32,7 @@ export const joinText = {
 
   damagedSlide: 'This slide can’t be shown here. Look at the projector.',
   noPicture: 'This picture can’t be shown here. Look at the projector.',
-  /** `rounds` are the positions of the rounds in which the student chose the option. */
+  /** `rounds` are the zero-based indexes of the rounds in which the student chose an option. */
   yourAnswerIn: (rounds: readonly number[]) =>
     `Your ${formatList(rounds.map(ordinal), 'and')} ${rounds.length > 1 ? 'answers' : 'answer'}`,
   moreOptions: 'Answers',

@@ -7,10 +7,12 @@ const runsScenario = ({ id, runs }: Lesson, name: string | null): boolean =>
   id === name || Object.values(runs).some((run) => 'scenario' in run && run.scenario === name);
 
 /**
- * Returns the lessons that run a scenario. A variant that no lesson runs goes with the last lesson that runs its main
- * scenario, because an earlier one may be only an overview.
+ * Returns the lessons that run a scenario. If no lesson does and it is a variant of another scenario, returns the last
+ * lesson that runs that other scenario, because an earlier lesson may be only an overview.
  */
 export function lessonsOfScenario({ name, variantOf }: LibraryCard, lessons: readonly Lesson[]): readonly Lesson[] {
-  const ownLessons = lessons.filter((lesson) => runsScenario(lesson, name));
-  return ownLessons.length > 0 ? ownLessons : lessons.filter((lesson) => runsScenario(lesson, variantOf)).slice(-1);
+  const directMatches = lessons.filter((lesson) => runsScenario(lesson, name));
+  return directMatches.length > 0
+    ? directMatches
+    : lessons.filter((lesson) => runsScenario(lesson, variantOf)).slice(-1);
 }

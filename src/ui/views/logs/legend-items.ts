@@ -22,6 +22,9 @@ const LEGEND_ITEMS = [
 ];
 export type LegendItem = (typeof LEGEND_ITEMS)[number];
 
+/** The text of a narrow cell whose entry registers a client session. */
+const SHORT_REGISTER_COMMAND = 'reg';
+
 export interface LegendSource {
   readonly visible: VisibleLogs;
   readonly layout: LogColumns;
@@ -31,35 +34,38 @@ export interface LegendSource {
   readonly showsApplied: boolean;
 }
 
-const selectRowMarks =
+/** Finds the items that depend on a server's state instead of on its log entries. */
+const selectRowSymbolsInView =
   ({ serverIds, visible, leader, showsApplied }: LegendSource) =>
   (state: State): Partial<Record<LegendItem, boolean>> => {
     const servers = serverIds.flatMap((id) => state.servers[id] ?? []).filter((s) => showsProgressOf(state, s.status));
-    const withCommitBar = servers.filter(
+    const withCommitIndexInView = servers.filter(
       ({ commitIndex }) => commitIndex >= Math.max(1, visible.first - 1) && commitIndex <= visible.last,
     );
     const leaderState = state.servers[leader];
-    const pointsInView = (indexes: readonly number[] | undefined, last: number) =>
+    const hasFollowerIndexInView = (indexes: readonly number[] | undefined, last: number) =>
       serverIds.some((id) => id !== leader && (indexes?.[id] ?? 0) >= visible.first && indexes![id]! <= last);
     return {
-      commitIndex: withCommitBar.length > 0,
-      unsafeCommitIndex: withCommitBar.some(({ id, commitIndex }) =>
+      commitIndex: withCommitIndexInView.length > 0,
+      unsafeCommitIndex: withCommitIndexInView.some(({ id, commitIndex }) =>
         hasUnsafeCommitIndex(visible.logWindow, id, commitIndex),
       ),
-      lostInCrash: withCommitBar.some(({ status }) => status === 'down'),
+      // The commitIndex that a crashed server had before the crash.
+      lostInCrash: withCommitIndexInView.some(({ status }) => status === 'down'),
       applied: showsApplied && servers.some(({ lastApplied }) => lastApplied >= visible.first),
+      // A snapshot is being sent to a server.
       arriving: serverIds.some((id) => findIncomingSnapshot(state, id) !== null),
-      match: pointsInView(leaderState?.matchIndex, visible.last),
-      next: pointsInView(leaderState?.nextIndex, visible.last + 1),
+      match: hasFollowerIndexInView(leaderState?.matchIndex, visible.last),
+      next: hasFollowerIndexInView(leaderState?.nextIndex, visible.last + 1),
     };
   };
 
-/** Returns each item with the highest term that is drawn in its style, so that it matches the newest entries. */
+/** Returns each item with the highest term that is drawn in its style, so that its sample has the color of the newest entries. */
 export function useLegend(source: LegendSource): readonly { readonly item: LegendItem; readonly term: number }[] {
   const { serverIds, visible, layout } = source;
   // False while a lesson hides conclusions, such as which entry will be deleted, that would reveal its answer.
   const showsAnswerSpoilers = useStore(selectShowsAnswerSpoilers);
-  const rowMarks = useStore(useShallow(selectRowMarks(source)));
+  const rowSymbolsInView = useStore(useShallow(selectRowSymbolsInView(source)));
   const termByItem = new Map<LegendItem, number>();
   const add = (item: LegendItem, term = 0) => termByItem.set(item, Math.max(term, termByItem.get(item) ?? 0));
   for (const id of serverIds) {
@@ -74,10 +80,10 @@ export function useLegend(source: LegendSource): readonly { readonly item: Legen
       const command = layout.commandOf(entry);
       if (entry.willBeOverwritten) add('overwritten', entry.term);
       if (entry.kind === 'configuration') add('configuration', entry.term);
-      if (command === 'reg') add('registerClient');
+      if (command === SHORT_REGISTER_COMMAND) add('registerClient');
       if (command !== '' && entry.duplicateOfIndex !== undefined) add('duplicate');
     }
   }
-  const shownItems = LEGEND_ITEMS.filter((item) => rowMarks[item] ?? termByItem.has(item));
+  const shownItems = LEGEND_ITEMS.filter((item) => rowSymbolsInView[item] ?? termByItem.has(item));
   return shownItems.map((item) => ({ item, term: termByItem.get(item) ?? 0 }));
 }

@@ -7,10 +7,13 @@ import styles from './SamplePuzzle.module.css';
 
 const labels = practiceText.puzzles;
 
-/** S2 has one of the longest logs but cannot win, which is the usual trap in an exam. */
+/** The entries' terms for S1 to S5. S2 has one of the longest logs but cannot win, which is the usual trap in an exam. */
 const SAMPLE_LOGS = ['1 1 2', '1 1 1 1', '1 1 2 2', '1 1', '1 1 2'];
 
-/** A solved example of a log puzzle: which servers can win an election, and which entry is the last safe one. */
+/**
+ * A solved example of a log puzzle: which servers can win an election, and which entry is the last safe one (no future
+ * leader can overwrite it).
+ */
 export function SamplePuzzle() {
   const { logs, result } = analyzeDraft(SAMPLE_LOGS.map(createDraftRow));
   const { electability, safetyRanges } = result!;

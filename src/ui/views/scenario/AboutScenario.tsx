@@ -8,7 +8,7 @@ import { actions, type LibraryCard } from '../../store/index.ts';
 import styles from './ScenarioPanel.module.css';
 import { scenarioPanelText } from './text.ts';
 
-/** The description of a library scenario. It starts folded, because it can give away the answers to the questions. */
+/** The description of a built-in scenario, from its card in the library. It starts collapsed, because it can give away the answers to the questions. */
 export function AboutScenario({ name }: { readonly name: string }) {
   const card = useLibraryCard(name);
   if (card === undefined) return null;

@@ -1,5 +1,5 @@
 /**
- * Builds the scene, which is the data behind one picture, for the current moment of a history. The focus lists the
+ * Builds the scene, which is the data behind one picture, for the current state (`world`) of a recorded run (`history`). The focus lists the
  * views, servers, messages and entries that the picture shows. The ghost state is the simulator's global record of all
  * leaders and committed entries.
  */
@@ -64,7 +64,7 @@ export function buildScene(history: History, query: SceneQuery): Scene {
   };
 }
 
-/** Returns the first violations and the latest one of each check, in their order. */
+/** Returns the first violations and the latest violation of each safety property, in their order. */
 function violationsOf(world: World): Scene['violations'] {
   const violations = toArray(world.violations);
   const latest = new Map(violations.map((violation) => [violation.check, violation]));
@@ -78,17 +78,21 @@ function termsWithReservedColor({ ghostState }: World): readonly Term[] {
 
 function serverStates(world: World): readonly ServerState[] {
   const configuration = displayedConfiguration(world);
-  const sampleStore = createKeyValueSampler(world.nodes, NOBODY);
+  const sampleKeyValues = createKeyValueSampler(world.nodes, NOBODY);
   return world.nodes.map((node) => ({
-    ...serverState(node, world.options, configuration, UNUSED_REVISION, sampleStore(node)),
+    ...serverState(node, world.options, configuration, UNUSED_REVISION, sampleKeyValues(node)),
     ...readsAndSessionsState(world, node),
     ...inspectedSnapshot(node),
     ...sessionsAt(world, node),
   }));
 }
 
-/** The window ends with the longest log, unless an entry in the focus would then be left out. Higher indexes have priority. */
+/**
+ * Returns the range of log entries to draw. It ends where the longest log ends, unless that would leave out an entry in
+ * the focus. If those entries don't all fit, the ones with higher indexes are drawn.
+ */
 function logsOf(world: World, { entries = [] }: Focus): LogWindow {
+  // Indexed by server id, which starts at 1.
   const logs = [undefined, ...world.nodes.map((node) => persistentStateOf(node).log)];
   const indexes = entries.map(({ index }) => index);
   const logEnd = Math.max(Math.min(...indexes) + MAX_LOG_COLUMNS - 1, ...indexes);

@@ -1,4 +1,7 @@
-/** Runs one process for each server, and turns everything that can go wrong with a process into a clear failure. */
+/**
+ * Runs one process of a user's Raft implementation for each server, in lockstep: a process answers each line of input
+ * with one line of output. Everything that can go wrong with a process becomes a clear failure.
+ */
 import { parseOutput } from '../../../../formats/lockstep/output-parser.ts';
 import type { LockstepCluster, LockstepInput, LockstepOutput } from '../../../../formats/lockstep/protocol.ts';
 import { ServerFailure } from '../../../../formats/lockstep/server-failure.ts';
@@ -34,7 +37,7 @@ export class ProcessCluster implements LockstepCluster {
   /** For each running process, what it wrote to standard error since its last `start` input. */
   readonly #stderrByServer = new Map<ServerId, string>();
   #servers: readonly ServerId[] = [];
-  #extraOutput: string[] | null = null;
+  #extraOutputReport: string[] | null = null;
 
   constructor(options: ProcessOptions) {
     this.#options = options;
@@ -77,14 +80,14 @@ export class ProcessCluster implements LockstepCluster {
 
   /**
    * Stops the processes, and describes any extra output that one of them has printed. An extra output that arrives late
-   * is taken for the answer to the next input, so the results of the checks mean nothing.
+   * is taken for the answer to the next input, so any extra output invalidates the test results.
    */
   findExtraOutput(): readonly string[] | null {
     for (const server of this.#stderrByServer.keys()) {
       this.#noteExtraOutput(server, this.#callIoThread({ type: 'stop', server }).stdout);
       this.#stderrByServer.delete(server);
     }
-    return this.#extraOutput;
+    return this.#extraOutputReport;
   }
 
   close(): void {
@@ -98,7 +101,7 @@ export class ProcessCluster implements LockstepCluster {
 
   #noteExtraOutput(server: ServerId, stdout: string): string[] {
     const quotedLine = quote('Extra line', stdout);
-    if (stdout.startsWith('{')) this.#extraOutput ??= [describeExtraLine(server), ...quotedLine];
+    if (stdout.startsWith('{')) this.#extraOutputReport ??= [describeExtraLine(server), ...quotedLine];
     return quotedLine;
   }
 

@@ -1,22 +1,26 @@
 import type { Focus } from '../../../../formats/focus.ts';
 import type { Lesson } from '../../types.ts';
 
-const LOGS: Focus = { views: ['logs'], entries: [{ server: 1, index: 10 }] };
-const ELECTION: Focus = {
-  ...LOGS,
+// A focus lists the views, servers, messages and entries that a slide's picture shows.
+const LOGS_FOCUS: Focus = { views: ['logs'], entries: [{ server: 1, index: 10 }] };
+const ELECTION_FOCUS: Focus = {
+  ...LOGS_FOCUS,
   messages: [{ type: 'RequestVote', fields: ['lastLogIndex', 'lastLogTerm'] }],
 };
-const NEW_ENTRY: Focus = {
+const NEW_ENTRY_FOCUS: Focus = {
   views: ['logs'],
   messages: [{ type: 'AppendEntries', only: 'entries', fields: ['entries'] }],
 };
-const repairOf = (...followers: number[]): Focus => ({
+const repairFocus = (...followers: number[]): Focus => ({
   views: ['logs'],
   servers: [1, ...followers],
   messages: [{ type: 'AppendEntries', fields: ['prevLogIndex', 'prevLogTerm'] }],
 });
 
-/** The letters in markers such as `a-repaired` refer to logs (a) to (f) of the figure. */
+/**
+ * A marker names a point in the scenario's run. The letters in markers such as `a-repaired` refer to logs (a) to (f) of
+ * the figure.
+ */
 export const figure7: Lesson = {
   id: 'figure-7',
   topic: 'replication',
@@ -52,7 +56,7 @@ export const figure7: Lesson = {
       slide: {
         headline: 'S1 will ask for votes in term 8',
         caption: 'Its RequestVote has lastLogIndex 10 and lastLogTerm 6. No server has voted in term 8 yet.',
-        focus: LOGS,
+        focus: LOGS_FOCUS,
       },
       question: {
         text: 'Which of the six servers will vote for S1? Select all that apply.',
@@ -108,7 +112,7 @@ export const figure7: Lesson = {
         answerSlide: {
           headline: 'S4 and S5 have more up-to-date logs than S1',
           caption: 'A voter compares the last terms first, and then the lengths. S1 wins with five of the seven votes.',
-          focus: ELECTION,
+          focus: ELECTION_FOCUS,
         },
       },
       speakerNotes: 'Spend some time on S7: it has eleven entries, but its log is still less up-to-date than S1’s.',
@@ -122,7 +126,7 @@ export const figure7: Lesson = {
         headline: 'The consistency check finds where the logs match',
         caption:
           'S2 had no entry 10, so it rejected prevLogIndex 10. S1 retried with prevLogIndex 9, which matched, and S2 appended the missing entry.',
-        focus: repairOf(2),
+        focus: repairFocus(2),
         showEventsSinceMarker: 'elected',
       },
     },
@@ -136,7 +140,7 @@ export const figure7: Lesson = {
         headline: 'S3’s log ends at index 4',
         caption:
           'Heartbeats get the consistency check too. S1 starts with prevLogIndex 10 and moves back one entry after each rejection.',
-        focus: repairOf(3),
+        focus: repairFocus(3),
         showEventsSinceMarker: 'a-repaired',
       },
       question: {
@@ -196,7 +200,7 @@ export const figure7: Lesson = {
       slide: {
         headline: 'S4 has an entry that the leader doesn’t have',
         caption: 'S1’s heartbeat, an AppendEntries with no entries, is about to reach S4.',
-        focus: { ...repairOf(4), entries: [{ server: 4, index: 11 }] },
+        focus: { ...repairFocus(4), entries: [{ server: 4, index: 11 }] },
         showEventsSinceMarker: 'b-repaired',
       },
       question: {
@@ -250,7 +254,7 @@ export const figure7: Lesson = {
         headline: 'S6 deletes its conflicting entries',
         caption:
           'S5 keeps its two extra entries. S6’s entries 6 and 7 conflicted with the leader’s, so S6 replaced them after five rejections.',
-        focus: repairOf(5, 6),
+        focus: repairFocus(5, 6),
         showEventsSinceMarker: 'c-heartbeat',
       },
     },
@@ -262,7 +266,7 @@ export const figure7: Lesson = {
         headline: 'S7 replaces everything after index 3',
         caption:
           'The logs match up to index 3. After seven rejections, S7 deletes its eight conflicting entries and appends the leader’s.',
-        focus: repairOf(7),
+        focus: repairFocus(7),
         showEventsSinceMarker: 'e-repaired',
       },
     },
@@ -276,7 +280,7 @@ export const figure7: Lesson = {
         headline: 'The first entry of term 8 makes all logs equal',
         caption:
           'S1’s new entry 11 conflicts with the extra entries of S4 and S5, so both servers finally delete them.',
-        focus: NEW_ENTRY,
+        focus: NEW_ENTRY_FOCUS,
         showEventsSinceMarker: 'f-repaired',
       },
       modelCheckerClaims: ['conflict-deletes-later-entries'],

@@ -14,7 +14,7 @@ import type { TallyRow } from './rows.ts';
 interface Props {
   readonly row: TallyRow;
   readonly layout: TallyLayout;
-  /** The top of the row's frame. */
+  /** The top of the row's frame, which is the outline around its voters. */
   readonly top: number;
   readonly width: number;
   /** The titles of all rows, which get the same size. */
@@ -29,6 +29,8 @@ export function RowLabels(props: Props) {
   return props.layout.isWide ? <LabelsBeside {...props} /> : <LabelsAbove {...props} />;
 }
 
+const BOLD = true;
+
 const toneOf = ({ hasMajority }: TallyRow, hidesAnswerSpoilers: boolean) =>
   hidesAnswerSpoilers ? 'muted' : hasMajority ? 'safe' : 'danger';
 
@@ -37,17 +39,18 @@ function LabelsBeside({ row, layout, top, titles, hidesAnswerSpoilers }: Props) 
   const { title, groupName, detail, hasMajority } = row;
   const y = top + frameHeight / 2;
   const maxWidth = left - margin - 14;
-  const group =
-    groupName === '' || lineWidth(`in ${groupName}`, MIN_TEXT_SIZE, true) > maxWidth ? [] : [`in ${groupName}`];
-  const lines = [title, ...group];
+  const groupLines =
+    groupName === '' || lineWidth(`in ${groupName}`, MIN_TEXT_SIZE, BOLD) > maxWidth ? [] : [`in ${groupName}`];
+  const lines = [title, ...groupLines];
   const hasDetail = detail !== '' && (lines.length + 1) * lineHeightOf(MIN_TEXT_SIZE) <= frameHeight + 12;
   const detailSize = frameHeight > 130 ? 26 : MIN_TEXT_SIZE;
   const detailHeight = hasDetail ? lineHeightOf(detailSize) + 2 : 0;
   const maxSize = Math.min(32, Math.floor((frameHeight + 6 - detailHeight) / lines.length / LINE_HEIGHT_FACTOR));
-  const size = Math.min(...[...titles, ...group].map((line) => fittingTextSize(line, maxWidth, maxSize, true)));
+  const size = Math.min(...[...titles, ...groupLines].map((line) => fittingTextSize(line, maxWidth, maxSize, BOLD)));
   const titleY = y - detailHeight / 2;
   const [countSize, verdictSize] = frameHeight < 76 ? [26, MIN_TEXT_SIZE] : [38, 28];
   const [x, tone] = [right + 28, toneOf(row, hidesAnswerSpoilers)] as const;
+  // The count is above the row's center and the verdict below it. Each is offset in proportion to the other's size.
   const verdictY = y + 0.62 * countSize;
   return (
     <>
@@ -83,11 +86,12 @@ function LabelsBeside({ row, layout, top, titles, hidesAnswerSpoilers }: Props) 
 function LabelsAbove({ row, layout: { margin }, top, width, hidesAnswerSpoilers }: Props) {
   const { title, groupName, detail } = row;
   const y = top - ROW_HEADING_HEIGHT / 2 - 4;
-  const count = hidesAnswerSpoilers ? countText(row, true) : `${countText(row, false)}: ${verdictText(row)}`;
-  const maxWidth = width - 2 * margin - lineWidth(count, MIN_TEXT_SIZE, true) - 8;
+  const bareCount = countText(row, hidesAnswerSpoilers);
+  const count = hidesAnswerSpoilers ? bareCount : `${bareCount}: ${verdictText(row)}`;
+  const maxWidth = width - 2 * margin - lineWidth(count, MIN_TEXT_SIZE, BOLD) - 8;
   const titleInGroup = groupName === '' ? title : `${title} in ${groupName}`;
   const variants = detail === '' ? [titleInGroup] : [`${titleInGroup} (${detail})`, titleInGroup];
-  const text = variants.find((variant) => lineWidth(variant, MIN_TEXT_SIZE, true) <= maxWidth) ?? title;
+  const text = variants.find((variant) => lineWidth(variant, MIN_TEXT_SIZE, BOLD) <= maxWidth) ?? title;
   const common = { y, size: MIN_TEXT_SIZE, isBold: true };
   return (
     <>

@@ -11,7 +11,7 @@ import layout from '../shared/layout.module.css';
 import { QuestionList } from '../shared/QuestionList.tsx';
 import { Remark } from '../shared/Remark.tsx';
 
-/** Corrects the title, the instructions and the questions of a quiz. */
+/** Edits an assignment's header (its title and instructions) and, if the assignment is a quiz, its questions. */
 export function EditDialog(props: { readonly saved: SavedAssignment; readonly onClose: () => void }): ReactNode {
   const { saved, onClose } = props;
   const { title, instructions } = saved.assignment;
@@ -19,7 +19,7 @@ export function EditDialog(props: { readonly saved: SavedAssignment; readonly on
   const [header, setHeader] = useState<Header>({ title, instructions });
   const [edited, setEdited] = useState(saved.assignment);
   const [problem, setProblem] = useState('');
-  const [isDiscarding, setIsDiscarding] = useState(false);
+  const [isConfirmingDiscard, setIsConfirmingDiscard] = useState(false);
   const hasEditedQuestions = writeAssignment(edited) !== writeAssignment(saved.assignment);
   const save = (event: FormEvent) => {
     event.preventDefault();
@@ -28,20 +28,20 @@ export function EditDialog(props: { readonly saved: SavedAssignment; readonly on
     saveAssignment({ ...saved, assignment: parsed.assignment });
     onClose();
   };
-  if (isDiscarding)
+  if (isConfirmingDiscard)
     return (
       <ConfirmDialog
         action="Discard changes"
         question="Your changes to the questions are not saved. Discard them?"
         onConfirm={onClose}
-        onClose={() => setIsDiscarding(false)}
+        onClose={() => setIsConfirmingDiscard(false)}
       />
     );
   return (
     <Dialog
       title="Edit the assignment"
       closeLabel="Close"
-      onClose={hasEditedQuestions ? () => setIsDiscarding(true) : onClose}
+      onClose={hasEditedQuestions ? () => setIsConfirmingDiscard(true) : onClose}
     >
       <div className={layout.stack}>
         <form id={formId} className={layout.stack} onSubmit={save}>
@@ -91,7 +91,8 @@ export function EditDialog(props: { readonly saved: SavedAssignment; readonly on
 
 function writeWithHeader(assignment: Assignment, header: Header): string {
   if (assignment.kind !== 'run') return writeAssignment({ ...assignment, ...header });
-  // Rewriting the parsed scenario would change which options the file states, and therefore how it grades.
+  // A 'run' assignment is a scenario file, so its JSON is edited directly. Writing it from the parsed scenario would
+  // change which options the file states, and therefore how submissions are graded.
   const file = parseJson(assignment.text);
   return printJson({ ...(file.ok && (file.value as object)), title: header.title, goal: header.instructions });
 }

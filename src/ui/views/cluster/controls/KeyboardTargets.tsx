@@ -33,16 +33,17 @@ interface KeyboardTargetsProps extends ClusterViewContent {
 
 /**
  * Makes the cluster view accessible to keyboards and screen readers, which can't use the drawing. It has one tab stop,
- * and an invisible button for each server and client, and for each message if playback is slow enough.
+ * and an invisible button for each server and client, and for each message if playback is slow enough. A target
+ * is the object that a button stands for, and its key is a string that identifies it.
  */
 export function KeyboardTargets(props: KeyboardTargetsProps) {
   const { selection, animator, onMenu, onEnter } = props;
   const targets = useNamedTargets(props);
   const [focusedKey, setFocusedKey] = useState('');
   const keys = targets.map(({ target }) => targetKey(target));
-  const tabStop = keys.includes(focusedKey) ? focusedKey : keys[0];
+  const tabStopKey = keys.includes(focusedKey) ? focusedKey : keys[0];
   const group = useRef<HTMLDivElement>(null);
-  // When a number key selects another server, move the focus to it, so that the next key applies to that server.
+  // When a number key selects another server, move the focus to it, so that the next key press applies to that server.
   useEffect(() => {
     if (!group.current?.contains(document.activeElement)) return;
     const selected = group.current.querySelector<HTMLElement>('[data-selected]');
@@ -82,7 +83,7 @@ export function KeyboardTargets(props: KeyboardTargetsProps) {
           keyOfTarget={keys[i]!}
           messageId={target.kind === 'message' ? target.message : null}
           isSelected={isSelected(target, selection)}
-          isTabStop={keys[i] === tabStop}
+          isTabStop={keys[i] === tabStopKey}
           onFocus={setFocusedKey}
         />
       ))}
@@ -131,9 +132,11 @@ interface NamedTarget {
   readonly height: number;
 }
 
+/** The size of a server's button, as a multiple of the server's radius. */
+const SERVER_BUTTON_RADII = 2.7;
 /** The size of a message's button, in pixels. */
 const MESSAGE_BUTTON = { width: 44, height: 44 };
-/** Message buttons start here, and the animator translates them. */
+/** Message buttons start here, and `animator` moves them along with their messages on each frame. */
 const ORIGIN: Point = { x: 0, y: 0 };
 
 /** Returns the buttons in order, with their accessible names: servers, clients, and then messages by arrival time. */
@@ -182,20 +185,21 @@ function useServerAndClientTargets(
   );
   return useMemo(() => {
     const { positions, ring, clients } = clusterLayout;
-    // When viewing as one server, the names reveal only what that server knows.
+    // When viewing as one server, the names reveal only what that server knows: its `beliefs` about the others.
     const { viewpointServer, beliefs } = perspective;
     const targets = cluster.servers.slice(1).map((server): NamedTarget => {
       const { id } = server;
+      // The variants are alternative wordings of the believed role and status.
       const { roleVariants = [], statusVariants = [] } = beliefs.get(id) ?? {};
       const name = !isOutsideViewpoint(id, viewpointServer)
         ? serverAccessibleName(server, cluster, timerFractions[id - 1] ?? null)
         : clusterText.believedName(id, roleVariants[0], statusVariants[0]);
-      const size = Math.max(MESSAGE_BUTTON.width, ring.serverRadius * 2.7);
+      const size = Math.max(MESSAGE_BUTTON.width, ring.serverRadius * SERVER_BUTTON_RADII);
       const target: ClusterTarget = { kind: 'server', server: id };
       return { target, name, at: positions[id] ?? ORIGIN, width: size, height: size };
     });
     for (const [i, client] of clients.entries()) {
-      // Only clients in a list have a `messageAnchor`. Their buttons aren't enlarged, because they would overlap.
+      // Only clients that are drawn as rows of a list have a `messageAnchor`. Enlarging their buttons would make them overlap.
       const { id, messageAnchor, left, right, top, bottom } = client;
       targets.push({
         target: { kind: 'client', client: id },

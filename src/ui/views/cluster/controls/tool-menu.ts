@@ -10,7 +10,7 @@ interface ToolMenuItem extends MenuItem {
   readonly onSelect: () => void;
 }
 
-/** A lesson and an embed each have one run that the user can't replace. */
+/** The user can't replace the run of a lesson, or of a page that is embedded in another site. */
 export const selectOffersNewRun = ({ lesson, embedded }: State): boolean => lesson === null && !embedded;
 
 /** Reports why a command was rejected. An empty message means that it succeeded. */
@@ -60,7 +60,7 @@ export function toolMenuItems(state: State, replacesToolbar: boolean): readonly 
       actions.openPanel(id);
     },
   });
-  const offersRunItems = replacesToolbar && !isWelcomeOpen;
+  const offersUndoAndNewRun = replacesToolbar && !isWelcomeOpen;
   return [
     replacesToolbar && dialogItem('write', 'W'),
     dialogItem('read', 'R'),
@@ -72,7 +72,7 @@ export function toolMenuItems(state: State, replacesToolbar: boolean): readonly 
     ...(selectHasSidePanel(state)
       ? [dialogItem('membershipChange'), settingsItem('options'), settingsItem('network')]
       : []),
-    offersRunItems && undo,
-    offersRunItems && selectOffersNewRun(state) && dialogItem('newRun'),
+    offersUndoAndNewRun && undo,
+    offersUndoAndNewRun && selectOffersNewRun(state) && dialogItem('newRun'),
   ].filter((item) => item !== false);
 }

@@ -21,10 +21,11 @@ import { clusterText } from '../text.ts';
 
 /** Places the labels of snapshot transfers, and returns a layout that reserves their space. */
 export function useSnapshotLabels(clusterLayout: ClusterViewLayout, cluster: DisplayedCluster, selection: Selection) {
+  // The key is the transfers in serialized form, or '' if there are none. Labels are placed again only if it changes.
   const transfersKey = useMemo(() => snapshotTransfersKey(cluster, selection), [cluster, selection]);
   return useMemo(() => {
-    const labels = transfersKey === '' ? NONE : placeSnapshotLabels(transfersKey, clusterLayout);
-    if (labels.length === 0) return { snapshotLabels: NONE, clusterLayout };
+    const labels = transfersKey === '' ? NO_LABELS : placeSnapshotLabels(transfersKey, clusterLayout);
+    if (labels.length === 0) return { snapshotLabels: NO_LABELS, clusterLayout };
     return {
       snapshotLabels: labels,
       clusterLayout: {
@@ -35,7 +36,7 @@ export function useSnapshotLabels(clusterLayout: ClusterViewLayout, cluster: Dis
   }, [transfersKey, clusterLayout]);
 }
 
-const NONE: readonly SnapshotLabel[] = [];
+const NO_LABELS: readonly SnapshotLabel[] = [];
 
 interface SnapshotTransfersProps {
   readonly snapshotLabels: readonly SnapshotLabel[];
@@ -51,11 +52,17 @@ export function SnapshotTransfers({ snapshotLabels, cluster, viewpointServer }: 
       snapshotInFlightTo(cluster.servers[to]!, cluster) ?? {};
     const { currentTerm } = cluster.servers[from]!;
     const isDimmed = isOutsideViewpoint(from, viewpointServer);
-    return <Snapshot key={`${from} ${to}`} {...{ label, chunkNumber, receivedChunks, isDimmed }} term={currentTerm} />;
+    return (
+      <SnapshotTransfer
+        key={`${from} ${to}`}
+        {...{ label, chunkNumber, receivedChunks, isDimmed }}
+        term={currentTerm}
+      />
+    );
   });
 }
 
-interface SnapshotProps extends Pick<SnapshotChunksProps, 'receivedChunks'> {
+interface SnapshotTransferProps extends Pick<SnapshotChunksProps, 'receivedChunks'> {
   readonly label: SnapshotLabel;
   /** The number of the chunk being sent, starting at 1. */
   readonly chunkNumber: number;
@@ -65,7 +72,13 @@ interface SnapshotProps extends Pick<SnapshotChunksProps, 'receivedChunks'> {
 }
 
 /** Draws a transfer's title, its chunks, and the log entries that will be sent after it. */
-const Snapshot = memo(function Snapshot({ label, chunkNumber, receivedChunks, term, isDimmed }: SnapshotProps) {
+const SnapshotTransfer = memo(function SnapshotTransfer({
+  label,
+  chunkNumber,
+  receivedChunks,
+  term,
+  isDimmed,
+}: SnapshotTransferProps) {
   const { box, lastIncludedIndex, totalChunks, isBrief } = label;
   const { separatorX, laterEntries } = isBrief ? NO_LATER_ENTRIES : layOutChunkRow(label);
   const { height } = CHUNK_BOX;

@@ -32,16 +32,16 @@ const labels = {
   compareReadModes: 'Compare read modes',
 } as const;
 
-/** Shows the client operations (`bar`s) that can't be linearized, the Raft event behind it, and a replay with a fix. */
+/** Shows the client operations that can't be linearized and the Raft event that caused this, and offers a replay with a fix. */
 export function LinearizabilityViolation({ conflict }: { readonly conflict: LinearizabilityConflict }) {
   const { operations, cause } = conflict;
   return (
     <section className={styles.notLinearizable}>
       <SelectionTitle title={conflictTitle(conflict)} />
       <ol className={styles.pair} aria-label={labels.operations}>
-        {operations.map((bar) => (
-          <li key={bar.id}>
-            <OperationCard bar={bar} />
+        {operations.map((operation) => (
+          <li key={operation.id}>
+            <OperationCard operation={operation} />
           </li>
         ))}
       </ol>
@@ -52,21 +52,22 @@ export function LinearizabilityViolation({ conflict }: { readonly conflict: Line
   );
 }
 
+/** An `OperationBar` is a client operation that lasts from its request (`from`) to its response (`to`). */
 export const explainOperation = ({ id }: OperationBar): void => actions.askWhy({ about: 'operation', operation: id });
 
-function OperationCard({ bar }: { readonly bar: OperationBar }) {
+function OperationCard({ operation }: { readonly operation: OperationBar }) {
   return (
     <button
       type="button"
       className={styles.card}
-      title={labels.why(operationTimesText(bar))}
-      onClick={() => explainOperation(bar)}
+      title={labels.why(operationTimesText(operation))}
+      onClick={() => explainOperation(operation)}
     >
       <span className={styles.number}>{CONFLICT_BADGE}</span>
       <span className={styles.text}>
-        <b>{operationSentence(bar)}</b>
+        <b>{operationSentence(operation)}</b>
       </span>
-      <span className={styles.clock}>{formatClock(bar.to)}</span>
+      <span className={styles.clock}>{formatClock(operation.to)}</span>
     </button>
   );
 }

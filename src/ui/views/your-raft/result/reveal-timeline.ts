@@ -1,4 +1,4 @@
 import { createContext } from 'react';
 
-/** Scrolls the panel with the timeline into view. The panel is below the cards, so it can be off the screen. */
+/** Provides a function that scrolls the timeline's panel into view. It is below the results, so it can be off the screen. */
 export const RevealTimelineContext = createContext<() => void>(() => undefined);

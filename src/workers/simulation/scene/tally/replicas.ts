@@ -1,6 +1,6 @@
 /**
  * Tallies the servers that have stored an entry. A tally has one cell for each server, which says whether it has
- * agreed, or why not. The focus lists what the picture shows. The ghost state is the simulator's global record of all
+ * stored the entry (`hasAgreed`), or why not. The focus lists what the picture of the tally shows. The ghost state is the simulator's global record of all
  * leaders and committed entries.
  */
 import type { EntryPattern, Focus } from '../../../../formats/focus.ts';
@@ -41,13 +41,16 @@ function lastEntryOf(world: World): EntryPattern {
   return { server: node.id, index: lastIndex(logOf(node)) };
 }
 
-/** Counts for a leader that has the entry: one that `patterns` names, or else the newest. */
-function tallyOf(world: World, entry: Entry, patterns: readonly EntryPattern[]): ReplicaTally {
+/**
+ * Tallies the entry from the viewpoint of a leader that has it: a leader that `focusedEntries` names as its server, or
+ * else the leader with the highest term.
+ */
+function tallyOf(world: World, entry: Entry, focusedEntries: readonly EntryPattern[]): ReplicaTally {
   const hasEntry = (node: SimNode): boolean => isInLog(world, logOf(node), entry);
   const leaders = leadersOf(world)
     .filter(hasEntry)
     .toSorted((a, b) => b.server.persistent.currentTerm - a.server.persistent.currentTerm);
-  const leader = leaders.find(({ id }) => patterns.some(({ server }) => server === id)) ?? leaders[0];
+  const leader = leaders.find(({ id }) => focusedEntries.some(({ server }) => server === id)) ?? leaders[0];
   const cells = world.nodes.map((node) => cellOf(world, entry, node, leader));
   const status = statusOf(world, entry);
   return {
@@ -82,14 +85,16 @@ function statusOf(world: World, entry: Entry): ReplicaTally['status'] {
  * no longer matters, so the tally keeps the configuration that was in effect at the entry.
  */
 function decidingConfiguration(world: World, entry: Entry, node: SimNode, cells: readonly TallyCell[]): Configuration {
-  const current = configurationOf(node.server, world.options);
-  if (!isCommitted(world, entry) || world.options.configurationAtApply === true) return current;
-  const atEntry = configurationAt(logOf(node), entry.index, world.options);
-  return isMajority(atEntry, (id) => cells[id - 1]!.hasAgreed) ? atEntry : current;
+  const currentConfiguration = configurationOf(node.server, world.options);
+  if (!isCommitted(world, entry) || world.options.configurationAtApply === true) return currentConfiguration;
+  const configurationAtEntry = configurationAt(logOf(node), entry.index, world.options);
+  return isMajority(configurationAtEntry, (id) => cells[id - 1]!.hasAgreed)
+    ? configurationAtEntry
+    : currentConfiguration;
 }
 
 /** If a log ends more than this many indexes before the entry, its cell says where the log ends. */
-const MAX_NEAR_GAP = 2;
+const FAR_BEHIND_THRESHOLD = 2;
 
 function cellOf(world: World, entry: Entry, node: SimNode, leader: SimNode | undefined): TallyCell {
   const matchIndex = leader && leaderStateOf(leader)!.matchIndex[node.id];
@@ -97,8 +102,9 @@ function cellOf(world: World, entry: Entry, node: SimNode, leader: SimNode | und
     // Acknowledgments stop mattering once the leader knows that the entry is committed, or if it inherited a committed entry.
     const isInherited =
       leader !== undefined && leader.server.persistent.currentTerm > entry.term && isCommitted(world, entry);
-    const isAwaited = !isInherited && matchIndex !== undefined && leader!.server.volatile.commitIndex < entry.index;
-    return { hasAgreed: true, ...(isAwaited && matchIndex < entry.index && { note: 'unacknowledged' }) };
+    const isAcknowledgmentNeeded =
+      !isInherited && matchIndex !== undefined && leader!.server.volatile.commitIndex < entry.index;
+    return { hasAgreed: true, ...(isAcknowledgmentNeeded && matchIndex < entry.index && { note: 'unacknowledged' }) };
   }
   const log = logOf(node);
   const ownEntry = entryAtEvenIfCompacted(world, log, entry.index);
@@ -109,6 +115,6 @@ function cellOf(world: World, entry: Entry, node: SimNode, leader: SimNode | und
   if (node.status !== 'up') return { hasAgreed, note: node.status };
   if ((matchIndex ?? 0) >= entry.index) return { hasAgreed, note: 'lostEntry' };
   if (leader && isCut(world, leader.id, node.id)) return { hasAgreed, note: 'unreachable' };
-  const isFarBehind = lastIndex(log) < entry.index - MAX_NEAR_GAP;
+  const isFarBehind = lastIndex(log) < entry.index - FAR_BEHIND_THRESHOLD;
   return isFarBehind ? { hasAgreed, note: 'logEnds', value: lastIndex(log) } : { hasAgreed, note: 'notStored' };
 }
