@@ -56,7 +56,8 @@ export function defaultBoundsFor(world: World, query: ModelCheckQuery): ModelChe
       const conditionText = `${name} ${args['kind']}`;
       return {
         ...boundsReaching(Number(args['term'] ?? 0), Number(args['index'] ?? 0)),
-        // Without this, the shortest run in which all running servers agree would just crash the server that differs.
+        // If crashes were allowed, the shortest run in which all running servers agree would just crash the server
+        // that differs.
         crashes: name === 'logsAgree' ? 0 : defaults.crashes,
         snapshots: /snapshot/.test(conditionText) ? 1 : defaults.snapshots,
         changes: Number(/membershipChangeCommitted|becomesVoter/.test(conditionText)),

@@ -16,12 +16,14 @@ import type { ModelChoice, WitnessRun, NextOutcome } from './types.ts';
 
 const CATEGORY_ORDER: readonly NextOutcome['category'][] = ['leader', 'commit', 'log', 'vote', 'role', 'term'];
 
+/** `preparedWorld` is the simulator's state without the features that the model checker lacks, such as time. */
 const stateSpaceOf = (preparedWorld: World): StateSpace<unknown> =>
   new StateSpace(
     modelFromWorld(
       preparedWorld,
       // Start from the bounds that allow only elections, and lift the limits on terms, writes and crashes.
       { ...ELECTIONS_ONLY, term: Infinity, writes: Infinity, crashes: Infinity },
+      // No property is checked, so there is no goal, and no record of commits (ghost state) is needed.
       { ghostObserver: NO_GHOST_STATE, goal: {} },
     ),
   );

@@ -22,6 +22,8 @@ declare global {
   }
 }
 
+const LONG_RUN_SERVER_COUNT = 5;
+
 function runWorker(worker: Worker): Promise<unknown> {
   return new Promise((resolve, reject) => {
     worker.onmessage = (event) => resolve(event.data);
@@ -61,5 +63,5 @@ window.runModelCheckerBenchmark = async () => {
   }
 };
 window.simulateLongRun = () => {
-  window.longSession = simulateHours(5, MEMORY_RUN_HOURS);
+  window.longSession = simulateHours(LONG_RUN_SERVER_COUNT, MEMORY_RUN_HOURS);
 };

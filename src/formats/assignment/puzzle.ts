@@ -18,7 +18,7 @@ interface PuzzleAnalysis {
   readonly safetyRanges: readonly EntrySafetyRange[];
 }
 
-/** Entries before `firstIndex` are not on the page, so they don't count. */
+/** Entries before `firstIndex` are not on the page, so `lastSafeIndex` is 0 if no later entry is safe. */
 export const puzzleKey = ({ electability, safetyRanges }: PuzzleAnalysis, firstIndex: Index): PuzzleAnswers => ({
   winners: electability.winners,
   lastSafeIndex:

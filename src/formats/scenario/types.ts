@@ -62,7 +62,7 @@ export interface ScenarioQuestion extends MultipleChoiceQuestion {
   readonly answers: readonly ScenarioAnswer[];
   /**
    * The label of the step that reveals the answer, or `end`. '' means the next step with a note or a question.
-   * In a story, `OWN_STEP` replaces the label of the question's own step.
+   * In a `StoryStep`, the constant `OWN_STEP` replaces the label of the question's own step.
    */
   readonly until: string;
 }
@@ -76,7 +76,7 @@ export interface ScenarioExpectation {
   readonly value: unknown;
 }
 
-/** The result of running a scenario: the run, the moments of its steps, and any failures. */
+/** The result of running a scenario: the run, the moments (event count and time) of its steps, and any failures. */
 export interface ScenarioResult {
   readonly run: Run;
   readonly end: Moment;

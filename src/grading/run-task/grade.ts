@@ -16,8 +16,9 @@ export interface GradingOptions extends Pick<PlayOverrides, 'onProgress'> {
 
 export interface GradedRun extends PlayedInput {
   readonly input: ReplayInput;
-  /** Deviations from the task, and its unmet expectations. `failures` has those of the run itself. */
+  /** Deviations from the task, and its unmet expectations. The submission's own failures are in `failures`. */
   readonly taskFailures: readonly TaskFailure[];
+  /** Whether the run starts differently from the task. */
   readonly hasOtherStart: boolean;
   readonly score: number;
   /** Why the run doesn't earn full credit, with the most important reason first. */
@@ -31,17 +32,18 @@ export function gradeRun(
   input: ReplayInput,
   { eventLimit = PAGE_LIMITS.events, onProgress, findStopReason = () => '' }: GradingOptions = {},
 ): GradedRun | InputProblems {
+  // `openingWorld` is the simulator's state after the task's own steps, where the student takes over.
   const maxEvents = (task.openingWorld?.events ?? 0) + eventLimit;
-  const tooLong = {
+  const tooLongResult = {
     problems: [`The run is too long to grade. The limit is ${eventLimit} events after the task’s start.`],
   };
-  if (input.kind === 'run' && input.end !== null && input.end.events > maxEvents) return tooLong;
+  if (input.kind === 'run' && input.end !== null && input.end.events > maxEvents) return tooLongResult;
   let stopReason = '';
   const shouldStop = (): boolean => (stopReason ||= findStopReason()) !== '';
   const played = playInput(input, { task: task.scenario, maxEvents: maxEvents + 1, onProgress, shouldStop });
   if (stopReason !== '') return { problems: [`The run is too long to grade. ${stopReason}`] };
   const { history, failures } = played;
-  if (history.end.events > maxEvents) return tooLong;
+  if (history.end.events > maxEvents) return tooLongResult;
   const differences = startDifferences(history.end, task);
   const deviations = differences.length > 0 ? differences : forbiddenChanges(history, task);
   const unmetGoals = unmetExpectations(history, task);

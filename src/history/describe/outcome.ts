@@ -225,8 +225,8 @@ export type EventOutcome =
   /** The leader steps down because entry `index`, which removes it from the voters, is committed. */
   | { readonly what: 'stepsDownAfterRemoval'; readonly index: Index }
   /**
-   * The election timer was forced to expire, but the server is not a voter and starts no election. `newServer` is a new
-   * server that has no configuration yet.
+   * The election timer was forced to expire, but the server is not a voter and starts no election. `newServer` means
+   * that the server has no configuration yet.
    */
   | { readonly what: 'doesNotCampaign'; readonly because: 'learner' | 'removed' | 'newServer' }
   /** A snapshot replaced all entries up to `lastIndex`. */
@@ -274,6 +274,7 @@ export type EventOutcome =
       readonly term: Term;
       readonly client: number;
     }
+  /** The server ignores a message from `from`, because of `rule`. */
   | { readonly what: 'ignores'; readonly from: ServerId; readonly rule: RuleId; readonly facts: Facts }
   | { readonly what: 'writesDisk'; readonly lastIndex: Index }
   | ClientOutcome

@@ -28,7 +28,7 @@ const nodeOf = ({ nodes }: World, id: number): Node => nodes.find((node) => node
 export const termOf = (node: Node): number => node.server.persistent.currentTerm;
 
 /** Returns the configuration that a server uses: the latest in its log, or the latest applied if that option is on. */
-export function configurationAt(world: World, { server }: Node): Members {
+export function configurationAt(world: World, { server }: Node): VoterGroups {
   const { log } = server.persistent;
   const lastEffectiveIndex =
     world.options.configurationAtApply === true
@@ -41,12 +41,12 @@ export function configurationAt(world: World, { server }: Node): Members {
   return changes.at(-1) ?? log.base.lastConfig ?? { voters, outgoing: [] };
 }
 // During joint consensus, `voters` is C_new and `outgoing` is C_old. Otherwise `outgoing` is empty.
-type Members = Pick<NonNullable<Log['base']['lastConfig']>, 'voters' | 'outgoing'>;
+type VoterGroups = Pick<NonNullable<Log['base']['lastConfig']>, 'voters' | 'outgoing'>;
 
 /**
  * Counts the voters among `ids` and the majority needed. During joint consensus, it reports the group that falls short.
  */
-export function countVoters({ voters, outgoing }: Members, ids: readonly number[]) {
+export function countVoters({ voters, outgoing }: VoterGroups, ids: readonly number[]) {
   const groups = [voters, outgoing].filter((group) => group.length > 0);
   const counts = groups.map((group) => ({
     agreed: group.filter((id) => ids.includes(id)).length,
@@ -55,13 +55,13 @@ export function countVoters({ voters, outgoing }: Members, ids: readonly number[
   return counts.find(({ agreed, needed }) => agreed < needed) ?? counts[0]!;
 }
 
-export function isMajority(members: Members, ids: readonly number[]): boolean {
-  const { agreed, needed } = countVoters(members, ids);
+export function isMajority(configuration: VoterGroups, ids: readonly number[]): boolean {
+  const { agreed, needed } = countVoters(configuration, ids);
   return agreed >= needed;
 }
 
 /** Returns the configuration of the leader with the highest term or, without a leader, the newest in any log. */
-export function clusterConfiguration(world: World): Members {
+export function clusterConfiguration(world: World): VoterGroups {
   const [leader] = runningLeaders(world).sort((a, b) => termOf(b) - termOf(a));
   if (leader !== undefined) return configurationAt(world, leader);
   const configurationEntryOf = ({ server: { persistent } }: Node) =>
@@ -96,6 +96,7 @@ function isIn(world: World, log: Log, entry: OracleEntry): boolean {
 }
 
 export function isLinkOpen({ cutLinks, nodes }: World, from: number, to: number): boolean {
+  // `cutLinks` is a flattened matrix with a row for each sender and a column for each receiver. 0 means not cut.
   return from === to || cutLinks[from * (nodes.length + 1) + to] === 0;
 }
 
@@ -136,8 +137,8 @@ export function compareWithLeader(world: World, leader: Node, { server, durable 
 
 /** Returns the term of the entry that is actually committed at an index, or 0 if there is none. */
 export function committedAt({ ghostState }: World, index: number): number {
-  const row = ghostState!.committedRecords.items.slice(0, ghostState!.committedRecords.length)[index - 1];
-  return row === undefined || row.isOnlyTreatedAsCommitted ? 0 : row.entry.term;
+  const record = ghostState!.committedRecords.items.slice(0, ghostState!.committedRecords.length)[index - 1];
+  return record === undefined || record.isOnlyTreatedAsCommitted ? 0 : record.entry.term;
 }
 
 /** Returns the leaders whose commitIndex covers `index` and that can pass it on to the server. */

@@ -49,18 +49,21 @@ export interface CheckContext {
 export function createCheckContext(run: ObservedRun, report: (report: Report) => void): CheckContext {
   const { observations } = run;
   const nameOf = createServerLabeler(run.servers);
-  const ignoredLines = findHalfUpdatedLines(run);
+  // Lines that a server printed in the middle of updating its state must not count as evidence.
+  const halfUpdatedLines = findHalfUpdatedLines(run);
 
-  // Most event lines only pass a message, and the checks find those through the run's RPCs.
-  const positions = new Int32Array(observations.length)
+  // In a run with RPCs, skip the lines that only send or receive messages. The checks read those from `run.rpcs`.
+  const visitedPositions = new Int32Array(observations.length)
     .map((_, position) => position)
     .filter((position) => {
       const { role, event } = observations[position]!;
-      return run.rpcs === undefined ? !ignoredLines.has(position) : role !== undefined || event?.type !== 'messages';
+      return run.rpcs === undefined
+        ? !halfUpdatedLines.has(position)
+        : role !== undefined || event?.type !== 'messages';
     });
 
   function forEachLine(visit: LineVisitor): void {
-    for (const position of positions) visit(observations[position]!, position);
+    for (const position of visitedPositions) visit(observations[position]!, position);
   }
 
   function cite(position: number, predicate: string, fields: readonly StateField[]): Evidence {

@@ -21,7 +21,7 @@ export type CommonRuleId =
   | 'committedEntriesRemain'
   | 'commitOnlyCurrentTerm';
 
-/** The rules of Figure 2 that only a run with RPCs gets a verdict on. */
+/** The rules of Figure 2 that can be checked only if the log shows the RPCs. */
 export type RpcRuleId =
   | 'persistBeforeReply'
   | 'restoreAfterRestart'
@@ -41,7 +41,10 @@ export type RpcRuleId =
 
 export type LogCheckId = SafetyPropertyId | CommonRuleId | RpcRuleId;
 
-/** What a log must show for a check. `logEnds` are the last index and term of the logs at a vote. */
+/**
+ * What a log must show for a check. `logEnds` are the last index and term of the logs at a vote, `saves` are writes of
+ * persistent state, and `applies` are applied entries. `voteGranted` and `success` are the fields of RPC replies.
+ */
 export type Requirement =
   | ('severalServers' | 'everyTerm' | 'votes' | 'logEnds' | 'log' | 'commitIndex')
   | ('saves' | 'applies' | 'voteGranted' | 'success');

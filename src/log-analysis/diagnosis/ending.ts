@@ -1,7 +1,7 @@
 /**
- * Says how a run ends: who leads, or since when there has been no leader, and what the lines say about why. A position
- * is an index into the parsed log lines (observations), a view is what they show about one server at their end, and a
- * tenure is one leader's time in office.
+ * Says how a real cluster's log ends: who leads, or since when there has been no leader, and why. A position is an
+ * index into the parsed log lines (observations), a view is what they show about one server at their end, and a tenure
+ * is one leader's time in office.
  */
 import { majorityOf } from '../../raft/core/configuration.ts';
 import { plural } from '../../sim/util/english.ts';
@@ -28,22 +28,25 @@ export interface EndingContext {
 }
 
 export interface Ending extends Pick<ClusterDiagnosis, 'status' | 'leader' | 'isHealthy'> {
+  /** The diagnosis, with the positions of the lines that it cites but not yet their descriptions. */
   readonly draft: DiagnosisDraft;
 }
 
 const MAX_PROBLEMS = 4;
+const NO_POSITION = -1;
 /** Messages of an election can arrive this many milliseconds after its win. */
 const LATE_ELECTION_MESSAGES_MS = 2000;
 
 export function describeEnding(context: EndingContext): Ending {
   const { run, leaders, views, label } = context;
   const tenure = leaders.tenures.at(-1);
-  const leader = findLastLeader(run, tenure, views, context.serversWithoutLogs.length === 0 && !leaders.isFiltered);
+  const hasAllLogs = context.serversWithoutLogs.length === 0 && !leaders.isFiltered;
+  const leader = findLastLeader(run, tenure, views, hasAllLogs);
   const lastWinPosition = leader?.isElected
     ? findElectionEnd(run, leader.position)
     : tenure?.isInferred === false
       ? tenure.observation
-      : -1;
+      : NO_POSITION;
   const leaderlessServers = [...views.values()]
     .filter(
       (view): view is LeaderlessServer =>
@@ -54,7 +57,13 @@ export function describeEnding(context: EndingContext): Ending {
   const certainlyLeaderless = leaderlessServers.filter(({ leaderless }) => !leaderless.mayBeOver);
   const leaderView = [...views.values()].filter(({ server }) => server === leader?.server);
   const problems = findProblems(
-    { run, label, views, leader: leader?.server, lastChangePosition: Math.max(lastWinPosition, tenure?.end ?? -1) },
+    {
+      run,
+      label,
+      views,
+      leader: leader?.server,
+      lastChangePosition: Math.max(lastWinPosition, tenure?.end ?? NO_POSITION),
+    },
     [...new Set([...certainlyLeaderless, ...leaderView, ...views.values()])],
   ).slice(0, MAX_PROBLEMS);
   if (leader !== null) return describeLeader(context, leader, certainlyLeaderless, problems);
@@ -62,25 +71,30 @@ export function describeEnding(context: EndingContext): Ending {
   return describeUnknown(context, leaders.isFiltered ? undefined : leaderlessServers[0], problems);
 }
 
-function findElectionEnd(run: OrderedRun, win: number): number {
-  let end = win;
-  while (run.hasClock && end + 1 < run.observations.length && areWithin(run, win, end + 1, LATE_ELECTION_MESSAGES_MS))
+/** Returns the position of the last line that can still be a late message of the election won at `winPosition`. */
+function findElectionEnd(run: OrderedRun, winPosition: number): number {
+  let end = winPosition;
+  while (
+    run.hasClock &&
+    end + 1 < run.observations.length &&
+    areWithin(run, winPosition, end + 1, LATE_ELECTION_MESSAGES_MS)
+  )
     end++;
   return end;
 }
 
 /** `false` stands for a sentence that is left out. */
-type Part = Statement | string | false;
+type DraftSentence = Statement | string | false;
 
 function toDraft(
   { leaders }: EndingContext,
   summary: Pick<DiagnosisDraft, 'cause' | 'headline' | 'servers' | 'serversWorthReading'>,
-  parts: readonly Part[],
+  sentences: readonly DraftSentence[],
 ): DiagnosisDraft {
   const caveat =
     leaders.isFiltered && 'The log lacks some lines about elections, as after grep or at the warning level.';
-  const statements = [...parts, caveat].flatMap((part) =>
-    part === false ? [] : typeof part === 'string' ? { text: part, positions: [] } : part,
+  const statements = [...sentences, caveat].flatMap((sentence) =>
+    sentence === false ? [] : typeof sentence === 'string' ? { text: sentence, positions: [] } : sentence,
   );
   const text = statements.flatMap((statement) => statement.text || []).join(' ');
   return { ...summary, count: 1, text, positions: statements.flatMap(({ positions }) => positions) };
@@ -102,9 +116,11 @@ function describeLeader(
   const { server, term, position, isElected } = leader;
   const [[leaderlessServer], [problem]] = [leaderlessServers, problems];
   const reportingServer = run.observations[position]!.server;
-  const previous = leaders.tenures.at(-2);
-  const hasRival = previous !== undefined && term !== null && previous.term === term && previous.server !== server;
-  const showsNoProblem = leaderlessServer === undefined && problem === undefined && !leaders.isFiltered && !hasRival;
+  const previousTenure = leaders.tenures.at(-2);
+  const hasTwoLeadersInTerm =
+    previousTenure !== undefined && term !== null && previousTenure.term === term && previousTenure.server !== server;
+  const showsNoProblem =
+    leaderlessServer === undefined && problem === undefined && !leaders.isFiltered && !hasTwoLeadersInTerm;
   const leaderText = `${label(server)} is leader${term === null ? '' : ` in term ${term}`}`;
   const unreachable = new Set(problems.flatMap(({ cause, peers }) => (cause === 'unreachable' ? peers : [])));
   const voters = context.views.get(server)?.voters ?? run.servers.map(({ key }) => key);
@@ -125,7 +141,10 @@ function describeLeader(
       text: reportingServer === server ? '' : `This is according to ${label(reportingServer)}.`,
       positions: [position],
     },
-    hasRival && { text: `${label(previous.server)} was elected in the same term.`, positions: [previous.observation] },
+    hasTwoLeadersInTerm && {
+      text: `${label(previousTenure.server)} was elected in the same term.`,
+      positions: [previousTenure.observation],
+    },
     leaderlessServer !== undefined && describeLeaderlessPeriod(run, leaderlessServer, label),
     ...problems,
     showsNoProblem && 'No later line shows that it lost leadership.',
@@ -171,33 +190,36 @@ function describeUnknown(
   problems: readonly Problem[],
 ): Ending {
   const { run, leaders, views, label, serversWithoutLogs } = context;
-  const haveAllLeft =
+  const haveAllServersExited =
     run.servers.length > 1 && run.servers.every(({ key }) => (views.get(key)?.exitPosition ?? null) !== null);
-  const unknownLeaderText = haveAllLeft
+  const unknownLeaderText = haveAllServersExited
     ? 'No server in this log is still running'
     : 'The log doesn’t show who leads at its end';
   const statements = [describeLastLoss(context, problems), ...problems].filter((statement) => statement !== false);
-  const [first, ...others] = statements;
+  const [firstStatement, ...otherStatements] = statements;
   const summary = {
-    cause: first?.cause ?? (leaders.isFiltered ? 'filtered' : leaderlessServer ? 'endsEarly' : 'notShown'),
-    headline: first?.text.slice(0, -1) ?? unknownLeaderText,
+    cause: firstStatement?.cause ?? (leaders.isFiltered ? 'filtered' : leaderlessServer ? 'endsEarly' : 'notShown'),
+    // A headline has no final period.
+    headline: firstStatement?.text.slice(0, -1) ?? unknownLeaderText,
     servers: [...new Set(problems.flatMap(({ servers }) => servers))],
     serversWorthReading: serversWithoutLogs,
   } as const;
-  const isQuiet = !leaders.isFiltered && problems.length === 0;
+  const isUnfilteredWithoutProblems = !leaders.isFiltered && problems.length === 0;
   const draft = toDraft(context, summary, [
-    { text: '', positions: first?.positions ?? [run.observations.length - 1] },
-    ...others,
+    { text: '', positions: firstStatement?.positions ?? [run.observations.length - 1] },
+    ...otherStatements,
     leaderlessServer !== undefined && describeLeaderlessPeriod(run, leaderlessServer, label),
-    first !== undefined && `${unknownLeaderText}.`,
+    firstStatement !== undefined && `${unknownLeaderText}.`,
     describeUnnamedLeader(context),
-    isQuiet &&
+    isUnfilteredWithoutProblems &&
       leaders.tenures.length === 0 &&
       !leaderlessServer?.leaderless.campaignCount &&
       'The log has no election.',
-    isQuiet && run.format === 'hashicorp' && 'A follower in hashicorp/raft doesn’t log when it finds a leader.',
+    isUnfilteredWithoutProblems &&
+      run.format === 'hashicorp' &&
+      'A follower in hashicorp/raft doesn’t log when it finds a leader.',
   ]);
-  return { status: haveAllLeft ? 'noLeader' : 'unknown', leader: null, isHealthy: false, draft };
+  return { status: haveAllServersExited ? 'noLeader' : 'unknown', leader: null, isHealthy: false, draft };
 }
 
 /** Returns false if the last leader was not lost, or if one of the problems already says how. */
@@ -208,7 +230,7 @@ function describeLastLoss(
   const tenure = leaders.tenures.at(-1);
   const loss = tenure && findLoss(run, tenure, undefined);
   const isExitAlreadyReported = problems.some(({ positions }) =>
-    positions.includes(views.get(tenure?.server ?? '')?.exitPosition ?? -1),
+    positions.includes(views.get(tenure?.server ?? '')?.exitPosition ?? NO_POSITION),
   );
   return loss && !isExitAlreadyReported
     ? { cause: causeOf(loss), text: describeReason(run, loss, label), positions: [loss.position] }

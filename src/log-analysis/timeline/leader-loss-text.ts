@@ -17,24 +17,24 @@ export function deposerOf({ observations }: OrderedRun, { position }: LeaderLoss
 }
 
 export function describeLoss(run: OrderedRun, loss: LeaderLoss, label: Labeler): string {
-  const connections = loss.reason === 'higherTerm' ? [] : describeUnreachable(run, loss.detailPositions, label);
+  const connectionFailures = loss.reason === 'higherTerm' ? [] : describeUnreachable(run, loss.detailPositions, label);
   return [
     describeReason(run, loss, label),
-    ...connections.map(({ text }) => text),
+    ...connectionFailures.map(({ text }) => text),
     ...describeSlowness(run, loss, label),
   ].join(' ');
 }
 
 /** Returns one sentence about the line at `loss.position`. */
 export function describeReason(run: OrderedRun, loss: LeaderLoss, label: Labeler): string {
-  const { tenure, next } = loss;
+  const { tenure, next: nextTenure } = loss;
   const { server, event } = run.observations[loss.position]!;
   const leader = label(tenure.server);
   switch (loss.reason) {
     case 'transfer': {
       const target =
         event?.type === 'transferStarted'
-          ? (event.target ?? (next?.server === tenure.server ? undefined : next?.server))
+          ? (event.target ?? (nextTenure?.server === tenure.server ? undefined : nextTenure?.server))
           : server;
       return `${leader} transferred leadership${target === undefined ? '' : ` to ${label(target)}`}.`;
     }
@@ -57,11 +57,11 @@ export function describeReason(run: OrderedRun, loss: LeaderLoss, label: Labeler
         ? `${label(server)} stopped hearing from ${label(event.lastLeader)} and timed out.`
         : `${label(server)} heard from no leader and timed out.`;
     case 'notLogged':
-      if (next === undefined || loss.observation === tenure.end)
+      if (nextTenure === undefined || loss.observation === tenure.end)
         return `${leader} stepped down, and no line from Raft says why.`;
-      return next.server === tenure.server
+      return nextTenure.server === tenure.server
         ? `${leader} had to be elected again, and no line from Raft says why.`
-        : `${label(next.server)} replaced ${leader}, and no line from Raft says why.`;
+        : `${label(nextTenure.server)} replaced ${leader}, and no line from Raft says why.`;
   }
 }
 
@@ -89,14 +89,14 @@ function describeSlowness(
   label: Labeler,
 ): string[] {
   if (slowReportPositions.length === 0) return [];
-  const parts = slowReportPositions.flatMap((index) => {
+  const slownessPhrases = slowReportPositions.flatMap((index) => {
     const { event } = run.observations[index]!;
     return event?.type === 'slow' ? [SLOW_PARTS[event.part]] : [];
   });
-  const delay = run.hasClock ? run.times[position]! - run.times[Math.min(...slowReportPositions)]! : 0;
+  const delayMs = run.hasClock ? run.times[position]! - run.times[Math.min(...slowReportPositions)]! : 0;
   const when =
-    Math.abs(delay) < MIN_REPORTED_DELAY_MS
+    Math.abs(delayMs) < MIN_REPORTED_DELAY_MS
       ? 'at that time'
-      : `${formatSpan(Math.abs(delay))} ${delay > 0 ? 'earlier' : 'later'}`;
-  return [`${label(tenure.server)} reported ${parts.join(' and ')} ${when}.`];
+      : `${formatSpan(Math.abs(delayMs))} ${delayMs > 0 ? 'earlier' : 'later'}`;
+  return [`${label(tenure.server)} reported ${slownessPhrases.join(' and ')} ${when}.`];
 }

@@ -40,7 +40,8 @@ export function enabledActions({ server, isDown }: ModelNode, model: RaftModel<u
   if (!isLeader || options.checkQuorum === true || role.extras.transferee !== NOBODY) {
     actions.push(action('timeout', { type: 'timeout', timer: 'election' }));
   }
-  // This timer runs while a leader waits for new servers to catch up, and while a follower is in contact with a leader.
+  // The timer for the minimum election timeout runs while a leader waits for new servers to catch up, and while a
+  // follower is in contact with a leader.
   if (isLeader ? catchUpBlockerOf(role) !== null : isFollowerInContact(role)) {
     actions.push(action('minElectionTimeout', { type: 'timeout', timer: 'minElection' }));
   }
@@ -59,7 +60,7 @@ export function enabledActions({ server, isDown }: ModelNode, model: RaftModel<u
   }
   if (isLeader && bounds.transfers) actions.push(...transfersOf(server, model));
   if (isLeader && bounds.changes) actions.push(...membershipChangesOf(server, model));
-  // Unless the query can observe that a server is down, a crash is modeled as an immediate restart.
+  // A crash is modeled as an immediate restart, unless the property being checked depends on which servers are down.
   const crashAction = model.observesCrashes ? 'crash' : 'restart';
   return [...actions, action(crashAction, { type: crashAction }, 'crashes')];
 }

@@ -271,12 +271,12 @@ export const EXPLANATION_TEXT = {
     richText`No server can win ${hasEarlierLeader ? 'a new' : 'an'} election, because ${cause}.`,
   deadlockTitle: richText`No server can be elected`,
   whyDeadlock: ({ candidate, configuration, blockers }: ElectionDeadlock): readonly RichText[] => {
-    const [me, others, isPlural] = [serverRef(candidate), servers(blockers), blockers.length > 1];
+    const [candidateName, blockerNames, isPlural] = [serverRef(candidate), servers(blockers), blockers.length > 1];
     return [
-      richText`${me} uses ${configurationName(configuration)}, the last one that it applied. In that configuration, ${me} can’t get a majority without ${others}.`,
+      richText`${candidateName} uses ${configurationName(configuration)}, the last one that it applied. In that configuration, ${candidateName} can’t get a majority without ${blockerNames}.`,
       isPlural
-        ? richText`${others} have more up-to-date logs than ${me}, so they never vote for ${me}. ${others} never start an election either, because they are not voters in the configurations that they applied.`
-        : richText`${others} has a more up-to-date log than ${me}, so it never votes for ${me}. ${others} never starts an election either, because it is not a voter in the configuration that it applied.`,
+        ? richText`${blockerNames} have more up-to-date logs than ${candidateName}, so they never vote for ${candidateName}. ${blockerNames} never start an election either, because they are not voters in the configurations that they applied.`
+        : richText`${blockerNames} has a more up-to-date log than ${candidateName}, so it never votes for ${candidateName}. ${blockerNames} never starts an election either, because it is not a voter in the configuration that it applied.`,
       richText`No server can ever be elected. This deadlock is possible only when configurations take effect at apply time. In the Raft paper, a configuration takes effect as soon as it is appended.`,
     ];
   },
@@ -297,6 +297,7 @@ export const EXPLANATION_TEXT = {
     ids.length === 1
       ? richText`${servers(ids)} has recently heard from ${serverRef(leader)}, so it won’t vote for another server.`
       : richText`${servers(ids)} have recently heard from ${serverRef(leader)}, so they won’t vote for another server.`,
+  /** Whether a leader that can't reach a majority will step down. `on` and `off` refer to the CheckQuorum option. */
   leaderWithoutQuorum: {
     on: (leader: ServerId): RichText =>
       richText`${serverRef(leader)} will step down when its quorum check finds that it hasn’t heard from a majority.`,
@@ -307,15 +308,15 @@ export const EXPLANATION_TEXT = {
       richText`${serverRef(leader)} should step down for lack of a quorum, but its quorum check is turned off.`,
   },
   /** Describes candidates that are in the same term and have the same number of votes. */
-  candidateVoteCounts: (peers: readonly Candidacy[]): RichText => {
-    const { term, votes, needed, group, isNonVoter, isPreVote } = peers[0]!;
-    const isPlural = peers.length > 1;
+  candidateVoteCounts: (candidacies: readonly Candidacy[]): RichText => {
+    const { term, votes, needed, group, isNonVoter, isPreVote } = candidacies[0]!;
+    const isPlural = candidacies.length > 1;
     const count = votesNeeded(
       { agreedCount: votes, needed, ...(group && { group }) },
       isPreVote ? 'pre-vote' : 'vote',
       isPlural,
     );
-    const tally = richText`${servers(peers.map(({ server }) => server))} ${!isPlural ? 'has' : votes === 0 ? 'have' : 'each have'} ${count}`;
+    const tally = richText`${servers(candidacies.map(({ server }) => server))} ${!isPlural ? 'has' : votes === 0 ? 'have' : 'each have'} ${count}`;
     if (isPreVote) return richText`${tally} to start an election for term ${termRef(term)}.`;
     const note = isNonVoter
       ? ' A candidate that is not a voter doesn’t count its own vote.'

@@ -17,6 +17,7 @@ export const commitRule: CheckHooks = {
   commitAdvanced: ({ ghostState, server, after, report }) => {
     const { log, currentTerm } = after.persistent;
     const { commitIndex } = after.volatile;
+    // Up to `committedMatchIndex`, the server's log is already known to match the committed entries.
     for (
       let index = Math.max(ghostState.committedMatchIndex[server]!, log.base.index) + 1;
       index <= commitIndex;
@@ -58,6 +59,7 @@ function countReplicas(
   leader: LeaderRecord | undefined,
 ): { readonly copies: number; readonly voterCount: number } {
   const allServers = [...durable.keys()].filter((id) => id !== NOBODY);
+  // During joint consensus, `voters` is C_new and `outgoing` is C_old. Otherwise `outgoing` is empty.
   const { voters, outgoing } = leader?.configuration ?? { voters: allServers, outgoing: [] };
   const [newGroupCount, ...oldGroupCounts] = [voters, outgoing].map((group) => ({
     copies: group.filter((id) => entry !== undefined && isOnDisk(durable[id] ?? null, entry)).length,

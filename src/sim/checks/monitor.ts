@@ -193,6 +193,7 @@ function checkLog(change: ServerChange): void {
   for (const hook of LOG_CHANGED_HOOKS) hook(change, firstChangedIndex);
   for (let index = firstChangedIndex; index <= lastIndex(log); index++)
     recordEntry(ghostState, entryAt(log, index)!, server, event);
+  // `committedMatchIndex` is the index up to which the server's log is known to match the committed entries.
   if (firstChangedIndex <= ghostState.committedMatchIndex[server]!)
     ghostState.committedMatchIndex[server] = firstChangedIndex - 1;
   if (after.volatile.role.name !== 'leader') return;
@@ -232,22 +233,19 @@ function countAcknowledgments(change: ServerChange, { id, durable }: SimNode): v
   ghostState.uncheckedAcks = NO_ITEMS;
 }
 
-/**
- * Counts an acknowledgment from `server` for the leader's entries up to `index`.
- * `durable` is the log on the server's disk.
- */
+/** Counts an acknowledgment from `server` for the leader's entries up to `index`. */
 function countReplica(
   change: ServerChange,
   leader: LeaderRecord,
   server: ServerId,
   examinedIndex: Index,
   index: Index,
-  durable: Log,
+  durableLog: Log,
 ): void {
   const { ackedIndex } = leader;
   // This server's acknowledgments up to `examinedIndex` have already been processed.
   const countedIndex = Math.max(examinedIndex, ackedIndex[server]!);
-  const lastReplica = lastReplicaIndex(leader, durable, countedIndex, index);
+  const lastReplica = lastReplicaIndex(leader, durableLog, countedIndex, index);
   if (lastReplica === countedIndex) return;
   ackedIndex[server] = lastReplica;
   commitMajorityEntries(change, leader);
@@ -285,8 +283,9 @@ function commitMajorityEntries(change: ServerChange, leader: LeaderRecord): void
 }
 
 /**
- * Records the entries that the leader commits, up to `majorityAckedIndex`, at indexes that already have a record. The
- * search goes backward, and ends at a committed entry from an earlier term, whose predecessors are committed too.
+ * Records the entries that the leader commits, up to `majorityAckedIndex`, at indexes where `committedRecords` already
+ * has an entry. The search goes backward, and ends at a committed entry from an earlier term, whose predecessors are
+ * committed too.
  */
 function recordLaterCommits(
   { ghostState, event }: ServerChange,
@@ -327,20 +326,20 @@ function majorityIndex({ configuration, ackedIndex, lastCommittedIndex }: Leader
     : Math.min(newMajorityIndex, majorityIndexIn(ackedIndex, outgoing, lastCommittedIndex));
 }
 
-const majorityIndexIn = (acked: Int32Array, group: readonly ServerId[], committed: Index): Index =>
-  highestMajorityIndex(acked as unknown as readonly number[], group, majorityOf(group), committed);
+const majorityIndexIn = (ackedIndex: Int32Array, group: readonly ServerId[], lastCommittedIndex: Index): Index =>
+  highestMajorityIndex(ackedIndex as unknown as readonly number[], group, majorityOf(group), lastCommittedIndex);
 
 /**
- * Returns the last index in (`countedIndex`, `index`] at which `durable` has the leader's own entry from its current
+ * Returns the last index in (`countedIndex`, `index`] at which `durableLog` has the leader's own entry from its current
  * term, or `countedIndex` if there is none. Terms never decrease along a log, so an older term ends the search. An
  * entry from another leader of the same term doesn't count. Compacted entries are already committed, so they are
  * skipped.
  */
-function lastReplicaIndex({ term, log }: LeaderRecord, durable: Log, countedIndex: Index, index: Index): Index {
-  const compactedIndex = Math.max(log.base.index, durable.base.index);
-  for (let i = index; i > Math.max(countedIndex, compactedIndex) && termAt(durable, i) >= term; i--) {
+function lastReplicaIndex({ term, log }: LeaderRecord, durableLog: Log, countedIndex: Index, index: Index): Index {
+  const compactedIndex = Math.max(log.base.index, durableLog.base.index);
+  for (let i = index; i > Math.max(countedIndex, compactedIndex) && termAt(durableLog, i) >= term; i--) {
     const entry = entryAt(log, i);
-    if (entry?.term === term && sameEntry(entry, entryAt(durable, i)!)) return i;
+    if (entry?.term === term && sameEntry(entry, entryAt(durableLog, i)!)) return i;
   }
   return countedIndex;
 }
@@ -352,7 +351,8 @@ function recordCommitted(change: ServerChange, record: CommittedRecord): void {
 }
 
 /**
- * Checks a commitIndex that has advanced. Entries that it covers without being committed are recorded too, with a flag.
+ * Checks a commitIndex that has advanced. If it covers entries that are not committed, they are recorded as
+ * `isOnlyTreatedAsCommitted`.
  */
 function checkCommitIndex(change: ServerChange): void {
   const { ghostState, server, after, event } = change;

@@ -24,6 +24,7 @@ export async function showPage(root: Root): Promise<void> {
 }
 
 async function preparePage(): Promise<ReactNode> {
+  // Students open a join link to answer a class poll.
   if (isJoinLink()) return <JoinPage />;
   const presentationName = getNotesWindowPresentationName();
   if (presentationName !== undefined)
@@ -38,10 +39,11 @@ function StartingApp() {
     finishFirstRender('page');
     startBackgroundLoading();
     restorePendingFocus();
-    // The click waits for the URL's target, which would otherwise replace the page that the click opens.
+    // Repeat a click that the user made on the static first screen. Wait until the URL's target has loaded, because it
+    // would otherwise replace the page that the click opens.
     void afterFirstPaint().then(replayPendingClick);
   }, []);
-  // This boundary is inside, so that trying again doesn't repeat the startup.
+  // This boundary is inside `StartingApp`, so that retrying after an error doesn't run the effect above again.
   return (
     <ErrorBoundary isApp>
       <App />

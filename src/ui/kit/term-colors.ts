@@ -1,7 +1,10 @@
 /** Terms cycle through eight colors (slots). Rims, which are rings around a term's number, tell equal colors apart. */
 
 const COLOR_COUNT = 8;
-/** If a term's color is taken, it tries the opposite one in the cycle, because the next terms are often shown too. */
+/**
+ * The offsets from a term's usual slot, in the order in which they are tried. The first fallback is halfway around the
+ * cycle, because the next few terms are often shown too and need their own slots.
+ */
 const SLOT_OFFSETS = [0, 4, 5, 6, 7, 1, 2, 3];
 
 /** Returns the color slot for `data-term`, from 1 to 8. Term 0 has slot 0, which has no color. */

@@ -3,6 +3,7 @@
  * candidate in term 4, and S3's vote for S4 is in flight. Tests override the fields that they care about.
  */
 import { DEFAULT_SETTINGS, type Settings } from '../../sim/settings/settings.ts';
+import { EventMark } from '../../sim/state/types.ts';
 import { MS } from '../../sim/util/time.ts';
 import {
   type ClientOperationState,
@@ -98,9 +99,9 @@ export const sampleServers: readonly ServerState[] = [
     matchIndex: [0, 7, 6, 5, 5, 4],
   }),
   makeServer(2, { lastIndex: 6 }),
-  makeServer(3, { currentTerm: 4, votedFor: 4, leaderId: 0 }),
+  makeServer(3, { currentTerm: 4, votedFor: 4, leaderId: NO_SERVER }),
   // `votes` is indexed by server id: 0 for no reply and 1 for granted.
-  makeServer(4, { role: 'candidate', currentTerm: 4, votedFor: 4, leaderId: 0, votes: [0, 0, 0, 0, 1, 0] }),
+  makeServer(4, { role: 'candidate', currentTerm: 4, votedFor: 4, leaderId: NO_SERVER, votes: [0, 0, 0, 0, 1, 0] }),
   makeServer(5, { lastIndex: 4, commitIndex: 4, lastApplied: 4 }),
 ];
 
@@ -203,10 +204,9 @@ const eventRows: readonly EventRow[] = [
     cause: 133,
     previousEventAtServer: 120,
     message: 78,
-    // The kinds of the event, as a bit mask of `EventMark` flags. 4 is a vote, and 3 a change of role and term.
-    marks: 4,
+    marks: EventMark.vote,
     outcomes: [{ what: 'votes', candidate: 4, term: 4, isRepeat: false }],
-    // The rules that the event evaluated. RV-3 is the election restriction, and EL-1 starts an election.
+    // RV-3 is the election restriction.
     firedRules: [{ rule: 'RV-3', verdict: 'tookEffect', facts: {} }],
   },
   {
@@ -217,8 +217,9 @@ const eventRows: readonly EventRow[] = [
     cause: 90,
     previousEventAtServer: 91,
     message: 0,
-    marks: 3,
+    marks: EventMark.roleChange | EventMark.termChange,
     outcomes: [{ what: 'startsElection', term: 4, waited: 176 * MS, isRepeat: false }],
+    // EL-1 is the rule that starts an election.
     firedRules: [{ rule: 'EL-1', verdict: 'tookEffect', facts: {} }],
   },
 ];
@@ -274,8 +275,8 @@ export const sampleState: State = {
     options: DEFAULT_OPTIONS,
   },
   membership: {
-    // `configurationByServer` maps each server id to an index in `configurationsInUse`.
     current: { voters: [1, 2, 3, 4, 5], outgoing: [], learners: [] },
+    // Maps each server id to an index in `configurationsInUse`. No server has id 0.
     configurationByServer: [-1, 0, 0, 0, 0, 0],
     configurationsInUse: [{ index: 0, configuration: { voters: [1, 2, 3, 4, 5], outgoing: [], learners: [] } }],
     change: null,

@@ -28,29 +28,36 @@ const MAX_NAME_WIDTH = 32;
 const NO_RUN_IN_FILE = 'The file does not contain a link to a run.';
 
 export async function gradeCommand(args: ParsedArguments, taskName: string, terminal: Terminal): Promise<number> {
-  const { positionals: names, values } = args;
+  const { positionals: submissionArguments, values } = args;
   const { csv: csvName, gradebook: gradebookName } = values;
   const assignment = await readTask(taskName, terminal);
   const task = prepareTask(assignment);
-  const inputs = [taskName, gradebookName, ...names].filter((name) => name !== undefined);
+  const inputs = [taskName, gradebookName, ...submissionArguments].filter((name) => name !== undefined);
   if (csvName !== undefined && inputs.some((name) => resolveUserPath(name) === resolveUserPath(csvName)))
     throw new UsageError(`--csv would overwrite the input ${csvName}. Choose another file name.`);
   const exporter = prepareExport(args, assignment.title);
   const nonSubmissionFiles = [taskName, csvName, gradebookName].filter((name) => name !== undefined);
-  const { byStudent: submissions, byFile } = await collectSubmissions(names, nonSubmissionFiles);
+  const { byStudent: submissions, byFile: runsByFile } = await collectSubmissions(
+    submissionArguments,
+    nonSubmissionFiles,
+  );
   if (submissions.length === 0) throw new UsageError('No submissions were found.');
   const hasSubmissionLinks = submissions.some(
     ({ content }) => content.kind === 'link' && content.link.startsWith('#submission/'),
   );
   if (task.kind === 'run' && csvName === undefined && !hasSubmissionLinks) {
-    const exitCode = await checkRuns(byFile, task, taskName, terminal);
-    noteStudentsWithoutLinks(submissions, byFile, terminal);
+    const exitCode = await checkRuns(runsByFile, task, taskName, terminal);
+    noteStudentsWithoutLinks(submissions, runsByFile, terminal);
     return exitCode;
   }
 
   // A mistyped argument is not a student, and must not replace the saved grades.
   for (const { source, content } of submissions) {
-    if (content.kind === 'missing' && names.includes(source) && statUserPath(resolveUserPath(source)) === undefined)
+    if (
+      content.kind === 'missing' &&
+      submissionArguments.includes(source) &&
+      statUserPath(resolveUserPath(source)) === undefined
+    )
       throw new UsageError(content.problem);
   }
   const rows: GradeRow[] = [];
@@ -104,7 +111,7 @@ async function checkRuns(
   return exitCode;
 }
 
-/** A row of a list that has no link gets no result from `checkRuns`, so the student would otherwise go unnoticed. */
+/** Names the students who appear without a link in a list of submissions. `checkRuns` prints no result for them. */
 function noteStudentsWithoutLinks(
   submissions: readonly FoundSubmission[],
   checkedRuns: readonly FoundSubmission[],

@@ -1,6 +1,6 @@
 /**
- * The schema of a scenario file. It is generated from the registries, so a new command, verb or expectation needs no
- * change here.
+ * The schema of a scenario file. It is generated from `COMMANDS`, `VERBS` and `EXPECTATIONS`, so adding to those lists
+ * needs no change here.
  *
  * A verb is a step that exists only in scenario files, such as `campaign`, as opposed to a simulator command.
  */

@@ -6,11 +6,14 @@ import type { RuleReaders } from '../core/rule-reader.ts';
 import { didRuleTakeEffect, type RuleContext, type FactReader, leaderRoleIn, reportOf } from '../core/rule-context.ts';
 import type { EventOutcome } from '../outcome.ts';
 
+const CHECK_QUORUM_RULE = 'CQ-1';
+
 export function quorumCheckOutcomes(event: SimEvent): EventOutcome[] {
-  const report = reportOf(event, 'CQ-1');
+  const report = reportOf(event, CHECK_QUORUM_RULE);
   if (report === undefined) return [];
   // `heard` counts the servers that responded since the last check, and `needed` is the size of a majority.
   const { heard: responseCount = 0, needed = 0 } = report.facts;
+  // The voters among which the leader counted. During joint consensus, they are either C_old or C_new.
   const group = quorumGroupOf(event, report.facts);
   const leaderExcludedField = group.countedServers.includes(event.server) ? {} : { excludesLeader: true as const };
   const countFields = { responseCount, needed, ...groupField(group), ...leaderExcludedField };
@@ -26,7 +29,7 @@ export function quorumCheckOutcomes(event: SimEvent): EventOutcome[] {
 export function responseTally(context: RuleContext): QuorumTally | null {
   const { before, after } = context;
   const leader = leaderRoleIn(after) ?? leaderRoleIn(before);
-  if (leader === null || reportOf(context, 'CQ-1') === undefined) return null;
+  if (leader === null || reportOf(context, CHECK_QUORUM_RULE) === undefined) return null;
   const respondingServers = recentRespondersOf(leaderRoleIn(before)!);
   const responsesById = leader.matchIndex.map((_, id) => (id === before.id || respondingServers.includes(id) ? 1 : 0));
   // A server counts if its value is at least 1. `index` is 0, because no log entry is involved.
@@ -44,6 +47,8 @@ export const CHECK_QUORUM_FACT_READERS: RuleReaders = {
     tookEffect: leaderNotCounted,
     rejected: leaderNotCounted,
     findViolation: (context, reportedFacts) =>
-      didRuleTakeEffect(context, 'CQ-1') ? majorityShortfallFacts(context, reportedFacts, 'heard') : undefined,
+      didRuleTakeEffect(context, CHECK_QUORUM_RULE)
+        ? majorityShortfallFacts(context, reportedFacts, 'heard')
+        : undefined,
   },
 };

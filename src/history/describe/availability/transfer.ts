@@ -1,38 +1,38 @@
-/**
- * Leadership transfer (diss. §3.10), at the leader and at the target. It refers to rule MC-6 (the leader accepts a
- * request for a membership change).
- */
+/** Describes the events of a leadership transfer (diss. §3.10), at the leader and at the target. */
 import { lastIndex } from '../../../raft/core/log.ts';
-import { NOBODY, type Server, type ServerId } from '../../../raft/core/types.ts';
+import { NO_INDEX, NOBODY, type Server, type ServerId } from '../../../raft/core/types.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';
 import { ignoredMessageOutcomes, type MessageDelivery, rejectionByRules } from '../core/delivery.ts';
 import type { RuleReaders } from '../core/rule-reader.ts';
 import { type RuleContext, leaderRoleIn, reportOf, senderFactReader } from '../core/rule-context.ts';
 import type { EventOutcome } from '../outcome.ts';
 
-/**
- * Describes the start of a transfer. If the target is up to date, the leader sends TimeoutNow immediately (rule LT-3).
- */
+const NO_COMMANDS_DURING_TRANSFER_RULE = 'LT-1';
+const TIMEOUT_NOW_RULE = 'LT-3';
+const ABORT_TRANSFER_RULE = 'LT-4';
+const MEMBERSHIP_CHANGE_REQUEST_RULE = 'MC-6';
+
+/** Describes the start of a transfer. If the target is up to date, the leader sends TimeoutNow immediately. */
 export function transferStartOutcomes({ firedRules, command }: SimEvent): EventOutcome[] {
   if (command?.name !== 'transfer') return [];
   const to = Number(command.args['to']);
   const transferStart: EventOutcome = { what: 'transfersLeadership', to };
-  return firedRules.some(({ rule }) => rule === 'LT-3')
+  return firedRules.some(({ rule }) => rule === TIMEOUT_NOW_RULE)
     ? [transferStart, { what: 'sendsTimeoutNow', to }]
     : [transferStart];
 }
 
-/** Describes the TimeoutNow that the leader sends when a response shows that the target is up to date (rule LT-3). */
+/** Describes the TimeoutNow that the leader sends when a response shows that the target is up to date. */
 export const timeoutNowSentOutcomes = ({ firedRules, from }: MessageDelivery): EventOutcome[] =>
-  firedRules.some(({ rule }) => rule === 'LT-3') ? [{ what: 'sendsTimeoutNow', to: from }] : [];
+  firedRules.some(({ rule }) => rule === TIMEOUT_NOW_RULE) ? [{ what: 'sendsTimeoutNow', to: from }] : [];
 
 /** An accepted TimeoutNow is described by the election that it starts. */
 export const timeoutNowOutcomes = (delivery: MessageDelivery): EventOutcome[] =>
-  rejectionByRules(delivery, 'LT-3') === null ? [] : ignoredMessageOutcomes(delivery);
+  rejectionByRules(delivery, TIMEOUT_NOW_RULE) === null ? [] : ignoredMessageOutcomes(delivery);
 
-/** Describes a transfer that was aborted because the leader's election timer expired (rule LT-4). */
+/** Describes a transfer that was aborted because the leader's election timer expired. */
 export function transferTimeoutOutcomes(event: SimEvent): EventOutcome[] {
-  const report = reportOf(event, 'LT-4');
+  const report = reportOf(event, ABORT_TRANSFER_RULE);
   return report === undefined ? [] : [{ what: 'abortsTransfer', to: report.facts['transferee'] ?? NOBODY }];
 }
 
@@ -40,13 +40,13 @@ export function transferTimeoutOutcomes(event: SimEvent): EventOutcome[] {
 export function delayedChangeOutcomes(event: SimEvent, after: Server): EventOutcome[] {
   if ((leaderRoleIn(after)?.extras.transferee ?? NOBODY) === NOBODY) return [];
   return event.firedRules
-    .filter(({ rule, verdict }) => rule === 'MC-6' && verdict === 'tookEffect')
-    .map(() => ({ what: 'delaysMembershipChange', rule: 'LT-1', index: 0 }));
+    .filter(({ rule, verdict }) => rule === MEMBERSHIP_CHANGE_REQUEST_RULE && verdict === 'tookEffect')
+    .map(() => ({ what: 'delaysMembershipChange', rule: NO_COMMANDS_DURING_TRANSFER_RULE, index: NO_INDEX }));
 }
 
-/** Returns the transfer target if the leader rejected a client command because of a transfer (rule LT-1). */
+/** Returns the transfer target if the leader rejected a client command because of a transfer. */
 export const blockingTransferTarget = (event: SimEvent): ServerId | undefined =>
-  reportOf(event, 'LT-1')?.facts['transferee'];
+  reportOf(event, NO_COMMANDS_DURING_TRANSFER_RULE)?.facts['transferee'];
 
 const targetOf = ({ before, after }: RuleContext): ServerId =>
   (leaderRoleIn(after) ?? leaderRoleIn(before))?.extras.transferee ?? NOBODY;

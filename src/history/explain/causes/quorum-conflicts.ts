@@ -5,7 +5,7 @@
  */
 import { votersAmong, isMajority } from '../../../raft/core/configuration.ts';
 import { type Entry, entryAt, lastIndex, lastTerm, sameEntry, termAt } from '../../../raft/core/log.ts';
-import type { Index, Persistent, ServerId, Term } from '../../../raft/core/types.ts';
+import { type Index, NOBODY, type Persistent, type ServerId, type Term } from '../../../raft/core/types.ts';
 import { REQUEST_VOTE_RULES } from '../../../raft/elections/voter.ts';
 import { bySeverity } from '../../../sim/checks/severity.ts';
 import { allLeaders, findTermRecord } from '../../../sim/state/ghost.ts';
@@ -114,22 +114,20 @@ function commitOf(history: History, entry: Entry, lastEventId: EventId): QuorumD
  */
 function actualCommitOf(history: History, entry: Entry, event: EventId): QuorumDecision | null {
   const { ghostState } = worldAt(history, afterEvents(event + 1));
-  for (const {
-    server,
-    term,
-    log,
-    lastCommittedIndex: committedIndex,
-    ackedIndex: ackedIndexes,
-    configuration,
-  } of ghostState === null ? [] : allLeaders(ghostState)) {
+  for (const { server, term, log, lastCommittedIndex, ackedIndex: ackedIndexes, configuration } of ghostState === null
+    ? []
+    : allLeaders(ghostState)) {
     const leaderEntry = entryAt(log, entry.index);
-    if (committedIndex < entry.index || leaderEntry === undefined || !sameEntry(leaderEntry, entry)) continue;
-    const agreeingServers = [...ackedIndexes].flatMap((index, id) => (id > 0 && index >= committedIndex ? [id] : []));
+    if (lastCommittedIndex < entry.index || leaderEntry === undefined || !sameEntry(leaderEntry, entry)) continue;
+    const agreeingServers = [...ackedIndexes].flatMap((index, id) =>
+      id !== NOBODY && index >= lastCommittedIndex ? [id] : [],
+    );
     return { kind: 'commit', event, server, term, index: entry.index, configuration, agreeingServers };
   }
   return null;
 }
 
+/** Says why `server`, which is in the quorums of both decisions, did not prevent their conflict. */
 function whyOverlapFailed(
   history: History,
   { index, term, facts }: Violation,
@@ -145,9 +143,10 @@ function whyOverlapFailed(
   const entryTerm = facts['entryTerm'] ?? term;
   const [vote] = votes as readonly SimEvent[];
   const { persistent } = vote!.before!;
-  // The server had the entry. The candidate lacked it, and had a more up-to-date (`newerLog`) or an older log.
+  // The server had the entry, but voted for a candidate without it. The candidate's log was either at least as
+  // up-to-date as the server's (`newerLog`) or less up-to-date (`olderLog`).
   if (hasEntry(persistent, index, entryTerm)) return isUpToDate(vote!, persistent) ? 'newerLog' : 'olderLog';
-  const hadEntryBefore = (before: EventId) => everHadEntry(history, server, index, entryTerm, before);
+  const hadEntryBefore = (beforeEventId: EventId) => everHadEntry(history, server, index, entryTerm, beforeEventId);
   if (hadEntryBefore(vote!.id)) return 'lostEntry';
   return hadEntryBefore(history.end.events) ? 'votedBeforeReceiving' : 'neverHadEntry';
 }
@@ -167,11 +166,11 @@ function isUpToDate({ envelope }: SimEvent, { log }: Persistent): boolean {
   return REQUEST_VOTE_RULES.isAtLeastAsUpToDate(lastLogTerm, lastLogIndex, lastTerm(log), lastIndex(log));
 }
 
-function everHadEntry(history: History, server: ServerId, index: Index, term: Term, before: EventId): boolean {
+function everHadEntry(history: History, server: ServerId, index: Index, term: Term, beforeEventId: EventId): boolean {
   const initialNode = history.checkpoints[0]!.nodes[server - 1];
   if (initialNode !== undefined && hasEntry(initialNode.server.persistent, index, term)) return true;
   const storesEntry = (event: SimEvent) => event.after !== null && hasEntry(event.after.persistent, index, term);
-  return lastEventWhere(history, before, EventMark.append, server, storesEntry) !== null;
+  return lastEventWhere(history, beforeEventId, EventMark.append, server, storesEntry) !== null;
 }
 
 /** An entry that a snapshot covers counts as present. */

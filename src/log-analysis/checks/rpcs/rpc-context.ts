@@ -20,7 +20,7 @@ export interface RpcContext extends CheckContext {
   readonly majority: number;
   /** Returns the RPCs that a server sent in a term. */
   readonly rpcsSentIn: (server: ServerKey, term: Term) => readonly ObservedRpc[];
-  /** Visits each state together with the one before it, unless the server has restarted in between. */
+  /** Visits each state of a server together with its previous state, unless the server has restarted in between. */
   readonly forEachChange: (visit: (before: ServerState, after: ServerState) => void) => void;
   readonly timeAt: (position: number) => number;
   /** Returns the line in which the request is sent, as evidence for a finding. */
@@ -61,7 +61,7 @@ function detailsOf(rpc: ObservedRpc): string {
   return `, with prevLogIndex ${logIndex} and ${count === 0 ? 'no entries' : pluralize(count, 'entry', 'entries')}`;
 }
 
-/** An entry that the snapshot covers counts, whatever its term. */
+/** An entry that the snapshot covers counts as present, whatever its term. */
 export const hasEntry = (log: ObservedLog, index: Index, term: Term | null | undefined): boolean =>
   index <= log.snapshotIndex || (index <= lastIndexOf(log) && termIn(log, index) === term);
 

@@ -24,6 +24,7 @@ function findCommonPrefix(lines: readonly string[]): RegExp | null {
   const nonEmptyLines = lines.filter((line) => line.trim() !== '' && !line.startsWith('```'));
   if (nonEmptyLines.length === 0) return null;
   if (nonEmptyLines.every((line) => line.startsWith('>'))) return /^> ?/gm;
+  // Line numbers, as from `cat -n`. In a Jepsen history, the number before `:invoke` is a process id instead.
   if (nonEmptyLines.every((line) => /^ {2,5}\d+\t(?!:invoke)/.test(line))) return /^ *\d+\t/gm;
   if (!nonEmptyLines.every((line) => line[0] === ' ' || line[0] === '\t')) return null;
   return new RegExp(`^[ \\t]{1,${Math.min(...nonEmptyLines.map((line) => line.search(/[^ \t]/)))}}`, 'gm');
@@ -32,9 +33,9 @@ function findCommonPrefix(lines: readonly string[]): RegExp | null {
 export const removeLinePrefixes = (text: string, linePrefixes: readonly RegExp[]): string =>
   linePrefixes.reduce((rest, prefix) => rest.replace(prefix, ''), text);
 
-export function findLayout(head: string): Layout {
+export function findLayout(fileStart: string): Layout {
   const linePrefixes: RegExp[] = [];
-  const sampleLines = (): string[] => splitLines(head).slice(0, SAMPLE_LINES);
+  const sampleLines = (): string[] => splitLines(fileStart).slice(0, SAMPLE_LINES);
   let lines = sampleLines();
   for (
     let prefix;
@@ -42,10 +43,10 @@ export function findLayout(head: string): Layout {
     lines = sampleLines()
   ) {
     linePrefixes.push(prefix);
-    head = head.replace(prefix, '');
+    fileStart = fileStart.replace(prefix, '');
   }
 
-  const document = findJsonDocument(head);
+  const document = findJsonDocument(fileStart);
   if (document !== null) {
     const layout = { linePrefixes, split: createJsonSplitter(document), isJsonDocument: true };
     if (!document.numbersByRecord) return layout;

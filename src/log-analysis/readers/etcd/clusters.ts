@@ -12,15 +12,16 @@ interface Cluster {
   readonly servers: Set<ServerKey>;
   readonly elections: ElectionResults;
   clusterId: string | null;
+  /** The number of members that founded the cluster, instead of joining it or continuing from their disk. */
   bootstrapCount: number;
 }
 
 interface Pair {
   readonly a: Incarnation;
   readonly b: Incarnation;
-  /** Whether both servers have the same number of incarnations, and these two have the same position. */
+  /** Whether both servers have the same number of incarnations, and both are the nth of their server. */
   readonly hasSameOrdinalAndCount: boolean;
-  /** The milliseconds between the two, 0 if they overlap, or null without clocks. */
+  /** The time between the two incarnations, 0 if they overlap, or null if a log has no timestamps. */
   readonly gapMs: number | null;
   /** The number of leaders and votes that both show, or 0 if they contradict each other. */
   readonly agreements: number;
@@ -29,15 +30,15 @@ interface Pair {
 /** These limits keep the number of pairs linear in a log with thousands of clusters. */
 const MAX_PEERS_COMPARED = 8;
 const MAX_ORDINAL_DISTANCE = 2;
-/** Excerpts in one file that are at most this far apart, in milliseconds, count as simultaneous. */
+/** Incarnations in one file that are at most this far apart count as simultaneous, unless both founded a cluster. */
 const MAX_EXCERPT_GAP_MS = 60_000;
 /** Excerpts in different files that begin within this many milliseconds show one incident, because a rebuild takes longer. */
 const MAX_INCIDENT_DELAY_MS = 10_000;
 
 /** Takes the incarnations of related servers, one list for each server. Returns the incarnations of each cluster. */
 export function groupIntoClusters(servers: readonly (readonly Incarnation[])[]): Incarnation[][] {
-  const all = servers.flat();
-  const clusters = new Map(all.map((incarnation) => [incarnation, createCluster(incarnation)]));
+  const allIncarnations = servers.flat();
+  const clusters = new Map(allIncarnations.map((incarnation) => [incarnation, createCluster(incarnation)]));
   function mergeIf(a: Incarnation, b: Incarnation, isAllowed: (x: Cluster, y: Cluster) => boolean): void {
     const [x, y] = [clusters.get(a)!, clusters.get(b)!];
     if (x === y || (x.clusterId !== null && y.clusterId !== null && !isSameCluster(x.clusterId, y.clusterId))) return;
@@ -55,7 +56,7 @@ export function groupIntoClusters(servers: readonly (readonly Incarnation[])[]):
 
   // Merging changes the incarnations' election results, so all pairs are compared first.
   const pairs = findPairs(servers);
-  for (const { a, b } of pairs) mergeIf(a, b, (x, y) => !shareServer(x, y) && agree(x, y));
+  for (const { a, b } of pairs) mergeIf(a, b, (x, y) => !shareServer(x, y) && agreeOnElections(x, y));
   // Logs that contradict each other show a violation only if they surely come from the same cluster.
   const rebuildCount = servers.reduce((most, incarnations) => Math.max(most, countRebuilds(incarnations)), 0);
   for (const pair of pairs) {
@@ -82,14 +83,18 @@ const createCluster = (incarnation: Incarnation): Cluster => ({
 
 const shareServer = (x: Cluster, y: Cluster): boolean => y.members.some(({ server }) => x.servers.has(server));
 
-const agree = (x: Cluster, y: Cluster): boolean => compareResults(x.elections, y.elections).conflicts === 0;
+const agreeOnElections = (x: Cluster, y: Cluster): boolean => compareResults(x.elections, y.elections).conflicts === 0;
 
-/** Returns Infinity if lines are missing, because then the other servers' logs can hide rebuilds too. */
+/**
+ * Counts how often a server started over without rejoining its old cluster. Returns Infinity if lines are missing,
+ * because then the other servers' logs can hide rebuilds too.
+ */
 const countRebuilds = (incarnations: readonly Incarnation[]): number =>
   incarnations.some(({ followsGap }) => followsGap)
     ? Infinity
     : incarnations.filter(({ ordinal, hasRejoined }) => ordinal > 0 && !hasRejoined).length;
 
+/** An excerpt is a log that begins after the cluster was founded and shows only one incarnation of its server. */
 const isExcerpt = ({ isBootstrap, incarnationCount }: Incarnation): boolean => !isBootstrap && incarnationCount === 1;
 
 /** Overlapping times are not enough between files, because a time zone can shift one cluster onto its rebuild. */
@@ -106,7 +111,8 @@ function isLostDisk(earlier: Incarnation, later: Incarnation, before: Cluster, a
   const restarted = after.members.filter(({ server }) => before.servers.has(server));
   if (restarted.some(({ followsGap, isRestored }) => followsGap || isRestored)) return false;
   const hasJoined = restarted.every(({ isBootstrap, hasRejoined }) => !isBootstrap || hasRejoined);
-  if (hasJoined && Math.min(before.bootstrapCount, after.bootstrapCount) <= 1 && agree(before, after)) return true;
+  if (hasJoined && Math.min(before.bootstrapCount, after.bootstrapCount) <= 1 && agreeOnElections(before, after))
+    return true;
   if (earlier.span === null || later.span === null) return false;
   const [stopTime, startTime] = [earlier.span.end, later.span.start];
   const survivors = [...before.members, ...after.members].filter(
@@ -119,15 +125,23 @@ function isLostDisk(earlier: Incarnation, later: Incarnation, before: Cluster, a
 /** Returns the pairs of incarnations that may be from the same cluster, with the most likely first. */
 function findPairs(servers: readonly (readonly Incarnation[])[]): Pair[] {
   const pairs: Pair[] = [];
-  servers.forEach((own, position) => {
-    for (const other of servers.slice(position + 1, position + 1 + MAX_PEERS_COMPARED)) {
-      const [fewer, more] = own.length <= other.length ? [own, other] : [other, own];
-      let nearest = 0;
-      for (const a of fewer) {
-        while (nearest + 1 < more.length && (more[nearest]!.span?.end ?? 0) < (a.span?.start ?? 0)) nearest++;
-        const around = (center: number): readonly Incarnation[] =>
-          more.slice(Math.max(0, center - MAX_ORDINAL_DISTANCE), center + MAX_ORDINAL_DISTANCE + 1);
-        for (const b of new Set([...around(a.ordinal), ...around(nearest)])) pairs.push(createPair(a, b));
+  servers.forEach((incarnations, position) => {
+    for (const peerIncarnations of servers.slice(position + 1, position + 1 + MAX_PEERS_COMPARED)) {
+      const [shorterList, longerList] =
+        incarnations.length <= peerIncarnations.length
+          ? [incarnations, peerIncarnations]
+          : [peerIncarnations, incarnations];
+      let nearestInTimeIndex = 0;
+      for (const a of shorterList) {
+        while (
+          nearestInTimeIndex + 1 < longerList.length &&
+          (longerList[nearestInTimeIndex]!.span?.end ?? 0) < (a.span?.start ?? 0)
+        )
+          nearestInTimeIndex++;
+        const incarnationsAround = (center: number): readonly Incarnation[] =>
+          longerList.slice(Math.max(0, center - MAX_ORDINAL_DISTANCE), center + MAX_ORDINAL_DISTANCE + 1);
+        for (const b of new Set([...incarnationsAround(a.ordinal), ...incarnationsAround(nearestInTimeIndex)]))
+          pairs.push(createPair(a, b));
       }
     }
   });

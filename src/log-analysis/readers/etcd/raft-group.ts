@@ -1,4 +1,7 @@
-/** Tells apart the Raft groups of a program that runs several of them with the same server ids. */
+/**
+ * Tells apart the Raft groups of a program that runs several of them with the same server ids. The program adds the
+ * group's name to the log line, before or after the sentence that etcd's Raft library wrote.
+ */
 
 /** CockroachDB has one group for each range, and names it before the sentence. */
 const NUMBERED_GROUP = /[[,]r(\d+)\/|\[group (\d+)\]|\brange=(\d+)/;

@@ -22,6 +22,7 @@ const NUMBER = String.raw`(\d{1,15})(?![\w/-]|[:.]\d)`;
 const LOG_END = String.raw`logterm: ${NUMBER}, index: ${NUMBER}`;
 const ID_LIST = String.raw`\(([\d ]*)\)`;
 
+/** `intern` returns one shared copy of a string that many lines repeat, to save memory. */
 type SentenceParser = (match: RegExpExecArray, server: ServerKey, intern: Interner) => EtcdFacts;
 
 const sentence = (pattern: string, parse: SentenceParser): readonly [RegExp, SentenceParser] => [
@@ -34,7 +35,7 @@ const voteEvent = (
   candidate: ServerKey,
   term: string | undefined,
   decision: VoteEvent['decision'],
-  isPreVote: boolean,
+  { isPreVote }: { readonly isPreVote: boolean },
 ): VoteEvent => ({ type: 'vote', voter, candidate, term: Number(term), decision, isPreVote });
 
 /** Configurations list ids in decimal, while all other sentences use hexadecimal. */
@@ -51,10 +52,15 @@ const ROLES: Readonly<Record<string, RoleName>> = {
 const VOTE_REQUESTED = { type: 'voteRequested' } as const;
 
 /** Other Raft implementations print these words too. */
-const COMMON_SENTENCES: readonly (readonly [RegExp, SentenceParser])[] = [
+const GENERIC_SENTENCES: readonly (readonly [RegExp, SentenceParser])[] = [
   sentence(`became (follower|pre-candidate|candidate|leader) at term ${NUMBER}`, ([, role, term], server) =>
     role === 'candidate'
-      ? { term: Number(term), role, votedFor: server, event: voteEvent(server, server, term, 'granted', false) }
+      ? {
+          term: Number(term),
+          role,
+          votedFor: server,
+          event: voteEvent(server, server, term, 'granted', { isPreVote: false }),
+        }
       : { term: Number(term), role: ROLES[role!] },
   ),
   sentence(`is starting a new election at term ${NUMBER}`, ([, term]) => ({
@@ -100,7 +106,11 @@ const DISTINCTIVE_SENTENCES: readonly (readonly [RegExp, SentenceParser])[] = [
       const peer = intern(id!);
       if (peer === server) return { peer };
       const decision = rejection === undefined ? 'granted' : 'rejected';
-      return { term: Number(term), peer, event: voteEvent(peer, server, term, decision, message === 'MsgPreVoteResp') };
+      return {
+        term: Number(term),
+        peer,
+        event: voteEvent(peer, server, term, decision, { isPreVote: message === 'MsgPreVoteResp' }),
+      };
     },
   ),
   sentence(
@@ -108,7 +118,7 @@ const DISTINCTIVE_SENTENCES: readonly (readonly [RegExp, SentenceParser])[] = [
     ([, type, id, newTerm], _, intern) => {
       const peer = intern(id!);
       const message = type === 'MsgVote' ? 'voteRequest' : type!.endsWith('Resp') ? 'reply' : 'leaderRequest';
-      // Only a candidate gets a reply to a vote request, so that one deposes no leader.
+      // Only a candidate gets a reply to a vote request, so such a reply never deposes a leader.
       if (type!.endsWith('VoteResp')) return { peer };
       return { peer, event: { type: 'higherTerm', peer, newTerm: newTerm ? Number(newTerm) : null, message } };
     },
@@ -117,7 +127,7 @@ const DISTINCTIVE_SENTENCES: readonly (readonly [RegExp, SentenceParser])[] = [
     String.raw`\[term: ${NUMBER}\] ignored a MsgVote message with lower term from ${ID} \[term: ${NUMBER}\]`,
     ([, term, id, oldTerm], server, intern) => {
       const peer = intern(id!);
-      return { term: Number(term), peer, event: voteEvent(server, peer, oldTerm, 'ignored', false) };
+      return { term: Number(term), peer, event: voteEvent(server, peer, oldTerm, 'ignored', { isPreVote: false }) };
     },
   ),
   sentence(
@@ -178,19 +188,20 @@ const DISTINCTIVE_SENTENCES: readonly (readonly [RegExp, SentenceParser])[] = [
   })),
 ];
 
-const SENTENCES: readonly (readonly [RegExp, SentenceParser])[] = [...COMMON_SENTENCES, ...DISTINCTIVE_SENTENCES];
+const SENTENCES: readonly (readonly [RegExp, SentenceParser])[] = [...GENERIC_SENTENCES, ...DISTINCTIVE_SENTENCES];
 
 /** Matches the first words of every sentence, so that one scan rejects all other lines. */
-const OPENING =
+const SENTENCE_START =
   / (?:became [fpcl]|is (?:starting a new|unpromotable)|no leader at|cannot campaign|A tick|sen(?:ds|t) MsgTimeoutNow|\[(?:logterm|term|peers|commit)|received (?:Msg|vote)|(?:elected|changed|lost) leader|switched to conf|stepped down to)/g;
+/** Captures the server id that ends at `lastIndex`. */
 const PRECEDING_ID = new RegExp(String.raw`(?<=(?:^|[^\w.-]|\\[nt])${ID})`, 'y');
-/** etcd's ids are random 64-bit numbers, and a lab's ids are short. */
+/** etcd's server ids are random 64-bit numbers, while the ids in a student's Raft implementation are short. */
 export const MIN_RANDOM_ID_LENGTH = 12;
 
 /** Returns the first sentence at or after the position `from`, or null. */
 export function findRaftSentence(text: string, from: number, intern: Interner): RaftSentence | null {
-  OPENING.lastIndex = from;
-  for (let opening = OPENING.exec(text); opening !== null; opening = OPENING.exec(text)) {
+  SENTENCE_START.lastIndex = from;
+  for (let opening = SENTENCE_START.exec(text); opening !== null; opening = SENTENCE_START.exec(text)) {
     PRECEDING_ID.lastIndex = opening.index;
     const id = PRECEDING_ID.exec(text)?.[1];
     if (id === undefined) continue;
@@ -205,7 +216,7 @@ export function findRaftSentence(text: string, from: number, intern: Interner): 
         facts: parse(match, server, intern),
         start: opening.index - id.length,
         end: pattern.lastIndex,
-        isDistinctive: i >= COMMON_SENTENCES.length || id.length >= MIN_RANDOM_ID_LENGTH,
+        isDistinctive: i >= GENERIC_SENTENCES.length || id.length >= MIN_RANDOM_ID_LENGTH,
       };
     }
   }

@@ -5,6 +5,8 @@ import { type ParsedLog, parseLog } from './log.ts';
 import { normalizeLogText } from './normalization.ts';
 
 export const MAX_TYPED_TERM = 99;
+/** As the highest plausible term, this makes the parser read "13" as the terms 1 and 3. */
+const EACH_DIGIT_IS_A_TERM = 0;
 
 export interface LogsContext {
   /** The maximum number of entries in each text. The entries before `firstIndex` don't count. */
@@ -33,12 +35,12 @@ export function parseLogs(
     const parsed = parseLog(row.text, context);
     return { ...parsed, note: parsed.note || labelNote(row) };
   };
-  // Next to "9 12", the text "13" is one term. Next to "1 2", it is two.
-  const hasLongTerms = texts.some((text, i) => parse(text, i, 0).log.some((term) => term > 9));
-  const omittedEntries = Array.from({ length: firstIndex - 1 }, () => 1);
+  // The text "13" is one entry of term 13 if some log has a two-digit term, as "9 12" does. Otherwise it is two entries.
+  const hasTwoDigitTerms = texts.some((text, i) => parse(text, i, EACH_DIGIT_IS_A_TERM).log.some((term) => term > 9));
+  const omittedEntryTerms = Array.from({ length: firstIndex - 1 }, () => 1);
   return texts.map((text, i) => {
-    const parsed = parse(text, i, currentTerms[i] ?? (hasLongTerms ? MAX_TYPED_TERM : 0));
-    return { ...parsed, log: [...omittedEntries, ...parsed.log] };
+    const parsed = parse(text, i, currentTerms[i] ?? (hasTwoDigitTerms ? MAX_TYPED_TERM : EACH_DIGIT_IS_A_TERM));
+    return { ...parsed, log: [...omittedEntryTerms, ...parsed.log] };
   });
 }
 

@@ -4,7 +4,7 @@ import { actions, useStore, type State } from '../../store/index.ts';
 import type { EmbedAttributes } from './attributes.ts';
 import { isManualClockIdle } from '../../store/run/position.ts';
 
-type Span = Pick<EmbedAttributes, 'from' | 'to'>;
+type TimeRange = Pick<EmbedAttributes, 'from' | 'to'>;
 
 /** Seeks to `from`, and autoplays unless motion is reduced. Returns a cleanup function. */
 export function startEmbedPlayback({ from, to, autoplay }: EmbedAttributes): () => void {
@@ -24,7 +24,7 @@ export const isPlaybackOver = isManualClockIdle;
 export const isRunEmpty = (state: State): boolean => isPlaybackOver(state) && state.recordedEnd.now === 0;
 
 /** Plays or pauses. At the end of the time range or the run, playback restarts from the beginning. */
-export function toggleEmbedPlayback({ from, to }: Span): void {
+export function toggleEmbedPlayback({ from, to }: TimeRange): void {
   const state = useStore.getState();
   const { playing, clock, recordedEnd } = state;
   if (isRunEmpty(state)) return;

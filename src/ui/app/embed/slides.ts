@@ -1,4 +1,7 @@
-/** Decides whether an embedded scenario appears as slides, one per note of its story, or in the interactive player. */
+/**
+ * Decides whether an embedded scenario appears as slides or in the interactive player. Each step of the scenario's
+ * story (its steps that have a note or a question) becomes a slide.
+ */
 import { actions, type State, useStore } from '../../store/index.ts';
 import { isScenarioUnchanged } from '../../store/run/story.ts';
 import type { EmbedAttributes } from './attributes.ts';
@@ -17,14 +20,15 @@ export function startsAsSlides(attributes: EmbedAttributes, state: ScenarioState
   const { scenario, clock, eventCount, historyView, singleView } = state;
   const story = scenario?.story ?? [];
   const asksForPlayer = needsPlayer(attributes, frameHeight) || historyView !== 'timeline' || singleView !== 'cluster';
-  const isAtStep = clock === 0 || story.some(({ moment }) => moment.events === eventCount);
-  return story.length > 0 && !asksForPlayer && isAtStep && isScenarioUnchanged(state);
+  const isAtStartOrStoryStep = clock === 0 || story.some(({ moment }) => moment.events === eventCount);
+  return story.length > 0 && !asksForPlayer && isAtStartOrStoryStep && isScenarioUnchanged(state);
 }
 
+/** `detour` is set while the reader has left the slides, and holds the place to return to. */
 export const selectHasSlides = ({ detour, scenario }: State): boolean =>
   detour !== null || (scenario?.story.length ?? 0) > 0;
 
-/** Returns to the slide that the reader left (which ends the detour), or opens the slides at the current note. */
+/** Returns to the slide that the reader left, or opens the slides at the current note. */
 export function showSlides(): void {
   const state = useStore.getState();
   if (state.detour !== null) actions.endDetour();

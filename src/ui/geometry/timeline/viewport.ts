@@ -14,7 +14,7 @@ const TILES_PER_PLOT_WIDTH = 4;
 /** A playhead that has left the plot on the left comes back at this fraction of the width. */
 const REENTRY_FRACTION = 0.3;
 /** Pixels to the left of the start of the run, so that its first marks are not cut in half. */
-const INSET = 16;
+const START_PADDING_PX = 16;
 
 /** Tiles start at whole pixels, so that there is no seam between them. */
 export interface TimelineScale extends AxisScale {
@@ -31,7 +31,7 @@ export interface RunExtent {
   readonly end: Micros;
 }
 
-/** `minWidthAfterOrigin` leaves room for the playhead's flag. */
+/** `minWidthAfterOrigin` leaves room for the playhead's label. The result's `scale` is in pixels per microsecond. */
 export function timelineScale(zoomLevel: number, width: number, minWidthAfterOrigin = 0): TimelineScale {
   const tileDuration = ZOOM_LEVEL_SPANS[clampZoomLevel(zoomLevel)]! / TILES_PER_PLOT_WIDTH;
   const tileWidth = Math.max(1, Math.round(width / TILES_PER_PLOT_WIDTH));
@@ -44,11 +44,11 @@ export const timelineTiling = (origin: Micros, axis: TimelineScale): Tiling =>
   tilesCovering(leftEdge(origin, axis) - axis.tileDuration, rightEdge(origin, axis), axis.tileDuration);
 
 export const timelineLimits = (end: Micros, { originX, scale }: AxisScale): OriginLimits => ({
-  min: Math.min((originX - INSET) / scale, end),
+  min: Math.min((originX - START_PADDING_PX) / scale, end),
   max: end,
 });
 
-/** Returns the origin that keeps the playhead (the current time) in view. The axis moves only if it would leave. */
+/** Returns the origin that keeps the playhead (the current time) in view. The axis moves only when it has to. */
 export function followedOrigin(previousOrigin: Micros, { now, end }: RunExtent, axis: AxisScale): Micros {
   const origin = Math.min(previousOrigin, end);
   if (now >= origin) return now;

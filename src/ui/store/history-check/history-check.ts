@@ -1,4 +1,4 @@
-/** The state of checking one history file, and the client of the worker that does it. */
+/** The state of checking a file of client operations (a history) for linearizability. A worker does the check. */
 import { create } from 'zustand';
 import type { ExcerptQuery } from '../../../formats/history-file/excerpt.ts';
 import type { HistoryCheckApi, HistoryCheckOutcome } from '../../../workers/history-check/protocol.ts';

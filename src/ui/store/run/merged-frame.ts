@@ -84,6 +84,7 @@ export function mergeFrame(previous: MergedFrame, frame: Frame): MergedFrame {
   };
 }
 
+/** A moment is a point in the run: the number of events so far, and the simulated time. */
 const sameMoment = (a: Moment, b: Moment) => a.events === b.events && a.now === b.now;
 
 /** A frame can carry only the changed commands, so that a long run isn't sent again after each command. */

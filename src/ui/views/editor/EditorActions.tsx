@@ -17,6 +17,7 @@ interface Props {
   readonly onJump: JumpToPosition;
 }
 
+/** The controls that open, download, save and test the scenario whose JSON `text` is in the editor. */
 export function EditorActions({ text, isValid, onSave, onStatus, onJump }: Props) {
   const [typedName, setTypedName] = useState<string | null>(null);
   const id = useId();

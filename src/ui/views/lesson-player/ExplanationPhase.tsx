@@ -18,10 +18,10 @@ import styles from './LessonPanel.module.css';
 /** Compares the user's answer with what happened, explains why, and offers to show the deciding event. */
 export function ExplanationPhase({ openLesson, step: { question }, children }: LessonPhaseProps) {
   const [shownEvidence, setShownEvidence] = useState<Evidence | null>(null);
-  const event = useStore((state) => (state.selection.kind === 'event' ? state.selection.event : null));
+  const selectedEventId = useStore((state) => (state.selection.kind === 'event' ? state.selection.event : null));
   const { grade } = openLesson;
   if (!question) return null;
-  const show = (evidence: Evidence) => {
+  const showEvidence = (evidence: Evidence) => {
     setShownEvidence(evidence);
     actions.showDecidingEvent(evidence);
   };
@@ -34,16 +34,24 @@ export function ExplanationPhase({ openLesson, step: { question }, children }: L
         <Prose text={question.because} />
       </p>
       <div className={styles.buttonRow}>
-        <Button aria-pressed={shownEvidence === 'provesCorrectAnswer'} onClick={() => show('provesCorrectAnswer')}>
+        <Button
+          aria-pressed={shownEvidence === 'provesCorrectAnswer'}
+          onClick={() => showEvidence('provesCorrectAnswer')}
+        >
           {lessonPlayerText.showWhyCorrect}
         </Button>
         {grade?.wrongAnswerFeedback && (
-          <Button aria-pressed={shownEvidence === 'disprovesUserAnswer'} onClick={() => show('disprovesUserAnswer')}>
+          <Button
+            aria-pressed={shownEvidence === 'disprovesUserAnswer'}
+            onClick={() => showEvidence('disprovesUserAnswer')}
+          >
             {lessonPlayerText.showWhyIncorrect}
           </Button>
         )}
       </div>
-      {shownEvidence !== null && event !== null && <DecidingEvent key={event} event={event} />}
+      {shownEvidence !== null && selectedEventId !== null && (
+        <DecidingEvent key={selectedEventId} eventId={selectedEventId} />
+      )}
       {children}
       <ContinueButton openLesson={openLesson} />
     </>
@@ -97,8 +105,8 @@ function MissedObservation({ openLesson, question }: AnsweredProps) {
 }
 
 /** Describes the event that settles the question, and the Raft rules that it triggered. The run is paused there. */
-function DecidingEvent({ event }: { readonly event: number }) {
-  const row = useEventRow(event);
+function DecidingEvent({ eventId }: { readonly eventId: number }) {
+  const row = useEventRow(eventId);
   const section = useRef<HTMLElement>(null);
   const isLoaded = Boolean(row);
   useEffect(() => {

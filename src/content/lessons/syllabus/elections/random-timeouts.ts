@@ -1,6 +1,11 @@
+/**
+ * The lesson on randomized election timeouts. Each step pauses a simulated run at a marker, which is the label
+ * of a step in the run's scenario. A slide's `focus` selects what its picture shows, and `modelCheckerClaims` names the
+ * general statements that a step relies on and that the model checker verifies.
+ */
 import { ANY_SERVER } from '../../../../sim/util/wildcards.ts';
 import type { Lesson } from '../../types.ts';
-import equalTimeouts from './equal-timeouts.json?raw';
+import equalTimeoutsScenario from './equal-timeouts.json?raw';
 import randomTimeoutsBreakATieScenario from './random-timeouts-break-a-tie.json?raw';
 
 export const randomTimeouts: Lesson = {
@@ -17,7 +22,7 @@ export const randomTimeouts: Lesson = {
     'seconds, and they probably ended only because timing on real machines varies slightly. The experiment at the end compares six ' +
     'timeout ranges, so ask students first which range will have the lowest median election time. Allow six ' +
     'minutes. Next: An isolated leader rejoins.',
-  runs: { equal: { text: equalTimeouts }, random: { text: randomTimeoutsBreakATieScenario } },
+  runs: { equal: { text: equalTimeoutsScenario }, random: { text: randomTimeoutsBreakATieScenario } },
   steps: [
     {
       id: 'leader',

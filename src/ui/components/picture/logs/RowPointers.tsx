@@ -14,18 +14,21 @@ interface RowPointersProps {
   readonly right: number;
 }
 
-/** The labeled markers below one log, such as commitIndex. One for an index outside the columns stays at their edge. */
+/**
+ * The labeled pointers below one log, such as commitIndex. A pointer to an index outside the visible columns stays at
+ * their edge. `data-draws` names what a pointer shows, so that tests can find it.
+ */
 export function RowPointers({ pointers, columns, top, bottom, right }: RowPointersProps) {
-  const halfGap = (columns.pitch - columns.cellWidth) / 2;
-  const placed = pointers.map((pointer) => {
+  const halfCellGap = (columns.pitch - columns.cellWidth) / 2;
+  const placedPointers = pointers.map((pointer) => {
     const index = Math.max(columns.first - 1, Math.min(columns.last + 1, pointer.index));
     const isAtCell = pointer.shape !== 'bar' && index >= columns.first && index <= columns.last;
-    const edgeX = columnLeft(columns, Math.min(index, columns.last) + 1) - halfGap;
+    const edgeX = columnLeft(columns, Math.min(index, columns.last) + 1) - halfCellGap;
     return { ...pointer, x: isAtCell ? columnCenter(columns, index) : edgeX };
   });
   return (
     <>
-      {placed.map(({ x, shape, text, draws }) =>
+      {placedPointers.map(({ x, shape, text, draws }) =>
         shape === 'bar' ? (
           <rect
             key={text}
@@ -45,7 +48,7 @@ export function RowPointers({ pointers, columns, top, bottom, right }: RowPointe
           />
         ),
       )}
-      {placePointerLabels(placed, { left: columns.left - halfGap, right }).map((label) => (
+      {placePointerLabels(placedPointers, { left: columns.left - halfCellGap, right }).map((label) => (
         <PictureText key={label.text} {...label} y={bottom + LABEL_HEIGHT / 2 + 2} size={POINTER_LABEL_SIZE} />
       ))}
     </>

@@ -8,8 +8,9 @@ import { updateItem } from './items.ts';
 import { planText } from './text.ts';
 import styles from './ItemList.module.css';
 
-/** A checkbox for each step of a lesson plan's item, once loaded (`resolved`). An unchecked step gets no slide. */
+/** A checkbox for each step of an item in a lesson plan. An unchecked step gets no slide. */
 export function ItemSteps(props: {
+  /** The item together with its loaded title and steps. */
   readonly resolved: ResolvedItem;
   readonly isEditable: boolean;
   /** Null if the item cannot be presented. */

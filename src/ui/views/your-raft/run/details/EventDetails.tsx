@@ -11,8 +11,10 @@ import styles from './EventDetails.module.css';
 import { RpcDetails } from './RpcDetails.tsx';
 
 interface Props {
+  /** The servers of the user's log file, and which kinds of information (`features`) the file has. */
   readonly outline: RunOutline;
   readonly moment: RunMoment;
+  /** The selected RPC, and the function that changes the selection. */
   readonly stepping: Stepping;
 }
 
@@ -26,27 +28,30 @@ export function EventDetails({
   const lines = useLatestReply(useCallback(() => queryLog({ type: 'getLines', file, line, count: 1 }), [file, line]));
   const element = useRef<HTMLDivElement>(null);
   const { height } = useSize(element, { width: 0, height: 0 });
-  const sides = moment.sides.map((side) => side.flatMap((row) => serverLabels[row] ?? []));
+  const partitionSides = moment.sides.map((side) => side.flatMap((serverIndex) => serverLabels[serverIndex] ?? []));
   // The box never shrinks, because a shorter page could scroll the buttons away from under the pointer.
   return (
     <div ref={element} className={styles.details} style={{ minHeight: height }}>
-      <div className={styles.columns} hidden={!features.has('messages') && moment.leaders.length + sides.length === 0}>
+      <div
+        className={styles.columns}
+        hidden={!features.has('messages') && moment.leaders.length + partitionSides.length === 0}
+      >
         {rpc && <RpcDetails moment={moment} rpc={rpc} onSelect={select} />}
         {!rpc && features.has('messages') && <p className={styles.hint}>{runText.noRpc}</p>}
         <div className={styles.cluster}>
           {' '}
-          {moment.leaders.map(({ row, state, previousState }) => (
+          {moment.leaders.map(({ row: leaderIndex, state, previousState }) => (
             <LeaderStateTable
-              key={row}
-              title={runText.leaderState(serverLabels[row]!)}
+              key={leaderIndex}
+              title={runText.leaderState(serverLabels[leaderIndex]!)}
               peers={serverLabels
                 .map((name, position) => ({ position, name }))
-                .filter(({ position }) => position !== row)}
+                .filter(({ position }) => position !== leaderIndex)}
               lastIndex={moment.lastIndex}
               {...{ state, previousState }}
             />
           ))}
-          {sides.length > 0 && <p>{runText.partition(sides)}</p>}
+          {partitionSides.length > 0 && <p>{runText.partition(partitionSides)}</p>}
         </div>
       </div>
       <div className={styles.source}>
