@@ -1,11 +1,12 @@
 /**
- * A best-first search for a valid order of one key's operations. The search can be paused and resumed.
+ * A best-first search for a linearization (a valid order) of one key's operations. It can be paused and resumed.
  *
  * The order is built backward, from the last operation to the first. Each operation is an interval that opens at its
  * return and closes at its call. A move places one interval in the order or skips it, which gives a new state.
  *
  * A state's `position` is how many calls it has passed on its way back, and its `condition` is the set of values that
  * the key can have there. `lastUnconstrainedPosition` is the most recent position at which any value was allowed.
+ * Its `placedOpenIntervals` are already in the order, although the search has not passed their calls yet.
  */
 import type { OperationInterval } from './intervals.ts';
 import type { StepBudget } from './budget.ts';
@@ -34,10 +35,10 @@ export class OrderSearch {
   readonly space: OrderSearchSpace;
   readonly #budget: StepBudget;
   readonly #penaltyWeight: number;
-  /** A stack of tasks for each rank. */
+  /** A stack of tasks for each priority. */
   readonly #tasks = new Map<number, Task[]>();
   #taskCount = 0;
-  #bestRank = 0;
+  #highestPriority = 0;
   readonly #visited = new Map<number, OrderSearchState[]>();
 
   /**
@@ -115,6 +116,7 @@ export class OrderSearch {
       if (this.space.hasEnforcedResult(interval)) hash = mixHash(hash, interval.callPosition);
     let exactHash = mixHash(hash, state.lastUnconstrainedPosition);
     for (const interval of state.placedOpenIntervals) exactHash = mixHash(exactHash, interval.callPosition);
+    // States that share `hash` may dominate each other. If that bucket is full, use the narrower one of `exactHash`.
     for (const key of [hash, exactHash]) {
       const similarStates = this.#visited.get(key) ?? [];
       this.#budget.spend(similarStates.length);
@@ -142,17 +144,17 @@ export class OrderSearch {
   }
 
   #push(task: Task): void {
-    // Higher ranks are explored first: progress raises the rank, and unlikely assumptions lower it.
-    const rank = task.state.position - this.#penaltyWeight * task.state.assumptionPenalty;
-    addToGroup(this.#tasks, rank, task);
-    this.#bestRank = Math.max(this.#bestRank, rank);
+    // Higher priorities are explored first: progress raises the priority, and unlikely assumptions lower it.
+    const priority = task.state.position - this.#penaltyWeight * task.state.assumptionPenalty;
+    addToGroup(this.#tasks, priority, task);
+    this.#highestPriority = Math.max(this.#highestPriority, priority);
     this.#taskCount++;
   }
 
   #pop(): Task {
     this.#taskCount--;
-    for (; ; this.#bestRank--) {
-      const task = this.#tasks.get(this.#bestRank)?.pop();
+    for (; ; this.#highestPriority--) {
+      const task = this.#tasks.get(this.#highestPriority)?.pop();
       if (task !== undefined) return task;
       this.#budget.spend(1);
     }

@@ -1,4 +1,4 @@
-/** The types of client histories and of the checker's verdicts. */
+/** The types of client histories and of the linearizability checker's results (verdicts). */
 
 /** Null means that the key has no value. */
 export type RegisterValue = string | null;
@@ -18,6 +18,7 @@ export type RegisterAction =
 export type HistoryOperation = RegisterAction & {
   readonly client: number | string;
   readonly key: string;
+  /** The time of the request. */
   readonly call: number;
   /**
    * The time of the response, at or after `call`. If absent, the operation may take effect at any time after its call,
@@ -64,7 +65,10 @@ export type LinearizationPoints = readonly (number | null)[];
 export type LinearizabilityVerdict = { readonly points: LinearizationPoints } & (
   | { readonly kind: 'linearizable'; readonly order: readonly number[] }
   | { readonly kind: 'notLinearizable'; readonly conflict: HistoryConflict }
-  /** The budget ran out on `key`. `concurrentCount` operations were in progress when the stuck one was called. */
+  /**
+   * The budget ran out on `key`, at an operation that the search could not get past (`stuckOperationIndex`).
+   * `concurrentCount` operations were in progress when that operation was called.
+   */
   | {
       readonly kind: 'undecided';
       readonly key: string;

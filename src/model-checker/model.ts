@@ -1,6 +1,7 @@
 /**
- * Converts a simulator world from `prepareWorld` into the model that a search starts from. The search target supplies
- * the goal and says what the model must track to recognize it.
+ * Converts the simulator's state (a world) into the model that the model checker's search starts from. The world must
+ * come from `prepareWorld`, which removes the features that a search doesn't model, such as time. The search target
+ * supplies the goal and says what the model must track to recognize it.
  */
 import type { ModelMessage } from './engine/choice.ts';
 import { withoutRounds, withoutRound } from './engine/heartbeat-rounds.ts';
@@ -14,7 +15,8 @@ import type { ModelCheckBounds } from './types.ts';
 
 /** The number of servers that membership changes may add during a search. */
 export const MAX_NEW_SERVERS = 2;
-export const newServersWithin = ({ changes }: ModelCheckBounds): number => (changes > 0 ? MAX_NEW_SERVERS : 0);
+export const newServersWithin = ({ changes: maxMembershipChanges }: ModelCheckBounds): number =>
+  maxMembershipChanges > 0 ? MAX_NEW_SERVERS : 0;
 
 export function modelFromWorld(
   world: World,
@@ -42,9 +44,10 @@ export function modelFromWorld(
     bounds: { ...bounds, reads: trackedByModel.readMode === undefined ? 0 : bounds.reads, ...extraBounds },
     nodes,
     newServerCount,
-    // Under the manual clock, `heldMessages` contains all messages in flight.
+    // The world's clock is stopped (manual), so `heldMessages` contains all messages in flight.
     preexistingMessages: world.heldMessages.flatMap((envelope) => toPreexistingMessage(envelope) ?? []),
-    // After a rule was disabled or a disk lost data, a term may have two leaders.
+    // After a rule was disabled or a disk lost data, a term may have two leaders, so a term doesn't identify
+    // the creator of an entry.
     recordsEntryCreators: world.hasLostSafetyGuarantees,
     snapshotDataAt: (log, index) => serializeStateMachine(stateMachineAt(log, index)),
   };
@@ -54,7 +57,7 @@ export function modelFromWorld(
 export const toModelMessage = ({ from, to, body }: Envelope): ModelMessage | null =>
   body.type === 'ClientRequest' || body.type === 'ClientResponse' ? null : { from, to, message: body };
 
-/** Converts a message that was sent before the search. Returns null if it only serves a client request. */
+/** Converts a message that was sent before the search. Returns null for client and ReadIndex messages. */
 export function toPreexistingMessage(envelope: Envelope): ModelMessage | null {
   const modelMessage = toModelMessage(envelope);
   return modelMessage === null || 'request' in modelMessage.message ? null : withoutRound(modelMessage);

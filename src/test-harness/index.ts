@@ -1,6 +1,7 @@
 /**
- * Tests an implementation of Raft in the simulator. The caller provides the servers, usually as processes. A trial is
- * one run of one test, and shrinking removes the faults that a failure doesn't need.
+ * Tests an implementation of Raft in the simulator. The caller provides the servers, usually as processes, which
+ * the simulator drives one input at a time (in lockstep). A trial is one run of one test, and shrinking removes the
+ * faults that a failure doesn't need.
  */
 import type { LockstepCluster } from '../formats/lockstep/protocol.ts';
 import { type RecordingHeader, serializeRecording } from '../formats/lockstep/recording.ts';
@@ -34,7 +35,7 @@ export interface TestFailure {
   readonly header: RecordingHeader;
   /** The contents of the recording file. */
   readonly recording: string;
-  /** Set if the failure is that of a process instead of the protocol. */
+  /** Set if a server process failed, for example by hanging, as opposed to violating Raft. */
   readonly error: ServerFailure | null;
 }
 
@@ -58,6 +59,7 @@ export function runSuites(
           test,
         );
         steps += trial.stepCount;
+        // The first seed is repeated even if it passes, to check that the servers are deterministic.
         if (trial.failure === null && seed > from) continue;
         const failedTrial = confirmAndShrink(cluster, suite, trial, () => onShrink?.(name));
         if (failedTrial !== null) return toTestFailure(name, failedTrial);
@@ -70,7 +72,7 @@ export function runSuites(
 
 /** Repeats a trial to check that the servers are deterministic. Returns null if the trial has passed both times. */
 function confirmAndShrink(cluster: LockstepCluster, suite: Suite, trial: Trial, onShrink: () => void): Trial | null {
-  // Each hang takes seconds to detect.
+  // Don't repeat or shrink a hang, because each one takes seconds to detect.
   if (trial.error?.kind === 'hang') return trial;
   const repeatedTrial = replayPlan(cluster, suite, trial);
   const nondeterministicTrial = findNondeterminism(trial, repeatedTrial);

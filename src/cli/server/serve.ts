@@ -11,22 +11,25 @@ import { createKey } from './relay/identity.ts';
 import { readFiles, serveFiles } from './static-files.ts';
 import { startWebServer } from './web-server.ts';
 
+/** The value of `host` that makes the server listen on every network interface. */
+const ALL_INTERFACES = true;
+
 /** @param folder the package's `package/dist` folder */
 export async function serve(folder: string, args: readonly string[]): Promise<void> {
-  const { options, key } = readSettings(args);
+  const { options, instructorKey } = readSettings(args);
   try {
     const site = serveFiles(join(folder, 'page'), packageFiles(join(folder, '../..'), readFiles(folder)));
-    await (options.isClassroom ? serveClassroom(site, options, key) : servePage(site, options));
+    await (options.isClassroom ? serveClassroom(site, options, instructorKey) : servePage(site, options));
   } catch (error) {
     console.error(`Cannot start the web server: ${errorLine(error)}`);
     process.exitCode = EXIT_CODES.failure;
   }
 }
 
-function readSettings(args: readonly string[]): { options: ListenOptions; key: string | undefined } {
+function readSettings(args: readonly string[]): { options: ListenOptions; instructorKey: string | undefined } {
   try {
     const options = readListenOptions(args);
-    return { options, key: options.isClassroom ? readInstructorKey(process.env) : undefined };
+    return { options, instructorKey: options.isClassroom ? readInstructorKey(process.env) : undefined };
   } catch (error) {
     console.error(errorLine(error));
     return process.exit(EXIT_CODES.invalidInput);
@@ -44,7 +47,7 @@ async function servePage(site: RequestListener, { host, port }: ListenOptions): 
 
 async function serveClassroom(
   site: RequestListener,
-  { host = true, port, trustsProxy }: ListenOptions,
+  { host = ALL_INTERFACES, port, trustsProxy }: ListenOptions,
   givenKey: string | undefined,
 ): Promise<void> {
   const key = givenKey ?? createKey();
@@ -59,21 +62,21 @@ async function serveClassroom(
   });
   // The polls continue even if nothing reads the log any more.
   process.stdout.on('error', () => {});
-  // Under npm, Ctrl+C arrives twice.
+  // Under npm, Ctrl+C sends the signal twice, so close the server only if it is still listening.
   for (const signal of ['SIGINT', 'SIGTERM'])
     process.on(signal, () => {
       if (web.server.listening) void web.close().then(() => log('The server has stopped.'));
     });
 
   const joinUrls = web.networkUrls().map((url) => `${url}join`);
-  const noNetwork = trustsProxy
+  const textWithoutJoinUrls = trustsProxy
     ? 'the URL of your reverse proxy, followed by /join'
-    : `no URL, because this ${host === true ? 'computer is not on a network' : '--host is not reachable from other devices'}`;
+    : `no URL, because this ${host === ALL_INTERFACES ? 'computer is not on a network' : '--host is not reachable from other devices'}`;
   console.log(`Raftarium is ready for live polls.
 
   Instructor:      ${web.localUrl}#teach
   Instructor key:  ${givenKey === undefined ? key : 'the value of RAFTARIUM_INSTRUCTOR_KEY'}
-  Students:        ${joinUrls.join(`\n${' '.repeat(16)}or `) || noNetwork}
+  Students:        ${joinUrls.join(`\n${' '.repeat(16)}or `) || textWithoutJoinUrls}
 
 Open the instructor URL, and start a poll with the key. Press Ctrl+C to stop the server.`);
   if (givenKey === undefined)

@@ -1,6 +1,7 @@
 /**
  * Turns each kind of plan item into a lesson, so that all of them are presented in the same way. A plan is the list of
- * lessons, scenarios and questions that an instructor presents in a class.
+ * lessons, scenarios and questions that an instructor presents in a class. A lesson refers to a point in a simulated
+ * run by a name (a marker), and its `focus` says what a slide draws.
  */
 import { readLink } from '../../formats/link/reader.ts';
 import { correctExplanation, correctOptions, type MultipleChoiceQuestion } from '../../formats/multiple-choice.ts';
@@ -60,14 +61,15 @@ async function lessonOfScenario(
 ): Promise<Lesson | null> {
   const scenario = await play(source);
   if (scenario === null) return null;
-  const end: PicturedMoment = {
+  const finalPicture: PicturedMoment = {
     source,
     marker: 'end',
     showEventsSinceMarker: 'end',
     focus: { views: ['cluster', 'logs'] },
   };
   return (
-    lessonFromScenario(scenario, scenario.text, scenario.result, skippedSteps) ?? oneStepLesson(scenario.title, end)
+    lessonFromScenario(scenario, scenario.text, scenario.result, skippedSteps) ??
+    oneStepLesson(scenario.title, finalPicture)
   );
 }
 
@@ -79,7 +81,7 @@ async function lessonOfRun(
   const target = await readLink(link);
   const sharedRun = target.kind === 'run' ? target.sharedRun : null;
   const title = sharedRun?.title || planContentText.untitledRun;
-  // A run without notes or questions becomes a single slide.
+  // A run without its own list of notes and questions (`story`) becomes a single slide.
   if (typeof sharedRun?.story !== 'object' || sharedRun.story.length === 0) {
     const picture = await findLinkedMoment(link, play);
     return 'problem' in picture ? picture : oneStepLesson(title, picture);
@@ -88,10 +90,11 @@ async function lessonOfRun(
   const story = sharedRun.story.map((step, index) => ({ ...step, index }));
   if (story.some(({ question }) => question !== null && correctOptions(question).length === 0))
     return { problem: planContentText.noCorrectAnswer };
+  const scenarioFileText = '';
   const metadata = readMetadata({ title, shows: defaultViewFor(run) });
   const markers = Object.fromEntries(story.map(({ moment }, i) => [stepMarker(i), moment]));
   return {
-    ...lessonFromScenario(metadata, '', { run, story, markers: {}, end }, skippedSteps)!,
+    ...lessonFromScenario(metadata, scenarioFileText, { run, story, markers: {}, end }, skippedSteps)!,
     runs: { linked: inlineRun(title, run, { ...markers, end }) },
   };
 }

@@ -18,6 +18,7 @@ import { planContentText } from './text.ts';
  */
 export async function loadLinkedPlan(link: string): Promise<PlanResult | null> {
   const contents = await readPlanLink(link);
+  // A link contains either a whole plan or the id of a built-in (ready-made) one.
   if (contents === null || !('id' in contents)) return contents;
   const readyMadePlan = LESSON_PLANS.find(({ id }) => id === contents.id);
   return readyMadePlan

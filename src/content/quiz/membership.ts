@@ -1,4 +1,7 @@
-/** Quiz items about membership changes. */
+/**
+ * Quiz items about membership changes. An item's `proof` is a simulated run that demonstrates the correct answer, and
+ * its `marker` names the point in that run to show.
+ */
 import competingChanges from './runs/competing-changes.json?raw';
 import disjointMajorities from './runs/disjoint-majorities.json?raw';
 import promotedLearner from './runs/promoted-learner.json?raw';

@@ -41,7 +41,7 @@ async function renderFirstScreen(): Promise<string> {
   return ((await import(url)) as { markup: string }).markup;
 }
 
-/** The first screen shares these with the app, which would otherwise load them only with its script. */
+/** Returns the app's style sheets. The first screen needs them too, before the app's script would load them. */
 function styleSheetsOfApp(bundle: Rolldown.OutputBundle): string[] {
   return Object.values(bundle).flatMap((file) =>
     file.type === 'chunk' && file.moduleIds.some((id) => id.endsWith('/src/ui/app/App.tsx'))

@@ -16,13 +16,13 @@ import type { BranchId } from './types.ts';
 export const MAX_BRANCH_NAME_LENGTH = 60;
 
 /**
- * Shows a branch at the current time, or at its end if that is earlier. Before the two branches diverge, the exact
- * event position is kept. Returns false if there is no such branch.
+ * Shows a branch at the current time, or at its end if that is earlier. If playback is at a point that the old
+ * and the new branch share, it stays at exactly the same event. Returns false if there is no such branch.
  */
 export function showBranch(branches: Branches, id: BranchId): boolean {
   const targetBranch = branchById(branches, id);
   if (targetBranch === undefined) return false;
-  show(branches, shownBranch(branches), targetBranch);
+  switchBranch(branches, shownBranch(branches), targetBranch);
   return true;
 }
 
@@ -43,14 +43,14 @@ export function removeBranch(branches: Branches, id: BranchId): boolean {
   if (branch === undefined || subtree.length === branches.list.length) return false;
   const currentBranch = shownBranch(branches);
   const { redoStack } = branches;
-  if (subtree.includes(currentBranch)) show(branches, currentBranch, branchById(branches, branch.parent)!);
+  if (subtree.includes(currentBranch)) switchBranch(branches, currentBranch, branchById(branches, branch.parent)!);
   branches.list = branches.list.filter((other) => !subtree.includes(other));
   branches.removedBranches = [...branches.removedBranches, { branch: id, subtree, shown: currentBranch.id, redoStack }];
   branches.redoStack = [];
   return true;
 }
 
-function show(branches: Branches, from: Branch, to: Branch): void {
+function switchBranch(branches: Branches, from: Branch, to: Branch): void {
   if (from.id === to.id) return;
   const moment = currentMoment(from.history);
   const divergence = divergenceOf(branches, from, to);

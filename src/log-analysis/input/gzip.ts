@@ -10,7 +10,10 @@ export const isGzip = (head: Uint8Array): boolean => GZIP_SIGNATURE.every((byte,
 
 export const DAMAGED_GZIP = 'The compressed file is damaged, so its end is missing.';
 
-/** A damaged file yields the part before the damage. */
+/**
+ * A damaged file yields the part before the damage. `sizeOfOtherFiles` is in bytes, and counts toward the size limit
+ * for all input files together.
+ */
 export async function gunzip(
   input: LogInput,
   sizeOfOtherFiles: number,

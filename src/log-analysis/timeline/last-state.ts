@@ -1,5 +1,5 @@
 /**
- * Describes where a cluster stood when its test failed. It states facts, and leaves the blame to the checks. It takes
+ * Describes where a cluster stood when its test failed. It only states facts and names no cause. It takes
  * each server's latest state from the parsed log lines (observations).
  */
 import type { Index } from '../../raft/core/types.ts';
@@ -19,7 +19,7 @@ interface ServerState extends Pick<Observation, 'term' | 'role' | 'commitIndex' 
 
 const MAX_NAMED_SERVERS = 5;
 
-/** Names the servers, followed by the form of the verb that fits their number. */
+/** Names the servers, followed by a singular or plural verb: "S1 is down", "S1 and S2 are down". */
 type SubjectWriter = (states: readonly ServerState[], singular: string, pluralForm: string) => string;
 
 /** Returns a sentence about the roles and one about the logs, or null if the run shows no state. */
@@ -27,44 +27,45 @@ export function describeLastState(run: OrderedRun): string | null {
   const states = findLastStates(run);
   if (states.length === 0) return null;
   const label = createServerLabeler(run.servers);
-  const subject: SubjectWriter = (some, singular, pluralForm) => {
-    const names = some.map(({ server }) => label(server));
+  const subjectAndVerb: SubjectWriter = (namedStates, singular, pluralForm) => {
+    const names = namedStates.map(({ server }) => label(server));
     const text = names.length > MAX_NAMED_SERVERS ? `${names.length} servers` : formatList(names, 'and');
     return `${text} ${plural(names.length, singular, pluralForm)}`;
   };
-  const byTerm = states.filter(({ isDown }) => !isDown).toSorted((a, b) => b.term! - a.term!);
-  if (byTerm.length === 0) return 'All servers are down.';
-  const leader = byTerm.find(({ role }) => role === 'leader');
-  const newest = byTerm.filter(({ term }) => term === byTerm[0]!.term);
-  const roles = describeRoles(leader, newest, states, subject);
+  const runningByTermDescending = states.filter(({ isDown }) => !isDown).toSorted((a, b) => b.term! - a.term!);
+  if (runningByTermDescending.length === 0) return 'All servers are down.';
+  const leader = runningByTermDescending.find(({ role }) => role === 'leader');
+  const runningInHighestTerm = runningByTermDescending.filter(({ term }) => term === runningByTermDescending[0]!.term);
+  const roles = describeRoles(leader, runningInHighestTerm, states, subjectAndVerb);
   const missing = findMissingInformation(run);
   const showsLogs = missing.log === undefined && missing.commitIndex === undefined;
   if (!showsLogs || leader?.log === undefined || leader.commitIndex === undefined) return roles;
-  return `${roles} ${describeLogs(run, leader, label(leader.server), states, subject)}`;
+  return `${roles} ${describeLogs(run, leader, label(leader.server), states, subjectAndVerb)}`;
 }
 
-/** `newest` are the running servers with the highest term. */
 function describeRoles(
   leader: ServerState | undefined,
-  newest: readonly ServerState[],
+  runningInHighestTerm: readonly ServerState[],
   states: readonly ServerState[],
-  subject: SubjectWriter,
+  subjectAndVerb: SubjectWriter,
 ): string {
   const leaders = states.filter(({ role, term, isDown }) => role === 'leader' && term === leader?.term && !isDown);
   const clauses = [
     leader === undefined
       ? 'No server is leader'
-      : `${subject(leaders, 'is leader', 'are leaders')} in term ${leader.term}`,
+      : `${subjectAndVerb(leaders, 'is leader', 'are leaders')} in term ${leader.term}`,
   ];
-  const { term } = newest[0]!;
+  const { term } = runningInHighestTerm[0]!;
   if (leader?.term !== term) {
-    const candidates = newest.filter(({ role }) => role === 'candidate');
+    const candidates = runningInHighestTerm.filter(({ role }) => role === 'candidate');
     const servers =
-      candidates.length > 0 ? subject(candidates, 'is a candidate', 'are candidates') : subject(newest, 'is', 'are');
+      candidates.length > 0
+        ? subjectAndVerb(candidates, 'is a candidate', 'are candidates')
+        : subjectAndVerb(runningInHighestTerm, 'is', 'are');
     clauses.push(`${servers} in term ${term}`);
   }
   const down = states.filter(({ isDown }) => isDown);
-  if (down.length > 0) clauses.push(subject(down, 'is down', 'are down'));
+  if (down.length > 0) clauses.push(subjectAndVerb(down, 'is down', 'are down'));
   const last = clauses.pop()!;
   return clauses.length === 0 ? `${last}.` : `${clauses.join(', ')}, and ${last}.`;
 }
@@ -74,33 +75,34 @@ function describeLogs(
   leader: ServerState,
   leaderName: string,
   states: readonly ServerState[],
-  subject: SubjectWriter,
+  subjectAndVerb: SubjectWriter,
 ): string {
   const [log, commitIndex] = [leader.log!, leader.commitIndex!];
   const lastIndex = lastIndexOf(log);
   if (lastIndex === 0) return `${leaderName}’s log is empty.`;
   const nameHolders = (holders: readonly ServerState[]): string =>
-    holders.length === run.servers.length ? 'All servers have' : subject(holders, 'has', 'have');
+    holders.length === run.servers.length ? 'All servers have' : subjectAndVerb(holders, 'has', 'have');
   const leaderCommit = `${leaderName}’s commitIndex`;
   if (commitIndex < lastIndex) {
     const index = commitIndex + 1;
     const holders = states.filter((state) => hasEntry(state.log, log, index));
     const entry = `entry ${index}${(termIn(log, index) ?? Infinity) < leader.term! ? ' from an earlier term' : ''}`;
     if (holders.length * 2 <= run.servers.length)
-      return `${leaderCommit} is ${commitIndex}, and only ${subject(holders, 'has', 'have')} ${entry}.`;
-    const seconds = Math.round(measureWait(run, leader, holders, index) / 1000);
+      return `${leaderCommit} is ${commitIndex}, and only ${subjectAndVerb(holders, 'has', 'have')} ${entry}.`;
+    const seconds = Math.round(measureCommitWaitMs(run, leader, holders, index) / 1000);
     return `${nameHolders(holders)} ${entry}, but ${leaderCommit} ${seconds > 0 ? `stayed ${commitIndex} for ${seconds} s` : `is ${commitIndex}`}.`;
   }
   const withoutLastEntry = states.filter((state) => !hasEntry(state.log, log, lastIndex));
   if (withoutLastEntry.length > 0)
-    return `${leaderCommit} is ${commitIndex}, but ${subject(withoutLastEntry, 'lacks', 'lack')} entry ${lastIndex}.`;
+    return `${leaderCommit} is ${commitIndex}, but ${subjectAndVerb(withoutLastEntry, 'lacks', 'lack')} entry ${lastIndex}.`;
   const withLowerCommitIndex = states.filter((state) => state.commitIndex! < commitIndex);
   if (withLowerCommitIndex.length > 0)
-    return `${leaderCommit} is ${commitIndex}, but ${subject(withLowerCommitIndex, 'has', 'have')} a lower one.`;
+    return `${leaderCommit} is ${commitIndex}, but ${subjectAndVerb(withLowerCommitIndex, 'has', 'have')} a lower one.`;
   return `${nameHolders(states)} entry ${lastIndex}, and ${leaderCommit} is ${commitIndex}.`;
 }
 
 function findLastStates(run: OrderedRun): ServerState[] {
+  // A line that a server printed in the middle of an update can mix old and new values.
   const ignoredLines = findHalfUpdatedLines(run);
   const states = new Map<ServerKey, ServerState>();
   run.observations.forEach(({ server, term, role, commitIndex, log, event }, position) => {
@@ -118,25 +120,30 @@ function findLastStates(run: OrderedRun): ServerState[] {
   return run.servers.flatMap(({ key }) => states.get(key) ?? []).filter(({ term }) => term !== undefined);
 }
 
-/** An entry in a snapshot is committed, so it counts as the leader's. */
+/** Whether `log` has the leader's entry at `index`. A compacted entry (null term) is committed, so it matches. */
 function hasEntry(log: ObservedLog | undefined, leaderLog: ObservedLog, index: Index): boolean {
   if (log === undefined || index > lastIndexOf(log)) return false;
   const [term, leaderTerm] = [termIn(log, index), termIn(leaderLog, index)];
   return term === null || leaderTerm === null || term === leaderTerm;
 }
 
-/** Returns for how many milliseconds the holders have had the entry while the leader has led with its commitIndex. */
-function measureWait(run: OrderedRun, leader: ServerState, holders: readonly ServerState[], index: Index): number {
+/** Returns how long all `holders` have had entry `index` while the leader's term and commitIndex stayed the same. */
+function measureCommitWaitMs(
+  run: OrderedRun,
+  leader: ServerState,
+  holders: readonly ServerState[],
+  index: Index,
+): number {
   if (!run.hasClock) return 0;
-  const starts = new Map<ServerKey, number>();
+  const waitStartTimes = new Map<ServerKey, number>();
   run.observations.forEach(({ server, term, role, commitIndex, log }, position) => {
     if (log === undefined) return;
     const isWaiting =
       hasEntry(log, leader.log!, index) &&
       (server !== leader.server || (term === leader.term && role === 'leader' && commitIndex === leader.commitIndex));
-    if (!isWaiting) starts.delete(server);
-    else if (!starts.has(server)) starts.set(server, run.times[position]!);
+    if (!isWaiting) waitStartTimes.delete(server);
+    else if (!waitStartTimes.has(server)) waitStartTimes.set(server, run.times[position]!);
   });
   const end = run.times.at(-1)!;
-  return end - holders.reduce((latest, { server }) => Math.max(latest, starts.get(server) ?? end), 0);
+  return end - holders.reduce((latest, { server }) => Math.max(latest, waitStartTimes.get(server) ?? end), 0);
 }

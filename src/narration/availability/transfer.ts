@@ -8,21 +8,26 @@ import { becomesCandidateText } from '../core/phrases.ts';
 import { type RuleNarrations, textFromFacts } from '../core/rule-templates.ts';
 import { rejectionSentence, type Sentence, type SentenceWriters, actionSentence } from '../core/sentence.ts';
 
+/** The headline and the reason for each stage of a transfer at the leader `me`. */
 export const TRANSFER_SENTENCES = {
   transfersLeadership: ({ to: target }, me) =>
     actionSentence(
-      'LT-1',
+      'LT-1', // No commands during transfer
       richText`${serverRef(me)} starts transferring leadership to ${serverRef(target)}`,
       richText`${serverRef(me)} does not accept client commands during the transfer.`,
     ),
   sendsTimeoutNow: ({ to: target }, me) =>
     actionSentence(
-      'LT-3',
+      'LT-3', // TimeoutNow
       richText`${serverRef(me)} sends TimeoutNow to ${serverRef(target)}`,
       richText`${serverRef(target)} has every entry in ${serverRef(me)}’s log, so it is ready to start an election.`,
     ),
   abortsTransfer: ({ to: target }, me) =>
-    actionSentence('LT-4', richText`${serverRef(me)} aborts the leadership transfer`, transferTimeoutText(me, target)),
+    actionSentence(
+      'LT-4', // Transfer timeout
+      richText`${serverRef(me)} aborts the leadership transfer`,
+      transferTimeoutText(me, target),
+    ),
 } satisfies Partial<SentenceWriters>;
 
 const transferTimeoutText = (me: ServerId, target: ServerId): RichText =>
@@ -33,7 +38,7 @@ const transferInProgressText = (me: ServerId, target: ServerId): RichText =>
 
 export const electionAfterTransfer = (me: ServerId, term: Term, leader: ServerId): Sentence =>
   actionSentence(
-    'LT-3',
+    'LT-3', // TimeoutNow
     becomesCandidateText(me, term),
     richText`${serverRef(me)} received TimeoutNow from ${serverRef(leader)}.`,
   );
@@ -43,6 +48,7 @@ export const rejectionDuringTransfer = (headline: RichText, me: ServerId, target
 
 /** The text for a membership change that is waiting for a leadership transfer to end. */
 export const TRANSFER_CHANGE_WAIT = {
+  // No commands during transfer
   'LT-1': {
     reason: () => richText`A leadership transfer is in progress.`,
     status: (leader) => `The change is on hold until S${leader} completes or aborts its leadership transfer.`,
@@ -54,6 +60,7 @@ export const TRANSFER_CHANGE_WAIT = {
 
 /** The text for each rule id, built from the named values (facts) that the rule reported at server `me`. */
 export const TRANSFER_RULE_TEXT: RuleNarrations = {
+  // No commands during transfer
   'LT-1': {
     whenApplied: textFromFacts(['transferee'], transferInProgressText),
     whenRejected: [
@@ -67,6 +74,7 @@ export const TRANSFER_RULE_TEXT: RuleNarrations = {
       ...textFromFacts(['transferee'], transferInProgressText),
     ],
   },
+  // Transfer target catch-up
   'LT-2': {
     whenApplied: textFromFacts(['transferee', 'matchIndex'], (me, target, matchIndex) =>
       matchIndex === 0
@@ -74,6 +82,7 @@ export const TRANSFER_RULE_TEXT: RuleNarrations = {
         : richText`${serverRef(target)} has acknowledged entry ${matchIndex}, the last entry in ${serverRef(me)}’s log, so ${serverRef(target)} can take over.`,
     ),
   },
+  // TimeoutNow
   'LT-3': {
     whenApplied: [
       ...textFromFacts(
@@ -97,6 +106,7 @@ export const TRANSFER_RULE_TEXT: RuleNarrations = {
       (me) => richText`${serverRef(me)} is not following the server that sent the TimeoutNow.`,
     ),
   },
+  // Transfer timeout
   'LT-4': {
     whenApplied: [
       ...textFromFacts(

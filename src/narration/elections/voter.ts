@@ -10,16 +10,17 @@ import {
 import { type RuleNarrations, textFromFacts } from '../core/rule-templates.ts';
 import { rejectionSentence, type SentenceWriters, actionSentence } from '../core/sentence.ts';
 
+/** The headline and the reason for each outcome of a RequestVote at the voter `me`. */
 export const VOTER_SENTENCES = {
   votes: ({ candidate, term, isRepeat }, me) =>
     isRepeat
       ? actionSentence(
-          'RV-2',
+          'RV-2', // One vote per term
           richText`${serverRef(me)} repeats its vote for ${serverRef(candidate)}`,
           richText`${serverRef(me)} has already voted for ${serverRef(candidate)} in term ${termRef(term)}.`,
         )
       : actionSentence(
-          'RV-3',
+          'RV-3', // Election restriction
           richText`${serverRef(me)} votes for ${serverRef(candidate)}`,
           // A server that restarted with data loss may have voted before, so the text says only what it has on record.
           richText`${serverRef(me)} has no record of another vote in term ${termRef(term)}, and ${serverRef(candidate)}’s log is at least as up-to-date as its own.`,
@@ -36,6 +37,7 @@ const LOG_END_FACTS = ['candidateId', 'lastLogTerm', 'lastLogIndex', 'ownLastLog
 
 /** The text for each rule id, built from the named values (facts) that the rule reported at server `me`. */
 export const VOTER_RULE_TEXT: RuleNarrations = {
+  // Stale RequestVote
   'RV-1': {
     whenRejected: textFromFacts(
       ['term', 'currentTerm', 'candidateId'],
@@ -45,6 +47,7 @@ export const VOTER_RULE_TEXT: RuleNarrations = {
     rejectionReason: OLD_TERM_REASON,
     outcomesThatCauseRejection: ['adoptsTerm', 'startsElection'],
   },
+  // One vote per term
   'RV-2': {
     whenApplied: textFromFacts(
       ['candidateId', 'term'],
@@ -65,6 +68,7 @@ export const VOTER_RULE_TEXT: RuleNarrations = {
     ),
     outcomesExplainedWhenDisabled: ['votes'],
   },
+  // Election restriction
   'RV-3': {
     whenApplied: textFromFacts(LOG_END_FACTS, (me, candidate, term, index, ownTerm, ownIndex) => {
       const logComparison =
@@ -102,6 +106,7 @@ export const VOTER_RULE_TEXT: RuleNarrations = {
     ],
     outcomesExplainedWhenDisabled: ['votes', 'deniesVote', 'grantsPreVote', 'deniesPreVote'],
   },
+  // Persist before voting
   'RV-4': {
     whenApplied: textFromFacts(
       ['candidateId', 'term'],
@@ -109,6 +114,7 @@ export const VOTER_RULE_TEXT: RuleNarrations = {
         richText`${serverRef(me)} writes its vote for term ${termRef(term)} to disk before it replies to ${serverRef(candidate)}.`,
     ),
   },
+  // Timer reset on vote
   'RV-5': {
     whenApplied: textFromFacts(
       ['candidateId'],

@@ -22,7 +22,10 @@ const priorityRankOf = (row: EventRow): number => {
   return rank === -1 ? MARKS_BY_PRIORITY.length : rank;
 };
 
-/** Describes the most important of the newest events, and says how many others there were. */
+/**
+ * Describes the most important of the newest events (`rows`), and says how many others there were. `skippedCount` is the
+ * number of further new events that are not in `rows`.
+ */
 export function announcementOf(
   rows: readonly EventRow[],
   skippedCount: number,

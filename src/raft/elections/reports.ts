@@ -1,4 +1,8 @@
-/** What elections report to the user, and how to recognize those reports. Nothing here affects the protocol. */
+/**
+ * Creates and recognizes the reports that explain elections to the user. A report names a Raft rule, whether it took
+ * effect or rejected something (`verdict`), and the values that decided that (`facts`). Nothing here affects the
+ * protocol.
+ */
 import type { RuleId } from '../catalog/index.ts';
 import { lastIndex, lastTerm } from '../core/log.ts';
 import type { PreVoteRequest, RequestVoteRequest } from '../core/messages.ts';
@@ -7,22 +11,30 @@ import { reporterOf, reportRejected, reportTookEffect, type RuleReport } from '.
 import type { StepContext } from '../core/step-context.ts';
 import type { Term } from '../core/types.ts';
 
+const STALE_REQUEST_VOTE = 'RV-1';
+const ONE_VOTE_PER_TERM = 'RV-2';
+const ELECTION_RESTRICTION = 'RV-3';
+const TIMER_RESET_ON_VOTE = 'RV-5';
+const PRE_VOTE_CONDITIONS = 'PV-2';
+const PRE_VOTE_MAJORITY = 'PV-4';
+const MAJORITY_VOTE = 'EL-3';
+
 // The voter
 
 type PreVoteDenialReason = 'hearsLeader' | 'newerTerm' | 'votedFor';
 export type VoteDenialReason = PreVoteDenialReason | 'logNotUpToDate';
 
 const DENIAL_REASONS: Readonly<Partial<Record<RuleId, VoteDenialReason>>> = {
-  'RV-1': 'newerTerm',
-  'RV-2': 'votedFor',
-  'RV-3': 'logNotUpToDate',
+  [STALE_REQUEST_VOTE]: 'newerTerm',
+  [ONE_VOTE_PER_TERM]: 'votedFor',
+  [ELECTION_RESTRICTION]: 'logNotUpToDate',
 };
 
-export const timerResetByVote = reporterOf('RV-5');
-export const timerResetByPreVote = reporterOf('PV-4');
-const timerNotReset = reporterOf('RV-5', 'rejected');
-const voteAvailable = reporterOf('RV-2');
-const logUpToDate = reporterOf('RV-3');
+export const timerResetByVote = reporterOf(TIMER_RESET_ON_VOTE);
+export const timerResetByPreVote = reporterOf(PRE_VOTE_MAJORITY);
+const timerNotReset = reporterOf(TIMER_RESET_ON_VOTE, 'rejected');
+const voteAvailable = reporterOf(ONE_VOTE_PER_TERM);
+const logUpToDate = reporterOf(ELECTION_RESTRICTION);
 
 export function timerNotResetByVote(context: StepContext): void {
   // A leader is not waiting for an election timeout.
@@ -35,37 +47,38 @@ export function voteGranted(context: StepContext): void {
 }
 
 export function staleRequestVote(context: StepContext, { term }: RequestVoteRequest): void {
-  reportRejected(context, 'RV-1', { term, currentTerm: context.server.persistent.currentTerm });
+  reportRejected(context, STALE_REQUEST_VOTE, { term, currentTerm: context.server.persistent.currentTerm });
 }
 
 export function alreadyVoted(context: StepContext): void {
   const { currentTerm, votedFor } = context.server.persistent;
-  reportRejected(context, 'RV-2', { votedFor, term: currentTerm });
+  reportRejected(context, ONE_VOTE_PER_TERM, { votedFor, term: currentTerm });
 }
 
 export function logNotUpToDate(context: StepContext, request: RequestVoteRequest | PreVoteRequest): void {
   const { lastLogTerm, lastLogIndex } = request;
   const { log } = context.server.persistent;
   const facts = { lastLogTerm, lastLogIndex, ownLastLogTerm: lastTerm(log), ownLastLogIndex: lastIndex(log) };
-  reportRejected(context, 'RV-3', facts);
+  reportRejected(context, ELECTION_RESTRICTION, facts);
 }
 
 export function preVoteGranted(context: StepContext, term: Term): void {
-  reportTookEffect(context, 'PV-2', { term });
+  reportTookEffect(context, PRE_VOTE_CONDITIONS, { term });
 }
 
 export function preVoteDenied(context: StepContext, { term }: PreVoteRequest, reason: PreVoteDenialReason): void {
   const { currentTerm, votedFor } = context.server.persistent;
   const { leaderId } = context.server.volatile;
-  if (reason === 'hearsLeader') reportRejected(context, 'PV-2', { leaderId, term });
-  else reportRejected(context, 'PV-2', reason === 'votedFor' ? { term, votedFor } : { term, currentTerm });
+  if (reason === 'hearsLeader') reportRejected(context, PRE_VOTE_CONDITIONS, { leaderId, term });
+  else reportRejected(context, PRE_VOTE_CONDITIONS, reason === 'votedFor' ? { term, votedFor } : { term, currentTerm });
 }
 
 /** Why a server denied a vote or a pre-vote. Null if the report is about something else. */
 export function voteDenialReasonOf({ rule, verdict, facts }: RuleReport): VoteDenialReason | null {
   if (verdict !== 'rejected') return null;
-  if (rule !== 'PV-2') return DENIAL_REASONS[rule] ?? null;
-  // One rule has three reasons, so this undoes `preVoteDenied`. Traces contain the facts, so their names are fixed.
+  if (rule !== PRE_VOTE_CONDITIONS) return DENIAL_REASONS[rule] ?? null;
+  // This rule has three reasons, which are told apart by the facts that `preVoteDenied` reports. Exported traces
+  // contain those facts, so their names can't change.
   if ('leaderId' in facts) return 'hearsLeader';
   return 'votedFor' in facts ? 'votedFor' : 'newerTerm';
 }
@@ -76,12 +89,12 @@ export const isVoteRejection = ({ rule, verdict }: RuleReport): boolean =>
 
 // The candidate
 
-export const preVoteStarted = reporterOf('PV-1');
-export const timeoutRandomized = reporterOf('EL-2');
-export const becameLeader = reporterOf('EL-5');
-export const noopAppended = reporterOf('EL-6');
-const firstElectionStarted = reporterOf('EL-1');
-const electionRetried = reporterOf('EL-4');
+export const preVoteStarted = reporterOf('PV-1'); // PreVote phase
+export const timeoutRandomized = reporterOf('EL-2'); // Randomized election timeout
+export const becameLeader = reporterOf('EL-5'); // Leader initialization
+export const noopAppended = reporterOf('EL-6'); // No-op entry
+const firstElectionStarted = reporterOf('EL-1'); // Election start
+const electionRetried = reporterOf('EL-4'); // Election retry
 
 /** Call this before the role changes. */
 export function electionStarted(context: StepContext): void {
@@ -90,10 +103,11 @@ export function electionStarted(context: StepContext): void {
 }
 
 /** Whether a report says that a candidate has a majority. */
-export const isElectionWin = ({ rule, verdict }: RuleReport): boolean => verdict === 'tookEffect' && rule === 'EL-3';
+export const isElectionWin = ({ rule, verdict }: RuleReport): boolean =>
+  verdict === 'tookEffect' && rule === MAJORITY_VOTE;
 
 export function votesCounted(context: StepContext, quorum: Quorum, count: QuorumCount): void {
-  const rule = context.server.volatile.role.name === 'preCandidate' ? 'PV-4' : 'EL-3';
+  const rule = context.server.volatile.role.name === 'preCandidate' ? PRE_VOTE_MAJORITY : MAJORITY_VOTE;
   const facts = withJointConsensusGroup({ votes: count.agreedCount, needed: count.needed }, quorum, count);
   if (hasQuorum(count)) reportTookEffect(context, rule, facts);
   else reportRejected(context, rule, facts);

@@ -1,5 +1,6 @@
 /** A test cluster without simulated time: messages arrive and timers expire only when the test says so. */
 import { configurationOf } from '../core/configuration.ts';
+import { NOBODY } from '../core/ids.ts';
 import { defaultOptions } from '../options.ts';
 import { bootNewServer, bootServer } from '../persistence/recovery.ts';
 import { createPersistentState } from '../core/state.ts';
@@ -28,7 +29,7 @@ export interface SentMessage {
   readonly to: ServerId;
   readonly message: Message;
 }
-/** One step of one server: its input, effects and rule reports, and the states before and after. */
+/** One step of one server: its input, its effects, the Raft rules that it reported, and its state before and after. */
 export interface ClusterEvent {
   readonly server: ServerId;
   readonly input: Input;
@@ -49,7 +50,7 @@ interface Disk {
 
 export interface ClusterSetup {
   readonly servers: number;
-  /** The initial logs in the notation of `logFromNotation`, starting with S1. Missing logs are empty. */
+  /** The initial logs, starting with S1, each as its entries' terms, such as '1 1 2'. Missing logs are empty. */
   readonly logs?: readonly string[];
   /** The currentTerm of every server. Defaults to the highest term in the logs. */
   readonly term?: number;
@@ -64,6 +65,7 @@ export const LEASE_DURATION = 100;
 
 export class Cluster {
   readonly options: Options;
+  /** Checks Raft's safety properties after every step. */
   readonly safetyOracle = new SafetyOracle();
   /** The undelivered messages, in the order in which they were sent. */
   messagesInFlight: SentMessage[] = [];
@@ -87,7 +89,7 @@ export class Cluster {
     for (const id of this.options.voters) {
       const log = logFromNotation(logs[id - 1] ?? '');
       const currentTerm = Math.max(term, ...logs.flatMap((notation) => notation.split(' ').map(Number)));
-      this.startWithDisk(id, createPersistentState(currentTerm, 0, log));
+      this.startWithDisk(id, createPersistentState(currentTerm, NOBODY, log));
     }
     for (let i = 1; i <= newServers; i++) this.startNewServer(servers + i);
   }

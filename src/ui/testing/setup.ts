@@ -8,6 +8,7 @@ import { findUntranslatableText } from './untranslatable-text.ts';
 
 beforeAll(installBrowserBehavior);
 beforeAll(installFastQueries);
+// Fail a test that leaves text on the page that a browser's page translation would break.
 afterEach(() => {
   const problems = findUntranslatableText();
   cleanup();

@@ -16,12 +16,15 @@ export async function describeFailure(
   shouldShrink: boolean,
 ): Promise<string[]> {
   const shrunk = shouldShrink ? shrinkFailure(outcome, failure) : null;
-  const shown = shrunk ?? { outcome, failure };
+  const reported = shrunk ?? { outcome, failure };
+  // Only a combined run, which tests all features together, has this field.
+  const isCombinedRun = 'pausedActivity' in outcome;
   const lines = [
-    `FAILED seed ${outcome.run.seed}: ${shown.failure.description}${'pausedActivity' in outcome ? ' (combined run)' : ''}`,
-    `  ${pageUrl}${await linkTo(shown.outcome, shown.failure)}`,
+    `FAILED seed ${outcome.run.seed}: ${reported.failure.description}${isCombinedRun ? ' (combined run)' : ''}`,
+    `  ${pageUrl}${await linkTo(reported.outcome, reported.failure)}`,
   ];
   if (shrunk === null) return lines;
+  // Leave out the final commands that heal the faults and check that the cluster recovers.
   const actions = describeActions(shrunk.runWithoutRecovery);
   const originalCount = describeActions(outcome.run).length;
   return [

@@ -18,7 +18,7 @@ import type { SharedRun } from '../types.ts';
 import { isList, requireInteger } from './values.ts';
 import { linkMessages } from '../messages.ts';
 
-/** The fields of the payload, in the order in which `encodePayload` writes them. An empty field is 0. */
+/** The fields of the payload, in the order in which `encodePayload` writes them. */
 const FIELDS = [
   'simulatorVersion',
   'seed',
@@ -32,18 +32,23 @@ const FIELDS = [
   'viewState',
   'title',
   'branches',
-  'story',
+  'story', // The run's notes and questions
   'slides',
 ] as const;
 type FieldName = (typeof FIELDS)[number];
+
+/** The value of a field that has no content. */
+const EMPTY = 0;
+const RUN_START_TIME = 0;
+const MANUAL_CLOCK_CODE = 1;
 
 /** Throws `InvalidLinkError` or `NewerLinkError`. */
 export function decodePayload(text: string): SharedRun {
   const raw = parseJson(text);
   if (!isList(raw)) throw new InvalidLinkError(linkMessages.invalidRun);
   if (raw.length > FIELDS.length) throw new NewerLinkError(linkMessages.unknownFields);
-  const field = (name: FieldName): unknown => raw[FIELDS.indexOf(name)] ?? 0;
-  if (field('story') === 0 && field('slides') !== 0) throw new InvalidLinkError(linkMessages.invalidRun);
+  const field = (name: FieldName): unknown => raw[FIELDS.indexOf(name)] ?? EMPTY;
+  if (field('story') === EMPTY && field('slides') !== EMPTY) throw new InvalidLinkError(linkMessages.invalidRun);
   const version = requireInteger(field('simulatorVersion'));
   const run = readRun(field);
   // The end of the run is stored as an offset from the linked moment, in events and in time.
@@ -53,18 +58,17 @@ export function decodePayload(text: string): SharedRun {
   const moment = requireMoment(events ?? 0, now ?? 0);
   const end = requireMoment(moment.events + (extraEvents ?? 0), moment.now + (extraTime ?? 0));
   if (isBefore(end, moment)) throw new InvalidLinkError(linkMessages.timeAfterEnd);
-  const branches = field('branches') === 0 ? null : readBranches(field('branches'), run);
-  const shownRun =
+  const branches = field('branches') === EMPTY ? null : readBranches(field('branches'), run);
+  const runOfCurrentBranch =
     branches === null ? run : requireRun({ ...run, commands: commandsOfBranch(branches, branches.shownId) });
   return {
-    run: { ...shownRun, simulatorVersion: version },
+    run: { ...runOfCurrentBranch, simulatorVersion: version },
     branches,
     moment,
     end,
     viewState: decodeViewState(field('viewState')),
-    title: field('title') === 0 ? '' : cleanTitle(field('title')),
-    // The story is the run's notes and questions.
-    ...(field('story') !== 0 && { story: withDecodedSlides(decodeStory(field('story')), field('slides')) }),
+    title: field('title') === EMPTY ? '' : cleanTitle(field('title')),
+    ...(field('story') !== EMPTY && { story: withDecodedSlides(decodeStory(field('story')), field('slides')) }),
   };
 }
 
@@ -72,12 +76,13 @@ export function decodePayload(text: string): SharedRun {
 function readRun(field: (name: FieldName) => unknown): Run {
   const options = decodeDiff(field('options') || [], BASE_OPTIONS);
   const settings = decodeDiff(field('settings') || [], BASE_SETTINGS);
-  const commands = field('commands') === 0 ? [] : decodeCommands(field('commands'), 0);
-  const initialServers = field('initialServers') === 0 ? {} : { initial: readInitialServers(field('initialServers')) };
+  const commands = field('commands') === EMPTY ? [] : decodeCommands(field('commands'), RUN_START_TIME);
+  const initialServers =
+    field('initialServers') === EMPTY ? {} : { initial: readInitialServers(field('initialServers')) };
   const run = requireRun({
     simulatorVersion: Math.min(requireInteger(field('simulatorVersion')), SIMULATOR_VERSION),
     seed: field('seed'),
-    clock: field('clock') === 1 ? 'manual' : 'auto',
+    clock: field('clock') === MANUAL_CLOCK_CODE ? 'manual' : 'auto',
     options: { ...options, servers: field('servers'), settings },
     commands,
     ...initialServers,
@@ -103,6 +108,7 @@ function readBranches(raw: unknown, run: Run): StoredBranches {
   return branches;
 }
 
+/** A branch is an alternative continuation of the run, which leaves its parent at the moment `fork`. */
 function readBranch(raw: unknown): unknown {
   if (!isList(raw)) throw new InvalidLinkError(linkMessages.invalidRun);
   const [id, name, parent, events, now, commandFlag, extraEvents, extraTime, sharedCommandCount, commands] = raw;
@@ -110,7 +116,7 @@ function readBranch(raw: unknown): unknown {
   const end = requireMoment(fork.events + requireInteger(extraEvents), fork.now + requireInteger(extraTime));
   return {
     id,
-    name: name === 0 ? '' : name,
+    name: name === EMPTY ? '' : name,
     parent,
     fork,
     startsWithCommand: commandFlag === 1,

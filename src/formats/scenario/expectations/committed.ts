@@ -11,8 +11,8 @@ import { describeMismatch, quoteLogTerms } from './helpers.ts';
 import { NO_TERM } from '../../../raft/core/types.ts';
 
 /**
- * Checks which entries are actually committed, whether or not any server knows it. Entries that a server only considers
- * committed because of a disabled rule don't count.
+ * Checks which entries are actually committed, whether or not any server knows it. An entry doesn't count if a server
+ * considers it committed only because the user turned off one of Raft's rules.
  */
 export const committed = defineExpectation({
   id: 'committed',

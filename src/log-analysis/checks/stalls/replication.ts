@@ -1,6 +1,6 @@
 /**
  * Explains why a connected follower still lacks the leader's entries when a failed test ends. Such a lack of progress
- * is a stall. A position, including an RPC's `sentAt`, is an index into the run's parsed log lines.
+ * is a stall. A position, including an RPC's `sentAt` and `repliedAt`, is an index into the run's parsed log lines.
  */
 import { pluralize } from '../../../sim/util/english.ts';
 import type { ServerKey } from '../../observation.ts';
@@ -12,16 +12,18 @@ import { type RunEnding, type Explanation, MIN_STALL_MS, secondsText, type Stall
 
 const MIN_REJECTIONS = 8;
 
-/** Finds the follower with the most rejections since it last accepted a request, from whichever leaders. */
+/** Finds the follower with the most rejections since it last accepted a request, counting all leaders' requests. */
 export function findEndlessRejections(ending: RunEnding): Stall | undefined {
   const { rpcs, connectedMajority, lastFaultPosition, timeSince, nameOf, cite, citeRequest } = ending;
   const [rejections = []] = connectedMajority
     .map((follower) => {
-      const handled = rpcs.filter(
+      const answeredSinceLastFault = rpcs.filter(
         ({ kind, to, repliedAt }) =>
           kind === 'AppendEntries' && to === follower && (repliedAt ?? 0) > lastFaultPosition,
       );
-      return handled.slice(handled.findLastIndex(({ isAccepted }) => isAccepted !== false) + 1);
+      return answeredSinceLastFault.slice(
+        answeredSinceLastFault.findLastIndex(({ isAccepted }) => isAccepted !== false) + 1,
+      );
     })
     .toSorted((a, b) => b.length - a.length);
   if (rejections.length < MIN_REJECTIONS || timeSince(rejections[0]!.sentAt) < MIN_STALL_MS) return undefined;
@@ -41,7 +43,7 @@ export function findEndlessRejections(ending: RunEnding): Stall | undefined {
   };
 }
 
-/** The requests are from one leader and term. */
+/** All of `rejections` must be requests from the same leader and term. */
 function explainRejections(
   { states, finalState, nameOf }: RunEnding,
   rejections: readonly ObservedRpc[],
@@ -49,14 +51,14 @@ function explainRejections(
   const [first, last] = [rejections[0]!, rejections.at(-1)!];
   const [leader, follower] = [nameOf(first.from), nameOf(first.to)];
   const state = states.before(last.to, last.repliedAt!);
-  const isOutdated = (state?.term ?? 0) > last.term!;
-  if (isOutdated && finalState(last.from)?.term === last.term)
+  const hasFollowerHigherTerm = (state?.term ?? 0) > last.term!;
+  if (hasFollowerHigherTerm && finalState(last.from)?.term === last.term)
     return {
       reason: `${follower} is in term ${state!.term}, but ${leader} keeps leading in term ${last.term}.`,
       advice: 'Put currentTerm in every reply, and step down when a reply has a higher term.',
     };
   if (
-    !isOutdated &&
+    !hasFollowerHigherTerm &&
     state?.log !== undefined &&
     last.logIndex !== undefined &&
     hasEntry(state.log, last.logIndex, last.logTerm)
@@ -66,7 +68,7 @@ function explainRejections(
       advice:
         'Look at how the handler treats a prevLogIndex of 0, at the end of the log and in the snapshot, and check that it sets success.',
     };
-  const indexes = [...new Set(rejections.flatMap(({ logIndex }) => logIndex ?? []))];
+  const distinctPrevLogIndexes = [...new Set(rejections.flatMap(({ logIndex }) => logIndex ?? []))];
   const reasonStart = `In term ${first.term}, ${leader} was rejected ${pluralize(rejections.length, 'time', 'times')}, and prevLogIndex`;
   const indexDecrease = (first.logIndex ?? 0) - (last.logIndex ?? 0);
   const finalRepeatCount =
@@ -77,13 +79,14 @@ function explainRejections(
       advice:
         'Lower nextIndex when a follower rejects a request in the current term, and build the next request, even a heartbeat, from nextIndex. If those entries are compacted, send the snapshot.',
     };
-  const isOneByOne = indexDecrease <= rejections.length && indexDecrease < 2 * indexes.length;
+  const isOneByOne = indexDecrease <= rejections.length && indexDecrease < 2 * distinctPrevLogIndexes.length;
   return {
     reason: `${reasonStart} only went from ${first.logIndex} to ${last.logIndex}${isOneByOne ? ': nextIndex drops by one entry for each round trip' : ''}.`,
     advice: `${isOneByOne ? 'Skip a whole term for each rejection, as the end of §5.3 describes' : 'Check the hint that the follower returns'}, and retry immediately instead of at the next heartbeat.`,
   };
 }
 
+/** Finds a connected follower that still lacks an entry that the leader has had for at least `MIN_STALL_MS`. */
 export function findNeglectedFollower(ending: RunEnding, leader: ServerState): Stall | undefined {
   return ending.connectedMajority
     .filter((server) => server !== leader.server)
@@ -99,6 +102,7 @@ function checkFollower(
   const { run, leaders, states, finalState, rpcsSentIn, timeSince, nameOf, cite, citeRequest } = ending;
   const followerState = finalState(follower);
   if (log === undefined || followerState?.log === undefined) return undefined;
+  // Find the first of the leader's entries that the follower lacks.
   let index = Math.min(lastIndexOf(followerState.log), lastIndexOf(log)) + 1;
   while (index > log.snapshotIndex + 1 && !hasEntry(followerState.log, index - 1, termIn(log, index - 1))) index--;
   const firstStateWithEntry = states

@@ -6,7 +6,7 @@ import type { ServerKey } from '../../observation.ts';
 /** Takes the place of a voter in `ElectionResults`, for the leader of each term. */
 export const LEADERS_KEY = null;
 
-/** Each voter's choice by term, and the leaders under `LEADERS_KEY`. A choice is null if the log has two answers. */
+/** Each voter's choice by term, and the leaders under `LEADERS_KEY`. Null means that the log names two servers. */
 export type ElectionResults = Map<ServerKey | null, Map<Term, ServerKey | null>>;
 
 export function addResult(
@@ -16,8 +16,8 @@ export function addResult(
   choice: ServerKey | null,
 ): void {
   const choices = getOrCreate(results, voter, () => new Map<Term, ServerKey | null>());
-  const known = choices.get(term);
-  if (known !== choice) choices.set(term, known === undefined ? choice : null);
+  const earlierChoice = choices.get(term);
+  if (earlierChoice !== choice) choices.set(term, earlierChoice === undefined ? choice : null);
 }
 
 /** Moves the results from `source` into `target`. */
@@ -30,12 +30,13 @@ export function mergeResults(target: ElectionResults, source: ElectionResults): 
 
 export function compareResults(a: ElectionResults, b: ElectionResults): { agreements: number; conflicts: number } {
   const counts = { agreements: 0, conflicts: 0 };
-  for (const [voter, own] of a) {
-    const other = b.get(voter);
-    if (other === undefined) continue;
-    const [fewer, more] = own.size <= other.size ? [own, other] : [other, own];
-    fewer.forEach((choice, term) => {
-      const otherChoice = more.get(term) ?? null;
+  for (const [voter, choicesInA] of a) {
+    const choicesInB = b.get(voter);
+    if (choicesInB === undefined) continue;
+    const [smallerMap, largerMap] =
+      choicesInA.size <= choicesInB.size ? [choicesInA, choicesInB] : [choicesInB, choicesInA];
+    smallerMap.forEach((choice, term) => {
+      const otherChoice = largerMap.get(term) ?? null;
       if (choice !== null && otherChoice !== null) counts[choice === otherChoice ? 'agreements' : 'conflicts']++;
     });
   }

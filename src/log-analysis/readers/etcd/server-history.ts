@@ -5,8 +5,8 @@
 import { hasFullDate } from '../../input/timestamps.ts';
 import type { EtcdEntry } from './entry.ts';
 
-/** One file's entries. The seconds are whole, because etcd 3.4 logs only some of its lines with fractions. */
-interface Part {
+/** One file's entries. Times are compared in whole seconds first, because etcd 3.4 logs fractions only on some lines. */
+interface LogFile {
   readonly entries: readonly EtcdEntry[];
   readonly firstTime: number;
   readonly firstSecond: number;
@@ -14,18 +14,19 @@ interface Part {
   readonly firstTerm: number;
 }
 
-const DAY = 86_400_000;
-const HALF_A_YEAR = 180 * DAY;
+const DAY_MS = 86_400_000;
+const HALF_A_YEAR_MS = 180 * DAY_MS;
 
 /** The files may be given in any order, and may overlap. */
 export function joinFiles(files: readonly (readonly EtcdEntry[])[]): readonly EtcdEntry[] {
-  const parts = files.map(createPart);
-  // Times without a date start over at midnight, and times without a year start over in January.
-  const canCompareTimes = parts.every(
+  const logFiles = files.map(createLogFile);
+  // Times without a date start over at midnight, and times without a year start over in January. A time without
+  // a date is less than `DAY_MS`.
+  const canCompareTimes = logFiles.every(
     ({ firstTime }) =>
-      hasFullDate(firstTime) || (firstTime > DAY && Math.abs(firstTime - parts[0]!.firstTime) < HALF_A_YEAR),
+      hasFullDate(firstTime) || (firstTime > DAY_MS && Math.abs(firstTime - logFiles[0]!.firstTime) < HALF_A_YEAR_MS),
   );
-  parts.sort((a, b) =>
+  logFiles.sort((a, b) =>
     canCompareTimes
       ? a.firstSecond - b.firstSecond ||
         a.lastSecond - b.lastSecond ||
@@ -33,15 +34,16 @@ export function joinFiles(files: readonly (readonly EtcdEntry[])[]): readonly Et
         a.firstTime - b.firstTime
       : a.firstTerm - b.firstTerm,
   );
-  let newestPart: Part | undefined;
-  const pieces = parts.map((part) => {
-    const newEntries = newestPart === undefined ? part.entries : withoutOverlap(part, newestPart);
+  let newestFile: LogFile | undefined;
+  const entriesByFile = logFiles.map((logFile) => {
+    const newEntries = newestFile === undefined ? logFile.entries : withoutOverlap(logFile, newestFile);
+    // If the time goes back although no lines repeat, two processes ran at the same time with the same server id.
     const isOtherProcess =
-      canCompareTimes && secondOf(newEntries.find(hasTerm)) < secondOf(newestPart?.entries.findLast(hasTerm));
-    if (newEntries.some(hasTerm)) newestPart = part;
+      canCompareTimes && secondOf(newEntries.find(hasTerm)) < secondOf(newestFile?.entries.findLast(hasTerm));
+    if (newEntries.some(hasTerm)) newestFile = logFile;
     return isOtherProcess ? newEntries.with(0, { ...newEntries[0]!, isOtherProcess }) : newEntries;
   });
-  return pieces.length === 1 ? pieces[0]! : pieces.flat();
+  return entriesByFile.length === 1 ? entriesByFile[0]! : entriesByFile.flat();
 }
 
 const hasTerm = ({ term }: EtcdEntry): boolean => term !== undefined;
@@ -49,7 +51,7 @@ const hasTerm = ({ term }: EtcdEntry): boolean => term !== undefined;
 /** Returns NaN if the entry has no time, so that comparisons fail. */
 const secondOf = (entry: EtcdEntry | undefined): number => Math.floor((entry?.time ?? NaN) / 1000);
 
-function createPart(entries: readonly EtcdEntry[]): Part {
+function createLogFile(entries: readonly EtcdEntry[]): LogFile {
   const first = entries.find(({ time }) => time !== null);
   return {
     entries,
@@ -63,18 +65,23 @@ function createPart(entries: readonly EtcdEntry[]): Part {
 const signatureOf = ({ time, term, role, peer, event }: EtcdEntry): string =>
   `${time} ${term} ${role} ${peer} ${event?.type}`;
 
-/** Leaves out the first entries of a part if they repeat the previous part. */
-function withoutOverlap({ entries, firstSecond }: Part, previous: Part): readonly EtcdEntry[] {
+/** Leaves out the first entries of a file if they repeat the previous file. */
+function withoutOverlap({ entries, firstSecond }: LogFile, previous: LogFile): readonly EtcdEntry[] {
   if (!(firstSecond <= previous.lastSecond)) return entries;
-  // Lines without an id can be in one part only, because their server is inferred from the lines around them.
-  const [earlier, later] = [previous.entries.filter(hasTerm).map(signatureOf), entries.filter(hasTerm)];
-  if (later.length === 0) return entries;
-  const first = signatureOf(later[0]!);
-  for (let from = earlier.indexOf(first); from >= 0; from = earlier.indexOf(first, from + 1)) {
-    const length = Math.min(earlier.length - from, later.length);
-    let matched = 1;
-    while (matched < length && signatureOf(later[matched]!) === earlier[from + matched]) matched++;
-    if (matched === length) return entries.slice(entries.indexOf(later[length - 1]!) + 1);
+  // Compare only lines with a term. A line without a server id may be attributed to this server in only one of the
+  // files, because its server is inferred from the lines around it.
+  const [earlierSignatures, laterEntries] = [
+    previous.entries.filter(hasTerm).map(signatureOf),
+    entries.filter(hasTerm),
+  ];
+  if (laterEntries.length === 0) return entries;
+  const first = signatureOf(laterEntries[0]!);
+  for (let from = earlierSignatures.indexOf(first); from >= 0; from = earlierSignatures.indexOf(first, from + 1)) {
+    const length = Math.min(earlierSignatures.length - from, laterEntries.length);
+    let matchedCount = 1;
+    while (matchedCount < length && signatureOf(laterEntries[matchedCount]!) === earlierSignatures[from + matchedCount])
+      matchedCount++;
+    if (matchedCount === length) return entries.slice(entries.indexOf(laterEntries[length - 1]!) + 1);
   }
   return entries;
 }

@@ -13,28 +13,30 @@ import type { Incarnation } from './incarnations.ts';
 import type { SourceLine, Member, RaftEvent, ServerReference } from './statements.ts';
 
 export interface ClusterContext {
+  /** Maps the ids and addresses in log lines to one key for each server. */
   readonly directory: Directory;
   /** Whether any server uses pre-vote, so that a candidate's term may only be proposed. */
   readonly usesPreVote: boolean;
-  /** The servers whose logs don't say who wrote them. Other logs may call one by another key, as if it had no log. */
+  /** The servers whose logs don't say who wrote them. Other logs may refer to the same server by another key. */
   readonly unidentifiedWriters: ReadonlySet<ServerKey>;
+  /** Whether all lines were written by the same server. */
   readonly hasOneLog: boolean;
 }
 
-type Facts = Pick<Observation, 'term' | 'role' | 'mayBeUnsaved' | 'event'>;
+type ObservedFields = Pick<Observation, 'term' | 'role' | 'mayBeUnsaved' | 'event'>;
 
 /**
- * In older versions, a win has no term. Within the shortest usual election timeout, it must belong to the latest
- * campaign. After that time, the lines of a later campaign could be missing.
+ * Older versions log an election win without its term. A win within this time of the server's latest campaign (attempt
+ * to get elected) must belong to that campaign. After that time, the lines of a later campaign could be missing.
  */
 const SHORTEST_ELECTION_TIMEOUT_MS = 1000;
 
 /** A follower that hears from no leader times out within this many milliseconds. */
-const LONGEST_HEARTBEAT_TIMEOUT = 30_000;
+const LONGEST_HEARTBEAT_TIMEOUT_MS = 30_000;
 
 /** Consul announces a new leader by gossip, which a server can receive long after that leader is gone. */
 function isOutdatedGossip(events: readonly SourceLine<RaftEvent>[], index: number): boolean {
-  const deadline = (events[index]!.time ?? Infinity) + LONGEST_HEARTBEAT_TIMEOUT;
+  const deadline = (events[index]!.time ?? Infinity) + LONGEST_HEARTBEAT_TIMEOUT_MS;
   for (let next = index + 1; next < events.length && (events[next]!.time ?? 0) <= deadline; next++) {
     const { statement } = events[next]!;
     if (statement.type === 'timeout') return statement.peer === null;
@@ -58,7 +60,7 @@ function startsWithPreVote(events: readonly SourceLine<RaftEvent>[], index: numb
 const startEventOf = ({ forcesNewCluster }: Incarnation): ObservedEvent =>
   forcesNewCluster ? { type: 'start', forcesNewCluster } : { type: 'start' };
 
-const STEP_DOWNS: readonly ObservedEvent['type'][] = ['timeout', 'quorumLost', 'higherTerm', 'leaderLost'];
+const STEP_DOWN_EVENT_TYPES: readonly ObservedEvent['type'][] = ['timeout', 'quorumLost', 'higherTerm', 'leaderLost'];
 
 /** Collects what the servers of one run have in common. */
 class RunBuilder {
@@ -97,14 +99,15 @@ class ServerObserver {
   private shortestTimeout = SHORTEST_ELECTION_TIMEOUT_MS;
   /** A win takes two lines: "election won" (`won`), and then "entering leader state" (`leading`). */
   private winStage: 'won' | 'leading' | 'other' = 'other';
-  private showsRole = false;
-  /** Whether it has said that it has no leader, since its role changed. */
+  private hasLoggedRole = false;
+  /** Whether the server has logged that it has no leader since its role last changed. */
   private isWaitingForLeader = false;
-  /** Null until a line shows whether it leads. */
+  /** Null until a line shows whether the server is the leader. */
   private isLeading: boolean | null = null;
   private hasLed = false;
-  /** The first gossip after its win is probably about itself. */
-  private awaitsOwnGossip = false;
+  /** Set after the server wins, because the next leader that gossip announces is probably the server itself. */
+  private expectsGossipAboutItself = false;
+  /** The names that gossip announced while this server was, or had just become, the leader. */
   private readonly possibleOwnNames = new Set<string>();
   private readonly repeats = new RepeatFilter();
   private readonly unreachablePeers = new Set<ServerKey>();
@@ -151,15 +154,16 @@ class ServerObserver {
       case 'vote': {
         const { term } = statement;
         this.campaign = { term, time };
-        // A candidate counts its own vote first, under an id that an excerpt may not explain.
-        const isOwn =
+        // A candidate counts its own vote first. So if the first voter is an id (an address would contain ':') that
+        // the logs never pair with an address, it is the candidate's own id.
+        const isOwnVote =
           statement.isFirst && !statement.peer.includes(':') && !run.context.directory.isPaired(statement.peer);
-        const voter = isOwn ? server : run.resolveVoter(incarnation, statement.peer, term);
+        const voter = isOwnVote ? server : run.resolveVoter(incarnation, statement.peer, term);
         const event = { type: 'vote', voter, candidate: server, term, decision: 'granted', isPreVote: false } as const;
         return this.add(entry, { role: 'candidate', term, event });
       }
       case 'electionWon':
-        // In a mixed log, the line may be another server's.
+        // If several servers' lines are mixed in one log, this line and its term may be another server's.
         this.addWin(
           entry,
           incarnation.isFromMixedLog && statement.term !== this.campaign?.term ? null : statement.term,
@@ -198,12 +202,12 @@ class ServerObserver {
     }
   }
 
-  /** Gossip has only the leader's name, which in an excerpt may be that of a server that is known by its address. */
+  /** Gossip has only the leader's name. In a partial log, other lines may refer to that server only by its address. */
   private observeGossip(entry: SourceLine, name: string): void {
     const { directory, hasOneLog } = this.run.context;
     const isAlias = !directory.knowsName(name);
-    if (this.awaitsOwnGossip || this.isLeading === true) this.possibleOwnNames.add(name);
-    this.awaitsOwnGossip = false;
+    if (this.expectsGossipAboutItself || this.isLeading === true) this.possibleOwnNames.add(name);
+    this.expectsGossipAboutItself = false;
     if (isAlias && (!hasOneLog || this.possibleOwnNames.has(name))) return;
     const event = this.toLeaderKnown(name);
     if (event !== undefined) this.add(entry, { event: { ...event, isAlias } });
@@ -217,7 +221,7 @@ class ServerObserver {
       case 'voteRejected': {
         const { reason } = statement;
         const candidate = run.resolve(incarnation, statement.peer);
-        // The leader isn't added to the servers, because it may be a writer that has another key.
+        // The leader isn't added to the servers, because it may be one of the `unidentifiedWriters` under another key.
         const leader =
           statement.leader === null ? undefined : run.context.directory.resolve(incarnation, statement.leader);
         return this.addUnlessRepeated(entry, `${candidate} ${reason}`, {
@@ -256,10 +260,10 @@ class ServerObserver {
         return this.add(entry, { event: { type: 'higherTerm', peer, newTerm: null, message: 'reply' } });
       }
       case 'leadership':
-        // The program notices a change late, so the library's own lines take precedence.
-        if (statement.isAcquired) return this.showsRole ? undefined : this.addLeading(entry);
+        // The application (such as Consul) logs a change late, so hashicorp/raft's own lines take precedence.
+        if (statement.isAcquired) return this.hasLoggedRole ? undefined : this.addLeading(entry);
         if (this.isLeading === false && this.hasLed) return;
-        return this.showsRole && this.isLeading
+        return this.hasLoggedRole && this.isLeading
           ? undefined
           : this.add(entry, { event: { type: 'leaderLost', leader: server } });
       case 'logMismatch':
@@ -282,11 +286,12 @@ class ServerObserver {
     }
   }
 
-  private add({ file, line, time }: SourceLine, { term, role, mayBeUnsaved, event }: Facts): void {
-    this.awaitsOwnGossip ||= role === 'leader';
-    this.showsRole ||= role !== undefined;
+  private add({ file, line, time }: SourceLine, { term, role, mayBeUnsaved, event }: ObservedFields): void {
+    this.expectsGossipAboutItself ||= role === 'leader';
+    this.hasLoggedRole ||= role !== undefined;
     if (role === 'leader' || event?.type === 'leading') this.isLeading = true;
-    else if (role !== undefined || (event !== undefined && STEP_DOWNS.includes(event.type))) this.isLeading = false;
+    else if (role !== undefined || (event !== undefined && STEP_DOWN_EVENT_TYPES.includes(event.type)))
+      this.isLeading = false;
     this.hasLed ||= this.isLeading === true || event?.type === 'quorumLost' || event?.type === 'higherTerm';
     this.run.observations.push({ file, line, server: this.server, time, term, role, mayBeUnsaved, event });
   }
@@ -319,7 +324,7 @@ class ServerObserver {
       elapsed === null ||
       elapsed.milliseconds <= (elapsed.isExact ? this.shortestTimeout : SHORTEST_ELECTION_TIMEOUT_MS);
     const term = loggedTerm ?? (isRecent ? this.campaign?.term : undefined);
-    // Without a term, only a change of role shows that this is another leadership.
+    // Without a term, two wins in a row would look like one, so record the candidate role between them.
     if (this.winStage !== 'other' && term === undefined) this.add(entry, { role: 'candidate' });
     if (loggedTerm === null && !elapsed?.isExact) this.run.uncertainWins.push(this.run.observations.length);
     this.endRole();
@@ -343,7 +348,7 @@ class ServerObserver {
   }
 }
 
-/** An uncertain term must not make two leaders of one term. */
+/** Removes the guessed term from a win if that term has another win, so that a guess never shows two leaders. */
 function withdrawContestedTerms({ observations, uncertainWins }: RunBuilder): void {
   if (uncertainWins.length === 0) return;
   const winCounts = new Map<Term | undefined, number>();
@@ -354,6 +359,7 @@ function withdrawContestedTerms({ observations, uncertainWins }: RunBuilder): vo
   }
 }
 
+/** Each of `lifetimes` has the consecutive incarnations of one server that used the same disk. */
 export function buildRun(lifetimes: readonly DiskLifetime[], context: ClusterContext): ObservedRun {
   const builder = new RunBuilder(context);
   for (const { server, incarnations } of lifetimes) {

@@ -80,20 +80,24 @@ export class BreadthFirstSearch {
     return this.tree.toBatch(start, this.takenCount, this.depth);
   }
 
-  /** Queues the new successors of the oldest batch that hasn't been merged yet. */
-  merge({ successors, ends, goalStep }: ExpandedBatch): void {
+  /**
+   * Queues the new successors of the oldest batch that hasn't been merged yet. Each successor is three integers: `low`,
+   * `high`, and the code of the step that leads to it. The successors of the batch's state `i` end at `endOffsets[i]`.
+   */
+  merge({ successors, ends: endOffsets, goalStep }: ExpandedBatch): void {
     const { seen, tree } = this;
     let offset = 0;
     let prefetchOffset = 0;
-    for (let i = 0; i < ends.length && this.outcome === null; i++) {
+    for (let i = 0; i < endOffsets.length && this.outcome === null; i++) {
       const parent = this.expandedCount++;
-      if (prefetchOffset < ends[i]!) {
-        const end = ends[Math.min(i + STATES_PER_PREFETCH, ends.length - 1)]!;
+      // Load the next states' slots in `seen` into the processor's cache, so that the lookups don't wait one by one.
+      if (prefetchOffset < endOffsets[i]!) {
+        const end = endOffsets[Math.min(i + STATES_PER_PREFETCH, endOffsets.length - 1)]!;
         for (; prefetchOffset < end; prefetchOffset += SUCCESSOR_LENGTH) seen.prefetch(successors[prefetchOffset]!);
       }
-      for (; offset < ends[i]!; offset += SUCCESSOR_LENGTH)
+      for (; offset < endOffsets[i]!; offset += SUCCESSOR_LENGTH)
         if (seen.add(successors[offset]!, successors[offset + 1]!)) tree.add(parent, successors[offset + 2]!);
-      if (goalStep !== null && i === ends.length - 1)
+      if (goalStep !== null && i === endOffsets.length - 1)
         this.outcome = { kind: 'found', steps: [...tree.pathTo(parent), goalStep] };
       else if (this.expandedCount === this.depthEnd) this.startNextDepth();
       if (this.expandedCount % STATES_PER_LIMIT_CHECK === 0 && seen.size >= this.maxStates)

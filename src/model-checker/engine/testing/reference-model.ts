@@ -7,6 +7,7 @@ import { FingerprintSet } from '../storage/fingerprint-set.ts';
 import { mixHigh, mixLow } from '../shape.ts';
 
 export interface PackedBounds {
+  /** The highest term. */
   readonly term: number;
   readonly maxLogLength: number;
   readonly messagesInFlight: number;
@@ -54,16 +55,18 @@ export const MessageKind = {
   oldTerm: 7,
 } as const;
 
+/** Reads LOG in a server or a message. Returns 0 if there is no entry at `index`. */
 const termAt = (word: number, index: number): number => (index === 0 ? 0 : (word >> (3 * index)) & 7);
-const lengthOf = (word: number): number => (termAt(word, 2) ? 2 : termAt(word, 1) ? 1 : 0);
-/** TERM is the lowest field. */
+const logLengthOf = (word: number): number => (termAt(word, 2) ? 2 : termAt(word, 1) ? 1 : 0);
+/** TERM occupies the lowest bits, so adding 1 increments it. */
 const inNextTerm = (server: number): number => server + 1;
 /** Clears ROLE and the leader's fields above it. */
 const asFollower = (server: number): number => server & (encodeField(ROLE, 1) - 1);
 
+/** Returns the request that a server sends to a peer: AppendEntries from a leader, or else RequestVote. */
 function requestOf(server: number, from: number, peer: number): number {
   const isLeader = get(server, ROLE) === Role.leader;
-  const index = isLeader ? get(server, nextIndexField(peer)) - 1 : lengthOf(server);
+  const index = isLeader ? get(server, nextIndexField(peer)) - 1 : logLengthOf(server);
   const header =
     get(server, TERM) |
     encodeField(FROM, from) |
@@ -90,8 +93,10 @@ function receive(state: number[], message: number): number {
   const hasStaleTerm = term < get(server, TERM);
   const reply = get(server, TERM) | encodeField(FROM, to) | encodeField(TO, from);
   if (kind === MessageKind.requestVote) {
-    const isBehind = get(message, INDEX_TERM) * 4 + index < termAt(server, lengthOf(server)) * 4 + lengthOf(server);
-    if (hasStaleTerm || isBehind || (get(server, VOTE) || peer) !== peer)
+    // An index is less than 4, so this compares the last terms first and then the last indexes.
+    const isCandidateLogOutdated =
+      get(message, INDEX_TERM) * 4 + index < termAt(server, logLengthOf(server)) * 4 + logLengthOf(server);
+    if (hasStaleTerm || isCandidateLogOutdated || (get(server, VOTE) || peer) !== peer)
       return reply | encodeField(KIND, MessageKind.voteDenied);
     state[to] = set(server, VOTE, peer);
     return reply | encodeField(KIND, MessageKind.voteGranted);
@@ -99,7 +104,7 @@ function receive(state: number[], message: number): number {
   if (kind === MessageKind.appendEntries) {
     if (hasStaleTerm) return reply | encodeField(INDEX, index) | encodeField(KIND, MessageKind.oldTerm);
     const logMatches = termAt(server, index) === get(message, INDEX_TERM);
-    const lastNewIndex = Math.max(index, lengthOf(message));
+    const lastNewIndex = Math.max(index, logLengthOf(message));
     state[to] = asFollower(logMatches ? appendEntries(server, message, lastNewIndex) : server);
     return (
       reply |
@@ -127,8 +132,8 @@ function handleReply(server: number, message: number, peer: number): number {
   if (kind === MessageKind.voteGranted && get(server, ROLE) === Role.candidate) {
     return (
       set(server, ROLE, Role.leader) |
-      encodeField(nextIndexField(1), lengthOf(server) + 1) |
-      encodeField(nextIndexField(2), lengthOf(server) + 1)
+      encodeField(nextIndexField(1), logLengthOf(server) + 1) |
+      encodeField(nextIndexField(2), logLengthOf(server) + 1)
     );
   }
   if (kind < MessageKind.success || get(server, ROLE) !== Role.leader) return server;
@@ -148,20 +153,22 @@ function handleReply(server: number, message: number, peer: number): number {
 }
 
 function visitNextStates(state: PackedState, bounds: PackedBounds, visit: (next: PackedState) => void): void {
-  const delay = (current: PackedState, message: number) => {
+  const visitWithMessageInFlight = (current: PackedState, message: number) => {
     if (current.length < 3 + bounds.messagesInFlight && !current.includes(message, 3)) visit([...current, message]);
   };
+  // Delivers a message. Its reply is then lost, left in flight or delivered immediately.
   const deliver = (next: number[], message: number) => {
     const reply = receive(next, message);
     visit(next);
     if (reply === 0) return;
-    delay(next, reply);
+    visitWithMessageInFlight(next, reply);
     receive(next, reply);
     visit(next);
   };
   for (let i = 0; i < 3; i++) {
     const server = state[i]!;
-    const [term, role, length] = [get(server, TERM), get(server, ROLE), lengthOf(server)];
+    const [term, role, length] = [get(server, TERM), get(server, ROLE), logLengthOf(server)];
+    // The server crashes and restarts.
     visit(state.with(i, set(asFollower(server), COMMIT, 0)));
     if (role !== Role.leader && term < bounds.term)
       visit(state.with(i, set(set(inNextTerm(server), VOTE, VOTE_FOR_SELF), ROLE, Role.candidate)));
@@ -169,9 +176,10 @@ function visitNextStates(state: PackedState, bounds: PackedBounds, visit: (next:
       visit(state.with(i, server | encodeField(LOG, term << (3 * length))));
     for (let peer = 1; peer < 3 && role !== Role.follower; peer++) {
       deliver(state.slice(), requestOf(server, i, peer));
-      delay(state, requestOf(server, i, peer));
+      visitWithMessageInFlight(state, requestOf(server, i, peer));
     }
   }
+  // Each message in flight is dropped, delivered, or delivered while a duplicate stays in flight.
   for (let slot = 3; slot < state.length; slot++) {
     visit(state.toSpliced(slot, 1));
     deliver(state.toSpliced(slot, 1), state[slot]!);

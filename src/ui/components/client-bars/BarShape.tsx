@@ -23,6 +23,8 @@ interface Props {
  */
 export function BarShape({ placedBar, tooltip, badgeText, hasRing, onClick }: Props) {
   const { bar, conflictNumber, left: leftX, right: rightX, y, height, linearizationX, badgeX, label } = placedBar;
+  // The operations in a linearizability violation are numbered from 1.
+  const isInViolation = conflictNumber > 0;
   const halfHeight = height / 2;
   // If the label lies across the linearization point, the point's line leaves a gap for it.
   const labelGap = label?.crossesLinearizationPoint ? BAR_FONT_SIZE / 2 : 0;
@@ -32,7 +34,7 @@ export function BarShape({ placedBar, tooltip, badgeText, hasRing, onClick }: Pr
       className={styles.bar}
       data-outcome={bar.outcome}
       data-stale={bar.isStale}
-      data-conflict={conflictNumber > 0 || undefined}
+      data-conflict={isInViolation || undefined}
       transform={`translate(0 ${y})`}
       onClick={onClick}
     >
@@ -54,7 +56,7 @@ export function BarShape({ placedBar, tooltip, badgeText, hasRing, onClick }: Pr
           d={`M${linearizationX},${-halfHeight - 3}V${-labelGap}m0,${2 * labelGap}V${halfHeight + 3}`}
         />
       )}
-      {conflictNumber > 0 && (
+      {isInViolation && (
         <g className={styles.badge} transform={`translate(${badgeX} 0)`}>
           <rect x={-BAR_BADGE_SIZE / 2} y={-BAR_BADGE_SIZE / 2} width={BAR_BADGE_SIZE} height={BAR_BADGE_SIZE} rx="3" />
           <text y="4.6" fontSize={BAR_FONT_SIZE} textAnchor="middle">

@@ -15,6 +15,6 @@ export interface PictureViewProps {
   readonly height: number;
   /** Set while a question is open. The view then omits conclusions, such as "no majority" or "stale". */
   readonly hidesAnswerSpoilers: boolean;
-  /** Draws only this half of a split view, counted from 0. */
+  /** If the picture compares two runs side by side, draws only the first (0) or the second (1). */
   readonly half?: number | undefined;
 }

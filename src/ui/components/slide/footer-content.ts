@@ -20,12 +20,15 @@ export function footerContentOf(slide: Slide, choices: readonly AnswerOption[], 
   if (question === null)
     return { paragraphs: [[{ text: caption }, { text: presenterTask, isBold: true }]], options: [] };
   const options = choices.map(optionText);
-  const questionRun = { text: pollQuestionText(question), isBold: true };
+  const questionSpan = { text: pollQuestionText(question), isBold: true };
   const hint = question.prompt.kind === 'log' ? slideText.logOptionsHint : '';
   if (kind === 'question')
-    return { paragraphs: [[{ text: caption === question.text ? '' : caption }, questionRun, { text: hint }]], options };
+    return {
+      paragraphs: [[{ text: caption === question.text ? '' : caption }, questionSpan, { text: hint }]],
+      options,
+    };
   const answer = choices.length === 0 ? slideText.correctAnswer(correctAnswerText(question.prompt)) : '';
-  const paragraph = [questionRun, { text: answer, isBold: true }, { text: caption }];
+  const paragraph = [questionSpan, { text: answer, isBold: true }, { text: caption }];
   return { paragraphs: [paragraph], options };
 }
 

@@ -46,13 +46,13 @@ export function createCommands({ store, notices, view, session, search, eventLis
     search.cancelTimeSearch();
     hint.dismissHint();
     eventList.refresh();
-    // Deselect the previously latest event, so that Why? explains the command instead.
+    // Deselect the previously latest event, so that the "Why?" panel explains the command instead.
     if (isLatestEventSelected) setState({ selection: { kind: 'none' } });
     if (MULTI_STEP_COMMANDS.has(name) && typeof args.server === 'number') showMembershipProgress(args.server);
     return '';
   }
 
-  /** Shows the progress of the membership change, unless the overview of the cluster already does. */
+  /** Shows the membership change's progress in the Details tab. With nothing selected, that tab already shows it. */
   function showMembershipProgress(server: number): void {
     const { panelTab, panelOpen, selection } = getState();
     if (panelOpen && panelTab === 'details' && selection.kind === 'none') return;

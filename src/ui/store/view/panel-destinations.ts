@@ -1,6 +1,6 @@
 import type { PanelDestination, ViewState } from './state.ts';
 
-/** The view state that shows each place in the side panel. */
+/** The view state that shows each place in the side panel. An anchor is a part of a tab to scroll to. */
 export const PANEL_DESTINATIONS: Readonly<Record<PanelDestination, Partial<ViewState>>> = {
   details: { panelTab: 'details' },
   why: { panelTab: 'details', requestedPanelAnchor: 'why' },

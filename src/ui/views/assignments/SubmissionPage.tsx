@@ -20,6 +20,8 @@ import { Remark } from './shared/Remark.tsx';
 import { describePuzzleAnswers } from './shared/text.ts';
 import { useLatestResult } from './shared/use-latest-result.ts';
 
+const NOT_ANSWERED = -1;
+
 /** Shows what a student's link contains. The correct answers appear only in a browser that has the assignment saved. */
 export function SubmissionPage(): ReactNode {
   const link = useStore((state) => state.pageSection);
@@ -43,10 +45,12 @@ function SubmissionDetails({
   readonly link: string;
 }): ReactNode {
   const { title, name, work } = submission;
-  const list = useSavedAssignments((state) => state.list);
-  const matches = list.filter(({ assignment }) => assignmentId(assignment) === submission.assignmentId);
+  const savedAssignments = useSavedAssignments((state) => state.list);
+  const matchingAssignments = savedAssignments.filter(
+    ({ assignment }) => assignmentId(assignment) === submission.assignmentId,
+  );
   const isThisLink = (row: { readonly link: string }) => row.link === `#submission/${link}`;
-  const saved = matches.find(({ grades }) => grades.some(isThisLink)) ?? matches[0];
+  const saved = matchingAssignments.find(({ grades }) => grades.some(isThisLink)) ?? matchingAssignments[0];
   const grade = saved?.grades.find(isThisLink);
   const studentName = name || grade?.name;
   const controls = saved && (
@@ -109,7 +113,7 @@ function Work(props: { readonly work: StudentWork; readonly assignment: Assignme
       </ul>
     );
   return assignment.questions.map((question, i) => {
-    const option = question.answers[work.choices[i] ?? -1];
+    const option = question.answers[work.choices[i] ?? NOT_ANSWERED];
     return (
       <div key={i} className={layout.stack}>
         <p>

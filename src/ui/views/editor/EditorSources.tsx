@@ -7,13 +7,13 @@ import { SCENARIO_TEMPLATE } from './template.ts';
 import { editorText } from './text.ts';
 import styles from './ScenarioEditor.module.css';
 
-/** The buttons that start a draft from the current run, from a file or from the template. */
+/** The buttons that start a draft scenario from the current run, from a file or from the template. */
 export function EditorSources(props: {
-  readonly onNewDraft: (text: string, sentence: string) => void;
-  readonly onError: (sentence: string) => void;
+  readonly onNewDraft: (scenarioText: string, statusMessage: string) => void;
+  readonly onError: (message: string) => void;
 }) {
   const { onNewDraft, onError } = props;
-  const record = async () => {
+  const draftFromCurrentRun = async () => {
     try {
       const text = await actions.fetchScenarioText(runTitle(useStore.getState()));
       if (text === '') onError(editorText.noRun);
@@ -25,7 +25,7 @@ export function EditorSources(props: {
   return (
     <section className={styles.part} aria-labelledby="begin-with">
       <h2 id="begin-with">{editorText.startFrom}</h2>
-      <Button onClick={() => void record()}>{editorText.record}</Button>
+      <Button onClick={() => void draftFromCurrentRun()}>{editorText.record}</Button>
       <p>{editorText.recordNote}</p>
       <FileButton label={editorText.openFile} />
       <p>{editorText.dropNote}</p>

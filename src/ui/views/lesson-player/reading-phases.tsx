@@ -1,4 +1,4 @@
-/** The phases of steps without a question: reading, and doing a task in the cluster view. */
+/** The phases of lesson steps without a question: reading, and doing a task in the cluster view. */
 import { useEffect, useState } from 'react';
 import { Button } from '../../kit/controls/index.ts';
 import type { SettingId } from '../../../sim/index.ts';
@@ -44,7 +44,7 @@ export function ReadingPhase({
   );
 }
 
-/** Explains the latest key event, as the Details tab does outside of lessons. */
+/** Explains the latest important event, such as an election, as the Details tab does outside of lessons. */
 function LatestExplanation() {
   const explanation = useWorkerQuery(loadExplanation, LATEST_EVENT);
   if (!explanation) return null;

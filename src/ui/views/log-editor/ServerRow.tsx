@@ -26,7 +26,7 @@ interface Props {
 /** On a touch screen, focusing a field would open a keyboard that covers the page. */
 const hasKeyboard = (): boolean => !matchMedia('(pointer: coarse)').matches;
 
-const STATES = [
+const UP_DOWN_CHOICES = [
   { value: 'up', label: logEditorText.up },
   { value: 'down', label: logEditorText.down },
 ] as const;
@@ -41,9 +41,9 @@ export function ServerRow({ row, serverLog, ranges, firstIndex, problem, note, o
     const replacesField = selectionStart === 0 && selectionEnd === value.length;
     if (onPaste(event.clipboardData.getData('text'), replacesField)) event.preventDefault();
   };
-  /** The first click selects an example's whole log, so that typing replaces it. A second click places the caret. */
+  /** The first click on a prefilled example log selects it, so that typing replaces it. A second places the caret. */
   const wasClicked = useRef(false);
-  const selectExample = ({ currentTarget: field }: MouseEvent<HTMLInputElement>) => {
+  const selectExampleOnFirstClick = ({ currentTarget: field }: MouseEvent<HTMLInputElement>) => {
     if (row.isExample && !wasClicked.current && field.selectionStart === field.selectionEnd) field.select();
     wasClicked.current = true;
   };
@@ -67,7 +67,7 @@ export function ServerRow({ row, serverLog, ranges, firstIndex, problem, note, o
           wasClicked.current = false;
           if (row.isExample) currentTarget.select();
         }}
-        onClick={selectExample}
+        onClick={selectExampleOnFirstClick}
         onChange={(event) => onChange({ text: event.currentTarget.value, isExample: false })}
         onPaste={paste}
       />
@@ -85,7 +85,7 @@ export function ServerRow({ row, serverLog, ranges, firstIndex, problem, note, o
       <ToggleGroup
         className={styles.state}
         label={logEditorText.stateOf(id)}
-        choices={STATES}
+        choices={UP_DOWN_CHOICES}
         value={row.isDown ? 'down' : 'up'}
         onChange={(state) => onChange({ isDown: state === 'down' })}
       />

@@ -8,9 +8,11 @@ const VIEWS = [
   { value: 'votes', label: 'Votes' },
   { value: 'replicas', label: 'Replicas' },
 ] as const;
+const START_OF_RUN = { events: 0, now: 0 };
 
-/** Starts with the selected entry. Otherwise, it starts with the votes unless the leader has entries left to commit. */
+/** Opens on the replicas if an entry is selected or the leader has entries left to commit, and otherwise on votes. */
 function initialViewOf(state: State): (typeof VIEWS)[number]['value'] {
+  // The election or commit that is waiting for a quorum.
   const decision = nextDecision(state);
   const hasEntryToCommit = decision?.kind === 'commit' && decision.index <= state.servers[decision.server]!.lastIndex;
   return state.selection.kind === 'entry' || hasEntryToCommit ? 'replicas' : 'votes';
@@ -26,7 +28,7 @@ export function TallyDialog({ onClose }: { readonly onClose: () => void }) {
   const { selection } = openingState;
   const query = useMemo((): SceneQuery => {
     const entry = selection.kind === 'entry' && { entries: [{ server: selection.server, index: selection.index }] };
-    return { focus: { views: [view], ...entry }, showEventsSince: { events: 0, now: 0 } };
+    return { focus: { views: [view], ...entry }, showEventsSince: START_OF_RUN };
   }, [view, selection]);
   return <PictureDialog title="Quorum tally" views={VIEWS} onViewChange={setView} {...{ view, query, onClose }} />;
 }

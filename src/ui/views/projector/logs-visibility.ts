@@ -1,4 +1,4 @@
-/** Decides whether the presenter controls the run, and whether the live views include the logs. */
+/** Decides whether the presenter controls the run, and whether the projector view shows the servers' logs. */
 import { currentLessonStep } from '../../components/question/lesson-selectors.ts';
 import { actions, type State, useStore } from '../../store/index.ts';
 
@@ -7,10 +7,10 @@ export const selectPresenterControlsRun = ({ lesson }: State): boolean =>
   lesson === null || (lesson.position.phase !== 'ended' && currentLessonStep(lesson).task !== undefined);
 
 /** By default, the logs appear once they have entries, unless the run has clients, whose rows need the space. */
-const showsLogsByDefault = ({ logs, clientVerdict }: State): boolean =>
-  logs.longestLogLength > 0 && clientVerdict.clientCount === 0;
+const showsLogsByDefault = ({ logs, clientVerdict: { clientCount } }: State): boolean =>
+  logs.longestLogLength > 0 && clientCount === 0;
 
-/** The presenter's choice overrides the default. The space-time diagram leaves no room for the logs. */
+/** The presenter's choice overrides the default. The logs fit next to the timeline, but not the space-time diagram. */
 export const selectProjectorShowsLogs = (state: State): boolean =>
   state.historyView === 'timeline' && (state.projectorLogsOverride ?? showsLogsByDefault(state));
 

@@ -9,6 +9,7 @@ export const MAX_RECENT_EVENTS = 3000;
 export function recentEvents(history: History, since: Moment): readonly SimEvent[] {
   const events: SimEvent[] = [];
   for (const event of eventsBackFrom(history, history.world.events - 1)) {
+    // Event ids count from 0, so `since.events`, the number of events before `since`, is the first id to include.
     if (event.id < since.events || events.length === MAX_RECENT_EVENTS) break;
     events.push(event);
   }

@@ -4,7 +4,10 @@ interface DescriptionProps {
   readonly height: number;
 }
 
-/** Tells screen readers what a view draws. It is not the view's parent, because an image can't contain buttons. */
+/**
+ * An invisible rectangle that describes a drawing to screen readers. It doesn't wrap the drawing, because an element
+ * with the role "img" can't contain buttons.
+ */
 export function Description({ text, width, height }: DescriptionProps) {
   return <rect role="img" aria-label={text} width={width} height={height} fill="none" />;
 }

@@ -29,7 +29,7 @@ const BASELINE_OFFSET = 0.34;
 const SUBSCRIPT_SHIFT = 0.22;
 
 /**
- * Text in a picture, in the color `tone`. Screen readers skip it, because they get the view's `Description` instead.
+ * Text in a picture, in the color `tone`. Screen readers skip it, because each picture has one text description.
  */
 export function PictureText(props: PictureTextProps) {
   const { x, y, text, anchor = 'start', verticalAnchor = 'middle', isBold = false, tone = 'ink', maxWidth } = props;

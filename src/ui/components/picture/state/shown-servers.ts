@@ -1,4 +1,4 @@
-/** Chooses the servers that get a row or column. Those "in the focus" are the ones that the picture is about. */
+/** Chooses the servers that get a row or column in a picture's table. Those "in the focus" are the picture's subject. */
 import { pluralize } from '../../../../narration/index.ts';
 import type { ServerState } from '../../../../workers/simulation/frame/types.ts';
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
@@ -16,10 +16,10 @@ export interface ShownServers {
  */
 export function chooseTableServers({ servers, focus }: Scene, maxAlwaysShown: number, maxCount: number): ShownServers {
   const inFocus = servers.filter(({ id }) => isServerInFocus(focus, id));
-  const wanted = servers.length <= maxAlwaysShown || inFocus.length === 0 ? servers : inFocus;
-  const leadersFirst = [...wanted].sort((a, b) => Number(b.role === 'leader') - Number(a.role === 'leader'));
+  const eligibleServers = servers.length <= maxAlwaysShown || inFocus.length === 0 ? servers : inFocus;
+  const leadersFirst = [...eligibleServers].sort((a, b) => Number(b.role === 'leader') - Number(a.role === 'leader'));
   const shown = leadersFirst.slice(0, maxCount).sort((a, b) => a.id - b.id);
-  return { servers: shown, omittedCount: wanted.length - shown.length };
+  return { servers: shown, omittedCount: eligibleServers.length - shown.length };
 }
 
 export const omittedServersText = (count: number): string => `${pluralize(count, 'server', 'servers')} not shown`;

@@ -17,7 +17,7 @@ export interface LabelSpot extends Point {
   readonly verticalAnchor: 'top' | 'middle' | 'bottom';
   /** The shape that the label is written on. The label must fit inside it. */
   readonly inside?: Box;
-  /** Set if that shape is drawn on top of the lines. */
+  /** Set if that shape hides the picture's lines, so that the label can't collide with them. */
   readonly hidesLines?: boolean;
 }
 
@@ -50,11 +50,12 @@ export interface Obstacles {
 const SHARE_BEFORE = { start: 0, top: 0, middle: 0.5, end: 1, bottom: 1 } as const;
 /** The minimum horizontal distance between two labels. */
 const LABEL_GAP = 10;
-/** How far a label may start beside its point, and where it may be between two rows. The best choice comes first. */
+/** How far to the side of its point a label may start, in pixels, best first. */
 const SIDEWAYS_OFFSETS = [-8, 14, 28];
+/** Where an arrow's label may be, as a fraction of the way from one server's row to the next, best first. */
 const SHARES_OF_ROW_GAP = [0.5, 0.36, 0.64, 0.25, 0.75];
 
-/** Earlier requests have the first choice. */
+/** Places the labels in order, so that earlier requests get the better spots. */
 export function placeTimelineLabels<Request extends TimelineLabelRequest>(
   requests: readonly Request[],
   obstacles: Obstacles,
@@ -91,7 +92,7 @@ function labelBox(lines: readonly string[], spot: LabelSpot, { size, isBold }: T
   return { left, top, right: left + width, bottom: top + height };
 }
 
-/** The side of its point on which a label is written if there is room. */
+/** A label's text anchor: 'start' puts the label to the right of its point, and 'end' to the left. */
 type LabelSide = 'start' | 'middle' | 'end';
 
 /**

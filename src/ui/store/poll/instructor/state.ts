@@ -18,11 +18,11 @@ export interface PollState {
   readonly siteUrls: readonly string[];
   /** The question on the projector, including while its answer is shown. */
   readonly askedQuestion: AskedQuestion | null;
-  /** Whether that question is waiting for the reveal. */
+  /** Whether that question is still being asked, because its answer has not been revealed. */
   readonly isAsking: boolean;
   /** Whether the presenter is typing the hand counts, instead of clicking once for each hand. */
   readonly isTypingHandCounts: boolean;
-  /** The option of each hand in the current round, in the order counted. */
+  /** The index of the option that each raised hand chose in the current round, in the order counted. */
   readonly countedHands: readonly number[];
 }
 
@@ -32,7 +32,7 @@ export const selectRoom = ({ poll }: PollState): PollRoom | null => poll?.room ?
 export const selectQuestion = ({ poll, askedQuestion }: PollState): PollQuestion | undefined =>
   findQuestion(poll, askedQuestion?.key);
 
-/** Whether Next on the clicker closes the round. Without phones or counted hands, it reveals the answer instead. */
+/** Whether the presenter's Next key closes the round. Without phones or counted hands, it reveals the answer. */
 export function selectNextClosesRound(state: PollState): boolean {
   const question = selectQuestion(state);
   if (!state.isAsking || question === undefined || !isOpen(question)) return false;
@@ -43,6 +43,7 @@ export interface RoundStatus {
   /** Counted from 1. */
   readonly number: number;
   readonly isOpen: boolean;
+  /** The number of answers. */
   readonly total: number;
 }
 

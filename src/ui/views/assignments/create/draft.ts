@@ -7,7 +7,7 @@ import type { Goal } from './goals.ts';
 interface AssignmentDraft extends QuizDraft {
   /** Where students start: 'beginning', 'now', or the index of the action that they start before. */
   readonly start: string;
-  /** Null until the instructor changes the suggested goal. */
+  /** What a student's run must achieve. Null until the instructor changes the suggested goal. */
   readonly goals: readonly Goal[] | null;
 }
 

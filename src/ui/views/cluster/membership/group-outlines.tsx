@@ -1,4 +1,4 @@
-/** Draws an outline around each group that must reach a majority. */
+/** Outlines a group of servers: C_old and C_new in joint consensus, or two disjoint majorities. */
 import { memo } from 'react';
 import { groupOutlinePath, outlineCenterline } from '../../../geometry/cluster/group-outlines.ts';
 import { type ClusterViewLayout, MAX_OUTLINE_RADIUS } from '../layout/cluster-layout.ts';
@@ -6,8 +6,8 @@ import type { ServerGroup } from './groups.ts';
 import styles from './group-outlines.module.css';
 
 /**
- * The distance of each outline from its servers, in server radii. C_old and C_new differ, so that both are visible around
- * a shared server. Disjoint majorities share no server.
+ * The distance of each outline from its servers, in server radii. The distances for C_old and C_new differ, so that
+ * both are visible around a shared server. Disjoint majorities share no server, so they use the same distance.
  */
 const OUTLINE_RADII = { old: 1.52, new: MAX_OUTLINE_RADIUS, firstMajority: 1.6, secondMajority: 1.6 };
 /** The minimum distance from an outline to a server outside its group, in server radii. */
@@ -27,6 +27,7 @@ export function groupOutlinesOf(
   if (ring.mode !== 'ring') return [];
   return groups.flatMap((group) => {
     const members = group.servers.flatMap((id) => positions[id] ?? []);
+    // `positions` is indexed by server id, which starts at 1.
     const nonMembers = positions.slice(1).filter((p) => !members.includes(p));
     const [outlineRadius, clearance] = [OUTLINE_RADII[group.kind] * ring.serverRadius, CLEARANCE * ring.serverRadius];
     const outlineInput = { members, nonMembers, center: ring.center, outlineRadius, clearance };
@@ -44,7 +45,7 @@ export const GroupAreas = memo(function GroupAreas({ outlines }: Props) {
   return outlines.map(({ kind, path }) => <path key={kind} className={styles.area} d={path} />);
 });
 
-/** Draw these above the servers' backdrops, which would otherwise hide the arcs around the servers. */
+/** The outlines themselves. Draw them above the servers' backgrounds, which would otherwise hide parts of them. */
 export const GroupOutlines = memo(function GroupOutlines({ outlines }: Props) {
   return outlines.map(({ kind, path }) => <path key={kind} className={styles[kind]} d={path} />);
 });

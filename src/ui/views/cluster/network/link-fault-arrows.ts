@@ -1,4 +1,7 @@
-/** Places the link faults other than cuts between servers: flaky or slow directions, and cut client links. */
+/**
+ * Lays out an arrow for each flaky or slow direction of a link between servers, and for each cut link of a client. Cut
+ * links between servers are drawn elsewhere.
+ */
 import { isDirectionCut, describeDegradation } from '../../../components/commands/available-commands.ts';
 import { type Box, boxesOverlap, distanceToBox } from '../../../geometry/plane.ts';
 import { SERVER_CLEARANCE_RADII } from '../../../geometry/cluster/ring.ts';
@@ -12,7 +15,7 @@ import { routeBetween } from '../layout/message-routes.ts';
 export interface LinkFaultArrow {
   readonly from: number;
   readonly to: number;
-  /** The client whose link is cut, or 0 for a link between servers. */
+  /** The client whose link is cut, or `NO_CLIENT` for a link between servers. */
   readonly client: number;
   readonly route: MessageRoute;
   /** The description of the fault, or '' for a cut, which gets a stop sign instead. */
@@ -22,6 +25,8 @@ export interface LinkFaultArrow {
 }
 
 export const LINK_FAULT_FONT_SIZE = 13;
+const IS_LABEL_BOLD = true;
+const NO_CLIENT = 0;
 const LABEL_HALF_HEIGHT = 10;
 /** Candidate positions as fractions of the route, best first. */
 const CANDIDATE_FRACTIONS = [0.35, 0.5, 0.2, 0.65, 0.8];
@@ -34,20 +39,22 @@ export function linkFaultArrows(
   const faultyLinks = [
     ...degradedLinks
       .filter(({ from, to }) => !isDirectionCut(cuts, from, to))
-      .map((link) => ({ from: link.from, to: link.to, client: 0, text: describeDegradation(link) })),
+      .map((link) => ({ from: link.from, to: link.to, client: NO_CLIENT, text: describeDegradation(link) })),
     ...clients.flatMap(({ cutFrom: unreachableServers = [] }, i) =>
       unreachableServers.map((to) => ({ from: CLIENT_ENDPOINT, to, client: i + 1, text: '' })),
     ),
   ];
   const linkFaults: LinkFaultArrow[] = [];
+  // `positions` is indexed by server id, which starts at 1.
   const isFree = (box: Box) =>
     ![...occupiedBoxes, ...linkFaults.map((fault) => fault.box)].some((other) => boxesOverlap(box, other)) &&
     positions.slice(1).every((p) => distanceToBox(p, box) > ring.serverRadius * SERVER_CLEARANCE_RADII);
   for (const link of faultyLinks) {
+    // The arrow takes the path of a message that arrives normally.
     const route = routeBetween({ ...link, fate: 'arrive', duplicate: false }, clusterLayout);
     if (!route) continue;
-    const halfWidth = Math.max(LABEL_HALF_HEIGHT, textWidth(link.text, LINK_FAULT_FONT_SIZE, true) / 2 + 4);
-    // Put the label on the outer side of its lane, so that the labels of the two directions don't get confused.
+    const halfWidth = Math.max(LABEL_HALF_HEIGHT, textWidth(link.text, LINK_FAULT_FONT_SIZE, IS_LABEL_BOLD) / 2 + 4);
+    // Put the label on the outer side of its arrow, so that the labels of the two directions don't get confused.
     const [dx, dy] = [-Math.sin(route.angle), Math.cos(route.angle)];
     const offset = link.text === '' ? 0 : halfWidth * Math.abs(dx) + LABEL_HALF_HEIGHT * Math.abs(dy);
     const boxes = CANDIDATE_FRACTIONS.map((fraction) => {

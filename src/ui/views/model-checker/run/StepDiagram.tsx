@@ -16,6 +16,7 @@ const UNDELIVERED_MESSAGE_WIDTH = 0.24;
 
 /** All lengths are in pixels. The size is assumed until the step has been measured. */
 const DEFAULT_SIZE = { width: 120, height: 120 };
+/** A lifeline is the horizontal bar in a server's row. Its thickness shows the server's role. */
 const LIFELINE_HEIGHTS = { follower: 3, candidate: 8, leader: 12, paused: 8 };
 const MARK_SIZES = { radius: 10.5, candidateRadius: 10.5, glyphSize: 7 };
 const CRASH_MARK_OFFSET = 22;
@@ -26,7 +27,10 @@ interface Props {
   readonly serverCount: number;
 }
 
-/** Draws one step of a run as a slice of a timeline: a row per server, its messages, and marks (icons) for faults. */
+/**
+ * Draws one step of a run as a slice of a timeline: a row per server, its messages, and marks (icons) for faults. The
+ * step's `choice` is the action that the model checker took, such as delivering a message or crashing a server.
+ */
 export function StepDiagram({ clusterBefore, step, serverCount }: Props) {
   const root = useRef<SVGSVGElement>(null);
   const { width, height } = useSize(root, DEFAULT_SIZE);
@@ -36,7 +40,7 @@ export function StepDiagram({ clusterBefore, step, serverCount }: Props) {
   });
   const { choice, messages, clusterAfter } = step;
   const [request, reply] = messages;
-  const isCrash = choice.do === 'crash' || choice.do === 'restart';
+  const isCrashOrRestart = choice.do === 'crash' || choice.do === 'restart';
   const rows = clusterAfter.servers.map((after, i) => {
     const before = clusterBefore.servers[i];
     const { x, y } = pointAt(after.id === reply?.to ? REPLY_ARRIVES : REQUEST_ARRIVES, after.id);
@@ -44,7 +48,7 @@ export function StepDiagram({ clusterBefore, step, serverCount }: Props) {
     const segments = [...(before ? [{ ...before, at: -Infinity }] : []), { ...after, at: x }];
     const { bars, termBullets } = layOutRow(segments, { from: 0, to: width, scale: 1 });
     const faultMarks =
-      isCrash && choice.server === after.id ? [{ x: x - CRASH_MARK_OFFSET, kind: 'crash' as const }] : [];
+      isCrashOrRestart && choice.server === after.id ? [{ x: x - CRASH_MARK_OFFSET, kind: 'crash' as const }] : [];
     return { y, bars, termBullets, faultMarks };
   });
   const lines = messageLinesOf(step, pointAt);
@@ -67,7 +71,7 @@ export function StepDiagram({ clusterBefore, step, serverCount }: Props) {
         <RowMarks key={i} row={row} y={row.y} {...MARK_SIZES} />
       ))}
       {/* A timeout needs no mark, because its effects are already drawn. */}
-      {'server' in choice && !isCrash && choice.do !== 'timeout' && (
+      {'server' in choice && !isCrashOrRestart && choice.do !== 'timeout' && (
         <path
           className={styles.actionMark}
           d="M-7,-20h14l-7,11z"
@@ -97,7 +101,7 @@ function messageLinesOf(
   pointAt: (fraction: number, row: number) => Point,
 ): readonly MessageLine[] {
   const halfRowToward = (from: number, to: number): number => from + Math.sign(to - from) / 2;
-  const undelivered = (sentAt: number, from: number, to: number, isLost: boolean): MessageLine => {
+  const undeliveredLine = (sentAt: number, from: number, to: number, { isLost }: { isLost: boolean }): MessageLine => {
     const b = pointAt(sentAt + UNDELIVERED_MESSAGE_WIDTH, halfRowToward(from, to));
     const { term } = clusterAfter.servers[from - 1]!;
     return { a: pointAt(sentAt, from), b, term, lineStyle: 'default', looseEnd: { at: b, isLost } };
@@ -114,9 +118,9 @@ function messageLinesOf(
     lines.push({ a, b, term: reply.term, lineStyle: 'reply' });
   }
   if ('replyFate' in choice && choice.replyFate === 'delayed')
-    lines.push(undelivered(REQUEST_ARRIVES, choice.rpc.to, choice.rpc.from, false));
+    lines.push(undeliveredLine(REQUEST_ARRIVES, choice.rpc.to, choice.rpc.from, { isLost: false }));
   if (choice.do === 'send' || choice.do === 'drop')
-    lines.push(undelivered(REQUEST_SENT, choice.rpc.from, choice.rpc.to, choice.do === 'drop'));
+    lines.push(undeliveredLine(REQUEST_SENT, choice.rpc.from, choice.rpc.to, { isLost: choice.do === 'drop' }));
   return lines;
 }
 

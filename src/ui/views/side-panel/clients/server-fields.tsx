@@ -4,6 +4,9 @@ import { type ServerState, useStore } from '../../../store/index.ts';
 import { PanelNote, PanelSection, PanelTable } from '../shared/parts.tsx';
 import { sidePanelText } from '../shared/text.ts';
 
+/** A session's `client` if no client has learned the session's id yet. */
+const NO_CLIENT = 0;
+
 const labels = {
   reads: 'Pending reads',
   pendingReadsStatus: ({ count, waitsFor, readIndex, round }: NonNullable<ServerState['pendingReads']>) => {
@@ -25,7 +28,7 @@ const labels = {
   sessions: 'Sessions',
   sessionsNote: 'The state machine stores each client’s latest sequence number and response.',
   columnHeaders: ['clientId', 'sequenceNum', 'response'],
-  more: (count: number) => `${pluralize(count, 'older session is', 'older sessions are')} not shown.`,
+  omittedSessions: (count: number) => `${pluralize(count, 'older session is', 'older sessions are')} not shown.`,
 } as const;
 
 /** The read-related fields of a server's volatile state. Most servers have none. */
@@ -51,7 +54,7 @@ export function SessionTable({ server: { sessions } }: { readonly server: Server
           <tr key={clientId}>
             <th scope="row">
               {clientId}
-              {client > 0 && ` (${sidePanelText.client(client)})`}
+              {client > NO_CLIENT && ` (${sidePanelText.client(client)})`}
             </th>
             <td>{sequenceNum || '–'}</td>
             <td>{response}</td>
@@ -59,7 +62,7 @@ export function SessionTable({ server: { sessions } }: { readonly server: Server
         ))}
       </PanelTable>
       {count > newestSessions.length && (
-        <PanelNote size="small">{labels.more(count - newestSessions.length)}</PanelNote>
+        <PanelNote size="small">{labels.omittedSessions(count - newestSessions.length)}</PanelNote>
       )}
     </PanelSection>
   );

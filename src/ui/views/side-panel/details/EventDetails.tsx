@@ -13,17 +13,17 @@ import { DetailsHeading } from './DetailsHeading.tsx';
 import styles from './DetailsTab.module.css';
 
 const labels = {
-  at: (clock: string, id: string) => `${clock} s, event ${id}`,
+  timeAndNumber: (clock: string, id: string) => `${clock} s, event ${id}`,
   isInFuture: 'This event happens later in the run.',
   also: 'Also in this event',
 } as const;
-const selectEvents = (state: State) => state.eventCount;
+const selectEventCount = (state: State) => state.eventCount;
 
-/** An event, and what it changed. */
+/** An event, and what it changed. Its `row` is its entry in the event list: undefined while loading, null if missing. */
 export function EventDetails({ id }: { id: EventId }) {
   const row = useEventRow(id);
   const detail = useWorkerQuery(actions.fetchEventDetail, id);
-  const isInFuture = id >= useStore(selectEvents);
+  const isInFuture = id >= useStore(selectEventCount);
   if (row) return <EventCard row={row} detail={detail ?? null} />;
   if (isInFuture) return <FutureEvent id={id} />;
   return row === null ? <MissingSelection kind="event" /> : null;
@@ -36,7 +36,7 @@ export function EventCard({ row, detail }: { readonly row: EventRow; readonly de
     <>
       <div className={styles.eventSummary}>
         <DetailsHeading title={<NarrationText parts={mainSentence.headline} />} />
-        <PanelNote size="small">{labels.at(formatClock(row.at), formatCount(row.id + 1))}</PanelNote>
+        <PanelNote size="small">{labels.timeAndNumber(formatClock(row.at), formatCount(row.id + 1))}</PanelNote>
         {mainSentence.reason.length > 0 && (
           <p>
             <NarrationText parts={mainSentence.reason} />

@@ -2,6 +2,7 @@
 import { type PointerEvent, type RefObject, useEffect, useRef, useState } from 'react';
 
 const DRAG_THRESHOLD_PIXELS = 5;
+const PRIMARY_BUTTON = 0;
 const AUTOSCROLL_PIXELS_PER_FRAME = 8;
 
 export interface RowDrag {
@@ -15,23 +16,23 @@ export function useRowDrag(
   onDrop: (from: number, to: number) => void,
 ): { readonly drag: RowDrag | null; readonly startDrag: (event: PointerEvent, from: number) => void } {
   const [drag, setDrag] = useState<RowDrag | null>(null);
-  const listeners = useRef<AbortController>(null);
-  useEffect(() => () => listeners.current?.abort(), []);
+  const listenerController = useRef<AbortController>(null);
+  useEffect(() => () => listenerController.current?.abort(), []);
 
   function startDrag({ button, clientY: startY }: PointerEvent, from: number): void {
-    if (button !== 0) return;
-    listeners.current?.abort();
-    const controller = (listeners.current = new AbortController());
+    if (button !== PRIMARY_BUTTON) return;
+    listenerController.current?.abort();
+    const controller = (listenerController.current = new AbortController());
     const options = { signal: controller.signal, capture: true };
     const element = list.current!;
     let y = startY;
     let isDragging = false;
-    const findTarget = () => [...element.children].filter((row, i) => i !== from && middleOf(row) < y).length;
+    const findDropIndex = () => [...element.children].filter((row, i) => i !== from && middleOf(row) < y).length;
     const update = () => {
       if (controller.signal.aborted) return;
       const { top, bottom } = element.getBoundingClientRect();
       element.scrollTop += y < top ? -AUTOSCROLL_PIXELS_PER_FRAME : y > bottom ? AUTOSCROLL_PIXELS_PER_FRAME : 0;
-      const to = findTarget();
+      const to = findDropIndex();
       setDrag((previous) => (previous?.to === to ? previous : { from, to }));
       requestAnimationFrame(update);
     };
@@ -47,7 +48,7 @@ export function useRowDrag(
     };
     const onRelease = () => {
       stop();
-      if (isDragging && findTarget() !== from) onDrop(from, findTarget());
+      if (isDragging && findDropIndex() !== from) onDrop(from, findDropIndex());
     };
     const onKeyDown = (event: KeyboardEvent) => {
       if (event.key !== 'Escape') return;
