@@ -24,6 +24,7 @@ export class UsageError extends Error {
 /** The base URL of printed links, unless `--page` overrides it. */
 export const DEFAULT_PAGE_URL = 'http://localhost:5173/';
 
+/** The largest seed for the simulator's random numbers. */
 export const LAST_SEED = 0xffff_ffff;
 
 export interface ParsedArguments {
@@ -62,7 +63,10 @@ export function readOptions(
   };
 }
 
-/** These options say what to check. Dropping a repeated value would make the exit code cover only part of a request. */
+/**
+ * These options say what to check. Giving one of them two different values is an error, because using only the last
+ * would report success without running the other check.
+ */
 const CHECK_OPTIONS: readonly string[] = ['can', 'cannot', 'rule', 'expect'];
 
 /** Combines the values of a repeated list option. For any other option, the last value wins, with a warning. */

@@ -34,9 +34,9 @@ export function pollChoicesFor(prompt: AnswerPrompt, clusterSize: number): reado
     case 'choice':
       return prompt.answers;
     case 'server': {
-      const sets = prompt.pollOptions?.map((answer) => [answer].flat()) ?? serverChoices(prompt, clusterSize);
-      const hasOnlySingleServers = sets.every(({ length }) => length === 1);
-      return sets.map((servers) =>
+      const serverSets = prompt.pollOptions?.map((answer) => [answer].flat()) ?? serverChoices(prompt, clusterSize);
+      const hasOnlySingleServers = serverSets.every(({ length }) => length === 1);
+      return serverSets.map((servers) =>
         option(hasOnlySingleServers ? `S${servers[0]}` : serverSetText(servers), { kind: 'server', servers }),
       );
     }
@@ -55,8 +55,8 @@ export function pollChoicesFor(prompt: AnswerPrompt, clusterSize: number): reado
       );
     case 'entry':
       return entryChoices(prompt).map(({ server, index }, _, entries) => {
-        const namesServer = entries.some((entry) => entry.server !== server);
-        return option(`Entry ${index}${namesServer ? ` on S${server}` : ''}`, { kind: 'entry', server, index });
+        const hasSeveralServers = entries.some((entry) => entry.server !== server);
+        return option(`Entry ${index}${hasSeveralServers ? ` on S${server}` : ''}`, { kind: 'entry', server, index });
       });
   }
 }
@@ -89,15 +89,16 @@ const padAndSort = (numbers: readonly number[], fillers: readonly number[], coun
   [...new Set([...numbers, ...fillers])].slice(0, Math.max(count, numbers.length)).sort((a, b) => a - b);
 
 function serverChoices(prompt: PromptOf<'server'>, clusterSize: number): readonly (readonly number[])[] {
-  const sets = correctAndWrongAnswers<number | readonly number[]>(prompt).map((answer) => [answer].flat());
+  const serverSets = correctAndWrongAnswers<number | readonly number[]>(prompt).map((answer) => [answer].flat());
   if (!allowsSeveralServers(prompt))
-    return padAndSort(sets.flat(), countUpTo(clusterSize), MAX_OPTIONS).map((id) => [id]);
+    return padAndSort(serverSets.flat(), countUpTo(clusterSize), MAX_OPTIONS).map((id) => [id]);
   // Add two plausible wrong sets: the union of the first two sets, and the correct set without its last server.
   const { correctAnswer } = prompt;
-  const nearMisses = [[...new Set(sets.slice(0, 2).flat())].sort((a, b) => a - b), correctAnswer.slice(0, -1)];
+  const nearMisses = [[...new Set(serverSets.slice(0, 2).flat())].sort((a, b) => a - b), correctAnswer.slice(0, -1)];
   for (const nearMiss of nearMisses)
-    if (sets.length < TARGET_OPTION_COUNT && !sets.some((set) => isSameSet(set, nearMiss))) sets.push([...nearMiss]);
-  return sets.sort((a, b) => a.length - b.length || a.join().localeCompare(b.join()));
+    if (serverSets.length < TARGET_OPTION_COUNT && !serverSets.some((set) => isSameSet(set, nearMiss)))
+      serverSets.push([...nearMiss]);
+  return serverSets.sort((a, b) => a.length - b.length || a.join().localeCompare(b.join()));
 }
 
 function serverSetText(servers: readonly number[]): string {

@@ -16,6 +16,7 @@ export interface ExcerptOperation {
   /** The operation's line number in the file. `source` is the text of its record. */
   readonly sourcePosition: string;
   readonly source: string;
+  /** The time of the request. `return` is the time of the response. */
   readonly call: number;
   /** Null if the outcome is unknown. */
   readonly return: number | null;

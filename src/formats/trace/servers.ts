@@ -1,4 +1,7 @@
-/** Converts server state to its trace form: the variables from Figure 2, and whether the server is running. */
+/**
+ * Converts server state to its form in a trace, a JSON Lines export of a run: the variables from Figure 2, and whether
+ * the server is running.
+ */
 import { type Log, type Snapshot, snapshotOf } from '../../raft/core/log.ts';
 import type { SimNode, World } from '../../sim/index.ts';
 import { restoreStateMachine, serializeStateMachine } from '../../sim/state/state-machine.ts';

@@ -1,6 +1,7 @@
 /**
- * Finds the members of a group that handed in work together. Moodle names a group's files after the group, with an id
- * that is not in the worksheet and may equal a student's.
+ * Finds the members of a group that handed in work together. Moodle, a learning management system, names a group's
+ * files after the group. The id in those names is not in Moodle's grading worksheet (the gradebook), and may equal a
+ * student's id, so groups are matched by name.
  */
 import { groupRows } from '../report.ts';
 import { isFromMoodleDownload } from '../submissions/lms-names.ts';
@@ -21,15 +22,19 @@ export function createGroupFinder(
   return (row) => (isFromMoodleDownload(row) ? (groups.get(groupKey(row.name)) ?? []) : null);
 }
 
-/** Works in any language: the submissions are named after groups, so more of them match that column than the names. */
+/**
+ * Finds the group column without reading its heading, which may be in any language. Group submissions are named after
+ * groups, so more of them match that column than match the column of student names.
+ */
 function guessGroupColumn(gradebook: Gradebook, rows: readonly GradeRow[]): number | undefined {
-  const countNames = (column: number): number => {
+  const countMatches = (column: number): number => {
     const groups = groupByColumn(gradebook, column);
     return rows.filter(({ name }) => groups.has(groupKey(name))).length;
   };
-  const nameCount = countNames(NAME_COLUMN);
+  const studentNameMatches = countMatches(NAME_COLUMN);
+  // `gradebook.columns` are the score columns, so these are the columns between the name and the first score.
   const columns = [...gradebook.sheet.headings.keys()].slice(NAME_COLUMN + 1, gradebook.columns[0]!.index);
-  return columns.findLast((column) => countNames(column) > nameCount);
+  return columns.findLast((column) => countMatches(column) > studentNameMatches);
 }
 
 const groupByColumn = ({ entries }: Gradebook, column: number): ReadonlyMap<string, GradebookEntry[]> =>

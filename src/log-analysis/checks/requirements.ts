@@ -1,6 +1,7 @@
 /**
  * Determines what a log fails to show, such as votes or commitIndex, so that the checks that require it are reported as
- * impossible instead of passed.
+ * impossible instead of passed. An observation is one parsed line. The `stateLines` format is the `RAFT {...}` lines
+ * that a user's own Raft prints with its state.
  */
 import type { LogFormat, ObservedRun } from '../observation.ts';
 import type { Requirement } from './types.ts';
@@ -11,29 +12,34 @@ type MissingInformation = Partial<Record<Requirement, string>>;
 /** Returns the name of the missing information for each requirement that the run doesn't meet. */
 export function findMissingInformation(run: ObservedRun): MissingInformation {
   const { format, observations } = run;
-  const shown = { severalServers: false, votes: false, logEnds: false, log: false, commitIndex: false };
+  // `logEnds` means that a line about a vote has the last log index and term of both the voter and the candidate.
+  const linesShow = { severalServers: false, votes: false, logEnds: false, log: false, commitIndex: false };
   for (const { server, votedFor, log, commitIndex, lastApplied, event } of observations) {
-    shown.severalServers ||= server !== observations[0]!.server;
-    shown.votes ||= votedFor !== undefined || event?.type === 'vote';
-    shown.logEnds ||= event?.type === 'vote' && event.voterLog !== undefined && event.candidateLog !== undefined;
-    shown.log ||= log !== undefined;
-    shown.commitIndex ||= commitIndex !== undefined || lastApplied !== undefined;
+    linesShow.severalServers ||= server !== observations[0]!.server;
+    linesShow.votes ||= votedFor !== undefined || event?.type === 'vote';
+    linesShow.logEnds ||= event?.type === 'vote' && event.voterLog !== undefined && event.candidateLog !== undefined;
+    linesShow.log ||= log !== undefined;
+    linesShow.commitIndex ||= commitIndex !== undefined || lastApplied !== undefined;
   }
   const names = format === 'stateLines' ? STATE_LINE_FIELD_NAMES : NAMES_IN_OTHER_FORMATS;
-  const missingLog = format === 'stateLines' && hasUndeclaredSnapshots(observations) ? 'snapshotIndex' : null;
-  const log = shown.log ? (missingLog ?? undefined) : names.log;
+  // A compacted log can't be read unless the line says where it starts.
+  const missingSnapshotField = format === 'stateLines' && hasUndeclaredSnapshots(observations) ? 'snapshotIndex' : null;
+  const missingLogName = linesShow.log ? (missingSnapshotField ?? undefined) : names.log;
   return {
-    ...(shown.severalServers ? {} : { severalServers: 'lines from the other servers' }),
+    ...(linesShow.severalServers ? {} : { severalServers: 'lines from the other servers' }),
     ...(format === 'hashicorp' ? { everyTerm: 'the followers’ terms' } : {}),
-    ...(shown.votes ? {} : { votes: names.votes }),
-    ...(log === undefined ? {} : { log }),
-    ...(log === undefined || shown.logEnds ? {} : { logEnds: log }),
-    ...(shown.commitIndex && !FORMATS_WITHOUT_COMMIT_PROGRESS.includes(format) ? {} : { commitIndex: 'commitIndex' }),
+    ...(linesShow.votes ? {} : { votes: names.votes }),
+    ...(missingLogName === undefined ? {} : { log: missingLogName }),
+    ...(missingLogName === undefined || linesShow.logEnds ? {} : { logEnds: missingLogName }),
+    ...(linesShow.commitIndex && !FORMATS_WITHOUT_COMMIT_PROGRESS.includes(format)
+      ? {}
+      : { commitIndex: 'commitIndex' }),
     ...(format === 'stateLines' && countsFromSnapshot(observations) ? { commitIndex: 'absolute indexes' } : {}),
     ...findMissingEvents(run),
   };
 }
 
+/** Applies only to logs that record each RPC. Their checks also need the saved state and the applied entries. */
 function findMissingEvents({ observations, rpcs }: ObservedRun): MissingInformation {
   if (rpcs === undefined) return {};
   const lacksAcceptedField = (kind: string): boolean =>

@@ -41,7 +41,7 @@ const CONNECTION_CAUSES: Readonly<Partial<Record<ConnectionError, ProblemId>>> =
   unknownHost: 'unknownHost',
 };
 
-/** Returns the most important problem first. Of equal problems, it keeps that of the first server in `views`. */
+/** Returns the most important problem first. If several servers have the same problem, only the first one's is kept. */
 export function findProblems(context: ProblemContext, views: readonly ServerView[]): Problem[] {
   const running = views.filter(({ exitPosition }) => exitPosition === null);
   // A removed server is not expected to respond.
@@ -64,8 +64,9 @@ export function findProblems(context: ProblemContext, views: readonly ServerView
   return [...distinct.values()].sort((a, b) => PROBLEM_ORDER.indexOf(a.cause) - PROBLEM_ORDER.indexOf(b.cause));
 }
 
-/** A problem that continues is logged again and again, so an old line shows one that has passed. */
+/** A problem that continues is logged again and again, so a problem whose last line is old has ended. */
 function isRecent({ run }: ProblemContext, { leaderless }: ServerView, position: number): boolean {
+  // `leaderless` is the server's final period without a leader, and `last` is the position of that period's last line.
   const end = leaderless === null || leaderless.mayBeOver ? run.observations.length - 1 : leaderless.last;
   return !run.hasClock || position >= end || areWithin(run, position, end, MAX_GAP_WHILE_LEADERLESS_MS);
 }
@@ -118,9 +119,9 @@ function describeRejections(context: ProblemContext, view: ServerView): Problem[
   const rejections = new Map<RejectionReason | null, [voter: ServerKey, position: number][]>();
   for (const [voter, reply] of view.replies) {
     if (reply === null || reply.position <= lastChangePosition || !isRecent(context, view, reply.position)) continue;
-    const hasLostLeader =
+    const hasVoterLostLeaderSince =
       reply.reason === 'hasLeader' && (context.views.get(voter)?.leaderless?.last ?? -1) > reply.position;
-    if (!hasLostLeader) addToGroup(rejections, reply.reason, [voter, reply.position]);
+    if (!hasVoterLostLeaderSince) addToGroup(rejections, reply.reason, [voter, reply.position]);
   }
   for (const [reason, replies] of rejections) {
     const peers = replies.map(([voter]) => voter);
@@ -139,6 +140,7 @@ function describeRejections(context: ProblemContext, view: ServerView): Problem[
   return problems;
 }
 
+/** Describes other trouble that a server logged, such as a storage failure, a slow disk or a rejected connection. */
 function describeComplaints(context: ProblemContext, view: ServerView): Problem[] {
   const name = context.label(view.server);
   return [...view.complaints.values()].flatMap((position): Problem[] => {
@@ -172,7 +174,7 @@ function describeComplaints(context: ProblemContext, view: ServerView): Problem[
     if (event?.type !== 'connectionRejected') return [];
     if (event.error === 'clusterId')
       return toProblems('clusterIdMismatch', `${name} ignored a server whose cluster id differs.`);
-    // Clients cause the same lines, so they matter only if the server may have no leader.
+    // Clients can cause TLS errors too, so these errors matter only if the server may have no leader.
     return view.leaderless === null && context.leader !== undefined
       ? []
       : toProblems('tls', `Incoming connections to ${name} failed with TLS errors.`);

@@ -6,6 +6,7 @@ import { getOrCreate } from '../../linearizability/collections.ts';
 import { formatList, plural } from '../../sim/util/english.ts';
 import type { ConnectionError, ObservedEvent, ObservedRun, RejectionReason, ServerKey } from '../observation.ts';
 
+/** Returns the name to display for a server. */
 export type Labeler = (server: ServerKey) => string;
 
 type EventOf<Type> = Extract<ObservedEvent, { type: Type }>;
@@ -33,7 +34,7 @@ export const SLOW_PARTS: Readonly<Record<EventOf<'slow'>['part'], string>> = {
   process: 'a blocked Raft loop',
 };
 
-/** Returns a clause that follows "because". */
+/** Says why a voter rejected a candidate, as a clause that follows "because". */
 export function explainRejection(reason: RejectionReason, voter: string, candidate: string): string {
   switch (reason) {
     case 'hasLeader':

@@ -19,6 +19,7 @@ export const LEADERLESS_TIME_EXPLANATION =
 
 export function summarizeLeaders(run: OrderedRun): LeaderSummary {
   const { observations, times } = run;
+  // Lines that a server printed in the middle of a state update can show a role or vote that it never really had.
   const ignoredLines = findHalfUpdatedLines(run);
   const leaderships = findLeaderships(observations, ignoredLines);
   const tenures = isClusterLog(run) ? findTenures(run, leaderships) : [];
@@ -38,7 +39,7 @@ export function summarizeLeaders(run: OrderedRun): LeaderSummary {
       cause,
     };
   });
-  // The missing lines may show leaders.
+  // If `grep` or the log level removed lines about elections, a period may only seem to have no leader.
   const lacksLines = isClusterLog(run) && isFiltered(run);
   const leaderlessPeriods = lacksLines ? [] : findLeaderlessPeriods(run, changes);
   const timeWithoutLeader =
@@ -47,20 +48,24 @@ export function summarizeLeaders(run: OrderedRun): LeaderSummary {
   return { changes, votesByTerm, leaderlessPeriods, timeWithoutLeader, tenures, isFiltered: lacksLines };
 }
 
+/**
+ * Returns each time that a server became leader, according to its own lines or another server's. `observation` is the
+ * index of the line that shows it.
+ */
 function findLeaderships(observations: readonly Observation[], ignoredLines: ReadonlySet<number>): Leadership[] {
   const selfReported: Leadership[] = [];
   const termsLed = new Map<ServerKey, Set<Term | null>>();
-  const leading = new Set<ServerKey>();
+  const currentLeaders = new Set<ServerKey>();
   function addTermIfNew(server: ServerKey, term: Term | null): boolean {
     const terms = getOrCreate(termsLed, server, () => new Set());
     return terms.size < terms.add(term).size;
   }
   observations.forEach(({ server, role, term = null, event }, observation) => {
-    if (event?.type === 'start' || (role && role !== 'leader')) leading.delete(server);
+    if (event?.type === 'start' || (role && role !== 'leader')) currentLeaders.delete(server);
     if (role !== 'leader' || ignoredLines.has(observation)) return;
     const isNewTerm = addTermIfNew(server, term);
-    if (term === null ? !leading.has(server) : isNewTerm) selfReported.push({ server, term, observation });
-    leading.add(server);
+    if (term === null ? !currentLeaders.has(server) : isNewTerm) selfReported.push({ server, term, observation });
+    currentLeaders.add(server);
   });
 
   const selfReportingLeaders = new Set(termsLed.keys());

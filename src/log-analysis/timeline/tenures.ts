@@ -1,7 +1,7 @@
 /**
  * Finds each leader's tenure, which is its time as leader, in the log of a real cluster. An excerpt often lacks the
  * election, so a line that only a leader prints, or a follower's line about its leader, begins a tenure too. An
- * observation is one parsed log line.
+ * observation is one parsed log line. A tenure's `observation` and `end` index the lines that begin and end it.
  */
 import type { Term } from '../../raft/core/types.ts';
 import type { Observation, ObservedEvent, ServerKey } from '../observation.ts';
@@ -28,7 +28,7 @@ const ENDING_EVENTS: ReadonlySet<ObservedEvent['type']> = new Set([
 const isOwnStepDown = ({ server, event }: Observation): boolean =>
   event?.type === 'quorumLost' || (event?.type === 'leaderLost' && event.leader === server);
 
-/** A leader prints these lines, but they can be late. */
+/** Only a leader prints these lines, but it may print them after it has stepped down. */
 const suggestsLeading = ({ event }: Observation): boolean =>
   event?.type === 'transferStarted' ||
   (event?.type === 'slow' && event.part === 'heartbeat') ||
@@ -49,10 +49,10 @@ export function hasAlias({ observations }: OrderedRun, tenure: Tenure): boolean 
 
 export function findTenures(run: OrderedRun, leaderships: readonly Leadership[]): Tenure[] {
   const tracker = new TenureTracker(run, new Set(leaderships.map(({ term }) => term)));
-  let next = 0;
+  let nextLeadership = 0;
   run.observations.forEach((observation, index) => {
     tracker.inferTenure(observation, index);
-    if (leaderships[next]?.observation === index) tracker.addLeadership(leaderships[next++]!);
+    if (leaderships[nextLeadership]?.observation === index) tracker.addLeadership(leaderships[nextLeadership++]!);
     tracker.endTenures(observation, index);
     tracker.inferFromRequest(observation, index);
   });
@@ -64,7 +64,7 @@ class TenureTracker {
   readonly #run: OrderedRun;
   readonly #electedTerms: ReadonlySet<Term | null>;
   readonly #latestTenures = new Map<ServerKey, OpenTenure>();
-  readonly #serversWithRoles = new Set<ServerKey>();
+  readonly #serversThatLoggedRole = new Set<ServerKey>();
   /** By server: the leader that it last named, its voters, and its last line about a higher term. */
   readonly #lastNamedLeaders = new Map<ServerKey, ServerKey>();
   readonly #voters = new Map<ServerKey, readonly ServerKey[]>();
@@ -77,9 +77,10 @@ class TenureTracker {
 
   addLeadership({ server, term, observation }: Leadership): void {
     const current = this.tenures.at(-1);
-    const isReported = this.#run.observations[observation]!.server !== server;
-    if (isReported && term !== null && term < (current?.term ?? -1)) return;
-    if (isReported && current?.server === server && current.isInferred && current.end === null) current.term ??= term;
+    const isReportedByOthers = this.#run.observations[observation]!.server !== server;
+    if (isReportedByOthers && term !== null && term < (current?.term ?? -1)) return;
+    if (isReportedByOthers && current?.server === server && current.isInferred && current.end === null)
+      current.term ??= term;
     else this.#begin({ server, term, observation, isInferred: false, end: null });
   }
 
@@ -90,11 +91,15 @@ class TenureTracker {
     if (formerLeader !== undefined && formerLeader !== server) this.#inferFromFollower(server, formerLeader, index);
     else if (event?.type === 'leading' || isOwnStepDown(observation) || formerLeader === server)
       this.#inferFromLeader(server, index, event?.type === 'leading');
-    else if (suggestsLeading(observation) && !this.#serversWithRoles.has(server) && !this.#lastNamedLeaders.has(server))
+    else if (
+      suggestsLeading(observation) &&
+      !this.#serversThatLoggedRole.has(server) &&
+      !this.#lastNamedLeaders.has(server)
+    )
       this.#inferFromLeader(server, index, false);
-    if (role !== undefined) this.#serversWithRoles.add(server);
-    const named = event?.type === 'leaderKnown' ? event.leader : role === 'leader' ? server : formerLeader;
-    if (named !== undefined) this.#lastNamedLeaders.set(server, named);
+    if (role !== undefined) this.#serversThatLoggedRole.add(server);
+    const namedLeader = event?.type === 'leaderKnown' ? event.leader : role === 'leader' ? server : formerLeader;
+    if (namedLeader !== undefined) this.#lastNamedLeaders.set(server, namedLeader);
   }
 
   endTenures(observation: Observation, index: number): void {
@@ -111,7 +116,8 @@ class TenureTracker {
     // A starting server replays old configurations.
     if (event?.type === 'start') this.#voters.delete(server);
     if (event?.type !== 'configuration') return;
-    // The leader may have another key in a configuration, so its absence counts only if it was there before.
+    // Except in an etcd leader's own lines, a configuration may call the leader by another name or address. So a
+    // missing leader counts as removed only if the previous configuration listed it.
     const wasVoter = current !== undefined && this.#voters.get(server)?.includes(current.server) === true;
     const hasSameKey = server === current?.server && this.#run.format === 'etcd';
     if (current && (wasVoter || hasSameKey) && !event.voters.includes(current.server)) current.end ??= index;
@@ -145,12 +151,15 @@ class TenureTracker {
     this.#begin({ server, term: null, observation, isInferred: true, end: isDeposed ? higherTermPosition : null });
   }
 
-  /** A follower can be late to notice a change, so its leader is new only if it knew the current one, and has no log. */
+  /**
+   * Handles a follower's line that it has stopped following `leader`. The line may be about an old tenure, so it begins
+   * a new one only if the follower had already named the latest known leader, and `leader` has logged no role itself.
+   */
   #inferFromFollower(follower: ServerKey, leader: ServerKey, index: number): void {
     const current = this.tenures.at(-1);
     if (current !== undefined && hasAlias(this.#run, current)) return;
     const isNewer = current?.server !== leader && this.#lastNamedLeaders.get(follower) === current?.server;
-    if (current === undefined || (isNewer && !this.#serversWithRoles.has(leader)))
+    if (current === undefined || (isNewer && !this.#serversThatLoggedRole.has(leader)))
       this.#begin({ server: leader, term: null, observation: index, isInferred: true, end: null });
   }
 }

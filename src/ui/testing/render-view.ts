@@ -5,7 +5,7 @@ import type { State } from '../store/index.ts';
 import { loadSampleState } from './show-scene.ts';
 import { TEXT_WRAPPERS } from './text-wrappers.ts';
 
-/** Replaces the view that was rendered before. `changes` are the differences from `sampleState`. */
+/** Replaces the view that was rendered before. `changes` are the differences from the tests' default state. */
 export function renderView(view: ReactElement, changes: Partial<State> = {}): HTMLElement {
   cleanup();
   loadSampleState(changes);
@@ -18,5 +18,6 @@ export const textOf = (element: Element): string => spacedText(element).replace(
 function spacedText(node: Node): string {
   if (!(node instanceof Element)) return node.textContent ?? '';
   const text = [...node.childNodes].map(spacedText).join('');
+  // The app's JSX runtime wraps text in extra elements for browser translation. Those add no spaces.
   return node.matches(TEXT_WRAPPERS) ? text : ` ${text} `;
 }

@@ -16,6 +16,7 @@ export function printJsonReport({ analysis, pageUrl, print }: ReportContext, err
   const runs = mapLazily([...analysis.runs, ...analysis.histories], (item) =>
     'run' in item ? reportRun(analysis, item, pageUrl) : reportHistory(analysis, item),
   );
+  // `cite` formats the position of a log line.
   const notes = analysis.notes.map((note) => ({ line: cite(analysis, note), text: note.text, count: note.count }));
   const tests = mapLazily(analysis.tests, (test) => reportTest(analysis, test));
   printJson({ runs, tests, notes, error }, print);
@@ -28,6 +29,7 @@ const reportTest = (analysis: LogAnalysis, test: TestResult): object => ({
   line: cite(analysis, test),
 });
 
+/** Rounds a time in milliseconds to three decimals. */
 const roundMillis = (time: number): number => Math.round(time * 1000) / 1000;
 
 function reportRun(
@@ -83,6 +85,7 @@ function reportRun(
       status: diagnosis.status,
       isHealthy: diagnosis.isHealthy,
       leader: diagnosis.leader && { server: nameOf(diagnosis.leader.server), term: diagnosis.leader.term },
+      // How the log ends, and why leaders or heartbeats were lost before that.
       ending: reportDiagnosis(diagnosis.ending),
       losses: diagnosis.losses.map(reportDiagnosis),
       omittedLosses: diagnosis.omittedLosses,
@@ -100,6 +103,7 @@ function reportRun(
       cause: { type: change.cause.type, text: change.cause.text, lines: citeAll(change.cause.lines) },
     })),
     violations: checks.findings.filter(({ isProven }) => isProven).map(reportFinding),
+    // A stall explains why the cluster makes no progress at the end of the run.
     stalls: checks.findings.filter(({ isStall }) => isStall).map(reportFinding),
     warnings: checks.findings.filter(({ isProven, isStall }) => !isProven && !isStall).map(reportFinding),
     omittedFindings: checks.omittedFindings,

@@ -6,8 +6,8 @@ const START_TIME = Date.UTC(2025, 0);
 
 /** @type {Record<string, () => Generator<string, never>>} */
 export const LOG_GENERATORS = {
-  'state lines without logs': () => stateLines(false),
-  'state lines with logs of thousands of entries': () => stateLines(true),
+  'state lines without logs': () => stateLines({ hasLogs: false }),
+  'state lines with logs of thousands of entries': () => stateLines({ hasLogs: true }),
   'etcd, with an election every 10 lines': etcdLines,
   'Nomad, with an election every 4 lines': nomadLines,
   'the same, newest line first': () => nomadExport('', (server, text) => `${server} | ${text}`),
@@ -22,10 +22,10 @@ const leaderOf = (term) => (term % SERVERS.length) + 1;
 
 /**
  * Each term has an election and 100 committed entries.
- * @param {boolean} hasLogs
+ * @param {{ hasLogs: boolean }} options
  * @returns {Generator<string, never>}
  */
-function* stateLines(hasLogs) {
+function* stateLines({ hasLogs }) {
   /** @type {number[]} */
   const log = [];
   let time = 0;
@@ -82,6 +82,7 @@ function* nomadLines() {
 }
 
 /**
+ * Generates Nomad's lines as a log service exports them: a header, and then one record for each line, newest first.
  * @param {string} header
  * @param {(server: string, text: string) => string} toRecord
  * @returns {Generator<string, never>}

@@ -24,19 +24,21 @@ export function operationOf(
 export const isAboutRequest = (envelope: Envelope | null, request: RequestId): boolean =>
   envelope !== null && 'request' in envelope.body && envelope.body.request === request;
 
-/** Returns the event in which the server of event `from` received the request, from a client or from a follower. */
-export const arrivalOf = (history: History, from: EventId, request: RequestId): SimEvent | null =>
+/** Returns the event in which the server of event `laterEventId` received the request from a client or a follower. */
+export const arrivalOf = (history: History, laterEventId: EventId, request: RequestId): SimEvent | null =>
   lastEventAtServer(
     history,
-    from,
+    laterEventId,
     ({ envelope }) => isAboutRequest(envelope, request) && envelope!.body.type.endsWith('Request'),
   );
 
 /** A server's response to one request. */
 export interface ServerResponse {
+  /** The event in which the server sent the response. */
   readonly event: SimEvent;
   /** The index of the request in `event.servedRequests`. */
   readonly servedIndex: number;
+  /** The event in which the server received the request. */
   readonly arrival: SimEvent | null;
   /** The operation as it was when the client sent the request. */
   readonly operation: SimOperation | null;
@@ -68,8 +70,8 @@ export function operationIn(history: History, { operation, envelope }: SimEvent)
 }
 
 /**
- * Returns a matching operation as it was after event `id`. The event records only one operation, but all writes that
- * waited for a session are sent together.
+ * Returns a matching operation as it was after event `id`. The event records only one operation, but it can send
+ * several: writes wait until their client has a session (dissertation §6.3), and are then sent together.
  */
 export function operationSentIn(
   history: History,

@@ -10,7 +10,10 @@ import { isLeaseCheck, type ServerReference } from './statements.ts';
 
 export const isUuid = (id: string): boolean => id.length === 36 && /^[\da-f]{8}-[\da-f-]{27}$/.test(id);
 
-/** A server's key is its name, or else an id that a person chose, or else its address, or else its id. */
+/**
+ * Maps a reference (a server's id or address, as a line gives it) to the one key that identifies the server in the
+ * analysis. The key is its name, or else an id that a person chose, or else its address, or else its id.
+ */
 export interface Directory {
   /** Addresses can move to other servers, so what the incarnation itself says takes precedence. */
   resolve(incarnation: Incarnation, reference: ServerReference): ServerKey;
@@ -26,11 +29,11 @@ export function createDirectory(incarnations: readonly Incarnation[]): Directory
   const names = new Map<ServerReference, string>();
   for (const incarnation of incarnations) {
     for (const [address, { name }] of incarnation.addedServers) names.set(address, name);
-    const ownPair: [string, string][] =
+    const ownIdAndAddress: [string, string][] =
       incarnation.id !== null && incarnation.address !== null && incarnation.id !== incarnation.address
         ? [[incarnation.id, incarnation.address]]
         : [];
-    for (const [id, address] of [...incarnation.addressById, ...ownPair]) {
+    for (const [id, address] of [...incarnation.addressById, ...ownIdAndAddress]) {
       addressById.set(id, address);
       idByAddress.set(address, id);
     }
@@ -53,7 +56,10 @@ export function createDirectory(incarnations: readonly Incarnation[]): Directory
   };
 }
 
-/** JSON lines don't have the writer's address, but a starting server announces itself before any other. */
+/**
+ * Logs in JSON format don't have the writer's address. But after a start (`boot`), the first server that the writer
+ * logs as added, and as joining the gossip pool, is the writer itself. A mixed log interleaves several servers' lines.
+ */
 export function findOwnAddress({
   address,
   boot,
@@ -76,7 +82,10 @@ function findOwnIdByElimination({ events, peers }: Incarnation): string | null {
   return unmentioned.length === 1 ? unmentioned[0]!.id : null;
 }
 
-/** A leader names itself when it rejects a candidate. */
+/**
+ * A server that rejects a candidate logs its current leader, which is its own address if it led throughout. Only a
+ * leader logs a lease check, which reports followers that it can't reach.
+ */
 function findOwnAddressAsLeader({ events }: Incarnation): string | null {
   if (
     !events.some(isLeaseCheck) ||
@@ -93,7 +102,7 @@ export const nameSource = ({ source }: Incarnation, fileNames: readonly string[]
 
 export interface Writer {
   readonly key: ServerKey;
-  /** False if the key is only the name of the source, so that other lines may refer to the same server by another key. */
+  /** False if the key is only the name of the file or container, so other lines may use another key for the server. */
   readonly isIdentified: boolean;
 }
 
@@ -103,7 +112,10 @@ const campaignTimesOf = ({ events }: Incarnation): number[] =>
     (type === 'candidate' || type === 'electionWon') && time !== null && time % 1000 !== 0 ? [time] : [],
   );
 
-/** An incarnation that doesn't identify itself belongs to the server that wrote the rest of the same log. */
+/**
+ * An incarnation that doesn't identify itself belongs to the server that wrote the rest of the same log. A log is named
+ * by its folder and its `stem`, which is its container's or file's name without the suffixes of log rotation.
+ */
 export function identifyWriters(
   incarnations: readonly Incarnation[],
   directory: Directory,
@@ -143,15 +155,16 @@ export function identifyWriters(
   incarnations.forEach((incarnation, index) => {
     if (writers.has(incarnation)) return;
     const { folder, stem } = nameSource(incarnation, fileNames);
-    const keys = [...(keysByPath.get(folder + stem) ?? [])];
+    const keysInSameLog = [...(keysByPath.get(folder + stem) ?? [])];
     const previous = incarnations[index - 1];
     const writerOfOriginal = campaignTimesOf(incarnation)
       .map((time) => writersByCampaign.get(time))
       .find(Boolean);
+    // `followsGap` means that the time jumped back, so the lines may be from another server's file that was appended.
     if (previous?.source === incarnation.source && !incarnation.followsGap)
       writers.set(incarnation, writers.get(previous)!);
     else if (writerOfOriginal) writers.set(incarnation, writerOfOriginal);
-    else if (keys.length === 1) writers.set(incarnation, { key: keys[0]!, isIdentified: true });
+    else if (keysInSameLog.length === 1) writers.set(incarnation, { key: keysInSameLog[0]!, isIdentified: true });
     else {
       const name = foldersByStem.get(stem)!.size > 1 ? folder + stem : stem;
       const key =
@@ -163,7 +176,10 @@ export function identifyWriters(
   return writers;
 }
 
-/** Whether lines without the writer's address mention the supposed writer as another server, so that it didn't write them all. */
+/**
+ * Whether the lines mention their supposed writer, `key`, as a peer, and none has the writer's address. In that case,
+ * another server wrote some of them.
+ */
 export const isOwnPeer = (incarnation: Incarnation, key: ServerKey, directory: Directory): boolean =>
   [...incarnation.peers].some((peer) => directory.resolve(incarnation, peer) === key) &&
   !incarnation.events.some(({ statement }) => 'address' in statement && statement.address !== null);

@@ -6,9 +6,10 @@ import { addToGroup, getOrCreate } from '../../../linearizability/collections.ts
 import { nameSource } from './identities.ts';
 import type { Incarnation } from './incarnations.ts';
 
-/** An excerpt that names no other server doesn't belong to a cluster that is more than this many milliseconds away. */
-const MAX_EXCERPT_GAP = 3_600_000;
+/** An excerpt doesn't belong to a cluster if more time than this lies between their lines. */
+const MAX_EXCERPT_GAP_MS = 3_600_000;
 
+/** Returns the ids and addresses that an incarnation mentions. Incarnations that share one are in the same cluster. */
 function referencesOf(incarnation: Incarnation, fileNames: readonly string[]): string[] {
   const { id, address, peers, addressById, addedServers, isFromMixedLog } = incarnation;
   const added = [...addedServers];
@@ -20,7 +21,8 @@ function referencesOf(incarnation: Incarnation, fileNames: readonly string[]): s
     ...peers,
     ...[...addressById].flat(),
     ...(isOneRegion ? addedServers.keys() : []),
-    // An incarnation that names no server, not even itself, belongs to the rest of its log.
+    // The log's name (`folder` and `stem`) links an incarnation that names no server to the rest of its log, unless
+    // that log mixes the lines of several servers.
     ...(isFromMixedLog ? [] : [`${folder} ${stem} ${address ?? ''}`]),
   ];
 }
@@ -38,6 +40,7 @@ function groupByMentions(incarnations: readonly Incarnation[], fileNames: readon
     for (const reference of referencesOf(incarnation, fileNames)) {
       parents[rootOf(index)] = rootOf(getOrCreate(firstMention, reference, () => index));
     }
+    // An incarnation without an address continues the previous one in its log, unless the time jumped back (a gap).
     if (
       incarnation.address === null &&
       !incarnation.followsGap &&
@@ -50,7 +53,7 @@ function groupByMentions(incarnations: readonly Incarnation[], fileNames: readon
   return [...groups.values()];
 }
 
-const hasWin = (incarnations: readonly Incarnation[], { isOnlyVoter }: { isOnlyVoter: boolean }): boolean =>
+const hasElectionWin = (incarnations: readonly Incarnation[], { isOnlyVoter }: { isOnlyVoter: boolean }): boolean =>
   incarnations.some(({ events }) =>
     events.some(({ statement }) => statement.type === 'electionWon' && statement.isOnlyVoter === isOnlyVoter),
   );
@@ -60,14 +63,17 @@ const showsMembers = (incarnations: readonly Incarnation[]): boolean =>
   incarnations.some(
     ({ peers, addressById, addedServers }) => peers.size + addressById.size > 0 || addedServers.size > 1,
   ) ||
-  (!hasWin(incarnations, { isOnlyVoter: false }) && hasWin(incarnations, { isOnlyVoter: true }));
+  (!hasElectionWin(incarnations, { isOnlyVoter: false }) && hasElectionWin(incarnations, { isOnlyVoter: true }));
 
 const startOf = (incarnations: readonly Incarnation[]): number =>
   incarnations.reduce((time, { start }) => Math.min(time, start), Infinity);
 const endOf = (incarnations: readonly Incarnation[]): number =>
   incarnations.reduce((time, { end }) => Math.max(time, end), -Infinity);
 
-/** Each group keeps the order of `incarnations`, or of its parts. A rebuilt cluster stays in one group with its predecessor. */
+/**
+ * Returns one group for each cluster, in the order of `incarnations`, with any excerpts appended. A cluster that was
+ * rebuilt with the same addresses stays in one group with its predecessor.
+ */
 export function groupRelatedIncarnations(
   incarnations: readonly Incarnation[],
   fileNames: readonly string[],
@@ -76,13 +82,14 @@ export function groupRelatedIncarnations(
   const clusters = groups.filter(showsMembers);
   const excerpts = groups.filter((group) => !showsMembers(group));
   // Excerpts that mention no other server were presumably given together because they belong together.
-  const main = clusters.length === 1 ? clusters[0]! : excerpts.shift();
-  if (main === undefined) return clusters;
-  if (clusters.length !== 1) clusters.push(main);
-  const [start, end] = [startOf(main), endOf(main)];
+  const mainCluster = clusters.length === 1 ? clusters[0]! : excerpts.shift();
+  if (mainCluster === undefined) return clusters;
+  if (clusters.length !== 1) clusters.push(mainCluster);
+  const [start, end] = [startOf(mainCluster), endOf(mainCluster)];
   for (const excerpt of excerpts) {
-    if (startOf(excerpt) > end + MAX_EXCERPT_GAP || endOf(excerpt) < start - MAX_EXCERPT_GAP) clusters.push(excerpt);
-    else for (const incarnation of excerpt) main.push(incarnation);
+    if (startOf(excerpt) > end + MAX_EXCERPT_GAP_MS || endOf(excerpt) < start - MAX_EXCERPT_GAP_MS)
+      clusters.push(excerpt);
+    else for (const incarnation of excerpt) mainCluster.push(incarnation);
   }
   return clusters;
 }

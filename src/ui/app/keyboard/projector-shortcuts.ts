@@ -69,7 +69,7 @@ const presenterShortcuts = shortcutsInGroup('presentation', [
     run: ({ state }) => actions.setProjectorExplanationOpen(!state.isProjectorExplanationOpen),
   },
   { chords: ['Shift+N'], action: 'notes', run: openNotesWindow },
-  // Many clickers send F5 to start a slide show, and that must not reload the page.
+  // Many clickers (presentation remotes) send F5 to start a slide show, and that must not reload the page.
   {
     chords: ['F5', 'Shift+F5'],
     action: 'closeOverlay',
@@ -82,6 +82,7 @@ const presenterShortcuts = shortcutsInGroup('presentation', [
   },
 ]);
 
+/** For a class poll by show of hands. Each digit counts one raised hand for that option. */
 const pollShortcuts = shortcutsInGroup('presentation', [
   {
     chords: ['1', '2', '3', '4', '5'],
@@ -117,20 +118,23 @@ function withUnboundShortcuts(table: readonly Shortcut[], others: readonly Short
   return [...table, ...unbound];
 }
 
-const PAGE_ACTIONS: readonly Shortcut['action'][] = ['qrCode', 'announce', 'showShortcuts'];
+const ALWAYS_AVAILABLE_ACTIONS: readonly Shortcut['action'][] = ['qrCode', 'announce', 'showShortcuts'];
 
 /** The shortcuts while the live views are shown: the normal ones, except for features that the projector view lacks. */
 export const liveProjectorShortcuts = withUnboundShortcuts(
   [...presenterShortcuts, ...liveViewShortcuts],
   filterShortcuts({
     excluded: ['goTo', 'runUntil', 'bookmark', 'bookmarks', 'autoSpeed', 'inspectSelection', 'menu'],
-    keptFromPageGroup: ['spaceTime', ...PAGE_ACTIONS],
+    keptFromPageGroup: ['spaceTime', ...ALWAYS_AVAILABLE_ACTIONS],
     // A presenter may have only one hand free, so Undo also has a single key.
   }).map((shortcut) => (shortcut.action === 'undo' ? { ...shortcut, chords: [...shortcut.chords, 'U'] } : shortcut)),
 );
 
-/** A task's slide has a picture instead of the live views, so it lacks the keys that switch between those. */
-const VIEW_ACTIONS: ReadonlySet<Shortcut['action']> = new Set([
+/**
+ * These actions need the live views. A task (a lesson step in which the presenter changes the run) shows a slide's
+ * picture instead, so it lacks them.
+ */
+const LIVE_VIEW_ACTIONS: ReadonlySet<Shortcut['action']> = new Set([
   'spotlight',
   'presentationLogs',
   'spaceTime',
@@ -138,7 +142,7 @@ const VIEW_ACTIONS: ReadonlySet<Shortcut['action']> = new Set([
 ]);
 const taskShortcuts = withUnboundShortcuts(
   slideArrowShortcuts,
-  liveProjectorShortcuts.filter(({ action }) => !VIEW_ACTIONS.has(action)),
+  liveProjectorShortcuts.filter(({ action }) => !LIVE_VIEW_ACTIONS.has(action)),
 );
 
 const slideShortcuts: readonly Shortcut[] = [
@@ -146,10 +150,13 @@ const slideShortcuts: readonly Shortcut[] = [
   ...slideArrowShortcuts,
   slideSpaceShortcut,
   ...pollShortcuts,
-  ...shortcuts.filter(({ action }) => PAGE_ACTIONS.includes(action)),
+  ...shortcuts.filter(({ action }) => ALWAYS_AVAILABLE_ACTIONS.includes(action)),
 ];
 
-/** Changing the run would make the picture contradict the slide's text, so those keys point to the Playground. */
+/**
+ * Changing the run would make the picture contradict the slide's text. So on a slide, the keys of the live views only
+ * show a hint to open the Playground, the page for changing a run freely.
+ */
 const slideShortcutsWithHints = withUnboundShortcuts(
   slideShortcuts,
   liveProjectorShortcuts.map(({ chords, group, action }) => ({

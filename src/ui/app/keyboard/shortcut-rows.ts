@@ -17,17 +17,17 @@ const groups = Object.keys(shortcutText.groups) as ShortcutGroup[];
 export const shortcutRows = (isMac: boolean) =>
   rowsOf(groups, [...shortcuts, ...lessonShortcuts, ...projectorOnlyShortcuts], isMac);
 
-/** Returns the rows for one of the projector's tables, with the presenter's shortcuts first. */
-export const projectorShortcutRows = (table: readonly Shortcut[], isMac: boolean) =>
-  rowsOf(['presentation', ...groups.filter((group) => group !== 'presentation')], table, isMac);
+/** Returns the dialog's rows for the given shortcuts of the projector view, with the presenter's shortcuts first. */
+export const projectorShortcutRows = (listedShortcuts: readonly Shortcut[], isMac: boolean) =>
+  rowsOf(['presentation', ...groups.filter((group) => group !== 'presentation')], listedShortcuts, isMac);
 
 function rowsOf(
   groupOrder: readonly ShortcutGroup[],
-  table: readonly Omit<Shortcut, 'run'>[],
+  listedShortcuts: readonly Omit<Shortcut, 'run'>[],
   isMac: boolean,
 ): readonly ShortcutRow[] {
   return groupOrder.flatMap((group) =>
-    table
+    listedShortcuts
       .filter((shortcut) => shortcut.group === group)
       .map(({ chords, action, requiredSelection }) => ({
         group: shortcutText.groups[group],
@@ -53,7 +53,7 @@ function shorten(chords: readonly KeyChord[]): readonly KeyChord[] {
   return chords.length > MAX_LISTED_KEYS ? [`${chords[0]} – ${chords.at(-1)}`] : chords;
 }
 
-/** Formats a chord for display, as in `Shift + K`. */
+/** Formats a chord (a key with its modifiers) for display, as in `Shift + K`. */
 export function formatChord(chord: KeyChord, isMac: boolean): string {
   if (chord === '+') return chord;
   return chord

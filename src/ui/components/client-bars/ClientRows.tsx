@@ -39,9 +39,10 @@ interface Props {
   readonly getLeftEdgeTime: () => Micros;
 }
 
+/** The elements that move on every animation frame: the clipping edge at the current time, and the strip of bars. */
 const SLIDING_LAYERS = ['playheadClip', 'barStrip'] as const;
-/** Removes the checker's findings from a bar: its linearization point and its stale-read flag. */
-const withoutCheckerFindings = ({ linearizationPoint: _point, isStale: _stale, ...bar }: OperationBar): OperationBar =>
+/** Removes the linearizability checker's results from an operation's bar. */
+const withoutCheckerResults = ({ linearizationPoint: _point, isStale: _stale, ...bar }: OperationBar): OperationBar =>
   bar;
 /** The width, without its text, of the chip that stands for a conflicting operation left of the view. In pixels. */
 const CHIP_WIDTH = 34;
@@ -57,9 +58,11 @@ export const ClientRows = memo(function ClientRows({
   getLeftEdgeTime,
 }: Props) {
   const clients = useVisibleClients(rowCount);
+  // `bars` is null if there are too many operations to draw.
   const { bars, windowStart, currentTime, playing } = useClientBars(clients, getLeftEdgeTime, width / scale);
   // The operations whose results together violate linearizability.
   const conflictingOperations = useStore(selectConflictingOperations);
+  // False while the checker's results could give away the answer to a lesson's question.
   const showsAnswerSpoilers = useStore(selectShowsAnswerSpoilers);
   const selectedClient = useStore(selectSelectedClient);
   const selectedEvent = useStore(({ selection }) => (selection.kind === 'event' ? selection.event : null));
@@ -68,8 +71,9 @@ export const ClientRows = memo(function ClientRows({
 
   const barsByRow = useMemo(() => {
     const labeledBars = (bars ?? conflictingOperations.toSorted((a, b) => a.id - b.id)).map((bar) => {
+      // The 1-based position among the conflicting operations, or 0 if this is not one of them.
       const conflictNumber = conflictingOperations.findIndex(({ id }) => id === bar.id) + 1;
-      const displayedBar = showsAnswerSpoilers && conflictNumber === 0 ? bar : withoutCheckerFindings(bar);
+      const displayedBar = showsAnswerSpoilers && conflictNumber === 0 ? bar : withoutCheckerResults(bar);
       return { bar: displayedBar, labelVariants: barLabels(displayedBar), conflictNumber };
     });
     const layout = { originTime: windowStart, scale, rowHeight, width, now: currentTime, playing };
@@ -79,7 +83,7 @@ export const ClientRows = memo(function ClientRows({
         layout,
         sum(
           earlierConflictsOf(conflictingOperations, client, windowStart),
-          (bar) => CHIP_WIDTH + textWidth(earlierLabel(bar), BAR_FONT_SIZE, true),
+          (bar) => CHIP_WIDTH + textWidth(earlierLabel(bar), BAR_FONT_SIZE, /* bold */ true),
         ),
       ),
     );
@@ -114,7 +118,8 @@ export const ClientRows = memo(function ClientRows({
     cellProps,
   } = useRovingGrid(
     clients.length,
-    (i) => 1 + (barsByRow[i]?.length ?? 0),
+    // Each row has a header cell, and then one cell for each bar.
+    (row) => 1 + (barsByRow[row]?.length ?? 0),
     ({ key, target }) => {
       if (key !== 'Enter' && key !== ' ') return false;
       (target as HTMLElement).click();

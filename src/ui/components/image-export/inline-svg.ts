@@ -42,6 +42,7 @@ function copyChildren(original: Element, parent: SVGElement, inheritedStyle: Svg
 }
 
 function copy(element: SVGElement, parent: SVGElement, inheritedStyle: SvgStyle, context: ExportContext): void {
+  // `data-control` marks interactive controls, which don't belong in an image.
   if (element.matches('defs, clipPath, pattern, [data-control], [transform="scale(0)"]')) return;
   const style = getComputedStyle(element);
   if (style.display === 'none' || style.visibility === 'hidden' || style.opacity === '0') return;
@@ -91,7 +92,7 @@ function copyText(original: SVGTextContentElement, parent: SVGElement): void {
       if (fontWeight !== inherited.fontWeight) clone.setAttribute('font-weight', fontWeight);
       if (fontSize !== inherited.fontSize) clone.setAttribute('font-size', String(Number.parseFloat(fontSize)));
       copyText(node, clone);
-      // A `tspan` that changes nothing only marks a name as untranslatable.
+      // A `tspan` without attributes is there only to keep browsers from translating a name, so keep just its text.
       parent.append(...(clone.hasAttributes() ? [clone] : clone.childNodes));
     } else if (node instanceof Text) parent.append(node.data);
   }

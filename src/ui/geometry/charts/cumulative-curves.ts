@@ -67,6 +67,8 @@ export function spreadLabels(
 ): readonly number[] {
   // Each label's offset from the first label if all labels were packed tightly together.
   const offsets = [0, ...cumsum(pairs(widths, (a, b) => (a + b) / 2))];
+  // A label's start is where the first label would be if all were packed around it. Labels that would overlap are
+  // merged into a group, which uses the average of their starts (`sum / count`).
   const touchingGroups: { sum: number; count: number }[] = [];
   for (const [i, position] of positions.entries()) {
     touchingGroups.push({ sum: position - offsets[i]!, count: 1 });
@@ -79,11 +81,14 @@ export function spreadLabels(
   const packedWidth = offsets.at(-1) ?? 0;
   const minStart = from + (widths[0] ?? 0) / 2;
   const maxStart = to - (widths.at(-1) ?? 0) / 2 - packedWidth;
-  const at = touchingGroups.flatMap(({ sum, count }) => Array.from({ length: count }, () => sum / count));
-  return at.map((position, i) => Math.max(minStart, Math.min(maxStart, position)) + offsets[i]!);
+  const starts = touchingGroups.flatMap(({ sum, count }) => Array.from({ length: count }, () => sum / count));
+  return starts.map((start, i) => Math.max(minStart, Math.min(maxStart, start)) + offsets[i]!);
 }
 
-/** Returns the trial whose point on a curve is closest to the pointer, or null if none is within reach. */
+/**
+ * Returns the trial whose point on a curve is closest to the pointer, or null if none is within reach. `curve` is an
+ * index into `curves`, and `rank` is an index into that curve's `times`.
+ */
 export function nearestTrial(
   curves: readonly { readonly times: readonly Micros[]; readonly trialCount: number }[],
   pointer: Point,

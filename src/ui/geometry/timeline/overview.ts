@@ -5,7 +5,7 @@ import type { RoleSegment } from './role-bars.ts';
 
 /** The overview's span grows in this many steps per doubling, so that it isn't redrawn for every event. */
 const STEPS_PER_DOUBLING = 4;
-const SHORTEST_SPAN = 400_000;
+const SHORTEST_SPAN: Micros = 400_000;
 
 /** Returns the time that the overview shows, which is the run's length rounded up to the next step. */
 export function overviewSpan(end: Micros, shortest: Micros = SHORTEST_SPAN): Micros {
@@ -31,7 +31,10 @@ export interface LeaderBar extends OverviewBar {
   readonly lane: -1 | 0 | 1;
 }
 
-/** Returns a bar for each period in which a running or paused server has the role in one term, from left to right. */
+/**
+ * Returns a bar for each period in which a running or paused server has the role in one term, from left to right.
+ * `end` is the run's end, and `scale` is in pixels per microsecond.
+ */
 function barsOfRole(tracks: readonly Track[], role: RoleSegment['role'], end: Micros, scale: number): OverviewBar[] {
   const bars: OverviewBar[] = [];
   for (const { segments } of tracks) {
@@ -55,7 +58,7 @@ export const candidacyBars = (tracks: readonly Track[], end: Micros, scale: numb
   );
 
 /** A deposed leader usually steps down a moment after the next leader is elected. Such a short overlap needs no second lane. */
-const MIN_OVERLAP = 4;
+const MIN_OVERLAP_PIXELS = 4;
 
 /** Returns the periods in which a server is the leader, including stale leaders. */
 export function leaderBars(tracks: readonly Track[], end: Micros, scale: number): readonly LeaderBar[] {
@@ -63,25 +66,26 @@ export function leaderBars(tracks: readonly Track[], end: Micros, scale: number)
   const endOf = ({ x, width }: OverviewBar) => x + width;
   let rightmostIndex = -1;
   for (const bar of barsOfRole(tracks, 'leader', end, scale)) {
-    const earlier = bars[rightmostIndex];
+    const rightmostBar = bars[rightmostIndex];
     const overlaps =
-      earlier !== undefined &&
-      ((earlier.isOngoing && bar.isOngoing) || Math.min(endOf(earlier), endOf(bar)) - bar.x >= MIN_OVERLAP);
-    if (overlaps && earlier.lane === 0) bars[rightmostIndex] = { ...earlier, lane: -1 };
-    bars.push({ ...bar, lane: !overlaps ? 0 : earlier.lane === 1 ? -1 : 1 });
-    if (earlier === undefined || endOf(bar) >= endOf(earlier)) rightmostIndex = bars.length - 1;
+      rightmostBar !== undefined &&
+      ((rightmostBar.isOngoing && bar.isOngoing) ||
+        Math.min(endOf(rightmostBar), endOf(bar)) - bar.x >= MIN_OVERLAP_PIXELS);
+    if (overlaps && rightmostBar.lane === 0) bars[rightmostIndex] = { ...rightmostBar, lane: -1 };
+    bars.push({ ...bar, lane: !overlaps ? 0 : rightmostBar.lane === 1 ? -1 : 1 });
+    if (rightmostBar === undefined || endOf(bar) >= endOf(rightmostBar)) rightmostIndex = bars.length - 1;
   }
   return bars;
 }
 
 /** Returns the bars that have room for a bullet (a circle with the term) at their start. A later bar takes priority. */
 export function spacedBullets(bars: readonly LeaderBar[], halfWidthOf: (term: Term) => number): readonly LeaderBar[] {
-  const kept: LeaderBar[] = [];
+  const barsWithBullet: LeaderBar[] = [];
   for (const bar of bars.toReversed()) {
-    const next = kept.at(-1);
-    if (!next || next.x - bar.x >= halfWidthOf(next.term) + halfWidthOf(bar.term)) kept.push(bar);
+    const next = barsWithBullet.at(-1);
+    if (!next || next.x - bar.x >= halfWidthOf(next.term) + halfWidthOf(bar.term)) barsWithBullet.push(bar);
   }
-  return kept.reverse();
+  return barsWithBullet.reverse();
 }
 
 /** 'fault' is any fault other than a crash or a partition. */
@@ -95,7 +99,7 @@ interface OverviewMark {
 /** The minimum distance between marks of one kind, in pixels. */
 const MARK_SPACING = 8;
 
-/** Positions the marks and drops those that are too close together. `scale` is in pixels per microsecond. */
+/** Positions the marks (symbols for faults and safety violations), and drops those that are too close together. */
 export function overviewMarks(
   marks: readonly { readonly at: Micros; readonly kind: OverviewMarkKind }[],
   scale: number,

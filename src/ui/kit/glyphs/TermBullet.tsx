@@ -27,14 +27,14 @@ const fillHalfWidth = (term: number, radius: number): number =>
 const RIM_SPACING = 3;
 
 /** Returns half the width of a bullet, including its rims. */
-export const termBulletHalfWidth = (term: number, radius: number, rims = termRimCount(term)): number =>
-  fillHalfWidth(term, radius) + rims * RIM_SPACING + 1;
+export const termBulletHalfWidth = (term: number, radius: number, rimCount = termRimCount(term)): number =>
+  fillHalfWidth(term, radius) + rimCount * RIM_SPACING + 1;
 
 /** Draws a term's bullet, which is a colored circle with its number, centered on (x, y) inside an SVG. */
 export const TermBulletShape = memo(function TermBulletShape(props: ShapeProps) {
   const { term, radius, x = 0, y = 0, rimCount = termRimCount(term) } = props;
   const halfWidth = fillHalfWidth(term, radius);
-  const size = fontSizeFor(radius);
+  const fontSize = fontSizeFor(radius);
   return (
     <g data-term={useTermColorSlot(term)} transform={`translate(${x} ${y})`}>
       {Array.from({ length: rimCount + 1 }, (_, i) => {
@@ -52,7 +52,7 @@ export const TermBulletShape = memo(function TermBulletShape(props: ShapeProps) 
           />
         );
       })}
-      <text className={styles.number} textAnchor="middle" y={size * 0.35} fontSize={size}>
+      <text className={styles.number} textAnchor="middle" y={fontSize * 0.35} fontSize={fontSize}>
         {term}
       </text>
     </g>
@@ -72,9 +72,9 @@ export const TermBullet = memo(function TermBullet({
   size?: number;
   label?: string;
 }) {
-  const rims = size < MIN_SIZE_WITH_RIMS ? 0 : termRimCount(term);
-  const radius = size / 2 - 1 - rims * RIM_SPACING;
-  const width = 2 * termBulletHalfWidth(term, radius, rims);
+  const rimCount = size < MIN_SIZE_WITH_RIMS ? 0 : termRimCount(term);
+  const radius = size / 2 - 1 - rimCount * RIM_SPACING;
+  const width = 2 * termBulletHalfWidth(term, radius, rimCount);
   return (
     <svg
       className={styles.icon}
@@ -83,7 +83,7 @@ export const TermBullet = memo(function TermBullet({
       viewBox={`${-width / 2} ${-size / 2} ${width} ${size}`}
       {...(label ? { role: 'img', 'aria-label': label } : { 'aria-hidden': true })}
     >
-      <TermBulletShape term={term} radius={radius} rimCount={rims} />
+      <TermBulletShape term={term} radius={radius} rimCount={rimCount} />
     </svg>
   );
 });

@@ -9,7 +9,7 @@ import { toScenarioRun } from '../scenarios/runner.ts';
 import type { Scenarios } from '../scenarios/scenarios.ts';
 
 export interface LoadedLessonRun {
-  /** The fully simulated run, at its start. Its scenario has no notes, because the lesson supplies the text. */
+  /** The fully simulated run, at its start. Its scenario has no notes (`story`), because the lesson has the text. */
   readonly storedRun: StoredRun;
   /** Returns undefined for an unknown marker. */
   momentOf(marker: RunMarker): Moment | undefined;
@@ -62,6 +62,7 @@ export async function loadLessonRuns(
 /** Whether the current branch starts with all of the commands of the lesson's run. */
 export function containsLessonRun({ storedRun }: LoadedLessonRun, { run }: Pick<RunState, 'run'>): boolean {
   const [lessonCommands, branchCommands] = [storedRun.run.commands, run?.commands ?? []];
+  // `inScenario` is the lesson's command at the first difference, so it is undefined if the branch has them all.
   return (
     run?.seed === storedRun.run.seed &&
     branchCommands.length >= lessonCommands.length &&

@@ -1,6 +1,12 @@
 import { memo, useMemo } from 'react';
 import type { RoleName } from '../../../raft/core/types.ts';
-import type { MessageInFlight, MessageRecord, Selection, TimelineMessage } from '../../store/index.ts';
+import {
+  type MessageInFlight,
+  type MessageRecord,
+  NO_MESSAGE,
+  type Selection,
+  type TimelineMessage,
+} from '../../store/index.ts';
 import { NO_SERVER } from '../../geometry/server-ids.ts';
 import type { ClusterViewLayout, LinkShape } from './layout/cluster-layout.ts';
 import { Clients, PendingRequestLines } from './network/Clients.tsx';
@@ -21,9 +27,7 @@ import type { DisplayedCluster } from './servers/status-lines.ts';
 import { NoReplyText, placeUnanswered, UnansweredRequests } from './servers/UnansweredRequests.tsx';
 import type { ServerPerspective } from './servers/use-server-perspective.ts';
 
-/**
- * The props that the drawing and its controls share. `perspective` has the labels for "View as" and branch comparison.
- */
+/** The props that the cluster's drawing and its controls share. */
 export interface ClusterViewContent {
   readonly clusterLayout: ClusterViewLayout;
   readonly cluster: DisplayedCluster;
@@ -31,6 +35,7 @@ export interface ClusterViewContent {
   readonly roles: readonly RoleName[];
   readonly messages: readonly MessageInFlight[];
   readonly selection: Selection;
+  /** The labels that show what one chosen server believes about the others, or how a compared branch differs. */
   readonly perspective: ServerPerspective;
   readonly animator: ClusterAnimator;
 }
@@ -40,22 +45,25 @@ export interface ClusterLayersProps extends ClusterViewContent {
   readonly allMessagesInFlight: readonly MessageInFlight[];
   /** The selected message, if it has been delivered or lost. */
   readonly endedMessage: MessageRecord | null;
+  /** The sets of servers to outline: C_old and C_new, or two majorities that don't overlap. */
   readonly groups: readonly ServerGroup[];
+  /** The positions of the labels for two majorities that don't overlap. */
   readonly disjointLabels: DisjointLabelPlacements | null;
   readonly blockedMessages: readonly TimelineMessage[];
   /** Vote requests that were ignored because of leader stickiness. */
   readonly unansweredRequests: readonly TimelineMessage[];
   readonly snapshotLabels: readonly SnapshotLabel[];
   readonly linkFaults: readonly LinkFaultArrow[];
-  /** Whether messages have glyphs. At high speeds, they are drawn as plain lines. */
+  /** Whether messages have glyphs (icons). At high speeds, they are drawn as plain lines. */
   readonly showsGlyphs: boolean;
-  /** The servers inside the partition lasso. */
+  /** The servers inside the loop that the user is drawing to partition them from the rest. */
   readonly lassoedServers: readonly number[];
-  /** The links that the Cut tool's stroke crosses. */
+  /** The links crossed by the line that the user is drawing with the Cut tool. */
   readonly linksToCut: readonly LinkShape[];
 }
 
-const NO_MESSAGES: readonly MessageInFlight[] = [];
+const EMPTY_MESSAGE_LIST: readonly MessageInFlight[] = [];
+const NO_CLIENT = 0;
 
 /** Draws the cluster in layers: links and timers, messages' lines, servers and labels, messages' glyphs, and clients. */
 export const ClusterLayers = memo(function ClusterLayers(props: ClusterLayersProps) {
@@ -97,7 +105,7 @@ export const ClusterLayers = memo(function ClusterLayers(props: ClusterLayersPro
             clusterLayout={clusterLayout}
             selected={selection.kind === 'link' ? selection : null}
             linksToCut={linksToCut}
-            messages={showsGlyphs ? messages : NO_MESSAGES}
+            messages={showsGlyphs ? messages : EMPTY_MESSAGE_LIST}
           />
           <LinkFaults linkFaults={linkFaults} />
           <BlockedMessages blocked={blockedMessages} clusterLayout={clusterLayout} />
@@ -112,7 +120,7 @@ export const ClusterLayers = memo(function ClusterLayers(props: ClusterLayersPro
         clusterLayout={clusterLayout}
         messages={messages}
         snapshotLabels={snapshotLabels}
-        selectedMessageId={selection.kind === 'message' ? selection.message : 0}
+        selectedMessageId={selection.kind === 'message' ? selection.message : NO_MESSAGE}
         endedPlacement={endedPlacement}
         viewpointServer={viewpointServer}
         showsGlyphs={showsGlyphs}
@@ -136,7 +144,7 @@ export const ClusterLayers = memo(function ClusterLayers(props: ClusterLayersPro
       <svg className={styles.layer} aria-hidden="true">
         <Clients
           clusterLayout={clusterLayout}
-          selectedClientId={selection.kind === 'client' ? selection.client : 0}
+          selectedClientId={selection.kind === 'client' ? selection.client : NO_CLIENT}
           isDimmed={viewpointServer !== NO_SERVER}
         />
       </svg>

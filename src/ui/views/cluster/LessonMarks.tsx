@@ -8,7 +8,7 @@ import type { ClusterAnimator } from './layout/animator.ts';
 import type { ClusterViewContent } from './ClusterLayers.tsx';
 import styles from './ClusterView.module.css';
 
-/** How far each kind of mark extends beyond a server's timer ring, in server radii. */
+/** How far each kind of mark extends beyond the ring that shows a server's election timer, in server radii. */
 const MARK_MARGINS = { lessonHighlight: 0.52, chosenAnswer: 0.32 };
 type MarkKind = keyof typeof MARK_MARGINS;
 
@@ -16,6 +16,7 @@ type MarkKind = keyof typeof MARK_MARGINS;
 export function LessonMarks({ clusterLayout, messages, animator }: ClusterViewContent) {
   const highlightedServers = useStore(selectHighlightedFocus)?.servers ?? [];
   const pickedAnswer = useStore(selectPickedAnswer);
+  // `ring` is the circle on which the servers are arranged.
   const { positions, ring, wideRingServers } = clusterLayout;
   const serverMark = (markKind: MarkKind, id: number) => {
     const { x, y } = positions[id] ?? ring.center;
@@ -43,6 +44,7 @@ function MessageRing({ id, animator }: { readonly id: number; readonly animator:
         const position = animator.messagePosition(id);
         const transform = position ? `translate(${position.x.toFixed(1)} ${position.y.toFixed(1)})` : 'scale(0)';
         circle.current?.setAttribute('transform', transform);
+        // Request more frames only during playback.
         return useStore.getState().playing;
       }),
     [id, animator],

@@ -19,7 +19,10 @@ interface Props {
   readonly onReservedColorTerms: (terms: readonly number[]) => void;
 }
 
-/** The picture of the open lesson's slide. It follows the run. A phone shows one part of it at a time. */
+/**
+ * The picture of the open lesson's slide. It draws a scene, which is the simulation's state as fetched from the worker,
+ * and updates as the run plays. A phone shows one part of the picture at a time.
+ */
 export function LessonPicture({ slide, phase, onReservedColorTerms }: Props) {
   const isPhone = useLayout() === 'phone';
   const parts = useMemo(() => (isPhone ? picturePartsOf(slide) : []), [isPhone, slide]);
@@ -31,10 +34,10 @@ export function LessonPicture({ slide, phase, onReservedColorTerms }: Props) {
   const runs = useStore((state) => state.lesson?.runs);
   const query = useMemo(() => (runs ? liveSceneQuery({ ...slide, focus }, runs) : null), [slide, focus, runs]);
   const fetchedScene = useScene(query);
-  const settledScene = fetchedScene.isOutdated ? null : fetchedScene.scene;
+  const upToDateScene = fetchedScene.isOutdated ? null : fetchedScene.scene;
   useEffect(() => {
-    if (settledScene !== null) onReservedColorTerms(settledScene.reservedColorTerms);
-  }, [settledScene, onReservedColorTerms]);
+    if (upToDateScene !== null) onReservedColorTerms(upToDateScene.reservedColorTerms);
+  }, [upToDateScene, onReservedColorTerms]);
   return (
     <div className={styles.picture} data-step-picture="">
       <InteractivePicture {...fetchedScene} half={half} hidesAnswerSpoilers={!useStore(selectShowsAnswerSpoilers)} />

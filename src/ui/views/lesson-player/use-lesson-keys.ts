@@ -35,7 +35,7 @@ export function useLessonKeys(): void {
           ? (target.closest(ACTIVATABLE) === null || wasFocusedWithoutKeyboard(target)) && advance(lesson)
           : event.key === 'Backspace'
             ? goBack(lesson)
-            : characterShortcutsEnabled && /^[1-9]$/.test(event.key) && choose(lesson, Number(event.key) - 1);
+            : characterShortcutsEnabled && /^[1-9]$/.test(event.key) && chooseOption(lesson, Number(event.key) - 1);
       if (!handled) return;
       event.preventDefault();
       event.stopImmediatePropagation();
@@ -65,7 +65,7 @@ function goBack({ position }: OpenLesson): boolean {
 }
 
 /** Chooses an option by index. Returns false for a question about servers, where a digit selects the server. */
-function choose(lesson: OpenLesson, option: number): boolean {
+function chooseOption(lesson: OpenLesson, option: number): boolean {
   const { phase } = lesson.position;
   const { question } = currentLessonStep(lesson);
   if (phase === 'asking' && question?.prompt.kind === 'choice') {

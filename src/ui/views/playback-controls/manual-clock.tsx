@@ -7,8 +7,9 @@ import styles from './PlaybackControls.module.css';
 import { playbackText } from './text.ts';
 
 /**
- * Makes the selected event happen, or opens the list of possible events if none is selected. While recorded events
- * follow, Play is the primary button, and this button appears only for a selected event.
+ * Makes the selected event happen, or opens the list of possible events if none is selected. If the user has gone
+ * back in the run, Play is the primary button and replays the recorded events. This button then appears only if an
+ * event is selected.
  */
 export function NextEventButton({ isPrimary }: { readonly isPrimary: boolean }) {
   const choice = useSelectedChoice();

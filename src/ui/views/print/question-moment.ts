@@ -11,7 +11,10 @@ import {
 } from '../../store/index.ts';
 import type { PrintedState } from './HandoutPictures.tsx';
 
-/** Returns the point in the run of the first question, or null if it is unreachable or on another branch. */
+/**
+ * Returns the moment (event count and simulated time) at which the first question is asked. Returns null if playback
+ * can't reach it, or if the current branch (an alternative history of the run) has diverged from the scenario by then.
+ */
 export function firstQuestionMoment(state: State): Moment | null {
   const { lesson, scenario, recordedEnd, playbackLimit } = state;
   if (lesson) return isFirstQuestionAhead(lesson) ? playbackLimit : null;
@@ -49,6 +52,7 @@ function goTo(moment: Moment): Promise<void> {
   const { jumpCount } = useStore.getState();
   return new Promise((resolve) => {
     const unsubscribe = useStore.subscribe((state) => {
+      // A finished seek increments `jumpCount`.
       if (state.jumpCount === jumpCount && state.phase === 'ready') return;
       unsubscribe();
       resolve();

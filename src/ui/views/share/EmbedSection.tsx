@@ -10,41 +10,41 @@ const FORMATS = {
   embed: { name: shareText.embedName, button: shareText.copyEmbed, text: embedCode },
   markdown: { name: shareText.markdownName, button: shareText.copyMarkdown, text: markdownLink },
 } as const;
-type Kind = keyof typeof FORMATS;
+type Format = keyof typeof FORMATS;
 
 /** Offers the run as an iframe or a Markdown link. The text box shows the format that was copied last. */
 export function EmbedSection({ link, title }: { readonly link: string; readonly title: string }) {
   const id = useId();
-  const box = useRef<HTMLTextAreaElement>(null);
-  const [shownKind, setShownKind] = useState<Kind>('embed');
-  const { copyStatus: lastCopyStatus, copiedText, copy } = useCopy(box);
-  const text = (kind: Kind) => (link === '' ? '' : FORMATS[kind].text(link, title));
-  const copyStatus = copiedText === text(shownKind) ? lastCopyStatus : 'idle';
+  const textBox = useRef<HTMLTextAreaElement>(null);
+  const [shownFormat, setShownFormat] = useState<Format>('embed');
+  const { copyStatus: lastCopyStatus, copiedText, copy } = useCopy(textBox);
+  const text = (format: Format) => (link === '' ? '' : FORMATS[format].text(link, title));
+  const copyStatus = copiedText === text(shownFormat) ? lastCopyStatus : 'idle';
   return (
     <div className={styles.part}>
       <label htmlFor={id}>{shareText.embed}</label>
       <textarea
-        ref={box}
+        ref={textBox}
         id={id}
         className={styles.code}
-        aria-label={FORMATS[shownKind].name}
+        aria-label={FORMATS[shownFormat].name}
         readOnly
         rows={3}
         wrap="off"
-        value={text(shownKind)}
+        value={text(shownFormat)}
         onFocus={(event) => event.currentTarget.select()}
       />
       <div className={styles.line}>
-        {(['embed', 'markdown'] as const).map((kind) => (
+        {(['embed', 'markdown'] as const).map((format) => (
           <Button
-            key={kind}
+            key={format}
             unavailable={link === ''}
             onClick={() => {
-              setShownKind(kind);
-              void copy(text(kind));
+              setShownFormat(format);
+              void copy(text(format));
             }}
           >
-            {copyStatus === 'copied' && shownKind === kind ? shareText.copied : FORMATS[kind].button}
+            {copyStatus === 'copied' && shownFormat === format ? shareText.copied : FORMATS[format].button}
           </Button>
         ))}
       </div>

@@ -1,6 +1,6 @@
 /**
- * The data for the visible time range, merged from several tiles so that each message and event appears once. A tile is
- * the cached data for one fixed span of time.
+ * The data for the visible time range of the space-time diagram, which has a row for each server. It is merged from
+ * several tiles so that each message and event appears once. A tile is the cached data for one fixed span of time.
  */
 import { useEffect, useMemo, useRef, useState } from 'react';
 import type { Point } from '../../geometry/plane.ts';
@@ -35,16 +35,19 @@ export interface SpaceTimeData {
   /** Each server's history of roles, by server id. */
   readonly lifelines: ReadonlyMap<number, readonly RoleSegment[]>;
   readonly messages: readonly TimelineMessage[];
+  /** The notable events that get a symbol, such as elections and client operations. */
   readonly marks: readonly TimelineMark[];
   readonly partitions: readonly LinkCutInterval[];
   /** The events, in chronological order. */
   readonly events: readonly TimelineEvent[];
+  /** Whether a tile had too many messages to return. `eventsOmitted` is the same for events. */
   readonly messagesOmitted: boolean;
   readonly eventsOmitted: boolean;
 }
 
 /** The values that map servers and times to positions in the diagram. */
 export interface DiagramCoordinates {
+  /** The server ids, in the order of their rows. */
   readonly ids: readonly number[];
   readonly layout: DiagramLayout;
   /** The time at x = 0. */
@@ -73,7 +76,7 @@ export interface DiagramEvent {
 
 export interface DiagramLayerProps extends DiagramCoordinates {
   readonly diagram: SpaceTimeData;
-  /** The server that was chosen with "View as", or `NO_SERVER`. */
+  /** The server whose limited knowledge the user chose to see with "View as", or `NO_SERVER`. */
   readonly viewpointServer: number;
 }
 /** The props for layers that draw labels. */
@@ -85,19 +88,19 @@ export interface AnnotatedLayerProps extends DiagramLayerProps {
   readonly compact: boolean;
   /** The time from which the single client has a row, or null if it has none. */
   readonly firstWriteTime: Micros | null;
-  /** Whether to omit all labels except those of the selection, as embeds do. */
+  /** Whether to omit all labels except those of the selection, as when the app is embedded in another page. */
   readonly hidesLabels: boolean;
 }
 
 export function diagramOf(timelines: readonly TimelineData[]): SpaceTimeData {
   const messages = new Map<number, TimelineMessage>();
-  const cuts = new Map<Micros, LinkCutInterval>();
+  const partitionsByTime = new Map<Micros, LinkCutInterval>();
   const marks = new Map<string, TimelineMark>();
   const events = new Map<number, TimelineEvent>();
   const segmentsByServer = new Map<number, (readonly RoleSegment[])[]>();
   for (const timeline of timelines) {
     for (const message of timeline.messages) messages.set(message.id, message);
-    for (const cut of timeline.partitions) cuts.set(cut.at, cut);
+    for (const partition of timeline.partitions) partitionsByTime.set(partition.at, partition);
     for (const mark of timeline.marks) marks.set(`${mark.event} ${mark.kind}`, mark);
     for (const timelineEvent of timeline.events) events.set(timelineEvent.event, timelineEvent);
     for (const { server, segments } of timeline.tracks)
@@ -109,7 +112,7 @@ export function diagramOf(timelines: readonly TimelineData[]): SpaceTimeData {
     lifelines: new Map([...segmentsByServer].map(([server, segments]) => [server, joinSegments(segments)])),
     messages: [...messages.values()],
     marks: [...marks.values()],
-    partitions: [...cuts.values()],
+    partitions: [...partitionsByTime.values()],
     events: [...events.values()].sort((a, b) => a.event - b.event),
     messagesOmitted: timelines.some((timeline) => timeline.messagesOmitted),
     eventsOmitted: timelines.some((timeline) => timeline.eventsOmitted),

@@ -17,9 +17,9 @@ interface DiagramPointerOptions {
 
 /** A pointer that moves this many pixels is a drag, not a click. */
 const DRAG_THRESHOLD = 5;
-/** Fingers that are closer than this don't give a usable zoom factor. */
-const MIN_PINCH = 8;
-/** The wheel delta that doubles the span. */
+/** Fingers that are closer than this many pixels don't give a usable zoom factor. */
+const MIN_PINCH_DISTANCE = 8;
+/** The wheel delta that doubles the visible span of time. */
 const WHEEL_PER_DOUBLING = 320;
 
 export function useDiagramPointer(scroller: RefObject<HTMLElement | null>, options: DiagramPointerOptions) {
@@ -41,7 +41,8 @@ export function useDiagramPointer(scroller: RefObject<HTMLElement | null>, optio
     startsDrag: (distanceX) => distanceX >= DRAG_THRESHOLD,
     onDrag: (x, previousX) => pan(previousX - x),
     onPinch({ previousDistance: oldDistance, distance: newDistance, midpointX: centerX }) {
-      if (oldDistance > MIN_PINCH && newDistance > MIN_PINCH) zoom(oldDistance / newDistance, centerX);
+      if (oldDistance > MIN_PINCH_DISTANCE && newDistance > MIN_PINCH_DISTANCE)
+        zoom(oldDistance / newDistance, centerX);
     },
   });
 

@@ -25,6 +25,7 @@ export function membershipState(world: World): MembershipState {
   const positions = nodes.map(({ server }) => {
     const configuration = configurationOf(server, options);
     const index = activeConfigurationIndex(server, options);
+    // `index` is the configuration's log index, and `position` is its place in `knownConfigurations`.
     const position = knownConfigurations.findIndex((entry) => sameConfiguration(entry.configuration, configuration));
     if (position < 0) return knownConfigurations.push({ index, configuration }) - 1;
     if (index < knownConfigurations[position]!.index) knownConfigurations[position] = { index, configuration };
@@ -33,6 +34,7 @@ export function membershipState(world: World): MembershipState {
   const activeConfiguration = currentConfiguration(world);
   return {
     current: activeConfiguration,
+    // Server ids start at 1, so the first element is a placeholder.
     configurationByServer: [-1, ...positions],
     configurationsInUse: knownConfigurations,
     change: changeState(world),
@@ -40,13 +42,14 @@ export function membershipState(world: World): MembershipState {
   };
 }
 
-/** Returns the leader with the highest term and its requested changes, or null if there is no leader. */
+/** Returns the leader with the highest term, or null. `extras.changes` are the configurations it has yet to append. */
 function currentLeader(world: World): { readonly server: Server; readonly extras: LeaderExtras } | null {
   const server = newestLeader(world)?.server;
   const role = server?.volatile.role;
   return role?.name === 'leader' ? { server: server!, extras: leaderExtrasOf(role) } : null;
 }
 
+/** Returns which configuration decides at this stage of a membership change, or null if no change is in progress. */
 function changeStep(world: World): MembershipChangeStep | null {
   const { options } = world;
   const leader = currentLeader(world);
@@ -83,21 +86,22 @@ function changeState(world: World): MembershipChangeState | null {
   const { server, extras } = leader;
   const { role } = server.volatile;
   const { changes, catchUp } = extras;
-  const catchUpRule = role.name === 'leader' ? catchUpBlockerOf(role) : null;
-  const isCatchingUp = catchUp !== null && catchUpRule !== null;
-  const rule = changeBlockerOf(server, world.options);
+  const catchUpBlockingRule = role.name === 'leader' ? catchUpBlockerOf(role) : null;
+  const isCatchingUp = catchUp !== null && catchUpBlockingRule !== null;
+  const blockingRule = changeBlockerOf(server, world.options);
   return {
     leader: server.id,
     requestedConfigurations: changes,
     catchUp: isCatchingUp ? { servers: catchUp.servers, round: catchUp.round, targetIndex: catchUp.upTo } : null,
-    // The rule that blocks the change. A leadership transfer (rule LT-1) takes precedence.
-    waitsFor: rule === 'LT-1' ? rule : (catchUpRule ?? rule),
+    // The id of the rule that blocks the change. A leadership transfer in progress (LT-1) takes precedence.
+    waitsFor: blockingRule === 'LT-1' ? blockingRule : (catchUpBlockingRule ?? blockingRule),
   };
 }
 
 /**
- * Returns the configuration that determines which servers are drawn as members. With a disabled rule, some servers may
- * use a newer configuration than the leader and elect their own leader, so its voters are included too (Figure 10).
+ * Returns the configuration that determines which servers are drawn as members. If the user has turned off a Raft
+ * rule, some servers may use a newer configuration than the leader and elect their own leader (Figure 10), so that
+ * configuration's voters are included too.
  */
 export function displayedConfiguration(world: World): Configuration {
   const { nodes, options, disabledRules } = world;
@@ -137,6 +141,6 @@ function changeDependencies(world: World): readonly unknown[] {
   const { server, extras } = leader;
   const { changes, catchUp } = extras;
   const lastChangeIndex = latestConfigurationIndex(server.persistent.log);
-  const rule = changes.length > 0 && changeBlockerOf(server, world.options);
-  return [server.id, changes, catchUp, rule, lastChangeIndex, lastChangeIndex > server.volatile.commitIndex];
+  const blockingRule = changes.length > 0 && changeBlockerOf(server, world.options);
+  return [server.id, changes, catchUp, blockingRule, lastChangeIndex, lastChangeIndex > server.volatile.commitIndex];
 }

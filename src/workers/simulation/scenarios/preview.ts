@@ -23,6 +23,7 @@ export function buildScenarioPreview(
   { history, result }: ScenarioWithHistory,
   labels: readonly string[],
 ): ScenarioPreview {
+  // `result.markers` maps each step's label to its moment (event count and time) in the run.
   const moments = labels.flatMap((label) => result.markers[label] ?? []);
   const previews = (moments.length > 0 ? moments : [result.end]).map((moment) => {
     seek(history, moment);

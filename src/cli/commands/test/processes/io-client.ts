@@ -10,6 +10,7 @@ const WAIT_NOTICE_MS = 1000;
 
 export function startIoThread(command: readonly string[], folder: string): IoClient {
   const { port1: port, port2: threadPort } = new MessageChannel();
+  // A shared flag: the thread sets the only element to 1 after it has posted a reply.
   const hasReplied = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
   const workerData: IoThreadData = { command, folder, port: threadPort, hasReplied };
   // The CLI is bundled into one file, so the thread has no file of its own.
@@ -18,7 +19,7 @@ export function startIoThread(command: readonly string[], folder: string): IoCli
   return (request, onWait) => {
     Atomics.store(hasReplied, 0, 0);
     port.postMessage(request);
-    // The notification for the previous reply can arrive late, so only the flag counts.
+    // The notification for the previous reply can arrive late, so waking up doesn't prove that this reply is there.
     while (Atomics.load(hasReplied, 0) === 0)
       if (Atomics.wait(hasReplied, 0, 0, WAIT_NOTICE_MS) === 'timed-out') onWait?.();
     const reply = receiveMessageOnPort(port)!.message;

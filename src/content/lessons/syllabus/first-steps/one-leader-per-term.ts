@@ -1,6 +1,7 @@
 import type { Lesson } from '../../types.ts';
 import twoCandidatesScenario from './two-candidates.json?raw';
 
+/** A marker names a point in the lesson's simulated run, and a slide's `focus` says what its picture shows. */
 export const oneLeaderPerTerm: Lesson = {
   id: 'one-leader-per-term',
   topic: 'first-steps',

@@ -1,7 +1,10 @@
 import type { Lesson } from '../../types.ts';
 import unreachableLeaderScenario from './unreachable-leader.json?raw';
 
-/** At `whole-again`, the partition has healed. */
+/**
+ * A marker names a point in the lesson's simulated run. The partition begins at the marker `cut`, and has healed at
+ * `whole-again`. A slide's `focus` says what its picture shows.
+ */
 export const unreachableLeader: Lesson = {
   id: 'losing-a-leader',
   topic: 'first-steps',

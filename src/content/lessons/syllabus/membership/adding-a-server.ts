@@ -1,6 +1,9 @@
 import type { Lesson } from '../../types.ts';
 
-/** The scenario `added-behind` skips the catch-up phase, and the marker `four` is where the cluster has four voters. */
+/**
+ * A marker names a point in a simulated run. At the marker `four`, the cluster has four voters. The scenario
+ * `added-behind` skips the catch-up phase. A slide's `focus` says what its picture shows.
+ */
 export const addingAServer: Lesson = {
   id: 'a-new-server',
   topic: 'membership',

@@ -19,21 +19,23 @@ const EMPTY_TEXT = { votes: 'No election yet', replicas: 'No entry to count', ac
 
 /**
  * A table of who has agreed to each decision (an election, commit or heartbeat round), with a column for each server.
+ * `scene` is the simulation state to draw, and its `focus` lists the views and fields that the lesson asks for.
  */
 export function TallyPicture({ scene, width, height, hidesAnswerSpoilers }: PictureViewProps) {
   const { focus, servers } = scene;
   const rows = tallyRows(scene);
   // Two runs that are shown side by side both get the layout of the one that needs more room.
-  const otherHalf = useContext(OtherHalfContext) ?? scene;
+  const otherScene = useContext(OtherHalfContext) ?? scene;
   const showsConfigurations =
-    focus.fields?.includes('configuration') || [scene, otherHalf].some(hasSeveralConfigurations);
+    focus.fields?.includes('configuration') || [scene, otherScene].some(hasSeveralConfigurations);
   const layout = layOutTally({
     width,
     height,
     serverCount: servers.length,
-    rowCount: Math.max(rows.length, tallyRows(otherHalf).length),
+    rowCount: Math.max(rows.length, tallyRows(otherScene).length),
     showsConfigurations,
   });
+  // A frame is the box around the voters in one row.
   const { frameHeight, left, right } = layout;
   const frameTops = layout.frameTops.slice(-Math.max(1, rows.length));
   const visibleRows = fittingRows(rows, frameTops.length);
@@ -44,7 +46,9 @@ export function TallyPicture({ scene, width, height, hidesAnswerSpoilers }: Pict
       ? { text: `${pluralize(omittedCount, 'more row', 'more rows')} not shown`, tone: 'muted' }
       : conclusion;
   const emptyText =
-    rows.length > 0 ? '' : Object.entries(EMPTY_TEXT).find(([view]) => focus.views.some((own) => own === view))![1];
+    rows.length > 0
+      ? ''
+      : Object.entries(EMPTY_TEXT).find(([view]) => focus.views.some((focusView) => focusView === view))![1];
   const description = [
     'Quorum tally.',
     describeServers(scene, showsConfigurations),
@@ -54,6 +58,7 @@ export function TallyPicture({ scene, width, height, hidesAnswerSpoilers }: Pict
   return (
     <>
       <Description text={description.join(' ')} width={width} height={height} />
+      {/* Highlights the columns of the servers that are in both of two majorities. */}
       {footer?.sharedServers?.map((id) => (
         <rect
           key={id}
@@ -68,10 +73,10 @@ export function TallyPicture({ scene, width, height, hidesAnswerSpoilers }: Pict
       <TallyHeader scene={scene} layout={layout} />
       {visibleRows.map((row, i) => {
         const hidesCount = hidesAnswerSpoilers || isCountUnknown(row);
-        const isBlocking = !hidesCount && !row.hasMajority && isJoint(row.decision.configuration);
+        const blocksJointQuorum = !hidesCount && !row.hasMajority && isJoint(row.decision.configuration);
         return (
           <g key={i}>
-            <TallyRowShape row={row} layout={layout} top={frameTops[i]!} isBlocking={isBlocking} />
+            <TallyRowShape row={row} layout={layout} top={frameTops[i]!} isBlocking={blocksJointQuorum} />
             <RowLabels
               titles={rows.map(({ title }) => title)}
               row={row}
@@ -101,12 +106,12 @@ export function TallyPicture({ scene, width, height, hidesAnswerSpoilers }: Pict
 /** If not all rows fit, keeps the decisions that are closest to a majority. A joint decision keeps both of its rows. */
 function fittingRows(rows: readonly TallyRow[], maxCount: number): readonly TallyRow[] {
   const ranked = rows.toSorted((a, b) => b.agreeingServers.length - a.agreeingServers.length);
-  const kept = new Set<TallyRow>();
+  const keptRows = new Set<TallyRow>();
   for (const { decision } of ranked) {
-    const added = rows.filter((row) => row.decision === decision && !kept.has(row));
-    if (kept.size + added.length <= maxCount) for (const row of added) kept.add(row);
+    const rowsToAdd = rows.filter((row) => row.decision === decision && !keptRows.has(row));
+    if (keptRows.size + rowsToAdd.length <= maxCount) for (const row of rowsToAdd) keptRows.add(row);
   }
-  return rows.filter((row) => kept.has(row));
+  return rows.filter((row) => keptRows.has(row));
 }
 
 /** The conclusion, under a bracket that spans the columns. */

@@ -12,7 +12,7 @@ const round = v.object({
   closedAt: v.nullable(time),
   /** The latest answer of each participant, by id. `version` increases with each of the participant's answers. */
   answers: v.array(v.tuple([v.string(), v.object({ option: count, version: count })])),
-  /** The raised hands for each option. */
+  /** The number of raised hands for each option. */
   hands: v.array(count),
 });
 
@@ -28,12 +28,14 @@ const question = v.object({
   /** Identifies the question by its content, so that it is found again after its lesson was closed. */
   key: v.string(),
   rounds: v.pipe(v.array(round), v.minLength(1)),
+  /** Whether the correct answer was shown to the class. */
   wasRevealed: v.boolean(),
 });
 
 const room = v.object({
-  /** Proves to the relay that this browser owns the poll. */
+  /** Proves that this browser owns the poll to the relay, the server that connects it to the students' phones. */
   secret: v.string(),
+  /** The code that students enter to join. */
   code: v.string(),
   /** The URL at which students reach the site, or '' if they can't. */
   siteUrl: v.string(),

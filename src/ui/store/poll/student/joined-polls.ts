@@ -11,16 +11,19 @@ const wholeNumber = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 const SavedAnswer = v.object({
   round: v.string(),
   option: wholeNumber,
+  /** Increases with each answer that the student gives. */
   version: wholeNumber,
   answeredAt: wholeNumber,
   status: v.picklist(['sending', 'received', 'late']),
 });
 const JoinedPoll = v.object({
+  /** The code that students enter to join. `room` is the poll's id on the relay server, known after joining. */
   code: v.string(),
   room: v.optional(id),
   /** Every answer, oldest first. A replaced answer is kept, because it counts if its replacement is late. */
   answers: v.array(SavedAnswer),
 });
+/** The relay server derives the student's participant id from `secret`. */
 const JoinedPolls = v.object({ secret: id, polls: v.array(JoinedPoll) });
 
 export type SavedAnswer = v.InferOutput<typeof SavedAnswer>;
@@ -34,7 +37,7 @@ export const withPoll = ({ secret, polls }: JoinedPolls, poll: JoinedPoll): Join
   polls: [...polls.filter(({ code }) => code !== poll.code), poll].slice(-MAX_POLLS),
 });
 
-/** Combines answers, such as those of two tabs. A copy with a receipt replaces one without. */
+/** Combines answers, such as those of two tabs. A copy that is received or late replaces one that is still sending. */
 export function mergeAnswers(...answers: readonly SavedAnswer[]): SavedAnswer[] {
   const byVersion = new Map<number, SavedAnswer>();
   for (const answer of answers)

@@ -12,21 +12,21 @@ import styles from './review.module.css';
 
 const STATUS_ICONS = { passed: icons.Check, failed: icons.Cross, unreadable: icons.Info };
 
-/** The grades by name, with the total. */
+/** The students' grades for an assignment, with a summary and exports for learning management systems (LMS). */
 export function GradeTable({ saved }: { readonly saved: SavedAssignment }): ReactNode {
   const id = useId();
-  const { rows, total, versionWarning } = useMemo(() => createReport(saved.grades), [saved.grades]);
+  const { rows, total: summaryText, versionWarning } = useMemo(() => createReport(saved.grades), [saved.grades]);
   const formats = EXPORT_FORMATS.filter((lms) => rows.some(({ student }) => student?.lms === lms));
   const [exportFormat, setExportFormat] = useState<ExportFormat | null>(null);
-  const summary = useRef<HTMLParagraphElement>(null);
-  // The table may be below the visible part of the page, and the focus makes screen readers read the new total.
-  useEffect(() => summary.current!.focus(), [total]);
+  const summaryElement = useRef<HTMLParagraphElement>(null);
+  // The table may be below the visible part of the page, and the focus makes screen readers read the new summary.
+  useEffect(() => summaryElement.current!.focus(), [summaryText]);
   return (
     <section className={cx(layout.card, layout.wide)} aria-labelledby={id}>
       <div className={layout.row}>
         <h2 id={id}>Grades</h2>
-        <p ref={summary} className={styles.total} tabIndex={-1}>
-          {total}
+        <p ref={summaryElement} className={styles.total} tabIndex={-1}>
+          {summaryText}
         </p>
         {formats.map((lms) => (
           <Button key={lms} variant="primary" onClick={() => setExportFormat(lms)}>
@@ -68,6 +68,7 @@ export function GradeTable({ saved }: { readonly saved: SavedAssignment }): Reac
 }
 
 function Row({ row, onRemove }: { readonly row: ReportRow; readonly onRemove: () => void }): ReactNode {
+  // `isRepeated` means that another row is for the same student.
   const { name, source, status, score, maxScore, reason, notes, link, isRepeated } = row;
   const Icon = STATUS_ICONS[status];
   return (

@@ -41,15 +41,18 @@ const labels = {
   branchMissing: 'The branches can’t be compared, because one of them no longer exists.',
 } as const;
 
-/** Compares the current branch with another at the current time. The most significant differences come first. */
+/**
+ * Compares the current branch (one alternative history of the run) with another at the current time. The most
+ * significant differences come first.
+ */
 export function BranchComparison({ otherBranchId }: { otherBranchId: number }) {
   const comparison = useWorkerQuery(actions.fetchBranchComparison, otherBranchId);
   const branches = useStore((state) => state.branches);
-  const currentBranch = useStore((state) => state.branch);
+  const currentBranchId = useStore((state) => state.branch);
   // This happens briefly while the two branches are being swapped.
-  if (otherBranchId === currentBranch) return null;
+  if (otherBranchId === currentBranchId) return null;
   if (comparison)
-    return <BranchDifferences comparison={comparison} branches={branches} currentBranchId={currentBranch} />;
+    return <BranchDifferences comparison={comparison} branches={branches} currentBranchId={currentBranchId} />;
   return comparison === null ? (
     <div className={styles.panel}>
       <PanelNote>{labels.branchMissing}</PanelNote>
@@ -64,7 +67,7 @@ interface Props {
   readonly currentBranchId: number;
 }
 
-export function BranchDifferences({ comparison, branches, currentBranchId: currentBranch }: Props) {
+export function BranchDifferences({ comparison, branches, currentBranchId }: Props) {
   // `a` and `b` are branch ids. `aEndsAt` and `bEndsAt` are null unless that branch ends before the time `at`.
   const { a, b, at, aEndsAt, bEndsAt, differences, finalDifferences, divergesAt } = comparison;
   // The current branch goes in the second column.
@@ -72,7 +75,7 @@ export function BranchDifferences({ comparison, branches, currentBranchId: curre
     { side: 'valueInA', id: a, endsAt: aEndsAt },
     { side: 'valueInB', id: b, endsAt: bEndsAt },
   ] as const;
-  const columns = a === currentBranch ? bothBranches.toReversed() : bothBranches;
+  const columns = a === currentBranchId ? bothBranches.toReversed() : bothBranches;
   return (
     <div className={styles.panel}>
       <SelectionTitle title={labels.at(formatClock(at))} />
@@ -81,7 +84,7 @@ export function BranchDifferences({ comparison, branches, currentBranchId: curre
           const branch = branches.find((candidate) => candidate.id === id);
           return (
             <li key={id}>
-              <BranchNumber id={id} isCurrent={id === currentBranch} />{' '}
+              <BranchNumber id={id} isCurrent={id === currentBranchId} />{' '}
               {branch && <SubscriptText text={branchName(branch)} />}
             </li>
           );
@@ -102,7 +105,7 @@ export function BranchDifferences({ comparison, branches, currentBranchId: curre
           title={labels.count(differences.length)}
           list={differences}
           columns={columns}
-          currentBranchId={currentBranch}
+          currentBranchId={currentBranchId}
         />
       )}
       <PanelNote>{sameInBothText(comparison)}</PanelNote>
@@ -123,7 +126,7 @@ export function BranchDifferences({ comparison, branches, currentBranchId: curre
             </div>
           ),
       )}
-      <ComparisonActions otherBranchId={a === currentBranch ? b : a} />
+      <ComparisonActions otherBranchId={a === currentBranchId ? b : a} />
       <h3>{labels.finalDifferences}</h3>
       {areSameDifferences(finalDifferences, differences) ? (
         <PanelNote>{labels.sameDifferencesAtEnds}</PanelNote>
@@ -134,7 +137,7 @@ export function BranchDifferences({ comparison, branches, currentBranchId: curre
           title={labels.count(finalDifferences.length)}
           list={finalDifferences}
           columns={columns}
-          currentBranchId={currentBranch}
+          currentBranchId={currentBranchId}
         />
       )}
     </div>
@@ -144,12 +147,12 @@ export function BranchDifferences({ comparison, branches, currentBranchId: curre
 const areSameDifferences = (list: readonly BranchDifference[], other: readonly BranchDifference[]) =>
   list.length > 0 &&
   list.length === other.length &&
-  list.every(({ what, servers, a, b }, i) => {
+  list.every(({ what: field, servers, a: valueInA, b: valueInB }, i) => {
     const counterpart = other[i]!;
     return (
-      what === counterpart.what &&
-      a === counterpart.a &&
-      b === counterpart.b &&
+      field === counterpart.what &&
+      valueInA === counterpart.a &&
+      valueInB === counterpart.b &&
       String(servers) === String(counterpart.servers)
     );
   });
@@ -180,14 +183,14 @@ interface DifferencesProps {
 }
 
 /** A table of differences with one column for each branch. Clicking a row about servers selects the first of them. */
-function Differences({ title, list, columns, currentBranchId: currentBranch }: DifferencesProps) {
+function Differences({ title, list, columns, currentBranchId }: DifferencesProps) {
   const selectedServer = useStore((state) => (state.selection.kind === 'server' ? state.selection.server : NO_SERVER));
   return (
     <PanelTable
       className={styles.table}
       columnHeaders={[
         title,
-        ...columns.map(({ id }) => <BranchNumber key={id} id={id} isCurrent={id === currentBranch} />),
+        ...columns.map(({ id }) => <BranchNumber key={id} id={id} isCurrent={id === currentBranchId} />),
       ]}
     >
       {list.map((difference, i) => {

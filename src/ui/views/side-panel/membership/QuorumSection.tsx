@@ -54,7 +54,7 @@ export function QuorumSection({ decision, isSubsection = false, isReached = fals
   const { kind, server, term, index, configuration, agreeingServers } = decision;
   const titles = isReached ? labels.agreed : labels;
   const title = kind === 'commit' ? titles.entry(index, server) : titles.election(server, term);
-  const lead = isJoint(configuration) ? labels.jointMajorities : labels.majority;
+  const quorumDefinition = isJoint(configuration) ? labels.jointMajorities : labels.majority;
   const grid = (
     <>
       <QuorumGrid label={title} rows={quorumGridRows(configuration, agreeingServers, term)} />
@@ -63,20 +63,20 @@ export function QuorumSection({ decision, isSubsection = false, isReached = fals
   );
   if (isSubsection) {
     return (
-      <PanelSection title={title} note={lead}>
+      <PanelSection title={title} note={quorumDefinition}>
         {grid}
       </PanelSection>
     );
   }
   return (
     <>
-      <SelectionTitle title={title} subtitle={lead} />
+      <SelectionTitle title={title} subtitle={quorumDefinition} />
       {grid}
     </>
   );
 }
 
-/** Explains what a quorum still lacks under rule JC-1, joint consensus (§6). A majority of all servers isn't enough. */
+/** Explains what a quorum still lacks under joint consensus (§6, rule JC-1). A majority of all servers isn't enough. */
 function JointQuorumNote({ kind, server, index, configuration, agreeingServers }: PendingDecision) {
   const rows = quorumRows(configuration, agreeingServers);
   const groupsWithoutMajority = rows.filter((row) => row.agreeingServers.length < row.quorumSize);

@@ -25,7 +25,7 @@ const selectSeed = (state: State) => state.run?.seed ?? 0;
 /** Settings > Network: the seed, delay, loss and timing, link faults, partitions and the client settings. */
 export function NetworkSettings() {
   const settings = useStore((state) => state.network.settings);
-  const size = useStore((state) => state.serverCount);
+  const serverCount = useStore((state) => state.serverCount);
   const seed = useStore(selectSeed);
   const notes = settingEffectNotes(settings);
   return (
@@ -46,11 +46,11 @@ export function NetworkSettings() {
       </PanelSection>
       <PanelSection title={labels.links}>
         <FaultyLinks />
-        {size > 1 && <LinkPicker key={size} size={size} />}
+        {serverCount > 1 && <LinkPicker key={serverCount} size={serverCount} />}
       </PanelSection>
-      {size > 1 && (
+      {serverCount > 1 && (
         <PanelSection title={labels.partition} note={labels.partitionNote}>
-          <PartitionForm key={`${seed}-${size}`} size={size} />
+          <PartitionForm key={`${seed}-${serverCount}`} serverCount={serverCount} />
         </PanelSection>
       )}
       <ClientSettings />
@@ -59,34 +59,36 @@ export function NetworkSettings() {
 }
 
 /** The names of the partition sides. With more than nine servers, some have to share a side. */
-const LETTERS = [...'ABCDEFGHI'];
+const SIDE_LETTERS = [...'ABCDEFGHI'];
 
 /** A form that assigns each server to a side, and replaces the current partition with those sides. */
-function PartitionForm({ size }: { size: number }) {
+function PartitionForm({ serverCount }: { serverCount: number }) {
   const sides = useStore((state) => state.network.sides);
-  const [letters, setLetters] = useState<readonly string[]>(() => ids(size).map((id) => letterOf(sides, id)));
+  const [chosenLetters, setChosenLetters] = useState<readonly string[]>(() =>
+    serverIds(serverCount).map((id) => letterOf(sides, id)),
+  );
   const [formError, setFormError] = useState('');
   const { runCommand, rejection } = useCommand();
-  const choices = LETTERS.slice(0, size).map((value) => ({ value, label: value }));
+  const choices = SIDE_LETTERS.slice(0, serverCount).map((value) => ({ value, label: value }));
 
   const applyPartition = () => {
-    const groups = LETTERS.map((letter) => ids(size).filter((id) => letters[id - 1] === letter)).filter(
-      (side) => side.length > 0,
-    );
+    const groups = SIDE_LETTERS.map((letter) =>
+      serverIds(serverCount).filter((id) => chosenLetters[id - 1] === letter),
+    ).filter((side) => side.length > 0);
     setFormError(groups.length < 2 ? labels.needsTwoSides : '');
     if (groups.length > 1) void runCommand('partition', { sides: groups });
   };
   return (
     <div className={styles.partition}>
       <ul data-many={choices.length > 4 || undefined}>
-        {ids(size).map((id) => (
+        {serverIds(serverCount).map((id) => (
           <li key={id}>
             <span aria-hidden="true">{sidePanelText.server(id)}</span>
             <ToggleGroup
               label={labels.sideOf(id)}
               choices={choices}
-              value={letters[id - 1]!}
-              onChange={(letter) => setLetters(letters.with(id - 1, letter))}
+              value={chosenLetters[id - 1]!}
+              onChange={(letter) => setChosenLetters(chosenLetters.with(id - 1, letter))}
             />
           </li>
         ))}
@@ -97,9 +99,9 @@ function PartitionForm({ size }: { size: number }) {
   );
 }
 
-const ids = (size: number) => range(1, size + 1);
+const serverIds = (serverCount: number) => range(1, serverCount + 1);
 
 function letterOf(sides: State['network']['sides'], id: number): string {
   const side = sides.findIndex((ids) => ids.includes(id));
-  return LETTERS[Math.max(0, side)] ?? LETTERS.at(-1)!;
+  return SIDE_LETTERS[Math.max(0, side)] ?? SIDE_LETTERS.at(-1)!;
 }

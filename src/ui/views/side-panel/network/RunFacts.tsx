@@ -12,10 +12,10 @@ const labels = {
   quorum: 'Quorum',
 } as const;
 
-/** The run's seed and the size of its majority. Joint consensus has two majorities, which Details shows. */
+/** The run's random seed and its quorum size. During joint consensus, the Details tab shows the two quorums instead. */
 export function RunFacts() {
   const seed = useStore((state) => state.run?.seed ?? 0);
-  const needed = useStore(quorumOf);
+  const quorumSize = useStore(quorumOf);
   const voterCount = useStore((state) => state.membership.current.voters.length);
   const hasSingleMajority = useStore((state) => activeJointConfiguration(state) === undefined);
   return (
@@ -23,8 +23,8 @@ export function RunFacts() {
       <FieldList>
         <FieldRow name={labels.seed}>{seed}</FieldRow>
         {hasSingleMajority && (
-          <FieldRow name={needed * 2 > voterCount ? labels.majority : labels.quorum}>
-            {`${needed} of ${voterCount}`}
+          <FieldRow name={quorumSize * 2 > voterCount ? labels.majority : labels.quorum}>
+            {`${quorumSize} of ${voterCount}`}
           </FieldRow>
         )}
       </FieldList>

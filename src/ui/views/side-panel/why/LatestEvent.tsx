@@ -11,8 +11,8 @@ import styles from './why.module.css';
 /** What just happened, and the Raft rule that fired (applied). Selecting the event shows its causes and effects. */
 export function LatestEvent({ title, row }: { readonly title: string; readonly row: EventRow }) {
   const { reason, rule } = sentenceOf(row);
-  const firing = row.firedRules.find((candidate) => candidate.rule === rule);
-  const why = <NarrationText parts={reason} />;
+  const firedRule = row.firedRules.find((candidate) => candidate.rule === rule);
+  const reasonText = <NarrationText parts={reason} />;
   const selectEvent = ({ currentTarget }: MouseEvent) => {
     // The button disappears, so the surrounding scroll area takes the focus.
     focusAsIfClicked(currentTarget.closest<HTMLElement>('[tabindex]'));
@@ -23,7 +23,7 @@ export function LatestEvent({ title, row }: { readonly title: string; readonly r
       <h3 className={styles.question}>
         <NarrationText parts={[title]} />
       </h3>
-      {firing ? <RuleCard rule={firing.rule}>{why}</RuleCard> : reason.length > 0 && <p>{why}</p>}
+      {firedRule ? <RuleCard rule={firedRule.rule}>{reasonText}</RuleCard> : reason.length > 0 && <p>{reasonText}</p>}
       <div>
         <LinkButton onClick={selectEvent}>Show causes and effects</LinkButton>
       </div>

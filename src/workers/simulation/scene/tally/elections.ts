@@ -1,7 +1,7 @@
 /**
  * Reconstructs elections from their events, because a server forgets its votes as soon as it stops being a candidate. A
- * tally has one cell for each server, which says whether it has agreed, or why not. The focus lists what the picture
- * shows.
+ * tally has one cell for each server, which says whether it has agreed, or why not. A `Focus` lists what a lesson's
+ * picture shows. Each event has `marks`, which are bit flags for the kinds of change that it made.
  */
 import type { Focus } from '../../../../formats/focus.ts';
 import { lastEventWhere } from '../../../../history/explain/lookup/events.ts';
@@ -42,9 +42,11 @@ export function electionTallies(history: History, { elections }: Focus): readonl
   }
   const campaigns = history.world.nodes.flatMap(({ id }) => latestCampaign(history, id) ?? []);
   const highestTerm = Math.max(...campaigns.map(({ term }) => term));
-  const newest = campaigns.filter(({ term }) => term === highestTerm);
-  const realElections = newest.filter(({ isPreVote }) => !isPreVote);
-  return (realElections.length > 0 ? realElections : newest).map((campaign) => tallyOf(history, campaign));
+  const highestTermCampaigns = campaigns.filter(({ term }) => term === highestTerm);
+  const realElections = highestTermCampaigns.filter(({ isPreVote }) => !isPreVote);
+  return (realElections.length > 0 ? realElections : highestTermCampaigns).map((campaign) =>
+    tallyOf(history, campaign),
+  );
 }
 
 function latestCampaign(history: History, candidate: ServerId, term?: Term): Campaign | null {
@@ -52,8 +54,8 @@ function latestCampaign(history: History, candidate: ServerId, term?: Term): Cam
     const campaign = campaignStartedBy(event);
     return campaign !== null && (term === undefined || campaign.term === term);
   };
-  const marks = EventMark.roleChange | EventMark.termChange;
-  const start = lastEventWhere(history, history.world.events, marks, candidate, isWanted);
+  const wantedMarks = EventMark.roleChange | EventMark.termChange;
+  const start = lastEventWhere(history, history.world.events, wantedMarks, candidate, isWanted);
   return start && campaignStartedBy(start);
 }
 
@@ -91,6 +93,7 @@ function tallyOf(history: History, campaign: Campaign): ElectionTally {
     const cell = cells.get(voter);
     if (cell?.note === 'voteInFlight' && !mayStillArrive(world, voter, candidate)) return missingVote('voteLost');
     if (cell && cell.note !== 'requestLost') return cell;
+    // The candidate's own vote counts only after the candidate has written it to disk.
     if (voter === candidate) return missingVote(status === 'open' ? 'writing' : 'voteLost');
     if (!isVoterIn(configuration, voter)) return { hasAgreed: false };
     const votedFor = isPreVote ? NOBODY : voteIn(history, voter, term);
@@ -111,7 +114,9 @@ function mayStillArrive(world: World, voter: ServerId, candidate: ServerId): boo
 }
 
 const AGREED: TallyCell = { hasAgreed: true };
+/** A vote from an earlier term, which a candidate counts only if the user has turned off the rule against it. */
 const STALE_VOTE: TallyCell = { hasAgreed: true, note: 'staleVote' };
+/** `value` is the number that the note mentions, such as the server that got the vote instead. */
 const missingVote = (note: TallyNote, value?: number): TallyCell => ({
   hasAgreed: false,
   note,
@@ -121,8 +126,8 @@ const missingVote = (note: TallyNote, value?: number): TallyCell => ({
 /** Returns the candidate that a server voted for in a term, or `NOBODY`. */
 function voteIn(history: History, voter: ServerId, term: Term): ServerId {
   const isInTermOrEarlier = ({ after }: SimEvent): boolean => after !== null && after.persistent.currentTerm <= term;
-  const marks = EventMark.vote | EventMark.termChange;
-  const state = lastEventWhere(history, history.world.events, marks, voter, isInTermOrEarlier)?.after?.persistent;
+  const wantedMarks = EventMark.vote | EventMark.termChange;
+  const state = lastEventWhere(history, history.world.events, wantedMarks, voter, isInTermOrEarlier)?.after?.persistent;
   return state?.currentTerm === term ? state.votedFor : NOBODY;
 }
 
@@ -167,12 +172,12 @@ function followCampaign(history: History, campaign: Campaign) {
 /** Finds the event that ended a campaign, even if it lasted longer than `MAX_SCANNED_EVENTS`. */
 function endOf(history: History, { start, candidate }: Campaign): SimEvent | null {
   const { persistent, volatile } = start.after!;
-  const isEnd = ({ before, after }: SimEvent): boolean =>
+  const startsInCampaign = ({ before, after }: SimEvent): boolean =>
     after !== null &&
     before?.volatile.role.name === volatile.role.name &&
     before.persistent.currentTerm === persistent.currentTerm;
-  const marks = EventMark.roleChange | EventMark.termChange;
-  const end = lastEventWhere(history, history.world.events, marks, candidate, isEnd);
+  const wantedMarks = EventMark.roleChange | EventMark.termChange;
+  const end = lastEventWhere(history, history.world.events, wantedMarks, candidate, startsInCampaign);
   return end !== null && end.id > start.id ? end : null;
 }
 
@@ -182,7 +187,8 @@ function statusAfter(event: SimEvent, { isPreVote, term }: Campaign): ElectionTa
   if (isPreVote && role === 'preCandidate') return 'open';
   if (persistent.currentTerm !== term) return 'abandoned';
   if (role === 'candidate') return isPreVote ? 'won' : 'open';
-  // With a disabled rule, a removed server can win and step down in one event, so only the vote count reports the win.
+  // If the user has turned off a Raft rule, a removed server can win and step down in one event. Its role then doesn't
+  // show the win, but the rules that applied in the event (`firedRules`) do.
   const hasWon = role === 'leader' || event.firedRules.some(isElectionWin);
   return hasWon ? 'won' : 'abandoned';
 }
