@@ -12,7 +12,7 @@ import type { ModelCheckQuery } from './types.ts';
  */
 type ConditionScope = 'server' | 'cluster' | 'messages' | 'crashes' | 'clients' | 'checks';
 
-/** The "Run until" conditions that a query may use. A condition that is not listed is rejected. */
+/** The conditions of the "Run until" command that a query may use. A condition that is not listed is rejected. */
 export const SUPPORTED_CONDITIONS: Readonly<Partial<Record<ConditionName, ConditionScope>>> = {
   leaderElected: 'server',
   startsElection: 'server',
@@ -40,7 +40,10 @@ export const SUPPORTED_CONDITIONS: Readonly<Partial<Record<ConditionName, Condit
   violation: 'checks',
 };
 
-/** The expectations that describe a state. The others count events or follow individual clients. */
+/**
+ * The expectations (a scenario file's assertions) that describe a state. The others count events or follow individual
+ * clients.
+ */
 export const SUPPORTED_EXPECTATIONS: readonly string[] = [
   ...(['log', 'leader', 'leaders', 'role', 'currentTerm', 'votedFor', 'commitIndex', 'lastApplied'] as const),
   ...(['lastIncludedIndex', 'nextIndex', 'matchIndex', 'members', 'learners', 'configuration', 'committed'] as const),

@@ -7,7 +7,7 @@ import { deepEqual } from '../sim/util/deep-equal.ts';
 import { failedCheck } from './simulation/failures.ts';
 import { endWithFailure, type Trial } from './trial.ts';
 
-/** A difference in `persist` matters only if it changes a later output. */
+/** The fields of an output, except `persist` (the disk writes), which matters only if it changes a later output. */
 const COMPARED_FIELDS = ['state', 'send', 'setTimers', 'clearTimers', 'apply'] as const;
 
 const MAX_SHOWN_LENGTH = 300;
@@ -30,7 +30,7 @@ export function findNondeterminism(first: Trial, second: Trial): Trial | null {
 function describeDifference(first: RecordedEvent, second: RecordedEvent): string | null {
   if (first.type !== 'step' || second.type !== 'step') return null;
   const [a, b] = [first.output, second.output];
-  // A failed process has its own message, which is more useful.
+  // The output is null if the process failed. That failure is reported separately, with a more useful message.
   if (a === null || b === null) return null;
   const field = COMPARED_FIELDS.find((name) => !deepEqual(a[name] ?? [], b[name] ?? []));
   if (field === undefined) return null;

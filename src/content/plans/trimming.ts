@@ -14,28 +14,28 @@ export const needsPreviousStep = ({ steps }: Pick<Lesson, 'steps'>, i: number): 
 
 /** Returns whether each step is shown. */
 export function findShownSteps(lesson: Lesson, skippedSteps: readonly string[]): readonly boolean[] {
-  const shown: boolean[] = [];
+  const isStepShown: boolean[] = [];
   for (const [i, { id }] of lesson.steps.entries())
-    shown.push(!skippedSteps.includes(id) && (!needsPreviousStep(lesson, i) || shown[i - 1]!));
-  return shown;
+    isStepShown.push(!skippedSteps.includes(id) && (!needsPreviousStep(lesson, i) || isStepShown[i - 1]!));
+  return isStepShown;
 }
 
 export function trimLesson(lesson: Lesson, skippedSteps: readonly string[]): Lesson {
-  const shown = findShownSteps(lesson, skippedSteps);
+  const isStepShown = findShownSteps(lesson, skippedSteps);
   const steps = lesson.steps.flatMap((step, i) => {
-    if (!shown[i]) return [];
-    return i === 0 || shown[i - 1] ? step : toSelfContainedStep(lesson, i);
+    if (!isStepShown[i]) return [];
+    return i === 0 || isStepShown[i - 1] ? step : toSelfContainedStep(lesson, i);
   });
   return { ...lesson, steps };
 }
 
 /**
  * Returns step `i` with everything spelled out that it would inherit from the previous step: its run, the named moment
- * (marker) where it starts, and the range of its picture.
+ * (marker) where it starts, and what its picture shows (`focus` and `showEventsSinceMarker`).
  */
 function toSelfContainedStep(lesson: Lesson, i: number): LessonStep {
   const step = lesson.steps[i]!;
-  const [slide, answer] = slidesOf(lesson).filter((candidate) => candidate.step === i);
+  const [slide, answerSlide] = slidesOf(lesson).filter((candidate) => candidate.step === i);
   const { headline, caption, focus, showEventsSinceMarker, marker } = slide!;
   return {
     ...step,
@@ -44,14 +44,14 @@ function toSelfContainedStep(lesson: Lesson, i: number): LessonStep {
     jumpsToStartMarker: true,
     slide: { ...step.slide, headline, caption, focus, showEventsSinceMarker },
     ...(step.question &&
-      answer && {
+      answerSlide && {
         question: {
           ...step.question,
           answerSlide: {
             ...step.question.answerSlide,
-            headline: answer.headline,
-            caption: answer.caption,
-            showEventsSinceMarker: answer.showEventsSinceMarker,
+            headline: answerSlide.headline,
+            caption: answerSlide.caption,
+            showEventsSinceMarker: answerSlide.showEventsSinceMarker,
           },
         },
       }),

@@ -1,4 +1,7 @@
-/** Quiz items about network partitions. */
+/**
+ * Quiz items about network partitions. An item's `proof` is a simulated run that demonstrates the answer, with the label
+ * (`marker`) of the point to show. Its `modelCheckerClaims` name the verified statements that its text relies on.
+ */
 import lateCommit from './runs/late-commit.json?raw';
 import type { QuizItem } from './types.ts';
 import voteForTheLoser from './runs/vote-for-the-loser.json?raw';

@@ -5,7 +5,7 @@ import { build } from 'vite';
 import { bundleForNode } from '../build/node-bundle.mjs';
 import { repositoryRoot } from '../setup/install.mjs';
 
-/** The site's folder inside the package. Unlike the hosted build, this one doesn't get a copy of the package added. */
+/** The web page's folder inside the package. Unlike the hosted site, it doesn't contain a copy of the package. */
 export const PACKAGED_PAGE_FOLDER = 'package/dist/page';
 
 /** @param {string} root the package's folder: the repository, or a folder that becomes a copy of the package */

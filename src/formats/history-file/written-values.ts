@@ -1,6 +1,6 @@
 /**
- * Works out which values a history can store, to distinguish a stored value such as "timeout" from a status with the
- * same text.
+ * Works out which values the operations in a client history can store. This tells whether a result such as "timeout"
+ * may be a value that was read, or can only be the operation's status.
  */
 import { requestOf, valueWritten } from '../../linearizability/model.ts';
 import type { RegisterAction, RegisterValue } from '../../linearizability/types.ts';

@@ -1,4 +1,7 @@
-/** Traces give the reason for a rejected command by its name in the first releases. */
+/**
+ * Maps the reasons for rejecting a command to the names that they had in the first releases. Traces (exported lists of
+ * a run's events) still use those names.
+ */
 import type { CommandRejectionReason } from '../../sim/commands/rejections.ts';
 
 const RELEASED_REASONS: Readonly<Partial<Record<CommandRejectionReason, string>>> = {

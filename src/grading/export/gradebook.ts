@@ -28,6 +28,7 @@ export function readGradebook(bytes: Uint8Array): Gradebook | ExportProblem {
 /** `name` is an assignment's title, its id, or its whole heading. It must fit exactly one of Canvas's columns. */
 export function findColumn({ lms, columns }: Gradebook, name: string): ScoreColumn | undefined {
   if (lms === 'moodle') return columns[0];
+  // For "Homework 2 (4711)", the parts of the match are the whole heading, "Homework 2" and "4711".
   const matches = columns.filter(({ heading }) =>
     ASSIGNMENT_HEADING.exec(heading)!.some((part) => part.toLowerCase() === name.trim().toLowerCase()),
   );

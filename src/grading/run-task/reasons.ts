@@ -7,15 +7,16 @@ import { type Violation, violationSentence } from '../../sim/index.ts';
 import { type PlayedInput, unexpectedViolations } from '../replay/playback.ts';
 import { goalNameOf, type HomeworkTask, REQUIRED_STEPS_NOTE, type TaskFailure } from './task.ts';
 
-interface Findings extends Pick<PlayedInput, 'history' | 'failures'> {
+interface GradingResults extends Pick<PlayedInput, 'history' | 'failures'> {
+  /** Whether the run's starting state differs from the task's. */
   readonly hasOtherStart: boolean;
   readonly deviations: readonly TaskFailure[];
   readonly unmetGoals: readonly TaskFailure[];
 }
 
 /** Returns no reason if the run earns full credit. */
-export function explainScore(task: HomeworkTask, findings: Findings): string[] {
-  const { history, failures, hasOtherStart, deviations, unmetGoals } = findings;
+export function explainScore(task: HomeworkTask, results: GradingResults): string[] {
+  const { history, failures, hasOtherStart, deviations, unmetGoals } = results;
   // The goals say nothing about a run that isn't the task's.
   if (hasOtherStart) return deviations.map(problemOf);
   const violations = unexpectedViolations(history, task.scenario);

@@ -1,4 +1,4 @@
-/** Lists the lines of a text that have links. */
+/** Lists the lines of a student's submission that have links to Raftarium. Such a link has its data after a hash sign. */
 import { detectEncoding } from '../../formats/scenario/file/encoding.ts';
 import { MB } from '../limits.ts';
 import { linksIn, repairLinks } from './links.ts';
@@ -33,10 +33,10 @@ export function linkedLines(text: string, firstLine = 1): LinkedLine[] {
 export function scanLinkedLines(bytes: Uint8Array, chunkBytes = CHUNK_BYTES): LinkedLine[] | null {
   const decoder = new TextDecoder(detectEncoding(bytes), { fatal: false });
   const lines: LinkedLine[] = [];
-  let [line, linkCount, rest] = [1, 0, ''];
+  let [line, linkCount, unscannedText] = [1, 0, ''];
   for (let start = 0; start < bytes.length; start += chunkBytes) {
     const isLast = start + chunkBytes >= bytes.length;
-    const text = rest + decoder.decode(bytes.subarray(start, start + chunkBytes), { stream: !isLast });
+    const text = unscannedText + decoder.decode(bytes.subarray(start, start + chunkBytes), { stream: !isLast });
     const end = isLast ? text.length : endOfWholeLinks(text);
     for (const found of linkedLines(repairLinks(text.slice(0, end).replaceAll('\r\n', '\n')), line)) {
       // Copy the links, because a substring would keep its whole chunk in memory.
@@ -45,11 +45,12 @@ export function scanLinkedLines(bytes: Uint8Array, chunkBytes = CHUNK_BYTES): Li
     }
     if (linkCount > MAX_SCANNED_LINKS) return null;
     for (let i = 0; i < end; i++) if (text[i] === '\n') line++;
-    rest = text.slice(end);
+    unscannedText = text.slice(end);
   }
   return lines;
 }
 
+/** Returns where to cut a chunk's text so that no link's data is split: before the last hash sign, if that is near the end. */
 function endOfWholeLinks(text: string): number {
   const tailStart = Math.max(0, text.length - MAX_LINK_LENGTH);
   const lastLink = [...text.slice(tailStart).matchAll(/(?<!&)#|%(?:25){0,3}23/g)].at(-1);

@@ -22,9 +22,10 @@ export function updateLinearization(history: History, budget?: number): void {
   if (conflict !== null) history.linearizabilityConflict = toLinearizabilityConflict(history, conflict);
 }
 
-/** Checks the history up to the present. The cost depends only on the responses recorded since the last call. */
+/** Checks the history up to the present. The cost depends only on the responses recorded since the last check. */
 export function checkLinearizability(history: History): LinearizabilityResult {
   updateLinearization(history);
+  // `world` is the simulation's state at the present, and `world.events` is the id of its next event.
   const { world, linearizabilityConflict } = history;
   const { keys } = history.linearization;
   if (linearizabilityConflict !== null && linearizabilityConflict.event < world.events) {
@@ -42,7 +43,8 @@ function missedValueOf(
   { nodes, ghostState }: World,
   { missedOperation: missedWrite }: LinearizabilityConflict,
 ): string | null {
-  // `firstApplications` has one item for each log index that any server has applied.
+  // `ghostState` holds facts that no server stores. Its `firstApplications` has one item for each log index that any
+  // server has applied.
   const upToDateNode = nodes.find(
     ({ stateMachine }) => stateMachine.lastApplied === ghostState?.firstApplications.length,
   );
@@ -80,6 +82,7 @@ export function checkTimeRange(
     )
     .map((operation) => toCheckerCall(operation, firstEventAfterRange))
     .map((call) => (call.operation!.returnedAt < from ? withoutResult(call) : call))
+    // The writes in the logs that the run started with.
     .concat(initialCheckerCalls(world, firstEventAfterRange));
   return { verdict: checkHistory(calls.map(({ checkerOperation: recordedCall }) => recordedCall)), calls };
 }

@@ -1,6 +1,6 @@
 /**
- * Lists the individual messages and events of a time range, if there are few enough to draw. A checkpoint is a saved
- * state of the simulation.
+ * Lists the individual messages and events of a time range, if there are few enough to draw. Scans start at a
+ * checkpoint: a saved `World` (the simulation's whole state), which the history takes every `segmentSize` events.
  */
 import { isIgnoredVoteRequest } from '../../raft/roles/leader-stickiness.ts';
 import { clientStatusChange } from '../../sim/clients/client-status.ts';
@@ -15,8 +15,8 @@ import { eventsFrom, worldAtTime } from '../record/replay.ts';
 import { countWhile } from '../../sim/util/binary-search.ts';
 import type { TimelineEvent, TimelineMessage } from './timeline.ts';
 
-/** The most events that are scanned within the range, and after it to find where messages in flight ended. */
-const MAX_EVENTS = 30_000;
+const MAX_SCANNED_EVENTS_IN_RANGE = 30_000;
+/** The most events that are scanned after the range, to find where the messages in flight ended. */
 const MAX_LOOKAHEAD = 2000;
 
 /** Returns the messages that were in flight during the range; null if there are more than `limit`. */
@@ -34,7 +34,7 @@ export function messagesBetween(history: History, from: Micros, to: Micros, limi
     // A message that was queued at a paused server is drawn at its arrival, not when it is handled.
     if (event.kind === 'deliver' && event.at !== envelope.deliverAt) continue;
     if (!messages.has(envelope.id)) messages.set(envelope.id, toTimelineMessage(envelope, event));
-    if (messages.size > limit || ++scannedCount > MAX_EVENTS) return null;
+    if (messages.size > limit || ++scannedCount > MAX_SCANNED_EVENTS_IN_RANGE) return null;
   }
   addMessagesInFlight(history, messages, Math.max(lastEventId + 1, firstEventId), to);
   return messages.size > limit ? null : [...messages.values()];
@@ -46,6 +46,7 @@ export function eventsBetween(history: History, from: Micros, to: Micros, limit:
   const firstEventId = scanStartFor(history, from);
   if (scanStartFor(history, to) - firstEventId > limit + 2 * history.segmentSize) return null;
   for (const event of eventsFrom(history, firstEventId)) {
+    // `marks` is a bit set of the event's categories. `server` is `CLIENT` for an event that isn't at a server.
     const { id, at, server, marks, operation } = event;
     if (at > to) break;
     if (at < from || (server === CLIENT && operation === null)) continue;
@@ -103,7 +104,7 @@ function toTimelineMessage(envelope: Envelope, endEvent: SimEvent | null): Timel
   };
 }
 
-/** Returns the first event of the last checkpoint before `time`, as a starting point for a scan. */
+/** Returns the id of the event that follows the last checkpoint before `time`. It equals that checkpoint's event count. */
 function scanStartFor({ checkpoints }: History, time: Micros): EventId {
   const earlierCheckpoints = countWhile(checkpoints, ({ now }) => now < time);
   return earlierCheckpoints === 0 ? 0 : checkpoints[earlierCheckpoints - 1]!.events;

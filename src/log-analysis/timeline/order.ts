@@ -15,24 +15,24 @@ import type { OrderedRun } from './types.ts';
 /** Bounds the recursion if a log has absurdly many servers. */
 const MAX_WAITING_SERVERS = 100;
 const MIN_REPORTED_SHIFT_MS = 1000;
-/** A clock that starts with the run shows at most this time in the first line of a short log. */
+/** A first timestamp up to this value, or up to the log's duration, suggests that the clock started with the run. */
 const MAX_STARTUP_MS = 1000;
 /** In a file that was written in order, few lines come before the line that caused them. */
 const MAX_SHARE_OF_EARLY_EFFECTS = 0.25;
 
 /** The order of the lines within one term. After the win, longer logs come later. */
 const STAGES = { candidacy: 0, voting: 1, win: 2, replication: 3 } as const;
-/** Puts a follower after the leader that has the same log. */
-const FOLLOWER_DELAY = 0.5;
+/** Added to a follower's stage, so that it comes after the leader that has the same log. */
+const FOLLOWER_STAGE_OFFSET = 0.5;
 
 export function orderRun(run: ObservedRun): OrderedRun {
   const { observations } = run;
-  const local = readLocalTimes(observations);
+  const localTimes = readLocalTimes(observations);
   const causes = hasOneFileInTimeOrder(run) ? null : findCauses(observations);
   if (causes === null || isWrittenInOrder(observations, causes)) {
-    return withTimes(run, local.clocks.length > 0 ? followLineOrder(observations, local) : null, []);
+    return withTimes(run, localTimes.clocks.length > 0 ? followLineOrder(observations, localTimes) : null, []);
   }
-  const aligned = local.clockOf.includes(NO_CLOCK) ? null : alignClocks(local, causes);
+  const aligned = localTimes.clockOf.includes(NO_CLOCK) ? null : alignClocks(localTimes, causes);
   const { order, times } = mergeServers(observations, aligned?.times ?? new Float64Array(observations.length), causes);
   const label = createServerLabeler(run.servers);
   const notes = [...(aligned?.shifts ?? [])]
@@ -63,6 +63,7 @@ const isOneFileInLineOrder = (observations: readonly Observation[]): boolean =>
     ({ file, line }, index) => index === 0 || (file === observations[0]!.file && line >= observations[index - 1]!.line),
   );
 
+/** The `raftarium` command writes the `recording` and `eventLines` formats, and their lines are always in order. */
 const hasOneFileInTimeOrder = ({ format, observations }: ObservedRun): boolean =>
   format === 'recording' ||
   format === 'eventLines' ||
@@ -73,17 +74,18 @@ const hasOneFileInTimeOrder = ({ format, observations }: ObservedRun): boolean =
 function isWrittenInOrder(observations: readonly Observation[], { causeOf }: Causes): boolean {
   if (!isOneFileInLineOrder(observations)) return false;
   const servers = new Set<ServerKey>();
-  let [blocks, effects, earlyEffects, latest] = [0, 0, 0, -Infinity];
+  // A block is a series of consecutive lines from one server.
+  let [blockCount, effectCount, earlyEffectCount, latestTime] = [0, 0, 0, -Infinity];
   for (const [index, { server, time }] of observations.entries()) {
-    if (time !== null && isCalendarTime(time) && time < latest - PRINT_JITTER_MS) return false;
-    latest = Math.max(latest, time ?? latest);
-    if (index === 0 || server !== observations[index - 1]!.server) blocks++;
+    if (time !== null && isCalendarTime(time) && time < latestTime - PRINT_JITTER_MS) return false;
+    latestTime = Math.max(latestTime, time ?? latestTime);
+    if (index === 0 || server !== observations[index - 1]!.server) blockCount++;
     servers.add(server);
-    if (causeOf[index] !== NO_CAUSE) effects++;
-    if (causeOf[index]! > index) earlyEffects++;
+    if (causeOf[index] !== NO_CAUSE) effectCount++;
+    if (causeOf[index]! > index) earlyEffectCount++;
   }
-  const hasOneBlockPerServer = blocks === servers.size && blocks < observations.length;
-  return !hasOneBlockPerServer && earlyEffects <= effects * MAX_SHARE_OF_EARLY_EFFECTS;
+  const hasOneBlockPerServer = blockCount === servers.size && blockCount < observations.length;
+  return !hasOneBlockPerServer && earlyEffectCount <= effectCount * MAX_SHARE_OF_EARLY_EFFECTS;
 }
 
 function stageOf(
@@ -95,7 +97,10 @@ function stageOf(
   if (role === 'leader' && isNewRole) return STAGES.win;
   if (isNewTerm || (event?.type === 'vote' && !event.isPreVote)) return STAGES.voting;
   return (
-    STAGES.replication + (log ? lastIndexOf(log) : lastIndex) + commitIndex + (role === 'leader' ? 0 : FOLLOWER_DELAY)
+    STAGES.replication +
+    (log ? lastIndexOf(log) : lastIndex) +
+    commitIndex +
+    (role === 'leader' ? 0 : FOLLOWER_STAGE_OFFSET)
   );
 }
 
@@ -109,12 +114,12 @@ function mergeServers(
   const terms = new Float64Array(count);
   const stages = new Float64Array(count);
   const nextOfServer = new Int32Array(count).fill(count);
-  const latest = new Map<ServerKey, number>();
+  const lastIndexByServer = new Map<ServerKey, number>();
   const firstUnplaced = new Map<ServerKey, number>();
   observations.forEach((observation, index) => {
     const { server, role } = observation;
-    const previous = latest.get(server);
-    latest.set(server, index);
+    const previous = lastIndexByServer.get(server);
+    lastIndexByServer.set(server, index);
     if (previous === undefined) firstUnplaced.set(server, index);
     else nextOfServer[previous] = index;
     terms[index] = Math.max(observation.term ?? 0, previous === undefined ? 0 : terms[previous]!);
@@ -127,8 +132,10 @@ function mergeServers(
 
   const order: number[] = [];
   const times = new Float64Array(count);
-  // A cause on a server that is itself waiting would be a cycle, which only a wrong log has, so it is ignored.
+  // The servers that are waiting for the cause of their next line to be placed. A cause on such a server would be a
+  // cycle, which only a wrong log has, so it is ignored.
   const waiting = new Set<ServerKey>();
+  /** Appends a server's unplaced observations up to index `last` to `order`, each after its cause. */
   function placeThrough(last: number, time: number): void {
     const { server } = observations[last]!;
     for (let index = firstUnplaced.get(server)!; index <= last; index = nextOfServer[index]!) {

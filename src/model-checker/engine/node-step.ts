@@ -1,6 +1,6 @@
 /**
- * Applies one input to a node, which is a server with its disk and its unsent requests. The list of those requests is
- * the node's outbox.
+ * Applies one input to a node, which is a server with its disk and its outbox. The outbox holds the requests that the
+ * server sent in its current role and term and that a heartbeat would not resend. Each of them may still arrive.
  */
 import type { Options, Server } from '../../raft/index.ts';
 import type { ModelMessage } from './choice.ts';
@@ -32,7 +32,7 @@ export function stepNode(before: ModelNode, input: ModelEvent['input'], options:
     !isDown &&
     persistent.currentTerm === previousServer.persistent.currentTerm &&
     volatile.role.name === previousServer.volatile.role.name;
-  // Keying the unsent requests by their hash removes duplicates.
+  // Keying the requests by their hash removes duplicates.
   const outbox = new Map(
     [...(keepsOutbox ? before.outbox : []), ...newRequests].map((message) => [
       shapeKey(messageShape(message)),
@@ -48,7 +48,7 @@ export function stepNode(before: ModelNode, input: ModelEvent['input'], options:
     after: {
       server,
       isDown,
-      // Step codes refer to positions in the outbox, so equal nodes must list their requests in the same order.
+      // The search identifies a request by its position in the outbox, so equal nodes must use the same order.
       outbox: [...outbox]
         .sort(([keyA, a], [keyB, b]) => a.to - b.to || (keyA < keyB ? -1 : 1))
         .map(([, message]) => message),

@@ -10,8 +10,11 @@ import type { ModelMessage } from './choice.ts';
 import { emptyShape, addShapes, addServers, addValue, addPerServer, type HashShape, memoizeShape } from './shape.ts';
 import type { ModelNode } from './types.ts';
 
-export function addConfigurationShape(shape: HashShape, { voters, outgoing, learners }: Configuration): void {
-  for (const group of [voters, outgoing, learners]) addServers(shape, ...group);
+export function addConfigurationShape(
+  shape: HashShape,
+  { voters, outgoing: oldVoters, learners }: Configuration,
+): void {
+  for (const group of [voters, oldVoters, learners]) addServers(shape, ...group);
 }
 
 export const entryShape = memoizeShape<Entry>((shape, { index, term, prevTerm, payload }) => {
@@ -25,8 +28,8 @@ export const entryShape = memoizeShape<Entry>((shape, { index, term, prevTerm, p
 
 export const logShape = memoizeShape<Log>((shape, { base, entries, length, change, applied = 0 }) => {
   addLogBaseShape(shape, base);
-  // `change` is the log's latest configuration entry, `applied` is the index of the last applied one, and `base` is the
-  // log's snapshot.
+  // `change` is the log's latest configuration entry, `applied` is the index of the last applied configuration entry,
+  // and `base` is the log's snapshot.
   addValue(shape, length, applied, change?.index ?? 0);
   for (let i = 0; i < length; i++) addShapes(shape, entryShape(entries[i]!));
 });
@@ -79,16 +82,23 @@ function addRoleShape(shape: HashShape, role: Role): void {
 
 function addLeaderExtrasShape(
   shape: HashShape,
-  { heard: heardServers, transferee, sending: snapshotTransfers, changes, catchUp, rounds }: LeaderExtras,
+  {
+    heard: repliedSinceQuorumCheck,
+    transferee,
+    sending: snapshotTransfers,
+    changes: queuedConfigurations,
+    catchUp,
+    rounds,
+  }: LeaderExtras,
 ): void {
   addValue(shape, rounds?.round ?? 0);
   // `answered` holds the latest heartbeat round that each server has acknowledged.
   addPerServer(shape, rounds?.answered ?? []);
-  addServers(shape, ...heardServers);
+  addServers(shape, ...repliedSinceQuorumCheck);
   addServers(shape, transferee);
   addShapes(shape, ...snapshotTransfers.map(snapshotTransferShape));
-  addValue(shape, changes.length);
-  for (const change of changes) addConfigurationShape(shape, change);
+  addValue(shape, queuedConfigurations.length);
+  for (const configuration of queuedConfigurations) addConfigurationShape(shape, configuration);
   if (catchUp === null) return;
   const { servers, progress, lagging: laggingServers, ...round } = catchUp;
   addServers(shape, ...servers);

@@ -1,6 +1,6 @@
 /**
- * Puts a simulator world under the manual clock, so that it does exactly what a search chooses. In that mode, no timer
- * fires and no message arrives except by a command.
+ * Puts a world (the simulator's whole state) under the manual clock, so that it does exactly what a model checker
+ * search chooses. In that mode, no timer fires and no message arrives except by a command.
  */
 import type { ServerId } from '../../raft/index.ts';
 import { serverNames } from '../../sim/util/english.ts';
@@ -38,7 +38,7 @@ export function worldAfterLastCommand(run: Run): World {
   return world;
 }
 
-/** Issues a command one manual step after the previous one, and processes the events that it causes immediately. */
+/** Issues a command `MANUAL_STEP_TIME` after the previous one, and processes the events that it causes immediately. */
 export function applyManualCommand<Name extends CommandName>(
   world: World,
   name: Name,

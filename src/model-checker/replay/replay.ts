@@ -25,7 +25,7 @@ export interface FinalMessages {
   readonly keptMessages?: readonly ModelMessage[];
   /**
    * Whether to drop all other messages. By default, messages from the last step stay in flight, so that the run ends
-   * with its decisive event.
+   * with the event that the search was looking for, and not with dropped messages.
    */
   readonly dropsOthers?: boolean;
 }
@@ -64,6 +64,7 @@ export function replaySteps(
   return { run: world.run, setupCommands, start, steps, decisiveEvent: findDecisiveStep(events) };
 }
 
+/** Returns the world's position in its run: the number of events so far, and the time. */
 const momentIn = ({ events, now }: World): Moment => ({ events, now });
 
 function messageUsesOf({ input, before }: ModelEvent, { choice }: ModelStep, options: Options): MessageUse[] {
@@ -164,12 +165,12 @@ function issueCommandsFor(
   }
 }
 
-/** Each value has the same length as the search's placeholder, so that snapshots are split into the same chunks. */
-const VALUES = [...'123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ'];
+/** Each value has the same length as the value of `PLACEHOLDER_WRITE`, so that snapshots are split into the same chunks. */
+const WRITE_VALUES = [...'123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ'];
 
 function freshValue(world: World): string {
   const writtenValues = new Set(
     clientHistory(world).checkerOperations.map((operation) => operation.op === 'put' && operation.value),
   );
-  return VALUES.find((value) => !writtenValues.has(value)) ?? PLACEHOLDER_WRITE.value;
+  return WRITE_VALUES.find((value) => !writtenValues.has(value)) ?? PLACEHOLDER_WRITE.value;
 }

@@ -1,4 +1,4 @@
-/** The headline from one server's point of view, using only what that server can know. */
+/** The headline (the one-line summary of the cluster's state) as one server sees it, using only what it can know. */
 import { NOBODY } from '../../raft/core/ids.ts';
 import type { ServerId } from '../../raft/core/types.ts';
 import type { LastHeard } from '../../history/index.ts';
@@ -24,8 +24,8 @@ export const PERSPECTIVE_TEXT = {
 export type PerspectiveMessages = typeof PERSPECTIVE_TEXT;
 
 /**
- * `lastMessages` has one item for each other server. The term and the leader come from the server's own state, because
- * the last message from its leader may be a delayed RequestVote.
+ * `lastMessages` has the last message that `viewer` received from each other server. The term and the leader come from
+ * the viewer's own state instead, because the last message from its leader may be a delayed RequestVote.
  */
 export function perspectiveHeadline(
   viewer: Pick<ServerView, 'id' | 'role' | 'status' | 'currentTerm'> & { readonly leaderId: ServerId },

@@ -5,11 +5,11 @@ import { activeRules } from './rules.ts';
 import type { Configuration, Index, Options, Server, ServerId } from './types.ts';
 
 export const QUORUM_RULES = {
-  /** Rules EL-3, CM-1: the number of votes or replicas needed is a majority of all voters. */
+  /** Majority vote (EL-3) and the commit rule (CM-1): the number of votes or replicas needed is a majority of all voters. */
   quorumSize: (voters: readonly ServerId[]): number => majorityOf(voters),
-  /** JC-1: during joint consensus, C_new and C_old each need their own majority. */
+  /** During joint consensus, C_new and C_old each need their own majority (rule JC-1). */
   quorumGroups: (configuration: Configuration): QuorumGroups => quorumGroupsIn(configuration),
-  /** MC-9: only a group's members count toward its majority, so a removed leader doesn't count itself. */
+  /** Only a group's members count toward its majority, so a removed leader doesn't count itself (rule MC-9). */
   countedServers: (group: readonly ServerId[], _self: ServerId): readonly ServerId[] => group,
   highestMajorityIndex,
 };
@@ -18,7 +18,7 @@ export type QuorumRules = typeof QUORUM_RULES;
 /** A number for each server, indexed by server id. */
 export type ValuesByServer = Readonly<Record<ServerId, number>>;
 
-/** The groups that each need their own majority: the voters, followed by C_old during joint consensus (JC-1). */
+/** The groups that each need their own majority: the voters, followed by C_old during joint consensus. */
 export type QuorumGroups = readonly (readonly ServerId[])[];
 
 /** Whose agreement a server needs. */
@@ -33,12 +33,12 @@ export function quorumIn(configuration: Configuration, self: ServerId, rules: Qu
   return { groups: rules.quorumGroups(configuration), self, rules };
 }
 
-/** Returns the quorum of the configuration that the server uses (MC-2). */
+/** Returns the quorum of the configuration that the server uses: the latest one in its log. */
 export function quorumOfServer(server: Server, options: Options): Quorum {
   return quorumIn(configurationOf(server, options), server.id, activeRules(QUORUM_RULES, options));
 }
 
-/** CM-1, JC-1: returns the highest index that a majority of every group stores, but at least `commitIndex`. */
+/** Returns the highest index that a majority of every group stores, but at least `commitIndex`. */
 export function highestIndexOnQuorum(quorum: Quorum, matchIndex: ValuesByServer, commitIndex: Index): Index {
   const { groups } = quorum;
   if (groups.length === 1) return highestIndexInGroup(quorum, groups[0]!, matchIndex, commitIndex);
@@ -60,7 +60,7 @@ function highestIndexInGroup(
 }
 
 /**
- * CM-1: returns the highest index above `commitIndex` that at least `needed` voters store, or `commitIndex` if there is
+ * Returns the highest index above `commitIndex` that at least `needed` voters store, or `commitIndex` if there is
  * none. Each pass advances to the next higher matchIndex. This avoids sorting, and the common case of no progress takes
  * a single pass.
  */
@@ -91,14 +91,14 @@ export function highestMajorityIndex(
 export interface QuorumCount {
   readonly agreedCount: number;
   readonly needed: number;
-  /** JC-1: whether the tally is for C_old during joint consensus. */
+  /** Whether the tally is for C_old during joint consensus. */
   readonly isOldGroup: boolean;
 }
 
 export const hasQuorum = ({ agreedCount, needed }: Pick<QuorumCount, 'agreedCount' | 'needed'>): boolean =>
   agreedCount >= needed;
 
-/** EL-3, CM-1, JC-1: counts the servers that agree. */
+/** Counts the servers that agree, for example by granting a vote or storing an entry. */
 export function countQuorum(quorum: Quorum, agrees: (server: ServerId) => boolean): QuorumCount {
   const newVotersCount = countInGroup(quorum, false, agrees);
   if (quorum.groups.length === 1 || !hasQuorum(newVotersCount)) return newVotersCount;
@@ -114,6 +114,9 @@ function countInGroup(quorum: Quorum, isOldGroup: boolean, agrees: (server: Serv
   return { agreedCount, needed: rules.quorumSize(group), isOldGroup };
 }
 
-/** During joint consensus, adds the counted group to the facts of a report: `outgoing` is 1 for C_old. */
+/**
+ * During joint consensus, adds the counted group to `facts`, the numbers that explain a rule's decision to the user.
+ * `outgoing` is 1 for C_old and 0 for C_new.
+ */
 export const withJointConsensusGroup = (facts: Facts, { groups }: Quorum, { isOldGroup }: QuorumCount): Facts =>
   groups.length === 1 ? facts : { ...facts, outgoing: Number(isOldGroup) };

@@ -1,4 +1,7 @@
-/** The disabled rules whose released id differs from their id in the code. Links, hashes and stored runs use these. */
+/**
+ * A user can disable a rule of Raft to see what breaks. This maps the id of such a rule in the code to the id that was
+ * released, where they differ. Links, hashes and stored runs use the released ids.
+ */
 import type { DisabledRuleId } from './index.ts';
 
 export const RELEASED_RULE_IDS = {

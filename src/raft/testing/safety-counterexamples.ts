@@ -55,6 +55,7 @@ export const SAFETY_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
     },
   },
   {
+    // Half of the servers count as a majority.
     disabledRule: 'halfIsEnough',
     violates: 'Election Safety',
     setup: { servers: 4 },
@@ -249,6 +250,7 @@ export const SAFETY_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
     },
   },
   {
+    // A leader counts its own copy of an entry before that copy is on disk.
     disabledRule: 'countsUnwrittenCopy',
     violates: 'Leader Completeness',
     setup: { servers: 3, slowDisks: true },
@@ -271,6 +273,7 @@ export const SAFETY_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
     },
   },
   {
+    // A follower installs a snapshot that its commitIndex already covers.
     disabledRule: 'installsOlder',
     violates: 'State Machine Safety',
     // The snapshot is sent in one chunk.

@@ -3,6 +3,7 @@ import { serverNames, serverSet, serversText } from '../util/english.ts';
 import { defineCommand } from './define.ts';
 import { SERVER_PARAM } from './params.ts';
 
+/** The server that gets the request. It is a server id, or 0 for whichever server is the leader. */
 const LEADER_PARAM = { name: 'leader', type: 'target', label: 'Leader', meaningOfZero: 'the current leader' } as const;
 
 export const MEMBERSHIP_COMMANDS = [

@@ -5,6 +5,9 @@ import { CLIENT } from '../../sim/state/types.ts';
 export const CLIENT_ENDPOINT = CLIENT;
 export const NO_SERVER = 0;
 
-/** Whether "View as" is on for another server, which can't know the state of server `id`. */
+/**
+ * Whether the state of server `id` is unknown in "View as" mode, which shows only what `viewpointServer` knows. That is
+ * `NO_SERVER` while the mode is off.
+ */
 export const isOutsideViewpoint = (id: number, viewpointServer: number): boolean =>
   viewpointServer !== NO_SERVER && viewpointServer !== id;

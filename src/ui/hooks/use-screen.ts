@@ -54,7 +54,7 @@ export function useIsTimelineOpen(): boolean {
   return useStore((state) => isTimelineOpen(state, startsOpen));
 }
 
-/** A lesson's picture gets the timeline's room too. */
+/** Unless the user has chosen otherwise, the timeline is collapsed while a lesson shows a picture, to give it room. */
 const isTimelineOpen = ({ isTimelineExpanded, lesson, isPictureShown }: State, startsOpen: boolean): boolean =>
   isTimelineExpanded ?? (startsOpen && !(lesson !== null && isPictureShown));
 
@@ -80,7 +80,7 @@ const SCREEN_CLASS_BY_LAYOUT: Readonly<Record<Layout, ScreenClass>> = {
   phone: 'phone',
 };
 
-/** Returns the form in which the timeline is drawn. */
+/** Returns the kind of screen that the timeline's rows are sized for. */
 export function useScreenClass(): ScreenClass {
   const layout = useLayout();
   return useStore((state) => state.presenting) ? 'presentation' : SCREEN_CLASS_BY_LAYOUT[layout];

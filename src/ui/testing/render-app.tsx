@@ -21,12 +21,11 @@ export interface AppOptions {
   readonly simulation?: HistoryOptions;
 }
 
-/** All durations are milliseconds on the fake clock. */
-const FRAME = 16;
-const POLL_INTERVAL = 250;
-const WAIT_LIMIT = 120_000;
+const FRAME_MS = 16;
+const POLL_INTERVAL_MS = 250;
+const WAIT_LIMIT_MS = 120_000;
 
-/** A page that needs more rounds than this to become idle is in an endless loop. */
+/** A page that needs more rounds of `flush` than this to become idle is in an endless loop. */
 const MAX_ROUNDS = 10_000;
 
 /** Unloads the current page. Null between tests. */
@@ -71,21 +70,21 @@ export async function renderApp(link: string, options: AppOptions = {}): Promise
 
 /** Lets time pass until `assertion` stops throwing. */
 export async function waitUntil(assertion: () => void): Promise<void> {
-  for (let waitedMs = 0; waitedMs < WAIT_LIMIT; waitedMs += POLL_INTERVAL) {
+  for (let waitedMs = 0; waitedMs < WAIT_LIMIT_MS; waitedMs += POLL_INTERVAL_MS) {
     try {
       return assertion();
     } catch {
-      await advanceTime(POLL_INTERVAL);
+      await advanceTime(POLL_INTERVAL_MS);
     }
   }
   assertion();
 }
 
-/** Runs the timers and animation frames of the next `duration` milliseconds. */
-async function advanceTime(duration: number): Promise<void> {
+/** Runs the timers and animation frames of the next `durationMs` on the fake clock. */
+async function advanceTime(durationMs: number): Promise<void> {
   await act(async () => {
-    for (let elapsedMs = 0; elapsedMs < duration; elapsedMs += FRAME) {
-      vi.advanceTimersByTime(FRAME);
+    for (let elapsedMs = 0; elapsedMs < durationMs; elapsedMs += FRAME_MS) {
+      vi.advanceTimersByTime(FRAME_MS);
       await drainPromises();
     }
   });
@@ -160,7 +159,7 @@ function matchMedia(query: string, { reducedMotion = false }: AppOptions): Parti
 /** Lets the page finish its reaction to an input, including the work that it defers to a timer or the next frame. */
 async function settle(): Promise<void> {
   await flush();
-  await advanceTime(FRAME);
+  await advanceTime(FRAME_MS);
 }
 
 /** Runs imports, worker messages, due timers and renders until none causes another. The clock doesn't advance. */

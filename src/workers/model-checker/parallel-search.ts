@@ -1,6 +1,7 @@
 /**
- * Runs a search on several cores. A short search finishes in the calling thread. A longer one can start a thread for
- * each core, and from then on the calling thread only hands out batches of states and merges the results in order.
+ * Runs a model checker search on several cores. A short search finishes in the calling thread. A longer one can start a
+ * thread for each core, which expands batches of states by computing their successors. From then on, the calling thread
+ * only hands out the batches and merges the results in order.
  */
 import type { ExpandedBatch } from '../../model-checker/engine/search/batch.ts';
 import { MAX_CACHE_BYTES, MAX_DEFAULT_THREADS } from '../../model-checker/limits.ts';
@@ -30,6 +31,7 @@ export interface ParallelSearch {
 interface Thread {
   readonly client: RpcClient<ExpanderApi>;
   isReady: boolean;
+  /** The batches that the thread has received and not finished yet. */
   batchCount: number;
 }
 
@@ -41,7 +43,7 @@ const BATCHES_PER_THREAD = 3;
 
 export function runInParallel(check: ModelCheck, { cores, startThread, wallClock }: SearchEnvironment): ParallelSearch {
   let threads: Thread[] | null = null;
-  /** In the order of the queue. A result is undefined if its thread failed. */
+  /** In the order in which the batches were handed out. A result is undefined if its thread failed. */
   let pendingResults: Promise<ExpandedBatch | undefined>[] = [];
   let elapsedMs = 0;
 

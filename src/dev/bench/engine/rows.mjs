@@ -22,18 +22,18 @@ export function engineRows({ comparisons, slowdown }, hasTargets) {
     simulatedSecondsPerSecond,
   } of comparisons) {
     // Each ratio is a delivery rate of the simulator divided by `referenceRate`, the rate of a minimal Raft loop.
-    const checksRatios = hasTargets && servers === 5;
+    const hasRatioTargets = hasTargets && servers === 5;
     rows.push({
       metric: `${servers} servers, message deliveries without history`,
       value: `${millions(rateWithoutHistory)} = ${ratioWithoutHistory.toFixed(3)}x`,
       reference: millions(referenceRate),
-      ...(checksRatios && { target: '>= 0.3x', isTargetMet: ratioWithoutHistory >= 0.3 }),
+      ...(hasRatioTargets && { target: '>= 0.3x', isTargetMet: ratioWithoutHistory >= 0.3 }),
     });
     rows.push({
       metric: `${servers} servers, message deliveries with history and checks`,
       value: `${millions(rateWithHistory)} = ${ratioWithHistory.toFixed(3)}x`,
       reference: millions(referenceRate),
-      ...(checksRatios && { target: '>= 0.16x', isTargetMet: ratioWithHistory >= 0.16 }),
+      ...(hasRatioTargets && { target: '>= 0.16x', isTargetMet: ratioWithHistory >= 0.16 }),
     });
     if (servers === 51) {
       const coreShare = 100 / simulatedSecondsPerSecond;

@@ -16,7 +16,7 @@ import { currentName, releasedName } from '../../released-run.ts';
 
 export const MODEL_CHECK_PARAMETERS: readonly string[] = ['query'];
 
-/** The packed value is a list of the query and, if there is a run, the payload of a link to that run. */
+/** The packed value is a list: the query and, if the search starts at a point (`moment`) in a run, that run, encoded. */
 export async function writeModelCheckLink({ query, startInRun }: LinkedModelCheck): Promise<string> {
   const runPayload =
     startInRun && encodePayload({ ...startInRun, end: startInRun.moment, branches: null, viewState: {}, title: '' });

@@ -1,7 +1,6 @@
 /**
- * Log compaction and InstallSnapshot (§7, Figure 13), at the leader and at the follower. It refers to rules RO-2 (a
- * candidate yields to the leader of its term, but a leader does not), SN-8 (the snapshot replaces the whole log) and
- * AE-2 (the consistency check at prevLogIndex).
+ * Describes what an event did (its outcomes) in log compaction and InstallSnapshot (§7, Figure 13), at the leader and at
+ * the follower. An event's `firedRules` report which of Raft's rules took effect and which rejected something.
  */
 import type { InstallSnapshotRequest, InstallSnapshotResponse } from '../../../raft/core/messages.ts';
 import type { Facts } from '../../../raft/core/reports.ts';
@@ -25,21 +24,32 @@ import type { EventOutcome } from '../outcome.ts';
 import { countsReplica } from '../replication/commitment.ts';
 import { isFromNonMember } from '../replication/leader.ts';
 
-/** Describes a log compaction, whether automatic or requested by the user (rule SN-1). */
+const LOG_COMPACTION = 'SN-1';
+const SNAPSHOT_TRANSFER = 'SN-3';
+const SNAPSHOT_TERM_CHECK = 'SN-4';
+const CHUNK_ORDER = 'SN-5';
+const STALE_SNAPSHOT = 'SN-6';
+const LOG_SUFFIX_RETENTION = 'SN-7';
+const SNAPSHOT_INSTALLATION = 'SN-8';
+const CONSISTENCY_CHECK = 'AE-2';
+/** A candidate yields to the leader of its term, but a leader does not. */
+const LEADER_RECOGNITION = 'RO-2';
+
+/** Describes a log compaction, whether automatic or requested by the user. */
 export function compactionOutcomes({ firedRules }: SimEvent, after: Server): EventOutcome[] {
-  const didCompact = firedRules.some(({ rule, verdict }) => rule === 'SN-1' && verdict === 'tookEffect');
+  const didCompact = firedRules.some(({ rule, verdict }) => rule === LOG_COMPACTION && verdict === 'tookEffect');
   return didCompact ? [{ what: 'compacts', lastIndex: after.persistent.log.base.index }] : [];
 }
 
 export function snapshotRequestOutcomes(delivery: MessageDelivery, request: InstallSnapshotRequest): EventOutcome[] {
   const { leaderId: leader, lastIncludedIndex: snapshotIndex, term, offset, data } = request;
   const { before, firedRules } = delivery;
-  const rejection = rejectionByRules(delivery, 'SN-4');
+  const rejection = rejectionByRules(delivery, SNAPSHOT_TERM_CHECK);
   if (rejection !== null)
     return [{ what: 'rejectsEntries', leader, isLogMismatch: false, rule: rejection.rule, facts: rejection.facts }];
-  if (rejectionByRules(delivery, 'RO-2') !== null) return ignoredMessageOutcomes(delivery);
+  if (rejectionByRules(delivery, LEADER_RECOGNITION) !== null) return ignoredMessageOutcomes(delivery);
   const followLeaderOutcomes = newLeaderOutcomes(delivery, leader, term);
-  const skipReport = firedRules.find(({ rule }) => rule === 'SN-6' || rule === 'SN-7');
+  const skipReport = firedRules.find(({ rule }) => rule === STALE_SNAPSHOT || rule === LOG_SUFFIX_RETENTION);
   if (skipReport !== undefined)
     return [
       ...followLeaderOutcomes,
@@ -47,18 +57,18 @@ export function snapshotRequestOutcomes(delivery: MessageDelivery, request: Inst
         what: 'needsNoSnapshot',
         leader,
         lastIndex: snapshotIndex,
-        hasLastEntry: skipReport.rule === 'SN-7',
+        hasLastEntry: skipReport.rule === LOG_SUFFIX_RETENTION,
         rule: skipReport.rule,
       },
     ];
-  if (firedRules.some(({ rule }) => rule === 'SN-8')) {
+  if (firedRules.some(({ rule }) => rule === SNAPSHOT_INSTALLATION)) {
     const removedCount = before.persistent.log.length;
     return [
       ...followLeaderOutcomes,
       { what: 'installsSnapshot', leader, lastIndex: snapshotIndex, removedEntryCount: removedCount },
     ];
   }
-  if (rejectionByRules(delivery, 'SN-5') !== null)
+  if (rejectionByRules(delivery, CHUNK_ORDER) !== null)
     return [...followLeaderOutcomes, ...ignoredMessageOutcomes(delivery)];
   // All chunks have the same length except the last, which was handled above as an installation.
   return [
@@ -72,18 +82,18 @@ export function snapshotResponseOutcomes(
   { lastIncludedIndex: snapshotIndex, installed }: InstallSnapshotResponse,
 ): EventOutcome[] {
   const { role } = delivery.after.volatile;
-  if (role.name !== 'leader' || rejectionByRules(delivery, 'SN-5') !== null || isFromNonMember(delivery))
+  if (role.name !== 'leader' || rejectionByRules(delivery, CHUNK_ORDER) !== null || isFromNonMember(delivery))
     return ignoredMessageOutcomes(delivery);
   // The leader sends the next chunk, which `sentChunkOutcomes` describes.
   if (!installed) return [];
   return [...timeoutNowSentOutcomes(delivery), countsReplica(delivery, snapshotIndex)];
 }
 
-/** Describes the snapshot chunks that a leader sends in an event, whatever triggered the sending (rule SN-3). */
+/** Describes the snapshot chunks that a leader sends in an event, whatever triggered the sending. */
 export function sentChunkOutcomes(event: SimEvent): EventOutcome[] {
   const { before, after, firedRules } = event;
   const leader = after && leaderRoleIn(after);
-  if (before === null || leader === null || firedRules.every(({ rule }) => rule !== 'SN-3')) return [];
+  if (before === null || leader === null || firedRules.every(({ rule }) => rule !== SNAPSHOT_TRANSFER)) return [];
   return recipientsOf(event, leader).flatMap((to): EventOutcome[] => {
     const transfer = snapshotTransferTo(leader, to);
     if (transfer === undefined) return [];
@@ -106,7 +116,10 @@ export function sentChunkOutcomes(event: SimEvent): EventOutcome[] {
   });
 }
 
-/** For each rule id, functions that read from an event the values (facts) behind the rule's decision. */
+/**
+ * For each rule id, functions that read from an event the values (facts) behind the rule's decision. `findViolation`
+ * returns facts only if the server acted against the rule, which it can do while the rule is disabled.
+ */
 export const SNAPSHOT_FACT_READERS: RuleReaders = {
   // The leader sends a snapshot if it has compacted the entry at nextIndex.
   'SN-3': { tookEffect: chunkFacts },
@@ -126,11 +139,13 @@ export const SNAPSHOT_FACT_READERS: RuleReaders = {
   'SN-6': {
     findViolation: onMessage('InstallSnapshotRequest', ({ lastIncludedIndex }, context) => {
       const { commitIndex } = context.before.volatile;
-      const isAccepted = reportOf(context, 'SN-4')?.verdict === 'tookEffect' && reportOf(context, 'SN-6') === undefined;
-      // If the log contains the snapshot's last entry, the follower keeps its log anyway (rule SN-7).
+      const isAccepted =
+        reportOf(context, SNAPSHOT_TERM_CHECK)?.verdict === 'tookEffect' &&
+        reportOf(context, STALE_SNAPSHOT) === undefined;
+      // If the log contains the snapshot's last entry, the follower keeps its log anyway.
       const isUnnecessary =
         isAccepted &&
-        reportOf(context, 'SN-7') === undefined &&
+        reportOf(context, LOG_SUFFIX_RETENTION) === undefined &&
         !INSTALL_SNAPSHOT_RULES.extendsPastCommitIndex(lastIncludedIndex, commitIndex);
       return isUnnecessary ? { lastIncludedIndex, commitIndex } : undefined;
     }),
@@ -140,7 +155,7 @@ export const SNAPSHOT_FACT_READERS: RuleReaders = {
     findViolation: onMessage('InstallSnapshotRequest', ({ lastIncludedIndex, lastIncludedTerm }, context) => {
       const { persistent, volatile } = context.before;
       const hasAllChunks =
-        reportOf(context, 'SN-5') !== undefined &&
+        reportOf(context, CHUNK_ORDER) !== undefined &&
         INSTALL_SNAPSHOT_RULES.extendsPastCommitIndex(lastIncludedIndex, volatile.commitIndex);
       return hasAllChunks &&
         INSTALL_SNAPSHOT_RULES.containsLastIncludedEntry(persistent.log, lastIncludedIndex, lastIncludedTerm)
@@ -154,10 +169,11 @@ export const SNAPSHOT_FACT_READERS: RuleReaders = {
       const { log } = context.before.persistent;
       const { prevLogIndex } = request;
       const wronglyRejected =
-        reportOf(context, 'AE-2')?.verdict === 'rejected' && APPEND_ENTRIES_RULES.containsPrevEntry(log, request);
+        reportOf(context, CONSISTENCY_CHECK)?.verdict === 'rejected' &&
+        APPEND_ENTRIES_RULES.containsPrevEntry(log, request);
       return wronglyRejected ? { prevLogIndex, lastIncludedIndex: log.base.index } : undefined;
     }),
-    reportedAs: 'AE-2',
+    reportedAs: CONSISTENCY_CHECK,
   },
 };
 

@@ -26,6 +26,7 @@ export function entrySafetyOf(world: World, index: Index, term: Term): EntrySafe
     status === 'down' ||
     (pendingWrites.length === 0 &&
       (server.volatile.role.name === 'follower' || leaders.some((leader) => leader.id === id)));
+  // `entriesOfFormerLeaders` returns the entries in flight from servers that are no longer leaders.
   return world.nodes.every(isSettled) && entriesOfFormerLeaders(world).length === 0 ? 'safe' : 'undecided';
 }
 

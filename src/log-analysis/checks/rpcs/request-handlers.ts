@@ -1,7 +1,9 @@
 /**
- * Checks what a server does with a request, and who sends AppendEntries. A position, including an RPC's `sentAt` and
- * `repliedAt`, is an index into the run's parsed log lines. An RPC's `logIndex` and `logTerm` are prevLogIndex and
- * prevLogTerm in AppendEntries.
+ * Checks, in the log files of a user's Raft implementation, how servers handle requests and who sends AppendEntries. A
+ * report `isProven` if no correct implementation can print the cited lines.
+ *
+ * A position, including an RPC's `sentAt`, `repliedAt` and `returnedAt` (when the reply arrives), is an index into the
+ * run's parsed log lines. An RPC's `logIndex` and `logTerm` are prevLogIndex and prevLogTerm in AppendEntries.
  */
 import { lastIndexOf, termIn } from '../../observed-log.ts';
 import { coveredIndexOf, entryCountOf, type ObservedRpc, termInRequest } from '../../observed-rpc.ts';
@@ -26,9 +28,11 @@ export function checkRequestHandlers(context: RpcContext): void {
       return;
     if (before.log === undefined || after.log === undefined) return;
     checkAppend(context, rpc, before, after);
-    const leader = context.states.before(rpc.from, rpc.sentAt);
-    const latest = context.states.before(rpc.from, after.position);
-    const leaderState = [latest, leader].find((state) => state?.role === 'leader' && state.term === rpc.term);
+    const senderAtSend = context.states.before(rpc.from, rpc.sentAt);
+    const senderAtChange = context.states.before(rpc.from, after.position);
+    const leaderState = [senderAtChange, senderAtSend].find(
+      (state) => state?.role === 'leader' && state.term === rpc.term,
+    );
     if (leaderState?.log === undefined) return;
     checkTruncation(context, rpc, before, after, leaderState);
     checkFollowerCommit(context, rpc, before, after, leaderState);

@@ -43,13 +43,13 @@ export const fieldNamed = (key: string): FieldName | null => FIELDS_BY_NAME.get(
  * interleaved. Consecutive objects nearly always have the same keys, so the function remembers what the last ones meant.
  */
 export function createFieldReader(): (object: PrintedObject) => Fields | null {
-  let knownKeys: readonly string[] = [];
-  let positionOf = findPositions(knownKeys);
+  let previousKeys: readonly string[] = [];
+  let positionOf = findPositions(previousKeys);
   return ({ keys, values }) => {
-    let isKnown = keys.length === knownKeys.length;
-    for (let i = 0; isKnown && i < keys.length; i++) isKnown = keys[i] === knownKeys[i];
-    if (!isKnown) positionOf = findPositions((knownKeys = keys));
-    // A literal is several times faster than a loop over the fields.
+    let hasSameKeys = keys.length === previousKeys.length;
+    for (let i = 0; hasSameKeys && i < keys.length; i++) hasSameKeys = keys[i] === previousKeys[i];
+    if (!hasSameKeys) positionOf = findPositions((previousKeys = keys));
+    // An object literal is several times faster than a loop over the fields.
     return (
       positionOf && {
         server: values[positionOf.server],
@@ -73,7 +73,7 @@ export function createFieldReader(): (object: PrintedObject) => Fields | null {
   };
 }
 
-/** Returns the position of each field among the keys. That of a missing field is past the end. */
+/** Returns the position of each field among the keys. A missing field gets `keys.length`, which has no value. */
 function findPositions(keys: readonly string[]): Record<FieldName, number> | null {
   const positionsByName = new Map(keys.map((key, position) => [normalizeName(key), position]));
   if (positionsByName.size < keys.length) return null;

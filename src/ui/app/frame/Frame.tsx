@@ -74,9 +74,9 @@ const renderRegions = (regions: FrameRegions) =>
       ),
   );
 
-/** Returns the CSS variables that size the timeline, which has a row per server below the branch rows. */
+/** Returns the CSS variables that size the timeline, which lists the run's branches and then the servers. */
 export function useTimelineSize(screen: ScreenClass): { readonly height: number; readonly style: CSSProperties } {
-  // The size is 0 until the run has loaded, so assume the default of five servers.
+  // `serverCount` is 0 until the run has loaded, so assume the default of five servers.
   const serverCount = useStore((state) => state.serverCount || 5);
   const branchCount = useStore((state) => state.branches.length);
   const clientCount = useStore((state) => state.clientVerdict.clientCount);

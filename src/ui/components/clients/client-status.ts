@@ -48,6 +48,7 @@ export function wrongResponseLine(
 ): LineVariants | undefined {
   if (conflict === undefined || operation === undefined) return undefined;
   const { offendingOperation: wrongOperation, missedValue: currentValue, cause } = conflict;
+  // `request` is the operation's id, and `to` is the time at which the wrong operation ended.
   if (wrongOperation.id !== operation.request)
     return operation.isStale && operation.returnedAt >= wrongOperation.to ? ['stale'] : undefined;
   if (cause?.kind === 'appliedTwice' && cause.write.id === wrongOperation.id) return ['executed twice', 'twice'];

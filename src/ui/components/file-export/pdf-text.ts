@@ -29,7 +29,10 @@ const IMAGE_DENSITY = 4;
 /** The extent of such an image above the baseline and in total, as multiples of the font size. */
 const [IMAGE_ASCENT, IMAGE_HEIGHT] = [1.1, 1.5];
 
-/** A word with a character that the PDF's font lacks, such as a Chinese one in a user's note, becomes an image. */
+/**
+ * Replaces each `<text>` element with a group of words. A word with a character that the PDF's font lacks, such as a
+ * Chinese one in a user's note, becomes an image.
+ */
 export function splitTextIntoWords(svg: SVGSVGElement, font: PdfFont): void {
   const texts = [...svg.querySelectorAll('text')];
   for (const text of texts) text.style.whiteSpace = 'pre';
@@ -48,7 +51,7 @@ export function splitTextIntoWords(svg: SVGSVGElement, font: PdfFont): void {
 }
 
 function wordsOf(element: SVGTextElement): readonly Word[] {
-  const { anchor, scale } = removeTextLength(element);
+  const { anchor: anchorX, scale } = removeTextLength(element);
   const words: Word[] = [];
   const walker = document.createTreeWalker(element, NodeFilter.SHOW_TEXT);
   let offset = 0;
@@ -60,7 +63,7 @@ function wordsOf(element: SVGTextElement): readonly Word[] {
       const [first, last] = [offset + index, offset + index + text.length - 1];
       // In a right-to-left word, the last character is the leftmost.
       const left = Math.min(element.getExtentOfChar(first).x, element.getExtentOfChar(last).x);
-      const x = anchor + (left - anchor) * scale;
+      const x = anchorX + (left - anchorX) * scale;
       const { y } = element.getStartPositionOfChar(first);
       words.push({ text, x, y, width: scale * element.getSubStringLength(first, text.length), ...style });
     }
@@ -78,8 +81,8 @@ function removeTextLength(element: SVGTextElement): { readonly anchor: number; r
   element.removeAttribute('textLength');
   const naturalWidth = element.getComputedTextLength();
   const scale = fixedWidth > 0 && naturalWidth > 0 ? fixedWidth / naturalWidth : 1;
-  const anchor = element.x.baseVal.numberOfItems > 0 ? element.x.baseVal.getItem(0).value : 0;
-  return { anchor, scale };
+  const anchorX = element.x.baseVal.numberOfItems > 0 ? element.x.baseVal.getItem(0).value : 0;
+  return { anchor: anchorX, scale };
 }
 
 /** A word that is wider in the PDF's font is narrowed, so that the space after it remains. */

@@ -35,14 +35,14 @@ const BULLET_RADIUS = 21;
 const HEADLINE_SIZES = [24, 19, 15];
 const SUPPORTING_SENTENCE_FONT = { size: 15 };
 const LINE_HEIGHT = 1.25;
-/** The baseline of the headline's first line, the step to the supporting sentence, and the space below the last line. */
-const FIRST_BASELINE = 34;
+const HEADLINE_FIRST_BASELINE = 34;
+/** The distance from the headline's last baseline to the supporting sentence's first. */
 const SUPPORTING_SENTENCE_OFFSET = 23;
-const CAPTION_PADDING = 19;
+const CAPTION_BOTTOM_PADDING = 19;
 
 /**
- * Draws the views to export, or returns null if none of them is on the screen. Term patterns replace the term colors,
- * for printing without color. If `caption` is null, the image has only the views.
+ * Draws the views to export, or returns null if none of them is on the screen. With `usesTermPatterns`, fill patterns
+ * replace the terms' colors, for printing without color. If `caption` is null, the image has only the views.
  */
 export function drawExportImage(
   scope: ExportScope,
@@ -166,7 +166,7 @@ function drawCaption(
   const headlineFont = fonts.find((font) => wrapText(text, font, maxWidth).length <= 2) ?? fonts.at(-1)!;
   const element = createSvgElement('g', { id: 'caption' });
   element.append(drawTermBullet(term));
-  let y = FIRST_BASELINE;
+  let y = HEADLINE_FIRST_BASELINE;
   for (const [i, line] of wrapText(text, headlineFont, maxWidth).entries()) {
     if (i > 0) y += headlineFont.size * LINE_HEIGHT;
     element.append(createTextLine(line, headlineFont, { x, y, fill: tokenColor('--ink') }));
@@ -175,7 +175,7 @@ function drawCaption(
     y += i === 0 ? SUPPORTING_SENTENCE_OFFSET : SUPPORTING_SENTENCE_FONT.size * LINE_HEIGHT;
     element.append(createTextLine(line, SUPPORTING_SENTENCE_FONT, { x, y, fill: tokenColor('--ink-2') }));
   }
-  const height = Math.max(MIN_CAPTION_HEIGHT, Math.ceil(y + CAPTION_PADDING));
+  const height = Math.max(MIN_CAPTION_HEIGHT, Math.ceil(y + CAPTION_BOTTOM_PADDING));
   element.append(drawDivider(0, width, height));
   return { element, height };
 }
@@ -183,6 +183,7 @@ function drawCaption(
 function drawTermBullet(term: number): SVGElement {
   const group = createSvgElement('g', { transform: `translate(${MARGIN + BULLET_RADIUS} ${MIN_CAPTION_HEIGHT / 2})` });
   const colorSlot = termColorSlot(term);
+  // Slot 0 has no color. `--t3` is the color of slot 3, and `--t3-on` is the color of text on it.
   const [fill, textColor] = colorSlot === 0 ? ['--surface', '--ink'] : [`--t${colorSlot}`, `--t${colorSlot}-on`];
   const font = { size: term > 99 ? 18 : 26, weight: 700 };
   const number = truncateText(String(term), font, 2 * BULLET_RADIUS);

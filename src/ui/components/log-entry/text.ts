@@ -8,7 +8,7 @@ export const ENTRY_LABELS = {
   overwritten: 'Will be overwritten',
 } as const;
 
-/** Names an entry's state for screen readers, which can't count its replicas at a glance. */
+/** Names an entry's state for screen reader users, who can't see at a glance whether a majority stores it. */
 export function entryStateText(entry: LogEntryData): string {
   const state = entryState(entry);
   return `${state === 'uncommitted' && entry.isOnMajority ? 'on a majority, ' : ''}${ENTRY_LABELS[state].toLowerCase()}`;

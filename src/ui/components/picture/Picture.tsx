@@ -28,14 +28,18 @@ const VIEWS: Readonly<Record<FocusView, ComponentType<PictureViewProps>>> = {
  * Returns a component for each view that the scene's `focus` asks for. Views that share `TallyPicture` get only one.
  */
 const viewsOf = ({ focus }: Scene) => [
+  // `argument` is Raft's safety argument, which a lesson can draw next to a view.
   ...(focus.argument ? [ArgumentPicture] : []),
   ...new Set(focus.views.map((view) => VIEWS[view])),
 ];
 
-/** Counts the parts that are side by side in a wide picture, and above each other in a narrow one. */
+/**
+ * Counts the parts that are side by side in a wide picture, and above each other in a narrow one. A
+ * `comparison` shows two runs.
+ */
 export const countPictureParts = (scene: Scene): number => (scene.comparison ? 2 : viewsOf(scene).length);
 
-/** Draws a scene, which is the data for one moment of a run, as an SVG that scales to its parent. It reads no state. */
+/** Draws a scene, which is the data for one moment of a run, as an SVG that scales to its parent. It doesn't use the store. */
 export function Picture(props: PictureViewProps) {
   const { scene, width, height } = props;
   return (

@@ -24,15 +24,15 @@ import {
 } from './selection-action.ts';
 import { actionText } from './text.ts';
 
-/** Returns every action that applies to a target in its current state. An entry has no menu. */
+/** Returns every action that applies to a target in its current state. A log entry has no menu. */
 export function menuActionsFor(target: ActionTarget, context: ActionContext): SelectionAction[] {
   switch (target.kind) {
     case 'server':
       return serverActions(target.server, context);
     case 'message': {
       const message = context.messagesInFlight.find(({ id }) => id === target.message);
-      // A message that has ended is treated as one that will arrive, and the simulator explains why it rejects
-      // commands.
+      // A message that was already delivered or lost gets the commands of one that will arrive. If the user chooses
+      // one, the simulator rejects it and explains why.
       return commandsForMessage(message ?? { fate: 'arrive' }).map((command) =>
         commandAction(command, { message: target.message }, context.serverCount),
       );
@@ -46,13 +46,13 @@ export function menuActionsFor(target: ActionTarget, context: ActionContext): Se
   }
 }
 
-/** Returns what remains to be done with a message that has been delivered or lost. */
+/** Returns the actions for a message that has been delivered or lost. */
 export const endedMessageActions = ({ from, to, sentAt }: MessageRecord): SelectionAction[] => [
   { id: 'rewind', label: actionText.rewind, effect: viewEffect(() => actions.seek(sentAt)) },
   ...[from, to].filter((server) => server !== CLIENT_ENDPOINT).map(selectServerAction),
 ];
 
-/** Includes the variants that break Raft's assumptions, such as a restart that loses disk state. */
+/** Includes the variants of commands that break Raft's assumptions, such as a restart that loses disk state. */
 function serverActions(server: number, context: ActionContext): SelectionAction[] {
   const state = context.servers[server];
   if (!state) return [];

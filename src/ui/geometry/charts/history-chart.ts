@@ -1,4 +1,7 @@
-/** Lays out recorded operations as bars, one row per client. The x axis keeps the order of events, but not their distances. */
+/**
+ * Lays out recorded client operations as bars, one row per client. A row has several lanes (lines of bars) if its
+ * operations overlap. The x axis keeps the order of events, but not their distances.
+ */
 import { ascending, group, max } from 'd3';
 import { linearizationPointsOf } from '../../../linearizability/linearization-points.ts';
 import {
@@ -17,7 +20,7 @@ export interface ChartOperation {
   readonly label: string;
   /** The time at which the operation was invoked. */
   readonly call: number;
-  /** Null if the outcome is unknown. */
+  /** The time of the response, or null if the outcome is unknown. */
   readonly return: number | null;
   /** The operation's position in the linearization order, starting at 1, or 0 for none. */
   readonly orderNumber: number;
@@ -34,9 +37,10 @@ export interface HistoryChartLayout {
 }
 
 const LANE_HEIGHT = 34;
-/** The room above a lane (one line of bars) for the numbers of its linearization points. */
+/** The room above a lane for the numbers of its linearization points. */
 const ORDER_NUMBER_HEIGHT = 14;
 const LABEL_INSET = 5;
+const IS_LABEL_BOLD = true;
 const MARGIN = 20;
 /** The least distance between two events at different times. */
 const MIN_EVENT_GAP = 18;
@@ -80,9 +84,9 @@ function labelInside({ label, labelVariants, left, right }: PlacedClientBar): Pl
 /** "c2" comes before "c10". */
 const compareClients = (a: string, b: string): number => a.length - b.length || ascending(a, b);
 
-/** The width that a bar needs for its bold label and its conflict badge. */
+/** The width that a bar needs for its label and for the badge that shows its `conflictNumber`. */
 const minBarWidth = ({ label, conflictNumber }: ChartOperation): number =>
-  textWidth(label, BAR_FONT_SIZE, true) + LABEL_PADDING + (conflictNumber > 0 ? BAR_BADGE_SIZE + 4 : 0);
+  textWidth(label, BAR_FONT_SIZE, IS_LABEL_BOLD) + LABEL_PADDING + (conflictNumber > 0 ? BAR_BADGE_SIZE + 4 : 0);
 
 function placeOnAxis(
   operations: readonly ChartOperation[],

@@ -1,7 +1,6 @@
 /**
- * The space-time diagram's use of the time axis: it zooms continuously, and it can move past the end of the run.
- *
- * A tile is a fixed-length range of time whose events are fetched together.
+ * Pans and zooms the range of time that the space-time diagram shows, and splits it into tiles: ranges of equal length
+ * whose events are fetched together. The zoom is continuous, and the range can move past the end of the run.
  */
 import type { Micros } from '../../../sim/state/types.ts';
 import {
@@ -27,7 +26,7 @@ const MIN_SPAN = 4_000;
 const MAX_SPAN = ZOOM_LEVEL_SPANS.at(-1)!;
 /** The position of the origin, as a fraction of the width. */
 const ORIGIN_FRACTION = 0.6;
-const LIMITS: OriginLimits = { min: 0, max: Infinity };
+const ORIGIN_LIMITS: OriginLimits = { min: 0, max: Infinity };
 /** The fraction of the width that stays free on each side of a fitted range. */
 const PADDING = 0.12;
 /** A window is at most this many tiles wide, and normally at least half as many. */
@@ -50,7 +49,7 @@ export function windowRange({ origin, span }: DiagramWindow): { readonly from: M
 }
 
 export const panWindow = ({ origin, span }: DiagramWindow, offset: Micros): DiagramWindow => ({
-  origin: panOrigin(origin, offset, LIMITS),
+  origin: panOrigin(origin, offset, ORIGIN_LIMITS),
   span,
 });
 
@@ -59,7 +58,7 @@ export function zoomWindow(window: DiagramWindow, at: Micros, factor: number): D
   const span = clampSpan(window.span * factor);
   const previousScale = diagramScale(window.span);
   const x = xOfTime(at, window.origin, previousScale);
-  return { origin: zoomOrigin(window.origin, x, previousScale, diagramScale(span), LIMITS), span };
+  return { origin: zoomOrigin(window.origin, x, previousScale, diagramScale(span), ORIGIN_LIMITS), span };
 }
 
 /** The window that is centered on a time range and shows all of it. */

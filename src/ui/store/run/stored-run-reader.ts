@@ -11,6 +11,7 @@ import { fromReleasedRun } from '../../../formats/released-run.ts';
 /** Returns null if the value is invalid. Also reads the older format, which stored only the current branch. */
 export function readStoredRun(value: unknown): StoredRun | null {
   if (typeof value !== 'object' || value === null || !('run' in value) || !('at' in value)) return null;
+  // The viewed position is the time `at`, after `events` events. `known` is where the recorded run ends.
   const {
     at,
     events,
@@ -83,6 +84,7 @@ function isQuestion(value: unknown): value is StoryStep['question'] {
   return typeof text === 'string' && Array.isArray(answers);
 }
 
+/** A moment is a position in a run: the number of events so far, and the time. */
 function readMoment(value: unknown): Moment | null {
   const { events, now } = (value ?? {}) as Record<string, unknown>;
   return isNonNegativeInteger(events) && isNonNegativeInteger(now) ? { events, now } : null;

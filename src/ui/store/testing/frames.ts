@@ -9,14 +9,14 @@ export function makeFrame(changes: Partial<Frame> = {}): Frame {
     nextEventAt: Infinity,
     eventsAtCurrentTime: 0,
     end: { events: changes.events ?? 0, now: changes.now ?? 0 },
-    // The moment that a lesson keeps playback from passing.
+    // The point in the run beyond which a lesson doesn't allow playback.
     playbackLimit: null,
     conditionMet: false,
     isFullState: false,
     historyVersion: 1,
     branch: 1,
     branches: null,
-    // The status of a search through time, such as "Run until".
+    // The status of a search for an event in the run, such as the "Run until" command.
     search: null,
     run: null,
     restoreProblems: [],

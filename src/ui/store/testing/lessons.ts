@@ -5,7 +5,8 @@ import { type TestStore, startTestStore } from './test-store.ts';
 /** A lesson that has several questions and a single run. */
 export const TEST_LESSON: Lesson = LESSONS.find(({ id }) => id === 'one-leader-per-term')!;
 export const TEST_LESSON_ID = TEST_LESSON.id;
-export const questionAt = (step: string): LessonQuestion => TEST_LESSON.steps.find(({ id }) => id === step)!.question!;
+export const questionAt = (stepId: string): LessonQuestion =>
+  TEST_LESSON.steps.find(({ id }) => id === stepId)!.question!;
 
 export const currentLessonPosition = ({ state }: TestStore): LessonPosition => state().lesson!.position;
 export const currentStepId = (testStore: TestStore): string =>
@@ -13,7 +14,7 @@ export const currentStepId = (testStore: TestStore): string =>
 
 /** Runs animation frames until the lesson is in one of these phases. */
 export async function advanceToPhase(testStore: TestStore, ...phases: readonly string[]): Promise<void> {
-  for (let elapsed = 0; elapsed < 120_000; elapsed += 50) {
+  for (let elapsedMs = 0; elapsedMs < 120_000; elapsedMs += 50) {
     if (phases.includes(testStore.state().lesson?.position.phase ?? 'closed')) return;
     await testStore.environment.nextFrame(50);
     // Let dynamic imports finish.
@@ -22,9 +23,10 @@ export async function advanceToPhase(testStore: TestStore, ...phases: readonly s
   throw new Error(`Expected ${phases.join(' or ')}, got ${JSON.stringify(testStore.state().lesson?.position)}.`);
 }
 
-export async function openTestLesson(step = '', prepare?: Parameters<typeof startTestStore>[0]): Promise<TestStore> {
+/** Opens the test lesson at a step, or by default where the user stopped. */
+export async function openTestLesson(stepId = '', prepare?: Parameters<typeof startTestStore>[0]): Promise<TestStore> {
   const testStore = await startTestStore(prepare);
-  await testStore.actions.openLesson(TEST_LESSON_ID, { stepId: step });
+  await testStore.actions.openLesson(TEST_LESSON_ID, { stepId });
   await advanceToPhase(testStore, 'reading', 'asking');
   return testStore;
 }

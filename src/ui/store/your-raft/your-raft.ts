@@ -21,18 +21,21 @@ import { type LogProblem, logProblems } from './problems.ts';
 
 export interface YourRaftState {
   readonly fileNames: readonly string[];
-  /** The id of the open sample, or '' if the files are the user's own. */
+  /** The id of the open sample, or `NO_SAMPLE` if the files are the user's own. */
   readonly sampleId: string;
   /** From 0 to 1 while the files are being read, and otherwise null. */
   readonly progress: number | null;
   readonly problem: LogProblem | null;
   /** Null unless a log is open. */
   readonly overview: LogOverview | null;
-  /** One of the overview's parts. A run has a `report`, and a client history has a `history`. */
+  /** The selected part of the log: a cluster's run (see `report`), a client history (see `history`), or a failed test. */
   readonly part: LogPart | null;
   readonly report: RunReport | null;
   readonly history: HistoryReport | null;
-  /** One of the report's findings, or a part of its diagnosis. Both are null while the leader changes are shown. */
+  /**
+   * The selected item of the report: a finding, or a diagnosis, which describes the cluster's condition, such as how the
+   * log ends. Both are null while the page shows the list of leader changes instead.
+   */
   readonly finding: QuotedFinding | null;
   readonly diagnosis: Diagnosis | null;
   /** The position of the selected observation, which is a fact from a log line, in the run's display order. */
@@ -41,9 +44,11 @@ export interface YourRaftState {
   readonly viewedLine: LinePosition | null;
 }
 
+const NO_SAMPLE = '';
+
 const NO_LOG_STATE: YourRaftState = {
   fileNames: [],
-  sampleId: '',
+  sampleId: NO_SAMPLE,
   progress: null,
   problem: null,
   overview: null,
@@ -60,7 +65,7 @@ export function createYourRaftStore(startWorker: () => WorkerLike) {
   const useYourRaft = create<YourRaftState>()(() => NO_LOG_STATE);
   const { getState, setState } = useYourRaft;
   const client = connectWorkerOnDemand<LogViewerApi>(startWorker, () => fail(logProblems.crashed('')));
-  let latestPart: LogPart | null = null;
+  let lastRequestedPart: LogPart | null = null;
 
   /** Closing the worker makes every pending request resolve with null, which ends the work that waits for it. */
   function reset(changes: Partial<YourRaftState> = {}): void {
@@ -105,23 +110,24 @@ export function createYourRaftStore(startWorker: () => WorkerLike) {
   }
 
   async function showPart(part: LogPart, changes: Partial<YourRaftState> = {}): Promise<void> {
-    latestPart = part;
-    const shown = { ...changes, part, report: null, history: null, finding: null, diagnosis: null };
-    if (part.type === 'test') return setState(shown);
+    lastRequestedPart = part;
+    const partState = { ...changes, part, report: null, history: null, finding: null, diagnosis: null };
+    if (part.type === 'test') return setState(partState);
     if (part.type === 'history') {
       const history = (await queryLog({ type: 'getHistoryReport', history: part.index }))?.value;
-      if (history && latestPart === part) setState({ ...shown, history });
+      if (history && lastRequestedPart === part) setState({ ...partState, history });
       return;
     }
     const report = (await queryLog({ type: 'getRunReport', run: part.index }))?.value;
-    if (!report || latestPart !== part) return;
+    if (!report || lastRequestedPart !== part) return;
     const isUnsuccessful = part.test !== null && part.test.verdict !== 'passed';
+    // Open on a proven bug, or on the reason why progress stalls. If the test didn't pass, any finding will do.
     const finding = report.findings.find(({ isProven, isStall }) => isProven || isStall || isUnsuccessful) ?? null;
     const diagnosis = finding === null ? (report.diagnosis?.ending ?? null) : null;
     const selectedObservation = isUnsuccessful
       ? report.observationCount - 1
       : ((finding ?? diagnosis)?.evidence.at(-1)?.observation ?? report.firstLeaderObservation);
-    setState({ ...shown, report, finding, diagnosis, selectedObservation });
+    setState({ ...partState, report, finding, diagnosis, selectedObservation });
   }
 
   function showFindingOrDiagnosis(finding: QuotedFinding | null, diagnosis: Diagnosis | null): void {
@@ -140,11 +146,11 @@ export function createYourRaftStore(startWorker: () => WorkerLike) {
     queryLog,
     yourRaftActions: {
       /** Replaces the open log, and cancels any reading. */
-      open: (files: readonly File[]): void => void read(files, ''),
+      open: (files: readonly File[]): void => void read(files, NO_SAMPLE),
       /** Opens the sample with this id. Any other id closes the open sample, but not the user's own log. */
       showSample(id: string): void {
         const sample = LOG_SAMPLES.find((candidate) => candidate.id === id);
-        if ((sample?.id ?? '') === getState().sampleId) return;
+        if ((sample?.id ?? NO_SAMPLE) === getState().sampleId) return;
         if (sample) void openSample(sample);
         else reset();
       },

@@ -8,7 +8,7 @@ import styles from './LogLegend.module.css';
 import { logsText } from './text.ts';
 
 interface LegendProps extends LegendSource {
-  /** Two columns, or a line that wraps. `minimal` is a line without the empty cell, which explains itself. */
+  /** Two columns, or a line that wraps. `minimal` is a line without the item for a missing entry, which is obvious. */
   readonly form: 'columns' | 'line' | 'minimal';
   readonly linksToHelp?: boolean;
 }
@@ -34,10 +34,12 @@ export const LogLegend = memo(function LogLegend({ form, linksToHelp = false, ..
   const labelOf = (item: LegendItem): string =>
     item === 'match' || item === 'next' ? logsText.legend[item](source.leader) : logsText.legend[item];
   // If both groups fit, entry styles go in the first column, and symbols such as commitIndex in the second.
-  const entryCount = items.filter(({ item }) => !PROGRESS_ITEMS.some((other) => other === item)).length;
-  const lineCount =
-    Math.max(entryCount, items.length - entryCount) <= RESERVED_LINES ? entryCount : Math.ceil(items.length / 2);
-  const gridAreaOf = (i: number) => (i < lineCount ? `${i + 1} / 1` : `${i - lineCount + 1} / 2`);
+  const entryStyleCount = items.filter(({ item }) => !PROGRESS_ITEMS.some((other) => other === item)).length;
+  const firstColumnLength =
+    Math.max(entryStyleCount, items.length - entryStyleCount) <= RESERVED_LINES
+      ? entryStyleCount
+      : Math.ceil(items.length / 2);
+  const gridAreaOf = (i: number) => (i < firstColumnLength ? `${i + 1} / 1` : `${i - firstColumnLength + 1} / 2`);
   const children = items.map(({ item, term }, i) => (
     <span key={item} style={{ gridArea: gridAreaOf(i) }} title={logsText.legendHints[item]}>
       {!TEXT_ITEMS.includes(item) && <Swatch item={item} term={term} />}
@@ -55,6 +57,6 @@ export const LogLegend = memo(function LogLegend({ form, linksToHelp = false, ..
 function Swatch({ item, term }: { readonly item: LegendItem; readonly term: number }) {
   const look = ENTRY_LOOKS[item];
   if (!look) return <i data-item={item}>{(item === 'match' || item === 'next') && <IndexPointer kind={item} />}</i>;
-  const marks = { isConfiguration: item === 'configuration', willBeOverwritten: item === 'overwritten' };
-  return <EntryBox {...{ look, term }} {...marks} width={22} height={15} isSwatch data-item={item} />;
+  const entryFlags = { isConfiguration: item === 'configuration', willBeOverwritten: item === 'overwritten' };
+  return <EntryBox {...{ look, term }} {...entryFlags} width={22} height={15} isSwatch data-item={item} />;
 }

@@ -39,6 +39,7 @@ export function studentSheetOf(steps: readonly HandoutStep[]): StudentSheet {
   };
 }
 
+/** `story` lists the scenario's notes and questions, each with the point in the run (`moment`) where it appears. */
 export function handoutStepsOfScenario(story: OpenScenario['story']): readonly HandoutStep[] {
   return story.map(({ moment, note, question }) => ({
     time: handoutText.time(formatClock(moment.now)),
@@ -85,14 +86,17 @@ function answersOf(prompt: AnswerPrompt, because: string): readonly ScenarioAnsw
   const expectedMistakes = 'wrongAnswerFeedback' in prompt ? (prompt.wrongAnswerFeedback ?? []) : [];
   return [
     { text: correctAnswerText(prompt), right: true, because },
-    ...expectedMistakes.map(({ answer, ...feedback }) => ({ text: textOf(prompt, answer), ...wrongAnswer(feedback) })),
+    ...expectedMistakes.map(({ answer, ...feedback }) => ({
+      text: wrongAnswerText(prompt, answer),
+      ...wrongAnswer(feedback),
+    })),
     { text: handoutText.anyOtherAnswer, ...wrongAnswer(prompt.defaultFeedback) },
   ];
 }
 
 const wrongAnswer = (feedback: WrongAnswerFeedback) => ({ right: false, because: feedbackText(feedback) });
 
-function textOf(prompt: AnswerPrompt, answer: string | number | readonly number[]): string {
+function wrongAnswerText(prompt: AnswerPrompt, answer: string | number | readonly number[]): string {
   if (prompt.kind === 'server') return questionText.servers([answer].flat().map(Number));
   return prompt.kind === 'number' ? questionText.amount(Number(answer), prompt.unit) : String(answer);
 }

@@ -25,6 +25,7 @@ const MAX_COMMITS_WHILE_PLAYING = 12;
 interface Props {
   readonly rows: ServerRows;
   readonly tiles: readonly TimelineTile[];
+  /** Whether each row header shows a letter for the server's side of a partition. */
   readonly showsSideLetters: boolean;
   /** Reports the focused cell, so that the plot can draw a focus ring. */
   readonly onFocusRingChange: (ring: HighlightRing | null) => void;
@@ -44,7 +45,8 @@ export const TimelineGrid = memo(function TimelineGrid({ rows, tiles, showsSideL
     [tiles, ids, bookmarks, maxCommits],
   );
 
-  const choose = ({ row, column }: RovingCell) => {
+  // Row 0 and column 0 are the headers, so server `ids[0]` is in row 1, and a row's first cell is in column 1.
+  const activateCell = ({ row, column }: RovingCell) => {
     const cell = cells[row]?.[column - 1];
     const server = ids[row - 1];
     if (cell) cell.activate();
@@ -55,7 +57,7 @@ export const TimelineGrid = memo(function TimelineGrid({ rows, tiles, showsSideL
     (row) => 1 + (cells[row]?.length ?? 0),
     (event, current) => {
       if (event.key === 'Enter' || event.key === ' ') {
-        choose(current);
+        activateCell(current);
         return true;
       }
       if (event.key === 'ArrowDown' && current.row === ids.length && rows.hiddenAboveCount < rows.hiddenCount)
@@ -69,8 +71,9 @@ export const TimelineGrid = memo(function TimelineGrid({ rows, tiles, showsSideL
 
   const cell = hasFocus ? cells[activeCell.row]?.[activeCell.column - 1] : undefined;
   const ring = cell ? { key: 'focus', row: activeCell.row - 1, at: cell.at, until: cell.until } : null;
-  const ringText = JSON.stringify(ring);
-  useEffect(() => onFocusRingChange(JSON.parse(ringText) as HighlightRing | null), [ringText, onFocusRingChange]);
+  // The effect depends on the JSON text, so that it runs only when the ring's contents change.
+  const ringJson = JSON.stringify(ring);
+  useEffect(() => onFocusRingChange(JSON.parse(ringJson) as HighlightRing | null), [ringJson, onFocusRingChange]);
 
   const renderCells = (row: number) =>
     cells[row]?.map(({ key, name }, i) => (

@@ -23,8 +23,9 @@ export interface ReadsAndSessionsState {
 }
 
 interface ClientSessionState {
+  /** The session's id. */
   readonly clientId: Index;
-  /** The client that uses the session, or 0 if no client has learned its id. */
+  /** The number of the client that uses the session, such as 2 for C2, or 0 if no client has learned `clientId`. */
   readonly client: number;
   /** The sequence number and response of the last command executed, or 0 and '' if there was none. */
   readonly sequenceNum: number;

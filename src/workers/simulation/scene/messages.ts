@@ -38,7 +38,10 @@ export interface SceneMessage extends MessageSummary {
   /** A `queued` message has arrived at a paused server, which has not handled it yet. */
   readonly status: 'inFlight' | 'queued' | 'delivered' | 'lost';
   readonly lossReason: LossReason | null;
-  /** The share of its way that a message in flight has covered. Null if it is held or no longer in flight. */
+  /**
+   * The share of its way that a message in flight has covered. Null if it is held back (it has no arrival time)
+   * or is no longer in flight.
+   */
   readonly progress: number | null;
   readonly fields: readonly MessageField[];
   /** The fields that the focus asks for, in the focus's order. */
@@ -108,14 +111,15 @@ export function sceneMessages(
       const { envelope } = sighting;
       if (!matchesPattern(envelope, pattern, focus) || !meetsCondition(sighting, pattern.only)) continue;
       const { body, from, to } = envelope;
-      // Each of a client's requests in flight has its own command, so none of them repeats another.
-      const request = body.type === 'ClientRequest' && sighting.status === 'inFlight' ? body.request : 0;
-      const link = [body.type, from, to, clientOfEnvelope(envelope), request].join();
+      // Each of a client's requests in flight has its own command, so all of them are selected, not only the latest.
+      const requestId = body.type === 'ClientRequest' && sighting.status === 'inFlight' ? body.request : 0;
+      const link = [body.type, from, to, clientOfEnvelope(envelope), requestId].join();
       if (!takenLinks.has(link) && !selected.has(sighting)) selected.set(sighting, { pattern, rank: takenLinks.size });
       takenLinks.add(link);
     }
   }
-  // The patterns take turns, so that one broadcast doesn't use up the limit.
+  // Sorting takes the first message of every pattern, then the second, and so on, so that one broadcast doesn't use up
+  // `MAX_MESSAGES`.
   const messages = [...selected]
     .sort(([, a], [, b]) => a.rank - b.rank)
     .slice(0, MAX_MESSAGES)
@@ -157,7 +161,7 @@ function endedSightings(history: History, since: Moment): readonly Sighting[] {
     .map((event) => ({ envelope: event.envelope!, status: event.lossReason ? 'lost' : 'delivered', endEvent: event }));
 }
 
-/** An end that the pattern leaves open matches only the servers and clients in the focus. */
+/** If the pattern omits `from` or `to`, that end of the message must be one of the focus's servers or clients. */
 function matchesPattern(envelope: Envelope, pattern: MessagePattern, { servers, clients }: Focus): boolean {
   const matchesEnd = (end: ServerId, wanted: ServerId | undefined): boolean => {
     if (wanted !== undefined && end !== wanted) return false;

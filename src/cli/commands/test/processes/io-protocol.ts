@@ -6,12 +6,12 @@ export interface IoThreadData {
   readonly command: readonly string[];
   readonly folder: string;
   readonly port: MessagePort;
-  /** The thread sets the only element to 1 after it has posted a reply. */
+  /** The thread that owns the processes sets the only element to 1 after it has posted a reply. */
   readonly hasReplied: Int32Array;
 }
 
 export type IoRequest =
-  /** Starts the server's process if it is not running. */
+  /** Sends a line to the server's process, which is started if necessary, and waits for one line in response. */
   | { readonly type: 'exchange'; readonly server: ServerId; readonly line: string; readonly timeoutMs: number }
   /** Ends the server's process, if it has one. */
   | { readonly type: 'stop'; readonly server: ServerId }

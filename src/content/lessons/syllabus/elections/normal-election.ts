@@ -1,3 +1,7 @@
+/**
+ * The lesson on a normal election. Its steps play the scenario to markers, which are labeled points such as `nearly`
+ * (just before the first timeout). A slide's `focus` says what its picture shows.
+ */
 import type { Lesson } from '../../types.ts';
 import countingVotesScenario from './counting-votes.json?raw';
 

@@ -1,4 +1,7 @@
-/** Computes what the cluster picture draws for a `Scene`: one moment of a run, whose `focus` says what to show. */
+/**
+ * Computes what the cluster picture draws for a `Scene`: the state at one point in a run, with a `focus` that lists the
+ * servers, clients and fields to show.
+ */
 import { cross, groups } from 'd3';
 import type { ServerId } from '../../../../raft/core/types.ts';
 import type { SceneMessage } from '../../../../workers/simulation/scene/messages.ts';
@@ -27,14 +30,17 @@ export interface ClusterDrawing {
   readonly messages: readonly DrawnMessage[];
   /** The working links that have no arrow on them. */
   readonly links: readonly PlainLink[];
+  /** The strips that separate the sides of a partition. Each runs from point `a` to point `b`. */
   readonly partitionBands: readonly PartitionBand[];
   readonly linkFaults: readonly DrawnLinkFault[];
-  /** Each label has a term, whose color its lines may use. */
+  /** A label's lines may use the color of its Raft `term`, which is 0 for no color. */
   readonly labels: readonly (PlacedClusterLabel<ClusterLabelLine> & { readonly term: number })[];
 }
 
+/** A label to place next to its `subject`. If there is no room, its `detachedLines` go in the nearest free place. */
 type LabelRequest = ClusterLabelRequest<ClusterLabelLine> & { readonly term?: number };
 
+/** Each client is drawn in a corner of the picture. */
 const CORNER_COUNT = 4;
 /** A smaller picture leaves out optional labels, such as "Follower". */
 const MIN_HEIGHT_FOR_ALL_LABELS = 340;
@@ -85,7 +91,7 @@ export function drawCluster({ scene, width, height, hidesAnswerSpoilers }: Pictu
   ];
   const symbols = [
     ...[...endpoints.values()].map(({ box }) => box),
-    ...linkFaults.map(({ mark }) => boxAround(mark, { width: 28, height: 28 })),
+    ...linkFaults.map(({ mark: crossCenter }) => boxAround(crossCenter, { width: 28, height: 28 })),
   ];
   const routes = messages.map((drawn) => drawn.route);
   const links = plainLinks(scene, layout, [...scene.messages, ...linkFaults], partitionBands.length > 0);
@@ -102,7 +108,7 @@ export function drawCluster({ scene, width, height, hidesAnswerSpoilers }: Pictu
   return { layout, clients, messages, links, partitionBands, linkFaults, labels };
 }
 
-/** Returns points around the glyph of a message in flight. The clearance of a label covers the rest of the glyph. */
+/** Returns four points around the icon of a message in flight. Labels keep clear of them, and thus of the icon. */
 function glyphOutline({ route, coveredShare }: DrawnMessage): readonly Point[] {
   const { x, y } = pointOnRoute(route, coveredShare);
   return cross([-12, 12], [-12, 12], (dx, dy) => ({ x: x + dx, y: y + dy }));
@@ -140,9 +146,9 @@ function messageRequest(group: readonly DrawnMessage[], { hasOmittedMessages }: 
       ? [group.length > 1 ? `${name} ×${group.length}${hasOmittedMessages ? ' or more' : ''}` : name!, ...fields]
       : messages.flatMap(messageLines);
   const statusLines = groups(messages, ({ status }) => status).flatMap(([status, { length }]): ClusterLabelLine[] => {
-    const isShared = length === group.length;
-    if (status === 'delivered' || (status === 'inFlight' && !isShared)) return [];
-    const text = `${isShared ? '' : `${length} `}${MESSAGE_STATUS_LABELS[status]}`;
+    const appliesToAll = length === group.length;
+    if (status === 'delivered' || (status === 'inFlight' && !appliesToAll)) return [];
+    const text = `${appliesToAll ? '' : `${length} `}${MESSAGE_STATUS_LABELS[status]}`;
     return [{ text, tone: status === 'lost' ? 'danger' : 'muted' }];
   });
   const tone = toneOfMessage(messages[0]!);
@@ -190,8 +196,8 @@ function faultRequests(
   return [
     ...(partitionBands.length > 0 ? [bandRequest] : []),
     ...groups(links, ({ label }) => label).map(([label, group]): LabelRequest => {
-      const routes = group.map(({ route, mark }) =>
-        pointsAlong(pointBetween(mark, route[0]!, 0.3), pointBetween(mark, route.at(-1)!, 0.3)),
+      const routes = group.map(({ route, mark: crossCenter }) =>
+        pointsAlong(pointBetween(crossCenter, route[0]!, 0.3), pointBetween(crossCenter, route.at(-1)!, 0.3)),
       );
       return { subject: { kind: 'routes', routes }, lines: [faultLine(label)] };
     }),

@@ -14,28 +14,29 @@ import {
 import styles from '../ClusterView.module.css';
 import { clusterText } from '../text.ts';
 
-const NONE: readonly never[] = [];
+const NO_MESSAGE = 0;
+const EMPTY_LIST: readonly never[] = [];
 
 /**
- * Collapses old messages into piles. Returns the remaining messages, the piles, and a layout that reserves their
- * space. An opened pile stays open until the next scenario step.
+ * Collapses old messages that are still in flight into one pile for each pair of servers. Returns the remaining
+ * messages, the piles, and a layout that reserves their space. An opened pile stays open until the next scenario step.
  */
 export function useMessagePiles(
   inFlight: readonly MessageInFlight[],
   clusterLayout: ClusterViewLayout,
   selection: Selection,
 ) {
-  // Messages that were sent up to this time count as old.
+  // The time of the scenario's previous step. Only messages that were sent up to then count as old.
   const cutoffTime = useStore(selectOldMessageCutoff);
-  const scenarioCommands = useStore((state) => state.scenario?.commands ?? NONE);
+  const scenarioCommands = useStore((state) => state.scenario?.commands ?? EMPTY_LIST);
   const [openedPiles, setOpenedPiles] = useState<{ readonly cutoffTime: number; readonly linkKeys: readonly string[] }>(
     {
       cutoffTime,
-      linkKeys: NONE,
+      linkKeys: EMPTY_LIST,
     },
   );
-  const openLinkKeys = openedPiles.cutoffTime === cutoffTime ? openedPiles.linkKeys : NONE;
-  const selectedMessageId = selection.kind === 'message' ? selection.message : 0;
+  const openLinkKeys = openedPiles.cutoffTime === cutoffTime ? openedPiles.linkKeys : EMPTY_LIST;
+  const selectedMessageId = selection.kind === 'message' ? selection.message : NO_MESSAGE;
   const layout = useMemo(() => {
     const oldMessages = inFlight.filter(
       (message) =>
@@ -43,7 +44,7 @@ export function useMessagePiles(
         !openLinkKeys.includes(pileKey(message)) &&
         isOldMessage(message, cutoffTime, scenarioCommands),
     );
-    if (oldMessages.length === 0) return { messages: inFlight, piles: NONE, clusterLayout };
+    if (oldMessages.length === 0) return { messages: inFlight, piles: EMPTY_LIST, clusterLayout };
     const messages = inFlight.filter((message) => !oldMessages.includes(message));
     const piles = placePiles(oldMessages, messages, clusterLayout);
     return {

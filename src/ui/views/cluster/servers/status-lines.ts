@@ -21,7 +21,10 @@ export type DisplayedCluster = Pick<
   'servers' | 'serverCount' | 'membership' | 'network' | 'logs' | 'disabledRules'
 >;
 
-/** Returns the alternatives for a server's main label, longest first. Down, paused or non-voter replaces the role. */
+/**
+ * Returns the alternatives for a server's main label, longest first. A server that is down, paused or not a
+ * voter gets a label that says so instead of its role.
+ */
 export function roleLabels(server: ServerState, cluster: DisplayedCluster): readonly string[] {
   if (server.status === 'down') return [clusterText.down];
   if (server.status === 'paused') return [server.isPausedWithClockRunning ? clusterText.stalled : clusterText.paused];
@@ -44,7 +47,7 @@ export const isStaleLeader = (server: ServerState, cluster: DisplayedCluster): b
 export interface ServerStatusContext {
   /** The current time, used for leases. */
   readonly now?: number;
-  /** The number of status lines that fit in the label slot. */
+  /** The number of status lines that fit next to the server. */
   readonly lineCount?: 1 | 2;
   /** How many servers have recently replied to this leader, or undefined without CheckQuorum. */
   readonly recentReplyCount?: number | undefined;
@@ -57,14 +60,14 @@ export interface ServerStatusContext {
 }
 
 /** Alternative texts, longest first. The first that fits is shown. */
-type Line = readonly string[];
+type LineVariants = readonly string[];
 
 /** Returns a server's main status line and a secondary line. Either may be empty. */
 export function serverStatusLines(
   server: ServerState,
   cluster: DisplayedCluster,
   context: ServerStatusContext = {},
-): readonly [Line, Line] {
+): readonly [LineVariants, LineVariants] {
   const [line, secondLine] = roleLines(server, cluster, context);
   const [firstReadLine, secondReadLine] = readStatusLines(server, context.now ?? 0);
   if (!firstReadLine) return [line, secondLine];
@@ -81,7 +84,7 @@ function roleLines(
   server: ServerState,
   cluster: DisplayedCluster,
   context: ServerStatusContext,
-): readonly [Line, Line] {
+): readonly [LineVariants, LineVariants] {
   const { status, role, statusChangedAt, queuedInputCount, snapshotIndex } = server;
   if (status === 'down') return [clusterText.crashedAt(`${formatClock(statusChangedAt)} s`), []];
   if (status === 'paused') return [clusterText.pausedSince(`${formatClock(statusChangedAt)} s`, queuedInputCount), []];
@@ -105,7 +108,7 @@ function roleLines(
   const { transferee = NO_SERVER } = server;
   if (recentReplyCount === undefined) {
     const line = transferee === NO_SERVER ? leaderLine(server, cluster, context) : clusterText.transferring(transferee);
-    // The joint tallies already show the counts for C_old and C_new.
+    // The counts for C_old and C_new are drawn separately, so these lines don't repeat them.
     if (isJoint(cluster.membership.current))
       return [
         membershipText,
@@ -127,7 +130,7 @@ function roleLines(
 }
 
 /** Returns a candidate's vote count, separately for C_old and C_new during joint consensus. */
-function votesLine(server: ServerState, cluster: DisplayedCluster): Line {
+function votesLine(server: ServerState, cluster: DisplayedCluster): LineVariants {
   const { configuration, agreeingServers } = pendingElection(cluster, server);
   if (!isJoint(configuration))
     return clusterText.votes(agreeingServers.length, quorumKnownTo(cluster, server.id).quorumSize);
@@ -139,7 +142,11 @@ function votesLine(server: ServerState, cluster: DisplayedCluster): Line {
 const isCommitting = (server: ServerState, cluster: DisplayedCluster): boolean =>
   whyLeaderIsIsolated(cluster, server) === '' && leaderCommitProgress(cluster, server).needs !== 'nothing';
 
-function leaderLine(server: ServerState, cluster: DisplayedCluster, { omitsRoutine }: ServerStatusContext): Line {
+function leaderLine(
+  server: ServerState,
+  cluster: DisplayedCluster,
+  { omitsRoutine }: ServerStatusContext,
+): LineVariants {
   if (omitsRoutine && isStaleLeader(server, cluster)) return [];
   if (whyLeaderIsIsolated(cluster, server) !== '')
     return hasStaleTerm(server, cluster) ? clusterText.staleAndIsolated : clusterText.cannotCommit;
@@ -187,7 +194,7 @@ function followerLine(
   server: ServerState,
   cluster: DisplayedCluster,
   { snapshotLabel, lineCount, omitsRoutine }: ServerStatusContext,
-): Line {
+): LineVariants {
   const { leaderId, votedFor, currentTerm, id } = server;
   const leader = cluster.servers[leaderId];
   const snapshot = snapshotInFlightTo(server, cluster);

@@ -6,7 +6,7 @@ export function NoteField(props: {
   readonly label: string;
   readonly value: string;
   readonly maxLength: number;
-  /** Lets the editor find the field that gets the focus after a step is added. */
+  /** Lets the notes editor find this field and focus it after the user adds a note or a question. */
   readonly name?: 'note' | 'question';
   readonly children?: ReactNode;
   readonly onChange: (text: string) => void;

@@ -46,8 +46,8 @@ export const RejectionMessage = ({ text }: { text: string }) =>
   );
 
 /**
- * A decorative marker for an event: a disc, which is hollow for a rejection, or a diamond for a fault (red) or another
- * user action.
+ * A decorative symbol for the kind of event that `mark` names. It is a red diamond for a fault, a diamond for another
+ * user action, a hollow disc for a rejection, and otherwise a disc.
  */
 export const EventMarker = ({ mark }: { mark: SentenceMark }) => (
   <span className={styles.mark} data-mark={mark} aria-hidden="true" />
