@@ -1,6 +1,7 @@
 /**
- * An operation as an interval of search positions. The search moves backward in time, and each position is the call of
- * one operation: position 0 is the latest call.
+ * An operation as an interval of positions in the search for a linearization. The search moves backward in time, and
+ * each position is the call of one operation: position 0 is the latest call. An interval therefore opens at its
+ * operation's return and closes at its call.
  */
 import { firstWhere } from './collections.ts';
 import type { RegisterAction, HistoryOperation } from './types.ts';

@@ -1,4 +1,7 @@
-/** Validates queries and bounds from untrusted JSON, such as a link. */
+/**
+ * Validates the model checker's input from untrusted JSON, such as a link: the query, which describes the goal to search
+ * for, and the bounds, which limit the search.
+ */
 import { MAX_SERVER_ID } from '../sim/commands/params.ts';
 import { parseCondition } from '../sim/conditions/parse.ts';
 import { CHECKS } from '../sim/checks/index.ts';
@@ -14,7 +17,7 @@ import type { ModelCheckBounds, ModelCheckQuery, QueryGoal } from './types.ts';
 export type FieldCheck = (value: unknown) => boolean;
 export type FieldChecks = Readonly<Record<string, FieldCheck>>;
 
-const MAX_NUMBER = 9_999_999;
+const MAX_INDEX_OR_TERM = 9_999_999;
 const MAX_LOG_LENGTH = 250;
 
 export const optional =
@@ -27,10 +30,11 @@ const listOf =
     Array.isArray(value) && isInteger(value.length, minLength, maxLength) && value.every(check);
 
 const isServer: FieldCheck = (value) => isInteger(value, 1, MAX_SERVER_ID);
-const isIndexOrTerm: FieldCheck = (value) => isInteger(value, 1, MAX_NUMBER);
+const isIndexOrTerm: FieldCheck = (value) => isInteger(value, 1, MAX_INDEX_OR_TERM);
 const isCondition: FieldCheck = (value) => parseCondition(value).ok;
 export const isBoolean: FieldCheck = (value) => typeof value === 'boolean';
 export const isLogList: FieldCheck = listOf(listOf(isIndexOrTerm, 0, MAX_LOG_LENGTH), 1, MAX_SEARCH_SERVERS);
+/** A claim is a built-in statement about Raft that a lesson or a quiz relies on. */
 export const isClaimId: FieldCheck = (value) =>
   typeof value === 'string' && (Object.hasOwn(CLAIMS, value) || Object.hasOwn(INVARIANT_CLAIMS, value));
 
@@ -53,12 +57,12 @@ const FIELDS_BY_GOAL: Readonly<Record<QueryGoal['kind'], FieldChecks>> = {
   violatesProperty: { property: (value) => value === 'any' || CHECKS.some(({ id }) => id === value) },
   staleRead: { readMode: optional(isReadModeId) },
   condition: { condition: isCondition },
-  // The search reports invalid expectations, because their validity depends on the cluster.
+  // `expect` is an assertion as in a scenario file. The search validates it, because that depends on the cluster.
   expect: { expect: isRecord, isNegated: optional(isBoolean) },
   logs: { logs: isLogList },
   claim: { claim: isClaimId },
 };
-const MODIFIER_FIELDS: FieldChecks = {
+const FIELDS_OF_EVERY_GOAL: FieldChecks = {
   excludedCondition: optional(isCondition),
   downServers: optional(listOf(isServer, 0, MAX_SEARCH_SERVERS)),
 };
@@ -86,7 +90,7 @@ export function variantProblem(
 
 /** Also rejects a query that the model checker doesn't support. */
 export function validateQuery(raw: unknown): ParseResult<{ query: ModelCheckQuery }> {
-  const shapeProblem = variantProblem('The question', raw, FIELDS_BY_GOAL, MODIFIER_FIELDS);
+  const shapeProblem = variantProblem('The question', raw, FIELDS_BY_GOAL, FIELDS_OF_EVERY_GOAL);
   if (shapeProblem !== null) return { ok: false, problem: shapeProblem };
   const fields = { ...(raw as Record<string, unknown>) };
   // Parsing a condition fills in its default arguments.
@@ -104,6 +108,7 @@ export function validateBounds(raw: unknown): ParseResult<{ bounds: Partial<Mode
   if (!isRecord(raw) || !Object.keys(raw).every((name) => BOUNDS.some(({ id }) => id === name)))
     return { ok: false, problem: 'The search has an unknown bound.' };
   const bounds = Object.fromEntries(Object.entries(raw).map(([name, limit]) => [name, limit ?? Infinity]));
+  // `boundsProblem` needs every bound, so valid placeholders stand in for the missing ones.
   const problem = boundsProblem({ ...ELECTIONS_ONLY, term: 1, ...bounds });
   return problem === null ? { ok: true, bounds } : { ok: false, problem };
 }

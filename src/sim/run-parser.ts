@@ -1,8 +1,7 @@
 /**
- * Validates a run. A run from a file or from storage must first go through `formats/released-run.ts`, and the error
- * messages name its fields as they are written there.
- * A run is the initial setup of a simulation plus the user's commands. `eventsAtTime` counts the events that come
- * before a command at exactly its time `at`.
+ * Validates a run, which is the initial setup of a simulation plus the user's commands. Files and storage use other
+ * names for some fields, such as “dials” for `settings`. The caller translates them first (`formats/released-run.ts`),
+ * but the error messages use the names that the user sees in the file.
  */
 import { MAX_SERVER_ID } from './commands/params.ts';
 import { DEFAULT_READ_MODE, isReadModeId, READ_MODE_IDS } from './settings/read-modes.ts';
@@ -67,6 +66,7 @@ function readRun(raw: unknown): Run {
     );
   }
   if (!isInteger(seed, 0, 0xffff_ffff)) throw new Problem('The seed must be a whole number from 0 to 4294967295.');
+  // With the manual clock, only the events that the user chooses happen.
   if (clock !== 'auto' && clock !== 'manual')
     throw new Problem(`The clock must be auto or manual, not “${showValue(clock)}”.`);
   const options = readOptions(raw['options']);
@@ -155,6 +155,7 @@ function readCommands(raw: unknown): RunCommand[] {
   return raw.map((item: unknown, i) => {
     const errorPrefix = `Command ${i + 1}`;
     if (!isRecord(item)) throw new Problem(`${errorPrefix} must be an object.`);
+    // `eventsAtTime` counts the events at exactly the time `at` that come before the command.
     const { at, eventsAtTime, name, args } = item;
     if (!isInteger(at, 0, MAX_RUN_TIME))
       throw new Problem(`${errorPrefix}: the time (“at”) must be a whole number of microseconds, up to one year.`);

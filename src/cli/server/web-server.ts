@@ -46,15 +46,15 @@ export async function startWebServer(
         });
     }
   }
-  const bound = server.address() as AddressInfo;
-  const urlOf = (name: string): string => `http://${name.includes(':') ? `[${name}]` : name}:${bound.port}/`;
-  const isEverywhere = host === true || ['0.0.0.0', '::'].includes(bound.address);
-  const isLoopback = /^(127\.|::1$)/.test(bound.address);
-  const localUrl = urlOf(isEverywhere ? 'localhost' : host);
+  const boundAddress = server.address() as AddressInfo;
+  const urlOf = (name: string): string => `http://${name.includes(':') ? `[${name}]` : name}:${boundAddress.port}/`;
+  const listensOnAllInterfaces = host === true || ['0.0.0.0', '::'].includes(boundAddress.address);
+  const isLoopback = /^(127\.|::1$)/.test(boundAddress.address);
+  const localUrl = urlOf(listensOnAllInterfaces ? 'localhost' : host);
   return {
     server,
     localUrl,
-    networkUrls: () => (isEverywhere ? networkAddresses().map(urlOf) : isLoopback ? [] : [localUrl]),
+    networkUrls: () => (listensOnAllInterfaces ? networkAddresses().map(urlOf) : isLoopback ? [] : [localUrl]),
     async close() {
       server.close().closeAllConnections();
       await once(server, 'close');

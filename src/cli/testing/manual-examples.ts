@@ -1,4 +1,7 @@
-/** Extracts the examples from the manual. `../manual.test.ts` explains the HTML comments that mark them. */
+/**
+ * Extracts the examples from the manual. A marker is an HTML comment before a code block that says how to test it, such
+ * as `<!-- exit: 0, 1 -->`, `<!-- output -->` or `<!-- file: task.json -->`. `../manual.test.ts` lists them all.
+ */
 import { readdirSync, readFileSync } from 'node:fs';
 import { lexer, type Token, type Tokens, walkTokens } from 'marked';
 

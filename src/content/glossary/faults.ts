@@ -32,8 +32,8 @@ export const faults: GlossarySection = {
         'scenario/deposed-leader-commits',
         'question/q13',
         'question/q12',
-        'rule/TM-2',
-        'rule/AE-1',
+        'rule/TM-2', // Stale request
+        'rule/AE-1', // Stale AppendEntries
       ],
     },
     {
@@ -56,7 +56,7 @@ export const faults: GlossarySection = {
         'scenario/leader-crash-entry-survives',
         'scenario/whole-cluster-restart',
         'question/q09',
-        'rule/PS-4',
+        'rule/PS-4', // Volatile state
         'action/crash',
         'action/restart',
       ],
@@ -70,7 +70,7 @@ export const faults: GlossarySection = {
       links: [
         'lesson/heals-itself/lost-messages',
         'question/q25',
-        'rule/LR-3',
+        'rule/LR-3', // Replication from nextIndex
         'action/drop',
         'action/delay',
         'action/loss',

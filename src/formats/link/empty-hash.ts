@@ -1,4 +1,5 @@
 /**
- * Whether the URL has no link in its hash. This is a separate module so that such a page doesn't load the link reader.
+ * Whether the URL's hash is empty, and so names no run or page to open. This is a separate module so that such a URL
+ * doesn't load the code that parses hashes.
  */
 export const isEmptyHash = (hash: string): boolean => hash === '' || hash === '#';

@@ -49,7 +49,10 @@ export const VIEW_STATE_READERS: Readonly<Record<keyof LinkViewState, FieldReade
   },
 };
 
-/** Drops invalid fields without an error, because the run is still useful without them. */
+/**
+ * Reads an array with one value for each of `VIEW_STATE_FIELDS`, where 0 means omitted. Drops invalid fields without an
+ * error, because the link's run is still useful without them.
+ */
 export function decodeViewState(raw: unknown): LinkViewState {
   const values: readonly unknown[] = Array.isArray(raw) ? raw : [];
   const entries = VIEW_STATE_FIELDS.map(

@@ -1,6 +1,7 @@
 /**
- * Parses a server's output line. It accepts what JSON libraries print by default, such as null for an empty list or
- * `VotedFor` for `votedFor`. It rejects misspelled fields, because ignoring one would look like a bug in the protocol.
+ * Parses the line that a server of the user's Raft implementation prints after each input in the lockstep test protocol.
+ * It accepts what JSON libraries print by default, such as null for an empty list or `VotedFor` for `votedFor`. It
+ * rejects misspelled fields, because ignoring one would look like a bug in the user's Raft.
  */
 import type { ServerId } from '../../raft/core/types.ts';
 import { formatList } from '../../sim/util/english.ts';
@@ -12,7 +13,7 @@ import type { JsonValue, LockstepMessage, LockstepOutput, LockstepState } from '
 const OUTPUT_FIELDS = ['state', 'send', 'setTimers', 'clearTimers', 'persist', 'apply'];
 const ROLES = ['follower', 'candidate', 'leader'] as const;
 const TIMERS = ['election', 'heartbeat'] as const;
-const NO_VOTE: readonly unknown[] = [null, 0, -1, ''];
+const NO_VOTE_VALUES: readonly unknown[] = [null, 0, -1, ''];
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -70,7 +71,7 @@ function readState(state: Fields, servers: readonly ServerId[]): LockstepState {
   return {
     role: readChoice(fieldOf(state, 'role'), 'state.role', ROLES),
     term: readInteger(fieldOf(state, 'term') ?? fieldOf(state, 'currentTerm'), 'state.term', 0),
-    votedFor: NO_VOTE.includes(votedFor) ? null : readServer(votedFor, 'state.votedFor', servers),
+    votedFor: NO_VOTE_VALUES.includes(votedFor) ? null : readServer(votedFor, 'state.votedFor', servers),
     commitIndex: readInteger(fieldOf(state, 'commitIndex'), 'state.commitIndex', 0),
     log: readObjects(log, 'state.log', (entry, path) => {
       const term = fieldOf(entry, 'term');

@@ -1,4 +1,7 @@
-/** Writes the lines of a trace, all together or in slices. */
+/**
+ * Writes a trace, which is a run's events as JSON lines, all together or in slices. The "released" helpers translate
+ * the names in the code to the names that the published file format uses.
+ */
 import { endMoment, type History, momentAfter, worldAt } from '../../history/index.ts';
 import { CLIENT, type SimEvent, processNextEvent, type World } from '../../sim/index.ts';
 import { clientFields } from './clients.ts';
@@ -67,6 +70,7 @@ function eventLine(event: SimEvent, changed: TraceLine['changed']): TraceLine {
     n: id + 1,
     t: at,
     kind,
+    // An event that happens at no server has the id `CLIENT`, even if no client operation is involved.
     server: server === CLIENT ? (operation === null ? '' : 'client') : `S${server}`,
     ...(envelope === null ? {} : { message: toTraceMessage(envelope, lossReason) }),
     ...(command === null

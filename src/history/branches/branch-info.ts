@@ -25,14 +25,14 @@ export function branchInfos(branches: Branches): readonly BranchInfo[] {
 
 function infoOf(branch: Branch): BranchInfo {
   const { id, name, parent, fork, firstCommand, history } = branch;
-  const message = firstCommand === null ? {} : messageOfCommand(history.timeline, firstCommand, fork.events);
+  const messageField = firstCommand === null ? {} : messageOfCommand(history.timeline, firstCommand, fork.events);
   return {
     id,
     name,
     parent,
     fork,
     firstCommand,
-    ...message,
+    ...messageField,
     end: endMoment(history),
     firstLeader: firstLeaderOf(branch),
   };
@@ -41,10 +41,10 @@ function infoOf(branch: Branch): BranchInfo {
 /** Returns the first leader elected after the fork, or null if there is none. */
 function firstLeaderOf({ history, fork }: Branch): BranchInfo['firstLeader'] {
   const { timeline } = history;
-  const { items: leaderMarks } = timeline.marks.leader;
-  const electionMark = leaderMarks[countWhile(leaderMarks, ({ event }) => event < fork.events)];
-  if (electionMark === undefined) return null;
-  const { server, at, event } = electionMark;
+  const { items: elections } = timeline.marks.leader;
+  const firstElection = elections[countWhile(elections, ({ event }) => event < fork.events)];
+  if (firstElection === undefined) return null;
+  const { server, at, event } = firstElection;
   // A server's track has a point for each change of its role, term or status.
   const points = timeline.tracks[server - 1]!.items;
   // In a long run, the oldest points of a server's track have been dropped, so the term may have to come from the

@@ -23,6 +23,7 @@ export function inputOutcomes(event: SimEvent): EventOutcome[] {
   const { kind, envelope, timer, marks, lossReason, operation, before, after } = event;
   if (operation !== null || envelope?.to === CLIENT) return clientOutcomes(event);
   if (before === null || after === null || lossReason !== null) return [];
+  // `marks` is a bit set of flags on the event.
   if ((marks & EventMark.queuedWhilePaused) !== 0) {
     // Without a message, the queued input is a completed disk write. It has no sender, so `from` is a placeholder.
     if (envelope === null) return [{ what: 'queuedWhilePaused', from: CLIENT, message: 'write' }];
@@ -37,8 +38,8 @@ export function inputOutcomes(event: SimEvent): EventOutcome[] {
 }
 
 /**
- * Whether a disk write completed, automatically or by command. `writtenIndex` is not enough, because it is 0 for an
- * empty log.
+ * Whether a disk write completed, automatically or by command. `writtenIndex`, the last log index on disk after a
+ * write, is not enough, because it is 0 both for an empty log and for an event without a write.
  */
 function finishesWrite({ kind, writtenIndex, command, rejection }: SimEvent): boolean {
   return kind === 'written' || writtenIndex > 0 || (command?.name === 'completeWrite' && rejection === null);
@@ -82,7 +83,7 @@ function messageOutcomes(
       return clientRequestOutcomes(delivery, body);
     case 'ReadIndexResponse':
       return readIndexResponseOutcomes(delivery, body);
-    // The read or the client's operation describes these.
+    // These have no outcome of their own: they are described as part of the read or the client operation.
     case 'ReadIndexRequest':
     case 'ClientResponse':
       return [];

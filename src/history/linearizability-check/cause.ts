@@ -1,7 +1,8 @@
 /**
  * Finds the Raft event that caused a linearizability conflict. The log order is a valid linearization unless a read was
  * served from a stale state machine or an operation has two entries, so those are the two causes to look for. The ghost
- * state is the simulator's global record of all leaders and committed entries.
+ * state is the simulator's global record of all leaders and committed entries. An operation's `index` is the log index
+ * that its response reflects, and `history.end` is the simulator's state after the last recorded event.
  */
 import type { Entry } from '../../raft/core/log.ts';
 import { serialOf } from '../../raft/clients/sessions.ts';
@@ -38,6 +39,7 @@ export function findStaleReadCause(
   for (const read of operations.toReversed()) {
     // A read that goes through the log cannot be stale.
     if (isWrite(read) || read.readMode === 'log') continue;
+    // Applied entries of the logs that the run started with also count as seen. They are at indexes 1 to this count.
     const initialWriteCount = initialWrites(history.end, read.invokeEventId).length;
     const newerOperations = operationsAheadOf(history.end, toServedRead(read));
     const seenIndex = newerOperations.reduce((highest, { index }) => Math.max(highest, index), initialWriteCount);
@@ -97,6 +99,7 @@ function suspectedDuplicates(writes: readonly Write[], operations: readonly SimO
   for (const { index, command } of operations) {
     if (command['op'] === 'set') continue;
     // A value is determined by the last `set` or `delete` and the increments since.
+    // A `get` sees the entry at its own `index`, whereas a write sees only the entries before its own.
     for (
       let i = writes.findLastIndex(({ entry }) => entry.index < index + Number(command['op'] === 'get'));
       i >= 0;
@@ -123,9 +126,9 @@ function operationOfEntry(history: History, { index, term }: Entry): SimOperatio
 
 /** Returns the committed writes to `key` after `afterIndex`, up to `lastIndex`. */
 function writesTo({ end: { ghostState } }: History, key: string, afterIndex: Index, lastIndex: Index): Write[] {
-  const rows =
+  const records =
     ghostState?.committedRecords.items.slice(afterIndex, Math.min(lastIndex, ghostState.committedRecords.length)) ?? [];
-  return rows.flatMap(({ entry, entry: { payload } }) =>
+  return records.flatMap(({ entry, entry: { payload } }) =>
     payload.kind === 'command' && payload.command['key'] === key && payload.command['op'] !== 'get'
       ? { entry, command: payload.command }
       : [],

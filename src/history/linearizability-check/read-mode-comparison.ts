@@ -1,6 +1,6 @@
 /**
  * Replays a branch with each read mode, using the same start and commands, and compares the results that clients get.
- * The present is the point of the recorded run that the user is viewing.
+ * The present (`history.world`) is the point that the user is viewing, and `history.end` is the end of the recording.
  */
 import { checkHistory } from '../../linearizability/check.ts';
 import { SECOND } from '../../sim/util/time.ts';
@@ -43,6 +43,7 @@ export function compareReadModes(history: History, isOutOfTime: () => boolean): 
 /** Returns a copy of the history that replays the same commands with the same read mode. */
 function forkUnchanged(history: History): History {
   const replay = forkHistory(history);
+  // A fork drops the commands after the present, so restore them.
   replay.world.run = history.end.run;
   return replay;
 }
@@ -52,7 +53,7 @@ const readsIn = ({ clients: { finishedOperations, pendingOperations } }: World):
     .filter((operation) => !isWrite(operation))
     .sort((a, b) => a.id - b.id);
 
-/** Returns the read that caused the conflict, or otherwise the last read. */
+/** Returns the read that violates linearizability, or otherwise the last read. */
 function readToCompare(history: History): SimOperation | undefined {
   const result = checkLinearizability(history);
   const reads = readsIn(history.world);

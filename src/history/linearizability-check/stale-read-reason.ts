@@ -39,7 +39,7 @@ export function findStaleReadReason(
 
 /** Finds why another leader could be elected while the lease was valid. */
 function whyLeaseFailed(history: History, world: World, response: SimEvent): AnomalyReason {
-  // This is the id of the disabled rule that allows leases without leader stickiness.
+  // Leases can be used without leader stickiness only if the rule that forbids it is disabled.
   if (!world.options.stickiness) return { kind: 'rule', rule: 'leasesWithoutStickiness' };
   let renewal = response;
   while (!renewal.firedRules.some(isLeaseRenewal)) renewal = eventOf(history, renewal.previousAtServer)!;
@@ -52,17 +52,19 @@ function whyLeaseFailed(history: History, world: World, response: SimEvent): Ano
     commands.findLast((command) => matches(command) && eventOf(history, command.event)!.rejection === null);
   const targetsLeader = ({ args }: RunCommand): boolean => args['server'] === response.server;
 
+  /** Whether a `drift` command, which sets a clock's speed, let a voter's clock outrun the leader's by too much. */
   const exceedsDriftBound = (command: RunCommand): boolean => {
-    const rate = Number(command.args['rate']);
+    const ratePercent = Number(command.args['rate']);
     const isInEffect =
-      command.at >= leaseStart || worldAtRenewal.nodes[Number(command.args['server']) - 1]?.clock.ratePercent === rate;
+      command.at >= leaseStart ||
+      worldAtRenewal.nodes[Number(command.args['server']) - 1]?.clock.ratePercent === ratePercent;
     const [leaderRate, voterRate] = targetsLeader(command)
-      ? [rate, ACCURATE_CLOCK.ratePercent]
-      : [nodeOf(world, response.server).clock.ratePercent, rate];
+      ? [ratePercent, ACCURATE_CLOCK.ratePercent]
+      : [nodeOf(world, response.server).clock.ratePercent, ratePercent];
     // The drift bound is in thousandths.
     return (
       isInEffect &&
-      rate !== ACCURATE_CLOCK.ratePercent &&
+      ratePercent !== ACCURATE_CLOCK.ratePercent &&
       1000 * voterRate > (1000 + worldAtRenewal.settings.driftBound) * leaderRate
     );
   };
@@ -71,6 +73,7 @@ function whyLeaseFailed(history: History, world: World, response: SimEvent): Ano
     findLastCommand((command) => command.name === 'drift' && targetsLeader(command) && exceedsDriftBound(command)) ??
     findLastCommand((command) => command.name === 'drift' && exceedsDriftBound(command));
   if (clockFault !== undefined) return { kind: 'lease', command: clockFault };
+  // With `votesAfterRestart`, a restarted server votes without waiting for a lease to expire.
   const restartReason =
     findLastCommand(({ name, at }) => name === 'restart' && at >= leaseStart) &&
     reasonIfRuleDisabled(world, 'votesAfterRestart');

@@ -8,11 +8,14 @@ import type { CheckContext } from './context.ts';
 import type { Evidence } from './types.ts';
 import { forEachVote, type Vote } from './votes.ts';
 
-/** A server returns to an older term only if its term has decreased, which another check reports. */
+/**
+ * The number of terms for which each server's vote is remembered. An older vote matters only if the server's term
+ * decreases, which another check reports.
+ */
 const REMEMBERED_TERMS = 64;
 
 export function checkOneVotePerTerm(context: CheckContext): void {
-  const { showsRestarts, leaders, nameOf, report } = context;
+  const { showsRestarts: logsEveryRestart, leaders, nameOf, report } = context;
   const lastVotes = new Map<ServerKey, Map<Term, Vote>>();
   const restartedBetween = createRestartFinder(context);
   forEachVote(context, (vote) => {
@@ -23,8 +26,9 @@ export function checkOneVotePerTerm(context: CheckContext): void {
     if (candidate !== null) votesOfVoter.set(term, earlier?.candidate === candidate ? merge(earlier, vote) : vote);
     if (votesOfVoter.size > REMEMBERED_TERMS) votesOfVoter.delete(votesOfVoter.keys().next().value!);
     if (earlier === undefined || earlier.candidate === candidate) return;
-    // A crash may legally undo a vote that was not on disk yet, because the voter had not replied.
-    if (!earlier.isSaved && !showsRestarts && !restartedBetween(voter, earlier.position, vote.position)) return;
+    // A crash may legally undo a vote that was not on disk yet, because the voter had not replied. If the log
+    // format omits restarts, such a crash can't be ruled out.
+    if (!earlier.isSaved && !logsEveryRestart && !restartedBetween(voter, earlier.position, vote.position)) return;
     // Only the voter's own lines show which of the two votes came first.
     const wasFirstVoteFinal =
       earlier.isLoggedByVoter && vote.isLoggedByVoter
@@ -35,6 +39,8 @@ export function checkOneVotePerTerm(context: CheckContext): void {
     const firstChoiceWon = leaders.find(term, earlier.candidate!) !== undefined;
     report({
       check: 'oneVotePerTerm',
+      // An unproven report is a warning. Some implementations harmlessly set votedFor to the leader when they hear
+      // from it (`mayOnlyRecordLeader`), but that can't explain the second vote if the first choice won.
       isProven: candidate !== null && wasFirstVoteFinal && (firstChoiceWon || !vote.mayOnlyRecordLeader),
       headline:
         candidate === null
@@ -53,7 +59,7 @@ function merge(earlier: Vote, later: Vote): Vote {
   return { ...(prefersLater ? later : earlier), isSaved: earlier.isSaved || later.isSaved };
 }
 
-/** The line may be the candidate's, so the text names the voter itself. */
+/** Quotes a vote's log line as evidence. The candidate may have logged the line, so the text names the voter. */
 export function citeVote({ nameOf, cite }: CheckContext, { voter, candidate, term, position }: Vote): Evidence {
   const predicate = candidate === null ? 'has no vote' : `votes for ${nameOf(candidate)}`;
   return { ...cite(position, '', ['term', 'votedFor']), text: `${nameOf(voter)} ${predicate} in term ${term}` };

@@ -4,6 +4,7 @@
  */
 import type { LogLine } from '../observation.ts';
 
+const NO_FILE = -1;
 const MAX_LABEL_LENGTH = 80;
 /** A label is a heading, ends with a colon or with "log", or is one word. */
 const LABEL_FORM = /^(?:[#*=-]+ ?\w.*|[\w ’'()./-]+(?::\**| logs?)|[a-z][\w.-]*)$/i;
@@ -12,29 +13,31 @@ const ABOUT_SERVER = /\b(?:server|node|leader|follower|master|host|pod|instance|
 const SERVER_NAME = /\b(?:(?!v\d)[a-z](?:[a-z.-]*[a-z-])?\d{1,3}|\d+\.\d+\.\d+\.\d+)(?![\w.]*\w)/i;
 
 export class PastedSections {
-  #file = -1;
-  #name = '';
+  #file = NO_FILE;
+  /** The server that the latest label names, or '' before the file's first label. */
+  #serverName = '';
   #hasLogLines = false;
 
-  /** Call this for each line that the reader doesn't know. */
+  /** Call this for each line that is not in the log's format, because it may be a label. */
   addOtherLine({ text, file, line, source }: LogLine): void {
     if (text.length > MAX_LABEL_LENGTH || source !== '') return;
     const label = text.trim();
     if (!LABEL_FORM.test(label) || /\d\d:\d\d/.test(label)) return;
     const name = SERVER_NAME.exec(label)?.[0];
     this.#enterFile(file);
-    if (name !== undefined) this.#name = name;
-    else if (this.#hasLogLines && ABOUT_SERVER.test(label)) this.#name = `server from line ${Math.abs(line)}`;
+    // Line numbers are negative while a newest-first file is read.
+    if (name !== undefined) this.#serverName = name;
+    else if (this.#hasLogLines && ABOUT_SERVER.test(label)) this.#serverName = `server from line ${Math.abs(line)}`;
   }
 
-  /** Returns the line's own source, or else the name of its section. */
+  /** Returns the line's own source, such as its pod or host, or otherwise the server from the label above it. */
   sourceOf({ file, source }: LogLine): string {
     this.#enterFile(file);
     this.#hasLogLines = true;
-    return source || this.#name;
+    return source || this.#serverName;
   }
 
   #enterFile(file: number): void {
-    if (file !== this.#file) [this.#file, this.#name, this.#hasLogLines] = [file, '', false];
+    if (file !== this.#file) [this.#file, this.#serverName, this.#hasLogLines] = [file, '', false];
   }
 }

@@ -32,7 +32,9 @@ export function logsTarget(
       (terms, i) => servers[i]!.persistent.log.length === terms.length && isPrefixOf(servers[i]!.persistent.log, terms),
     );
   const target = {
+    // The goal depends only on the current state, so the search tracks nothing about the past (ghost state).
     ghostObserver: NO_GHOST_STATE,
+    // Each log belongs to a specific server, so the search must not treat any servers as interchangeable.
     distinguishedServers: nodes.map(({ id }) => id),
     goal: { matchesState },
   };

@@ -1,4 +1,7 @@
-/** Recognizes a condition by its sentence in "Run until", or by its name or label followed by its arguments. */
+/**
+ * Recognizes a condition on the cluster, such as "S1 crashes", in typed text. The text may be the sentence that the
+ * "Run until" feature shows for the condition, or the condition's name or label followed by its arguments.
+ */
 import { releasedConditionWord, standardName } from '../../formats/former-names.ts';
 import type { ConditionDefinition } from '../../sim/conditions/define.ts';
 import { findCondition, CONDITIONS } from '../../sim/conditions/index.ts';
@@ -54,7 +57,7 @@ export function matchCondition(normalizedText: string): NamedCondition | null {
   const key = JSON.stringify(args);
   const phrases =
     phraseCache.get(key) ??
-    // Legacy phrases come first, so that a newer phrase cannot change the meaning of an older one.
+    // The phrases of earlier versions come first, so that a newer phrase cannot change the meaning of an older one.
     [legacyPhrasesFor, currentPhrasesFor].flatMap((source) =>
       conditionsWith(args).flatMap((condition) =>
         phrasesFor(condition, source(condition)).map((phrase) => ({ condition, stems: stemsOf(normalize(phrase)) })),
@@ -83,6 +86,7 @@ function phrasesFor({ name, args }: NamedCondition, phrases: ConditionPhrases | 
     [name, ...values],
     [label, ...values],
   ];
+  // A renamed word is accepted both as it was first released and under its current, standard name.
   return [
     sentence,
     ...nameForms.flatMap((words) => [words.map(releasedConditionWord).join(' '), words.map(standardName).join(' ')]),

@@ -54,7 +54,8 @@ export function App() {
 function FullApp() {
   useEffect(watchFileDrops, []);
   const presenting = useStore((state) => state.presenting);
-  // After a reload, hide everything but a crash until the slide is back, so that no answer is given away.
+  // After a reload during a presentation, hide the page until the slide is restored, so that no answer is given away.
+  // If the simulation has crashed ('stopped'), show the page anyway.
   const isRestoring = useStore((state) => state.isRestoringPresentation && state.phase !== 'stopped');
   return (
     <>
@@ -100,7 +101,7 @@ function Workspace() {
 function RunOrLesson() {
   useDocumentTitle(useStore(({ lesson, scenario }) => lesson?.lesson.title || scenario?.title || pageText.names.run));
   if (!useStore(selectShowsLesson)) return <RunLayout />;
-  // Don't fall back to the normal layout, because its headline and panel could reveal the answer to a question.
+  // While the lesson layout loads, don't show `RunLayout`, whose headline and panel could reveal a question's answer.
   return (
     <LessonLayout
       fallback={

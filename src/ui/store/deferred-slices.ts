@@ -1,4 +1,7 @@
-/** Builds the slices that the first screen doesn't need. This module loads on demand, through `deferred-actions.ts`. */
+/**
+ * Builds the store's slices (the actions of one feature each) that the first screen doesn't need. This module loads on
+ * demand, through `deferred-actions.ts`.
+ */
 import type { StoreApi } from 'zustand';
 import type { BranchActions } from './commands/branches.ts';
 import type { StoreEnvironment } from './environment.ts';

@@ -9,13 +9,13 @@ import type { RpcCall } from '../rpc/types.ts';
 import type { ExperimentApi } from './protocol.ts';
 
 /** The wall time that one request may take, which determines how often the page gets new results. */
-const SLICE_MS = 60;
+const MAX_REQUEST_MS = 60;
 
 /** `wallClock` returns wall time in milliseconds. It only limits how many trials one reply holds. */
 export function createExperimentService(wallClock: () => number): RpcCall<ExperimentApi> {
   return createRpcHandler<ExperimentApi>({
     runTrials({ experiment, setting: settingId, firstSeed, count }) {
-      const deadline = wallClock() + SLICE_MS;
+      const deadline = wallClock() + MAX_REQUEST_MS;
       const trials: Trial[] = [];
       do {
         const seed = firstSeed + trials.length;

@@ -1,6 +1,6 @@
 /**
- * The text that `log` prints. It stays short for any input, unless the user asks for everything. A run is the log of
- * one cluster, and a finding is a violation, a warning, or a lack of progress (a stall).
+ * The text that `raftarium log` prints. It stays short for any input, unless the user passes `--all`. A run is the log
+ * of one cluster, and a finding is a proven violation, an unproven warning, or a lack of progress (a stall).
  */
 import type { AnalyzedRun, LogAnalysis } from '../../../log-analysis/analysis.ts';
 import type { LogFormat, TestResult } from '../../../log-analysis/observation.ts';
@@ -116,7 +116,7 @@ async function printDetails(context: ReportContext, runs: readonly AnalyzedRun[]
   }
 }
 
-/** Prints one line for each of the other runs. */
+/** Prints one line for each run that is not in `detailedRuns`. If there are too many, lists only violated runs. */
 function printSummaries({ analysis, print }: ReportContext, detailedRuns: readonly AnalyzedRun[]): void {
   const excluded = new Set(detailedRuns);
   const otherRuns = [...analysis.runs.entries()].filter(([, run]) => !excluded.has(run));
@@ -152,10 +152,11 @@ function headingOf(analysis: LogAnalysis, index: number): string {
 
 function summarize({ run, checks, leaders, diagnosis }: AnalyzedRun): string {
   const [finding] = checks.findings;
-  const verdict = run.test === undefined ? '' : `${run.test.verdict}, `;
-  if (finding === undefined && diagnosis?.isHealthy === false) return `${verdict}${diagnosis.ending.headline}`;
-  if (finding === undefined) return `${verdict}${countLabel(leaders.changes.length, 'leader')}, no violation found`;
-  return `${verdict}${severityLabelOf(finding)}: ${finding.headline}`;
+  const testResultPrefix = run.test === undefined ? '' : `${run.test.verdict}, `;
+  if (finding === undefined && diagnosis?.isHealthy === false) return `${testResultPrefix}${diagnosis.ending.headline}`;
+  if (finding === undefined)
+    return `${testResultPrefix}${countLabel(leaders.changes.length, 'leader')}, no violation found`;
+  return `${testResultPrefix}${severityLabelOf(finding)}: ${finding.headline}`;
 }
 
 function concludeReport(analysis: LogAnalysis): string {
@@ -207,6 +208,7 @@ function concludeChecks(analysis: LogAnalysis, total: number, hasFailures: boole
   return `No violation found${total === 1 ? '' : ` in ${countLabel(total, 'run')}`}${warnings}.`;
 }
 
+/** Formats the notes that the log readers made about the input files, each with its file and line. */
 export function describeNotes(analysis: LogAnalysis, showsAll: boolean): string[] {
   const lines = analysis.notes.slice(0, showsAll ? Infinity : MAX_NOTES).map((note) => {
     const repeats = note.count > 1 ? ` (and ${countLabel(note.count - 1, 'more line')})` : '';

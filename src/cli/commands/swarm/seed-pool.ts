@@ -1,4 +1,7 @@
-/** Distributes the random seeds of a `swarm` command between the main thread and worker threads. */
+/**
+ * The `swarm` command checks many random runs, one for each seed. This pool distributes the seeds between the main
+ * thread and worker threads.
+ */
 import { setImmediate } from 'node:timers/promises';
 import { connectWorker } from '../../../workers/rpc/client.ts';
 import type { RpcCall } from '../../../workers/rpc/types.ts';

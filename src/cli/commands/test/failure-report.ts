@@ -47,11 +47,11 @@ export function describeFailure(
     ...evidence.map(({ line, text }) => indent(fileName === null ? text : `${fileName}:${line}: ${text}`)),
     ...describeLastInput(testFailure).map(indent),
     advice,
-    ...(lesson === '' ? [] : [`Lesson: ${pageUrl}${writeLessonLink(lesson, '')}`]),
+    ...(lesson === '' ? [] : [`Lesson: ${pageUrl}${writeLessonLink(lesson, /* step: */ '')}`]),
   ];
   const faultLines = faults.slice(0, MAX_SHOWN_FAULTS).map(indent);
   if (faults.length > MAX_SHOWN_FAULTS) faultLines.push(indent(`… and ${faults.length - MAX_SHOWN_FAULTS} more`));
-  const cluster = `${run.options.servers} servers and seed ${run.seed}`;
+  const setupText = `${run.options.servers} servers and seed ${run.seed}`;
   return [
     `FAILED ${suite}: ${test}`,
     '',
@@ -59,8 +59,8 @@ export function describeFailure(
     ...[...(error === null ? checkLines : []), ...processLines].map(indent),
     '',
     faults.length === 0
-      ? `It fails with ${cluster}, without any faults.`
-      : `It fails with ${cluster}, after these steps:`,
+      ? `It fails with ${setupText}, without any faults.`
+      : `It fails with ${setupText}, after these steps:`,
     ...faultLines,
     ...(fileName === null
       ? []

@@ -2,9 +2,7 @@
  * Describes how client sessions handled the entries that a server applied (diss. §6.3).
  *
  * `serialOf` returns a command's session id and sequence number, or null if it has none. Applying an entry can open a
- * session, expire one, or skip a command. It refers to rules CL-2 (a registration opens a session), CL-5 (the least
- * recently used session expires), CL-4 (a command of an expired session is not executed) and CL-7 (a command that its
- * client no longer waits for is not executed).
+ * session, expire one, or skip a command.
  */
 import { serialOf } from '../../../raft/clients/sessions.ts';
 import { entryAt, type Log } from '../../../raft/core/log.ts';
@@ -17,6 +15,14 @@ import type { RuleReaders } from '../core/rule-reader.ts';
 import { didRuleTakeEffect, onMessage } from '../core/rule-context.ts';
 import type { EventOutcome } from '../outcome.ts';
 
+const SESSION_REGISTRATION_RULE = 'CL-2';
+const SESSION_EXPIRY_RULE = 'CL-5';
+const DUPLICATE_DETECTION_RULE = 'CL-3';
+/** A command of an expired session is not executed. */
+const EXPIRED_SESSION_RULE = 'CL-4';
+/** A command that its client no longer waits for is not executed. */
+const OLD_COMMAND_RULE = 'CL-7';
+
 /**
  * Relies on `firedRules` having one item, in log order, for each command in the index range that has a sequence number.
  */
@@ -28,10 +34,11 @@ export function sessionOutcomes(
 ): EventOutcome[] {
   const commands = numberedCommands(log, firstIndex, lastIndex);
   return firedRules.flatMap(({ rule, verdict, facts: { clientId: session = 0 } }): EventOutcome[] => {
-    if (rule === 'CL-2') return [{ what: 'opensSession', session }];
-    if (rule === 'CL-5') return [{ what: 'expiresSession', session }];
-    if (rule !== 'CL-3' && rule !== 'CL-4' && rule !== 'CL-7') return [];
+    if (rule === SESSION_REGISTRATION_RULE) return [{ what: 'opensSession', session }];
+    if (rule === SESSION_EXPIRY_RULE) return [{ what: 'expiresSession', session }];
+    if (rule !== DUPLICATE_DETECTION_RULE && rule !== EXPIRED_SESSION_RULE && rule !== OLD_COMMAND_RULE) return [];
     const { value: nextCommand } = commands.next();
+    // For these three rules, 'tookEffect' means that the command was executed.
     if (verdict === 'tookEffect' || nextCommand === undefined) return [];
     return [
       {

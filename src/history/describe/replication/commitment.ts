@@ -1,4 +1,7 @@
-/** Committing entries (§5.3, §5.4.2) and applying them. */
+/**
+ * Describes how an event committed entries (§5.3, §5.4.2) and applied them. The event's `firedRules` report each rule
+ * that was evaluated, whether it took effect or was rejected (the verdict), and the values behind that (the facts).
+ */
 import { type Entry, entryAt, termAt } from '../../../raft/core/log.ts';
 import type { Index, Server } from '../../../raft/core/types.ts';
 import { COMMIT_RULES } from '../../../raft/replication/commitment.ts';
@@ -25,13 +28,16 @@ import {
 } from '../core/rule-context.ts';
 import type { EventOutcome } from '../outcome.ts';
 
+const COMMIT_RULE = 'CM-1';
+const SNAPSHOT_INSTALLATION_RULE = 'SN-8';
+
 /**
  * Describes an acknowledgment of entry `index`: whether it counts toward commitment, and how many replicas count so
  * far.
  */
 export function countsReplica(delivery: MessageDelivery, index: Index): EventOutcome {
   const { from, after } = delivery;
-  const rejection = rejectionByRules(delivery, 'CM-1')?.facts;
+  const rejection = rejectionByRules(delivery, COMMIT_RULE)?.facts;
   const group = quorumGroupOf(delivery, rejection?.['index'] === index ? rejection : {}, index);
   const { matchIndex } = leaderRoleIn(after)!;
   const copies = group.countedServers.filter((server) => matchIndex[server]! >= index).length;
@@ -47,26 +53,27 @@ export function countsReplica(delivery: MessageDelivery, index: Index): EventOut
 }
 
 /**
- * Returns the last index of a snapshot installed in this event (rule SN-8), or 0. Its entries are not described as
+ * Returns the last index of a snapshot installed in this event, or 0. Its entries are not described as
  * committed or applied here.
  */
 const installedSnapshotIndex = ({ firedRules }: SimEvent): Index =>
-  firedRules.find(({ rule }) => rule === 'SN-8')?.facts['lastIncludedIndex'] ?? 0;
+  firedRules.find(({ rule }) => rule === SNAPSHOT_INSTALLATION_RULE)?.facts['lastIncludedIndex'] ?? 0;
 
 export function commitOutcomes(event: SimEvent, before: Server, after: Server): EventOutcome[] {
   const { envelope, firedRules } = event;
   const firstIndex = Math.max(before.volatile.commitIndex, installedSnapshotIndex(event)) + 1;
   const lastIndex = after.volatile.commitIndex;
   const { role, leaderId } = after.volatile;
-  const countReports = firedRules.filter(({ rule }) => rule === 'CM-1');
-  const countFacts = (countReports.find(({ verdict }) => verdict === 'tookEffect') ?? countReports[0])?.facts;
+  const commitRuleReports = firedRules.filter(({ rule }) => rule === COMMIT_RULE);
+  const commitRuleFacts = (commitRuleReports.find(({ verdict }) => verdict === 'tookEffect') ?? commitRuleReports[0])
+    ?.facts;
   // A leader may step down in the same event, when it commits its own removal.
-  const wasLeader = before.volatile.role.name === 'leader' && countFacts !== undefined;
+  const wasLeader = before.volatile.role.name === 'leader' && commitRuleFacts !== undefined;
   if (lastIndex >= firstIndex) {
     if (role.name !== 'leader' && !wasLeader)
       return [{ what: 'learnsCommit', firstIndex, lastIndex, leader: envelope?.from ?? leaderId }];
     const term = termAt(after.persistent.log, lastIndex);
-    const { voterCount: groupSize, group } = quorumGroupOf(event, countFacts ?? {}, lastIndex);
+    const { voterCount: groupSize, group } = quorumGroupOf(event, commitRuleFacts ?? {}, lastIndex);
     // `group` is set only during joint consensus, where a commit needs majorities in both C_old and C_new.
     const jointField = group === undefined ? {} : { isJointConsensus: true as const };
     return [
@@ -74,7 +81,7 @@ export function commitOutcomes(event: SimEvent, before: Server, after: Server): 
         what: 'commits',
         firstIndex,
         lastIndex,
-        copies: countFacts?.['copies'] ?? 0,
+        copies: commitRuleFacts?.['copies'] ?? 0,
         voterCount: groupSize,
         term,
         ...jointField,
@@ -82,18 +89,18 @@ export function commitOutcomes(event: SimEvent, before: Server, after: Server): 
     ];
   }
   // The report includes `currentTerm` only if the entry is from an earlier term.
-  if (countFacts?.['currentTerm'] === undefined) return [];
-  const { index, term: entryTerm, copies } = countFacts as { index: number; term: number; copies: number };
+  if (commitRuleFacts?.['currentTerm'] === undefined) return [];
+  const { index, term: entryTerm, copies } = commitRuleFacts as { index: number; term: number; copies: number };
   return [{ what: 'cannotCommitOlderTerm', index, term: entryTerm, copies }];
 }
 
 /** The most applied entries that are listed individually, for example when a restarted server catches up. */
-const MAX_APPLICATIONS = 8;
+const MAX_LISTED_APPLIED_ENTRIES = 8;
 
 export function applyOutcomes(event: SimEvent, before: Server, after: Server): EventOutcome[] {
   const lastIndex = after.volatile.lastApplied;
   const previousLastApplied = Math.max(before.volatile.lastApplied, installedSnapshotIndex(event));
-  const firstIndex = Math.max(previousLastApplied + 1, lastIndex - MAX_APPLICATIONS + 1);
+  const firstIndex = Math.max(previousLastApplied + 1, lastIndex - MAX_LISTED_APPLIED_ENTRIES + 1);
   const outcomes = sessionOutcomes(event, after.persistent.log, previousLastApplied + 1, lastIndex);
   for (let index = firstIndex; index <= lastIndex; index++) {
     if (
@@ -117,8 +124,8 @@ const commandTextOf = (entry: Entry | undefined): string =>
 
 /** The replicas of an entry that a leader counted in the event; null if it counted none. */
 export function replicaTally(context: RuleContext): QuorumTally | null {
-  const countFacts = reportOf(context, 'CM-1')?.facts;
-  const index = countFacts?.['to'] ?? countFacts?.['index'];
+  const commitRuleFacts = reportOf(context, COMMIT_RULE)?.facts;
+  const index = commitRuleFacts?.['to'] ?? commitRuleFacts?.['index'];
   const leader = leaderRoleIn(context.after) ?? leaderRoleIn(context.before);
   return leader === null || index === undefined
     ? null
@@ -142,7 +149,7 @@ export const COMMITMENT_FACT_READERS: RuleReaders = {
       return term === currentTerm ? undefined : { term, currentTerm };
     },
     findViolation: (context, reportedFacts) => {
-      if (!didRuleTakeEffect(context, 'CM-1')) return undefined;
+      if (!didRuleTakeEffect(context, COMMIT_RULE)) return undefined;
       const { to = 0, copies = 0 } = reportedFacts;
       const shortfall = majorityShortfallFacts(context, reportedFacts, 'copies', to);
       if (shortfall !== undefined) return { to, ...shortfall };

@@ -18,9 +18,9 @@ import type { World } from '../../../sim/state/world.ts';
  */
 export const clusterQuorumStatus = (
   world: World,
-  agreed: readonly ServerId[],
+  servers: readonly ServerId[],
   rules: QuorumRules = QUORUM_RULES,
-): QuorumStatus => quorumStatusOf(rules, currentConfiguration(world), NOBODY, agreed);
+): QuorumStatus => quorumStatusOf(rules, currentConfiguration(world), /* self: */ NOBODY, servers);
 
 /** Returns the voters of the cluster's current configuration. */
 export function clusterVoters(world: World): readonly SimNode[] {
@@ -48,6 +48,7 @@ export function whyLeaderIsStuck(world: World, { id, status, server }: SimNode):
   return isolationReason(connectivityOf(world), { id, currentTerm: server.persistent.currentTerm });
 }
 
+/** Returns the state that only a leader has, such as nextIndex, or null if the server is not a leader. */
 export function leaderStateOf({ server }: SimNode): Leader | null {
   const { role } = server.volatile;
   return role.name === 'leader' ? role : null;

@@ -16,13 +16,13 @@ export function removeUntrustedState(clusters: readonly Cluster[]): NonNullable<
   const disagreements = error ? [] : findDisagreements(clusters);
   const isWrong = (...fields: readonly ComparedField[]): boolean =>
     disagreements.some(({ field }) => fields.includes(field));
-  const hasNoState = Boolean(error) || isWrong('term', 'role');
-  const dropsVote = hasNoState || isWrong('votedFor');
-  const dropsCommitIndex = hasNoState || isWrong('commitIndex');
-  const dropsLog = hasNoState || isWrong('log');
+  const dropsAllState = Boolean(error) || isWrong('term', 'role');
+  const dropsVote = dropsAllState || isWrong('votedFor');
+  const dropsCommitIndex = dropsAllState || isWrong('commitIndex');
+  const dropsLog = dropsAllState || isWrong('log');
   for (const cluster of clusters) {
     for (const observation of cluster.observations) {
-      if (hasNoState)
+      if (dropsAllState)
         Object.assign(observation, { term: undefined, role: undefined, nextIndex: undefined, matchIndex: undefined });
       if (dropsVote) observation.votedFor = undefined;
       if (dropsCommitIndex) observation.commitIndex = undefined;
@@ -31,13 +31,13 @@ export function removeUntrustedState(clusters: readonly Cluster[]): NonNullable<
       if (event?.type !== 'save' || event.state === undefined || !(dropsVote || dropsLog)) continue;
       const { term, votedFor, logEnd } = event.state;
       const state = { term, votedFor: dropsVote ? undefined : votedFor, logEnd: dropsLog ? undefined : logEnd };
-      observation.event = { type: 'save', state: hasNoState ? undefined : state };
+      observation.event = { type: 'save', state: dropsAllState ? undefined : state };
     }
     if (cluster.observations.every(({ role }) => role === undefined)) inferRoles(cluster);
   }
 
   const consequence = (field: ComparedField): string =>
-    hasNoState
+    dropsAllState
       ? 'Only the RPCs were checked.'
       : `The checks that need ${field === 'log' ? 'the log' : field} were skipped.`;
   if (error) return [{ ...error, text: `The state function failed: ${error.text}. ${consequence('term')} ${ADVICE}` }];
@@ -52,36 +52,39 @@ type InferredState = Required<Pick<Observation, 'term' | 'role'>>;
 
 /** Gives each server the terms and roles that its RPCs prove. A request can be sent late, so an older term is ignored. */
 function inferRoles({ observations, rpcs }: Cluster): void {
+  // `sentAt` and `repliedAt` are not times, but indexes into `observations`.
   const requests = new Map(rpcs.map((rpc) => [rpc.sentAt, rpc]));
   const replies = new Map(rpcs.map((rpc) => [rpc.repliedAt, rpc]));
   const states = new Map<ServerKey, InferredState>();
   observations.forEach((observation, position) => {
     const { server, event } = observation;
     if (event?.type === 'start') states.delete(server);
-    const known = states.get(server);
-    const [request, handled] = [requests.get(position), replies.get(position)];
-    const state = request ? stateOfSender(request, known) : handled && stateOfReceiver(handled, known);
+    const knownState = states.get(server);
+    const [request, handledRpc] = [requests.get(position), replies.get(position)];
+    const state = request ? stateOfSender(request, knownState) : handledRpc && stateOfReceiver(handledRpc, knownState);
     const isVote =
-      handled?.kind === 'RequestVote' && handled.isAccepted === true && handled.term === (state ?? known)?.term;
+      handledRpc?.kind === 'RequestVote' &&
+      handledRpc.isAccepted === true &&
+      handledRpc.term === (state ?? knownState)?.term;
     if (state !== undefined) states.set(server, state);
     if (state !== undefined || isVote) Object.assign(observation, states.get(server));
-    if (isVote) Object.assign(observation, { votedFor: handled.from, rpc: handled });
+    if (isVote) Object.assign(observation, { votedFor: handledRpc.from, rpc: handledRpc });
     else if (state?.role === 'candidate') observation.votedFor = server;
   });
 }
 
-function stateOfSender({ kind, term }: ObservedRpc, known: InferredState | undefined): InferredState | undefined {
+function stateOfSender({ kind, term }: ObservedRpc, knownState: InferredState | undefined): InferredState | undefined {
   if (kind === 'other' || term === undefined) return undefined;
   const role = kind === 'RequestVote' ? 'candidate' : 'leader';
-  const winsElection = term === known?.term && role === 'leader' && known.role !== 'leader';
-  return term > (known?.term ?? -1) || winsElection ? { term, role } : undefined;
+  const winsElection = term === knownState?.term && role === 'leader' && knownState.role !== 'leader';
+  return term > (knownState?.term ?? -1) || winsElection ? { term, role } : undefined;
 }
 
 function stateOfReceiver(
   { kind, term, isAccepted, replyTerm }: ObservedRpc,
-  known: InferredState | undefined,
+  knownState: InferredState | undefined,
 ): InferredState | undefined {
   if (kind === 'other' || term === undefined || (isAccepted !== true && replyTerm !== term)) return undefined;
-  const losesElection = term === known?.term && kind !== 'RequestVote' && known.role === 'candidate';
-  return term > (known?.term ?? -1) || losesElection ? { term, role: 'follower' } : undefined;
+  const losesElection = term === knownState?.term && kind !== 'RequestVote' && knownState.role === 'candidate';
+  return term > (knownState?.term ?? -1) || losesElection ? { term, role: 'follower' } : undefined;
 }

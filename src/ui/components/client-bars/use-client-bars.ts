@@ -15,7 +15,7 @@ interface FetchedBars {
 }
 
 const NO_BARS: FetchedBars = { bars: [], windowStart: 0, currentTime: 0, playing: false };
-const isSameMoment = (a: State, b: State): boolean =>
+const isSamePlaybackState = (a: State, b: State): boolean =>
   a.eventCount === b.eventCount &&
   a.clock === b.clock &&
   a.historyVersion === b.historyVersion &&
@@ -41,7 +41,7 @@ export function useClientBars(
       if (reply !== null && !isStopped()) setFetchedBars({ bars: reply.bars, windowStart, currentTime, playing });
     };
     return keepRefreshing(refresh, refreshInterval, (onChange) => [
-      useStore.subscribe((state, previousState) => !isSameMoment(state, previousState) && onChange()),
+      useStore.subscribe((state, previousState) => !isSamePlaybackState(state, previousState) && onChange()),
       useTimelineViewport.subscribe(onChange),
     ]);
   }, [clients, getWindowStart, windowDuration]);

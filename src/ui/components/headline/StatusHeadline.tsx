@@ -27,10 +27,11 @@ export function StatusHeadline({ term, text, detail, isViolation = false }: Prop
     const sizeOf = () => `${sentences.offsetWidth} ${sentences.offsetHeight}`;
     const fit = () => {
       const { minHeight, paddingTop, paddingBottom } = getComputedStyle(headline);
-      const room = Number.parseFloat(minHeight) - Number.parseFloat(paddingTop) - Number.parseFloat(paddingBottom);
+      const availableHeight =
+        Number.parseFloat(minHeight) - Number.parseFloat(paddingTop) - Number.parseFloat(paddingBottom);
       for (let shrinkLevel = 0; shrinkLevel <= MAX_SHRINK_LEVEL; shrinkLevel++) {
         if (sentences.dataset['shrink'] !== String(shrinkLevel)) sentences.dataset['shrink'] = String(shrinkLevel);
-        if (!(sentences.offsetHeight > room)) break;
+        if (!(sentences.offsetHeight > availableHeight)) break;
       }
       fittedSize = sizeOf();
     };

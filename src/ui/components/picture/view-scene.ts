@@ -1,4 +1,7 @@
-/** Divides what a picture shows (its scene's `focus`) between two views, so that they don't draw the same thing. */
+/**
+ * Divides a lesson's picture between two views, so that they don't draw the same thing. A scene is the simulator state
+ * for the picture, and its `focus` selects the views, server fields, messages and clients to show.
+ */
 import type { FocusField, FocusView } from '../../../formats/focus.ts';
 import type { Scene } from '../../../workers/simulation/scene/types.ts';
 import { SERVER_FIELDS } from '../fields/server-fields.ts';
@@ -12,17 +15,17 @@ const prefersCluster = (field: FocusField): boolean =>
 /** The cluster or the timeline draws the messages and the clients, and a table draws the fields. */
 export function sceneForView(scene: Scene, view: FocusView): Scene {
   const { views, fields = [] } = scene.focus;
-  if (view === 'logs' && views.includes('timeline')) return withoutMessages(scene, fields);
+  if (view === 'logs' && views.includes('timeline')) return withoutMessagesAndClients(scene, fields);
   if (!views.includes('cluster') || !views.some((otherView) => TABLE_VIEWS.includes(otherView))) return scene;
   // A state table consists of nothing but fields, so it keeps all of them.
   const clusterFields = fields.filter((field) => prefersCluster(field) && !views.includes('state'));
   if (view === 'cluster') return { ...scene, focus: { ...scene.focus, fields: clusterFields } };
   const tableFields = fields.filter((field) => !clusterFields.includes(field));
-  return withoutMessages(scene, tableFields);
+  return withoutMessagesAndClients(scene, tableFields);
 }
 
 /** Leaves the messages and the clients to the other view. */
-const withoutMessages = (scene: Scene, fields: readonly FocusField[]): Scene => ({
+const withoutMessagesAndClients = (scene: Scene, fields: readonly FocusField[]): Scene => ({
   ...scene,
   messages: [],
   focus: { ...scene.focus, clients: [], messages: [], fields },

@@ -9,10 +9,11 @@ export function ConnectionStatus() {
   const status = usePolls((state) => state.status);
   const participantCount = usePolls((state) => state.participantCount);
   const hasSiteUrl = usePolls((state) => selectRoom(state)?.siteUrl !== '');
+  // This tab either has not connected to the running poll ('idle') or has lost it to another tab ('replaced').
   const isInOtherTab = status === 'idle' || status === 'replaced';
   return (
     <div className={styles.connection}>
-      {/* A screen reader would otherwise announce every student who joins. */}
+      {/* This is outside the status element, so that a screen reader doesn't announce every student who joins. */}
       {status === 'connected' && (
         <p className={styles.connected}>
           <icons.Check />

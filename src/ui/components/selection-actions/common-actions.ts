@@ -1,4 +1,4 @@
-/** The actions that both the row of buttons and the menu offer. */
+/** The actions on the selected server, link or client that are offered both as buttons and in a menu. */
 import { greatest, range } from 'd3';
 import { COMMAND_HELP } from '../../../narration/index.ts';
 import type { CommandArgs } from '../../../sim/commands/params.ts';
@@ -66,12 +66,14 @@ export const selectServerAction = (server: number): SelectionAction => ({
 /** Returns Isolate, or Reconnect if the server is already isolated. Both keep a partition among the other servers. */
 export function isolationAction(server: number, { network, serverCount }: ActionContext): SelectionAction {
   const peers = allServers(serverCount).filter((id) => id !== server);
+  // `network.sides` lists the groups of servers in a partition, and is empty if there is no partition.
   const peerSides = (network.sides.length > 0 ? network.sides : [peers])
     .map((side) => side.filter((id) => id !== server))
     .filter((side) => side.length > 0);
   const isFullyCut = (peer: number) =>
     isDirectionCut(network.cuts, server, peer) && isDirectionCut(network.cuts, peer, server);
-  // The `partition` command replaces all cuts. Separate commands would keep them, but would each need their own Undo.
+  // The `partition` command also heals any cut link within a side, so the help text warns about that. Cutting links
+  // one at a time would avoid it, but each command would need its own Undo.
   const hasCutWithinSide = network.cuts.some((cut) => peerSides.some((side) => cut.every((id) => side.includes(id))));
   const partitionHelp = (help: string) => (hasCutWithinSide ? actionText.alsoHealsCuts(help) : help);
   if (peers.length > 0 && peers.every(isFullyCut)) {

@@ -8,7 +8,7 @@ import type { SliceStore } from '../slice.ts';
 import type { DeviceStorage } from '../storage/device-storage.ts';
 import type { LifecycleState } from './state.ts';
 
-const KEY = 'run';
+const STORAGE_KEY = 'run';
 
 interface Dependencies {
   readonly store: SliceStore<LifecycleState>;
@@ -24,9 +24,9 @@ export function createPreviousRun({ store, environment, storage }: Dependencies)
   /** Call once, at startup. */
   async function load(): Promise<void> {
     // A first visit doesn't download the code that validates a run.
-    if (!storage.has(KEY)) return;
+    if (!storage.has(STORAGE_KEY)) return;
     const { readStoredRun } = await import('../run/stored-run-reader.ts');
-    savedRun = storage.load(KEY, readStoredRun);
+    savedRun = storage.load(STORAGE_KEY, readStoredRun);
     // A user who follows a link to a run wants that run, so there is no offer.
     if (isEmptyHash(environment.getHash())) offer();
   }
@@ -35,8 +35,8 @@ export function createPreviousRun({ store, environment, storage }: Dependencies)
   function offer(): void {
     if (savedRun === null) return;
     const { scenario, run, at } = savedRun;
-    // If the user wrote the scenario, all of its notes and commands count as the user's work.
-    // A scenario that the user wrote has no library name and no source text. Its `story` is its notes and questions.
+    // A scenario without a library name or source text was written by the user, so its notes and questions (`story`)
+    // and all of its commands count as the user's work. The writes that the opening demo issues by itself never count.
     const noteCount = scenario?.name === '' && scenario.text === '' ? scenario.story.length : 0;
     const commandCount = countUserCommands(
       noteCount > 0 ? [] : (scenario?.commands ?? []),
@@ -54,7 +54,7 @@ export function createPreviousRun({ store, environment, storage }: Dependencies)
 
   function overwrite(storedRun: StoredRun): void {
     if (savedRun !== null) discard();
-    storage.save(KEY, toStorageValue(storedRun));
+    storage.save(STORAGE_KEY, toStorageValue(storedRun));
   }
 
   return {

@@ -41,6 +41,7 @@ export type ModelCheckOutput =
       readonly rule: DisabledRuleId;
       readonly necessity: Exclude<RuleNecessity, { kind: 'search' }>;
     }
+  /** Lists what could happen next from the start state. */
   | {
       readonly kind: 'nextOutcomes';
       readonly start: ModelCheckStart;
@@ -48,6 +49,7 @@ export type ModelCheckOutput =
       readonly selectedPath: OutcomePath | null;
     };
 
+/** An outcome, with a diagram of the steps that lead to it. */
 interface OutcomePath {
   readonly outcome: NextOutcome;
   readonly run: RunDiagram;
@@ -86,7 +88,8 @@ export function createQueryForm(
     });
 
   async function getCurrentStart(): Promise<ModelCheckStart> {
-    // Replies arrive in order, so this waits for the last frame of a run that was just paused.
+    // The hash is not used. The simulation worker replies in order, so this waits for its last state update if the run
+    // was just paused.
     await actions.fetchStateHash();
     const state = store.getState();
     if (whyCommandsBlocked(state) !== '') throw new Error(whyCommandsBlocked(state));
@@ -186,6 +189,7 @@ export function createQueryForm(
       }),
     /** Call when the page closes. Terminates all workers and resets the form. */
     leave(): Promise<void> {
+      // Closing first cancels the task in progress. A task that is still queued may start a worker, so close again.
       client.close();
       return enqueue(() => {
         client.close();

@@ -1,4 +1,4 @@
-/** The text of the Help page. The legend's text is next to its drawings. */
+/** The text of the Help page. The legend's entries are not here, but in the source files that draw them. */
 export const helpText = {
   title: 'Help',
   sectionList: 'Help sections',
@@ -15,7 +15,7 @@ export const helpText = {
   manual: 'Manual',
   opensInNewTab: '(opens in a new tab)',
   commonShortcutsTitle: 'Common shortcuts',
-  /** The keys are the names of actions in the table of shortcuts. */
+  /** A label for each common shortcut, by the name of the action that the shortcut triggers. */
   commonShortcuts: {
     togglePlay: 'Play or pause',
     selectServer: 'Select a server',

@@ -21,7 +21,10 @@ const SCOPES: readonly ToggleOption<HistoryExcerpt['scope']>[] = [
   { value: 'all', label: historyFileText.scopes.all },
 ];
 
-/** Shows one page of a history's client operations: all, or only the conflict, those that violate linearizability. */
+/**
+ * Shows one page (an excerpt) of a history's client operations. The user can page through all operations, or only
+ * through the conflict, which is the set of operations that together violate linearizability.
+ */
 export function HistoryOperations({ summary, excerpt, onQuery }: Props): ReactNode {
   const { scope, key, previousPageStart, nextPageStart } = excerpt;
   const { keys, conflictSize, failedKey } = summary;
@@ -76,7 +79,7 @@ export function HistoryOperations({ summary, excerpt, onQuery }: Props): ReactNo
           )}
         </div>
       )}
-      {/* The key resets the selection and the scroll position for each excerpt. */}
+      {/* The React key resets the selection and the scroll position for each excerpt. */}
       <Excerpt key={JSON.stringify([scope, key, excerpt.start])} summary={summary} excerpt={excerpt} />
     </>
   );

@@ -47,10 +47,10 @@ function usePollOptions(prompt: AnswerPrompt): readonly PollOption[] {
 /** Lets a teacher enter the number of votes for each answer, and then reveal the results. */
 export function ShowOfHands({ prompt }: { readonly prompt: AnswerPrompt }) {
   const [isOpen, setOpen] = useState(false);
-  const hands = useStore((state) => state.lesson?.handCounts ?? NO_VOTES);
+  const handCounts = useStore((state) => state.lesson?.handCounts ?? NO_VOTES);
   const options = usePollOptions(prompt).map(({ name }) => name);
   const showsTeacherTools = useStore(selectShowsTeacherTools);
-  const total = sum(hands);
+  const total = sum(handCounts);
   if (!isOpen && total === 0)
     return (
       showsTeacherTools && (
@@ -74,7 +74,7 @@ export function ShowOfHands({ prompt }: { readonly prompt: AnswerPrompt }) {
       <h3>
         {lessonPlayerText.poll.title} <small>{lessonPlayerText.poll.instructions}</small>
       </h3>
-      <VoteSteppers options={options} voteCounts={hands} onCountChange={actions.setHandCount} />
+      <VoteSteppers options={options} voteCounts={handCounts} onCountChange={actions.setHandCount} />
       <p className={styles.foot}>
         <Button variant="primary" unavailable={total === 0} onClick={reveal}>
           {lessonPlayerText.poll.reveal}

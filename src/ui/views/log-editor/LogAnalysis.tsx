@@ -20,7 +20,7 @@ import styles from './LogAnalysis.module.css';
 export function LogAnalysis(props: {
   readonly analysis: DraftAnalysis;
   readonly firstIndex: number;
-  /** Whether to ask the puzzle's questions instead of answering them. */
+  /** Whether to present the logs as a puzzle, which asks the student for the analysis instead of showing it. */
   readonly hidesAnswers: boolean;
   /** The student's answers, which are graded above the analysis. */
   readonly attempt: PuzzleAnswers | null;
@@ -153,7 +153,7 @@ function Votes({ electability, logs }: { readonly electability: Electability; re
       </table>
       {candidates.some(({ voters }) => denyingVoters(voters).length > 0) && (
         <p className={styles.restriction}>
-          <Button onClick={openRule}>{logEditorText.openRule}</Button>
+          <Button onClick={openElectionRestriction}>{logEditorText.openRule}</Button>
           {logEditorText.electionRestriction}
         </p>
       )}
@@ -161,8 +161,8 @@ function Votes({ electability, logs }: { readonly electability: Electability; re
   );
 }
 
-/** Shows the election restriction in the side panel. The form keeps its contents while the editor is closed. */
-function openRule(): void {
+/** Shows the election restriction in the side panel. This closes the log editor, which keeps the entered logs. */
+function openElectionRestriction(): void {
   actions.openRule(logEditorText.electionRestrictionId);
   actions.setPage('run');
 }

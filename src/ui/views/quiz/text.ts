@@ -13,7 +13,7 @@ export const quizText = {
   answeredCount: (answered: number, total: number) => `${answered} of ${total} questions answered`,
   all: 'All questions',
 
-  position: (n: number, total: number) => `Question ${n} of ${total}`,
+  position: (questionNumber: number, total: number) => `Question ${questionNumber} of ${total}`,
   submit: 'Submit answer',
   chooseFirst: 'Choose an answer first.',
   thenSubmit: 'Submit your answer to see whether it is correct.',
@@ -34,18 +34,20 @@ export const quizText = {
   results: 'Your results',
   list: 'Questions',
   unanswered: 'Not answered yet',
-  attemptSummary: (right: number, total: number) =>
+  attemptSummary: (correctCount: number, total: number) =>
     total === 1
-      ? right === 1
+      ? correctCount === 1
         ? 'Answered correctly'
         : 'Answered incorrectly'
-      : `${right} of ${total} attempts correct`,
-  predictions: (right: number, total: number) =>
+      : `${correctCount} of ${total} attempts correct`,
+  predictions: (correctCount: number, total: number) =>
     total === 0
       ? 'You have not made any predictions in lessons yet.'
-      : `Lesson predictions: ${right} of ${total} correct.`,
-  answered: (right: number, total: number) =>
-    total === 0 ? 'You have not answered any quiz questions yet.' : `Quiz questions: ${right} of ${total} correct.`,
+      : `Lesson predictions: ${correctCount} of ${total} correct.`,
+  answered: (correctCount: number, total: number) =>
+    total === 0
+      ? 'You have not answered any quiz questions yet.'
+      : `Quiz questions: ${correctCount} of ${total} correct.`,
   storageNote: 'Your results are stored only on this device.',
   storageProblem: 'This browser’s storage is full or blocked. Export your results to keep them.',
   export: 'Export as CSV',

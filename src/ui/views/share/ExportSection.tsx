@@ -18,7 +18,7 @@ export function ExportSection() {
   const [exportScopes] = useState(availableExportScopes);
   const [scope, setScope] = useState<ExportScope>(exportScopes.at(-1) ?? 'all');
   const { status, busy, startSave } = useSaving();
-  const hasHistory = useStore((state) => state.clientOperations.length > 0);
+  const hasClientOperations = useStore((state) => state.clientOperations.length > 0);
   return (
     <div className={styles.part}>
       <h3>{shareText.export}</h3>
@@ -45,7 +45,7 @@ export function ExportSection() {
         <Button onClick={startSave(saveScenario)}>{shareText.scenario}</Button>
         <Button onClick={startSave(saveEventTable)}>{shareText.table}</Button>
         <Button onClick={startSave(saveTrace)}>{shareText.trace}</Button>
-        {hasHistory && <Button onClick={startSave(saveHistory)}>{shareText.history}</Button>}
+        {hasClientOperations && <Button onClick={startSave(saveHistory)}>{shareText.history}</Button>}
       </div>
       <p role="status" className={styles.note}>
         {status}

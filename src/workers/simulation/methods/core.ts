@@ -33,7 +33,7 @@ import {
 import { NOBODY } from '../../../raft/core/types.ts';
 import { ANY_SERVER } from '../../../sim/util/wildcards.ts';
 
-/** The viewport of a run's first frame, before the page has sent its own. */
+/** Selects what a run's first frame includes, such as which log columns, until the page sends its own viewport. */
 const INITIAL_VIEWPORT: FrameViewport = {
   logEnd: FOLLOW_LOG_END,
   logColumns: 40,
@@ -41,7 +41,7 @@ const INITIAL_VIEWPORT: FrameViewport = {
   inspectedServer: NOBODY,
   maxMessages: 100,
 };
-const INVALID_TIME =
+const INVALID_TIME_MESSAGE =
   'To open a run at a given point, give a time in microseconds and an event count. Both must be whole numbers, 0 or greater.';
 
 export function createCoreMethods(context: MethodContext) {
@@ -51,8 +51,10 @@ export function createCoreMethods(context: MethodContext) {
   function startSession(branches: Branches, run: Run, restoreProblems: readonly string[]): Frame {
     context.session = createSession(branches, context.session);
     return {
+      // The 'key' filter selects the important events.
       ...buildSessionFrame(context.session, INITIAL_VIEWPORT, { eventFilter: 'key' }),
       run,
+      // The page needs no update to its commands, because `run` has all of them.
       commands: null,
       restoreProblems,
     };
@@ -84,8 +86,9 @@ export function createCoreMethods(context: MethodContext) {
     stepBack: moveMethod(context, stepSessionBack),
     seek: moveMethod(context, (session, { to }) => seekSession(session, to)),
     findEvent: moveMethod(context, (session, { goal, direction, isFirstSlice, giveUpAt, budgetMs }) => {
+      const isBackward = direction === -1;
       const limits = { giveUpAt, isOutOfTime: startDeadline(budgetMs) };
-      return runSearchSlice(session, isFirstSlice, () => findEvent(session, goal, direction === -1, limits));
+      return runSearchSlice(session, isFirstSlice, () => findEvent(session, goal, isBackward, limits));
     }),
     runCommand: moveMethod(context, (session, params) =>
       withoutPlaybackLimit(session, () => runCommand(session, params)),
@@ -112,7 +115,7 @@ export function createCoreMethods(context: MethodContext) {
 function parseRunToOpen({ run, at, events = 0, eventsAtTime = 0, recordedEnd }: OpenRunOptions): Run {
   const numbers = [at, events, eventsAtTime, recordedEnd?.events ?? 0, recordedEnd?.now ?? 0];
   if (!numbers.every((number) => Number.isSafeInteger(number) && number >= 0))
-    throw new SimulationError('badRun', INVALID_TIME);
+    throw new SimulationError('badRun', INVALID_TIME_MESSAGE);
   const parsed = parseRun(run);
   if (!parsed.ok) throw new SimulationError('badRun', parsed.problem);
   return parsed.run;

@@ -9,16 +9,16 @@ import type { Layer } from './layer.ts';
 import styles from './timeline.module.css';
 
 const MIN_TICK_DISTANCE = 150;
-/** A shorter axis is labeled in milliseconds. */
-const MIN_SPAN_IN_SECONDS = 10 * SECOND;
-const NOW = 'Now';
+/** An axis that spans at least this much time is labeled in seconds, and a shorter one in milliseconds. */
+const MIN_SPAN_FOR_SECOND_LABELS = 10 * SECOND;
+const NOW_LABEL = 'Now';
 
 /**
  * Draws the time axis, or only an arrow if distances don't stand for time. The current time is marked if a lease or a
  * timer extends past it.
  */
 export function axisLayer(plot: TimelinePlot, nowLineBottom: number): Layer {
-  const { axisY, axisEnd, margin, left, right, timeline, x } = plot;
+  const { axisY, axisEnd, margin, left, right, timeline, x: xOf } = plot;
   if (axisY === null) return {};
   const textY = axisY - 22;
   if (axisEnd === null) {
@@ -34,26 +34,26 @@ export function axisLayer(plot: TimelinePlot, nowLineBottom: number): Layer {
     };
   }
 
-  const isInSeconds = axisEnd - timeline.start.at >= MIN_SPAN_IN_SECONDS;
+  const isInSeconds = axisEnd - timeline.start.at >= MIN_SPAN_FOR_SECOND_LABELS;
   const title = `${timeline.leases.length > 0 ? 'Real time' : 'Time'} (${isInSeconds ? 's' : 'ms'})`;
-  const nowX = x(timeline.now);
+  const nowX = xOf(timeline.now);
   const showsNow = [...timeline.leases, ...timeline.servers.map(({ timer }) => timer)].some(
     (period) => period !== null && period.until > timeline.now.at,
   );
-  const tickCount = Math.max(2, (x(instantAt(axisEnd)) - left) / MIN_TICK_DISTANCE);
-  const marks = ticks(timeline.start.at, axisEnd, tickCount).map((at) => ({
-    x: x(instantAt(at)),
+  const tickCount = Math.max(2, (xOf(instantAt(axisEnd)) - left) / MIN_TICK_DISTANCE);
+  const axisTicks = ticks(timeline.start.at, axisEnd, tickCount).map((at) => ({
+    x: xOf(instantAt(at)),
     text: String(at / (isInSeconds ? SECOND : MS)),
   }));
   const titleEnd = margin + lineWidth(title, MIN_TEXT_SIZE);
-  const nowLabelX = Math.max(nowX, titleEnd + 10 + lineWidth(NOW, MIN_TEXT_SIZE) / 2);
-  const hasRoom = (markX: number, text: string) =>
-    markX - lineWidth(text, MIN_TEXT_SIZE) / 2 > titleEnd + 10 &&
-    markX + lineWidth(text, MIN_TEXT_SIZE) / 2 < right + margin;
-  const labeledMarks = marks.filter(
-    (mark) =>
-      hasRoom(mark.x, mark.text) &&
-      (!showsNow || Math.abs(mark.x - nowLabelX) > lineWidth(mark.text + NOW, MIN_TEXT_SIZE) / 2 + 12),
+  const nowLabelX = Math.max(nowX, titleEnd + 10 + lineWidth(NOW_LABEL, MIN_TEXT_SIZE) / 2);
+  const hasRoom = (tickX: number, text: string) =>
+    tickX - lineWidth(text, MIN_TEXT_SIZE) / 2 > titleEnd + 10 &&
+    tickX + lineWidth(text, MIN_TEXT_SIZE) / 2 < right + margin;
+  const labeledTicks = axisTicks.filter(
+    (tick) =>
+      hasRoom(tick.x, tick.text) &&
+      (!showsNow || Math.abs(tick.x - nowLabelX) > lineWidth(tick.text + NOW_LABEL, MIN_TEXT_SIZE) / 2 + 12),
   );
   return {
     lines: showsNow
@@ -69,21 +69,23 @@ export function axisLayer(plot: TimelinePlot, nowLineBottom: number): Layer {
         <PictureText x={margin} y={textY} text={title} size={MIN_TEXT_SIZE} tone="muted" />
         <path
           className={styles.axis}
-          d={`M${left},${axisY}H${right}${marks.map((mark) => `M${mark.x},${axisY}v-8`).join('')}`}
+          d={`M${left},${axisY}H${right}${axisTicks.map((tick) => `M${tick.x},${axisY}v-8`).join('')}`}
         />
-        {labeledMarks.map((mark) => (
+        {labeledTicks.map((tick) => (
           <PictureText
-            key={mark.text}
-            x={mark.x}
+            key={tick.text}
+            x={tick.x}
             y={textY}
-            text={mark.text}
+            text={tick.text}
             size={MIN_TEXT_SIZE}
             anchor="middle"
             tone="muted"
           />
         ))}
         {showsNow && <path className={styles.now} d={`M${nowX},${axisY - 8}V${nowLineBottom}`} />}
-        {showsNow && <PictureText x={nowLabelX} y={textY} text={NOW} size={MIN_TEXT_SIZE} anchor="middle" isBold />}
+        {showsNow && (
+          <PictureText x={nowLabelX} y={textY} text={NOW_LABEL} size={MIN_TEXT_SIZE} anchor="middle" isBold />
+        )}
       </>
     ),
   };

@@ -55,11 +55,11 @@ interface IntegerFieldProps {
 
 export function IntegerField({ label, value, min, max, mayBeEmpty = false, onChange }: IntegerFieldProps) {
   const apply = (text: string): string => {
-    const isEmpty = mayBeEmpty && ['', queryFormText.any].includes(text.trim().toLowerCase());
+    const isUnlimited = mayBeEmpty && ['', queryFormText.any].includes(text.trim().toLowerCase());
     const number = parseTypedNumber(text);
-    if (!isEmpty && !(Number.isInteger(number) && number >= min && number <= max))
+    if (!isUnlimited && !(Number.isInteger(number) && number >= min && number <= max))
       return queryFormText.invalidNumber(label, formatCount(min), formatCount(max), mayBeEmpty);
-    onChange(isEmpty ? Infinity : number);
+    onChange(isUnlimited ? Infinity : number);
     return '';
   };
   return (

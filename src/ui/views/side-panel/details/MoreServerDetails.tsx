@@ -52,7 +52,7 @@ interface Props {
   readonly server: ServerState;
 }
 
-/** The rest of a server's state, which follows the explanation. */
+/** The secondary details of the selected server, such as its quorum, timer, state machine and disk. */
 export function MoreServerDetails({ server }: Props) {
   const previousServer = usePreviousServerState(server);
   return (

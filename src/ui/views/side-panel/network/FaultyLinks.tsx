@@ -27,7 +27,7 @@ const labels = {
   edit: 'Edit link…',
 } as const;
 
-const MAX_LISTED = 12;
+const MAX_LISTED_FAULTS = 12;
 type Cuts = NetworkState['cuts'];
 
 interface Fault {
@@ -77,17 +77,21 @@ export function FaultyLinks() {
     <>
       <Button onClick={() => void runCommand('healAll', {})}>{labels.healAll}</Button>
       <ul className={styles.links}>
-        {faults.slice(0, MAX_LISTED).map(({ name, description, selection, healCommand: [commandName, args] }) => (
-          <li key={name}>
-            <TextButton onClick={() => actions.select(selection)}>{name}</TextButton>
-            <span>{description}</span>
-            <Button aria-label={labels.heal(name)} onClick={() => void runCommand(commandName, args)}>
-              {labels.healShort}
-            </Button>
-          </li>
-        ))}
+        {faults
+          .slice(0, MAX_LISTED_FAULTS)
+          .map(({ name, description, selection, healCommand: [commandName, args] }) => (
+            <li key={name}>
+              <TextButton onClick={() => actions.select(selection)}>{name}</TextButton>
+              <span>{description}</span>
+              <Button aria-label={labels.heal(name)} onClick={() => void runCommand(commandName, args)}>
+                {labels.healShort}
+              </Button>
+            </li>
+          ))}
       </ul>
-      {faults.length > MAX_LISTED && <PanelNote size="small">{labels.more(faults.length - MAX_LISTED)}</PanelNote>}
+      {faults.length > MAX_LISTED_FAULTS && (
+        <PanelNote size="small">{labels.more(faults.length - MAX_LISTED_FAULTS)}</PanelNote>
+      )}
       <RejectionMessage text={rejection} />
     </>
   );
@@ -106,9 +110,9 @@ function describeCut(cuts: Cuts, a: number, b: number): string {
 }
 
 /** Selects a link without a pointer, or in a cluster that is too large for its links to be drawn. */
-export function LinkPicker({ size }: { readonly size: number }) {
+export function LinkPicker({ size: serverCount }: { readonly size: number }) {
   const [[from, to], setEnds] = useState<readonly [number, number]>([1, 2]);
-  const servers = range(1, size + 1).map((id) => [id, sidePanelText.server(id)] as const);
+  const servers = range(1, serverCount + 1).map((id) => [id, sidePanelText.server(id)] as const);
   return (
     <div className={styles.choice}>
       <IdSelect

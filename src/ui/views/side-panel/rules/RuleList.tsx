@@ -68,14 +68,14 @@ function useHighlightedEvent(): EventRow | null {
 }
 
 /** Scrolls to the first highlighted rule once, unless the tab was opened at a specific rule. */
-function useScrollToHighlight(row: EventRow | null, hasOtherTarget: boolean) {
+function useScrollToHighlight(highlightedEvent: EventRow | null, hasOpenRule: boolean) {
   const panel = useRef<HTMLDivElement>(null);
   const hasScrolled = useRef(false);
   useEffect(() => {
-    if (row === null || hasScrolled.current) return;
+    if (highlightedEvent === null || hasScrolled.current) return;
     hasScrolled.current = true;
-    if (!hasOtherTarget) panel.current?.querySelector('[data-highlighted]')?.scrollIntoView({ block: 'start' });
-  }, [row, hasOtherTarget]);
+    if (!hasOpenRule) panel.current?.querySelector('[data-highlighted]')?.scrollIntoView({ block: 'start' });
+  }, [highlightedEvent, hasOpenRule]);
   return panel;
 }
 
@@ -85,6 +85,7 @@ interface BoxesProps {
   readonly highlightedEvent: EventRow | null;
   /** Whether to list only the rules that fired in that event. */
   readonly onlyFired: boolean;
+  /** The rule whose details are open, or '' if there is none. */
   readonly openRuleId: string;
   readonly disabledRules: readonly DisabledRuleId[];
 }

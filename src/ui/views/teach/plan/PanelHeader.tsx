@@ -4,6 +4,8 @@ import { PANEL_HEADING_ID, showPanel } from './plan-actions.ts';
 import { planText } from './text.ts';
 import styles from './Panel.module.css';
 
+const PLAN_EDITOR_PANEL = '';
+
 /** The header of the Teach page's middle column while it doesn't show the plan editor, with a button back to it. */
 export function PanelHeader(props: { readonly title: string; readonly text: string; readonly children?: ReactNode }) {
   return (
@@ -13,7 +15,7 @@ export function PanelHeader(props: { readonly title: string; readonly text: stri
       </h2>
       <div className={styles.controls}>
         {props.children}
-        <Button onClick={() => showPanel('')}>
+        <Button onClick={() => showPanel(PLAN_EDITOR_PANEL)}>
           <icons.ChevronLeft />
           {planText.backToEditor}
         </Button>

@@ -9,11 +9,12 @@ import { StateLineGuide } from '../start/StateLineGuide.tsx';
 import resultStyles from './ResultView.module.css';
 import styles from './VerdictsCard.module.css';
 
-const VERDICTS: Readonly<Record<CheckVerdict['verdict'], { readonly text: string; readonly symbol: string }>> = {
-  violated: { text: 'Violated', symbol: 'M6.5 6.5l7 7M13.5 6.5l-7 7' },
-  noViolationFound: { text: 'No violation found', symbol: 'M5.5 10.5l3 3 6-7' },
-  cannotBeChecked: { text: 'Cannot be checked from this log', symbol: 'M6 10h8' },
-};
+const VERDICT_DISPLAY: Readonly<Record<CheckVerdict['verdict'], { readonly text: string; readonly iconPath: string }>> =
+  {
+    violated: { text: 'Violated', iconPath: 'M6.5 6.5l7 7M13.5 6.5l-7 7' },
+    noViolationFound: { text: 'No violation found', iconPath: 'M5.5 10.5l3 3 6-7' },
+    cannotBeChecked: { text: 'Cannot be checked from this log', iconPath: 'M6 10h8' },
+  };
 
 /** A longer list scrolls, with the violated rules first, so that the timeline stays in view. */
 const MAX_VISIBLE_ROWS = 7;
@@ -24,9 +25,11 @@ export function VerdictsCard({ report: { verdicts, findings, format } }: { reado
   const rules = verdicts.filter(({ isSafetyProperty }) => !isSafetyProperty);
   const brokenRuleCount = rules.filter(isViolated).length;
   const [tab, setTab] = useState(brokenRuleCount > 0 && !properties.some(isViolated) ? 'rules' : 'properties');
-  const listed = tab === 'rules' ? rules : properties;
-  const scrolls = listed.length > MAX_VISIBLE_ROWS;
-  const shownVerdicts = scrolls ? listed.toSorted((a, b) => Number(isViolated(b)) - Number(isViolated(a))) : listed;
+  const tabVerdicts = tab === 'rules' ? rules : properties;
+  const scrolls = tabVerdicts.length > MAX_VISIBLE_ROWS;
+  const shownVerdicts = scrolls
+    ? tabVerdicts.toSorted((a, b) => Number(isViolated(b)) - Number(isViolated(a)))
+    : tabVerdicts;
   return (
     <section className={resultStyles.card} aria-label="Verdicts">
       <Tabs
@@ -58,15 +61,16 @@ export function VerdictsCard({ report: { verdicts, findings, format } }: { reado
 
 const isViolated = ({ verdict }: CheckVerdict): boolean => verdict === 'violated';
 
+/** One check and its result. `finding` is its first proven violation, which the row's button shows in the log. */
 function Row(props: { readonly verdict: CheckVerdict; readonly finding: QuotedFinding | undefined }): ReactNode {
   const { finding } = props;
   const { label, verdict, missing } = props.verdict;
-  const { text, symbol } = VERDICTS[verdict];
+  const { text, iconPath } = VERDICT_DISPLAY[verdict];
   return (
     <li data-verdict={verdict} title={missing.length > 0 ? `Needs ${formatList(missing, 'and')}` : undefined}>
       <svg width="20" height="20" aria-hidden="true">
         <circle cx="10" cy="10" r="9" />
-        <path d={symbol} />
+        <path d={iconPath} />
       </svg>
       <b>{label}</b>
       {finding ? (
@@ -80,6 +84,7 @@ function Row(props: { readonly verdict: CheckVerdict; readonly finding: QuotedFi
   );
 }
 
+/** Lists what the log lacks for some checks. A state line is what the user's Raft prints on each state change. */
 function MissingFields(props: { readonly fields: readonly string[]; readonly format: LogFormat }): ReactNode {
   const { fields, format } = props;
   const [isGuideOpen, setIsGuideOpen] = useState(false);

@@ -9,7 +9,9 @@ import { elide, runText } from './text.ts';
 interface Props {
   readonly headingId: string;
   readonly serverNames: readonly ReactNode[];
+  /** The servers' state at the selected line of the log file. */
   readonly moment: RunMoment;
+  /** The number of log entries that fit in a row. */
   readonly entryCount: number;
   readonly showsCommands: boolean;
   readonly onFirstIndexChange: (index: number) => void;

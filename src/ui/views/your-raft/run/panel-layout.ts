@@ -1,4 +1,4 @@
-/** The pixel sizes of a log file's timeline panel. They depend only on the whole run, so stepping moves nothing. */
+/** The pixel sizes of a log file's timeline panel. They are the same at every line, so stepping moves nothing. */
 import type { RunOutline } from '../../../../workers/log-viewer/queries/types.ts';
 import { textWidth } from '../../../geometry/text-width.ts';
 import { elide, type ServerView } from './text.ts';
@@ -16,11 +16,12 @@ export interface PanelLayout {
 const MAX_NAME_WIDTH = { wide: 150, narrow: 76 };
 const MAX_NAME_LENGTH = { wide: 32, narrow: 16 };
 const ROW_HEIGHT = { min: 32, max: 64 };
-const PANEL_TO_WINDOW_RATIO = 0.67;
-const NON_ROW_HEIGHT = { plain: 280, withMessages: 370 };
+const PANEL_TO_WINDOW_HEIGHT_RATIO = 0.67;
+const NON_ROW_HEIGHT = { withoutMessages: 280, withMessages: 370 };
 const ENTRIES_WIDTH = { wide: 276, narrow: 240 };
+/** The width of a log entry's cell: a range if it shows only the term, and one width if it shows the command too. */
 const CELL_WIDTH = { minTerm: 34, maxTerm: 60, command: 92 };
-const SERVER_PANE_WIDTH = { plain: 376, withProgress: 452 };
+const SERVER_PANE_WIDTH = { withoutIndexColumns: 376, withIndexColumns: 452 };
 const PADDING = { name: 4, term: 16, index: 4 };
 const NAME_FONT_SIZE = 14;
 const DIGIT_WIDTH = 9;
@@ -50,14 +51,16 @@ export function panelLayout(
     view === 'commands'
       ? Math.max(numberWidth, CELL_WIDTH.command + termWidth - DIGIT_WIDTH)
       : Math.max(numberWidth, Math.min(CELL_WIDTH.maxTerm, ENTRIES_WIDTH[screen] / maxIndex));
-  const nonRowHeight = NON_ROW_HEIGHT[features.has('messages') ? 'withMessages' : 'plain'];
-  const rowHeight = isNarrow ? 0 : Math.floor((PANEL_TO_WINDOW_RATIO * windowHeight - nonRowHeight) / names.length);
+  const nonRowHeight = NON_ROW_HEIGHT[features.has('messages') ? 'withMessages' : 'withoutMessages'];
+  const rowHeight = isNarrow
+    ? 0
+    : Math.floor((PANEL_TO_WINDOW_HEIGHT_RATIO * windowHeight - nonRowHeight) / names.length);
   const hasIndexColumns = features.has('commitIndex') && features.has('lastIndex');
   return {
     rowHeight: Math.max(ROW_HEIGHT.min, Math.min(ROW_HEIGHT.max, rowHeight)),
     names,
     nameWidth,
-    serverPaneWidth: SERVER_PANE_WIDTH[hasIndexColumns ? 'withProgress' : 'plain'],
+    serverPaneWidth: SERVER_PANE_WIDTH[hasIndexColumns ? 'withIndexColumns' : 'withoutIndexColumns'],
     entryCount: Math.max(1, Math.floor(ENTRIES_WIDTH[screen] / cellWidth + ROUNDING_TOLERANCE)),
   };
 }
