@@ -22,21 +22,24 @@ export async function readSource(name: string): Promise<ReplayInput> {
   if (stats?.isDirectory() === false)
     return parseText(
       name,
-      textOf(
+      decodeOrThrow(
         name,
-        bytesOf(name, stats.size, () => readFileSync(path)),
+        readWithinSizeLimit(name, stats.size, () => readFileSync(path)),
       ),
     );
   const entry = findLibraryScenario(name);
   if (entry !== undefined) return parseText(name, entry.text);
   if (stats !== undefined) throw new UsageError(`${name} is a directory. Specify a file instead.`);
-  if (/[\\/.]|^$/.test(name) && !/[#?]|%(25)*(23|3F)/i.test(name)) throw new UsageError(`File not found: “${name}”.`);
+  const looksLikePath = /[\\/.]|^$/.test(name);
+  // A link contains # or ?, which may have been percent-encoded one or more times.
+  const looksLikeLink = /[#?]|%(25)*(23|3F)/i.test(name);
+  if (looksLikePath && !looksLikeLink) throw new UsageError(`File not found: “${name}”.`);
   return requireInput(await readLinkInput(name, 'There is no file or scenario named'));
 }
 
 /**
- * Like `readSource`, but a link to a complete run counts up to its recorded end, because a failure may come after the
- * point at which the link opens.
+ * Like `readSource`, but if a link contains a run, the input extends to the end of the recording. Otherwise it would
+ * stop at the point at which the link opens, and a failure may come after that.
  */
 export async function readWholeSource(name: string, terminal: Terminal): Promise<ReplayInput> {
   const source = await readSource(name);
@@ -65,22 +68,22 @@ export function statUserPath(path: string): Stats | undefined {
 }
 
 /** Returns the text of a file, or of standard input for `-`. Throws `UsageError`. */
-export const readTextFile = async (name: string): Promise<string> => textOf(name, await readFileBytes(name));
+export const readTextFile = async (name: string): Promise<string> => decodeOrThrow(name, await readFileBytes(name));
 
 /** Returns the contents of a file, or of standard input for `-`. Throws `UsageError`. */
 export async function readFileBytes(name: string): Promise<Uint8Array> {
   if (name === '-') {
     const bytes = await buffer(process.stdin);
-    return bytesOf(name, bytes.length, () => bytes);
+    return readWithinSizeLimit(name, bytes.length, () => bytes);
   }
   const path = resolveUserPath(name);
   const stats = name === '' ? undefined : statUserPath(path);
   if (stats === undefined) throw new UsageError(`File not found: “${name}”.`);
   if (stats.isDirectory()) throw new UsageError(`${name} is a directory. Specify a file instead.`);
-  return bytesOf(name, stats.size, () => readFileSync(path));
+  return readWithinSizeLimit(name, stats.size, () => readFileSync(path));
 }
 
-function bytesOf(name: string, size: number, read: () => Uint8Array): Uint8Array {
+function readWithinSizeLimit(name: string, size: number, read: () => Uint8Array): Uint8Array {
   if (size > MAX_BYTES) throw new UsageError(`${name} is too large. The limit is ${MAX_BYTES / 1_000_000} MB.`);
   try {
     return read();
@@ -89,7 +92,7 @@ function bytesOf(name: string, size: number, read: () => Uint8Array): Uint8Array
   }
 }
 
-function textOf(name: string, bytes: Uint8Array): string {
+function decodeOrThrow(name: string, bytes: Uint8Array): string {
   const decoded = decodeText(bytes);
   if (!decoded.ok) throw new UsageError(formatProblem(name, decoded.problem));
   return decoded.text;

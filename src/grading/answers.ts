@@ -4,7 +4,10 @@ import type { MultipleChoiceQuestion } from '../formats/multiple-choice.ts';
 import { formatList, plural, serverNames } from '../sim/util/english.ts';
 import type { Grade } from './types.ts';
 
-/** A puzzle asks for the possible winners and for the last safe index. */
+/**
+ * A puzzle shows the servers' logs and asks two questions: which servers can win an election, and up to which index no
+ * future leader can overwrite the entries (0 for none).
+ */
 export const PUZZLE_POINTS = 2;
 
 function gradeOf(score: number, maxScore: number, mistakes: readonly string[]): Grade {
@@ -28,14 +31,16 @@ export function gradePuzzle(answerKey: PuzzleAnswers, answers: PuzzleAnswers): G
 
 export function gradeQuiz(questions: readonly MultipleChoiceQuestion[], choices: readonly (number | null)[]): Grade {
   const chosenOptions = questions.map(({ answers }, i) => answers[choices[i] ?? -1]);
-  const wrong = chosenOptions.flatMap((option, i) => (option !== undefined && option.right !== true ? `${i + 1}` : []));
-  const skipped = chosenOptions.flatMap((option, i) => (option === undefined ? `${i + 1}` : []));
+  const wrongQuestionNumbers = chosenOptions.flatMap((option, i) =>
+    option !== undefined && option.right !== true ? `${i + 1}` : [],
+  );
+  const skippedQuestionNumbers = chosenOptions.flatMap((option, i) => (option === undefined ? `${i + 1}` : []));
   const describeMistake = (label: string, numbers: readonly string[]): string[] =>
     numbers.length === 0
       ? []
       : [`${label} ${plural(numbers.length, 'question', 'questions')} ${formatList(numbers, 'and')}.`];
-  return gradeOf(questions.length - wrong.length - skipped.length, questions.length, [
-    ...describeMistake('Wrong answer to', wrong),
-    ...describeMistake('No answer to', skipped),
+  return gradeOf(questions.length - wrongQuestionNumbers.length - skippedQuestionNumbers.length, questions.length, [
+    ...describeMistake('Wrong answer to', wrongQuestionNumbers),
+    ...describeMistake('No answer to', skippedQuestionNumbers),
   ]);
 }

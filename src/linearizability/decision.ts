@@ -53,8 +53,8 @@ export function decideRegister(
     if (conflictingIntervals !== null) return { outcome: 'impossible', conflictingIntervals };
     if (search.furthestState.assumptionPenalty === 0 || stallLimit < STEPS_PER_INTERVAL * enforcedIntervals.length)
       continue;
-    // The search may have spent an unanswered write that it needs here, too long ago for backtracking to recover it. So
-    // also run a search that is more reluctant to use such writes.
+    // The search may be stuck because it needs a write without a response that it has already placed in the order, too
+    // long ago for backtracking to undo that. So also run a search that is more reluctant to place such writes.
     cautiousSearch ??= new OrderSearch(register, enforcedIntervals, budget, CAUTIOUS_PENALTY_WEIGHT);
     if (cautiousSearch.run(stallLimit / 2) === 'possible')
       return { outcome: 'possible', order: cautiousSearch.order() };
@@ -87,6 +87,7 @@ function findConflictInPrefix(
   return null;
 }
 
+/** Returns a group of intervals near the stuck state that has no valid order by itself, or null if none is found. */
 function findConflictNear(
   register: Register,
   enforced: IntervalIndex,
@@ -109,7 +110,7 @@ function findConflictNear(
  */
 function intervalsNear(enforced: IntervalIndex, stuckState: OrderSearchState, radius: number): OperationInterval[] {
   const { all } = enforced;
-  const next = enforced.countClosedBefore(stuckState.position);
+  const nextToClose = enforced.countClosedBefore(stuckState.position);
   const nearbyIntervals = new Set<OperationInterval>();
   for (
     let state: OrderSearchState | null = stuckState;
@@ -120,9 +121,10 @@ function intervalsNear(enforced: IntervalIndex, stuckState: OrderSearchState, ra
     if (placedInterval !== null && all[enforced.countClosedBefore(placedInterval.callPosition)] === placedInterval)
       nearbyIntervals.add(placedInterval);
   }
-  for (const interval of all.slice(Math.max(0, next - radius + 1), next + radius)) nearbyIntervals.add(interval);
-  for (let i = next, remainingCount = radius; i < all.length && remainingCount > 0; i++) {
-    if (!precedes(all[i]!, all[next]!)) continue;
+  for (const interval of all.slice(Math.max(0, nextToClose - radius + 1), nextToClose + radius))
+    nearbyIntervals.add(interval);
+  for (let i = nextToClose, remainingCount = radius; i < all.length && remainingCount > 0; i++) {
+    if (!precedes(all[i]!, all[nextToClose]!)) continue;
     nearbyIntervals.add(all[i]!);
     remainingCount--;
   }

@@ -3,7 +3,7 @@
  * result without a source.
  *
  * A reader is an operation whose result reveals a value. Each operation is an interval of search positions, which
- * number the calls from the latest to the earliest.
+ * number the calls from the latest to the earliest. A `ValueCondition` is a set of values that the key may have.
  */
 import { hasResult, type OperationInterval, IntervalIndex, precedes } from './intervals.ts';
 import type { StepBudget } from './budget.ts';
@@ -23,10 +23,14 @@ export interface ValueReader {
 
 /** A reader with more possible sources than this is not worth tracking. */
 const MAX_SOURCES = 8;
-/** How far to follow a chain of unanswered increments that was already followed for another reader. */
+/**
+ * A value can be explained by assuming that several increments without a response took effect. After this many such
+ * assumptions, tracing stops at a value that was already traced for another reader.
+ */
 const MAX_RETRACED_INCREMENTS = 4;
 
 export class ReaderIndex {
+  /** For each write, the readers that may have observed its value. */
   readonly byWrite = new Map<OperationInterval, ValueReader[]>();
   /** Observed values that only an increment with an unknown result can have produced. */
   readonly incrementOnlyValues = new Set<ValueCondition>();

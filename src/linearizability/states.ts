@@ -46,9 +46,11 @@ export interface OrderSearchState {
 const STEPS_PER_STATE = 20;
 /** Penalties, in positions: the search backtracks this far to find a likelier order before it accepts the move. */
 const ASSUMPTION_PENALTIES = {
+  // The move assumes that a write without a response took effect.
   unanswered: 16,
   // A compare-and-set fits in fewer places than a put, so prefer to use it first.
   unansweredCas: 10,
+  // The move leaves a reader whose value only an increment with an unknown result can explain.
   readerWithoutSource: 48,
 };
 
@@ -153,6 +155,7 @@ export class OrderSearchSpace {
       this.isRequired(state, interval),
     );
     const triedActions = new Set<RegisterAction>();
+    /** The actions whose move makes it unnecessary to also try a required interval with the same action. */
     const coveredActions = new Set<RegisterAction>();
     const moves: (OrderSearchState | null)[] = [];
     for (const interval of [...requiredIntervals, ...this.#optionalWrites(state)].sort(byCallPosition)) {
@@ -206,7 +209,7 @@ export class OrderSearchSpace {
     const condition = this.#register.valuesBefore(effectiveAction, state.condition);
     this.#budget.spend(preconditionCost(state.condition));
     if (condition === IMPOSSIBLE || (isOptional && implies(condition, state.condition))) return null;
-    if (isOptional && action.op === 'increment' && this.#isTooLow(state, condition)) return null;
+    if (isOptional && action.op === 'increment' && this.#requiresTooLowNumber(state, condition)) return null;
     const penalty =
       isOptional && this.#isGuess(state, interval)
         ? ASSUMPTION_PENALTIES[action.op === 'cas' ? 'unansweredCas' : 'unanswered']
@@ -241,7 +244,7 @@ export class OrderSearchSpace {
   }
 
   /** Whether the condition requires a lower number than was observed earlier, with only increments in between. */
-  #isTooLow(state: OrderSearchState, { rule, listedValues }: ValueCondition): boolean {
+  #requiresTooLowNumber(state: OrderSearchState, { rule, listedValues }: ValueCondition): boolean {
     const [next] = this.enforcedIntervals.intervalsOpenBetween(
       state.position,
       Infinity,

@@ -1,4 +1,4 @@
-/** Parses the `name=value` parameters of a readable link. */
+/** Parses the `name=value` parameters of a link that is written in plain text. Each of `parts` is one parameter. */
 import { editDistance } from '../../sim/util/spelling.ts';
 import { linkMessages } from './messages.ts';
 
@@ -19,7 +19,10 @@ export function readParameters(
   return params;
 }
 
-/** Removes the parameters that other sites add, such as `fbclid`. Reserved names stay, even if they are misspelled. */
+/**
+ * Removes the parameters that other sites add, such as `fbclid`. This app's own (`reservedNames`) stay, even if
+ * misspelled.
+ */
 export function withoutThirdPartyParameters(
   parts: readonly string[],
   reservedNames: readonly string[],
@@ -38,8 +41,10 @@ function resembles(key: string, name: string): boolean {
 }
 
 function splitParameter(part: string): [key: string, value: string] {
-  const at = part.indexOf('=');
-  return at < 0 ? [part.toLowerCase(), ''] : [part.slice(0, at).toLowerCase(), part.slice(at + 1)];
+  const equalsIndex = part.indexOf('=');
+  return equalsIndex < 0
+    ? [part.toLowerCase(), '']
+    : [part.slice(0, equalsIndex).toLowerCase(), part.slice(equalsIndex + 1)];
 }
 
 /** Shortens a part of a link for an error message. */

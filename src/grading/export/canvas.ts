@@ -1,4 +1,7 @@
-/** The CSV file of Canvas's gradebook. It has a column for each assignment, and no place for feedback. */
+/**
+ * Reads and writes the gradebook CSV file of Canvas, a learning management system (LMS). The file has a column for each
+ * assignment, and no place for feedback.
+ */
 import { formatCsvForExcel } from '../../formats/csv.ts';
 import type { Sheet } from './sheet.ts';
 import type { ExportProblem, Gradebook, IdentifiedRow } from './types.ts';
@@ -6,12 +9,12 @@ import type { ExportProblem, Gradebook, IdentifiedRow } from './types.ts';
 const POINTS_POSSIBLE = 'Points Possible';
 /** Canvas ignores a column whose heading contains one of these phrases. */
 const TOTAL_HEADING = /(Current|Final|Override) (Score|Points|Grade)/;
-/** "Homework 2 (4711)" */
+/** Matches an assignment's title followed by its Canvas id, such as "Homework 2 (4711)". */
 export const ASSIGNMENT_HEADING = /^(.*) \((\d+)\)$/s;
 
 export const CANVAS_UPLOAD_STEPS = 'In Canvas, open Grades, and choose Import.';
 
-/** All rows must have the same maximum. */
+/** All rows must have the same `maxScore`. */
 export function writeCanvasTable(rows: readonly IdentifiedRow[], title: string): string {
   const heading = title
     .replaceAll(new RegExp(TOTAL_HEADING, 'g'), (phrase) => phrase.toLowerCase())
@@ -43,7 +46,7 @@ export function readCanvasGradebook(sheet: Sheet): Gradebook | ExportProblem | n
   );
   if (columns.length === 0)
     return { problem: 'The gradebook has no assignments. Publish the assignment, and export the gradebook again.' };
-  // The rows of points and of posting policies have no id.
+  // Keep only the students. Canvas's extra header rows, such as "Points Possible", have no id.
   const entries = rows
     .filter(({ cells }) => cells[idColumn]?.value)
     .map(({ cells }) => ({

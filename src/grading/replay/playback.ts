@@ -1,4 +1,7 @@
-/** Simulates a scenario or a run to its end, or to a given time. */
+/**
+ * Simulates an input to its end, or to a given time. The input is a scenario, which has scripted steps and
+ * expectations, or a run, which is a seed, settings and timed commands.
+ */
 import { impossibleStartWarning } from '../../narration/safety/impossible-logs.ts';
 import { isCoveredBy } from '../../formats/scenario/check-names.ts';
 import { versionNotice } from '../../formats/scenario/file/version.ts';
@@ -84,7 +87,8 @@ function playScenario(scenario: Scenario, position: LinkPosition | undefined, ov
   const playedToEnd = { history, failures: result.failures, notice: '', isPartial: false };
   if (position === undefined) return playedToEnd;
   const { end } = history;
-  // With a manual clock, time doesn't pass by itself, so the web app also opens such a link at the end.
+  // With a manual clock, time doesn't pass by itself, so a link to a time after the scenario's end stops at that end.
+  // The web app does the same.
   if (position.at > end.now && end.isClockManual) {
     const notice = `The scenario ends at ${timeText(end.now)}, before the time in the link (${timeText(position.at)}).`;
     return { ...playedToEnd, notice };

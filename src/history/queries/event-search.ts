@@ -51,6 +51,7 @@ export function findLastEvent(
 }
 
 function mayContain({ tallies }: History, segment: number, marks: number, server: ServerId): boolean {
+  // A segment's tally is stored at the boundary after it, so the unfinished last segment has none.
   const tally = tallies[segment + 1];
   return tally === undefined || (talliedMarks(tally, server) & marks) !== 0;
 }

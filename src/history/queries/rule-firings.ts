@@ -11,7 +11,7 @@ import type { History } from '../record/history.ts';
 import { segmentEvents, segmentOf } from '../record/replay.ts';
 import { talliedFirings } from '../record/tally.ts';
 
-/** The number of times that a rule took effect and rejected something. */
+/** The number of times that a rule took effect, and the number of times that it rejected something. */
 export interface RuleCount {
   readonly rule: RuleId;
   readonly tookEffect: number;
@@ -54,17 +54,18 @@ export function countRuleFirings(history: History): RuleCount[] {
 export function listRuleFirings(history: History, { rule, verdict, before, limit }: RuleFiringsQuery): EventRow[] {
   const { tallies, ruleNumbers } = history;
   const ruleNumber = ruleNumbers.get(rule);
-  const countUpTo = (boundary: number, kind: 'tookEffect' | 'rejected') =>
+  const countOfKindBefore = (segment: number, kind: 'tookEffect' | 'rejected') =>
     ruleNumber === undefined || (verdict !== 'both' && verdict !== kind)
       ? 0
-      : talliedFirings(tallies[boundary]!, ruleNumber, kind);
-  const count = (boundary: number) => countUpTo(boundary, 'tookEffect') + countUpTo(boundary, 'rejected');
+      : talliedFirings(tallies[segment]!, ruleNumber, kind);
+  const firingsBefore = (segment: number) =>
+    countOfKindBefore(segment, 'tookEffect') + countOfKindBefore(segment, 'rejected');
   const matches = ({ firedRules }: SimEvent) =>
     firedRules.some((report) => report.rule === rule && (verdict === 'both' || report.verdict === verdict));
   return listRowsNewestFirst(
     history,
     { before, after: NO_EVENT, limit },
-    (segment) => count(segment + 1) > count(segment),
+    (segment) => firingsBefore(segment + 1) > firingsBefore(segment),
     matches,
   );
 }

@@ -12,6 +12,7 @@ import { type EventFilter, FAULT_MARKS } from './event-filter.ts';
 import { endsMessage } from '../../sim/network/message-end.ts';
 import type { RuleVerdict } from '../../raft/core/reports.ts';
 
+/** The categories that are counted: all events, important ones such as elections, faults, and rejections by a rule. */
 const FILTERS = ['all', 'key', 'faults', 'rejected'] as const satisfies readonly EventFilter[];
 
 /** Both arrays can grow from one boundary to the next, as servers are added and rules fire for the first time. */
@@ -44,7 +45,8 @@ export const continueTally = ({ servers, rules }: Tally): Tally => ({
 export function addToTally({ servers, rules }: Tally, event: SimEvent, ruleNumbers: RuleNumbers): void {
   const { marks, firedRules, server, envelope } = event;
   countEvent(servers, ANY_SERVER, marks);
-  // An event at no server counts for both ends of the message that it delivers or loses.
+  // `server` is `CLIENT` if the event happened at no server. If such an event delivers or loses a message, it counts
+  // for the servers that sent and were to receive that message.
   if (server !== CLIENT) countEvent(servers, server, marks);
   else if (envelope !== null && endsMessage(event)) {
     if (envelope.from !== CLIENT) countEvent(servers, envelope.from, marks);
@@ -53,7 +55,7 @@ export function addToTally({ servers, rules }: Tally, event: SimEvent, ruleNumbe
   // oxlint-disable-next-line typescript/prefer-for-of -- This runs for every event, and `for...of` is measurably slower.
   for (let i = 0; i < firedRules.length; i++) {
     const { rule, verdict } = firedRules[i]!;
-    const position = countPosition(ruleNumbers.get(rule) ?? numberRule(ruleNumbers, rule), verdict);
+    const position = countPosition(ruleNumbers.get(rule) ?? assignRuleNumber(ruleNumbers, rule), verdict);
     while (rules.length <= position) rules.push(0);
     rules[position]!++;
   }
@@ -62,7 +64,7 @@ export function addToTally({ servers, rules }: Tally, event: SimEvent, ruleNumbe
 const countPosition = (ruleNumber: number, verdict: RuleVerdict): number =>
   2 * ruleNumber + (verdict === 'tookEffect' ? 0 : 1);
 
-function numberRule(ruleNumbers: RuleNumbers, rule: RuleId): number {
+function assignRuleNumber(ruleNumbers: RuleNumbers, rule: RuleId): number {
   ruleNumbers.set(rule, ruleNumbers.size);
   return ruleNumbers.size - 1;
 }

@@ -24,13 +24,16 @@ interface Phase {
 export const isSameUpdate = (earlier: Observation, later: Observation): boolean =>
   earlier.time === null || later.time === null || Math.abs(later.time - earlier.time) <= MAX_UPDATE_DURATION_MS;
 
-/** Returns the positions of the lines. Only state lines come from print statements that a programmer placed. */
+/**
+ * Returns the indexes in `observations` of the half-updated lines. Other log formats have none, because only state
+ * lines come from print statements that the user may have placed anywhere.
+ */
 export function findHalfUpdatedLines({ format, observations }: ObservedRun): Set<number> {
   const halfUpdatedPositions = new Set<number>();
   if (format !== 'stateLines') return halfUpdatedPositions;
   const phases = new Map<ServerKey, Phase>();
 
-  /** Returns the last line that is not half updated. */
+  /** Records the phase's lines if they are half updated. Returns the server's last line that is not. */
   function endPhase({ previous, first, last, positions }: Phase, next: Observation | null): Observation | null {
     if (previous === null || positions === null || !isSameUpdate(first, last)) return last;
     if (!isSteppingDown(previous, first, next) && !(next !== null && isCompletedBy(previous, first, next))) return last;
@@ -68,6 +71,7 @@ function isSteppingDown(previous: Observation, current: Observation, next: Obser
   return previous.votedFor === previous.server && current.votedFor !== undefined && current.votedFor !== current.server;
 }
 
+/** Whether `current` is half updated, and `next` shows the rest of the same update. */
 const isCompletedBy = (previous: Observation, current: Observation, next: Observation): boolean =>
   isSameUpdate(current, next) && (hasOldVote(previous, current, next) || isLoadingState(previous, current, next));
 
@@ -75,7 +79,8 @@ const isCompletedBy = (previous: Observation, current: Observation, next: Observ
 function hasOldVote(previous: Observation, current: Observation, next: Observation): boolean {
   const { server, term, role, votedFor } = current;
   if (typeof votedFor !== 'string' || term! <= previous.term! || next.term !== term) return false;
-  // The reader takes any vote in term 0 for no vote, so the previous line may not show the old value.
+  // A candidate votes for itself, so any other vote is left over. Don't compare it with the previous line, because the
+  // parser treats any vote in term 0 as no vote.
   if (votedFor !== server && (role === 'candidate' || next.role === 'candidate')) return true;
   return votedFor === previous.votedFor && next.votedFor !== votedFor;
 }

@@ -1,6 +1,7 @@
 /**
  * Follows each server to the end of a run: whether it has a leader, and what it complains about. An observation is one
- * parsed log line, and a tenure is one leader's time in office.
+ * parsed log line, and a tenure is one leader's time in office. `isFiltered` means that the log lacks some kinds of
+ * lines about elections.
  */
 import { getOrCreate } from '../../linearizability/collections.ts';
 import { isMoreUpToDate } from '../checks/log-comparison.ts';
@@ -11,14 +12,18 @@ import { formerLeaderIn } from '../timeline/tenures.ts';
 import { areWithin } from '../timeline/time-spans.ts';
 import type { LeaderSummary, OrderedRun, Tenure } from '../timeline/types.ts';
 
-/** A period in which a server's log shows no leader. Positions are in the run's observations, here and below. */
+/**
+ * A period in which a server's log shows no leader. In this file, a line is identified by its index in `observations`.
+ */
 export interface LeaderlessPeriod {
+  /** The first and last lines that show it. */
   readonly first: number;
   last: number;
   /** The tenure during which it began. */
   readonly tenure: Tenure | undefined;
   formerLeader: ServerKey | undefined;
   campaignCount: number;
+  /** The lines of its first and last campaigns, which are attempts to get elected. */
   firstCampaign: number;
   lastCampaign: number;
   /** Set if the server may have found a leader, as a follower of hashicorp/raft does without logging it. */
@@ -46,19 +51,23 @@ export interface ServerView {
   readonly unreachable: Map<ServerKey, { readonly position: number; readonly last: number }>;
   /** By voter: the last reply to this server's campaigns, which is null if it was a vote. */
   readonly replies: Map<ServerKey, Rejection | null>;
-  /** The last line of each other kind of complaint. */
+  /** By kind of problem, such as 'storageFailure': the last line in which the server reports it. */
   readonly complaints: Map<string, number>;
   /** The timeouts after which it followed the same leader again. */
   missedHeartbeats: {
     readonly count: number;
     readonly leader: ServerKey;
+    /** The latest such timeout, and the line that names the leader again. */
     readonly positions: readonly number[];
   } | null;
 }
 
 /** A server without a leader campaigns or complains at least this often, in milliseconds. */
 export const MAX_GAP_WHILE_LEADERLESS_MS = 120_000;
-/** Requests that began without a leader can fail this many milliseconds after its election, and a shutdown takes no longer. */
+/**
+ * How long outdated lines can keep appearing: "no leader" errors after a leader was elected, and ordinary activity
+ * after a server began to shut down.
+ */
 const LATE_LINES_WINDOW_MS = 30_000;
 /** A healthy election often takes this many campaigns, and a filtered log hides their result. */
 const USUAL_CAMPAIGNS = 2;
@@ -113,7 +122,7 @@ class ServerTracker {
     return this.#leaders.tenures[this.#begunTenureCount - 1];
   }
 
-  /** The new leader's own log may end before its election. */
+  /** Ends the new leader's leaderless period, because its own log may stop before the line about its win. */
   #beginTenure(): void {
     const { server, term } = this.#leaders.tenures[this.#begunTenureCount++]!;
     const view = this.views.get(server);
@@ -127,12 +136,13 @@ class ServerTracker {
 
   #addRole(view: ServerView, observation: Observation, index: number): void {
     const { server, role, term } = observation;
-    const before = this.#lastRoleLines.get(server);
+    const previousRoleLine = this.#lastRoleLines.get(server);
     const isCampaignCounted = this.#serversAfterTimeout.delete(server);
     this.#lastRoleLines.set(server, observation);
     if (role === 'leader') return this.#endLeaderlessPeriod(view);
     if (role === 'follower') {
-      // etcd logs every leader that it finds, but not every program that uses its library does.
+      // etcd logs every leader that it finds, but not every program that uses its library does. Long server ids
+      // indicate etcd itself.
       const logsLeaders =
         this.#run.format === 'etcd' && server.length >= MIN_RANDOM_ID_LENGTH && !this.#leaders.isFiltered;
       const cause = this.#run.observations[this.#lastPositions.get(server) ?? -1]?.event;
@@ -144,7 +154,8 @@ class ServerTracker {
     }
     const continuesCampaign =
       role === 'candidate' &&
-      (before?.role === 'preCandidate' || (before?.role === role && term !== undefined && before.term === term));
+      (previousRoleLine?.role === 'preCandidate' ||
+        (previousRoleLine?.role === role && term !== undefined && previousRoleLine.term === term));
     const isSameCampaign =
       (isCampaignCounted || continuesCampaign) && this.#extendLeaderlessPeriod(view, index).campaignCount > 0;
     if (!isSameCampaign) this.#addCampaign(view, index);
@@ -212,12 +223,12 @@ class ServerTracker {
   #addComplaint(view: ServerView, event: ObservedEvent, index: number): void {
     switch (event.type) {
       case 'contactLost': {
-        const knownPosition = view.unreachable.get(event.peer)?.position;
+        const earlierPosition = view.unreachable.get(event.peer)?.position;
         const isOutdated =
           event.error !== undefined &&
-          !areWithin(this.#run, knownPosition ?? index, index, MAX_GAP_WHILE_LEADERLESS_MS);
-        const keepsKnown = !isOutdated && !isMoreSpecific(this.#run, index, knownPosition);
-        view.unreachable.set(event.peer, { position: keepsKnown ? knownPosition! : index, last: index });
+          !areWithin(this.#run, earlierPosition ?? index, index, MAX_GAP_WHILE_LEADERLESS_MS);
+        const keepsEarlierLine = !isOutdated && !isMoreSpecific(this.#run, index, earlierPosition);
+        view.unreachable.set(event.peer, { position: keepsEarlierLine ? earlierPosition! : index, last: index });
         return;
       }
       case 'contactRestored':
@@ -257,19 +268,19 @@ class ServerTracker {
   }
 
   /** A server that was waiting for a configuration gets one when another server adds it. */
-  #addMembers(members: readonly ServerKey[], writer: ServerView): void {
+  #addMembers(members: readonly ServerKey[], reportingView: ServerView): void {
     for (const member of members) {
       const view = this.views.get(member);
       if (
         view !== undefined &&
-        view !== writer &&
+        view !== reportingView &&
         view.leaderless?.campaignCount === 0 &&
         view.complaints.has('cannotCampaign')
       )
         this.#endLeaderlessPeriod(view);
     }
-    for (const peer of writer.unreachable.keys())
-      if (this.#run.format === 'etcd' && !members.includes(peer)) writer.unreachable.delete(peer);
+    for (const peer of reportingView.unreachable.keys())
+      if (this.#run.format === 'etcd' && !members.includes(peer)) reportingView.unreachable.delete(peer);
   }
 
   #extendLeaderlessPeriod(view: ServerView, index: number): LeaderlessPeriod {

@@ -1,4 +1,4 @@
-/** Why a message was lost, as the page shows it. */
+/** Why a message was lost, as the page shows it. `loss` is random loss, and `dropped` is a deliberate drop. */
 import type { LossReason } from '../../sim/state/types.ts';
 
 export const LOSS_TEXT: Readonly<Record<LossReason, string>> = {

@@ -1,4 +1,7 @@
-/** Prints the state lines that the simulator's servers would print in a random run with faults. */
+/**
+ * Produces test input for the log analysis from a random simulated run with faults. The input consists of state lines:
+ * the `RAFT {...}` lines in which a user's Raft implementation prints a server's state.
+ */
 import { NOBODY } from '../../raft/core/types.ts';
 import { entryText } from '../../sim/analysis/configuration.ts';
 import { processNextEventDueBy } from '../../sim/event-loop.ts';
@@ -7,6 +10,7 @@ import { type RandomRunOptions, simulateFaultRun } from '../../sim/random-runs/f
 import { createRandomSource } from '../../sim/random-runs/random-source.ts';
 
 export interface SimulatedState {
+  /** In milliseconds. */
   readonly time: number;
   readonly server: number;
   readonly term: number;
@@ -16,6 +20,7 @@ export interface SimulatedState {
   readonly lastApplied: number;
   readonly snapshotIndex: number;
   readonly snapshotTerm: number;
+  /** The term of each entry after the snapshot. */
   readonly log: readonly number[];
   readonly commands: readonly string[];
   /** False while a disk write is pending. */
@@ -50,9 +55,9 @@ function statesOfRun(run: Run, end: Micros): SimulatedState[] {
         continue;
       }
       const { persistent, volatile } = node.server;
-      const parts = [persistent, volatile.role.name, volatile.commitIndex, node.pendingWrites.length === 0];
-      if (lastPrinted.get(node.id)?.every((part, i) => part === parts[i])) continue;
-      lastPrinted.set(node.id, parts);
+      const watchedValues = [persistent, volatile.role.name, volatile.commitIndex, node.pendingWrites.length === 0];
+      if (lastPrinted.get(node.id)?.every((value, i) => value === watchedValues[i])) continue;
+      lastPrinted.set(node.id, watchedValues);
       states.push(stateOf(node, world.now));
     }
   }
@@ -61,7 +66,8 @@ function statesOfRun(run: Run, end: Micros): SimulatedState[] {
 
 function stateOf({ id, server: { persistent, volatile }, pendingWrites }: SimNode, now: Micros): SimulatedState {
   const { base, entries, length } = persistent.log;
-  const ownEntries = entries.slice(0, length);
+  // Versions of a log share the `entries` array, so it may continue beyond this log's end.
+  const logEntries = entries.slice(0, length);
   return {
     time: Math.floor(now / 1000),
     server: id,
@@ -72,8 +78,8 @@ function stateOf({ id, server: { persistent, volatile }, pendingWrites }: SimNod
     lastApplied: volatile.lastApplied,
     snapshotIndex: base.index,
     snapshotTerm: base.term,
-    log: ownEntries.map(({ term }) => term),
-    commands: ownEntries.map(entryText),
+    log: logEntries.map(({ term }) => term),
+    commands: logEntries.map(entryText),
     persisted: pendingWrites.length === 0,
   };
 }

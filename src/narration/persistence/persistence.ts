@@ -10,7 +10,7 @@ import { type SentenceWriters, actionSentence } from '../core/sentence.ts';
 export const PERSISTENCE_SENTENCES = {
   writesDisk: ({ lastIndex }, me) =>
     actionSentence(
-      'PS-3',
+      'PS-3', // Persistent log
       richText`${serverRef(me)} finishes a disk write`,
       lastIndex === 0
         ? richText`The term and vote that ${serverRef(me)} wrote will now survive a crash.`
@@ -31,8 +31,13 @@ const reportsDurability = ({ firedRules: ruleReports }: EventRow, fact: string):
 const logUpTo = (index: Index): RichText =>
   index === 0 ? richText`an empty log` : richText`the log through entry ${index}`;
 
-/** The text for each rule id, built from the named values (facts) that the rule reported at server `me`. */
+/**
+ * The text for each rule id, built from the named values (facts) that the rule reported at server `me`. If the user
+ * turned a rule off and a server violated it, `whenDisabled` replaces the usual explanation of the kinds of event
+ * outcome in `outcomesExplainedWhenDisabled`.
+ */
 export const PERSISTENCE_RULE_TEXT: RuleNarrations = {
+  // Persistent currentTerm
   'PS-1': {
     whenApplied: textFromFacts(
       ['currentTerm'],
@@ -46,6 +51,7 @@ export const PERSISTENCE_RULE_TEXT: RuleNarrations = {
     ),
     outcomesExplainedWhenDisabled: ['userCommand'],
   },
+  // Persistent votedFor
   'PS-2': {
     whenApplied: textFromFacts(
       ['votedFor', 'term', 'currentTerm'],
@@ -59,6 +65,7 @@ export const PERSISTENCE_RULE_TEXT: RuleNarrations = {
     ),
     outcomesExplainedWhenDisabled: ['userCommand'],
   },
+  // Persistent log
   'PS-3': {
     whenApplied: [
       ...textFromFacts(
@@ -84,6 +91,7 @@ export const PERSISTENCE_RULE_TEXT: RuleNarrations = {
     ],
     outcomesExplainedWhenDisabled: ['userCommand', 'commits'],
   },
+  // Volatile state is lost in a crash.
   'PS-4': {
     whenApplied: textFromFacts(
       ['currentTerm', 'lastLogIndex', 'votedFor'],

@@ -10,18 +10,19 @@ import type { Index, ServerId } from '../core/types.ts';
 import { giveUpLease } from './heartbeat-rounds.ts';
 
 export const TIMEOUT_NOW_RULES = {
-  /** Rule LT-2: the target must have the leader's whole log, so that it can win the election. */
+  /** The target must have the leader's whole log, so that it can win the election. */
   isUpToDate: (matchIndex: Index, lastLogIndex: Index): boolean => matchIndex === lastLogIndex,
 };
 
-const reportTargetUpToDate = reporterOf('LT-2');
-const reportTimeoutNowSent = reporterOf('LT-3');
+// Each of these records that a rule took effect, so that the UI can explain the event.
+const reportTargetUpToDate = reporterOf('LT-2'); // Transfer target catch-up
+const reportTimeoutNowSent = reporterOf('LT-3'); // TimeoutNow
 
 /** Whether a follower with this matchIndex is ready to take over. */
 export const isUpToDate = ({ server, options }: StepContext, matchIndex: Index): boolean =>
   activeRules(TIMEOUT_NOW_RULES, options).isUpToDate(matchIndex, lastIndex(server.persistent.log));
 
-/** LT-2, LT-3: called after each reply that shows `follower` is up to date, so a lost TimeoutNow is resent. */
+/** Called after each reply that shows that `follower` is up to date, so that a lost TimeoutNow is resent. */
 export function sendTimeoutNowIfTarget(context: StepContext, follower: ServerId): void {
   const { persistent, volatile } = context.server;
   if (volatile.role.name !== 'leader' || leaderExtrasOf(volatile.role).transferee !== follower) return;

@@ -11,13 +11,14 @@ import { CLEAR_MIN_ELECTION_TIMER, SET_MIN_ELECTION_TIMER } from '../core/timers
 import type { Server } from '../core/types.ts';
 
 export const STICKINESS_RULES = {
-  /** Rule CQ-3: a server may ignore any vote request, except one that a leadership transfer caused (LT-3). */
+  /** A server may ignore any vote request, except one that a leadership transfer caused. */
   mayIgnoreRequest: (isTransfer: boolean): boolean => !isTransfer,
 };
 
-const reportMayVote = reporterOf('CQ-3');
-const reportMayPreVote = reporterOf('PV-2');
-const reportHonorsLease = reporterOf('LL-2');
+// Each of these records that a rule took effect, so that the UI can explain the event.
+const reportMayVote = reporterOf('CQ-3'); // Leader stickiness
+const reportMayPreVote = reporterOf('PV-2'); // Pre-vote conditions
+const reportHonorsLease = reporterOf('LL-2'); // Lease assumptions
 
 /** Records that a follower has heard from its leader. This lasts for the minimum election timeout. */
 export function recordLeaderContact(context: StepContext): void {
@@ -26,10 +27,14 @@ export function recordLeaderContact(context: StepContext): void {
   const { role } = context.server.volatile;
   if (role.name !== 'follower') return;
   emitEffect(context, SET_MIN_ELECTION_TIMER);
-  if (!isFollowerInContact(role)) changeRole(context, createFollowerRole(true, partialSnapshotOf(role)));
+  if (!isFollowerInContact(role))
+    changeRole(context, createFollowerRole(/* hasRecentLeaderContact */ true, partialSnapshotOf(role)));
 }
 
-/** LL-2: a lease may depend on a leader contact that this server has forgotten, so act as if it just had one. */
+/**
+ * Acts as if the server had just heard from a leader. After a restart or a term change, a leader's lease may still
+ * depend on this server not voting.
+ */
 export function honorLease(context: StepContext): void {
   const { leases, stickiness } = context.options;
   if (leases !== true || stickiness !== true) return;
@@ -51,7 +56,7 @@ export function handleLeaderContactTimeout(context: StepContext): void {
   if (!isFollowerInContact(role)) return;
   if (context.options.stickiness === true) reportMayVote(context);
   else reportMayPreVote(context);
-  changeRole(context, createFollowerRole(false, partialSnapshotOf(role)));
+  changeRole(context, createFollowerRole(/* hasRecentLeaderContact */ false, partialSnapshotOf(role)));
 }
 
 /** A leader always counts as being in contact with itself. */
@@ -60,9 +65,9 @@ export function hasRecentLeaderContact({ volatile: { role } }: Server): boolean 
 }
 
 /**
- * CQ-3: whether the server ignores a vote request, neither replying nor adopting its term. A request from an earlier
+ * Whether the server ignores a vote request, neither replying nor adopting its term. A request from an earlier
  * term is still rejected normally, so that its sender learns the current term.
- * MC-12: this also neutralizes a removed server that keeps starting elections.
+ * Ignoring requests also keeps a removed server from disrupting the cluster with its elections.
  */
 export function ignoresVoteRequest(context: StepContext, message: Message): boolean {
   if (message.type !== 'RequestVoteRequest' && message.type !== 'PreVoteRequest') return false;

@@ -12,6 +12,7 @@ export const drawClientRandomInt = ({ run }: World, client: SimClient, max: numb
 /** Whether only a leader can serve the operation. `mode` is its read mode, or null for a write. */
 export const needsLeader = (mode: ReadModeId | null): boolean => mode !== 'any' && mode !== 'follower';
 
+/** Returns the server that the client tries first. `presumedLeader` is `NOBODY` (0) until the client has a guess. */
 export function firstServer(world: World, client: SimClient, mode: ReadModeId | null): ServerId {
   if (needsLeader(mode)) return client.presumedLeader || anotherServer(world, client, NOBODY);
   return anotherServer(world, client, mode === 'follower' ? client.presumedLeader : NOBODY);

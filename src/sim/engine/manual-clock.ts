@@ -22,8 +22,9 @@ const AUTOMATIC_KINDS: readonly number[] = [
 ];
 
 /**
- * Holds all messages in flight, including those that would have been lost. Timers and disk writes keep their due times,
- * which show their order. Client requests no longer time out, and a client that is waiting to retry does so now.
+ * Holds all messages in flight, including those that would have been lost, until the user delivers them. Timers and
+ * disk writes keep their due times, which show their order. Client requests no longer time out, and a client that is
+ * waiting to retry does so now.
  */
 export function switchToManualClock(world: World): void {
   world.isClockManual = true;
@@ -38,6 +39,7 @@ export function switchToManualClock(world: World): void {
 export function switchToAutoClock(world: World): void {
   world.isClockManual = false;
   sendAllHeld(world);
+  // `seq` is the sequence number that orders events that are due at the same time.
   const pendingEvents: { readonly at: Micros; readonly seq: number; readonly start: () => void }[] = [];
   for (const node of world.nodes) {
     for (const kind of TIMERS) {
@@ -54,5 +56,6 @@ export function switchToAutoClock(world: World): void {
   }
   pendingEvents.sort((a, b) => a.at - b.at || a.seq - b.seq).forEach(({ start }) => start());
   for (const operation of world.clients.pendingOperations) startRequestTimer(world, operation);
+  // Resume the reads and writes that clients issue automatically.
   ensureAllWorkloads(world, world.events);
 }

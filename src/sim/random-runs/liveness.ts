@@ -43,8 +43,8 @@ const TIME_TO_COMMIT = 5 * SECOND;
 /** Long enough to probe and then send a log of thousands of entries, one per round trip. */
 const TIME_TO_REPLICATE = 120 * SECOND;
 
-/** A disabled rule can cause an endless flood of messages. */
-const EVENTS_TO_REPLICATE = 200_000;
+/** Events are limited as well as time, because turning off a Raft rule can cause an endless flood of messages. */
+const MAX_REPLICATION_EVENTS = 200_000;
 
 /**
  * Heals every fault. Commands that have nothing to heal are rejected, which is harmless. Log compaction stays on, so
@@ -76,6 +76,7 @@ export function checkLiveness(world: World, random: RandomSource, changesMembers
   const connected = isolateMinority(world, random, members);
   advanceTo(world, world.now + TIME_TO_ELECT);
   if (changesMembers) finishMembershipChanges(world);
+  // No progress is required while a non-member can still depose leaders by starting elections.
   return hasDisruptiveServer(world) ? '' : checkProgress(world, connected);
 }
 
@@ -101,8 +102,8 @@ function settleMembership(world: World, random: RandomSource): readonly ServerId
 }
 
 /**
- * Without the no-op entry, a change that an earlier leader began is committed only with a later write. Until then,
- * each server that the change removes may still be elected.
+ * Submits writes until no membership change is in progress. Without the no-op entry, a change that an earlier leader
+ * began is committed only with a later write. Until then, each server that the change removes may still be elected.
  */
 function finishMembershipChanges(world: World): void {
   for (let i = 0; i < world.nodes.length && !isMembershipSettled(world); i++) {
@@ -145,7 +146,8 @@ function isolateMinority(world: World, random: RandomSource, members: readonly S
 /** Checks that a leader exists, stays in office, commits a write and brings the `connected` servers up to date. */
 function checkProgress(world: World, connected: readonly ServerId[]): LivenessFailure {
   const leader = newestLeader(world);
-  // The only accepted reason for having no leader is the known deadlock when configurations take effect at apply time.
+  // Having no leader is accepted only if no server can ever be elected. That can happen if servers adopt a
+  // configuration when they apply its entry, instead of when they append it.
   if (leader === null) return findElectionDeadlock(world) === null ? 'noLeader' : '';
   const operationId = world.clients.nextOperationId;
   // If no server is isolated, let the client find the leader by itself.
@@ -170,7 +172,7 @@ function checkProgress(world: World, connected: readonly ServerId[]): LivenessFa
 /** Runs until `isDone` holds, and returns false if it still does not when the time or the events are used up. */
 export function awaitReplication(world: World, isDone: () => boolean): boolean {
   const deadline = world.now + TIME_TO_REPLICATE;
-  const lastEvent = world.events + EVENTS_TO_REPLICATE;
+  const lastEvent = world.events + MAX_REPLICATION_EVENTS;
   while (world.now < deadline && world.events < lastEvent && !isDone()) advanceTo(world, world.now + SECOND);
   return isDone();
 }

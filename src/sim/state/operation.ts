@@ -41,6 +41,7 @@ export interface SimOperation {
   readonly returnEventId: EventId;
   readonly outcome: OperationOutcome;
   readonly result: string;
+  /** Qualifies the result: the key had no value, the response was cached, or the session had expired. Otherwise ''. */
   readonly remark: ResultRemark;
   /**
    * Once the operation is done, the event that produced the response. `index` is the log index that the response
@@ -67,7 +68,7 @@ export interface SimOperation {
   readonly mayHaveExecuted: boolean;
   /** How many times the request was resent because its outcome was unknown. */
   readonly retries: number;
-  /** Whether the operation needs a session, so that the current request is a registration. */
+  /** Whether the operation is still waiting for a session (§8), in which case its current request is RegisterClient. */
   readonly needsSession: boolean;
   /** The operation's session id and sequence number; both 0 without a session. */
   readonly clientId: Index;

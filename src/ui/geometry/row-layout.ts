@@ -1,7 +1,10 @@
 /** Computes the rows of the timeline: one for each server, and a few for clients. */
 import type { ServerId } from '../../raft/core/types.ts';
 
-/** A tablet's timeline has no branch list. On a phone and in a presentation, it has no time axis either. */
+/**
+ * Only a desktop's timeline lists the run's branches (alternative histories). On a phone and in a presentation, the
+ * timeline has no time axis.
+ */
 export type ScreenClass = 'desktop' | 'tablet' | 'phone' | 'presentation';
 
 export interface RowLayout {
@@ -46,24 +49,24 @@ export function rowLayout(
   availableHeight = DEFAULT_AVAILABLE_HEIGHT,
   clientCount = 0,
 ): RowLayout {
-  const withoutClients = serverRows(serverCount, screen, availableHeight);
-  if (clientCount === 0) return { ...withoutClients, clientRowCount: 0, clientRowHeight: 0, legendHeight: 0 };
-  const { headerHeight, visibleRowCount } = withoutClients;
+  const serverOnlyLayout = serverRows(serverCount, screen, availableHeight);
+  if (clientCount === 0) return { ...serverOnlyLayout, clientRowCount: 0, clientRowHeight: 0, legendHeight: 0 };
+  const { headerHeight, visibleRowCount } = serverOnlyLayout;
   const isRoomy = screen === 'desktop' && availableHeight >= TIGHT_HEIGHT;
   const clientRowCount =
     clientCount <= MAX_CLIENTS_ALWAYS_SHOWN ? clientCount : isRoomy ? MAX_CLIENT_ROWS : TIGHT_CLIENT_ROWS;
   const clientRowHeight = isRoomy && clientRowCount === 1 ? CLIENT_ROW_HEIGHT : SMALL_CLIENT_ROW_HEIGHT;
   const legendHeight = isRoomy ? LEGEND_HEIGHT : 0;
-  // Shrink the server rows before taking any height from the cluster view.
-  const fixedHeight = headerHeight + clientRowCount * clientRowHeight + withoutClients.axisHeight + legendHeight;
+  // Shrink the server rows first, because a taller timeline leaves less height for the picture of the cluster.
+  const fixedHeight = headerHeight + clientRowCount * clientRowHeight + serverOnlyLayout.axisHeight + legendHeight;
   const rowHeight = Math.max(
-    Math.min(withoutClients.rowHeight, MIN_TIGHT_ROW_HEIGHT),
-    Math.floor((withoutClients.height - fixedHeight) / visibleRowCount),
+    Math.min(serverOnlyLayout.rowHeight, MIN_TIGHT_ROW_HEIGHT),
+    Math.floor((serverOnlyLayout.height - fixedHeight) / visibleRowCount),
   );
   const neededHeight = fixedHeight + visibleRowCount * rowHeight;
-  const height = Math.max(withoutClients.height, neededHeight);
-  const axisHeight = withoutClients.axisHeight + legendHeight + height - neededHeight;
-  return { ...withoutClients, rowHeight, clientRowCount, clientRowHeight, legendHeight, axisHeight, height };
+  const height = Math.max(serverOnlyLayout.height, neededHeight);
+  const axisHeight = serverOnlyLayout.axisHeight + legendHeight + height - neededHeight;
+  return { ...serverOnlyLayout, rowHeight, clientRowCount, clientRowHeight, legendHeight, axisHeight, height };
 }
 
 /**
@@ -72,6 +75,7 @@ export function rowLayout(
  */
 const MAX_CLIENT_ROWS = 4;
 const TIGHT_CLIENT_ROWS = 2;
+/** Up to this many clients, every client gets a row, however little room there is. */
 const MAX_CLIENTS_ALWAYS_SHOWN = 3;
 const CLIENT_ROW_HEIGHT = 36;
 const SMALL_CLIENT_ROW_HEIGHT = 27;
@@ -146,7 +150,7 @@ function fitRows(
 
 /** The height of one branch in the list above the timeline. */
 export const BRANCH_HEIGHT = 28;
-const MAX_BRANCHES = 4;
+const MAX_VISIBLE_BRANCHES = 4;
 
 /**
  * Returns the height of the branch list. The list is shown only if the run has several branches, and only on a desktop,
@@ -154,7 +158,7 @@ const MAX_BRANCHES = 4;
  */
 export function branchListHeight(branchCount: number, screen: ScreenClass): number {
   const isShown = branchCount > 1 && screen === 'desktop';
-  return isShown ? Math.min(MAX_BRANCHES, branchCount) * BRANCH_HEIGHT + 8 : 0;
+  return isShown ? Math.min(MAX_VISIBLE_BRANCHES, branchCount) * BRANCH_HEIGHT + 8 : 0;
 }
 
 interface RowServer {

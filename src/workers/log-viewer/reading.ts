@@ -9,6 +9,7 @@ import type { ReadingStep } from './protocol.ts';
  * most this many bytes in total are therefore copied to memory.
  */
 const MAX_COPIED_BYTES = 30_000_000;
+/** Progress, from 0 to 1, is reported only after it has grown by this much. */
 const PROGRESS_STEP = 0.01;
 
 /** Calls `onAnalyzed` before it returns the `done` step. */

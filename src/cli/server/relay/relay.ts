@@ -29,6 +29,7 @@ interface ClientKind<Incoming> {
   readonly rateLimit: RateLimit;
   /** The most sockets from one address that are not in a room yet. A new socket displaces the oldest one. */
   readonly maxWaitingPerAddress: number;
+  /** Tries to put the peer into a room. On success, `onAdmitted` gets the handler for the peer's later messages. */
   admit(peer: AnyPeer, firstMessage: Incoming, onAdmitted: OnAdmitted<Incoming>): void;
 }
 
@@ -65,15 +66,15 @@ export function attachRelay(server: Server, options: RelayOptions): () => void {
       }),
     ],
   ]);
-  let hasLoggedOrigin = false;
+  let hasLoggedOriginRejection = false;
 
   server.on('upgrade', (request, socket, head) => {
     const [path = '', query] = (request.url ?? '').split('?', 2);
     const endpoint = endpoints.get(path);
     if (!endpoint || !isSameOrigin(request.headers)) {
-      if (endpoint && !hasLoggedOrigin) {
+      if (endpoint && !hasLoggedOriginRejection) {
         options.log('Rejected a connection from another origin. A reverse proxy must pass on the Host header.');
-        hasLoggedOrigin = true;
+        hasLoggedOriginRejection = true;
       }
       socket.on('error', () => {}).end('HTTP/1.1 403 Forbidden\r\nConnection: close\r\n\r\n', () => socket.destroy());
       return;
@@ -103,7 +104,7 @@ export function attachRelay(server: Server, options: RelayOptions): () => void {
 
 interface Endpoint {
   readonly sockets: WebSocketServer;
-  accept(peer: AnyPeer, isCompatible: boolean): void;
+  accept(peer: AnyPeer, hasSameProtocolVersion: boolean): void;
 }
 
 function createEndpoint<Incoming extends { readonly type: string }>(clientKind: ClientKind<Incoming>): Endpoint {
@@ -123,14 +124,14 @@ function createEndpoint<Incoming extends { readonly type: string }>(clientKind: 
     if (waiting?.size === 0) waitingByAddress.delete(peer.address);
   }
 
-  function accept(peer: AnyPeer, isCompatible: boolean): void {
+  function accept(peer: AnyPeer, hasSameProtocolVersion: boolean): void {
     const timeout = setTimeout(() => peer.disconnect(), FIRST_MESSAGE_TIMEOUT_MS);
     startWaiting(peer);
     peer.onClose(() => {
       clearTimeout(timeout);
       stopWaiting(peer);
     });
-    if (!isCompatible) return peer.closeWith({ type: 'closed', reason: 'outdated' });
+    if (!hasSameProtocolVersion) return peer.closeWith({ type: 'closed', reason: 'outdated' });
 
     let handle: ((message: Incoming) => void) | undefined = (firstMessage) => {
       clearTimeout(timeout);

@@ -1,4 +1,4 @@
-/** Runs a step's action: a single command, or a verb that expands to several commands. */
+/** Runs the action of a scenario file's step: one simulator command, or a verb, which is shorthand for several. */
 import { issueCommand } from '../../../history/index.ts';
 import {
   type ArgValue,

@@ -24,13 +24,14 @@ export const clientRead: ScenarioVerb = {
 };
 
 /**
- * Changes the documented default target. These verbs default to the actual leader, but the commands use the client's
- * guess.
+ * Changes the help text for a `target` of 0, which means that no server was chosen. These verbs then use the actual
+ * leader, whereas the simulator's commands use the server that the client believes to be the leader.
  */
 function withLeaderAsDefault(params: readonly CommandParam[]): CommandParam[] {
   return params.map((param) => (param.type === 'target' ? { ...param, meaningOfZero: 'the current leader' } : param));
 }
 
+/** Returns '' on success, and otherwise the reason for the failure. */
 function submitAndDeliver(context: VerbContext, command: 'write' | 'read', args: StepActionArgs): string {
   const target = (args['target'] as ServerId) || leaderOf(context.world);
   if (target === ANY_SERVER)

@@ -1,18 +1,24 @@
 /** Joins the rows into which a console has wrapped long lines. */
 import { type FileRecord, MAX_RECORD_LENGTH, type RecordSplitter, splitLines } from './records.ts';
 
+/** The range of plausible console widths, in characters. */
 const MIN_WIDTH = 60;
 const MAX_WIDTH = 500;
+/** The most rows that may exceed the console's width, relative to the number of rows with exactly that width. */
 const MAX_SHARE_OF_LONGER_ROWS = 0.25;
-/** Copying drops the spaces at the end of a row. */
+/** Copying text from a console drops the spaces at the end of a row. */
 const MAX_DROPPED_SPACES = 2;
 const SHAPE_LENGTH = 8;
+/** Matches the usual beginnings of a log line, such as a timestamp, a JSON record or Go test output. */
 const LINE_START =
   /^ *(?:(?:raft|\[)?\d{4}[-/]\d\d[-/]\d\d[T ]|[A-Z][a-z]{2} [ \d]\d \d\d:|\{"(?:level|@)|RAFT \{|=== [A-Z]|--- [A-Z]|```|\|(?: |$))/;
-/** hclog puts a bar before each line of a value with several lines. A list of errors often has equal lengths. */
+/**
+ * hclog, HashiCorp's logger, puts "|" before each line of a multiline value. Such rows often have equal lengths without
+ * being wrapped, as in a list of errors.
+ */
 const VALUE_ROW = /^ *\| (?!.*\d\d:\d\d:\d\d)/;
 
-/** Lines of one program begin alike, apart from their digits. */
+/** Returns a row's shape: its beginning, with every digit replaced by 0. Lines of one program tend to share a shape. */
 const shapeOf = (row: string): string => row.slice(0, row.search(/\D|$/) + SHAPE_LENGTH).replace(/\d/g, '0');
 
 export interface Wrapping {
@@ -21,7 +27,7 @@ export interface Wrapping {
   readonly startShapes: ReadonlySet<string>;
 }
 
-const isFull = (row: string, width: number): boolean => {
+const fillsWidth = (row: string, width: number): boolean => {
   const { length } = row.trimEnd();
   return length <= width && length >= width - MAX_DROPPED_SPACES;
 };
@@ -32,15 +38,15 @@ const continuesLine = (row: string, { startShapes }: Wrapping): boolean =>
 /** Returns null unless many rows end at one column, hardly any are longer, and the rows after them begin no line. */
 export function findWrapping(rows: readonly string[]): Wrapping | null {
   const lengths = rows.map((row) => row.trimEnd().length);
-  const counts = new Map<number, number>();
-  for (const length of lengths) counts.set(length, (counts.get(length) ?? 0) + 1);
-  let longerRows = 0;
-  for (const [width, count] of [...counts].sort(([a], [b]) => b - a)) {
+  const rowCountsByLength = new Map<number, number>();
+  for (const length of lengths) rowCountsByLength.set(length, (rowCountsByLength.get(length) ?? 0) + 1);
+  let longerRowCount = 0;
+  for (const [width, count] of [...rowCountsByLength].sort(([a], [b]) => b - a)) {
     if (width < MIN_WIDTH) break;
-    if (width <= MAX_WIDTH && count >= 2 && longerRows <= count * MAX_SHARE_OF_LONGER_ROWS) {
-      const starts = rows.filter((_, i) => i === 0 || !isFull(rows[i - 1]!, width));
+    if (width <= MAX_WIDTH && count >= 2 && longerRowCount <= count * MAX_SHARE_OF_LONGER_ROWS) {
+      const starts = rows.filter((_, i) => i === 0 || !fillsWidth(rows[i - 1]!, width));
       const wrapping = { width, startShapes: new Set(starts.map(shapeOf)) };
-      // Whole JSON objects often have equal lengths.
+      // A row that ends in "}" doesn't count as cut, because complete JSON objects often have equal lengths.
       const cutRows = rows.filter(
         (row, i) =>
           lengths[i] === width &&
@@ -50,22 +56,26 @@ export function findWrapping(rows: readonly string[]): Wrapping | null {
       );
       if (cutRows.length >= 2 && cutRows.length * 2 > count) return wrapping;
     }
-    longerRows += count;
+    longerRowCount += count;
   }
   return null;
 }
 
+/**
+ * Creates a function that turns each chunk of a file into records, one for each original line. Its `state` carries a
+ * possibly unfinished line (`rest`) over to the next chunk. `depth` counts open JSON brackets, and is unused here.
+ */
 export const createRowJoiner =
   (wrapping: Wrapping): RecordSplitter =>
-  (text, { line }, isLast) => {
+  (text, { line }, isLastChunk) => {
     const { width } = wrapping;
     const rows = splitLines(text);
     const records: FileRecord[] = [];
     for (let first = 0, last = 0; first < rows.length; first = ++last) {
       let joined = '';
-      while (isFull(rows[last]!, width) && continuesLine(rows[last + 1] ?? '', wrapping))
+      while (fillsWidth(rows[last]!, width) && continuesLine(rows[last + 1] ?? '', wrapping))
         joined += rows[last++]!.trimEnd().padEnd(width);
-      if (last === rows.length - 1 && !isLast && joined.length < MAX_RECORD_LENGTH)
+      if (last === rows.length - 1 && !isLastChunk && joined.length < MAX_RECORD_LENGTH)
         return { records, state: { rest: `${rows.slice(first).join('\n')}\n`, line: line + first, depth: 0 } };
       records.push({ line: line + first, text: joined + rows[last]! });
     }

@@ -13,15 +13,18 @@ const labels = {
   discard: 'End the presentation',
 } as const;
 
-/** F normally starts a presentation, and so does the F5 key of many clickers. */
+/**
+ * The keys that return to the slide. They include F and F5, which normally start a presentation. Many clickers send F5.
+ */
 const RETURN_SHORTCUTS = [{ chords: ['Shift+P', 'F', 'F5', 'Shift+F5'], run: actions.endDetour }];
-/** Other pages need Page Down and Page Up for scrolling. */
+/** In the Playground (the page 'run'), Page Down and Page Up return too. Other pages need those keys for scrolling. */
 const PLAYGROUND_RETURN_SHORTCUTS = [...RETURN_SHORTCUTS, { chords: ['PageDown', 'PageUp'], run: actions.endDetour }];
 
 /** Shown during a detour, when the presenter has left a slide for another page. Its button returns to the slide. */
 export function DetourBar() {
   const lesson = useStore(({ detour }) => detour?.lesson);
-  usePageShortcuts(useStore(({ page }) => page === 'run') ? PLAYGROUND_RETURN_SHORTCUTS : RETURN_SHORTCUTS, true);
+  const isInPlayground = useStore(({ page }) => page === 'run');
+  usePageShortcuts(isInPlayground ? PLAYGROUND_RETURN_SHORTCUTS : RETURN_SHORTCUTS, /* capture */ true);
   useWakeLock();
   return (
     <section className={styles.bar} aria-label={labels.region}>

@@ -28,7 +28,7 @@ const taskControls = <TaskControls />;
 /** The full-screen layout for a class: one slide at a time, controlled with a clicker. */
 export function ProjectorLayout() {
   const isPointerIdle = useIdlePointer();
-  useFullScreen(closeTopLayer);
+  useFullScreen(/* onEnd */ closeTopLayer);
   useWakeLock();
   // Prevents leaving the page by accident, for example with a Back gesture.
   useLeaveGuard();
@@ -63,6 +63,7 @@ export function ProjectorLayout() {
 
 function CurrentSlide({ size }: { readonly size: ElementSize }) {
   const openLesson = useStore(selectLesson);
+  // Without a lesson, the slide shows the running simulation.
   if (openLesson === null) return <FreeRunSlide {...{ size, controls }}>{liveViews}</FreeRunSlide>;
   if (openLesson.position.phase === 'ended') return <EndingSlide {...{ size, controls, openLesson }} />;
   return <PresentedLesson {...{ size, openLesson, controls, taskControls }} />;

@@ -14,6 +14,7 @@ interface ShellCommandProps {
 
 /** A command for a terminal, with a button that copies it. */
 export function ShellCommand({ command, purpose }: ShellCommandProps): ReactNode {
+  // If the browser blocks copying, the user copies the command by hand from this hidden input.
   const field = useRef<HTMLInputElement>(null);
   const { copyStatus, copy } = useCopy(field);
   return (

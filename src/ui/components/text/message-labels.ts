@@ -10,12 +10,14 @@ export const messageLabel = (kind: MessageKind, entryCount: number): string =>
 
 const CLIENT_REQUEST_LABELS = { write: 'Client write', read: 'Client read', session: 'RegisterClient' } as const;
 
-/** A message in flight can also be labeled with its purpose. Its glyph already shows the number of entries. */
+/**
+ * Names the purpose of a message where possible, such as "Client read". Omits the entry count, which its icon shows.
+ */
 export function inFlightMessageLabel({
   kind,
   requestKind,
-  isAwaitedByRead: isForRead,
+  isAwaitedByRead,
 }: Pick<MessageInFlight, 'kind' | 'requestKind' | 'isAwaitedByRead'>): string {
   if (kind === 'clientRequest') return CLIENT_REQUEST_LABELS[requestKind ?? 'write'];
-  return isForRead ? 'Heartbeat for a read' : LABELS[kind];
+  return isAwaitedByRead ? 'Heartbeat for a read' : LABELS[kind];
 }

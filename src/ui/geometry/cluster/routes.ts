@@ -64,7 +64,7 @@ export function routeSegments(route: MessageRoute): readonly { readonly a: Point
   return Array.from({ length: count }, (_, i) => ({ a: at(i), b: at(i + 1) }));
 }
 
-/** Returns the length of the route's line up to a distance from its start. Only a curve makes the two differ. */
+/** Converts a distance along the straight line to the length of the drawn path, which is longer if it is curved. */
 function arcLengthTo({ curve }: MessageRoute, routeDistance: number): number {
   if (!curve?.height) return routeDistance;
   const startSlope = (4 * curve.height) / curve.span;
@@ -87,7 +87,7 @@ export function trailDashes(route: MessageRoute, routeDistance: number, isDashed
   return `${wholeDashes}${Math.min(TRAIL_DASH, length % period).toFixed(1)} ${LONGER_THAN_ANY_ROUTE}`;
 }
 
-/** The fraction of its route at which a held message waits and a lost message ends. */
+/** The fraction of its route at which a message waits while its delivery is on hold, and at which a lost one ends. */
 export const ROUTE_MIDPOINT = 0.5;
 
 /** Returns the fraction of its route that a message has covered at `now`, in proportion to simulated time. */

@@ -1,6 +1,7 @@
 /**
- * Moves the run to the position that a lesson needs, on the lesson's own branch, whatever the user has done since. A
- * marker is a labeled point in the run, and the playback limit is the last moment that the student may see.
+ * Moves the run to the position that a lesson needs, even if the user has moved it or forked an alternative history (a
+ * branch) in the meantime. A marker is a label for a moment, which is an event count and a time in the run. The
+ * playback limit is the last moment that the student may see.
  */
 import type { PlaybackTarget } from '../../../content/lessons/player.ts';
 import type { RunMarker } from '../../../content/lessons/types.ts';
@@ -28,12 +29,13 @@ export function createLessonDriver(
   onRunReplaced: () => void,
 ) {
   const { getState, subscribe } = store;
+  /** The name of the open run among the lesson's runs, or '' if the driver controls none. */
   let runName = '';
   let activeRun: LoadedLessonRun | null = null;
   let limitMoment: Moment | null = null;
   let lastDriveId = 0;
   let pendingOpenCount = 0;
-  let settled = Promise.resolve();
+  let latestDriveSettled = Promise.resolve();
 
   subscribe((state, previousState) => {
     if (activeRun === null || pendingOpenCount > 0) return;
@@ -60,7 +62,7 @@ export function createLessonDriver(
   }
 
   /** Shows the lesson's own branch, and reloads the run if the user has changed its commands. */
-  async function returnTo(lessonRun: LoadedLessonRun): Promise<string> {
+  async function returnToLessonBranch(lessonRun: LoadedLessonRun): Promise<string> {
     const { branches, branch } = getState();
     const rootBranch = getRootBranch(branches, branch);
     if (!isOnLessonBranch())
@@ -74,7 +76,7 @@ export function createLessonDriver(
    */
   function driveTo(target: PlaybackTarget, lessonRun: LoadedLessonRun, open: RunOpener = reload): Promise<string> {
     let settle = () => {};
-    settled = new Promise((resolve) => (settle = resolve));
+    latestDriveSettled = new Promise((resolve) => (settle = resolve));
     return drive(target, lessonRun, open, settle).finally(settle);
   }
 
@@ -89,7 +91,11 @@ export function createLessonDriver(
     const moment = momentIn(lessonRun, target.toMarker);
     const isDifferentRun = target.runName !== runName;
     [runName, activeRun] = [target.runName, lessonRun];
-    const problem = isDifferentRun ? await openRun(lessonRun, open) : moment !== null ? await returnTo(lessonRun) : '';
+    const problem = isDifferentRun
+      ? await openRun(lessonRun, open)
+      : moment !== null
+        ? await returnToLessonBranch(lessonRun)
+        : '';
     if (problem !== '' || !isCurrent()) return problem;
     limitMoment = momentIn(lessonRun, target.lastVisibleMarker);
     if (isOnLessonBranch()) await control.setPlaybackLimit(limitMoment);
@@ -128,7 +134,7 @@ export function createLessonDriver(
   /** Returns to the lesson's branch, and resolves with the marker's moment, or null if there is no such marker. */
   async function locateMarker(marker: RunMarker): Promise<Moment | null> {
     const lessonRun = activeRun;
-    if (lessonRun === null || (await returnTo(lessonRun)) !== '') return null;
+    if (lessonRun === null || (await returnToLessonBranch(lessonRun)) !== '') return null;
     return momentIn(lessonRun, marker);
   }
 
@@ -136,7 +142,7 @@ export function createLessonDriver(
     driveTo,
     locateMarker,
     /** Resolves when the latest `driveTo` has ended or started to play, so that nothing is about to jump. */
-    whenSettled: (): Promise<void> => settled,
+    whenSettled: (): Promise<void> => latestDriveSettled,
     stop,
   };
 }

@@ -14,7 +14,7 @@ export async function findLesson(id: string): Promise<{ readonly lesson: Lesson 
 
 /**
  * Returns the step to resume at. The user's actions in a task aren't saved, so after a task the lesson resumes at the
- * last step that sets the run's position itself.
+ * last step that sets the simulation's position itself, by naming a run or a point in it (`startMarker`).
  */
 export function findResumeStep({ steps }: Lesson, stepIndex: number): number {
   const lastPositioningStep = steps.findLastIndex(
@@ -24,7 +24,7 @@ export function findResumeStep({ steps }: Lesson, stepIndex: number): number {
   return steps.slice(restartStep, stepIndex).some(({ task }) => task !== undefined) ? restartStep : stepIndex;
 }
 
-/** Released links lead to these steps, which the tour no longer has. */
+/** Step ids that published links may contain but that the introductory tour doesn't have. They open its first step. */
 const FORMER_TOUR_STEPS = ['message', 'log', 'back', 'share', 'go-on'];
 
 /** Falls back to the first step if `id` is '' or unknown. An unknown id also sets `problem`. */

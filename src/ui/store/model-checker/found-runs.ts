@@ -1,4 +1,7 @@
-/** Plays, presents or shares a run that the model checker found or that the user played in the game. */
+/**
+ * Plays, presents or shares a run that the model checker found, or that the user built step by step in the model
+ * checker's game. A moment is a point in a run: an event count and a time.
+ */
 import { writeRunLink } from '../../../formats/link/writer.ts';
 import { STORY_LIMITS } from '../../../formats/scenario/file/limits.ts';
 import { isBefore, type Moment } from '../../../history/index.ts';
@@ -16,7 +19,9 @@ import { storeText } from '../text.ts';
 import type { ViewState } from '../view/state.ts';
 
 export interface TitledFoundRun {
+  /** The state in which the search began. Its kind is 'moment' if that is a point in an existing run. */
   readonly start: ModelCheckStart;
+  /** The run, with a description of each of its steps. */
   readonly run: RunDiagram;
   readonly title: string;
 }
@@ -46,6 +51,7 @@ export function createFoundRuns({ store, player, runs, actions }: Dependencies) 
   const { getState } = store;
   const seek = (moment: Moment) => player.pauseAndRequest({ type: 'seek', to: { kind: 'moment', moment } });
 
+  /** Adds the run as an alternative history of the open run. Resolves with '' or an error. */
   async function addAsBranch(forkMoment: Moment, { run, title }: TitledFoundRun): Promise<string> {
     const rejection = whyCommandsBlocked(getState());
     if (rejection !== '') return rejection;

@@ -1,4 +1,7 @@
-/** Keeps the user's plans in the browser. A write changes only the plans that it names, so that two tabs can work. */
+/**
+ * Keeps the user's lesson plans in the browser's storage. A write changes only the plans that it names, so that two
+ * tabs don't overwrite each other's plans.
+ */
 import { readPlanJson, toPlanJson } from '../../../formats/plan/schema.ts';
 import type { Plan } from '../../../formats/plan/types.ts';
 import { isRecord } from '../../../sim/util/validation.ts';
@@ -6,7 +9,7 @@ import type { DeviceStorage } from '../storage/device-storage.ts';
 
 export const PLANS_KEY = 'plans';
 
-/** The stored format. `open` is the id of the plan that was opened last. */
+/** The stored format. `open` is the id of the plan that was opened last, or '' if there is none. */
 interface StoredPlans {
   readonly open: string;
   readonly plans: Readonly<Record<string, unknown>>;

@@ -1,7 +1,8 @@
 /**
  * Publishes the worker's frames (its updates of the simulation's state) to the store. During playback, changes are
- * limited to about ten a second. While paused, everything is published immediately. Values that change faster are in
- * `live`. The client verdict says whether the clients' history is linearizable.
+ * limited to about ten a second. While paused, everything is published immediately. Values that change on every
+ * animation frame are kept outside the store, in `live`. The client verdict says whether the clients' history is
+ * linearizable.
  */
 import type { ClientVerdict } from '../../../history/client-verdict.ts';
 import { headlineOf } from '../../../narration/index.ts';
@@ -22,7 +23,10 @@ import { NO_SERVER } from '../../geometry/server-ids.ts';
 const PUBLISH_INTERVAL_MS = 85;
 /** With the manual clock, playback replays hand-picked events in quick succession, and each should be shown. */
 const MANUAL_CLOCK_INTERVAL_MS = 50;
-/** Fitting a new headline forces a layout, so during playback it gets an animation frame of its own. */
+/**
+ * The headline is the sentence that summarizes the cluster's state. Fitting a new one into its box forces a layout, so
+ * during playback it is delayed to an animation frame of its own.
+ */
 const HEADLINE_DELAY_MS = 35;
 
 type State = ViewState & RunState;
@@ -54,7 +58,7 @@ export function createFramePublisher({ store, environment, live, notices, sessio
     const realTime = environment.realTime();
     if (frame.historyVersion !== getState().historyVersion) deselectEventsFrom(frame.events);
     beforeFrame.emit(frame, isReplyToClock);
-    show(frame, realTime);
+    mergeAndPublishIfDue(frame, realTime);
     afterFrame.emit(frame);
     if (frame.clientVerdict?.kind === 'checking') void fetchVerdict();
   });
@@ -69,13 +73,13 @@ export function createFramePublisher({ store, environment, live, notices, sessio
     publish(environment.realTime());
   }
 
-  /** After a branch switch, the same event ids refer to different events. */
+  /** After a switch to an alternative history of the run, the same event ids refer to different events. */
   function deselectEventsFrom(firstEvent: EventId): void {
     const { selection } = getState();
     if (selection.kind === 'event' && selection.event >= firstEvent) setState({ selection: { kind: 'none' } });
   }
 
-  function show(frame: Frame, realTime: number): void {
+  function mergeAndPublishIfDue(frame: Frame, realTime: number): void {
     mergedFrame = mergeFrame(mergedFrame, frame);
     live.messages = mergedFrame.messagesInFlight;
     // A frame with the full state follows a jump such as a seek or an undo.
@@ -84,7 +88,7 @@ export function createFramePublisher({ store, environment, live, notices, sessio
       mergedFrame.violations !== publishedFrame?.violations ||
       mergedFrame.clientVerdict !== publishedFrame.clientVerdict;
     if (frame.isFullState || !live.playing || hasNewVerdict) publish(realTime);
-    // Rendering in the reply's own task uses the idle time between two animation frames.
+    // Publish as soon as the worker's reply arrives, so that React renders in the idle time between animation frames.
     else if (isDue(realTime)) publish(realTime, { delaysHeadline: true });
     if (getState().phase !== 'ready') setState({ phase: 'ready' });
   }
@@ -142,14 +146,14 @@ export function createFramePublisher({ store, environment, live, notices, sessio
   };
 }
 
-/** Clears a selection or "View as" that refers to a server that hasn't been added yet. */
-function deselectMissingServers({ selection, viewpointServer }: State, size: number): Partial<State> {
+/** Clears the selection, or the server whose perspective is shown, if that server hasn't been added yet. */
+function deselectMissingServers({ selection, viewpointServer }: State, serverCount: number): Partial<State> {
   const isMissing =
-    (selection.kind === 'link' && Math.max(selection.from, selection.to) > size) ||
-    ('server' in selection && selection.server > size);
+    (selection.kind === 'link' && Math.max(selection.from, selection.to) > serverCount) ||
+    ('server' in selection && selection.server > serverCount);
   return {
     ...(isMissing && { selection: { kind: 'none' } }),
-    ...(viewpointServer > size && { viewpointServer: NO_SERVER }),
+    ...(viewpointServer > serverCount && { viewpointServer: NO_SERVER }),
   };
 }
 

@@ -1,19 +1,22 @@
-/** Builds the library's cards. The built-in scenario files are tested, so they are read here without validation. */
+/**
+ * Builds the scenario library's cards, one for each built-in scenario. A family is a main scenario followed by its
+ * variants. The scenario files are tested, so they are read here without validation.
+ */
 import type { RuleId } from '../../../raft/catalog/index.ts';
 import { readMetadata, type FileMetadata } from '../../../formats/scenario/metadata.ts';
 import type { SyllabusTopicId } from '../../../content/lessons/types.ts';
 import type { ScenarioLibrary, LibraryCard } from './state.ts';
 
 /** The scenario files are loaded on first use. */
-const load = () => import('../../../content/scenarios/index.ts');
+const importScenarios = () => import('../../../content/scenarios/index.ts');
 
 /** Returns null if the library has no scenario with this name. */
 export const loadScenarioText = async (name: string): Promise<string | null> =>
-  (await load()).findLibraryScenario(name)?.text ?? null;
+  (await importScenarios()).findLibraryScenario(name)?.text ?? null;
 
 export async function loadLibrary(): Promise<ScenarioLibrary> {
   const [{ SCENARIO_FAMILIES, findLibraryScenario }, { RULES }] = await Promise.all([
-    load(),
+    importScenarios(),
     import('../../../raft/catalog/index.ts'),
   ]);
   const rules = Object.keys(RULES) as RuleId[];
@@ -41,6 +44,7 @@ const DEFAULT_SERVERS = 5;
 /** `rules` lists all rule ids, in the order of Figure 2. */
 function readCardFields(text: string, rules: readonly RuleId[]): Omit<LibraryCard, 'name' | 'topicId' | 'variantOf'> {
   const file = JSON.parse(text) as CardFields;
+  // A rule id consists of two capital letters, a hyphen and a number.
   const mentionedRuleIds = new Set(text.match(/\b[A-Z]{2}-\d+\b/g));
   return {
     ...readMetadata(file),

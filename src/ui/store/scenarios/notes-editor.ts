@@ -28,7 +28,10 @@ interface Dependencies {
 export function createNotesEditor({ store, notices, session, playback }: Dependencies) {
   const { getState, setState } = store;
 
-  /** Makes the story a custom one and applies the change. Only the steps on the current branch are kept. */
+  /**
+   * Applies the change, and replaces the open scenario with an unnamed one that has the resulting story. Steps that
+   * belong to another branch (an alternative history of the run) are dropped.
+   */
   function editStory(change: (story: readonly StoryStep[]) => readonly StoryStep[], title?: string): void {
     const state = getState();
     if (state.run === null) return;
@@ -56,11 +59,13 @@ export function createNotesEditor({ store, notices, session, playback }: Depende
     notices.show('info', text, 'story', { label: scenarioText.restore, run: () => setState({ scenario }) });
   }
 
-  /** Pauses playback and waits for the frame in flight, which would otherwise move the run past the new step. */
+  /**
+   * Pauses playback and waits for the worker's pending update, which would otherwise move the run past the new step.
+   */
   async function pauseAndWait(): Promise<void> {
     const wasPlaying = getState().playing;
     playback.pause();
-    // The worker replies in order, so any request serves as the barrier.
+    // The worker replies in order, so once it has answered any request, that update has arrived.
     if (wasPlaying) await session.request({ type: 'getStateHash' });
   }
 

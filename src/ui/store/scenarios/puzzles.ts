@@ -1,4 +1,7 @@
-/** Asks the worker for random log puzzles. */
+/**
+ * Asks the worker for random log puzzles, which ask who can win an election with given logs, and which entries are
+ * safe.
+ */
 import type { GeneratedPuzzle } from '../../../sim/log-puzzles/generator.ts';
 import type { PuzzleLevel } from '../../../sim/log-puzzles/levels.ts';
 import type { StoreEnvironment } from '../environment.ts';

@@ -16,6 +16,7 @@ function watchHash(onChange: () => void): () => void {
 /** The whole page on a student's phone: `#join` asks for a code, and `#join/482917` follows that poll. */
 export function JoinPage() {
   const code = parseJoinCode(useSyncExternalStore(watchHash, () => location.hash));
+  // Entering the same code again increments this, which remounts the poll and so retries joining it.
   const [attempt, setAttempt] = useState(0);
   const title = code === null ? joinText.title : joinText.poll(code);
   useDocumentTitle(title);
@@ -25,6 +26,7 @@ export function JoinPage() {
   };
   return (
     <div className={styles.page}>
+      {/* Defines the SVG fill patterns for Raft terms. It draws nothing by itself. */}
       <TermPatterns />
       <header className={styles.bar}>
         <Logo />

@@ -9,7 +9,9 @@ import { logsText } from './text.ts';
 interface LogTableProps extends LogGridProps {
   /** The distance from the left edge to the servers' symbols, in pixels. */
   readonly inset: number;
+  /** The size of a server's symbol, in pixels. */
   readonly glyphSize?: number;
+  /** An extra column with a text for each server. */
   readonly sideColumn?: SideColumn | null;
   /** Drawn over the table. */
   readonly children?: ReactNode;

@@ -16,7 +16,7 @@ export function SplitViewDialog({ onClose }: { readonly onClose: () => void }) {
   // The dialog is modal, so the two branches can't change while it is open.
   const [{ branches, branch, comparedBranch }] = useState(useStore.getState);
   const query = useMemo((): SceneQuery => {
-    // The branch with the higher id was created later, usually from the other one.
+    // The branch with the higher id was created later, usually by forking from the other one.
     const forkMoment = branches.find(({ id }) => id === Math.max(branch, comparedBranch))!.fork;
     const names = [`Branch ${branch} (current)`, `Branch ${comparedBranch}`] as const;
     return { focus: { views: [view] }, showEventsSince: forkMoment, comparison: { branch: comparedBranch, names } };

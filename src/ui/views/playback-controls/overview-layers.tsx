@@ -22,11 +22,13 @@ interface Props {
 }
 
 const BAR_HEIGHT = 10;
+/** A bullet is a circle with a term number. Here it has no extra rings (rims) around it. */
 const BULLET_RADIUS = 9;
+const BULLET_RIM_COUNT = 0;
 /** The distance of each of the two lanes from the line. Leaders whose periods overlap are drawn in different lanes. */
 const LANE_OFFSET = 8;
 
-/** Draws the periods of candidates and leaders. A period that hasn't ended extends to the end of `span`. */
+/** Draws the periods of candidates and leaders. One that hasn't ended extends to `span`, the slider's last time. */
 export const OverviewBars = memo(function OverviewBars({ timeline, scale, span }: Props & { readonly span: Micros }) {
   const tracks = timeline?.tracks ?? [];
   return (
@@ -50,7 +52,7 @@ export const OverviewBars = memo(function OverviewBars({ timeline, scale, span }
   );
 });
 
-/** Draws symbols (marks) for faults, violations and bookmarks, and a circled term (bullet) on each leader's bar. */
+/** Draws symbols (marks) for faults, violations and bookmarks, and a bullet on each leader's bar. */
 export const OverviewMarks = memo(function OverviewMarks({ timeline, scale }: Props) {
   const bookmarks = useBranchBookmarks();
   const { marks, bullets } = useMemo(() => {
@@ -61,7 +63,7 @@ export const OverviewMarks = memo(function OverviewMarks({ timeline, scale }: Pr
     const bars = leaderBars(timeline?.tracks ?? [], timeline?.to ?? 0, scale);
     return {
       marks: overviewMarks(notableMarks, scale),
-      bullets: spacedBullets(bars, (term) => termBulletHalfWidth(term, BULLET_RADIUS, 0)),
+      bullets: spacedBullets(bars, (term) => termBulletHalfWidth(term, BULLET_RADIUS, BULLET_RIM_COUNT)),
     };
   }, [timeline, scale]);
   return (
@@ -75,7 +77,14 @@ export const OverviewMarks = memo(function OverviewMarks({ timeline, scale }: Pr
         );
       })}
       {bullets.map(({ x, term, lane }, i) => (
-        <TermBulletShape key={i} term={term} radius={BULLET_RADIUS} rimCount={0} x={x} y={lane * LANE_OFFSET} />
+        <TermBulletShape
+          key={i}
+          term={term}
+          radius={BULLET_RADIUS}
+          rimCount={BULLET_RIM_COUNT}
+          x={x}
+          y={lane * LANE_OFFSET}
+        />
       ))}
       {bookmarks.map(({ id, moment: { now } }) => (
         <path key={id} className={styles.bookmark} d={`M${now * scale - 3.5},-21h7v10l-3.5,-3.2l-3.5,3.2z`} />
@@ -84,7 +93,7 @@ export const OverviewMarks = memo(function OverviewMarks({ timeline, scale }: Pr
   );
 });
 
-/** Returns null for the marks that only the timeline has room for, such as writes and snapshots. */
+/** Returns null for the marks that only the full timeline view has room for, such as writes and snapshots. */
 function kindOf({ kind, name, args }: TimelineMark): OverviewMarkKind | null {
   if (kind === 'violation') return kind;
   if (kind !== 'command' || !isFault(name, args)) return null;

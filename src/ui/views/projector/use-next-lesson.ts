@@ -5,7 +5,9 @@ import { useLessonCatalog } from '../../components/question/use-lesson-catalog.t
 
 /** Returns the lesson after `openLesson`, or undefined if that is null or the list of lessons hasn't loaded yet. */
 export function useNextLesson(openLesson: OpenLesson | null): NextLesson | undefined {
-  const syllabus = useLessonCatalog(openLesson !== null);
+  const needsSyllabus = openLesson !== null;
+  const syllabus = useLessonCatalog(needsSyllabus);
+  // The lesson plan or topic that the user is working through, which determines the order of the lessons.
   const sequenceId = useStore(selectFollowedSequenceId);
   return openLesson === null ? undefined : syllabus && findFollowingLesson(openLesson, syllabus, sequenceId);
 }

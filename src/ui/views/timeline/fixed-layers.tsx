@@ -19,6 +19,7 @@ export const EdgeTermBullets = memo(function EdgeTermBullets({
   edgeTerms,
 }: {
   layout: RowLayout;
+  /** Each row's term at the left edge, or null to draw no bullet. */
   edgeTerms: readonly (number | null)[];
 }) {
   const { rowHeight, headerHeight } = layout;
@@ -78,10 +79,10 @@ export const DimmedRows = memo(function DimmedRows(props: {
 
 /** Draws dotted rows for the time that has not been simulated yet. */
 export const FutureRows = memo(function FutureRows({ layout, width }: { layout: RowLayout; width: number }) {
-  const { rowHeight, headerHeight, visibleRowCount: visibleRows, height } = layout;
+  const { rowHeight, headerHeight, visibleRowCount, height } = layout;
   return (
     <svg className={shapeStyles.fixedLayer} width={width} height={height}>
-      {Array.from({ length: visibleRows }, (_, i) => (
+      {Array.from({ length: visibleRowCount }, (_, i) => (
         <path key={i} className={shapeStyles.dotted} d={`M0,${headerHeight + (i + 0.5) * rowHeight}H${width}`} />
       ))}
     </svg>
@@ -91,11 +92,11 @@ export const FutureRows = memo(function FutureRows({ layout, width }: { layout: 
 interface Props {
   readonly layout: RowLayout;
   readonly elementRef: RefCallback<HTMLElement>;
-  /** Whether an event's symbol (mark) is near the playhead, so that the "Now" flag must move aside. */
+  /** Whether an event's symbol is near the playhead, so that the "Now" flag must move aside. */
   readonly flagMovesAside: boolean;
 }
 
-/** The gap between the playhead and its flag that leaves room for a mark. */
+/** The gap in pixels between the playhead and its flag that leaves room for an event's symbol. */
 const FLAG_GAP = 13;
 /** Returns the x offset of the flag's left edge from the playhead. */
 export const playheadFlagOffset = (layout: RowLayout, flagMovesAside: boolean): number =>

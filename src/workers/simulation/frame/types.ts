@@ -1,6 +1,8 @@
 /**
  * A frame: the state of the run at one instant, as the simulation worker sends it to the page. It is plain data.
- * Structured cloning loses object identity, so servers and lists carry revision numbers.
+ * Structured cloning loses object identity, so servers and lists carry revision numbers, which change when they do. A
+ * run can have several branches, which are alternative histories, and a moment is an event count and a time in one of
+ * them.
  */
 import type { CatchUpBlocker } from '../../../raft/membership/catch-up.ts';
 import type { ChangeBlocker } from '../../../raft/membership/changes.ts';
@@ -27,7 +29,7 @@ import type {
 } from '../../../sim/state/types.ts';
 import type { ReadModeId } from '../../../sim/index.ts';
 
-/** As `logEnd`, makes the window follow the end of the longest log. */
+/** The value of `FrameViewport.logEnd` that keeps the end of the longest log in view. */
 export const FOLLOW_LOG_END: Index = 0;
 
 /** The part of the state that the page shows. It limits the size of a frame. */
@@ -38,7 +40,7 @@ export interface FrameViewport {
   readonly logColumns: number;
   /** Only this server's messages are included, which large clusters need. It may be `ANY_SERVER`. */
   readonly messageFilterServer: ServerId;
-  /** The server in the inspector, for which the frame has more detail, or `NOBODY`. */
+  /** The server whose details panel is open, for which the frame has more detail, or `NOBODY`. */
   readonly inspectedServer: ServerId;
   /** The maximum number of messages in flight to include. */
   readonly maxMessages: number;
@@ -59,7 +61,9 @@ export interface Frame {
   readonly end: Moment;
   /** The moment beyond which a lesson hides this branch, which then equals `end`; null if nothing is hidden. */
   readonly playbackLimit: Moment | null;
-  /** Whether the condition given to `watchCondition` has become true. */
+  /**
+   * Whether the condition in the page's `watchCondition` request, such as that a leader is elected, has become true.
+   */
   readonly conditionMet: boolean;
   /**
    * Whether the frame has the whole state, as after opening, seeking, stepping back, undo, redo or switching branches.
@@ -77,8 +81,8 @@ export interface Frame {
    */
   readonly branches: readonly BranchInfo[] | null;
   /**
-   * Set after `findEvent` and `runUntil`. `found` says whether the goal was met. Until `isFinished` is true, the page
-   * asks the worker to continue the search.
+   * Set in replies to the requests `findEvent` and `runUntil`. `found` says whether the goal was met. Until
+   * `isFinished` is true, the page asks the worker to continue the search.
    */
   readonly search: { readonly found: boolean; readonly isFinished: boolean } | null;
   /** The run as the worker parsed it. Set only after `openRun` and `restoreRun`. */
@@ -118,7 +122,10 @@ export interface Frame {
    */
   readonly recentEvents: readonly EventRow[];
   readonly skippedEventCount: number;
-  /** The `EventMark` category flags of the event at which `stopOnMarks` stopped playback, or 0. */
+  /**
+   * A request can ask playback to stop at certain categories of events, such as role changes. If it stopped, these are
+   * the event's categories as `EventMark` bit flags. Otherwise 0.
+   */
   readonly stoppedOnMarks: number;
   /** Why the request's command was rejected, or null if it wasn't. */
   readonly rejection: CommandRejection | null;
@@ -300,7 +307,9 @@ export interface ClientOperationState extends ClientStatus {
   readonly invokedAt: Micros;
   /** When the client sent its latest request if the operation is pending, and otherwise when the operation ended. */
   readonly stateChangedAt: Micros;
+  /** -1 while the operation is pending. */
   readonly returnedAt: Micros;
+  /** `unknown` means that the operation may have been executed, and `gaveUp` that it certainly was not. */
   readonly outcome: 'pending' | 'done' | 'unknown' | 'gaveUp';
   readonly result: string;
   readonly attempts: number;
@@ -326,7 +335,9 @@ export interface MessageInFlight {
   readonly deliverAt: Micros;
   /** The number of entries in an AppendEntries request, or the index that a successful reply acknowledges. */
   readonly count: number;
+  /** Whether the message will arrive, will be lost on the way, or is held until the user releases it. */
   readonly fate: 'arrive' | 'lose' | 'held';
+  /** Whether the message is a copy of another one. */
   readonly duplicate: boolean;
   /** The client that sends or receives the message, if `from` or `to` is `CLIENT`. */
   readonly client?: number;

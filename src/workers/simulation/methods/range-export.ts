@@ -23,9 +23,10 @@ export function createRangeExportMethods(context: MethodContext): RpcMethods<Ran
   return {
     getEventSequence({ range }) {
       const history = getHistory();
-      // A range includes all of its last millisecond, in which the recorded run may end.
+      // A range extends to the end of its last millisecond, so it counts as recorded if the recording ends within that
+      // millisecond.
       const isRecorded = range.to < history.end.now + MS;
-      return { sequence: eventSequence(isRecorded ? history : continueOnFork(history, range.to), range) };
+      return { sequence: eventSequence(isRecorded ? history : continueOnCopy(history, range.to), range) };
     },
     getNearestKeyEvent() {
       const history = getHistory();
@@ -33,19 +34,19 @@ export function createRangeExportMethods(context: MethodContext): RpcMethods<Ran
       const event =
         findLastEvent(history, world.events, KEY_EVENT_MARKS) ??
         findNextEvent(history, world.events, KEY_EVENT_MARKS) ??
-        findNextEvent(continueOnFork(history, end.now + MAX_LOOKAHEAD), end.events, KEY_EVENT_MARKS);
+        findNextEvent(continueOnCopy(history, end.now + MAX_LOOKAHEAD), end.events, KEY_EVENT_MARKS);
       return { at: event?.at ?? null };
     },
     getSceneAt({ query, moment }) {
       const history = getHistory();
       const isRecorded = moment.events <= history.end.events && moment.now <= history.end.now;
-      return buildScene(forkHistory(isRecorded ? history : continueOnFork(history, moment.now), moment), query);
+      return buildScene(forkHistory(isRecorded ? history : continueOnCopy(history, moment.now), moment), query);
     },
   };
 }
 
 /** Simulates the run beyond its recorded end, including its remaining commands. `history` doesn't change. */
-function continueOnFork(history: History, to: Micros): History {
+function continueOnCopy(history: History, to: Micros): History {
   const fork = forkHistory(history, endMoment(history));
   fork.end.run = history.end.run;
   advance(fork, to, { maxEvents: 2 * MAX_SEQUENCE_EVENTS });

@@ -15,15 +15,20 @@ import { MessageArrows } from './MessageArrows.tsx';
 import { PartitionLines } from './PartitionLines.tsx';
 import { PictureLogRow } from './PictureLogRow.tsx';
 
-/** The servers' logs, one above the other as in the paper. The scene's `focus` lists the entries to point out. */
+/**
+ * The servers' logs, one above the other as in the paper. `scene` is the data to draw, and its `focus` lists the
+ * entries to highlight. `hidesAnswerSpoilers` omits anything that would give away the answer to a lesson's question.
+ */
 export function LogsPicture({ scene, width, height, hidesAnswerSpoilers }: PictureViewProps) {
-  const layout = layOutLogs(scene, { width, height, hidesAnswerSpoilers, otherScene: useContext(OtherHalfContext) });
+  // When two runs are shown side by side, the layout considers both, so that they get the same geometry.
+  const otherScene = useContext(OtherHalfContext);
+  const layout = layOutLogs(scene, { width, height, hidesAnswerSpoilers, otherScene });
   const { servers, rows, columns, bracketY, footerLines, margin } = layout;
   const rowYs = new Map(servers.map(({ id }, row) => [id, rowY(rows, row)]));
   return (
     <>
       <Description text={describeLogs(scene, servers, columns, hidesAnswerSpoilers)} width={width} height={height} />
-      <Titles layout={layout} pointedIndexes={(scene.focus.entries ?? []).map(({ index }) => index)} />
+      <Titles layout={layout} highlightedIndexes={(scene.focus.entries ?? []).map(({ index }) => index)} />
       <PartitionLines layout={layout} />
       {servers.map(({ id }, row) => (
         <PictureLogRow key={id} {...{ scene, layout, row, hidesAnswerSpoilers }} />
@@ -41,11 +46,14 @@ export function LogsPicture({ scene, width, height, hidesAnswerSpoilers }: Pictu
 
 interface TitlesProps {
   readonly layout: LogsLayout;
-  readonly pointedIndexes: readonly number[];
+  readonly highlightedIndexes: readonly number[];
 }
 
-/** The indexes above the logs, and the titles of the columns beside them. Long indexes are shown only at intervals. */
-function Titles({ layout: { rows, columns, fieldColumns, margin }, pointedIndexes }: TitlesProps) {
+/**
+ * The indexes above the logs, and the titles of the columns beside them. If the numbers don't fit, only every nth is
+ * shown.
+ */
+function Titles({ layout: { rows, columns, fieldColumns, margin }, highlightedIndexes }: TitlesProps) {
   const y = Math.max(INDEX_ROW_HEIGHT / 2 + 5, rows.firstY - rows.cellHeight / 2 - 26);
   const size = columns.pitch < 44 ? 22 : 24;
   const labelWidth = Math.max(30, lineWidth(String(columns.last), size, true) + 6);
@@ -57,7 +65,7 @@ function Titles({ layout: { rows, columns, fieldColumns, margin }, pointedIndexe
     <>
       <PictureText x={margin + 4} y={y - 3} text="Index" size={MIN_TEXT_SIZE} tone="muted" />
       {indexes
-        .filter((index) => pointedIndexes.includes(index))
+        .filter((index) => highlightedIndexes.includes(index))
         .map((index) => (
           <rect
             key={index}

@@ -1,8 +1,9 @@
 import styles from './parts.module.css';
 
 /**
- * The color of a text or a mark. `ink` is that of ordinary text. Inside a `TermColor`, `term` is the term's color and
- * `onTerm` is legible on the term's fill. `inverse` is legible on a fill of ink, danger or safe.
+ * The color of a text or a symbol in a picture. `ink` is the color of ordinary text. Each Raft term has a color: inside
+ * a `TermColor` component, `term` is that color, and `onTerm` is legible on top of it. `inverse` is legible on top of
+ * `ink`, `danger` or `safe`.
  */
 export type Tone = 'ink' | 'muted' | 'danger' | 'safe' | 'term' | 'onTerm' | 'inverse';
 

@@ -1,4 +1,7 @@
-/** Draws a client's operations as bars from request to response. A spot is a candidate position for a label. */
+/**
+ * Draws a client's operations as bars from request to response. Each layer has its shapes, its labels, and the boxes
+ * and lines that labels must avoid. A spot is a candidate position for a label, and `clientPitch` is a row's height.
+ */
 import type { LinearizabilityConflict } from '../../../../history/client-verdict.ts';
 import { barLabels } from '../../../../narration/linearizability/operation-text.ts';
 import type { Instant, TimedOperation } from '../../../../workers/simulation/scene/timeline-types.ts';
@@ -19,6 +22,7 @@ const LABEL_GAP = 12;
 /** The length of the arrow after a bar whose operation may still take effect. */
 const OPEN_END_LENGTH = 30;
 
+/** Returns the instant of the operation's response, or `now` if it has no end. */
 export const operationEnd = ({ to, event }: TimedOperation, now: Instant): Instant =>
   to === Infinity ? now : { at: to, event };
 
@@ -30,6 +34,7 @@ export interface ShownOperation extends TimedOperation {
   readonly isNonLinearizable: boolean;
 }
 
+/** Draws the client's icon at the left end of its row, and the divider above the row. */
 export function clientHeadLayer(
   { margin, right, clientPitch, clientsTop, serverIds }: TimelinePlot,
   client: number,
@@ -60,19 +65,19 @@ function barBox({ x, timeline, clientPitch, clientYs, clientLanes }: TimelinePlo
   return { left, right, top: y - halfHeight, bottom: y + halfHeight };
 }
 
-const pointXOf = ({ x }: TimelinePlot, { left, right }: Box, at: number): number =>
+const linearizationXOf = ({ x }: TimelinePlot, { left, right }: Box, at: number): number =>
   Math.min(right - 5, Math.max(left + 5, x(instantAt(at))));
 
-export function operationLayer(plot: TimelinePlot, operation: ShownOperation, size: number): Layer {
+export function operationLayer(plot: TimelinePlot, operation: ShownOperation, fontSize: number): Layer {
   const { outcome, isNonLinearizable, linearizationPoint } = operation;
   const box = barBox(plot, operation);
   const { left, right, top, bottom } = box;
   const y = (top + bottom) / 2;
-  const isOpen = outcome === 'pending' || outcome === 'unknown';
-  const pointX = linearizationPoint === undefined ? null : pointXOf(plot, box, linearizationPoint);
-  const markX = right - Math.min(22, (right - left) / 2);
-  const hasMark = isNonLinearizable || (outcome === 'done' && pointX === null && right - left >= 32);
-  const inside = { ...box, right: pointX ?? (hasMark ? markX - 16 : right - 4) };
+  const mayStillTakeEffect = outcome === 'pending' || outcome === 'unknown';
+  const linearizationX = linearizationPoint === undefined ? null : linearizationXOf(plot, box, linearizationPoint);
+  const resultIconX = right - Math.min(22, (right - left) / 2);
+  const hasResultIcon = isNonLinearizable || (outcome === 'done' && linearizationX === null && right - left >= 32);
+  const inside = { ...box, right: linearizationX ?? (hasResultIcon ? resultIconX - 16 : right - 4) };
   const spots: readonly LabelSpot[] = [
     ...(isNonLinearizable
       ? []
@@ -93,16 +98,16 @@ export function operationLayer(plot: TimelinePlot, operation: ShownOperation, si
   const label: TimelineLabel = {
     texts: singleLines(barLabels(operation)),
     spots: plot.serverIds.length === 0 ? [...spotsAbove, ...spots] : spots,
-    size,
+    size: fontSize,
     isBold: isNonLinearizable,
     tone: isNonLinearizable ? 'danger' : 'ink',
   };
   return {
-    boxes: [{ ...box, right: right + (isOpen ? OPEN_END_LENGTH : 0) }],
+    boxes: [{ ...box, right: right + (mayStillTakeEffect ? OPEN_END_LENGTH : 0) }],
     labels: [label],
     shapes: (
       <>
-        {isOpen ? (
+        {mayStillTakeEffect ? (
           <>
             <path
               className={outcome === 'pending' ? styles.pendingOperation : styles.unfinishedOperation}
@@ -126,9 +131,13 @@ export function operationLayer(plot: TimelinePlot, operation: ShownOperation, si
             rx={6}
           />
         )}
-        {hasMark && !isNonLinearizable && <PictureTickOrCross kind="tick" x={markX} y={y} size={22} />}
-        {isNonLinearizable && <PictureText x={markX} y={y} text="!" size={28} anchor="middle" isBold tone="inverse" />}
-        {pointX !== null && <path className={styles.linearizationPoint} d={`M${pointX},${top - 4}V${bottom + 14}`} />}
+        {hasResultIcon && !isNonLinearizable && <PictureTickOrCross kind="tick" x={resultIconX} y={y} size={22} />}
+        {isNonLinearizable && (
+          <PictureText x={resultIconX} y={y} text="!" size={28} anchor="middle" isBold tone="inverse" />
+        )}
+        {linearizationX !== null && (
+          <path className={styles.linearizationPoint} d={`M${linearizationX},${top - 4}V${bottom + 14}`} />
+        )}
       </>
     ),
   };
@@ -144,7 +153,7 @@ export function linearizationLayer(plot: TimelinePlot, operations: readonly Show
   return {
     labels: ordered.map((operation, i) => {
       const box = barBox(plot, operation);
-      const x = pointXOf(plot, box, operation.linearizationPoint!);
+      const x = linearizationXOf(plot, box, operation.linearizationPoint!);
       const spots = (['middle', 'start', 'end'] as const).map((anchor): LabelSpot => ({
         x,
         y: box.bottom + 15,

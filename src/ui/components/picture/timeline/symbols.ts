@@ -7,7 +7,7 @@ export interface RowSymbol extends Instant {
   /** An `ellipsis` stands for timeouts that are left out. */
   readonly kind: 'election' | 'preVote' | 'ellipsis' | 'term' | 'crash' | 'restart' | 'pause' | 'resume';
   readonly term: Term;
-  /** Set for a timeout that the ellipsis can stand for as well, if space is short. */
+  /** Set for a timeout that may be left out if space is short, because an ellipsis follows it. */
   readonly isOptional?: boolean;
 }
 
@@ -16,7 +16,10 @@ const MAX_TIMEOUTS = 4;
 
 export const isTimeout = ({ kind }: RowSymbol): boolean => kind === 'election' || kind === 'preVote';
 
-/** Returns the symbols in the order of their events. */
+/**
+ * Returns the symbols in the order of their events. `segments` are the periods in which the server's role, term and
+ * status stay the same, and `outcomes` are things that it did, such as starting an election.
+ */
 export function rowSymbols({ segments, outcomes }: ServerHistory): readonly RowSymbol[] {
   const timeouts = outcomes.flatMap(({ at, event, outcome }): RowSymbol[] => {
     if (outcome.what === 'startsElection') return [{ at, event, kind: 'election', term: outcome.term }];
@@ -84,15 +87,15 @@ export function dropCrowdedSymbols<Placed extends RowSymbol & { readonly x: numb
       ? { ...symbol, x: Math.min(symbol.x, next.x - next.radius - symbol.radius) }
       : symbol;
   });
-  const kept: Placed[] = [];
+  const visibleSymbols: Placed[] = [];
   const hasRoom = (symbol: Placed): boolean =>
-    kept.every(({ x, radius }) => Math.abs(x - symbol.x) >= 0.8 * (radius + symbol.radius));
+    visibleSymbols.every(({ x, radius }) => Math.abs(x - symbol.x) >= 0.8 * (radius + symbol.radius));
   const required = symbols.filter(({ isOptional }) => !isOptional);
   for (const symbol of required.toSorted((a, b) => PRIORITIES[b.kind] - PRIORITIES[a.kind] || b.event - a.event))
-    if (hasRoom(symbol)) kept.push(symbol);
+    if (hasRoom(symbol)) visibleSymbols.push(symbol);
   // An optional timeout is kept only if the one before it is, so that the terms before an ellipsis are consecutive.
   symbols.forEach((symbol, i) => {
-    if (symbol.isOptional && kept.includes(symbols[i - 1]!) && hasRoom(symbol)) kept.push(symbol);
+    if (symbol.isOptional && visibleSymbols.includes(symbols[i - 1]!) && hasRoom(symbol)) visibleSymbols.push(symbol);
   });
-  return kept;
+  return visibleSymbols;
 }

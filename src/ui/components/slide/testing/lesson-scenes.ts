@@ -7,7 +7,9 @@ import { createSimulationService } from '../../../../workers/simulation/service.
 import { loadLessonRuns } from '../../../store/lessons/lesson-runs.ts';
 import { stillSceneQuery } from '../../../store/lessons/slide-queries.ts';
 
-const callWorker = createSimulationService(() => 0);
+/** A clock that stands still, so that no request runs out of time. */
+const frozenWallClock = () => 0;
+const callWorker = createSimulationService(frozenWallClock);
 
 export async function loadRun(source: LessonRunSource) {
   const text = 'text' in source ? source.text : findLibraryScenario(source.scenario)!.text;

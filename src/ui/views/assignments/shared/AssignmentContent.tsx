@@ -18,6 +18,8 @@ interface Props<Assignment> {
   readonly onChange: (getChanges: (work: Answers) => Partial<Answers>) => void;
 }
 
+const NO_CHOICE = -1;
+
 /** An assignment as a student sees it. Nothing here shows whether an answer is correct. */
 export function AssignmentContent({ assignment, ...rest }: Props<StudentAssignment>): ReactNode {
   return (
@@ -48,7 +50,7 @@ function Goals({ task }: { readonly task: RunAssignment }): ReactNode {
 function Puzzle({ assignment, work, onChange }: Props<Extract<StudentAssignment, { kind: 'puzzle' }>>): ReactNode {
   const { puzzle } = assignment;
   const draft = puzzle.servers.map((server) => ({ ...server, isExample: false }));
-  // The file's reader has rejected logs that can't be analyzed.
+  // `result` is always set, because an assignment file whose logs can't be analyzed is rejected when it is parsed.
   const { logs, result } = analyzeDraft(draft, puzzle.firstIndex);
   return (
     <>
@@ -70,7 +72,7 @@ function Quiz({ assignment, work, onChange }: Props<QuizAssignment>): ReactNode 
       key={i}
       number={i + 1}
       question={question}
-      chosenIndex={work.choices[i] ?? -1}
+      chosenIndex={work.choices[i] ?? NO_CHOICE}
       onChoose={(option) => onChange(({ choices }) => ({ choices: { ...choices, [i]: option } }))}
     />
   ));

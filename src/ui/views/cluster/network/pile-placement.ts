@@ -1,6 +1,7 @@
 /**
  * Collects a scenario's leftover messages into one pile per link, so that they don't hide what the current step is
- * about. A message is left over if it was sent before the previous step and no later command uses it.
+ * about. Such a message, called old here, is being held instead of delivered, was sent no later than the previous step,
+ * and is not used by any command.
  */
 import { group, least, sum } from 'd3';
 import { distance, distanceToBox, insetBox, pointBetween, type Box, type Point } from '../../../geometry/plane.ts';
@@ -48,7 +49,8 @@ export function isOldMessage(
 const HALF_SIZE = { x: 20, y: 16 };
 /** The preferred minimum distance between the centers of a pile and a message glyph. */
 const MIN_DISTANCE = 31;
-const CANDIDATE_FRACTIONS = [0.5, 0.45, 0.55, 0.4, 0.6, 0.35, 0.65, 0.3, 0.7, 0.25, 0.75, 0.2, 0.8];
+/** The positions along a link to try, starting with the middle. */
+const CANDIDATE_LINK_FRACTIONS = [0.5, 0.45, 0.55, 0.4, 0.6, 0.35, 0.65, 0.3, 0.7, 0.25, 0.75, 0.2, 0.8];
 /** A pile may move off its link in steps of this many pixels. One step costs as much as `OFF_LINK_COST` pixels of overlap. */
 const OFF_LINK_DISTANCE = 28;
 const OFF_LINK_COST = 6;
@@ -81,7 +83,7 @@ export function placePiles(
     const [start, end] = [positions[lowerServerId]!, positions[higherServerId]!];
     const offset = OFF_LINK_DISTANCE / (distance(start, end) || 1);
     const spots = [0, offset, -offset, 2 * offset, -2 * offset].flatMap((sideOffset) =>
-      CANDIDATE_FRACTIONS.map((fraction) => {
+      CANDIDATE_LINK_FRACTIONS.map((fraction) => {
         const { x, y } = pointBetween(start, end, fraction);
         return {
           x: x - sideOffset * (end.y - start.y),
@@ -95,7 +97,7 @@ export function placePiles(
       (distanceToBox(at, insetBox(frame, HALF_SIZE.y)) > 0 ? 2 * COVER_COST : 0) +
       COVER_COST *
         positions
-          .slice(1)
+          .slice(1) // Index 0 is unused, because server ids start at 1.
           .filter((server) => distance(server, at) < ring.serverRadius * SERVER_CLEARANCE_RADII + HALF_SIZE.y).length +
       COVER_COST * occupiedBoxes.filter((box) => distanceToBox(at, box) < HALF_SIZE.x).length +
       sum(occupiedPoints, (glyph) => Math.max(0, MIN_DISTANCE - distance(glyph, at)));

@@ -5,9 +5,15 @@ import { Drawing, MessageDrawing, RowSegment, SAMPLE_TERM, ServerDrawing, TallDr
 import type { LegendGroup } from './types.ts';
 import styles from './drawings.module.css';
 
-const RING = { radius: 25, repliedCount: 3, serverCount: 5, majority: 3 };
-const quorumRing = quorumRingPaths(RING.radius, RING.repliedCount, RING.serverCount, RING.majority);
+const SAMPLE_QUORUM_RING = { radius: 25, repliedCount: 3, serverCount: 5, majority: 3 };
+const quorumRing = quorumRingPaths(
+  SAMPLE_QUORUM_RING.radius,
+  SAMPLE_QUORUM_RING.repliedCount,
+  SAMPLE_QUORUM_RING.serverCount,
+  SAMPLE_QUORUM_RING.majority,
+);
 
+/** A section of the Help page's legend. Each mark is a symbol, and `example` links to a scenario that shows it. */
 export const otherMarks: LegendGroup = {
   title: 'Other marks',
   summary: 'These marks appear only with certain options, settings or faults.',

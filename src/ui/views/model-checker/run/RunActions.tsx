@@ -6,11 +6,11 @@ import { isLocalUrl, useStore } from '../../../store/index.ts';
 import { runPictureText } from './text.ts';
 import styles from '../model-checker.module.css';
 
-/** The buttons to play, present or share a run that was found, with a status line below them. */
+/** The buttons to play, present or share a run from the model checker, with a status line below them. */
 export function RunActions(foundRun: TitledFoundRun) {
   const [problem, setProblem] = useState('');
-  const field = useRef<HTMLInputElement>(null);
-  const { copyStatus, copiedText: link, copy } = useCopy(field);
+  const linkInput = useRef<HTMLInputElement>(null);
+  const { copyStatus, copiedText: link, copy } = useCopy(linkInput);
   // A run that doesn't start from the current moment replaces the open lesson's run.
   const leavesLesson = useStore(({ lesson }) => lesson !== null) && foundRun.start.kind !== 'moment';
   const copyFailed = copyStatus === 'blocked';
@@ -40,8 +40,8 @@ export function RunActions(foundRun: TitledFoundRun) {
           aria-live="polite"
           onClick={async () => {
             const text = await foundRunActions.fetchLink(foundRun);
-            if (field.current === null) return;
-            field.current.value = text;
+            if (linkInput.current === null) return;
+            linkInput.current.value = text;
             await copy(text);
           }}
         >
@@ -51,7 +51,7 @@ export function RunActions(foundRun: TitledFoundRun) {
       <p className={styles.note}>
         <span role="status">{problem || note || (leavesLesson && runPictureText.leavesLesson)}</span>
         <input
-          ref={field}
+          ref={linkInput}
           readOnly
           aria-label={runPictureText.link}
           {...(!copyFailed && { className: 'visually-hidden', tabIndex: -1, 'aria-hidden': true })}
