@@ -5,8 +5,8 @@ import { serveClassroom } from './classroom.mjs';
 import { installMissingPackages, requireSupportedNode, repositoryRoot } from './setup/install.mjs';
 
 /**
- * After `--classroom`, the browser keeps showing its offline copy of that build at this URL. It then downloads this
- * service worker as an update, which removes itself and reloads the page.
+ * `npm start -- --classroom` serves a production build, whose service worker keeps showing that build at the same URL
+ * afterward. The development server offers this service worker as an update, which removes itself and reloads the page.
  */
 const SELF_REMOVING_SERVICE_WORKER = `skipWaiting();
 onactivate = async () => {

@@ -1,4 +1,4 @@
-/** Turns the rule ids in a text into links that show the rules' names. */
+/** Turns the rule ids in a text, such as "EL-3" in "(§5.2, rule EL-3)", into links that show the rules' names. */
 import { type RuleId, RULES } from '../raft/catalog/index.ts';
 import { RULE_CITATION, RULE_ID } from './prose.ts';
 
@@ -18,23 +18,26 @@ export function linkRules(text: string): readonly (string | RuleLink)[] {
   let position = 0;
   for (const { 0: citation, index } of text.matchAll(RULE_CITATION)) {
     const before = text.slice(position, index);
-    parts.push(...(linkMention(before, citation) ?? nameRules(before + citation.replace(/rules? /, ''))));
+    parts.push(...(linkEarlierMention(before, citation) ?? linkRuleIds(before + citation.replace(/rules? /, ''))));
     position = index + citation.length;
   }
-  return [...parts, ...nameRules(text.slice(position))].reduce(joinStrings, []);
+  return [...parts, ...linkRuleIds(text.slice(position))].reduce(joinStrings, []);
 }
 
-function linkMention(text: string, citation: string): readonly (string | RuleLink)[] | null {
+/**
+ * Links the cited rule's name in `text`. Returns null if the name is missing, or the citation isn't of one known rule.
+ */
+function linkEarlierMention(text: string, citation: string): readonly (string | RuleLink)[] | null {
   const [rule = '', ...otherRules] = citation.match(new RegExp(RULE_ID, 'g'))!;
   if (!isRule(rule) || otherRules.length > 0) return null;
   // The lookahead requires an even number of backticks after the name, which skips a name inside code.
   const mention = new RegExp(`\\b${RULES[rule].name}\\b(?=[^\`]*(?:\`[^\`]*\`[^\`]*)*$)`, 'i').exec(text);
   if (mention === null) return null;
   const { 0: name, index } = mention;
-  return [...nameRules(text.slice(0, index)), { rule, name }, ...nameRules(text.slice(index + name.length))];
+  return [...linkRuleIds(text.slice(0, index)), { rule, name }, ...linkRuleIds(text.slice(index + name.length))];
 }
 
-const nameRules = (text: string): readonly (string | RuleLink)[] =>
+const linkRuleIds = (text: string): readonly (string | RuleLink)[] =>
   text.split(new RegExp(`(${RULE_ID})`)).map((part) => (isRule(part) ? { rule: part, name: RULES[part].name } : part));
 
 function joinStrings(parts: readonly (string | RuleLink)[], part: string | RuleLink): readonly (string | RuleLink)[] {

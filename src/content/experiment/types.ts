@@ -12,7 +12,8 @@ export interface ExperimentSetting {
   /** The simulated time after which a trial is abandoned. */
   readonly timeLimit: Micros;
   /**
-   * The published curve: the fraction of trials (0 to 1) that finished by each time. It is empty if none was published.
+   * The curve that Raft's authors published: the fraction of trials (0 to 1) that finished by each time. It is empty if
+   * none was published.
    */
   readonly publishedCurve: readonly PublishedPoint[];
   readonly publishedMean: Micros;

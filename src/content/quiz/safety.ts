@@ -1,4 +1,7 @@
-/** Quiz items about safety. */
+/**
+ * Quiz items about safety. An item's `proof` is a run that demonstrates the answer, at the point that `marker` names.
+ * `modelCheckerClaims` are the ids of the verified statements that its text relies on.
+ */
 import uncommittedOnFourServersScenario from '../lessons/syllabus/safety/uncommitted-on-four-servers.json?raw';
 import type { QuizItem } from './types.ts';
 

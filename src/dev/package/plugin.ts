@@ -1,6 +1,6 @@
 /**
- * A Vite plugin that adds the npm package to the site. The package's file name has a hash of its contents, which
- * include the app. The app therefore can't contain that name, and reads it from `cli.json`.
+ * A Vite plugin that adds Raftarium's npm package to the built site as a download. The package's file name has a hash
+ * of its contents, which include the app. The app therefore can't contain that name, and reads it from `cli.json`.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -12,7 +12,9 @@ import { buildPackageCode, PACKAGED_PAGE_FOLDER } from './build.mjs';
 import { repositoryRoot } from '../setup/install.mjs';
 import { siteFiles } from '../build/site-files.ts';
 
-/** List this plugin after the service worker's. The package then contains `sw.js`, and stays out of the offline cache. */
+/**
+ * List this plugin after the service worker's plugin, so that the package contains `sw.js` and isn't cached offline.
+ */
 export const sitePackage: Plugin = {
   name: 'site-package',
   apply: ({ build }, { command }) => command === 'build' && !build?.outDir?.endsWith(PACKAGED_PAGE_FOLDER),

@@ -20,9 +20,10 @@ const MAX_WARNINGS = 20;
 
 /** `initial` is the value of keys that were never written. */
 export function readHistory(text: string, initial: RegisterValue = null): ReadHistoryResult {
-  const warnings = new Map<string, number>();
+  const firstLineByWarning = new Map<string, number>();
   const warn: WarningHandler = (warning, line) => {
-    if (warnings.size < MAX_WARNINGS && !warnings.has(warning)) warnings.set(warning, line);
+    if (firstLineByWarning.size < MAX_WARNINGS && !firstLineByWarning.has(warning))
+      firstLineByWarning.set(warning, line);
   };
   try {
     const records = readRecords(text, warn);
@@ -36,7 +37,7 @@ export function readHistory(text: string, initial: RegisterValue = null): ReadHi
       operations: operationsWithSpans.map(({ operation }) => operation),
       spans: operationsWithSpans.map(({ span }) => span),
       hasSharedLines: new Set(operationsWithSpans.map(({ span }) => span.line)).size < operationsWithSpans.length,
-      warnings,
+      warnings: firstLineByWarning,
     };
   } catch (error) {
     if (!(error instanceof BadRecordError)) throw error;

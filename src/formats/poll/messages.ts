@@ -1,8 +1,8 @@
 /**
  * The JSON messages between the relay and its clients. Each receiver validates what it gets with these schemas.
  *
- * The relay passes slides from the instructor's browser to the students' phones, and answers back. A room is one poll.
- * `types.ts` describes the fields of a broadcast and of an answer.
+ * The relay is the server that passes slides from the instructor's browser to the students' phones, and passes their
+ * answers back. A room is one poll.
  */
 import * as v from 'valibot';
 
@@ -20,13 +20,18 @@ const list = <Item extends v.GenericSchema>(item: Item, maxLength: number) =>
   v.pipe(v.array(item), v.maxLength(maxLength), v.readonly());
 const wholeNumber = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 const id = v.pipe(v.string(), v.regex(/^[\w-]{16,64}$/));
+/** The code that students type to join a poll. */
 const code = v.pipe(v.string(), v.regex(/^\d{6}$/));
+/** The id of one round of voting on one question. */
 const round = text(200);
 /** The position of one of at most 26 options. */
 const option = v.pipe(wholeNumber, v.maxValue(25));
 
+/** A student's answer with the highest `version` counts. `age` is the milliseconds since the student answered. */
 const answer = { round, option, version: wholeNumber, age: wholeNumber };
+/** Confirms that the instructor's browser got an answer. `isCounted` is false if the answer was too late. */
 const receipt = { round, version: wholeNumber, age: wholeNumber, isCounted: v.boolean() };
+/** What all phones show now. `correctOptions` is null until the answer is revealed. */
 const broadcast = v.object({
   type: v.literal('broadcast'),
   slide: v.nullable(text(MAX_SLIDE_LENGTH)),
@@ -44,7 +49,7 @@ export const FromInstructor = v.variant('type', [
     key: text(1000),
     /** The room's id is derived from this secret. */
     secret: id,
-    /** The code that the poll had before. */
+    /** The poll's previous join code, if it had one. */
     code: v.optional(code),
     /** Identifies the browser tab that hosts the poll. */
     tab: id,

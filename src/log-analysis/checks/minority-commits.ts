@@ -1,7 +1,7 @@
 /**
- * Warns of a commit without a majority in a log that has no RPCs. A server that lacks an entry when it enters a later
- * term did not acknowledge it. That is no proof, because the log doesn't say which servers vote. A position is an index
- * into the run's parsed log lines (observations).
+ * Warns of a commit without a majority, in a log file that records no RPCs. A server that lacks an entry when it enters
+ * a later term did not acknowledge that entry. The warning is not a proof, because the file doesn't say which servers
+ * are voters. A position is an index into the file's parsed lines (observations).
  */
 import type { Term } from '../../raft/core/types.ts';
 import { countWhile } from '../../sim/util/binary-search.ts';
@@ -9,11 +9,11 @@ import type { ServerKey } from '../observation.ts';
 import { lastIndexOf, termIn } from '../observed-log.ts';
 import type { CheckContext } from './context.ts';
 
-/** A log with more names than this is not one cluster, and comparing them all would take long. */
+/** A file with more server names than this is not one cluster, and comparing them all would take long. */
 const MAX_SERVERS = 100;
 
 export function checkMinorityCommits({ run, forEachLine, nameOf, cite, report }: CheckContext): void {
-  /** For each server, its first line with a log in each term. */
+  /** For each server, its first line in each term that shows its Raft log. */
   const firstLines = new Map<ServerKey, { term: Term; position: number }[]>();
   /** For each term, the first line in which its leader has its highest commitIndex. */
   const commitPositions = new Map<Term, number>();

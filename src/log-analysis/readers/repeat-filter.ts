@@ -1,23 +1,23 @@
 /**
- * Drops repetitions of a log message. A server repeats some complaints many times a second, and a few of them are
+ * Drops repetitions of a log message. A server repeats some error messages many times a second, and a few of them are
  * enough to show that the problem continues.
  */
 
 const REPEAT_INTERVAL_MS = 30_000;
 
 export class RepeatFilter {
-  readonly #lastTimes = new Map<string, number | null>();
+  readonly #lastAcceptedTimes = new Map<string, number | null>();
 
-  /** Returns whether the complaint is new, or was last accepted long ago. */
-  accepts(complaint: string, time: number | null): boolean {
-    const lastTime = this.#lastTimes.get(complaint);
+  /** Returns whether the message is new, or was last accepted long ago. `time` is null if the line has no timestamp. */
+  accepts(message: string, time: number | null): boolean {
+    const lastTime = this.#lastAcceptedTimes.get(message);
     if (lastTime !== undefined && (time ?? 0) - (lastTime ?? Infinity) < REPEAT_INTERVAL_MS) return false;
-    this.#lastTimes.set(complaint, time);
+    this.#lastAcceptedTimes.set(message, time);
     return true;
   }
 
-  /** Makes every complaint new again. */
+  /** Makes every message new again. */
   clear(): void {
-    if (this.#lastTimes.size > 0) this.#lastTimes.clear();
+    if (this.#lastAcceptedTimes.size > 0) this.#lastAcceptedTimes.clear();
   }
 }

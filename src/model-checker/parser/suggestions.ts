@@ -1,5 +1,5 @@
 /**
- * Finds the supported questions that are closest to text that was not understood.
+ * Finds the model checker's supported questions that are closest to typed text that the parser did not understand.
  *
  * The patterns match normalized text, which has no articles and mostly uses base forms, as in "if s1 be down".
  */
@@ -105,8 +105,8 @@ function examplesLike(words: readonly string[]): readonly ModelCheckQuery[] {
     ).size;
   return examples
     .filter(isSupported)
-    .map((query) => ({ query, shared: countSharedStems(query) }))
-    .sort((a, b) => b.shared - a.shared)
+    .map((query) => ({ query, sharedStemCount: countSharedStems(query) }))
+    .sort((a, b) => b.sharedStemCount - a.sharedStemCount)
     .map(({ query }) => query);
 }
 

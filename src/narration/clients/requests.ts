@@ -12,24 +12,25 @@ export const notLeaderReasonText = (me: ServerId, leader: ServerId): RichText =>
     ? richText`${serverRef(me)} is not the leader and does not know which server is.`
     : richText`${serverRef(me)} is not the leader and believes that ${serverRef(leader)} is.`;
 
+/** Each sentence is about the server `me`. It consists of the id of a rule, what happened, and why. */
 export const REQUEST_SENTENCES = {
   appendsCommand: ({ index, command, term, client }, me) =>
     // An empty command is a new leader's no-op entry.
     command === ''
       ? actionSentence(
-          'EL-6',
+          'EL-6', // No-op entry
           richText`${serverRef(me)} appends a no-op as entry ${index}`,
           richText`A new leader starts by appending an entry from its own term.`,
         )
       : actionSentence(
-          'LR-1',
+          'LR-1', // Client commands
           richText`${serverRef(me)} appends ${commandName(command)} as entry ${index}`,
           richText`${serverRef(me)} accepts C${client}’s request because it is the leader of term ${termRef(term)}.`,
         ),
   redirectsClient: ({ client, leader, transferee }, me) =>
     transferee === undefined
       ? rejectionSentence(
-          leader === NOBODY ? 'LR-1' : 'AE-9',
+          leader === NOBODY ? 'LR-1' : 'AE-9', // Client commands, or Leader hint
           clientRedirectText(me, client, leader),
           notLeaderReasonText(me, leader),
         )
@@ -47,7 +48,7 @@ export const REQUEST_SENTENCES = {
     } as const;
     const [response, reason] = responses[status];
     return actionSentence(
-      'LR-2',
+      'LR-2', // Response after apply
       richText`${serverRef(me)} responds to C${client} that ${response}`,
       richText`${serverRef(me)} ${reason}.`,
     );
@@ -56,6 +57,7 @@ export const REQUEST_SENTENCES = {
 
 /** The text for each rule id, built from the named values (facts) that the rule reported at server `me`. */
 export const REQUEST_RULE_TEXT: RuleNarrations = {
+  // Client commands
   'LR-1': {
     whenApplied: textFromFacts(
       ['index', 'term'],
@@ -68,6 +70,7 @@ export const REQUEST_RULE_TEXT: RuleNarrations = {
         : richText`${serverRef(me)} is a follower of ${serverRef(leader)}, so it rejects the command.`,
     ),
   },
+  // Response after apply
   'LR-2': {
     whenApplied: textFromFacts(
       ['index', 'lastApplied'],
@@ -75,6 +78,7 @@ export const REQUEST_RULE_TEXT: RuleNarrations = {
         richText`${serverRef(me)} has applied its log through entry ${lastApplied}, so it responds to the client that is waiting for entry ${index}.`,
     ),
   },
+  // Leader hint
   'AE-9': {
     whenApplied: textFromFacts(
       ['leaderId'],

@@ -1,7 +1,7 @@
 /**
- * Lets a rule be disabled without a trace in the handlers. A file declares its conditions as a small group of pure
- * functions, such as `REQUEST_VOTE_RULES`, right above the handler that uses them. The handler gets that group through
- * `activeRules`, which returns it unchanged unless one of its functions has been replaced.
+ * Lets a Raft rule be disabled without special cases in the message handlers. A file declares its rules as a small
+ * group of pure functions, such as `REQUEST_VOTE_RULES`, right above the handler that uses them. The handler gets that
+ * group through `activeRules`, which returns it unchanged unless one of its functions has been replaced.
  *
  * A rule's unused parameters, which start with an underscore, are for such replacements.
  */
@@ -20,7 +20,7 @@ export function activeRules<Group extends RuleGroup>(
   return ruleOverrides === NO_OVERRIDES ? group : ((ruleOverrides.get(group) as Group | undefined) ?? group);
 }
 
-/** Other functions for some of the rules in a group. */
+/** Replaces some of the functions in `group` with the `functions` of the same names. */
 export interface RuleReplacement {
   readonly group: RuleGroup;
   readonly functions: RuleGroup;

@@ -7,7 +7,9 @@ import type { Index, Term } from '../../raft/core/types.ts';
 import { hasQuorum } from '../../raft/core/quorum.ts';
 import type { QuorumStatus } from './quorum-status.ts';
 
-/** A view of a leader's log, built either from a world or from the part of the log that the page has. */
+/**
+ * A view of a leader's log, built either from the simulator's full state or from the part of the log that the page has.
+ */
 export interface LeaderLog {
   readonly currentTerm: Term;
   readonly commitIndex: Index;

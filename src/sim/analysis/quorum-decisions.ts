@@ -1,7 +1,6 @@
 /**
- * An election or a commit, with the servers that formed its quorum. Finds the election or commit that an event
- * completed, and the servers that formed its quorum. A rule report, in an event's `firedRules`, records that a rule of
- * the protocol took effect or rejected something.
+ * Finds the election or commit that an event completed, and the servers that formed its quorum. A rule report, in an
+ * event's `firedRules`, records that a rule of the protocol took effect or rejected something.
  */
 import { latestConfigurationIndex, configurationOf } from '../../raft/core/configuration.ts';
 import { lastIndex } from '../../raft/core/log.ts';
@@ -9,6 +8,8 @@ import { withServerValue } from '../../raft/core/state.ts';
 import { type Configuration, type Index, type ServerId, type Term, Vote } from '../../raft/core/types.ts';
 import { advancesCommitIndex, isReplicaCountReport } from '../../raft/replication/reports.ts';
 import type { EventId, SimEvent } from '../state/types.ts';
+
+const SINGLE_SERVER_CHANGE_RULE = 'MC-1';
 
 export interface QuorumDecision {
   readonly kind: 'election' | 'commit';
@@ -80,11 +81,11 @@ export function configurationUsedFor(
   { before, after, options, firedRules }: ServerTransition,
   index: Index = 0,
 ): Configuration {
-  // The leader may have appended a single-server change (rule MC-1) before it counted replicas. Removing a voter can
+  // The leader may have appended a single-server change before it counted replicas. Removing a voter can
   // immediately turn the existing replicas of earlier entries into a majority.
   const wasConfigurationAppendedFirst =
-    firedRules.find((report) => report.rule === 'MC-1' || isReplicaCountReport(report))?.rule === 'MC-1' &&
-    leaderAdvancesCommit({ firedRules });
+    firedRules.find((report) => report.rule === SINGLE_SERVER_CHANGE_RULE || isReplicaCountReport(report))?.rule ===
+      SINGLE_SERVER_CHANGE_RULE && leaderAdvancesCommit({ firedRules });
   const usesNewConfiguration =
     index > 0 &&
     options.configurationAtApply !== true &&

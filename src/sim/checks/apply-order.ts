@@ -1,7 +1,10 @@
 import { NO_EVENT } from '../state/types.ts';
 import type { CheckHooks } from './hooks.ts';
 
-/** Checks Figure 2's rule for lastApplied, which a server can break even if all servers apply the same entries. */
+/**
+ * Checks that a server applies entries in index order, and that a snapshot never lowers its lastApplied (Figure 2). A
+ * server can break this rule even if all servers apply the same entries.
+ */
 export const applyOrder: CheckHooks = {
   snapshotChanged: ({ server, before, after, report }, { index, term }) => {
     const { lastApplied } = before.volatile;

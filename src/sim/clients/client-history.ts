@@ -79,6 +79,7 @@ export function initialWrites(
   before: EventId = Infinity,
 ): HistoryOperation[] {
   const writes: HistoryOperation[] = [];
+  // The safety checks record in `ghostState` when any server first applied each index. It is null if they are off.
   for (let index = 1; ; index++) {
     const firstApplication = ghostState === null ? undefined : itemAt(ghostState.firstApplications, index - 1);
     if (firstApplication === undefined || firstApplication.event >= before) return writes;

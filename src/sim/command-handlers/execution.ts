@@ -1,6 +1,6 @@
 /**
- * Executes commands. Each command is one event, even if it is rejected. Its `marks` are bit flags that classify it,
- * here as a user action or a fault.
+ * Executes commands, such as crashing a server, on the simulation's state (`world`). Each command is one event, even if
+ * it is rejected. An event's `marks` are bit flags that classify it, here as a user action or a fault.
  */
 import { type CommandInput, type CommandName, isClientCommand, isFault } from '../commands/index.ts';
 import { parseCommand } from '../commands/parse.ts';
@@ -16,6 +16,8 @@ import { MEMBERSHIP_HANDLERS } from './membership.ts';
 import { MESSAGE_HANDLERS } from './messages.ts';
 import { SERVER_HANDLERS } from './servers.ts';
 import { SETTING_HANDLERS } from './settings.ts';
+
+const NO_MARKS = 0;
 
 const HANDLERS: Readonly<Record<CommandName, CommandHandler>> = {
   ...SERVER_HANDLERS,
@@ -44,11 +46,11 @@ export function executeCommand<Name extends CommandName>(world: World, name: Nam
 export function executeNextCommand(world: World): void {
   const command = world.run.commands[world.nextCommandIndex++]!;
   const { name, args } = command;
-  const draft = beginEvent(world);
-  draft.command = command;
-  draft.rejection = commandRejection(world, name, args);
-  if (draft.rejection === null) HANDLERS[name].apply(world, args);
-  draft.marks |= marksOf(command, draft.rejection);
+  const eventDraft = beginEvent(world);
+  eventDraft.command = command;
+  eventDraft.rejection = commandRejection(world, name, args);
+  if (eventDraft.rejection === null) HANDLERS[name].apply(world, args);
+  eventDraft.marks |= marksOf(command, eventDraft.rejection);
   finishEvent(world, 'command');
 }
 
@@ -61,6 +63,6 @@ export const commandRejection = <Name extends CommandName>(
 
 /** A rejected command is never marked as a fault. */
 function marksOf({ name, args }: RunCommand, rejection: CommandRejection | null): number {
-  if (isClientCommand(name)) return 0;
+  if (isClientCommand(name)) return NO_MARKS;
   return rejection === null && isFault(name, args) ? EventMark.userAction | EventMark.fault : EventMark.userAction;
 }

@@ -44,8 +44,9 @@ export function availableTimelineHeight(size: WindowSize): number {
   const layout = layoutOf(size);
   if (layout === 'short') return SHORT_TIMELINE_HEIGHT;
   if (layout === 'phone') return MIN_TIMELINE_HEIGHT;
-  const otherHeight = { wide: 0, medium: STACKED_LOGS_HEIGHT, tablet: halfSheetHeight(size, false) }[layout];
-  const spareHeight = size.height - FIXED_BARS_HEIGHT - COMFORTABLE_CLUSTER_HEIGHT - otherHeight;
+  const normalSheetHeight = halfSheetHeight(size, false);
+  const logsOrSheetHeight = { wide: 0, medium: STACKED_LOGS_HEIGHT, tablet: normalSheetHeight }[layout];
+  const spareHeight = size.height - FIXED_BARS_HEIGHT - COMFORTABLE_CLUSTER_HEIGHT - logsOrSheetHeight;
   return Math.max(MIN_TIMELINE_HEIGHT, Math.min(MAX_TIMELINE_HEIGHT, spareHeight));
 }
 
@@ -76,16 +77,16 @@ const MIN_WIDTH_FOR_LOGS_IN_SHORT_LAYOUT = 840;
 
 /** `occupiedHeight` is the combined height of the timeline, the bottom sheet and an assignment's bar, where shown. */
 export function logsPlacementOf(size: WindowSize, occupiedHeight: number): LogsPlacement {
-  const sharedHeight = size.height - occupiedHeight - STACKED_LOGS_HEIGHT;
+  const heightForClusterAndBars = size.height - occupiedHeight - STACKED_LOGS_HEIGHT;
   switch (layoutOf(size)) {
     case 'wide':
     case 'tablet':
       return 'beside';
     case 'medium':
-      return sharedHeight - FIXED_BARS_HEIGHT >= MIN_CLUSTER_HEIGHT ? 'below' : 'beside';
+      return heightForClusterAndBars - FIXED_BARS_HEIGHT >= MIN_CLUSTER_HEIGHT ? 'below' : 'beside';
     case 'short':
       return size.width >= MIN_WIDTH_FOR_LOGS_IN_SHORT_LAYOUT ? 'beside' : 'instead';
     case 'phone':
-      return sharedHeight - PHONE_FIXED_BARS_HEIGHT >= MIN_PHONE_CLUSTER_HEIGHT ? 'below' : 'instead';
+      return heightForClusterAndBars - PHONE_FIXED_BARS_HEIGHT >= MIN_PHONE_CLUSTER_HEIGHT ? 'below' : 'instead';
   }
 }

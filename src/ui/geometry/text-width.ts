@@ -1,3 +1,5 @@
+const BOLD_WIDTH_FACTOR = 1.06;
+
 /**
  * Estimates the width of a line of text without the DOM, erring on the wide side. Each class of characters has a width
  * that is a fraction of the font size.
@@ -5,7 +7,7 @@
 export function textWidth(text: string, fontSize: number, bold = false): number {
   let width = 0;
   for (const letter of text) width += letterWidth(letter);
-  return width * fontSize * (bold ? 1.06 : 1);
+  return width * fontSize * (bold ? BOLD_WIDTH_FACTOR : 1);
 }
 
 function letterWidth(letter: string): number {

@@ -3,9 +3,10 @@ import { Expander } from '../search/expander.ts';
 import { StateSpace, type StateRow } from '../state-space.ts';
 import type { ModelCluster, RaftModel } from '../types.ts';
 
-/** Runs a full search and returns every state that it sees, each in its compact form as a row of ids. */
+/** Runs a full search and returns every state that it sees, each in its compact form: an array of integers. */
 export function rowsOf(space: StateSpace<unknown>): readonly StateRow[] {
-  const expander = new Expander(space, {});
+  const noGoal = {};
+  const expander = new Expander(space, noGoal);
   const search = new BreadthFirstSearch(expander.root, { maxSteps: space.model.bounds.steps });
   search.advance(expander);
   const rows = [space.initialState];

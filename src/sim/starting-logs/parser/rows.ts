@@ -1,4 +1,6 @@
-/** Splits pasted text into rows: one for each line, or several where a line lists several logs. */
+/**
+ * Splits pasted Raft logs, such as "S1: 1 1 2", into rows: one for each line, or several if a line lists several logs.
+ */
 import { splitLabel } from './label.ts';
 
 export interface TextLine {
@@ -7,7 +9,7 @@ export interface TextLine {
   readonly text: string;
 }
 
-/** Table borders, the rule below a Markdown header, and the brackets around a list that spans several lines. */
+/** Table borders, the line below a Markdown header, and the brackets around a list that spans several lines. */
 const DECORATION_PATTERN = /^(?=.*(?:-{3}|[=─-╿]{2}|[+:]-|-[+:]))[-=+|:\s─-╿]+$|^\s*[[\]{}]\s*$/;
 
 /**
@@ -18,8 +20,9 @@ export function contentLines(text: string): readonly TextLine[] {
   const allLines = text.split('\n').map((line, i) => ({ number: i + 1, text: line.replace(/^ | $/g, '') }));
   // Markdown also allows single dashes below the header. In any other row they are empty cells.
   const headerPosition = allLines.findIndex((line) => line.text.startsWith('|'));
-  const isShortRule = (line: TextLine, i: number) => i === headerPosition + 1 && /^(?:\| ?-+ ?)+\|$/.test(line.text);
-  const lines = allLines.filter((line, i) => !DECORATION_PATTERN.test(line.text) && !isShortRule(line, i));
+  const isShortHeaderUnderline = (line: TextLine, i: number) =>
+    i === headerPosition + 1 && /^(?:\| ?-+ ?)+\|$/.test(line.text);
+  const lines = allLines.filter((line, i) => !DECORATION_PATTERN.test(line.text) && !isShortHeaderUnderline(line, i));
   const firstContentPosition = lines.findIndex((line) => line.text !== '');
   const content = lines.slice(firstContentPosition, lines.findLastIndex((line) => line.text.trim() !== '') + 1);
   // A spreadsheet selection may include empty columns on the left.
@@ -40,6 +43,7 @@ const SEVERAL_TERMS_PATTERN = /\d[\s,|]+\d/;
  */
 export function splitLine(line: string, splitAlways: boolean): readonly string[] {
   if (/^\|.*\|$/.test(line)) return [line];
+  // Removes the brackets around a list of logs, and puts a comma between adjacent logs as in "[1 1] [1 2]".
   const text = line.replace(/^[[{] ?((?:\[| ?\p{L}).*)[\]}]$/u, '$1').replaceAll(/\] ?\[/g, '],[');
   const isLabeled = splitLabel(text).label !== '';
   for (const separator of SEPARATORS) {

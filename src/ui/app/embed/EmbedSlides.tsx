@@ -14,21 +14,21 @@ import { OpenLink } from './OpenLink.tsx';
 import { embedText } from './text.ts';
 
 /** Leaves the slide for the interactive run. The reader can return from this detour to the same slide. */
-const explore = () => actions.startDetour('run');
+const exploreRun = () => actions.startDetour('run');
 
 const shortcuts: readonly Shortcut[] = [
   ...clickerShortcuts,
   ...slideArrowShortcuts,
   slideSpaceShortcut,
   { chords: ['Enter'], group: 'presentation', action: 'reveal', run: actions.presentNext },
-  { chords: ['Shift+P'], group: 'presentation', action: 'detourToPlayground', run: explore },
+  { chords: ['Shift+P'], group: 'presentation', action: 'detourToPlayground', run: exploreRun },
 ];
 
 const controls = (
   <nav className={projectorStyles.nav} aria-label={embedText.slides}>
     <ClickerButtons />
     <span className={projectorStyles.tools}>
-      <IconButton variant="headline" label={embedText.explore} onClick={explore}>
+      <IconButton variant="headline" label={embedText.explore} onClick={exploreRun}>
         <icons.Pentagon />
       </IconButton>
       <OpenLink className={styles.open} label={embedText.openStep}>
@@ -58,7 +58,7 @@ export function EmbedSlides({ openLesson }: { readonly openLesson: OpenLesson })
 /** A reader answers by choosing an option, which is recorded as a show of hands with one hand. */
 function readerControlsOf(openLesson: OpenLesson): OptionControls | undefined {
   const { position, handCounts } = openLesson;
-  // A shared question has no correct answer to reveal.
+  // The author of an ungraded question withheld the correct answer, so there is nothing to reveal.
   if (currentLessonStep(openLesson).question?.isUngraded) return undefined;
   if (position.phase !== 'asking') return { chosenOption: handCounts.indexOf(1) };
   const onChoose = (chosenOption: number) => {

@@ -1,5 +1,6 @@
 /**
- * Decides whether a slide reports a violation or a disabled Raft rule. A scene's `focus` lists what its picture draws.
+ * Decides whether a slide reports a violation or a disabled Raft rule. A scene is the moment of a run that the slide
+ * shows, and its `focus` lists what the slide's picture draws.
  */
 import type { FocusView } from '../../../formats/focus.ts';
 import { checkName } from '../../../narration/index.ts';

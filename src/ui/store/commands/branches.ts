@@ -35,15 +35,15 @@ export function createBranches({ store, notices, player, search, runs, lessonLim
       setState({ comparedBranch: NO_BRANCH });
   });
 
-  /** Sends a request that changes the current moment or branch. Resolves with false if the worker rejects it. */
-  async function move(request: PlayOrEditRequest): Promise<boolean> {
+  /** Pauses the run and sends the request. Resolves with false if the worker rejects it. */
+  async function changeMomentOrBranch(request: PlayOrEditRequest): Promise<boolean> {
     search.cancelTimeSearch();
     const reply = await player.pauseAndRequest(request);
     if (!reply?.error) return true;
     if (reply.error.message !== '') notices.show('problem', reply.error.message, 'playbackControls');
     return false;
   }
-  const changeBranch = (change: BranchChange) => move({ type: 'changeBranch', change });
+  const changeBranch = (change: BranchChange) => changeMomentOrBranch({ type: 'changeBranch', change });
 
   /** Removing a branch also removes its descendants, so a notice lists all removed branches. */
   async function remove(branch: BranchId): Promise<void> {
@@ -63,18 +63,21 @@ export function createBranches({ store, notices, player, search, runs, lessonLim
     );
   }
 
-  /** Shows the rejection, if there is one, and returns whether there was. */
+  /** Shows why an action is blocked, and returns whether it is. `rejection` is '' if the action is allowed. */
   function showIfRejected(rejection: string): boolean {
     if (rejection !== '') notices.show('info', rejection, 'playbackControls');
     return rejection !== '';
   }
 
   return {
+    /**
+     * Undoes the last command, or else the switch to a new run. The writes of the first visit's demo can't be undone.
+     */
     undo(): void {
       if (showIfRejected(lessonLimits.whyUndoBlocked()) || runs.undoNewRun() || runs.hasOnlyDemoWrites()) return;
-      void move({ type: 'undo' });
+      void changeMomentOrBranch({ type: 'undo' });
     },
-    redo: (): void => void move({ type: 'redo' }),
+    redo: (): void => void changeMomentOrBranch({ type: 'redo' }),
     showBranch(branch: BranchId): void {
       const { branch: previousBranch, comparedBranch } = getState();
       // Switching to the other branch of a comparison swaps the two, so the comparison continues.
@@ -88,7 +91,8 @@ export function createBranches({ store, notices, player, search, runs, lessonLim
     async startWhatIfReplay(whatIfChange: WhatIfSwitch, { compare = false } = {}): Promise<void> {
       const { branch } = getState();
       if (showIfRejected(lessonLimits.whyCommandsBlocked())) return;
-      if ((await move({ type: 'replayWith', switchId: whatIfChange })) && compare) compareWithBranch(branch);
+      if ((await changeMomentOrBranch({ type: 'replayWith', switchId: whatIfChange })) && compare)
+        compareWithBranch(branch);
     },
     /** Goes back to just before a message's delivery, turns the rule off, and delivers the message again. */
     async replayDeliveryWithoutRule(
@@ -96,13 +100,13 @@ export function createBranches({ store, notices, player, search, runs, lessonLim
       rule: DisabledRuleId,
     ): Promise<void> {
       if (showIfRejected(lessonLimits.whyCommandsBlocked())) return;
-      if (!(await move({ type: 'seek', to: { kind: 'before', event } }))) return;
-      if (!(await move({ type: 'runCommand', name: 'setRule', args: { rule, state: 'off' } }))) return;
-      await move({ type: 'runCommand', name: 'deliver', args: { message } });
+      if (!(await changeMomentOrBranch({ type: 'seek', to: { kind: 'before', event } }))) return;
+      if (!(await changeMomentOrBranch({ type: 'runCommand', name: 'setRule', args: { rule, state: 'off' } }))) return;
+      await changeMomentOrBranch({ type: 'runCommand', name: 'deliver', args: { message } });
       setState({ selection: { kind: 'message', message }, explanationQuery: null });
     },
     /** Runs one of the possible next events, chosen at random. */
     takeRandomEvent: (): void =>
-      void (showIfRejected(lessonLimits.whyCommandsBlocked()) || move({ type: 'takeRandomChoice' })),
+      void (showIfRejected(lessonLimits.whyCommandsBlocked()) || changeMomentOrBranch({ type: 'takeRandomChoice' })),
   };
 }

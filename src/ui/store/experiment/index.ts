@@ -1,4 +1,7 @@
-/** The experiment's store. Only the experiment page imports it, which keeps it out of the first download. */
+/**
+ * The store of the experiment that measures election times for several election timeout ranges. Only the experiment
+ * page imports it, which keeps it out of the first download.
+ */
 import { randomTimeouts } from '../../../content/experiment/index.ts';
 import { createExperimentStore } from './experiment.ts';
 import { startExperimentWorker } from '../workers.ts';
@@ -6,11 +9,12 @@ import { startExperimentWorker } from '../workers.ts';
 export type * from './experiment.ts';
 export * from './results.ts';
 
-/** The choices for the number of trials per setting. */
+/** The choices for the number of trials per timeout range. */
 export const TRIAL_COUNTS = [100, 1000] as const;
+const DEFAULT_TRIAL_COUNT = TRIAL_COUNTS[1];
 
 export const { useExperiment, experimentActions } = createExperimentStore(
   randomTimeouts,
   startExperimentWorker,
-  TRIAL_COUNTS[1],
+  DEFAULT_TRIAL_COUNT,
 );

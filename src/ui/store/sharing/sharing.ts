@@ -63,9 +63,11 @@ export function createSharing({ store, baseUrl, session, runSerializer, writeRun
         isLocal: isLocalUrl(url),
       };
     },
-    /** Returns one chunk of the trace. Pass `next` to get the following chunk; it is null after the last one. */
-    async fetchTrace(from: number): Promise<{ readonly lines: string; readonly next: number | null } | null> {
-      const reply = await session.request({ type: 'exportTrace', from, limit: TRACE_CHUNK_SIZE });
+    /**
+     * Returns one chunk of the run's trace file. `next` is the first line of the following chunk, or null at the end.
+     */
+    async fetchTrace(firstLine: number): Promise<{ readonly lines: string; readonly next: number | null } | null> {
+      const reply = await session.request({ type: 'exportTrace', from: firstLine, limit: TRACE_CHUNK_SIZE });
       return reply?.value ?? null;
     },
     /** Returns all recorded events as CSV. */

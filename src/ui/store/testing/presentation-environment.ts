@@ -1,14 +1,16 @@
-/** A fake of the browser features that a presentation uses. The test plays the part of the notes window. */
+/** A fake of the browser features that a presentation uses. The test acts as the speaker notes window. */
 import type { PresentationChannel } from '../presentation/channel.ts';
 import type { PresentationEnvironment } from '../presentation/environment.ts';
 
 export class FakePresentationEnvironment implements PresentationEnvironment {
   allowsPopups = true;
+  /** The presentation's position as saved before a reload, or '' for none. */
   savedPosition = '';
   readonly sentMessages: unknown[] = [];
   readonly openedUrls: string[] = [];
   /** Delivers a message from the notes window. */
   receive = (_: unknown): void => {};
+  /** Simulates closing the page, by calling the callback that was passed to `onHide`. */
   closePage = (): void => {};
   private talkTimer = '';
 

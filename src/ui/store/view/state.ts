@@ -29,7 +29,7 @@ export interface ViewState {
   readonly quizPreset: { readonly item: string; readonly variantIndex: number } | null;
   /** The whole window shows the projector view. */
   readonly presenting: boolean;
-  /** Whether Teach or its page for a new assignment has been open since the app loaded. */
+  /** Whether the Teach page or the page for a new assignment has been open since the app loaded. */
   readonly hasVisitedTeach: boolean;
   /** Whether the app is embedded in another page. */
   readonly embedded: boolean;
@@ -48,8 +48,9 @@ export interface ViewState {
   /** How many server rows of the timeline and the logs are scrolled out of view at the top. */
   readonly firstServerRow: number;
   /**
-   * The client that was selected last, which keeps its timeline row until a new linearizability conflict needs the
-   * space. `conflictEvent` identifies the conflict that was shown when it was selected, or is `NO_EVENT`.
+   * The client that was selected last, or 0 for none. It keeps its timeline row until the clients in a new
+   * linearizability violation need the space. `conflictEvent` identifies the violation that was shown when the client
+   * was selected, or is `NO_EVENT`.
    */
   readonly pinnedClient: { readonly client: number; readonly conflictEvent: number };
   readonly panelTab: PanelTab;

@@ -3,7 +3,10 @@ import { DetailsTab } from '../side-panel/details/DetailsTab.tsx';
 import styles from './LessonPanel.module.css';
 import { lessonPlayerText } from './text.ts';
 
-/** The details of the selection, below the lesson's step. An explanation describes a selected event itself. */
+/**
+ * Shows the details of the selected item, such as a server, below the lesson's step. It skips a selected event, which
+ * the explanation of a question's answer already describes.
+ */
 export function LessonDetails() {
   const isShown = useStore(({ selection }) => selection.kind !== 'none' && selection.kind !== 'event');
   if (!isShown) return null;

@@ -12,7 +12,7 @@ import { lessonPlayerText } from './text.ts';
 /** The top of the lesson panel: the lesson's title, its progress, and the buttons to present or leave it. */
 export function LessonHeader({ openLesson, note }: { readonly openLesson: OpenLesson; readonly note: string }) {
   const { lesson, position, isFromScenario } = openLesson;
-  const hasSteps = lesson.steps.length > 1;
+  const hasSeveralSteps = lesson.steps.length > 1;
   const placeInSyllabus = usePlaceInSyllabus(openLesson);
   return (
     <div className={styles.header}>
@@ -22,7 +22,7 @@ export function LessonHeader({ openLesson, note }: { readonly openLesson: OpenLe
         </h2>
         <p>
           {placeInSyllabus !== '' && <span className={styles.place}>{placeInSyllabus} · </span>}
-          {hasSteps && <span>{lessonPlayerText.stepCounter(position.step + 1, lesson.steps.length)}</span>}
+          {hasSeveralSteps && <span>{lessonPlayerText.stepCounter(position.step + 1, lesson.steps.length)}</span>}
           {note !== '' && <b> · {note}</b>}
         </p>
       </div>
@@ -41,7 +41,7 @@ export function LessonHeader({ openLesson, note }: { readonly openLesson: OpenLe
       >
         <icons.Cross />
       </IconButton>
-      {hasSteps && <StepList openLesson={openLesson} />}
+      {hasSeveralSteps && <StepList openLesson={openLesson} />}
     </div>
   );
 }
@@ -49,13 +49,15 @@ export function LessonHeader({ openLesson, note }: { readonly openLesson: OpenLe
 /** Returns text such as "Core course, lesson 3 of 14" or "Safety, lesson 2", or '' for a lesson outside the syllabus. */
 function usePlaceInSyllabus({ lesson, parentPlan }: OpenLesson): string {
   const syllabus = useLessonCatalog();
-  const followedId = useStore(({ progress }) => progress.plan ?? '');
+  const followedPlanOrTopicId = useStore(({ progress }) => progress.plan ?? '');
   if (!syllabus?.lessons.some(({ id }) => id === lesson.id)) return '';
-  const { planPosition } = findNextLesson(syllabus, lesson.id, followedId);
+  const { planPosition } = findNextLesson(syllabus, lesson.id, followedPlanOrTopicId);
+  // `planPosition` is in a built-in plan, so it doesn't apply to a lesson opened from an instructor's `parentPlan`.
   if (planPosition && !parentPlan) return lessonPlayerText.placeInPlan(planPosition);
   const { title } = syllabus.topics.find(({ id }) => id === lesson.topic)!;
   const index = mainLessonsOf(syllabus, lesson.topic).findIndex(({ id }) => id === lesson.id);
-  return index < 0 ? lessonPlayerText.placeOfReview(title) : lessonPlayerText.place(title, index + 1);
+  const isOptionalReview = index < 0;
+  return isOptionalReview ? lessonPlayerText.placeOfReview(title) : lessonPlayerText.place(title, index + 1);
 }
 
 /** A button for each step. Only reached steps can be opened, so that skipping ahead cannot reveal an answer. */

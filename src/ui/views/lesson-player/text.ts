@@ -23,12 +23,14 @@ export const lessonPlayerText = {
 
   showCluster: 'Full cluster',
   showPicture: 'Step picture',
+  /** The label of the switch that chooses which part of a step's picture to show. */
   picturePart: 'Part of the picture',
 
   place: (topic: string, number: number) => `${topic}, lesson ${number}`,
   placeOfReview: (topic: string) => `${topic}, optional review`,
   placeInPlan: ({ title, position, total }: PlanPosition) => `${title}, lesson ${position} of ${total}`,
   stepCounter: (step: number, total: number) => `Step ${step} of ${total}`,
+  /** Shown in the header on a phone, after the step's text has scrolled. */
   textAbove: 'More text above',
   steps: 'Lesson steps',
   step: (step: number, isCurrent: boolean, isReached: boolean) =>
@@ -60,6 +62,7 @@ export const lessonPlayerText = {
   notGraded: 'This question is not graded. Submit your best guess, and the simulation will show you what happens.',
   predictFirst: 'Predict first',
 
+  // Instructions and labels for each kind of answer: servers, a message, an entry, a log or a number.
   servers: (several: boolean) =>
     several ? 'Select one or more servers, here or in the picture.' : 'Select a server, here or in the picture.',
   messages: 'Select a message, here or in the picture.',

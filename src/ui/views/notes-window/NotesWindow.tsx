@@ -12,7 +12,7 @@ import { QuestionNotes } from './QuestionNotes.tsx';
 import styles from './NotesWindow.module.css';
 import { notesWindowText } from './text.ts';
 
-/** Connects to the named presentation, checks on it until this window closes, and returns the speaker notes. */
+/** Connects to the named presentation, polls its status until this window closes, and renders the speaker notes. */
 export function connectNotesWindow(presentation: string): ReactNode {
   const channel = isPresentationName(presentation) ? openPresentationChannel(presentation) : null;
   if (channel === null)
@@ -213,7 +213,7 @@ function useClicker(connection: NotesConnection): void {
   useEffect(() => {
     const onKeyDown = (event: KeyboardEvent) => {
       const command = CLICKER_KEYS[event.key];
-      // A field needs the arrow keys and the period, but the clicker must keep working after a count was typed.
+      // A focused input, such as a count of raised hands, keeps its keys. PageUp and PageDown still change slides.
       const isForField = event.target instanceof HTMLInputElement && !event.key.startsWith('Page');
       if (command === undefined || event.repeat || event.altKey || event.metaKey || isForField) return;
       event.preventDefault();

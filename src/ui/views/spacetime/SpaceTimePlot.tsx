@@ -25,8 +25,9 @@ import styles from './SpaceTime.module.css';
 export interface SpaceTimePlotProps extends AnnotatedLayerProps {
   readonly placedStrokes: PlacedStrokes;
   readonly axis: AxisScale;
-  /** Null while the axis follows the playhead. */
+  /** The time that the axis is anchored at, or null while the axis follows the playhead. */
   readonly fixedOrigin: Micros | null;
+  /** The event that has the keyboard focus, which gets a ring around it. */
   readonly focusRing: DiagramEvent | null;
 }
 
@@ -56,7 +57,7 @@ export const SpaceTimePlot = memo(function SpaceTimePlot(props: SpaceTimePlotPro
   } = props;
   const { headerHeight, rowHeight } = layout;
   const { tickStrip, pastClip, pastStrip, futureClip, futureStrip, unclippedStrip, playhead } = useStrips(props);
-  const end = useStore((state) => state.recordedEnd.now);
+  const recordedEndTime = useStore((state) => state.recordedEnd.now);
   const hasRecordedFuture = useStore((state) => !state.playing && state.eventCount < state.recordedEnd.events);
   const { chainStrokes, otherStrokes, unknownStrokes } = useMemo(
     () => groupStrokes(placedStrokes.strokes, causalChain, viewpointServer, currentTime),
@@ -74,13 +75,14 @@ export const SpaceTimePlot = memo(function SpaceTimePlot(props: SpaceTimePlotPro
     hidesLabels,
     firstWriteTime,
   };
+  // `firstWriteTime` is when the client's row begins, or null if the diagram has no such row.
   const clientY = firstWriteTime === null ? null : clientLineY(layout, ids.length);
-  const focus = focusRing && diagramPointOf(coordinates, focusRing);
+  const focusRingCenter = focusRing && diagramPointOf(coordinates, focusRing);
   const [visibleFrom, visibleTo] = [
     leftEdge(fixedOrigin ?? currentTime, axis),
     rightEdge(fixedOrigin ?? currentTime, axis),
   ];
-  // Dim the other messages only if the causal chain is in view.
+  // Dim the other messages only if the causal chain (the selection's causes and effects) is in view.
   const isChainVisible = causalChain !== null && isInView(causalChain, chainStrokes, visibleFrom, visibleTo);
   const labeledBands =
     viewpointServer === NO_SERVER && !hidesLabels && rowHeight >= MIN_ROW_HEIGHT_FOR_PARTITION_LABEL
@@ -142,7 +144,7 @@ export const SpaceTimePlot = memo(function SpaceTimePlot(props: SpaceTimePlotPro
           {partitionLayer}
           {hasRecordedFuture && (
             <g className={styles.recordedFuture}>
-              <Lifelines {...layerProps} endTime={Math.min(end, drawnTo)} />
+              <Lifelines {...layerProps} endTime={Math.min(recordedEndTime, drawnTo)} />
             </g>
           )}
           {strokeLayers(true)}
@@ -175,7 +177,14 @@ export const SpaceTimePlot = memo(function SpaceTimePlot(props: SpaceTimePlotPro
           visibleFrom={visibleFrom}
           visibleTo={visibleTo}
         />
-        {focus && <circle className={styles.focus} cx={focus.x} cy={focus.y} r={layout.bulletRadius * 1.3} />}
+        {focusRingCenter && (
+          <circle
+            className={styles.focus}
+            cx={focusRingCenter.x}
+            cy={focusRingCenter.y}
+            r={layout.bulletRadius * 1.3}
+          />
+        )}
       </SlidingStrip>
       <svg className={shapeStyles.fixedLayer} width={1} height={layout.height}>
         <g transform={`translate(0 ${headerHeight})`}>
@@ -302,8 +311,8 @@ function isInView(
 }
 
 /**
- * Groups the message lines into the selection's causes and effects (its chain), those unknown to `viewpointServer`, the
- * server as which the user views the run, and the others.
+ * Splits the message lines into three groups: those in the causal chain, those that `viewpointServer` doesn't know of,
+ * and the rest. `viewpointServer` is the server from whose point of view the user sees the run, or `NO_SERVER`.
  */
 function groupStrokes(
   strokes: readonly PlacedStroke[],

@@ -8,7 +8,12 @@ import { entryAtEvenIfCompacted, type World } from '../../../sim/index.ts';
 import { logCell, type LogCell } from '../../../sim/analysis/log-cell.ts';
 import { FOLLOW_LOG_END, type FrameViewport, type LogWindow } from './types.ts';
 
-/** `logs` is indexed by server id, and element 0 is unused. */
+const NO_ENTRY = -1;
+
+/**
+ * `logs` is indexed by server id, and element 0 is unused. Each of the resulting `rows` is one server's log, as
+ * positions in `entries`. `revision` is the number of the page update that the window is built for.
+ */
 export function logWindow(
   logs: readonly (Log | undefined)[],
   world: World,
@@ -26,7 +31,7 @@ export function logWindow(
     return entries.push(logCell(entry, log, world)) - 1;
   };
   const rows = logs.map((log) => {
-    const row = new Int16Array(windowEnd - windowStart + 1).fill(-1);
+    const row = new Int16Array(windowEnd - windowStart + 1).fill(NO_ENTRY);
     for (let index = windowStart; log && index <= Math.min(windowEnd, lastIndex(log)); index++) {
       const entry = entryAtEvenIfCompacted(world, log, index);
       if (entry === undefined) continue;

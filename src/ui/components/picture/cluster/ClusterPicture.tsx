@@ -18,7 +18,10 @@ import { type ClusterDrawing, drawCluster } from './drawing.ts';
 import { MessageArrow } from './MessageArrow.tsx';
 import { Network } from './Network.tsx';
 
-/** Draws one moment of a run (the scene): servers, clients, links and messages. Servers that it isn't about fade. */
+/**
+ * Draws one moment of a run (the scene): servers, clients, links and messages. Servers that the scene's `focus`
+ * leaves out are dimmed. `data-draws` names what an element shows, so that tests can find it.
+ */
 export function ClusterPicture(props: PictureViewProps) {
   const { scene, width, height } = props;
   const drawing = drawCluster(props);
@@ -34,8 +37,8 @@ export function ClusterPicture(props: PictureViewProps) {
           <ClientShape id={id} {...CLIENT_SIZE} fontSize={24} />
         </g>
       ))}
-      {drawing.messages.map((drawn) => (
-        <MessageArrow key={drawn.message.id} {...drawn} />
+      {drawing.messages.map((placedMessage) => (
+        <MessageArrow key={placedMessage.message.id} {...placedMessage} />
       ))}
       {drawing.labels.map((label, i) => (
         <Label key={i} label={label} />
@@ -60,16 +63,16 @@ function Server({ scene: { focus, activity }, server, layout }: ServerProps) {
   const timerRadius = TIMER_RADII[server.role === 'follower' ? 'follower' : 'otherRoles'] * layout.radius;
   return (
     <Dimmed when={!isInFocus}>
-      {timer && <TimerRing {...position} radius={timerRadius} shareLeft={timer.timeLeft / timer.timeout} />}
+      {timer && <TimerRing {...position} radius={timerRadius} fractionLeft={timer.timeLeft / timer.timeout} />}
       <PictureServer server={server} {...position} radius={layout.radius} hidesTerm={!layout.hasRoomForTerms} />
     </Dimmed>
   );
 }
 
 /** The arc starts at the top and shrinks as the election timer runs down. */
-function TimerRing({ x, y, radius, shareLeft }: Point & { readonly radius: number; readonly shareLeft: number }) {
+function TimerRing({ x, y, radius, fractionLeft }: Point & { readonly radius: number; readonly fractionLeft: number }) {
   const arc = newPath();
-  arc.arc(x, y, radius, -Math.PI / 2, (2 * shareLeft - 0.5) * Math.PI);
+  arc.arc(x, y, radius, -Math.PI / 2, (2 * fractionLeft - 0.5) * Math.PI);
   return (
     <>
       <circle className={styles.timerTrack} cx={x} cy={y} r={radius} />

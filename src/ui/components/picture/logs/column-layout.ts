@@ -46,6 +46,11 @@ const MIN_LOGS_SHARE = 0.255;
 const MAX_FIELD_WIDTH = 250;
 const FIELD_GAP = 12;
 const MAX_EMPTY_COLUMNS = 2;
+const VALUE_TEXT_SIZE = 24;
+const TITLE_PADDING = 8;
+const VALUE_PADDING = 18;
+
+const boldWidth = (text: string, size: number): number => lineWidth(text, size, true);
 
 export const hasDeletedEntries = ({ logDetails }: Scene, servers: readonly ServerState[]): boolean =>
   servers.some(({ id }) => logDetails[id - 1]!.deletedEntries.length > 0);
@@ -61,7 +66,7 @@ export function layOutColumns(scene: Scene, { left, right }: Extent, content: Co
   const notesRight = fieldColumns[0] ? fieldColumns[0].left - FIELD_GAP : right;
   const notesWidth = hasNotes && hasArrows && fieldColumns.length === 0 ? PREFERRED_NOTES_WIDTH : minNotesWidth;
   const entryColumns = chooseColumns(scenes, left, notesRight - notesWidth - arrowsWidth);
-  // Empty slots fill the space of the notes while there are none.
+  // While there are no notes, empty log slots fill the space that is reserved for notes.
   const canExtend = scenes.every(
     (each) =>
       each.messages.length === 0 &&
@@ -70,7 +75,7 @@ export function layOutColumns(scene: Scene, { left, right }: Extent, content: Co
   );
   const allColumns = canExtend ? extendColumns(entryColumns, notesRight) : entryColumns;
   // Empty slots connect each log to the columns of fields on its right. Without such columns, a few slots are enough.
-  const lastIndexWithEmptySlots = Math.max(1, ...scenes.map(lastWantedIndex)) + MAX_EMPTY_COLUMNS;
+  const lastIndexWithEmptySlots = Math.max(1, ...scenes.map(lastIndexToDraw)) + MAX_EMPTY_COLUMNS;
   const lastUsefulIndex =
     fieldColumns.length > 0
       ? Infinity
@@ -91,8 +96,10 @@ function placeFieldColumns(
   const columns: FieldColumn[] = [];
   let usedWidth = 0;
   for (const field of fields) {
-    const titleWidth = lineWidth(SERVER_FIELDS[field].title, MIN_TEXT_SIZE, true) + 8;
-    const valueWidths = servers.map((server) => lineWidth(fieldValue(scene, server, field).texts[0]!, 24, true) + 18);
+    const titleWidth = boldWidth(SERVER_FIELDS[field].title, MIN_TEXT_SIZE) + TITLE_PADDING;
+    const valueWidths = servers.map(
+      (server) => boldWidth(fieldValue(scene, server, field).texts[0]!, VALUE_TEXT_SIZE) + VALUE_PADDING,
+    );
     const freeWidth = space.right - space.left - usedWidth;
     if (titleWidth > freeWidth) break;
     const width = Math.max(titleWidth, Math.min(freeWidth, MAX_FIELD_WIDTH, Math.max(...valueWidths)));
@@ -103,21 +110,21 @@ function placeFieldColumns(
   return columns.map(({ field, left, right }) => ({ field, left: left + offset, right: right + offset }));
 }
 
-function lastWantedIndex({ logs, logDetails }: Scene): Index {
-  // If the logs continue after the scene's window, further columns would look empty.
+function lastIndexToDraw({ logs, logDetails }: Scene): Index {
+  // If the logs continue after the range that the scene holds, further columns would look empty.
   if (logs.last < logs.longestLogLength) return logs.last;
   return Math.max(logs.last, ...logDetails.flatMap(({ deletedEntries }) => deletedEntries.map(({ index }) => index)));
 }
 
 function chooseColumns(scenes: readonly Scene[], left: number, right: number): LogColumns {
   const { logs, focus } = scenes[0]!;
-  const pointedIndexes = (focus.entries ?? []).map(({ index }) => index);
-  // Two runs can share their columns only if the scenes have all entries for both.
+  const highlightedIndexes = (focus.entries ?? []).map(({ index }) => index);
+  // A scene holds only a range of each log, so scenes can share columns only if their ranges start at the same index.
   const scenesWithSameStart = scenes.filter((scene) => scene.logs.first === logs.first);
   // Two runs side by side have no footer for a violation, so they need a column for the `ConflictTag` that states it.
   const hasTagColumn = scenes.length > 1 && scenes.some((scene) => conflictText(scene) !== '');
   const last =
-    Math.max(...scenesWithSameStart.map(lastWantedIndex)) +
+    Math.max(...scenesWithSameStart.map(lastIndexToDraw)) +
     (hasTagColumn && logs.last === logs.longestLogLength ? 1 : 0);
-  return placeLogColumns({ left, right }, { first: logs.first, last }, Math.min(...pointedIndexes));
+  return placeLogColumns({ left, right }, { first: logs.first, last }, Math.min(...highlightedIndexes));
 }

@@ -1,4 +1,7 @@
-/** The labeled markers below a log, such as its commitIndex, for the variables that `scene.focus.fields` asks for. */
+/**
+ * The labeled pointers below a server's log in a picture, such as the one at its commitIndex. A scene is the moment of
+ * a run that the picture shows, and `scene.focus.fields` lists the server variables to draw.
+ */
 import type { Index } from '../../../../raft/core/types.ts';
 import type { ServerState } from '../../../../workers/simulation/frame/types.ts';
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
@@ -33,7 +36,7 @@ export function rowPointers(
   return [
     ...fields.flatMap((field) => fieldPointer(scene, server, field) ?? []),
     ...incomingSnapshotPointers(scene, server),
-    ...(hidesAnswerSpoilers ? [] : duplicatePointers(scene, server)),
+    ...(hidesAnswerSpoilers ? [] : duplicateCommandPointers(scene, server)),
   ];
 }
 
@@ -67,7 +70,7 @@ function incomingSnapshotPointers({ servers, focus }: Scene, { id }: ServerState
   return [{ index: 0, shape: 'hollowTriangle', text, isBold: true }];
 }
 
-function duplicatePointers({ logs, focus }: Scene, { id, snapshotIndex }: ServerState): readonly RowPointer[] {
+function duplicateCommandPointers({ logs, focus }: Scene, { id, snapshotIndex }: ServerState): readonly RowPointer[] {
   if (!focus.fields?.includes('sessions')) return [];
   return logs.entries
     .filter((entry) => entry.duplicateOfIndex !== undefined && entry.index > snapshotIndex)

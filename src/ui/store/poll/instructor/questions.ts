@@ -14,7 +14,7 @@ export function createQuestionActions(
   pollStorage: PollStorage,
   now: () => number,
 ) {
-  function change(changeRounds: (question: PollQuestion) => PollQuestion): void {
+  function updateQuestion(changeRounds: (question: PollQuestion) => PollQuestion): void {
     const { poll, askedQuestion } = getState();
     if (askedQuestion === null) return;
     const oldPoll = poll ?? { startedAt: now(), changedAt: 0, room: null, questions: [] };
@@ -32,31 +32,32 @@ export function createQuestionActions(
   function changeHands(option: number, count: number, countedHands: readonly number[]): void {
     const { askedQuestion, isAsking } = getState();
     if (!isAsking || askedQuestion?.options[option] === undefined || count > MAX_HANDS) return;
-    change((question) => setHands(question, option, count));
+    updateQuestion((question) => setHands(question, option, count));
     setState({ countedHands });
   }
 
   return {
-    /** Call whenever the presentation moves. Leaving a question keeps its round open, and the reveal closes it. */
+    /** Call whenever the presentation moves. Leaving a question keeps its round open; showing its answer closes it. */
     followQuestion(askedQuestion: AskedQuestion | null, phase: LessonPhase | undefined): void {
       const isAsking = askedQuestion !== null && phase === 'asking';
       setState({ askedQuestion, isAsking, ...NOT_COUNTING });
       const question = selectQuestion(getState());
       if (isAsking) {
-        const isUnanswered = question ? countRounds(question).length === 0 : selectRoom(getState()) !== null;
-        // Clicking past a question by accident must not use up its first round.
-        if (isUnanswered) change((old) => ({ ...openRound(old), wasRevealed: false }));
+        const canPhonesJoin = selectRoom(getState()) !== null;
+        const shouldOpenRound = question ? countRounds(question).length === 0 : canPhonesJoin;
+        // A question without answers reopens, so that clicking past it by accident doesn't use up its first round.
+        if (shouldOpenRound) updateQuestion((old) => ({ ...openRound(old), wasRevealed: false }));
       } else if (question)
-        change((old) => (phase === 'explaining' ? { ...close(old), wasRevealed: true } : close(old)));
+        updateQuestion((old) => (phase === 'explaining' ? { ...close(old), wasRevealed: true } : close(old)));
     },
     closeRound(): void {
-      if (selectQuestion(getState())) change(close);
+      if (selectQuestion(getState())) updateQuestion(close);
     },
     /** Opens another round, if the current one is closed. */
     askAgain(): void {
       const question = selectQuestion(getState());
       if (!getState().isAsking || question === undefined || isOpen(question)) return;
-      change(openRound);
+      updateQuestion(openRound);
       setState(NOT_COUNTING);
     },
     countHand: (option: number): void =>
@@ -67,7 +68,7 @@ export function createQuestionActions(
       if (option !== undefined && getHands(option) > 0)
         changeHands(option, getHands(option) - 1, countedHands.slice(0, -1));
     },
-    /** Sets an option's hands. They can then be undone one by one, like counted ones. */
+    /** Sets the number of hands for an option. `countedHands` gets one item per hand, so each can be undone. */
     enterHandCount(option: number, count: number): void {
       const otherHands = getState().countedHands.filter((countedOption) => countedOption !== option);
       changeHands(option, count, [...otherHands, ...Array<number>(count).fill(option)]);

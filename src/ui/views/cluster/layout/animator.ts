@@ -68,7 +68,7 @@ export interface ClusterAnimator {
   messagePosition(id: number): Point | null;
 }
 
-/** The distance of a message that is not in flight. */
+/** Stands in for the distance along the route while a message is not in flight. */
 const HIDDEN = -Infinity;
 /** Differs from every distance, so that the next frame draws the message again. */
 const NOT_DRAWN = Number.NaN;
@@ -81,8 +81,8 @@ const MAX_LABEL_LAG = 24;
 /** The glyph hides the end of a trail that is at most this many pixels short. */
 const MAX_TRAIL_LAG = 8;
 /** A timer ring that moves by at most this many percent in a frame looks smooth at half the frame rate. */
-const MAX_RING_LAG = 1;
-/** With more messages than this, all share one layer, so that a large election does not create hundreds of layers. */
+const MAX_RING_LAG_PERCENT = 1;
+/** With more messages than this, all share one compositor layer, so that a large election doesn't create hundreds. */
 const MAX_LAYERED_MESSAGES = 24;
 
 export function createClusterAnimator(): ClusterAnimator {
@@ -120,7 +120,8 @@ export function createClusterAnimator(): ClusterAnimator {
     if (!trail) return;
     setVisible(trail.root, glyphDistance !== HIDDEN);
     if (glyphDistance === HIDDEN) return;
-    trail.background.setAttribute('stroke-dasharray', trailDashes(message.route, glyphDistance, false));
+    const solidDashArray = trailDashes(message.route, glyphDistance, false);
+    trail.background.setAttribute('stroke-dasharray', solidDashArray);
     trail.line.setAttribute('stroke-dasharray', trailDashes(message.route, glyphDistance, trail.isDashed));
   }
 
@@ -129,7 +130,7 @@ export function createClusterAnimator(): ClusterAnimator {
     hasSkippedLineRepaint =
       live.playing &&
       !hasSkippedLineRepaint &&
-      !timerRings.lagsBy(MAX_RING_LAG) &&
+      !timerRings.lagsBy(MAX_RING_LAG_PERCENT) &&
       [...entries.values()].every((entry) => isSameDistance(entry.glyphDistance, entry.trailDistance, MAX_TRAIL_LAG));
     if (hasSkippedLineRepaint) return;
     entries.forEach(drawTrail);
@@ -148,22 +149,22 @@ export function createClusterAnimator(): ClusterAnimator {
   function hideCoveredLabels(): void {
     const labeledEntries = [...entries.values()].filter(({ message }) => message.labelPlacement);
     if (labeledEntries.length === 0) return;
-    const places = [...entries.values()].map((entry) => ({ entry, at: positionOf(entry.message) }));
-    const shownBoxes: Box[] = [];
+    const glyphPositions = [...entries.values()].map((entry) => ({ entry, at: positionOf(entry.message) }));
+    const visibleLabelBoxes: Box[] = [];
     for (const entry of labeledEntries) {
       const { message } = entry;
       const routeDistance = distanceTraveled(message);
       if (routeDistance === HIDDEN) continue;
       const labelPoint = pointOnRoute(message.route, clampLabelDistance(message, routeDistance));
       const box = messageLabelBox(labelPoint, message.labelPlacement!, message.labelWidth);
-      const isOver = (at: Point | null) => at !== null && distanceToBox(at, box) < GLYPH_RADIUS;
-      const covered =
+      const isOverLabel = (at: Point | null) => at !== null && distanceToBox(at, box) < GLYPH_RADIUS;
+      const isCovered =
         live.playing &&
-        (places.some((other) => other.entry !== entry && isOver(other.at)) ||
-          shownBoxes.some((other) => boxesOverlap(box, other)));
-      if (!covered) shownBoxes.push(box);
-      if (covered === entry.isLabelCovered) continue;
-      entry.isLabelCovered = covered;
+        (glyphPositions.some((other) => other.entry !== entry && isOverLabel(other.at)) ||
+          visibleLabelBoxes.some((other) => boxesOverlap(box, other)));
+      if (!isCovered) visibleLabelBoxes.push(box);
+      if (isCovered === entry.isLabelCovered) continue;
+      entry.isLabelCovered = isCovered;
       entry.glyphDistance = NOT_DRAWN;
     }
   }
@@ -244,6 +245,7 @@ function setVisible({ style }: SVGElement, isVisible: boolean): void {
   if (style.visibility !== visibility) style.visibility = visibility;
 }
 
+/** Returns the fraction of its timer that remains, by server id. */
 const fetchTimerFractions = async (): Promise<ReadonlyMap<number, number> | null> => {
   const choices = await actions.fetchNextEventChoices();
   return (

@@ -1,4 +1,7 @@
-/** The text of the "Break it" game. As in golf, "par" is the target: the number of steps in the shortest solution. */
+/**
+ * The text of the "Break it" game, in which a round is one attempt to violate a safety property with a rule turned off.
+ * As in golf, "par" is the target: the number of steps in the shortest solution.
+ */
 import { boundsText } from '../../../../model-checker/bounds.ts';
 import { checkName, pluralize } from '../../../../narration/index.ts';
 import { disabledRuleText } from '../../../../narration/rules/disabled-rule-text.ts';

@@ -30,15 +30,14 @@ const labels = {
 } as const;
 type WriteOp = keyof typeof labels.operations;
 type Op = WriteOp | 'get';
-const WRITES = (Object.keys(labels.operations) as WriteOp[]).map((value) => ({
+const WRITE_CHOICES = (Object.keys(labels.operations) as WriteOp[]).map((value) => ({
   value,
   label: labels.operations[value],
 }));
 
-/** The target that lets the client choose the server. */
-const CLIENTS_CHOICE = 0;
+const CLIENT_CHOOSES_SERVER = 0;
 
-const selectLeader = (state: State): number => leaderOf(state)?.id ?? CLIENTS_CHOICE;
+const selectLeader = (state: State): number => leaderOf(state)?.id ?? CLIENT_CHOOSES_SERVER;
 
 interface Props {
   readonly operationKind: 'write' | 'read';
@@ -61,13 +60,15 @@ export function OperationForm({ operationKind, onSent }: Props) {
 
   const { client = selection.kind === 'client' ? selection.client : 1, readMode = network.defaultReadMode } = overrides;
   const needsLeader = op !== 'get' || (readMode !== 'any' && readMode !== 'follower');
-  const { target = selection.kind === 'server' ? selection.server : needsLeader ? leader : CLIENTS_CHOICE } = overrides;
-  const clientGuesses = target === CLIENTS_CHOICE && op !== 'get';
-  const invalidField = fieldOf(problem);
+  const { target = selection.kind === 'server' ? selection.server : needsLeader ? leader : CLIENT_CHOOSES_SERVER } =
+    overrides;
+  const clientGuessesLeader = target === CLIENT_CHOOSES_SERVER && op !== 'get';
+  const invalidField = invalidFieldOf(problem);
 
   const send = async (event: FormEvent) => {
     event.preventDefault();
     const args = { key, target, client };
+    // Each call resolves with an error message, or with '' on success.
     const error =
       op === 'get'
         ? (overrides.readMode && (await setReadMode(readMode))) || (await actions.command('read', args))
@@ -78,7 +79,7 @@ export function OperationForm({ operationKind, onSent }: Props) {
   return (
     <form className={styles.form} onSubmit={(event) => void send(event)}>
       {operationKind !== 'read' && (
-        <ToggleGroup<Op> label={labels.operation} choices={WRITES} value={op} onChange={setOp} />
+        <ToggleGroup<Op> label={labels.operation} choices={WRITE_CHOICES} value={op} onChange={setOp} />
       )}
       <div className={styles.fields}>
         <TextInput
@@ -101,10 +102,10 @@ export function OperationForm({ operationKind, onSent }: Props) {
           label={labels.target}
           value={target}
           choices={[
-            [CLIENTS_CHOICE, needsLeader ? labels.leader : labels.anyServer],
+            [CLIENT_CHOOSES_SERVER, needsLeader ? labels.leader : labels.anyServer],
             ...serverChoices(servers, leader),
           ]}
-          describedBy={clientGuesses ? noteId : undefined}
+          describedBy={clientGuessesLeader ? noteId : undefined}
           onChange={(id) => setOverrides({ ...overrides, target: id })}
         />
         <IdSelect
@@ -117,7 +118,7 @@ export function OperationForm({ operationKind, onSent }: Props) {
           {labels.send}
         </Button>
       </div>
-      {clientGuesses && (
+      {clientGuessesLeader && (
         <PanelNote size="small" id={noteId}>
           {labels.presumedLeaderNote}
         </PanelNote>
@@ -148,7 +149,7 @@ const clientChoices = (count: number) =>
   );
 
 /** Returns the name of the parameter that an error message ("command: Parameter …") is about, or ''. */
-function fieldOf(problem: string): string {
+function invalidFieldOf(problem: string): string {
   const message = problem.replace(/^\w+: /, '');
   return findCommand('write')!.params.find((param) => message.startsWith(`${param.label} `))?.name ?? '';
 }

@@ -8,9 +8,10 @@ import { PANEL_HEADING_ID } from './plan-actions.ts';
 import { planText } from './text.ts';
 import styles from './Panel.module.css';
 
-/** An empty field means that there is no limit. */
+/** Parses text such as "50" or "50 min". An empty field gives 0, which means that the class has no time limit. */
 const parseMinutes = (text: string): number => Number(text.replace(/m(in(ute)?s?)?\.?\s*$/i, ''));
 
+/** Returns an error message, or '' on success. */
 function setClassMinutes(classMinutes: number): string {
   return Number.isInteger(classMinutes) && classMinutes >= 0 && classMinutes <= PLAN_LIMITS.classMinutes
     ? planActions.edit((plan) => ({ ...plan, classMinutes }))

@@ -3,6 +3,7 @@ import { useYourRaft } from '../../../store/your-raft/index.ts';
 import styles from './RunPanel.module.css';
 
 interface Props {
+  /** The server's position in the list of the log file's servers. */
   readonly row: number;
   readonly fullName: string;
   readonly shortName: string;
