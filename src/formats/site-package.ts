@@ -1,9 +1,12 @@
 /**
- * Raftarium is not published to a registry. Instead, a built site contains its own npm package, and commands name that
- * package by its URL.
+ * Raftarium is not published to a registry. Instead, a built site contains its own npm package, and the npm and npx
+ * commands shown to users name that package by its URL.
  */
 
-/** The file of a site that names its package. The page can't contain the name, because the package contains the page. */
+/**
+ * The file in a built site that gives the file name of the site's package. The page can't contain that name, because
+ * the package is built afterward and contains the page.
+ */
 export const PACKAGE_POINTER_FILE = 'cli.json';
 
 export interface PackagePointer {
@@ -12,11 +15,12 @@ export interface PackagePointer {
 }
 
 /** npm 12 downloads a package from a URL only with this option. Older versions accept it too. */
-const ALLOW_URL = '--allow-remote=root';
+const ALLOW_URL_OPTION = '--allow-remote=root';
 
-export const npxCommand = (packageUrl: string): string => `npx ${ALLOW_URL} ${shellWord(packageUrl)}`;
+export const npxCommand = (packageUrl: string): string => `npx ${ALLOW_URL_OPTION} ${shellWord(packageUrl)}`;
 
-export const installCommand = (packageUrl: string): string => `npm install -g ${ALLOW_URL} ${shellWord(packageUrl)}`;
+export const installCommand = (packageUrl: string): string =>
+  `npm install -g ${ALLOW_URL_OPTION} ${shellWord(packageUrl)}`;
 
 /**
  * Writes a normalized URL so that sh, zsh, PowerShell and cmd all read it as one word. No kind of quotes protects `$`

@@ -22,6 +22,8 @@ import { emptyList } from './util/append-only-list.ts';
 import { type InitialServer, NO_EVENT, type Run, type RunOptions } from './state/types.ts';
 import type { World } from './state/world.ts';
 
+const FIRST_MESSAGE_ID = 1;
+
 export interface WorldOptions {
   /** Rules to turn off in addition to those in the run's options. Used by tests. */
   readonly extraDisabledRules?: readonly DisabledRuleId[];
@@ -31,14 +33,14 @@ export interface WorldOptions {
 
 /** Returns the world before the run's first event. The run must be valid, which `parseRun` ensures. */
 export function createWorld(run: Run, { extraDisabledRules = [], runsSafetyChecks = true }: WorldOptions = {}): World {
-  const { servers, settings } = run.options;
-  const ids = defaultOptions(servers).voters;
+  const { servers: serverCount, settings } = run.options;
+  const ids = defaultOptions(serverCount).voters;
   const queue = createQueue();
   // Every server boots at time 0, in order of id.
   ids.forEach((id, position) => enqueue(queue, 0, position, ScheduledKind.boot, id, null));
   const disabledRules = sortDisabledRules([...(run.options.disabledRules ?? []), ...extraDisabledRules]);
   // Each end of a link is a server or, with the id 0, the clients.
-  const linkCount = (servers + 1) * (servers + 1);
+  const linkCount = (serverCount + 1) * (serverCount + 1);
   const configuration: Configuration = { voters: ids, outgoing: [], learners: [] };
   const options = optionsOf(run.options, ids, overridesDisabling(disabledRules));
   const world: World = {
@@ -54,8 +56,9 @@ export function createWorld(run: Run, { extraDisabledRules = [], runsSafetyCheck
     eventsAtCurrentTime: 0,
     events: 0,
     deliveryCount: 0,
-    nextMessageId: 1,
-    nextSeq: servers,
+    nextMessageId: FIRST_MESSAGE_ID,
+    // Sequence numbers order the events at equal times, and the boot events have taken the first ones.
+    nextSeq: serverCount,
     queue,
     nodes: ids.map((id) => createNode(initialServer(id, run.initial ?? [], configuration))),
     cutLinks: new Uint8Array(linkCount),
@@ -64,11 +67,11 @@ export function createWorld(run: Run, { extraDisabledRules = [], runsSafetyCheck
     heldMessages: [],
     clients: createClients(run.options.readMode),
     applyCache: createApplyCache(),
-    ghostState: runsSafetyChecks ? createGhost(servers) : null,
+    ghostState: runsSafetyChecks ? createGhost(serverCount) : null,
     violations: emptyList(),
     eventHash: 0,
     // A placeholder until the first event begins.
-    currentEvent: createEventDraft(0, 0, 1, options),
+    currentEvent: createEventDraft(0, 0, FIRST_MESSAGE_ID, options),
     firstResultIndex: 0,
     applyResults: [],
   };
@@ -78,7 +81,7 @@ export function createWorld(run: Run, { extraDisabledRules = [], runsSafetyCheck
 }
 
 /**
- * Every world's options are a copy of this object. That keeps their shape the same and alive between runs, so V8
+ * Every world's options are a copy of this object. V8 then keeps one hidden class for them between runs, and so
  * doesn't discard the optimized code that reads them.
  */
 const OPTIONS_TEMPLATE: World['options'] = { ...defaultOptions(1), ...DEFAULT_OPTIONS };

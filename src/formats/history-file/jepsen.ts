@@ -11,7 +11,7 @@ import { createMayBeStored, type MayBeStored } from './written-values.ts';
 export const SINGLE_REGISTER_KEY = '';
 
 const EVENT_TYPES: ReadonlyMap<string, string> = new Map(['invoke', 'ok', 'fail', 'info'].map((type) => [type, type]));
-/** Jepsen tests have no common convention for the values of deletes and increments. */
+/** Maps an event's `:f` to an operation. Deletes and increments are left out: Jepsen has no convention for their values. */
 const OPERATION_BY_FUNCTION = new Map([...OPERATION_NAMES].filter(([, op]) => op !== 'delete' && op !== 'increment'));
 const KNOWN_FIELDS: readonly string[] = ['process', 'type', 'f', 'value', 'key', 'index', 'time', 'error', 'exception'];
 
@@ -23,6 +23,7 @@ interface Invocation {
   readonly client: number | string;
   readonly key: string;
   readonly request: RegisterAction;
+  /** The time of the invocation, which is its position among the events. */
   readonly call: number;
 }
 
@@ -47,6 +48,7 @@ export function readJepsenEvents(
     time++;
     lastIndex = checkIndex(fields, lastIndex);
     const client = fields.readClientId('process');
+    // The nemesis is the Jepsen process that injects faults.
     if (client === 'nemesis' || client === ':nemesis') continue;
     const type = fields.readChoice('type', EVENT_TYPES);
     const op = fields.readChoice('f', OPERATION_BY_FUNCTION);
@@ -98,24 +100,24 @@ function checkIndex(fields: RecordFields, lastIndex: number): number {
 }
 
 function checkExtraFields(fields: RecordFields, type: string, warn: WarningHandler): void {
-  for (const [name, datum] of fields.values) {
+  for (const [name, fieldValue] of fields.values) {
     if (KNOWN_FIELDS.includes(name)) continue;
     if (fields.rawValue('key') === undefined && (/^(k|reg|register)$/.test(name) || closestMatch(name, ['key']))) {
       throw fields.createError(`If ${quoteName(name)} is the key, rename it to “key”. Otherwise, remove it.`);
     }
-    const isResult = name === 'result' && datum !== null && datum !== fields.rawValue('value');
-    const outcome = isResult && datum !== true ? 'failure' : outcomeOfField(name, datum);
+    const isResult = name === 'result' && fieldValue !== null && fieldValue !== fields.rawValue('value');
+    const outcome = isResult && fieldValue !== true ? 'failure' : outcomeOfField(name, fieldValue);
     if (type === 'ok' && outcome !== undefined && outcome !== 'success') {
       throw fields.createError(
-        `${quoteName(name)} is ${formatFieldValue(datum)}, but only the “type” and “value” fields determine the outcome of an operation. Record the outcome in those two fields, and remove this field.`,
+        `${quoteName(name)} is ${formatFieldValue(fieldValue)}, but only the “type” and “value” fields determine the outcome of an operation. Record the outcome in those two fields, and remove this field.`,
       );
     }
     warn(`The field ${quoteName(name)} is ignored.`, fields.span.line);
   }
 }
 
-const isPair = (datum: FieldValue | undefined): datum is readonly [FieldValue, FieldValue] =>
-  isList(datum) && datum.length === 2;
+const isPair = (fieldValue: FieldValue | undefined): fieldValue is readonly [FieldValue, FieldValue] =>
+  isList(fieldValue) && fieldValue.length === 2;
 
 /** Infers the key style from the first invocation. Every other event must use the same style. */
 function keyStyleOf(fields: RecordFields, op: RegisterAction['op']): KeyStyle {
@@ -172,6 +174,7 @@ const completionMismatchError = (fields: RecordFields, invocation: Invocation, p
     `This completion has a different ${part} than its invocation on line ${invocation.fields.span.line}.`,
   );
 
+/** Rejects a read whose result is a status, such as "error", that no operation could have stored. */
 function checkReads(operations: readonly OperationWithSpan[], mayBeStored: MayBeStored): void {
   for (const { operation, span } of operations) {
     if (operation.op !== 'get' || operation.result == null) continue;

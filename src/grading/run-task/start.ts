@@ -1,7 +1,6 @@
 /**
- * Compares the start of a submission with the cluster and the opening steps of its task, which play before the student
- * acts. A world is the simulator's whole state, and a command's `eventsAtTime` counts the earlier events at its exact
- * time.
+ * Checks that a student's submitted run starts as its homework task requires: with the task's cluster, and with the
+ * task's opening steps, which play before the student acts.
  */
 import { statedCluster } from '../../formats/assignment/run-task.ts';
 import { DISABLED_RULE_IDS, DISABLED_RULES } from '../../raft/disabled-rules/index.ts';
@@ -23,11 +22,11 @@ import { type HomeworkTask, REQUIRED_STEPS_NOTE, type TaskFailure } from './task
 
 const MAX_LISTED_DIFFERENCES = 3;
 
-/** Returns at most one failure. `end` is the world at the end of the submission. */
+/** Returns at most one failure. `end` is the simulator's state at the end of the submission. */
 export function startDifferences(end: World, task: HomeworkTask): TaskFailure[] {
   if (!task.definesStart) return [];
   const differences = clusterDifferences(end.run, task);
-  if (differences.length > 0) return [describeOtherCluster(differences, task)];
+  if (differences.length > 0) return [describeDifferentCluster(differences, task)];
   const difference = task.openingWorld && openingDifference(end, task.openingWorld);
   if (difference === null) return [];
   const problem = `This submission doesn’t follow the opening steps that the assignment’s link plays: ${difference}. ${REQUIRED_STEPS_NOTE}`;
@@ -42,16 +41,16 @@ function clusterDifferences(
   run: Run,
   { scenario: { initialRun }, fieldsSetByTask, openingWorld }: HomeworkTask,
 ): Difference[] {
-  const servers = Math.min(initialRun.options.servers, run.options.servers);
-  const submittedSettings = settingsOf(run, servers);
+  const commonServerCount = Math.min(initialRun.options.servers, run.options.servers);
+  const submittedSettings = settingsOf(run, commonServerCount);
   // Opening steps depend on the seed. Without them, a task that states no seed accepts any.
-  const fixesSeed = fieldsSetByTask.has('seed') || openingWorld !== null;
-  return settingsOf(initialRun, servers)
+  const requiresSameSeed = fieldsSetByTask.has('seed') || openingWorld !== null;
+  return settingsOf(initialRun, commonServerCount)
     .map((setting, i) => ({ ...setting, submittedValue: submittedSettings[i]!.value }))
-    .filter((setting) => setting.submittedValue !== setting.value && (!isSeed(setting) || fixesSeed));
+    .filter((setting) => setting.submittedValue !== setting.value && (!isSeed(setting) || requiresSameSeed));
 }
 
-function describeOtherCluster(differences: readonly Difference[], task: HomeworkTask): TaskFailure {
+function describeDifferentCluster(differences: readonly Difference[], task: HomeworkTask): TaskFailure {
   // A log can be too long to quote.
   const texts = differences
     .slice(0, MAX_LISTED_DIFFERENCES)
@@ -70,7 +69,7 @@ function describeOtherCluster(differences: readonly Difference[], task: Homework
 }
 
 interface Setting {
-  /** The path of the field within `cluster`. */
+  /** The path of the field within the `cluster` object of a scenario file. */
   readonly path: readonly string[];
   readonly label: string;
   readonly value: string;
@@ -132,12 +131,14 @@ function settingsOf({ seed, clock, options, initial = [] }: Run, serverCount: nu
 /** Returns null if the submission plays all the opening steps before the student's first action. */
 function openingDifference(end: World, openingWorld: World): string | null {
   const expectedCommands = openingWorld.run.commands;
-  // A link also contains the commands after the point where it opens, and those don't count.
+  // A submitted run can also contain commands after its current time. Those haven't been executed, so they don't count.
   const executedCommands = end.run.commands.slice(0, end.nextCommandIndex);
-  const index = expectedCommands.findIndex((command, i) => commandKey(command) !== commandKey(executedCommands[i]));
-  const actual = executedCommands[index < 0 ? expectedCommands.length : index];
-  if (index >= 0) {
-    const expectedText = actionText(expectedCommands[index]!);
+  const mismatchIndex = expectedCommands.findIndex(
+    (command, i) => commandKey(command) !== commandKey(executedCommands[i]),
+  );
+  const actual = executedCommands[mismatchIndex < 0 ? expectedCommands.length : mismatchIndex];
+  if (mismatchIndex >= 0) {
+    const expectedText = actionText(expectedCommands[mismatchIndex]!);
     if (actual === undefined) return `it lacks ${expectedText}`;
     return actionText(actual) === expectedText
       ? `its ${expectedText} has other details, or another place among the events at that time`
@@ -168,7 +169,7 @@ const commandKey = (command: RunCommand | undefined): string =>
         Object.entries(command.args).sort(([a], [b]) => (a < b ? -1 : 1)),
       ]);
 
-/** Two actions may differ by less than a millisecond. */
+/** Doesn't round, because the times of two actions may differ by less than a millisecond. */
 const exactTimeText = (time: Micros): string => `${time / MS} ms`;
 
 function actionText({ name, args, at }: RunCommand): string {

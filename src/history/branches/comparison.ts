@@ -8,8 +8,8 @@ import { worldAt, worldAtTime } from '../record/replay.ts';
 import { branchById, type Branches, divergenceOf, shownBranch } from './branch.ts';
 import type { BranchId, BranchComparisonResult, BranchDifference } from './types.ts';
 
-/** The fields that can be reported as equal. Snapshots and the like are left out, because most runs never use them. */
-const COMPARED_FIELDS = [
+/** The fields that the result lists if they are equal. It leaves out features that most runs never use, such as snapshots. */
+const FIELDS_REPORTED_IF_EQUAL = [
   'status',
   'role',
   'currentTerm',
@@ -31,18 +31,18 @@ export function compareBranches(branches: Branches, otherId: BranchId): BranchCo
   if (b === undefined || b === a) return null;
   const { world } = a.history;
   const at = world.now;
-  const moment = currentMoment(a.history);
+  const position = currentMoment(a.history);
   const divergence = divergenceOf(branches, a, b);
   // Several events can share a timestamp. Before the branches diverge, the event count identifies the exact position.
-  const hasDiverged = divergence === null || isBefore(divergence, moment);
-  const differences = diffWorlds(world, hasDiverged ? worldAtTime(b.history, at) : worldAt(b.history, moment));
+  const hasDiverged = divergence === null || isBefore(divergence, position);
+  const differences = diffWorlds(world, hasDiverged ? worldAtTime(b.history, at) : worldAt(b.history, position));
   const otherEndTime = endMoment(b.history).now;
   return {
     a: a.id,
     b: b.id,
     at,
     differences,
-    equalFields: COMPARED_FIELDS.filter((what) => differences.every((difference) => difference.what !== what)),
+    equalFields: FIELDS_REPORTED_IF_EQUAL.filter((what) => differences.every((difference) => difference.what !== what)),
     divergesAt: divergence?.now ?? 0,
     // The shown branch never ends before its own current time.
     aEndsAt: null,

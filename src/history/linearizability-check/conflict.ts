@@ -17,13 +17,14 @@ export function toLinearizabilityConflict(
   { kind, isMinimal, operations, involvesStartingLogWrite: involvesInitialWrite }: OperationConflict,
 ): LinearizabilityConflict {
   const lastOperation = operations.at(-1)!;
-  // A read that looks stale to clients may be caused by a write that executed twice, so the log decides which it is.
-  // After a safety violation, there is no single log to consult.
-  const hasOneLog = (itemAt(history.end.violations, 0)?.event ?? Infinity) > lastOperation.returnEventId;
-  const staleRead = hasOneLog ? findStaleReadCause(history, operations) : null;
-  const wrongOperation = staleRead?.read ?? lastOperation;
+  // A read that looks stale to clients may be caused by a write that executed twice, and only the Raft log shows
+  // which happened. After a safety violation, the servers' logs may disagree, so no cause is reported.
+  const precedesAnySafetyViolation =
+    (itemAt(history.end.violations, 0)?.event ?? Infinity) > lastOperation.returnEventId;
+  const staleRead = precedesAnySafetyViolation ? findStaleReadCause(history, operations) : null;
+  const offendingOperation = staleRead?.read ?? lastOperation;
   // `backInTime` means that a read returned an older value than an earlier read did.
-  const returnedOldValue = wrongOperation === lastOperation && (kind === 'staleRead' || kind === 'backInTime');
+  const returnedOldValue = offendingOperation === lastOperation && (kind === 'staleRead' || kind === 'backInTime');
   const previousOperation = operations.at(-2);
   return {
     event: lastOperation.returnEventId,
@@ -31,7 +32,7 @@ export function toLinearizabilityConflict(
     operationCount: operations.length,
     isMinimal,
     involvesInitialWrite,
-    offendingOperation: toOperationBar(wrongOperation),
+    offendingOperation: toOperationBar(offendingOperation),
     missedOperation:
       returnedOldValue &&
       previousOperation !== undefined &&
@@ -41,6 +42,6 @@ export function toLinearizabilityConflict(
     // `missedValue` is the value of the write that the read missed. It is shown only while the key still has that value
     // at the moment being viewed, so `checkLinearizability` fills it in.
     missedValue: null,
-    cause: staleRead?.cause ?? (hasOneLog ? findDuplicateExecution(history, operations) : null),
+    cause: staleRead?.cause ?? (precedesAnySafetyViolation ? findDuplicateExecution(history, operations) : null),
   };
 }

@@ -5,6 +5,7 @@
 
 interface Advice {
   readonly nextStep: string;
+  /** The id of a built-in scenario, or null if none fits. */
   readonly scenario: string | null;
 }
 
@@ -95,7 +96,7 @@ const PROBLEMS = {
 export const ADVICE = {
   ...PROBLEMS,
   // The other ways in which a log can end
-  none: { nextStep: '', scenario: null },
+  none: { nextStep: '', scenario: null }, // No problem was found.
   followerDown: {
     nextStep:
       'The cluster works while a majority is connected. Check that the unreachable servers are running at their addresses in the member list.',
@@ -109,7 +110,9 @@ export const ADVICE = {
     nextStep: 'The lines that follow would show whether a leader was elected.',
     scenario: 'normal-election',
   },
+  // The log lacks some kinds of lines about elections.
   filtered: { nextStep: 'Give the whole log of that period, at the info level.', scenario: null },
+  // The log doesn't show whether there is a leader.
   notShown: {
     nextStep: 'A longer part of the log, from before the last election, would show the leader.',
     scenario: null,
@@ -142,6 +145,7 @@ export const ADVICE = {
     nextStep: 'Check the network between the two servers, and the load on both.',
     scenario: 'back-with-prevote',
   },
+  // The log doesn't say why the leader changed.
   notLogged: { nextStep: 'The server that started the next election logs what made it do so.', scenario: null },
 } as const satisfies Record<string, Advice>;
 

@@ -1,4 +1,4 @@
-/** Describes a step of a search in one sentence. */
+/** Describes a step of the model checker's search in one sentence. */
 import type { ServerChoice, DeliverChoice, ModelMessage, RequestChoice } from '../engine/choice.ts';
 import { isResponseTo, stepServer } from '../engine/server-step.ts';
 import type { ModelEvent, ModelStep } from '../engine/types.ts';
@@ -62,8 +62,9 @@ function describeServerAction({ do: name, server }: ServerChoice, event: ModelEv
   }
 }
 
-const FATE_SUFFIXES = { arrives: '', lost: '; the reply is lost', delayed: '; the reply is delayed' } as const;
+const SUFFIX_BY_REPLY_FATE = { arrives: '', lost: '; the reply is lost', delayed: '; the reply is delayed' } as const;
 
+/** Describes a message's arrival and what happens to its reply. A `request` arrives in the step in which it is sent. */
 function describeExchange(
   choice: RequestChoice | DeliverChoice,
   [arrival, replyEvent]: readonly ModelEvent[],
@@ -71,7 +72,7 @@ function describeExchange(
 ): string {
   const { rpc: modelMessage } = choice;
   const effect = replyEvent && effectOf(replyEvent, options);
-  const replyClause = `${effect ? `, so S${modelMessage.from} ${effect}` : ''}${FATE_SUFFIXES[choice.replyFate]}`;
+  const replyClause = `${effect ? `, so S${modelMessage.from} ${effect}` : ''}${SUFFIX_BY_REPLY_FATE[choice.replyFate]}`;
   const name = shortMessageName(messageInfo(modelMessage));
   const delayedName = `${choice.do === 'duplicate' ? 'a duplicate of ' : ''}${name} (${contentOf(modelMessage)})`;
   return `S${modelMessage.to} ${describeReception(arrival!, choice.do === 'request' ? null : delayedName, modelMessage, options)}${replyClause}`;
@@ -98,6 +99,7 @@ function describeReception(
   return `${rejects ? 'rejects' : 'receives'} ${name}${effect ? ` and ${effect}` : ''}`;
 }
 
+/** Returns the event's most important effect on its server, as a verb phrase. */
 function effectOf({ before, after, input }: ModelEvent, options: Options): string | undefined {
   if (stepServer(before.server, input, options).clientResponses.some(({ answer }) => answer.status === 'read'))
     return 'serves the read';

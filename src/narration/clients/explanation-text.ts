@@ -9,7 +9,7 @@ import { formatDue } from '../core/numbers.ts';
 import { type RichText, serverRef, richText } from '../core/parts.ts';
 import { commandName } from '../core/phrases.ts';
 
-/** Says when a message in flight will arrive. `timeLeft` is Infinity if the message is held. */
+/** Says when a message in flight will arrive. `timeLeft` is Infinity if the user holds the message back. */
 export const arrivalText = (message: string | RichText, timeLeft: Micros): RichText =>
   timeLeft === Infinity ? richText`${message} is held` : richText`${message} arrives ${formatDue(timeLeft)}`;
 
@@ -89,9 +89,9 @@ export const CLIENT_EXPLANATION_TEXT = {
   ],
   staleReadTitle: ({ response: { client, key } }: StaleReadDiagnosis): RichText =>
     richText`C${client}’s read of ${key} is stale`,
-  whyStale: ({ server, response, newerOperation: newerResult, newLeader }: StaleReadDiagnosis): readonly RichText[] => [
-    richText`Before this read began, C${newerResult.client} knew from its own ${newerResult.isRead ? 'read' : 'write'} that ${valueText(response.key, newerResult.value)}.`,
-    richText`The newer value reflects the log through entry ${newerResult.index}, but ${serverRef(server)} had ${response.index === 0 ? 'not applied any entries' : `applied its log only through entry ${response.index}`}.`,
+  whyStale: ({ server, response, newerOperation, newLeader }: StaleReadDiagnosis): readonly RichText[] => [
+    richText`Before this read began, C${newerOperation.client} knew from its own ${newerOperation.isRead ? 'read' : 'write'} that ${valueText(response.key, newerOperation.value)}.`,
+    richText`The newer value reflects the log through entry ${newerOperation.index}, but ${serverRef(server)} had ${response.index === 0 ? 'not applied any entries' : `applied its log only through entry ${response.index}`}.`,
     ...missedElectionText(server, newLeader, response),
   ],
 };

@@ -7,10 +7,10 @@ import { formatClock } from '../core/numbers.ts';
 export function barLabels(bar: OperationBar): readonly string[] {
   const labels = outcomeLabels(bar);
   if (bar.isStale) return [...labels.map((label) => `${label}: stale`), 'stale'];
-  return bar.retries === undefined ? labels : [`${labels[0]}${timesSent(bar)}`, ...labels];
+  return bar.retries === undefined ? labels : [`${labels[0]}${timesSentText(bar)}`, ...labels];
 }
 
-const timesSent = ({ retries = 0 }: OperationBar): string =>
+const timesSentText = ({ retries = 0 }: OperationBar): string =>
   retries === 0 ? '' : ` (sent ${retries === 1 ? 'twice' : `${retries + 1} times`})`;
 
 /** A label names the operation, the server and the value, as far as there is room: "Read at S1 returns x=1". */
@@ -75,11 +75,12 @@ export function operationSentence({
   return `C${client} ${action} and ${outcome === 'done' ? result : UNANSWERED_PHRASES[outcome]}`;
 }
 
-/** Marks the operations that cannot be linearized together. A number could be mistaken for a value. */
+/** Marks the operations that cannot be linearized together. It isn't a number, which could be mistaken for a value. */
 export const CONFLICT_BADGE = '!';
 
 /**
- * Returns the marker of an operation in a conflict from a history file. The explanation refers to operations by number.
+ * Returns the badge of an operation in an imported history that is not linearizable. If several operations conflict,
+ * they are numbered, because the text that explains the conflict refers to them by number.
  */
 export const conflictMarker = (number: number, conflictSize: number): string =>
   conflictSize === 1 ? CONFLICT_BADGE : String(number);
@@ -89,10 +90,11 @@ export const operationTimesText = ({ from, to }: OperationBar): string =>
 
 /** Returns the accessible name of an operation. `conflict` lists the operations that are not linearizable, if any. */
 export function barAccessibleName(bar: OperationBar, conflict: readonly OperationBar[]): string {
-  const description = `${operationSentence(bar)}${timesSent(bar)}, ${operationTimesText(bar)}.`;
+  const description = `${operationSentence(bar)}${timesSentText(bar)}, ${operationTimesText(bar)}.`;
   if (bar.isStale) return `${description} The result is stale.`;
   const otherOperations = conflict.filter(({ id }) => id !== bar.id);
-  if (otherOperations.length === conflict.length) {
+  const isOutsideConflict = otherOperations.length === conflict.length;
+  if (isOutsideConflict) {
     return bar.linearizationPoint === undefined
       ? description
       : `${description} A possible linearization point is at ${formatClock(Math.round(bar.linearizationPoint))} s.`;

@@ -5,9 +5,16 @@ import { entryRangeText } from '../core/phrases.ts';
 import { type RuleNarrations, textFromFacts } from '../core/rule-templates.ts';
 import { type SentenceWriters, actionSentence } from '../core/sentence.ts';
 
+const HEARTBEATS = 'AE-6';
+const REPLICATION_FROM_NEXT_INDEX = 'LR-3';
+const MATCH_INDEX_UPDATE = 'LR-4';
+const LOG_BACKTRACKING = 'LR-5';
+const FAST_LOG_BACKTRACKING = 'LR-6';
+
+/** The sentence in the event list for each action of the leader `me`. */
 export const LEADER_SENTENCES = {
   sendsHeartbeats: ({ term, entryCount, hasNoFollowers: isOnlyServer }, me) => {
-    const rule = entryCount === 0 ? 'AE-6' : 'LR-3';
+    const rule = entryCount === 0 ? HEARTBEATS : REPLICATION_FROM_NEXT_INDEX;
     if (isOnlyServer)
       return actionSentence(
         rule,
@@ -26,10 +33,9 @@ export const LEADER_SENTENCES = {
           richText`At least one follower has not yet acknowledged all of ${serverRef(me)}’s entries.`,
         );
   },
-  // Rule LR-5 lowers nextIndex after a rejection, and rule LR-6 is fast log backtracking.
   lowersNextIndex: ({ follower, nextIndex, previousNextIndex: oldNextIndex }, me, { ruleReports }) =>
     actionSentence(
-      ruleReports.some(({ rule }) => rule === 'LR-6') ? 'LR-6' : 'LR-5',
+      ruleReports.some(({ rule }) => rule === FAST_LOG_BACKTRACKING) ? FAST_LOG_BACKTRACKING : LOG_BACKTRACKING,
       richText`${serverRef(me)} decreases nextIndex for ${serverRef(follower)} to ${nextIndex}`,
       richText`${serverRef(follower)}’s log failed the consistency check at prevLogIndex ${oldNextIndex - 1}.`,
     ),
@@ -42,14 +48,14 @@ const decreaseText = (me: ServerId, follower: ServerId, oldNextIndex: Index, nex
 
 /** The text for each rule id, built from the named values (facts) that the rule reported at server `me`. */
 export const LEADER_RULE_TEXT: RuleNarrations = {
-  'AE-6': {
+  [HEARTBEATS]: {
     whenApplied: textFromFacts(
       ['currentTerm'],
       (me, term) =>
         richText`${serverRef(me)} is the leader of term ${termRef(term)}, so it sends AppendEntries to every follower.`,
     ),
   },
-  'LR-3': {
+  [REPLICATION_FROM_NEXT_INDEX]: {
     whenApplied: [
       ...textFromFacts(
         ['nextIndex', 'to'],
@@ -64,14 +70,14 @@ export const LEADER_RULE_TEXT: RuleNarrations = {
       ),
     ],
   },
-  'LR-4': {
+  [MATCH_INDEX_UPDATE]: {
     whenApplied: textFromFacts(['follower', 'matchIndex', 'nextIndex'], (_, follower, matchIndex, nextIndex) =>
       matchIndex === 0
         ? richText`${serverRef(follower)} has not acknowledged any entries yet, so its matchIndex is 0 and its nextIndex is ${nextIndex}.`
         : richText`${serverRef(follower)} has acknowledged the log through entry ${matchIndex}, so its matchIndex is ${matchIndex} and its nextIndex is ${nextIndex}.`,
     ),
   },
-  'LR-5': {
+  [LOG_BACKTRACKING]: {
     whenApplied: textFromFacts(
       ['follower', 'was', 'nextIndex'],
       (me, follower, oldNextIndex, nextIndex) =>
@@ -95,7 +101,7 @@ export const LEADER_RULE_TEXT: RuleNarrations = {
       ...textFromFacts([], () => STALE_RESPONSE),
     ],
   },
-  'LR-6': {
+  [FAST_LOG_BACKTRACKING]: {
     whenApplied: textFromFacts(
       ['follower', 'was', 'nextIndex', 'conflictTerm', 'conflictIndex'],
       (me, follower, oldNextIndex, nextIndex, term, index) =>

@@ -12,7 +12,7 @@ const fraction = ({ agreedCount, voterCount }: GroupCount): string => `${agreedC
 export const jointCountsText = (joint: JointCounts, noun: string): string =>
   `${fraction(joint.old)} ${noun}${joint.old.voterCount === 1 ? '' : 's'} in C_old and ${fraction(joint.new)} in C_new`;
 
-/** Names the majorities that a decision still lacks. */
+/** Names the majorities that an election or a commit still lacks. */
 export const missingMajoritiesText = (joint: JointCounts): string =>
   hasQuorum(joint.old) === hasQuorum(joint.new)
     ? 'both majorities'

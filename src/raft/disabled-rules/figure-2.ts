@@ -1,8 +1,8 @@
 /**
  * The rules of Figure 2 that can be disabled, in the order of its boxes. Each key names the resulting bug.
  *
- * `rule` is an id from `../catalog`, and `referenceNumber` is only a stable label. `replacement` is the faulty
- * function.
+ * `rule` is the catalog id of the rule that contains the requirement in `requirementName`, and `referenceNumber` is
+ * only a stable label. `replacement` is the faulty function.
  */
 import { lastIndex, termAt } from '../core/log.ts';
 import { createPersistentState } from '../core/state.ts';
@@ -45,6 +45,7 @@ export const DISABLED_FIGURE_2_RULES = {
       },
     },
   },
+  // A leader counts its own copy of an entry toward the majority before that copy is on disk.
   countsUnwrittenCopy: {
     rule: 'PS-3',
     referenceNumber: 'M18',

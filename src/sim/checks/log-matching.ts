@@ -7,11 +7,11 @@ import type { CheckHooks } from './hooks.ts';
  * each entry records the term of the entry before it. By induction, logs that agree at one index then agree up to it.
  */
 export const logMatching: CheckHooks = {
-  logChanged: ({ ghostState, server, after, report }, firstChangedIndex) => {
-    const { log } = after.persistent;
+  logChanged: ({ ghostState, server, after: serverAfterEvent, report }, firstChangedIndex) => {
+    const { log } = serverAfterEvent.persistent;
     for (let index = firstChangedIndex; index <= lastIndex(log); index++) {
       const entry = entryAt(log, index)!;
-      // The ghost state records which server and event created each entry of a term.
+      // The ghost state, a global record that no server can see, has the server and event that created each entry.
       const termRecord = findTermRecord(ghostState, entry.term);
       const creation = termRecord === null ? undefined : findCreatedEntry(termRecord, entry.index);
       // The entry was created in this event, so there is nothing to compare it with.

@@ -1,6 +1,6 @@
 /**
- * Draws random terms in which the leader crashes before it has finished replicating. Few sequences of terms end in a
- * good puzzle, so the search predicts their logs, and only the chosen sequence is simulated.
+ * Plans random terms in which the leader crashes before it has finished replicating, to generate logs for a puzzle. Few
+ * sequences of terms end in a good puzzle, so each plan predicts its logs, and only the chosen sequence is simulated.
  *
  * `random(max)` returns an integer from 0 to `max`, inclusive.
  */
@@ -12,7 +12,7 @@ import type { ServerLog } from '../starting-logs/validity.ts';
 export interface TermPlan {
   readonly leader: ServerId;
   readonly writeCount: number;
-  /** For each server, starting with S1, the index up to which the leader replicates its log there. */
+  /** For each server, starting with S1, the index up to which the leader replicates its log there; 0 for nothing. */
   readonly replicatedIndexes: readonly Index[];
   /** The predicted state at the end of the term. */
   readonly servers: readonly ServerLog[];
@@ -32,7 +32,8 @@ export function planFirstTerm(random: RandomSource): TermPlan {
 }
 
 export function planNextTerm({ servers }: TermPlan, random: RandomSource): TermPlan {
-  const leader = pickRandom(electabilityOf(servers, () => false).winners, random);
+  const isDown = () => false;
+  const leader = pickRandom(electabilityOf(servers, isDown).winners, random);
   const { length } = servers[leader - 1]!.log;
   const writeCount = Math.min(random(MAX_WRITES_PER_TERM), MAX_LOG_LENGTH - length);
   // The chance that the leader replicates to each follower before it crashes.

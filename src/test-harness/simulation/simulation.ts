@@ -1,6 +1,6 @@
 /**
- * One run of the simulator with the servers under test. It records the events, and throws at the first failed check. A
- * step is one input to a server together with its output.
+ * One run of the simulator with the servers under test, which are a user's own Raft implementation. It records the
+ * events, and throws at the first failed check. A step is one input to a server together with its output.
  */
 import type { LockstepCluster } from '../../formats/lockstep/protocol.ts';
 import type { RecordedEvent } from '../../formats/lockstep/recording.ts';
@@ -38,7 +38,7 @@ export class Simulation {
   readonly events: RecordedEvent[] = [];
   /** The commands that had an effect. */
   readonly commands: RunCommand[] = [];
-  /** The position in `events` of each of the simulator's events that has a step. */
+  /** For each of the simulator's events in which a server took a step, the position of that step in `events`. */
   readonly stepPositions = new Map<EventId, number>();
   /** Called after each event that is not a command. */
   afterEvent: (() => void) | null = null;
@@ -75,13 +75,14 @@ export class Simulation {
     try {
       if (!process()) return false;
     } finally {
-      // A restart or a timeout belongs in the list of commands even if a check fails during it.
+      // A restart or a timeout belongs in `commands` even if a check throws while the server handles it.
       if (world.nextCommandIndex > nextCommandIndex) this.#recordCommand();
     }
     const { id, lossReason, envelope, sentMessageCount } = world.currentEvent;
     if (events[position]?.type === 'step') this.stepPositions.set(id, position);
-    const message = lossReason === null ? undefined : messageNumberOf(envelope!);
-    if (message !== undefined) events.push({ time: world.now / MS, type: 'lost', message, reason: lossReason! });
+    const lostMessageNumber = lossReason === null ? undefined : messageNumberOf(envelope!);
+    if (lostMessageNumber !== undefined)
+      events.push({ time: world.now / MS, type: 'lost', message: lostMessageNumber, reason: lossReason! });
     if (world.violations.length > 0) this.#failSafetyCheck(position);
     if (sentMessageCount > 0) this.#limitMessages(position);
     return true;

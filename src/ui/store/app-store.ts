@@ -56,7 +56,7 @@ export function createAppStore(environment: StoreEnvironment, presentationEnviro
   const view = createView(store);
   const settingsNavigation = createSettingsNavigation(store, view.actions);
 
-  // Run
+  // The run. A worker simulates it and sends frames to draw. `live` holds the values that change with every frame.
   const live = createLiveState();
   const session = createWorkerSession({ store, environment, notices });
   const frames = createFramePublisher({ store, environment, live, notices, session });
@@ -67,15 +67,15 @@ export function createAppStore(environment: StoreEnvironment, presentationEnviro
   const player = createPlayer({ store, environment, live, view, session, frames, lessonLimits });
   const search = createTimeSearch({ store, notices, player });
   const playback = createPlayback({ store, notices, player, search });
-  // A message is in flight only briefly, so the run stops while the user reads it.
+  // A message is in flight only briefly, so selecting one pauses the run to let the user read it.
   view.onMessageSelect(playback.pause);
   const seek = createSeek({ store, notices, player, search });
   const pages = createPages({ store, player });
 
-  // Commentary
+  // Text that comments on the run
   const announcer = createAnnouncer({ store, environment, frames });
   const eventList = createEventList({ store, live, session, frames, player });
-  const hint = createFirstVisitHint({ store, storage, player });
+  const firstVisitHint = createFirstVisitHint({ store, storage, player });
 
   // Lifecycle
   const runSerializer = createRunSerializer({ store, session, lessonLimits });
@@ -96,14 +96,23 @@ export function createAppStore(environment: StoreEnvironment, presentationEnviro
   const welcome = createWelcome({ store, environment, view, session, player });
 
   // Commands
-  const commands = createCommands({ store, notices, view, session, search, eventList, hint, lessonLimits });
+  const commands = createCommands({
+    store,
+    notices,
+    view,
+    session,
+    search,
+    eventList,
+    hint: firstVisitHint,
+    lessonLimits,
+  });
   const branchActions = createBranches({ store, notices, player, search, runs, lessonLimits });
   const bookmarks = createBookmarks({ store, seek, branchActions });
 
   // Scenarios, lessons and sharing
   const progress = createProgressTracker({ store, storage });
   const baseUrl = createBaseUrl({ environment, storage });
-  const deferred = createDeferredSliceLoader({
+  const deferredSlices = createDeferredSliceLoader({
     store,
     environment,
     lessonLimits,
@@ -127,7 +136,7 @@ export function createAppStore(environment: StoreEnvironment, presentationEnviro
   const resolveLink: LinkResolver = async (hash) => {
     const [{ createLinkResolver }, { scenarios, lessons }] = await Promise.all([
       import('./links/link-target.ts'),
-      deferred.load(),
+      deferredSlices.load(),
     ]);
     return createLinkResolver({ environment, previousRun, scenarios, lessons })(hash);
   };
@@ -140,7 +149,7 @@ export function createAppStore(environment: StoreEnvironment, presentationEnviro
     previousRun,
     runs,
     resolveLink,
-    writeRunHash: async (source) => (await deferred.load()).writeRunHash(source),
+    writeRunHash: async (source) => (await deferredSlices.load()).writeRunHash(source),
   });
   const presentation = createPresentation(
     {
@@ -153,15 +162,15 @@ export function createAppStore(environment: StoreEnvironment, presentationEnviro
       pages,
       runSerializer,
       runs,
-      syllabusActions: deferred.actions,
-      lessonActions: deferred.actions,
-      loadLessonPlayer: async () => (await deferred.load()).lessons,
+      syllabusActions: deferredSlices.actions,
+      lessonActions: deferredSlices.actions,
+      loadLessonPlayer: async () => (await deferredSlices.load()).lessons,
     },
     presentationEnvironment,
   );
 
   /** Everything that views can do. */
-  const actions = deferred.addActionsTo({
+  const actions = deferredSlices.addActionsTo({
     ...notices.actions,
     ...view.actions,
     ...settingsNavigation,
@@ -172,7 +181,7 @@ export function createAppStore(environment: StoreEnvironment, presentationEnviro
     ...pages,
     ...announcer,
     ...eventList.actions,
-    ...hint,
+    ...firstVisitHint,
     ...runs.actions,
     ...autosave,
     ...crashRecovery,
@@ -208,7 +217,7 @@ export function createAppStore(environment: StoreEnvironment, presentationEnviro
     actions,
     start,
     /** Loads the slices that the first screen doesn't need, so that their actions won't have to wait. */
-    loadDeferredSlices: deferred.load,
+    loadDeferredSlices: deferredSlices.load,
     // For the stores that are created when their page loads, and for tests. Views don't use these.
     storage,
     session,

@@ -12,9 +12,11 @@ import type { GoTestCommand } from './go-test-command.ts';
 export interface Lab {
   readonly folder: string;
   readonly packageName: string;
-  /** The files of the Raft package without its tests, and those among them that belong to the tester. */
+  /** The files of the Raft package, without its tests. */
   readonly raftFiles: readonly GoFile[];
+  /** Those of `raftFiles` that belong to the tester. */
   readonly testerFiles: readonly GoFile[];
+  /** The files that may define Persister, the lab's stand-in for a disk. */
   readonly persisterFiles: readonly GoFile[];
   readonly rpcFiles: readonly GoFile[];
   readonly rpcImportPath: string;
@@ -26,7 +28,7 @@ export const unknownEditionError = (reason: string): UsageError =>
     'The recorder knows the 2021 to 2025 editions of MIT 6.5840. For any other, print state lines: see “raftarium log --help”.',
   ]);
 
-/** The first version with `-overlay` is 1.16. */
+/** Go 1.16 added `-overlay`, which builds with instrumented copies in place of the student's files. */
 const MIN_GO_MINOR_VERSION = 16;
 
 function runGo(go: string, args: readonly string[]): string {
@@ -55,7 +57,7 @@ interface GoPackage {
 
 const PACKAGE_TEMPLATE = '{{.ImportPath}}\t{{.Name}}\t{{.Dir}}{{range .GoFiles}}\t{{.}}{{end}}';
 
-/** The named package comes last, after everything that it imports. */
+/** Lists everything that the package under test imports, and then that package itself. */
 function listPackages({ go, packageName }: GoTestCommand): GoPackage[] {
   const lines = runGo(go, ['list', '-deps', '-f', PACKAGE_TEMPLATE, packageName]).trimEnd().split(/\r?\n/);
   return lines.map((line) => {

@@ -52,7 +52,7 @@ function toLessonRun({ result, history }: ScenarioWithHistory): LessonRun {
 
 const cache = new Map<Lesson, ReadonlyMap<string, LessonRun>>();
 
-/** Returns the lesson's runs by name. Each lesson is played only once. */
+/** Returns the lesson's runs by name, except those that aren't defined by a scenario. Each lesson is played only once. */
 export function playLessonRuns(lesson: Lesson): ReadonlyMap<string, LessonRun> {
   const runs =
     cache.get(lesson) ??

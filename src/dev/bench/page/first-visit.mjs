@@ -73,6 +73,7 @@ function recordStartupTimes() {
     }
   }).observe({ entryTypes: ['paint', 'longtask'] });
   new MutationObserver((_, observer) => {
+    // The cluster counts as shown once S5, the last of its five servers, is in the page.
     if (!document.querySelector('[aria-label^="S5, "]')) return;
     startupTimes.clusterShown = performance.now();
     observer.disconnect();

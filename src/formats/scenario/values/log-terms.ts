@@ -6,8 +6,8 @@ import { plainIntegerSchema, isScalar, lenientSchema } from './schemas.ts';
 
 const MAX_CHARACTERS = 8000;
 const MAX_TERM = 9_999_999;
-/** The form that every valid log is converted to. */
-const TERMS = /^(\d{1,7}( \d{1,7})*)?$/;
+/** The form that every valid log is converted to: terms separated by single spaces, such as "1 1 4". */
+const NORMALIZED_LOG = /^(\d{1,7}( \d{1,7})*)?$/;
 
 /** "12" is one entry with term 12, unless `currentTerm` is lower than that. Then it is two entries. */
 function parseText(text: string, currentTerm = Infinity): ParsedLog {
@@ -37,7 +37,11 @@ export function logSchema(label: string) {
   };
   const tooLongMessage = ({ input }: { input: string }) =>
     `${label} can have at most ${MAX_CHARACTERS} characters, but it has ${input.length}.`;
-  const schema = v.pipe(v.string(problem), v.maxLength(MAX_CHARACTERS, tooLongMessage), v.regex(TERMS, problem));
+  const schema = v.pipe(
+    v.string(problem),
+    v.maxLength(MAX_CHARACTERS, tooLongMessage),
+    v.regex(NORMALIZED_LOG, problem),
+  );
   const alternativeForms = [
     v.pipe(v.string(), v.regex(/^[\d\s,;|()[\]{}-]*$/)),
     plainIntegerSchema(0, 9),

@@ -36,6 +36,7 @@ export const TRACE_ROLES: ReadonlyMap<string, RoleName> = new Map([
   ['StateLeader', 'leader'],
 ]);
 
+/** The id that etcd writes for "no server", for example as the vote of a server that hasn't voted. */
 export const NO_SERVER_ID = '0';
 
 export const isTraceId = (value: unknown): value is string => typeof value === 'string' && /^\d{1,20}$/.test(value);

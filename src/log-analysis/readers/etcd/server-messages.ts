@@ -1,4 +1,7 @@
-/** The messages of the etcd server around the Raft library, in their text and JSON forms. Many don't name their server. */
+/**
+ * Parses the log messages of the etcd server itself, as opposed to those of its Raft library, in their text and JSON
+ * forms. Many don't say which server logged them.
+ */
 import { isLostDataPanic, type ObservedEvent, type ServerKey } from '../../observation.ts';
 import { classifyError } from '../connection-errors.ts';
 import type { Interner } from '../interner.ts';
@@ -10,7 +13,7 @@ export interface ServerMessage {
   readonly facts: EtcdFacts;
   /** Whether the message comes before the first line that has the process's id. */
   readonly precedesServerId?: boolean;
-  /** Whether the message is a complaint that only etcd prints, and so is worth reading without any line from the Raft library. */
+  /** Whether only etcd prints this message, so that it identifies an etcd log even without lines from the Raft library. */
   readonly isDistinctive?: boolean;
   /** Pairs of a peer URL and the name or the id of the member at that URL. */
   readonly namesByUrl?: readonly (readonly [string, string])[];
@@ -19,8 +22,11 @@ export interface ServerMessage {
 
 type MessageParser = (text: string, intern: Interner) => Partial<ServerMessage> | null;
 
-/** Reads a string field of a JSON line, of zap's console format (with a space after the colon), or of PD's `[name=value]`. */
-function field(name: string): (text: string, intern: Interner) => string | undefined {
+/**
+ * Returns a reader for a string field of a JSON line, of the zap logger's console format (with a space after the colon),
+ * or of the `[name=value]` format of TiDB's Placement Driver, which embeds etcd.
+ */
+function fieldReader(name: string): (text: string, intern: Interner) => string | undefined {
   const pattern = new RegExp(String.raw`"${name}\\?": ?\[?\\?"([^"\\]{1,2000})\\?"|\[${name}=([^\]"]{1,200})\]`);
   return (text, intern) => {
     const match = pattern.exec(text);
@@ -29,14 +35,14 @@ function field(name: string): (text: string, intern: Interner) => string | undef
   };
 }
 
-const localMemberId = field('local-member-id');
-const clusterId = field('cluster-id');
-const memberName = field('name');
-const initialCluster = field('initial-cluster');
-const peerId = field('(?:remote-peer-id(?:-from)?|peer-id|remote-member-id|removed-member-id)');
-const transferTarget = field('(?:transferee|new-leader)-member-id');
-const addedPeerId = field('added-peer-id');
-const addedPeerUrl = field('added-peer-peer-urls');
+const localMemberId = fieldReader('local-member-id');
+const clusterId = fieldReader('cluster-id');
+const memberName = fieldReader('name');
+const initialCluster = fieldReader('initial-cluster');
+const peerId = fieldReader('(?:remote-peer-id(?:-from)?|peer-id|remote-member-id|removed-member-id)');
+const transferTarget = fieldReader('(?:transferee|new-leader)-member-id');
+const addedPeerId = fieldReader('added-peer-id');
+const addedPeerUrl = fieldReader('added-peer-peer-urls');
 
 const parseInitialCluster = (list = ''): [string, string][] =>
   list.split(',').flatMap((pair) => {
@@ -52,18 +58,18 @@ const matching =
     return groups === undefined ? null : parse(...groups.map(intern));
   };
 
-const start = (forcesNewCluster: boolean): EtcdFacts => ({
+const startFacts = (forcesNewCluster: boolean): EtcdFacts => ({
   event: forcesNewCluster ? { type: 'start', forcesNewCluster } : { type: 'start' },
 });
 
-const jsonStart =
+const jsonStartParser =
   (forcesNewCluster: boolean): MessageParser =>
-  (text, intern) => ({ facts: { ...start(forcesNewCluster), clusterId: clusterId(text, intern) } });
+  (text, intern) => ({ facts: { ...startFacts(forcesNewCluster), clusterId: clusterId(text, intern) } });
 
-const textStart = (forcesNewCluster: boolean): MessageParser =>
+const textStartParser = (forcesNewCluster: boolean): MessageParser =>
   matching(/member ([0-9a-f]{1,16}) in cluster ([0-9a-f]{1,16})/, (server, id) => ({
     server,
-    facts: { ...start(forcesNewCluster), clusterId: id },
+    facts: { ...startFacts(forcesNewCluster), clusterId: id },
   }));
 
 const always =
@@ -76,7 +82,7 @@ const panic: MessageParser = matching(/^(?:panic: )?([^"]{1,300})/, (text) => ({
 }));
 
 const PEER_IN_TEXT = /(?:peer|member|dial|read|write|with|remote)[ []([0-9a-f]{8,16})[ \]]/;
-const REMOVED = 'the member has been permanently removed';
+const REMOVED_MESSAGE = 'the member has been permanently removed';
 
 /** The peer is in the sentence of a text line, and in a field of a JSON line. */
 const aboutPeer =
@@ -89,7 +95,7 @@ const aboutPeer =
   };
 
 const contactLost: MessageParser = aboutPeer((peer, text) => {
-  if (text.includes(REMOVED)) return { peer, event: { type: 'removed' } };
+  if (text.includes(REMOVED_MESSAGE)) return { peer, event: { type: 'removed' } };
   if (text.includes('context canceled')) return { peer, hasClosedConnection: true };
   const error = classifyError(text);
   // A stream is also lost when a new one replaces it, and a health check can be unhealthy before its first result.
@@ -103,7 +109,7 @@ const contactLost: MessageParser = aboutPeer((peer, text) => {
 
 const contactRestored: MessageParser = aboutPeer((peer) => ({ event: { type: 'contactRestored', peer } }));
 
-/** The voter is the line's server, which `condenseEntries` fills in. */
+/** `voter` is the server that logged the line. It is left empty here, and filled in once that server is known. */
 const notMember: MessageParser = aboutPeer((peer) => ({
   event: { type: 'rejection', voter: '', candidate: peer, reason: 'notMember' },
 }));
@@ -120,8 +126,8 @@ const transfer: MessageParser = (text, intern) => {
   };
 };
 
-/** Hyperledger Fabric numbers its servers in decimal. */
-const failedStep: MessageParser = (text, intern) => {
+/** Hyperledger Fabric, which uses etcd's Raft library, logs server ids in decimal. The library logs them in hex. */
+const failedFabricSend: MessageParser = (text, intern) => {
   const peer = intern(Number(/\d+/.exec(text)![0]).toString(16));
   return { facts: { peer, event: { type: 'contactLost', peer, error: classifyError(text) } } };
 };
@@ -129,10 +135,10 @@ const failedStep: MessageParser = (text, intern) => {
 /** The first words of each message, as a pattern without groups, and a parser for the line from those words on. */
 const MESSAGES: readonly (readonly [opening: string, parse: MessageParser])[] = [
   // The two openings with "starting" also match "restarting".
-  ['starting local member', jsonStart(false)],
-  ['forcing restart member', jsonStart(true)],
-  ['starting member ', textStart(false)],
-  ['forcing restart of member ', textStart(true)],
+  ['starting local member', jsonStartParser(false)],
+  ['forcing restart member', jsonStartParser(true)],
+  ['starting member ', textStartParser(false)],
+  ['forcing restart of member ', textStartParser(true)],
   [
     'starting an etcd server',
     (text, intern) => ({
@@ -164,7 +170,7 @@ const MESSAGES: readonly (readonly [opening: string, parse: MessageParser])[] = 
   ['health check for peer |prober detected unhealthy status|the connection to peer ', contactLost],
   [String.raw`failed to (?:reach the peer ?URL|(?:dial|read|write) \w+ on )|lost (?:the )?TCP streaming`, contactLost],
   [String.raw`request sent was ignored (?:\(|(?:by remote peer )?due to )cluster ID mismatch`, contactLost],
-  [String.raw`Failed to send StepRequest to \d{1,4},`, failedStep],
+  [String.raw`Failed to send StepRequest to \d{1,4},`, failedFabricSend],
   [
     String.raw`request (?:(?:received was )?ignored \()?cluster ID mismatch`,
     always({ type: 'connectionRejected', error: 'clusterId' }),
@@ -184,17 +190,18 @@ const MESSAGES: readonly (readonly [opening: string, parse: MessageParser])[] = 
   ['failed to send out heartbeat on time', always({ type: 'slow', part: 'heartbeat' })],
   [String.raw`slow fdatasync|sync duration of \d`, always({ type: 'slow', part: 'disk' })],
   ['failed to save Raft hard state|raft save state and entries', always({ type: 'storageFailure' })],
-  [REMOVED, always({ type: 'removed' })],
+  [REMOVED_MESSAGE, always({ type: 'removed' })],
 ];
 
-const OPENING = new RegExp(MESSAGES.map(([opening]) => opening).join('|'));
+const ANY_OPENING = new RegExp(MESSAGES.map(([opening]) => opening).join('|'));
 const OPENINGS: readonly RegExp[] = MESSAGES.map(([opening]) => new RegExp(`^(?:${opening})`));
 
 export function findServerMessage(text: string, intern: Interner): ServerMessage | null {
-  // Searching is slow, and only the loggers of Consul, Nomad and Vault have this name.
-  const position = text.includes('.raft: ') ? -1 : text.search(OPENING);
+  // Searching is slow, so skip lines with ".raft: ". That logger name belongs to Consul, Nomad and Vault, not to etcd.
+  const position = text.includes('.raft: ') ? -1 : text.search(ANY_OPENING);
   if (position < 0) return null;
   const rest = text.slice(position);
-  const message = MESSAGES[OPENINGS.findIndex((opening) => opening.test(rest))]![1](rest, intern);
+  const [, parse] = MESSAGES[OPENINGS.findIndex((opening) => opening.test(rest))]!;
+  const message = parse(rest, intern);
   return message && { server: localMemberId(text, intern) ?? null, facts: {}, ...message };
 }

@@ -1,7 +1,7 @@
 /**
  * Divides the logs into generations: a cluster, and each cluster that was rebuilt with the same names and addresses.
- * The library logs no cluster id, so this uses empty starts, terms that begin again, server ids and times. If the
- * evidence is unclear, it assumes a new generation.
+ * The hashicorp/raft library logs no cluster id, so this uses starts without Raft state (empty starts), terms that
+ * begin again, server ids and times. If the evidence is unclear, it assumes a new generation.
  */
 import { firstWhere } from '../../../linearizability/collections.ts';
 import type { Term } from '../../../raft/core/types.ts';
@@ -18,15 +18,15 @@ export interface DiskLifetime {
   readonly server: ServerKey;
   readonly incarnations: Incarnation[];
   readonly previous: DiskLifetime | null;
-  /** Whether it shows that its server is in a new cluster now. An empty start can also be a replaced disk. */
+  /** Whether the log proves that the server is in a new cluster. An empty start doesn't: it can be a replaced disk. */
   isInNewCluster: boolean;
 }
 
-const MINUTE = 60_000;
+const MINUTE_MS = 60_000;
 /** The servers of a new cluster start within this time of each other. */
-const MAX_STARTUP_SPREAD = 10 * MINUTE;
+const MAX_STARTUP_SPREAD_MS = 10 * MINUTE_MS;
 
-/** Sorts a server directly after the founder of its cluster. */
+/** Sorts a server directly after its cluster's founder, which bootstrapped it or campaigned in its first election. */
 const SORT_KEY_NUDGE = 0.001;
 
 const startOf = ({ incarnations }: DiskLifetime): number => incarnations[0]!.start;
@@ -66,6 +66,7 @@ function orderIncarnations(incarnations: readonly Incarnation[]): Incarnation[] 
 
 function divideIntoLifetimes(server: ServerKey, incarnations: readonly Incarnation[]): DiskLifetime[] {
   const lifetimes: DiskLifetime[] = [];
+  // With the same disk, the server can only campaign for this term or a higher one.
   let lowestNextTerm = 0;
   let lowestNextTermOfPreviousDisk = 0;
   let hasState = false;
@@ -91,7 +92,7 @@ function divideIntoLifetimes(server: ServerKey, incarnations: readonly Incarnati
   return lifetimes;
 }
 
-/** Divides the log of a server that shows no new start of its own at the times when other servers founded a cluster. */
+/** Splits a server's only lifetime at the times when other servers' logs show that the cluster was rebuilt. */
 function divideAtRebuilds(lifetime: DiskLifetime, rebuildTimes: readonly number[]): DiskLifetime[] {
   const lifetimes: DiskLifetime[] = [];
   let nextRebuildIndex = 0;
@@ -99,7 +100,7 @@ function divideAtRebuilds(lifetime: DiskLifetime, rebuildTimes: readonly number[
     const startsAfter = (rebuildTime: number): boolean =>
       incarnation.start >= rebuildTime ||
       (incarnation.boot !== null &&
-        incarnation.start > rebuildTime - MINUTE &&
+        incarnation.start > rebuildTime - MINUTE_MS &&
         incarnation.end > rebuildTime &&
         !campaignsBefore([incarnation], rebuildTime));
     const earlierRebuildIndex = nextRebuildIndex;
@@ -116,20 +117,22 @@ function divideAtRebuilds(lifetime: DiskLifetime, rebuildTimes: readonly number[
  * different lists are known to be in different clusters.
  */
 function orderLifetimes(lifetimesByServer: readonly (readonly DiskLifetime[])[]): DiskLifetime[][] {
-  const longest = lifetimesByServer.reduce((a, b) => (b.length > a.length ? b : a));
+  const longestList = lifetimesByServer.reduce((a, b) => (b.length > a.length ? b : a));
   const isRebuild = (_: DiskLifetime, index: number): boolean =>
-    index === 0 || lifetimesByServer.some((ofServer) => ofServer[index]!.isInNewCluster);
-  // If every server's log covers every cluster, counting is more reliable than their clocks.
-  if (lifetimesByServer.every(({ length }) => length === longest.length) && longest.every(isRebuild)) {
-    return longest.map((_, index) =>
+    index === 0 || lifetimesByServer.some((serverLifetimes) => serverLifetimes[index]!.isInNewCluster);
+  // If every server's log covers every cluster, group each server's nth lifetime, which is more reliable than clocks.
+  if (lifetimesByServer.every(({ length }) => length === longestList.length) && longestList.every(isRebuild)) {
+    return longestList.map((_, index) =>
       lifetimesByServer
-        .map((ofServer) => ofServer[index]!)
+        .map((serverLifetimes) => serverLifetimes[index]!)
         .sort((a, b) => Number(b.isInNewCluster) - Number(a.isInNewCluster) || startOf(a) - startOf(b)),
     );
   }
   const rebuildTimes = lifetimesByServer.map(rebuildTimesOf).reduce((a, b) => (b.length > a.length ? b : a));
   const lifetimes = lifetimesByServer
-    .flatMap((ofServer) => (ofServer.length === 1 ? divideAtRebuilds(ofServer[0]!, rebuildTimes) : ofServer))
+    .flatMap((serverLifetimes) =>
+      serverLifetimes.length === 1 ? divideAtRebuilds(serverLifetimes[0]!, rebuildTimes) : serverLifetimes,
+    )
     .sort((a, b) => startOf(a) - startOf(b));
   const sortKeys = new Map<DiskLifetime, number>();
   let rebuildTime = Infinity;
@@ -139,7 +142,7 @@ function orderLifetimes(lifetimesByServer: readonly (readonly DiskLifetime[])[])
     const waitsForFounder =
       !lifetime.isInNewCluster &&
       isNew &&
-      rebuildTime - startOf(lifetime) < MAX_STARTUP_SPREAD &&
+      rebuildTime - startOf(lifetime) < MAX_STARTUP_SPREAD_MS &&
       endOf(lifetime) > rebuildTime &&
       !campaignsBefore(lifetime.incarnations, rebuildTime);
     sortKeys.set(lifetime, waitsForFounder ? rebuildTime + SORT_KEY_NUDGE : startOf(lifetime));
@@ -149,7 +152,7 @@ function orderLifetimes(lifetimesByServer: readonly (readonly DiskLifetime[])[])
 
 /**
  * A win of a term, or a vote in it. The key is the term, plus the voter for a vote, so two facts with the same key are
- * either a violation or from different clusters.
+ * either a safety violation or from different clusters.
  */
 interface ElectionFact {
   readonly key: Term | string;
@@ -178,7 +181,10 @@ function electionFactsOf(lifetime: DiskLifetime): ElectionFact[] {
   return facts;
 }
 
-/** An excerpt of an incident may begin this many milliseconds after the first of two conflicting lines. */
+/**
+ * The excerpts of an incident's logs may begin at different times. So a log that begins at most this long after another
+ * server's conflicting line is no evidence of a rebuild.
+ */
 const MAX_EXCERPT_DELAY_MS = 20_000;
 
 /**
@@ -186,7 +192,7 @@ const MAX_EXCERPT_DELAY_MS = 20_000;
  * joined a new cluster.
  */
 function mayBeRebuiltBetween(a: ElectionFact, b: ElectionFact, rebuildTimes: readonly number[]): boolean {
-  // Recovering two servers from peers.json divides a cluster, whenever it is done.
+  // Forcing a configuration on two servers with peers.json splits one cluster in two, so their conflict is real.
   if ([a, b].every(({ lifetime }) => lifetime.incarnations.some(({ forcesNewCluster }) => forcesNewCluster)))
     return false;
   const [earlier, later] = a.time <= b.time ? [a, b] : [b, a];

@@ -1,4 +1,7 @@
-/** Finds a known message in a line of hclog's or logrus's text or JSON format, or of the older plain format. */
+/**
+ * Finds a known message of the hashicorp/raft library, or of a program that uses it, in a log line. The line is in the
+ * text or JSON format of the Go loggers hclog and logrus, or in the older plain format.
+ */
 import { parseObjectIn } from '../../input/json.ts';
 import type { Interner } from '../interner.ts';
 import { MESSAGES, toFields } from './messages.ts';
@@ -50,41 +53,51 @@ function formatJsonValue(value: unknown): string {
 
 type JsonRecord = Readonly<Record<string, unknown>>;
 
-function parseJsonLine(text: string, start: string): ParsedLine | null {
+function parseJsonLine(text: string, messageStart: string): ParsedLine | null {
   const record = parseObjectIn(text);
   if (record === null) return null;
   const message = formatJsonValue(record['@message'] ?? record['msg']);
   return (
     MESSAGES.get(message)?.(toFields((name) => formatJsonValue(record[name]))) ??
-    (message.includes(start) ? parseSentence(start, message.slice(message.indexOf(start) + start.length)) : null)
+    (message.includes(messageStart)
+      ? parseSentence(messageStart, message.slice(message.indexOf(messageStart) + messageStart.length))
+      : null)
   );
 }
 
-/** A message follows the logger's name or the level, which can be a sign as in Redis. Only Consul's banner has neither. */
+/**
+ * A message follows the logger's name ("raft: ") or the log level ("[INFO] ", or "*" and "#" in Redis's format). Only
+ * the banner that Consul prints when it starts has neither.
+ */
 const BEFORE_MESSAGE = /(?:\w:|[A-Z]\]|\d [*#]) {1,3}$/;
 
 const BEFORE_MESSAGE_LENGTH = 5;
-/** An export can have a message without its logger's name, and no other program prints a message this long by chance. */
+/** An exported log may have bare messages. No other program prints a known message of this length by chance. */
 const MIN_UNMISTAKABLE_LENGTH = 40;
 const UNTIL_CLOSING_QUOTE = /^(?:[^"\\]|\\.)*/;
 
-function parseTextLine(text: string, start: string, position: number): ParsedLine | null {
+function parseTextLine(text: string, messageStart: string, position: number): ParsedLine | null {
   const prefix = text.slice(0, position);
-  const end = text.slice(position + start.length, position + MAX_MESSAGE_LENGTH).trimEnd();
-  const parse = MESSAGES.get(start);
+  const restOfLine = text.slice(position + messageStart.length, position + MAX_MESSAGE_LENGTH).trimEnd();
+  const parseFields = MESSAGES.get(messageStart);
   // Some programs pass the messages on to a logger that prints `msg="…"` among the fields.
-  if (parse && prefix.endsWith('msg="') && end.startsWith('"'))
-    return parse(toFields((name) => readTextField(text, name)));
+  if (parseFields && prefix.endsWith('msg="') && restOfLine.startsWith('"'))
+    return parseFields(toFields((name) => readTextField(text, name)));
   // Others put the library's whole line in that field.
-  const rest = prefix.includes('msg="') ? UNTIL_CLOSING_QUOTE.exec(end)![0].replaceAll('\\"', '"') : end;
-  const isWholeMessage = rest === '' || rest === ':' || rest.startsWith(': ');
-  const statement =
-    parse && isWholeMessage ? parse(toFields((name) => readTextField(rest, name))) : parseSentence(start, rest);
+  const restOfMessage = prefix.includes('msg="')
+    ? UNTIL_CLOSING_QUOTE.exec(restOfLine)![0].replaceAll('\\"', '"')
+    : restOfLine;
+  const isWholeMessage = restOfMessage === '' || restOfMessage === ':' || restOfMessage.startsWith(': ');
+  const parsedLine =
+    parseFields && isWholeMessage
+      ? parseFields(toFields((name) => readTextField(restOfMessage, name)))
+      : parseSentence(messageStart, restOfMessage);
+  const isConsulBanner = parsedLine?.type === 'boot' && !parseFields;
   const looksLikeLogMessage =
     BEFORE_MESSAGE.test(prefix.slice(-BEFORE_MESSAGE_LENGTH)) ||
-    (prefix === '' && start.length >= MIN_UNMISTAKABLE_LENGTH) ||
-    (statement?.type === 'boot' && !parse);
-  return looksLikeLogMessage ? statement : null;
+    (prefix === '' && messageStart.length >= MIN_UNMISTAKABLE_LENGTH) ||
+    isConsulBanner;
+  return looksLikeLogMessage ? parsedLine : null;
 }
 
 /** Replaces every string by a copy that doesn't keep the whole line in memory. */
@@ -104,10 +117,10 @@ export function parseLine(text: string, intern: Interner): ParsedLine | null {
   if (match[0] === BOOTSTRAP_CONFLICT) return { type: 'bootstrapConflict' };
   // Many messages contain "No cluster leader". As part of an RPC error, it is about another server.
   if (match[0] === NO_LEADER) return /rpc error/i.test(text) ? null : { type: 'noLeader' };
-  const statement =
+  const parsedLine =
     text.includes('":') && /"(?:@message|msg)":/.test(text)
       ? parseJsonLine(text, match[0])
       : parseTextLine(text, match[0], match.index);
-  if (statement) internStrings(statement, intern);
-  return statement;
+  if (parsedLine) internStrings(parsedLine, intern);
+  return parsedLine;
 }

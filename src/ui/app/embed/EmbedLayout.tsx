@@ -54,7 +54,7 @@ export function EmbedLayout() {
   }, [attributes]);
   useEffect(() => {
     let stopPlayback = () => {};
-    // The link has set its own view and time by then, and the parameters override them.
+    // By the first paint, the URL's hash has set a view and a time. The embed's query parameters then override them.
     void afterFirstPaint().then(async () => {
       const isSharedQuestion = useStore.getState().lesson?.sharedLinkHash !== undefined;
       if (isSharedQuestion && needsPlayer(attributes, window.innerHeight)) await actions.leaveLessonAtStep();
@@ -76,7 +76,7 @@ export function EmbedLayout() {
   return openLesson === null ? <EmbedPlayer attributes={attributes} /> : <EmbedSlides openLesson={openLesson} />;
 }
 
-/** Users can play the run, inject faults and open the full app. */
+/** The embed without slides, in which users can play the run, inject faults and open the full app. */
 function EmbedPlayer({ attributes }: { readonly attributes: EmbedAttributes }) {
   const [play] = useState(() => () => toggleEmbedPlayback(attributes));
   const [shortcuts] = useState(() => createEmbedShortcuts(play));
@@ -101,7 +101,7 @@ function EmbedPlayer({ attributes }: { readonly attributes: EmbedAttributes }) {
   );
 }
 
-/** The current state and the run's title. An embed has little room, so the text of a step replaces both. */
+/** The cluster's status and the run's title. An embed has little room, so while stepping, the step's text replaces both. */
 function EmbedHeadline() {
   const { term, text, isViolation } = useStore((state) => state.headline);
   const title = useStore(({ scenario }) => scenario?.title ?? '');
@@ -126,7 +126,7 @@ const sharedShortcuts = filterShortcuts({
   excluded: ['togglePlay', 'goTo', 'runUntil', 'bookmark', 'bookmarks', 'inspectSelection'],
   keptFromPageGroup: ['spaceTime', 'announce', 'escape'],
 }).map(
-  // A run whose events are chosen by hand (the manual clock) ends at its last event, because an embed offers no choice.
+  // In a run with the manual clock, the user picks each next event. An embed can't ask, so the run ends at its last event.
   overrideShortcut(['step', 'nextKeyEvent', 'nextArrival', 'nudgeForward'], (context, runOriginal) =>
     isPlaybackOver(context.state)
       ? context.enterMode({ kind: 'status', text: embedText.endOfRun })

@@ -5,10 +5,10 @@ import { browserEnvironment } from '../../store/browser-environment.ts';
 
 export function revealFirstScreen(firstScreen: HTMLElement): void {
   const hasLink = !isEmptyHash(browserEnvironment.getHash());
-  // A stored run may be offered in place of the welcome, which only the store can tell.
+  // If a run is stored, the app may offer to restore it instead of showing the welcome panel, so the panel stays hidden.
   const showsWelcome = !hasLink && browserEnvironment.isFirstVisit() && readStored('run') === undefined;
   firstScreen.querySelector<HTMLElement>('[data-region="panel"]')!.hidden = !showsWelcome;
-  // A link may lead to any page.
+  // The URL's hash may lead to any page, so no navigation link is marked as the current one.
   if (hasLink) for (const link of firstScreen.querySelectorAll('[aria-current]')) link.removeAttribute('aria-current');
 
   const theme = readStored('preferences')?.['theme'];

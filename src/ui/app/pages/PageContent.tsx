@@ -8,7 +8,7 @@ const Learn = lazyComponent(async () => (await import('../../views/learn/Learn.t
 /** These views share most of their code, so they load together. */
 export const loadAssignmentViews = () => import('../../views/assignments/index.ts');
 
-/** The component of every page but the Playground. Each one loads when its page is first opened. */
+/** The component of every page but `run`, which shows the simulation. Each loads when its page is first opened. */
 const pages: Readonly<Record<OtherPage, LazyComponent<object>>> = {
   learn: Learn,
   savedScenarios: Learn,
@@ -32,6 +32,7 @@ const pages: Readonly<Record<OtherPage, LazyComponent<object>>> = {
 export function PageContent({ page }: { readonly page: OtherPage }) {
   // Pages read the current run and use its worker, so they wait for it.
   const isLoading = useStore((state) => state.phase === 'loading');
+  // This count increases whenever a link replaces a page's contents. As a key, it makes the page start over.
   const pageLinkCount = useStore((state) => state.pageLinkCount);
   const Page = pages[page];
   return !isLoading && <Page key={pageLinkCount} />;

@@ -1,7 +1,7 @@
 import type { CommandArgs } from '../../../sim/commands/params.ts';
 import { NumberForm } from '../../kit/controls/NumberForm.tsx';
 import { actions, type CatalogCommand } from '../../store/index.ts';
-import { MS } from '../../geometry/time-axis/units.ts';
+import { MS as MICROS_PER_MS } from '../../geometry/time-axis/units.ts';
 import { findMissingParameter } from './available-commands.ts';
 
 interface Props {
@@ -19,12 +19,12 @@ export function AmountForm({ command, args, onDone }: Props) {
   if (param?.type !== 'duration' && param?.type !== 'integer') return null;
   const isDuration = param.type === 'duration';
   const runCommand = async (amount: number) => {
-    const error = await actions.command(command.id, {
+    const rejectionText = await actions.command(command.id, {
       ...args,
-      [param.name]: isDuration ? Math.round(amount * MS) : amount,
+      [param.name]: isDuration ? Math.round(amount * MICROS_PER_MS) : amount,
     });
-    if (error === '') onDone();
-    return error;
+    if (rejectionText === '') onDone();
+    return rejectionText;
   };
   // A one-word label is joined with the parameter's label, as in "Delay by". Longer labels don't fit.
   const hasOneWordLabel = !command.label.includes(' ');
@@ -33,7 +33,7 @@ export function AmountForm({ command, args, onDone }: Props) {
       label={
         hasOneWordLabel ? `${command.label} ${param.label.toLowerCase()}` : param.label.replace(PERCENT_SUFFIX, '')
       }
-      initialValue={(param.default ?? param.min) / (isDuration ? MS : 1)}
+      initialValue={(param.default ?? param.min) / (isDuration ? MICROS_PER_MS : 1)}
       unit={isDuration ? 'ms' : PERCENT_SUFFIX.test(param.label) ? '%' : ''}
       submitLabel={hasOneWordLabel ? command.label : 'Set'}
       onSubmit={runCommand}

@@ -9,7 +9,7 @@ import { type PdfFont, splitTextIntoWords } from './pdf-text.ts';
 /** The size of a widescreen slide in presentation software, in points. */
 const PAGE = { width: 960, height: 540 };
 const FONT_FAMILY = 'AtkinsonHyperlegibleNext';
-/** jsPDF can't read the page's variable WOFF2 font, so it gets the same typeface as TrueType. */
+/** jsPDF can't read the app's variable WOFF2 font, so it gets the same typeface as TrueType. */
 const FONT_URLS = { normal: regularFontUrl, bold: boldFontUrl };
 
 interface TrueTypeFont {

@@ -10,7 +10,7 @@ export interface StationaryGlyph {
   /** Names one direction of one link. The messages in a lane keep their order. */
   readonly lane: string;
   readonly route: MessageRoute;
-  /** The true distance along the route, in pixels. */
+  /** The distance along the route before any sliding, in pixels. */
   readonly routeDistance: number;
 }
 
@@ -19,7 +19,7 @@ const CANDIDATE_SHIFTS = [0, ...range(3, 73, 3).flatMap((shift) => [-shift, shif
 /** A glyph never slides forward past this fraction of its route, or this close to its end, where it would seem to arrive. */
 const MAX_FRACTION = 0.7;
 const MIN_DISTANCE_LEFT = 24;
-/** The space that a whole glyph needs around its center, and then that of the arrowhead that replaces it. */
+/** The sizes to try in order: the whole glyph, and then the small arrowhead that replaces it where space is tight. */
 const SIZES = [
   { radius: 13.4, isSmall: false },
   { radius: 6, isSmall: true },
@@ -27,34 +27,37 @@ const SIZES = [
 
 /**
  * Returns each glyph's place by id. Pass the glyphs in order of priority. One that has no room even when it is small
- * keeps its true place.
+ * stays where it was.
  */
 export function placeStationaryGlyphs(
   glyphs: readonly StationaryGlyph[],
   obstacles: readonly Box[],
 ): ReadonlyMap<number, { readonly routeDistance: number; readonly isSmall: boolean }> {
-  const places = new Map(glyphs.map(({ id, routeDistance }) => [id, { routeDistance, isSmall: true }]));
-  const placed = new Map<StationaryGlyph, { readonly to: number; readonly at: Point; readonly radius: number }>();
+  const placesById = new Map(glyphs.map(({ id, routeDistance }) => [id, { routeDistance, isSmall: true }]));
+  const placedGlyphs = new Map<
+    StationaryGlyph,
+    { readonly newDistance: number; readonly center: Point; readonly radius: number }
+  >();
   for (const { radius, isSmall } of SIZES)
-    for (const glyph of glyphs.filter((glyph) => !placed.has(glyph))) {
+    for (const glyph of glyphs.filter((glyph) => !placedGlyphs.has(glyph))) {
       const { id, lane, route, routeDistance } = glyph;
       const forwardLimit = Math.min(MAX_FRACTION * route.length, route.length - MIN_DISTANCE_LEFT);
-      const others = [...placed];
-      const to = CANDIDATE_SHIFTS.map((shift) => routeDistance + shift).find((to) => {
-        if (to < 0 || to > Math.max(routeDistance, forwardLimit)) return false;
-        const at = pointOnRoute(route, to);
+      const others = [...placedGlyphs];
+      const newDistance = CANDIDATE_SHIFTS.map((shift) => routeDistance + shift).find((newDistance) => {
+        if (newDistance < 0 || newDistance > Math.max(routeDistance, forwardLimit)) return false;
+        const center = pointOnRoute(route, newDistance);
         return (
-          obstacles.every((box) => distanceToBox(at, box) >= radius) &&
+          obstacles.every((box) => distanceToBox(center, box) >= radius) &&
           others.every(
             ([other, place]) =>
-              distance(at, place.at) >= radius + place.radius &&
-              (other.lane !== lane || (routeDistance - other.routeDistance) * (to - place.to) >= 0),
+              distance(center, place.center) >= radius + place.radius &&
+              (other.lane !== lane || (routeDistance - other.routeDistance) * (newDistance - place.newDistance) >= 0),
           )
         );
       });
-      if (to === undefined) continue;
-      placed.set(glyph, { to, at: pointOnRoute(route, to), radius });
-      places.set(id, { routeDistance: to, isSmall });
+      if (newDistance === undefined) continue;
+      placedGlyphs.set(glyph, { newDistance, center: pointOnRoute(route, newDistance), radius });
+      placesById.set(id, { routeDistance: newDistance, isSmall });
     }
-  return places;
+  return placesById;
 }

@@ -1,6 +1,7 @@
 /**
- * The time axis of the timeline and the space-time diagram. Its position is an origin: the time at `originX`, where the playhead
- * is while the view follows it. Each view chooses its own scale and its own limits for the origin.
+ * The time axis of the timeline and the space-time diagram. Its scroll position is given as the origin, which is the
+ * time shown at `originX`. While a view scrolls along with playback, the current time is the origin. Each view chooses
+ * its own scale and its own limits for the origin.
  */
 import type { Micros } from '../../../sim/state/types.ts';
 

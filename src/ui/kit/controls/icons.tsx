@@ -1,5 +1,5 @@
 /**
- * The wrapper for all icons, which are 16 px high and use the text color. Icons are hidden from screen readers, because
+ * The app's icons, which are 16 px high and use the text color. Icons are hidden from screen readers, because
  * their controls have names.
  */
 import type { ReactNode } from 'react';
@@ -59,7 +59,7 @@ export const StepBack = () => (
     <path d="M15 2.5v11L6 8z" fill="currentColor" />
   </Icon>
 );
-/** A play arrow followed by the diamond that marks a key event. */
+/** A play arrow followed by the diamond that marks a key event, such as an election, on the timeline. */
 export const NextKeyEvent = () => (
   <Icon width={22}>
     <path d="M1.5 3v10L9 8z" fill="currentColor" strokeWidth="1.4" />

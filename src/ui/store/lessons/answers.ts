@@ -92,9 +92,9 @@ const endpointName = (id: number): string => (id === CLIENT ? 'client' : `S${id}
 /** A question without options has two counts: correct and incorrect. */
 const COUNTS_WITHOUT_OPTIONS = 2;
 
-/** Returns a zero for each option. */
-export const createEmptyHandCounts = (prompt: AnswerPrompt | undefined, servers: number): readonly number[] =>
+/** Returns the initial counts for a show of hands: a zero for each option. */
+export const createEmptyHandCounts = (prompt: AnswerPrompt | undefined, serverCount: number): readonly number[] =>
   Array.from(
-    { length: prompt === undefined ? 0 : pollChoicesFor(prompt, servers).length || COUNTS_WITHOUT_OPTIONS },
+    { length: prompt === undefined ? 0 : pollChoicesFor(prompt, serverCount).length || COUNTS_WITHOUT_OPTIONS },
     () => 0,
   );

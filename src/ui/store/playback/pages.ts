@@ -1,4 +1,7 @@
-/** Switches between the Playground and the other pages. A playing run pauses until the user returns to it. */
+/**
+ * Switches between the Playground (the page `run`, which shows the simulation) and the other pages. A playing run pauses
+ * until the user returns to it.
+ */
 import type { RunState } from '../run/state.ts';
 import type { SliceStore } from '../slice.ts';
 import type { ModelCheckPreset, ViewState } from '../view/state.ts';
@@ -12,7 +15,7 @@ interface Dependencies {
 export type PageActions = ReturnType<typeof createPages>;
 
 export function createPages({ store, player }: Dependencies) {
-  /** Set if a page covered the run while it was playing. The run resumes only if it hasn't jumped since. */
+  /** Set if the user left a playing run. It resumes only if no seek or switch to another run or branch happened since. */
   let pausedAt: Pick<RunState, 'historyVersion' | 'jumpCount'> | null = null;
 
   // A presentation shows the run, whichever page it was started from.
@@ -24,7 +27,7 @@ export function createPages({ store, player }: Dependencies) {
     if (!hasVisitedTeach && (page === 'teach' || page === 'assignments')) store.setState({ hasVisitedTeach: true });
   });
 
-  /** `section` is a lowercase id, such as a topic on Learn. */
+  /** `pageSection` is a lowercase id, such as a topic on the Learn page, or '' for none. */
   function setPage(page: ViewState['page'], pageSection = ''): void {
     const { playing, historyVersion, jumpCount, page: previousPage } = store.getState();
     if (page === 'run') {

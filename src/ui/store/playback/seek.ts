@@ -17,7 +17,7 @@ import type { TimeSearchActions } from './time-search.ts';
 
 type State = ViewState & RunState & PlaybackState;
 
-/** A change to any of these fields means that the run has moved. */
+/** A change to any of these fields means that playback has started, stopped or moved to another position. */
 const MOVING_FIELDS = ['playing', 'clock', 'eventCount', 'historyVersion'] as const;
 
 interface Dependencies {
@@ -37,7 +37,7 @@ export function createSeek({ store, notices, player, search }: Dependencies) {
   let queuedTarget: SeekTarget | null = null;
   let pendingStepCount = 0;
 
-  // Stepping ends when anything other than a step moves the run.
+  // `isStepping` stays true after a step, until something other than a step changes the position.
   store.subscribe((state, previousState) => {
     if (state.isStepping && pendingStepCount === 0 && MOVING_FIELDS.some((key) => state[key] !== previousState[key]))
       setState({ isStepping: false });
@@ -83,8 +83,9 @@ export function createSeek({ store, notices, player, search }: Dependencies) {
       const to = Math.max(0, Math.round(pendingTime() + offset));
       if (to <= recordedEnd.now) return void seek({ kind: 'time', at: to });
       search.cancelTimeSearch();
-      const reason = player.whyCannotAdvance();
-      if (reason !== '') notices.show('info', reason, 'playbackControls');
+      const cannotAdvanceReason = player.whyCannotAdvance();
+      if (cannotAdvanceReason !== '') notices.show('info', cannotAdvanceReason, 'playbackControls');
+      // Simulate past the recorded end, unless an open lesson limits how far the user can go.
       else if (playbackLimit === null) player.advanceTo(to);
       else void seek({ kind: 'end' });
     },

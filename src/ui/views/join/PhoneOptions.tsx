@@ -17,15 +17,15 @@ interface Props {
   readonly onChoose: (option: number) => void;
 }
 
-/** The options are buttons instead of radio buttons, because choosing one sends it immediately. */
+/** A poll's options on a student's phone. They are buttons, not radio buttons, because choosing one sends it immediately. */
 export function PhoneOptions({ ref, options, question, chosenOptions, onChoose }: Props) {
   const correctOptions = question?.correctOptions ?? [];
   return (
     <ol ref={ref} className={styles.options} aria-label={questionText.options}>
       {options.map(({ text, detail }, i) => {
-        const rounds = chosenOptions.flatMap((option, round) => (option === i ? [round] : []));
+        const roundsChosenIn = chosenOptions.flatMap((option, round) => (option === i ? [round] : []));
         const isCorrect = correctOptions.includes(i);
-        const isMistake = correctOptions.length > 0 && !isCorrect && rounds.length > 0;
+        const isMistake = correctOptions.length > 0 && !isCorrect && roundsChosenIn.length > 0;
         return (
           <li key={i}>
             <button
@@ -56,8 +56,8 @@ export function PhoneOptions({ ref, options, question, chosenOptions, onChoose }
                     <icons.Cross /> {questionText.incorrect}
                   </b>
                 )}{' '}
-                {rounds.length > 0 &&
-                  (chosenOptions.length > 1 ? joinText.yourAnswerIn(rounds) : questionText.yourAnswer)}
+                {roundsChosenIn.length > 0 &&
+                  (chosenOptions.length > 1 ? joinText.yourAnswerIn(roundsChosenIn) : questionText.yourAnswer)}
               </small>
             </button>
           </li>

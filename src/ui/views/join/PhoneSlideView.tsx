@@ -19,6 +19,7 @@ interface Props extends Pick<StudentState, 'question' | 'answers'> {
 }
 
 const FALLBACK_OPTION_COUNT = 5;
+const NO_CHOICE = -1;
 
 /** Replaces a slide that can't be decoded. A student can still answer by letter, and read the projector. */
 const DAMAGED_SLIDE: PhoneSlide = {
@@ -30,35 +31,43 @@ const DAMAGED_SLIDE: PhoneSlide = {
   scene: null,
 };
 
+/** Shows the presenter's current slide on the phone of a student who has joined a class poll. */
 export function PhoneSlideView({ slide, question, answers, optionList, onChoose }: Props) {
-  const { kind, headline, caption, question: text, options, scene } = slide === 'damaged' ? DAMAGED_SLIDE : slide;
-  useEffect(() => void scrollTo(0, 0), [headline, text]);
+  const {
+    kind,
+    headline,
+    caption,
+    question: prompt,
+    options,
+    scene: picture,
+  } = slide === 'damaged' ? DAMAGED_SLIDE : slide;
+  useEffect(() => void scrollTo(0, 0), [headline, prompt]);
   const chosenOptions = question?.rounds.map((round) => answerIn(answers, round)?.option) ?? [];
-  const lastChoice = chosenOptions.findLast((option) => option !== undefined) ?? -1;
+  const lastChoice = chosenOptions.findLast((option) => option !== undefined) ?? NO_CHOICE;
   const wrongAnswerFeedback = question?.correctOptions?.includes(lastChoice) === false && options[lastChoice]?.because;
-  const isAsking = kind === 'question' && text !== '';
-  const context = `${headline === text ? '' : asSentence(headline)} ${caption}`.trim();
+  const isAsking = kind === 'question' && prompt !== '';
+  const headlineAndCaption = `${headline === prompt ? '' : asSentence(headline)} ${caption}`.trim();
   return (
     <main
       className={styles.slide}
-      data-has-picture={scene === null ? undefined : ''}
+      data-has-picture={picture === null ? undefined : ''}
       data-asking={isAsking || undefined}
     >
       <div className={styles.heading} aria-live="polite">
         <h1>
-          <SlideText text={isAsking ? text : headline} />
+          <SlideText text={isAsking ? prompt : headline} />
         </h1>
-        {isAsking && context !== '' && (
+        {isAsking && headlineAndCaption !== '' && (
           <p className={styles.context}>
-            <SlideText text={context} />
+            <SlideText text={headlineAndCaption} />
           </p>
         )}
       </div>
-      {scene !== null && <PhonePicture scene={scene} hidesAnswerSpoilers={kind === 'question'} />}
+      {picture !== null && <PhonePicture scene={picture} hidesAnswerSpoilers={kind === 'question'} />}
       <div className={styles.details}>
-        {kind === 'answer' && text !== headline && (
+        {kind === 'answer' && prompt !== headline && (
           <h2>
-            <SlideText text={text} />
+            <SlideText text={prompt} />
           </h2>
         )}
         {options.some((option) => isListOfTerms(option.text)) && (

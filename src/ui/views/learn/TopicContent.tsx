@@ -12,7 +12,7 @@ import { ScenarioList } from './ScenarioList.tsx';
 import { learnText } from './text.ts';
 import styles from './Learn.module.css';
 
-/** The lessons, optional reviews and quiz of one topic, and any of its scenarios that no lesson's card lists. */
+/** The lessons, optional review lessons and quiz of one topic, and any of its scenarios that no lesson's card lists. */
 export function TopicContent({ topic, content }: { readonly topic: SyllabusTopic; readonly content: CatalogContent }) {
   const { syllabus, library } = content;
   const progress = useStore((state) => state.progress);
@@ -22,7 +22,7 @@ export function TopicContent({ topic, content }: { readonly topic: SyllabusTopic
     (card) => card.topicId === topic.id && lessonsOfScenario(card, syllabus.lessons).length === 0,
   );
   const suggestedLesson = suggestNextLesson(lessons, progress);
-  const course = coreCourseOf(syllabus);
+  const coreCourse = coreCourseOf(syllabus);
   const cardOf = (lesson: Lesson, subtitle: string) => (
     <LessonCard
       key={lesson.id}
@@ -41,7 +41,7 @@ export function TopicContent({ topic, content }: { readonly topic: SyllabusTopic
       >
         <ol className={styles.cards}>
           {lessons.map((lesson, i) =>
-            cardOf(lesson, learnText.lessonFacts(i + 1, lesson.minutes, course.lessons.includes(lesson))),
+            cardOf(lesson, learnText.lessonFacts(i + 1, lesson.minutes, coreCourse.lessons.includes(lesson))),
           )}
         </ol>
       </Section>

@@ -1,6 +1,6 @@
 /**
- * Tracks whether the user pressed a lesson control since the panel last changed. Only then does the panel take the
- * focus, so that it never interrupts a user who is working in the cluster view.
+ * Tracks whether the user pressed a lesson control since the lesson panel last changed. Only then does the panel take
+ * the keyboard focus, so that it never interrupts a user who is working in the cluster view.
  */
 let isRequested = false;
 

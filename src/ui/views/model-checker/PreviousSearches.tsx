@@ -14,7 +14,7 @@ const ICON_PATHS = {
   unfinished: 'M-2.5,-5v10m5,0v-10',
 };
 
-/** A card for each of the other searches since the page loaded. Unfinished searches keep running in the background. */
+/** A card for each model checker search but the current one. Unfinished searches keep running in the background. */
 export function PreviousSearches({ currentSearchId }: { readonly currentSearchId: number | null }) {
   const otherSearches = useModelCheckResults((state) => state.searches).filter(({ id }) => id !== currentSearchId);
   if (otherSearches.length === 0) return null;

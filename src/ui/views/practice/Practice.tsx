@@ -18,13 +18,14 @@ import styles from './Practice.module.css';
 
 /** The page that introduces the five practice tools, with a card for each. */
 export function Practice() {
-  const quiz = useAsyncResult(actions.fetchSyllabus)[0]?.quiz;
-  const quizNote = quiz ? practiceText.quiz.note(sum(quiz, ({ variants }) => variants.length)) : '';
+  const [syllabus] = useAsyncResult(actions.fetchSyllabus);
+  const quiz = syllabus?.quiz;
+  const questionCountNote = quiz ? practiceText.quiz.note(sum(quiz, ({ variants }) => variants.length)) : '';
   return (
     <Page title={practiceText.title} header={{ sentence: practiceText.subtitle }} className={styles.page}>
       <div className={styles.cards}>
         <PuzzleCard />
-        <ToolCard page="quiz" {...practiceText.quiz} note={quizNote}>
+        <ToolCard page="quiz" {...practiceText.quiz} note={questionCountNote}>
           <QuizIllustration />
         </ToolCard>
         <ToolCard page="game" {...practiceText.game}>

@@ -40,7 +40,7 @@ export function SearchDialog({
   const [expandedKind, setExpandedKind] = useState<SearchEntryKind | null>(null);
   const [activeIndex, setActiveIndex] = useState(NO_ACTIVE_OPTION);
   const [filter, setFilter] = useState(NO_FILTER);
-  const field = useRef<HTMLInputElement>(null);
+  const inputRef = useRef<HTMLInputElement>(null);
   const listId = useId();
 
   const runSearch = useMemo(() => {
@@ -54,11 +54,11 @@ export function SearchDialog({
   const scenarioHits = content && isFiltering(filter) ? filterScenarios(content.library.cards, filter, results) : null;
   const unfilteredGroups = results ? optionsForResults(results, maxRows, expandedKind) : topicOptions(GLOSSARY);
   const groups = scenarioHits ? optionsForScenarios(scenarioHits) : unfilteredGroups;
-  const choices = groups.flatMap((group) => group.options);
-  const idOf = (choice: SearchOption) => `${listId}-${choices.indexOf(choice)}`;
-  const activeOption = choices[activeIndex];
+  const options = groups.flatMap((group) => group.options);
+  const idOf = (option: SearchOption) => `${listId}-${options.indexOf(option)}`;
+  const activeOption = options[activeIndex];
 
-  useEffect(() => field.current?.focus(), []);
+  useEffect(() => inputRef.current?.focus(), []);
   const activeId = activeOption && idOf(activeOption);
   useEffect(() => {
     if (activeId) document.getElementById(activeId)?.scrollIntoView({ block: 'nearest' });
@@ -73,24 +73,25 @@ export function SearchDialog({
     setFilter(newFilter);
     search(text);
   };
-  const choose = (choice: SearchOption) => {
-    if (choice.kind === 'word') search(choice.word);
-    else if (choice.kind === 'hit') {
+  const choose = (option: SearchOption) => {
+    // An option is a suggested search word, a search result (hit), or a row that expands one kind of result.
+    if (option.kind === 'word') search(option.word);
+    else if (option.kind === 'hit') {
       onClose();
       // If the query names a server, as in "Remove S2", select it so that an action applies to it.
       const server = results?.server ?? null;
-      if (choice.hit.entry.kind === 'action' && server !== null && server <= useStore.getState().serverCount) {
+      if (option.hit.entry.kind === 'action' && server !== null && server <= useStore.getState().serverCount) {
         actions.select({ kind: 'server', server });
       }
-      choice.hit.entry.open();
+      option.hit.entry.open();
     } else {
-      setExpandedKind(choice.expandedKind);
+      setExpandedKind(option.expandedKind);
       setActiveIndex(0);
     }
   };
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.nativeEvent.isComposing) return;
-    const lastIndex = choices.length - 1;
+    const lastIndex = options.length - 1;
     if (event.key === 'ArrowDown') setActiveIndex(activeIndex >= lastIndex ? 0 : activeIndex + 1);
     else if (event.key === 'ArrowUp') setActiveIndex(activeIndex <= 0 ? lastIndex : activeIndex - 1);
     // Until the content has loaded, the options are topics that have nothing to do with the query.
@@ -106,10 +107,10 @@ export function SearchDialog({
       <label className={styles.field}>
         <icons.Search />
         <input
-          ref={field}
+          ref={inputRef}
           role="combobox"
           aria-label={searchText.title}
-          aria-expanded={choices.length > 0}
+          aria-expanded={options.length > 0}
           aria-controls={listId}
           aria-autocomplete="list"
           aria-activedescendant={activeId}

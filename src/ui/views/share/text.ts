@@ -1,3 +1,4 @@
+/** The text of the Share dialog. */
 import { writePageLink } from '../../../formats/link/page-paths.ts';
 import { formatCount } from '../../../narration/core/numbers.ts';
 import type { LinkStart, ShareLink } from '../../store/index.ts';
@@ -20,10 +21,10 @@ export const shareText = {
     page: () => 'This page',
     lessonStep: () => 'This lesson step',
     question: () => 'The question, unanswered',
-    moment: (clock: string) => `Current time (${clock} s)`,
+    moment: (clockText: string) => `Current time (${clockText} s)`,
     start: () => 'The start',
     withoutCommands: () => 'A new cluster',
-  } satisfies Record<LinkStart, (clock: string) => string>,
+  } satisfies Record<LinkStart, (clockText: string) => string>,
 
   link: 'Link',
   copyLink: 'Copy link',
@@ -98,10 +99,10 @@ export const shareText = {
     page: () => 'The QR code opens this page.',
     lessonStep: () => 'The QR code opens this lesson step, so that students can answer on their own devices.',
     question: () => 'The QR code opens this question, so that students can answer on their own devices.',
-    moment: (clock: string) => `The QR code opens this run, paused at ${clock} s.`,
+    moment: (clockText: string) => `The QR code opens this run, paused at ${clockText} s.`,
     start: () => 'The QR code opens this run from the start.',
     withoutCommands: () => 'The QR code opens a new cluster.',
-  } satisfies Record<LinkStart, (clock: string) => string>,
+  } satisfies Record<LinkStart, (clockText: string) => string>,
 
   export: 'Export',
   viewToExport: 'View to export',
@@ -124,7 +125,8 @@ export const shareText = {
   handout: 'Print a handout',
   notSaved: (name: string, reason: string) => `Could not create ${name}. ${reason}`,
   runUnavailable: 'The run is no longer available.',
-  imageFooterTime: (title: string, clock: string) => `${title === '' ? '' : `${title} · `}${clock} s of simulated time`,
+  imageFooterTime: (title: string, clockText: string) =>
+    `${title === '' ? '' : `${title} · `}${clockText} s of simulated time`,
 
   otherWaysToShare: 'Other ways to share',
 

@@ -10,8 +10,8 @@ import type { DiagramLayerProps } from './diagram.ts';
 import styles from './SpaceTime.module.css';
 
 /**
- * Selects the time of the first write on this branch. It is null if there is no write, or if the clients are drawn as
- * operation bars instead.
+ * Selects the time of the first write on this branch. It is null if there is no write, or if the client history is
+ * checked for linearizability, in which case each operation is drawn as a bar instead of in this row.
  */
 export const selectFirstWriteTime = ({ run, clientVerdict }: State): Micros | null =>
   clientVerdict.clientCount > 0 ? null : (run?.commands.find(({ name }) => name === 'write')?.at ?? null);
@@ -26,17 +26,18 @@ interface ClientRowProps extends DiagramLayerProps {
 
 /**
  * Draws the client's row of the space-time diagram: a dot for each event, labeled with what the client knows afterward.
- * A dot is hollow until a response confirms the write. The row is dimmed in one server's view of the run.
+ * A dot is hollow until a response confirms the write. The row is dimmed while the diagram shows only what
+ * `viewpointServer` knows.
  */
 export const ClientRow = memo(function ClientRow(props: ClientRowProps) {
-  const { diagram, ids, layout, originTime, scale, viewpointServer, hidesLabels } = props;
+  const { diagram, ids: serverIds, layout, originTime, scale: pixelsPerMicro, viewpointServer, hidesLabels } = props;
   const clientEvents = diagram.events.flatMap(({ event, at, newClientStatus }) =>
-    newClientStatus ? [{ event, x: (at - originTime) * scale, client: newClientStatus }] : [],
+    newClientStatus ? [{ event, x: (at - originTime) * pixelsPerMicro, client: newClientStatus }] : [],
   );
   return (
     <g
       className={styles.client}
-      transform={`translate(0 ${clientLineY(layout, ids.length)})`}
+      transform={`translate(0 ${clientLineY(layout, serverIds.length)})`}
       data-outside-viewpoint={viewpointServer !== NO_SERVER || undefined}
     >
       {clientEvents.map(({ event, x, client }, i) => (
@@ -58,6 +59,7 @@ export function ClientRowLabel({ layout }: { readonly layout: DiagramLayout }) {
   const name = useStore(selectClientName);
   const selected = useStore((state) => state.selection.kind === 'client');
   const { gutterWidth: gutter, clientRowHeight, rowHeight } = layout;
+  // The label has its own SVG, with no server rows above it.
   const y = clientLineY({ rowHeight, clientRowHeight }, 0);
   return (
     <>

@@ -36,7 +36,10 @@ export const MessageStrokes = memo(function MessageStrokes({ strokes, emphasis, 
   );
 });
 
-/** Highlights the causal chain's messages, and any of its events that those messages don't touch. */
+/**
+ * Highlights the causal chain (the selected event's causes and effects): its messages, and any of its events that
+ * those messages don't touch.
+ */
 export const CausalChainHalo = memo(function CausalChainHalo(
   props: DiagramCoordinates & { chainStrokes: readonly PlacedStroke[]; chain: HighlightedChain | null },
 ) {
@@ -69,15 +72,15 @@ interface Timer {
 const selectServer = (state: State) => (state.selection.kind === 'server' ? state.selection.server : NO_SERVER);
 
 /**
- * Draws election timers below the lifelines, from when each was set to when it expires. It covers the selected server
- * and the causal chain.
+ * Draws election timers below the servers' lines, from when each was set to when it expires. It draws the
+ * selected server's running timer, and the timers that expired in the causal chain.
  */
 export const ElectionTimerLines = memo(function ElectionTimerLines(
   props: DiagramCoordinates & { readonly chain: HighlightedChain | null; readonly at: Micros },
 ) {
-  const { ids, layout, originTime, scale, chain, at } = props;
+  const { ids, layout, originTime, scale, chain, at: now } = props;
   const selectedServer = useStore(selectServer) || (chain?.event?.server ?? NO_SERVER);
-  const runningTimer = useRunningTimer(selectedServer, at);
+  const runningTimer = useRunningTimer(selectedServer, now);
   const timers = useMemo(
     () => [
       ...(chain ? [...chain.events.values()].flatMap(expiredTimers) : []),
@@ -89,20 +92,20 @@ export const ElectionTimerLines = memo(function ElectionTimerLines(
     .filter(({ server }) => ids.includes(server))
     .map(({ server, setAt, endsAt, expired }) => {
       const y = diagramRowY(ids.indexOf(server), layout.rowHeight) + layout.rowHeight * 0.3;
-      const [x0, x1] = [(setAt - originTime) * scale, (endsAt - originTime) * scale];
+      const [startX, endX] = [(setAt - originTime) * scale, (endsAt - originTime) * scale];
       return (
         <g key={`${server} ${setAt}`} className={styles.timer}>
-          <path d={`M${x0},${y - 5}v5H${Math.max(x0, Math.min(x1, (at - originTime) * scale))}`} />
+          <path d={`M${startX},${y - 5}v5H${Math.max(startX, Math.min(endX, (now - originTime) * scale))}`} />
           {!expired && (
-            <path className={styles.timerAhead} d={`M${Math.max(x0, (at - originTime) * scale)},${y}H${x1}`} />
+            <path className={styles.timerAhead} d={`M${Math.max(startX, (now - originTime) * scale)},${y}H${endX}`} />
           )}
-          <path d={`M${x1},${y}v-7m-3,4l3,-4l3,4`} />
+          <path d={`M${endX},${y}v-7m-3,4l3,-4l3,4`} />
           {layout.rowHeight >= MIN_ROW_HEIGHT_FOR_LABELS && chain === null && (
             <>
-              <text x={x0 + 5} y={y + 14}>
-                {x1 - x0 > MIN_WIDTH_FOR_TWO_LABELS ? spaceTimeText.timerSet : ''}
+              <text x={startX + 5} y={y + 14}>
+                {endX - startX > MIN_WIDTH_FOR_TWO_LABELS ? spaceTimeText.timerSet : ''}
               </text>
-              <text x={x1 - 6} y={y + 14} textAnchor="end">
+              <text x={endX - 6} y={y + 14} textAnchor="end">
                 {expired ? spaceTimeText.timerExpired : spaceTimeText.expiresAt(endsAt)}
               </text>
             </>
@@ -123,7 +126,7 @@ function expiredTimers({ outcomes, server, at }: EventRow): readonly Timer[] {
 }
 
 /** Returns a server's running election timer, or null if it has none. */
-function useRunningTimer(server: number, at: Micros): Timer | null {
+function useRunningTimer(server: number, now: Micros): Timer | null {
   const [timer, setTimer] = useState<Timer | null>(null);
   useEffect(() => {
     const frame = requestAnimationFrame(() => {
@@ -132,6 +135,6 @@ function useRunningTimer(server: number, at: Micros): Timer | null {
       setTimer(isRunning ? { server, setAt, endsAt, expired: false } : null);
     });
     return () => cancelAnimationFrame(frame);
-  }, [server, at]);
+  }, [server, now]);
   return timer;
 }

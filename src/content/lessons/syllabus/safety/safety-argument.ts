@@ -3,6 +3,7 @@ import { COMPLETE_DIAGRAM, diagramThrough, EMPTY_DIAGRAM } from './argument-diag
 import argumentRun from './safety-argument.json?raw';
 
 const BOTH_CANDIDATES = [{ candidate: 1 }, { candidate: 5 }];
+const HIDE_LAST_PREMISE = true;
 
 export const safetyArgument: Lesson = {
   id: 'safety-argument',
@@ -39,7 +40,7 @@ export const safetyArgument: Lesson = {
         caption: 'S1 has won term 1. To win it too, S5 needs one of S1’s voters, so it asks S3.',
         introduces: ['Election Safety'],
         focus: {
-          argument: diagramThrough('Election Safety', 'One vote per term', true),
+          argument: diagramThrough('Election Safety', 'One vote per term', HIDE_LAST_PREMISE),
           views: ['cluster'],
           messages: [{ type: 'RequestVote', from: 5, to: 3 }],
         },
@@ -155,7 +156,10 @@ export const safetyArgument: Lesson = {
       slide: {
         headline: 'S5 tries to win term 2 without x=1',
         caption: 'S4 has voted for S5. S3 has not voted in term 2.',
-        focus: { argument: diagramThrough('Leader Completeness', 'Election restriction', true), views: ['logs'] },
+        focus: {
+          argument: diagramThrough('Leader Completeness', 'Election restriction', HIDE_LAST_PREMISE),
+          views: ['logs'],
+        },
       },
       question: {
         text: 'Which rule makes S3 deny its vote this time?',

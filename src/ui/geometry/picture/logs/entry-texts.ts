@@ -15,32 +15,39 @@ export interface EntryText {
 const MIN_HEIGHT_FOR_TWO_LINES = 58;
 const PADDING = 4;
 const TEXT_GAP = 10;
+const MAX_TERM_SIZE = 36;
+const IS_TERM_BOLD = true;
 
-export const fitsCommand = (term: Term, commands: readonly string[], box: Box): boolean =>
-  placeEntryTexts(term, commands, box).length > 1;
+export const fitsCommand = (term: Term, commandVariants: readonly string[], box: Box): boolean =>
+  placeEntryTexts(term, commandVariants, box).length > 1;
 
 /**
  * Puts the term above the command, as in the paper's figures, or beside it in a short cell. It uses the first of
- * `commands` that fits.
+ * `commandVariants` that fits.
  */
-export function placeEntryTexts(term: Term, commands: readonly string[], box: Box): readonly EntryText[] {
+export function placeEntryTexts(term: Term, commandVariants: readonly string[], box: Box): readonly EntryText[] {
   const { x, y } = boxCenter(box);
   const [width, height] = [box.right - box.left - 2 * PADDING, box.bottom - box.top];
   const termText = String(term);
   const isStacked = height >= MIN_HEIGHT_FOR_TWO_LINES;
-  const termSize = fittingTextSize(termText, width, Math.min(36, (isStacked ? 0.44 : 0.64) * height), true);
-  const termWidth = isStacked ? 0 : lineWidth(termText, termSize, true) + TEXT_GAP;
-  const command = commands.find((text) => termWidth + lineWidth(text, MIN_TEXT_SIZE) <= width);
+  const termSize = fittingTextSize(
+    termText,
+    width,
+    Math.min(MAX_TERM_SIZE, (isStacked ? 0.44 : 0.64) * height),
+    IS_TERM_BOLD,
+  );
+  const widthTakenByTerm = isStacked ? 0 : lineWidth(termText, termSize, IS_TERM_BOLD) + TEXT_GAP;
+  const command = commandVariants.find((text) => widthTakenByTerm + lineWidth(text, MIN_TEXT_SIZE) <= width);
   if (command !== undefined) {
-    const size = fittingTextSize(command, width - termWidth, Math.floor(0.82 * termSize));
+    const size = fittingTextSize(command, width - widthTakenByTerm, Math.floor(0.82 * termSize));
     const [dx, dy] = isStacked ? [0, 0.21 * height] : [(lineWidth(command, size) + TEXT_GAP) / 2, 0];
-    // A subscript needs room below the command.
+    // A command such as C_old is drawn with a subscript, which needs room below it.
     const lift = isStacked && command.startsWith('C_') ? 3 : 0;
     return [
-      { x: x - dx, y: y - dy, text: termText, size: termSize, isBold: true },
-      { x: x + termWidth / 2, y: y + dy - lift, text: command, size, isBold: false },
+      { x: x - dx, y: y - dy, text: termText, size: termSize, isBold: IS_TERM_BOLD },
+      { x: x + widthTakenByTerm / 2, y: y + dy - lift, text: command, size, isBold: false },
     ];
   }
-  const size = fittingTextSize(termText, width, Math.min(36, 0.64 * height), true);
-  return [{ x, y, text: termText, size, isBold: true }];
+  const size = fittingTextSize(termText, width, Math.min(MAX_TERM_SIZE, 0.64 * height), IS_TERM_BOLD);
+  return [{ x, y, text: termText, size, isBold: IS_TERM_BOLD }];
 }

@@ -13,8 +13,8 @@ export const POINTER_LABEL_SIZE = 22;
 const CLEARANCE = 15;
 
 const widthOf = ({ text, isBold }: PointerLabel): number => lineWidth(text, POINTER_LABEL_SIZE, isBold);
-const toTheRight = (label: PointerLabel): PointerLabel => ({ ...label, x: label.x + CLEARANCE });
-const toTheLeft = (label: PointerLabel): PointerLabel => ({ ...label, x: label.x - CLEARANCE - widthOf(label) });
+const rightOfPointer = (label: PointerLabel): PointerLabel => ({ ...label, x: label.x + CLEARANCE });
+const leftOfPointer = (label: PointerLabel): PointerLabel => ({ ...label, x: label.x - CLEARANCE - widthOf(label) });
 
 /**
  * Takes each label with the position of its pointer, and returns labels with the positions of their left ends. A label
@@ -29,19 +29,20 @@ export function placePointerLabels(
   const [first, ...others] = sorted;
   if (first === undefined) return [];
   const joined = { text: sorted.map(({ text }) => text).join(', '), isBold: sorted.some(({ isBold }) => isBold) };
-  const isFree = (label: PointerLabel, i: number, labels: readonly PointerLabel[]): boolean => {
+  const fitsWithoutOverlap = (label: PointerLabel, i: number, labels: readonly PointerLabel[]): boolean => {
     const end = label.x + widthOf(label);
     const coversPointer = sorted.some(({ x }) => x > label.x - CLEARANCE + 1 && x < end + CLEARANCE - 1);
     return label.x >= left && end <= (labels[i + 1]?.x ?? right) && !coversPointer;
   };
   const arrangements = [
-    sorted.map(toTheRight),
-    [toTheLeft(first), ...others.map(toTheRight)],
-    sorted.map(toTheLeft),
-    [toTheRight({ ...joined, x: sorted.at(-1)!.x })],
-    [toTheLeft({ ...joined, x: first.x })],
+    sorted.map(rightOfPointer),
+    [leftOfPointer(first), ...others.map(rightOfPointer)],
+    sorted.map(leftOfPointer),
+    [rightOfPointer({ ...joined, x: sorted.at(-1)!.x })],
+    [leftOfPointer({ ...joined, x: first.x })],
   ];
   return (
-    arrangements.find((labels) => labels.every(isFree)) ?? placePointerLabels(pointers.slice(0, -1), { left, right })
+    arrangements.find((labels) => labels.every(fitsWithoutOverlap)) ??
+    placePointerLabels(pointers.slice(0, -1), { left, right })
   );
 }

@@ -3,7 +3,10 @@ import type { BroadcastQuestion, PollAnswer, RoundId } from '../../../../formats
 import type { AskedQuestion, Poll, PollQuestion, PollResults, Round } from './record.ts';
 
 const MAX_ROUNDS = 9;
-/** An answer's age leaves out its time on the network, so an answer counts for this long after its round has closed. */
+/**
+ * An answer's `age` (the time since the student gave it) leaves out its time on the network. So an answer still counts
+ * if it seems to have been given this long after its round closed.
+ */
 const GRACE_MS = 2000;
 
 const OPEN_ROUND: Round = { closedAt: null, answers: [], hands: [] };
@@ -15,6 +18,7 @@ export const lastRoundOf = ({ rounds }: PollQuestion): Round => rounds.at(-1)!;
 
 export const isOpen = (question: PollQuestion): boolean => lastRoundOf(question).closedAt === null;
 
+/** Counts the answers from phones, plus the raised hands that the instructor entered for each option. */
 export const totalOf = ({ answers, hands }: Round): number => hands.reduce((sum, n) => sum + n, answers.length);
 
 /** Returns the count of each option, for each round that has an answer. */
@@ -27,8 +31,8 @@ export function countRounds({ rounds, options }: PollQuestion): number[][] {
 }
 
 /**
- * Whether Previous on the clicker opens a round instead of leaving the slide. It does so only between the first round
- * and the reveal, so that the presenter can still go back past every question.
+ * Whether the Previous button of the presenter's remote opens a round instead of leaving the slide. It does so only
+ * between the first round and the reveal of the answer, so that the presenter can still go back past every question.
  */
 export const previousAsksAgain = (question: PollQuestion | undefined): boolean =>
   question !== undefined && !isOpen(question) && !question.wasRevealed && countRounds(question).length <= 1;
@@ -101,7 +105,7 @@ export const hasAnswer = ({ questions }: Poll, answer: PollAnswer): boolean =>
     ),
   );
 
-/** Describes a question for the phones. Only the answer's slide names the correct options. */
+/** Describes a question for the phones. It names the correct options only once the answer is revealed. */
 export function toBroadcastQuestion(poll: Poll, askedQuestion: AskedQuestion, isRevealed: boolean): BroadcastQuestion {
   const question = findQuestion(poll, askedQuestion.key);
   return {
@@ -111,7 +115,7 @@ export function toBroadcastQuestion(poll: Poll, askedQuestion: AskedQuestion, is
   };
 }
 
-/** Leaves out the participants, and the questions that nobody answered. */
+/** Summarizes an ended poll. It leaves out the participants, and the questions that nobody answered. */
 export function toResults({ startedAt, room, questions }: Poll): PollResults {
   return {
     startedAt,

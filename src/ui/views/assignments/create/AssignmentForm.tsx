@@ -26,7 +26,7 @@ export function AssignmentForm(props: {
   readonly children: ReactNode;
 }): ReactNode {
   const { defaultTitle, result, remarks, children } = props;
-  const id = useId();
+  const statusId = useId();
   const isComplete = !('problem' in result);
   const save = () => {
     if (!isComplete) return;
@@ -41,18 +41,18 @@ export function AssignmentForm(props: {
         <HeaderFields header={useDraft()} defaultTitle={defaultTitle} onChange={useDraft.setState} />
       </section>
       <div className={layout.stack}>
-        <div id={id} className={layout.stack} role="status">
+        <div id={statusId} className={layout.stack} role="status">
           {isComplete ? remarks : <Remark tone="warning">{result.problem}</Remark>}
         </div>
         <div className={layout.row}>
-          <Button variant="primary" unavailable={!isComplete} aria-describedby={id} onClick={save}>
+          <Button variant="primary" unavailable={!isComplete} aria-describedby={statusId} onClick={save}>
             Create assignment
           </Button>
           <p className={layout.hint}>You get the link for students next.</p>
         </div>
         {isComplete && (
-          <section className={layout.card} aria-labelledby={`${id}-preview`}>
-            <h2 id={`${id}-preview`}>Preview for students</h2>
+          <section className={layout.card} aria-labelledby={`${statusId}-preview`}>
+            <h2 id={`${statusId}-preview`}>Preview for students</h2>
             <h3 className={styles.previewTitle}>{result.title}</h3>
             <AssignmentPreview assignment={result} />
           </section>

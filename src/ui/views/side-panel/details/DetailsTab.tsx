@@ -42,15 +42,15 @@ export function DetailsTab({ children }: { readonly children?: ReactNode }) {
   const isScenarioQuestionOpen = useStore((state) => state.isScenarioQuestionOpen);
   const showsWhy = showsAnswerSpoilers && !isScenarioQuestionOpen;
   const why = useWhy(showsWhy, messageDetail ? questionAboutMessage(messageDetail) : null);
-  // While the user steps through an explanation, the data of each step would keep moving the explanation.
+  // Hide the data while the user steps through the explanation below it, which would shift as the data changes height.
   const showsData = why.pinnedStep === null || !showsWhy;
-  const data = useScrollToSelection(selection, messageDetail !== undefined);
+  const dataRef = useScrollToSelection(selection, messageDetail !== undefined);
   return (
     <TabScrollArea className={styles.scroll} tabIndex={0}>
       {children}
       {comparedBranch !== NO_BRANCH && !isInLesson && <BranchComparison otherBranchId={comparedBranch} />}
       {showsData && (
-        <div ref={data} className={styles.data}>
+        <div ref={dataRef} className={styles.data}>
           <SelectionData selection={selection} messageDetail={messageDetail} />
         </div>
       )}
@@ -68,24 +68,24 @@ export function DetailsTab({ children }: { readonly children?: ReactNode }) {
   );
 }
 
-/** Reveals the data of a new selection, which may be below a scenario's notes or above the scroll position. */
+/** Scrolls the data of a new selection into view. It may be below a scenario's notes or above the scroll position. */
 function useScrollToSelection(selection: Selection, hasMessageLoaded: boolean) {
-  const data = useRef<HTMLDivElement>(null);
+  const dataRef = useRef<HTMLDivElement>(null);
   const isReady = selection.kind !== 'message' || hasMessageLoaded;
   useEffect(() => {
-    const scrollArea = data.current?.parentElement;
+    const scrollArea = dataRef.current?.parentElement;
     // The instruction of a lesson's task must stay in view.
     if (!scrollArea || !isReady || selectLessonPhase(useStore.getState()) === 'doingTask') return;
     // Stepping through a scenario selects events, which must not hide the scenario's notes.
     if (selection.kind === 'none' || selection.kind === 'event') scrollArea.scrollTop = 0;
-    else if (useStore.getState().requestedPanelAnchor === null) data.current!.scrollIntoView({ block: 'nearest' });
+    else if (useStore.getState().requestedPanelAnchor === null) dataRef.current!.scrollIntoView({ block: 'nearest' });
   }, [selection, isReady]);
-  return data;
+  return dataRef;
 }
 
 interface SelectionDataProps {
   readonly selection: Selection;
-  /** Undefined while it is loading. */
+  /** Undefined while it is loading, and null if the message doesn't exist. */
   readonly messageDetail: MessageDetail | null | undefined;
 }
 

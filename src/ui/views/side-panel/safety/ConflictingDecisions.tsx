@@ -31,12 +31,13 @@ const labels = {
 export function ConflictingDecisions({ conflict }: { readonly conflict: QuorumConflict }) {
   const selectedEvent = useStore(selectSelectedEventId);
   const { title, decisions, overlappingServers: sharedServers } = disjointQuorumsText(conflict);
-  const rows = decisions.flatMap(({ decision, name, rows: groups }, i) =>
-    groups.map((row, groupIndex): QuorumGridRow => {
+  const rows = decisions.flatMap(({ decision, name, rows: quorumRows }, i) =>
+    // In joint consensus, a decision has one row for C_old and one for C_new.
+    quorumRows.map((row, rowIndex): QuorumGridRow => {
       const isMajority = row.agreeingServers.length >= row.quorumSize;
       const linkProps = { onOpen: () => actions.selectWithinPanel({ kind: 'event', event: decision.event }) };
       return {
-        name: groupIndex === 0 && <Name number={i + 1} name={name} />,
+        name: rowIndex === 0 && <DecisionName number={i + 1} name={name} />,
         note: labels.group(row),
         members: row.members,
         agreedServers: row.agreeingServers,
@@ -45,7 +46,7 @@ export function ConflictingDecisions({ conflict }: { readonly conflict: QuorumCo
         ...(!isMajority && { tone: 'danger' }),
         accessibleDescription: labels.row(i + 1, name, row),
         term: decision.term,
-        ...(groupIndex === 0 && { ...linkProps, isOpen: decision.event === selectedEvent }),
+        ...(rowIndex === 0 && { ...linkProps, isOpen: decision.event === selectedEvent }),
       };
     }),
   );
@@ -65,7 +66,7 @@ export function ConflictingDecisions({ conflict }: { readonly conflict: QuorumCo
   );
 }
 
-const Name = ({ number, name }: { readonly number: number; readonly name: string }) => (
+const DecisionName = ({ number, name }: { readonly number: number; readonly name: string }) => (
   <>
     <span className={styles.decision}>{number}</span> {name}
   </>

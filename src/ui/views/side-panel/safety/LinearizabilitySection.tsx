@@ -28,7 +28,7 @@ export function LinearizabilitySection() {
   const verdict = useStore((state) => state.clientVerdict);
   if (verdict.kind === 'unchecked') return null;
   return (
-    <div className={styles.history} onClick={keepFocus}>
+    <div className={styles.history} onClick={moveFocusToTab}>
       {verdict.kind === 'checking' && <PanelNote size="lead">{labels.checking}</PanelNote>}
       {verdict.kind === 'linearizable' && <LinearizationOrder />}
       {verdict.kind === 'undecided' && (
@@ -48,7 +48,7 @@ export function LinearizabilitySection() {
 }
 
 /** Focuses this panel's tab, because the clicked button disappears when it changes the tab, time or branch. */
-function keepFocus({ target, currentTarget }: MouseEvent): void {
+function moveFocusToTab({ target, currentTarget }: MouseEvent): void {
   const tab = currentTarget.closest('[role=tabpanel]')?.getAttribute('aria-labelledby');
   if (tab && (target as Element).closest('button:not([aria-haspopup])')) focusAsIfClicked(document.getElementById(tab));
 }

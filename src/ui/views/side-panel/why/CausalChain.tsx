@@ -31,10 +31,10 @@ function countHiddenSteps(causeCount: number, extraStepCount: number): number {
 
 interface ChainProps {
   readonly causes: readonly CausalLink[];
-  /** The event in the chain that the user has jumped to, or `NO_EVENT`. */
+  /** The event in the chain that the user has jumped to, or `NO_EVENT` if there is none. */
   readonly currentEvent: EventId;
   readonly onJump: (event: EventId) => void;
-  /** Whether each step has only its headline, because the last item gives the reasons. */
+  /** Whether each step shows only its headline, without its explanation. Set it if the last item gives the reasons. */
   readonly isBrief?: boolean;
   /** A list item that ends the chain after the explained event. */
   readonly children?: ReactNode;
@@ -43,7 +43,7 @@ interface ChainProps {
 /** Lists the causes of an event in order, ending with the event itself. */
 export function CausalChain({ causes, currentEvent, onJump, isBrief = false, children }: ChainProps) {
   const [isExpanded, setIsExpanded] = useState(false);
-  // Never collapse a client's chain, because its key step, such as a partition or a lost response, is in the middle.
+  // Never collapse the chain of a client request, because its key step, such as a partition or a lost response, is in the middle.
   const hiddenCount =
     isExpanded || causes.some(({ linkKind }) => linkKind === 'client')
       ? 0
@@ -59,16 +59,16 @@ export function CausalChain({ causes, currentEvent, onJump, isBrief = false, chi
               <LinkButton onClick={() => setIsExpanded(true)}>{labels.more(hiddenCount)}</LinkButton>
             </li>
           ) : null;
-        const { mark } = steps[i]!;
+        const { mark: iconShape } = steps[i]!;
         const text = isBrief ? [...sentenceOf(link.row).headline, '.'] : steps[i]!.text;
         return (
           <Step
             key={link.row.id}
             timeText={formatClock(link.row.at)}
-            mark={mark}
+            iconShape={iconShape}
             isCurrent={link.row.id === currentEvent}
             isExplained={i === explainedIndex}
-            name={plainText(text)}
+            accessibleName={plainText(text)}
             onJump={() => onJump(link.row.id)}
           >
             <NarrationText parts={text} />
@@ -102,8 +102,8 @@ export function Consequences({ explanation: { effects, inFlight }, now, currentE
           <Step
             key={`m${message.message}`}
             timeText={Number.isFinite(message.deliverAt) ? formatClock(message.deliverAt) : '…'}
-            mark="hollow"
-            name={plainText(inFlightText(message, now))}
+            iconShape="hollow"
+            accessibleName={plainText(inFlightText(message, now))}
             onJump={() => actions.select({ kind: 'message', message: message.message })}
           >
             <NarrationText parts={inFlightText(message, now)} />
@@ -121,12 +121,12 @@ interface EventStepProps extends Pick<StepProps, 'isCurrent'> {
 
 /** A step that shows only the event's headline. */
 function EventStep({ row, onJump, ...flags }: EventStepProps) {
-  const { headline, mark } = sentenceOf(row);
+  const { headline, mark: iconShape } = sentenceOf(row);
   return (
     <Step
       timeText={formatClock(row.at)}
-      mark={mark}
-      name={plainText(headline)}
+      iconShape={iconShape}
+      accessibleName={plainText(headline)}
       onJump={() => onJump(row.id)}
       {...flags}
     >
@@ -137,25 +137,33 @@ function EventStep({ row, onJump, ...flags }: EventStepProps) {
 
 interface StepProps {
   readonly timeText: string;
-  readonly mark: SentenceMark;
+  readonly iconShape: SentenceMark;
   /** Whether the user has jumped to this step. */
   readonly isCurrent?: boolean;
   /** Whether this step is the event being explained. */
   readonly isExplained?: boolean;
-  readonly name: string;
+  readonly accessibleName: string;
   readonly onJump: () => void;
   readonly children: ReactNode;
 }
 
 /** One step of a chain, as a button that jumps to it. */
-function Step({ timeText, mark, isCurrent = false, isExplained = false, name, onJump, children }: StepProps) {
+function Step({
+  timeText,
+  iconShape,
+  isCurrent = false,
+  isExplained = false,
+  accessibleName,
+  onJump,
+  children,
+}: StepProps) {
   return (
     <li className={styles.step}>
       <EventButton
         timeText={timeText}
-        mark={markerFor(mark, isExplained)}
+        mark={iconShapeFor(iconShape, isExplained)}
         aria-current={isCurrent ? 'step' : undefined}
-        aria-label={`${timeText} s: ${name}`}
+        aria-label={`${timeText} s: ${accessibleName}`}
         onClick={onJump}
       >
         {children}
@@ -165,7 +173,7 @@ function Step({ timeText, mark, isCurrent = false, isExplained = false, name, on
 }
 
 /** Returns the shape of a step's icon. Faults and user actions keep theirs. Only the explained event is solid. */
-function markerFor(mark: SentenceMark, isExplained: boolean): SentenceMark {
-  if (mark === 'fault' || mark === 'userAction') return mark;
+function iconShapeFor(shape: SentenceMark, isExplained: boolean): SentenceMark {
+  if (shape === 'fault' || shape === 'userAction') return shape;
   return isExplained ? 'solid' : 'hollow';
 }

@@ -54,7 +54,7 @@ export interface TallyCell {
   readonly hasAgreed: boolean;
   /** Why the server hasn't agreed, or a remark on its agreement. */
   readonly note?: TallyNote;
-  /** The server that `votedFor` refers to, or the last index for `logEnds`. */
+  /** For the note `votedFor`, the server that got the vote. For `logEnds`, the last index of the log. */
   readonly value?: number;
 }
 
@@ -64,6 +64,7 @@ export type TallyNote =
   | 'unreachable'
   | 'awaitingReply'
   | 'requestLost'
+  /** The vote or the entry is still being written to disk. */
   | 'writing'
   | 'newerTerm'
   | 'votedFor'
@@ -77,7 +78,11 @@ export type TallyNote =
   /** After a safety violation, it is unknown which entry a snapshot has at an index. */
   | 'compacted'
   | 'notStored'
+  /** The server's log ends far before the entry. */
   | 'logEnds'
+  /** The server has a different entry at that index. */
   | 'otherEntry'
+  /** The server acknowledged the entry, but no longer has it. */
   | 'lostEntry'
+  /** The server has stored the entry, but the leader doesn't know that yet. */
   | 'unacknowledged';
