@@ -42,7 +42,7 @@ export type FocusField = (typeof FOCUS_FIELDS)[number];
 export const FOCUS_SPACINGS = ['time', 'events'] as const;
 
 export interface Focus {
-  /** One view, or two views side by side. Two tallies share their columns instead. */
+  /** One view, or two views side by side. Two quorum tallies are combined into one table instead. */
   readonly views: readonly FocusView[];
   /** The servers that matter. By default, all of them do. */
   readonly servers?: readonly ServerId[];
@@ -60,7 +60,7 @@ export interface Focus {
    * the timeline has messages, or more timeouts than fit, but no leases or timers. The manual clock always uses `events`.
    */
   readonly spacing?: (typeof FOCUS_SPACINGS)[number];
-  /** Raft's safety argument, which is drawn next to the one view. Only lessons can have it, not files or links. */
+  /** An outline of Raft's safety argument, drawn beside a single view. Only lessons can have it, not files or links. */
   readonly argument?: readonly ArgumentRow[];
 }
 
@@ -69,8 +69,9 @@ export interface ArgumentRow {
   readonly property: string;
   /** One line for each rule. An empty line keeps the place of a rule that a later slide adds. */
   readonly rules: readonly string[];
-  /** The indexes of earlier rows. */
+  /** The indexes of the earlier rows whose properties this one depends on. */
   readonly restsOn: readonly number[];
+  /** Whether the lesson has yet to argue the property, is arguing it now, or has done so. */
   readonly status: 'open' | 'current' | 'established';
 }
 
@@ -79,7 +80,7 @@ export interface MessagePattern {
   readonly type?: FocusMessageType;
   readonly from?: ServerId;
   readonly to?: ServerId;
-  /** A picture shows the latest matching message on each link. This narrows the choice. */
+  /** A picture shows the latest matching message on each link. This is a further condition for a match. */
   readonly only?: MessageCondition;
   /** The fields to print next to the message, by their names in Figure 2 of the paper. */
   readonly fields?: readonly string[];

@@ -6,7 +6,8 @@ import type { RecordedFailure } from '../formats/lockstep/recording.ts';
 import type { Index, RoleName, Term } from '../raft/core/types.ts';
 import type { ObservedRpc } from './observed-rpc.ts';
 
-/** `stateLines` are lines such as `RAFT {"server":0,"term":3,"role":"leader"}`, which people print from their own code.
+/**
+ * `stateLines` are lines such as `RAFT {"server":0,"term":3,"role":"leader"}`, which people print from their own code.
  *
  * `recording` is a failed run that `raftarium test` saved. `eventLines` are state lines together with RPCs, saves and
  * faults, as `raftarium record` writes them.
@@ -79,7 +80,7 @@ export interface SavedState {
 export type ObservedEvent =
   /** The process started. An operator can force it to form a new cluster, which bypasses Raft's rules. */
   | { readonly type: 'start'; readonly forcesNewCluster?: boolean }
-  /** The server itself logged that it is stopping. Silence is never a stop. */
+  /** The server itself logged that it is stopping. A log that merely ends doesn't count as a stop. */
   | { readonly type: 'stop' }
   /** The simulator or the test crashed the server. */
   | { readonly type: 'crash' }
@@ -200,7 +201,10 @@ export interface ObservedServer {
   readonly key: ServerKey;
   /** The name that the log gives the server, such as "infra1" or "0". If there is none, this is the key. */
   readonly name: string;
-  /** Set if the key is only the name of the server's file or prefix, so that another server of the run may be the same one. */
+  /**
+   * Set if the log doesn't give the server's id, so that the key is the name of its file or its lines' prefix. The same
+   * server may then appear in the run under a second key.
+   */
   readonly isUnidentified?: boolean;
 }
 
@@ -213,7 +217,7 @@ export interface TestResult extends LinePosition {
   readonly message: readonly string[];
 }
 
-/** The life of one cluster. A file with several tests, or with a rebuilt cluster, has several runs. */
+/** One cluster, from its first line to its last. A file with several tests, or with a rebuilt cluster, has several runs. */
 export interface ObservedRun {
   readonly format: LogFormat;
   /** The name of the test, if the log has one. */
@@ -222,11 +226,14 @@ export interface ObservedRun {
   readonly servers: readonly ObservedServer[];
   /** Each server's observations are in the order in which they happened. The order between servers proves nothing. */
   readonly observations: readonly Observation[];
-  /** In the order in which they were sent. Only event lines have them, and their observations are in the true order. */
+  /**
+   * In the order in which they were sent. Only the `eventLines` format has them. In that format, the order of the
+   * observations is also true across servers.
+   */
   readonly rpcs?: readonly ObservedRpc[];
   /** The test that the run belongs to, if the log has a test runner's output. */
   readonly test?: TestResult;
-  /** Each way in which the state lines contradict the RPCs. The run lacks the fields that are affected. */
+  /** Each way in which the state lines contradict the RPCs. The affected fields are left out of the observations. */
   readonly stateProblems?: readonly (LinePosition & { readonly text: string })[];
   /** In a recording, the check that failed in the simulator. */
   readonly failure?: RecordedFailure;
@@ -248,8 +255,8 @@ export interface InputNote extends LinePosition {
 }
 
 /**
- * A line as the program printed it, without prefixes and exports. Lines arrive oldest first, and `line` rises with them:
- * in a newest-first file, it is negative until the runs are ordered.
+ * A line as the program printed it, without what a log collector has added, such as a prefix. Lines arrive oldest first,
+ * with increasing `line` numbers. To keep that true for a newest-first file, its numbers are temporarily negative.
  */
 export interface LogLine extends LinePosition {
   readonly text: string;
@@ -257,7 +264,7 @@ export interface LogLine extends LinePosition {
   readonly time: number | null;
   /** The pod, container, log stream or file, or the host and process as in `m1 etcd[812]`. It is empty if unknown. */
   readonly source: string;
-  /** What else tells apart the lines of one source, such as a pod's container or a rotated file's extension. */
+  /** Distinguishes several logs from the same source, such as by a pod's container or a rotated file's extension. */
   readonly stream: string;
 }
 

@@ -14,8 +14,8 @@ export interface LibraryScenario {
   /** The JSON text of the file, for `readScenario`. */
   readonly text: string;
   /**
-   * The ids of the statements about all runs that the model checker verifies, and that the scenario's notes rely on.
-   * The list is empty if words such as "always" refer only to this run.
+   * If the scenario's notes say that something "always" or "never" happens, these are the ids of the statements
+   * (claims) with which the model checker verifies that. The list is empty if those words refer only to this run.
    */
   readonly claims?: readonly ClaimId[];
 }

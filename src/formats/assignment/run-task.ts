@@ -1,6 +1,6 @@
 /**
- * The parts of a task that starts from a run: its opening steps, and the copy that students receive. The task is stored
- * as a scenario file. The student continues its run until the expectations in `expect` hold.
+ * Reads and writes an assignment in which the student continues a simulated run until the expectations in `expect`
+ * hold. The task is stored as a scenario file, whose opening steps lead to the point where the student takes over.
  */
 import type { Run } from '../../sim/index.ts';
 import { parseJson } from '../scenario/file/json-parser.ts';
@@ -10,7 +10,7 @@ import { writeScenario } from '../scenario/file/writer.ts';
 import type { ScenarioExpectation, ScenarioStep } from '../scenario/types.ts';
 import type { RunAssignment } from './types.ts';
 
-/** The note of the last opening step. Without a note, `isEndMarker` could match that step, which would drop it. */
+/** The note of the last opening step. Without a note, `openingSteps` could drop that step as an end marker. */
 const START_NOTE = 'The task starts here.';
 
 export interface RunTaskFields extends Pick<RunAssignment, 'title' | 'instructions'> {
@@ -22,6 +22,7 @@ export interface RunTaskFields extends Pick<RunAssignment, 'title' | 'instructio
 
 /** Returns the text of `task.json`, for `readAssignment`. */
 export function writeRunTask({ title, instructions, run, start, expect }: RunTaskFields): string {
+  // `eventsAtTime` counts the earlier events at exactly the time `at`.
   const commands = run.commands.filter(
     ({ at, eventsAtTime }) => at < start.at || (at === start.at && eventsAtTime < start.eventsAtTime),
   );
@@ -64,5 +65,6 @@ export function writeStudentTask({ title, instructions, scenario, text }: RunAss
     readonly expect: unknown;
   };
   const cluster = statedCluster(text);
+  // `raftarium` is the version of the file format.
   return printJson({ raftarium: 1, title, goal: instructions, ...(cluster && { cluster }), steps, expect });
 }

@@ -5,13 +5,14 @@ import { isBefore, type Moment } from './moment.ts';
 import { endMoment } from './navigation.ts';
 
 /**
- * Makes `moment` both the end and the point that the user is viewing. Later commands stay pending, so advancing again
- * gives the same events. Returns false if nothing was recorded after `moment`.
+ * Makes `moment`, a point in the run, both the end of the recording and the point that the user is viewing. The user's
+ * later commands, such as crashes, stay scheduled, so advancing again gives the same events. Returns false if nothing
+ * was recorded after `moment`.
  */
 export function truncateHistory(history: History, moment: Moment): boolean {
   if (!isBefore(moment, endMoment(history))) return false;
-  const { run } = history.end;
+  const runWithAllCommands = history.end.run;
   Object.assign(history, forkHistory(history, moment));
-  history.end.run = run;
+  history.end.run = runWithAllCommands;
   return true;
 }

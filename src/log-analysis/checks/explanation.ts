@@ -80,7 +80,10 @@ function explainByEarlierReport(context: CheckContext, report: Report, reports: 
   };
 }
 
-/** For a production system's log, the advice is about the machines, because the user didn't write the code. */
+/**
+ * For the log of etcd or HashiCorp Raft, the advice is mostly about the machines, because the user didn't write the
+ * code. The other formats come from the user's own code. `isProven` is false if correct code can print the same lines.
+ */
 function adviceFor({ run }: CheckContext, { check, isProven, advice = LOG_CHECKS[check].advice }: Report): string {
   if (check === 'commitIndexNeverDecreases' || check in RPC_RULES || run.format === 'eventLines') return advice;
   if (run.format === 'stateLines' || run.format === 'recording') {

@@ -1,7 +1,6 @@
 /**
- * The ghost state for claims: global knowledge of past leaders and committed entries, which no single server has. An
- * observer updates that state after each event of a search. A shape is a hash that keeps server ids apart from all
- * other data.
+ * Tracks the past leaders and committed entries, which the model checker needs to check safety properties. This is
+ * ghost state: no server stores it. An observer updates it after each event of a search.
  */
 import { type Log, NOBODY, type Server, type ServerId, truncate } from '../../raft/index.ts';
 import { logShape } from './value-shapes.ts';
@@ -18,9 +17,10 @@ export interface CommitGhostState {
 /** Updates the ghost state when a server is elected or advances commitIndex. */
 export const commitObserver = (initialState: CommitGhostState): GhostObserver<CommitGhostState> => ({
   initialState,
-  ghostUpdateKey: ({ id, before: { server: before }, after: { server: after } }) => {
+  // The update is cached under this key. Null means that the event leaves the ghost state unchanged.
+  ghostUpdateKey: ({ id: eventId, before: { server: before }, after: { server: after } }) => {
     const isElected = after.volatile.role.name === 'leader' && before.volatile.role.name !== 'leader';
-    return isElected || after.volatile.commitIndex > before.volatile.commitIndex ? id : null;
+    return isElected || after.volatile.commitIndex > before.volatile.commitIndex ? eventId : null;
   },
   nextState: ({ leaderByTerm, committedLog }, { after: { server } }) => {
     const { commitIndex } = server.volatile;
@@ -28,6 +28,7 @@ export const commitObserver = (initialState: CommitGhostState): GhostObserver<Co
       commitIndex > committedLog.length ? truncate(server.persistent.log, commitIndex) : committedLog;
     return { leaderByTerm: recordLeader(leaderByTerm, server), committedLog: committedPrefix };
   },
+  // A shape is a hash that keeps server ids separate, so that states that differ only in those ids can be merged.
   addToStateHash: (shape, { leaderByTerm, committedLog }) => {
     addShapes(shape, logShape(committedLog));
     for (const leader of leaderByTerm) addServers(shape, leader);

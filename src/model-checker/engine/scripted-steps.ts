@@ -9,9 +9,9 @@ import type { StepCode } from './step-code.ts';
 import type { ModelCluster, SearchGoal, ModelStep } from './types.ts';
 
 /**
- * A full choice, or a request identified only by its sender and receiver. A choice is one step of the model. A
- * `request` arrives in the same step, whereas `send` leaves it in flight. `replyFate` says whether the reply arrives,
- * is lost or is delayed.
+ * Either the full description of one step of the model (`ModelChoice`), or an RPC that is identified only by its sender
+ * and receiver. With `request`, the RPC arrives in the same step, and with `send`, it stays in flight. `replyFate` says
+ * whether the reply arrives, is lost or is delayed.
  */
 export type ScriptedStep =
   | ModelChoice

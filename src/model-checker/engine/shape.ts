@@ -10,6 +10,7 @@ import { NOBODY, type ServerId } from '../../raft/index.ts';
  */
 export type HashShape = number[];
 
+/** The initial halves of the shared hash are arbitrary. */
 export const emptyShape = (): HashShape => [1, 2];
 
 /** The low and high halves use different constants, so that their collisions are independent. */
@@ -48,7 +49,8 @@ export function addPerServer(shape: HashShape, valuesByServer: ArrayLike<number>
 
 /**
  * Adds an unordered set of shapes, by summing their hashes. If two members are equal except for server ids, they must
- * differ in only one id, such as the receiver.
+ * differ in only one id, such as the receiver. The sums don't record which ids belong to the same member, so the
+ * messages {1→2, 3→4} would get the same hashes as {1→4, 3→2}.
  */
 export function addShapes(shape: HashShape, ...members: readonly HashShape[]): void {
   let [low, high] = [0, 0];
@@ -79,7 +81,7 @@ export function memoizeShape<Value extends object>(
   };
 }
 
-/** Returns the two 32-bit halves of a hash of the whole shape. Unlike a fingerprint, it depends on server ids. */
+/** Returns the two 32-bit halves of a hash of the whole shape. The hash changes if servers are renamed. */
 export function shapeHash(shape: HashShape): readonly [number, number] {
   let [low, high] = [0, 0];
   for (const half of shape) {

@@ -6,6 +6,7 @@
 import { majorityOf, type ServerId, type Term } from '../../raft/index.ts';
 import { isUpToDate } from '../../sim/starting-logs/validity.ts';
 
+/** A log, given as the term of each entry. */
 export type PlannedLog = readonly Term[];
 
 export interface PlannedTerm {
@@ -31,8 +32,8 @@ export const isSameLog = (a: PlannedLog, b: PlannedLog): boolean =>
   a.length === b.length && commonPrefixLength(a, b) === a.length;
 
 /**
- * Plans a run that starts with empty logs. With `oneEntryPerRequest`, a leader can replicate just a part of the log
- * that it was elected with.
+ * Plans a run that starts with empty logs. With `oneEntryPerRequest`, a follower can end up with only some of the
+ * entries that the leader had when it was elected.
  */
 export function planLogs(
   targetLogs: readonly PlannedLog[],
@@ -70,40 +71,44 @@ export function planLogs(
 
   /**
    * Yields the possible outcomes of a term. `leaderLog` is the log that its leader must end with. The likeliest
-   * outcome, in which each server receives exactly the entries that it keeps, comes first.
+   * outcome, in which each server receives exactly the entries that are in its target log, comes first.
    */
   function* termOutcomes(
     term: Term,
     logs: readonly PlannedLog[],
     leaderLog: PlannedLog | undefined,
   ): Generator<PlannedTerm> {
-    const keptLength = (i: number) => commonPrefixLength(leaderLog ?? [], targetLogs[i]!);
-    for (const i of [...logs.keys()].sort((a, b) => keptLength(b) - keptLength(a))) {
-      const startLog = logs[i]!;
-      const endLog = leaderLog ?? startLog;
-      const possibleVoters = logs.flatMap((log, other) =>
-        other !== i && isUpToDate(startLog, log) ? [other + 1] : [],
+    const lengthSharedWithTarget = (i: number) => commonPrefixLength(leaderLog ?? [], targetLogs[i]!);
+    for (const leaderIndex of [...logs.keys()].sort((a, b) => lengthSharedWithTarget(b) - lengthSharedWithTarget(a))) {
+      const leaderStartLog = logs[leaderIndex]!;
+      const leaderEndLog = leaderLog ?? leaderStartLog;
+      const possibleVoters = logs.flatMap((log, serverIndex) =>
+        serverIndex !== leaderIndex && isUpToDate(leaderStartLog, log) ? [serverIndex + 1] : [],
       );
       const votesNeeded = majorityOf(logs) - 1;
-      if (possibleVoters.length < votesNeeded || !isSameLog(startLog, entriesThroughTerm(endLog, term - 1))) continue;
+      if (possibleVoters.length < votesNeeded || !isSameLog(leaderStartLog, entriesThroughTerm(leaderEndLog, term - 1)))
+        continue;
+      // The only prefixes of the leader's log that are worth sending are those that it shares with some target log.
       const usefulLengths = targetLogs.map((log) =>
-        Math.max(commonPrefixLength(endLog, log), oneEntryPerRequest ? 0 : startLog.length),
+        Math.max(commonPrefixLength(leaderEndLog, log), oneEntryPerRequest ? 0 : leaderStartLog.length),
       );
-      const possibleLogsByServer = logs.map((log, other) => {
-        const sharedLength = commonPrefixLength(log, endLog);
+      const possibleLogsByServer = logs.map((log, serverIndex) => {
+        const sharedLength = commonPrefixLength(log, leaderEndLog);
         const likeliestLength =
-          commonPrefixLength(endLog, targetLogs[other]!) > sharedLength ? usefulLengths[other]! : sharedLength;
+          commonPrefixLength(leaderEndLog, targetLogs[serverIndex]!) > sharedLength
+            ? usefulLengths[serverIndex]!
+            : sharedLength;
         const possibleLengths = new Set([
           likeliestLength,
           sharedLength,
           ...usefulLengths.filter((length) => length > sharedLength),
         ]);
-        return other === i
-          ? [endLog]
-          : [...possibleLengths].map((length) => (length === sharedLength ? log : endLog.slice(0, length)));
+        return serverIndex === leaderIndex
+          ? [leaderEndLog]
+          : [...possibleLengths].map((length) => (length === sharedLength ? log : leaderEndLog.slice(0, length)));
       });
       for (const finalLogs of combinations(possibleLogsByServer))
-        yield { term, leader: i + 1, voters: possibleVoters.slice(0, votesNeeded), logs: finalLogs };
+        yield { term, leader: leaderIndex + 1, voters: possibleVoters.slice(0, votesNeeded), logs: finalLogs };
     }
   }
 

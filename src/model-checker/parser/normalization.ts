@@ -1,4 +1,4 @@
-/** Reduces the many spellings of a question to one. It drops only words that cannot change the meaning. */
+/** Reduces the many ways to word a question for the model checker to one. It drops only words that add no meaning. */
 
 /** Each line has a word that the grammar uses, followed by its synonyms and inflections. */
 const SYNONYMS: readonly string[] = [

@@ -1,6 +1,6 @@
 /**
- * Text for CheckQuorum (diss. §6.2). A rule reports the values that it looked at as named facts. The fact `of` is the
- * number of voters.
+ * Text for CheckQuorum (dissertation §6.2), rule CQ-1: a leader steps down unless it has recently heard from a
+ * majority. `me` is the leader.
  */
 import type { EventOutcomeOf } from '../../history/describe/outcome.ts';
 import type { ServerId } from '../../raft/core/types.ts';
@@ -51,9 +51,9 @@ function describeContact(
 }
 
 /**
- * The text for each rule id, built from the named values (facts) that the rule reported at server `me`. The fact
- * `outgoing` is reported only during joint consensus. The fact `without` is reported if the leader does not count
- * itself.
+ * The text for the rule, built from the named values (facts) that it reported. Each `textFromFacts` lists the facts
+ * that it needs, and receives their values in that order. `outgoing` is reported only during joint consensus, and
+ * `without` only if the leader does not count itself.
  */
 export const CHECK_QUORUM_RULE_TEXT: RuleNarrations = {
   'CQ-1': {

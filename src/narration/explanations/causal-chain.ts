@@ -1,5 +1,6 @@
 /**
- * The text of "Why?": the chain of events that led to an event, with each step described by how it led to the next.
+ * The text of "Why?": the chain of events that led to an event, with each step described by how it led to the next. A
+ * step is a `CausalLink`. Its `row` describes the event, and the row's `outcomes` are the things that happened in it.
  */
 import type { Explanation, CausalLink, ExplanationQuery } from '../../history/index.ts';
 import type { EventOutcome } from '../../history/describe/outcome.ts';
@@ -34,6 +35,7 @@ export function causalChainText(
  * event.
  */
 function findEffect({ row, linkKind }: CausalLink, laterLinks: readonly CausalLink[]): CausalLink | undefined {
+  // A step that made a follower fall behind leads to the InstallSnapshot chunk that the follower then needs.
   if (linkKind === 'causedLag')
     return laterLinks.find((laterLink) => laterLink.row.outcomes.some(({ what }) => what === 'sendsChunk'));
   // Other steps may come between a fault and the timeout that it caused.
@@ -72,7 +74,7 @@ export function causeSentence(
     link.linkKind === 'blockedMessage' && next !== undefined ? explainTimeout(link.row, next.row, strings) : null;
   if (timeoutCause !== null) return { text: richText`${headline}. ${timeoutCause}`, rule, mark };
   // The last step needs only a headline, because its rules are shown below it with their values. A client's event may
-  // have no rules, so it keeps its reason.
+  // have no rules, so it gets the full sentence: the headline and the reason.
   const hasNoRules = link.row.firedRules.length === 0 && rule === NO_RULE;
   return {
     text: link.linkKind === 'explainedEvent' && !hasNoRules ? richText`${headline}.` : spokenSentence(sentence),
@@ -141,6 +143,7 @@ const CAUSES_BY_OUTCOME: Partial<Record<EventOutcomeKind, readonly EventOutcomeK
   skipsCommand: ['storesEntries', 'appendsCommand'],
 };
 
+/** An event has one sentence per outcome. Chooses the sentence about the outcome that led to the event in `next`. */
 function relevantSentence(row: EventRow, next: EventRow): Sentence {
   const defaultSentence = sentenceOf(row);
   const nextOutcome = next.outcomes.find(({ what }) => what !== 'userCommand');
@@ -153,19 +156,19 @@ function relevantSentence(row: EventRow, next: EventRow): Sentence {
     ('rule' in nextOutcome ? RULE_TEXT[nextOutcome.rule]?.outcomesThatCauseRejection : undefined) ??
     [];
   // One event may respond to several clients, so find the response to this client.
-  const responsePosition = row.outcomes.findIndex(
+  const responseOutcomeIndex = row.outcomes.findIndex(
     (outcome) =>
       outcome.what === 'servesRead' &&
       nextOutcome.what === 'clientGetsReadResult' &&
       outcome.client === nextOutcome.client &&
       outcome.key === nextOutcome.key,
   );
-  const position = [
-    responsePosition,
+  const outcomeIndex = [
+    responseOutcomeIndex,
     ...causeKinds.map((what) => row.outcomes.findIndex((outcome) => outcome.what === what)),
   ].find((index) => index >= 0);
-  if (position === undefined) return defaultSentence;
-  const sentence = sentencesOf(row)[position]!;
+  if (outcomeIndex === undefined) return defaultSentence;
+  const sentence = sentencesOf(row)[outcomeIndex]!;
   // An event that the user triggered keeps the user's action as its headline.
   return row.outcomes[0]?.what === 'userCommand'
     ? { ...defaultSentence, reason: richText`${sentence.headline}.` }

@@ -1,4 +1,7 @@
-/** The summary of a branch. It is apart from the other text for branches, because the first screen doesn't need it. */
+/**
+ * The summary of a branch, which is an alternative continuation of a run. It has its own module so that it stays out of
+ * the code that the page loads first.
+ */
 import { type BranchInfo, NO_BRANCH } from '../../history/index.ts';
 import { formatClock } from '../core/numbers.ts';
 

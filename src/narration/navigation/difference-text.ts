@@ -16,7 +16,7 @@ const serverOrNone = (id: string | number): RichText =>
 const valueAsText = (value: string | number): RichText => richText`${value}`;
 
 interface DifferenceKind {
-  /** The row label. It follows the names of the servers that differ, if there are any. */
+  /** The label of a row in the list of differences. It follows the names of the servers that differ, if there are any. */
   readonly rowLabel: string;
   /** The name in the list "Same in both branches: ...". */
   readonly summaryLabel: string;
@@ -66,7 +66,7 @@ export const DIFFERENCE_TEXT = {
     cuts: {
       rowLabel: 'Network cuts',
       summaryLabel: 'network cuts',
-      formatValue: (cuts) => (cuts === 0 ? richText`none` : cutsText(String(cuts))),
+      formatValue: (countOrCuts) => (countOrCuts === 0 ? richText`none` : cutsText(String(countOrCuts))),
     },
     violations: {
       rowLabel: 'Violations',
@@ -93,6 +93,7 @@ export type DifferenceMessages = typeof DIFFERENCE_TEXT;
 /** The number of terms to show from the end of a log, which is where logs usually differ. */
 const MAX_TERMS_SHOWN = 8;
 
+/** Formats a log that is given as the terms of its entries, such as "1 1 2". */
 function logText(log: string): string {
   const allTerms = log.split(' ').filter(Boolean);
   if (allTerms.length === 0) return 'empty';
@@ -102,7 +103,8 @@ function logText(log: string): string {
 }
 
 /**
- * Formats either a count of messages or a list of those that only this branch has, given as "voteGranted S3-S4 t4".
+ * Formats either a count of messages or a list of those that only one branch has. Each is given as its kind, sender,
+ * receiver and term: "voteGranted S3-S4 t4".
  */
 function messagesText(messages: string | number): string {
   if (typeof messages === 'number') return countText(messages, 'message', 'messages');
@@ -119,7 +121,7 @@ function messagesText(messages: string | number): string {
   );
 }
 
-/** Formats the ids of the properties that only this branch violates. */
+/** Formats the ids of the properties that only one of the branches violates. */
 const propertiesText = (ids: string): string =>
   ids
     .split(', ')

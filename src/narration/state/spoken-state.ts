@@ -12,7 +12,7 @@ import { STATE_TEXT } from './state-text.ts';
 import { whyLeaderIsIsolated } from './cluster-status.ts';
 import { quorumStatusForServer, type ClusterView, type ServerView, serversOf, votersFor } from './cluster-view.ts';
 
-const votesOf = (votes: QuorumStatus, noun: 'vote' | 'pre-vote'): string =>
+const voteCountText = (votes: QuorumStatus, noun: 'vote' | 'pre-vote'): string =>
   votes.joint
     ? `${spokenJointCounts(votes.joint, noun)}, and needs a majority of each`
     : STATE_TEXT.votesNeeded(votes, noun);
@@ -25,9 +25,10 @@ export const SPOKEN_TEXT = {
   recordedUpTo: (seconds: string): string => `The run is recorded up to ${seconds} seconds.`,
   manualClock: 'The clock is manual, so you choose each event.',
   highestTerm: (term: Term): string => `The highest term is ${term}.`,
-  candidate: (id: ServerId, votes: QuorumStatus): string => `S${id} is a candidate and has ${votesOf(votes, 'vote')}.`,
+  candidate: (id: ServerId, votes: QuorumStatus): string =>
+    `S${id} is a candidate and has ${voteCountText(votes, 'vote')}.`,
   preCandidate: (id: ServerId, votes: QuorumStatus): string =>
-    `S${id} is a pre-candidate and has ${votesOf(votes, 'pre-vote')}.`,
+    `S${id} is a pre-candidate and has ${voteCountText(votes, 'pre-vote')}.`,
   recentContact: (id: ServerId, { agreedCount, voterCount: total, needed, joint }: QuorumStatus): string =>
     joint
       ? `S${id} has recently heard from ${spokenJointCounts(joint, 'voter')}, and needs a majority of each.`
@@ -66,34 +67,27 @@ export function speakState(view: ClusterView, strings: SpokenMessages = SPOKEN_T
     allServers.filter((server) => server.status === status).map(({ id }) => id);
   const [downIds, pausedIds] = [idsOf('down'), idsOf('paused')];
   const { sides, cuts } = view.network;
-  const { branch, timeBeforeEnd: timeBehind = 0 } = view;
-  const votesFor = (server: ServerView) => quorumStatusForServer(view, server.id, votersFor(server));
+  const { branch, timeBeforeEnd = 0 } = view;
+  const voteTallyOf = (server: ServerView) => quorumStatusForServer(view, server.id, votersFor(server));
   const messageCount = view.messagesInFlight.length + view.omittedMessageCount;
 
   return [
     strings.time(formatClock(view.clock), view.playing),
     ...(branch === undefined ? [] : [strings.branch(branch.number, branch.name)]),
-    ...(timeBehind > 0 ? [strings.recordedUpTo(formatClock(view.clock + timeBehind))] : []),
+    ...(timeBeforeEnd > 0 ? [strings.recordedUpTo(formatClock(view.clock + timeBeforeEnd))] : []),
     ...(view.isManualClock === true ? [strings.manualClock] : []),
     strings.highestTerm(highestTerm),
-    ...candidates.map((server) => strings.candidate(server.id, votesFor(server))),
-    ...preCandidates.map((server) => strings.preCandidate(server.id, votesFor(server))),
+    ...candidates.map((server) => strings.candidate(server.id, voteTallyOf(server))),
+    ...preCandidates.map((server) => strings.preCandidate(server.id, voteTallyOf(server))),
     ...leaders.flatMap((server) => {
-      const {
-        id,
-        status,
-        currentTerm,
-        respondedServers: heardServers,
-        transferee = NOBODY,
-        outgoingSnapshots: snapshotTransfers = [],
-      } = server;
-      const limitation =
-        status === 'paused' ? 'is paused' : whyLeaderIsIsolated(view, server) === '' ? '' : 'can’t commit new entries';
+      const { id, status, currentTerm, respondedServers, transferee = NOBODY, outgoingSnapshots = [] } = server;
+      const canCommit = () => whyLeaderIsIsolated(view, server) === '';
+      const limitation = status === 'paused' ? 'is paused' : canCommit() ? '' : 'can’t commit new entries';
       return [
         strings.leader(id, currentTerm, currentTerm < highestTerm, limitation),
-        ...(heardServers ? [strings.recentContact(id, quorumStatusForServer(view, id, heardServers))] : []),
+        ...(respondedServers ? [strings.recentContact(id, quorumStatusForServer(view, id, respondedServers))] : []),
         ...(transferee === NOBODY ? [] : [strings.transferring(id, transferee)]),
-        ...snapshotTransfers.map(({ to, chunkNumber, chunkCount: total }) =>
+        ...outgoingSnapshots.map(({ to, chunkNumber, chunkCount: total }) =>
           strings.sendingChunk(id, to, chunkNumber, total),
         ),
       ];

@@ -4,7 +4,7 @@
 export type ServerId = number;
 export const NOBODY: ServerId = 0;
 
-/** The logical clock of §5.1. Terms start at 0, only increase, and are unrelated to real time (rule TM-4). */
+/** The logical clock of §5.1. Terms start at 0, only increase, and are unrelated to real time. */
 export type Term = number;
 /** The term of an entry that doesn't exist. */
 export const NO_TERM: Term = 0;

@@ -1,7 +1,7 @@
 /**
  * Lists what can happen next (message deliveries, disk writes and timeouts), with the commands that make each happen.
- * Client timeouts are not listed, because no command triggers them. They don't occur under the manual clock.
- * Under the manual clock, nothing happens until the user chooses the next event.
+ * Under the manual clock, nothing happens until the user picks one of these choices. Client timeouts are not listed,
+ * because no command triggers them, and they don't occur under the manual clock.
  */
 import { commandRejection } from '../command-handlers/execution.ts';
 import type { TypedCommand } from '../commands/index.ts';
@@ -21,7 +21,7 @@ export interface EnabledChoice {
   readonly subject: ChoiceSubject;
   /** The default command comes first: deliver, then drop; complete the write, then crash. */
   readonly commands: readonly TypedCommand[];
-  /** When it would happen by itself; Infinity if it never will (the message is held, or the clock is manual). */
+  /** When it would happen by itself; Infinity if it never will (the user holds the message back, or the clock is manual). */
   readonly dueAt: Micros;
 }
 export type ChoiceSubject =
@@ -36,7 +36,7 @@ export type ChoiceSubject =
     };
 
 /**
- * Messages by arrival time (by id while they are held), then disk writes and timers by due time. If there are more than
+ * Messages by arrival time (by id if they have none), then disk writes and timers by due time. If there are more than
  * `MAX_CHOICES`, the messages that arrive last are omitted.
  */
 export function enabledChoices(world: World): readonly EnabledChoice[] {

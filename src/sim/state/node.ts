@@ -21,7 +21,7 @@ export interface SimNode {
   lastDurableWriteId: WriteId;
   /** The pending disk writes, oldest first. */
   pendingWrites: DiskWrite[];
-  /** The sequence number of the queue entry that completes the oldest write, or `NOT_QUEUED`. */
+  /** The sequence number of the event queue entry that completes the oldest write, or `NOT_QUEUED`. */
   oldestWriteSeq: number;
   /** Messages and client responses that are waiting for a disk write. */
   sendsAwaitingDisk: HeldSend[];
@@ -38,7 +38,7 @@ export interface SimNode {
   readonly heartbeatTimer: ServerTimer;
   /** Measures the minimum election timeout, for example since the server last heard from a leader. */
   readonly minElectionTimer: ServerTimer;
-  /** The counters of each timer's random stream. */
+  /** How many random numbers each timer has drawn so far. */
   electionDrawCount: number;
   heartbeatDrawCount: number;
   minElectionDrawCount: number;
@@ -66,13 +66,17 @@ export interface ServerTimer {
   setEventId: EventId;
   /** The remaining time while the server is paused; otherwise Infinity. */
   remaining: Micros;
-  /** The sequence number of the timer's queue entry, which may be due before a postponed deadline, or `NOT_QUEUED`. */
+  /**
+   * The sequence number of the timer's entry in the event queue, or `NOT_QUEUED`. Postponing the deadline doesn't move
+   * the entry, so `queuedTime` can be earlier than `deadline`.
+   */
   queuedSeq: number;
   queuedTime: Micros;
 }
 
 export interface DiskWrite {
   readonly write: WriteId;
+  /** The state that is being written, and the last index of its log. */
   readonly persistent: Persistent;
   readonly lastIndex: Index;
   readonly dueAt: Micros;
@@ -139,6 +143,7 @@ function createTimer(): ServerTimer {
   };
 }
 
+/** Returns a copy that can be simulated further without changing the original. */
 export function forkNode(node: SimNode): SimNode {
   return {
     ...node,

@@ -1,4 +1,8 @@
-/** Tests that need only elections and heartbeats. They send no commands and restart no server. */
+/**
+ * Tests of a Raft implementation that need only elections and heartbeats. They send no commands and restart no server.
+ * `wait` and `jitter` are in milliseconds, and `loss` and `duplication` in percent. `partition` separates the given
+ * servers from all others.
+ */
 import { MS } from '../../sim/util/time.ts';
 import { ROUND_TRIP_MS, type TestCase } from './test-driver.ts';
 

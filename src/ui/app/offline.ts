@@ -40,11 +40,11 @@ function offerUpdate(newWorker: ServiceWorker): void {
 /** Activates the new version, and reloads the page at the current time of the run. */
 async function activateUpdate(newWorker: ServiceWorker): Promise<void> {
   actions.pause();
-  const link = await actions.fetchLink('moment');
+  const linkToCurrentTime = await actions.fetchLink('moment');
   const reload = () => {
-    // Change the URL only now. A new URL makes Chromium fetch the icon, which wakes the old worker and keeps the new
+    // Change the URL only now. A new URL makes Chromium fetch the favicon, which wakes the old worker and keeps the new
     // one waiting.
-    if (link) window.history.replaceState(null, '', link.hash);
+    if (linkToCurrentTime) window.history.replaceState(null, '', linkToCurrentTime.hash);
     window.location.reload();
   };
   navigator.serviceWorker.addEventListener('controllerchange', reload, { once: true });

@@ -4,10 +4,10 @@ import GradingWorker from '../../workers/grading/entry.ts?worker&inline';
 import HistoryWorker from '../../workers/history-check/entry.ts?worker&inline';
 import LogViewerWorker from '../../workers/log-viewer/entry.ts?worker&inline';
 import ModelCheckerWorker from '../../workers/model-checker/entry.ts?worker&inline';
-import Simulation from '../../workers/simulation/entry.ts?worker&inline';
+import SimulationWorker from '../../workers/simulation/entry.ts?worker&inline';
 import type { WorkerLike } from '../../workers/rpc/port.ts';
 
-export const startSimulationWorker = (): WorkerLike => new Simulation();
+export const startSimulationWorker = (): WorkerLike => new SimulationWorker();
 export const startExperimentWorker = (): WorkerLike => new ExperimentWorker();
 export const startModelCheckerWorker = (): WorkerLike => new ModelCheckerWorker();
 export const startHistoryWorker = (): WorkerLike => new HistoryWorker();

@@ -1,4 +1,7 @@
-/** The JSX runtime wraps text in elements, for browsers that translate the page. These helpers read through them. */
+/**
+ * The project's JSX runtime wraps text in `<text-run>` and names such as S3 in `<var>`, for browsers that translate the
+ * page. These helpers let tests ignore those elements.
+ */
 import type { MatcherFunction } from '@testing-library/react';
 
 export const TEXT_WRAPPERS = 'text-run, var';

@@ -59,8 +59,8 @@ export class CommandTracker {
 
   /** Returns a key for the frame's position: its event count, its time, and a hash of the commands executed so far. */
   positionOf({ now, events, eventsAtCurrentTime }: Frame): string {
-    // A binary search for the number of executed commands. `eventsAtTime` orders a command among the events of its
-    // time.
+    // A binary search for the number of executed commands. A command's `eventsAtTime` is the number of events that come
+    // before it at exactly the time `at`.
     let [low, high] = [0, this.commands.length];
     while (low < high) {
       const middle = (low + high) >> 1;
@@ -71,9 +71,9 @@ export class CommandTracker {
     return `${events} ${now} ${this.hashes[low]}`;
   }
 
-  private replaceAfter(keep: number, added: readonly RunCommand[]): void {
-    this.commands = [...this.commands.slice(0, keep), ...added];
-    this.hashes.length = keep + 1;
+  private replaceAfter(keptCount: number, added: readonly RunCommand[]): void {
+    this.commands = [...this.commands.slice(0, keptCount), ...added];
+    this.hashes.length = keptCount + 1;
     for (const command of added) this.hashes.push(hash(JSON.stringify(command), this.hashes.at(-1)));
   }
 }
@@ -83,13 +83,13 @@ export class CommandTracker {
  * keyframes unlikely.
  */
 function hash(text: string, seed = 0): number {
-  let a = 0x811c9dc5 ^ seed;
-  let b = 0x41c6ce57 ^ seed;
+  let fnv = 0x811c9dc5 ^ seed;
+  let murmur = 0x41c6ce57 ^ seed;
   for (let i = 0; i < text.length; i++) {
     const code = text.charCodeAt(i);
-    a = Math.imul(a ^ code, 0x01000193);
-    b = Math.imul(b ^ code, 0x5bd1e995);
-    b ^= b >>> 15;
+    fnv = Math.imul(fnv ^ code, 0x01000193);
+    murmur = Math.imul(murmur ^ code, 0x5bd1e995);
+    murmur ^= murmur >>> 15;
   }
-  return (a >>> 0) * 0x10_0000 + (b >>> 12);
+  return (fnv >>> 0) * 0x10_0000 + (murmur >>> 12);
 }

@@ -1,6 +1,7 @@
-/**
- * Records a problem at a path in the file. `target` selects whether the position points to the key or to the value.
- */
 import type { JsonPath } from './json-parser.ts';
 
+/**
+ * Records a problem with the JSON property at `path` in a scenario file. `target` selects whether the reported line and
+ * column are those of the property's key or of its value.
+ */
 export type ProblemReporter = (path: JsonPath, problem: string, target?: 'key' | 'value') => void;

@@ -1,4 +1,4 @@
-/** PreVote (diss. §9.6), at the pre-candidate and at the voters. */
+/** Turns PreVote events (dissertation §9.6) into outcomes: records of what the pre-candidate or a voter did. */
 import type { PreVoteRequest, PreVoteResponse } from '../../../raft/core/messages.ts';
 import { REQUEST_VOTE_RULES } from '../../../raft/elections/voter.ts';
 import { voteDenialReasonOf, isVoteRejection } from '../../../raft/elections/reports.ts';
@@ -10,7 +10,11 @@ import { didRuleTakeEffect, onMessage, reportOf, senderFactReader } from '../cor
 import type { EventOutcome } from '../outcome.ts';
 import { readSilentLeaderId } from './leader-stickiness.ts';
 
-/** Describes an election timeout that started a pre-vote (rule PV-1). Returns null if no pre-vote started. */
+const START_PRE_VOTE_RULE = 'PV-1';
+const GRANT_PRE_VOTE_RULE = 'PV-2';
+const COUNT_PRE_VOTES_RULE = 'PV-4';
+
+/** Describes an election timeout that started a pre-vote. Returns null if no pre-vote started. */
 export function preVoteStartOutcomes({
   before,
   after,
@@ -19,7 +23,7 @@ export function preVoteStartOutcomes({
   firedRules,
 }: SimEvent): EventOutcome[] | null {
   const previousRole = before!.volatile.role.name;
-  if (previousRole === 'leader' || !firedRules.some(({ rule }) => rule === 'PV-1')) return null;
+  if (previousRole === 'leader' || !firedRules.some(({ rule }) => rule === START_PRE_VOTE_RULE)) return null;
   const previousTerm = before!.persistent.currentTerm;
   const term = after!.persistent.currentTerm;
   const preVoteStart: EventOutcome = {
@@ -38,7 +42,7 @@ export function preVoteRequestOutcomes(
   delivery: MessageDelivery,
   { candidateId: candidate, term }: PreVoteRequest,
 ): EventOutcome[] {
-  const rejection = rejectionByRules(delivery, 'PV-2') ?? delivery.firedRules.find(isVoteRejection);
+  const rejection = rejectionByRules(delivery, GRANT_PRE_VOTE_RULE) ?? delivery.firedRules.find(isVoteRejection);
   if (rejection === undefined) return [{ what: 'grantsPreVote', candidate, term }];
   return [
     {
@@ -56,7 +60,7 @@ export function preVoteResponseOutcomes(
   delivery: MessageDelivery,
   { voteGranted: granted }: PreVoteResponse,
 ): EventOutcome[] {
-  const countReport = delivery.firedRules.find(({ rule }) => rule === 'PV-4');
+  const countReport = delivery.firedRules.find(({ rule }) => rule === COUNT_PRE_VOTES_RULE);
   const { role } = delivery.before.volatile;
   if (countReport === undefined || role.name !== 'preCandidate') return ignoredMessageOutcomes(delivery);
   const { votes, needed } = countReport.facts as { votes: number; needed: number };
@@ -78,7 +82,10 @@ export function preVoteResponseOutcomes(
 
 const requestFacts = onMessage('PreVoteRequest', ({ candidateId, term }) => ({ candidateId, term }));
 
-/** For each rule id, functions that read from an event the values (facts) behind the rule's decision. */
+/**
+ * For each rule id, functions that read from an event the values (facts) behind the rule's decision. `findViolation`
+ * returns facts only if the server broke the rule, and `rejectionDependsOn` names the state that caused a rejection.
+ */
 export const PREVOTE_FACT_READERS: RuleReaders = {
   // A server requests pre-votes before it starts an election.
   'PV-1': { tookEffect: ({ before }) => ({ term: before.persistent.currentTerm + 1 }) },
@@ -90,7 +97,7 @@ export const PREVOTE_FACT_READERS: RuleReaders = {
     findViolation: onMessage('PreVoteRequest', ({ candidateId, term }, context) => {
       const { currentTerm, votedFor } = context.before.persistent;
       const mayVote = term > currentTerm || REQUEST_VOTE_RULES.mayVoteFor(votedFor, candidateId);
-      return didRuleTakeEffect(context, 'PV-2') && !mayVote ? { candidateId, votedFor, term } : undefined;
+      return didRuleTakeEffect(context, GRANT_PRE_VOTE_RULE) && !mayVote ? { candidateId, votedFor, term } : undefined;
     }),
     rejectionDependsOn: ({ leaderId, votedFor }) => {
       if (leaderId !== undefined) return 'leaderContact';
@@ -100,14 +107,16 @@ export const PREVOTE_FACT_READERS: RuleReaders = {
   // A granted pre-vote carries the requested term.
   'PV-3': {
     findViolation: onMessage('PreVoteRequest', ({ candidateId, term: askedTerm }, context) => {
-      const { term = askedTerm } = reportOf(context, 'PV-2')?.facts ?? {};
-      return didRuleTakeEffect(context, 'PV-2') && term !== askedTerm ? { candidateId, askedTerm, term } : undefined;
+      const { term = askedTerm } = reportOf(context, GRANT_PRE_VOTE_RULE)?.facts ?? {};
+      return didRuleTakeEffect(context, GRANT_PRE_VOTE_RULE) && term !== askedTerm
+        ? { candidateId, askedTerm, term }
+        : undefined;
     }),
   },
   // A majority of pre-votes starts the election.
   'PV-4': {
     findViolation: (context, reportedFacts) => {
-      if (!didRuleTakeEffect(context, 'PV-4')) return undefined;
+      if (!didRuleTakeEffect(context, COUNT_PRE_VOTES_RULE)) return undefined;
       if (context.envelope?.body.type === 'PreVoteRequest') return { candidateId: context.envelope.from };
       return majorityShortfallFacts(context, reportedFacts, 'votes');
     },

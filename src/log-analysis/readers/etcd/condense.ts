@@ -1,7 +1,8 @@
 /**
  * Reduces a server's entries (its parsed log lines, not Raft log entries) to one observation for each event. An
  * observation is an entry with a term or an event, and any other entry only helps to identify the server. etcd logs
- * several lines for one event, and some lines mean different things depending on the lines before them.
+ * several lines for one event, and some lines mean different things depending on the lines before them. The lines come
+ * from the etcd server and from its Raft library, and the input may be an excerpt that begins at any line.
  */
 import type { RoleName } from '../../../raft/core/types.ts';
 import { isLostDataPanic, type ObservedEvent, type ServerKey } from '../../observation.ts';
@@ -29,7 +30,7 @@ const withoutObservation = ({ server, file, line, time, peer, name, isOtherProce
   isOtherProcess,
 });
 
-/** These lines can come between the lines of one event. */
+/** Other threads log these lines at any time, so they can come between the lines of one event. */
 const isFromOtherThread = ({ event }: EtcdEntry): boolean =>
   event !== undefined &&
   ['contactLost', 'contactRestored', 'connectionRejected', 'rejection', 'slow'].includes(event.type);
@@ -40,11 +41,13 @@ class Condenser {
   readonly #observationPositions: number[] = [];
   readonly #repeats = new RepeatFilter();
   readonly #unreachablePeers = new Set<ServerKey>();
+  /** The peers whose connection this server has closed itself. */
   readonly #closedPeers = new Set<ServerKey | undefined>();
   #role: RoleName | undefined;
   #isStopping = false;
-  /** The leader that the server follows, and the last one that it named. */
+  /** The leader that the server currently follows. */
   #leader: ServerKey | undefined;
+  /** The leader in the latest `leaderKnown` line, which may be the server itself. */
   #lastNamedLeader: ServerKey | undefined;
   /** Positions in `result`: the timeout that began the campaign in progress, and a panic that no start has followed. */
   #timeoutPosition: number | undefined;
@@ -58,7 +61,8 @@ class Condenser {
       this.#leader = undefined;
       if (entry.role === 'follower') this.#timeoutPosition = undefined;
     }
-    // A starting server becomes a follower before it logs its start, so any other term shows that it survived.
+    // A line with a term after a panic shows that the server survived, so the panic is dropped. "Became follower" is the
+    // exception, because a restarting server logs that before it logs its start.
     if (this.#panicPosition !== undefined && entry.term !== undefined && entry.role !== 'follower') {
       this.result[this.#panicPosition] = withoutObservation(this.result[this.#panicPosition]!);
       this.#panicPosition = undefined;
@@ -71,7 +75,7 @@ class Condenser {
     return this.result[this.#observationPositions.at(-1) ?? -1];
   }
 
-  #retractPrevious(): void {
+  #dropLastObservation(): void {
     const position = this.#observationPositions.pop()!;
     this.result[position] = withoutObservation(this.result[position]!);
   }
@@ -91,35 +95,35 @@ class Condenser {
       case 'leaderLost':
         return this.#interpretLostLeader(entry, event.leader);
       case 'higherTerm':
-        // Every election raises the followers' terms, which their next lines show.
+        // Only a leader's line is kept, or one whose role is unknown. Other servers see a higher term in every election.
         return this.#role === undefined || this.#role === 'leader' ? entry : withoutObservation(entry);
       case 'voteRequested':
-        // Only an excerpt that begins during a campaign lacks the line about its start.
+        // The line is redundant, unless the excerpt begins after the line that started the campaign.
         return this.#role === undefined && previous === undefined ? entry : withoutObservation(entry);
       case 'transferStarted':
         return this.#interpretTransfer(entry, event.isOver === true);
       case 'configuration':
         if (previous?.event?.type === 'configuration' && (entry.time ?? 0) - (previous.time ?? 0) <= REPLAY_INTERVAL_MS)
-          this.#retractPrevious();
+          this.#dropLastObservation();
         return entry;
       case 'panic':
-        if (previous?.event?.type === 'panic') this.#retractPrevious();
+        if (previous?.event?.type === 'panic') this.#dropLastObservation();
         this.#panicPosition = isLostDataPanic(event.text) ? undefined : this.result.length;
         return entry;
       case 'stop':
         this.#isStopping = true;
         return entry;
       default:
-        return this.#interpretComplaint(entry, event);
+        return this.#interpretRepeatableEvent(entry, event);
     }
   }
 
-  #interpretComplaint(entry: EtcdEntry, event: ObservedEvent): EtcdEntry {
-    const unlessRepeated = (detail: string, kept = entry): EtcdEntry =>
-      this.#repeats.accepts(`${event.type} ${detail}`, entry.time) ? kept : withoutObservation(entry);
+  #interpretRepeatableEvent(entry: EtcdEntry, event: ObservedEvent): EtcdEntry {
+    const unlessRepeated = (detail: string, entryToKeep = entry): EtcdEntry =>
+      this.#repeats.accepts(`${event.type} ${detail}`, entry.time) ? entryToKeep : withoutObservation(entry);
     switch (event.type) {
       case 'contactLost':
-        // A peer also becomes inactive when the server closes the connection.
+        // etcd also logs a lost peer when the server itself closes the connection, which is not a fault.
         if (this.#isStopping || (event.error === undefined && this.#closedPeers.delete(event.peer)))
           return withoutObservation(entry);
         this.#unreachablePeers.add(event.peer);
@@ -136,7 +140,8 @@ class Condenser {
       case 'connectionRejected':
         return unlessRepeated(event.error);
       case 'slow':
-        // A slow report explains a lost leadership only if it is close in time, so merge only those of one second.
+        // A warning about slowness explains a lost leadership only if the two are close in time, so only warnings from
+        // the same second count as repeats.
         return unlessRepeated(`${event.part} ${Math.floor((entry.time ?? 0) / 1000) % 60}`);
       case 'noLeader':
       case 'cannotCampaign':
@@ -146,7 +151,10 @@ class Condenser {
     }
   }
 
-  /** The server announces its start, and then the library logs its configuration, its role and its state. */
+  /**
+   * Merges the lines of one start. The etcd server announces it without a term. The Raft library then logs the
+   * configuration, the follower role, and a second `start` line with the term.
+   */
   #interpretStart(entry: EtcdEntry): EtcdEntry {
     this.#isStopping = false;
     this.#panicPosition = this.#lastNamedLeader = undefined;
@@ -154,17 +162,17 @@ class Condenser {
     if (entry.term === undefined) return entry;
     const previous = this.#lastObservation;
     if (previous?.role === 'follower' && previous.term === entry.term && previous.event === undefined)
-      this.#retractPrevious();
-    const configuration =
+      this.#dropLastObservation();
+    const configurationPosition =
       this.#lastObservation?.event?.type === 'configuration' ? this.#observationPositions.pop()! : null;
     const announcement = this.#lastObservation;
     if (announcement?.event?.type !== 'start' || announcement.term !== undefined) {
-      if (configuration !== null) this.#observationPositions.push(configuration);
+      if (configurationPosition !== null) this.#observationPositions.push(configurationPosition);
       return entry;
     }
-    // Only the announcement shows that the start was forced, so findings must quote that line.
+    // Only the announcement shows that the start was forced, so it stays the `start` event.
     if (announcement.event.forcesNewCluster === true) return { ...entry, event: undefined };
-    this.#retractPrevious();
+    this.#dropLastObservation();
     return { ...entry, clusterId: announcement.clusterId };
   }
 
@@ -177,17 +185,23 @@ class Condenser {
     return lastLeader === undefined ? entry : { ...entry, event: { type: 'timeout', lastLeader } };
   }
 
-  /** The library's line about the start has the term. The other lines matter only to an excerpt that lacks it. */
+  /**
+   * A leadership transfer logs several lines. The Raft library's "starts to transfer leadership" is preferred, because it
+   * has the term. The others are kept if the excerpt lacks that line.
+   */
   #interpretTransfer(entry: EtcdEntry, isOver: boolean): EtcdEntry {
     const previous = this.#lastObservation;
     const isRepeated = previous?.event?.type === 'transferStarted' && !isOver;
     if (entry.term === undefined)
       return isRepeated || (this.#role ?? 'leader') !== 'leader' ? withoutObservation(entry) : entry;
-    if (isRepeated && previous.term === undefined) this.#retractPrevious();
+    if (isRepeated && previous.term === undefined) this.#dropLastObservation();
     return entry;
   }
 
-  /** The line adds something only if an excerpt begins while that server leads. */
+  /**
+   * "Lost leader" is redundant if an earlier line has named `leader`. Otherwise, it is kept, or merged into the timeout
+   * that began the current campaign.
+   */
   #interpretLostLeader(entry: EtcdEntry, leader: ServerKey): EtcdEntry {
     if (leader === this.#lastNamedLeader) return withoutObservation(entry);
     if (this.#timeoutPosition === undefined || leader === entry.server) return entry;

@@ -4,7 +4,7 @@ import type { SimEvent } from '../../state/types.ts';
 import type { World } from '../../state/world.ts';
 import type { CONDITIONS } from '../definitions.ts';
 
-/** Whether the condition became true in the event that was just taken. It runs after every event, so it must be cheap. */
+/** Whether the condition became true in the event that was just simulated. It runs after every event, so it must be cheap. */
 export type ConditionPredicate<Args = CommandArgs> = (world: World, event: SimEvent, args: Args) => boolean;
 
 /** One predicate for each condition, by name. */

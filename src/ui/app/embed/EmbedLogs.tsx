@@ -24,7 +24,7 @@ const ROW_GAP = 10;
 /** The minimum width, in pixels, for a snapshot's index range when the logs are next to the cluster. */
 const SNAPSHOT_WIDTH = 44;
 
-/** The logs of all servers. Next to the cluster, entries show only their terms and not their commands. */
+/** The logs of all servers, in an embedded page. `termsOnly` hides the commands, for logs drawn next to the cluster. */
 export function EmbedLogs({ termsOnly }: { readonly termsOnly: boolean }) {
   const element = useRef<HTMLElement>(null);
   const { width, height } = useSize(element, FALLBACK_SIZE);
@@ -33,21 +33,21 @@ export function EmbedLogs({ termsOnly }: { readonly termsOnly: boolean }) {
   const serverIds = useMemo(() => range(1, serverCount + 1), [serverCount]);
   const availableWidth = Math.max(MIN_LOG_WIDTH, width - ROW_HEAD_WIDTH - SIDE_MARGINS);
   const hasSnapshot = useStore(selectHasSnapshot);
-  const layout = useMemo(
+  const columnLayout = useMemo(
     () => logColumns(availableWidth, logWindow, { commands: termsOnly ? 'never' : 'preferred', hasSnapshot }),
     [availableWidth, logWindow, termsOnly, hasSnapshot],
   );
   // `undefined` keeps the default font size.
-  const visibleLogs = useVisibleLogs(logWindow, layout, undefined, termsOnly ? SNAPSHOT_WIDTH : undefined);
+  const visibleLogs = useVisibleLogs(logWindow, columnLayout, undefined, termsOnly ? SNAPSHOT_WIDTH : undefined);
   const rowHeight = Math.max(
     ROW_HEIGHT_LIMITS.min,
     Math.min(ROW_HEIGHT_LIMITS.max, Math.floor((height - HEADER_HEIGHT) / serverCount)),
   );
-  const rows = useMemo(() => centeredRow(rowHeight, Math.min(MAX_ENTRY_HEIGHT, rowHeight - ROW_GAP)), [rowHeight]);
+  const rowLayout = useMemo(() => centeredRow(rowHeight, Math.min(MAX_ENTRY_HEIGHT, rowHeight - ROW_GAP)), [rowHeight]);
   return (
     <section ref={element} className={styles.logs} aria-label={embedText.logs}>
       <LogTable
-        {...{ visible: visibleLogs, serverIds, layout, rows, availableWidth }}
+        {...{ visible: visibleLogs, serverIds, layout: columnLayout, rows: rowLayout, availableWidth }}
         headerHeight={HEADER_HEIGHT}
         inset={12}
         left={ROW_HEAD_WIDTH}

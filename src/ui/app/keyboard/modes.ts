@@ -1,4 +1,4 @@
-/** A pure state machine for shortcuts that take several keys, such as K followed by two server numbers. */
+/** A pure state machine for shortcuts that take several keys, such as K and two server numbers to cut a link. */
 import type { ServerId } from '../../../raft/core/types.ts';
 import type { TypedCommand } from '../../../sim/index.ts';
 import type { MessageId } from '../../../sim/state/types.ts';
@@ -37,6 +37,7 @@ export function keyboardModePrompt(mode: KeyboardMode): string {
 }
 
 const MAX_DELAY_DIGITS = 6;
+const MICROS_PER_MS = 1000;
 
 interface KeyResult {
   readonly mode: KeyboardMode;
@@ -85,8 +86,8 @@ function pressInTransfer(mode: Extract<KeyboardMode, { kind: 'transfer' }>, to: 
   return { mode: { kind: 'none' } as const, command: { name: 'transfer', args: { server, to } } };
 }
 
-function finishPartition(side: readonly ServerId[], size: number): KeyResult {
-  const otherSide = Array.from({ length: size }, (_, i) => i + 1).filter((id) => !side.includes(id));
+function finishPartition(side: readonly ServerId[], serverCount: number): KeyResult {
+  const otherSide = Array.from({ length: serverCount }, (_, i) => i + 1).filter((id) => !side.includes(id));
   if (side.length === 0 || otherSide.length === 0)
     return { mode: { kind: 'status', text: appText.modes.needsTwoSides } as const };
   return { mode: { kind: 'none' } as const, command: { name: 'partition', args: { sides: [side, otherSide] } } };
@@ -104,6 +105,6 @@ function pressInDelay(
   if (digits === '') return { mode: { kind: 'none' } as const };
   return {
     mode: { kind: 'none' } as const,
-    command: { name: 'delay', args: { message, by: Number(digits) * 1000 } },
+    command: { name: 'delay', args: { message, by: Number(digits) * MICROS_PER_MS } },
   };
 }

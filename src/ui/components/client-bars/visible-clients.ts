@@ -8,7 +8,10 @@ import { selectShowsAnswerSpoilers } from '../question/lesson-selectors.ts';
 const NO_BARS: readonly OperationBar[] = [];
 const NO_CLIENT = 0;
 
-/** Selects the operations that make the history non-linearizable. There are none while a lesson question is open. */
+/**
+ * Selects the conflict: the client operations that make the history non-linearizable. Returns none while a lesson
+ * question is open, because they could give away the answer.
+ */
 export const selectConflictingOperations = (state: State): readonly OperationBar[] =>
   state.clientVerdict.kind === 'notLinearizable' && selectShowsAnswerSpoilers(state)
     ? state.clientVerdict.conflict.operations
@@ -28,7 +31,7 @@ export function useVisibleClients(rowCount: number): readonly number[] {
   useEffect(() => {
     if (selectedClient !== NO_CLIENT) actions.pinClient(selectedClient, selectConflictEvent(useStore.getState()));
   }, [selectedClient]);
-  // The client that was selected last has priority for a row, until a new conflict appears.
+  // The pinned client is the one that was selected last. It gets a row first, unless a conflict has appeared since then.
   const pinnedClient = useStore((state) => state.pinnedClient);
   return useMemo(() => {
     const conflictingClients = conflictingOperations.map(({ client }) => client).reverse();

@@ -3,13 +3,13 @@ import { PACKAGE_POINTER_FILE, type PackagePointer } from '../../../formats/site
 /** Where a visitor of this page gets the `raftarium` command. */
 export type CliSource =
   | { readonly kind: 'site'; readonly packageUrl: string }
-  /** The development server and the single-file build offer no package to download. */
+  /** From a clone of the repository, because the development server and the single-file build offer no package. */
   | { readonly kind: 'clone' }
   | { readonly kind: 'unreachable' };
 
 /**
- * Asks the server each time, because a page from the offline cache can be older than the site, which no longer has that
- * version's package.
+ * Fetches the file that names the site's current package. The name is not built in, because a page from the offline
+ * cache can be older than the site, which then no longer has the package of the page's version.
  */
 export async function findCliSource(): Promise<CliSource> {
   if (!import.meta.env.PROD || import.meta.env['VITE_SINGLE']) return { kind: 'clone' };

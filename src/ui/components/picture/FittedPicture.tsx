@@ -12,13 +12,17 @@ const INITIAL_BOX = { width: 1280, height: 440 };
 
 export type FittedPictureProps = FetchedScene & Pick<PictureViewProps, 'hidesAnswerSpoilers' | 'half'>;
 
-/** Fills its parent with a picture of a scene (one moment of a run). It scrolls if its text would get too small. */
+/**
+ * Fills its parent with a picture of a scene (one moment of a run). It scrolls if its text would get too small. If the
+ * scene compares two runs, `half` selects only the first (0) or the second (1).
+ */
 export function FittedPicture({ scene, isOutdated, hidesAnswerSpoilers, half }: FittedPictureProps) {
   const root = useRef<HTMLDivElement>(null);
   // Targets are the servers, entries and messages that the user can click.
   const hasTargets = useContext(TargetContext) !== null;
   const box = useSize(root, INITIAL_BOX);
-  const { width, height, scale } = fitPicture(box, scene === null || half !== undefined ? 1 : countPictureParts(scene));
+  const partCount = scene === null || half !== undefined ? 1 : countPictureParts(scene);
+  const { width, height, scale } = fitPicture(box, partCount);
   const sizeOnScreen = { width: Math.floor(width * scale), height: Math.floor(height * scale) };
   const scrolls = sizeOnScreen.width > box.width || sizeOnScreen.height > box.height;
   return (

@@ -33,7 +33,7 @@ export type LinkTarget =
       readonly contents: Partial<ViewState> | null;
       readonly warning: string;
     }
-  /** A lesson opens itself. `isFirstLink` is true on page load. `open` resolves with '', or with an error message. */
+  /** `open` opens the lesson, and resolves with an error message, or '' on success. `isFirstLink` is true on page load. */
   | { readonly kind: 'lesson'; readonly open: (isFirstLink: boolean) => Promise<string> }
   | {
       readonly kind: 'run';
@@ -42,7 +42,7 @@ export type LinkTarget =
       readonly viewState: LinkViewState | null;
       /** Returns the notice to show once the run is open, or '' for none. */
       readonly getNotice: (position: Pick<RunState, 'clock' | 'eventsAtCurrentTime'>) => string;
-      /** The part of the notice that even an embed must show. */
+      /** The part of the notice that must be shown even if the page is embedded in another site. */
       readonly warning: string;
     };
 
@@ -56,7 +56,7 @@ interface Dependencies {
 export type LinkResolver = (hash: string) => Promise<LinkTarget>;
 
 export function createLinkResolver({ environment, previousRun, scenarios, lessons }: Dependencies): LinkResolver {
-  async function readRun({ sharedRun }: Extract<ParsedLink, { kind: 'run' }>): Promise<LinkTarget> {
+  async function resolveRunLink({ sharedRun }: Extract<ParsedLink, { kind: 'run' }>): Promise<LinkTarget> {
     const { run, branches, moment, end, viewState, title } = sharedRun;
     const { simulatorVersion } = run;
     const question = getLinkedQuestion(sharedRun);
@@ -99,7 +99,7 @@ export function createLinkResolver({ environment, previousRun, scenarios, lesson
         return { kind: 'run', storedRun, viewState: null, getNotice: () => '', warning: '' };
       }
       case 'page':
-        return readPage(link);
+        return resolvePageLink(link);
       case 'lesson': {
         const { lesson, step } = link;
         return {
@@ -108,18 +108,18 @@ export function createLinkResolver({ environment, previousRun, scenarios, lesson
         };
       }
       case 'run':
-        return withSavedExtras(await readRun(link), previousRun);
+        return withSavedExtras(await resolveRunLink(link), previousRun);
       case 'scenario':
-        return withSavedExtras(await readScenario(link, scenarios), previousRun);
+        return withSavedExtras(await resolveScenarioLink(link, scenarios), previousRun);
     }
   };
 }
 
 const CORE_COURSE_LINK = new RegExp(`^${PLAN_SECTION_PREFIX}${CORE_COURSE_ID}($|[?&/])`, 'i');
 
-async function readPage({ page, section, logPuzzle, modelCheck }: PageLinkTarget): Promise<LinkTarget> {
+async function resolvePageLink({ page, section, logPuzzle, modelCheck }: PageLinkTarget): Promise<LinkTarget> {
   const target = { kind: 'page', page, section, warning: '' } as const;
-  // Teachers assign the core course's link to students, who take the course on Learn.
+  // Teachers assign the core course's link to students, who take the course on the Learn page.
   if (page === 'teach' && CORE_COURSE_LINK.test(section))
     return { ...target, page: 'learn', section: CORE_COURSE_ID, contents: null };
   if (logPuzzle) return { ...target, contents: { logPuzzle, logEditorSize: logPuzzle.servers.length } };
@@ -132,7 +132,7 @@ async function readPage({ page, section, logPuzzle, modelCheck }: PageLinkTarget
   return { ...target, contents: { modelCheckPreset: result.preset, shownModelCheck: result.preset }, warning };
 }
 
-/** Returns the question for the recipient, if the story ends with one that has no answer marked as correct. */
+/** A story that ends with a question without a marked correct answer asks the link's recipient. Returns that question. */
 function getLinkedQuestion({ run, title, story }: SharedRun): LinkedQuestion | null {
   if (typeof story !== 'object' || story.at(-1)?.question?.answers.some(({ right }) => right) !== false) return null;
   return { title, run: { ...run, simulatorVersion: SIMULATOR_VERSION }, story };
@@ -156,7 +156,7 @@ async function scenarioOf(
   return title === '' ? null : { name: '', title, story: [], commands: [], text: '' };
 }
 
-async function readScenario(
+async function resolveScenarioLink(
   { name, position: linkPosition, viewState }: Extract<ParsedLink, { kind: 'scenario' }>,
   scenarios: Dependencies['scenarios'],
 ): Promise<LinkTarget> {
@@ -175,13 +175,14 @@ async function readScenario(
       getNotice: () => linkText.scenario(title, storedRun.at),
       warning: '',
     };
-  const { events: _, ...rest } = storedRun;
+  const { events: _, ...runWithoutEventCount } = storedRun;
   const end = storedRun.recordedEnd.now;
-  // A run continues past the scenario's last step, unless its clock is manual, so that the user picks each event.
+  // A link may point past the scenario's last step, and the run is then simulated further. That is impossible with the
+  // manual clock, because the user would have to pick each event.
   const isPastEnd = linkPosition.at > end && endsOnManualClock(storedRun.run);
   const positionedRun: StoredRun = isPastEnd
-    ? { ...rest, at: end, events: storedRun.recordedEnd.events }
-    : { ...rest, ...linkPosition };
+    ? { ...runWithoutEventCount, at: end, events: storedRun.recordedEnd.events }
+    : { ...runWithoutEventCount, ...linkPosition };
   const getNotice = ({ clock, eventsAtCurrentTime }: Pick<RunState, 'clock' | 'eventsAtCurrentTime'>): string => {
     if (isPastEnd) return linkText.beyondEnd(title, clock, linkPosition.at);
     const hasFewerEvents = clock === linkPosition.at && eventsAtCurrentTime < linkPosition.eventsAtTime;
@@ -192,14 +193,17 @@ async function readScenario(
   return { kind: 'run', storedRun: positionedRun, viewState, getNotice, warning: '' };
 }
 
-/** If the link is for the saved run, as after a reload, adds the bookmarks and the scenario that links leave out. */
+/**
+ * If the link is for the run that the browser saved on the last visit, as after a reload, adds that run's bookmarks and
+ * scenario, which links leave out.
+ */
 function withSavedExtras(target: LinkTarget, previousRun: PreviousRun): LinkTarget {
   if (target.kind !== 'run') return target;
   const savedRun = previousRun.get();
   const isSameRun =
     savedRun !== null &&
     deepEqual(savedRun.run, target.storedRun.run) &&
-    sameBranches(savedRun.branches, target.storedRun.branches);
+    areBothOrNeitherNull(savedRun.branches, target.storedRun.branches);
   if (!isSameRun) return target;
   previousRun.discard();
   const { bookmarks, scenario } = savedRun;
@@ -210,5 +214,4 @@ function withSavedExtras(target: LinkTarget, previousRun: PreviousRun): LinkTarg
   };
 }
 
-/** Checks only that both runs have branch data, or that neither does. */
-const sameBranches = (a: unknown, b: unknown) => (a === null) === (b === null);
+const areBothOrNeitherNull = (a: unknown, b: unknown) => (a === null) === (b === null);

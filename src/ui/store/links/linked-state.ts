@@ -1,4 +1,7 @@
-/** The parts of link writing that the URL sync needs immediately. The rest, in `link-writer.ts`, loads on demand. */
+/**
+ * The parts of link writing that load with the page, because they keep the address bar up to date. The rest, in
+ * `link-writer.ts`, loads on demand. A hash is the fragment of a URL.
+ */
 import { writeLessonLink } from '../../../formats/link/readable/writer.ts';
 import type { SharedRun } from '../../../formats/link/types.ts';
 import type { LessonState } from '../lessons/state.ts';

@@ -1,6 +1,7 @@
 import { formatCount } from '../../../narration/core/numbers.ts';
 import type { HistoryExcerpt } from '../../store/history-check/index.ts';
 
+/** The text for checking whether a file of client operations (a history) is linearizable. */
 export const historyFileText = {
   title: 'Linearizability check',
   close: 'Close',
@@ -10,10 +11,10 @@ export const historyFileText = {
   linearizable:
     'In the order below, each operation takes effect at a single point between its request and its response.',
   empty: 'The file contains no operations.',
-  conflict: (size: number): string =>
-    size === 1
+  conflict: (operationCount: number): string =>
+    operationCount === 1
       ? 'No sequential order of the operations produces the marked operation’s result.'
-      : `No sequential order produces the results of the ${formatCount(size)} marked operations.`,
+      : `No sequential order produces the results of the ${formatCount(operationCount)} marked operations.`,
   undecided: 'The checker reached its search limit before it could decide whether the history is linearizable.',
   initialValue: (value: string): string => `Keys start with the value ${JSON.stringify(value)}.`,
   checkWithInitialValue: (value: string): string => `Check again with initial value ${JSON.stringify(value)}`,

@@ -35,9 +35,11 @@ export function QuestionNotes({
         <>
           <VoteSteppers options={optionLetters} voteCounts={handCounts} onCountChange={connection.setHandCount} />
           <p className={styles.row}>
+            {/* `closesRound` is set if the `next` command closes the round instead of advancing. */}
             {poll?.closesRound && (
               <Button onClick={() => connection.sendCommand('next')}>{notesWindowText.closeRound}</Button>
             )}
+            {/* No button is needed while the presenter's Previous key opens another round. */}
             {poll?.round.isOpen === false && !poll.previousAsksAgain && (
               <Button onClick={() => connection.sendCommand('askAgain')}>{notesWindowText.askAgain}</Button>
             )}

@@ -52,14 +52,15 @@ async function fetchContent(): Promise<Content> {
 /** The quiz page, with the user's results. `due` questions are those that it is time to review after a lesson. */
 export function Quiz() {
   const [content, retry] = useAsyncResult(fetchContent);
+  const hasLoadFailed = content === null;
   return (
     <Page title={quizText.title} className={content ? styles.page : undefined}>
       {content ? (
         <Questions {...content} />
       ) : (
         <PageLoadStatus
-          text={content === null ? quizText.failed : quizText.loading}
-          failed={content === null}
+          text={hasLoadFailed ? quizText.failed : quizText.loading}
+          failed={hasLoadFailed}
           onRetry={retry}
         />
       )}
@@ -78,12 +79,15 @@ function requestedVisits(sections: readonly QuizSection[], state: State): readon
   return position ? [{ ...position, submittedOption: null }] : [];
 }
 
-/** Returns the view that was saved before showing an example run, unless another question or topic is requested. */
+/**
+ * The page saves its view when the user leaves to watch the run that demonstrates an answer. Restores that view, unless
+ * another question or topic is requested.
+ */
 function initialView({ syllabus, due }: Content): QuizViewState {
   const state = useStore.getState();
   const savedView = getSavedQuizView();
-  if (savedView && !state.quizPreset && ['', sectionIdOf(savedView.visits)].includes(state.pageSection))
-    return savedView;
+  const requestsOtherSection = ({ visits }: QuizViewState) => !['', sectionIdOf(visits)].includes(state.pageSection);
+  if (savedView && !state.quizPreset && !requestsOtherSection(savedView)) return savedView;
   return { dueQuestions: due, visits: requestedVisits(quizSections(syllabus, due), state) };
 }
 
@@ -100,10 +104,10 @@ function Questions(content: Content) {
   useEffect(
     () =>
       useStore.subscribe((state, previousState) => {
-        const isNewPreset = state.quizPreset !== null && state.quizPreset !== previousState.quizPreset;
-        if (!isNewPreset && state.pageSection === previousState.pageSection) return;
+        const isNewQuestionRequested = state.quizPreset !== null && state.quizPreset !== previousState.quizPreset;
+        if (!isNewQuestionRequested && state.pageSection === previousState.pageSection) return;
         setView((currentView) =>
-          !isNewPreset && state.pageSection === sectionIdOf(currentView.visits)
+          !isNewQuestionRequested && state.pageSection === sectionIdOf(currentView.visits)
             ? currentView
             : { ...currentView, visits: requestedVisits(sections, state) },
         );

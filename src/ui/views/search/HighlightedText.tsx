@@ -9,16 +9,17 @@ interface HighlightProps {
   readonly terms: readonly string[];
 }
 
-/** Text with the search terms marked. A configuration name is never marked, so that its subscript stays in one piece. */
+/** Text with the search terms highlighted, except in names such as C_old, whose subscripts must stay in one piece. */
 export function HighlightedText({ text, terms }: HighlightProps): ReactNode {
   // Splitting puts the subscripts at the odd positions.
   const parts = text
     .split(CONFIGURATION_SUBSCRIPT)
-    .flatMap((piece, i) => (i % 2 === 1 ? subscriptedParts(`C_${piece}`) : withMarkedMatches(piece, terms)));
-  return sentenceWithKey([text, ...terms].join('\n'), parts);
+    .flatMap((piece, i) => (i % 2 === 1 ? subscriptedParts(`C_${piece}`) : withHighlightedMatches(piece, terms)));
+  const reactKey = [text, ...terms].join('\n');
+  return sentenceWithKey(reactKey, parts);
 }
 
-const withMarkedMatches = (text: string, terms: readonly string[]): ReactNode[] =>
-  splitAtMatches(text, terms).map(({ text, isMatch }) => (isMatch ? marked(text) : text));
+const withHighlightedMatches = (text: string, terms: readonly string[]): ReactNode[] =>
+  splitAtMatches(text, terms).map(({ text, isMatch }) => (isMatch ? highlight(text) : text));
 
-const marked = (text: string): ReactNode => <mark className={styles.match}>{text}</mark>;
+const highlight = (text: string): ReactNode => <mark className={styles.match}>{text}</mark>;

@@ -31,7 +31,7 @@ function ReadyMadePlan({ lessonPlan }: { readonly lessonPlan: LessonPlan }) {
   const plan = useMemo(() => toPlan(lessonPlan), [lessonPlan]);
   const resolvedItems = useResolvedItems(plan);
   const isForSelfStudy = lessonPlan.classMinutes === 0;
-  // A lesson's own minutes are for self-study, and `time` is what it takes in class.
+  // `lesson.minutes` is how long an item takes to study alone, and `time.minutes` is how long it takes to teach.
   const minutes = sum(resolvedItems, (resolved) => (isForSelfStudy ? resolved?.lesson : resolved?.time)?.minutes);
   return (
     <li>

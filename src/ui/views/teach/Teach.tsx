@@ -30,6 +30,7 @@ function continuePlan(): void {
 /** The page for instructors: lesson plans, the notes for every lesson and scenario, and tools for the classroom. */
 export function Teach() {
   const [content, retry] = useAsyncResult(fetchCatalogContent);
+  const hasLoadFailed = content === null;
   const hasOpenPlan = useStore(({ lesson }) => lesson?.parentPlan !== undefined);
   return (
     <Page className={styles.page} title={teachText.title} onEscape={isTyping}>
@@ -58,8 +59,8 @@ export function Teach() {
         <Columns content={content} />
       ) : (
         <PageLoadStatus
-          text={content === null ? teachText.failed : teachText.loading}
-          failed={content === null}
+          text={hasLoadFailed ? teachText.failed : teachText.loading}
+          failed={hasLoadFailed}
           onRetry={retry}
         />
       )}

@@ -22,7 +22,7 @@ export interface RunOutcome {
 export function outcomeOf({ history: { world }, showEventsSince, hasStoppedEarly }: ComparedRun): RunOutcome {
   const leader = leaderOf(world);
   const elections = world.ghostState === null ? [] : [...allLeaders(world.ghostState)];
-  const [last, previous] = elections.toSorted((a, b) => b.electionEventId - a.electionEventId);
+  const [lastElection, previousElection] = elections.toSorted((a, b) => b.electionEventId - a.electionEventId);
   return {
     leader: leader && {
       server: leader.id,
@@ -30,7 +30,7 @@ export function outcomeOf({ history: { world }, showEventsSince, hasStoppedEarly
       canCommit: whyLeaderIsStuck(world, leader) === '',
     },
     electionCount: elections.filter(({ electionEventId }) => electionEventId >= showEventsSince.events).length,
-    hasChangedLeader: previous !== undefined && previous.server !== last!.server,
+    hasChangedLeader: previousElection !== undefined && previousElection.server !== lastElection!.server,
     ...(hasStoppedEarly && { stoppedEarlyAt: world.now }),
   };
 }

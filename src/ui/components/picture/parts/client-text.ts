@@ -24,10 +24,11 @@ export function clientLabel(scene: Scene, client: number, hidesAnswerSpoilers: b
 
 function statusText(operation: ClientOperationState): string {
   const { state, command, readMode, remark } = operation;
+  // A remark qualifies the result. For example, 'repeated' means that the command had already been executed.
   const isPlainWrite = readMode === undefined && remark === undefined;
   if (isPlainWrite && state === 'unknown') return `Outcome of ${command} unknown`;
   if (remark === 'repeated') return `${command} returned the saved response ${operation.result}`;
-  // An increment has no equals sign, and its status gives the value that it returned.
+  // Only an assignment such as x=1 is shown as "succeeded". An increment shows the value that it returned instead.
   if (isPlainWrite && state === 'done' && command.includes('=')) return `${command} succeeded`;
   return capitalize(clientStatusLine(operation)[0]!);
 }

@@ -55,7 +55,8 @@ function messageName(message: SceneMessage): string {
     case 'appendEntriesSuccess':
       return 'Reply: success';
     case 'oldTerm':
-      // Next to the reply's own term, "stale term" would seem to describe that term instead of the request's.
+      // The usual label says "stale term", which refers to the request's term. If the reply's fields are shown too, it
+      // would seem to refer to the reply's term.
       return message.chosenFields.length > 0 ? 'Reply: rejected' : STATE_TEXT.nameParts.message.oldTerm;
     case 'snapshot':
       return `InstallSnapshot ${formatEntryRange(Number(fieldOf(message, 'lastIncludedIndex')))}`;
@@ -78,7 +79,8 @@ function responseText(message: SceneMessage): string {
 }
 
 function fieldText([name, value]: MessageField, message: SceneMessage): string {
-  if (typeof value === 'object') return entriesText(message);
+  const isEntryList = typeof value === 'object';
+  if (isEntryList) return entriesText(message);
   if (name === 'leaderId' || name === 'candidateId') return `${name} S${value}`;
   return typeof value === 'number' ? `${name} ${value}` : `${name}: ${value}`;
 }

@@ -1,4 +1,7 @@
-/** States what follows from a quorum tally, the table of which servers have agreed to each election or commit. */
+/**
+ * States what follows from a quorum tally, the table of which servers have agreed to each decision: an election, a
+ * commit or a heartbeat round. A decision has one cell per server, and one row per majority that it needs.
+ */
 import { formatList, isJoint, plural, serverNames, votersAmong } from '../../../../narration/index.ts';
 import type { ServerId } from '../../../../raft/core/types.ts';
 import type {
@@ -16,6 +19,7 @@ import { agreeingServersOf, type TallyRow } from './rows.ts';
 
 export interface Conclusion {
   readonly text: string;
+  /** The text's color. `ink` is the ordinary one. */
   readonly tone: Tone;
   /** The servers that are in both of two majorities. */
   readonly sharedServers?: readonly ServerId[];
@@ -33,14 +37,16 @@ export function conclusionOf(scene: Scene, rows: readonly TallyRow[]): Conclusio
   );
   const elections = decisions.filter((decision) => 'candidate' in decision);
   const entryTallies = decisions.filter((decision) => decision.kind === 'replicas');
-  const formerLeader =
-    decisionsWithMajority.length === decisions.length && entryTallies.length === 0 && formerLeaderOf(elections, scene);
-  if (formerLeader) return formerLeader;
+  const formerLeaderConclusion =
+    decisionsWithMajority.length === decisions.length &&
+    entryTallies.length === 0 &&
+    formerLeaderResult(elections, scene);
+  if (formerLeaderConclusion) return formerLeaderConclusion;
   const [first, second] = decisionsWithMajority;
   if (first && second && decisionsWithMajority.length === 2 && mustOverlap(first, second))
-    return overlapOf(first, second, scene.violations.length > 0);
+    return overlapResult(first, second, scene.violations.length > 0);
   const [election] = elections;
-  if (election && entryTallies.length > 0) return incompleteLeaderOf(scene, election, entryTallies[0]!);
+  if (election && entryTallies.length > 0) return missingEntryResult(scene, election, entryTallies[0]!);
   if (election)
     return elections.length > 1 ? rivalElectionsResult(elections, rowsOf) : electionResult(election, rowsOf(election));
   // Among several entries, point out one that is on a majority but not committed, because it looks committed.
@@ -50,10 +56,10 @@ export function conclusionOf(scene: Scene, rows: readonly TallyRow[]): Conclusio
       : entryTallies[0];
   if (entry) return commitResult(entry, rowsOf(entry));
   if (entryTallies.length > 1) return rivalEntriesResult(entryTallies);
-  const unconfirmed = decisions
+  const roundWithoutMajority = decisions
     .filter((decision) => 'hasWaitingRead' in decision)
     .find((other) => !decisionsWithMajority.includes(other));
-  return unconfirmed ? unconfirmedLeaderOf(unconfirmed, scene) : null;
+  return roundWithoutMajority ? unconfirmedLeaderResult(roundWithoutMajority, scene) : null;
 }
 
 /** Names the one committed entry among different entries at the same index. */
@@ -66,7 +72,7 @@ function rivalEntriesResult(entryTallies: readonly ReplicaTally[]): Conclusion |
 }
 
 /** States the consequence for a leader that has no replies from a majority. */
-function unconfirmedLeaderOf(tally: AcknowledgmentTally, { servers }: Scene): Conclusion | null {
+function unconfirmedLeaderResult(tally: AcknowledgmentTally, { servers }: Scene): Conclusion | null {
   const { leader, hasWaitingRead, hasFailedCheck } = tally;
   if (hasFailedCheck) return { text: `S${leader} had no majority and stepped down`, tone: 'ink' };
   if (servers[leader - 1]!.role !== 'leader') return { text: `S${leader} is no longer the leader`, tone: 'ink' };
@@ -79,7 +85,7 @@ function mustOverlap(a: TallyDecision, b: TallyDecision): boolean {
   return [a, b].every(({ kind }) => kind === 'votes' || kind === 'replicas');
 }
 
-function overlapOf(a: TallyDecision, b: TallyDecision, hasViolation: boolean): Conclusion {
+function overlapResult(a: TallyDecision, b: TallyDecision, hasViolation: boolean): Conclusion {
   const quorumOf = (decision: TallyDecision) => votersAmong(decision.configuration, agreeingServersOf(decision));
   const sharedServers = quorumOf(a).filter((id) => quorumOf(b).includes(id));
   const { length } = sharedServers;
@@ -91,9 +97,13 @@ function overlapOf(a: TallyDecision, b: TallyDecision, hasViolation: boolean): C
   return { text: `${subject} in both majorities`, tone: hasViolation ? 'danger' : 'ink', sharedServers };
 }
 
-function missingVoters({ members, decision }: TallyRow, hasOutlook: (outlook?: CellText['outlook']) => boolean) {
+/**
+ * Returns the voters that have not agreed and whose outlook matches. The outlook is `pending` if the voter may still
+ * agree, `blocked` if a fault must be repaired first, and `denied` if it has refused.
+ */
+function missingVoters({ members, decision }: TallyRow, matchesOutlook: (outlook?: CellText['outlook']) => boolean) {
   return members.filter(
-    (id) => !decision.cells[id - 1]!.hasAgreed && hasOutlook(cellText(decision.cells[id - 1]!)?.outlook),
+    (id) => !decision.cells[id - 1]!.hasAgreed && matchesOutlook(cellText(decision.cells[id - 1]!)?.outlook),
   );
 }
 const pendingVoters = (row: TallyRow) => missingVoters(row, (outlook) => outlook === 'pending');
@@ -114,7 +124,7 @@ const reachesTooFewVoters = ({ members, decision, quorumSize }: TallyRow): boole
   members.filter((id) => !UNREACHABLE_NOTES.has(decision.cells[id - 1]!.note)).length < quorumSize;
 
 /** Reports a server that won all of the elections, and has since stepped down or crashed. */
-function formerLeaderOf(elections: readonly ElectionTally[], { servers }: Scene): Conclusion | null {
+function formerLeaderResult(elections: readonly ElectionTally[], { servers }: Scene): Conclusion | null {
   const { candidate } = elections[0] ?? {};
   if (candidate === undefined || servers[candidate - 1]!.role === 'leader') return null;
   if (elections.some((other) => other.candidate !== candidate || other.kind !== 'votes' || other.status !== 'won'))
@@ -137,8 +147,8 @@ function rivalElectionsResult(
   if (winners.length === 1) return { text: `Only S${winners[0]} is elected in term ${term}`, tone: 'ink' };
   if (elections.some(({ status }) => status === 'notStarted')) return null;
   // A candidate that has no row may have won.
-  const isForOtherCandidate = ({ note, value }: TallyCell): boolean =>
-    note === 'votedFor' && elections.every(({ candidate }) => candidate !== value);
+  const isForOtherCandidate = ({ note, value: votedFor }: TallyCell): boolean =>
+    note === 'votedFor' && elections.every(({ candidate }) => candidate !== votedFor);
   if (elections.some(({ cells }) => cells.some(isForOtherCandidate))) return null;
   if (elections.every((election) => rowsOf(election).some(reachesTooFewVoters)))
     return { text: 'No candidate can reach enough voters', tone: 'ink' };
@@ -167,19 +177,19 @@ function electionResult(election: ElectionTally, rows: readonly TallyRow[]): Con
   )
     return { text: `${name} can’t get ${isJoint(configuration) ? 'both majorities' : 'a majority'}`, tone: 'ink' };
   const noun = kind === 'preVotes' ? 'pre-vote' : 'vote';
-  const count = row.quorumSize - row.agreeingServers.length;
+  const missingCount = row.quorumSize - row.agreeingServers.length;
   // A voter that can't be reached might deny its vote, so the text doesn't suggest that it would decide the election.
   if (!isJoint(configuration) && !canGetMajority(row)) return { text: `${name} has no majority`, tone: 'ink' };
   const remainingVoters = pendingVoters(row);
   const [lastVoter] = remainingVoters;
-  const dependsOnOne = rowsWithoutMajority.length === 1 && remainingVoters.length === 1 && lastVoter !== candidate;
-  const need = `${name} needs ${dependsOnOne ? `S${lastVoter}’s ${noun}` : `${count} more ${plural(count, noun, `${noun}s`)}`}`;
-  if (!isJoint(configuration)) return { text: need, tone: 'ink' };
-  return { text: `C_old,new requires both majorities${dependsOnOne ? `, so ${need}` : ''}`, tone: 'ink' };
+  const dependsOnOneVoter = rowsWithoutMajority.length === 1 && remainingVoters.length === 1 && lastVoter !== candidate;
+  const needsText = `${name} needs ${dependsOnOneVoter ? `S${lastVoter}’s ${noun}` : `${missingCount} more ${plural(missingCount, noun, `${noun}s`)}`}`;
+  if (!isJoint(configuration)) return { text: needsText, tone: 'ink' };
+  return { text: `C_old,new requires both majorities${dependsOnOneVoter ? `, so ${needsText}` : ''}`, tone: 'ink' };
 }
 
 /** Reports a leader that was elected without a committed entry, which violates Leader Completeness. */
-function incompleteLeaderOf({ violations }: Scene, election: ElectionTally, entry: ReplicaTally): Conclusion | null {
+function missingEntryResult({ violations }: Scene, election: ElectionTally, entry: ReplicaTally): Conclusion | null {
   if (election.status !== 'won' || entry.cells[election.candidate - 1]!.hasAgreed) return null;
   const isViolated = violations.some(
     ({ check, index, servers }) =>

@@ -10,13 +10,14 @@ import { createSceneMethods } from '../../../../workers/simulation/methods/scene
 import type { Scene, SceneQuery } from '../../../../workers/simulation/scene/types.ts';
 import { Picture } from '../Picture.tsx';
 
-const methods = createSceneMethods({ session: null, startDeadline: () => () => false, historyOptions: {} });
+const isOutOfTime = () => false;
+const methods = createSceneMethods({ session: null, startDeadline: () => isOutOfTime, historyOptions: {} });
 
 type LabeledQuery = Pick<SceneQuery, 'focus' | 'comparison'> & { readonly showEventsSince?: string };
 
-/** The scene runs from the step labeled `query.showEventsSince` (or from the start) to the step labeled `marker`. */
-export function sceneOfScenario(name: string, marker: string, query: LabeledQuery): Promise<Scene> {
-  return sceneAt(parseValidScenario(findLibraryScenario(name)!.text), marker, query);
+/** The scene runs from the step labeled `query.showEventsSince` (or from the start) to the step labeled `endLabel`. */
+export function sceneOfScenario(name: string, endLabel: string, query: LabeledQuery): Promise<Scene> {
+  return sceneAt(parseValidScenario(findLibraryScenario(name)!.text), endLabel, query);
 }
 
 /** Returns the scene after the steps, which are written as in a scenario file. `cluster` overrides `MANUAL_CLUSTER`. */
@@ -30,13 +31,15 @@ export function sceneAfterSteps(
 
 async function sceneAt(
   scenario: Scenario,
-  marker: string,
+  endLabel: string,
   { showEventsSince, ...query }: LabeledQuery,
 ): Promise<Scene> {
-  const { run, markers, failures } = runScenarioWithHistory(scenario).result;
+  const { run, markers: positionsByLabel, failures } = runScenarioWithHistory(scenario).result;
   if (failures.length > 0) throw new Error(failures[0]!.problem);
-  const start = showEventsSince === undefined ? { events: 0, now: 0 } : markers[showEventsSince]!;
-  return methods.getScene({ query: { ...query, showEventsSince: start, source: { run, moment: markers[marker]! } } });
+  const start = showEventsSince === undefined ? { events: 0, now: 0 } : positionsByLabel[showEventsSince]!;
+  return methods.getScene({
+    query: { ...query, showEventsSince: start, source: { run, moment: positionsByLabel[endLabel]! } },
+  });
 }
 
 export function describePicture(scene: Scene, hidesAnswerSpoilers = false): string {

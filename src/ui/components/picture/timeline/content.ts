@@ -1,5 +1,6 @@
 /**
- * Decides what a timeline picture shows, given what the slide asks for (`scene.focus`), and how much room that takes.
+ * Decides what a timeline picture shows, and how much room that takes. `scene` is the data of the run, and `scene.focus`
+ * lists the servers, clients, messages and fields that the slide asks for.
  */
 import type { LinearizabilityConflict } from '../../../../history/client-verdict.ts';
 import { barLabels } from '../../../../narration/linearizability/operation-text.ts';
@@ -12,14 +13,16 @@ import { labelOffsetOf, operationEnd, type ShownOperation } from './client-layer
 import { STATE_MACHINE_ROOM } from './server-layers.tsx';
 import { clockLines } from './text.ts';
 
-/** With `hidesAnswerSpoilers`, the content has no conflict, overlap or wrong result. */
+/** While a question is open (`hidesAnswerSpoilers`), conflicts, lease overlaps and wrong results are left out. */
 export interface TimelineContent {
   readonly plot: TimelinePlot;
   readonly operations: readonly ShownOperation[];
   readonly operationLabelSize: number;
+  /** The client operations whose results are not linearizable. */
   readonly conflict: LinearizabilityConflict | null;
-  /** The leases that are drawn with their real end. */
+  /** The leader leases to draw. Empty while a question is open and a slow or stopped clock has extended one of them. */
   readonly revealedLeases: readonly SceneLease[];
+  /** The periods in which two leaders both hold a lease. */
   readonly overlaps: readonly LeaseOverlap[];
   /** The speed of each server's clock, by server id. Empty if all clocks in the picture are accurate. */
   readonly clockLabels: ReadonlyMap<number, readonly string[]>;
@@ -27,7 +30,8 @@ export interface TimelineContent {
 }
 
 /** The height of a row that has room for the two lines of a state machine. */
-const MIN_STATE_MACHINE_PITCH = 56;
+const MIN_STATE_MACHINE_ROW_HEIGHT = 56;
+const OPERATION_LABEL_MARGIN = 16;
 
 export function timelineContent({ scene, width, height, hidesAnswerSpoilers }: PictureViewProps): TimelineContent {
   const { focus, linearizability } = scene;
@@ -53,7 +57,7 @@ export function timelineContent({ scene, width, height, hidesAnswerSpoilers }: P
       width:
         labelOffsetOf(operation) +
         lineWidth(barLabels(operation)[0]!, operationLabelSize, operation.isNonLinearizable) +
-        16,
+        OPERATION_LABEL_MARGIN,
     }));
 
   // If only the lease that lasts too long were left out, the picture would claim that its leader has none.
@@ -65,22 +69,25 @@ export function timelineContent({ scene, width, height, hidesAnswerSpoilers }: P
   const showsStateMachines =
     focus.fields?.includes('stateMachine') === true &&
     !hasLeasesOrTimers(timeline) &&
-    height / (servers.length + (focus.clients?.length ?? 0) + 1) >= MIN_STATE_MACHINE_PITCH;
+    height / (servers.length + (focus.clients?.length ?? 0) + 1) >= MIN_STATE_MACHINE_ROW_HEIGHT;
 
   const plot = layOutPlot(scene, timeline, {
     width,
     height,
-    detailsWidth: Math.max(0, ...[...clockLabels.values()].flat().map((line) => lineWidth(line, MIN_TEXT_SIZE, true))),
+    detailsWidth: Math.max(
+      0,
+      ...[...clockLabels.values()].flat().map((line) => lineWidth(line, MIN_TEXT_SIZE, /* isBold */ true)),
+    ),
     lastTime: lastTimeOf(timeline, revealedLeases.length > 0 && !focus.messages?.length),
     trailingLabels: [
       ...operationLabels,
       ...(showsStateMachines ? [{ after: timeline.now, width: STATE_MACHINE_ROOM }] : []),
     ],
   });
-  const idsInLanes = plot.clientLanes.flatMap((lane) => lane.operations.map(({ id }) => id));
+  const drawnOperationIds = plot.clientLanes.flatMap((lane) => lane.operations.map(({ id }) => id));
   return {
     plot,
-    operations: operations.filter(({ id }) => idsInLanes.includes(id)),
+    operations: operations.filter(({ id }) => drawnOperationIds.includes(id)),
     operationLabelSize,
     conflict,
     revealedLeases,
@@ -92,8 +99,8 @@ export function timelineContent({ scene, width, height, hidesAnswerSpoilers }: P
 
 /** The picture extends past the current time to the end of its timers, and of the first lease if `showsLease` is set. */
 function lastTimeOf({ now, leases: [lease], servers }: SceneTimeline, showsLease: boolean): number {
-  const timers = servers.flatMap(({ timer }) =>
+  const timerEnds = servers.flatMap(({ timer }) =>
     timer && (timer.kind === 'electionTimer' || timer.at < (lease?.until ?? 0)) ? [timer.until] : [],
   );
-  return Math.max(now.at, ...[...timers, showsLease ? lease!.until : 0].filter(Number.isFinite));
+  return Math.max(now.at, ...[...timerEnds, showsLease ? lease!.until : 0].filter(Number.isFinite));
 }

@@ -13,6 +13,7 @@ const MAX_BACKOFF_FACTOR = 5;
 export interface RelayTransport {
   /** The URL of the page that the relay serves. */
   readonly pageUrl?: string;
+  /** The WebSocket class to use instead of the global one. */
   readonly WebSocket?: unknown;
 }
 

@@ -1,4 +1,7 @@
-/** Lays out the cluster view. This runs when the servers, the cut links or the size change, never on every frame. */
+/**
+ * Lays out the cluster view: a ring of servers with a label at each server, and a caption at each side of a partition.
+ * This runs when the servers, the cut links or the size change, never on every frame.
+ */
 import { cross, range } from 'd3';
 import { placeCaption } from '../../../geometry/cluster/captions.ts';
 import {
@@ -24,19 +27,21 @@ export interface ClusterViewLayoutInput {
   readonly width: number;
   readonly height: number;
   readonly serverCount: number;
+  /** The cut links, as pairs of server ids. */
   readonly cuts: readonly (readonly [number, number])[];
+  /** The server ids on each side of the partition. Empty if there is none. */
   readonly sides: readonly (readonly number[])[];
   /** The positions of servers that the user has dragged, by id. */
   readonly draggedPositions: ReadonlyMap<number, Point>;
   /** The servers that get a label in a narrow view or in a cluster of 10 or more. Otherwise, all of them do. */
   readonly labeledServers: readonly number[];
-  /** The labeled servers that have a vote tally, which is worth covering a link for. */
+  /** The labeled servers that show a vote count. Their labels may cover a link to get enough room. */
   readonly candidates?: readonly number[];
   /** Whether labels and captions must say more, because the page has no side panel for the details. */
   readonly showsDetails?: boolean;
   /** The server groups to outline. */
   readonly groups?: readonly (readonly number[])[];
-  /** Whether the groups are C_old and C_new, which get tallies. */
+  /** Whether the groups are C_old and C_new, which each get a count of their agreeing servers. */
   readonly hasJointTallies?: boolean;
   readonly clientCount?: number;
   /** Whether clients are shown as C1, C2 and so on, with room for their status, even if there is only one. */
@@ -53,6 +58,7 @@ export type ToolbarForm = 'row' | 'menu' | 'none';
 export interface LinkShape {
   readonly from: number;
   readonly to: number;
+  /** The two ends of the drawn line. */
   readonly a: Point;
   readonly b: Point;
   /** A one-way cut blocks only the direction from `from` to `to`. */
@@ -62,11 +68,13 @@ export interface LinkShape {
 }
 
 export interface ClusterViewLayout {
+  /** The bounds of the whole view. */
   readonly frame: Box;
   /** Whether the view is too narrow for the labels of messages. */
   readonly compact: boolean;
   readonly showsDetails: boolean;
   readonly ring: RingLayout;
+  /** The center of each server, indexed by id. Index 0 is unused. */
   readonly positions: readonly Point[];
   /** The servers that need a wider timer ring: candidates, and leaders that have a timer. */
   readonly wideRingServers: readonly number[];
@@ -114,7 +122,7 @@ const FONT_SCALES = { small: 0.94, large: 1.1 };
 /** Larger icons get larger labels. */
 const LARGE_SERVER_RADIUS = 34;
 
-/** Returns the radius of a timer ring, as a multiple of the server's radius. */
+/** Returns the radius of the ring around a server that shows its timer, as a multiple of the server's radius. */
 export const timerRingRadius = (isWide: boolean): number => (isWide ? 1.54 : 1.28);
 /** The gap between the timer ring and the ends of message routes, as a multiple of the server's radius. */
 const ROUTE_GAP = 0.24;
@@ -125,6 +133,8 @@ export const serverClearance = (
   id: number,
 ): number => ring.serverRadius * (timerRingRadius(wideRingServers.includes(id)) + ROUTE_GAP);
 
+const BADGE_SIZE = 20;
+
 /** Returns the boxes of each server's icon, of the term at its lower right, and of its partition side's letter. */
 export const serverIconBoxes = ({
   positions,
@@ -134,7 +144,7 @@ export const serverIconBoxes = ({
   positions.slice(1).flatMap(({ x, y }, i) => {
     const square = (offset: number, size: number) =>
       boxAround({ x: x + offset, y: y + offset }, { width: size, height: size });
-    return [square(0, 2 * r), square(r, 20), ...(sideLetters[i + 1] ? [square(-r, 20)] : [])];
+    return [square(0, 2 * r), square(r, BADGE_SIZE), ...(sideLetters[i + 1] ? [square(-r, BADGE_SIZE)] : [])];
   });
 
 /** The largest distance from a server's center to its group's outline, as a multiple of the server's radius. */
@@ -177,7 +187,7 @@ function layOutWithClients(input: ClusterViewLayoutInput, singleClientForm: Clie
       frame: insetBox(frame, 6),
       obstacles: fixedBoxes,
       serverPositions: positions.slice(1),
-      serverClearanceRadius: ring.serverRadius * timerRingRadius(true),
+      serverClearanceRadius: ring.serverRadius * timerRingRadius(/* isWide */ true),
     });
   const fontScale = compact
     ? FONT_SCALES.small
@@ -265,14 +275,20 @@ type Drawing = Pick<
 
 const filledSlots = (slots: readonly LabelSlot[]) => slots.filter(({ lineCount }) => lineCount > 0);
 
-/** Labels choose their places first. If that leaves no room for a caption, they give up all but one line. */
+/**
+ * Labels choose their places first. If that leaves no room for a caption, the captions are placed again as if each
+ * label had only one line, and the labels then fit around them.
+ */
 function layOutText(input: ClusterViewLayoutInput, drawing: Drawing, obstacles: readonly Box[]) {
   const labelSlots = layOutLabels(input, drawing, obstacles);
   const captions = layOutCaptions(input, drawing, [...obstacles, ...filledSlots(labelSlots)]);
   if (!captions.includes(null)) return { labelSlots, captions };
-  const earlyCaptions = layOutCaptions(input, drawing, [...obstacles, ...filledSlots(labelSlots).map(closestLineOf)]);
-  const obstaclesWithCaptions = [...obstacles, ...earlyCaptions.filter((box) => box !== null)];
-  return { labelSlots: layOutLabels(input, drawing, obstaclesWithCaptions), captions: earlyCaptions };
+  const priorityCaptions = layOutCaptions(input, drawing, [
+    ...obstacles,
+    ...filledSlots(labelSlots).map(closestLineOf),
+  ]);
+  const obstaclesWithCaptions = [...obstacles, ...priorityCaptions.filter((box) => box !== null)];
+  return { labelSlots: layOutLabels(input, drawing, obstaclesWithCaptions), captions: priorityCaptions };
 }
 
 function layOutLabels(
@@ -286,7 +302,7 @@ function layOutLabels(
   return placeServerLabels({
     ...ring,
     ...drawing,
-    // Inside a dense ring, a tally would disappear under the candidate's own requests.
+    // In a large cluster, a candidate's vote count would be hidden under its own RequestVote messages.
     multilineIds: ring.mode === 'ring' ? (input.candidates ?? []) : [],
     ids: labelsAll ? range(1, serverCount + 1) : ring.mode === 'grid' ? [] : labeledServers,
     obstacles,

@@ -17,6 +17,7 @@ export interface ServerGroup {
   readonly servers: readonly number[];
 }
 
+/** The decisions (elections or commits) behind a safety violation, with the servers that agreed to each. */
 type QuorumConflict = Explanation['quorumConflicts'][number];
 
 const selectViolationEvent = ({ violations }: State): number | null => mainViolation(violations)?.event ?? null;
@@ -71,7 +72,7 @@ interface JointQuorumProgress {
 }
 
 /**
- * Counts the servers in C_old and in C_new that have agreed to the next decision. Like the headline, it counts the
+ * Counts the servers in C_old and in C_new that have agreed to the next decision. Like the page's status line, it counts the
  * servers that store an entry, even if their replies haven't reached the leader.
  */
 export function jointQuorumProgress(cluster: DisplayedCluster): JointQuorumProgress {
@@ -83,6 +84,7 @@ export function jointQuorumProgress(cluster: DisplayedCluster): JointQuorumProgr
     return { rows: quorumRows(configuration, []), decision: null };
   const { kind, server, index, agreeingServers } = decision;
   const storingServers = kind === 'commit' ? serversStoringEntryAt(cluster, server, index) : [];
-  // The page doesn't know who stores an entry that is scrolled out of view, so the acknowledgments count too.
+  // The page doesn't know who stores an entry that is scrolled out of view, so the servers that have
+  // acknowledged it to the leader count too.
   return { rows: quorumRows(configuration, [...agreeingServers, ...storingServers]), decision };
 }

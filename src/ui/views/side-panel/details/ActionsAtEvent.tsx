@@ -20,18 +20,19 @@ const SENT_MESSAGE_COMMANDS = ['drop', 'delay', 'duplicate'];
 
 /** The actions that are available right after an event, for its server and for the messages that it sent. */
 export function ActionsAtEvent({ explanation }: { readonly explanation: Explanation }) {
-  const row = explanation.event!;
+  const event = explanation.event!;
   const sentMessageIds = explanation.inFlight.map(({ message }) => message);
-  const isCurrent = useStore((state) => state.eventCount) === row.id + 1;
+  // Event ids start at 0, so this holds if the event is the last one before the position that the user is viewing.
+  const isCurrent = useStore((state) => state.eventCount) === event.id + 1;
   const hasLaterEvents = useStore((state) => state.eventCount < state.recordedEnd.events);
   return (
     <section className={styles.takeAction} aria-label={labels.takeAction}>
       <h3>{labels.takeAction}</h3>
       <p>{isCurrent ? (hasLaterEvents ? labels.startsBranch : labels.continuesBranch) : labels.notCurrent}</p>
       {isCurrent ? (
-        <AvailableActions server={row.server} sentMessageIds={sentMessageIds} />
+        <AvailableActions server={event.server} sentMessageIds={sentMessageIds} />
       ) : (
-        <Button onClick={() => actions.seekEvent(row.id)}>{sidePanelText.goToPoint}</Button>
+        <Button onClick={() => actions.seekEvent(event.id)}>{sidePanelText.goToPoint}</Button>
       )}
     </section>
   );

@@ -23,8 +23,8 @@ type Verdict = FiringsQuery['verdict'];
 const VERDICTS = (Object.keys(labels.verdict) as Verdict[]).map((value) => ({ value, label: labels.verdict[value] }));
 
 /**
- * Adds previously fetched later firings to the worker's result, which ends at the current time. That lets a user who
- * steps back through the list step forward again. The extra rows are dropped when `listKey` changes.
+ * The worker returns only the firings up to the current time. This keeps the later ones from earlier results, so that
+ * a user who steps back through the list can step forward again. They are dropped when `listKey` changes.
  */
 function useRetainedFirings(
   fetchedRows: readonly EventRow[] | null | undefined,
@@ -46,7 +46,7 @@ function useRetainedFirings(
 
 /**
  * Lists a rule's firings, newest first: the events in which it allowed or rejected something (its verdict). Clicking
- * one seeks to it. `byConstruction` is set for a rule that no event reports, and says why.
+ * one seeks to it. For a rule that no event reports, it shows the reason instead.
  */
 export function RuleFirings({
   rule: { id, section, byConstruction: whyNeverReported },
