@@ -20,18 +20,20 @@ export async function gradeSubmission(
   const isForOtherTask = submission !== undefined && submission.assignmentId !== assignmentId(task);
   const otherTaskText = `This submission is for another assignment, or another version of it: “${cleanName(submission?.title ?? '')}”.`;
   let outcome = 'problems' in parsed ? parsed : evaluate(task, parsed, options);
-  // A run can be replayed against any task, so it still counts after the instructor has corrected the goals.
-  const startsLikeTask = 'history' in outcome && !outcome.hasOtherStart;
-  if (isForOtherTask && !startsLikeTask) outcome = { problems: [otherTaskText] };
+  // Correcting a task's goals changes its assignment id. A submitted run for another id is therefore still graded if it
+  // has the same starting state as the task.
+  const hasTaskStartingState = 'history' in outcome && !outcome.hasOtherStart;
+  if (isForOtherTask && !hasTaskStartingState) outcome = { problems: [otherTaskText] };
   const row: GradeRow = {
     ...toGrade(task, outcome),
     name: found.name || cleanName(submission?.name ?? '') || found.source,
     student: found.student,
     source: found.source,
     link: found.content.kind === 'link' && !('problems' in parsed) ? found.content.link : '',
-    notes: ['history' in outcome ? outcome.notice : '', isForOtherTask && startsLikeTask ? otherTaskText : ''].filter(
-      Boolean,
-    ),
+    notes: [
+      'history' in outcome ? outcome.notice : '',
+      isForOtherTask && hasTaskStartingState ? otherTaskText : '',
+    ].filter(Boolean),
   };
   return { row, outcome };
 }
@@ -39,13 +41,13 @@ export async function gradeSubmission(
 async function readContent({ source, content }: FoundSubmission): Promise<Submission | ReplayInput | InputProblems> {
   if (content.kind === 'missing') return { problems: [content.problem] };
   if (content.kind === 'file') return parseReplayInput(source, content.text);
-  const [, path, packed = ''] = /^#(assignment|submission)\/(.*)/.exec(content.link) ?? [];
+  const [, path, encodedSubmission = ''] = /^#(assignment|submission)\/(.*)/.exec(content.link) ?? [];
   if (path === 'assignment')
     return {
       problems: ['This is the link to the assignment. The student has to choose “Hand in” and send that link.'],
     };
   if (path === 'submission') {
-    const parsed = await readSubmissionLink(packed);
+    const parsed = await readSubmissionLink(encodedSubmission);
     return 'problem' in parsed ? { problems: [parsed.problem] } : parsed.submission;
   }
   return readLinkInput(content.link);

@@ -1,4 +1,4 @@
-/** Finds the moment of a run that a link opens, for the picture of a slide. */
+/** Finds the point in a run (the moment) at which a link opens it, for the picture of a slide. */
 import type { Focus } from '../../formats/focus.ts';
 import { readLink } from '../../formats/link/reader.ts';
 import type { LinkPosition } from '../../formats/link/types.ts';
@@ -28,6 +28,7 @@ export interface PicturedMoment {
 
 export type Problem = { readonly problem: string };
 
+/** The name that this module gives to the pictured moment of a run. */
 const PICTURE_MARKER = 'picture';
 const DEFAULT_SEED = 1;
 

@@ -20,6 +20,8 @@ export interface FillOptions {
   readonly overwrite: boolean;
 }
 
+const NO_COLUMN = -1;
+
 const WARNINGS = {
   missing: 'Left out, because the file has no row for them. It may be for another assignment or section',
   otherName: 'Left out, because the file has another name for their ID',
@@ -56,32 +58,33 @@ export function fillGradebook(
     };
   const resolvedRows = resolveIds(rows, entries);
   const { scores, warnings } = chooseScores(resolvedRows, lms);
-  const membersOf = createGroupFinder(gradebook, scores);
+  const groupMembersOf = createGroupFinder(gradebook, scores);
   const entriesById = groupRows(entries, ({ id }) => id);
   const entriesOf = (row: IdentifiedRow): readonly GradebookEntry[] =>
-    membersOf(row) ?? entriesById.get(row.student.id) ?? [];
+    groupMembersOf(row) ?? entriesById.get(row.student.id) ?? [];
   const rowsByEntry = groupRows(scores, (row) => entriesOf(row)[0]?.id ?? '');
   const results = scores.flatMap((row) => {
     const [firstEntry] = entriesOf(row);
     if (firstEntry === undefined) return { ...leftOut('missing'), row };
-    if (membersOf(row) === null && !couldBeSameName(row.name, firstEntry.name)) return { ...leftOut('otherName'), row };
+    if (groupMembersOf(row) === null && !couldBeSameName(row.name, firstEntry.name))
+      return { ...leftOut('otherName'), row };
     if (rowsByEntry.get(firstEntry.id)!.length > 1) return { ...leftOut('sharedName'), row };
     return entriesOf(row).map((entry) => ({ ...fillEntry(gradebook, entry, row, options), row }));
   });
   const rowsWith = (warningId: WarningId): GradeRow[] => [
     ...new Set(results.filter(({ warningIds }) => warningIds.includes(warningId)).map(({ row }) => row)),
   ];
-  const count = results.filter(({ hasScore }) => hasScore).length;
+  const scoredCount = results.filter(({ hasScore }) => hasScore).length;
   const hasNoGradedStudent = results.every(
     ({ warningIds }) => warningIds.includes('missing') || warningIds.includes('otherName'),
   );
   const edits = results.flatMap(({ edits }) => edits);
-  const students = pluralize(entries.length, 'student', 'students');
+  const studentCountText = pluralize(entries.length, 'student', 'students');
   return {
     bytes: hasNoGradedStudent ? null : writeSheet(sheet, edits),
     summary: hasNoGradedStudent
       ? 'No graded student is in this file.'
-      : `Filled in “${heading}” for ${count} of ${students}, scaled to a maximum of ${parsePoints(maximum)}.`,
+      : `Filled in “${heading}” for ${scoredCount} of ${studentCountText}, scaled to a maximum of ${parsePoints(maximum)}.`,
     warnings: [
       ...warnings,
       ...warnAbout(
@@ -112,6 +115,7 @@ function fillEntry(
   { column, overwrite }: FillOptions,
 ): FilledEntry {
   const cell = entry.cells[column.index]!;
+  // EX means that the student is excused.
   if (entry.isLocked || /^(EX|N\/A)$/i.test(cell.value)) return leftOut('locked');
   const points = scaleScore(row, parsePoints(column.maximum));
   const edits: CellEdit[] = [];
@@ -121,7 +125,7 @@ function fillEntry(
     if (cell.value !== '') warningIds.push('replacedScore');
     edits.push({ cell, value: String(points).replace('.', /,\d+$/.test(column.maximum) ? ',' : '.') });
   }
-  const feedbackCell = entry.cells[feedbackColumn ?? -1];
+  const feedbackCell = entry.cells[feedbackColumn ?? NO_COLUMN];
   if (feedbackCell !== undefined && !isSameText(feedbackCell.value, row.reason)) {
     if (feedbackCell.value !== '') warningIds.push(overwrite ? 'replacedFeedback' : 'keptFeedback');
     if (feedbackCell.value === '' || overwrite) edits.push({ cell: feedbackCell, value: formatFeedback(row.reason) });
@@ -131,17 +135,17 @@ function fillEntry(
   return { hasScore: true, edits, warningIds };
 }
 
-/** A site can format names differently in its files and its worksheet, so one shared word is enough. */
-function couldBeSameName(downloadName: string, worksheetName: string): boolean {
-  if (worksheetName === '' || isAnonymousMoodleName(downloadName)) return true;
+/** An LMS can format a name differently in its downloads and in its gradebook, so one shared word is enough. */
+function couldBeSameName(downloadName: string, gradebookName: string): boolean {
+  if (gradebookName === '' || isAnonymousMoodleName(downloadName)) return true;
   const wordsOf = (name: string): string[] =>
     name
       .split(/[\s\d_]+/)
       .map(lettersOf)
       .filter(Boolean);
-  return wordsOf(downloadName).some((word) => wordsOf(worksheetName).includes(word));
+  return wordsOf(downloadName).some((word) => wordsOf(gradebookName).includes(word));
 }
 
-/** Moodle writes feedback as plain text, and a worksheet that was already filled in has HTML. */
+/** Feedback is plain text in a gradebook from Moodle, and HTML in one that this module has already filled in. */
 const isSameText = (feedback: string, reason: string): boolean =>
   [feedback, stripMarkup(feedback)].some((text) => lettersOf(text) === lettersOf(reason));

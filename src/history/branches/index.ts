@@ -1,6 +1,8 @@
 /**
- * The entry point of this folder. To issue a command is to add it to a run, and the shown branch is the one on the
- * screen. This file omits `compareBranches` and other code that the worker loads on demand.
+ * The entry point for branches, the alternative continuations of a run. To issue a command is to add it to a run, and
+ * the shown branch is the one on the screen.
+ *
+ * This file omits `compareBranches` and other code that the worker loads on demand.
  */
 export { issueOnBranch, type IssueResult, MAX_BRANCHES } from './issue-command.ts';
 export { type Branches, branchById, createBranches, shownHistory } from './branch.ts';

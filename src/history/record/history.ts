@@ -27,7 +27,7 @@ export interface History {
   readonly segmentSize: number;
   /** Oldest first: one at the start, one at each segment boundary, and one after each event that is slow to replay. */
   checkpoints: Checkpoint[];
-  /** One for each segment boundary, with the counts of all events before it. */
+  /** One for each segment boundary, with the counts of all events before it, such as how often each rule fired. */
   readonly tallies: Tally[];
   /** The position of each rule in the tallies. It is shared with every fork of this history. */
   readonly ruleNumbers: RuleNumbers;
@@ -49,7 +49,7 @@ export interface History {
 
 export type HistoryOptions = WorldOptions;
 
-/** Clusters of this size have larger checkpoints, so their segments are twice as long. */
+/** Clusters of at least this size have larger checkpoints, so their segments are twice as long. */
 const BIG_CLUSTER_SIZE = 25;
 /** An event that applies more entries than this is followed by an extra checkpoint. */
 const MAX_APPLIED_ENTRIES = 500;

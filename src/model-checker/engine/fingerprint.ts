@@ -27,9 +27,9 @@ export class Fingerprints {
   private readonly serverCount: number;
   private readonly symmetryClasses: HashShape;
   private readonly sortKeys: Int32Array;
-  /** Each server's position among the servers with lower ids. */
+  /** For each server, how many of the servers with lower ids are sorted before it. */
   private readonly ranks: Int32Array;
-  /** The sorted servers of the order with the number `orderNumber`. */
+  /** The servers in sorted order. `orderNumber` identifies that permutation. */
   private readonly order: Int32Array;
   private orderNumber = 0;
 
@@ -44,8 +44,8 @@ export class Fingerprints {
   }
 
   /**
-   * Assigns a number to a part of a state, such as a node, a message or the ghost state. `shape` is a list of two-word
-   * hashes of the part: first one that is independent of server ids, and then one for each server.
+   * Assigns a number to a part of a state, such as a server or a message. `shape` is a list of hashes of the part,
+   * each in two 32-bit halves: first one that is independent of server ids, and then one for each server.
    */
   register(shape: HashShape): number {
     const { symmetryClasses: classes } = this;
@@ -63,8 +63,8 @@ export class Fingerprints {
   }
 
   /**
-   * Computes `low` and `high` for a row of part numbers that starts with the nodes. The parts' hashes are summed, so the
-   * order of messages in flight doesn't matter.
+   * Computes `low` and `high` for a state, given as part numbers with the servers first. The parts' hashes are summed,
+   * so the order of messages in flight doesn't matter.
    */
   compute(state: Int32Array): void {
     const { cache } = this;
@@ -84,7 +84,7 @@ export class Fingerprints {
   }
 
   /**
-   * Orders the servers by the hashes of their own nodes, and looks at the rest of the state only to break ties. Returns
+   * Orders the servers by the hashes of their own parts, and looks at the rest of the state only to break ties. Returns
    * a positive number that identifies the order.
    */
   private rankServers(state: Int32Array): number {

@@ -10,20 +10,34 @@ import { valueText } from './client.ts';
 import { noLeaseText } from './no-lease.ts';
 import { notLeaderReasonText } from './requests.ts';
 
+const RULE_IDS = {
+  clientRedirection: 'CL-1',
+  commitBeforeReading: 'RI-1',
+  recordingReadIndex: 'RI-2',
+  leadershipConfirmation: 'RI-3',
+  applyBeforeReading: 'RI-4',
+  followerRead: 'RI-5',
+  monotonicReads: 'RI-6',
+  responseAfterApply: 'LR-2',
+  leaseRead: 'LL-3',
+} as const;
+
+const NO_CLIENT = 0;
+
 const leadershipConfirmedText = (me: ServerId): RichText =>
   richText`A majority has confirmed ${serverRef(me)}’s leadership since the read arrived.`;
 
 /** The rule to cite for each way of serving a read. No rule allows the two kinds of local read. */
-const READ_RULES = {
+const RULE_BY_READ_MODE = {
   // `any` and `leader` are local reads, at any server and at a server that considers itself the leader.
   any: NO_RULE,
   leader: NO_RULE,
-  log: 'LR-2',
-  readIndex: 'RI-3',
-  lease: 'LL-3',
-  follower: 'RI-4',
+  log: RULE_IDS.responseAfterApply,
+  readIndex: RULE_IDS.leadershipConfirmation,
+  lease: RULE_IDS.leaseRead,
+  follower: RULE_IDS.applyBeforeReading,
   // The read had to wait until the server had applied enough entries.
-  applying: 'RI-4',
+  applying: RULE_IDS.applyBeforeReading,
 } as const;
 
 export const READ_SENTENCES = {
@@ -38,7 +52,7 @@ export const READ_SENTENCES = {
       applying: richText`${serverRef(me)} has now applied its log through entry ${index}, which is far enough for this read.`,
     };
     return actionSentence(
-      READ_RULES[readMode],
+      RULE_BY_READ_MODE[readMode],
       richText`${serverRef(me)} responds to C${client} that ${valueText(key, value)}`,
       reasons[readMode],
     );
@@ -49,17 +63,17 @@ export const READ_SENTENCES = {
       noReadIndex: richText`${serverRef(me)} could not get a readIndex for this read.`,
       tooManyPendingReads: richText`${serverRef(me)} has too many pending reads, and this read is the oldest.`,
     };
-    return rejectionSentence('CL-1', clientRedirectText(me, client, leader), reasons[cause]);
+    return rejectionSentence(RULE_IDS.clientRedirection, clientRedirectText(me, client, leader), reasons[cause]);
   },
   queuesRead: ({ client, follower, leader, waitsFor, readIndex, round, noLeaseReason }, me) => {
     if (waitsFor === 'leader')
       return actionSentence(
-        'RI-5',
+        RULE_IDS.followerRead,
         richText`${serverRef(me)} sends a ReadIndex request to ${serverRef(leader)}`,
         richText`C${client}’s read must reflect every committed write.`,
       );
-    // The outcome names a client only if that client's request arrived in this event.
-    const hasJustArrived = client !== 0;
+    // `client` is set only if that client's request arrived in this event.
+    const hasJustArrived = client !== NO_CLIENT;
     const isForFollower = follower !== NOBODY;
     const possessive = isForFollower
       ? richText`${serverRef(follower)}’s`
@@ -72,14 +86,18 @@ export const READ_SENTENCES = {
       apply: richText`${serverRef(me)} must first apply its log through entry ${readIndex}${hasJustArrived ? ', because the client has already seen the state at that index' : ''}.`,
     };
     const headline = richText`${serverRef(me)} cannot serve ${possessive} read yet`;
-    if (waitsFor === 'round') return actionSentence('RI-2', headline, reasons.round);
-    if (waitsFor === 'commit') return rejectionSentence('RI-1', headline, reasons.commit);
+    if (waitsFor === 'round') return actionSentence(RULE_IDS.recordingReadIndex, headline, reasons.round);
+    if (waitsFor === 'commit') return rejectionSentence(RULE_IDS.commitBeforeReading, headline, reasons.commit);
     // A read that has just arrived waits for entries only if its client has already seen them (monotonic reads).
-    return rejectionSentence(hasJustArrived ? 'RI-6' : 'RI-4', headline, reasons.apply);
+    return rejectionSentence(
+      hasJustArrived ? RULE_IDS.monotonicReads : RULE_IDS.applyBeforeReading,
+      headline,
+      reasons.apply,
+    );
   },
   countsHeartbeatResponse: ({ from, round, missingResponseCount: missingReplies, isFromEarlierRound }, me) =>
     rejectionSentence(
-      'RI-3',
+      RULE_IDS.leadershipConfirmation,
       richText`${serverRef(me)} receives a reply from ${serverRef(from)} but cannot serve the pending read yet`,
       isFromEarlierRound
         ? richText`The read needs replies to heartbeat round ${round}, and this reply is for an earlier request.`
@@ -88,12 +106,12 @@ export const READ_SENTENCES = {
   repliesToReadIndexRequest: ({ follower, readIndex }, me) =>
     readIndex === null
       ? rejectionSentence(
-          'RI-5',
+          RULE_IDS.followerRead,
           richText`${serverRef(me)} rejects ${serverRef(follower)}’s ReadIndex request`,
           richText`${serverRef(me)} cannot confirm that it is the leader for the term given in ${serverRef(follower)}’s request.`,
         )
       : actionSentence(
-          'RI-3',
+          RULE_IDS.leadershipConfirmation,
           richText`${serverRef(me)} sends readIndex ${readIndex} to ${serverRef(follower)}`,
           leadershipConfirmedText(me),
         ),
@@ -101,14 +119,14 @@ export const READ_SENTENCES = {
 
 /** The text for each rule id, built from the named values (facts) that the rule reported at server `me`. */
 export const READ_RULE_TEXT: RuleNarrations = {
-  'CL-1': {
+  [RULE_IDS.clientRedirection]: {
     whenRejected: textFromFacts(['leaderId'], (me, leader) =>
       leader === NOBODY
         ? richText`${serverRef(me)} cannot serve the read and does not know which server is the leader.`
         : richText`${serverRef(me)} cannot serve the read, and its response names ${serverOrItself(me, leader)} as the leader.`,
     ),
   },
-  'RI-1': {
+  [RULE_IDS.commitBeforeReading]: {
     whenRejected: textFromFacts(
       ['currentTerm', 'commitIndex'],
       (me, term, index) =>
@@ -121,14 +139,14 @@ export const READ_RULE_TEXT: RuleNarrations = {
     ),
     outcomesExplainedWhenDisabled: ['queuesRead', 'servesRead', 'repliesToReadIndexRequest'],
   },
-  'RI-2': {
+  [RULE_IDS.recordingReadIndex]: {
     whenApplied: textFromFacts(
       ['readIndex', 'round'],
       (me, index, round) =>
         richText`${serverRef(me)} records ${index} as the readIndex. Only replies to heartbeat round ${round} or later count for this read.`,
     ),
   },
-  'RI-3': {
+  [RULE_IDS.leadershipConfirmation]: {
     whenApplied: textFromFacts(
       ['round', 'heard', 'needed'],
       (me, round, heardCount, majority) =>
@@ -141,7 +159,7 @@ export const READ_RULE_TEXT: RuleNarrations = {
     ),
     outcomesExplainedWhenDisabled: ['servesRead', 'repliesToReadIndexRequest'],
   },
-  'RI-4': {
+  [RULE_IDS.applyBeforeReading]: {
     whenApplied: textFromFacts(
       ['readIndex', 'lastApplied'],
       (me, index, lastApplied) =>
@@ -153,7 +171,7 @@ export const READ_RULE_TEXT: RuleNarrations = {
         richText`The readIndex is ${index}, but ${serverRef(me)}’s lastApplied is only ${lastApplied}, so the read must wait.`,
     ),
   },
-  'RI-5': {
+  [RULE_IDS.followerRead]: {
     whenApplied: textFromFacts(
       ['leaderId'],
       (me, leader) =>
@@ -166,7 +184,7 @@ export const READ_RULE_TEXT: RuleNarrations = {
     ),
     rejectionReason: textFromFacts([], () => OBSOLETE_RESPONSE_REASON),
   },
-  'RI-6': {
+  [RULE_IDS.monotonicReads]: {
     whenRejected: textFromFacts(
       ['seen', 'lastApplied'],
       (me, seenIndex, lastApplied) =>

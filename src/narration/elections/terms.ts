@@ -5,6 +5,14 @@ import { OBSOLETE_RESPONSE_REASON, disabledRuleNote } from '../core/phrases.ts';
 import { type RuleNarrations, textFromFacts } from '../core/rule-templates.ts';
 import { rejectionSentence, type SentenceWriters, actionSentence } from '../core/sentence.ts';
 
+const RULE_IDS = {
+  termUpdate: 'TM-1',
+  staleReply: 'TM-3',
+  startAsFollower: 'RO-1',
+  leaderRecognition: 'RO-2',
+  heartbeats: 'AE-6',
+} as const;
+
 const LEAVE_ROLE_PHRASES = {
   follower: '',
   preCandidate: '',
@@ -15,27 +23,26 @@ const LEAVE_ROLE_PHRASES = {
 export const TERM_SENTENCES = {
   boots: (_, me) =>
     actionSentence(
-      'RO-1',
+      RULE_IDS.startAsFollower,
       richText`${serverRef(me)} boots`,
       richText`${serverRef(me)} starts as a follower and waits to hear from a leader.`,
     ),
   adoptsTerm: ({ term, from, previousRole }, me) =>
     actionSentence(
-      'TM-1',
+      RULE_IDS.termUpdate,
       richText`${serverRef(me)} ${LEAVE_ROLE_PHRASES[previousRole]}moves to term ${termRef(term)}`,
       richText`${serverRef(me)} saw a higher term in a message from ${serverRef(from)}.`,
     ),
   followsLeader: ({ leader, term, previousRole }, me) =>
     actionSentence(
-      previousRole === 'follower' ? 'AE-6' : 'RO-2',
+      previousRole === 'follower' ? RULE_IDS.heartbeats : RULE_IDS.leaderRecognition,
       richText`${serverRef(me)} ${LEAVE_ROLE_PHRASES[previousRole]}starts following ${serverRef(leader)}`,
       previousRole === 'preCandidate'
         ? richText`${serverRef(leader)} is the leader of term ${termRef(term)}, so ${serverRef(me)} stops collecting pre-votes.`
         : richText`${serverRef(leader)} is the leader of term ${termRef(term)}.`,
     ),
   ignores: (ignoredMessage, me, { ruleReports, rejectionReasonFor }) => {
-    // Rule TM-3 drops stale replies.
-    const messageNoun = ignoredMessage.rule === 'TM-3' ? 'reply' : 'message';
+    const messageNoun = ignoredMessage.rule === RULE_IDS.staleReply ? 'reply' : 'message';
     return rejectionSentence(
       ignoredMessage.rule,
       ruleReports.some(isTermAdoption)
@@ -46,13 +53,13 @@ export const TERM_SENTENCES = {
   },
 } satisfies Partial<SentenceWriters>;
 
-/** Whether the server obeyed rule TM-1, which makes it adopt a message's higher term. */
+/** Whether a rule's report says that the server adopted a message's higher term. */
 const isTermAdoption = ({ rule, verdict, isViolated }: DescribedReport): boolean =>
-  rule === 'TM-1' && verdict === 'tookEffect' && !isViolated;
+  rule === RULE_IDS.termUpdate && verdict === 'tookEffect' && !isViolated;
 
 /** The text for each rule id, built from the named values (facts) that the rule reported at server `me`. */
 export const TERM_RULE_TEXT: RuleNarrations = {
-  'TM-1': {
+  [RULE_IDS.termUpdate]: {
     whenApplied: textFromFacts(
       ['term', 'currentTerm', 'sender'],
       (me, term, previousTerm, sender) =>
@@ -65,7 +72,7 @@ export const TERM_RULE_TEXT: RuleNarrations = {
     ),
     outcomesExplainedWhenDisabled: ['countsReplica', 'lowersNextIndex', 'ignores'],
   },
-  'TM-3': {
+  [RULE_IDS.staleReply]: {
     whenRejected: textFromFacts(['term', 'currentTerm', 'sender'], (me, term, currentTerm, sender) =>
       term < currentTerm
         ? richText`${serverRef(me)} is already in term ${termRef(currentTerm)}, so it ignores ${serverRef(sender)}’s reply from term ${termRef(term)}.`
@@ -93,13 +100,13 @@ export const TERM_RULE_TEXT: RuleNarrations = {
       'cannotCommitOlderTerm',
     ],
   },
-  'RO-1': {
+  [RULE_IDS.startAsFollower]: {
     whenApplied: textFromFacts(
       ['currentTerm'],
       (me, term) => richText`${serverRef(me)} starts as a follower in term ${termRef(term)}.`,
     ),
   },
-  'RO-2': {
+  [RULE_IDS.leaderRecognition]: {
     whenApplied: textFromFacts(
       ['term', 'leaderId'],
       (me, term, leader) =>

@@ -14,6 +14,7 @@ export function unsafeVariants(name: CommandName, args: CommandArgs): UnsafeVari
     const choices = param.choices.filter((choice) => choice !== param.default);
     return choices.map((choice) => {
       const variantArgs = { ...args, [param.name]: choice };
+      // The sentence has the form "You restart S2.", and the label omits the subject and the period.
       const action = commandSentence(name, variantArgs).slice('You '.length, -1);
       return { args: variantArgs, label: `${action[0]!.toUpperCase()}${action.slice(1)}` };
     });

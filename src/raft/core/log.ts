@@ -30,7 +30,7 @@ export interface LogBase {
   readonly lastConfig?: Configuration;
 }
 
-/** Rule SN-1: replaces the entries up to and including `index`. */
+/** A snapshot replaces the entries up to and including `index`. */
 export interface Snapshot extends LogBase {
   readonly lastConfig: Configuration;
   /** The serialized state machine as of `index`, including its client sessions. */
@@ -62,7 +62,7 @@ const EMPTY_BASE: LogBase = { index: 0, term: 0 };
 export const emptyLog = (lastConfig?: Configuration): Log =>
   logWithoutEntries(lastConfig === undefined ? EMPTY_BASE : { index: 0, term: 0, lastConfig });
 
-/** MC-13: returns the log of a new server, which has no configuration until it receives one from a leader. */
+/** Returns the log of a new server, which has no configuration until it receives one from a leader. */
 export const newServerLog = (): Log => emptyLog(NO_MEMBERS);
 const NO_MEMBERS: Configuration = { voters: [], outgoing: [], learners: [] };
 
@@ -87,7 +87,7 @@ export function termAt(log: Log, index: Index): Term {
   return position >= 0 && position < log.length ? log.entries[position]!.term : NO_TERM;
 }
 
-/** MC-2: returns the last configuration entry in the log, committed or not. Null if there is none after the base. */
+/** Returns the last configuration entry in the log, committed or not. Null if there is none after the base. */
 export const lastConfigurationEntry = (log: Log): Entry | null => log.change ?? null;
 
 /**

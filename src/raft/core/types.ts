@@ -27,13 +27,13 @@ export interface Persistent {
   readonly log: Log;
 }
 
-/** The state that a crash loses (Figure 2, "Volatile state"), including the role (rule PS-4). */
+/** The state that a crash loses (Figure 2, "Volatile state"), including the role. */
 export interface Volatile {
   /** The highest index known to be committed. */
   readonly commitIndex: Index;
   /** The highest index applied to the state machine. */
   readonly lastApplied: Index;
-  /** The last known leader of `currentTerm`, or `NOBODY` (EL-8). It is used to redirect clients (AE-9). */
+  /** The last known leader of `currentTerm`, or `NOBODY`. It is used to redirect clients. */
   readonly leaderId: ServerId;
   readonly role: Role;
   readonly writes: Writes;
@@ -53,16 +53,16 @@ export interface Writes {
   readonly log: WriteId;
 }
 
-/** A server's single role (RO-3), with the state that only that role needs. */
+/** A server's single role, with the state that only that role needs. */
 export type Role = Follower | PreCandidate | Candidate | Leader;
 export interface Follower {
   readonly name: 'follower';
   /** Whether the leader was heard from within the minimum election timeout. Tracked for PreVote and stickiness only. */
   readonly hearsLeader?: boolean;
-  /** SN-5: the snapshot that the follower has partly received. */
+  /** The snapshot that the follower has partly received. */
   readonly receiving?: PartialSnapshot | null;
 }
-/** PV-1: a server in the PreVote phase, which checks whether it could win before it increments its term. */
+/** A server in the PreVote phase, which checks whether it could win before it increments its term. */
 export interface PreCandidate {
   readonly name: 'preCandidate';
   /** The pre-votes, by server id (slot 0 unused). */
@@ -77,14 +77,14 @@ export interface Leader {
   readonly name: 'leader';
   /** By server id (slot 0 unused): the index of the next entry to send. */
   readonly nextIndex: readonly Index[];
-  /** By server id: the highest index known to be replicated. The leader's own slot counts its disk (PS-3). */
+  /** By server id: the highest index known to be replicated. The leader's own slot counts only entries on its disk. */
   readonly matchIndex: readonly Index[];
   /**
    * By server id: the highest index sent since the last mismatch or heartbeat. It keeps a reply from triggering a
    * resend of entries that are already in flight.
    */
   readonly sentIndex: readonly Index[];
-  /** Client requests that are waiting for their entries to be applied, in log order (LR-2). */
+  /** Client requests that are waiting for their entries to be applied, in log order. */
   readonly pending: readonly PendingRequest[];
   /** The leader's state for extensions beyond Figure 2. Leaders without such state share `NO_EXTRAS`. */
   readonly extras: LeaderExtras;
@@ -101,11 +101,11 @@ export interface PendingRequest {
 }
 
 /**
- * The timers of a server. The protocol code only names the timer, and the caller picks the duration (EL-2, EL-7).
+ * The timers of a server. The protocol code only names the timer, and the caller picks the duration.
  *
- * On a leader, the election timer triggers the quorum check (CQ-1) and aborts a leadership transfer (LT-4). A follower
- * sets the minimum election timer on each message from the leader (PV-2, CQ-3), and a leader sets it to time a catch-up
- * round (MC-7).
+ * On a leader, the election timer triggers the quorum check and aborts a leadership transfer. A follower
+ * sets the minimum election timer on each message from the leader, for PreVote and leader stickiness. A leader sets it
+ * to time a new server's catch-up round.
  */
 export type TimerKind = 'election' | 'heartbeat' | 'minElection';
 
@@ -114,13 +114,13 @@ export type Input =
   | { readonly type: 'message'; readonly from: ServerId; readonly message: Message }
   | { readonly type: 'timeout'; readonly timer: TimerKind }
   | { readonly type: 'clientRequest'; readonly request: RequestId; readonly command: Command }
-  /** A read that bypasses the log. It waits until the server has applied `lastSeenIndex` (RI-6). */
+  /** A read that bypasses the log. It waits until the server has applied `lastSeenIndex`, which its client saw. */
   | { readonly type: 'read'; readonly request: RequestId; readonly mode: ReadMode; readonly lastSeenIndex?: Index }
-  /** Replaces the entries up to `index` with a snapshot. `data` is the state machine as of that index (SN-1). */
+  /** Replaces the entries up to `index` with a snapshot. `data` is the state machine as of that index. */
   | { readonly type: 'compact'; readonly index: Index; readonly data: string }
-  /** Asks the leader to transfer leadership to server `to` (LT-1). */
+  /** Asks the leader to transfer leadership to server `to`. */
   | { readonly type: 'transfer'; readonly to: ServerId }
-  /** MC-6: asks the leader to change the configuration. Changing several voters uses joint consensus (JC-1). */
+  /** Asks the leader to change the configuration. Changing several voters uses joint consensus. */
   | { readonly type: 'changeMembers'; readonly voters: readonly ServerId[]; readonly learners: readonly ServerId[] }
   /** The disk reports that `write` and all earlier writes are durable. `lastIndex` comes from the `persist` effect. */
   | { readonly type: 'written'; readonly write: WriteId; readonly lastIndex: Index }
@@ -128,8 +128,8 @@ export type Input =
   | { readonly type: 'start' | 'restart' };
 
 /**
- * An action that the caller must perform for the server. `after` is the write that must be durable first (PS-1, PS-3,
- * RV-4), or `NO_WRITE`.
+ * An action that the caller must perform for the server. `after` is the write that must be durable first, or
+ * `NO_WRITE`.
  */
 export type Effect =
   | { readonly type: 'send'; readonly to: ServerId; readonly message: Message; readonly after: WriteId }
@@ -137,7 +137,7 @@ export type Effect =
   | { readonly type: 'clearTimer'; readonly timer: TimerKind }
   | { readonly type: 'persist'; readonly write: WriteId; readonly persistent: Persistent; readonly lastIndex: Index }
   | { readonly type: 'apply'; readonly index: Index; readonly entry: Entry }
-  /** Replace the entire state machine with the snapshot's contents (SN-8). */
+  /** Replace the entire state machine with the snapshot's contents. */
   | { readonly type: 'restore'; readonly snapshot: Snapshot }
   | { readonly type: 'answer'; readonly request: RequestId; readonly answer: Answer; readonly after: WriteId };
 
@@ -158,27 +158,27 @@ export type Command = Readonly<Record<string, string | number>>;
 export interface Options {
   /** The voters of the initial configuration, in ascending order. This configuration is not stored in the log. */
   readonly voters: readonly ServerId[];
-  /** EL-6: a new leader appends a no-op entry. */
+  /** A new leader appends a no-op entry. */
   readonly noop: boolean;
-  /** LR-6: a rejection includes the conflicting term and its first index. */
+  /** A rejection includes the conflicting term and its first index. */
   readonly fastBacktrack: boolean;
   /** The maximum number of entries in one AppendEntries. */
   readonly maxEntries: number;
-  /** PV-1: a server increments its term only after a majority has granted it a pre-vote. Off by default. */
+  /** A server increments its term only after a majority has granted it a pre-vote. Off by default. */
   readonly preVote?: boolean;
-  /** CQ-1: a leader steps down if it stops hearing from a majority. Off by default. */
+  /** A leader steps down if it stops hearing from a majority. Off by default. */
   readonly checkQuorum?: boolean;
-  /** CQ-3: a server ignores RequestVote if it has recently heard from a leader. Off by default. */
+  /** Leader stickiness: a server ignores RequestVote if it has recently heard from a leader. Off by default. */
   readonly stickiness?: boolean;
   /** A configuration takes effect when it is applied, as in etcd, instead of when it is appended. Off by default. */
   readonly configurationAtApply?: boolean;
   /**
-   * LL-1: acknowledged heartbeats give the leader a lease. Needs `stickiness` and a clock in each step. Off by default.
+   * Acknowledged heartbeats give the leader a lease. Needs `stickiness` and a clock in each step. Off by default.
    */
   readonly leases?: boolean;
-  /** SN-5: the number of chunks in which a snapshot is sent. The default is 4. */
+  /** The number of chunks in which a snapshot is sent. The default is 4. */
   readonly snapshotParts?: number;
-  /** `NO_OVERRIDES` unless rules are disabled. */
+  /** The faulty functions that replace the rules that the user has disabled, or `NO_OVERRIDES`. */
   readonly ruleOverrides: RuleOverrides;
 }
 

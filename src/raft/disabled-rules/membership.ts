@@ -9,37 +9,37 @@ import type { DisabledRule } from './define.ts';
 
 export const DISABLED_MEMBERSHIP_RULES = {
   switchesDirectly: {
-    rule: 'MC-1',
+    rule: 'MC-1', // Single-server change
     referenceNumber: 'M19',
     requirementName: 'requirement for overlapping majorities',
     replacement: { group: 'membershipChange', functions: { needsJointConsensus: () => false } },
   },
   countsUnion: {
-    rule: 'JC-1',
+    rule: 'JC-1', // Joint consensus
     referenceNumber: 'M20',
     requirementName: 'requirement for two separate majorities',
     replacement: { group: 'quorum', functions: { quorumGroups: ({ voters, outgoing }) => [union(voters, outgoing)] } },
   },
   newMembersDecide: {
-    rule: 'JC-3',
+    rule: 'JC-3', // Roles in joint consensus
     referenceNumber: 'M21',
     requirementName: 'requirement for a majority of C_old',
     replacement: { group: 'quorum', functions: { quorumGroups: ({ voters }) => [voters] } },
   },
   overlapsChanges: {
-    rule: 'MC-4',
+    rule: 'MC-4', // One change at a time
     referenceNumber: 'M22',
     requirementName: 'one-change-at-a-time rule',
     replacement: { group: 'membershipChange', functions: { isPreviousChangeCommitted: () => true } },
   },
   changesBeforeCommit: {
-    rule: 'MC-5',
+    rule: 'MC-5', // Commit before reconfiguring
     referenceNumber: 'M23',
     requirementName: 'restriction on membership changes by new leaders',
     replacement: { group: 'membershipChange', functions: { hasCommittedInCurrentTerm: () => true } },
   },
   countsRemovedLeader: {
-    rule: 'MC-9',
+    rule: 'MC-9', // Removed leader
     referenceNumber: 'M24',
     requirementName: 'rule against counting a removed leader toward a majority',
     replacement: {
@@ -50,13 +50,13 @@ export const DISABLED_MEMBERSHIP_RULES = {
     },
   },
   stepsDownEarly: {
-    rule: 'MC-8',
+    rule: 'MC-8', // Server removal
     referenceNumber: 'M39',
     requirementName: 'delay before a removed leader steps down',
     replacement: { group: 'membershipChange', functions: { remainsLeaderAfterRemoval: () => false } },
   },
   skipsCatchUp: {
-    rule: 'MC-7',
+    rule: 'MC-7', // New server catch-up
     referenceNumber: 'M40',
     requirementName: 'catch-up phase for new servers',
     replacement: { group: 'catchUp', functions: { mustCatchUp: () => false } },

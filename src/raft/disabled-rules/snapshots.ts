@@ -10,20 +10,20 @@ import type { DisabledRule } from './define.ts';
 export const DISABLED_SNAPSHOT_RULES = {
   // The follower installs a snapshot even if its commitIndex already covers that snapshot.
   installsOlder: {
-    rule: 'SN-6',
+    rule: 'SN-6', // Stale snapshot
     referenceNumber: 'M29',
     requirementName: 'stale snapshot check',
     replacement: { group: 'installSnapshot', functions: { extendsPastCommitIndex: () => true } },
   },
   dropsLogForSnapshot: {
-    rule: 'SN-7',
+    rule: 'SN-7', // Log suffix retention
     referenceNumber: 'M29b',
     requirementName: 'rule for keeping entries after a snapshot',
     replacement: { group: 'installSnapshot', functions: { containsLastIncludedEntry: () => false } },
   },
   // The follower rejects an AppendEntries whose prevLogIndex is inside its snapshot.
   rejectsBelowSnapshot: {
-    rule: 'SN-9',
+    rule: 'SN-9', // Consistency check after compaction
     referenceNumber: 'M35',
     requirementName: 'consistency check’s exception for compacted entries',
     replacement: {

@@ -149,13 +149,14 @@ export const effectsOf = <T extends Effect['type']>(step: Step, type: T): Extrac
 export const setsTimer = (step: Step, timer: TimerKind): boolean =>
   effectsOf(step, 'setTimer').some((effect) => effect.timer === timer);
 
-/** Returns the step's reports: for rule RV-2, either 'RV-2' or 'RV-2 rejected'. */
+/** Returns the id of each rule that the step reported, followed by " rejected" if the rule rejected something. */
 export const reportedRules = (step: Step): string[] =>
   step.reports.map(({ rule, verdict }) => (verdict === 'tookEffect' ? rule : `${rule} rejected`));
 
+/** Returns the named values that a rule used for its decision, such as the terms that it compared. */
 export const reportedFacts = (step: Step, rule: string) => step.reports.find((report) => report.rule === rule)?.facts;
 
-/** Replaces a function that no disabled rule replaces. */
+/** Replaces protocol functions with faulty ones, for testing a bug that is not one of the predefined disabled rules. */
 export const replacing = <Group extends RuleGroup>(group: Group, functions: Partial<Group>): RuleReplacement => ({
   group,
   functions: functions as RuleGroup,

@@ -16,6 +16,7 @@ export interface CheckDefinition {
 // A violation's `facts` are numbers, so 1 means true. Where a check can fail in two ways, the facts tell which:
 // `lastApplied` is present if a leader compacted an entry that it had not applied, `lastAppliedBefore` if a snapshot
 // rolled a state machine back, and `unacknowledged` is 1 if no entry is committed at the index.
+// `isOnlyTreatedAsCommitted` is 1 if a server's commitIndex covered the entry although the entry was not committed.
 const DEFINITIONS: Readonly<Record<CheckId, Omit<CheckDefinition, 'id'>>> = {
   electionSafety: {
     label: 'Election Safety',

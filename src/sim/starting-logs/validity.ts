@@ -1,7 +1,7 @@
 /**
  * Checks whether a set of logs can occur together in Raft. Every reported problem is real, because each follows from a
  * property in the paper (§5.2 to §5.4). The check is incomplete: it examines one term at a time, so it accepts a few
- * impossible states, such as the logs 1, 2 and 3 at three servers in term 4.
+ * impossible states, such as three servers in term 4 whose logs each have one entry, from terms 1, 2 and 3.
  */
 import { majorityOf } from '../../raft/core/configuration.ts';
 import type { Index, ServerId, Term } from '../../raft/core/types.ts';
@@ -65,7 +65,8 @@ export function findLogProblems(servers: readonly ServerLog[]): readonly Startin
 
 /**
  * Pairs each log with its currentTerm. A null or missing term defaults to the highest term in the logs, or to the next
- * term if that has fewer problems. For example, `1 2`, `1 2` and `1 3` need a leader in term 4 that appended nothing.
+ * term if that has fewer problems. For example, three logs whose entries have the terms `1 2`, `1 2` and `1 3`
+ * need a leader in term 4 that appended nothing.
  */
 export function withCurrentTerms(
   logs: readonly (readonly Term[])[],
@@ -122,27 +123,35 @@ function unwinnableTerms(
 ): readonly StartingLogProblem[] {
   const problems = new Map<ServerId, StartingLogProblem>();
   const majoritySize = majorityOf(servers.map(({ id }) => id));
-  const sourceTerms = servers.map((holder) => latestSourceTerm(holder, servers, termStarts, majoritySize));
+  const latestLogSenderTerms = servers.map((holder) => latestLogSenderTerm(holder, servers, termStarts, majoritySize));
   for (const [term, { holder, index }] of [...termStarts].sort(([a], [b]) => a - b)) {
     if (problems.has(holder.id)) continue;
     const candidateLog = holder.log.slice(0, index - 1);
     // A voter must have reached the term, with a log no more up to date than the candidate's. That can be its
     // current log, or the log it had before a later leader changed it.
-    const currentVoters = servers.filter(
+    const votersByCurrentLog = servers.filter(
       ({ currentTerm, log }) => currentTerm >= term && ((log.at(-1) ?? 0) >= term || isUpToDate(candidateLog, log)),
     );
-    if (currentVoters.length >= majoritySize) continue;
-    const formerVoters = servers.filter((other, i) => !currentVoters.includes(other) && sourceTerms[i]! > term);
-    // If a later leader changed a voter's log, one more server must have kept those entries and reached a later term.
-    const keepers = servers.filter((other) => currentVoters.includes(other) || other.currentTerm > term);
-    if (currentVoters.length + formerVoters.length < majoritySize || keepers.length <= majoritySize)
+    if (votersByCurrentLog.length >= majoritySize) continue;
+    const votersByEarlierLog = servers.filter(
+      (other, i) => !votersByCurrentLog.includes(other) && latestLogSenderTerms[i]! > term,
+    );
+    // If a later leader changed a voter's log, the entries that it sent must have been kept by one more server besides
+    // the majority, and that server must have reached a later term.
+    const votersAndServersInLaterTerms = servers.filter(
+      (other) => votersByCurrentLog.includes(other) || other.currentTerm > term,
+    );
+    if (
+      votersByCurrentLog.length + votersByEarlierLog.length < majoritySize ||
+      votersAndServersInLaterTerms.length <= majoritySize
+    )
       problems.set(holder.id, { kind: 'unwinnableTerm', server: holder.id, index, term });
   }
   return [...problems.values()];
 }
 
 /** Returns the latest term whose leader could have sent the server its whole log without adding an entry; 0 if none. */
-function latestSourceTerm(
+function latestLogSenderTerm(
   { currentTerm, log }: ServerLog,
   servers: readonly ServerLog[],
   termStarts: ReadonlyMap<Term, TermStart>,
@@ -150,13 +159,13 @@ function latestSourceTerm(
 ): Term {
   // A term without entries may have had any leader, provided that a majority has reached the term.
   const majorityTerm = servers.map((holder) => holder.currentTerm).sort((a, b) => b - a)[majoritySize - 1]!;
-  let sourceTerm = Math.min(currentTerm, majorityTerm);
-  while (termStarts.has(sourceTerm)) sourceTerm--;
+  let senderTerm = Math.min(currentTerm, majorityTerm);
+  while (termStarts.has(senderTerm)) senderTerm--;
   for (const [term, { holder, index }] of termStarts) {
     const isPrefix = log.length < index && holder.log[log.length - 1] === log.at(-1);
-    if (term > sourceTerm && term <= currentTerm && isPrefix) sourceTerm = term;
+    if (term > senderTerm && term <= currentTerm && isPrefix) senderTerm = term;
   }
-  return sourceTerm;
+  return senderTerm;
 }
 
 /** Whether a server with `voterLog` can vote for a candidate with `log` under the election restriction. */

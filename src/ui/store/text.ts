@@ -34,8 +34,8 @@ export const storeText = {
   restarted: (time: string, hasAllBranches: boolean) =>
     `The simulation stopped unexpectedly and was restarted at ${time} s. ${hasAllBranches ? 'Your run was restored.' : 'Only the current branch of your run was restored.'}`,
   branchesLost: (problems: readonly string[]) => `Some saved branches could not be restored. ${problems.join(' ')}`,
-  openedEarlier: (now: string, at: string) =>
-    `Replaying this run up to ${at} s would take too long, so it was opened at ${now} s. Press Play to continue from there.`,
+  openedEarlier: (openedTime: string, requestedTime: string) =>
+    `Replaying this run up to ${requestedTime} s would take too long, so it was opened at ${openedTime} s. Press Play to continue from there.`,
   redirected: (original: number, target: number, operation: 'read' | 'write') =>
     `S${original} did not accept the ${operation}, so the client is trying S${target}.`,
   undoNewRun: 'Undo new run',

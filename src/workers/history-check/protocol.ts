@@ -22,10 +22,11 @@ export interface HistoryCheckSummary {
   readonly sizeText: string;
   /** Sentences about the conflict, or about where the search stopped. */
   readonly explanation: readonly string[];
+  /** The number of operations in the conflict: those that no sequential order explains. It is 0 if there is none. */
   readonly conflictSize: number;
   /** The key on which the check failed or stopped; null if there is none, or if the history has only one key. */
   readonly failedKey: string | null;
-  // An initial value that might resolve the conflict; null if there is none.
+  /** An initial value that might resolve the conflict; null if there is none. */
   readonly suggestedInitial: RegisterValue;
   readonly warnings: readonly (readonly [warning: string, line: number])[];
   /** The keys to choose from: the first ones in the file, and the one with the conflict. */

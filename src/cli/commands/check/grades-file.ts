@@ -12,20 +12,23 @@ import type { Terminal } from '../../terminal.ts';
 
 type Exporter = (report: GradeReport) => LmsExport;
 
-/** Returns null for the default CSV file. It reads the gradebook now, so that a mistake shows before the grading. */
-export function prepareExport({ values, flags }: ParsedArguments, title: string): Exporter | null {
+/**
+ * Returns a function that writes the grades in an LMS's format, or null if the options ask for a plain CSV file. The
+ * gradebook is read now, so that a problem with it is reported before the grading starts.
+ */
+export function prepareExport({ values, flags }: ParsedArguments, assignmentTitle: string): Exporter | null {
   const { gradebook: name, column: columnName } = values;
   const lms = values['lms'] === undefined ? undefined : readChoice('--lms', values['lms'], EXPORT_FORMATS);
-  if (name === undefined) return lms === undefined ? null : ({ rows }) => writeLmsFile(rows, lms, title);
+  if (name === undefined) return lms === undefined ? null : ({ rows }) => writeLmsFile(rows, lms, assignmentTitle);
   const gradebook = openGradebook(name);
   if (lms !== undefined && lms !== gradebook.lms)
     throw new UsageError(`${name} is from ${LMS_NAMES[gradebook.lms]}, but --lms is ${lms}.`);
   if (columnName !== undefined && gradebook.lms === 'moodle')
     throw new UsageError('--column is only for Canvas. A grading worksheet of Moodle has one assignment.');
-  const column = findColumn(gradebook, columnName ?? title);
+  const column = findColumn(gradebook, columnName ?? assignmentTitle);
   if (column === undefined)
     throw new UsageError([
-      `${name} doesn’t have exactly one assignment named “${columnName ?? title}”. Give --column one of these titles or numbers:`,
+      `${name} doesn’t have exactly one assignment named “${columnName ?? assignmentTitle}”. Give --column one of these titles or numbers:`,
       ...gradebook.columns.map(({ heading }) => `  ${heading}`),
     ]);
   return ({ rows }) => {

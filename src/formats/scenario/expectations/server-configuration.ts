@@ -4,7 +4,7 @@ import { configurationSchema } from '../values/servers.ts';
 import { defineExpectation } from './define.ts';
 import { perServerSchema, describeMismatch, configurationText, checkEachServer } from './helpers.ts';
 
-/** Servers can use different configurations at the same time, which is what makes membership changes hard. */
+/** The expected value is given per server, because servers can use different configurations at the same time. */
 export const serverConfiguration = defineExpectation({
   id: 'configuration',
   schema: perServerSchema(

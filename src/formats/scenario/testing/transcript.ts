@@ -1,7 +1,6 @@
 /**
  * Formats a scenario's run for the golden files. Each line has an event, the state that it changed, and the rules that
- * fired.
- * A rule's verdict says whether it took effect or rejected something. The story is the scenario's notes and questions.
+ * fired. The scenario's notes and questions (its story) appear between those lines.
  */
 import type { Server } from '../../../raft/index.ts';
 import type { RuleReport } from '../../../raft/core/reports.ts';
@@ -30,14 +29,14 @@ export function formatTranscript({ result, history }: { result: ScenarioResult; 
   };
   for (const event of eventsFrom(history, 0)) {
     addNotesUpTo(event.id);
-    const violationMarks = violations
+    const violationTexts = violations
       .filter((violation) => violation.event === event.id)
       .map(({ check }) => `!! ${check}`);
     const parts = [
       describeEvent(event),
       describeChanges(event),
       event.firedRules.map(ruleText).join(', '),
-      ...violationMarks,
+      ...violationTexts,
     ];
     lines.push(`${formatTime(event.at)}  ${parts.filter((part) => part !== '').join('  | ')}`);
   }
@@ -53,6 +52,7 @@ function describeEvent(event: SimEvent): string {
   const message = envelope === null ? '' : `m${envelope.id} ${routeText(envelope)} ${bodyText(envelope)}`;
   const loss = lossReason === null ? '' : ` lost (${lossReason})`;
   if (command !== null) {
+    // The golden files use the names that saved runs use, which can differ from the names in the code.
     const released = toReleasedRun(command) as { name: string; args: CommandArgs };
     const args = Object.entries(released.args).map(([name, value]) => `${name}=${argText(value)}`);
     const commandText = message === '' ? [released.name, ...args].join(' ') : `${command.name} ${message}`;

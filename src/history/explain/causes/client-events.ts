@@ -7,7 +7,7 @@ import { sessionEventOf } from '../../../raft/clients/sessions.ts';
 import { termAt } from '../../../raft/core/log.ts';
 import { waitingReadsOf } from '../../../raft/clients/read-index.ts';
 import { hasSentTimeoutNow, isLeaseRenewal } from '../../../raft/replication/heartbeat-rounds.ts';
-import type { ServerId } from '../../../raft/core/types.ts';
+import { NO_INDEX, type ServerId } from '../../../raft/core/types.ts';
 import { activeRules } from '../../../raft/core/rules.ts';
 import { RECOVERY_RULES } from '../../../raft/persistence/recovery.ts';
 import type { SimOperation } from '../../../sim/state/operation.ts';
@@ -37,8 +37,9 @@ import { firstExecutionIndex, logBeforeCompaction, explainStaleRead, writeObserv
 
 type PossibleCauses = readonly (SimEvent | null)[];
 
-/** Leaves room for the rest of the chain. */
-const MAX_STEPS = 8;
+/** These events are only one part of an explanation's chain of causes, so their number is limited. */
+const MAX_RELATED_EVENTS = 8;
+const NO_LEASE = 0;
 
 /** Returns earlier events, most important first. */
 export function relatedClientEvents(history: History, event: SimEvent): SimEvent[] {
@@ -54,16 +55,16 @@ export function relatedClientEvents(history: History, event: SimEvent): SimEvent
     ...(operation?.retries ? [response?.arrival ?? null, eventOf(history, operation.invokeEventId)] : []),
   ];
   const earlierEvents = candidates.filter((other): other is SimEvent => other !== null && other.id < event.id);
-  return [...new Map(earlierEvents.map((other) => [other.id, other])).values()].slice(0, MAX_STEPS);
+  return [...new Map(earlierEvents.map((other) => [other.id, other])).values()].slice(0, MAX_RELATED_EVENTS);
 }
 
 function readCauses(history: History, response: ServerResponse): PossibleCauses {
   // The server sent the response in `event`, and received the request in `arrival`.
   const { event, arrival, operation } = response;
   if (!operation?.readMode) return [];
-  const ownEvents = [arrival, eventOf(history, operation.invokeEventId), writeObservedBy(history, response)];
+  const eventsOfRead = [arrival, eventOf(history, operation.invokeEventId), writeObservedBy(history, response)];
   const staleRead = explainStaleRead(history, response);
-  if (staleRead === null) return ownEvents;
+  if (staleRead === null) return eventsOfRead;
   const { observationEvent: observation, electionEvent: election } = staleRead;
   const { id, server } = event;
   const upToDateServer = election?.server ?? event.after!.volatile.leaderId;
@@ -81,7 +82,7 @@ function readCauses(history: History, response: ServerResponse): PossibleCauses 
       findLinkDegradationEvent(history, id, 'slowLink', upToDateServer, server) ??
       findLinkDegradationEvent(history, id, 'flakyLink', upToDateServer, server),
     ...leaseCauses,
-    ...ownEvents,
+    ...eventsOfRead,
   ];
 }
 
@@ -101,9 +102,9 @@ function leaseViolationCauses(history: History, read: SimEvent, election: SimEve
 
 /** Returns the last renewal of the lease that a read used or found expired. */
 function lastLeaseRenewal(history: History, { firedRules, previousAtServer }: SimEvent): SimEvent | null {
-  // Only the report of a read that checked the lease has a `now` fact.
-  const leaseExpiry = firedRules.find(({ facts }) => facts['now'] !== undefined)?.facts['leaseUntil'] ?? 0;
-  return leaseExpiry === 0
+  // Each fired rule reports the values that it used (facts). Only a read's check of the lease reports `now`.
+  const leaseExpiry = firedRules.find(({ facts }) => facts['now'] !== undefined)?.facts['leaseUntil'] ?? NO_LEASE;
+  return leaseExpiry === NO_LEASE
     ? null
     : lastEventAtServer(history, previousAtServer, (other) => other.firedRules.some(isLeaseRenewal));
 }
@@ -131,8 +132,9 @@ function skippedCommandCauses(history: History, event: SimEvent): PossibleCauses
       );
     return [lastEventWhere(history, event.id + 1, EventMark.apply, event.server, expiresSession)];
   }
-  const firstIndex = reason === 'repeat' ? firstExecutionIndex(logBeforeCompaction(event), skipOutcome.index) : 0;
-  return firstIndex === 0
+  const firstIndex =
+    reason === 'repeat' ? firstExecutionIndex(logBeforeCompaction(event), skipOutcome.index) : NO_INDEX;
+  return firstIndex === NO_INDEX
     ? []
     : [entryCreationEvent(history, firstIndex, termAt(logBeforeCompaction(event), firstIndex), event.id)];
 }

@@ -8,6 +8,8 @@ import { coveredIndexOf, type ObservedRpc } from '../../observed-rpc.ts';
 import type { ServerState } from '../../server-states.ts';
 import { type RunEnding, MIN_STALL_MS, secondsText, type Stall } from './ending.ts';
 
+const EMPTY_COMMAND = '';
+
 export const findLaggingCommit = (ending: RunEnding, leader: ServerState): Stall | undefined =>
   checkLeader(ending, leader) ?? checkFollowers(ending, leader);
 
@@ -17,6 +19,7 @@ function checkLeader(
 ): Stall | undefined {
   const { majority, rpcsSentIn, endTime, timeAt, timeSince, nameOf, cite } = ending;
   if (log === undefined || commitIndex === undefined) return undefined;
+  // Find the first entry after commitIndex that is from the leader's own term.
   let index = commitIndex + 1;
   while (index <= lastIndexOf(log) && termIn(log, index) !== term) index++;
   const acknowledgments = new Map<string, ObservedRpc>();
@@ -32,9 +35,9 @@ function checkLeader(
   if (index > lastIndexOf(log) || acknowledgments.size + 1 < majority) return undefined;
 
   const replies = [...acknowledgments.values()];
-  const isUnrecorded = (key: string): boolean =>
+  const hasLowMatchIndex = (key: string): boolean =>
     (matchIndex?.[ending.run.servers.findIndex((other) => other.key === key)] ?? index) < index;
-  const unrecorded = [...acknowledgments.keys()].filter(isUnrecorded);
+  const followersWithLowMatchIndex = [...acknowledgments.keys()].filter(hasLowMatchIndex);
   return {
     id: 'commitIndexStuck',
     headline: `${nameOf(server)}’s commitIndex stays at ${commitIndex}, although a majority has entry ${index} from its term`,
@@ -53,9 +56,9 @@ function checkLeader(
         ['commitIndex'],
       ),
     ],
-    ...(unrecorded.length > 0
+    ...(followersWithLowMatchIndex.length > 0
       ? {
-          reason: `matchIndex of ${formatList(unrecorded.map(nameOf), 'and')} is still below ${index}.`,
+          reason: `matchIndex of ${formatList(followersWithLowMatchIndex.map(nameOf), 'and')} is still below ${index}.`,
           advice: 'After a success, set matchIndex to prevLogIndex + len(entries) of that request, and never lower it.',
         }
       : {
@@ -77,7 +80,7 @@ function checkFollowers(ending: RunEnding, { server, term = 0, commitIndex = 0 }
     )
       continue;
     const index = followerState.commitIndex + 1;
-    const commitState = states
+    const stateAfterCommit = states
       .during(server, 0, run.observations.length)
       .findLast((state, i, all) => state.commitIndex! >= index && (all[i - 1]?.commitIndex ?? 0) < index);
     const accepted = rpcsSentIn(server, term).filter(
@@ -85,22 +88,22 @@ function checkFollowers(ending: RunEnding, { server, term = 0, commitIndex = 0 }
         rpc.kind === 'AppendEntries' &&
         rpc.to === follower &&
         rpc.isAccepted === true &&
-        rpc.sentAt > (commitState?.position ?? Infinity),
+        rpc.sentAt > (stateAfterCommit?.position ?? Infinity),
     );
     if (accepted.length === 0 || timeSince(accepted[0]!.repliedAt!) < MIN_STALL_MS) continue;
-    const last = accepted.at(-1)!;
-    const wasSentCommitIndex = (last.leaderCommit ?? index) >= index;
+    const lastAccepted = accepted.at(-1)!;
+    const wasSentCommitIndex = (lastAccepted.leaderCommit ?? index) >= index;
     return {
       id: 'commitIndexStuck',
       headline: `${nameOf(follower)}’s commitIndex stays at ${followerState.commitIndex}, although the leader’s is ${commitIndex}`,
       servers: [follower],
       evidence: [
-        citeRequest(last),
+        citeRequest(lastAccepted),
         cite(followerState.position, `has commitIndex ${followerState.commitIndex}`, ['commitIndex']),
       ],
       reason: wasSentCommitIndex
         ? `${nameOf(follower)} accepts AppendEntries without using leaderCommit.`
-        : `${nameOf(server)} sends leaderCommit ${last.leaderCommit}.`,
+        : `${nameOf(server)} sends leaderCommit ${lastAccepted.leaderCommit}.`,
       advice: 'Put commitIndex in every AppendEntries, and use it on the follower even if the request has no entries.',
     };
   }
@@ -109,14 +112,15 @@ function checkFollowers(ending: RunEnding, { server, term = 0, commitIndex = 0 }
 
 export function findUnappliedEntry(ending: RunEnding): Stall | undefined {
   const { run, runningServers, states, finalState, endTime, timeAt, nameOf, cite } = ending;
-  // A log with entries that are not for the state machine has other indexes than the service.
-  const usesOtherIndexes = run.observations.some(({ server, event }, position) => {
+  // An implementation that keeps some entries from the state machine, such as no-ops, may number the applied commands
+  // differently from its log. Applied indexes then can't be compared with commitIndex.
+  const numbersCommandsDifferently = run.observations.some(({ server, event }, position) => {
     const log = event?.type === 'apply' && !event.isSnapshot ? states.before(server, position)?.log : undefined;
     return (
       log !== undefined && event?.type === 'apply' && (commandIn(log, event.index) ?? event.command) !== event.command
     );
   });
-  if (usesOtherIndexes) return undefined;
+  if (numbersCommandsDifferently) return undefined;
   for (const server of runningServers) {
     const startPosition = run.observations.findLastIndex(
       (line) => line.server === server && line.event?.type === 'start',
@@ -126,22 +130,24 @@ export function findUnappliedEntry(ending: RunEnding): Stall | undefined {
       .flatMap((line) => (line.server === server && line.event?.type === 'apply' ? [line.event.index] : []));
     const index =
       appliedIndexes.reduce((a, b) => Math.max(a, b), states.after(server, startPosition)?.log?.snapshotIndex ?? 0) + 1;
-    const commitState = states
+    const stateAfterCommit = states
       .during(server, startPosition + 1, run.observations.length)
       .find(({ commitIndex = 0 }) => commitIndex >= index);
     const log = finalState(server)?.log;
     if (
-      commitState === undefined ||
+      stateAfterCommit === undefined ||
       log === undefined ||
-      commandIn(log, index) === '' ||
-      endTime - timeAt(commitState.position) < MIN_STALL_MS
+      commandIn(log, index) === EMPTY_COMMAND ||
+      endTime - timeAt(stateAfterCommit.position) < MIN_STALL_MS
     )
       continue;
     return {
       id: 'entryNotApplied',
-      headline: `${nameOf(server)} has not applied entry ${index}, ${secondsText(endTime - timeAt(commitState.position))} after its commitIndex reached it`,
+      headline: `${nameOf(server)} has not applied entry ${index}, ${secondsText(endTime - timeAt(stateAfterCommit.position))} after its commitIndex reached it`,
       servers: [server],
-      evidence: [cite(commitState.position, `advances commitIndex to ${commitState.commitIndex}`, ['commitIndex'])],
+      evidence: [
+        cite(stateAfterCommit.position, `advances commitIndex to ${stateAfterCommit.commitIndex}`, ['commitIndex']),
+      ],
       reason:
         index <= log.snapshotIndex
           ? 'The server has a snapshot that covers the entry, but has not sent it on applyCh.'

@@ -1,6 +1,8 @@
 import { scaledCaseCount } from '../../../dev/testing/cases.ts';
 import type { ModelBounds } from '../types.ts';
 
-/** Adds one term to the bounds when the environment variable `RAFTARIUM_TIMES` asks for a longer test run. */
+const testLengthFactor = (): number => scaledCaseCount(1);
+
+/** Raises the maximum term by one when the environment variable `RAFTARIUM_TIMES` asks for a longer test run. */
 export const extendedBounds = (bounds: ModelBounds): ModelBounds =>
-  scaledCaseCount(1) === 1 ? bounds : { ...bounds, term: bounds.term + 1 };
+  testLengthFactor() === 1 ? bounds : { ...bounds, term: bounds.term + 1 };

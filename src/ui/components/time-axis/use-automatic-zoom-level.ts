@@ -4,7 +4,7 @@ import { type State, useStore } from '../../store/index.ts';
 
 const SPEED_FOR_DEFAULT_ZOOM = 0.1;
 
-/** The "Auto" speed slows down for important events, so the axis keeps its default zoom. */
+/** The "Auto" speed keeps changing, because it slows down for important events. The axis uses a fixed zoom for it. */
 const selectSpeed = ({ speedMode }: State) => (speedMode.kind === 'auto' ? SPEED_FOR_DEFAULT_ZOOM : speedMode.speed);
 
 /** The time axis's zoom level for the playback speed. It doesn't change when the speed changes only a little. */

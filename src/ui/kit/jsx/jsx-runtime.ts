@@ -1,5 +1,6 @@
 /**
- * The compiler turns JSX into calls of these. They wrap React's own, so that a browser can translate the page's text.
+ * The compiler turns JSX into calls of `jsx` and `jsxs`. These versions give each text an element of its own, because
+ * React otherwise breaks when a browser translates the page and replaces its text nodes.
  */
 import type { ElementType, Key, ReactElement } from 'react';
 import { jsx as reactJsx, jsxs as reactJsxs } from 'react/jsx-runtime';

@@ -6,7 +6,7 @@ import type { RunState } from '../run/state.ts';
 import type { SliceStore } from '../slice.ts';
 import { storeText } from '../text.ts';
 
-/** `operations` must be from right after the command, so that the last one is the operation to watch. */
+/** `operations` must be the list from right after the user's write or read, so that it is the last operation. */
 export function reportRedirect(
   store: SliceStore<RunState & LifecycleState>,
   notices: Notices,
@@ -21,7 +21,7 @@ export function reportRedirect(
       openedRunCount === previousState.openedRunCount
         ? clientOperations.find((operation) => operation.request === requestId)
         : undefined;
-    // During playback the operation reaches the state a little later. If it disappears after that, it was undone.
+    // During playback the operation appears in the store a little later. If it then disappears, the user undid it.
     if (!watchedOperation && !hasSeenOperation && openedRunCount === previousState.openedRunCount) return;
     hasSeenOperation = true;
     if (watchedOperation?.outcome === 'pending' && watchedOperation.target === originalTarget) return;

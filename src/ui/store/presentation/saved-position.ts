@@ -1,9 +1,12 @@
-/** The place of a presentation across a reload. The page reads it before its first paint, so this file has no imports. */
+/**
+ * Reads the saved position in a presentation, so that it can continue there after a reload. The page needs the position
+ * before its first paint, so this file has no imports.
+ */
 
-/** This key is stored, so it keeps its old name. */
+/** Users' browsers already store positions under this key, so it must not change. */
 export const POSITION_KEY = 'raftarium.place';
 
-/** Returns '' if there is none. */
+/** Returns '' if there is no position to restore. */
 export function readSavedPosition(): string {
   try {
     const position = sessionStorage.getItem(POSITION_KEY) ?? '';

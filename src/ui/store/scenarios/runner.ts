@@ -49,7 +49,7 @@ export function createScenarioRunner(session: Pick<WorkerSession, 'request' | 'c
     getCached: (text: string): ScenarioResult | undefined => resultsByText.get(text)?.result,
     playRandom: async (seed: number): Promise<ScenarioResult | null> =>
       (await request({ type: 'createSurpriseRun', seed }))?.value ?? null,
-    /** Resolves with null on any failure. */
+    /** `labels` names the scenario's steps that the preview may show. Resolves with null on any failure. */
     async preview(text: string, labels: readonly string[]): Promise<ScenarioPreview | null> {
       const reply = await request({ type: 'previewScenario', text, labels });
       return !reply?.ok || 'problems' in reply.value ? null : reply.value;
@@ -67,7 +67,7 @@ export function toScenarioRun(
   scenario: Omit<OpenScenario, 'story' | 'commands'>,
 ): StoredRun {
   const openScenario = { ...scenario, story, commands: run.commands };
-  // Start just after the servers have booted.
+  // Start just after the servers have booted, which takes one event per server.
   const start = { at: 0, events: Math.min(run.options.servers, end.events) };
   return {
     run,

@@ -21,6 +21,8 @@ import { LogAnswerField, NumberAnswerField } from './typed-answers.tsx';
 import { lessonPlayerText } from './text.ts';
 import styles from './AnswerInput.module.css';
 
+const NO_OPTION = -1;
+
 const selectDraft = ({ lesson }: State) => lesson?.answerDraft ?? null;
 const selectServerCount = (state: State) => state.serverCount;
 
@@ -35,7 +37,7 @@ export function AnswerInput({
   const draft = useStore(selectDraft);
   switch (prompt.kind) {
     case 'choice': {
-      const selectedOption = draft?.kind === 'choice' ? draft.option : -1;
+      const selectedOption = draft?.kind === 'choice' ? draft.option : NO_OPTION;
       return (
         <OptionCards
           options={prompt.answers}
@@ -68,12 +70,14 @@ function useSelectionAsAnswer(prompt: AnswerPrompt): void {
   useEffect(() => {
     if (useStore.getState().selection.kind !== 'none') actions.select(NO_SELECTION);
     return useStore.subscribe(({ selection }, previousState) => {
-      if (selection !== previousState.selection && draftFromSelection(prompt, selection)) actions.select(NO_SELECTION);
+      if (selection !== previousState.selection && draftAnswerFromSelection(prompt, selection))
+        actions.select(NO_SELECTION);
     });
   }, [prompt]);
 }
 
-function draftFromSelection(prompt: AnswerPrompt, selection: Selection): boolean {
+/** Returns whether the selection was used as the answer. */
+function draftAnswerFromSelection(prompt: AnswerPrompt, selection: Selection): boolean {
   const { messagesInFlight } = useStore.getState();
   if (prompt.kind === 'server' && selection.kind === 'server') {
     chooseServer(selection.server, allowsSeveralServers(prompt));
@@ -89,8 +93,8 @@ function draftFromSelection(prompt: AnswerPrompt, selection: Selection): boolean
   return true;
 }
 
-const chooseServer = (id: number, several: boolean) =>
-  actions.draftAnswer(toggleServerInAnswer(selectDraft(useStore.getState()), id, several));
+const chooseServer = (id: number, allowsMultiple: boolean) =>
+  actions.draftAnswer(toggleServerInAnswer(selectDraft(useStore.getState()), id, allowsMultiple));
 const chooseOption = (option: number) => actions.draftAnswer({ kind: 'choice', option });
 
 /** A group of answer buttons below a line of instructions. */

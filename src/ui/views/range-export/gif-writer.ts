@@ -7,11 +7,10 @@ const KEEP_FRAME = 1;
 /** A palette has 256 entries, and one stands for an unchanged pixel. */
 const MAX_COLORS = 255;
 /** The most frequent colors are kept exactly. Otherwise, an erased shape would leave a faint trace on the background. */
-const EXACT_COLORS = 64;
+const EXACT_COLOR_COUNT = 64;
 
 export interface GifWriter {
-  /** `duration` is in milliseconds. */
-  addFrame(image: ImageData, duration: number): void;
+  addFrame(image: ImageData, durationMs: number): void;
   finish(): Blob;
 }
 
@@ -19,17 +18,19 @@ export function createGifWriter(): GifWriter {
   const encoder = GIFEncoder();
   let previousPixels: Uint32Array | null = null;
   return {
-    addFrame({ data, width, height }, duration) {
+    addFrame({ data, width, height }, durationMs) {
       const pixels = new Uint32Array(data.buffer);
       // The first pixel always counts as changed, so that the palette is never empty.
-      const changed = [0];
-      for (let i = 1; i < pixels.length; i++) if (pixels[i] !== previousPixels?.[i]) changed.push(i);
-      const { palette, colorIndexes } = reduceColors(new Uint32Array(changed).map((position) => pixels[position]!));
+      const changedPositions = [0];
+      for (let i = 1; i < pixels.length; i++) if (pixels[i] !== previousPixels?.[i]) changedPositions.push(i);
+      const { palette, colorIndexes } = reduceColors(
+        new Uint32Array(changedPositions).map((position) => pixels[position]!),
+      );
       const indexes = new Uint8Array(pixels.length).fill(palette.length);
-      colorIndexes.forEach((index, i) => (indexes[changed[i]!] = index));
+      colorIndexes.forEach((index, i) => (indexes[changedPositions[i]!] = index));
       encoder.writeFrame(indexes, width, height, {
         palette: [...palette, [0, 0, 0]],
-        delay: duration,
+        delay: durationMs,
         transparent: previousPixels !== null,
         transparentIndex: palette.length,
         dispose: KEEP_FRAME,
@@ -47,10 +48,10 @@ export function createGifWriter(): GifWriter {
 function reduceColors(colors: Uint32Array): { readonly palette: Palette; readonly colorIndexes: Uint8Array } {
   const counts = rollup(
     colors,
-    (same) => same.length,
+    (occurrences) => occurrences.length,
     (color) => color,
   );
-  const exactColors = sort(counts.keys(), (color) => -counts.get(color)!).slice(0, EXACT_COLORS);
+  const exactColors = sort(counts.keys(), (color) => -counts.get(color)!).slice(0, EXACT_COLOR_COUNT);
   const exactIndexes = new Map(exactColors.map((color, i) => [color, i]));
   const rgba = new Uint8Array(colors.buffer);
   const approximations = quantize(rgba, MAX_COLORS - exactColors.length);

@@ -10,7 +10,7 @@ import { linkTargetsIn } from './link-targets.ts';
 import { shareText } from './text.ts';
 import styles from './share.module.css';
 
-/** The link, with a button to copy it. */
+/** The share link, with a button to copy it. The link opens either a run or, if `opensAt` is 'page', the open page. */
 export function LinkSection(props: {
   readonly opensAt: LinkStart;
   readonly linkState: ShareLinkState;
@@ -105,7 +105,7 @@ export function BaseUrlSection({
     setDraft(null);
     onChanged();
   };
-  const page = link ? link.url.slice(0, link.url.indexOf('#')) : actions.getShareBaseUrl();
+  const baseUrl = link ? link.url.slice(0, link.url.indexOf('#')) : actions.getShareBaseUrl();
   // A local link points to this machine or to a file, so other people can't open it.
   const warning = link?.isLocal && !isEditing ? shareText.localLinkWarning(link.url) : '';
   return (
@@ -114,7 +114,7 @@ export function BaseUrlSection({
       onSubmit={(event) => {
         event.preventDefault();
         if (isEditing) save();
-        else setDraft(actions.getShareBaseUrl() || page);
+        else setDraft(actions.getShareBaseUrl() || baseUrl);
       }}
       onKeyDown={(event) => {
         if (event.key !== 'Escape' || !isEditing) return;
@@ -134,7 +134,7 @@ export function BaseUrlSection({
           autoComplete="url"
           spellCheck={false}
           readOnly={!isEditing}
-          value={draft ?? page}
+          value={draft ?? baseUrl}
           aria-invalid={problem !== ''}
           aria-describedby={`${id}-note`}
           onChange={(event) => {

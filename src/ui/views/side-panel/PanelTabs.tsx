@@ -15,19 +15,19 @@ export const panelTabsText = {
 /** Makes the ids of the tabs and their panels unique on the page. */
 export const PANEL_ID_PREFIX = 'panel';
 
-const SAFETY_PATHS = {
+const SAFETY_ICON_PATHS = {
   holds: 'M2 7.5l3.5 3.5L12 3.5',
   violated: 'M3 3l8 8M11 3l-8 8',
   undecided: 'M4 4.5c0-4 6-4 6 0c0 2-3 2-3 4.5M7 12v.5',
 } as const;
 
-function selectSafetyStatus(state: State): keyof typeof SAFETY_PATHS {
+function selectSafetyStatus(state: State): keyof typeof SAFETY_ICON_PATHS {
   if (selectHasViolation(state)) return 'violated';
   return state.clientVerdict.kind === 'undecided' ? 'undecided' : 'holds';
 }
 
 /** Returns the name of the selected server or client, or '' if something else is selected. */
-function selectShortName({ selection }: State): string {
+function selectNameOfSelection({ selection }: State): string {
   if (selection.kind === 'server') return `S${selection.server}`;
   return selection.kind === 'client' ? `C${selection.client}` : '';
 }
@@ -36,14 +36,14 @@ function selectShortName({ selection }: State): string {
 export function PanelTabs() {
   const tab = useStore((state) => state.panelTab);
   const status = useStore(selectSafetyStatus);
-  const shortName = useStore(selectShortName);
+  const selectionName = useStore(selectNameOfSelection);
   const { tabs, safetyStatus, panel } = panelTabsText;
   const detailsLabel = (
     <span>
       {tabs.details}
-      {shortName !== '' && (
+      {selectionName !== '' && (
         <span className={styles.selectionName} aria-hidden="true">
-          : {shortName}
+          : {selectionName}
         </span>
       )}
     </span>
@@ -58,7 +58,7 @@ export function PanelTabs() {
         role="img"
         aria-label={safetyStatus[status]}
       >
-        <path d={SAFETY_PATHS[status]} />
+        <path d={SAFETY_ICON_PATHS[status]} />
       </svg>
     </>
   );

@@ -4,14 +4,14 @@ import { actions, useStore } from '../../store/index.ts';
 import { teachText } from './text.ts';
 import styles from './Teach.module.css';
 
-/** Returns a handler that goes back to the Playground and then acts on its run. */
+/** Returns a handler that goes back to the Playground, the page with the simulation, and then acts on its run. */
 const inPlayground = (action: () => void) => () => {
   actions.setPage('run');
   action();
 };
 
 function editNotes(): void {
-  // A lesson's panel has no notes editor.
+  // Questions are added in the notes editor, which is not available while a lesson is open.
   if (useStore.getState().lesson !== null) actions.leaveLesson();
   actions.pause();
   actions.openPanel('notes');

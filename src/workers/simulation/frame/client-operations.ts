@@ -12,20 +12,23 @@ const MAX_SEARCHED_OPERATIONS = 400;
 
 /** Returns each client's last operation, plus the newest other operations up to `MAX_OPERATIONS`, oldest first. */
 export function newestOperations({ clients }: World): readonly SimOperation[] {
-  const { pendingOperations: openOperations, finishedOperations: closedOperations, all: allClients } = clients;
-  const lastByClient = new Map(openOperations.map((operation) => [operation.client, operation]));
+  const { pendingOperations, finishedOperations, all: allClients } = clients;
+  const lastByClient = new Map(pendingOperations.map((operation) => [operation.client, operation]));
   for (
-    let i = closedOperations.length - 1;
-    i >= Math.max(0, closedOperations.length - MAX_SEARCHED_OPERATIONS) && lastByClient.size < allClients.length;
+    let i = finishedOperations.length - 1;
+    i >= Math.max(0, finishedOperations.length - MAX_SEARCHED_OPERATIONS) && lastByClient.size < allClients.length;
     i--
   ) {
-    const operation = closedOperations.items[i]!;
+    const operation = finishedOperations.items[i]!;
     if (!lastByClient.has(operation.client)) lastByClient.set(operation.client, operation);
   }
   const selectedOperations = new Set(lastByClient.values());
   const recentOperations = [
-    ...closedOperations.items.slice(Math.max(0, closedOperations.length - MAX_OPERATIONS), closedOperations.length),
-    ...openOperations,
+    ...finishedOperations.items.slice(
+      Math.max(0, finishedOperations.length - MAX_OPERATIONS),
+      finishedOperations.length,
+    ),
+    ...pendingOperations,
   ].sort(byAge);
   while (selectedOperations.size < MAX_OPERATIONS && recentOperations.length > 0)
     selectedOperations.add(recentOperations.pop()!);
@@ -59,6 +62,7 @@ export function clientOperation(world: World, operation: SimOperation): ClientOp
     result,
     attempts,
     ...(readMode !== null && { readMode }),
+    // A remark notes a duplicate command, an expired session, or a read of a key without a value.
     ...(remark !== '' && { remark }),
     // Set while the client is requesting a session for this operation.
     ...(needsSession && { isOpeningSession: needsSession }),

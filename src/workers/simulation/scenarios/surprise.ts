@@ -28,11 +28,11 @@ const SHORTEST_WAIT = 60 * MS;
 const LONGEST_WAIT = 520 * MS;
 /** The time that the cluster gets to recover after all faults have been repaired. */
 const RECOVERY_TIME = 900 * MS;
-/** Selects a random stream that is independent of the simulation's. */
-const STREAM = 0x5eed;
+/** An arbitrary number that makes the random choices here independent of the simulation's own. */
+const RANDOM_STREAM_ID = 0x5eed;
 
 export function createSurpriseRun(seed: number): ScenarioResult {
-  const random = createRandomSource(seed, STREAM);
+  const random = createRandomSource(seed, RANDOM_STREAM_ID);
   const world = createWorld(defaultRun(seed, pickRandom(CLUSTER_SIZES, random)));
   advanceTo(world, WARM_UP_TIME);
   for (let i = 0; i < COMMAND_COUNT; i++) {

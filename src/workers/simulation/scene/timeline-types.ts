@@ -10,7 +10,7 @@ import type { EventId, Micros } from '../../../sim/state/types.ts';
 import type { NetworkState } from '../frame/types.ts';
 import type { SceneMessage } from './messages.ts';
 
-/** A point on the timeline. The event orders points that have the same time. */
+/** A point on the timeline. Points that have the same time are ordered by `event`. */
 export interface Instant {
   readonly at: Micros;
   readonly event: EventId;
@@ -37,7 +37,7 @@ export interface SceneTimeline {
 
 export interface ServerHistory {
   readonly server: ServerId;
-  /** Each segment lasts until the next one. The first may begin before the timeline does. */
+  /** The server's states over time. Each segment lasts until the next one, and the first may begin before `start`. */
   readonly segments: readonly (TrackSegment & Instant)[];
   /** The server's elections, and the other outcomes that concern the focus's fields. */
   readonly outcomes: readonly (Instant & { readonly outcome: EventOutcome; readonly field: FocusField | null })[];
@@ -46,7 +46,7 @@ export interface ServerHistory {
   readonly timer: TimerPeriod | null;
 }
 
-/** One run of a timer. `until` is in the future while the timer is running. */
+/** The period from setting a timer until it expires. `until` is in the future while the timer is running. */
 export interface TimerPeriod {
   readonly kind: 'electionTimer' | 'stickiness';
   readonly at: Micros;

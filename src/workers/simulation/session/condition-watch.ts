@@ -1,7 +1,7 @@
 /**
- * Watches for a condition without slowing down the simulator's loop. Before each frame, it replays the new events in a
- * separate world and tests each one. This module is loaded on demand. A `MoveResult` is a failure, or says which events
- * the next update for the page describes: 'all', or only 'key' events such as elections.
+ * Watches for a condition, such as "a leader is elected", without slowing down the simulator's loop. Before each update
+ * for the page, it replays the new events in a separate copy of the simulation's state (a world) and tests each one.
+ * This module is loaded on demand.
  */
 import { parseCondition } from '../../../sim/conditions/parse.ts';
 import { forkHistory } from '../../../history/record/fork.ts';
@@ -19,10 +19,11 @@ import {
 } from './session.ts';
 import { afterEvents } from '../../../history/record/moment.ts';
 
-export function setConditionWatch(session: SimulationSession, raw: unknown): MoveResult {
+/** Null stops watching. On success, the next update for the page describes only key events, such as elections. */
+export function setConditionWatch(session: SimulationSession, rawCondition: unknown): MoveResult {
   session.watch = null;
-  if (raw === null) return { eventFilter: 'key' };
-  const parsed = parseCondition(raw);
+  if (rawCondition === null) return { eventFilter: 'key' };
+  const parsed = parseCondition(rawCondition);
   if (!parsed.ok) return moveFailure('badRequest', parsed.problem);
   const { name, args } = parsed.condition;
   const holds = predicateFor(name);
@@ -43,12 +44,13 @@ function createWatch(watchedHistory: History, isMet: EventPredicate): ConditionW
   return {
     conditionMet(history) {
       if (conditionMet) return true;
-      // Start over if the branch has changed, or if a failed search has truncated it.
+      // Start over if the branch has changed, or if it was truncated to before the last checked event.
       if (checkedHistory !== history || history.end.events < world.events) {
         const firstEvent = Math.min(startHistory.world.events, firstDivergentEvent(history, startHistory));
         world = worldAt(history, afterEvents(firstEvent));
         checkedHistory = history;
       }
+      // The replay needs the commands that were added to the run since the last check.
       world.run = history.end.run;
       while (!conditionMet && world.events < history.world.events && processNextEventDueBy(world, Infinity))
         conditionMet = isMet(world, world.currentEvent);

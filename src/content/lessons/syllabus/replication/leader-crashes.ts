@@ -1,14 +1,15 @@
 import type { Focus } from '../../../../formats/focus.ts';
 import type { Lesson } from '../../types.ts';
 
-const IN_FLIGHT: Focus = {
+/** Draws the logs, the client, S1's first entry and the AppendEntries RPCs that carry it. */
+const WRITE_IN_FLIGHT_FOCUS: Focus = {
   views: ['logs'],
   clients: [1],
   entries: [{ server: 1, index: 1 }],
   messages: [{ type: 'AppendEntries', only: 'entries', fields: ['entries'] }],
 };
 /** Draws the entries that one server sends to the given followers. */
-const replication = (from: number, ...followers: number[]): Focus => ({
+const replicationFocus = (from: number, ...followers: number[]): Focus => ({
   views: ['logs'],
   messages: followers.map((to) => ({ type: 'AppendEntries', from, to, only: 'entries', fields: ['entries'] })),
 });
@@ -40,7 +41,7 @@ export const leaderCrashes: Lesson = {
       slide: {
         headline: 'Case 1: no follower has stored x=1',
         caption: 'S1 has appended x=1 to its log, and its AppendEntries RPCs are still in flight.',
-        focus: IN_FLIGHT,
+        focus: WRITE_IN_FLIGHT_FOCUS,
       },
     },
     {
@@ -50,7 +51,7 @@ export const leaderCrashes: Lesson = {
       slide: {
         headline: 'S1 crashes, and its messages are lost',
         caption: 'The write x=1 now exists only on S1’s disk, and the client has received no response.',
-        focus: IN_FLIGHT,
+        focus: WRITE_IN_FLIGHT_FOCUS,
       },
       modelCheckerClaims: [],
     },
@@ -61,7 +62,7 @@ export const leaderCrashes: Lesson = {
       slide: {
         headline: 'S1 restarts with a different entry 1',
         caption: 'S2 is now the leader of term 2, and its entry y=2 is committed.',
-        focus: { ...replication(2, 1), servers: [1, 2] },
+        focus: { ...replicationFocus(2, 1), servers: [1, 2] },
         showEventsSinceMarker: 's1-restarts',
       },
       question: {
@@ -115,7 +116,7 @@ export const leaderCrashes: Lesson = {
       slide: {
         headline: 'Case 2: S2 stores x=1 before S1 crashes',
         caption: 'Two of the five servers have x=1. As in the first case, the client has received no response.',
-        focus: { ...replication(1, 2), clients: [1] },
+        focus: { ...replicationFocus(1, 2), clients: [1] },
       },
     },
     {
@@ -125,7 +126,7 @@ export const leaderCrashes: Lesson = {
       slide: {
         headline: 'S2 becomes the leader with x=1 in its log',
         caption: 'S2 is about to replicate x=1 in term 2.',
-        focus: { ...replication(2, 3, 4), fields: ['commitIndex'] },
+        focus: { ...replicationFocus(2, 3, 4), fields: ['commitIndex'] },
       },
       question: {
         text: 'Will x=1 be committed once S3 and S4 have stored it?',
@@ -179,7 +180,7 @@ export const leaderCrashes: Lesson = {
         headline: 'Committing y=2 also commits x=1',
         caption:
           'A majority stores y=2, from S2’s own term, so both entries are committed. The write x=1 took effect although its client never got a response.',
-        focus: { ...replication(2, 3, 4), fields: ['commitIndex'] },
+        focus: { ...replicationFocus(2, 3, 4), fields: ['commitIndex'] },
         showEventsSinceMarker: 'on-majority',
       },
       modelCheckerClaims: ['earlier-entries-commit-indirectly', 'a-write-can-outlive-its-leader'],
@@ -259,7 +260,7 @@ export const leaderCrashes: Lesson = {
         headline: 'A conflicting entry makes S2 delete x=1',
         caption:
           'S3 appends y=2 at index 1 in term 2 and sends it to S2. The entry conflicts with x=1, so S2 replaces x=1.',
-        focus: replication(3, 2),
+        focus: replicationFocus(3, 2),
         showEventsSinceMarker: 'heartbeat',
       },
       modelCheckerClaims: [],

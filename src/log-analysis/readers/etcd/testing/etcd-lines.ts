@@ -1,4 +1,4 @@
-/** Builds logs in the words of etcd 3.5, and reads them. */
+/** Test helpers that build logs with the messages that etcd 3.5 prints, and parse them. */
 import { checkRun } from '../../../checks/check-run.ts';
 import type { FormatReader, ObservedRun } from '../../../observation.ts';
 import { feedReader } from '../../../testing/feed-reader.ts';
@@ -15,7 +15,10 @@ export function readFiles(files: Files, createReader = createEtcdReader): Return
   return feedReader(reader, Object.values(files));
 }
 
-/** Returns a run's leaders and findings, such as "2a 3b" or "2a 2b electionSafety". A warning ends with "?". */
+/**
+ * Lists a run's leaders and then its failed checks. "2a 2b electionSafety" means that servers a and b both led term 2,
+ * which violates Election Safety. A check ends with "?" if the logs don't prove the violation.
+ */
 export function summarizeRun(run: ObservedRun): string {
   const nameOf = (key: string): string => MEMBERS.find((member) => IDS[member] === key) ?? key;
   const leaders = run.observations
@@ -27,19 +30,21 @@ export function summarizeRun(run: ObservedRun): string {
 
 export const summarizeFiles = (files: Files): string[] => readFiles(files).runs.map(summarizeRun);
 
-/** Writes the logs of three servers. Each line takes 100 ms, and `skew` shifts the servers' clocks, in seconds. */
+/** Writes the logs of three servers. Each line takes 100 ms. */
 export class ClusterLogs {
   readonly files: Record<Member, string[]> = { a: [], b: [], c: [] };
   /** All servers' lines, in the order in which they were written. */
   readonly combined: string[] = [];
-  readonly #skew: Partial<Record<Member, number>>;
+  readonly #clockSkewSeconds: Partial<Record<Member, number>>;
 
-  constructor(skew: Partial<Record<Member, number>> = {}) {
-    this.#skew = skew;
+  constructor(clockSkewSeconds: Partial<Record<Member, number>> = {}) {
+    this.#clockSkewSeconds = clockSkewSeconds;
   }
 
   log(member: Member, msg: string, fields: object = {}): this {
-    const ts = new Date(Date.UTC(2026, 0, 2) + this.combined.length * 100 + (this.#skew[member] ?? 0) * 1000);
+    const ts = new Date(
+      Date.UTC(2026, 0, 2) + this.combined.length * 100 + (this.#clockSkewSeconds[member] ?? 0) * 1000,
+    );
     const line = JSON.stringify({ level: 'info', ts, msg, ...fields });
     this.files[member].push(line);
     this.combined.push(line);
@@ -69,11 +74,14 @@ export class ClusterLogs {
   }
 
   elect(leader: Member, term: number, voters = MEMBERS.filter((member) => member !== leader)): this {
-    const end = 'logterm: 1, index: 3';
+    const lastEntryText = 'logterm: 1, index: 3';
     this.become(leader, 'candidate', term);
     for (const voter of voters) {
       this.become(voter, 'follower', term)
-        .log(voter, `${IDS[voter]} [${end}, vote: 0] cast MsgVote for ${IDS[leader]} [${end}] at term ${term}`)
+        .log(
+          voter,
+          `${IDS[voter]} [${lastEntryText}, vote: 0] cast MsgVote for ${IDS[leader]} [${lastEntryText}] at term ${term}`,
+        )
         .log(leader, `${IDS[leader]} received MsgVoteResp from ${IDS[voter]} at term ${term}`);
     }
     this.become(leader, 'leader', term);

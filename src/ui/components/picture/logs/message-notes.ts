@@ -1,4 +1,7 @@
-/** The notes beside the logs that say what each message carries and what its recipient did with it. */
+/**
+ * The notes beside the logs that say what each message carries and what its recipient did with it. They are built from
+ * a scene, the data behind one picture of a run.
+ */
 import { groups } from 'd3';
 import type { EventOutcome } from '../../../../history/index.ts';
 import { pluralize } from '../../../../narration/index.ts';
@@ -21,6 +24,9 @@ export const isReply = ({ type }: SceneMessage): boolean => type.endsWith('Respo
 export const showsConsistencyChecks = ({ type, chosenFields }: SceneMessage): boolean =>
   type === 'AppendEntries' && chosenFields.some(([name]) => name === 'prevLogIndex');
 
+const senderName = (message: SceneMessage): string => endpointNames(message)[0];
+const recipientName = (message: SceneMessage): string => endpointNames(message)[1];
+
 const titleLine = (text: string): NoteLine => ({ text, tone: 'ink', isBold: true });
 const detailLines = (texts: readonly string[]): NoteLine[] =>
   texts.length === 0 ? [] : [{ text: texts.join(', '), tone: 'ink', isBold: false }];
@@ -35,19 +41,20 @@ export function rowNote(scene: Scene, id: ServerId, shownIds: readonly ServerId[
   const sharedLines = (sender: ServerId): readonly string[] => {
     const labels = requests.filter(({ from, to }) => from === sender && hasRow(from) && hasRow(to)).map(messageLines);
     const shared = (labels[0] ?? []).filter((line) => labels.every((label) => label.includes(line)));
+    // A label's first line is the message's name. Requests with different names share nothing.
     return shared[0] === labels[0]?.[0] ? shared : [];
   };
   const labelLines = ([name, ...fields]: readonly string[], suffix = '') =>
     name === undefined ? [] : [titleLine(name + suffix), ...detailLines(fields)];
 
-  const sent = labelLines(sharedLines(id));
+  const sentRequestLines = labelLines(sharedLines(id));
   const logRepairNote = logRepairLines(scene, id);
-  if (logRepairNote !== null) return [...sent, ...logRepairNote];
-  const others = scene.messages.flatMap((message): readonly NoteLine[] => {
+  if (logRepairNote !== null) return [...sentRequestLines, ...logRepairNote];
+  const otherMessageLines = scene.messages.flatMap((message): readonly NoteLine[] => {
     const { from, to } = message;
     const lines = messageLines(message);
     if (from === id && (isReply(message) || !hasRow(to))) {
-      const label = labelLines(lines, hasRow(to) ? '' : ` (to ${endpointNames(message)[1]})`);
+      const label = labelLines(lines, hasRow(to) ? '' : ` (to ${recipientName(message)})`);
       return message.status === 'delivered' ? label : [...label, statusLine(message)];
     }
     if (to !== id || (isReply(message) && hasRow(from))) return [];
@@ -55,10 +62,10 @@ export function rowNote(scene: Scene, id: ServerId, shownIds: readonly ServerId[
     const label =
       shared.length > 0
         ? detailLines(lines.filter((line) => !shared.includes(line)))
-        : labelLines(lines, hasRow(from) ? '' : ` from ${endpointNames(message)[0]}`);
+        : labelLines(lines, hasRow(from) ? '' : ` from ${senderName(message)}`);
     return [...label, ...resultLines(scene, message)];
   });
-  return [...sent, ...others];
+  return [...sentRequestLines, ...otherMessageLines];
 }
 
 /** Says that a server rejected AppendEntries and then accepted one, if the scene has both messages. */
@@ -68,7 +75,7 @@ function logRepairLines(scene: Scene, id: ServerId): readonly NoteLine[] | null 
     return null;
   if (request?.to !== id || !showsConsistencyChecks(request) || others.length > 0) return null;
   const appended = request.outcomes.find(({ what }) => what === 'storesEntries');
-  const count = failedCheckCount(scene, id);
+  const count = failedConsistencyCheckCount(scene, id);
   if (appended === undefined || count === 0) return null;
   const [first, ...fields] = messageLines(reply).slice(1);
   return [
@@ -78,14 +85,15 @@ function logRepairLines(scene: Scene, id: ServerId): readonly NoteLine[] | null 
   ];
 }
 
-const failedCheckCount = ({ logDetails }: Scene, id: ServerId): number => logDetails[id - 1]?.failedCheckCount ?? 0;
+const failedConsistencyCheckCount = ({ logDetails }: Scene, id: ServerId): number =>
+  logDetails[id - 1]?.failedCheckCount ?? 0;
 
 /**
  * Describes the messages in sentences, for a picture that is too narrow for notes beside the logs. Messages with the same
- * sender and label share one text.
+ * sender and label share one text. `draws` names those messages, so that tests can find the text.
  */
 export function messageSummaries(scene: Scene): readonly { readonly text: string; readonly draws: string }[] {
-  const labelOf = (message: SceneMessage) => `${endpointNames(message)[0]}: ${messageLines(message).join(', ')}`;
+  const labelOf = (message: SceneMessage) => `${senderName(message)}: ${messageLines(message).join(', ')}`;
   const resultOf = (message: SceneMessage) =>
     resultLines(scene, message)
       .map(({ text }) => text)
@@ -93,7 +101,7 @@ export function messageSummaries(scene: Scene): readonly { readonly text: string
   return groups(scene.messages, labelOf).map(([label, messages]) => {
     const results = groups(messages, resultOf).map(
       ([result, withSameResult]) =>
-        `To ${withSameResult.map((message) => endpointNames(message)[1]).join(', ')}: ${result}`,
+        `To ${withSameResult.map((message) => recipientName(message)).join(', ')}: ${result}`,
     );
     return { text: [label, ...results].join('. '), draws: messages.map(drawnMessageName).join(' ') };
   });
@@ -112,12 +120,12 @@ function resultLines(scene: Scene, message: SceneMessage): readonly NoteLine[] {
       .filter(({ what }) => kinds.includes(what))
       .slice(0, 1)
       .map((outcome) => ({ text: outcomeLabel(outcome), tone, isBold: true }));
-  const logLines = [
+  const mainResultLines = [
     ...lineFor(['deniesVote', 'deniesPreVote', 'rejectsEntries', 'ignoresCandidate', 'ignores'], 'danger'),
     ...lineFor(['votes', 'grantsPreVote', 'storesEntries', 'appendsCommand', 'installsSnapshot'], 'safe'),
     ...lineFor(['alreadyHasEntries', 'needsNoSnapshot', 'receivesChunk'], 'ink'),
   ];
-  const lines = logLines.length > 0 ? logLines : lineFor(['learnsCommit', 'commits'], 'safe');
+  const lines = mainResultLines.length > 0 ? mainResultLines : lineFor(['learnsCommit', 'commits'], 'safe');
   // With a disabled rule, even a heartbeat can delete entries.
   const isHarmlessHeartbeat =
     message.kind === 'heartbeat' && message.outcomes.every(({ what }) => what !== 'deletesEntries');
@@ -127,7 +135,8 @@ function resultLines(scene: Scene, message: SceneMessage): readonly NoteLine[] {
 
 function earlierRejectionLines(scene: Scene, message: SceneMessage): readonly NoteLine[] {
   const { to, outcomes } = message;
-  const count = failedCheckCount(scene, to) - (outcomes.some(({ what }) => what === 'rejectsEntries') ? 1 : 0);
+  const count =
+    failedConsistencyCheckCount(scene, to) - (outcomes.some(({ what }) => what === 'rejectsEntries') ? 1 : 0);
   if (!showsConsistencyChecks(message) || count <= 0) return [];
   return [{ text: `after ${pluralize(count, 'rejection', 'rejections')}`, tone: 'danger', isBold: true }];
 }

@@ -21,13 +21,20 @@ const MARGIN = 30;
 const PADDING = 9;
 const MAX_TITLE_SIZE = 30;
 const MIN_ONE_LINE_TEXT_SIZE = 24;
+const MAX_TWO_LINE_TEXT_SIZE = 26;
+const IS_HEADING_BOLD = true;
 
-/** Draws two runs with the same views and scale, side by side or stacked. A `half` of 0 or 1 draws only that run. */
+/**
+ * Draws two runs with the same views and scale, side by side or stacked. Each half has its own scene, the data for a
+ * picture of its run. A `half` of 0 or 1 draws only that run.
+ */
 export function SplitPicture({ scene, comparison, width, height, hidesAnswerSpoilers, half, Views }: Props) {
   const halves = halvesOf(scene, comparison);
-  const shown = halves.filter((_, i) => half === undefined || i === half);
+  const visibleHalves = halves.filter((_, i) => half === undefined || i === half);
   const isStacked = stacksViews(width);
-  const box = isStacked ? { width, height: height / shown.length } : { width: width / shown.length, height };
+  const box = isStacked
+    ? { width, height: height / visibleHalves.length }
+    : { width: width / visibleHalves.length, height };
   // A term's color depends on which other terms the scene shows, and it must be the same in both halves.
   const reservedColorTerms = [...new Set([...scene.reservedColorTerms, ...comparison.scene.reservedColorTerms])].sort(
     (a, b) => a - b,
@@ -35,9 +42,9 @@ export function SplitPicture({ scene, comparison, width, height, hidesAnswerSpoi
   const focus = { ...scene.focus, spacing: commonSpacing([scene, comparison.scene], box.width) };
   const heading = layOutHeading(halves, box.width - 2 * MARGIN);
   return (
-    // Only one of the runs is open, so a click in a half couldn't select what it points at.
+    // This makes nothing in the picture clickable, because the app can select objects only in the one run that is open.
     <TargetContext value={null}>
-      {shown.map(({ scene: halfScene, title, outcome }, i) => (
+      {visibleHalves.map(({ scene: halfScene, title, outcome }, i) => (
         <g key={i} transform={`translate(${isStacked ? `0 ${i * box.height}` : `${i * box.width} 0`})`}>
           <rect className={styles.heading} width={box.width} height={heading.height} />
           <Description
@@ -75,18 +82,22 @@ export function SplitPicture({ scene, comparison, width, height, hidesAnswerSpoi
 /** Both headings get the same layout. The outcome follows the title on its line if that fits in both halves. */
 function layOutHeading(halves: readonly Half[], maxWidth: number) {
   const sizeFor = (lines: readonly string[]): number =>
-    Math.min(...lines.map((line) => fittingTextSize(line, maxWidth, MAX_TITLE_SIZE, true)));
+    Math.min(...lines.map((line) => fittingTextSize(line, maxWidth, MAX_TITLE_SIZE, IS_HEADING_BOLD)));
   const oneLineHeadings = halves.map(({ title, outcome }) => `${title}    ${outcome.text}`);
-  const isOnOneLine = oneLineHeadings.every((line) => lineWidth(line, MIN_ONE_LINE_TEXT_SIZE, true) <= maxWidth);
+  const isOnOneLine = oneLineHeadings.every(
+    (line) => lineWidth(line, MIN_ONE_LINE_TEXT_SIZE, IS_HEADING_BOLD) <= maxWidth,
+  );
   const [titles, outcomes] = [halves.map(({ title }) => title), halves.map(({ outcome }) => outcome.text)];
-  const size = isOnOneLine ? sizeFor(oneLineHeadings) : Math.min(26, sizeFor([...titles, ...outcomes]));
+  const size = isOnOneLine
+    ? sizeFor(oneLineHeadings)
+    : Math.min(MAX_TWO_LINE_TEXT_SIZE, sizeFor([...titles, ...outcomes]));
   const heightOf = (texts: readonly string[]): number =>
-    lineHeightOf(size) * Math.max(...texts.map((text) => wrapText(text, maxWidth, size, true).length));
+    lineHeightOf(size) * Math.max(...texts.map((text) => wrapText(text, maxWidth, size, IS_HEADING_BOLD).length));
   const outcomeTop = PADDING + (isOnOneLine ? 0 : heightOf(titles));
   return {
     isOnOneLine,
     outcomeTop,
     height: outcomeTop + heightOf(outcomes) + PADDING,
-    text: { size, maxWidth, isBold: true, verticalAnchor: 'top' } as const,
+    text: { size, maxWidth, isBold: IS_HEADING_BOLD, verticalAnchor: 'top' } as const,
   };
 }

@@ -12,32 +12,34 @@ import { chooseTableServers, omittedServersText } from './shown-servers.ts';
 import styles from './state.module.css';
 import { tableRows } from './table-rows.ts';
 
-const MIN_WIDE_WIDTH = 900;
-const MIN_COLUMN_PITCH = 90;
-const MAX_COLUMN_PITCH = 400;
-const MIN_ROW_PITCH = 36;
-const MAX_ROW_PITCH = 170;
+const MIN_WIDTH_FOR_WIDE_LAYOUT = 900;
+const MIN_COLUMN_WIDTH = 90;
+const MAX_COLUMN_WIDTH = 400;
+const MIN_ROW_HEIGHT = 36;
+const MAX_ROW_HEIGHT = 170;
 const CELL_GAP = 10;
+const IS_TITLE_BOLD = true;
 /** The width of the column that says "On disk" and "In memory". */
 const STORAGE_WIDTH = 114;
 
 /**
- * A table of the variables that `scene.focus` asks for, one column per server. A pitch is a row's or column's spacing.
+ * A table of state variables, one column per server. The scene has the data for the picture, and its `focus` says which
+ * variables and servers the picture is about.
  */
 export function StatePicture({ scene, width, height }: PictureViewProps) {
-  const isNarrow = width < MIN_WIDE_WIDTH;
+  const isNarrow = width < MIN_WIDTH_FOR_WIDE_LAYOUT;
   const [margin, titleSize] = isNarrow ? [8, 22] : [36, 30];
   const allRows = tableRows(scene);
-  const radius = allRows.length > 3 ? 30 : 38;
-  const top = 2.6 * radius + 26;
-  const rows = allRows.slice(0, Math.floor((height - top) / MIN_ROW_PITCH));
-  const rowPitch = Math.min(MAX_ROW_PITCH, (height - top - 6) / rows.length);
-  const storages = [...new Set(rows.flatMap(({ storage }) => storage ?? []))];
-  const titleLeft = margin + (storages.length > 0 ? STORAGE_WIDTH : 0);
-  const left = titleLeft + Math.max(...rows.map(({ title }) => lineWidth(title, titleSize, true))) + 16;
-  const capacity = Math.max(1, Math.floor((width - margin - left) / MIN_COLUMN_PITCH));
-  const { servers, omittedCount } = chooseTableServers(scene, Math.min(capacity, isNarrow ? 3 : 5), capacity);
-  const columnPitch = Math.min(MAX_COLUMN_PITCH, (width - margin - left + CELL_GAP) / servers.length);
+  const serverRadius = allRows.length > 3 ? 30 : 38;
+  const top = 2.6 * serverRadius + 26;
+  const rows = allRows.slice(0, Math.floor((height - top) / MIN_ROW_HEIGHT));
+  const rowHeight = Math.min(MAX_ROW_HEIGHT, (height - top - 6) / rows.length);
+  const storageLabels = [...new Set(rows.flatMap(({ storage }) => storage ?? []))];
+  const titleLeft = margin + (storageLabels.length > 0 ? STORAGE_WIDTH : 0);
+  const left = titleLeft + Math.max(...rows.map(({ title }) => lineWidth(title, titleSize, IS_TITLE_BOLD))) + 16;
+  const maxColumns = Math.max(1, Math.floor((width - margin - left) / MIN_COLUMN_WIDTH));
+  const { servers, omittedCount } = chooseTableServers(scene, Math.min(maxColumns, isNarrow ? 3 : 5), maxColumns);
+  const columnWidth = Math.min(MAX_COLUMN_WIDTH, (width - margin - left + CELL_GAP) / servers.length);
   const description = servers.map(
     (server) =>
       `${describeServer(server)}. ${rows.map((row) => describeValue(row.title, row.valueOf(server))).join(' ')}`,
@@ -55,9 +57,9 @@ export function StatePicture({ scene, width, height }: PictureViewProps) {
           maxWidth={left - margin}
         />
       )}
-      {storages.map((storage) => {
-        const start = top + rowPitch * rows.findIndex((row) => row.storage === storage);
-        const length = rowPitch * rows.filter((row) => row.storage === storage).length - CELL_GAP;
+      {storageLabels.map((storage) => {
+        const start = top + rowHeight * rows.findIndex((row) => row.storage === storage);
+        const length = rowHeight * rows.filter((row) => row.storage === storage).length - CELL_GAP;
         return (
           <g key={storage}>
             <path className={styles.groupBar} d={`M${titleLeft - 14},${start}v${length}`} />
@@ -69,22 +71,27 @@ export function StatePicture({ scene, width, height }: PictureViewProps) {
         <PictureText
           key={title}
           x={titleLeft}
-          y={top + (row + 0.5) * rowPitch - CELL_GAP / 2}
+          y={top + (row + 0.5) * rowHeight - CELL_GAP / 2}
           text={title}
           size={titleSize}
-          isBold
+          isBold={IS_TITLE_BOLD}
         />
       ))}
       {servers.map((server, column) => {
-        const sides = { left: left + column * columnPitch, right: left + (column + 1) * columnPitch - CELL_GAP };
+        const sides = { left: left + column * columnWidth, right: left + (column + 1) * columnWidth - CELL_GAP };
         return (
           <Dimmed key={server.id} when={!isServerInFocus(scene.focus, server.id)}>
-            <PictureServer server={server} x={(sides.left + sides.right) / 2} y={1.3 * radius + 12} radius={radius} />
+            <PictureServer
+              server={server}
+              x={(sides.left + sides.right) / 2}
+              y={1.3 * serverRadius + 12}
+              radius={serverRadius}
+            />
             {rows.map(({ title, field, valueOf }, row) => (
               <FieldCell
                 key={title}
                 value={valueOf(server)}
-                box={{ ...sides, top: top + row * rowPitch, bottom: top + (row + 1) * rowPitch - CELL_GAP }}
+                box={{ ...sides, top: top + row * rowHeight, bottom: top + (row + 1) * rowHeight - CELL_GAP }}
                 draws={`field:${field}:${server.id}`}
               />
             ))}

@@ -1,4 +1,7 @@
-/** The store for live polls and shows of hands. It loads with the presentation or the Teach page. */
+/**
+ * The store for live polls, in which students' phones join a room, and for shows of hands, which have no room. It loads
+ * with the presentation or the Teach page.
+ */
 import { create } from 'zustand';
 import type { DeviceStorage } from '../../storage/device-storage.ts';
 import { browserPollEnvironment, type PollEnvironment } from './environment.ts';
@@ -54,6 +57,7 @@ export function createPolls(storage: DeviceStorage, environment: PollEnvironment
       resume(from: 'presentation' | 'teachPage'): void {
         endIfIdle();
         const state = store.getState();
+        // The status is 'replaced' if another tab has taken the poll over.
         const isDisconnected = selectRoom(state) !== null && (state.status === 'idle' || state.status === 'replaced');
         if (isDisconnected && (from === 'presentation' || environment.isHostTab())) hosting.connect();
       },

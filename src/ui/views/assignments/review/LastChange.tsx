@@ -11,9 +11,9 @@ import {
 import layout from '../shared/layout.module.css';
 
 /** Says how the grades last changed, with Undo. `namesakes` are older rows with the same student name as a new row. */
-export function LastChange({ saved }: { readonly saved: SavedAssignment }): ReactNode {
+export function LastChange({ saved: assignment }: { readonly saved: SavedAssignment }): ReactNode {
   const change = useGrading((state) => state.lastChange);
-  if (change === null || !canUndo(change, saved)) return null;
+  if (change === null || !canUndo(change, assignment)) return null;
   return (
     <div className={layout.row}>
       <p role="status">{change.summary}</p>

@@ -32,20 +32,25 @@ export function voteTallyRows(
 
 /** All lengths are in pixels. */
 const MAX_WIDTH = 116;
-const NAME_WIDTH = 36;
+const GROUP_NAME_WIDTH = 36;
 const ROW_HEIGHT = 20;
 const MAX_BOX_SIZE = 14;
 /** The extra space around the bar that marks the majority. */
 const BAR_GAP = 8;
-/** Smaller boxes have no room for a mark or a dashed border. */
-const MIN_MARKED_BOX = 8;
+/** Smaller boxes have no room for a check mark, a cross or a dashed border. */
+const MIN_BOX_SIZE_FOR_MARKS = 8;
 
 function measure(rows: readonly VoteTallyRow[]) {
-  const left = rows.length > 1 ? NAME_WIDTH : 0;
+  const groupNameWidth = rows.length > 1 ? GROUP_NAME_WIDTH : 0;
   const voterCount = Math.max(1, ...rows.map((row) => row.voterCount));
-  const pitch = Math.min(MAX_BOX_SIZE + 3.5, (MAX_WIDTH - left - BAR_GAP) / voterCount);
-  const boxWidth = 0.8 * pitch;
-  return { left, pitch, boxWidth, width: left + voterCount * pitch + BAR_GAP - (pitch - boxWidth) };
+  const boxSpacing = Math.min(MAX_BOX_SIZE + 3.5, (MAX_WIDTH - groupNameWidth - BAR_GAP) / voterCount);
+  const boxWidth = 0.8 * boxSpacing;
+  return {
+    groupNameWidth,
+    boxSpacing,
+    boxWidth,
+    width: groupNameWidth + voterCount * boxSpacing + BAR_GAP - (boxSpacing - boxWidth),
+  };
 }
 
 export const voteTallySize = (rows: readonly VoteTallyRow[]): { readonly width: number; readonly height: number } => ({
@@ -64,11 +69,11 @@ interface VoteTallyProps {
  * come first, so they fill toward the bar.
  */
 export function VoteTally({ rows, term, isPreVote }: VoteTallyProps) {
-  const { left, pitch, boxWidth } = measure(rows);
-  const hasMarks = boxWidth >= MIN_MARKED_BOX;
-  const boxHeight = Math.max(MIN_MARKED_BOX, boxWidth);
+  const { groupNameWidth, boxSpacing, boxWidth } = measure(rows);
+  const hasRoomForMarks = boxWidth >= MIN_BOX_SIZE_FOR_MARKS;
+  const boxHeight = Math.max(MIN_BOX_SIZE_FOR_MARKS, boxWidth);
   return (
-    <g data-term={termColorSlot(term)} data-pre-vote={(isPreVote && hasMarks) || undefined}>
+    <g data-term={termColorSlot(term)} data-pre-vote={(isPreVote && hasRoomForMarks) || undefined}>
       {rows.map(({ group, grantedCount, deniedCount, voterCount, quorumSize }, row) => (
         <g key={group} transform={`translate(0 ${(row + 0.5) * ROW_HEIGHT})`} data-quorum={group}>
           {group !== 'all' && (
@@ -78,8 +83,8 @@ export function VoteTally({ rows, term, isPreVote }: VoteTallyProps) {
           )}
           {Array.from({ length: voterCount }, (_, i) => {
             const vote = i < grantedCount ? 'granted' : i >= voterCount - deniedCount ? 'denied' : 'open';
-            const x = left + i * pitch + (i >= quorumSize ? BAR_GAP : 0);
-            const hasMark = hasMarks && (vote === 'denied' || (vote === 'granted' && isPreVote));
+            const x = groupNameWidth + i * boxSpacing + (i >= quorumSize ? BAR_GAP : 0);
+            const hasMark = hasRoomForMarks && (vote === 'denied' || (vote === 'granted' && isPreVote));
             return (
               <g key={i} transform={`translate(${x} ${-boxHeight / 2})`}>
                 <rect
@@ -94,7 +99,10 @@ export function VoteTally({ rows, term, isPreVote }: VoteTallyProps) {
               </g>
             );
           })}
-          <path className={styles.bar} d={`M${left + quorumSize * pitch + (BAR_GAP - pitch + boxWidth) / 2},-9v18`} />
+          <path
+            className={styles.bar}
+            d={`M${groupNameWidth + quorumSize * boxSpacing + (BAR_GAP - boxSpacing + boxWidth) / 2},-9v18`}
+          />
         </g>
       ))}
     </g>

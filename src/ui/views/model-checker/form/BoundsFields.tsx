@@ -17,8 +17,8 @@ const DELIVERY_MODES = (['oneAtATime', 'delayed'] as const).map((value) => ({
 }));
 
 /**
- * The fields for the search bounds and the message delivery mode. If no message may stay in flight between steps, no
- * message is delayed.
+ * The fields for the search bounds and the message delivery mode. The mode is stored in the `messagesInFlight` bound,
+ * the number of messages that may stay in flight between steps: 0 means that no message is delayed.
  */
 export function BoundsFields({ bounds }: { readonly bounds: ModelCheckBounds }) {
   const deliveryMode = bounds.messagesInFlight === 0 ? 'oneAtATime' : 'delayed';

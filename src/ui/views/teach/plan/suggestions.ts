@@ -1,4 +1,4 @@
-/** Lists what can be added to a plan, and finds the entries that match a query. */
+/** Lists what can be added to an instructor's plan for a class, and finds the entries that match a query. */
 import type { PlanItem } from '../../../../formats/plan/types.ts';
 import type { CatalogContent } from '../../../components/page/catalog-content.ts';
 import { proseToPlainText } from '../../../../formats/prose.ts';
@@ -58,7 +58,7 @@ export function findSuggestions(suggestions: readonly Suggestion[], query: strin
     .toSorted((a, b) => rankOf(a) - rankOf(b));
 }
 
-/** Whether two items refer to the same material, however they are trimmed. */
+/** Whether two items refer to the same material, even if they skip different steps of it. */
 export function isSameMaterial(a: PlanItem, b: PlanItem): boolean {
   if (a.kind === 'quiz') return b.kind === 'quiz' && a.id === b.id && a.variant === b.variant;
   if (a.kind === 'scenarioFile') return b.kind === 'scenarioFile' && a.text === b.text;

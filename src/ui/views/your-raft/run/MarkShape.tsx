@@ -5,6 +5,7 @@ import { FaultShape, RoleShape, termBulletHalfWidth, TermBulletShape } from '../
 import { termColorSlot } from '../../../kit/term-colors.ts';
 import styles from './PlotRows.module.css';
 
+/** An event from the user's log, as it is drawn in the plot. */
 type Mark = Pick<EventMark, 'kind' | 'role' | 'term'>;
 
 export const MARK_RADIUS = 10;
@@ -23,6 +24,8 @@ const HALF_WIDTHS: Readonly<Record<Exclude<Mark['kind'], 'follower'>, number>> =
   routine: 0,
 };
 const MAX_TERM_IN_SYMBOL = 99;
+/** A follower's symbol is a circle with its term in it (a term bullet), drawn here without rings (rims) around it. */
+const RIM_COUNT = 0;
 
 /** Whether the mark's symbol has the number of its term in it. */
 export const showsTerm = ({ kind, term }: Mark): boolean =>
@@ -31,11 +34,11 @@ export const showsTerm = ({ kind, term }: Mark): boolean =>
 /** Returns half the width of a mark's symbol, or 0 if it has none. */
 export function markHalfWidth({ kind, term }: Mark): number {
   // Every server starts as a follower in term 0, which needs no symbol.
-  if (kind === 'follower') return term === 0 ? 0 : termBulletHalfWidth(term ?? 0, MARK_RADIUS, 0);
+  if (kind === 'follower') return term === 0 ? 0 : termBulletHalfWidth(term ?? 0, MARK_RADIUS, RIM_COUNT);
   return HALF_WIDTHS[kind];
 }
 
-/** Draws a mark, the symbol of a logged event, centered on (0, 0). An unknown term has no color or number. */
+/** Draws a mark's symbol, centered on (0, 0). An unknown term has no color or number. */
 export function MarkShape(mark: Mark): ReactNode {
   const { kind, role, term } = mark;
   const colorSlot = termColorSlot(term ?? 0);
@@ -54,7 +57,7 @@ export function MarkShape(mark: Mark): ReactNode {
       );
     case 'follower':
       if (term === null) return <RoleShape role="follower" status="up" term={0} radius={7} />;
-      return <TermBulletShape term={term} radius={MARK_RADIUS} rimCount={0} />;
+      return <TermBulletShape term={term} radius={MARK_RADIUS} rimCount={RIM_COUNT} />;
     case 'crash':
     case 'start':
       return <FaultMark kind={kind === 'start' ? 'restart' : kind} radius={MARK_RADIUS} glyphSize={8} />;
