@@ -13,7 +13,7 @@ interface AssignmentHeader {
 /** The student continues a run until the scenario's `expect` holds. */
 export interface RunAssignment extends AssignmentHeader {
   readonly kind: 'run';
-  /** The scenario file. Only its text shows which options the instructor has stated, and therefore fixed. */
+  /** The scenario file's source. Unlike `scenario`, it shows which options are stated, and so fixed for students. */
   readonly text: string;
   readonly scenario: Scenario;
 }
@@ -42,19 +42,19 @@ export type StudentAssignment = RunAssignment | Omit<PuzzleAssignment, 'key'> | 
 export interface PuzzleAnswers {
   /** The servers that can win an election, in ascending order. */
   readonly winners: readonly ServerId[];
-  /** The highest index with a safe entry, or 0 if none of the entries on the page is safe. */
+  /** The highest index whose entry is safe (no future leader can overwrite it), or 0 if no entry shown is safe. */
   readonly lastSafeIndex: Index;
 }
 
 export type StudentWork =
-  /** The run is graded at its `moment`. */
+  /** The run is graded at `sharedRun.moment`, the point in the run at which its link opens. */
   | { readonly kind: 'run'; readonly sharedRun: SharedRun }
   | { readonly kind: 'puzzle'; readonly answers: PuzzleAnswers }
   /** For each question, the position of the chosen option, or null if the student chose none. */
   | { readonly kind: 'quiz'; readonly choices: readonly (number | null)[] };
 
 export interface Submission {
-  /** The result of `assignmentId`. */
+  /** Identifies the assignment that this work is for. The function `assignmentId` computes it. */
   readonly assignmentId: string;
   /** The assignment's title, for display only. */
   readonly title: string;

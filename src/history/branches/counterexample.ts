@@ -10,7 +10,10 @@ import type { RunCommand } from '../../sim/state/types.ts';
 import { MAX_BRANCHES } from './issue-command.ts';
 import { type Branches, openBranch, shownBranch } from './branch.ts';
 
-/** Records the new branch up to `end` and shows it at the fork point. Returns false if the branch limit is reached. */
+/**
+ * Simulates the new branch up to `end`, then rewinds it to where it leaves the current branch, and shows it. Returns
+ * false if the branch limit is reached.
+ */
 export function openCounterexample(branches: Branches, commands: readonly RunCommand[], end: Moment): boolean {
   if (branches.list.length >= MAX_BRANCHES) return false;
   const currentBranch = shownBranch(branches);
@@ -21,12 +24,12 @@ export function openCounterexample(branches: Branches, commands: readonly RunCom
   advanceToMoment(history, end);
   seek(history, fork);
   // This record lets undo remove the whole branch. `enabledSwitch` is null, because no rule or option was changed.
-  const replay = {
+  const undoRecord = {
     enabledSwitch: null,
     previousBranchId: currentBranch.id,
     previousMoment: fork,
     commandCount: history.end.run.commands.length,
   };
-  openBranch(branches, { fork, firstCommand: commands[0] ?? null, history, replay });
+  openBranch(branches, { fork, firstCommand: commands[0] ?? null, history, replay: undoRecord });
   return true;
 }

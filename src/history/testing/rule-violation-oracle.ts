@@ -1,4 +1,7 @@
-/** Detects rule deviations the simple way, by repeating an event's step with no rule disabled. */
+/**
+ * A simple reference for tests: it finds out whether disabling a rule changed an event, by running the event's input
+ * through Raft's `step` function again with every rule enabled.
+ */
 import { lastIndex, type Log, step } from '../../raft/index.ts';
 import { sameEntry } from '../../raft/core/log.ts';
 import type { Effect, Input, Options, Server, Step } from '../../raft/core/types.ts';
@@ -53,8 +56,8 @@ function repeatStep({ before, after }: SimEvent, input: Input, options: Options)
 }
 
 /**
- * Serializes the messages and responses. It ignores which disk write each waits for, since a redundant write is
- * harmless.
+ * Serializes the messages and responses. It ignores `after`, the disk write that each waits for, since a
+ * redundant write is harmless.
  */
 const serializeOutput = (steps: readonly Step[]): string =>
   JSON.stringify(steps.flatMap(({ effects }) => effects.filter(isOutput)).map((effect) => ({ ...effect, after: 0 })));

@@ -7,11 +7,14 @@ import { disabledRuleNote } from '../core/phrases.ts';
 import { type RuleNarrations, textFromFacts } from '../core/rule-templates.ts';
 import { rejectionSentence, type SentenceWriters, actionSentence } from '../core/sentence.ts';
 
+const STICKINESS_RULE = 'CQ-3';
+
+/** The sentence for each outcome of an event at server `me`. */
 export const STICKINESS_SENTENCES = {
   // `leader` is `NOBODY` if the server knows no leader and is waiting for a possible lease to expire.
   ignoresCandidate: ({ candidate, leader }, me) =>
     rejectionSentence(
-      'CQ-3',
+      STICKINESS_RULE,
       richText`${serverRef(me)} ignores ${serverRef(candidate)}’s RequestVote`,
       leader === NOBODY
         ? richText`${serverRef(me)} must wait before voting, because a leader may still hold a lease that depends on ${serverRef(me)}.`
@@ -59,7 +62,7 @@ export const LEADER_CONTACT_EXPIRED = textFromFacts(['leaderId'], (me, leader) =
 
 /** The text for each rule id, built from the named values (facts) that the rule reported at server `me`. */
 export const STICKINESS_RULE_TEXT: RuleNarrations = {
-  'CQ-3': {
+  [STICKINESS_RULE]: {
     whenApplied: LEADER_CONTACT_EXPIRED,
     whenRejected: textFromFacts(
       ['leaderId', 'currentTerm', 'candidateId', 'term'],
@@ -71,6 +74,7 @@ export const STICKINESS_RULE_TEXT: RuleNarrations = {
       (me, candidate, leader) =>
         richText`${leader === NOBODY ? 'A leader' : serverRef(leader)} sent TimeoutNow to ${serverRef(candidate)}, but ${serverRef(me)} ignores ${serverRef(candidate)}’s RequestVote. ${disabledRuleNote('ignoresTransferTarget')}`,
     ),
+    // For this outcome, the `whenDisabled` text replaces the usual reason if the rule was violated.
     outcomesExplainedWhenDisabled: ['ignoresCandidate'],
   },
 };

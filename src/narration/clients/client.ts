@@ -22,6 +22,7 @@ const RETRY_NOTES = {
   writeWithoutSession: 'Without a session, the command may be executed twice.',
 } as const;
 
+/** The sentence for each outcome of an event at a client: a Raft rule (always none), a headline and a reason. */
 export const CLIENT_SENTENCES = {
   clientSends: ({ client, to, command, attempt }) =>
     actionSentence(NO_RULE, richText`C${client} sends ${commandName(command)} to ${serverRef(to)}`, [

@@ -1,4 +1,5 @@
 /** Builders for the cluster states that the narration tests describe. */
+import { NOBODY } from '../../raft/core/ids.ts';
 import type { ClusterView, LogView, MessageView, ServerView } from '../state/cluster-view.ts';
 
 export function server(id: number, overrides: Partial<ServerView> = {}): ServerView {
@@ -8,7 +9,7 @@ export function server(id: number, overrides: Partial<ServerView> = {}): ServerV
     statusChangedAt: 0,
     role: 'follower',
     currentTerm: 0,
-    votedFor: 0,
+    votedFor: NOBODY,
     commitIndex: 0,
     lastIndex: 0,
     lastTerm: 0,
@@ -27,7 +28,10 @@ export function message(overrides: Partial<MessageView>): MessageView {
   return { id: 1, from: 1, to: 2, kind: 'heartbeat', term: 1, deliverAt: 5000, count: 0, fate: 'arrive', ...overrides };
 }
 
-/** `logs` has one string for each server, which lists the terms of its entries as in the paper's figures: '1 1 4'. The first `committed` entries of S1's log are committed. */
+/**
+ * `logs` has one string for each server, which lists the terms of its entries as in the paper's figures: '1 1 4'. The
+ * first `committed` entries of S1's log are committed.
+ */
 export function cluster(
   servers: readonly ServerView[],
   overrides: Partial<Omit<ClusterView, 'logs'>> & {
@@ -67,6 +71,7 @@ export function cluster(
     clock: 1_288_000,
     playing: false,
     ...overrides,
+    // The servers and the log rows are indexed by server id, so position 0 is a placeholder.
     servers: [server(0), ...serversWithLogs],
     logs: { first: 1, last: maxLogLength, entries, rows: [[], ...rows] },
   };

@@ -8,26 +8,26 @@ import type { DisabledRule } from './define.ts';
 
 export const DISABLED_AVAILABILITY_RULES = {
   preVoteNamesOwnTerm: {
-    rule: 'PV-3',
+    rule: 'PV-3', // No term change on PreVote
     referenceNumber: 'M36',
     requirementName: 'requirement that pre-votes carry the proposed term',
     replacement: { group: 'preVote', functions: { termOfGrantedPreVote: (_proposedTerm, currentTerm) => currentTerm } },
   },
   preVoteResetsTimer: {
-    rule: 'PV-4',
+    rule: 'PV-4', // Pre-vote majority: a pre-vote does not count as a vote
     referenceNumber: 'M37',
     requirementName: 'ban on resetting the timer for a pre-vote',
     replacement: { group: 'preVote', functions: { resetsElectionTimer: () => true } },
   },
   leadsWithoutQuorum: {
-    rule: 'CQ-1',
+    rule: 'CQ-1', // CheckQuorum
     referenceNumber: 'M32',
     requirementName: 'leader’s quorum check',
     replacement: { group: 'checkQuorum', functions: { hasHeardFromMajority: () => true } },
   },
-  // Leader stickiness also makes a server ignore the target of a leadership transfer.
+  // With this fault, a server ignores even the RequestVote from the target of a leadership transfer.
   ignoresTransferTarget: {
-    rule: 'CQ-3',
+    rule: 'CQ-3', // Leader stickiness
     referenceNumber: 'M38',
     requirementName: 'exemption of leadership transfers from stickiness',
     replacement: { group: 'stickiness', functions: { mayIgnoreRequest: () => true } },

@@ -23,11 +23,11 @@ import { isUpToDate, sendTimeoutNowIfTarget } from './timeout-now.ts';
 import * as report from './reports.ts';
 
 export const REPLICATION_RULES = {
-  /** Rule SN-3: a follower needs the snapshot if the entry at its nextIndex has been compacted. */
+  /** Snapshot transfer (SN-3): a follower needs the snapshot if the entry at its nextIndex has been compacted. */
   needsSnapshot: (nextIndex: Index, lastIncludedIndex: Index): boolean => nextIndex <= lastIncludedIndex,
-  /** TM-3: a reply from an earlier term is ignored. */
+  /** Stale reply (TM-3): a reply from an earlier term is ignored. */
   isStaleResponse: (term: Term, currentTerm: Term): boolean => term < currentTerm,
-  /** LR-4: matchIndex becomes the index that the follower acknowledged. A late reply never decreases it. */
+  /** matchIndex update (LR-4): matchIndex becomes the acknowledged index. A late reply never decreases it. */
   matchIndexAfterSuccess: (matchIndex: Index, acknowledgedIndex: Index, _lastLogIndex: Index): Index =>
     Math.max(matchIndex, acknowledgedIndex),
 };
@@ -39,6 +39,7 @@ export const REPLICATION_RULES = {
 export function sendHeartbeats(context: StepContext): void {
   report.heartbeatsSent(context);
   emitEffect(context, SET_HEARTBEAT_TIMER);
+  // Leases and pending reads need numbered heartbeat rounds, so that a reply shows which heartbeat it acknowledges.
   if (context.options.leases === true || context.server.volatile.reads !== undefined) beginHeartbeatRound(context);
   replicateToAll(context);
 }
@@ -49,8 +50,9 @@ export function replicateToAll(context: StepContext): void {
 }
 
 /**
- * LR-3: sends AppendEntries to every follower that was already sent the log up to `minSentIndex`. Followers that are
- * further behind are catching up in batches, and get the next batch when they reply.
+ * Replication from nextIndex (LR-3): sends AppendEntries to every follower that was already sent the log up to
+ * `minSentIndex`. Followers that are further behind are catching up in batches, and get the next batch when they
+ * reply.
  */
 export function replicate(context: StepContext, minSentIndex: Index): void {
   const { id, persistent, volatile } = context.server;
@@ -163,6 +165,7 @@ export function recordMatch(context: StepContext, leader: Leader, follower: Serv
       matchIndex: withServerValue(leader.matchIndex, follower, newMatch),
       sentIndex: withServerValue(leader.sentIndex, follower, Math.max(leader.sentIndex[follower]!, newMatch)),
     };
+    // Stop sending the follower a snapshot that it no longer needs.
     const extras = withoutObsoleteTransfer(leaderExtrasOf(leader), follower, newMatch);
     changeRole(context, createLeaderRole(progress, leader.pending, extras));
   }
@@ -177,8 +180,9 @@ export function recordMatch(context: StepContext, leader: Leader, follower: Serv
 }
 
 /**
- * LR-5, LR-6: decreases nextIndex after a log mismatch and retries immediately. Ignores a stale rejection, which was
- * already handled, and a rejection of acknowledged entries, which would mean that the follower lost data (PS-6).
+ * Log backtracking (LR-5, or LR-6 for a whole term at a time): decreases nextIndex after a log mismatch and retries
+ * immediately. Ignores a stale rejection, which was already handled, and a rejection of acknowledged entries. The
+ * latter would mean that the follower lost data, and such a server must not rejoin with its old identity (PS-6).
  */
 function backtrack(context: StepContext, leader: Leader, follower: ServerId, rejection: AppendEntriesResponse): void {
   const rules = activeRules(BACKTRACKING_RULES, context.options);

@@ -2,7 +2,8 @@
  * Returns a 32-bit hash of the world's state, which is the same on every machine. Only the ends of logs are hashed,
  * together with the running hash of all events (`eventHash`), so the cost doesn't grow with the run.
  *
- * Hashes are released, so the order of the values and marker strings such as 'hears' must never change.
+ * A run must have the same hash in every release, so never change the order of the values, or literal strings such as
+ * 'hears'. For the same reason, anything that was renamed is hashed by its released (original) name.
  */
 import { lastIndex, lastTerm, snapshotOf, lastConfigurationEntry } from '../../raft/core/log.ts';
 import { usesNoExtensions, isFollowerInContact, partialSnapshotOf } from '../../raft/core/state.ts';
@@ -41,9 +42,9 @@ export function stateHash(world: World): number {
   for (const { id, default: defaultValue, addedAfterFirstRelease } of SETTING_LIST) {
     // A newer setting is hashed only if it differs from its default, for the same reason.
     if (addedAfterFirstRelease !== true) add(world.settings[id]);
-    else if (world.settings[id] !== defaultValue) [hashedName(id), world.settings[id]].forEach(add);
+    else if (world.settings[id] !== defaultValue) [releasedSettingId(id), world.settings[id]].forEach(add);
   }
-  // An option is hashed by its released id.
+  // An option is hashed only if it has changed since the start of the run.
   for (const { id } of OPTIONS) {
     if (world.options[id] !== (world.run.options[id] ?? false))
       add(id === 'configurationAtApply' ? 'membersAtApply' : id);
@@ -61,8 +62,7 @@ export function stateHash(world: World): number {
   return hash >>> 0;
 }
 
-/** A renamed setting is hashed by its released name, so that runs keep their hashes. */
-const hashedName = (id: string): string => (id === 'maxSessions' ? 'mostSessions' : id);
+const releasedSettingId = (id: string): string => (id === 'maxSessions' ? 'mostSessions' : id);
 
 const SETTING_LIST: readonly SettingDefinition[] = SETTINGS;
 
@@ -74,6 +74,7 @@ function addNode(add: AddToHash, node: SimNode): void {
   addPersistent(add, node.durable);
   addTimer(add, node.electionTimer);
   addTimer(add, node.heartbeatTimer);
+  // A draw count is how many random numbers a timer has drawn so far.
   if (node.minElectionTimer.setAt > 0) {
     addTimer(add, node.minElectionTimer);
     add(node.minElectionDrawCount);
@@ -101,6 +102,7 @@ function addNode(add: AddToHash, node: SimNode): void {
 function addServer(add: AddToHash, { persistent, volatile }: Server): void {
   addPersistent(add, persistent);
   const { commitIndex, lastApplied, leaderId, role, writes } = volatile;
+  // `writes` has ids of disk writes: the last issued, the last durable, and those of the term and the log.
   for (const value of [commitIndex, lastApplied, leaderId, writes.issued, writes.written, writes.term, writes.log])
     add(value);
   addRole(add, role);
@@ -122,20 +124,23 @@ function addRole(add: AddToHash, role: Role): void {
   const partialSnapshot = partialSnapshotOf(role);
   if (partialSnapshot !== null) add(partialSnapshot.data);
   if (role.name !== 'leader') return;
-  for (const slots of [role.nextIndex, role.matchIndex, role.sentIndex]) slots.forEach(add);
+  for (const indexByServer of [role.nextIndex, role.matchIndex, role.sentIndex]) indexByServer.forEach(add);
   role.pending.forEach(({ index, request }) => [index, request].forEach(add));
   if (usesNoExtensions(role.extras)) return;
-  const { heard: respondingServers, transferee, sending: snapshotTransfers, changes, catchUp, rounds } = role.extras;
+  const { heard: respondingServers, transferee, sending: snapshotTransfers } = role.extras;
+  const { changes: requestedConfigurations, catchUp, rounds: heartbeatRounds } = role.extras;
   add(transferee);
   respondingServers.forEach(add);
   snapshotTransfers.forEach(({ to, snapshot, offset }) => [to, snapshot.index, offset].forEach(add));
   // The 0 separates the voters from the learners.
-  changes.forEach(({ voters, learners }) => [...voters, 0, ...learners].forEach(add));
+  requestedConfigurations.forEach(({ voters, learners }) => [...voters, 0, ...learners].forEach(add));
   if (catchUp !== null) [catchUp.round, catchUp.upTo, catchUp.progress.reduce((a, b) => a + b)].forEach(add);
-  if (rounds !== undefined) [rounds.round, rounds.leaseUntil, ...rounds.answered].forEach(add);
+  if (heartbeatRounds !== undefined)
+    [heartbeatRounds.round, heartbeatRounds.leaseUntil, ...heartbeatRounds.answered].forEach(add);
 }
 
 function addTimer(add: AddToHash, { deadline, seq, setAt, remaining }: ServerTimer): void {
+  // `seq` orders timers that are due at the same time, so it doesn't matter for a timer that is never due.
   for (const value of [deadline, deadline === Infinity ? 0 : seq, setAt, remaining]) add(value);
 }
 

@@ -1,6 +1,7 @@
 /**
  * The one record of which entries are committed (§5.3). While Raft is safe, each index has at most one committed entry.
- * After a safety violation, an index can have several.
+ * After a safety violation, an index can have several. With a rule disabled, a server can also treat an entry as
+ * committed, by advancing its commitIndex over it, although the entry is not committed.
  */
 import { type Entry, sameEntry } from '../../raft/core/log.ts';
 import type { Index, Term } from '../../raft/core/types.ts';
@@ -15,7 +16,7 @@ export interface Commits {
   committedRecords: AppendOnlyList<CommittedRecord>;
   /**
    * The entries that became committed when their index already had a record: one of a different entry, or one that was
-   * only treated as committed. It is empty while Raft is safe, and a change replaces the array.
+   * only treated as committed. The array is empty while Raft is safe. It is replaced, never mutated.
    */
   laterCommits: readonly CommitRange[];
 }

@@ -1,7 +1,7 @@
 /**
  * Ghost state: global facts that no server can see, such as who led each term, which entries were created and
  * committed, and what was applied first. The safety checks compare the servers with it. Its lists are append-only and
- * shared, so a fork copies only a few small arrays.
+ * shared, so forking (copying) a simulation copies only a few small arrays.
  */
 import { type Entry, entryAt, type Log, lastIndex, termAt } from '../../raft/core/log.ts';
 import type { Configuration, Index, Persistent, Server, ServerId, Term } from '../../raft/core/types.ts';
@@ -17,11 +17,11 @@ export interface GhostState extends Commits {
   highestTerm: Term;
   /** The first entry that any server applied at each index, with index i at position i - 1. */
   firstApplications: AppendOnlyList<Application>;
-  /** For each server, an index up to which its log is known to match `committedRecords`. */
+  /** For each server, an index up to which its log is known to match the committed entries (`committedRecords`). */
   committedMatchIndex: Int32Array;
   /** For each server, the contents of its disk after the last event. */
   readonly durable: (Persistent | null)[];
-  /** The server's state when it was last checked during the current event; null if it has not been checked yet. */
+  /** The state of the current event's server at its last safety check in that event; null before the first check. */
   lastCheckedState: Server | null;
   /** The acknowledgments sent in the current event. */
   uncheckedAcks: readonly Acknowledgment[];
@@ -49,7 +49,7 @@ export interface LeaderRecord {
   log: Log;
   /** For each server, the last entry from the leader's term that the server has stored and acknowledged. */
   ackedIndex: Int32Array;
-  /** For each server, the index up to which its acknowledgments have been examined. */
+  /** For each server, the highest index that it has acknowledged, whether or not that counted toward `ackedIndex`. */
   examinedIndex: Int32Array;
   /** The configuration that the leader used as of its last event. */
   configuration: Configuration;
@@ -91,7 +91,7 @@ interface Application extends Omit<AppliedEntry, 'expectedIndex'> {
 /** More terms than this are rarely active at the same time, except with a disabled rule or very long delays. */
 const MAX_ACTIVE_TERMS = 8;
 
-export function createGhost(servers: number): GhostState {
+export function createGhost(serverCount: number): GhostState {
   return {
     activeTerms: [],
     pastTerms: emptyList(),
@@ -99,8 +99,8 @@ export function createGhost(servers: number): GhostState {
     committedRecords: emptyList(),
     laterCommits: [],
     firstApplications: emptyList(),
-    committedMatchIndex: new Int32Array(servers + 1),
-    durable: new Array<Persistent | null>(servers + 1).fill(null),
+    committedMatchIndex: new Int32Array(serverCount + 1),
+    durable: new Array<Persistent | null>(serverCount + 1).fill(null),
     lastCheckedState: null,
     uncheckedAcks: [],
     uncheckedApplications: [],
@@ -223,7 +223,8 @@ export function beginLeadership(
 export function endLeadership(ghostState: GhostState, leader: LeaderRecord): void {
   const { log } = leader;
   let lastDroppedIndex = Math.min(ghostState.committedRecords.length, lastIndex(log));
-  // A late acknowledgment can still commit an entry at an index that already has a record.
+  // Keep this log's uncommitted entries, even at an index where another entry is committed: a late acknowledgment can
+  // still commit them.
   while (lastDroppedIndex > log.base.index && findCommit(ghostState, entryAt(log, lastDroppedIndex)!) === undefined)
     lastDroppedIndex--;
   if (lastDroppedIndex <= log.base.index) return;

@@ -43,9 +43,9 @@ export interface RunOptions extends RunOptionValues {
   readonly servers: number;
   /** The maximum number of entries in one AppendEntries request. */
   readonly maxEntries: number;
-  /** The clients' read mode; absent for ReadIndex. */
+  /** How the clients' reads are served; absent for the default, ReadIndex. */
   readonly readMode?: ReadModeId;
-  /** The number of InstallSnapshot chunks per snapshot; absent for the default in `raft`. */
+  /** The number of InstallSnapshot chunks per snapshot; absent for the Raft implementation's default. */
   readonly snapshotParts?: number;
   /** The initial settings. Later changes are commands. */
   readonly settings: RunSettings;
@@ -105,10 +105,12 @@ export interface SimEvent {
   readonly servedRequests: readonly ServedRequest[];
   /** If a disk write finished, the last log index on disk; otherwise 0. */
   readonly writtenIndex: Index;
+  /** The state of `server` before the event; null if no server took part. `after` is its state afterward. */
   readonly before: Server | null;
   /** If the server took a snapshot, its state just before the log was compacted; otherwise null. */
   readonly beforeCompaction: Server | null;
   readonly after: Server | null;
+  /** A report for each Raft rule that the server applied in this event, including rules that rejected something. */
   readonly firedRules: readonly RuleReport[];
   /** The options in effect during the event. They can change during a run. */
   readonly options: Options;
@@ -211,6 +213,7 @@ export type MessageKind =
   | 'appendEntries'
   | 'appendEntriesSuccess'
   | 'appendEntriesRejected'
+  // A reply that rejects AppendEntries or InstallSnapshot from an earlier term.
   | 'oldTerm'
   | 'snapshot'
   | 'snapshotChunkReply'

@@ -1,4 +1,4 @@
-/** Queries and steps for the main page, by role and name. */
+/** Test helpers that find the main page's elements by ARIA role and accessible name, and act on them like a user. */
 import { screen, within } from '@testing-library/react';
 import { expect } from 'vitest';
 import { fill, press } from './input.ts';
@@ -6,7 +6,7 @@ import { type AppOptions, renderApp, user, waitUntil } from './render-app.tsx';
 
 type Name = string | RegExp;
 
-const MAX_STEPS = 120;
+const MAX_KEY_PRESSES = 120;
 
 /** Opens a run that is paused before its first event. */
 export async function openCluster({
@@ -69,12 +69,12 @@ export async function stepEvents(count = 1): Promise<void> {
 /** Presses a key that moves through time until `isReached` returns true. */
 export async function pressUntil(chord: string, isReached: () => boolean): Promise<void> {
   for (let steps = 0; !isReached(); steps++) {
-    if (steps === MAX_STEPS) throw new Error(`${chord} does not lead to ${isReached.toString()}`);
+    if (steps === MAX_KEY_PRESSES) throw new Error(`${chord} does not lead to ${isReached.toString()}`);
     await press(chord);
   }
 }
 
-/** Goes from key event to key event until the headline matches, then clears the selection. */
+/** Jumps between important events, such as votes and commits, until the headline matches. Then clears the selection. */
 export async function seekHeadline(pattern: RegExp): Promise<void> {
   await pressUntil('Shift+ArrowRight', () => pattern.test(headline()));
   await press('Escape');
@@ -90,8 +90,8 @@ export async function runTo(seconds: number): Promise<void> {
 }
 
 /**
- * Clicks at a server's coordinates, because the cluster view hit-tests by position. Without layout, a server's inline
- * style is its position in the window.
+ * Clicks at a server's coordinates, because the cluster view hit-tests by position. The test DOM has no layout, so a
+ * server's inline style gives its position in the window.
  */
 async function pointAtServer(id: number, keys: string): Promise<void> {
   const target = server(id);

@@ -36,7 +36,7 @@ export function buildRunDiagram(startWorld: World, { run, start, steps, decisive
   const diagramSteps = steps.map(({ choice, description, end }): RunDiagramStep => {
     const events = runEventsUntil(world, end);
     const violations = toArray(world.violations);
-    const rows = events
+    const eventsWithRules = events
       .map((event) =>
         describeEvent(
           event,
@@ -48,7 +48,7 @@ export function buildRunDiagram(startWorld: World, { run, start, steps, decisive
       choice,
       description,
       end,
-      rows,
+      rows: eventsWithRules,
       messages: events.flatMap(deliveredMessagesIn),
       clusterAfter: buildDiagramCluster(world),
     };

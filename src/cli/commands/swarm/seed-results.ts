@@ -20,7 +20,7 @@ export async function* checkSeeds(plan: SwarmPlan, jobs: number, startThread: St
         const threadCount = workerThreadCount(jobs, events, seed - plan.firstSeed, plan.lastSeed - seed + 1);
         if (threadCount > 0) pool = startSeedPool({ ...plan, firstSeed: seed }, threadCount, startThread);
       }
-      // After a crash, the main thread continues by itself. A run that threw an exception then throws it again here.
+      // If a worker thread crashes, the main thread continues by itself. A run that threw there throws again here.
       const result = (await pool?.resultOf(seed)) ?? checkSeed(plan, seed);
       events += result.events;
       yield result;

@@ -21,6 +21,7 @@ const BATCH_DELAY_MS = 100;
 
 export class Room {
   readonly id: string;
+  /** The short number that students type to join. */
   readonly code: string;
   #instructor: { readonly peer: Instructor; readonly tab: string } | undefined;
   #instructorLeftAt = 0;
@@ -84,7 +85,7 @@ export class Room {
     for (const student of this.#students()) student.sendBroadcast(this.#lastBroadcast);
   }
 
-  /** The answer is dropped if the instructor is away, because the phone sends it again. */
+  /** If the instructor is disconnected, the answer is dropped. That is safe, because the phone sends it again. */
   forwardAnswer(answer: PollAnswer): void {
     this.#unsentAnswers.push(answer);
     this.#scheduleReport();
@@ -105,15 +106,16 @@ export class Room {
     return [...this.#participants.values()].flatMap((tabs) => [...tabs]);
   }
 
+  /** The `joined` message also tells a student whether the instructor is connected, so it is resent on a change. */
   #sendJoined(student: Student): void {
     student.send({ type: 'joined', room: this.id, hasInstructor: this.#instructor !== undefined });
   }
 
   #scheduleReport(): void {
-    this.#reportTimer ??= setTimeout(() => this.#report(), BATCH_DELAY_MS).unref();
+    this.#reportTimer ??= setTimeout(() => this.#reportToInstructor(), BATCH_DELAY_MS).unref();
   }
 
-  #report(): void {
+  #reportToInstructor(): void {
     const instructor = this.#instructor?.peer;
     const count = [...this.#participants.values()].filter((tabs) => tabs.size > 0).length;
     if (count !== this.#reportedParticipantCount) instructor?.send({ type: 'participants', count });

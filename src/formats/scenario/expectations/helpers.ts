@@ -1,4 +1,7 @@
-/** Helpers that expectations share: per-server schemas and checks, and the text of failure messages. */
+/**
+ * Helpers that expectations share: per-server schemas and checks, and the text of failure messages.
+ * An expectation is an assertion in a scenario file.
+ */
 import * as v from 'valibot';
 import type { Configuration, Log, ServerId } from '../../../raft/index.ts';
 import type { History } from '../../../history/index.ts';

@@ -19,10 +19,10 @@ const COMMAND_BY_SHORTHAND: ReadonlyMap<string, string> = new Map([
 /** Returns the step unchanged if it doesn't use shorthand. */
 export function expandShorthand(step: unknown): unknown {
   if (!isRecord(step) || typeof step['do'] !== 'string') return step;
-  const [, word = '', rest = ''] = /^\s*([a-z]+)(?:\s+(\S.*?))?\s*$/i.exec(step['do']) ?? [];
-  const name = COMMAND_BY_SHORTHAND.get(word.toLowerCase());
-  if (name === undefined) return /^S?\d+$/i.test(rest) ? { ...step, do: word, server: rest } : step;
-  return { ...step, do: name, ...(rest !== '' && argsOf(name, rest)) };
+  const [, firstWord = '', argsText = ''] = /^\s*([a-z]+)(?:\s+(\S.*?))?\s*$/i.exec(step['do']) ?? [];
+  const name = COMMAND_BY_SHORTHAND.get(firstWord.toLowerCase());
+  if (name === undefined) return /^S?\d+$/i.test(argsText) ? { ...step, do: firstWord, server: argsText } : step;
+  return { ...step, do: name, ...(argsText !== '' && argsOf(name, argsText)) };
 }
 
 function argsOf(name: string, text: string): object {

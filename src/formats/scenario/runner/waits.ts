@@ -1,6 +1,6 @@
 /**
- * Advances the simulation to the point at which a step runs. Under the manual clock, timers and messages wait for
- * explicit steps.
+ * Advances the simulation to the point at which a step of a scenario file runs. Under the manual clock, a timer fires
+ * or a message arrives only when a step says so.
  */
 import { findCondition } from '../../../sim/conditions/index.ts';
 import { type NamedCondition, parseCondition } from '../../../sim/conditions/parse.ts';
@@ -54,7 +54,10 @@ function advanceToPosition(state: ScenarioRunState, at: Micros, eventsAtTime: nu
 
 type UntilWait = Extract<StepWait, { kind: 'until' }>;
 
-/** Returns the argument sets that can end the wait: several if a safety property's name covers several checks. */
+/**
+ * Returns the arguments for the condition, any one set of which ends the wait. There are several sets if the step waits
+ * for the violation of a safety property that the simulator tests with several checks.
+ */
 function alternativesOf({ name, args }: NamedCondition): readonly CommandArgs[] {
   const coveredChecks = name === 'violation' ? CHECKS.filter(({ id }) => isCoveredBy(id, args['property'])) : [];
   return coveredChecks.length > 0 ? coveredChecks.map(({ id }) => ({ property: id })) : [args];
@@ -78,9 +81,10 @@ function advanceUntilCondition(
   if (lastEventId >= previousStepStart && isSatisfiedBy(eventById(history, lastEventId), history.world)) return '';
   const deadline = history.world.now + timeLimit;
   while (state.stopReason === '') {
-    const { events } = history.world;
-    advanceTo(state, deadline, 1);
-    if (history.world.events === events) break;
+    const eventCountBefore = history.world.events;
+    const maxEventCount = 1;
+    advanceTo(state, deadline, maxEventCount);
+    if (history.world.events === eventCountBefore) break;
     if (isSatisfiedBy(history.world.currentEvent, history.world)) return '';
   }
   // If the scenario was stopped, the wait didn't time out, and the caller reports the stop reason instead.

@@ -14,7 +14,7 @@ export const snapshot: ScenarioVerb = {
   ],
   help: 'The server takes a snapshot of the entries that it has applied and writes the snapshot to disk immediately.',
   perform(context, args) {
-    // An omitted index is `ALL_APPLIED_ENTRIES`.
+    // If the step omits `upto`, it has the special value `ALL_APPLIED_ENTRIES`.
     const [server, upTo] = [args['server'], args['upto']] as [ServerId, Index];
     return context.issueCommand('compact', { server, upTo }) || finishDiskWrites(context, server);
   },

@@ -2,7 +2,7 @@
 import { parseJson, stringifyJson } from '../json.ts';
 import { findTimestamp, unixTimeToMillis } from '../timestamps.ts';
 
-/** A message, and what the layers around it said about it. Unknown texts are empty. */
+/** A message, with the metadata that collectors such as Docker or journald added to it. Unknown fields are ''. */
 export interface WrappedText {
   readonly text: string;
   /** The time at which the message was collected, not yet parsed. */
@@ -30,7 +30,7 @@ const FIELD_NAMES = {
   program: /(?:^|\.)(?:comm|unit|service(?:\.?name)?|filename|file\.path)$|^(?:result\.)?source$/,
   namespace: /(?:^|\.)namespace(?:name)?$/,
   pid: /^pid$/,
-  /** Only a program's logger writes these. */
+  /** Only a program's own logging library writes these, so they show that the record contains the program's fields. */
   logger: /(?:^|\.)(?:@level|@module|caller)$/,
 } as const;
 
@@ -64,9 +64,10 @@ interface Field {
   readonly parent: Fields;
 }
 
+/** `logLine` is the first field whose name has no role, but whose value looks like a log line. */
 type FoundFields = Partial<Record<FieldRole | 'logLine', Field | undefined>>;
 
-/** A timestamp or a level with text after it, a program's JSON record, or a state line. */
+/** A timestamp or a level with text after it, a program's JSON record, or Raftarium's own `RAFT {...}` line. */
 const LOG_LINE = /^.{0,80}?(?:\d\d:\d\d:\d\d\S*\s+\S+\s+\S|\[[A-Z]{3,5}\] |\{"(?:level|@)|RAFT \{)/;
 
 const isObject = (value: unknown): value is Fields => typeof value === 'object' && value !== null;
@@ -89,8 +90,11 @@ export function parseCollectionTime(collectionTime: string): number | null {
 }
 
 export interface ExportReader {
-  /** Returns null if the record has no message. All rows of a table have the same fields, which are never the program's. */
-  read(record: unknown, isRow: boolean): WrappedText | null;
+  /**
+   * Returns null if the record has no message. In a row of a table such as a CSV file, a column like "host" always
+   * describes the source, and is never taken for a field that the program logged.
+   */
+  read(record: unknown, isTableRow: boolean): WrappedText | null;
   findSource(labels: Fields): Pick<WrappedText, 'source' | 'stream'>;
 }
 
@@ -129,13 +133,13 @@ export function createExportReader(): ExportReader {
 
   return {
     findSource: (labels) => nameSource(collect(labels, root, {})),
-    read(record, isRow) {
+    read(record, isTableRow) {
       if (!isObject(record)) return null;
       const found = collect(Array.isArray(record) ? fromFieldList(record) : record, root, {});
       const message = findMessage(found);
       if (message === null) return null;
       // A program's own record can have a field such as "host", which is then about another machine.
-      if (message.payload !== null && !isRow) {
+      if (message.payload !== null && !isTableRow) {
         for (const role of ['host', 'container', 'identifier', 'program', 'namespace', 'pid'] as const)
           if (found[role]?.parent === message.payload && !found[role].key.includes('.')) found[role] = undefined;
       }
@@ -162,18 +166,26 @@ const decodeBytes = (bytes: readonly unknown[]): string =>
 const fromFieldList = (list: readonly unknown[]): Fields =>
   Object.fromEntries(list.filter(isObject).map(({ field, value }) => [toText(field) ?? '', value]));
 
-/** `payload` is set if the service has taken the program's JSON record apart, and the text puts it together again. */
+/**
+ * If the log service split the program's JSON record into fields, `payload` is the object that has those fields, and
+ * `text` is the record rebuilt from them. Otherwise `payload` is null.
+ */
 function findMessage(found: FoundFields): { text: string; payload: Fields | null } | null {
   const { message, structuredMessage, logger, logLine } = found;
   // Most records have only a message, and need none of the patterns below.
   if (message !== undefined && structuredMessage === undefined && logger === undefined)
     return { text: message.value, payload: null };
+  // hclog is HashiCorp's logging library. Its JSON keys begin with "@".
   const isHclog = logger?.key.includes('@') === true && message?.key.endsWith('@message') === true;
   if (message !== undefined && !isHclog && LOG_LINE.test(message.value)) return { text: message.value, payload: null };
   if (structuredMessage !== undefined && /^.{0,40}\[[A-Z]{3,5}\] /.test(structuredMessage.value))
     return { text: structuredMessage.value, payload: null };
-  const main = isHclog ? message : structuredMessage;
-  if (main !== undefined) return { text: stringifyJson(withoutColumnPrefix(main)) ?? main.value, payload: main.parent };
+  const recordMessage = isHclog ? message : structuredMessage;
+  if (recordMessage !== undefined)
+    return {
+      text: stringifyJson(withoutColumnPrefix(recordMessage)) ?? recordMessage.value,
+      payload: recordMessage.parent,
+    };
   if (message === undefined) return logLine === undefined ? null : { text: logLine.value, payload: null };
   if (logger === undefined) return { text: message.value, payload: null };
   // Datadog and Cloud Logging move the message out of the program's record.
@@ -191,7 +203,7 @@ function withoutColumnPrefix({ key, parent }: Field): Fields {
 }
 
 /** Datadog's CSV has quotes inside its cells. */
-function nameIn(field: Field | undefined): string {
+function unquotedValue(field: Field | undefined): string {
   const name = field?.value ?? '';
   return name[0] === '"' ? name.slice(1, -1) : name;
 }
@@ -202,7 +214,10 @@ export const joinNames = (first: string, second: string): string =>
 function nameSource(found: FoundFields): Pick<WrappedText, 'source' | 'stream'> {
   const { pod, logStream, host, container, identifier, program, namespace, pid } = found;
   if (pod ?? logStream)
-    return { source: nameIn(pod ?? logStream), stream: joinNames(nameIn(namespace), nameIn(container)) };
-  const name = joinNames(nameIn(host), nameIn(container ?? identifier ?? program));
+    return {
+      source: unquotedValue(pod ?? logStream),
+      stream: joinNames(unquotedValue(namespace), unquotedValue(container)),
+    };
+  const name = joinNames(unquotedValue(host), unquotedValue(container ?? identifier ?? program));
   return { source: name === '' || pid === undefined ? name : `${name}[${pid.value}]`, stream: '' };
 }

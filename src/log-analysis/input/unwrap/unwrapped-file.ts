@@ -1,7 +1,7 @@
 /**
- * Turns a file of any layout into the lines that the programs printed, oldest first. The file is read in slices, which
- * are split into records (one for each message). Only the position of each slice is kept, so that any record can be
- * read again without keeping the text in memory.
+ * Unwraps a log file: removes what collectors such as Docker or journald added, to get the lines that the programs
+ * printed, oldest first. The file is read in slices, which are split into records (one for each message). Only the
+ * position of each slice is kept, so that any record can be read again without keeping the text in memory.
  */
 import type { InputNote, LogLine } from '../../observation.ts';
 import { copyText } from '../../copy-text.ts';
@@ -17,7 +17,7 @@ import { type FileRecord, type SplitState, START_OF_FILE } from './records.ts';
 import { UnwrappedLine } from './unwrapped-line.ts';
 
 const SAMPLE_RECORDS = 1000;
-/** Limits the search for a year to this many slices that contain a date. */
+/** If the first timestamps have no year, at most this many slices that contain a date are searched for one. */
 const MAX_SEARCHED_SLICES = 8;
 const DATE = /\d[-/]\d\d[-/]\d\d[T _]\d\d:\d\d:/;
 
@@ -30,6 +30,7 @@ const NOTES = {
 interface SlicePosition {
   /** In bytes. */
   readonly start: number;
+  /** Where splitting continues: `rest` is the unfinished record from the previous slice, and `line` its line number. */
   readonly state: SplitState;
 }
 
@@ -39,6 +40,7 @@ interface Slice {
 }
 
 export class UnwrappedFile {
+  /** Finds each line's time. Its `nearbyTime` is the time of a recently read line, and supplies a missing year. */
   readonly clock = new LineClock();
   readonly notes: InputNote[] = [];
   isNewestFirst = false;
@@ -65,12 +67,12 @@ export class UnwrappedFile {
     return unwrapped;
   }
 
-  /** It is final after `scan`. */
+  /** The number of lines read so far. After `scan`, it is the number in the whole file. */
   get lineCount(): number {
     return this.#positions.at(-1)!.state.line - 1;
   }
 
-  /** Passes on every line, and yields the part of the file that is done. */
+  /** Calls `onLine` for every line, and yields the progress as a fraction from 0 to 1. */
   async *scan(onLine: (line: LogLine) => void): AsyncGenerator<number> {
     // Readers need line numbers that rise with time. `restoreLineNumbers` removes the sign afterward.
     const lineNumberSign = this.isNewestFirst ? -1 : 1;
@@ -161,7 +163,7 @@ export class UnwrappedFile {
   }
 }
 
-/** Gives the files without a year that of another file, so that all servers are on one calendar. */
+/** Gives each file whose timestamps have no year the year of another file, so that their times are comparable. */
 export function shareYear(files: readonly UnwrappedFile[]): void {
   const times = files.flatMap(({ clock }) => clock.nearbyTime ?? []);
   const shared = times.find(hasFullDate) ?? times[0] ?? null;

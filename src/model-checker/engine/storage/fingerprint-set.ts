@@ -1,6 +1,6 @@
 /**
- * A hash set of fingerprints that uses open addressing in one typed array. It takes 11 to 21 bytes per item, and
- * creates no garbage.
+ * A set of fingerprints, the 64-bit hashes of visited states. It uses open addressing in one typed array, takes 11 to
+ * 21 bytes per item, and creates no garbage.
  */
 export class FingerprintSet {
   size = 0;
@@ -12,7 +12,7 @@ export class FingerprintSet {
   /** Adds the fingerprint, and returns whether it was new. */
   add(low: number, high: number): boolean {
     // All zeros would look like an empty slot, so that one fingerprint is stored as (0, 1).
-    if (!put(this.slots, low, low === 0 && high === 0 ? 1 : high)) return false;
+    if (!insertIfAbsent(this.slots, low, low === 0 && high === 0 ? 1 : high)) return false;
     if (++this.size > (this.slots.length / 2) * MAX_LOAD_FACTOR) this.grow();
     return true;
   }
@@ -30,13 +30,14 @@ export class FingerprintSet {
     const oldSlots = this.slots;
     this.slots = new Int32Array(2 * oldSlots.length);
     for (let offset = 0; offset < oldSlots.length; offset += 2)
-      if (oldSlots[offset] || oldSlots[offset + 1]) put(this.slots, oldSlots[offset]!, oldSlots[offset + 1]!);
+      if (oldSlots[offset] || oldSlots[offset + 1])
+        insertIfAbsent(this.slots, oldSlots[offset]!, oldSlots[offset + 1]!);
   }
 }
 
 const MAX_LOAD_FACTOR = 0.75;
 
-function put(slots: Int32Array, low: number, high: number): boolean {
+function insertIfAbsent(slots: Int32Array, low: number, high: number): boolean {
   const mask = slots.length - 1;
   let offset = (low << 1) & mask;
   for (; slots[offset] !== 0 || slots[offset + 1] !== 0; offset = (offset + 2) & mask) {

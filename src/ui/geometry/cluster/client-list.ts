@@ -13,12 +13,12 @@ const MARGIN = 6;
 /** The smallest space for one client, which fits its name but no label. */
 const MIN_CELL_SIZE = { width: 37, height: 24 };
 const NAME_BOX_WIDTH = 40;
-const LABELED_WIDTH = 172;
-const MIN_LABELED_WIDTH = 120;
+const SIDE_LIST_WIDTH_WITH_STATUS = 172;
+const MIN_WIDTH_WITH_STATUS = 120;
 const MAX_ROW_HEIGHT = 48;
 const MIN_HEIGHT_FOR_TWO_LINES = 40;
 const BOTTOM_ROW_HEIGHT = 28;
-const MAX_LABELED_ROWS = 2;
+const MAX_BOTTOM_ROWS_WITH_STATUS = 2;
 /** In a narrower view, a list at the side would leave no room for labels around the ring of servers. */
 const MIN_WIDTH_FOR_SIDE_LIST = 740;
 
@@ -31,24 +31,27 @@ export const layOutClientList = (count: number, frame: Box): ClientListLayout =>
 
 function layOutAtBottom(count: number, frame: Box): ClientListLayout {
   const availableWidth = frame.right - frame.left - 2 * MARGIN;
-  const rowCountForCellWidth = (cell: number) => Math.ceil(count / Math.max(1, Math.floor(availableWidth / cell)));
+  const rowCountForCellWidth = (cellWidth: number) =>
+    Math.ceil(count / Math.max(1, Math.floor(availableWidth / cellWidth)));
   const rows = rowCountForCellWidth(
-    rowCountForCellWidth(MIN_LABELED_WIDTH) <= MAX_LABELED_ROWS ? MIN_LABELED_WIDTH : MIN_CELL_SIZE.width,
+    rowCountForCellWidth(MIN_WIDTH_WITH_STATUS) <= MAX_BOTTOM_ROWS_WITH_STATUS
+      ? MIN_WIDTH_WITH_STATUS
+      : MIN_CELL_SIZE.width,
   );
   const columns = Math.ceil(count / rows);
-  // Center a single client, because lines from the corner would run through the nearest server.
+  // Center a single client, because its message lines from the corner would run through the nearest server.
   const indent = count === 1 ? Math.floor((availableWidth - NAME_BOX_WIDTH) / 2) : 0;
   const width = Math.floor((availableWidth - indent) / columns);
   const top = frame.bottom - MARGIN - rows * BOTTOM_ROW_HEIGHT;
   const placements = range(count).map((i) => {
-    const place = placeAt(
+    const placement = placeClient(
       i + 1,
       frame.left + MARGIN + indent + (i % columns) * width,
       top + Math.floor(i / columns) * BOTTOM_ROW_HEIGHT,
       width,
       BOTTOM_ROW_HEIGHT,
     );
-    return { ...place, messageAnchor: { x: boxCenter(place.nameBox).x, y: place.nameBox.top } };
+    return { ...placement, messageAnchor: { x: boxCenter(placement.nameBox).x, y: placement.nameBox.top } };
   });
   return { placements, serverArea: { ...frame, bottom: top } };
 }
@@ -60,26 +63,26 @@ function layOutAtRight(count: number, frame: Box): ClientListLayout {
   const rows = Math.ceil(count / columns);
   // Offset the second column by half a row, so that its lines pass between the first column's names.
   const columnOffset = columns === 2 ? 0.5 : 0;
-  const width = columns === 1 ? LABELED_WIDTH : MIN_CELL_SIZE.width + MARGIN;
+  const width = columns === 1 ? SIDE_LIST_WIDTH_WITH_STATUS : MIN_CELL_SIZE.width + MARGIN;
   const height = Math.min(MAX_ROW_HEIGHT, Math.floor(availableHeight / (rows + columnOffset)));
   const endMargin = Math.min(MAX_END_MARGIN, Math.floor((availableHeight - (rows + columnOffset) * height) / 2));
   const rowSpacing = Math.floor((availableHeight - 2 * endMargin - height) / Math.max(1, rows - 1 + columnOffset));
   const left = frame.right - MARGIN - columns * width;
   const placements = range(count).map((i) => {
-    const place = placeAt(
+    const placement = placeClient(
       i + 1,
       left + (i % columns) * width,
       frame.top + MARGIN + endMargin + (Math.floor(i / columns) + (i % columns) * columnOffset) * rowSpacing,
       width,
       height,
     );
-    return { ...place, messageAnchor: { x: columnOffset > 0 ? left : place.left, y: boxCenter(place).y } };
+    return { ...placement, messageAnchor: { x: columnOffset > 0 ? left : placement.left, y: boxCenter(placement).y } };
   });
   return { placements, serverArea: { ...frame, right: left } };
 }
 
-function placeAt(id: number, left: number, top: number, width: number, height: number): ClientPlacement {
-  const statusLineCount = width < MIN_LABELED_WIDTH ? 0 : height < MIN_HEIGHT_FOR_TWO_LINES ? 1 : 2;
+function placeClient(id: number, left: number, top: number, width: number, height: number): ClientPlacement {
+  const statusLineCount = width < MIN_WIDTH_WITH_STATUS ? 0 : height < MIN_HEIGHT_FOR_TWO_LINES ? 1 : 2;
   const inset = Math.max(2, (height - 30) / 2);
   const nameBox = {
     left,

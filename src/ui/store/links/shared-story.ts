@@ -26,6 +26,7 @@ function toSharedStep(step: StoryStep): SharedStep {
   return {
     moment,
     note,
+    // A link has no step labels, so a question that plays until a labeled step plays until the end instead.
     question: withoutStepLabel(toCompleteQuestion(question)),
     ...slideFieldsOf(step),
   };
@@ -48,7 +49,7 @@ export function getStoryUpToQuestion(state: State): readonly SharedStep[] | null
   ];
 }
 
-/** During a presentation, the scenario's questions are part of a lesson. */
+/** A scenario is presented by turning its story into a lesson, in which story step `i` has the id `stepMarker(i)`. */
 function getLessonQuestion(
   { eventCount, clock }: State,
   { isFromScenario, sourceScenario, lesson, position }: OpenLesson,

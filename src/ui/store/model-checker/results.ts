@@ -19,18 +19,18 @@ export function createModelCheckResults(startWorker: () => WorkerLike) {
   const useModelCheckResults = create(() => ({
     searches: [] as readonly ModelCheckEntry[],
   }));
-  /** The searches that still have a worker, oldest first. */
-  const runningSearches = new Map<number, RunningModelCheck>();
+  /** Oldest first. A stopped search keeps its worker, so that it can be resumed. */
+  const searchesWithWorker = new Map<number, RunningModelCheck>();
   let lastId = 0;
 
   function upsert(entry: ModelCheckEntry): void {
-    if (entry.phase !== 'searching' && entry.phase !== 'stopped') runningSearches.delete(entry.id);
+    if (entry.phase !== 'searching' && entry.phase !== 'stopped') searchesWithWorker.delete(entry.id);
     useModelCheckResults.setState(({ searches }) => ({
       searches: [entry, ...searches.filter(({ id }) => id !== entry.id)].sort((a, b) => b.id - a.id),
     }));
   }
   function remove(removedId: number): void {
-    runningSearches.get(removedId)?.release();
+    searchesWithWorker.get(removedId)?.release();
     useModelCheckResults.setState(({ searches }) => ({ searches: searches.filter(({ id }) => id !== removedId) }));
   }
 
@@ -40,24 +40,24 @@ export function createModelCheckResults(startWorker: () => WorkerLike) {
     search(query: ModelCheckRequest): number {
       for (const [i, entry] of useModelCheckResults.getState().searches.entries())
         if (i >= MAX_RESULTS - 1 || deepEqual(entry.query, query)) remove(entry.id);
-      for (const search of runningSearches.values()) if (runningSearches.size >= MAX_WORKERS) search.release();
+      for (const search of searchesWithWorker.values()) if (searchesWithWorker.size >= MAX_WORKERS) search.release();
       const id = ++lastId;
-      runningSearches.set(
+      searchesWithWorker.set(
         id,
         startModelCheck(startWorker, query, (state) => upsert({ ...state, id })),
       );
       return id;
     },
-    stop: (id: number): void => runningSearches.get(id)?.stop(),
-    resume: (id: number): void => runningSearches.get(id)?.resume(),
+    stop: (id: number): void => searchesWithWorker.get(id)?.stop(),
+    resume: (id: number): void => searchesWithWorker.get(id)?.resume(),
     /** Returns false if no search was running. */
     stopAll(): boolean {
       const wasSearching = useModelCheckResults.getState().searches.some(({ phase }) => phase === 'searching');
-      for (const search of runningSearches.values()) search.stop();
+      for (const search of searchesWithWorker.values()) search.stop();
       return wasSearching;
     },
     releaseAll(): void {
-      for (const search of runningSearches.values()) search.release();
+      for (const search of searchesWithWorker.values()) search.release();
     },
   };
 }

@@ -1,4 +1,7 @@
-/** A detour leaves the presentation for the Playground, and later returns to the same slide whatever has changed. */
+/**
+ * A detour lets a presenter leave the slides to experiment in the Playground (the main simulator page). Ending it
+ * restores the same slide or run, no matter what the presenter changed in between.
+ */
 import type { LessonPlayer } from '../lessons/lesson-player.ts';
 import type { LessonState, OpenLesson } from '../lessons/state.ts';
 import type { RunSerializer } from '../lifecycle/run-serializer.ts';
@@ -37,9 +40,11 @@ export function createDetour({ store, notices, player, runSerializer, runs, less
       const { detour, embedded } = getState();
       if (detour === null) return;
       const { lesson, run } = detour;
-      const opening = lesson ? reopen(lesson) : run && runs.switchTo(run, { playing: false, addHistoryEntry: false });
+      const pendingProblem = lesson
+        ? reopen(lesson)
+        : run && runs.switchTo(run, { playing: false, addHistoryEntry: false });
       setState({ detour: null, presenting: !embedded, dialog: 'none' });
-      const problem = await opening;
+      const problem = await pendingProblem;
       if (problem) notices.show('problem', problem);
     },
   };

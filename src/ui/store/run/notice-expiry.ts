@@ -6,9 +6,11 @@ import type { Notices } from '../notices/notices.ts';
 import type { SliceStore } from '../slice.ts';
 import type { RunState } from './state.ts';
 
+const NO_TOPIC = '';
+
 export function expireNoticesOnJump(store: SliceStore<RunState>, notices: Notices): void {
   store.subscribe(({ jumpCount, run }, previous) => {
     if (jumpCount === previous.jumpCount && run?.commands.length === previous.run?.commands.length) return;
-    notices.dismissAll(({ severity, topic }) => severity === 'info' && topic !== '');
+    notices.dismissAll(({ severity, topic }) => severity === 'info' && topic !== NO_TOPIC);
   });
 }

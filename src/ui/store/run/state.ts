@@ -1,4 +1,7 @@
-/** The state of the run, updated about ten times a second during playback. `live.ts` has the per-frame values. */
+/**
+ * The state of the run, updated about ten times a second during playback. `live.ts` has the values that change on every
+ * animation frame. A moment is a position in the run: the number of `events` so far, and the simulated time `now`.
+ */
 import type { StoryStep } from '../../../formats/scenario/index.ts';
 import type { ClientVerdict } from '../../../history/client-verdict.ts';
 import type { BranchId, BranchInfo, Moment } from '../../../history/index.ts';
@@ -30,10 +33,11 @@ export interface RunState {
   /** The actual ratio of simulated to real time, also at Auto speed and when the machine can't keep up. */
   readonly speed: number;
   readonly headline: HeadlineText;
-  /** Indexed by server id, so index 0 is unused. A server keeps its identity until its revision changes. */
+  /** Indexed by server id, so index 0 is unused. Each object is reused until that server's state changes. */
   readonly servers: readonly ServerState[];
   readonly serverCount: number;
   readonly messagesInFlight: readonly MessageInFlight[];
+  /** The number of further messages in flight that `messagesInFlight` leaves out. */
   readonly omittedMessageCount: number;
   readonly network: NetworkState;
   readonly membership: MembershipState;
@@ -56,7 +60,7 @@ export interface RunState {
   readonly eventsAtCurrentTime: number;
   /** Whether the clock is manual, so that the user chooses each event. */
   readonly isManualClock: boolean;
-  /** The current branch. `branches` lists all branches, including this one. */
+  /** The current branch, one of the run's alternative histories. `branches` lists all of them, including this one. */
   readonly branch: BranchId;
   readonly branches: readonly BranchInfo[];
   readonly bookmarks: readonly Bookmark[];
@@ -120,6 +124,7 @@ export const initialRunState: RunState = {
     settings: DEFAULT_SETTINGS,
     options: DEFAULT_OPTIONS,
     defaultReadMode: DEFAULT_READ_MODE,
+    // One client, with no settings of its own.
     clients: [{}],
   },
   membership: {

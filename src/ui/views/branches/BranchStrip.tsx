@@ -26,6 +26,7 @@ export const branchStripText = {
   name: 'Name',
 } as const;
 
+const BUTTON_COLUMNS = { name: 0, compare: 1, menu: 2 } as const;
 const BUTTONS_PER_ROW = 3;
 
 /** Shows the run's branches, the alternative histories made by rewinding and acting, as lines above the timeline. */
@@ -79,7 +80,7 @@ function BranchRow({ branch, isCurrent, isCompared, removalBlocker, onRemove, ge
   const { id } = branch;
   const [name, summary] = [branchName(branch), branchSummary(branch)];
   const compare = () => actions.compareWithBranch(isCompared ? NO_BRANCH : id);
-  const choose = ({ shiftKey }: MouseEvent | KeyboardEvent) => {
+  const showOrCompare = ({ shiftKey }: MouseEvent | KeyboardEvent) => {
     if (shiftKey && !isCurrent) compare();
     else actions.showBranch(id);
   };
@@ -90,8 +91,8 @@ function BranchRow({ branch, isCurrent, isCompared, removalBlocker, onRemove, ge
           type="button"
           className={styles.name}
           aria-label={branchStripText.branchLabel(id, name, summary, isCurrent)}
-          onClick={choose}
-          {...getCellProps(0)}
+          onClick={showOrCompare}
+          {...getCellProps(BUTTON_COLUMNS.name)}
         >
           <i className={styles.number}>{id}</i>
           <b>
@@ -109,7 +110,7 @@ function BranchRow({ branch, isCurrent, isCompared, removalBlocker, onRemove, ge
           aria-disabled={isCurrent || undefined}
           data-hidden={isCurrent || undefined}
           onClick={() => !isCurrent && compare()}
-          {...getCellProps(1)}
+          {...getCellProps(BUTTON_COLUMNS.compare)}
         >
           {branchStripText.compare}
         </button>
@@ -124,7 +125,7 @@ function BranchRow({ branch, isCurrent, isCompared, removalBlocker, onRemove, ge
             const { left, bottom } = currentTarget.getBoundingClientRect();
             setMenuPosition({ x: left, y: bottom });
           }}
-          {...getCellProps(2)}
+          {...getCellProps(BUTTON_COLUMNS.menu)}
         >
           <icons.ChevronDown />
         </button>

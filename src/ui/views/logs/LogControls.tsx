@@ -16,9 +16,10 @@ interface LogControlsProps {
 /** The buttons for long logs: they show or hide the entries' commands, and scroll through the entries. */
 export function LogControls({ visible, layout, isMinimal, onShowCommands }: LogControlsProps) {
   const { columnCount, termsOnly } = layout;
-  const { last, mergedColumnCount, logWindow } = visible;
+  // `mergedColumnCount` columns at the left are taken by one block that stands for all earlier entries.
+  const { last: lastVisibleIndex, mergedColumnCount, logWindow } = visible;
   const isScrollable = logWindow.longestLogLength > columnCount;
-  const isAtEnd = last >= logWindow.longestLogLength;
+  const isAtEnd = lastVisibleIndex >= logWindow.longestLogLength;
   const pageSize = Math.max(1, columnCount - mergedColumnCount - 1);
   return (
     <span className={styles.controls}>
@@ -32,8 +33,8 @@ export function LogControls({ visible, layout, isMinimal, onShowCommands }: LogC
           <IconButton
             variant="quiet"
             label={logsText.earlier}
-            unavailable={last <= columnCount}
-            onClick={() => scrollLogsTo(last - pageSize, columnCount)}
+            unavailable={lastVisibleIndex <= columnCount}
+            onClick={() => scrollLogsTo(lastVisibleIndex - pageSize, columnCount)}
           >
             <icons.ChevronLeft />
           </IconButton>
@@ -41,7 +42,7 @@ export function LogControls({ visible, layout, isMinimal, onShowCommands }: LogC
             variant="quiet"
             label={logsText.later}
             unavailable={isAtEnd}
-            onClick={() => scrollLogsTo(last + pageSize, columnCount)}
+            onClick={() => scrollLogsTo(lastVisibleIndex + pageSize, columnCount)}
           >
             <icons.ChevronRight />
           </IconButton>

@@ -14,10 +14,11 @@ import { logsText } from './text.ts';
 
 /** The width of hatching that must stay visible around the label, as a multiple of the font size. */
 const LABEL_PADDING = 1.7;
+const IS_BOLD = true;
 
 /** Returns the label for a snapshot block of the given width. */
 export function snapshotBlockText(lastIndex: number, width: number, fontSize: number) {
-  const fitsFullLabel = textWidth(logsText.snapshot(lastIndex), fontSize, true) <= width - LABEL_PADDING * fontSize;
+  const fitsFullLabel = textWidth(logsText.snapshot(lastIndex), fontSize, IS_BOLD) <= width - LABEL_PADDING * fontSize;
   return { text: fitsFullLabel ? logsText.snapshot(lastIndex) : formatEntryRange(lastIndex), fitsFullLabel };
 }
 
@@ -47,10 +48,11 @@ export function LogPrefix({
   height,
   ...cell
 }: LogPrefixProps) {
-  const { first, mergedColumnCount } = visible;
+  // `mergedColumnCount` columns at the left are taken by one block that stands for the entries before the visible ones.
+  const { first: firstVisibleIndex, mergedColumnCount } = visible;
   const { lastIndex, lastApplied, status } = progress;
   const block = snapshotIndex > 0 ? placeLogPrefix(visible, snapshotIndex, originIndex) : null;
-  // The cells on top of the block have the accessible names.
+  // The block is hidden from screen readers, which read the transparent cells on top of it instead.
   const snapshot = block && (
     <span className={styles.block} style={block} aria-hidden="true">
       <EntryBox
@@ -62,15 +64,15 @@ export function LogPrefix({
     </span>
   );
   if (mergedColumnCount === 0) return snapshot;
-  const lastHidden = Math.min(first - 1, lastIndex);
-  const bounds = placeLogPrefix(visible, first - 1, originIndex)!;
-  const isApplied = showsApplied && lastHidden > 0 && lastApplied >= lastHidden;
-  const name = lastHidden > 0 ? logsText.earlierEntries(lastHidden, id) : logsText.noEarlierEntries(id);
+  const lastHiddenIndex = Math.min(firstVisibleIndex - 1, lastIndex);
+  const bounds = placeLogPrefix(visible, firstVisibleIndex - 1, originIndex)!;
+  const isApplied = showsApplied && lastHiddenIndex > 0 && lastApplied >= lastHiddenIndex;
+  const name = lastHiddenIndex > 0 ? logsText.earlierEntries(lastHiddenIndex, id) : logsText.noEarlierEntries(id);
   return (
     <>
       {snapshot ?? (
         <span className={styles.entries} style={bounds} aria-hidden="true">
-          {lastHidden > 0 && formatEntryRange(lastHidden)}
+          {lastHiddenIndex > 0 && formatEntryRange(lastHiddenIndex)}
         </span>
       )}
       <CoveredCell

@@ -1,4 +1,7 @@
-/** The playback speeds. With the manual clock, the user chooses each event, and a speed only paces their replay. */
+/**
+ * The playback speeds. With the manual clock, the user chooses each event, so the speed only sets how fast the chosen
+ * events are replayed.
+ */
 import { actions, MANUAL_SPEEDS, SPEEDS, type State } from '../../store/index.ts';
 import { playbackText } from './text.ts';
 

@@ -17,15 +17,18 @@ const withPhoneHeadline = (slide: Slide, lessonTitle: string): Slide =>
 const withRunNoticeInCaption = (slide: Slide): Slide =>
   slide.runNotice === '' ? slide : { ...slide, caption: `${slide.runNotice}. ${slide.caption}` };
 
-/** Returns a function that sends a slide and its picture's data to students' phones, or undefined without a poll. */
+/**
+ * Returns a function that sends a slide and its scene (the data for its picture) to students' phones. Returns undefined
+ * if no live poll is open.
+ */
 export function useShowOnPhones({
   lesson,
   position,
   runs,
 }: OpenLesson): ((slide: Slide, scene: Scene) => void) | undefined {
-  const secret = usePolls((state) => selectRoom(state)?.secret);
+  const pollSecret = usePolls((state) => selectRoom(state)?.secret);
   return useMemo(() => {
-    if (secret === undefined) return undefined;
+    if (pollSecret === undefined) return undefined;
     return (slide, scene) =>
       void pollActions.showOnPhones({
         encoded: encodeSlide(
@@ -36,5 +39,5 @@ export function useShowOnPhones({
         askedQuestion: askedQuestionOf({ lesson, position, runs }, scene.servers.length),
         isRevealed: slide.kind === 'answer',
       });
-  }, [secret, lesson, position, runs]);
+  }, [pollSecret, lesson, position, runs]);
 }

@@ -17,8 +17,9 @@ interface Props extends TimelineLayerProps {
 }
 
 const FONT_SIZE = 13;
+const IS_BOLD = true;
 const LABEL_INSET = 6;
-/** A lease's name is repeated only this many pixels after its start. */
+/** A lease's name is not repeated within this many pixels of the lease's start. */
 const MIN_NAME_DISTANCE = 280;
 
 /** Draws each lease as a thick bar on its leader's row, and a band through all rows wherever two leases overlap. */
@@ -26,34 +27,38 @@ export const LeaseBars = memo(function LeaseBars({ tiles, originTime, scale, ids
   const showsAnswerSpoilers = useStore(selectShowsAnswerSpoilers);
   const pausedTime = useStore(selectPausedTime);
   const leases = leasesOf(tiles);
-  // A tile is the cached data for one span of time. Draw one tile past the last, because time passes after a fetch.
-  const [first, last] = [tiles[0]!.from, 2 * tiles.at(-1)!.to - tiles.at(-1)!.from];
-  const x = (at: number) => (Math.max(first, Math.min(last, at)) - originTime) * scale;
+  // A tile is the cached data for one span of time. Bars may extend one tile's length past the last tile,
+  // because the run continues after the tiles are fetched.
+  const [minTime, maxTime] = [tiles[0]!.from, 2 * tiles.at(-1)!.to - tiles.at(-1)!.from];
+  const x = (at: number) => (Math.max(minTime, Math.min(maxTime, at)) - originTime) * scale;
   const barHeight = Math.min(22, rowHeight - 2);
   return (
     <>
       {(showsAnswerSpoilers ? leaseOverlaps(leases) : []).map(({ at, until }) => (
         <rect key={at} className={styles.overlap} x={x(at)} width={x(until) - x(at)} height={height} />
       ))}
-      {leases.map(({ server, term, at, until, event }) => {
+      {leases.map(({ server, term, at, until, event: startEventId }) => {
         const y = timelineRowY(ids, rowHeight, server);
         if (y === undefined) return null;
         const name = timelineText.leaseName(server);
-        const overlapped = showsAnswerSpoilers
-          ? leases.find((other) => other.event < event && other.until > at)
+        const overlappedLease = showsAnswerSpoilers
+          ? leases.find((other) => other.event < startEventId && other.until > at)
           : undefined;
-        const texts = [...(overlapped ? [`${name} overlaps S${overlapped.server}’s`] : []), name];
+        const labelsLongestFirst = [
+          ...(overlappedLease ? [`${name} overlaps S${overlappedLease.server}’s`] : []),
+          name,
+        ];
         // While paused, a name ends before the playhead.
         const fits = (text: string, left: number) =>
-          left + textWidth(text, FONT_SIZE, true) + 2 * LABEL_INSET <=
+          left + textWidth(text, FONT_SIZE, IS_BOLD) + 2 * LABEL_INSET <=
           x(pausedTime !== null && x(pausedTime) > left ? Math.min(pausedTime, until) : until);
-        const text = texts.find((candidate) => fits(candidate, x(at)));
+        const text = labelsLongestFirst.find((candidate) => fits(candidate, x(at)));
         // The start of a long lease scrolls out of view, so its name is repeated in every other tile.
         const repeatXs = tiles
           .filter(({ index, from }) => index % 2 === 0 && x(from) > x(at) + MIN_NAME_DISTANCE && fits(name, x(from)))
           .map(({ from }) => x(from));
         return (
-          <g key={event} data-term={termColorSlot(term)} transform={`translate(0 ${y})`}>
+          <g key={startEventId} data-term={termColorSlot(term)} transform={`translate(0 ${y})`}>
             <rect
               className={styles.lease}
               x={x(at)}
@@ -62,7 +67,7 @@ export const LeaseBars = memo(function LeaseBars({ tiles, originTime, scale, ids
               height={barHeight}
               rx={3}
             />
-            {text !== undefined && at >= first && (
+            {text !== undefined && at >= minTime && (
               <text className={styles.name} x={x(at) + LABEL_INSET} y={4.5}>
                 {text}
               </text>

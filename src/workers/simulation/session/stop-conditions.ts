@@ -1,4 +1,7 @@
-/** Advances a history to a given time, unless a stop condition is met first. */
+/**
+ * Advances a history (a run's recorded simulation) to a given time, unless a stop condition is met first. A `Moment` is
+ * a position in it: the number of `events` so far, and the simulated time `now`.
+ */
 import {
   advance,
   advanceToMoment,
@@ -29,10 +32,11 @@ export interface StopConditions {
   readonly isOutOfTime: () => boolean;
 }
 
-/** Where to open a run, and how far to replay it. See `OpenRunOptions`. */
+/** The position at which to open a run. `recordedEnd` is how far it had been simulated, which may be later. */
 export type OpenPosition = Omit<OpenRunOptions, 'run'>;
 
-const EVENTS_PER_CLOCK_CHECK = 64;
+const EVENTS_PER_WALL_TIME_CHECK = 64;
+const NO_STOP: Moment = { events: Infinity, now: Infinity };
 
 /** Always stops at a safety violation, in addition to the given conditions. */
 export function advanceUntilStop(history: History, conditions: StopConditions): void {
@@ -56,7 +60,6 @@ function advanceInBatches(
     if (checksEachEvent ? !advanceBatchUntil(history, until, shouldStop) : !advanceBatch(history, until)) return;
   } while (!isOutOfTime());
 }
-const NO_STOP: Moment = { events: Infinity, now: Infinity };
 
 const eventCountUntil = ({ world }: History, { events }: Moment, limit: number): number =>
   Math.max(0, Math.min(limit, events - world.events));
@@ -70,13 +73,13 @@ export function latestReachableTime({ end }: History): Micros {
 
 /** Takes one batch of events. Like `advanceBatchUntil`, it returns false if advancing should stop. */
 function advanceBatch(history: History, until: Moment): boolean {
-  const maxEvents = eventCountUntil(history, until, EVENTS_PER_CLOCK_CHECK);
+  const maxEvents = eventCountUntil(history, until, EVENTS_PER_WALL_TIME_CHECK);
   const { stopReason } = advance(history, until.now, { maxEvents, stopOnViolation: true });
   return stopReason === 'eventLimit' && history.world.events < until.events;
 }
 
 function advanceBatchUntil(history: History, until: Moment, shouldStop: (event: SimEvent) => boolean): boolean {
-  for (let i = 0; i < EVENTS_PER_CLOCK_CHECK; i++) {
+  for (let i = 0; i < EVENTS_PER_WALL_TIME_CHECK; i++) {
     if (nextEventTime(history.world) > until.now || history.world.events >= until.events)
       return advanceBatch(history, until);
     const { length: violationCount } = history.world.violations;

@@ -32,7 +32,10 @@ interface PictureLogRowProps {
 /** Rows with a smaller pitch (the distance from one row to the next) have no room for a server's full symbol. */
 const MIN_PITCH_FOR_SYMBOL = 55;
 
-/** One server in the logs view: its symbol, its log and their labels. It is dimmed unless the picture is about it. */
+/**
+ * One server in a picture of the logs: its symbol, its log and their labels. `scene` is the moment of a run that the
+ * picture shows. The row is dimmed unless the picture is about this server.
+ */
 export function PictureLogRow({ scene, layout, row, hidesAnswerSpoilers }: PictureLogRowProps) {
   const { servers, rows, columns, notes, fieldColumns, logsRight, showsCommands } = layout;
   const server = servers[row]!;
@@ -47,7 +50,7 @@ export function PictureLogRow({ scene, layout, row, hidesAnswerSpoilers }: Pictu
   const shownIds = servers.map(({ id }) => id);
   return (
     <Dimmed when={!isServerInFocus(scene.focus, server.id)}>
-      <RowHead server={server} left={layout.margin} y={y} pitch={rows.pitch} />
+      <RowServerSymbol server={server} left={layout.margin} y={y} pitch={rows.pitch} />
       <RowCells
         {...{ scene, server, columns, y, showsCommands, hidesAnswerSpoilers }}
         height={rows.cellHeight}
@@ -63,6 +66,7 @@ export function PictureLogRow({ scene, layout, row, hidesAnswerSpoilers }: Pictu
           height={spaceBelow.deletedHeight}
         />
       )}
+      {/* Flags an entry that this server applied at an index where another server applied a different one. */}
       {!hidesAnswerSpoilers && details.conflictingApplication && (
         <ConflictTag
           application={details.conflictingApplication}
@@ -97,7 +101,10 @@ export function PictureLogRow({ scene, layout, row, hidesAnswerSpoilers }: Pictu
   );
 }
 
-/** Deleted entries are drawn below a tall row. Otherwise, they are drawn in its cells, and a note names them. */
+/**
+ * Measures the space below a row for its pointers (such as commitIndex) and deleted entries. If `deletedHeight` is 0,
+ * any deleted entries are drawn in the row's cells instead, and a note names them.
+ */
 function planSpaceBelow(scene: Scene, { servers, columns, pointers, deletedHeights }: LogsLayout, row: number) {
   const deleted = scene.logDetails[servers[row]!.id - 1]!.deletedEntries.filter(({ index }) =>
     hasColumn(columns, index),
@@ -121,14 +128,14 @@ function planLane(scene: Scene, layout: LogsLayout, row: number) {
   return height < MIN_LANE_HEIGHT ? null : { message, y: top + height / 2, height };
 }
 
-interface RowHeadProps {
+interface RowServerSymbolProps {
   readonly server: ServerState;
   readonly left: number;
   readonly y: number;
   readonly pitch: number;
 }
 
-function RowHead({ server, left, y, pitch }: RowHeadProps) {
+function RowServerSymbol({ server, left, y, pitch }: RowServerSymbolProps) {
   const { id, role, status, currentTerm } = server;
   if (pitch >= MIN_PITCH_FOR_SYMBOL) {
     const radius = Math.max(20, Math.min(34, Math.floor(pitch / 2.9)));

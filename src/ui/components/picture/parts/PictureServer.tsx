@@ -15,13 +15,16 @@ interface PictureServerProps {
   readonly hidesTerm?: boolean;
 }
 
+/** Elsewhere, the bullets of higher terms have extra rings (rims) around them. */
+const NO_RIMS = 0;
+
 /** A server's role, name and term (in a small circle, the bullet), centered on (x, y). `Target` makes it clickable. */
 export function PictureServer({ server, x, y, radius = 36, hidesTerm = false }: PictureServerProps) {
   const { id, role, status, currentTerm: term, nonVoterStatus } = server;
   const bullet = termBulletOffset(radius);
   const bulletRadius = Math.max(TERM_BULLET_RADIUS, 0.46 * radius);
-  // The bullet of a long number grows away from the name.
-  const bulletX = bullet.x + termBulletHalfWidth(term, bulletRadius, 0) - bulletRadius + 1;
+  // A term with several digits widens the bullet. Shift it right, so that it doesn't cover the server's name.
+  const bulletX = bullet.x + termBulletHalfWidth(term, bulletRadius, NO_RIMS) - bulletRadius + 1;
   return (
     <Target
       target={{ kind: 'server', server: id }}
@@ -38,7 +41,9 @@ export function PictureServer({ server, x, y, radius = 36, hidesTerm = false }: 
           membership={nonVoterStatus}
           minFontSize={MIN_TEXT_SIZE}
           bullet={
-            !hidesTerm && <TermBulletShape term={term} radius={bulletRadius} x={bulletX} y={bullet.y} rimCount={0} />
+            !hidesTerm && (
+              <TermBulletShape term={term} radius={bulletRadius} x={bulletX} y={bullet.y} rimCount={NO_RIMS} />
+            )
           }
         />
       </g>

@@ -22,7 +22,7 @@ export function HandInDialog(props: {
   const id = assignmentId(assignment);
   const name = useWork((workById) => workById[id]?.name ?? '');
   const [createdAt] = useState(Date.now);
-  const link = useLatestResult(
+  const fragmentWithHashSign = useLatestResult(
     useCallback(
       async () => work && writeSubmissionLink({ assignmentId: id, title, name, createdAt, work }),
       [id, title, name, createdAt, work],
@@ -43,7 +43,11 @@ export function HandInDialog(props: {
           />
         </label>
         <div className={layout.row}>
-          <CopyLinkButton fragment={link?.slice(1) ?? null} title="your submission" appearance="field" />
+          <CopyLinkButton
+            fragment={fragmentWithHashSign?.slice(1) ?? null}
+            title="your submission"
+            appearance="field"
+          />
         </div>
         <p>
           <b>Nothing has been sent yet.</b> Copy this link and submit it where your instructor collects homework. If you

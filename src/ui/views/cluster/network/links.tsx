@@ -39,6 +39,9 @@ interface LinksProps {
 /** More cut links than this are drawn fainter, with smaller stop signs. */
 const MAX_PROMINENT_CUTS = 4;
 
+/** The two directions of a one-way cut are each shifted this many pixels to their right. */
+const DIRECTION_OFFSET = 5;
+
 const linkKey = (a: number, b: number): string => (a < b ? `${a} ${b}` : `${b} ${a}`);
 
 /** Draws working links as thin lines, cut links with stop signs, and a partition as a hatched band. */
@@ -53,8 +56,8 @@ export const NetworkLinks = memo(function NetworkLinks({ clusterLayout, selected
       linksToCut.includes(link) ||
       (selected !== null && linkKey(link.from, link.to) === linkKey(selected.from, selected.to)),
   );
-  const busyKeys = new Set(messages.map(({ from, to }) => linkKey(from, to)));
-  const idleLinks = linksWithState('open').filter(({ from, to }) => !busyKeys.has(linkKey(from, to)));
+  const linkKeysWithMessages = new Set(messages.map(({ from, to }) => linkKey(from, to)));
+  const idleLinks = linksWithState('open').filter(({ from, to }) => !linkKeysWithMessages.has(linkKey(from, to)));
   return (
     <g fill="none">
       {/* Draw the ring only for clusters without drawn links, because it would look like more links. */}
@@ -83,9 +86,9 @@ function OneWayCut({ link, clusterLayout }: { link: LinkShape; clusterLayout: Cl
     serverClearance(clusterLayout, link.from),
     serverClearance(clusterLayout, link.to),
   ];
-  const workingRoute = shortenRoute(createRoute(link.b, link.a, 0, 5), toClearance, fromClearance);
-  const blocked = shortenRoute(createRoute(link.a, link.b, 0, 5), fromClearance, toClearance);
-  const stubLength = Math.min(60, blocked.length * 0.25);
+  const workingRoute = shortenRoute(createRoute(link.b, link.a, 0, DIRECTION_OFFSET), toClearance, fromClearance);
+  const blockedRoute = shortenRoute(createRoute(link.a, link.b, 0, DIRECTION_OFFSET), fromClearance, toClearance);
+  const stubLength = Math.min(60, blockedRoute.length * 0.25);
   const toDegrees = (angle: number) => (angle * 180) / Math.PI;
   return (
     <>
@@ -94,9 +97,11 @@ function OneWayCut({ link, clusterLayout }: { link: LinkShape; clusterLayout: Cl
         d={`M0,0H${workingRoute.length}m-9,-5l9,5 -9,5`}
         transform={`translate(${workingRoute.from.x} ${workingRoute.from.y}) rotate(${toDegrees(workingRoute.angle)})`}
       />
-      <g transform={`translate(${blocked.from.x} ${blocked.from.y}) rotate(${toDegrees(blocked.angle)})`}>
+      <g
+        transform={`translate(${blockedRoute.from.x} ${blockedRoute.from.y}) rotate(${toDegrees(blockedRoute.angle)})`}
+      >
         <path className={styles.cut} d={`M0,0H${stubLength}`} />
-        <g transform={`translate(${stubLength + STOP_SIGN_RADIUS} 0) rotate(${-toDegrees(blocked.angle)})`}>
+        <g transform={`translate(${stubLength + STOP_SIGN_RADIUS} 0) rotate(${-toDegrees(blockedRoute.angle)})`}>
           <FaultShape kind="circledCross" unit={STOP_SIGN_RADIUS} />
         </g>
       </g>
@@ -120,7 +125,7 @@ const MIN_BLOCKED_DURATION = 10 * MS;
 /** A cut link blocks a message as soon as it is sent, so show the blocked message for about one network delay. */
 const selectNetworkDelay = ({ network: { settings } }: State) =>
   Math.max(MIN_BLOCKED_DURATION, settings.latency + settings.jitter);
-/** Returns null to skip the query, if no link is cut or playback is fast. */
+/** The time at which to look for blocked messages, or null to skip that if no link is cut or playback is fast. */
 const selectBlockedQueryTime = ({ network, playing, speed, clock }: State): number | null =>
   network.cuts.length === 0 || (playing && speed > 1) ? null : clock;
 const MAX_BLOCKED = 60;
@@ -188,7 +193,7 @@ const MAX_LOSSES = 12;
 interface LossesProps {
   readonly clusterLayout: ClusterViewLayout;
   readonly messages: readonly MessageInFlight[];
-  /** Whether messages have glyphs. Losses aren't shown for plain lines, which can't be told apart. */
+  /** Whether each message is drawn as an icon. Otherwise messages are plain lines, and losses aren't shown. */
   readonly showsGlyphs: boolean;
 }
 

@@ -64,6 +64,7 @@ export function MessageDetails({ detail }: { readonly detail: MessageDetail }) {
   );
 }
 
+/** A `MessageField` is a pair of name and value. The only value that is an object is the list of entries. */
 type FieldValue = MessageField[1];
 
 /** The most characters that a field's name and value can have to fit in half of a phone's width. */

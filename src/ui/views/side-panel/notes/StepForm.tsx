@@ -11,7 +11,10 @@ import { NoteField } from './NoteField.tsx';
 import styles from './NotesEditor.module.css';
 import { notesText } from './text.ts';
 
-/** Edits a step's note, or its question and answers. Every change is saved immediately. */
+/**
+ * Edits one step of a story, the series of notes and questions that an author attaches to a run. Every change is saved
+ * immediately.
+ */
 export function StepForm({ step, stepIndex }: { readonly step: StoryStep; readonly stepIndex: number }) {
   const { note, question } = step;
   const updateQuestion = (changes: Partial<ScenarioQuestion>) =>
@@ -100,14 +103,14 @@ function StudentLink({ incompleteReason }: { readonly incompleteReason: string }
   const field = useRef<HTMLInputElement>(null);
   const { copyStatus, copy } = useCopy(field);
   const { link } = useShareLink('question');
-  const text = link?.url ?? '';
+  const url = link?.url ?? '';
   return (
     <div className={styles.field}>
       <b>{notesText.link}</b>
       {incompleteReason === '' && (
         <div className={styles.line}>
-          <input ref={field} readOnly value={text} aria-label={notesText.link} />
-          <Button variant="primary" unavailable={text === ''} onClick={() => void copy(text)}>
+          <input ref={field} readOnly value={url} aria-label={notesText.link} />
+          <Button variant="primary" unavailable={url === ''} onClick={() => void copy(url)}>
             {copyStatus === 'copied' ? notesText.copied : notesText.copyLink}
           </Button>
         </div>
@@ -115,8 +118,8 @@ function StudentLink({ incompleteReason }: { readonly incompleteReason: string }
       <PanelNote size="small" role="status">
         {incompleteReason || (link?.isLocal ? notesText.localLinkWarning : notesText.linkNote)}
       </PanelNote>
-      {incompleteReason === '' && text !== '' && (
-        <a href={text} target="_blank" rel="noopener">
+      {incompleteReason === '' && url !== '' && (
+        <a href={url} target="_blank" rel="noopener">
           {notesText.previewAsStudent}
         </a>
       )}

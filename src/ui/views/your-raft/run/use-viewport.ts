@@ -21,6 +21,7 @@ const MIN_EVENTS_TO_ZOOM = 200;
 const END_MARGIN_FRACTION = 0.07;
 const NO_BOUNDS: readonly EventMark[] = [];
 
+/** A mark is one logged event on the timeline, and `observation` is its sequence number. */
 export const positionOfMark = ({ time, observation }: EventMark, axis: RunAxis): number =>
   axis === 'time' ? time : observation;
 
@@ -36,23 +37,24 @@ export interface ViewportControl {
 }
 
 /**
- * The visible part of a timeline of `count` logged events, numbered by `observation`. It moves to show each newly
- * selected event, and zooms to `findingBounds`, the two events around the shown problem, whenever they change.
+ * The visible part of a timeline of logged events. It moves to show each newly selected event, and zooms to
+ * `problemBounds`, the two events around the shown problem, whenever they change.
  */
 export function useViewport(
   { duration, features }: RunOutline,
-  count: number,
+  eventCount: number,
   { mark: selected, messageSpan }: RunMoment,
-  findingBounds: readonly EventMark[] = NO_BOUNDS,
+  problemBounds: readonly EventMark[] = NO_BOUNDS,
 ): ViewportControl {
+  // `messageSpan` is how many events, up to the selected one, it takes to include several messages.
   const eventsInView = Math.max(messageSpan, MIN_VISIBLE_EVENTS_WITH_MESSAGES[useIsNarrowWindow() ? 'narrow' : 'wide']);
   function limitsOf(axis: RunAxis): ViewportLimits {
     // A single event still needs an axis with a length.
-    const extent = axis === 'time' ? duration * (1 + END_MARGIN_FRACTION) : Math.max(0.5, count - 1);
+    const extent = axis === 'time' ? duration * (1 + END_MARGIN_FRACTION) : Math.max(0.5, eventCount - 1);
     return { extent, minSpan: Math.min(extent, MIN_SPAN[axis]) };
   }
   function initialState(axis: RunAxis) {
-    const visibleFraction = features.has('messages') ? eventsInView / count : 1;
+    const visibleFraction = features.has('messages') ? eventsInView / eventCount : 1;
     const span = visibleFraction * limitsOf(axis).extent;
     const viewport = viewportAround(positionOfMark(selected, axis), span, limitsOf(axis));
     return { axis, viewport, lastRevealedEvent: selected.observation };
@@ -67,11 +69,11 @@ export function useViewport(
     const viewportWithSelection = isSelectionVisible ? viewport : viewportAround(position, viewport.span, limits);
     setState({ axis, viewport: viewportWithSelection, lastRevealedEvent: selected.observation });
   }
-  const [framedBounds, setFramedBounds] = useState(NO_BOUNDS);
-  if (framedBounds !== findingBounds) {
-    setFramedBounds(findingBounds);
-    const [from, to] = findingBounds.map((mark) => positionOfMark(mark, axis));
-    if (from !== undefined && to !== undefined && count >= MIN_EVENTS_TO_ZOOM && !features.has('messages'))
+  const [lastZoomedBounds, setLastZoomedBounds] = useState(NO_BOUNDS);
+  if (lastZoomedBounds !== problemBounds) {
+    setLastZoomedBounds(problemBounds);
+    const [from, to] = problemBounds.map((mark) => positionOfMark(mark, axis));
+    if (from !== undefined && to !== undefined && eventCount >= MIN_EVENTS_TO_ZOOM && !features.has('messages'))
       setState((current) => ({ ...current, viewport: viewportAround((from + to) / 2, to - from, limits) }));
   }
   const update = (change: (current: Viewport) => Viewport) =>
