@@ -1,7 +1,8 @@
 import type { RunMarker } from './types.ts';
 
 /**
- * Returns a name (a marker) for the moment of a scenario's note or question. `step` counts from 0. The name can't clash
- * with the labels that authors give to steps, which contain no spaces.
+ * A lesson refers to a point in a simulation run by a name, called a marker. Returns the marker for a step of a
+ * scenario that has a note or a question. `step` counts from 0. The marker can't clash with the labels that
+ * authors give to steps, because those contain no spaces.
  */
 export const stepMarker = (step: number): RunMarker => `step ${step + 1}`;

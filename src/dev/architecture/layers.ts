@@ -61,13 +61,16 @@ const ALLOWED_LAYERS: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
+const NO_PACKAGES = /^$/;
+const ANY_PACKAGE = /./;
+
 /** The packages that a layer may import. A layer without an entry may import any. */
 const ALLOWED_PACKAGES: Readonly<Record<string, RegExp>> = {
-  raft: /^$/,
-  linearizability: /^$/,
-  sim: /^$/,
-  history: /^$/,
-  narration: /^$/,
+  raft: NO_PACKAGES,
+  linearizability: NO_PACKAGES,
+  sim: NO_PACKAGES,
+  history: NO_PACKAGES,
+  narration: NO_PACKAGES,
   workers: /^(?!react|zustand|d3|@base-ui)/,
   'ui/geometry': /^d3(-|$)/,
 };
@@ -76,7 +79,10 @@ const ALLOWED_PACKAGES: Readonly<Record<string, RegExp>> = {
 const DRAWING_LAYERS = ['ui/hooks', 'ui/components', 'ui/views'];
 const SIMULATION_LAYERS = ['raft', 'sim', 'history'];
 
-/** The views that contain other views. Anything else that two views share belongs in `ui/components`. */
+/**
+ * For a folder in `ui/views`, the other views that it contains and so may import.
+ * Anything else that two views share belongs in `ui/components`.
+ */
 const NESTED_VIEWS: Readonly<Record<string, readonly string[]>> = {
   assignments: ['log-editor'],
   branches: ['dialogs'],
@@ -111,7 +117,7 @@ function checkImport({ from, to, isPackage, typeOnly }: SourceImport): string | 
   const importingLayer = layerOf(from);
   if (importingLayer === undefined) return 'the importing file is in no layer';
   if (isPackage)
-    return (ALLOWED_PACKAGES[importingLayer] ?? /./).test(to)
+    return (ALLOWED_PACKAGES[importingLayer] ?? ANY_PACKAGE).test(to)
       ? undefined
       : `${importingLayer} may not use this package`;
   // Development scripts are the top layer, and they also read files such as package.json.

@@ -1,4 +1,7 @@
-/** Rebuilds branches from their stored form by replaying them. */
+/**
+ * Rebuilds branches from their stored form by replaying them. A branch is an alternative continuation of a simulation
+ * run: it shares its parent's events up to a fork point. The user sees one branch at a time, the shown branch.
+ */
 import { advanceToMoment } from '../record/advance-to-moment.ts';
 import { thinSharedCheckpoints } from '../record/checkpoint.ts';
 import { forkHistory, dropCaches } from '../record/fork.ts';
@@ -69,8 +72,8 @@ function inReplayOrder(storedBranches: readonly StoredBranch[], shownId: BranchI
 }
 
 /**
- * Returns the branch's history up to its fork point, or null if the parent ends earlier or does not match at that
- * point.
+ * Returns the branch's history up to its fork point, or null if the parent ends earlier or has executed a different
+ * number of commands by then.
  */
 function historyAtFork(
   run: Run,

@@ -5,17 +5,17 @@ import { removeTerminalCodes } from './terminal-codes.ts';
 
 /** All lengths in bytes are even, so that a slice never ends inside a UTF-16 code unit. */
 const SLICE_BYTES = 2 ** 18;
-/** The rest of a longer line is skipped. */
+/** A line is cut off after this many bytes. */
 export const MAX_LINE_BYTES = 2 ** 23;
 const LINE_FEED = 10;
 const CARRIAGE_RETURN = 13;
 const COMMA = 44;
 
-/** Available in browsers and in Node. This module has no DOM types. */
+/** This global exists in browsers and in Node, but this module is compiled without DOM types. */
 declare const TextDecoder: new (encoding: string) => { decode(bytes: Uint8Array): string };
 
 export interface TextSlice {
-  /** It has no color codes, and its lines end with line feeds. */
+  /** The text has no terminal color codes, and its lines end with line feeds. */
   readonly text: string;
   /** The offset in bytes at which the next slice starts. */
   readonly nextOffset: number;
@@ -81,7 +81,7 @@ export class LogFile {
     return 0;
   }
 
-  /** Returns 0 if the byte at `index` is half of another character in UTF-16. */
+  /** Returns the offset after the ASCII character at `index`, or 0 if that byte is half of another UTF-16 character. */
   #endOfCharacter(bytes: Uint8Array, index: number): number {
     if (this.#encoding === 'utf-8') return index + 1;
     if (this.#encoding === 'utf-16le') return index % 2 === 0 && bytes[index + 1] === 0 ? index + 2 : 0;

@@ -1,4 +1,4 @@
-/** Finds the entry that a question refers to. */
+/** Finds the entry that a model checker query refers to by its index and, optionally, its term. */
 import type { Entry, Index, ServerId, Term } from '../../raft/index.ts';
 import { formatList } from '../../sim/util/english.ts';
 import { entryAtEvenIfCompacted, newestLeader, type World } from '../../sim/index.ts';

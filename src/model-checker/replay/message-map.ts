@@ -1,6 +1,7 @@
 /**
- * Maps the messages of a found run to messages in the simulator. Because the whole run is known in advance, it can
- * immediately drop a message that never arrives, and duplicate a message that arrives twice.
+ * Maps the messages of a run that the model checker's search found to messages in the simulator, which replays it.
+ * Because the whole run is known in advance, the map can immediately drop a message that never arrives, and duplicate a
+ * message that arrives twice.
  */
 import type { ModelMessage } from '../engine/choice.ts';
 import { withoutRound } from '../engine/heartbeat-rounds.ts';
@@ -30,7 +31,7 @@ const messageKey = (modelMessage: ModelMessage): string =>
 
 export function createMessageMap(world: World): MessageMap {
   const keysById = new Map<MessageId, string>();
-  // Under the manual clock, `heldMessages` contains all messages in flight.
+  // No message arrives by itself during the replay, so `heldMessages` contains all messages in flight.
   for (const envelope of world.heldMessages) {
     // These messages were sent before the search began. Those that only serve a client request convert to null.
     const modelMessage = toPreexistingMessage(envelope);
@@ -39,7 +40,8 @@ export function createMessageMap(world: World): MessageMap {
   const copiesOf = (key: string): MessageId[] =>
     world.heldMessages.map(({ id }) => id).filter((id) => keysById.get(id) === key);
   /**
-   * Whether this request belongs to the heartbeat round of an earlier read, and so cannot confirm the search's read.
+   * A leader confirms its leadership for a read with a numbered round of heartbeats. Returns whether this request is
+   * from an earlier round than a waiting read needs, so that it cannot confirm that read.
    */
   const isFromEarlierRound = ({ from, message }: ModelMessage): boolean =>
     message.type === 'AppendEntriesRequest' &&

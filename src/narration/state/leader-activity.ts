@@ -32,9 +32,10 @@ function transferActivity(
 ) {
   const target = view.servers[transferee];
   if (transferee === NOBODY || target === undefined) return undefined;
+  const isTargetLagging = target.lastIndex < lastIndex;
   return {
     text: strings.transferring(id, transferee),
-    detail: strings.waitsForTarget(id, transferee, target.lastIndex < lastIndex),
+    detail: strings.waitsForTarget(id, transferee, isTargetLagging),
   };
 }
 
@@ -50,9 +51,9 @@ function snapshotActivity(
   );
   const [firstTransfer] = pendingTransfers;
   if (firstTransfer === undefined) return undefined;
-  const ids = pendingTransfers.map(({ to }) => to).sort((a, b) => a - b);
+  const recipients = pendingTransfers.map(({ to }) => to).sort((a, b) => a - b);
   return {
-    text: strings.sendsSnapshot(id, ids),
+    text: strings.sendsSnapshot(id, recipients),
     detail: strings.snapshotCovers(firstTransfer.last, snapshotIndex + 1, lastIndex),
   };
 }
@@ -75,8 +76,8 @@ const rivalsOf = (view: ClusterView): readonly ServerView[] =>
   );
 
 /**
- * For a leader that can't commit, returns the followers that still hear from it and the rivals that they keep from
- * being elected. Returns undefined if no rival is blocked.
+ * For a leader that can't commit, returns the followers that still hear from it, and the candidates and pre-candidates
+ * (rivals) that those followers keep from being elected. Returns undefined if no rival is blocked.
  */
 export function rivalsBlockedBy(view: ClusterView, { id, currentTerm }: ServerView) {
   const stickyFollowers = serversOf(view).filter((server) => {

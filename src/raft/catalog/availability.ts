@@ -2,6 +2,7 @@
  * The rules for PreVote, CheckQuorum, leader stickiness and leadership transfer.
  *
  * Each rule has a name, its sources, a statement, and optionally a note on how the simulator implements it.
+ * A source is a section of the Raft paper, unless it says otherwise. "diss." is Ongaro's dissertation.
  */
 import { defineAvailabilityRule, type RuleEntry } from './define.ts';
 

@@ -12,19 +12,21 @@ import { rejectsCommandDuringTransfer } from '../elections/leadership-transfer.t
 import { countOwnReplica } from '../replication/commitment.ts';
 import { replicate } from '../replication/leader.ts';
 
+/** The user can disable a rule, and `activeRules` then returns a faulty replacement for its function. */
 export const CLIENT_REQUEST_RULES = {
-  /** Rules LR-1, CL-1: only the leader accepts commands. */
+  /** Only the leader accepts commands. */
   acceptsCommands: (role: RoleName): boolean => role === 'leader',
-  /** CL-3: the whole command goes into the log, including its session and its sequence number. */
+  /** The whole command goes into the log, because duplicate detection needs its session and its sequence number. */
   commandToLog: (command: Command): Command => command,
 };
 
-const reportAppended = reporterOf('LR-1');
-const reportRedirected = reporterOf('AE-9');
+// A report records which rule a server applied, so that the page can explain the event.
+const reportAppended = reporterOf('LR-1'); // Client commands
+const reportRedirected = reporterOf('AE-9'); // Leader hint
 
 /**
- * "If command received from client: append entry to local log, respond after entry applied to state machine" (§5.3,
- * LR-1). The request stays pending until `respondToApplied` answers it (LR-2).
+ * "If command received from client: append entry to local log, respond after entry applied to state machine" (§5.3).
+ * The request stays pending until `respondToApplied` answers it.
  */
 export function handleClientRequest(context: StepContext, request: RequestId, command: Command): void {
   const rules = activeRules(CLIENT_REQUEST_RULES, context.options);
@@ -48,7 +50,10 @@ export function handleClientRequest(context: StepContext, request: RequestId, co
   respondToApplied(context);
 }
 
-/** Tells the client to try the last known leader (AE-9). The hint may be stale, or `NOBODY` if unknown (EL-8). */
+/**
+ * Tells the client to try the last known leader. The hint may be stale, or `NOBODY` if unknown. The rejection is
+ * reported under `rule`: "Client commands" (LR-1) or "Client redirection" (CL-1).
+ */
 export function redirectClient(context: StepContext, request: RequestId, rule: 'LR-1' | 'CL-1'): void {
   const { leaderId } = context.server.volatile;
   reportRejected(context, rule, { leaderId });

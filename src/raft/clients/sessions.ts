@@ -1,8 +1,8 @@
 /**
  * Client sessions, which let a client retry a command without having it executed twice (§8, diss. §6.3). Sessions are
  * part of the state machine, which calls these functions as it applies entries and includes the sessions in its
- * snapshots (rule CL-6). Checking for duplicates when the leader receives a command is not enough, because the first
- * attempt may be in another server's log.
+ * snapshots. Checking for duplicates when the leader receives a command is not enough, because the first attempt may be
+ * in another server's log.
  */
 import { type RuleReport, rejectedReport, tookEffectReport } from '../core/reports.ts';
 import type { Command, Index } from '../core/types.ts';
@@ -12,7 +12,7 @@ export interface Serial {
   readonly clientId: Index;
   /** Starts at 1 in each session. A retry has the same number as the original command. */
   readonly sequenceNum: number;
-  /** CL-7: the lowest sequence number for which the client is still waiting for a response. */
+  /** The lowest sequence number for which the client still needs a response. Earlier responses are discarded. */
   readonly firstUnanswered: number;
 }
 
@@ -31,6 +31,7 @@ export interface SessionStep {
   /** 'repeated' means that the command was a duplicate, so `response` is the saved one. */
   readonly outcome: 'executed' | 'repeated' | 'expired';
   readonly response: string;
+  /** The rules that were applied, from which the page explains the event. */
   readonly reports: readonly RuleReport[];
 }
 
@@ -41,9 +42,9 @@ export function serialOf({ clientId, sequenceNum, firstUnanswered }: Command): S
 }
 
 /**
- * CL-2: opens a session for the entry at `index`, which becomes the client's id.
- * CL-5: evicts the least recently used sessions beyond `maxSessions`. Eviction doesn't depend on a clock, so every
- * server evicts a session at the same entry.
+ * Opens a session for the entry at `index`, which becomes the client's id (rule CL-2). Evicts the least recently used
+ * sessions beyond `maxSessions` (rule CL-5). Eviction doesn't depend on a clock, so every server evicts a session at
+ * the same entry.
  */
 export function registerClient(sessions: Sessions, index: Index, maxSessions: number): SessionStep {
   const allSessions = [...sessions, { clientId: index, firstUnanswered: 1, responses: [] }];
@@ -55,8 +56,9 @@ export function registerClient(sessions: Sessions, index: Index, maxSessions: nu
 }
 
 /**
- * CL-3: calls `execute` unless the session already has a response for this command.
- * CL-4: if the session has expired, there is no way to detect a duplicate, so the command is not executed.
+ * Calls `execute` unless the session already has a response for this command (rule CL-3). The command is not executed
+ * either if its session has expired (rule CL-4) or its response may have been discarded (rule CL-7), because there is
+ * then no way to detect a duplicate.
  */
 export function executeOnce(sessions: Sessions, serial: Serial, execute: () => string): SessionStep {
   const { clientId, sequenceNum } = serial;
@@ -79,7 +81,10 @@ export function executeOnce(sessions: Sessions, serial: Serial, execute: () => s
 }
 
 /** The rules by which a server applies an entry without executing its command. */
-export type SkipRule = 'CL-3' | 'CL-4' | 'CL-7';
+export type SkipRule =
+  | 'CL-3' // Duplicate detection
+  | 'CL-4' // Expired session
+  | 'CL-7'; // Discarding old responses
 
 /**
  * What happened to a session or to one of its commands. `refuses` means that the command's session has expired, and

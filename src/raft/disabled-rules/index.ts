@@ -1,7 +1,9 @@
 /**
- * The ways to disable a rule, each named after what servers do instead. To add one, add it to its feature's file in
- * this folder, and describe it in `narration/rules/disabled-rule-text.ts`. Menus, commands, links, scenario files and
- * tests pick it up from here.
+ * The ways to disable a Raft rule, each named after what servers do instead. Each has a `replacement`: faulty versions
+ * of functions from one `group` of the protocol's functions, such as those that count a quorum.
+ *
+ * To add one, add it to its feature's file in this folder, and describe it in `narration/rules/disabled-rule-text.ts`.
+ * Menus, commands, links, scenario files and tests pick it up from here.
  */
 import { DISABLED_AVAILABILITY_RULES } from './availability.ts';
 import { DISABLED_CLIENT_RULES } from './clients.ts';
@@ -27,7 +29,7 @@ export const DISABLED_RULE_IDS = Object.keys(DISABLED_RULES) as readonly Disable
 export const isDisabledRuleId = (id: unknown): id is DisabledRuleId =>
   typeof id === 'string' && Object.hasOwn(DISABLED_RULES, id);
 
-/** Sorts disabled rules in registry order, so that equal sets give equal lists. */
+/** Sorts disabled rules in the order of `DISABLED_RULES`, so that equal sets give equal lists. */
 export const sortDisabledRules = (ids: readonly DisabledRuleId[]): readonly DisabledRuleId[] =>
   DISABLED_RULE_IDS.filter((id) => ids.includes(id));
 

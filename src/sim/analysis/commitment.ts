@@ -43,8 +43,8 @@ export function hasStored(world: World, { status, durable, server }: SimNode, en
 
 /** Compares whole entries, because index and term identify an entry only as long as no term has two leaders. */
 export function isInLog(world: World, log: Log, entry: Entry): boolean {
-  const heldEntry = entryAtEvenIfCompacted(world, log, entry.index);
-  return heldEntry !== undefined && sameEntry(heldEntry, entry);
+  const entryInLog = entryAtEvenIfCompacted(world, log, entry.index);
+  return entryInLog !== undefined && sameEntry(entryInLog, entry);
 }
 
 /**

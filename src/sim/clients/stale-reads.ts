@@ -27,12 +27,12 @@ export interface ObservedState extends KeyState {
 interface StaleReadOptions {
   /** How many operations before the read are examined; all of them by default. */
   readonly lookback?: number;
-  /** The index at which an operation took effect. For a cached response, that is before its own entry. */
+  /** The index at which an operation took effect. For a duplicate of a write, that is the original's index. */
   readonly executedAt?: (operation: SimOperation) => Index;
 }
 
-/** `isStale` runs for every frame, so its cost must not grow with the run. */
-const FRAME_LOOKBACK = 200;
+/** `isStale` runs for every update of the page, so it examines only this many operations. */
+const PAGE_UPDATE_LOOKBACK = 200;
 
 /** The operations on the read's key that finished before it began, but at a later log index. In order of completion. */
 export function operationsAheadOf(
@@ -67,8 +67,8 @@ export function findStaleReadEvidence(
   { lookback, executedAt = ({ index }) => index }: StaleReadOptions,
 ): StaleReadEvidence | null {
   const missed = operationsAheadOf(world, read, lookback)
-    .filter(showsValue)
-    .map((operation) => ({ operation, index: executedAt(operation), value: valueShown(operation) }))
+    .filter(revealsValue)
+    .map((operation) => ({ operation, index: executedAt(operation), value: revealedValue(operation) }))
     .filter(({ index }) => index > read.index)
     .sort((a, b) => a.index - b.index);
   const latest = missed.find(({ index }) => index === missed.at(-1)!.index);
@@ -76,12 +76,13 @@ export function findStaleReadEvidence(
 }
 
 /**
- * Whether the page marks a read as stale, judging only by recent operations. Returns false if the evidence is a cached
- * response, because only the server's log at that time shows which state such a response reflects.
+ * Whether the page marks a read as stale, judging only by recent operations. Returns false if the evidence is the
+ * response that a session had saved for a duplicate command (the remark 'repeated'), because only the server's log at
+ * that time shows which state such a response reflects.
  */
 export function isStale(world: World, operation: SimOperation): boolean {
   if (operation.readMode === null || operation.outcome !== 'done') return false;
-  const evidence = findStaleReadEvidence(world, toServedRead(operation), { lookback: FRAME_LOOKBACK });
+  const evidence = findStaleReadEvidence(world, toServedRead(operation), { lookback: PAGE_UPDATE_LOOKBACK });
   return evidence !== null && evidence.latest.operation.remark !== 'repeated';
 }
 
@@ -90,12 +91,12 @@ export function toServedRead(read: SimOperation): ServedRead {
     key: String(read.command['key']),
     invokedBy: read.invokeEventId,
     index: read.index,
-    value: valueShown(read),
+    value: revealedValue(read),
   };
 }
 
-const showsValue = ({ outcome, command, result }: SimOperation): boolean =>
+const revealsValue = ({ outcome, command, result }: SimOperation): boolean =>
   outcome === 'done' && (command['op'] !== 'increment' || result !== 'not a number');
 
-const valueShown = ({ command, result, remark }: SimOperation): string | null =>
+const revealedValue = ({ command, result, remark }: SimOperation): string | null =>
   command['op'] === 'delete' || remark === 'noValue' ? null : result;

@@ -23,6 +23,7 @@ export function toCheckerCall(operation: SimOperation, event: EventId = Infinity
   return { id, checkerOperation, operation };
 }
 
+/** Returns the writes in the starting logs that were applied before the event `before`. */
 export const initialCheckerCalls = (world: World, before?: EventId): CheckerCall[] =>
   // The writes of the starting logs have no client operation, and get negative ids.
   initialWrites(world, before).map((checkerOperation, i) => ({ id: -1 - i, checkerOperation, operation: null }));

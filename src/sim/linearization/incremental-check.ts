@@ -1,7 +1,8 @@
 /**
  * Checks linearizability incrementally as a history grows. Each key has a linearization of its responses so far. New
  * responses usually fit at the end, so the checker first gets only those. If that fails, it gets a longer suffix, and
- * finally the whole history. Only a failure of the whole history is a conflict.
+ * finally the whole history. Only a failure of the whole history is a conflict. A call is an operation in the checker's
+ * format, and its times (such as `call`, when it was invoked) are event ids.
  */
 import { checkHistory } from '../../linearizability/check.ts';
 import { addToGroup } from '../../linearizability/collections.ts';
@@ -35,7 +36,7 @@ interface CheckedWorld {
 export interface OperationConflict extends Pick<HistoryConflict, 'kind' | 'isMinimal'> {
   /** In order of response. */
   readonly operations: readonly SimOperation[];
-  // Whether the conflict also involves a write from the starting logs.
+  /** Whether the conflict also involves a write from the logs that the servers were given before the run. */
   readonly involvesStartingLogWrite: boolean;
 }
 
@@ -46,7 +47,10 @@ interface KeyUpdate {
   readonly pendingCalls: readonly CheckerCall[];
 }
 
-/** On success, the new order is the first `keptCount` operations of the old one, followed by `newSuffix`. */
+/**
+ * On success, the new order is the first `keptCount` operations of the old one, followed by `newSuffix`. 'undecided'
+ * means that the checker used up its budget of steps.
+ */
 type Extension =
   | { readonly keptCount: number; readonly newSuffix: readonly LinearizedCall[] }
   | OperationConflict
@@ -109,7 +113,7 @@ function linearizeResponsesBefore(
     if (extension === 'undecided') record.undecidedFrom = finishedOperations[0]!.returnEventId;
     else {
       record.order.length = extension.keptCount;
-      for (const placed of extension.newSuffix) record.order.push(placed);
+      for (const call of extension.newSuffix) record.order.push(call);
     }
   }
   linearization.checkedEventCount = event;
@@ -138,22 +142,22 @@ function updatesBefore(
 function extend(record: KeyLinearization, update: KeyUpdate, budget?: number): Extension {
   const { order } = record;
   // An operation may have been linearized while it was pending. Its response must now fit too, so it is checked again.
-  const settledCount = countLinearizedBefore(
+  const reusableCount = countLinearizedBefore(
     order,
     Math.min(...update.finishedOperations.map(({ invokeEventId }) => invokeEventId)),
   );
   for (let attempt = 0; ; attempt++) {
-    const keptCount = Math.max(0, settledCount - REORDER_LIMITS[attempt]!);
+    const keptCount = Math.max(0, reusableCount - REORDER_LIMITS[attempt]!);
     // The last kept operation's linearization point and resulting value are the start of this attempt.
-    const { point: startPoint, valueAfter: initial } = order[keptCount - 1] ?? { point: 0, valueAfter: null };
+    const { point: startPoint, valueAfter: initialValue } = order[keptCount - 1] ?? { point: 0, valueAfter: null };
     const calls = callsAfter(record, keptCount, startPoint, update);
     const clampedCalls = calls.map(({ checkerOperation }) =>
       checkerOperation.call < startPoint ? { ...checkerOperation, call: startPoint } : checkerOperation,
     );
-    const verdict = checkHistory(clampedCalls, { initial, ...(budget !== undefined && { budget }) });
+    const verdict = checkHistory(clampedCalls, { initial: initialValue, ...(budget !== undefined && { budget }) });
     if (verdict.kind === 'undecided') return 'undecided';
     if (verdict.kind === 'linearizable') {
-      let value = initial;
+      let value = initialValue;
       const newSuffix = verdict.order.map((i): LinearizedCall => {
         const { id, checkerOperation, operation } = calls[i]!;
         value = valueAfter(checkerOperation, value);

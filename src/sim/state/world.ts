@@ -1,8 +1,7 @@
 /**
- * The complete state of a run at one instant. Events mutate it in place. `forkWorld` makes an independent copy cheaply,
- * because servers, logs, state machines and ghost lists are immutable and shared.
- * A run is the initial setup of a simulation plus the user's commands. The ghost state is the global record of leaders,
- * entries and commits that no server can see.
+ * The complete state of a simulation at one instant. It follows from a run, which is the initial setup plus the user's
+ * commands. Events mutate it in place. `forkWorld` makes an independent copy cheaply, because servers, logs, state
+ * machines and the lists in `ghostState` are immutable and shared.
  */
 import type { DisabledRuleId } from '../../raft/disabled-rules/index.ts';
 import type { Input, Options, ServerId, Step } from '../../raft/core/types.ts';
@@ -25,7 +24,7 @@ export interface World {
   options: Options & Partial<OptionValues>;
   /** Replaces the built-in protocol if the run tests another implementation; otherwise null. */
   externalStep: ((node: SimNode, input: Input) => Step) | null;
-  /** The rules that are off, in registry order. `options.ruleOverrides` is derived from them. */
+  /** The rules that are off, in a canonical order. `options.ruleOverrides` holds their faulty replacements. */
   disabledRules: readonly DisabledRuleId[];
   /** Set forever once a rule has been off or a disk has lost data, because Raft's guarantees then no longer apply. */
   hasLostSafetyGuarantees: boolean;
@@ -46,23 +45,23 @@ export interface World {
   readonly queue: EventQueue;
   /** Server i is at position i - 1. */
   readonly nodes: SimNode[];
-  /** 1 for each directed link that is cut, indexed by `linkIndex`. */
+  /** `LINK_OPEN` or `LINK_CUT` for each directed link, indexed by `linkIndex`. */
   cutLinks: Uint8Array;
   /** The links that are flaky or slow. */
   degradedLinks: readonly DegradedLink[];
-  /** The number of messages sent on each directed link, which is also the counter of the link's random streams. */
+  /** The number of messages sent on each directed link. It also selects the random numbers for the next message. */
   sentCountByLink: Int32Array;
   /** Messages that are held until the user delivers or releases them. */
   heldMessages: Envelope[];
   readonly clients: ClientPool;
   readonly applyCache: ApplyCache;
-  /** The global state that the safety checks use; null if the checks are off. */
+  /** A record of leaders, entries and commits that only the safety checks can see; null if the checks are off. */
   readonly ghostState: GhostState | null;
   /** The failed safety checks, oldest first. */
   violations: AppendOnlyList<Violation>;
   /** A running 32-bit hash of all events. Worlds with the same history have the same hash. */
   eventHash: number;
-  /** The event in progress, or the last event between events. */
+  /** The event in progress. Between two events, it is the one that has just finished. */
   currentEvent: EventDraft;
   /** The log index of the first of `applyResults`, the results of the entries applied in the current event. */
   firstResultIndex: number;
@@ -76,7 +75,7 @@ export function nodeOf(world: World, server: ServerId): SimNode {
 export const LINK_OPEN = 0;
 export const LINK_CUT = 1;
 
-/** Returns the index of a directed link in `cutLinks` and `sentCountByLink`. Either end may be `CLIENT`. */
+/** Returns the index of a directed link in `cutLinks` and `sentCountByLink`. The id 0 stands for any client. */
 export function linkIndex(world: World, from: ServerId, to: ServerId): number {
   return from * (world.nodes.length + 1) + to;
 }

@@ -2,8 +2,8 @@ import { deepEqual } from './deep-equal.ts';
 
 /**
  * An immutable list that only grows, stored as a shared array and a length. An append writes in place only at the end
- * of the array, so forks are free and never affect each other. If the array already continues with an equal item, as it
- * does during a replay, that item is shared.
+ * of the array, and otherwise copies it, so lists that share an array never affect each other. If the array already
+ * continues with an equal item, as it does when the simulator replays past events, that item is shared.
  */
 export interface AppendOnlyList<T> {
   readonly items: readonly T[];

@@ -1,4 +1,4 @@
-/** The suites, in the order in which an implementation is usually written. */
+/** The test suites for a user's own Raft implementation, in the order in which its parts are usually written. */
 import { ELECTION_TESTS } from './election.ts';
 import { PERSISTENCE_TESTS } from './persistence.ts';
 import { RANDOM_TEST } from './random-faults.ts';
@@ -14,7 +14,7 @@ export interface Suite {
   readonly seedCount: number;
   readonly sendsCommands: boolean;
   readonly restartsServers: boolean;
-  /** Several times the number of messages in a run of a wasteful but correct implementation. */
+  /** The limit for one run. It is several times what a wasteful but correct implementation sends. */
   readonly maxMessages: number;
 }
 

@@ -9,7 +9,7 @@ import { actions, useStore, type State } from '../store/index.ts';
 export function useEventRow(event: number): EventRow | null | undefined {
   const select = useMemo(() => (state: State) => state.eventList.rows.find((row) => row.id === event), [event]);
   const listedRow = useStore(select);
-  // In another run or branch, the same id can mean a different event.
+  // The version changes when another run or branch is shown, in which the same id can mean a different event.
   const historyVersion = useStore((state) => state.historyVersion);
   const [fetchResult, setFetchResult] = useState<{
     event: number;

@@ -75,7 +75,10 @@ function installAnimationCanceling(): () => void {
   return () => void Object.assign(prototype, { cancel });
 }
 
-/** An element is inline by default, so it adds no spaces to an accessible name. */
+/**
+ * The app wraps pieces of text in elements (`TEXT_WRAPPERS`). A browser displays those inline by default, so they add
+ * no spaces to an accessible name.
+ */
 function installInlineText(): () => void {
   const style = document.createElement('style');
   style.textContent = `${TEXT_WRAPPERS} { display: inline; }`;

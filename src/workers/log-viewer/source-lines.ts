@@ -1,4 +1,7 @@
-/** Reads a log's lines again for the page, and highlights the fields that are evidence for a safety violation. */
+/**
+ * Rereads lines of a user's log file for display, and splits a line into pieces so that the page can highlight the
+ * fields that are evidence for a safety violation.
+ */
 import type { LogAnalysis } from '../../log-analysis/analysis.ts';
 import type { Evidence, StateField } from '../../log-analysis/checks/types.ts';
 import { UnreadableInputError } from '../../log-analysis/input/log-input.ts';
@@ -40,16 +43,16 @@ const MAX_FIELDS = 20;
 /** Returns the text in pieces, with the given fields at the odd positions. Adjacent fields form one piece. */
 function splitAtFields(text: string, fields: readonly StateField[]): string[] {
   const pieces: string[] = [];
-  let end = 0;
-  let count = 0;
+  let lastFieldEnd = 0;
+  let fieldCount = 0;
   for (const match of text.matchAll(FIELD)) {
-    if (++count > MAX_FIELDS) break;
+    if (++fieldCount > MAX_FIELDS) break;
     const name = fieldNamed(match[1]!);
     if (!fields.some((field) => field === name)) continue;
-    const gap = text.slice(end, match.index);
+    const gap = text.slice(lastFieldEnd, match.index);
     if (pieces.length > 0 && gap.trim() === ',') pieces.push(pieces.pop()! + gap + match[0]);
     else pieces.push(gap, match[0]);
-    end = match.index + match[0].length;
+    lastFieldEnd = match.index + match[0].length;
   }
-  return [...pieces, text.slice(end)];
+  return [...pieces, text.slice(lastFieldEnd)];
 }

@@ -50,7 +50,7 @@ export function createTrialRun({ maxTimeout, timerJitter }: TimeoutRangeSetting,
       writeJitter: 5 * MS,
       // A candidate sends RequestVote within 6 ms, even if it is still writing its new term to disk.
       requestVoteWithin: 6 * MS,
-      // The times are in microseconds.
+      // The times are in microseconds. `jitter` varies the message latency, and `timerJitter` makes timers imprecise.
       settings: {
         ...options.settings,
         latency: 300,
@@ -87,16 +87,19 @@ export function buildTrialScenario(setting: TimeoutRangeSetting, seed: number): 
   // A position is a time and the number of events that have already run at that time.
   const crashPosition = { at: world.now, eventsAtTime: world.eventsAtCurrentTime };
   const hasLeader = runUntilLeaderIsKnown(world, measurementStart.now + setting.timeLimit);
-  const end = { at: world.now, eventsAtTime: world.eventsAtCurrentTime };
+  const endPosition = { at: world.now, eventsAtTime: world.eventsAtCurrentTime };
   const notes = [
     { ...crashPosition, note: trialText.crash },
     {
-      ...end,
+      ...endPosition,
       note: hasLeader ? trialText.leaderKnown(world.now - measurementStart.now) : trialText.timedOut(setting.timeLimit),
     },
   ];
   const title = trialText.title(setting.label, seed);
-  return { scenarioJson: writeScenario(recordScenario({ run: world.run, end, title, notes })), measurementStart };
+  return {
+    scenarioJson: writeScenario(recordScenario({ run: world.run, end: endPosition, title, notes })),
+    measurementStart,
+  };
 }
 
 /**

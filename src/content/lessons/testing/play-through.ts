@@ -7,6 +7,7 @@ import type { LessonAnswer, Lesson, LessonQuestion } from '../types.ts';
 import { playLessonRuns } from './lesson-runs.ts';
 
 const MAX_POSITIONS_PER_STEP = 50;
+const BEFORE_FIRST_EVENT = -1;
 
 export interface ScriptedStudent {
   answer(question: LessonQuestion, clusterSize: number): LessonAnswer;
@@ -22,7 +23,7 @@ export function playThrough(lesson: Lesson, student: ScriptedStudent): readonly 
   const runs = playLessonRuns(lesson);
   const path: LessonPosition[] = [];
   let position = startLesson(lesson);
-  let currentEvent = -1;
+  let currentEvent = BEFORE_FIRST_EVENT;
   let runName = '';
   while (position.phase !== 'ended') {
     path.push(position);
@@ -30,13 +31,13 @@ export function playThrough(lesson: Lesson, student: ScriptedStudent): readonly 
       throw new Error(`${describePosition(lesson, position)}: the lesson does not end.`);
     const target = playbackTargetFor(lesson, position);
     const lessonRun = runs.get(target.runName)!;
-    const eventsAt = (marker: string) => lessonRun.worldAt(marker).events;
-    const limit = target.lastVisibleMarker === null ? Infinity : eventsAt(target.lastVisibleMarker);
-    const previousEvent = target.runName === runName ? currentEvent : -1;
+    const eventCountAt = (marker: string) => lessonRun.worldAt(marker).events;
+    const lastVisibleEvent = target.lastVisibleMarker === null ? Infinity : eventCountAt(target.lastVisibleMarker);
+    const previousEvent = target.runName === runName ? currentEvent : BEFORE_FIRST_EVENT;
     runName = target.runName;
-    if (target.fromMarker !== null) currentEvent = eventsAt(target.fromMarker);
+    if (target.fromMarker !== null) currentEvent = eventCountAt(target.fromMarker);
     if (target.toMarker !== null) {
-      const targetEvent = eventsAt(target.toMarker);
+      const targetEvent = eventCountAt(target.toMarker);
       if (target.mode !== 'jump' && target.fromMarker === null && targetEvent < previousEvent) {
         throw new Error(
           `${describePosition(lesson, position)}: “${target.toMarker}” is before the current event, so the step needs a jump.`,
@@ -44,7 +45,7 @@ export function playThrough(lesson: Lesson, student: ScriptedStudent): readonly 
       }
       currentEvent = targetEvent;
     }
-    if (currentEvent > limit)
+    if (currentEvent > lastVisibleEvent)
       throw new Error(
         `${describePosition(lesson, position)}: the run is past the playback limit “${target.lastVisibleMarker}”.`,
       );

@@ -9,7 +9,7 @@ import { LOG_GENERATORS } from './generators.mjs';
 export const title = 'Reading a 100 MB log, Node';
 
 const LOG_BYTES = 100_000_000;
-const WRITE_BYTES = 1_000_000;
+const BYTES_PER_WRITE = 1_000_000;
 
 export async function measure() {
   const folder = mkdtempSync(join(tmpdir(), 'raftarium-bench-'));
@@ -23,6 +23,7 @@ export async function measure() {
       writeLog(path, generateLines());
       const { userCPUTime, systemCPUTime, maxRSS } = (await measureCli('log', path)).usage;
       rmSync(path);
+      // The CPU times are in microseconds, and the peak resident set size is in kibibytes.
       const seconds = (userCPUTime + systemCPUTime) / 1e6;
       const megabytes = Math.round((maxRSS * 1024) / 1e6);
       rows.push({
@@ -45,7 +46,7 @@ export async function measure() {
 function writeLog(path, lines) {
   for (let size = 0; size < LOG_BYTES;) {
     let text = '';
-    while (text.length < WRITE_BYTES) text += `${lines.next().value}\n`;
+    while (text.length < BYTES_PER_WRITE) text += `${lines.next().value}\n`;
     appendFileSync(path, text);
     size += text.length;
   }

@@ -29,8 +29,8 @@ export async function wrapPayload(text: string): Promise<string> {
 
 export function wrapBytes(bytes: Uint8Array): string {
   const digits = toBase64url(bytes);
-  // Apps that make links clickable often leave out a trailing `-` or `_`. Those digits can only end a complete group of
-  // four, so an extra digit after them doesn't add a byte.
+  // Apps that make links clickable often leave out a trailing `-` or `_`. An extra `A` protects it, and doesn't
+  // change the decoded bytes: those two digits can only end a complete group of four, and a byte needs two digits.
   const body = /[-_]$/.test(digits) ? `${digits}A` : digits;
   const length = encodeUint24(Math.min(PREFIX_LENGTH + HEADER_LENGTH + body.length, MAX_ENCODED_LENGTH));
   return `#${LINK_VERSION}${length}${checksum(length + body)}${body}`;

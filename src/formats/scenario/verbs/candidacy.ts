@@ -1,6 +1,7 @@
 /**
  * The code that `elect` and `campaign` share: one election attempt with a given list of voters. Both are verbs:
- * scenario steps that expand to several simulator commands.
+ * scenario steps that expand to several simulator commands. Each stage returns a failure message, or '' on success, so
+ * `a() || b()` stops at the first failure.
  */
 import { hasRecentLeaderContact } from '../../../raft/roles/leader-stickiness.ts';
 import type { ServerId, Term } from '../../../raft/core/types.ts';
@@ -16,17 +17,15 @@ export const CANDIDACY_PARAMS: readonly VerbParam[] = [
   { name: 'via', type: 'servers', label: 'Voters', mayBeEmpty: true },
 ];
 
-/**
- * Calls `run` if the candidate and all voters are available. Returns '' on success, and otherwise a failure message.
- */
+/** Calls `holdElection` if the candidate and all voters are available. */
 export function runCandidacy(
   context: VerbContext,
   args: StepActionArgs,
-  run: (context: VerbContext, server: ServerId, voters: readonly ServerId[]) => string,
+  holdElection: (context: VerbContext, server: ServerId, voters: readonly ServerId[]) => string,
 ): string {
   const server = args['server'] as ServerId;
   const voters = args['via'] as readonly ServerId[];
-  return checkParticipants(context, server, voters) || run(context, server, voters);
+  return checkParticipants(context, server, voters) || holdElection(context, server, voters);
 }
 
 /** Returns why the listed servers cannot hold the election, or '' if they can. */
@@ -76,7 +75,7 @@ function exchangeVoteMessages(
   return runUntilFailure(voters, deliverRequest) || runUntilFailure(voters, deliverReply);
 }
 
-/** Holds the server's other new messages, which the automatic clock would otherwise deliver. */
+/** Holds the server's other new messages, which would otherwise arrive by themselves unless the clock is manual. */
 function holdOtherMessages(context: VerbContext, server: ServerId, firstMessageId: MessageId): string {
   if (context.world.isClockManual) return '';
   const otherMessages = messagesInFlight(context.world).filter(({ id, from, fate }) => {

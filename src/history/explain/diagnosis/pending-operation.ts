@@ -27,8 +27,9 @@ export function diagnosePendingOperation(history: History, operation: SimOperati
   const timeoutAt = requestDeadlineOf(history.world, operation);
   const wait = waitOf(history, operation);
   // A lease read waits for a heartbeat round only if it could not use the lease.
-  const arrival = operation.readMode === 'lease' && wait.for === 'round' ? arrivalOf(history, operation) : null;
-  const noLeaseReason = arrival && noLeaseReasonOf(arrival);
+  const arrivalEvent =
+    operation.readMode === 'lease' && wait.for === 'round' ? arrivalEventOf(history, operation) : null;
+  const noLeaseReason = arrivalEvent && noLeaseReasonOf(arrivalEvent);
   return {
     kind: 'operationPending',
     client,
@@ -42,7 +43,7 @@ export function diagnosePendingOperation(history: History, operation: SimOperati
 }
 
 /** The event in which the server handled the operation's current request. */
-const arrivalOf = (history: History, { contactedServer, request }: SimOperation): SimEvent | null =>
+const arrivalEventOf = (history: History, { contactedServer, request }: SimOperation): SimEvent | null =>
   lastEventWhere(history, history.world.events, EventMark.client, contactedServer, ({ envelope }) =>
     isAboutRequest(envelope, request),
   );
@@ -112,8 +113,10 @@ function readWait(world: World, node: SimNode, { waitsFor, request, round, readI
   const server = node.id;
   if (node.status === 'paused') return { server, for: 'resume' };
   switch (waitsFor) {
+    // A new leader must commit an entry from its own term before it serves reads.
     case 'commit': {
       const progress = progressOfLeader(world, node);
+      // The index is 0 if the leader has no entry to commit yet.
       const entryIndex = 'nextToCommit' in progress ? progress.nextToCommit.index : 0;
       return {
         server,
@@ -135,6 +138,7 @@ function readWait(world: World, node: SimNode, { waitsFor, request, round, readI
       const missing = leader === undefined ? [] : [whyCommitUnknown(world, leader, node, readIndex)];
       return { server, for: 'apply', indexOrRound: readIndex, leader: leader?.id ?? NOBODY, missing };
     }
+    // A follower has asked the leader for a read index.
     case 'leader':
       return readIndexWait(world, node, request);
   }

@@ -1,6 +1,9 @@
 /**
  * Diagnoses missing progress: an uncommitted entry, a lagging commitIndex, a pending transfer or a missing leader. If
  * the clock is manual, the user picks each event, so no timer has a known expiry time.
+ *
+ * In a diagnosis, `missing` has the reason for each server that lacks the entry or news of its commit, `obstacle` is
+ * any further cause ('' if there is none), and `at` is when the relevant timer expires.
  */
 import { type Entry, lastIndex, NOOP } from '../../../raft/core/log.ts';
 import { configurationOf, allVotersIn } from '../../../raft/core/configuration.ts';
@@ -41,9 +44,9 @@ import {
 import { whyEntryNeverArrived, whyCommitNeverArrived } from './past-messages.ts';
 import type { Diagnosis, MissingReplica, MissingReplicaReason } from '../types.ts';
 
-/**
- * Explains what `server` is waiting for with an entry. Returns null if the server knows that the entry is committed.
- */
+const NO_INDEX: Index = 0;
+
+/** Explains why `server` doesn't know that an entry is committed. Returns null if it does know. */
 export function diagnoseCommit(history: History, server: ServerId, index: Index, term: Term): Diagnosis | null {
   const { world } = history;
   const node = nodeOf(world, server);
@@ -81,8 +84,8 @@ function diagnoseCompacted(world: World, node: SimNode, index: Index): Diagnosis
   const { log } = node.server.persistent;
   const entry = entryAtEvenIfCompacted(world, log, index);
   const lacksEntry = ({ status, durable, server }: SimNode) => {
-    const other = status === 'down' ? durable.log : server.persistent.log;
-    return entry === undefined ? lastIndex(other) < index : !isInLog(world, other, entry);
+    const otherLog = status === 'down' ? durable.log : server.persistent.log;
+    return entry === undefined ? lastIndex(otherLog) < index : !isInLog(world, otherLog, entry);
   };
   const isLeader = node.status === 'up' && leaderStateOf(node) !== null;
   return {
@@ -125,7 +128,7 @@ function diagnoseUnknownCommit(history: History, node: SimNode, entry: Entry): D
     index,
     term,
     ...leaderFields(leader),
-    ownTermIndex: 0,
+    ownTermIndex: NO_INDEX,
   };
   if (leader === null || !isInLog(world, leader.server.persistent.log, entry)) {
     const laggingVoters = clusterVoters(world).filter((other) => other !== node && !hasStored(world, other, entry));
@@ -143,8 +146,8 @@ function diagnoseUnknownCommit(history: History, node: SimNode, entry: Entry): D
   return {
     ...commonFields,
     obstacle: ownTermIndex === null ? 'awaitingResponses' : 'olderTerm',
-    ownTermIndex: ownTermIndex ?? 0,
-    missing: ownTermIndex === 0 ? [] : missingReplicas(world, leader, ownTermIndex ?? index),
+    ownTermIndex: ownTermIndex ?? NO_INDEX,
+    missing: ownTermIndex === NO_INDEX ? [] : missingReplicas(world, leader, ownTermIndex ?? index),
   };
 }
 
@@ -164,6 +167,7 @@ function diagnoseUncommitted(
 ): Extract<Diagnosis, { kind: 'notCommitted' }> {
   const { world } = history;
   const { index, term } = entry;
+  // During joint consensus, `group` says which configuration the counts refer to.
   const { agreedCount: copies, needed, group } = clusterQuorumStatus(world, holdersOf(world, entry));
   const commonFields = {
     ...{ kind: 'notCommitted' as const, index, term, copies, needed, ...(group && { group }) },
@@ -174,23 +178,34 @@ function diagnoseUncommitted(
     const missing = clusterVoters(world)
       .filter((node) => !hasStored(world, node, entry))
       .map((node) => whyEntryNeverArrived(history, node, index, term));
-    return { ...commonFields, obstacle: leader === null ? 'noLeader' : 'leaderLacksEntry', ownTermIndex: 0, missing };
+    return {
+      ...commonFields,
+      obstacle: leader === null ? 'noLeader' : 'leaderLacksEntry',
+      ownTermIndex: NO_INDEX,
+      missing,
+    };
   }
   const ownTermIndex = ownTermEntryIndex(world, leader, index);
   const stuckReason =
-    ownTermIndex !== 0 && canMajorityAcknowledge(world, leader, ownTermIndex ?? index)
+    ownTermIndex !== NO_INDEX && canMajorityAcknowledge(world, leader, ownTermIndex ?? index)
       ? ''
       : whyLeaderIsStuck(world, leader);
   // With `commitsByCount`, a leader counts replicas even for entries from earlier terms.
-  const isRuleDisabled = term < commonFields.leaderTerm && world.disabledRules.includes('commitsByCount');
+  const commitsOldTermByCount = term < commonFields.leaderTerm && world.disabledRules.includes('commitsByCount');
   // If the entry has enough replicas, report the missing replicas of the leader's own entry instead.
-  const countedIndex = copies < needed ? index : isRuleDisabled ? 0 : (ownTermIndex ?? index);
+  const indexNeedingReplicas = copies < needed ? index : commitsOldTermByCount ? NO_INDEX : (ownTermIndex ?? index);
   return {
     ...commonFields,
     obstacle:
-      stuckReason !== '' ? stuckReason : isRuleDisabled ? 'ruleDisabled' : ownTermIndex === null ? '' : 'olderTerm',
-    ownTermIndex: ownTermIndex ?? 0,
-    missing: countedIndex === 0 ? [] : missingReplicas(world, leader, countedIndex),
+      stuckReason !== ''
+        ? stuckReason
+        : commitsOldTermByCount
+          ? 'ruleDisabled'
+          : ownTermIndex === null
+            ? ''
+            : 'olderTerm',
+    ownTermIndex: ownTermIndex ?? NO_INDEX,
+    missing: indexNeedingReplicas === NO_INDEX ? [] : missingReplicas(world, leader, indexNeedingReplicas),
   };
 }
 
@@ -200,23 +215,23 @@ const leaderFields = (leader: SimNode | null) => ({
 });
 
 /**
- * Returns the index of the current-term entry that would commit the inherited entry at `index` (§5.4.2). Returns 0 if
- * the leader has no such entry yet, and null if it can count replicas of `index` directly.
+ * Returns the index of the current-term entry that would commit the inherited entry at `index` (§5.4.2). Returns
+ * `NO_INDEX` if the leader has no such entry yet, and null if it can count replicas of `index` directly.
  */
 function ownTermEntryIndex(world: World, leader: SimNode, index: Index): Index | null {
   const progress = progressOfLeader(world, leader);
-  if (progress.needs === 'currentTermEntry') return 0;
+  if (progress.needs === 'currentTermEntry') return NO_INDEX;
   return 'nextToCommit' in progress && progress.nextToCommit.index > index ? progress.nextToCommit.index : null;
 }
 
 /**
- * Whether a majority has acknowledged the entry or still can. That may be true even if a new entry could not be
- * committed.
+ * Whether a majority has acknowledged the entry or still can. Acknowledgments that the leader already has still
+ * count, so this may be true even if the leader can no longer reach a majority.
  */
 function canMajorityAcknowledge(world: World, leader: SimNode, index: Index): boolean {
-  const blockedCopies = missingReplicas(world, leader, index).filter(({ because }) => BLOCKING_REASONS.has(because));
+  const blockedReplicas = missingReplicas(world, leader, index).filter(({ because }) => BLOCKING_REASONS.has(because));
   const unblockedServers = world.nodes
-    .filter(({ id }) => blockedCopies.every(({ server }) => server !== id))
+    .filter(({ id }) => blockedReplicas.every(({ server }) => server !== id))
     .map(({ id }) => id);
   return leader.status === 'up' && hasQuorum(quorumStatusAt(world, leader, unblockedServers));
 }
@@ -331,7 +346,7 @@ function slowVoteRound({ settings, run, isClockManual }: World) {
     : { roundTime, minElectionTimeout, maxElectionTimeout: electionTimeoutMax + timerJitter };
 }
 
-/** Skips servers that hear from a leader, because heartbeats keep resetting their timers. */
+/** Returns the server whose election timer expires first, skipping those whose timers a leader keeps resetting. */
 function nextToTimeOut(world: World, upNodes: readonly SimNode[]): SimNode | null {
   const leaders = upNodes.filter((node) => leaderStateOf(node) !== null);
   const hearsLeader = ({ id, server }: SimNode) =>

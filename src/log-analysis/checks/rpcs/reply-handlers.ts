@@ -1,11 +1,12 @@
 /**
  * Checks what a leader does with a reply from another term. A position, including an RPC's `sentAt` and `returnedAt`,
- * is an index into the run's parsed log lines.
+ * is an index into the run's parsed log lines. A report quotes such lines as evidence (`cite`), and `isProven` is
+ * false if a correct implementation could also have printed them.
  */
 import { termIn } from '../../observed-log.ts';
 import { hasEntry, type RpcContext } from './rpc-context.ts';
 
-/** A server has acted on a reply after this many milliseconds. */
+/** A correct server is assumed to act on a reply within this time. */
 const REACTION_TIME_MS = 100;
 /** A caller may have stopped waiting for a slow reply, but not for one that took less than this many milliseconds. */
 const QUICK_REPLY_TIME_MS = 20;
@@ -52,16 +53,16 @@ function checkOldReplies(context: RpcContext): void {
 }
 
 function checkHigherTerms({ rpcs, states, timeAt, nameOf, cite, report }: RpcContext): void {
-  const ignored = rpcs.filter(({ kind, from, term = Infinity, replyTerm = 0, sentAt, returnedAt }) => {
+  const ignoredReplies = rpcs.filter(({ kind, from, term = Infinity, replyTerm = 0, sentAt, returnedAt }) => {
     if (kind !== 'AppendEntries' || returnedAt === null || replyTerm <= term) return false;
     if (timeAt(returnedAt) - timeAt(sentAt) > QUICK_REPLY_TIME_MS) return false;
     const state = states.before(from, returnedAt + 1);
     if (state?.role !== 'leader' || state.term !== term) return false;
-    const nextChange = states.after(from, returnedAt)?.position;
-    return nextChange !== undefined && timeAt(nextChange) - timeAt(returnedAt) > REACTION_TIME_MS;
+    const nextChangePosition = states.after(from, returnedAt)?.position;
+    return nextChangePosition !== undefined && timeAt(nextChangePosition) - timeAt(returnedAt) > REACTION_TIME_MS;
   });
-  if (ignored.length < MIN_IGNORED_REPLIES) return;
-  const { from, to, term = 0, replyTerm, returnedAt } = ignored[0]!;
+  if (ignoredReplies.length < MIN_IGNORED_REPLIES) return;
+  const { from, to, term = 0, replyTerm, returnedAt } = ignoredReplies[0]!;
   report({
     check: 'adoptHigherTerms',
     isProven: false,

@@ -1,6 +1,6 @@
 /**
- * The situation at the end of a run, in which the tester has given up waiting. Times are in milliseconds. A position is
- * an index into the run's parsed log lines (observations).
+ * The state of the cluster at the end of a user's log, when their test has given up waiting for progress. Times are in
+ * milliseconds. A position is an index into the run's parsed log lines (observations).
  */
 import type { ServerKey } from '../../observation.ts';
 import type { ServerState } from '../../server-states.ts';
@@ -8,7 +8,7 @@ import type { RpcContext } from '../rpcs/rpc-context.ts';
 import type { Evidence } from '../types.ts';
 import type { StallId } from './definitions.ts';
 
-/** Even on a lab's unreliable network, a working cluster makes some progress in this time. */
+/** Even on the unreliable network of a course's test suite, a working cluster makes some progress in this time. */
 export const MIN_STALL_MS = 1000;
 
 export interface RunEnding extends RpcContext {
@@ -39,16 +39,16 @@ export type Explanation = Pick<Stall, 'reason' | 'advice' | 'evidence'>;
 export function describeEnding(context: RpcContext): RunEnding {
   const { run, majority, states, timeAt } = context;
   const runningServers = new Set(run.servers.map(({ key }) => key));
-  let sides: readonly (readonly ServerKey[])[] = [];
+  let partitionSides: readonly (readonly ServerKey[])[] = [];
   let lastFaultPosition = 0;
   run.observations.forEach(({ server, event }, position) => {
-    if (event?.type === 'network') sides = event.sides;
+    if (event?.type === 'network') partitionSides = event.sides;
     else if (event?.type === 'crash') runningServers.delete(server);
     else if (event?.type === 'start') runningServers.add(server);
     else return;
     lastFaultPosition = position;
   });
-  const groups = (sides.length === 0 ? [[...runningServers]] : sides).map((side) =>
+  const groups = (partitionSides.length === 0 ? [[...runningServers]] : partitionSides).map((side) =>
     side.filter((server) => runningServers.has(server)),
   );
   const endTime = timeAt(run.observations.length - 1);

@@ -1,6 +1,6 @@
 /**
  * The messages of hashicorp/raft whose values are inside a sentence instead of named fields: those of versions before
- * 2020, of the gossip layer, and of Consul's banner.
+ * 2020, of the gossip library (Serf), and of the banner that Consul prints at startup.
  */
 import { MESSAGES, parseServer, toAddress, toCount, toFields } from './messages.ts';
 import type { ParsedLine } from './statements.ts';
@@ -9,9 +9,10 @@ import type { ParsedLine } from './statements.ts';
 const asMessage = (message: string, fields: Readonly<Record<string, string | undefined>>): ParsedLine | null =>
   MESSAGES.get(message)!(toFields((name) => fields[name] ?? ''));
 
-/** A peer and an error. */
+/** Captures a peer and an error message. */
 const FAILED_RPC = /^(\{[^}]+\}|\S+): (.+)/;
 
+/** The starts of messages about an incoming connection that failed. */
 const INCOMING_FAILURES = [
   'failed to read byte',
   'failed to read first RPC byte',
@@ -65,6 +66,7 @@ const SENTENCES: readonly (readonly [
     /^(?:request )?from (\S+) since (we have a leader|our last (?:term|index) is greater)(?:: (\S+:\d{4,5})$)?/,
     (from, reason, leader) => asMessage(`rejecting vote request since ${reason}`, { from, leader }),
   ],
+  // Only a leader prints the next three messages, so they show that the server has become the leader.
   ['InstallSnapshot to ', /^.+ rejected/, () => ({ type: 'leadership', isAcquired: true })],
   ['AppendEntries to ', /^.+ rejected/, () => ({ type: 'leadership', isAcquired: true })],
   ['Added peer ', /^\S+, starting replication/, () => ({ type: 'leadership', isAcquired: true })],
@@ -102,7 +104,7 @@ const SENTENCES: readonly (readonly [
 
 export const SENTENCE_STARTS: readonly string[] = SENTENCES.map(([start]) => start);
 
-/** For a start that is too common by itself, a pattern for what must follow it. */
+/** For the start of a sentence that also occurs in many unrelated lines, a pattern for what must follow it. */
 export const REQUIRED_ENDINGS: Readonly<Record<string, string>> = {
   'peer ': String.raw`(?:\{[^}]{1,300}\}|\S{1,300}) has newer`,
 };

@@ -30,14 +30,15 @@ const NOTES = {
     'This state line was skipped, because several tests were running in parallel. Add a "run" field with the name of the test.',
 };
 
-/** The word and the opening brace. The group is the backslash of a line that a JSON logger has escaped. */
-const LINE_START = /raft[\]:=]{0,2}[ \t]{0,8}\{(?= ?(\\)?)/gi;
+/** Matches "RAFT {". The capture group is the backslash that follows if a JSON logger has escaped the line. */
+const STATE_PREFIX = /raft[\]:=]{0,2}[ \t]{0,8}\{(?= ?(\\)?)/gi;
 const MAX_ESCAPE_LEVELS = 3;
 
-/** The lines that have the same "run" and "group" fields. */
+/** The lines that have the same "run" and "group" fields, and so the same run name, which is null without them. */
 interface NamedLines {
+  /** The lines and markers, by file. */
   readonly sources: LineSource[];
-  readonly lastLogs: Map<ServerKey, ObservedLog>;
+  readonly lastLogByServer: Map<ServerKey, ObservedLog>;
 }
 
 export function createStateLineReader(fileNames: readonly string[]): FormatReader {
@@ -50,7 +51,7 @@ export function createStateLineReader(fileNames: readonly string[]): FormatReade
   const logReader = createLogReader(intern);
   const pausedTests = new Set<string | null>();
   const parallelTests = new Set<string | null>();
-  let currentFile = -1;
+  let currentFile: number | null = null;
   let hasNegativeCommitIndex = false;
 
   const addNote: AddNote = (text, file, line) => {
@@ -58,6 +59,7 @@ export function createStateLineReader(fileNames: readonly string[]): FormatReade
     notes.set(text, { ...note, count: note.count + 1 });
   };
 
+  /** Returns null for a value that means "nobody", and undefined for a value that is missing or is not a name. */
   function toServerKey(value: PrintedValue | undefined): ServerKey | null | undefined {
     if (serverKeys.has(value)) return serverKeys.get(value);
     const name = toServerName(value);
@@ -69,7 +71,7 @@ export function createStateLineReader(fileNames: readonly string[]): FormatReade
   }
 
   function linesNamed(name: string | null, file: number): NamedLines {
-    if (!linesByName.has(name)) linesByName.set(name && intern(name), { sources: [], lastLogs: new Map() });
+    if (!linesByName.has(name)) linesByName.set(name && intern(name), { sources: [], lastLogByServer: new Map() });
     const named = linesByName.get(name)!;
     if (named.sources.at(-1)?.file !== file) named.sources.push({ file, lines: [], markers: [] });
     return named;
@@ -78,6 +80,7 @@ export function createStateLineReader(fileNames: readonly string[]): FormatReade
   function addMarker(marker: TestMarker, file: number): void {
     const { kind } = marker;
     const name = marker.name && intern(marker.name);
+    // Go prints 'pause' and 'resume' for tests that run in parallel. A 'verdict' (passed or failed) separates no runs.
     if (kind === 'pause') pausedTests.add(name);
     else if (kind === 'end') parallelTests.delete(name);
     else if (kind === 'exit' || kind === 'packageEnd') parallelTests.clear();
@@ -99,7 +102,7 @@ export function createStateLineReader(fileNames: readonly string[]): FormatReade
     const name = runNameOf(fields);
     if (name === null && parallelTests.size > 1) return NOTES.parallelTests;
 
-    const { sources, lastLogs } = linesNamed(name, file);
+    const { sources, lastLogByServer } = linesNamed(name, file);
     const time =
       toTime(fields.time) ?? (textSincePreviousState === null ? logLine.time : findTimestamp(textSincePreviousState));
     const votedFor = toServerKey(fields.votedFor);
@@ -108,8 +111,8 @@ export function createStateLineReader(fileNames: readonly string[]): FormatReade
     hasNegativeCommitIndex ||= commitIndex === -1;
 
     const hasLog = fields.log !== undefined && (fields.log !== null || (commitIndex ?? 0) <= 0);
-    const log = hasLog ? logReader.read(fields, lastLogs.get(server)) : undefined;
-    if (log !== undefined) lastLogs.set(server, log);
+    const log = hasLog ? logReader.read(fields, lastLogByServer.get(server)) : undefined;
+    if (log !== undefined) lastLogByServer.set(server, log);
     else if (hasLog) addNote(NOTES.malformedLog, file, line);
 
     // There can be millions of lines, so a line has only the properties that it needs.
@@ -125,25 +128,25 @@ export function createStateLineReader(fileNames: readonly string[]): FormatReade
 
   function readStates(text: string, logLine: LogLine, escapeLevel: number): boolean {
     let hasStateLine = false;
-    let end = 0;
-    LINE_START.lastIndex = 0;
-    for (let match = LINE_START.exec(text); match !== null; match = LINE_START.exec(text)) {
+    let previousStateEnd = 0;
+    STATE_PREFIX.lastIndex = 0;
+    for (let match = STATE_PREFIX.exec(text); match !== null; match = STATE_PREFIX.exec(text)) {
       if (match[1] !== undefined && escapeLevel < MAX_ESCAPE_LEVELS) {
-        const unescaped = text.slice(end).replaceAll(/\\(["\\])/g, '$1');
+        const unescaped = text.slice(previousStateEnd).replaceAll(/\\(["\\])/g, '$1');
         return readStates(unescaped, logLine, escapeLevel + 1) || hasStateLine;
       }
-      const start = LINE_START.lastIndex - 1;
+      const start = STATE_PREFIX.lastIndex - 1;
       // `Raft { id: 1 }` is how languages print any struct named Raft, so without quotes the word must be in capitals.
-      const hasUppercaseMarker = match[0].startsWith('RAFT');
-      if (!hasUppercaseMarker && !/["']/.test(text.slice(start, start + 3))) continue;
+      const hasUppercasePrefix = match[0].startsWith('RAFT');
+      if (!hasUppercasePrefix && !/["']/.test(text.slice(start, start + 3))) continue;
       const parsed = parsePrintedObject(text, start);
       const fields = parsed && readFields(parsed.object);
-      const textSincePreviousState = end === 0 ? null : text.slice(end, match.index);
+      const textSincePreviousState = previousStateEnd === 0 ? null : text.slice(previousStateEnd, match.index);
       const problem = fields === null ? NOTES.malformed : addState(fields, logLine, textSincePreviousState);
-      if (problem !== null && !hasUppercaseMarker && fields?.role === undefined) continue;
+      if (problem !== null && !hasUppercasePrefix && fields?.role === undefined) continue;
       if (problem !== null) addNote(problem, logLine.file, logLine.line);
       hasStateLine = true;
-      LINE_START.lastIndex = end = parsed?.end ?? start;
+      STATE_PREFIX.lastIndex = previousStateEnd = parsed?.end ?? start;
     }
     return hasStateLine;
   }
@@ -170,9 +173,12 @@ export function createStateLineReader(fileNames: readonly string[]): FormatReade
     },
     finish() {
       const sources = [...linesByName.values()].flatMap((named) => named.sources);
+      // A commitIndex of -1 suggests that indexes start at 0, unless the logs have a placeholder entry for index 0 or a
+      // commitIndex points at the last entry when counting from 1.
       const startsAtZero =
         logReader.startsAtZero ||
         (hasNegativeCommitIndex && !logReader.hasPlaceholder && !sources.some(({ lines }) => commitsLastIndex(lines)));
+      // Converts indexes that start at 0 to the paper's. If they already start at 1, only raises negative ones to 0.
       for (const { lines } of sources) (startsAtZero ? shiftIndexes : clampIndexes)(lines);
       const runs = [...linesByName]
         .flatMap(([name, named]) =>

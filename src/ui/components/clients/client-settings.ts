@@ -5,7 +5,10 @@ import type { NetworkState, State } from '../../store/index.ts';
 export const selectHasSidePanel = ({ lesson, presenting, embedded }: State): boolean =>
   lesson === null && !presenting && !embedded;
 
-/** Returns the arguments for `cutClient` that cut or heal one link and leave the client's other links unchanged. */
+/**
+ * Returns the arguments for the simulator command `cutClient`, which takes all the servers that a client can't reach.
+ * They cut or heal the link to `server` and leave the client's other links unchanged.
+ */
 export function toggleClientLinkArgs(
   { clients }: NetworkState,
   client: number,

@@ -15,7 +15,7 @@ export interface OptionControls {
   readonly onChoose?: ((option: number) => void) | undefined;
   /** The option that was chosen through `onChoose`. */
   readonly chosenOption?: number | undefined;
-  /** Renders a field for typing an option's count. */
+  /** Renders a field for typing how many students chose an option. */
   readonly renderCountField?: ((option: number) => ReactNode) | undefined;
 }
 
@@ -26,7 +26,7 @@ interface Props {
   readonly controls: OptionControls | undefined;
 }
 
-/** The lettered options of a question. Revealing the answer changes neither their text nor their places. */
+/** The lettered options of a question. Revealing the answer changes neither their text nor their positions. */
 export function SlideOptions({ choices, layout: { fontSize, widths, height }, isRevealed, controls }: Props) {
   const { onCountHand, onChoose, chosenOption, renderCountField } = controls ?? {};
   const gridTemplateColumns = widths?.map((width) => `minmax(0, ${width}fr)`).join(' ');

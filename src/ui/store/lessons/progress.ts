@@ -3,12 +3,12 @@ import type { SliceStore } from '../slice.ts';
 import type { DeviceStorage } from '../storage/device-storage.ts';
 import type { GivenAnswer, LessonProgress, LessonState } from './state.ts';
 
-const KEY = 'progress';
+const STORAGE_KEY = 'progress';
 const NO_PROGRESS: LessonProgress = { lessons: {}, answers: [] };
 /** Older answers are dropped, because storage is limited. */
 const MAX_ANSWERS = 2000;
 
-type Change = (progress: LessonProgress) => LessonProgress;
+type ProgressChange = (progress: LessonProgress) => LessonProgress;
 
 interface Dependencies {
   readonly store: SliceStore<LessonState>;
@@ -20,23 +20,26 @@ export type ProgressTracker = ReturnType<typeof createProgressTracker>;
 export function createProgressTracker({ store, storage }: Dependencies) {
   const { getState, setState } = store;
   /** The changes that couldn't be saved because storage is blocked or full. */
-  let unsavedChanges: readonly Change[] = [];
+  let unsavedChanges: readonly ProgressChange[] = [];
 
   /** Applies the unsaved changes to what is in storage now, because another tab may have written to it. */
   const readLatestProgress = (): LessonProgress =>
-    unsavedChanges.reduce((progress, change) => change(progress), storage.load(KEY, readProgress) ?? NO_PROGRESS);
+    unsavedChanges.reduce(
+      (progress, change) => change(progress),
+      storage.load(STORAGE_KEY, parseProgress) ?? NO_PROGRESS,
+    );
 
-  function update(change: Change): void {
+  function update(change: ProgressChange): void {
     const previousProgress = readLatestProgress();
     const progress = change(previousProgress);
     setState({ progress });
     if (progress === previousProgress) return;
-    unsavedChanges = storage.save(KEY, progress) ? [] : [...unsavedChanges, change];
+    unsavedChanges = storage.save(STORAGE_KEY, progress) ? [] : [...unsavedChanges, change];
   }
 
   return {
     /** Reads the stored progress into the state. Another tab may have changed it since the last call. */
-    load: (): void => setState({ progress: storage.load(KEY, readProgress) ?? getState().progress }),
+    load: (): void => setState({ progress: storage.load(STORAGE_KEY, parseProgress) ?? getState().progress }),
     /** Returns the id of the step to resume at, or '' for the first step. */
     getResumeStep: (lesson: string): string => readLatestProgress().lessons[lesson]?.step ?? '',
     recordStep: (lesson: string, step: string, hasEnded: boolean): void =>
@@ -60,13 +63,13 @@ export function createProgressTracker({ store, storage }: Dependencies) {
     erase(): void {
       unsavedChanges = [];
       setState({ progress: NO_PROGRESS });
-      storage.remove(KEY);
+      storage.remove(STORAGE_KEY);
     },
   };
 }
 
 /** Returns null if the value is not valid progress data. */
-function readProgress(value: unknown): LessonProgress | null {
+function parseProgress(value: unknown): LessonProgress | null {
   const { lessons, answers, plan } = fieldsOf(value);
   if (typeof lessons !== 'object' || lessons === null || !Array.isArray(answers)) return null;
   const entries = Object.entries(lessons).filter(([id]) => id !== '__proto__');

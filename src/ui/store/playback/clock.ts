@@ -10,14 +10,15 @@ import type { WritableLiveState } from '../run/live.ts';
 
 interface ClockDependencies {
   readonly environment: StoreEnvironment;
+  /** The values that change on every animation frame, such as the playhead. */
   readonly live: WritableLiveState;
   /** Requests a frame up to the simulated time `to`. No other is requested until `receiveFrame` gets the reply. */
   requestFrame(to: number): void;
-  /** Returns the ratio of simulated to real time for the next frame, which covers `elapsed` real milliseconds. */
+  /** Returns the ratio of simulated to real time for an animation frame that covers `elapsed` real milliseconds. */
   getSpeed(elapsed: number, realTime: number): number;
   /** The minimum real time between two frames, in milliseconds. It is 0 unless playback advances in discrete steps. */
   getMinFrameInterval(): number;
-  /** Whether playback is lingering on the last event, so that no frame should be requested. */
+  /** Whether playback is pausing briefly so that the user can see the last event. No frame is requested meanwhile. */
   isDwelling(realTime: number): boolean;
   /** Whether a frame at the simulated time `to` is needed even if no event happens until then. */
   needsFrameAt(to: number, realTime: number): boolean;
@@ -25,22 +26,25 @@ interface ClockDependencies {
   onTick(realTime: number): void;
 }
 
-/** A longer gap between frames, in real time, counts as only this long, so that playback doesn't jump ahead. */
-const MAX_FRAME_MS = 100;
+/** A longer real-time gap between animation frames counts as only this long, so that playback doesn't jump ahead. */
+const MAX_ANIMATION_GAP_MS = 100;
 
 export function createPlaybackClock(dependencies: ClockDependencies) {
   const { environment, live } = dependencies;
   let isLoopRunning = false;
+  /** The simulated time of the request in flight, or null if there is none. */
   let requestedTo: number | null = null;
   /** The target time, including the fraction of a microsecond that isn't sent to the worker. */
   let targetTime = 0;
   let nextEventAt = Infinity;
   let needsRefresh = false;
   let suspendCount = 0;
+  // These two are real times in milliseconds, and NaN at the start of playback.
   let lastTickAt = NaN;
   let lastAdvanceAt = NaN;
   /** Whether the last frame reached the time that the clock requested, and nothing has changed since. */
   let isInSync = false;
+  /** Whether `targetTime` has advanced without a request to the worker, because no event was due. */
   let isAheadOfWorker = false;
 
   function startLoop(): void {
@@ -73,7 +77,8 @@ export function createPlaybackClock(dependencies: ClockDependencies) {
   function advance(realTime: number): void {
     const minInterval = dependencies.getMinFrameInterval();
     if (dependencies.isDwelling(realTime) || realTime - lastAdvanceAt < minInterval) return;
-    // A reply moves the playhead only after this animation frame. Moving it with the same delay keeps its steps even.
+    // A reply from the worker would move the playhead one animation frame late. Without a request, use the previous
+    // target time for the same delay, so that the playhead moves evenly.
     if (isAheadOfWorker) live.playhead = targetTime;
     live.speed = dependencies.getSpeed(realElapsed(realTime, lastAdvanceAt), realTime);
     targetTime += simulatedElapsed(realTime, lastAdvanceAt);
@@ -102,7 +107,7 @@ export function createPlaybackClock(dependencies: ClockDependencies) {
   const realElapsed = (realTime: number, previousRealTime: number) =>
     Number.isNaN(previousRealTime)
       ? 0
-      : Math.min(realTime - previousRealTime, Math.max(MAX_FRAME_MS, dependencies.getMinFrameInterval()));
+      : Math.min(realTime - previousRealTime, Math.max(MAX_ANIMATION_GAP_MS, dependencies.getMinFrameInterval()));
   /** Returns the simulated microseconds that pass between two real times. */
   const simulatedElapsed = (realTime: number, previousRealTime: number) =>
     realElapsed(realTime, previousRealTime) * 1000 * live.speed;

@@ -18,7 +18,7 @@ const REPLAY_REQUESTS: ReadonlySet<keyof SimulationApi> = new Set([
   'getLinearizabilityResult',
   'compareReadModes',
 ]);
-/** A computer that slept through the timeout gets this much time after waking up. */
+/** The worker gets this much extra time after a timeout, in case the computer has just woken from sleep. */
 const GRACE_PERIOD_MS = 5000;
 
 /** Starts a worker. `onCrash` is called at most once, after the connection has closed. */
@@ -30,11 +30,11 @@ export function connectSimulation(
 
   return {
     request(request) {
-      let cancel = environment.setTimer(REPLAY_REQUESTS.has(request.type) ? REPLAY_TIMEOUT_MS : TIMEOUT_MS, () => {
-        cancel = environment.setTimer(GRACE_PERIOD_MS, client.crash);
+      let cancelTimer = environment.setTimer(REPLAY_REQUESTS.has(request.type) ? REPLAY_TIMEOUT_MS : TIMEOUT_MS, () => {
+        cancelTimer = environment.setTimer(GRACE_PERIOD_MS, client.crash);
       });
       const reply = client.request(request);
-      void reply.then(() => cancel());
+      void reply.then(() => cancelTimer());
       return reply;
     },
     close: client.close,

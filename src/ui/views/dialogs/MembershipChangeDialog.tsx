@@ -37,7 +37,7 @@ export function MembershipChangeDialog({ onClose }: { readonly onClose: () => vo
     learners: startingMembers.learners,
   });
   const [problem, setProblem] = useState('');
-  const verdict = assessMembershipChange(startingMembers, targetMembers, serverCount, skipsJointConsensus);
+  const assessment = assessMembershipChange(startingMembers, targetMembers, serverCount, skipsJointConsensus);
   const lastServerId = Math.min(
     MAX_SERVER_ID,
     Math.max(serverCount, ...targetMembers.voters, ...targetMembers.learners) + EXTRA_SERVERS,
@@ -66,8 +66,8 @@ export function MembershipChangeDialog({ onClose }: { readonly onClose: () => vo
           </li>
         ))}
       </ul>
-      <p role="status" className={styles.verdict} data-possible={verdict.isPossible}>
-        <SubscriptText text={verdict.text} />
+      <p role="status" className={styles.verdict} data-possible={assessment.isPossible}>
+        <SubscriptText text={assessment.text} />
       </p>
       {problem && (
         <p role="alert" className={styles.problem}>
@@ -76,7 +76,7 @@ export function MembershipChangeDialog({ onClose }: { readonly onClose: () => vo
       )}
       <div className={styles.foot}>
         <Button onClick={onClose}>{labels.cancel}</Button>
-        <Button variant="primary" unavailable={!verdict.isPossible} onClick={() => void confirm()}>
+        <Button variant="primary" unavailable={!assessment.isPossible} onClick={() => void confirm()}>
           {labels.confirm}
         </Button>
       </div>

@@ -60,7 +60,7 @@ export function ScenarioEditor() {
   const onFile = useEffectEvent((file: File) => void importFile(file));
   useEffect(() => subscribeToImportedFiles((file) => onFile(file)), []);
 
-  const remove = async (name: string, text: string) => {
+  const removeSavedScenario = async (name: string, text: string) => {
     const problem = await savedScenarios.remove(name);
     const restore = () => void savedScenarios.save(name, text).then(() => setStatus(null));
     if (problem !== '') showStatus('problem', problem);
@@ -71,7 +71,7 @@ export function ScenarioEditor() {
     setStatus({ tone: 'good', message: editorText.draftRestored, replacedDraft: true });
   };
 
-  const jump: JumpToPosition = (line, column) => codeEditor.current?.jumpTo(line, column);
+  const jumpToPosition: JumpToPosition = (line, column) => codeEditor.current?.jumpTo(line, column);
   const { text } = draft;
   return (
     <Page
@@ -86,7 +86,7 @@ export function ScenarioEditor() {
             saved={savedScenarios.saved}
             onEdit={(scenario) => replaceDraft(scenario.text, editorText.opened(scenario.name))}
             onRename={savedScenarios.rename}
-            onRemove={({ name, text }) => void remove(name, text)}
+            onRemove={({ name, text }) => void removeSavedScenario(name, text)}
           />
         </div>
         <div ref={middleColumn} className={styles.middle}>
@@ -117,10 +117,10 @@ export function ScenarioEditor() {
               isValid={problems?.length === 0}
               onSave={savedScenarios.save}
               onStatus={showStatus}
-              onJump={jump}
+              onJump={jumpToPosition}
             />
           )}
-          <Problems id={problemsId} problems={problems} onJump={jump} />
+          <Problems id={problemsId} problems={problems} onJump={jumpToPosition} />
         </div>
       </div>
     </Page>

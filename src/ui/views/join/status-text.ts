@@ -1,4 +1,7 @@
-/** Tells a student in a live poll what to do, and what became of their answer. Asking again starts a new round. */
+/**
+ * Tells a student in a live poll what to do, and what became of their answer. Each time the instructor asks the same
+ * question again, a new round of voting starts.
+ */
 import { questionText } from '../../components/question/text.ts';
 import { answerIn, hasUnconfirmedAnswer } from '../../store/poll/student/joined-polls.ts';
 import type { StudentState } from '../../store/poll/student/student-poll.ts';
@@ -7,10 +10,12 @@ import { joinText } from './text.ts';
 const { optionLetter } = questionText;
 
 export function mainStatusText({ slide, question, answers }: StudentState, isOnline: boolean): string {
+  // The slide is 'damaged' if it could not be decoded.
   if (slide !== 'damaged' && slide?.kind === 'question' && slide.options.length === 0) return joinText.answerInClass;
   if (question === null) return joinText.following;
   const { rounds, isOpen, correctOptions } = question;
-  if (correctOptions !== null) {
+  const isAnswerRevealed = correctOptions !== null;
+  if (isAnswerRevealed) {
     const answer = rounds.map((round) => answerIn(answers, round)).findLast(Boolean);
     if (correctOptions.length === 0) return joinText.closed;
     if (answer && correctOptions.includes(answer.option)) return joinText.answerIsCorrect(optionLetter(answer.option));
@@ -35,8 +40,8 @@ export function problemText({ status, question, answers, hasStorageProblem }: St
     const cause = isOnline ? connectionProblem : joinText.offline;
     return hasUnconfirmedAnswer(answers) ? `${cause} ${joinText.keepOpen}` : cause;
   }
-  const newest = answers.findLast(({ round }) => round === question?.rounds.at(-1));
-  if (newest?.status === 'late') return joinText.late(optionLetter(newest.option));
+  const latestAnswer = answers.findLast(({ round }) => round === question?.rounds.at(-1));
+  if (latestAnswer?.status === 'late') return joinText.late(optionLetter(latestAnswer.option));
   return hasStorageProblem ? joinText.storageProblem : '';
 }
 

@@ -1,4 +1,4 @@
-/** The headline text for lessons and presentations. */
+/** The headline above the cluster in lessons and presentations: a main `text` and a supporting sentence (`detail`). */
 import { HIDDEN_STATUS_TEXT } from '../../components/headline/text.ts';
 import { selectLessonPhase, selectShowsAnswerSpoilers } from '../../components/question/lesson-selectors.ts';
 import { TOUR_ID } from '../../../content/lessons/next-lesson.ts';
@@ -29,17 +29,18 @@ export function runStatusHeadline(state: State): HeadlineText {
 }
 
 /**
- * The headline next to the lesson panel: the slide's headline while the run rests at the slide, and otherwise the
- * status. While an answer's outcome plays, the status has no supporting sentence, and a violation is withheld until it
- * is explained.
+ * The headline next to the lesson panel: the slide's headline while the run is at the slide's moment,
+ * and otherwise the cluster's status. While the run plays on to reveal the answer to a question, the status has no
+ * supporting sentence, and a safety violation is withheld until the lesson explains it.
  */
 export function lessonHeadline(state: State): HeadlineText {
   const status = runStatusHeadline(state);
   const phase = selectLessonPhase(state);
   const slide = selectShownSlide(state);
-  // With two runs in the picture, it would be unclear which one the note is about.
+  // This note names the committed entries that the leader's commitIndex doesn't cover yet. On a slide that compares two
+  // runs, it would be unclear which run the note is about.
   const commitNote = selectShowsAnswerSpoilers(state) && !slide?.comparison ? unknownCommitText(state) : '';
-  // The supporting sentence uses terms that the tour has not introduced.
+  // The supporting sentence uses terms that the introductory tour has not explained.
   if (state.lesson?.lesson.id === TOUR_ID) return { ...status, detail: commitNote };
   if (slide !== null && SLIDE_PHASES.has(phase) && isRunAtSlide(state, slide)) {
     const isViolation = status.isViolation && selectShowsAnswerSpoilers(state);
@@ -50,7 +51,7 @@ export function lessonHeadline(state: State): HeadlineText {
       isViolation,
     };
   }
-  // Next to a picture, the supporting sentence would describe things that aren't drawn.
+  // If the slide's picture replaces the cluster view, the supporting sentence would describe things that aren't drawn.
   if (selectShowsAnswerSpoilers(state)) return state.isPictureShown ? { ...status, detail: commitNote } : status;
   if ((phase === 'playingOutcome' || phase === 'replaying') && !status.isViolation) return { ...status, detail: '' };
   const text =

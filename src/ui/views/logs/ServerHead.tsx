@@ -5,7 +5,7 @@ import { actions, type State, useStore } from '../../store/index.ts';
 import { isOutsideViewpoint } from '../../geometry/server-ids.ts';
 import styles from './LogTable.module.css';
 
-const selectHead = (id: number) => (state: State) => {
+const selectServerSummary = (id: number) => (state: State) => {
   const { servers, selection, viewpointServer } = state;
   const server = servers[id];
   return {
@@ -14,6 +14,7 @@ const selectHead = (id: number) => (state: State) => {
     term: server?.currentTerm ?? 0,
     membership: server?.nonVoterStatus,
     isSelected: selection.kind === 'server' && selection.server === id,
+    // The "View as" mode shows only what `viewpointServer` knows.
     isRoleUnknown: isOutsideViewpoint(id, viewpointServer),
   };
 };
@@ -25,9 +26,12 @@ interface ServerHeadProps {
   readonly children: ReactNode;
 }
 
-/** The background of a server's row, with its role and id. The grid's row header is the equivalent for the keyboard. */
+/**
+ * The background of a server's row in the log table, with its role and id. A click on the id selects the server.
+ * Keyboard users do that with the table's row header instead.
+ */
 export function ServerHead({ id, glyphSize, children }: ServerHeadProps) {
-  const { isSelected, isRoleUnknown, ...glyph } = useStore(useShallow(selectHead(id)));
+  const { isSelected, isRoleUnknown, ...glyphProps } = useStore(useShallow(selectServerSummary(id)));
   return (
     <div className={styles.server} data-current={isSelected || undefined}>
       <span
@@ -36,7 +40,7 @@ export function ServerHead({ id, glyphSize, children }: ServerHeadProps) {
         data-outside-viewpoint={isRoleUnknown || undefined}
         onClick={() => actions.select({ kind: 'server', server: id })}
       >
-        <RoleGlyph {...glyph} size={glyphSize} />S{id}
+        <RoleGlyph {...glyphProps} size={glyphSize} />S{id}
       </span>
       {children}
     </div>

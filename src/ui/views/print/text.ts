@@ -1,3 +1,4 @@
+/** The text of printed handouts and their answer keys. */
 import { pluralize } from '../../../narration/index.ts';
 
 export const handoutText = {
@@ -9,10 +10,10 @@ export const handoutText = {
   misconception: 'Common misconception:',
   correction: 'In fact:',
   teacherNotes: 'Teaching notes:',
-  figureCaption: (clock: string, headline: string) => `At ${clock} s: ${headline}`,
-  logs: (clock: string) => `The logs at ${clock} s. The number in each entry is its term.`,
+  figureCaption: (seconds: string, headline: string) => `At ${seconds} s: ${headline}`,
+  logs: (seconds: string) => `The logs at ${seconds} s. The number in each entry is its term.`,
   steps: 'Step by step',
-  time: (clock: string) => `${clock} s`,
+  time: (seconds: string) => `${seconds} s`,
   question: (n: number, total: number) => (total === 1 ? 'Question' : `Question ${n} of ${total}`),
   /** Printed before the second question. */
   runContinues: 'The simulation now continues. Answer each remaining question when the simulation reaches it.',

@@ -1,3 +1,4 @@
+/** Fetches and caches the timeline's data in tiles, each of which covers one fixed span of time. */
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { timelineTiling, type TimelineScale } from '../../geometry/timeline/viewport.ts';
 import type { Micros } from '../../../sim/state/types.ts';
@@ -13,7 +14,7 @@ import {
 } from '../../components/timeline/tiles.ts';
 import { MANUAL_STEP_TIME } from '../../geometry/time-axis/units.ts';
 
-/** A tile is the cached data for one fixed span of time. A tile with more messages than this is drawn without them. */
+/** A tile with more messages than this is drawn without them. */
 const MAX_MESSAGES = 1000;
 
 const isSameMoment = (a: State, b: State) =>
@@ -46,9 +47,10 @@ export function useTiles(axis: TimelineScale): ViewportTiles {
     const refresh = async (isStopped: () => boolean) => {
       const { clock, recordedEnd } = useStore.getState();
       const origin = getTimelineOrigin(axis);
-      // The store's clock may be ahead of the animation, so fetch the tile before the playhead reaches it.
-      const target = useTimelineViewport.getState().isScrolledAway ? origin : Math.max(origin, clock);
-      await cache.refresh(timelineTiling(target, axis), recordedEnd.now);
+      // `origin` is the time that the timeline is scrolled to. During playback, the store's clock may be ahead
+      // of it, so fetch that later tile before it is needed.
+      const timeToFetch = useTimelineViewport.getState().isScrolledAway ? origin : Math.max(origin, clock);
+      await cache.refresh(timelineTiling(timeToFetch, axis), recordedEnd.now);
       if (!isStopped()) show();
     };
     const getInterval = () => refreshIntervalAt(useStore.getState().speed);
@@ -88,6 +90,9 @@ async function fetchTile(from: Micros, to: Micros): Promise<TimelineData> {
   const { isManualClock, recordedEnd } = useStore.getState();
   if (!isManualClock) return timeline;
   const endAt = recordedEnd.now + MANUAL_STEP_TIME;
-  const isHeld = (stroke: TimelineMessage) => stroke.end === 'inFlight' && !Number.isFinite(stroke.endAt);
-  return { ...timeline, messages: timeline.messages.map((stroke) => (isHeld(stroke) ? { ...stroke, endAt } : stroke)) };
+  const isHeld = (message: TimelineMessage) => message.end === 'inFlight' && !Number.isFinite(message.endAt);
+  return {
+    ...timeline,
+    messages: timeline.messages.map((message) => (isHeld(message) ? { ...message, endAt } : message)),
+  };
 }

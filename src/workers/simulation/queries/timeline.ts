@@ -12,11 +12,11 @@ import {
   type TrackSegment,
 } from '../../../history/index.ts';
 
-/** Limits on the messages and events of the space-time diagram, which is drawn from a single reply. */
+/** Limits on the messages and events of the space-time diagram, which gets all of its data from one query. */
 const MAX_MESSAGES = 1200;
 const MAX_EVENTS = 2000;
 const MAX_MARKS = 48;
-/** The total number of track segments, shared by all servers. */
+/** The total number of segments in all tracks. A track is the row of one server. */
 const MAX_SEGMENTS = 900;
 /** The kinds of mark, most important first. */
 const KINDS_BY_IMPORTANCE: readonly TimelineMark['kind'][] = [
@@ -39,24 +39,27 @@ export function queryBoundedTimeline(history: History, query: TimelineQuery): Ti
 
 export function thinTimeline(timeline: TimelineData): TimelineData {
   const { from, to, tracks, marks } = timeline;
-  const width = (to - from) / Math.floor(MAX_SEGMENTS / Math.max(1, tracks.length));
+  const intervalDuration = (to - from) / Math.floor(MAX_SEGMENTS / Math.max(1, tracks.length));
   return {
     ...timeline,
-    tracks: tracks.map(({ server, segments }) => ({ server, segments: lastSegmentPerInterval(segments, from, width) })),
+    tracks: tracks.map(({ server, segments }) => ({
+      server,
+      segments: lastSegmentPerInterval(segments, from, intervalDuration),
+    })),
     marks: mostImportant(marks),
   };
 }
 
 /**
- * Keeps only the last segment that starts in each interval of `width`, because that segment continues past the
+ * Keeps only the last segment that starts in each interval of time, because that segment continues past the
  * interval.
  */
 function lastSegmentPerInterval(
   segments: readonly TrackSegment[],
   from: number,
-  width: number,
+  intervalDuration: number,
 ): readonly TrackSegment[] {
-  const intervalOf = ({ at }: TrackSegment) => Math.floor((at - from) / width);
+  const intervalOf = ({ at }: TrackSegment) => Math.floor((at - from) / intervalDuration);
   return segments.filter(
     (segment, i) => i + 1 === segments.length || intervalOf(segment) !== intervalOf(segments[i + 1]!),
   );

@@ -9,10 +9,15 @@ import { configurationLabelOf } from './description.ts';
 import { candidateOrLeaderOf } from './rows.ts';
 
 const NAME_WIDTH = 48;
+const MEASURE_AS_BOLD = true;
 
-/** The header of a table that counts votes or replicas (a tally): each server, with the configuration that it uses. */
+/**
+ * The header of a slide's table that counts votes or replicas (a tally): each server, with the configuration that it
+ * uses. `scene` is the data that the slide draws, and its `focus` says which servers to emphasize.
+ */
 export function TallyHeader({ scene, layout }: { readonly scene: Scene; readonly layout: TallyLayout }) {
   const { isWide, margin, columnWidth, serverRadius, serverY, configurationY } = layout;
+  // Each row (decision) counts the votes for a candidate or the replicas of a leader's entry.
   const candidatesAndLeaders = scene.tally.decisions.map(candidateOrLeaderOf);
   // If the columns are too narrow for every name, only every nth server is named.
   const nameStep = Math.ceil(NAME_WIDTH / columnWidth);
@@ -26,7 +31,7 @@ export function TallyHeader({ scene, layout }: { readonly scene: Scene; readonly
         const x = columnCenter(layout, id);
         const isCandidateOrLeader = candidatesAndLeaders.includes(id);
         const fullLabel = configurationLabelOf(scene, id);
-        const fits = (text: string): boolean => lineWidth(text, MIN_TEXT_SIZE, true) <= columnWidth;
+        const fits = (text: string): boolean => lineWidth(text, MIN_TEXT_SIZE, MEASURE_AS_BOLD) <= columnWidth;
         const label = [fullLabel, fullLabel.replaceAll(/[{} ]/g, '')].find(fits);
         return (
           <Dimmed key={id} when={!isServerInFocus(scene.focus, id)}>
@@ -50,7 +55,7 @@ export function TallyHeader({ scene, layout }: { readonly scene: Scene; readonly
                 x={x}
                 y={configurationY}
                 text={label}
-                size={fittingTextSize(label, columnWidth, isWide && label.startsWith('C_') ? 28 : 22, true)}
+                size={fittingTextSize(label, columnWidth, isWide && label.startsWith('C_') ? 28 : 22, MEASURE_AS_BOLD)}
                 anchor="middle"
                 isBold={isCandidateOrLeader}
                 tone={isCandidateOrLeader ? 'ink' : 'muted'}

@@ -1,4 +1,7 @@
-/** Draws the periods that a clock measures: leases, their overlaps, leader stickiness and election timers. */
+/**
+ * Draws the periods that a clock measures as bars on a slide's timeline: leases, their overlaps, leader stickiness and
+ * election timers. A label lists alternative texts and positions, best first.
+ */
 import { formatDuration } from '../../../../narration/index.ts';
 import type { ServerState } from '../../../../workers/simulation/frame/types.ts';
 import type { SceneLease, ServerHistory } from '../../../../workers/simulation/scene/timeline-types.ts';
@@ -24,11 +27,11 @@ interface BarRow {
 
 const THIN_BAR_HEIGHT = 34;
 const MIN_LABELED_BAR_WIDTH = 150;
-/** Rows that are this far apart have room for a second bar and for larger labels. */
-const MIN_ROOMY_PITCH = 100;
+/** Rows whose distance (`serverPitch`) is at least this have room for a second bar and for larger labels. */
+const MIN_ROOMY_ROW_DISTANCE = 100;
 /** The part of a lease before its last renewal is left out if it would be only a sliver at the picture's edge. */
-const MIN_EARLIER_WIDTH = 40;
-/** A shorter timer may have its label above it. */
+const MIN_WIDTH_BEFORE_RENEWAL = 40;
+/** A timer's bar that is narrower than this may have its label above it. */
 const MIN_WIDTH_FOR_LABEL_INSIDE = 260;
 
 export const leaseHalfHeight = ({ serverPitch }: TimelinePlot): number =>
@@ -85,20 +88,21 @@ const Bar = ({ box, className }: { readonly box: Box; readonly className: string
 
 /**
  * The first lease of a picture is drawn from the heartbeat that last renewed it, to show how long one renewal lasts.
- * While the real end would give away an answer (`isHidden`), only a lease that lasts too long is drawn, with the length
- * that it would have on an accurate clock.
+ * While the real end would give away the answer to a lesson's question (`hidesRealEnd`), a lease is drawn only if it
+ * lasts longer than `leaseDuration` in real time, and then with the length that it would have on an accurate clock.
  */
 export function leaseLayer(
   plot: TimelinePlot,
   lease: SceneLease,
   { server, y, symbols }: BarRow,
-  isHidden: boolean,
+  hidesRealEnd: boolean,
 ): Layer {
   const { timeline, serverPitch } = plot;
   const halfHeight = leaseHalfHeight(plot);
   const verticalSpan = { top: y - halfHeight, bottom: y + halfHeight };
   const duration = formatDuration(timeline.leaseDuration);
   const name = timelineText.leaseName(server.id);
+  // The tone 'term' is text in the term's color, and 'onTerm' is text on a bar of that color.
   const label = (
     texts: readonly string[],
     spots: readonly LabelSpot[],
@@ -127,7 +131,7 @@ export function leaseLayer(
       </TermColor>
     ),
   });
-  if (isHidden) {
+  if (hidesRealEnd) {
     if (!isTooLong) return {};
     const box = { ...accurateSpan, ...verticalSpan };
     const texts = [`${name} on an accurate clock: ${duration}`, `${duration} in real time`, duration];
@@ -152,13 +156,15 @@ export function leaseLayer(
       : wholeLease;
   const bars: [Box, string | undefined][] = [
     [
-      showsRenewal && sinceLastRenewal.left - wholeLease.left < MIN_EARLIER_WIDTH ? sinceLastRenewal : wholeLease,
+      showsRenewal && sinceLastRenewal.left - wholeLease.left < MIN_WIDTH_BEFORE_RENEWAL
+        ? sinceLastRenewal
+        : wholeLease,
       styles.lease,
     ],
   ];
   const labels = [label(texts, spotsOn(labeledPart, symbols), 'onTerm')];
   if (showsRenewal && bars[0]![0] === wholeLease) bars.push([sinceLastRenewal, styles.lease]);
-  if (isTooLong && serverPitch >= MIN_ROOMY_PITCH) {
+  if (isTooLong && serverPitch >= MIN_ROOMY_ROW_DISTANCE) {
     const box = { ...accurateSpan, top: verticalSpan.top - THIN_BAR_HEIGHT - 5, bottom: verticalSpan.top - 5 };
     bars.push([box, styles.accurateLease]);
     labels.push(label([`${duration} in real time`, duration], [spotInside(box)], 'term'));
@@ -171,15 +177,16 @@ export function overlapLayer(plot: TimelinePlot, { at, until }: LeaseOverlap, is
   const { left, right } = spanOf(plot, at, until);
   const top = plot.axisY ?? 0;
   const { bottom, clientsTop } = plot;
+  const isBold = true;
   const size = fittingTextSize(
     LEASE_OVERLAP_LABEL,
     right - left + 8,
-    plot.serverPitch >= MIN_ROOMY_PITCH ? 28 : 22,
-    true,
+    plot.serverPitch >= MIN_ROOMY_ROW_DISTANCE ? 28 : 22,
+    isBold,
   );
-  const spotBefore: LabelSpot = { x: left - 8, y: top + 3, anchor: 'end', verticalAnchor: 'top' };
-  const isNarrow = lineWidth(LEASE_OVERLAP_LABEL, size, true) > right - left + 16;
-  const spots = [...(isNarrow ? [spotBefore] : []), ...spotsInBand(left, right, top, clientsTop)];
+  const spotLeftOfOverlap: LabelSpot = { x: left - 8, y: top + 3, anchor: 'end', verticalAnchor: 'top' };
+  const isNarrow = lineWidth(LEASE_OVERLAP_LABEL, size, isBold) > right - left + 16;
+  const spots = [...(isNarrow ? [spotLeftOfOverlap] : []), ...spotsInBand(left, right, top, clientsTop)];
   return {
     lines: [
       [
@@ -187,7 +194,7 @@ export function overlapLayer(plot: TimelinePlot, { at, until }: LeaseOverlap, is
         { x: left, y: clientsTop },
       ],
     ],
-    labels: isLabeled ? [{ texts: [[LEASE_OVERLAP_LABEL]], spots, size, isBold: true, tone: 'danger' }] : [],
+    labels: isLabeled ? [{ texts: [[LEASE_OVERLAP_LABEL]], spots, size, isBold, tone: 'danger' }] : [],
     shapes: (
       <>
         <rect className={styles.overlap} x={left} y={top} width={right - left} height={bottom - top} />

@@ -6,7 +6,7 @@ import type { Instant } from '../../../../workers/simulation/scene/timeline-type
 /** Returns a position, where 0 is the first instant and 1 the last. */
 export type InstantScale = (instant: Instant) => number;
 
-/** An instant that gets a position of its own. A `weight` of 1 leaves room for a large symbol. */
+/** An instant that gets a position of its own. `weight` is its relative width: 1 is enough for a large symbol. */
 export interface WeightedInstant extends Instant {
   readonly weight: number;
 }
@@ -26,12 +26,16 @@ export function eventOrderScale(allInstants: readonly WeightedInstant[]): Instan
   const instants = allInstants
     .toSorted((a, b) => compareInstants(a, b) || b.weight - a.weight)
     .filter((other, i, sorted) => i === 0 || compareInstants(sorted[i - 1]!, other) !== 0);
-  let total = 0;
-  const positions = instants.map(({ weight }, i) => (total += i === 0 ? 0 : (instants[i - 1]!.weight + weight) / 2));
+  let totalWidth = 0;
+  const positions = instants.map(
+    ({ weight }, i) => (totalWidth += i === 0 ? 0 : (instants[i - 1]!.weight + weight) / 2),
+  );
   return (instant) => {
-    const next = byInstant.left(instants, instant);
-    if (next === 0 || next === instants.length) return Math.min(next, 1);
-    const isExactMatch = compareInstants(instants[next]!, instant) === 0;
-    return (isExactMatch ? positions[next]! : (positions[next - 1]! + positions[next]!) / 2) / total;
+    const nextIndex = byInstant.left(instants, instant);
+    if (nextIndex === 0 || nextIndex === instants.length) return Math.min(nextIndex, 1);
+    const isExactMatch = compareInstants(instants[nextIndex]!, instant) === 0;
+    return (
+      (isExactMatch ? positions[nextIndex]! : (positions[nextIndex - 1]! + positions[nextIndex]!) / 2) / totalWidth
+    );
   };
 }

@@ -1,3 +1,4 @@
+/** Labels two majorities that have no server in common as 1 and 2 in the cluster view. */
 import { memo, useMemo } from 'react';
 import { type Box, boxAround, boxCenter, pointBetween } from '../../../geometry/plane.ts';
 import { placeCaption } from '../../../geometry/cluster/captions.ts';
@@ -26,6 +27,7 @@ export function useDisjointLabels(groups: readonly ServerGroup[], clusterLayout:
     const occupiedBoxes = [...clusterLayout.occupiedBoxes];
     const surroundings = {
       ...{ frame, links, partitionBand, blockedLinks: [], obstacles: occupiedBoxes },
+      // `positions` is indexed by server id, which starts at 1.
       serverPositions: positions.slice(1),
       serverClearanceRadius: serverRadius * SERVER_CLEARANCE_RADII,
     };
@@ -33,10 +35,11 @@ export function useDisjointLabels(groups: readonly ServerGroup[], clusterLayout:
     // A number goes on its group's outline or, if the group has none, on each of its servers.
     const numbers = groups.flatMap(({ kind, servers }, i) => {
       const segment = outlines.find((outline) => outline.kind === kind)?.centerline[0];
-      const members = segment ? [pointBetween(segment.a, segment.b, 0.5)] : [];
-      const outlineBox = placeCaption({ ...NUMBER_SIZE, members }, surroundings);
-      const boxes = outlineBox
-        ? [outlineBox]
+      // `placeCaption` finds the free box that is closest to the points in `members`.
+      const outlineMidpoints = segment ? [pointBetween(segment.a, segment.b, 0.5)] : [];
+      const boxOnOutline = placeCaption({ ...NUMBER_SIZE, members: outlineMidpoints }, surroundings);
+      const boxes = boxOnOutline
+        ? [boxOnOutline]
         : servers
             .flatMap((id) => positions[id] ?? [])
             .map(({ x, y }) => boxAround({ x: x - serverRadius, y: y - serverRadius }, NUMBER_SIZE));

@@ -1,10 +1,10 @@
-/** The text of the Membership tool, and of the outlined groups of servers. */
+/** The text of the card for changing the membership, and of the outlines around configurations and majorities. */
 import type { PendingDecision } from '../../../components/quorum/pending-decisions.ts';
 import { plural, pluralize, serverNames } from '../../../../narration/index.ts';
 
 export const groupText = {
-  count: (group: string, agreed: number, total: number) => `C_${group}: ${agreed} of ${total}`,
-  size: (group: string, total: number) => `C_${group}: ${pluralize(total, 'voter', 'voters')}`,
+  count: (oldOrNew: string, agreedCount: number, total: number) => `C_${oldOrNew}: ${agreedCount} of ${total}`,
+  size: (oldOrNew: string, total: number) => `C_${oldOrNew}: ${pluralize(total, 'voter', 'voters')}`,
   hasMajority: 'majority',
   title: (decision: PendingDecision | null) =>
     decision === null
@@ -12,6 +12,7 @@ export const groupText = {
       : decision.kind === 'commit'
         ? `Copies of entry ${decision.index}`
         : `Votes for S${decision.server}`,
+  /** The two lines of the note between two disjoint majorities. */
   noServer: 'no server',
   inBoth: 'in both',
 } as const;
@@ -27,8 +28,8 @@ export const membershipCardText = {
   alsoAdd: (id: number) => `Also add S${id}`,
   cancel: 'Cancel',
   replace: (oldId: number, newId: number) => `Replace S${oldId} with S${newId}`,
-  removedButRunning: (id: number, isProtected: boolean) =>
-    `S${id} doesn’t know that it was removed, so it ${isProtected ? 'keeps requesting votes' : 'can depose leaders'} (dissertation §4.2.3).`,
+  removedButRunning: (id: number, preventsDisruptiveServers: boolean) =>
+    `S${id} doesn’t know that it was removed, so it ${preventsDisruptiveServers ? 'keeps requesting votes' : 'can depose leaders'} (dissertation §4.2.3).`,
   shutDown: (id: number) => `Shut down S${id}`,
   replaced: (oldId: number, newId: number) => `S${newId} has replaced S${oldId}, which can stay shut down.`,
   catchUp: (servers: readonly number[], round: number, upTo: number) =>

@@ -13,12 +13,13 @@ import { RejectionMessage, PanelNote } from './parts.tsx';
 import { sidePanelText } from './text.ts';
 import styles from './parts.module.css';
 
+const NO_COMMAND = '';
 const labels = { to: (label: string) => `${label} to` } as const;
 
 interface Props {
   readonly label: string;
   readonly commands: readonly CatalogCommand[];
-  /** The arguments that come from the selection. */
+  /** The arguments that identify what the user has selected, such as a server or a message. */
   readonly args: CommandArgs;
 }
 
@@ -28,8 +29,8 @@ interface Props {
  */
 export function CommandButtons({ label, commands, args }: Props) {
   const { runCommand, rejection } = useCommand();
-  const size = useStore((state) => state.serverCount);
-  const [openCommandId, setOpenCommandId] = useState('');
+  const serverCount = useStore((state) => state.serverCount);
+  const [openCommandId, setOpenCommandId] = useState(NO_COMMAND);
   const openCommand = commands.find(({ id }) => id === openCommandId);
   const missingParam = openCommand && findMissingParameter(openCommand, args);
   const send = (command: CatalogCommand, extraArgs: CommandArgs) =>
@@ -42,7 +43,7 @@ export function CommandButtons({ label, commands, args }: Props) {
           title={COMMAND_HELP[item.id]}
           aria-expanded={findMissingParameter(item, args) ? openCommandId === item.id : undefined}
           onClick={() => {
-            if (findMissingParameter(item, args)) setOpenCommandId(openCommandId === item.id ? '' : item.id);
+            if (findMissingParameter(item, args)) setOpenCommandId(openCommandId === item.id ? NO_COMMAND : item.id);
             else void send(item, {});
           }}
         >
@@ -61,9 +62,9 @@ export function CommandButtons({ label, commands, args }: Props) {
         <ServerChoice
           key={openCommand.id}
           label={labels.to(openCommand.label)}
-          servers={range(1, size + 1).filter((id) => !Object.values(args).includes(id))}
+          servers={range(1, serverCount + 1).filter((id) => !Object.values(args).includes(id))}
           onChoose={(server) => {
-            setOpenCommandId('');
+            setOpenCommandId(NO_COMMAND);
             void send(openCommand, { [missingParam.name]: server });
           }}
         />
@@ -72,13 +73,18 @@ export function CommandButtons({ label, commands, args }: Props) {
         <DurationForm
           key={openCommand.id}
           label={missingParam.label}
-          initial={missingParam.default / MS}
-          action={openCommand.label}
+          initialMs={missingParam.default / MS}
+          buttonLabel={openCommand.label}
           onSend={(ms) => send(openCommand, { [missingParam.name]: Math.round(ms * MS) })}
         />
       )}
       {openCommand && missingParam?.type === 'integer' && (
-        <FaultAmountForm key={openCommand.id} command={openCommand} args={args} onDone={() => setOpenCommandId('')} />
+        <FaultAmountForm
+          key={openCommand.id}
+          command={openCommand}
+          args={args}
+          onDone={() => setOpenCommandId(NO_COMMAND)}
+        />
       )}
       <RejectionMessage text={rejection} />
     </div>
@@ -89,7 +95,7 @@ export function CommandButtons({ label, commands, args }: Props) {
 const argsFor = ({ params }: CatalogCommand, args: CommandArgs): CommandArgs =>
   Object.fromEntries(params.flatMap(({ name }) => (name in args ? [[name, args[name]!]] : [])));
 
-/** A ref callback that reveals a form, which may be below the visible part of the sheet on a phone. */
+/** A ref callback that reveals a form, which may be below the visible part of the side panel on a phone. */
 export const scrollFormIntoView = (element: HTMLElement | null) => element?.scrollIntoView({ block: 'nearest' });
 
 interface ServerChoiceProps {
@@ -131,11 +137,11 @@ function FaultAmountForm({ command, args, onDone }: ComponentProps<typeof Amount
 
 function DurationForm(props: {
   label: string;
-  initial: number;
-  action: string;
+  initialMs: number;
+  buttonLabel: string;
   onSend: (ms: number) => Promise<string>;
 }) {
-  const [ms, setMs] = useState(props.initial);
+  const [ms, setMs] = useState(props.initialMs);
   return (
     <div className={styles.inlineForm}>
       <NumberField
@@ -145,10 +151,10 @@ function DurationForm(props: {
         autoFocus
         onCommit={(value) => {
           setMs(value);
-          return '';
+          return ''; // No validation error.
         }}
       />
-      <Button onClick={() => void props.onSend(ms)}>{props.action}</Button>
+      <Button onClick={() => void props.onSend(ms)}>{props.buttonLabel}</Button>
     </div>
   );
 }

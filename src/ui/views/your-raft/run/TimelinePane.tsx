@@ -24,13 +24,16 @@ import { useViewport, type ViewportControl } from './use-viewport.ts';
 
 interface Props {
   readonly report: RunReport;
+  /** Facts about the whole run, such as its duration and which features it uses. */
   readonly outline: RunOutline;
   readonly layout: PanelLayout;
+  /** The selected event, and the state of the servers at that event. */
   readonly moment: RunMoment;
+  /** Selects another event or plays through the events. */
   readonly stepping: Stepping;
 }
 
-/** Lengths are in pixels. */
+// Lengths are in pixels.
 const ROLE_GLYPH_WIDTH = 30;
 const PARTITION_SIDE_WIDTH = 30;
 const AXIS_HEIGHT = 24;
@@ -42,8 +45,9 @@ const WHEEL_DELTA_PER_DOUBLING = 60;
 const EVENTS_AROUND_FINDING = { before: 40, after: 10 };
 
 /**
- * Each server's roles and terms over time. For the keyboard and screen readers, it is a slider through the logged
- * events, whose numbers are called observations. It zooms to `finding`, the problem that the page shows.
+ * Each server's roles and terms over time, read from the log of a user's own Raft implementation. For the keyboard and
+ * screen readers, it is a slider through the logged events, whose numbers are called observations. It zooms to
+ * `finding`, the problem that the page shows. A mark is the symbol for an event.
  */
 export function TimelinePane({ report, outline, layout, moment, stepping }: Props): ReactNode {
   const { run, observationCount } = report;
@@ -67,13 +71,22 @@ export function TimelinePane({ report, outline, layout, moment, stepping }: Prop
   const scale = useMemo(() => plotScale(viewport, width), [viewport, width]);
   const timeline = useLatestReply(
     useCallback(() => {
-      const pinned = citedObservations(finding);
+      const alwaysDrawnObservations = citedObservations(finding);
       const [from, to] = [scale.positionAt(0), scale.positionAt(width)];
-      return queryLog({ type: 'getRunTimeline', run, axis, from, to, width, pinned });
+      return queryLog({ type: 'getRunTimeline', run, axis, from, to, width, pinned: alwaysDrawnObservations });
     }, [run, axis, scale, width, finding]),
   );
-  const frame = { axis, viewport, scale, width, rowHeight, rowCount: names.length, finding, selected: moment.mark };
-  const plot = layOutPlot(timeline?.axis === axis ? timeline : null, frame);
+  const plotOptions = {
+    axis,
+    viewport,
+    scale,
+    width,
+    rowHeight,
+    rowCount: names.length,
+    finding,
+    selected: moment.mark,
+  };
+  const plot = layOutPlot(timeline?.axis === axis ? timeline : null, plotOptions);
 
   const pointer = useAxisPointer({
     gutterWidth,
@@ -111,7 +124,7 @@ export function TimelinePane({ report, outline, layout, moment, stepping }: Prop
       <div className={panelStyles.header}>
         <h2>{runText.timeline}</h2>
         <PlotLegend features={outline.features} />
-        <ViewportTools control={control} hasClock={outline.duration > 0} />
+        <ViewportTools control={control} hasTimestamps={outline.duration > 0} />
         <p id={helpId} hidden>
           {runText.sliderHelp}
         </p>
@@ -162,11 +175,17 @@ export function TimelinePane({ report, outline, layout, moment, stepping }: Prop
   );
 }
 
-function ViewportTools({ control, hasClock }: { readonly control: ViewportControl; readonly hasClock: boolean }) {
+function ViewportTools({
+  control,
+  hasTimestamps,
+}: {
+  readonly control: ViewportControl;
+  readonly hasTimestamps: boolean;
+}) {
   const { axis, setAxis, zoom, canZoomIn, canZoomOut } = control;
   return (
     <div className={panelStyles.tools}>
-      {hasClock && (
+      {hasTimestamps && (
         <label className={panelStyles.option}>
           <input
             type="checkbox"
