@@ -14,14 +14,15 @@ import type { Anomaly, HistoryOperation } from './types.ts';
 
 /** The maximum number of writes to test for duplicate execution. */
 const MAX_DUPLICATE_CANDIDATES = 4;
+/** The steps that are charged to the search budget for each operation of a modified history. */
 const STEPS_PER_OPERATION = 20;
 
-/** `conflict` must be sorted by return time. */
+/** `conflict` must be sorted by return time. An interval is an operation with its span from call to return. */
 export function anomalyOf(register: Register, conflict: readonly OperationInterval[], budget: StepBudget): Anomaly {
   const failingInterval = conflict.at(-1)!;
   const read = failingInterval.index;
-  const pastIntervals = register.intervals.filter((interval) => !precedes(failingInterval, interval));
-  const operations = pastIntervals.map(({ operation }) => operation);
+  const earlierOrConcurrent = register.intervals.filter((interval) => !precedes(failingInterval, interval));
+  const operations = earlierOrConcurrent.map(({ operation }) => operation);
 
   /** Whether the modified history is linearizable up to and including the first wrong result. */
   const isExplainedBy = (modifiedHistory: readonly HistoryOperation[]): boolean => {
@@ -29,7 +30,7 @@ export function anomalyOf(register: Register, conflict: readonly OperationInterv
     budget.spend(STEPS_PER_OPERATION * modifiedHistory.length);
     const modifiedRegister = createRegister(modifiedHistory, [...modifiedHistory.keys()], register.initial);
     const enforcedIntervals = modifiedRegister.answeredIntervals.filter(
-      ({ index }) => index < pastIntervals.length && byReturn(pastIntervals[index]!, failingInterval) <= 0,
+      ({ index }) => index < earlierOrConcurrent.length && byReturn(earlierOrConcurrent[index]!, failingInterval) <= 0,
     );
     return (
       decideRegister(modifiedRegister, enforcedIntervals, budget.subBudget(budget.stepsLeft / 2)).outcome === 'possible'
@@ -44,14 +45,17 @@ export function anomalyOf(register: Register, conflict: readonly OperationInterv
   );
   if (failingInterval.requestWithResult.op === 'get' && missedInterval !== undefined) {
     const { result } = failingInterval.requestWithResult;
-    // A value is stale if the key had it before, or if a read that was called earlier could have returned it.
+    // A value is stale if the key had it before, or if this read could have returned it had it been called earlier.
     const isStaleValue =
       result === register.initial ||
-      pastIntervals.some(
+      earlierOrConcurrent.some(
         (interval) => precedes(interval, missedInterval) && knownValueAfter(interval.requestWithResult) === result,
       ) ||
       isExplainedBy(
-        operations.with(pastIntervals.indexOf(failingInterval), { ...failingInterval.operation, call: -Infinity }),
+        operations.with(earlierOrConcurrent.indexOf(failingInterval), {
+          ...failingInterval.operation,
+          call: -Infinity,
+        }),
       );
     if (isStaleValue && missedInterval.requestOnly.op === 'get')
       return { kind: 'backInTime', read, earlierRead: missedInterval.index };
@@ -61,7 +65,7 @@ export function anomalyOf(register: Register, conflict: readonly OperationInterv
         : { kind: 'staleRead', read, write: missedInterval.index };
   }
   // The duplicate has no return time, because it can execute even after the response to the original.
-  const duplicatedWrite = duplicateCandidates(pastIntervals, failingInterval).find(
+  const duplicatedWrite = duplicateCandidates(earlierOrConcurrent, failingInterval).find(
     ({ operation: { return: _, ...copy } }) => isExplainedBy([...operations, copy]),
   );
   if (duplicatedWrite !== undefined) return { kind: 'executedTwice', read, write: duplicatedWrite.index };
@@ -73,7 +77,7 @@ export function anomalyOf(register: Register, conflict: readonly OperationInterv
  * then the latest writes.
  */
 function duplicateCandidates(
-  pastIntervals: readonly OperationInterval[],
+  earlierOrConcurrent: readonly OperationInterval[],
   failingInterval: OperationInterval,
 ): OperationInterval[] {
   const observedValue =
@@ -82,7 +86,9 @@ function duplicateCandidates(
     requestOnly.op === 'increment' ||
     (requestOnly.op === 'append' &&
       observedValue.indexOf(requestOnly.value) !== observedValue.lastIndexOf(requestOnly.value));
-  return [...new Set([failingInterval, ...pastIntervals])].filter(couldAffectResult).slice(0, MAX_DUPLICATE_CANDIDATES);
+  return [...new Set([failingInterval, ...earlierOrConcurrent])]
+    .filter(couldAffectResult)
+    .slice(0, MAX_DUPLICATE_CANDIDATES);
 }
 
 /** Whether `write` wrote the value that `read` observed, or appended the end of that value. */

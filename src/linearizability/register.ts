@@ -1,5 +1,5 @@
 /**
- * The history of one key, indexed once and shared by all searches on that key.
+ * A register is the history of one key, indexed once and shared by all searches for a linearization of that key.
  *
  * A search runs backward in time, so an operation's interval opens at its return and closes at its call. An interval is
  * answered if its operation received a response.
@@ -13,7 +13,7 @@ import { WriteIndex } from './writes.ts';
 
 export interface Register {
   readonly initial: RegisterValue;
-  /** One for each operation, with the latest call first. An index into this list is a search position. */
+  /** One for each operation, with the latest call first. `callPosition` and `returnPosition` index this list. */
   readonly intervals: readonly OperationInterval[];
   readonly answeredIntervals: readonly OperationInterval[];
   readonly writes: WriteIndex;
@@ -28,7 +28,7 @@ export function createRegister(
   initial: RegisterValue,
 ): Register {
   const sortedIndexes = indexes.toSorted((a, b) => history[b]!.call - history[a]!.call || b - a);
-  const calls = sortedIndexes.map((index) => history[index]!.call);
+  const callTimes = sortedIndexes.map((index) => history[index]!.call);
   const requestsByKey = new Map<string, RegisterAction>();
   const requestsWithResults = new Map<RegisterAction, Map<RegisterValue | boolean, RegisterAction>>();
   const intervals = sortedIndexes.map((index, callPosition): OperationInterval => {
@@ -49,7 +49,7 @@ export function createRegister(
     return {
       operation,
       index,
-      returnPosition: firstWhere(callPosition, (i) => calls[i]! <= returnTime),
+      returnPosition: firstWhere(callPosition, (i) => callTimes[i]! <= returnTime),
       callPosition,
       requestOnly,
       requestWithResult,

@@ -12,7 +12,7 @@ export interface ServerState extends Pick<Observation, StateField> {
   readonly position: number;
 }
 
-/** Returns undefined for the record of a start, which is not a state. */
+/** A server's start or restart is stored as a record without a role. Returns undefined for such a record. */
 const unlessStart = (state: ServerState | undefined): ServerState | undefined =>
   state?.role === undefined ? undefined : state;
 

@@ -4,7 +4,7 @@
  */
 
 /** Links are often escaped twice, but hardly ever more than four times. */
-const MAX_ESCAPES = 4;
+const MAX_ESCAPE_LAYERS = 4;
 
 /** Characters that can end a sentence, a quotation or markup, but never a readable link. */
 const TRAILING_PUNCTUATION = '.,;:!?\'"’”»›…*~`)]}>|\\-_/&';
@@ -15,7 +15,7 @@ const TRAILING_PUNCTUATION = '.,;:!?\'"’”»›…*~`)]}>|\\-_/&';
  */
 export function cleanUpHash(text: string): string {
   let cleanText = text;
-  for (let i = 0; i < MAX_ESCAPES; i++) {
+  for (let i = 0; i < MAX_ESCAPE_LAYERS; i++) {
     cleanText = cleanText.replaceAll(/&(amp|#38|#x26);/gi, '&').replaceAll(/(%[0-9a-f]{2})+/gi, decodeEscapes);
   }
   // Remove invisible characters, such as zero-width spaces and soft hyphens.
@@ -24,7 +24,7 @@ export function cleanUpHash(text: string): string {
   cleanText = cleanText.replaceAll(/[\u2010\u2011\u2212]/g, '-');
   cleanText = cleanText.replaceAll(/\s+/g, (gap) => (/[\r\n\u2028\u2029]/.test(gap) ? '' : ' '));
   const link = afterHash(cleanText).trim();
-  // A packed run, plan or assignment contains its own length, so trailing text does no harm. See `payload/envelope.ts`.
+  // An encoded run, plan, assignment or submission states its own length, so trailing text does no harm.
   return /^((plan|assignment|submission)\/)?\d/i.test(link) ? link.replaceAll(' ', '') : stripTrailingText(link);
 }
 

@@ -1,5 +1,6 @@
 /**
- * Encodes the view state and the title of a link. Readable links store view fields by name, and run links by position.
+ * Encodes a link's title and its view state, such as the open tab. A readable link, such as `#figure-8?tab=events`,
+ * stores the view fields by name. A link that encodes a whole run stores them by position.
  */
 import type { LinkViewState } from './types.ts';
 

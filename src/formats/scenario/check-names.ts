@@ -5,8 +5,8 @@
 import { type CheckId, isEarlyCheck } from '../../sim/index.ts';
 
 /**
- * Whether a violation of `check` matches the name that a scenario file uses. Released files also use
- * `stateMachineSafety` for the stricter checks that detect its violation early, so that name covers them too.
+ * Whether a violation of `check` matches the name that a scenario file uses. Existing scenario files write
+ * `stateMachineSafety` for the early checks too, so that name also matches them.
  */
 export const isCoveredBy = (check: CheckId, nameInFile: unknown): boolean =>
   check === nameInFile || (nameInFile === 'stateMachineSafety' && isEarlyCheck(check));

@@ -35,7 +35,7 @@ export interface InputProblems {
   readonly summary?: string;
 }
 
-/** A link counts only up to the point where it opens. Later actions in the link are ignored. */
+/** Replays a link's run only up to `moment`, the point at which the link opens it. Later actions are ignored. */
 export const inputAtMoment = ({ run, moment }: Pick<SharedRun, 'run' | 'moment'>): ReplayInput => ({
   kind: 'run',
   title: '',
@@ -43,7 +43,7 @@ export const inputAtMoment = ({ run, moment }: Pick<SharedRun, 'run' | 'moment'>
   end: moment,
 });
 
-/** Each problem starts with `name`. */
+/** `name` is the file's name, with which each problem message starts. */
 export function parseReplayInput(name: string, text: string): ReplayInput | InputProblems {
   const input = parseByFormat(name, text);
   return 'problems' in input ? { ...input, summary: 'The file can’t be read as a run or a scenario.' } : input;
@@ -52,9 +52,9 @@ export function parseReplayInput(name: string, text: string): ReplayInput | Inpu
 function parseByFormat(name: string, text: string): ReplayInput | InputProblems {
   if (looksLikeTrace(text)) return parseTrace(name, text);
   if (/^\s*\{\s*"simulatorVersion"/.test(text)) return parseBareRun(name, text);
-  const read = readScenario(text);
-  if (!read.ok) return { problems: read.problems.map((problem) => formatProblem(name, problem)) };
-  return { kind: 'scenario', name, text, scenario: read.scenario };
+  const parsed = readScenario(text);
+  if (!parsed.ok) return { problems: parsed.problems.map((problem) => formatProblem(name, problem)) };
+  return { kind: 'scenario', name, text, scenario: parsed.scenario };
 }
 
 function parseTrace(name: string, text: string): ReplayInput | InputProblems {

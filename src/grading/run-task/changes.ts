@@ -25,14 +25,16 @@ import { timeText } from '../../sim/util/time.ts';
 import type { HomeworkTask, TaskFailure } from './task.ts';
 import { standardName } from '../../formats/former-names.ts';
 
-/** Reports each forbidden change once. Assumes that the submission starts like the task (see `startDifferences`). */
+/**
+ * Reports each forbidden change once. Assumes that `startDifferences` has checked that the run starts like the task.
+ */
 export function forbiddenChanges(history: History, task: HomeworkTask): TaskFailure[] {
   const taskWorld = task.openingWorld ?? createWorld(task.scenario.initialRun);
   const firstTimeByChange = new Map<string, string>();
   const recordChange = (change: string | null, timeLabel: string): void => {
     if (change !== null && !firstTimeByChange.has(change)) firstTimeByChange.set(change, timeLabel);
   };
-  // If the task defines the start, `startDifferences` has already compared the rules.
+  // If the task specifies a cluster or opening steps, `startDifferences` has already compared the disabled rules.
   for (const rule of history.end.run.options.disabledRules ?? []) {
     if (!task.definesStart) recordChange(ruleChange(rule, 'off', task, taskWorld), 'at the start');
   }
@@ -64,12 +66,12 @@ function describeChange({ name, args }: RunCommand, task: HomeworkTask, taskWorl
       return optionChange(presetNamed(args['preset'] as PresetId).optionValues, task, taskWorld);
     case 'setReadMode':
       return (
-        readChange(args['mode'] as ReadModeId, task, taskWorld) ??
+        readModeChange(args['mode'] as ReadModeId, task, taskWorld) ??
         optionChange(optionsRequiredBy(args['mode'] as ReadModeId), task, taskWorld)
       );
     // `usual` means the cluster's default read mode.
     case 'read':
-      return args['mode'] === 'usual' ? null : readChange(args['mode'] as ReadModeId, task, taskWorld);
+      return args['mode'] === 'usual' ? null : readModeChange(args['mode'] as ReadModeId, task, taskWorld);
     case 'changeSetting':
     case 'changeClientSetting':
       return settingChange(String(args['setting']), Number(args['value']), task, taskWorld);
@@ -84,13 +86,17 @@ const needsUnsafeAction = ({ scenario }: HomeworkTask, taskWorld: World): boolea
 
 function ruleChange(rule: DisabledRuleId, state: string, task: HomeworkTask, taskWorld: World): string | null {
   const matchesTask = taskWorld.disabledRules.includes(rule) === (state === 'off');
-  const isFreeChoice = !task.definesStart && needsUnsafeAction(task, taskWorld);
-  return matchesTask || isFreeChoice ? null : `turns ${state} the ${DISABLED_RULES[rule].requirementName}`;
+  const mayChooseRules = !task.definesStart && needsUnsafeAction(task, taskWorld);
+  return matchesTask || mayChooseRules ? null : `turns ${state} the ${DISABLED_RULES[rule].requirementName}`;
 }
 
-function readChange(readMode: ReadModeId, { fieldsSetByTask }: HomeworkTask, { run, clients }: World): string | null {
-  const isFixed = fieldsSetByTask.has('reads') || run.commands.some(({ name }) => name === 'setReadMode');
-  return isFixed && readMode !== clients.readMode
+function readModeChange(
+  readMode: ReadModeId,
+  { fieldsSetByTask }: HomeworkTask,
+  { run, clients }: World,
+): string | null {
+  const isFixedByTask = fieldsSetByTask.has('reads') || run.commands.some(({ name }) => name === 'setReadMode');
+  return isFixedByTask && readMode !== clients.readMode
     ? `uses the read mode “${readModeOf(readMode).label}” instead of “${readModeOf(clients.readMode).label}”`
     : null;
 }
@@ -102,12 +108,14 @@ function optionChange(
   { run, options }: World,
 ): string | null {
   const setsPreset = fieldsSetByTask.has('preset') || run.commands.some(({ name }) => name === 'setPreset');
-  const isFixed = (id: OptionId): boolean =>
+  const isFixedByTask = (id: OptionId): boolean =>
     fieldsSetByTask.has(standardName(id)) ||
     (setsPreset && PRESET_OPTIONS.some((option) => option.id === id)) ||
     run.commands.some(({ args }) => args['option'] === id) ||
     options[id] !== optionValuesOf(scenario.initialRun)[id];
-  const changedOption = OPTIONS.find(({ id }) => id in optionValues && optionValues[id] !== options[id] && isFixed(id));
+  const changedOption = OPTIONS.find(
+    ({ id }) => id in optionValues && optionValues[id] !== options[id] && isFixedByTask(id),
+  );
   return changedOption === undefined
     ? null
     : `turns ${optionValues[changedOption.id] === true ? 'on' : 'off'} the option “${changedOption.label}”`;
@@ -121,7 +129,7 @@ function settingChange(
 ): string | null {
   const setting = findSetting(id)!;
   // Any request can add a new client, so the number of clients is never fixed.
-  const isFixed =
+  const isFixedByTask =
     id !== 'clients' && (fieldsSetByTask.has(id) || run.commands.some(({ args }) => args['setting'] === id));
-  return isFixed && value !== settings[setting.id] ? `changes the setting “${setting.label}”` : null;
+  return isFixedByTask && value !== settings[setting.id] ? `changes the setting “${setting.label}”` : null;
 }

@@ -15,7 +15,7 @@ export interface SubmittedDocument {
   readonly text: string;
   /** The title of an HTML page. */
   readonly title?: string;
-  /** A large file keeps only these lines, and its `text` is ''. */
+  /** The lines that contain a link. Set only for a large file, whose `text` is ''. */
   readonly linkedLines?: readonly LinkedLine[];
 }
 
@@ -25,6 +25,7 @@ const LARGE_FILE_BYTES = PAGE_LIMITS.fileBytes;
 const MAX_PARSED_BYTES = 50 * MB;
 /** The limits for an archive, and for a student's archive inside it. Deeper archives are not opened. */
 const MAX_UNPACKED_BYTES_BY_DEPTH = [500 * MB, 50 * MB];
+const ALWAYS_EXCEEDED_LIMIT = -1;
 const MAX_ARCHIVE_FILES = 10_000;
 const ZIP_SIGNATURE = 'PK';
 /** The first two bytes of a zip archive, such as .xlsx, or of the older binary .xls. */
@@ -49,7 +50,10 @@ interface Budget {
   largeFileBytes: number;
 }
 
-/** Never throws. A system file without a submission is dropped, because a wildcard or "Select all" includes it. */
+/**
+ * Never throws. A system file, such as .DS_Store, is dropped unless it contains a submission, because a wildcard or
+ * "Select all" picks such files up by accident.
+ */
 export function openFile(file: SubmittedFile, maxBytes: number): SubmittedDocument[] {
   const budget = { bytes: 2 * MAX_UNPACKED_BYTES_BY_DEPTH[0]!, largeFileBytes: 2 * maxBytes };
   return tryOpen(file, maxBytes, 0, budget).filter((document) => !isSystemFile(file.path) || hasSubmission(document));
@@ -81,7 +85,7 @@ function open(
   const entries = isArchive
     ? unzip(
         bytes,
-        MAX_UNPACKED_BYTES_BY_DEPTH[depth] ?? -1,
+        MAX_UNPACKED_BYTES_BY_DEPTH[depth] ?? ALWAYS_EXCEEDED_LIMIT,
         budget,
         (name) => !isHiddenOrSystemFile(name) && !name.endsWith('/'),
       )
@@ -175,7 +179,7 @@ function repairFileName(name: string): string {
 
 function readDocument(path: string, bytes: Uint8Array, size: number, maxBytes: number): SubmittedDocument {
   const head = decodeLeniently(bytes.subarray(0, LARGE_FILE_BYTES));
-  // The first line of a trace is enough to replay it.
+  // A trace lists a run's events. Its first line describes the run, which is enough to replay it.
   if (looksLikeTrace(head)) return { path, kind: 'json', text: head.trimStart().split('\n', 1)[0]! };
   if (size > maxBytes) return tooLarge(path, maxBytes);
   const isJson = /^\s*(\{(?!\\rtf)|\/[/*])/.test(head);

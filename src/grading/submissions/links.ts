@@ -4,6 +4,7 @@ import { decodeUint24 } from '../../formats/link/payload/base64url.ts';
 
 /** The base64url digits, and the characters that other programs replace them with or insert between them. */
 const PAYLOAD_CHARACTER = String.raw`[\w%+/\u2010-\u2014\u2212\p{Cf}-]`;
+/** A `#`, either plain or percent-escaped up to four times. */
 const HASH_SIGN = '(?:#|%(?:25){0,3}23)';
 /**
  * A packed link holds its data in base64url: the format version 1, four digits for the length, and then the rest.
@@ -21,10 +22,10 @@ const READABLE_LINK = new RegExp(
   String.raw`(${HASH_SIGN})([a-z][\w\u2010-\u2014-]{0,63})(/?(?:[?&]|%(?:25){0,3}(?:3F|26))(?:&(?:amp|#38|#x26);|,\d|[\w%?&=.:+\u2010-\u2014-]){1,2000})?`,
   'gi',
 );
-/** The next word, after any soft line break or quotation mark of an email. */
+/** Captures a gap and the next word. The gap can include an email's soft line break (`=`) and reply prefixes (`>`). */
 const CONTINUATION = /(=?\s[\s>]{0,40})([\w-]+)/y;
-/** A shorter word continues a link only if it completes the link. */
-const MIN_WRAPPED_LINE = 20;
+/** A word with fewer characters than this counts as the next line of a wrapped link only if it completes the link. */
+const MIN_WRAPPED_LINE_LENGTH = 20;
 const MIN_PAYLOAD_LENGTH = 9;
 
 /** Stands for a line break that was removed from a link, so that the later lines keep their numbers. */
@@ -52,15 +53,15 @@ export function repairLinks(rawText: string): string {
   for (const match of text.matchAll(PACKED_LINK)) {
     let end = match.index + match[0].length;
     const digits = cleanUpHash(match[2]!);
-    let missingCount = statedLength(digits) - digits.length;
+    let missingDigitCount = statedLength(digits) - digits.length;
     let lineBreakCount = 0;
     repaired += text.slice(position, end);
-    while (missingCount > 0) {
+    while (missingDigitCount > 0) {
       CONTINUATION.lastIndex = end;
       const [gapAndWord, gap = '', word = ''] = CONTINUATION.exec(text) ?? [];
-      if (word.length > missingCount || word.length < Math.min(missingCount, MIN_WRAPPED_LINE)) break;
+      if (word.length > missingDigitCount || word.length < Math.min(missingDigitCount, MIN_WRAPPED_LINE_LENGTH)) break;
       repaired += word;
-      missingCount -= word.length;
+      missingDigitCount -= word.length;
       lineBreakCount += countLineBreaks(gap);
       end += gapAndWord!.length;
     }
@@ -90,8 +91,8 @@ function packedLink([, path, rawDigits]: RegExpExecArray): string {
 }
 
 /**
- * A link to a scenario counts only with a time. Without one, the text merely names the scenario, and replaying it would
- * give the student credit for the scenario's own steps.
+ * A link to a scenario counts only with a time (`at=`). Without one, the text merely names the scenario, and replaying
+ * it would give the student credit for the scenario's own steps.
  */
 function readableLink([, hashSign, name, parameters = '']: RegExpExecArray): string | null {
   // Cleaning up is slow, and a page can have millions of hashtags or colors.
@@ -127,7 +128,10 @@ export function distinctLinks(links: readonly string[]): string[] {
   return wholeLinks.filter((link) => rankOf(link) === bestRank);
 }
 
-/** Like `distinctLinks`, for a text that may cover several students. Only a single link with a time counts as quoted. */
+/**
+ * Counts the `distinctLinks` of a text that may cover several students. One scenario link with a time may be quoted
+ * from the assignment, but if there are several different ones, they all count.
+ */
 export function countDistinctLinks(links: readonly string[]): number {
   const linksWithTime = new Set(links.filter(hasTime));
   return new Set([...distinctLinks(links), ...(linksWithTime.size > 1 ? linksWithTime : [])]).size;

@@ -1,7 +1,8 @@
 /**
- * Checks a run's lines for violations. Clocks can be skewed and lines can be missing, so a proof relies on terms and on
- * the order of each server's own lines. Each check reports what it suspects, and this file turns those reports into
- * findings and one verdict per check.
+ * Checks the log lines of a real implementation's run for violations of Raft's rules. Clocks can be skewed and lines
+ * can be missing, so a proof relies on terms and on the order of each server's own lines. Each check reports the
+ * problems that it proves or suspects. This file turns those reports into findings, which are the explained problems
+ * that the user sees, and one verdict per check.
  */
 import type { ObservedRun } from '../observation.ts';
 import {
@@ -60,28 +61,29 @@ export function checkRun(run: ObservedRun): CheckResults {
   context.forEachLine(({ event }, position) => {
     if (event?.type === 'start' && event.forcesNewCluster === true) forcedRestartPositions.push(position);
   });
-  // With RPCs, one bug breaks several rules many times, and the repetitions would push its cause out of view.
+  // If the lines include RPCs, one bug breaks several rules many times, and the repetitions would push its cause out of
+  // view. So only one report per check is kept: the first proven one, or else the first.
   const isFirstOfKind = (report: Report): boolean =>
     report ===
     (reports.find(({ check, isProven }) => check === report.check && isProven) ??
       reports.find(({ check }) => check === report.check));
-  const shown = rpcContext === undefined ? reports : reports.filter(isFirstOfKind);
-  const explained = shown
+  const listedReports = rpcContext === undefined ? reports : reports.filter(isFirstOfKind);
+  const explainedFindings = listedReports
     .toSorted((a, b) => rankOf(a) - rankOf(b))
     .map((report) => explain(context, report, reports, forcedRestartPositions));
-  // After a safety violation, a stall is only one of its consequences.
+  // After a safety violation, a stall (a lack of progress) is only one of its consequences.
   const hasSafetyViolation = reports.some((report) => rankOf(report) === RANKS.safetyProperty);
   const findings = withRecordedFailure(run, [
-    ...explained.filter(({ isProven }) => isProven),
+    ...explainedFindings.filter(({ isProven }) => isProven),
     ...(rpcContext === undefined || hasSafetyViolation ? [] : findStalls(rpcContext)),
-    ...explained.filter(({ isProven }) => !isProven),
+    ...explainedFindings.filter(({ isProven }) => !isProven),
   ]);
   return {
     verdicts: CHECK_IDS.filter((check) => rpcContext !== undefined || !(check in RPC_RULES)).map((check) =>
       verdictOn(check, missingFor(check), findings),
     ),
     findings,
-    omittedFindings: omittedFindings + reports.length - shown.length,
+    omittedFindings: omittedFindings + reports.length - listedReports.length,
   };
 }
 

@@ -1,16 +1,20 @@
 /**
- * A step code identifies one of the steps from a state in a single integer. It refers to positions in the state row and
- * in a node's lists, never to part ids, so it means the same in every thread.
+ * Packs one of the steps that are possible in a model checker state into a single integer. A state is an array with a
+ * slot for each server and each message in flight. A code refers to those slots, not to the ids stored in them, which
+ * can differ between threads.
  */
 import type { ReplyFate } from './choice.ts';
 
 export type StepCode = number;
 
-/** The kinds correspond to the choices in `choice.ts`. */
 export const StepKind = {
+  /** A message that was sent before the search's start state arrives. */
   deliverPreexisting: 0,
+  /** A server sends a request, which arrives in the same step. */
   request: 1,
+  /** A server sends a request, which stays in flight. */
   send: 2,
+  /** Something happens at one server, such as a timeout or a crash. */
   action: 3,
   deliver: 4,
   duplicate: 5,
@@ -31,7 +35,7 @@ const INDEX_SHIFT = 13;
 
 /**
  * Returns the code of a step whose reply arrives. Add another `ReplyFateCode` to get the code of that variant. `slot`
- * is the row's node or message that starts the step, and `index` selects one of the node's requests or actions.
+ * holds the server or message that starts the step, and `index` selects one of that server's requests or actions.
  */
 export const stepCodeOf = (kind: StepKind, slot: number, index: number): StepCode =>
   (index << INDEX_SHIFT) | (slot << SLOT_SHIFT) | (kind << KIND_SHIFT);

@@ -96,6 +96,7 @@ function targetForGoal(world: World, goal: QueryGoal, bounds: ModelCheckBounds):
   }
 }
 
+/** A claim is a statement about all runs that a lesson or a quiz question relies on. */
 function claimTarget({ options: { voters } }: World, claim: Claim): SearchTarget {
   const { maxLogLength = Infinity, participants = voters } = claim.bounds;
   const assumptions = [];

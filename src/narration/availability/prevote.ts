@@ -16,6 +16,7 @@ import { LEADER_CONTACT_KINDS, type RuleNarrations, textFromFacts } from '../cor
 import { rejectionSentence, type Sentence, type SentenceWriters, actionSentence } from '../core/sentence.ts';
 import { LEADER_CONTACT_EXPIRED, whyNoOtherLeader } from './leader-stickiness.ts';
 
+/** The sentence for each outcome of an event at server `me`: the id of the rule behind it, what happened, and why. */
 export const PREVOTE_SENTENCES = {
   startsPreVote: ({ term, waited: waitTime, previousRole }, me, { isUserTriggered }) => {
     const time = formatDuration(waitTime);
@@ -73,6 +74,7 @@ export const electionAfterPreVote = (me: ServerId, term: Term): Sentence =>
  * `outgoing` is reported only during joint consensus, and says whether the count is for C_old.
  */
 export const PREVOTE_RULE_TEXT: RuleNarrations = {
+  // PreVote phase
   'PV-1': {
     whenApplied: textFromFacts(
       ['term'],
@@ -80,6 +82,7 @@ export const PREVOTE_RULE_TEXT: RuleNarrations = {
         richText`${serverRef(me)}’s election timer expired, so ${serverRef(me)} sends PreVote requests for term ${termRef(term)}.`,
     ),
   },
+  // Pre-vote conditions
   'PV-2': {
     whenApplied: [
       ...textFromFacts(
@@ -123,6 +126,7 @@ export const PREVOTE_RULE_TEXT: RuleNarrations = {
     ),
     outcomesExplainedWhenDisabled: ['grantsPreVote'],
   },
+  // No term change on PreVote
   'PV-3': {
     whenDisabled: textFromFacts(
       ['candidateId', 'askedTerm', 'term'],
@@ -131,6 +135,7 @@ export const PREVOTE_RULE_TEXT: RuleNarrations = {
     ),
     outcomesExplainedWhenDisabled: ['grantsPreVote'],
   },
+  // Pre-vote majority
   'PV-4': {
     whenApplied: [
       ...textFromFacts(

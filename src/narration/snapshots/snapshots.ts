@@ -7,6 +7,7 @@ import { rejectionSentence, type SentenceWriters, actionSentence } from '../core
 
 const coveredEntries = (lastIndex: Index): RichText => entryRangeText(1, lastIndex);
 
+/** The sentence for each outcome of an event at server `me`: the id of the rule behind it, what happened, and why. */
 export const SNAPSHOT_SENTENCES = {
   compacts: ({ lastIndex }, me) =>
     actionSentence(
@@ -55,6 +56,7 @@ export const SNAPSHOT_SENTENCES = {
 
 /** The text for each rule id, built from the named values (facts) that the rule reported at server `me`. */
 export const SNAPSHOT_RULE_TEXT: RuleNarrations = {
+  // Log compaction
   'SN-1': {
     whenApplied: textFromFacts(
       ['index'],
@@ -69,6 +71,7 @@ export const SNAPSHOT_RULE_TEXT: RuleNarrations = {
           : richText`${serverRef(me)}’s snapshot already covers the log through entry ${lastIndex}, so there is nothing to compact at index ${index}.`,
     ),
   },
+  // Snapshot transfer
   'SN-3': {
     whenApplied: [
       ...textFromFacts(
@@ -84,6 +87,7 @@ export const SNAPSHOT_RULE_TEXT: RuleNarrations = {
       ),
     ],
   },
+  // InstallSnapshot term check
   'SN-4': {
     whenApplied: textFromFacts(
       ['leaderId', 'term'],
@@ -97,6 +101,7 @@ export const SNAPSHOT_RULE_TEXT: RuleNarrations = {
     ),
     rejectionReason: OLD_TERM_REASON,
   },
+  // Snapshot chunks
   'SN-5': {
     whenApplied: textFromFacts(
       ['lastIncludedIndex'],
@@ -126,6 +131,7 @@ export const SNAPSHOT_RULE_TEXT: RuleNarrations = {
       ),
     ],
   },
+  // Stale snapshot
   'SN-6': {
     whenRejected: textFromFacts(
       ['lastIncludedIndex', 'commitIndex'],
@@ -139,6 +145,7 @@ export const SNAPSHOT_RULE_TEXT: RuleNarrations = {
     ),
     outcomesExplainedWhenDisabled: ['receivesChunk', 'installsSnapshot', 'needsNoSnapshot'],
   },
+  // Log suffix retention
   'SN-7': {
     whenApplied: textFromFacts(
       ['lastIncludedIndex'],
@@ -152,6 +159,7 @@ export const SNAPSHOT_RULE_TEXT: RuleNarrations = {
     ),
     outcomesExplainedWhenDisabled: ['receivesChunk', 'installsSnapshot'],
   },
+  // Snapshot installation
   'SN-8': {
     whenApplied: textFromFacts(
       ['lastIncludedIndex'],
@@ -159,6 +167,7 @@ export const SNAPSHOT_RULE_TEXT: RuleNarrations = {
         richText`${serverRef(me)}’s log has no entry that matches the snapshot’s last entry (index ${lastIndex}), so the snapshot replaces the log.`,
     ),
   },
+  // Consistency check after compaction
   'SN-9': {
     whenDisabled: textFromFacts(
       ['prevLogIndex', 'lastIncludedIndex'],

@@ -23,7 +23,10 @@ export function atApplySwitchRejection(world: World): CommandRejection | null {
   return world.options.configurationAtApply === true ? switchOffRejection(world) : switchOnRejection(world);
 }
 
-/** A pending disk write or message could still give a server a configuration entry that it would then not use. */
+/**
+ * Rejects the switch while a pending disk write or message could still give a server a configuration entry that the
+ * server would not use, because it has not applied that entry.
+ */
 function switchOnRejection(world: World): CommandRejection | null {
   const writingNode = world.nodes.find((node) =>
     node.pendingWrites.some(({ persistent }) => hasUnappliedConfiguration(node, persistent.log)),
@@ -50,7 +53,10 @@ function switchOffRejection({ nodes }: World): CommandRejection | null {
   return deposedLeader === undefined ? null : rejectCommand('staleLeader', { server: deposedLeader.id });
 }
 
-/** A restart resets commitIndex, so the server may have to learn again that the entry is committed. */
+/**
+ * Whether the last configuration entry in `log` still has to be applied. A restart resets commitIndex, so an entry that
+ * was applied earlier counts as unapplied until the server learns again that it is committed.
+ */
 const hasUnappliedConfiguration = ({ server }: SimNode, log: Log): boolean =>
   (lastConfigurationEntry(log)?.index ?? 0) > Math.min(appliedConfigurationIndex(log), server.volatile.commitIndex);
 
@@ -59,7 +65,9 @@ function unappliedConfigurationIn(world: World, receiver: ServerId, message: Env
   if (message.type !== 'AppendEntriesRequest') return null;
   const { currentTerm, log } = nodeOf(world, receiver).durable;
   if (message.term < currentTerm) return null;
-  const applied = Math.max(message.leaderCommit, appliedConfigurationIndex(log), log.base.index);
-  const entry = message.entries.findLast(({ index, payload }) => payload.kind === 'configuration' && index > applied);
+  const appliedIndex = Math.max(message.leaderCommit, appliedConfigurationIndex(log), log.base.index);
+  const entry = message.entries.findLast(
+    ({ index, payload }) => payload.kind === 'configuration' && index > appliedIndex,
+  );
   return entry?.index ?? null;
 }

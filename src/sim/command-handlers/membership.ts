@@ -114,7 +114,8 @@ function rejectIfNoLeader(world: World, leader: ServerId): CommandRejection | nu
     : rejectCommand('changeNeedsLeader', { server: leader });
 }
 
-const targetLeader = (world: World, leader: ServerId): ServerId => leader || newestLeader(world)!.id;
+const targetLeader = (world: World, leader: ServerId): ServerId =>
+  leader === ANY_SERVER ? newestLeader(world)!.id : leader;
 
 /** The configuration after the leader has completed all requested changes. */
 export const pendingConfiguration = (world: World, leader: ServerId): Configuration =>

@@ -1,4 +1,7 @@
-/** Executes the commands that apply to one server: its process, timers, disk and clock. */
+/**
+ * Executes the commands that apply to one server: its process, timers, disk and clock. A node is the simulated machine,
+ * and `node.server` is the Raft state on it.
+ */
 import { configurationOf, isVoterIn } from '../../raft/core/configuration.ts';
 import { lastIndex, truncate } from '../../raft/core/log.ts';
 import { initialPersistentState, createPersistentState } from '../../raft/core/state.ts';
@@ -52,7 +55,8 @@ export const SERVER_HANDLERS: CommandHandlers<typeof SERVER_COMMANDS> = {
       node.statusChangedAt = world.now;
       node.durable = lose === 'all' ? emptyDisk(world, server) : damagedDisk(node.durable, lose);
       world.hasLostSafetyGuarantees ||= lose !== 'none';
-      // Write numbers continue. All earlier writes count as done, so that nothing waits for one that was lost.
+      // Disk writes keep their numbering across a restart. All earlier writes count as done, so that nothing waits for
+      // one that the crash lost.
       const { id, volatile } = node.server;
       node.lastDurableWriteId = volatile.writes.issued;
       node.server = { id, persistent: node.durable, volatile };
@@ -76,7 +80,8 @@ export const SERVER_HANDLERS: CommandHandlers<typeof SERVER_COMMANDS> = {
       node.isPausedWithClockRunning = false;
       node.status = 'up';
       node.statusChangedAt = world.now;
-      // Queue the inbox first, so that it is handled before a timer that is already due.
+      // The inbox holds the messages and finished disk writes that arrived during the pause. Queue them first, so that
+      // they are handled before a timer that is already due.
       for (const { envelope, write } of node.inbox) {
         const seq = world.nextSeq++;
         if (envelope !== null) enqueue(world.queue, world.now, seq, ScheduledKind.message, FROM_INBOX, envelope);
@@ -86,7 +91,7 @@ export const SERVER_HANDLERS: CommandHandlers<typeof SERVER_COMMANDS> = {
         }
       }
       node.inbox = [];
-      // After a stall, the pause counts against the timers, because the clock kept running.
+      // If the clock kept running (the `stall` command), the length of the pause counts against the timers.
       thawTimers(world, node, (remaining) =>
         isPausedWithClockRunning ? Math.max(0, remaining - (world.now - pausedAt)) : remaining,
       );
@@ -132,7 +137,7 @@ export const SERVER_HANDLERS: CommandHandlers<typeof SERVER_COMMANDS> = {
       const { base: snapshotBase } = raftServer.persistent.log;
       const { lastApplied } = stateMachine;
       if (upTo > lastApplied) return rejectCommand('notApplied', { server, index: upTo, applied: lastApplied });
-      const lastIncludedIndex = upTo || lastApplied;
+      const lastIncludedIndex = upTo === ALL_APPLIED_ENTRIES ? lastApplied : upTo;
       return lastIncludedIndex > snapshotBase.index
         ? null
         : rejectCommand('nothingToCompact', { server, index: lastIncludedIndex, last: snapshotBase.index });
@@ -171,7 +176,8 @@ export const SERVER_HANDLERS: CommandHandlers<typeof SERVER_COMMANDS> = {
     check: (world, { server }) => {
       const rejection = rejectIfNotRunning(world, server);
       if (rejection !== null) return rejection;
-      // Check the option, not the timer: during a leadership transfer, the timer also runs without CheckQuorum.
+      // A leader checks its quorum when its election timer expires. A running timer doesn't prove that CheckQuorum is
+      // on, because a leadership transfer starts that timer too.
       const isLeader = nodeOf(world, server).server.volatile.role.name === 'leader';
       return isLeader && world.options.checkQuorum === true ? null : rejectCommand('noQuorumCheck', { server });
     },

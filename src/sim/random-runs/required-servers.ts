@@ -1,4 +1,7 @@
-/** Determines which servers must be running and connected for the liveness check to expect progress. */
+/**
+ * Determines which servers must be running and connected for the liveness check to expect progress. That check ends a
+ * random run: it heals the faults and verifies that the cluster recovers.
+ */
 import {
   latestConfigurationIndex,
   configurationOf,

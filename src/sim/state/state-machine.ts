@@ -21,12 +21,14 @@ export interface StateMachine {
   /** The result of the last applied entry. */
   readonly result: string;
   readonly remark: ResultRemark;
-  /** The session rules that fired for the last applied entry. */
+  /** The client session rules, such as duplicate detection, that were used for the last applied entry. */
   readonly firedRules: readonly RuleReport[];
   readonly sessions: Sessions;
 }
 
-/** Qualifies a result: the key had no value, the response was cached, or the session had expired. */
+/**
+ * Qualifies a result: ordinary (''), the key had no value, a duplicate got the cached response, or the session expired.
+ */
 export type ResultRemark = '' | 'noValue' | 'repeated' | 'expired';
 export type ApplyResult = Pick<StateMachine, 'result' | 'remark'>;
 
@@ -74,7 +76,7 @@ export function stateMachineAt(log: Log, index: Index): StateMachine {
   let machine = snapshot === null ? EMPTY_STATE_MACHINE : restoreStateMachine(snapshot);
   for (let entryIndex = log.base.index + 1; entryIndex <= index; entryIndex++) {
     const entry = entryAt(log, entryIndex);
-    // An entry is missing only if a disabled rule has left a gap.
+    // An entry is missing only if the user has disabled a Raft rule, and that has left a gap in the log.
     if (entry !== undefined) machine = applyEntry(machine, entry);
   }
   return machine;
@@ -93,7 +95,8 @@ export const createApplyCache = (): ApplyCache => ({
 });
 
 /**
- * Applies `entry` using the cache. A server that has rebuilt an equal state separately gets the shared object again.
+ * Applies `entry` using the cache. If a server has its own copy of the state, as after a restart, and its result equals
+ * the cached one, the cached object is returned, so that the server's later applies hit the cache again.
  */
 export function applyCached(cache: ApplyCache, machine: StateMachine, entry: Entry): StateMachine {
   if (cache.entry === entry && cache.before === machine) return cache.after;

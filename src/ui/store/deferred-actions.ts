@@ -1,4 +1,7 @@
-/** Loads `deferred-slices.ts` on first use, and forwards the actions of its slices. */
+/**
+ * Provides the store's deferred actions, which are those that the first screen doesn't need. The first call downloads
+ * their code, `deferred-slices.ts`, and every call is forwarded to it.
+ */
 import type { DeferredActions, DeferredSliceDependencies, DeferredSlices } from './deferred-slices.ts';
 import { storeText } from './text.ts';
 
@@ -43,7 +46,7 @@ export function createDeferredSliceLoader(dependencies: DeferredSliceDependencie
   return {
     actions,
     load,
-    /** Makes every action that the object lacks a deferred one. */
+    /** Makes `loadedActions` fall back to the deferred actions for any name that it lacks. */
     addActionsTo: <Actions extends object>(loadedActions: Actions): Actions & DeferredActions =>
       Object.setPrototypeOf(loadedActions, actions),
   };

@@ -93,7 +93,8 @@ export type {
 
 /** Subscribe with the narrowest selector possible, to avoid needless renders. */
 export const useStore = createSelectorHook(appStore.store);
-/** Read by the animation loop only, never by a component while rendering. */
+/** The values that change on every animation frame. Only the animation loop reads them, never a rendering component. */
 export const live = appStore.live;
 export const actions = appStore.actions;
+/** Downloads the parts of the store that the first screen doesn't need. */
 export const loadDeferredSlices = appStore.loadDeferredSlices;

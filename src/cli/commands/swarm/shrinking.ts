@@ -21,15 +21,16 @@ export interface ShrunkFailure {
 }
 
 /** Returns null if a replay doesn't fail in the same way, which happens for checks that only the random run makes. */
-export function shrinkFailure({ run }: RandomRun, { kind, event }: Failure): ShrunkFailure | null {
-  const failureTime = event === null ? Infinity : timeAfterEvents(run, event + 1);
+export function shrinkFailure({ run }: RandomRun, { kind, event: failingEventId }: Failure): ShrunkFailure | null {
+  const failureTime = failingEventId === null ? Infinity : timeAfterEvents(run, failingEventId + 1);
   const runUntilFailure = { ...run, commands: run.commands.filter(({ at }) => at <= failureTime) };
   let remainingEvents = EVENT_BUDGET;
   let smallest: ShrunkFailure | null = null;
 
   function stillFails(candidate: Run): boolean {
     if (remainingEvents <= 0) return false;
-    const outcome = event === null ? replayAndRecover(candidate) : replayUntil(candidate, failureTime + EXTRA_TIME);
+    const outcome =
+      failingEventId === null ? replayAndRecover(candidate) : replayUntil(candidate, failureTime + EXTRA_TIME);
     remainingEvents -= outcome.events;
     const failure = failureIn(outcome);
     if (failure?.kind !== kind) return false;
@@ -50,13 +51,18 @@ export function timeAfterEvents(run: Run, events: number): Micros {
 /** A disabled rule can cause an endless flood of messages, so a replay has a limit too. */
 const MAX_REPLAY_EVENTS = 200_000;
 
+const NO_LIVENESS_FAILURE: LivenessFailure = '';
+
 function replayUntil(run: Run, end: Micros): RandomRun {
   const world = createWorld(run);
   advanceTo(world, end, MAX_REPLAY_EVENTS);
-  return clientRunResult(world, '');
+  return clientRunResult(world, NO_LIVENESS_FAILURE);
 }
 
-/** Heals whatever faults remain, so that removing a command that heals a fault never causes the failure. */
+/**
+ * Replays the run, heals the remaining faults, and checks that the cluster recovers. Without the healing, shrinking
+ * could cause a false failure by removing a command such as a restart.
+ */
 function replayAndRecover(run: Run): RandomRun {
   const world = createWorld(run);
   while (world.nextCommandIndex < run.commands.length) processNextEvent(world);

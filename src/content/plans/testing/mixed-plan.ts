@@ -8,7 +8,10 @@ export const ANSWERS = [
   { text: 'S2', right: true, because: 'Its log is the most up-to-date.' },
 ];
 
+/** The point in the run after its first three events, at time 0. */
 const START = { events: 3, now: 0 };
+/** The answer is revealed at the next step that has a note or a question. */
+const NEXT_STEP = '';
 
 export const linkToQuestion = (answers: typeof ANSWERS): Promise<string> =>
   writeRunLink({
@@ -18,7 +21,7 @@ export const linkToQuestion = (answers: typeof ANSWERS): Promise<string> =>
     end: START,
     viewState: {},
     title: 'A linked run',
-    story: [{ moment: START, note: 'The servers start.', question: { text: 'Who wins?', answers, until: '' } }],
+    story: [{ moment: START, note: 'The servers start.', question: { text: 'Who wins?', answers, until: NEXT_STEP } }],
   });
 
 export const createMixedPlan = async (): Promise<Plan> => ({

@@ -37,8 +37,9 @@ export interface QuorumTally {
 export function quorumGroupOf(event: ServerTransition, { outgoing }: Facts, index: Index = 0): QuorumGroup {
   const rules = activeRules(QUORUM_RULES, event.options);
   const groups = rules.quorumGroups(configurationUsedFor(event, index));
-  // If configurations take effect when applied, joint consensus can begin in the middle of an event. With rule MC-4
-  // disabled, it can even begin and end within one event.
+  // `groups` is [C_new, C_old] during joint consensus, and otherwise has one element. C_old can be missing from it: if
+  // configurations take effect when applied, joint consensus can begin in the middle of an event. With the rule "One
+  // change at a time" disabled, it can even begin and end within one event.
   const members =
     groups[outgoing ?? 0] ?? rules.quorumGroups(configurationOf(event.after!, event.options))[outgoing!] ?? groups[0]!;
   const quorumGroup = {
@@ -67,8 +68,8 @@ export function nonVoterField(
 }
 
 /**
- * Returns the facts if fewer than a majority agreed, and otherwise undefined. `countFact` names the fact that holds the
- * count.
+ * Returns the count and the group's size, such as `{ votes: 2, of: 5 }`, if fewer than a majority agreed, and otherwise
+ * undefined. `countFact` names the fact that holds the count.
  */
 export function majorityShortfallFacts(
   event: ServerTransition,

@@ -22,17 +22,19 @@ import {
   termAfter,
 } from '../lookup/events.ts';
 
-/** The most votes that are listed in addition to the deciding vote. */
-const MAX_VOTERS = 4;
+/** The most votes that are listed in addition to the deciding vote, which is the one that completed the majority. */
+const MAX_LISTED_VOTES = 4;
 
 /** Returns the events in order of importance. They need not be connected to `event` by any message. */
 export function decidingEvents(history: History, event: SimEvent): SimEvent[] {
   const { envelope, lossReason, kind, at, id, server } = event;
-  const wasQueued = kind === 'deliver' && envelope !== null && envelope.deliverAt < at;
+  const waitedForPausedServer = kind === 'deliver' && envelope !== null && envelope.deliverAt < at;
   const events = [
     lossReason === 'down' ? lastCrash(history, id, envelope!.to) : null,
-    wasQueued ? lastCommand(history, id, ({ name, args }) => name === 'resume' && args['server'] === server) : null,
-    ...(becameLeader(event) ? voteEventsOf(history, event).slice(0, MAX_VOTERS) : []),
+    waitedForPausedServer
+      ? lastCommand(history, id, ({ name, args }) => name === 'resume' && args['server'] === server)
+      : null,
+    ...(becameLeader(event) ? voteEventsOf(history, event).slice(0, MAX_LISTED_VOTES) : []),
     committedEntryCreation(history, event),
     ...findMissingResponseCauses(history, event),
   ];
@@ -43,7 +45,7 @@ export function decidingEvents(history: History, event: SimEvent): SimEvent[] {
 export function findRejectionCauses(history: History, event: SimEvent): SimEvent[] {
   return event.firedRules
     .filter(({ verdict }) => verdict === 'rejected')
-    .map((fired) => causeOfRejection(history, event, fired))
+    .map((report) => causeOfRejection(history, event, report))
     .filter((other) => other !== null);
 }
 

@@ -27,13 +27,13 @@ export function lastEventWhere(
   matches: (event: SimEvent) => boolean,
 ): SimEvent | null {
   let segmentCount = 0;
-  let segment = -1;
+  let currentSegment: number | null = null;
   let event = findLastEvent(history, before, marks, server);
   while (event !== null) {
     if ((server === ANY_SERVER || event.server === server) && matches(event)) return event;
     event = findLastEvent(history, event.id, marks, server);
-    if (event === null || segmentOf(history, event.id) === segment) continue;
-    segment = segmentOf(history, event.id);
+    if (event === null || segmentOf(history, event.id) === currentSegment) continue;
+    currentSegment = segmentOf(history, event.id);
     if (++segmentCount > MAX_SEGMENTS) return null;
   }
   return null;
@@ -74,7 +74,7 @@ export function electionWinEvent(history: History, server: ServerId, term: Term,
   );
 }
 
-/** Returns the event in which the leader of `term` created the entry; null for entries from the starting logs. */
+/** Returns the event in which the leader of `term` created the entry; null if the run started with that entry. */
 export function entryCreationEvent(history: History, index: Index, term: Term, before: EventId): SimEvent | null {
   const { ghostState } = history.end;
   for (const record of ghostState === null ? [] : allTerms(ghostState)) {
@@ -84,7 +84,7 @@ export function entryCreationEvent(history: History, index: Index, term: Term, b
   return lastEventWhere(history, before, EventMark.append, ANY_SERVER, (event) => gainedEntry(event, index, term));
 }
 
-/** Whether the event added the entry to the server's log. */
+/** Whether the event added the entry to the server's log. `before` and `after` are the server's states around it. */
 export function gainedEntry({ before, after }: SimEvent, index: Index, term: Term): boolean {
   return before !== null && after !== null && holdsEntry(after, index, term) && !holdsEntry(before, index, term);
 }

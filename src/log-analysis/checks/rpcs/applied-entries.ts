@@ -7,11 +7,16 @@ import type { ObservedLog, ObservedRun, ServerKey } from '../../observation.ts';
 import { commandIn } from '../../observed-log.ts';
 import type { RpcContext } from './rpc-context.ts';
 
+const NO_STATE_FIELDS = [] as const;
+
 interface ApplyProgress {
-  /** The line and the log index of the last applied entry. Directly after a start, the start's line and null. */
+  /** The line of the last applied entry, or of the server's start if it has applied no entry since. */
   readonly position: number;
+  /** The log index of the last applied entry, or null if the server has applied none since its start. */
   readonly index: Index | null;
-  /** The snapshots since then. A service may reject them, so the next entry can follow any of these or the last entry. */
+  /**
+   * The snapshots delivered since then. A service may reject them, so the next entry can follow any of them or `index`.
+   */
   readonly snapshots: { readonly index: Index; readonly position: number }[];
 }
 
@@ -56,12 +61,13 @@ export function checkAppliedEntries({ run, states, forEachLine, nameOf, cite, re
         servers: [...new Set([run.observations[firstApplication.position]!.server, server])],
         term,
         evidence: [
-          cite(firstApplication.position, `applies ${firstApplication.command} at index ${index}`, []),
-          cite(position, `applies ${command} at index ${index}`, []),
+          cite(firstApplication.position, `applies ${firstApplication.command} at index ${index}`, NO_STATE_FIELDS),
+          cite(position, `applies ${command} at index ${index}`, NO_STATE_FIELDS),
         ],
       });
 
-    // After a start, the service restores its own snapshot. Only a state without any snapshot says where it begins.
+    // After a start, the service restores its own snapshot, whose index is unknown (null). Only if the server has no
+    // snapshot at all is it certain that the service starts from index 0.
     const startIndex = states.after(server, progress.position)?.log?.snapshotIndex === 0 ? 0 : null;
     const previousIndex = progress.index ?? startIndex;
     const snapshotIndexes = progress.snapshots.map((snapshot) => snapshot.index);
@@ -74,8 +80,8 @@ export function checkAppliedEntries({ run, states, forEachLine, nameOf, cite, re
         servers: [server],
         term,
         evidence: [
-          cite(snapshot.position, `applies a snapshot through index ${snapshot.index}`, []),
-          cite(position, `applies entry ${index} next`, []),
+          cite(snapshot.position, `applies a snapshot through index ${snapshot.index}`, NO_STATE_FIELDS),
+          cite(position, `applies entry ${index} next`, NO_STATE_FIELDS),
         ],
       });
     if (previousIndex === null || [previousIndex, ...snapshotIndexes].includes(index - 1)) return;
@@ -90,8 +96,8 @@ export function checkAppliedEntries({ run, states, forEachLine, nameOf, cite, re
       servers: [server],
       term,
       evidence: [
-        cite(progress.position, progress.index === null ? 'starts' : `applies entry ${previousIndex}`, []),
-        cite(position, `applies entry ${index} next`, []),
+        cite(progress.position, progress.index === null ? 'starts' : `applies entry ${previousIndex}`, NO_STATE_FIELDS),
+        cite(position, `applies entry ${index} next`, NO_STATE_FIELDS),
       ],
     });
   });

@@ -5,14 +5,17 @@ import type { EntryRun } from '../../observed-rpc.ts';
 import type { Mutable } from '../mutable.ts';
 import type { Cluster } from './cluster-builder.ts';
 
-/** Logs and applied entries need no conversion, unless there is a snapshot: both count from 1 in every lab. */
+/**
+ * Converts the indexes in RPCs and server states, in place. Logs and applied entries already count from 1 in every
+ * course lab, so they need no conversion, except for a log's snapshot index.
+ */
 export function convertIndexes(clusters: readonly Cluster[]): void {
   // If indexes start at 0, the first request with entries has a prevLogIndex of -1. Only the first one counts, because
   // a bug in backtracking can cause a -1 later.
-  const firstWithEntries = clusters.flatMap(
+  const firstRpcWithEntries = clusters.flatMap(
     ({ rpcs }) => rpcs.find(({ entries }) => (entries?.[0]?.term ?? 0) > 0) ?? [],
   )[0];
-  const startsAtZero = firstWithEntries?.logIndex === -1;
+  const startsAtZero = firstRpcWithEntries?.logIndex === -1;
   const convert = (index: Index): Index => Math.max(0, startsAtZero ? index + 1 : index);
   for (const { observations, rpcs } of clusters) {
     for (const rpc of rpcs) {
@@ -31,7 +34,10 @@ export function convertIndexes(clusters: readonly Cluster[]): void {
   }
 }
 
-/** Many logs begin with a placeholder entry at index 0, which a request that starts before index 0 carries too. */
+/**
+ * Many logs begin with a placeholder entry at index 0, so a request with a prevLogIndex of -1 includes it. Each
+ * `EntryRun` stands for `count` consecutive entries of one term.
+ */
 const withoutPlaceholder = ([first, ...rest]: readonly EntryRun[]): EntryRun[] =>
   first === undefined || first.count === 1 ? rest : [{ ...first, count: first.count - 1 }, ...rest];
 
@@ -40,7 +46,8 @@ function shiftSnapshots(observations: Cluster['observations']): void {
   for (const { log } of observations) if (log !== undefined && log.snapshotIndex > 0) compactedLogs.add(log);
   for (const log of compactedLogs) log.snapshotIndex++;
   if (compactedLogs.size === 0) return;
-  // A save doesn't say whether its log had a snapshot, so the end of that log is unknown.
+  // A `save` event (a write of persistent state) doesn't say whether its log had a snapshot, so it is unknown whether
+  // that log's last index must be shifted too.
   for (const observation of observations) {
     const { event } = observation;
     if (event?.type === 'save' && event.state)

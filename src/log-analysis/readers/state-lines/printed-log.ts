@@ -15,7 +15,9 @@ interface Entries {
 export interface LogReader {
   /** Returns undefined if the log is malformed. The result shares as much as possible with the server's previous log. */
   read(fields: Fields, previous: ObservedLog | undefined): ObservedLog | undefined;
-  /** Whether a log has started with a placeholder for index 0, as many implementations have. */
+  /**
+   * Whether any log read so far began with a placeholder, the dummy entry that many implementations keep at index 0.
+   */
   hasPlaceholder: boolean;
   /** Whether a real entry had index 0. */
   startsAtZero: boolean;
@@ -30,8 +32,8 @@ export function createLogReader(intern: Interner): LogReader {
     if (!terms.every((term) => term !== undefined)) return undefined;
     const firstIndex = toInteger(entries?.[0]?.index);
     const hasIndexes = entries?.every((entry, i) => toInteger(entry!.index) === firstIndex! + i) === true;
-    const entryCommands = entries?.some((entry) => entry!.command !== undefined) === true;
-    const commands = entryCommands ? entries.map((entry) => entry!.command ?? null) : commandList;
+    const entriesHaveCommands = entries?.some((entry) => entry!.command !== undefined) === true;
+    const commands = entriesHaveCommands ? entries.map((entry) => entry!.command ?? null) : commandList;
     return {
       terms,
       commands: Array.isArray(commands) && commands.length === terms.length ? commands : null,
@@ -51,7 +53,8 @@ export function createLogReader(intern: Interner): LogReader {
     let snapshotIndex = Math.max(0, toInteger(fields.snapshotIndex) ?? 0);
     let snapshotTerm = toInteger(fields.snapshotTerm) ?? 0;
 
-    // No entry has term 0. After a snapshot, the placeholder has the snapshot's index, but its term can be stale.
+    // No real entry has term 0, so such an entry is a placeholder. After a snapshot, the placeholder can have any term,
+    // even a stale one, so it is recognized by its index, its missing command, or a placeholder in an earlier log.
     let isFirstAPlaceholder = terms[0]! <= 0;
     reader.hasPlaceholder ||= isFirstAPlaceholder;
     if (firstIndex === 0) reader.startsAtZero ||= !isFirstAPlaceholder;
@@ -63,13 +66,13 @@ export function createLogReader(intern: Interner): LogReader {
     } else isFirstAPlaceholder ||= reader.hasPlaceholder && snapshotIndex > 0 && terms.length > 0;
     if (isFirstAPlaceholder && snapshotTerm <= 0) snapshotTerm = terms[0]!;
 
-    const start = isFirstAPlaceholder ? 1 : 0;
-    return shareWith(previous, {
+    const placeholderCount = isFirstAPlaceholder ? 1 : 0;
+    return shareArraysWith(previous, {
       snapshotIndex,
       snapshotTerm: snapshotIndex > 0 && snapshotTerm > 0 ? snapshotTerm : null,
-      length: terms.length - start,
-      terms: start === 0 ? terms : terms.slice(start),
-      commands: entries.commands?.slice(start).map((command) => intern(commandText(command))) ?? null,
+      length: terms.length - placeholderCount,
+      terms: placeholderCount === 0 ? terms : terms.slice(placeholderCount),
+      commands: entries.commands?.slice(placeholderCount).map((command) => intern(commandText(command))) ?? null,
     });
   }
 
@@ -85,8 +88,11 @@ function commandText(command: PrintedValue): string {
   return `{${fields.toSorted().join(', ')}}`;
 }
 
-/** Each line repeats the whole log, so separate arrays would take several times as much memory as the input. */
-function shareWith(previous: ObservedLog | undefined, log: ObservedLog): ObservedLog {
+/**
+ * Returns `log`, reusing the arrays of `previous` where their entries agree. Each line repeats the whole log, so
+ * separate arrays would take several times as much memory as the input.
+ */
+function shareArraysWith(previous: ObservedLog | undefined, log: ObservedLog): ObservedLog {
   if (previous?.snapshotIndex !== log.snapshotIndex || previous.snapshotTerm !== log.snapshotTerm) return log;
   if ((previous.commands === null) !== (log.commands === null)) return log;
   const terms = previous.terms as Term[];

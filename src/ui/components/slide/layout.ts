@@ -56,8 +56,9 @@ export function countLines(runs: readonly TextRun[], width: number, fontSize: nu
 
 export interface FooterContent {
   readonly paragraphs: readonly (readonly TextRun[])[];
+  /** The answer options, if the slide asks a question. */
   readonly options: readonly string[];
-  /** Each paragraph belongs below one half of a split view. */
+  /** Whether the picture compares two runs side by side, with one paragraph below each. */
   readonly isSplit?: boolean;
 }
 
@@ -99,8 +100,8 @@ const SIDE_PANEL_WIDTH = 420;
 const SIDE_PANEL_HEIGHT = 260;
 
 /**
- * Chooses the largest text that leaves the picture its height. Only a scenario's long note makes the footer taller, and
- * its text goes below the usual minimum only if the footer would take more than half of the slide.
+ * Chooses the largest font size at which the footer keeps its usual height. If the text is too long for that, as a
+ * scenario's note can be, the footer grows. The font then shrinks further only to keep it within half of the slide.
  */
 export function layOutFooter({ paragraphs, options, isSplit = false }: FooterContent, size: ElementSize): FooterLayout {
   const form = slideFormOf(size);
@@ -143,12 +144,12 @@ function layOutOptions(texts: readonly string[], width: number, maxFontSize: num
   const heightOf = (lineCount: number, fontSize: number) =>
     Math.max(MIN_OPTION_HEIGHT, OPTION_FRAME_HEIGHT + lineCount * fontSize * OPTION_LINE_HEIGHT);
   const smallSize = Math.min(maxFontSize, MIN_TEXT_SIZE);
-  const room = width - GAP * (options.length - 1);
+  const availableWidth = width - GAP * (options.length - 1);
   for (let lineCount = 1; lineCount <= (form === 'narrow' ? 1 : MAX_LINES_PER_OPTION_IN_ROW); lineCount++)
     for (const fontSize of lineCount === 1 ? [maxFontSize, smallSize] : [smallSize]) {
       const widths = options.map((text) => OPTION_FRAME_WIDTH + narrowestWidth(text, lineCount, fontSize));
-      if (sum(widths) > room) continue;
-      const canBeEqual = (max(widths) ?? 0) * options.length <= room;
+      if (sum(widths) > availableWidth) continue;
+      const canBeEqual = (max(widths) ?? 0) * options.length <= availableWidth;
       return { fontSize, widths: canBeEqual ? widths.map(() => 1) : widths, height: heightOf(lineCount, fontSize) };
     }
   const heights = options.map((text) =>
@@ -167,7 +168,8 @@ function narrowestWidth(text: string, lineCount: number, fontSize: number): numb
 
 /**
  * Returns the size to draw the picture at. If the space is too short, the picture is drawn larger and then scaled down.
- * If the space is too large, the picture is centered in it.
+ * If the space is too large, the picture is centered in it. `partCount` is the number of views or compared runs in the
+ * picture, which a narrow slide stacks vertically.
  */
 export function pictureSizeFor(
   size: ElementSize,

@@ -1,6 +1,7 @@
 /**
- * The space for a server's label, next to its icon and outside the ring. A slot overlaps no icon, partition band,
- * caption or other slot. Slots are assigned before the text is known, so labels don't move when roles change.
+ * Assigns each server a slot: the space for its label, next to its icon and outside the ring of servers. A slot
+ * overlaps no icon, partition band, caption or other slot. Slots are assigned before the text is known, so labels don't
+ * move when roles change.
  */
 import { cross } from 'd3';
 import {
@@ -46,7 +47,7 @@ interface LabelPlacementInput {
   readonly clientPositions?: readonly Point[];
   /** The font scale, which is 1 on a laptop. */
   readonly fontScale: number;
-  /** Group outlines run `outlineRadius` pixels from these segments. Labels avoid them if possible. */
+  /** The outlines around groups of servers run `outlineRadius` pixels from these segments. Labels try to avoid them. */
   readonly outlineCenterlines?: readonly { readonly a: Point; readonly b: Point }[];
   readonly outlineRadius?: number;
 }
@@ -55,8 +56,8 @@ interface LabelPlacementInput {
 export const LABEL_LINE_HEIGHT = 19;
 /** The share of a slot's unused height that goes above its text, which keeps the text close to the server. */
 export const SPARE_SHARE_ABOVE = { below: 0, beside: 0.5, above: 1 } as const;
-/** The smallest fits "Candidate". */
-const CANDIDATE_WIDTHS = [164, 140, 128, 118, 108, 94, 78];
+/** The widths to try, in pixels. The smallest fits the role label "Candidate". */
+const SLOT_WIDTHS = [164, 140, 128, 118, 108, 94, 78];
 /** A narrower slot has no room for a status line. */
 const MIN_STATUS_WIDTH = 94;
 const NO_SLOT: LabelSlot = { left: 0, top: 0, right: 0, bottom: 0, anchor: 'start', side: 'beside', lineCount: 0 };
@@ -71,7 +72,7 @@ const SHORT_LABEL_WIDTH = 60;
 /** What makes one slot worse than another. Only the ratios matter. */
 const COST = {
   missingLine: 45,
-  missingPixel: 0.4,
+  missingPixelOfWidth: 0.4,
   /** Per server radius by which a slot beside its server is moved up or down. */
   shift: 30,
   below: 12,
@@ -91,13 +92,13 @@ interface SlotSize {
   readonly cost: number;
 }
 
-const SIZES: readonly SlotSize[] = cross(CANDIDATE_WIDTHS, [3, 2, 1] as const, (nominalWidth, lineCount) => ({
+const SIZES: readonly SlotSize[] = cross(SLOT_WIDTHS, [3, 2, 1] as const, (nominalWidth, lineCount) => ({
   nominalWidth,
   lineCount,
-  cost: COST.missingLine * (3 - lineCount) + COST.missingPixel * (CANDIDATE_WIDTHS[0]! - nominalWidth),
+  cost: COST.missingLine * (3 - lineCount) + COST.missingPixelOfWidth * (SLOT_WIDTHS[0]! - nominalWidth),
 })).filter(({ nominalWidth, lineCount }) => lineCount === 1 || nominalWidth >= MIN_STATUS_WIDTH);
 
-interface Candidate {
+interface SlotCandidate {
   readonly slot: LabelSlot;
   /** The cost of the slot's size and side. */
   readonly baseCost: number;
@@ -110,7 +111,7 @@ export function placeServerLabels(input: LabelPlacementInput): LabelSlot[] {
   const slots = input.positions.map(() => NO_SLOT);
   const finders = input.ids.map((id) => ({ id, findSlot: createSlotFinder(id, input) }));
   // All labels grow together, so that a large one doesn't crowd out its neighbor.
-  for (const maxWidth of CANDIDATE_WIDTHS.toReversed())
+  for (const maxWidth of SLOT_WIDTHS.toReversed())
     for (const { id, findSlot } of finders) {
       const takenSlots = slots.filter(({ lineCount }, other) => other !== id && lineCount > 0);
       slots[id] = findSlot(maxWidth, takenSlots) ?? slots[id]!;
@@ -130,7 +131,7 @@ export function closestLineOf({ left, right, top, bottom, side, lineCount }: Lab
  * search skips most of them, because their size or side already costs more than the best slot so far.
  */
 function createSlotFinder(id: number, input: LabelPlacementInput) {
-  const candidatesBySize = new Map<SlotSize, readonly Candidate[]>();
+  const candidatesBySize = new Map<SlotSize, readonly SlotCandidate[]>();
   return (maxWidth: number, takenSlots: readonly Box[]): LabelSlot | undefined => {
     let best: LabelSlot | undefined;
     let lowestCost = Infinity;
@@ -151,7 +152,7 @@ function createSlotFinder(id: number, input: LabelPlacementInput) {
 }
 
 /** Returns Infinity for a slot that the server couldn't have even if there were no other labels. */
-function totalCostOf(id: number, { slot, baseCost }: Candidate, input: LabelPlacementInput): number {
+function totalCostOf(id: number, { slot, baseCost }: SlotCandidate, input: LabelPlacementInput): number {
   if (!isFree(slot, input)) return Infinity;
   const { positions, center, serverRadius, multilineIds = [], outlineCenterlines = [], outlineRadius = 0 } = input;
   const server = positions[id]!;
@@ -182,7 +183,10 @@ function isFree(slot: LabelSlot, input: LabelPlacementInput): boolean {
   );
 }
 
-/** A slot below a server can be the closest, because no icon extends as far down as the leader's crown extends up. */
+/**
+ * The least distance from a server's center to a slot, in server radii. Only a slot below the server comes this close,
+ * because no icon extends as far down as the leader's crown extends up.
+ */
 const MIN_DISTANCE_RADII = 1.55;
 
 /** Whether a reader would associate the slot with its server, because no other server is clearly closer to the text. */
@@ -198,7 +202,7 @@ function candidatesAround(
   { x, y }: Point,
   size: SlotSize,
   { serverRadius, fontScale }: LabelPlacementInput,
-): Candidate[] {
+): SlotCandidate[] {
   const { nominalWidth, lineCount } = size;
   const [width, height] = [nominalWidth * fontScale, lineCount * LABEL_LINE_HEIGHT * fontScale];
   const horizontalGap = serverRadius * SERVER_CLEARANCE_RADII + 2 * GAP;
@@ -223,7 +227,7 @@ function candidatesAround(
       candidate(x - horizontalGap - width, top, 'end', 'beside', cost),
     ];
   });
-  const stacked = (['below', 'above'] as const).flatMap((side) => {
+  const belowOrAbove = (['below', 'above'] as const).flatMap((side) => {
     const top = side === 'below' ? y + gapBelow : y - serverRadius * SERVER_CLEARANCE_RADII - height;
     return [
       candidate(x - width / 2, top, 'middle', side, COST[side]),
@@ -231,5 +235,5 @@ function candidatesAround(
       candidate(x + overhang - width, top, 'end', side, COST[side]),
     ];
   });
-  return [...beside, ...stacked];
+  return [...beside, ...belowOrAbove];
 }

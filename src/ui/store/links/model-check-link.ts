@@ -17,7 +17,10 @@ import { isRecord, type ParseResult } from '../../../sim/util/validation.ts';
 import type { ModelCheckStart } from '../../../workers/model-checker/protocol.ts';
 import type { ModelCheckPreset } from '../view/state.ts';
 
-/** The start states that are not in a run. A link stores a run and its moment separately, in a more compact form. */
+/**
+ * The fields to validate for each kind of state that a search can start from. The kind `moment`, a point in a run, is
+ * left out, because a link stores the run and that point separately, in a more compact form.
+ */
 const FIELDS_BY_START: Readonly<Record<Exclude<ModelCheckStart['kind'], 'moment'>, FieldChecks>> = {
   smallCluster: {},
   rule: { rule: isDisabledRuleId, keepsRuleEnabled: optional(isBoolean) },
@@ -38,9 +41,10 @@ export function readPreset({ query, startInRun }: LinkedModelCheck): ParseResult
     disabledRule: optional(isDisabledRuleId),
   });
   if (problem !== null) return { ok: false, problem };
-  // This version of the simulator replays the run.
+  // The current simulator replays the run, whichever version recorded it.
   const run = startInRun && { ...startInRun.run, simulatorVersion: SIMULATOR_VERSION };
   const start = { ...(rawStart as object), ...(startInRun && { ...startInRun, run }) } as ModelCheckStart;
+  // `next` asks what could happen next.
   if (rawQuestion === 'next') return { ok: true, preset: { start, question: 'next' } };
   const bounds = validateBounds(rawBounds);
   if (!bounds.ok) return bounds;

@@ -6,8 +6,8 @@ import type { PanelDestination, Selection, ViewState } from '../view/state.ts';
 import { NO_SERVER } from '../../geometry/server-ids.ts';
 
 /**
- * The values of `tab`. Any other value, such as the former `inspect`, opens Details. The notes editor is never shared,
- * because the recipient may have to answer a question first.
+ * The values of `tab`. Any other value, such as `inspect` in old links, opens Details. A link never opens the editor
+ * for a scenario's notes, because the notes could give away the answer to a question.
  */
 const TABS: readonly PanelDestination[] = ['why', 'events', 'safety', 'settings', 'network', 'options', 'rules'];
 
@@ -86,4 +86,4 @@ function readSelection(text: string, { serverCount, logs, recordedEnd, network }
   return entry === undefined ? null : { kind: 'entry', server: from, index: entry.index, term: entry.term };
 }
 
-const isServer = (id: number, size: number) => id >= 1 && id <= size;
+const isServer = (id: number, serverCount: number) => id >= 1 && id <= serverCount;

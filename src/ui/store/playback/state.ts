@@ -1,4 +1,4 @@
-/** The playback speed and the search through time that is in progress. */
+/** The playback speed, and any search in progress for the next time at which something happens in the run. */
 import type { Micros } from '../../../sim/state/types.ts';
 
 export interface PlaybackState {
@@ -14,6 +14,7 @@ export interface PlaybackState {
   readonly isStepping: boolean;
 }
 
+/** With `auto`, the app chooses the speed. A fixed speed is a ratio of simulated to real time. */
 export type SpeedMode = { readonly kind: 'auto' } | { readonly kind: 'fixed'; readonly speed: number };
 /** The steps of the speed control, as ratios of simulated to real time. */
 export const SPEEDS = [0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 50, 100] as const;
@@ -34,7 +35,7 @@ export const KEY_EVENT_KINDS = [
 ] as const;
 export type KeyEventKind = (typeof KEY_EVENT_KINDS)[number];
 
-/** A search through time that is in progress. */
+/** A search in progress, which moves through the run until it reaches a goal. */
 export interface TimeSearch {
   /** Describes the goal, as in "Run until S3 applies index 4". */
   readonly label: string;

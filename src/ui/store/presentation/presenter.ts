@@ -26,12 +26,14 @@ export function createPresenter(dependencies: PresenterDependencies, browser: Pr
   const pollSync = syncPollsWithPresentation(store, polls);
   const clicker = createClicker({ ...dependencies, polls }, { openNextLesson, openPreviousLesson });
   const detour = createDetour(dependencies);
-  const id = browser.randomToken();
+  const projectorId = browser.randomToken();
   let connection: ProjectorConnection | null = null;
   let syllabus: LessonCatalog | null = null;
   let queue = Promise.resolve();
 
-  /** Each task waits for the run to catch up with the previous one, so rapid presses act on the slides in order. */
+  /**
+   * Each task waits for the previous task, and for the simulation to catch up, so rapid presses act on slides in order.
+   */
   function enqueue(task: () => void | Promise<void>): Promise<void> {
     const result = queue.then(lessons.whenSettled).then(task);
     queue = result.catch(() => {});
@@ -109,7 +111,7 @@ export function createPresenter(dependencies: PresenterDependencies, browser: Pr
     if (channel === null) return;
     connection = createProjectorConnection({
       channel,
-      id,
+      id: projectorId,
       store,
       environment: { ...browser, setTimer: environment.setTimer },
       runCommand,
@@ -146,10 +148,10 @@ export function createPresenter(dependencies: PresenterDependencies, browser: Pr
     if (!presenting) return;
     updateConnection();
     if (lesson === null) return scenario?.story.length ? lessons.actions.openScenarioAsLesson() : undefined;
-    // Presenting another lesson of the syllabus or a plan moves the talk on, so there is no earlier slide to return to.
+    // Presenting a lesson from the syllabus or from a plan ends any detour: the talk won't return to the earlier slide.
     if (!lesson.isFromScenario || lesson.parentPlan) setState({ detour: null });
     const { step, phase } = lesson.position;
-    // Only self-study has these phases.
+    // These phases occur only when a student takes the lesson alone, so a presentation skips to the step's last slide.
     if (phase === 'askingWhatHappened' || phase === 'replaying') lessons.jumpTo(lastSlidePosition(lesson, step));
   }
 
@@ -159,7 +161,7 @@ export function createPresenter(dependencies: PresenterDependencies, browser: Pr
       pollSync.begin();
       return enqueue(begin);
     },
-    /** Returns to the place that was saved before a reload. */
+    /** Returns to the lesson slide and the run that were saved before a reload. */
     restore: (savedPlace: string): Promise<void> =>
       enqueue(() =>
         restorePlace(dependencies, savedPlace, () => {
@@ -175,6 +177,7 @@ export function createPresenter(dependencies: PresenterDependencies, browser: Pr
         if (page === 'modelChecker') pages.openModelChecker();
       }),
     endDetour: (): void => void enqueue(detour.end),
+    /** Returns '', or the reason why the window could not be opened. */
     openNotesWindow(): string {
       const name = browser.presentationName();
       if (connection === null) return presentationText.unsupported;

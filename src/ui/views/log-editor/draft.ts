@@ -1,4 +1,7 @@
-/** The logs that the user types into the log editor, and their analysis: who can win, and which entries are safe. */
+/**
+ * The logs that the user types into the log editor, and their analysis: which servers can win an election, and which
+ * entries are safe, meaning that no future leader can overwrite them.
+ */
 import { MAX_PUZZLE_ENTRIES } from '../../../formats/assignment/puzzle.ts';
 import type { LogPuzzle } from '../../../formats/link/types.ts';
 import type { Index, ServerId, Term } from '../../../raft/core/types.ts';
@@ -20,7 +23,7 @@ import { deepEqual } from '../../store/deep-equal.ts';
 export interface DraftRow {
   /** The server's log, as typed. */
   readonly text: string;
-  /** Whether the log is still that of a figure or a generated puzzle. */
+  /** Whether the log comes from a figure in the paper or from a generated puzzle, and the user hasn't edited it. */
   readonly isExample: boolean;
   /**
    * The server's current term. Null selects the default: the lowest term, starting from the latest entry's, in which
@@ -37,7 +40,7 @@ export type LogsDraft = readonly DraftRow[];
 export const CLUSTER_SIZES = { min: 1, max: 9 };
 
 export const createDraftRow = (text: string): DraftRow => ({ text, isExample: false, term: null, isDown: false });
-const example = (logs: readonly string[]): LogsDraft =>
+const createExampleDraft = (logs: readonly string[]): LogsDraft =>
   logs.map((text) => ({ ...createDraftRow(text), isExample: true }));
 
 const FIGURE_7 = [
@@ -52,8 +55,8 @@ const FIGURE_7 = [
 
 /** In Figure 7, the leader at the top is S1, and followers (a) to (f) are S2 to S7. `figure8` is Figure 8(c). */
 export const exampleDrafts = {
-  figure7: example(FIGURE_7),
-  figure8: example(['1 2 4', '1 2', '1 2', '1', '1 3']),
+  figure7: createExampleDraft(FIGURE_7),
+  figure8: createExampleDraft(['1 2 4', '1 2', '1 2', '1', '1 3']),
 } satisfies Record<string, LogsDraft>;
 
 export interface LogEditorForm {
@@ -67,16 +70,19 @@ export interface LogEditorForm {
 export const createEditorForm = (draft: LogsDraft): LogEditorForm => ({ draft, removedRows: [], firstIndex: 1 });
 export const createPuzzleForm = ({ logs, downServers }: GeneratedPuzzle): LogEditorForm =>
   createEditorForm(
-    example(logs.map((log) => log.join(' '))).map((row, i) => ({ ...row, isDown: downServers.includes(i + 1) })),
+    createExampleDraft(logs.map((log) => log.join(' '))).map((row, i) => ({
+      ...row,
+      isDown: downServers.includes(i + 1),
+    })),
   );
-export const createEmptyForm = (size: number): LogEditorForm => resizeForm(createEditorForm([]), size);
+export const createEmptyForm = (serverCount: number): LogEditorForm => resizeForm(createEditorForm([]), serverCount);
 
 /** Adds or removes servers at the end of the list. */
-export function resizeForm({ draft, removedRows, firstIndex }: LogEditorForm, size: number): LogEditorForm {
+export function resizeForm({ draft, removedRows, firstIndex }: LogEditorForm, serverCount: number): LogEditorForm {
   const allRows = [...draft, ...removedRows];
   return {
-    draft: Array.from({ length: size }, (_, i) => allRows[i] ?? createDraftRow('')),
-    removedRows: allRows.slice(size),
+    draft: Array.from({ length: serverCount }, (_, i) => allRows[i] ?? createDraftRow('')),
+    removedRows: allRows.slice(serverCount),
     firstIndex,
   };
 }
@@ -112,9 +118,9 @@ export function analyzeDraft(draft: LogsDraft, firstIndex: Index = 1): DraftAnal
   const notes = parsedLogs.map(({ note }) => note);
   // Partly parsed logs are enough to find conflicts, but checking whether a term could have been won needs the
   // complete logs.
-  const isReadable = parsedLogs.every(({ problem }) => problem === '');
+  const areAllLogsParsed = parsedLogs.every(({ problem }) => problem === '');
   const logProblems = findLogProblems(logs)
-    .filter(({ kind }) => isReadable || kind !== 'unwinnableTerm')
+    .filter(({ kind }) => areAllLogsParsed || kind !== 'unwinnableTerm')
     .map(toLogProblem);
   const problems = parsedLogs.flatMap(({ problem: text }, i): readonly DraftProblem[] =>
     text === ''
@@ -157,26 +163,29 @@ export function saveEditorState(state: EditorState): void {
   savedState = state;
 }
 
-export const createEmptyState = (size: number): EditorState => ({ form: createEmptyForm(size), hidesAnswers: false });
+export const createEmptyState = (serverCount: number): EditorState => ({
+  form: createEmptyForm(serverCount),
+  hidesAnswers: false,
+});
 
 const isUnedited = ({ draft }: LogEditorForm): boolean => draft.every(({ isExample }) => isExample);
 
 /** Returns the state for a user who came to type logs: the logs that were typed or linked before, or else empty ones. */
-export function loadTypingState(puzzle: LogPuzzle | null, size: number): EditorState {
-  const state = puzzle && loadEditorState(puzzle, size);
-  return state === null || isUnedited(state.form) ? createEmptyState(size) : state;
+export function loadTypingState(puzzle: LogPuzzle | null, serverCount: number): EditorState {
+  const state = puzzle && loadEditorState(puzzle, serverCount);
+  return state === null || isUnedited(state.form) ? createEmptyState(serverCount) : state;
 }
 
 /**
- * Returns the editor's state for a puzzle. `size` applies only to logs that the user has edited. A figure of the paper
- * or a new puzzle, as from a link, starts with hidden answers.
+ * Returns the editor's state for a puzzle. Only a saved form that the user has edited is resized to `serverCount`. A
+ * figure from the paper starts with hidden answers, and so does any puzzle but the saved one, such as one from a link.
  */
-export function loadEditorState(puzzle: LogPuzzle, size: number): EditorState {
+export function loadEditorState(puzzle: LogPuzzle, serverCount: number): EditorState {
   const showsPuzzle = (form: LogEditorForm) => deepEqual(toLogPuzzle(form), puzzle);
   const exampleForm = Object.values(exampleDrafts).map(createEditorForm).find(showsPuzzle);
   if (exampleForm) return { form: exampleForm, hidesAnswers: true };
   if (showsPuzzle(savedState.form))
-    return isUnedited(savedState.form) ? savedState : { ...savedState, form: resizeForm(savedState.form, size) };
+    return isUnedited(savedState.form) ? savedState : { ...savedState, form: resizeForm(savedState.form, serverCount) };
   const draft = puzzle.servers.map((server) => ({ ...server, isExample: false }));
   return { form: { ...createEditorForm(draft), firstIndex: puzzle.firstIndex }, hidesAnswers: true };
 }

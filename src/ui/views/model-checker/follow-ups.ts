@@ -1,4 +1,7 @@
-/** The actions offered for a search that has not found a run, such as stopping it or raising its bounds. */
+/**
+ * The actions offered for a model checker search that has not found a run that matches its query, such as stopping the
+ * search or raising its bounds.
+ */
 import { BOUNDS } from '../../../model-checker/bounds.ts';
 import {
   type ModelCheckEntry,
@@ -30,7 +33,8 @@ export function followUpsFor(search: ModelCheckEntry): readonly SearchFollowUp[]
   // A released search has lost its worker, so it can't be resumed.
   if (phase === 'released') return [searchAgainWith(modelCheckerText.startOver, {}), ...lowerBoundsActions];
   if (progress.result?.kind === 'found') return [];
-  if (progress.result?.kind !== 'none') return lowerBoundsActions;
+  const isImpossibleWithinBounds = progress.result?.kind === 'none';
+  if (!isImpossibleWithinBounds) return lowerBoundsActions;
   const raiseBoundsAction = searchAgainWith(modelCheckerText.raiseBounds, {
     steps: raisedBound('steps', 2),
     term: raisedBound('term', 1),

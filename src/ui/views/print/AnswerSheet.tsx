@@ -14,7 +14,7 @@ import { handoutText } from './text.ts';
 export function AnswerSheet({ title, metadata, steps, link, opensAt }: HandoutProps) {
   const { goal, misconception, correction, instructorNotes: teacherNotes } = metadata;
   const questionSteps = steps.filter(({ question }) => question !== null);
-  const lines = [
+  const labeledTexts = [
     [handoutText.goal, goal],
     [handoutText.misconception, misconception],
     [handoutText.correction, correction],
@@ -28,11 +28,11 @@ export function AnswerSheet({ title, metadata, steps, link, opensAt }: HandoutPr
         <p>
           <SubscriptText text={title} />
         </p>
-        {lines.map(
-          ([name, text]) =>
+        {labeledTexts.map(
+          ([label, text]) =>
             text !== '' && (
-              <p key={name}>
-                <b>{name}</b> <SubscriptText text={asSentence(text)} />
+              <p key={label}>
+                <b>{label}</b> <SubscriptText text={asSentence(text)} />
               </p>
             ),
         )}

@@ -23,8 +23,8 @@ export interface SearchOptionGroup {
 const wordOption = (term: string): SearchOption => ({ kind: 'word', word: term });
 
 /** The glossary topics, which are shown before the user types anything. */
-export const topicOptions = (concepts: readonly GlossarySection[]): readonly SearchOptionGroup[] =>
-  concepts.map(({ title, entries }) => ({ title, options: entries.map(({ name }) => wordOption(name)) }));
+export const topicOptions = (sections: readonly GlossarySection[]): readonly SearchOptionGroup[] =>
+  sections.map(({ title, entries }) => ({ title, options: entries.map(({ name }) => wordOption(name)) }));
 
 /** Lists all of the given scenarios, without a limit. */
 export const optionsForScenarios = (hits: readonly SearchHit[]): readonly SearchOptionGroup[] =>
@@ -49,11 +49,11 @@ export function optionsForResults(
     const shownHits = expandedKind ? hits : hits.slice(0, rowCounts[i]);
     const label = expandedKind ? searchText.backToAllResults : searchText.showAll(hits.length);
     const moreOption: SearchOption = { kind: 'more', expandedKind: expandedKind ? null : kind, label };
-    const choices = shownHits.map((hit): SearchOption => ({ kind: 'hit', hit }));
+    const hitOptions = shownHits.map((hit): SearchOption => ({ kind: 'hit', hit }));
     return [
       {
         title: searchText.kinds[kind],
-        options: expandedKind || shownHits.length < hits.length ? [...choices, moreOption] : choices,
+        options: expandedKind || shownHits.length < hits.length ? [...hitOptions, moreOption] : hitOptions,
       },
     ];
   });
@@ -86,8 +86,8 @@ function Group({
   idOf,
   onChoose,
 }: Omit<Props, 'id' | 'groups'> & { readonly group: SearchOptionGroup }) {
-  const title = useId();
-  const option = (choice: SearchOption) => (
+  const titleId = useId();
+  const renderOption = (choice: SearchOption) => (
     <div
       key={idOf(choice)}
       id={idOf(choice)}
@@ -108,14 +108,14 @@ function Group({
   );
   const moreOptions = group.options.filter(({ kind }) => kind === 'more');
   return (
-    <div role="group" aria-labelledby={title} className={styles.group}>
-      <div id={title} role="presentation" className={styles.title}>
+    <div role="group" aria-labelledby={titleId} className={styles.group}>
+      <div id={titleId} role="presentation" className={styles.title}>
         {group.title}
       </div>
       <div role="presentation" className={styles.choices}>
-        {group.options.filter(({ kind }) => kind !== 'more').map(option)}
+        {group.options.filter(({ kind }) => kind !== 'more').map(renderOption)}
       </div>
-      {moreOptions.map(option)}
+      {moreOptions.map(renderOption)}
     </div>
   );
 }

@@ -1,5 +1,6 @@
 /**
- * The logs view as text, for its footer and for screen readers. A verdict says what is wrong with a client's result.
+ * Describes the logs in a scene (the data for one moment of a run) as text, for the picture's footer and for screen
+ * readers.
  */
 import { range } from 'd3';
 import { formatList, shortServerSet } from '../../../../narration/index.ts';
@@ -21,7 +22,7 @@ import { messageSummaries } from './message-notes.ts';
 export interface FooterLine {
   readonly text: string;
   readonly tone?: Tone;
-  /** The size in a wide view, if the line is more than a side note. */
+  /** The font size in a wide view, if the line is more than a side note. */
   readonly size?: number;
   /** Names what the line shows, such as `client:1`, so that tests can find it. */
   readonly draws?: string;
@@ -30,24 +31,25 @@ export interface FooterLine {
 const CLIENT_TEXT_SIZE = 28;
 
 /** Describes an entry for screen readers, such as "entry 2, term 1, x=1, committed". */
-export function describeEntry(entry: LogEntryData, hidesAnswerSpoilers: boolean): string {
+export function describeEntry(entry: LogEntryData, omitsCommitStatus: boolean): string {
   const state = entryState(entry);
-  const status = hidesAnswerSpoilers || state === 'unknown' ? '' : `, ${ENTRY_LABELS[state].toLowerCase()}`;
+  const status = omitsCommitStatus || state === 'unknown' ? '' : `, ${ENTRY_LABELS[state].toLowerCase()}`;
   return `entry ${entry.index}, term ${entry.term}, ${commandTexts({ ...entry, duplicateOfIndex: undefined })[0]}${status}`;
 }
 
+/** Returns a footer line for each client that the slide is about. */
 export function logClientLines(scene: Scene, hidesAnswerSpoilers: boolean): readonly FooterLine[] {
   return (scene.focus.clients ?? []).map((client) => {
-    const { status, verdict } = clientLabel(scene, client, hidesAnswerSpoilers);
+    const { status, verdict: resultProblem } = clientLabel(scene, client, hidesAnswerSpoilers);
     const line = { size: CLIENT_TEXT_SIZE, draws: `client:${client}` };
-    if (verdict === '') return { ...line, text: `Client C${client}: ${status || 'No request yet'}` };
+    if (resultProblem === '') return { ...line, text: `Client C${client}: ${status || 'No request yet'}` };
     const { command, result } = selectLatestOperation(scene, client)!;
     const text =
-      result && verdict.startsWith('Stale')
+      result && resultProblem.startsWith('Stale')
         ? `C${client}’s read of ${command.replace('get ', '')} returned the stale value ${result}`
-        : result && verdict === 'Executed twice'
+        : result && resultProblem === 'Executed twice'
           ? `C${client}’s ${command} was executed twice and returned ${result}`
-          : `Client C${client}: ${status}. ${verdict}`;
+          : `Client C${client}: ${status}. ${resultProblem}`;
     return { ...line, text, tone: 'danger' };
   });
 }
@@ -70,7 +72,10 @@ export function conflictText({ logDetails }: Scene): string {
   return first && second ? `At index ${first.index}, ${first.text}, but ${second.text}` : '';
 }
 
-/** A follower deletes entries only to replace them. Otherwise, the cause may be a crash or a faulty disk. */
+/**
+ * Says "deleted" only if new entries have replaced the old ones, which is the only reason for a follower to delete any.
+ * If the log just got shorter, the cause may be a crash or a faulty disk.
+ */
 export function deletionLabel({ lastIndex }: ServerState, { deletedEntries: [first] }: LogDetails): string {
   return first !== undefined && first.index <= lastIndex ? 'deleted' : 'gone from the log';
 }
@@ -100,7 +105,8 @@ export function describeLogs(
       .flatMap((index) => entryAt(scene.logs, id, index) ?? [])
       .map((entry) => describeEntry(entry, hidesAnswerSpoilers));
     const parts = snapshotIndex > 0 ? [`a snapshot of ${entryRangeText(1, snapshotIndex)}`, ...entries] : entries;
-    const deleted = details.deletedEntries.map((entry) => describeEntry(entry, true)).join('; ');
+    const omitsCommitStatus = true;
+    const deleted = details.deletedEntries.map((entry) => describeEntry(entry, omitsCommitStatus)).join('; ');
     return [
       `${describeServer(server)}. Log: ${lastIndex === 0 ? 'empty' : parts.join('; ') || entryRangeText(1, lastIndex)}.`,
       ...(deleted ? [`Now ${deletionLabel(server, details)}: ${deleted}.`] : []),

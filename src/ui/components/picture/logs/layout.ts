@@ -1,4 +1,7 @@
-/** Decides what the logs view has room for, and where it goes. A pitch is the distance from one row to the next. */
+/**
+ * Lays out a scene (the data for one moment of a run) as a picture of the logs, with one row per server, and decides
+ * what it has room for. A pitch is the distance from one row to the next.
+ */
 import { sum } from 'd3';
 import type { ServerState } from '../../../../workers/simulation/frame/types.ts';
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
@@ -33,7 +36,7 @@ export interface LogsLayout extends ColumnLayout {
   readonly rows: LogRows;
   /** Narrow cells show only their terms, unless the cluster is small and all commands fit. */
   readonly showsCommands: boolean;
-  /** The labeled pointers of each row. */
+  /** For each row, the labeled pointers to a log index, such as commitIndex. */
   readonly pointers: readonly (readonly RowPointer[])[];
   /** For each row, the height of the deleted entries below it; 0 if it has none, or no room for them. */
   readonly deletedHeights: readonly number[];
@@ -58,8 +61,9 @@ const MAX_DELETED_HEIGHT = 44;
 /** The free height above and below deleted entries. */
 export const DELETED_CLEARANCE = 7;
 const MAX_FOOTER_LINES = 5;
-const CONCLUSION_SIZE = 30;
+const CONFLICT_TEXT_SIZE = 30;
 const HALF_SLIDE_WIDTH = 640;
+const MEASURE_AS_BOLD = true;
 
 const footerLineHeight = (size: number): number => lineHeightOf(size) + 3;
 const footerHeightOf = (lines: readonly SizedFooterLine[]): number => sum(lines, ({ size }) => footerLineHeight(size));
@@ -73,20 +77,21 @@ interface LayoutOptions {
 }
 
 export function layOutLogs(scene: Scene, options: LayoutOptions): LogsLayout {
-  const layout = layOut(scene, options, false);
+  const layout = layOut(scene, options, { hasDeletionText: false });
   const { otherScene } = options;
   const hidesDeletions =
     !drawsDeletions(scene, layout) ||
-    (otherScene && !drawsDeletions(otherScene, layOut(otherScene, { ...options, otherScene: scene }, false)));
-  return hidesDeletions ? layOut(scene, options, true) : layout;
+    (otherScene &&
+      !drawsDeletions(otherScene, layOut(otherScene, { ...options, otherScene: scene }, { hasDeletionText: false })));
+  return hidesDeletions ? layOut(scene, options, { hasDeletionText: true }) : layout;
 }
 
 const drawsDeletions = (scene: Scene, { servers, columns, deletedHeights }: LogsLayout): boolean =>
   columns.cellWidth >= MIN_WIDTH_FOR_TWO_ENTRIES ||
   servers.every((server, row) => deletedHeights[row]! > 0 || !hasDeletedEntries(scene, [server]));
 
-/** Text about deleted entries goes beside the logs, or else below them. */
-function layOut(scene: Scene, options: LayoutOptions, hasDeletionText: boolean): LogsLayout {
+/** With `hasDeletionText`, a text names the deleted entries: beside the logs, or in the footer of a narrow view. */
+function layOut(scene: Scene, options: LayoutOptions, { hasDeletionText }: { hasDeletionText: boolean }): LogsLayout {
   const { width, height, hidesAnswerSpoilers, otherScene } = options;
   const isNarrow = width < MIN_WIDTH_FOR_NOTES;
   const [margin, left] = width < HALF_SLIDE_WIDTH ? [8, 104] : isNarrow ? [30, 126] : [32, 140];
@@ -95,10 +100,10 @@ function layOut(scene: Scene, options: LayoutOptions, hasDeletionText: boolean):
   const otherLines = otherScene ? planRowsAndFooter(otherScene, options, margin, hasDeletionText).lines : [];
   const footerHeight = Math.max(footerHeightOf(lines), footerHeightOf(otherLines));
   const footerTop = height - footerHeight - (footerHeight > 0 ? 4 : 8);
-  const hasConflict = !hidesAnswerSpoilers && scenes.some((each) => conflictText(each) !== '');
+  const showsSafetyViolation = !hidesAnswerSpoilers && scenes.some((each) => conflictText(each) !== '');
   const freeHeight = footerTop - INDEX_ROW_HEIGHT;
   const hasBrackets =
-    !hasConflict &&
+    !showsSafetyViolation &&
     freeHeight - LABEL_HEIGHT - partitionRows.length * PARTITION_HEIGHT >= servers.length * MIN_PITCH_WITH_BRACKETS;
   const rowsHeight = freeHeight - (hasBrackets ? LABEL_HEIGHT : 0);
 
@@ -115,7 +120,7 @@ function layOut(scene: Scene, options: LayoutOptions, hasDeletionText: boolean):
   const columnFields = fields.filter(
     (field) => !pointerFields.includes(field) && SERVER_FIELDS[field].inLogsPicture !== 'partOfLog',
   );
-  // The focus decides whether there is space for messages, so that no entry moves when the first one is sent.
+  // Space is reserved if the slide is about messages, even before one is sent, so that no entry moves at that point.
   const hasMessages = (scene.focus.messages ?? []).length > 0;
   const hasArrows = hasMessages && !(isNarrow && columnFields.length > 1);
   const hasNotes = !isNarrow && (hasMessages || hasDeletionText);
@@ -163,25 +168,25 @@ function planRowsAndFooter(scene: Scene, options: LayoutOptions, margin: number,
   const partitionStartRows = findPartitionRows(scene, servers);
   const partitionRows =
     partitionStartRows?.length && heightOfRows(partitionStartRows) > maxRowsHeight ? null : partitionStartRows;
-  // The heading of a split view already states the violation.
+  // A conflict means that two servers applied different entries at one index. A split view's heading already says so.
   const conflict = hidesAnswerSpoilers || otherScene ? '' : conflictText(scene);
   const texts: readonly FooterLine[] = [
-    ...(conflict ? [{ text: conflict, tone: 'danger', size: CONCLUSION_SIZE } as const] : []),
+    ...(conflict ? [{ text: conflict, tone: 'danger', size: CONFLICT_TEXT_SIZE } as const] : []),
     ...(omittedCount > 0 ? [{ text: omittedServersText(omittedCount) }] : []),
     ...(partitionRows === null ? [{ text: partitionText(scene), draws: 'partition' }] : []),
     ...logClientLines(scene, hidesAnswerSpoilers),
     ...(isNarrow ? [...(hasDeletionText ? deletionLines(scene, servers) : []), ...messageSummaries(scene)] : []),
   ];
   const maxWidth = width - 2 * margin;
-  const sized = texts.map((line) => ({
+  const sizedLines = texts.map((line) => ({
     ...line,
-    size: isNarrow ? MIN_TEXT_SIZE : fittingTextSize(line.text, maxWidth, line.size ?? MIN_TEXT_SIZE, true),
+    size: isNarrow ? MIN_TEXT_SIZE : fittingTextSize(line.text, maxWidth, line.size ?? MIN_TEXT_SIZE, MEASURE_AS_BOLD),
   }));
-  const lines = wrapFooter(sized, maxWidth, height - INDEX_ROW_HEIGHT - heightOfRows(partitionRows ?? []));
+  const lines = wrapFooter(sizedLines, maxWidth, height - INDEX_ROW_HEIGHT - heightOfRows(partitionRows ?? []));
   return { servers, partitionRows: partitionRows ?? [], lines };
 }
 
-/** Returns null if the rows of some side of the partition are not next to each other. */
+/** Returns the rows where a new side of the network partition starts, or null if some side's rows are not adjacent. */
 function findPartitionRows({ network }: Scene, servers: readonly ServerState[]): readonly number[] | null {
   const sideByRow = servers.map(({ id }) => network.sides.findIndex((side) => side.includes(id)));
   const partitionStartRows = sideByRow.flatMap((side, row) => (row > 0 && side !== sideByRow[row - 1] ? [row] : []));
@@ -199,9 +204,12 @@ function hasRoomForCommands({ logs, servers }: Scene, columns: LogColumns, { cel
 function wrapFooter(texts: readonly SizedFooterLine[], width: number, maxHeight: number): readonly SizedFooterLine[] {
   let lines: readonly SizedFooterLine[] = [];
   for (const line of texts) {
-    const longer = [...lines, ...wrapText(line.text, width, line.size, true).map((text) => ({ ...line, text }))];
-    if (longer.length > MAX_FOOTER_LINES || footerHeightOf(longer) > maxHeight) break;
-    lines = longer;
+    const linesWithNextText = [
+      ...lines,
+      ...wrapText(line.text, width, line.size, MEASURE_AS_BOLD).map((text) => ({ ...line, text })),
+    ];
+    if (linesWithNextText.length > MAX_FOOTER_LINES || footerHeightOf(linesWithNextText) > maxHeight) break;
+    lines = linesWithNextText;
   }
   return lines;
 }

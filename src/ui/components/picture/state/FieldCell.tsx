@@ -16,6 +16,7 @@ const MEDIUM_TEXT_SIZE = 26;
 const MIN_ONE_LINE_SIZE = 24;
 const MIN_HEIGHT_FOR_NOTE = 68;
 const PADDING = 8;
+const MEASURE_AS_BOLD = true;
 
 /** A variable's value in a box. A value that has changed is highlighted, with its earlier value if there is room. */
 export function FieldCell({ value: { texts, isEmpty, earlierText }, box, draws }: FieldCellProps) {
@@ -25,10 +26,10 @@ export function FieldCell({ value: { texts, isEmpty, earlierText }, box, draws }
   const maxSize = isEmpty ? 24 : MAX_TEXT_SIZE;
   const note = earlierText === null ? '' : `was ${earlierText}`;
   const noteHeight = lineHeightOf(MIN_TEXT_SIZE);
-  const fitsAboveNote = note !== '' && height >= MIN_HEIGHT_FOR_NOTE && lineWidth(note, MIN_TEXT_SIZE) <= innerWidth;
-  const aboveNote = fitsAboveNote ? fitText([texts[0]!], innerWidth, height - noteHeight - 2, maxSize) : null;
-  const fitted = aboveNote ?? fitText(texts, innerWidth, height, maxSize);
-  const textY = aboveNote ? y - noteHeight / 2 : y;
+  const hasRoomForNote = note !== '' && height >= MIN_HEIGHT_FOR_NOTE && lineWidth(note, MIN_TEXT_SIZE) <= innerWidth;
+  const valueAboveNote = hasRoomForNote ? fitText([texts[0]!], innerWidth, height - noteHeight - 2, maxSize) : null;
+  const fittedValue = valueAboveNote ?? fitText(texts, innerWidth, height, maxSize);
+  const textY = valueAboveNote ? y - noteHeight / 2 : y;
   return (
     <g data-draws={draws}>
       <rect
@@ -39,13 +40,20 @@ export function FieldCell({ value: { texts, isEmpty, earlierText }, box, draws }
         height={height}
         rx={8}
       />
-      {fitted && (
-        <PictureText x={x} y={textY} {...fitted} anchor="middle" isBold={!isEmpty} tone={isEmpty ? 'muted' : 'ink'} />
-      )}
-      {aboveNote && (
+      {fittedValue && (
         <PictureText
           x={x}
-          y={textY + (aboveNote.text.length * lineHeightOf(aboveNote.size) + noteHeight) / 2}
+          y={textY}
+          {...fittedValue}
+          anchor="middle"
+          isBold={!isEmpty}
+          tone={isEmpty ? 'muted' : 'ink'}
+        />
+      )}
+      {valueAboveNote && (
+        <PictureText
+          x={x}
+          y={textY + (valueAboveNote.text.length * lineHeightOf(valueAboveNote.size) + noteHeight) / 2}
           text={note}
           size={MIN_TEXT_SIZE}
           anchor="middle"
@@ -56,14 +64,17 @@ export function FieldCell({ value: { texts, isEmpty, earlierText }, box, draws }
   );
 }
 
-/** Returns the lines of the first text that fits, at the largest size at which it does, or null if none fits. */
+/**
+ * `texts` is the full text, followed by shorter forms. Returns the lines of the first one that fits, at the largest
+ * size at which it does, or null if none fits.
+ */
 function fitText(texts: readonly string[], width: number, height: number, maxSize: number) {
   // One line of medium size reads better than two large ones.
-  const oneLineSize = fittingTextSize(texts[0]!, width, Math.min(maxSize, Math.floor(height / 1.25)), true);
+  const oneLineSize = fittingTextSize(texts[0]!, width, Math.min(maxSize, Math.floor(height / 1.25)), MEASURE_AS_BOLD);
   if (oneLineSize >= MIN_ONE_LINE_SIZE) return { text: [texts[0]!], size: oneLineSize };
   for (const text of texts) {
     for (let size = Math.min(MEDIUM_TEXT_SIZE, maxSize); size >= MIN_TEXT_SIZE; size -= 2) {
-      const lines = wrapText(text, width, size, true);
+      const lines = wrapText(text, width, size, MEASURE_AS_BOLD);
       const breaksWords = lines.join(' ') !== text;
       if (!breaksWords && lines.length * lineHeightOf(size) <= height) return { text: lines, size };
     }

@@ -32,7 +32,7 @@ export function RunTaskForm(): ReactNode {
     'eventsAtCurrentTime',
     'headline',
   );
-  const facts = useStoreFields('servers', 'logs', 'membership', 'violations');
+  const clusterState = useStoreFields('servers', 'logs', 'membership', 'violations');
   const draft = useDraft();
   const pastActions = run!.commands.filter(
     ({ at, eventsAtTime }) => at < clock || (at === clock && eventsAtTime < eventsAtCurrentTime),
@@ -46,7 +46,8 @@ export function RunTaskForm(): ReactNode {
   const start = chosenStart ?? { at: clock, eventsAtTime: eventsAtCurrentTime };
   const hasLaterActions = pastActions.length < run!.commands.length;
   const solutionEnd = chosenStart ? 'now' : hasLaterActions ? 'recordedEnd' : null;
-  const goals = draft.goals ?? suggestGoals(facts, !chosenStart);
+  const startsNow = !chosenStart;
+  const goals = draft.goals ?? suggestGoals(clusterState, startsNow);
   const setGoals = (newGoals: readonly Goal[]) => useDraft.setState({ goals: newGoals });
 
   const expect = toExpectations(goals);
@@ -66,7 +67,7 @@ export function RunTaskForm(): ReactNode {
       result={result}
       remarks={
         <>
-          {!chosenStart && facts.violations.length > 0 && (
+          {startsNow && clusterState.violations.length > 0 && (
             <Remark tone="warning">
               The run already violates a safety property. Every submission fails unless the goals list each violated
               property.
@@ -111,7 +112,7 @@ export function RunTaskForm(): ReactNode {
               key={i}
               number={i + 1}
               goal={goal}
-              facts={facts}
+              facts={clusterState}
               onChange={(newGoal) => setGoals(goals.with(i, newGoal))}
               onRemove={goals.length > 1 ? () => setGoals(goals.toSpliced(i, 1)) : null}
             />
@@ -120,7 +121,9 @@ export function RunTaskForm(): ReactNode {
       </div>
       <div className={layout.row}>
         <Button
-          onClick={() => setGoals([...goals, suggestGoal(facts, 'role', (goals.length % run!.options.servers) + 1)])}
+          onClick={() =>
+            setGoals([...goals, suggestGoal(clusterState, 'role', (goals.length % run!.options.servers) + 1)])
+          }
         >
           <icons.Plus />
           Add a goal
@@ -137,8 +140,9 @@ function describeAction({ name, args }: RunCommand): string {
 
 /** Says whether the task is too easy, and whether the rest of the instructor's run solves it. */
 function TaskChecks(props: {
+  /** The text of the task's file, or '' if the goals are invalid. */
   readonly task: string;
-  /** Where the instructor's own solution ends, or null if the run has none. */
+  /** Where the instructor's own solution ends: at the current time, or at the end of the recorded run. Null if none. */
   readonly solutionEnd: 'now' | 'recordedEnd' | null;
 }): ReactNode {
   const { task, solutionEnd } = props;

@@ -12,11 +12,14 @@ import { Button, IconButton, icons } from '../../../kit/controls/index.ts';
 import layout from './layout.module.css';
 import styles from './QuestionList.module.css';
 
+const NO_REJECTION = '';
+
 interface Props {
   readonly questions: readonly MultipleChoiceQuestion[];
   readonly onChange: (questions: readonly MultipleChoiceQuestion[]) => void;
 }
 
+/** The new question that is being written. It is kept here so that it survives closing the editor. */
 let unfinishedDraft = EMPTY_QUESTION_DRAFT;
 const keepDraft = (draft: QuestionDraft): void => void (unfinishedDraft = draft);
 
@@ -85,7 +88,7 @@ export function QuestionList({ questions, onChange }: Props): ReactNode {
           explanationLabel="Explanation (optional), used as feedback in the export for Moodle"
           onSave={(question) => {
             change(questions.toSpliced(editedIndex, 1, question));
-            return '';
+            return NO_REJECTION;
           }}
           onClose={() => setEditedIndex(null)}
         />

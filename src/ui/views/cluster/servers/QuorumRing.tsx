@@ -11,7 +11,9 @@ interface Props {
   readonly id: number;
   readonly radius: number;
   readonly width: number;
-  /** The number of servers that have replied since the last check. 1 of 1 draws a plain timer ring. */
+  /**
+   * The number of servers that have replied since the last quorum check. One reply from one voter draws a plain ring.
+   */
   readonly replyCount: number;
   readonly voterCount: number;
   readonly quorumSize: number;
@@ -57,25 +59,25 @@ export const QuorumRing = memo(function QuorumRing({
  */
 const COUNT_DROP_DELAY_MS = 400;
 
-/** Returns, by server id, how many voters have replied to a leader since its last check, or undefined for others. */
+/** Returns, by server id, how many voters have replied to a leader since its last check; undefined for a non-leader. */
 export function useQuorumReplyCounts(cluster: DisplayedCluster): readonly (number | undefined)[] {
   const playing = useStore((state) => state.playing);
-  // A string, so that equal counts compare as equal.
-  const currentKey = useMemo(
+  // The counts are kept as a string, so that equal counts compare as equal. '' means that no server has a count.
+  const countsText = useMemo(
     () => (cluster.servers.some((server) => server?.respondedServers) ? serializeReplyCounts(cluster) : ''),
     [cluster],
   );
-  const [shownKey, setShownKey] = useState(currentKey);
+  const [shownCountsText, setShownCountsText] = useState(countsText);
   const [counts, shownCounts] = useMemo(
-    () => [parseReplyCounts(currentKey), parseReplyCounts(shownKey)],
-    [currentKey, shownKey],
+    () => [parseReplyCounts(countsText), parseReplyCounts(shownCountsText)],
+    [countsText, shownCountsText],
   );
   const hasDropped = playing && counts.some((count = 0, id) => count > 0 && count < (shownCounts[id] ?? 0));
-  if (!hasDropped && shownKey !== currentKey) setShownKey(currentKey);
+  if (!hasDropped && shownCountsText !== countsText) setShownCountsText(countsText);
 
   useEffect(() => {
     if (!hasDropped) return;
-    const timer = setTimeout(() => setShownKey(''), COUNT_DROP_DELAY_MS);
+    const timer = setTimeout(() => setShownCountsText(''), COUNT_DROP_DELAY_MS);
     return () => clearTimeout(timer);
   }, [hasDropped]);
 
@@ -93,8 +95,8 @@ const serializeReplyCounts = (cluster: DisplayedCluster): string =>
   cluster.servers
     .map((server) => {
       if (!server?.respondedServers) return undefined;
-      const { voters, outgoing } = configurationKnownTo(cluster, server.id).configuration;
-      return outgoing.length > 0 ? undefined : server.respondedServers.filter((id) => voters.includes(id)).length;
+      const { voters, outgoing: oldVoters } = configurationKnownTo(cluster, server.id).configuration;
+      return oldVoters.length > 0 ? undefined : server.respondedServers.filter((id) => voters.includes(id)).length;
     })
     .join(' ');
 

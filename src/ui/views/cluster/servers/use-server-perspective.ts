@@ -1,4 +1,7 @@
-/** The label data for viewing the cluster as one server, and for comparing it with another branch. */
+/**
+ * The data for the server labels when the user views the cluster as one server sees it, or compares the cluster with
+ * another branch (an alternative continuation of the run).
+ */
 import { useMemo } from 'react';
 import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
 import { useStoreFields } from '../../../hooks/use-store-fields.ts';
@@ -15,27 +18,31 @@ export interface ServerPerspective {
   readonly diffLabels: ReadonlyMap<number, string>;
 }
 
+/** The simulated time. It is constant while no server is chosen, so that the clock causes no renders. */
 const selectBeliefTime = ({ viewpointServer, clock }: State): number => (viewpointServer === NO_SERVER ? 0 : clock);
 
 export function useServerPerspective(): ServerPerspective {
   const { viewpointServer, comparedBranch } = useStoreFields('viewpointServer', 'comparedBranch');
-  const beliefs = useWorkerQuery(fetchBeliefs, viewpointServer === NO_SERVER ? null : viewpointServer);
+  const beliefsAt = useWorkerQuery(fetchBeliefs, viewpointServer === NO_SERVER ? null : viewpointServer);
   const diffLabels = useWorkerQuery(fetchDiffLabels, comparedBranch === NO_BRANCH ? null : comparedBranch);
   const beliefTime = useStore(selectBeliefTime);
   return useMemo(
     () => ({
       viewpointServer,
-      beliefs: beliefs?.(beliefTime) ?? NO_BELIEFS,
+      beliefs: beliefsAt?.(beliefTime) ?? NO_BELIEFS,
       diffLabels: diffLabels ?? NO_DIFF_LABELS,
     }),
-    [viewpointServer, beliefs, diffLabels, beliefTime],
+    [viewpointServer, beliefsAt, diffLabels, beliefTime],
   );
 }
 
 const NO_BELIEFS: ServerPerspective['beliefs'] = new Map();
 const NO_DIFF_LABELS: ServerPerspective['diffLabels'] = new Map();
 
-/** Loads what `server` believes about the others. Resolves to a function of the time, because "last heard" changes. */
+/**
+ * Loads what `server` believes about the others. Resolves to a function of the current time, because a belief
+ * says how long ago `server` last heard from the other server.
+ */
 async function fetchBeliefs(server: number): Promise<((now: number) => ServerPerspective['beliefs']) | null> {
   const [{ beliefsOf }, knowledge] = await Promise.all([import('./beliefs.ts'), actions.fetchServerKnowledge(server)]);
   return knowledge && ((now) => beliefsOf(knowledge, now));

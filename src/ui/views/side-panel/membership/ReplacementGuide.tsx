@@ -13,7 +13,7 @@ import styles from './membership.module.css';
 
 const labels = {
   title: ({ oldServer, newServer }: ServerReplacement) => `Replacing S${oldServer} with S${newServer}`,
-  starts: ({ newServer }: ServerReplacement) => `S${newServer} starts with an empty disk.`,
+  newServerStarts: ({ newServer }: ServerReplacement) => `S${newServer} starts with an empty disk.`,
   steps: {
     catchingUp: ({ newServer }: ServerReplacement) =>
       `S${newServer} catches up with the leader’s log but does not count toward a majority yet.`,
@@ -22,7 +22,7 @@ const labels = {
     done: ({ oldServer }: ServerReplacement) => `S${oldServer} can be shut down permanently.`,
   },
   oldServerShutDown: ({ oldServer }: ServerReplacement) => `S${oldServer} is shut down permanently.`,
-  isDone: 'Done: ',
+  donePrefix: 'Done: ',
   noLeader: 'There is no leader right now. Continue the replacement once a leader is elected.',
   abandoned:
     'The replacement has stopped. Either the leader aborted it, or a new leader took over and never received the request.',
@@ -48,15 +48,15 @@ export function ReplacementGuide({ server }: ReplacementGuideProps) {
   if (replacement === null) return null;
   const { oldServer, newServer, step, isAbandoned } = replacement;
   if (server !== undefined && server !== oldServer && server !== newServer) return null;
-  const currentStep = STEPS.indexOf(step);
+  const currentStepIndex = STEPS.indexOf(step);
   return (
     <PanelSection title={labels.title(replacement)}>
       {/* Above the steps, so that no other button moves under the pointer when this one disappears. */}
       {isAbandoned && <ContinueButton {...replacement} />}
       <ol ref={scrollFormIntoView} className={styles.replacing}>
-        <Step progress="done">{labels.starts(replacement)}</Step>
+        <Step progress="done">{labels.newServerStarts(replacement)}</Step>
         {STEPS.map((name, i) => (
-          <Step key={name} progress={i < currentStep ? 'done' : i === currentStep ? 'now' : 'later'}>
+          <Step key={name} progress={i < currentStepIndex ? 'done' : i === currentStepIndex ? 'now' : 'later'}>
             {name === 'done' && isOldServerDown
               ? labels.oldServerShutDown(replacement)
               : labels.steps[name](replacement)}
@@ -72,7 +72,7 @@ export function ReplacementGuide({ server }: ReplacementGuideProps) {
 
 const Step = ({ progress, children }: { readonly progress: 'done' | 'now' | 'later'; readonly children: string }) => (
   <li data-place={progress} aria-current={progress === 'now' ? 'step' : undefined}>
-    {progress === 'done' && <span className="visually-hidden">{labels.isDone}</span>}
+    {progress === 'done' && <span className="visually-hidden">{labels.donePrefix}</span>}
     {children}
   </li>
 );
@@ -84,6 +84,7 @@ function ContinueButton({ oldServer, newServer, step }: ServerReplacement) {
   const { runCommand, rejection } = useCommand();
   const continueReplacement = async () => {
     // The new server gets the old one's status: 'demote' makes it a learner, and 'promote' a voter.
+    // `runCommand` returns the reason for a rejection, or '' on success.
     if (step === 'catchingUp' && (await runCommand(isLearner ? 'demote' : 'promote', { server: newServer })) !== '')
       return;
     await runCommand('removeServer', { server: oldServer });

@@ -9,15 +9,17 @@ import { planActions } from '../../../store/plans/index.ts';
 const keys = new WeakMap<PlanItem, number>();
 let lastKey = 0;
 
-/** An item has no id, but its row needs a key to keep the focus. */
+/**
+ * An item has no id, but its row needs a stable React key, or it would lose the keyboard focus when the plan changes.
+ */
 export function rowKeyOf(item: PlanItem): number {
   if (!keys.has(item)) keys.set(item, ++lastKey);
   return keys.get(item)!;
 }
 
 /**
- * Replaces an item of the open plan in the same row, or adds the new item if another tab has changed the plan since.
- * Returns '', or the reason why the item was rejected.
+ * Replaces `previousItem` in the open plan, keeping its row. If `previousItem` is gone because another browser tab has
+ * changed the plan, adds `item` instead. Returns '', or the reason why the item was rejected.
  */
 export function updateItem(previousItem: PlanItem, item: PlanItem): string {
   keys.set(item, rowKeyOf(previousItem));

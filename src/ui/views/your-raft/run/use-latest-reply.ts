@@ -3,7 +3,7 @@ import type { RpcReply } from '../../../../workers/rpc/types.ts';
 
 /**
  * Sends a query to the worker whenever `query` changes, and returns the latest reply. Only one query runs at a time, so
- * dragging skips positions instead of building up a queue.
+ * when `query` changes rapidly, as during a drag along the timeline, outdated queries are skipped.
  */
 export function useLatestReply<Value>(query: () => Promise<RpcReply<Value> | null>): Value | undefined {
   const [value, setValue] = useState<Value>();
