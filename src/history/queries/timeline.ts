@@ -115,7 +115,7 @@ export function queryTimeline(history: History, { from, to, maxMessages, maxEven
   const { tracks, marks, partitions, configurations, commits } = history.timeline;
   const messages = maxMessages === 0 ? null : messagesBetween(history, from, to, maxMessages);
   const events = maxEvents === 0 ? [] : eventsBetween(history, from, to, maxEvents);
-  const limit = Math.floor(MAX_TRACK_SEGMENTS / tracks.length);
+  const maxSegmentsPerTrack = Math.floor(MAX_TRACK_SEGMENTS / tracks.length);
   const recordedMarks = Object.values(marks).flatMap(({ items }) =>
     sampleEvenly(timeGetterFor(items), items.length, from, to, MAX_MARKS).map((position) => items[position]!),
   );
@@ -126,7 +126,10 @@ export function queryTimeline(history: History, { from, to, maxMessages, maxEven
   return {
     from,
     to,
-    tracks: tracks.map(({ items }, i) => ({ server: i + 1, segments: trackSegmentsIn(items, from, to, limit) })),
+    tracks: tracks.map(({ items }, i) => ({
+      server: i + 1,
+      segments: trackSegmentsIn(items, from, to, maxSegmentsPerTrack),
+    })),
     marks: [...recordedMarks, ...clientOperationMarksIn(history, from, to)].sort((a, b) => a.event - b.event),
     commits: commitsBetween(commits, from, to, MAX_COMMITS),
     messages: messages ?? [],
@@ -144,7 +147,7 @@ const timeGetterFor =
   (position: number): Micros =>
     items[position]!.at;
 
-/** Returns the position of the last point at or before `time`, or the first position if there is none. */
+/** Returns the position of the last change (point) at or before `time`, or the first position if there is none. */
 const positionInEffectAt = (points: readonly { readonly at: Micros }[], time: Micros): number =>
   Math.max(0, countWhile(points, ({ at }) => at <= time) - 1);
 
@@ -193,7 +196,8 @@ function configurationsBetween(
   from: Micros,
   to: Micros,
 ): readonly TimelineConfiguration[] {
-  if (points.length === 1) return [];
+  const hasOnlyInitialConfiguration = points.length === 1;
+  if (hasOnlyInitialConfiguration) return [];
   const firstPosition = positionInEffectAt(points, from);
   const firstStartTime = points[firstPosition]!.at;
   const laterPositions = sampleEvenly(

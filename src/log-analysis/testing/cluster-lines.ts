@@ -1,4 +1,7 @@
-/** Writes short logs of etcd and hashicorp/raft, and summarizes their diagnoses. */
+/**
+ * Writes short log files of etcd and hashicorp/raft for tests, and summarizes the analyzer's diagnosis of each: how the
+ * log ends (`ending`), why leaders or heartbeats were lost (`losses`), and any safety violations (`findings`).
+ */
 import { IDS } from '../readers/etcd/testing/etcd-lines.ts';
 import { analyzeLines } from './analyze-lines.ts';
 
@@ -12,21 +15,21 @@ async function diagnose(format: (time: string, message: string) => string, ...li
   );
   if (runs.length !== 1) throw new Error(`Expected one run, but found ${runs.length}.`);
   const { run, leaders, diagnosis, checks } = runs[0]!;
-  const shorten = (text: string) =>
-    Object.entries(IDS).reduce((rest, [name, id]) => rest.replaceAll(id, name.toUpperCase()), text);
+  const abbreviateIds = (text: string) =>
+    Object.entries(IDS).reduce((result, [name, id]) => result.replaceAll(id, name.toUpperCase()), text);
   const { ending, losses, status, isHealthy } = diagnosis!;
   return {
     status,
     isHealthy,
     cause: ending.cause,
-    ending: shorten(`${ending.headline}. ${ending.text}`),
-    advice: shorten(ending.advice),
+    ending: abbreviateIds(`${ending.headline}. ${ending.text}`),
+    advice: abbreviateIds(ending.advice),
     lines: ending.evidence.map(({ line }) => line),
     losses: losses.map(({ headline, text, evidence }) =>
-      shorten(`${headline}. ${text} [${evidence.map(({ line }) => line).join()}]`),
+      abbreviateIds(`${headline}. ${text} [${evidence.map(({ line }) => line).join()}]`),
     ),
-    servers: run.servers.map(({ name }) => shorten(name)),
-    leaders: leaders.changes.map(({ server, term, cause }) => shorten(`${server} ${term} ${cause.type}`)),
+    servers: run.servers.map(({ name }) => abbreviateIds(name)),
+    leaders: leaders.changes.map(({ server, term, cause }) => abbreviateIds(`${server} ${term} ${cause.type}`)),
     timeWithoutLeader: leaders.timeWithoutLeader,
     findings: checks.findings.map(({ check }) => check),
   };
@@ -38,7 +41,7 @@ export const etcd = (...lines: string[]) =>
     ...lines,
   );
 
-/** A message can start with its writer, as in "s1: election won". */
+/** A message can start with the server that logs it, as in "s1: election won". */
 export const hashicorp = (...lines: string[]) =>
   diagnose(
     (time, text) => {
@@ -63,6 +66,7 @@ export const etcdDeposal = (atSecond: number, type: string, peer: string, term: 
   `${atSecond} raft.node: A lost leader A at term ${term}`,
 ];
 
+// The remaining helpers write lines of hashicorp/raft.
 const members =
   '{Suffrage:Voter ID:s1 Address:h1:1} {Suffrage:Voter ID:s2 Address:h2:1} {Suffrage:Voter ID:s3 Address:h3:1}';
 export const start = (serverNumber: number) =>

@@ -1,8 +1,15 @@
-/** Writes the event lines of a cluster step by step, for tests. The script decides everything, right or wrong. */
+/**
+ * Writes the lines that a recorded Raft cluster would print, for tests of the log analyzer. No Raft code runs: the test
+ * dictates every state and message, so it can also describe incorrect behavior.
+ */
 import { analyzeLines } from './analyze-lines.ts';
 
 type Fields = Record<string, unknown>;
 
+const NO_VOTE = -1;
+const WITHOUT_SAVING = false;
+
+/** What happens during one RPC. */
 export interface Exchange {
   readonly args?: Fields;
   /** The receiver's change of state, and whether it saves before it replies. */
@@ -35,8 +42,8 @@ export class ScriptedCluster {
   }
 
   start(server: number, state: Fields = {}): this {
-    this.states[server] = { role: 'follower', term: 0, votedFor: -1, commitIndex: 0, log: [] };
-    return this.print({ server, event: 'start' }).set(server, state, false);
+    this.states[server] = { role: 'follower', term: 0, votedFor: NO_VOTE, commitIndex: 0, log: [] };
+    return this.print({ server, event: 'start' }).set(server, state, WITHOUT_SAVING);
   }
 
   set(server: number, change: Fields, saves = true, rpc?: number): this {
@@ -60,7 +67,7 @@ export class ScriptedCluster {
 
   deliverReply(server: number, rpc: number, change?: Fields): this {
     this.print({ server, event: 'return', rpc });
-    return change === undefined ? this : this.set(server, change, false, rpc);
+    return change === undefined ? this : this.set(server, change, WITHOUT_SAVING, rpc);
   }
 
   /** By default, the request is granted or succeeds. */
@@ -80,7 +87,7 @@ export class ScriptedCluster {
     this.campaign(server, term);
     for (const voter of voters)
       this.call(server, voter, 'RequestVote', { change: { role: 'follower', term, votedFor: server } });
-    return this.set(server, { role: 'leader' }, false);
+    return this.set(server, { role: 'leader' }, WITHOUT_SAVING);
   }
 
   /** Sends the leader's whole log. */
@@ -97,7 +104,7 @@ export class ScriptedCluster {
     return this.print({ server, event: 'apply', index, command });
   }
 
-  /** Ends the test, and returns its run. */
+  /** Ends the test, and returns the analysis of its lines. */
   async analyze(verdict: 'PASS' | 'FAIL' = 'PASS', message = 'something went wrong') {
     this.print({ event: 'end' });
     const ending = [

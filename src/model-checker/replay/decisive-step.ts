@@ -1,6 +1,6 @@
 /**
- * Chooses the step of a found run that best explains its result. A rule report records that a protocol rule acted in an
- * event. It `isViolated` if the rule was off and that mattered.
+ * Given a run that the model checker found for a query, chooses the step that best explains the result. A rule report
+ * records that a protocol rule acted in an event. It `isViolated` if the rule was turned off and that mattered.
  */
 import { findDecisiveElectionEvent } from '../../history/describe/elections/elections.ts';
 import { describeEvent } from '../../history/index.ts';
@@ -14,8 +14,8 @@ export function findDecisiveStep(steps: readonly (readonly SimEvent[])[]): Witne
     stepEvents.map((event) => ({ step, event, ruleReports: describeEvent(event).firedRules })),
   );
   for (const { step: stepIndex, event, ruleReports } of events) {
-    const disabledRule = ruleReports.find((report) => report.isViolated);
-    if (disabledRule !== undefined) return { stepIndex, event: event.id, rule: disabledRule.rule };
+    const violatedReport = ruleReports.find((report) => report.isViolated);
+    if (violatedReport !== undefined) return { stepIndex, event: event.id, rule: violatedReport.rule };
   }
   const election = events.findLast(({ event }) => becomesLeader(event));
   if (election !== undefined) {

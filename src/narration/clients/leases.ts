@@ -11,22 +11,24 @@ const clockText = (at: number): string => `${formatClock(at)} s`;
 export const LEASE_SENTENCES = {
   renewsLease: ({ round, leaseUntil: leaseExpiry }, me) =>
     actionSentence(
-      'LL-1',
+      'LL-1', // Leader lease
       richText`${serverRef(me)} now holds a lease until ${clockText(leaseExpiry)} on its own clock`,
       richText`A majority has acknowledged heartbeat round ${round}.`,
     ),
   honorsLease: (_, me) =>
     actionSentence(
-      'LL-2',
+      'LL-2', // Lease assumptions
       richText`${serverRef(me)} will not vote until the minimum election timeout has passed`,
       richText`A leader may still hold a lease that depends on ${serverRef(me)}.`,
     ),
 } satisfies Partial<SentenceWriters>;
 
+const NO_LEASE_YET = 0;
 const FALLBACK_TEXT = 'The read falls back to ReadIndex.';
 
 /** The text for each rule id, built from the named values (facts) that the rule reported at server `me`. */
 export const LEASE_RULE_TEXT: RuleNarrations = {
+  // Leader lease.
   'LL-1': {
     whenApplied: textFromFacts(
       ['round', 'leaseUntil'],
@@ -36,12 +38,13 @@ export const LEASE_RULE_TEXT: RuleNarrations = {
     whenRejected: [
       ...textFromFacts(['sentTimeoutNow'], (me) => richText`${noLeaseText(me, 'sentTimeoutNow')} ${FALLBACK_TEXT}`),
       ...textFromFacts(['now', 'leaseUntil'], (me, now, leaseExpiry) =>
-        leaseExpiry === 0
+        leaseExpiry === NO_LEASE_YET
           ? richText`${noLeaseText(me, 'notConfirmed')} ${FALLBACK_TEXT}`
           : richText`${serverRef(me)}’s clock shows ${clockText(now)}, and its lease expired at ${clockText(leaseExpiry)}. ${FALLBACK_TEXT}`,
       ),
     ],
   },
+  // Lease assumptions.
   'LL-2': {
     whenApplied: textFromFacts(
       [],
@@ -67,6 +70,7 @@ export const LEASE_RULE_TEXT: RuleNarrations = {
     ],
     outcomesExplainedWhenDisabled: ['userCommand', 'servesRead', 'renewsLease'],
   },
+  // Lease read.
   'LL-3': {
     whenApplied: textFromFacts(
       ['now', 'leaseUntil'],
@@ -79,6 +83,7 @@ export const LEASE_RULE_TEXT: RuleNarrations = {
         richText`${serverRef(me)} cannot use a lease until its commitIndex reaches an entry from term ${termRef(term)}. ${FALLBACK_TEXT}`,
     ),
   },
+  // A leadership transfer ends the lease.
   'LT-5': {
     whenApplied: textFromFacts(
       [],

@@ -21,11 +21,11 @@ export function whyNotLinearizable({
   operationCount,
   operations,
   isMinimal,
-  involvesInitialWrite: hasInitialWrites,
+  involvesInitialWrite,
   offendingOperation,
   missedOperation,
 }: LinearizabilityConflict): string {
-  if (hasInitialWrites)
+  if (involvesInitialWrite)
     return `The starting logs contain writes to ${offendingOperation.key}. Each of those writes is complete once a server has applied it, so every later result must reflect it.`;
   if (operationCount === 1)
     return `No ordering of the writes to ${offendingOperation.key} produces this result if each write takes effect at most once.`;

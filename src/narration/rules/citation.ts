@@ -14,8 +14,8 @@ const DISSERTATION_PREFIX = 'diss. ';
 const isInPaper = (part: string): boolean => /^(§|Figure )/.test(part);
 const isInDissertation = (part: string): boolean => part.startsWith(DISSERTATION_PREFIX);
 
-export function parseCitation(section: string): Citation {
-  const parts = section.split(', ');
+export function parseCitation(sources: string): Citation {
+  const parts = sources.split(', ');
   return {
     paper: parts.filter(isInPaper),
     dissertation: parts.filter(isInDissertation).map((part) => part.slice(DISSERTATION_PREFIX.length)),
@@ -24,11 +24,11 @@ export function parseCitation(section: string): Citation {
 }
 
 /** Names every source: "§5.3, dissertation §3.5". */
-export const fullCitation = (section: string): string => formatCitation(parseCitation(section));
+export const fullCitation = (sources: string): string => formatCitation(parseCitation(sources));
 
 /** Leaves out the dissertation if the paper is also a source. */
-export function shortCitation(section: string): string {
-  const citation = parseCitation(section);
+export function shortCitation(sources: string): string {
+  const citation = parseCitation(sources);
   return formatCitation(citation.paper.length > 0 ? { ...citation, dissertation: [] } : citation);
 }
 

@@ -1,8 +1,8 @@
 /** The type of a rule's description, and one function per group of rules to create such descriptions. */
 
 /**
- * These values are part of the package API, so they only serve as keys. The titles that users see are in
- * `narration/rules/catalog.ts`.
+ * The groups of rules. These values are part of the package API and can't be reworded, so they only serve as keys.
+ * The titles that users see are in `narration/rules/catalog.ts`.
  */
 export type RuleBox =
   | 'State'
@@ -26,7 +26,7 @@ export interface RuleEntry {
   readonly section: string;
   /** The statement of the rule. */
   readonly line: string;
-  /** Set only for a rule that no event reports, to explain why: usually the code has no other way to behave. */
+  /** Set only if the code never reports applying this rule. It explains why: usually the code can't act otherwise. */
   readonly byConstruction?: string;
 }
 

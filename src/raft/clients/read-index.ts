@@ -15,9 +15,9 @@ import { replicateToAll } from '../replication/leader.ts';
 import { redirectClient } from './requests.ts';
 
 export const READ_INDEX_RULES = {
-  /** Rules RI-1, LL-3: a leader serves reads only once it has committed an entry from its current term. */
+  /** A leader serves reads, even under a lease, only once it has committed an entry from its current term. */
   hasCommittedInCurrentTerm: (currentTerm: Term, committedTerm: Term): boolean => committedTerm === currentTerm,
-  /** RI-3: a majority must acknowledge the round. The leader counts itself. */
+  /** Leadership confirmation: a majority must acknowledge the heartbeat round. The leader counts itself. */
   isLeadershipConfirmed: (ackCount: number, needed: number): boolean => ackCount >= needed,
 };
 
@@ -29,7 +29,8 @@ const isFromClient = ({ follower }: WaitingRead): boolean => follower === NOBODY
 export const waitingReadsOf = ({ volatile }: Server): readonly WaitingRead[] => volatile.reads ?? [];
 
 /**
- * RI-1: a new leader has every committed entry, but doesn't know which ones until it commits an entry from its term.
+ * Commit before reading (RI-1): a new leader has every committed entry, but doesn't know which ones until it commits an
+ * entry from its term.
  */
 export const hasCommittedInOwnTerm = ({ persistent, volatile }: Server, options: Options): boolean =>
   activeRules(READ_INDEX_RULES, options).hasCommittedInCurrentTerm(
@@ -76,13 +77,15 @@ function advanceAllReads(context: StepContext): void {
 function advanceRead(context: StepContext, read: WaitingRead): WaitingRead | null {
   const { role, leaderId } = context.server.volatile;
   if (read.waitsFor === 'apply') return awaitApply(context, read);
+  // A follower's read waits for the leader to send it a readIndex.
   if (read.waitsFor === 'leader') return leaderId === NOBODY ? rejectRead(context, read) : read;
   if (role.name !== 'leader') return rejectRead(context, read);
   return read.waitsFor === 'commit' ? awaitCommit(context, read) : awaitRound(context, read);
 }
 
 /**
- * RI-2: records commitIndex as the readIndex. Until the leader has committed in its term, commitIndex may be too low.
+ * Recording readIndex (RI-2): uses commitIndex as the readIndex. Until the leader has committed in its term,
+ * commitIndex may be too low.
  */
 function awaitCommit(context: StepContext, read: WaitingRead): WaitingRead | null {
   if (!hasCommittedInOwnTerm(context.server, context.options)) return read;
@@ -93,7 +96,8 @@ function awaitCommit(context: StepContext, read: WaitingRead): WaitingRead | nul
 }
 
 /**
- * RI-3: only a round that began after the read counts, because a new leader may have been elected since an earlier one.
+ * Leadership confirmation (RI-3): only a round that began after the read counts, because a new leader may have been
+ * elected since an earlier one.
  */
 function awaitRound(context: StepContext, read: WaitingRead): WaitingRead | null {
   const { round } = read;
@@ -105,7 +109,10 @@ function awaitRound(context: StepContext, read: WaitingRead): WaitingRead | null
   return null;
 }
 
-/** RI-4, RI-6: serves the read once readIndex is applied. The response includes lastApplied, for monotonic reads. */
+/**
+ * Apply before reading (RI-4): serves the read once readIndex is applied. The response includes lastApplied, for
+ * monotonic reads.
+ */
 function awaitApply(context: StepContext, read: WaitingRead): WaitingRead | null {
   const { request, readIndex } = read;
   const { lastApplied } = context.server.volatile;
@@ -117,6 +124,7 @@ function awaitApply(context: StepContext, read: WaitingRead): WaitingRead | null
 
 /** A read has no side effects, so the client can safely retry it on another server. */
 export function rejectRead(context: StepContext, read: WaitingRead): null {
+  // CL-1 is the rule "Client redirection".
   if (isFromClient(read)) redirectClient(context, read.request, 'CL-1');
   else replyToFollower(context, read, { success: false, readIndex: NO_INDEX });
   return null;

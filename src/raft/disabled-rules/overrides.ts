@@ -1,6 +1,7 @@
 /**
- * Connects the disabled rules to the handlers. The other files in this folder refer to a group of rules only by its
- * name, so that the page can list the disabled rules without downloading the handlers.
+ * Disabling a rule replaces functions in one of the groups below, which Raft's message and timer handlers call. The
+ * other files in this folder refer to a group only by its name, so that the page can list the rules that can be disabled
+ * without downloading the handlers.
  */
 import { READ_INDEX_RULES } from '../clients/read-index.ts';
 import { CLIENT_REQUEST_RULES } from '../clients/requests.ts';

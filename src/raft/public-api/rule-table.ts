@@ -113,9 +113,9 @@ const RULE_BY_RELEASED_NAME = {
 type ReleasedName = keyof typeof RULE_BY_RELEASED_NAME;
 const RELEASED_NAMES = Object.keys(RULE_BY_RELEASED_NAME) as readonly ReleasedName[];
 
-/** `restartsTimerOnAppend` is the only function whose argument also has released names. */
+/** The package also has its own names for the values of one argument, the outcome in `restartsTimerOnAppend`. */
 const RELEASED_OUTCOMES = { staleTerm: 'old', logMismatch: 'mismatch', accepted: 'taken' } as const;
-const OUTCOMES = { old: 'staleTerm', mismatch: 'logMismatch', taken: 'accepted' } as const;
+const OUTCOME_BY_RELEASED_NAME = { old: 'staleTerm', mismatch: 'logMismatch', taken: 'accepted' } as const;
 
 type FunctionAt<Rule> = Rule extends { group: infer Group; name: infer Name } ? Group[Name & keyof Group] : never;
 type UnchangedRules = {
@@ -123,16 +123,16 @@ type UnchangedRules = {
 };
 
 export interface Rules extends UnchangedRules {
-  readonly restartsTimerOnAppend: (outcome: keyof typeof OUTCOMES) => boolean;
+  readonly restartsTimerOnAppend: (outcome: keyof typeof OUTCOME_BY_RELEASED_NAME) => boolean;
 }
 
 /** The correct rules, as published in the paper and the dissertation. */
 export const rules: Rules = {
   ...(Object.fromEntries(RELEASED_NAMES.map((name) => [name, activeFunction(name, NO_OVERRIDES)])) as UnchangedRules),
-  restartsTimerOnAppend: (outcome) => APPEND_ENTRIES_RULES.resetsElectionTimer(OUTCOMES[outcome]),
+  restartsTimerOnAppend: (outcome) => APPEND_ENTRIES_RULES.resetsElectionTimer(OUTCOME_BY_RELEASED_NAME[outcome]),
 };
 
-/** Returns the table with the given rules disabled, or `rules` itself if there are none. Former ids also work. */
+/** Returns the table with the given rules disabled, or `rules` itself if there are none. Ids of earlier releases work too. */
 export function rulesWith(ids: readonly (DisabledRuleId | ReleasedRuleId)[]): Rules {
   if (ids.length === 0) return rules;
   const overrides = overridesDisabling(ids.map(currentRuleId));
@@ -151,7 +151,7 @@ function activeFunction(releasedName: ReleasedName, ruleOverrides: RuleOverrides
   return activeRules<RuleGroup>(group, { ruleOverrides })[name]!;
 }
 
-/** The rule of the catalog that each disabled rule breaks. */
+/** Maps each way of disabling a rule to the id of the Raft rule that it breaks. */
 export const RULE_BY_DISABLED_RULE = Object.fromEntries(
   DISABLED_RULE_IDS.map((id) => [id, DISABLED_RULES[id].rule]),
 ) as {

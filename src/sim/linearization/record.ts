@@ -25,7 +25,7 @@ export interface KeyLinearization {
 export interface CheckerCall {
   readonly id: number;
   readonly checkerOperation: HistoryOperation;
-  /** Null for a write from the starting logs. */
+  /** Null for a write that was already in the servers' logs when the run started. */
   readonly operation: SimOperation | null;
 }
 

@@ -3,6 +3,7 @@
  * directly and reexamines everything after every event. It is slow, but meant to be obviously correct.
  */
 import { type Entry, type Log, snapshotOf, appliedConfigurationIndex } from '../../raft/core/log.ts';
+import { NO_INDEX } from '../../raft/core/types.ts';
 import type { CheckId, Envelope, SimEvent, World } from '../index.ts';
 import { scheduledMessages } from '../network/network.ts';
 import {
@@ -35,6 +36,7 @@ interface Voters {
 }
 interface CommittedRecord {
   readonly entry: Entry;
+  /** The term in which the entry became committed, which can be later than the entry's own term. */
   readonly commitTerm: number;
   // Set if the entry is not actually committed, but a server treated it as committed.
   readonly isOnlyTreatedAsCommitted: boolean;
@@ -65,7 +67,7 @@ export function createSafetyOracle(world: World): SafetyOracle & { observe(event
   const reportedKeys = new Set<string>();
   /** For each index, the entry that was applied first, the server that applied it, and the resulting state. */
   const firstApplications = new Map<number, { entry: Entry; server: number; state: string }>();
-  const machines = new Map<number, StateMachine>();
+  const stateMachinesByServer = new Map<number, StateMachine>();
   /** Maps `index term` to the entry, its content and the first server that had it. */
   const createdEntries = new Map<
     string,
@@ -73,6 +75,7 @@ export function createSafetyOracle(world: World): SafetyOracle & { observe(event
   >();
   const initialVoters: Voters = { voters: world.nodes.map(({ id }) => id), outgoing: [] };
 
+  /** `index` is `NO_INDEX` for a violation that is not about an entry. */
   const report = (check: CheckId, event: number, index: number, term: number, servers: readonly number[]): void => {
     const key = `${check} ${index} ${term} ${servers.join()}`;
     if (!reportedKeys.has(key)) violations.push(`${event} ${key}`);
@@ -86,7 +89,7 @@ export function createSafetyOracle(world: World): SafetyOracle & { observe(event
     event: number,
     entry: Entry,
     commitTerm: number,
-    isOnlyTreatedAsCommitted: boolean,
+    { isOnlyTreatedAsCommitted }: Pick<CommittedRecord, 'isOnlyTreatedAsCommitted'>,
   ): void => {
     const index = committedRecords.length + 1;
     for (const { server, term, log } of leaders) {
@@ -117,7 +120,9 @@ export function createSafetyOracle(world: World): SafetyOracle & { observe(event
     const { log } = after.persistent;
     const takesEffectAtApply = world.options.configurationAtApply === true;
     const lastIndexBefore = before.persistent.log.base.index + before.persistent.log.length;
-    const [from, to] = takesEffectAtApply ? [appliedAt(before), appliedAt(after)] : [lastIndexBefore, Infinity];
+    const [from, to] = takesEffectAtApply
+      ? [highestAppliedIndex(before), highestAppliedIndex(after)]
+      : [lastIndexBefore, Infinity];
     const changes = log.entries.slice(0, log.length).filter(({ index, payload }) => {
       return payload.kind === 'configuration' && index > from && index <= to;
     });
@@ -130,12 +135,12 @@ export function createSafetyOracle(world: World): SafetyOracle & { observe(event
     ];
   };
 
-  const commit = (event: number, leader: Leader, { voters, outgoing }: Voters, upTo: number): void => {
+  const commitReplicatedEntries = (event: number, leader: Leader, { voters, outgoing }: Voters, upTo: number): void => {
     for (const [index, servers] of leader.holders) {
       const hasMajority = (group: readonly number[]) => 2 * group.filter((id) => servers.has(id)).length > group.length;
       if (index > upTo || !hasMajority(voters) || (outgoing.length > 0 && !hasMajority(outgoing))) continue;
       for (const entry of leader.log.slice(committedRecords.length, index))
-        recordCommitted(event, entry as Entry, leader.term, false);
+        recordCommitted(event, entry as Entry, leader.term, { isOnlyTreatedAsCommitted: false });
       // The entry is committed with all its predecessors, including the ones that the leader has compacted.
       let entry = createdEntries.get(`${index} ${leader.term}`)?.entry;
       for (; entry !== undefined; entry = createdEntries.get(`${entry.index - 1} ${entry.prevTerm}`)?.entry)
@@ -187,9 +192,9 @@ export function createSafetyOracle(world: World): SafetyOracle & { observe(event
     const wasLeader = before.volatile.role.name === 'leader' && before.persistent.currentTerm === term;
 
     if (isLeader && !wasLeader) {
-      const firstOccurrence = leaders.find((leader) => leader.term === term);
-      if (firstOccurrence !== undefined && firstOccurrence.server !== server)
-        report('electionSafety', id, 0, term, [firstOccurrence.server, server]);
+      const firstLeader = leaders.find((leader) => leader.term === term);
+      if (firstLeader !== undefined && firstLeader.server !== server)
+        report('electionSafety', id, NO_INDEX, term, [firstLeader.server, server]);
       const missingRecord = committedRecords.find(
         (record, i) => record.commitTerm < term && !slotHasEntry(log[i], record.entry),
       );
@@ -221,11 +226,11 @@ export function createSafetyOracle(world: World): SafetyOracle & { observe(event
     if (isLeader || (wasLeader && command?.name !== 'restart')) {
       const leader = leaderOf(server, term)!;
       for (const { members, upTo } of configurationsUsed(before, after)) {
-        commit(id, leader, members, upTo);
+        commitReplicatedEntries(id, leader, members, upTo);
         leader.configuration = members;
       }
     }
-    for (const leader of leaders) commit(id, leader, leader.configuration, Infinity);
+    for (const leader of leaders) commitReplicatedEntries(id, leader, leader.configuration, Infinity);
 
     const snapshot = snapshotOf(after.persistent.log);
     const isRestart = command?.name === 'restart';
@@ -240,22 +245,23 @@ export function createSafetyOracle(world: World): SafetyOracle & { observe(event
       }
     }
     if (isRestart || (snapshot !== null && snapshot.index > before.volatile.lastApplied)) {
-      machines.set(server, snapshot === null ? EMPTY_STATE_MACHINE : restoreStateMachine(snapshot));
+      stateMachinesByServer.set(server, snapshot === null ? EMPTY_STATE_MACHINE : restoreStateMachine(snapshot));
     }
     if (after.volatile.commitIndex > before.volatile.commitIndex) {
-      let isFirst = true;
+      let isFirstUncommittedIndex = true;
       for (let index = 1; index <= after.volatile.commitIndex; index++) {
         const record = committedRecords[index - 1];
         const entry = log[index - 1];
         if (entry === 'covered' || (record !== undefined && slotHasEntry(entry, record.entry))) continue;
         // A leader that is a majority by itself commits each configuration change of the event separately.
-        const isOwnChange =
+        const isNewConfigurationEntry =
           isLeader && entry?.payload.kind === 'configuration' && index > slotsOf(before.persistent.log).length;
-        if (isFirst || isOwnChange) report('commitRule', id, index, entry?.term ?? term, [server]);
-        isFirst = false;
+        if (isFirstUncommittedIndex || isNewConfigurationEntry)
+          report('commitRule', id, index, entry?.term ?? term, [server]);
+        isFirstUncommittedIndex = false;
       }
       while (committedRecords.length < after.volatile.commitIndex && log[committedRecords.length] !== undefined) {
-        recordCommitted(id, log[committedRecords.length] as Entry, term, true);
+        recordCommitted(id, log[committedRecords.length] as Entry, term, { isOnlyTreatedAsCommitted: true });
       }
     }
     for (let position = before.volatile.lastApplied; position < after.volatile.lastApplied; position++) {
@@ -263,8 +269,8 @@ export function createSafetyOracle(world: World): SafetyOracle & { observe(event
       // The entry was installed with the snapshot.
       if (entry === 'covered') continue;
       const { index } = entry;
-      const machine = applyEntry(machines.get(server) ?? EMPTY_STATE_MACHINE, entry);
-      machines.set(server, machine);
+      const machine = applyEntry(stateMachinesByServer.get(server) ?? EMPTY_STATE_MACHINE, entry);
+      stateMachinesByServer.set(server, machine);
       const previous = log[position - 1];
       const firstOccurrence = firstApplications.get(index);
       // A log that skips an index is applied with that gap, which violates apply order.
@@ -302,8 +308,8 @@ const slotsOf = ({ base, entries, length }: Log): LogSlot[] => [
   ...entries.slice(0, length),
 ];
 
-/** A server remembers across restarts which configuration entry it has applied. */
-const appliedAt = ({ persistent, volatile }: ServerState): number =>
+/** Unlike lastApplied, the index of the last applied configuration entry survives a restart. */
+const highestAppliedIndex = ({ persistent, volatile }: ServerState): number =>
   Math.max(volatile.lastApplied, appliedConfigurationIndex(persistent.log));
 
 const termOf = (slot: LogSlot | undefined): number => (slot === undefined || slot === 'covered' ? 0 : slot.term);

@@ -1,2 +1,2 @@
-/** The values in a candidate's list of votes, for the views, which import no values from `raft`. */
+/** Re-exports `Vote`, the values in a candidate's list of votes, because views import only types from `raft`. */
 export { Vote } from '../../raft/core/types.ts';

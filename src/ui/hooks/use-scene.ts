@@ -5,6 +5,7 @@ import { actions, type State, useStore } from '../store/index.ts';
 
 /** During playback, requests are at least this many milliseconds apart. */
 const PLAYBACK_INTERVAL_MS = 80;
+const NO_TIMER = 0;
 
 export interface FetchedScene {
   /** Null until the first scene arrives. A scene stays until the next one, so that the picture doesn't flicker. */
@@ -19,7 +20,7 @@ interface Reply {
   readonly scene: Scene | null;
 }
 
-/** Identifies the run's current moment. A query with its own run (`source`) is repeated only if the worker restarts. */
+/** Identifies the run's current position. A query with its own run (`source`) depends only on the worker's `phase`. */
 function positionKeyOf(query: SceneQuery, { phase, historyVersion, eventCount, clock, playing }: State): string {
   return query.source === undefined ? `${phase} ${historyVersion} ${eventCount} ${clock} ${playing}` : phase;
 }
@@ -42,14 +43,14 @@ function followScene(query: SceneQuery, onReply: (reply: Reply) => void): () => 
   let isStopped = false;
   let isFetching = false;
   let fetchedKey = '';
-  let timer = 0;
+  let throttleTimer = NO_TIMER;
 
   async function refresh(): Promise<void> {
     const state = useStore.getState();
     const positionKey = positionKeyOf(query, state);
-    if (isStopped || isFetching || positionKey === fetchedKey || (state.playing && timer !== 0)) return;
-    clearTimeout(timer);
-    timer = state.playing ? window.setTimeout(endInterval, PLAYBACK_INTERVAL_MS) : 0;
+    if (isStopped || isFetching || positionKey === fetchedKey || (state.playing && throttleTimer !== NO_TIMER)) return;
+    clearTimeout(throttleTimer);
+    throttleTimer = state.playing ? window.setTimeout(endThrottling, PLAYBACK_INTERVAL_MS) : NO_TIMER;
     isFetching = true;
     const scene = await actions.fetchScene(query);
     isFetching = false;
@@ -59,8 +60,8 @@ function followScene(query: SceneQuery, onReply: (reply: Reply) => void): () => 
     if (!isStopped && !isSuperseded) onReply({ query, positionKey, scene });
     void refresh();
   }
-  function endInterval(): void {
-    timer = 0;
+  function endThrottling(): void {
+    throttleTimer = NO_TIMER;
     void refresh();
   }
 
@@ -68,7 +69,7 @@ function followScene(query: SceneQuery, onReply: (reply: Reply) => void): () => 
   const unsubscribe = useStore.subscribe(() => void refresh());
   return () => {
     isStopped = true;
-    clearTimeout(timer);
+    clearTimeout(throttleTimer);
     unsubscribe();
   };
 }

@@ -10,13 +10,13 @@ import { MAX_ROWS } from './queries/types.ts';
 import { quoteEvidence } from './source-lines.ts';
 
 const MAX_FAULTS = 100;
-const MAX_VOTERS = 5;
+const MAX_LISTED_VOTERS = 5;
 const MAX_STATE_PROBLEMS = 10;
 
-export async function reportRun(analysis: LogAnalysis, index: number): Promise<RunReport> {
-  const { run, checks, leaders, diagnosis, lastState } = analysis.runs[index]!;
+export async function reportRun(analysis: LogAnalysis, runIndex: number): Promise<RunReport> {
+  const { run, checks, leaders, diagnosis, lastState } = analysis.runs[runIndex]!;
   const findings = [];
-  // The lines are read one at a time, because neighbors share the slice of the file that was read last.
+  // Read the lines one at a time, so that nearby lines can reuse the part of the file that was read last.
   for (const finding of checks.findings) {
     const evidence = [];
     for (const item of finding.evidence) evidence.push(await quoteEvidence(analysis, item));
@@ -25,7 +25,7 @@ export async function reportRun(analysis: LogAnalysis, index: number): Promise<R
   return {
     ...checks,
     findings,
-    run: index,
+    run: runIndex,
     format: run.format,
     serverKeys: run.servers.slice(0, MAX_ROWS).map(({ key }) => key),
     serverCount: run.servers.length,
@@ -52,7 +52,7 @@ export function listLeaderChanges({ run, leaders }: AnalyzedRun, start: number, 
       ...change,
       leader: label(change.server),
       voteCount: voters.length,
-      voters: voters.length > MAX_VOTERS ? [] : voters,
+      voters: voters.length > MAX_LISTED_VOTERS ? [] : voters,
     };
   });
 }

@@ -1,9 +1,11 @@
-/** Turns the arguments of `log` into inputs: files, the files in a directory, pipes and standard input. */
+/** Turns the arguments of the `raftarium log` command into inputs: files, the files in a directory, pipes and standard input. */
 import { closeSync, createReadStream, openSync, readdirSync, readSync } from 'node:fs';
 import { sep } from 'node:path';
 import { inputFromStream, type LogInput, UnreadableInputError } from '../../../log-analysis/input/log-input.ts';
 import { errorLine } from '../../escape-controls.mjs';
 import { resolveUserPath, statUserPath } from '../../input.ts';
+
+const STDIN_NAME = '-';
 
 /** Each input keeps its path as the user typed it. Throws `UnreadableInputError`. */
 export async function openInputs(names: readonly string[]): Promise<LogInput[]> {
@@ -17,7 +19,7 @@ export async function openInputs(names: readonly string[]): Promise<LogInput[]> 
   return inputs;
 }
 
-const statOf = (name: string) => (name === '' || name === '-' ? undefined : statUserPath(resolveUserPath(name)));
+const statOf = (name: string) => (name === '' || name === STDIN_NAME ? undefined : statUserPath(resolveUserPath(name)));
 
 /** Subdirectories are left out, because they often hold other clusters with the same server names. */
 function expandDirectory(name: string): string[] {
@@ -40,14 +42,14 @@ function expandDirectory(name: string): string[] {
 async function openInput(name: string, sizeOfOtherFiles: number): Promise<LogInput> {
   const path = resolveUserPath(name);
   const stats = statOf(name);
-  if (stats === undefined && name !== '-') throw new UnreadableInputError(`File not found: “${name}”.`);
+  if (stats === undefined && name !== STDIN_NAME) throw new UnreadableInputError(`File not found: “${name}”.`);
   if (stats?.isFile() === true) {
     const { size } = stats;
-    // A log that is still being written is read up to its size at the start.
+    // A log that is still being written is read only up to the size that it has now.
     return { name, size, read: async (start, end) => readRange(name, path, start, Math.min(end, size)) };
   }
   try {
-    return await inputFromStream(name, name === '-' ? process.stdin : createReadStream(path), sizeOfOtherFiles);
+    return await inputFromStream(name, name === STDIN_NAME ? process.stdin : createReadStream(path), sizeOfOtherFiles);
   } catch (error) {
     throw error instanceof UnreadableInputError ? error : readError(name, error);
   }

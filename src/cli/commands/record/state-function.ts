@@ -1,4 +1,7 @@
-/** Guesses from a lab's Raft struct where it keeps the state of Figure 2, and writes the function that reads it. */
+/**
+ * Guesses which fields of the `Raft` struct in a student's Go code hold the state of Figure 2, and writes a Go function
+ * that copies those fields from `rf` to the struct `s`.
+ */
 import { findStruct, type GoField, type GoFile, listGlobalValues, resolveType } from './go-source.ts';
 
 /** A field of the Raft struct, or of a struct inside it. */
@@ -32,15 +35,15 @@ const isInteger = (type: string): boolean => /^(?:u?int\d*|atomic\.U?[Ii]nt\d+)$
 const isList = (type: string): boolean => /^(?:map)?\[/.test(type);
 
 function listVariables(files: readonly GoFile[], typeName: string, prefix: string, depth = 0): Variable[] {
-  const own = (findStruct(files, typeName.replace('*', ''))?.fields ?? []).map(({ name, type }) => ({
+  const directFields = (findStruct(files, typeName.replace('*', ''))?.fields ?? []).map(({ name, type }) => ({
     name,
     type: resolveType(files, type),
     expression: `${prefix}.${name}`,
   }));
-  const nested = own
+  const nested = directFields
     .filter(({ type }) => depth < MAX_NESTING && !/^\*?(?:Raft|Persister)$/.test(type))
     .flatMap(({ type, expression }) => listVariables(files, type, expression, depth + 1));
-  return [...own, ...nested];
+  return [...directFields, ...nested];
 }
 
 function findVariable(
@@ -59,7 +62,7 @@ const goValueOf = ({ expression, type }: Variable): string =>
 
 const goIntOf = (variable: Variable): string => `int(${goValueOf(variable)})`;
 
-const itemVariables = (files: readonly GoFile[], list: Variable, prefix: string): Variable[] =>
+const listElementFields = (files: readonly GoFile[], list: Variable, prefix: string): Variable[] =>
   list.type.startsWith('[]') ? listVariables(files, list.type.slice(2), prefix, MAX_NESTING - 1) : [];
 
 /** A value that wasn't found becomes a comment, so that the function compiles and shows what is missing. */
@@ -69,34 +72,34 @@ const goAssignment = (field: string, value: string | undefined): string =>
 function roleLines(files: readonly GoFile[], variables: readonly Variable[]): string[] {
   const role = findVariable(variables, 'role', (type) => isInteger(type) || type === 'string' || type === 'byte');
   const globals = listGlobalValues(files);
-  function comparison(word: string): string | undefined {
+  function goRoleTest(roleWord: string): string | undefined {
     if (role === undefined) return undefined;
-    const name = new RegExp(
-      `^(?:\\w{0,2}|\\w*(?:role|state|status|raft|server|node)_?)${word}[rs]?_?(?:role|state)?$`,
+    const namePattern = new RegExp(
+      `^(?:\\w{0,2}|\\w*(?:role|state|status|raft|server|node)_?)${roleWord}[rs]?_?(?:role|state)?$`,
       'i',
     );
-    // Debug topics have similar names, such as dLeader, so prefer one that the code uses together with the field.
-    const candidates = globals.filter((global) => name.test(global));
+    // Constants for debug logging have similar names, such as dLeader, so prefer a global that the code uses with the role field.
+    const candidates = globals.filter((global) => namePattern.test(global));
     const isUsedAsRole = (global: string): boolean =>
       files.some(({ code }) => new RegExp(`\\b${role.name}\\s*(?:[=!]?=|:)\\s*${global}\\b`).test(code));
     const constant = candidates.find(isUsedAsRole) ?? candidates.find((global) => !/^d[A-Z]/.test(global));
     if (constant === undefined) {
-      const literal = new RegExp(`\\.${role.name}\\s*=\\s*("${word}"|"${word[0]}")`, 'i');
+      const literal = new RegExp(`\\.${role.name}\\s*=\\s*("${roleWord}"|"${roleWord[0]}")`, 'i');
       const value = files.map(({ text }) => literal.exec(text)?.[1]).find((found) => found !== undefined);
       return value && `${role.expression} == ${value}`;
     }
     return role.type === 'string' ? `${role.expression} == ${constant}` : `${goIntOf(role)} == int(${constant})`;
   }
-  const flag = findVariable(variables, 'isLeader', (type) => type === 'bool');
+  const isLeaderField = findVariable(variables, 'isLeader', (type) => type === 'bool');
   return [
-    goAssignment('IsLeader', comparison('leader') ?? flag?.expression),
-    goAssignment('IsCandidate', comparison('candidate')),
+    goAssignment('IsLeader', goRoleTest('leader') ?? isLeaderField?.expression),
+    goAssignment('IsCandidate', goRoleTest('candidate')),
   ];
 }
 
 function logLines(files: readonly GoFile[], variables: readonly Variable[]): string[] {
   const lists = variables
-    .map((list) => ({ list, fields: itemVariables(files, list, 'entry') }))
+    .map((list) => ({ list, fields: listElementFields(files, list, 'entry') }))
     .filter(({ fields }) => findVariable(fields, 'entryTerm') !== undefined);
   const { list, fields } = lists.find((found) => /log|entries/i.test(found.list.name)) ?? lists[0] ?? {};
   if (list === undefined || fields === undefined)
@@ -155,7 +158,7 @@ function peerLines(files: readonly GoFile[], variables: readonly Variable[]): st
     return forEachPeer([next, match], `int(${next}[i])`, `int(${match}[i])`);
   // A list of pointers may have nil for the leader itself.
   for (const list of variables.filter(({ type }) => !type.includes('*'))) {
-    const fields = itemVariables(files, list, `${list.expression}[i]`);
+    const fields = listElementFields(files, list, `${list.expression}[i]`);
     const [nextField, matchField] = [findVariable(fields, 'nextIndex'), findVariable(fields, 'matchIndex')];
     if (nextField && matchField) return forEachPeer([list.expression], goIntOf(nextField), goIntOf(matchField));
   }

@@ -1,4 +1,4 @@
-/** The part of `swarm` that any thread can do: simulating the runs of one seed. */
+/** The `swarm` command checks many random runs for failures. This is its work for one seed, which any thread can do. */
 import { type ClientRunOptions, simulateClientRun } from '../../../sim/random-runs/client-runs.ts';
 import { simulateCombinedRun } from '../../../sim/random-runs/combined-runs.ts';
 import { type RandomRunOptions, simulateFaultRun } from '../../../sim/random-runs/fault-runs.ts';

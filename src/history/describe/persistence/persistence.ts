@@ -6,14 +6,17 @@ import { isLogDurable, isTermDurable } from '../../../raft/core/state.ts';
 import type { RuleReaders } from '../core/rule-reader.ts';
 import { didRuleTakeEffect, type RuleContext, leaderRoleIn } from '../core/rule-context.ts';
 
-const lostEntriesReader = onRestart(({ persistent, volatile }, after) => {
+const findEntriesLostInRestart = onRestart(({ persistent, volatile }, after) => {
   const lastLogIndex = lastIndex(persistent.log);
   // `writes` holds the sequence numbers of the last log write, the last term write and the last completed write.
   const isTailLost = isLogDurable(volatile.writes) && lastIndex(after.persistent.log) < lastLogIndex;
   return isTailLost ? { lost: lastLogIndex } : undefined;
 });
 
-/** For each rule id, functions that read from an event the values (facts) behind the rule's decision. */
+/**
+ * For each rule id, functions that read from an event the values (facts) behind the rule's decision. `before` and
+ * `after` are the server's states around the event.
+ */
 export const PERSISTENCE_FACT_READERS: RuleReaders = {
   // currentTerm is on disk before the server replies.
   'PS-1': {
@@ -45,7 +48,7 @@ export const PERSISTENCE_FACT_READERS: RuleReaders = {
         ? { lastLogIndex: lastIndex(after.persistent.log) }
         : { matchIndex: leader.matchIndex[after.id] ?? 0 };
     },
-    findViolation: (context) => lostEntriesReader(context) ?? findUnpersistedReplica(context),
+    findViolation: (context) => findEntriesLostInRestart(context) ?? findUnpersistedReplica(context),
   },
   // All other state is volatile.
   'PS-4': { tookEffect: startupFacts },

@@ -37,14 +37,16 @@ export function causeOf(history: History, event: SimEvent, nextEvent: SimEvent |
   if (kind === 'boot' || (command !== null && !isCommand(event, ...COMPLETING_COMMANDS))) return null;
   if (lossReason !== null)
     return nextEvent === null ? causeOfLoss(history, event) : causeOfLostHeartbeat(history, event);
+  // This timer lasts the minimum election timeout. For example, it ends leader stickiness.
   if (timer === 'minElection') return causeOfLeaderContactTimeout(history, event);
   if (timer === 'election')
     return event.before?.volatile.role.name === 'leader'
       ? causeOfLeaderTimeout(history, event)
       : causeOfElectionTimeout(history, event, nextEvent);
-  // `snapshotCauses` explains separately why a snapshot is sent.
+  // The chain ends at the sending of a snapshot, because other code explains why the snapshot was needed.
   if (timer === 'heartbeat')
     return sendsSnapshot(event, nextEvent) ? null : causeOfHeartbeatRound(history, event, nextEvent);
+  // The event completes a disk write.
   if (kind === 'written' || writtenIndex > 0) return stepToEventId(history, event.cause, 'write');
   if (kind === 'client' || envelope?.to === CLIENT) return causeOfClientEvent(history, event, nextEvent);
   const type = envelope?.body.type;
@@ -85,7 +87,7 @@ function causeOfLoss(history: History, event: SimEvent): CausalStep | null {
   return stepTo(cut, 'command') ?? senderStep(history, event);
 }
 
-/** A loss that explains a timeout starts its chain, unless a command had cut the link. */
+/** A lost message that explains a later timeout has no cause of its own, unless a command had cut the link. */
 function causeOfLostHeartbeat(history: History, event: SimEvent): CausalStep | null {
   return event.lossReason === 'cut' ? causeOfLoss(history, event) : null;
 }
@@ -118,7 +120,7 @@ function causeOfLeaderTimeout(history: History, event: SimEvent): CausalStep | n
 function causeOfRepeatedElection(history: History, event: SimEvent, nextEvent: SimEvent | null): CausalStep | null {
   let firstElection = eventOf(history, event.cause);
   if (nextEvent === null || nextEvent.timer !== 'election') return stepTo(firstElection, 'timer');
-  for (let hops = 0; hops < MAX_HOPS && firstElection !== null && wasCampaigning(firstElection); hops++) {
+  for (let hops = 0; hops < MAX_ELECTIONS_FOLLOWED && firstElection !== null && wasCampaigning(firstElection); hops++) {
     const earlierElection = eventOf(history, firstElection.cause);
     if (earlierElection === null) break;
     firstElection = earlierElection;
@@ -126,7 +128,7 @@ function causeOfRepeatedElection(history: History, event: SimEvent, nextEvent: S
   return stepTo(firstElection, 'timer');
 }
 /** The most consecutive failed elections that are followed back. */
-const MAX_HOPS = 64;
+const MAX_ELECTIONS_FOLLOWED = 64;
 
 /** Whether the server was already a candidate or a pre-candidate. */
 const wasCampaigning = ({ before }: SimEvent): boolean => before !== null && isCampaigning(before);

@@ -21,7 +21,7 @@ export function findDegradationCause(
   return kind === 'deliver' ? findLinkDegradationEvent(history, sendEventId, 'slowLink', from, to) : null;
 }
 
-/** Returns the drift command that was in effect just before `before`; null if the server's clock was accurate. */
+/** Returns the drift command that was in effect just before the event `before`; null if the server's clock was accurate. */
 export function activeDriftCommand(history: History, before: EventId, server: ServerId): SimEvent | null {
   const event = lastCommand(history, before, ({ name, args }) => name === 'drift' && args['server'] === server);
   return event?.command!.args['rate'] === ACCURATE_CLOCK.ratePercent ? null : event;

@@ -21,7 +21,7 @@ import type { Mutable } from '../mutable.ts';
 /** What every line has. */
 export type LineSource = Pick<Observation, 'file' | 'line' | 'time' | 'server'>;
 
-/** All observations have the same properties, which makes the checks faster. */
+/** Creates an observation with every property present. Objects of one shape make the safety checks run faster. */
 export const observe = ({ file, line, time, server }: LineSource, event?: ObservedEvent): Mutable<Observation> => ({
   file,
   line,
@@ -43,12 +43,13 @@ export interface Cluster {
   readonly servers: readonly ServerKey[];
   readonly observations: Mutable<Observation>[];
   readonly rpcs: Mutable<ObservedRpc>[];
-  /** The first line that says that the state could not be read. */
+  /** The first line that says that a server's Raft state could not be read. */
   readonly stateError: (LinePosition & { readonly text: string }) | null;
 }
 
 export type RpcId = number | string;
 
+/** The stages of an RPC: the request is sent and received, and then the reply is sent and returns to the caller. */
 type Stage = 'sentAt' | 'receivedAt' | 'repliedAt' | 'returnedAt';
 
 interface Call {
@@ -61,8 +62,9 @@ interface Call {
 interface ServerProgress {
   isRunning: boolean;
   log: ObservedLog | undefined;
+  /** What the server last saved to disk. */
   saved: SavedState | undefined;
-  /** The states since the last save. */
+  /** The states that the server has reported since its last save. */
   unsaved: Mutable<Observation>[];
   /** Set if the server's last line, apart from saves, is the arrival of a request or a reply. */
   arrival: { readonly call: Call; readonly stage: Stage } | null;
@@ -77,7 +79,7 @@ export class ClusterBuilder {
   readonly #mergedArrivals = new Set<Observation>();
   readonly #callsById = new Map<RpcId, Call>();
   readonly #calls: Call[] = [];
-  #sides: readonly (readonly ServerKey[])[] = [];
+  #partitionSides: readonly (readonly ServerKey[])[] = [];
 
   constructor(servers: readonly ServerKey[]) {
     this.servers = servers;
@@ -118,13 +120,13 @@ export class ClusterBuilder {
 
   setSides(source: LineSource, sides: readonly (readonly ServerKey[])[]): void {
     const label = createServerLabeler(this.servers.map((key) => ({ key, name: key })));
-    this.#sides = sides.length > 1 ? sides : [];
-    const groups = this.#sides.map((side) => `{${side.map(label).join(', ')}}`);
+    this.#partitionSides = sides.length > 1 ? sides : [];
+    const groups = this.#partitionSides.map((side) => `{${side.map(label).join(', ')}}`);
     const text =
       groups.length === 0
         ? 'All running servers are connected.'
         : `The network is partitioned into ${formatList(groups, 'and')}.`;
-    this.#observations.push(observe(source, { type: 'network', text, sides: this.#sides }));
+    this.#observations.push(observe(source, { type: 'network', text, sides: this.#partitionSides }));
   }
 
   send(
@@ -214,7 +216,7 @@ export class ClusterBuilder {
 
   #findLossReason(from: ServerKey, to: ServerKey): string | undefined {
     if (!this.#progressByServer.get(to)!.isRunning) return LOSS_TEXT.down;
-    const areSeparated = this.#sides.some((side) => side.includes(from) !== side.includes(to));
+    const areSeparated = this.#partitionSides.some((side) => side.includes(from) !== side.includes(to));
     return areSeparated ? LOSS_TEXT.cut : undefined;
   }
 }

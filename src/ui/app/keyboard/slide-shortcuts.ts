@@ -2,6 +2,7 @@
 import { actions } from '../../store/index.ts';
 import { type Shortcut, shortcutsInGroup } from './shortcuts.ts';
 
+/** The keys that a presentation remote (a clicker) sends. */
 export const clickerShortcuts: readonly Shortcut[] = shortcutsInGroup('presentation', [
   { chords: ['PageDown'], action: 'presentNext', run: actions.presentNext },
   { chords: ['PageUp'], action: 'presentPrevious', run: actions.presentPrevious },

@@ -23,6 +23,7 @@ interface Props {
   readonly newQuestion: { readonly addLabel: string; readonly keepDraft: (draft: QuestionDraft) => void } | null;
   /** Says where the explanation appears. */
   readonly explanationLabel: string;
+  /** Whether the instructor can enter a link to a run, which is shown as the question's picture. */
   readonly hasPictureField?: boolean;
   /** Returns '', or the reason why the question was rejected. The link is '' if the question has no picture. */
   readonly onSave: (question: EditedQuestion, pictureLink: string) => string | Promise<string>;
@@ -42,7 +43,7 @@ export function QuestionEditor({
   const [draft, setDraft] = useState(initialDraft);
   const [problem, setProblem] = useState('');
   const [isSaving, setIsSaving] = useState(false);
-  const [isDiscarding, setIsDiscarding] = useState(false);
+  const [isConfirmingDiscard, setIsConfirmingDiscard] = useState(false);
 
   const change = (changes: Partial<QuestionDraft>) => {
     setDraft({ ...draft, ...changes });
@@ -63,16 +64,16 @@ export function QuestionEditor({
     onClose();
   }
 
-  const close = () => (newQuestion || deepEqual(draft, initialDraft) ? onClose() : setIsDiscarding(true));
+  const close = () => (newQuestion || deepEqual(draft, initialDraft) ? onClose() : setIsConfirmingDiscard(true));
 
   // The confirmation replaces the form's dialog, because Escape has already closed that one.
-  if (isDiscarding)
+  if (isConfirmingDiscard)
     return (
       <ConfirmDialog
         action={questionEditorText.discard}
         question={questionEditorText.confirmDiscard}
         onConfirm={onClose}
-        onClose={() => setIsDiscarding(false)}
+        onClose={() => setIsConfirmingDiscard(false)}
       />
     );
   return (
@@ -103,7 +104,7 @@ export function QuestionEditor({
             <div key={i} className={styles.line}>
               <b aria-hidden="true">{letter}</b>
               <input
-                // An option that is added gets the focus. When the dialog opens, the question takes it.
+                // An option that is added gets the focus. When the dialog opens, the question's text field gets it instead.
                 autoFocus={i >= EMPTY_QUESTION_DRAFT.options.length}
                 aria-label={questionEditorText.option(letter)}
                 maxLength={PLAN_LIMITS.answer}

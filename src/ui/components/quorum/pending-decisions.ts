@@ -19,7 +19,7 @@ export const pendingElection = (
   kind: 'election',
   server: id,
   term: currentTerm,
-  index: 0,
+  index: 0, // An election is not about a log entry.
   configuration: configurationKnownTo(state, id).configuration,
   // `votes` is indexed by server id.
   agreeingServers: votes.flatMap((vote, voter) => (vote === Vote.granted ? [voter] : [])),
@@ -36,7 +36,7 @@ export const pendingCommit = (
   term: currentTerm,
   index,
   configuration: configurationKnownTo(state, id).configuration,
-  agreeingServers: matchIndex.flatMap((match, server) => (server > 0 && match >= index ? [server] : [])),
+  agreeingServers: matchIndex.flatMap((match, server) => (server !== NO_SERVER && match >= index ? [server] : [])),
 });
 
 /** Returns the next entry that the leader can commit, which may not have been written yet. */

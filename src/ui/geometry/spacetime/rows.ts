@@ -9,16 +9,17 @@ export interface DiagramLayout {
   readonly gutterWidth: number;
   /** The height of a client's row. One such row is always reserved at the bottom, even before a client appears. */
   readonly clientRowHeight: number;
-  /** The clients that get a row of operation bars. It is empty if there is only one client, and it only writes. */
+  /** The clients that get a row with a bar for each operation. Empty if the run has one client that never reads. */
   readonly clients: readonly number[];
   /** The total height of the header and all rows. */
   readonly height: number;
-  /** Half the height of a message's glyph. */
+  /** Half the height of the symbol that represents a message. */
   readonly glyphHalfHeight: number;
   /** The radius of the circle that shows a term's number. */
   readonly bulletRadius: number;
   /** The radius of a server's symbol in the gutter. */
   readonly serverRadius: number;
+  /** The thickness of a server's line while the server has each role. */
   readonly leaderThickness: number;
   readonly candidateThickness: number;
   readonly followerThickness: number;
@@ -79,22 +80,22 @@ export function diagramLayout(
 /** Returns the y of the client's line, which is below the server rows and leaves room for labels underneath. */
 export const clientLineY = (
   { rowHeight, clientRowHeight }: Pick<DiagramLayout, 'rowHeight' | 'clientRowHeight'>,
-  servers: number,
-): number => servers * rowHeight + clientRowHeight / 3;
+  serverCount: number,
+): number => serverCount * rowHeight + clientRowHeight / 3;
 
 /** Returns how many clients get a row. Client rows take up to a third of the height. */
-export const clientRowCount = (height: number, clients: number): number =>
-  Math.min(clients, Math.max(2, Math.floor(height / 3 / CLIENT_ROW_HEIGHT)));
+export const clientRowCount = (height: number, clientCount: number): number =>
+  Math.min(clientCount, Math.max(2, Math.floor(height / 3 / CLIENT_ROW_HEIGHT)));
 
 /**
  * Returns the y at which a client's messages start and end, which is the top of its bars. Returns undefined if the
  * client has no row.
  */
-export function clientMessageY(layout: DiagramLayout, servers: number, client: number): number | undefined {
+export function clientMessageY(layout: DiagramLayout, serverCount: number, client: number): number | undefined {
   const { clients, clientRowHeight, rowHeight } = layout;
-  if (clients.length === 0) return clientLineY(layout, servers);
+  if (clients.length === 0) return clientLineY(layout, serverCount);
   return clients.includes(client)
-    ? servers * rowHeight + (clients.indexOf(client) + 1 / 6) * clientRowHeight
+    ? serverCount * rowHeight + (clients.indexOf(client) + 1 / 6) * clientRowHeight
     : undefined;
 }
 

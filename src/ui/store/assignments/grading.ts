@@ -22,7 +22,7 @@ export interface GradeChange {
 }
 
 interface BatchState {
-  /** The saved assignment that the other fields are about, or ''. */
+  /** The id of the saved assignment that the other fields are about, or '' while idle. */
   readonly id: string;
   /** Null unless a batch is being graded. `total` is 0 while the files are being read. */
   readonly progress: { readonly done: number; readonly total: number } | null;
@@ -75,7 +75,7 @@ export function createGrading(
     useGrading.setState(state);
   }
 
-  /** Cancels any other batch. A string is pasted text. */
+  /** Cancels any other batch. `input` is the chosen files, or text that the instructor pasted. */
   async function gradeBatch({ id, assignment }: SavedAssignment, input: readonly File[] | string): Promise<void> {
     stop({ id, progress: { done: 0, total: 0 }, problem: '' });
     const client: GradingClient = (activeClient = connectWorkerOnDemand(startWorker));
@@ -86,11 +86,11 @@ export function createGrading(
     const found = await client.request({ type: 'findSubmissions', files });
     if (!found?.ok) return fail(text.stopped);
     if (found.value.length === 0) return fail(text.nothingFound);
-    const task = writeAssignment(assignment);
+    const taskFile = writeAssignment(assignment);
     const rows: GradeRow[] = [];
     for (const submission of found.value) {
       useGrading.setState({ progress: { done: rows.length, total: found.value.length } });
-      const reply = await client.request({ type: 'gradeSubmission', task, submission });
+      const reply = await client.request({ type: 'gradeSubmission', task: taskFile, submission });
       if (client !== activeClient) return;
       if (reply?.error?.kind === 'invalidTask') return fail(reply.error.message);
       // A submission that crashes the worker doesn't stop the rest, because the next request starts a new worker.

@@ -1,4 +1,4 @@
-/** The store of the plan editor. This module loads with the Teach page, and keeps its state while another page is open. */
+/** The store of the lesson plan editor. This module loads with the Teach page, and keeps its state while another page is open. */
 import { browserEnvironment } from '../browser-environment.ts';
 import { appStore } from '../instance.ts';
 import { PLANS_KEY } from './plan-storage.ts';
@@ -6,10 +6,11 @@ import { createPlansStore } from './plans.ts';
 
 export const { usePlans, planActions } = createPlansStore(
   appStore.storage,
-  // The letter keeps the plans in the order of their creation, because an object sorts keys that are integers.
+  // Creates a plan id. The prefix keeps the plans in creation order, because an object would sort integer keys.
   () => `p${browserEnvironment.randomSeed().toString(36)}`,
 );
 
+// Reload the plans when another tab changes them. A null key means that the storage was cleared.
 window.addEventListener('storage', ({ key }) => {
   if (key === null || key.endsWith(`.${PLANS_KEY}`)) planActions.refresh();
 });

@@ -1,4 +1,7 @@
-/** The speaker notes window's end of the channel. It follows the first presentation to reply, until that one stops. */
+/**
+ * Connects the speaker notes window to the window that shows the presentation. If several presentations are open, it
+ * follows the first one to reply, until that one stops.
+ */
 import type { PresentationChannel } from './channel.ts';
 import { parseProjectorMessage, type NotesWindowMessage, type SpeakerNotes, type NotesCommand } from './messages.ts';
 import { toReleasedNames } from './released-names.ts';
@@ -6,6 +9,7 @@ import { toReleasedNames } from './released-names.ts';
 /** The time between two requests for the notes. The presentation counts as closed after `TIMEOUT_MS` of silence. */
 export const POLL_INTERVAL_MS = 1000;
 const TIMEOUT_MS = 3500;
+const NO_PRESENTATION = '';
 
 export interface NotesConnectionState {
   /** `waiting` means that no presentation has replied yet. */
@@ -18,27 +22,28 @@ export type NotesConnection = ReturnType<typeof createNotesConnection>;
 
 /** `time` returns milliseconds from any clock. */
 export function createNotesConnection(channel: PresentationChannel, time: () => number) {
-  let presentationId = '';
+  let presentationId = NO_PRESENTATION;
   let lastReplyAt = time();
   let state: NotesConnectionState = { presentationStatus: 'waiting', speakerNotes: null };
   const listeners = new Set<() => void>();
 
+  // Messages are sent with the names that released versions use.
   const send = (message: NotesWindowMessage) => channel.send(toReleasedNames(message));
   function setState(nextState: NotesConnectionState): void {
     state = nextState;
     for (const listener of listeners) listener();
   }
   function disconnect(): void {
-    presentationId = '';
+    presentationId = NO_PRESENTATION;
     if (state.presentationStatus === 'open') setState({ ...state, presentationStatus: 'closed' });
   }
   function sendIfConnected(message: NotesWindowMessage): void {
-    if (presentationId !== '') send(message);
+    if (presentationId !== NO_PRESENTATION) send(message);
   }
 
   channel.listen((data) => {
     const message = parseProjectorMessage(data);
-    if (message === null || (presentationId !== '' && message.presentation !== presentationId)) return;
+    if (message === null || (presentationId !== NO_PRESENTATION && message.presentation !== presentationId)) return;
     if (message.kind === 'closed') return disconnect();
     presentationId = message.presentation;
     lastReplyAt = time();
@@ -61,6 +66,7 @@ export function createNotesConnection(channel: PresentationChannel, time: () => 
     poll,
     sendCommand: (command: NotesCommand): void =>
       sendIfConnected({ kind: 'runCommand', presentation: presentationId, command }),
+    /** Records how many students raised their hands for an answer option. */
     setHandCount: (option: number, count: number): void =>
       sendIfConnected({ kind: 'setHandCount', presentation: presentationId, option, count }),
     /** Notifies the presentation that this window is closing. A later `poll` reconnects. */

@@ -1,6 +1,6 @@
 /**
- * The limits that an open lesson puts on the run. Lower slices depend on this interface and know nothing else about
- * lessons. `lessons/restrictions.ts` implements it from the state alone.
+ * The limits that an open lesson puts on the run. The parts of the store that control the run depend on this
+ * interface and know nothing else about lessons. `lessons/restrictions.ts` implements it by only reading the state.
  */
 import type { OpenScenario } from './state.ts';
 
@@ -10,11 +10,11 @@ export interface LessonLimits {
   whyCommandsBlocked(): string;
   /** Why Undo is rejected right now; '' if it is allowed. */
   whyUndoBlocked(): string;
-  /** Why the run can't advance past the lesson's playback limit. */
+  /** Why the run can't advance past the point at which the lesson stops playback. */
   whyPlaybackLimited(): string;
   /**
-   * The scenario that is being presented as a lesson. It is saved in place of the lesson's copy, which lacks the
-   * scenario's notes and questions.
+   * Returns the original scenario, if one is being presented as a lesson. Saving uses the original, because the copy
+   * that the lesson runs lacks the scenario's notes and questions.
    */
   getPresentedScenario(): OpenScenario | undefined;
 }

@@ -1,4 +1,4 @@
-/** Queries to the worker about the current moment of the run. */
+/** Queries to the simulation worker about the current moment, which is the point in the run that the page shows. */
 import type {
   OperationBar,
   LinearizabilityResult,
@@ -79,6 +79,7 @@ export function createQueries({ store, session }: Dependencies) {
     fetchExplanation: (question: ExplanationQuery): Promise<Explanation | null> => query({ type: 'explain', question }),
     fetchEventDetail: (event: EventId): Promise<EventDetail | null> => query({ type: 'getEventDetail', event }),
     fetchRuleCounts: (): Promise<readonly RuleCount[] | null> => query({ type: 'getRuleCounts' }),
+    /** Returns events in which a rule allowed or rejected something. */
     fetchRuleFirings: (firings: FiringsQuery): Promise<readonly EventRow[] | null> =>
       query({ type: 'getRuleFirings', query: firings }),
     fetchNextEventChoices: cachePerMoment(() => query({ type: 'getNextEventChoices' })),
@@ -98,7 +99,7 @@ export function createQueries({ store, session }: Dependencies) {
       query({ type: 'compareReadModes' }),
     /** Returns the client history in the format that `raftarium history` reads. */
     fetchHistoryFile: (): Promise<string | null> => query({ type: 'exportClientHistory' }),
-    /** Returns the data for a picture. A query with its own `source` doesn't depend on the open run. */
+    /** Returns the data that a slide's picture draws. A query with a `source` names its own run instead of the open one. */
     async fetchScene(sceneQuery: SceneQuery): Promise<Scene | null> {
       const request = { type: 'getScene', query: sceneQuery } as const;
       return sceneQuery.source === undefined ? query(request) : ((await session.request(request))?.value ?? null);

@@ -13,6 +13,8 @@ const LOG_COLUMNS = 40;
 const MAX_MESSAGES = 100;
 /** From this many servers on, only the selected server's messages are drawn, because more would be unreadable. */
 const LARGE_CLUSTER_SIZE = 26;
+/** As the last visible log index, this keeps the end of the longest log in view. */
+const FOLLOW_NEWEST_ENTRIES = 0;
 
 export type ViewSlice = ReturnType<typeof createView>;
 export type ViewActions = ViewSlice['actions'];
@@ -20,15 +22,15 @@ export type ViewActions = ViewSlice['actions'];
 export function createView({ getState, setState }: SliceStore<ViewState>) {
   const viewportChange = createSliceEvent();
   const messageSelect = createSliceEvent();
-  let logEnd = 0;
+  let lastVisibleLogIndex = FOLLOW_NEWEST_ENTRIES;
 
-  /** The part of the cluster that is on screen. The worker uses it to keep frames small. */
+  /** The part of the cluster that is on screen. The worker uses it to keep its state updates (frames) small. */
   function getViewport(clusterSize: number): FrameViewport {
     const { selection } = getState();
     const inspectedServer = selection.kind === 'server' ? selection.server : NO_SERVER;
     const messageFilterServer = clusterSize >= LARGE_CLUSTER_SIZE ? inspectedServer : ANY_SERVER;
     return {
-      logEnd,
+      logEnd: lastVisibleLogIndex,
       logColumns: LOG_COLUMNS,
       messageFilterServer,
       inspectedServer,
@@ -38,7 +40,7 @@ export function createView({ getState, setState }: SliceStore<ViewState>) {
 
   /** Like `select`, but keeps the open tab. For lists in the side panel, which would otherwise disappear. */
   function selectWithinPanel(selection: Selection): void {
-    // A new selection clears the explicit question, so that Why? explains the selection.
+    // Clear any question that the user asked, so that the "Why?" tab explains the new selection.
     setState({ selection, explanationQuery: null });
     if (selection.kind === 'server') viewportChange.emit();
     if (selection.kind === 'message') messageSelect.emit();
@@ -68,17 +70,18 @@ export function createView({ getState, setState }: SliceStore<ViewState>) {
     scrollServerRows: (rowDelta: number, hiddenRowCount: number): void =>
       setState({ firstServerRow: Math.max(0, Math.min(hiddenRowCount, getState().firstServerRow + rowDelta)) }),
     /**
-     * Gives this client priority for a timeline row. `conflictEvent` identifies the linearizability violation at that
-     * time, or is `NO_EVENT`.
+     * Gives this client priority when the timeline has rows for only some clients. `conflictEvent` identifies the
+     * linearizability violation that exists when the client is pinned, or is `NO_EVENT`.
      */
     pinClient: (client: number, conflictEvent: number): void => setState({ pinnedClient: { client, conflictEvent } }),
+    /** Limits the views to what this server knows; `NO_SERVER` shows everything. */
     setViewpointServer: (viewpointServer: ServerId): void => setState({ viewpointServer }),
     /** Opens the list of rules at this rule; '' closes the rule. */
     openRule(selectedRule: RuleId | ''): void {
       setState({ selectedRule });
       if (selectedRule !== '') openPanel('rules');
     },
-    /** Opens Why? with this question; null returns to the selection. */
+    /** Opens the "Why?" tab with this question. With null, that tab explains the selection again. */
     askWhy(explanationQuery: ExplanationQuery | null): void {
       setState({ explanationQuery });
       if (explanationQuery !== null) openPanel('why');
@@ -90,9 +93,9 @@ export function createView({ getState, setState }: SliceStore<ViewState>) {
     setCharacterShortcutsEnabled: (characterShortcutsEnabled: boolean): void => setState({ characterShortcutsEnabled }),
     setAnnouncementLevel: (announcementLevel: ViewState['announcementLevel']): void => setState({ announcementLevel }),
     openDialog: (dialog: ViewState['dialog']): void => setState({ dialog }),
-    /** Sets the last log index that is shown; 0 follows the end of the longest log. */
+    /** Sets the last log index that is shown, or `FOLLOW_NEWEST_ENTRIES`. */
     setLastVisibleLogIndex(index: number): void {
-      logEnd = Math.max(0, Math.floor(index));
+      lastVisibleLogIndex = Math.max(0, Math.floor(index));
       viewportChange.emit();
     },
   };

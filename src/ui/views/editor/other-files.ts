@@ -8,10 +8,15 @@ import { actions, useStore } from '../../store/index.ts';
 import { openLogFiles } from '../../store/your-raft/index.ts';
 
 const BYTES_TO_DETECT_FORMAT = 65_536;
+/** Starts each line in which a user's own Raft implementation prints its state. */
 const STATE_LINE_PREFIX = 'RAFT {';
+const IGNORE_FILE_NAME = '';
 const LOG_FILE_NAME = /\.(log|out|gz)(\.\d+)?$/i;
 
-/** Opens a lesson plan, an assignment, a client history or server logs, judging by the first file. Otherwise false. */
+/**
+ * Opens a lesson plan, an assignment, a client history or server logs, judging by the first file. Returns false if the
+ * file is none of these.
+ */
 export async function openOtherFile(files: readonly File[]): Promise<boolean> {
   const file = files[0]!;
   const firstBytes = new Uint8Array(await file.slice(0, BYTES_TO_DETECT_FORMAT).arrayBuffer());
@@ -21,7 +26,7 @@ export async function openOtherFile(files: readonly File[]): Promise<boolean> {
     actions.setPage('teach');
     return true;
   }
-  // A task that starts from a run is a scenario file, which the editor opens.
+  // Only puzzles and quizzes match. An assignment that starts from a run is a scenario file, which the editor opens.
   if (/"assignment"\s*:\s*"(puzzle|quiz)"/.test(head)) {
     const problem = await (await import('../../store/assignments/index.ts')).openTaskFile(file);
     if (problem !== '') actions.showNotice(problem);
@@ -30,7 +35,7 @@ export async function openOtherFile(files: readonly File[]): Promise<boolean> {
   const isLog =
     isRecordingHeader(head) ||
     head.includes(STATE_LINE_PREFIX) ||
-    (LOG_FILE_NAME.test(file.name) && !looksLikeHistory('', head));
+    (LOG_FILE_NAME.test(file.name) && !looksLikeHistory(IGNORE_FILE_NAME, head));
   if (!isLog && looksLikeHistory(file.name, head)) {
     void historyActions.check(file);
     actions.openDialog('historyFile');

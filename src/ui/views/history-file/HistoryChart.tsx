@@ -21,6 +21,7 @@ export interface HistoryOperationsProps {
 const MAX_CLIENT_COLUMN_WIDTH = 130;
 const CLIENT_COLUMN_PADDING = 20;
 const CLIENT_FONT_SIZE = 14;
+const IS_CLIENT_NAME_BOLD = true;
 /** A bar that scrolls into view ends at this fraction of the plot's width, unless that would hide its start. */
 const REVEAL_POSITION = 0.8;
 const REVEAL_MARGIN = 8;
@@ -35,7 +36,9 @@ export function HistoryChart({
 }: HistoryOperationsProps): ReactNode {
   const scroller = useRef<HTMLDivElement>(null);
   const visibleWidth = useWidth(scroller, 0);
-  const nameWidths = operations.map(({ client }) => textWidth(historyFileText.client(client), CLIENT_FONT_SIZE, true));
+  const nameWidths = operations.map(({ client }) =>
+    textWidth(historyFileText.client(client), CLIENT_FONT_SIZE, IS_CLIENT_NAME_BOLD),
+  );
   const clientColumnWidth = Math.min(
     MAX_CLIENT_COLUMN_WIDTH,
     Math.ceil(Math.max(...nameWidths)) + CLIENT_COLUMN_PADDING,
@@ -60,7 +63,7 @@ export function HistoryChart({
     }
   }, [scrollToId, bars, clientColumnWidth]);
 
-  const points = operations.flatMap(({ id, orderNumber }) => {
+  const linearizationPoints = operations.flatMap(({ id, orderNumber }) => {
     const { linearizationX, y, height: barHeight } = bars.get(id)!;
     return linearizationX === null ? [] : { id, orderNumber, x: linearizationX, y, top: y - barHeight / 2 };
   });
@@ -74,11 +77,12 @@ export function HistoryChart({
         ))}
       </div>
       <svg width={width} height={height}>
+        {/* The horizontal lines between the clients' rows. */}
         <path
           className={styles.rules}
           d={rows.map(({ top }) => (top === 0 ? '' : `M0,${top - 0.5}H${width}`)).join('')}
         />
-        <polyline className={styles.order} points={points.map(({ x, y }) => `${x},${y}`).join(' ')} />
+        <polyline className={styles.order} points={linearizationPoints.map(({ x, y }) => `${x},${y}`).join(' ')} />
         {operations.map(({ id, sourcePosition, source, conflictNumber }) => (
           <BarShape
             key={id}
@@ -89,7 +93,7 @@ export function HistoryChart({
             onClick={() => onSelect(id)}
           />
         ))}
-        {points.map(({ id, orderNumber, x, top }) => (
+        {linearizationPoints.map(({ id, orderNumber, x, top }) => (
           <text key={id} className={styles.orderNumber} x={x} y={top - 6} fontSize={BAR_FONT_SIZE} textAnchor="middle">
             {orderNumber}
           </text>

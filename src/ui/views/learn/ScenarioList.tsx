@@ -29,7 +29,7 @@ function ScenarioLink({ scenario: { name, title, goal } }: { readonly scenario: 
       onOpen={() => void actions.openScenario(name, { playing: true })}
       aria-labelledby={`${id}-title`}
       aria-describedby={`${id}-goal`}
-      data-card
+      data-card // The arrow keys move the focus among the links that have this attribute.
     >
       <icons.Play />
       <span>

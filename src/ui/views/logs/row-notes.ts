@@ -34,22 +34,23 @@ const hasSameEnd = (server: ServerState | undefined, { lastIndex, lastTerm }: Lo
 function useComparedServers(): readonly number[] {
   const messageId = useStore(({ selection }) => (selection.kind === 'message' ? selection.message : null));
   const request = useWorkerQuery(actions.fetchMessage, messageId)?.request;
-  const isVote = request?.type === 'RequestVoteRequest' || request?.type === 'PreVoteRequest';
-  const isHandled = isVote && request.status === 'delivered';
-  const voterAtVote = useWorkerQuery(actions.fetchEventDetail, isHandled ? request.endEventId : null)?.before;
+  const isVoteRequest = request?.type === 'RequestVoteRequest' || request?.type === 'PreVoteRequest';
+  const isDelivered = isVoteRequest && request.status === 'delivered';
+  const voterBeforeVote = useWorkerQuery(actions.fetchEventDetail, isDelivered ? request.endEventId : null)?.before;
   const areLogsUnchanged = useStore(({ servers }) => {
-    if (!isVote) return false;
+    if (!isVoteRequest) return false;
     const { lastLogIndex, lastLogTerm } = Object.fromEntries(request.fields);
     return (
       hasSameEnd(servers[request.from], { lastIndex: Number(lastLogIndex), lastTerm: Number(lastLogTerm) }) &&
-      (!isHandled || (!!voterAtVote && hasSameEnd(servers[request.to], voterAtVote)))
+      (!isDelivered || (!!voterBeforeVote && hasSameEnd(servers[request.to], voterBeforeVote)))
     );
   });
-  return isVote && areLogsUnchanged ? [request.from, request.to] : [];
+  return isVoteRequest && areLogsUnchanged ? [request.from, request.to] : [];
 }
 
 function noteOf(state: State, server: ServerState, logWindow: LogWindow, isCompared: boolean): RowNote | null {
   const { id, status, lastIndex, lastTerm, commitIndex, lastApplied } = server;
+  // While the user views the run as one server sees it, the other servers get no notes.
   if (isOutsideViewpoint(id, state.viewpointServer)) return null;
   if (isCompared) return { lines: logsText.notes.lastEntry(lastIndex, lastTerm), tone: 'selection' };
   if (status === 'down') return lastIndex > 0 ? { lines: logsText.notes.down } : null;
@@ -66,6 +67,7 @@ export function useRowNotes(logWindow: LogWindow): ReadonlyMap<number, RowNote> 
   // The selector returns a string, so that equal notes compare as equal.
   const json = useStore((state) =>
     JSON.stringify(
+      // `servers` is indexed by server id, and ids start at 1.
       state.servers.slice(1).flatMap((server) => {
         const note = noteOf(state, server, logWindow, comparedServers.includes(server.id));
         return note ? [[server.id, note]] : [];

@@ -1,5 +1,6 @@
 import type { RoundStatus } from '../../store/instructor-polls.ts';
 
+/** The text of the presentation view. The class answers its questions by a show of hands, or in rounds of a live poll. */
 export const projectorText = {
   presentation: 'Presentation',
   showQrCode: 'Show QR code',
@@ -45,6 +46,6 @@ export const projectorText = {
     scenarioEnd: 'End of the scenario',
     wasLastSlide: 'That was the last slide.',
     wasLastLesson: 'That was the last lesson.',
-    inPlan: (at: number, total: number) => `lesson ${at} of ${total} in the lesson plan`,
+    inPlan: (lessonNumber: number, total: number) => `lesson ${lessonNumber} of ${total} in the lesson plan`,
   },
 } as const;

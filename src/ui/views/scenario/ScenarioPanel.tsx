@@ -76,6 +76,7 @@ function StepContent({ step, steps, isOffScenario, isWhatIfReplay }: ScenarioSto
   if (!step) return <p className={styles.quiet}>{scenarioPanelText.beforeFirstStep(steps.length)}</p>;
   return (
     <>
+      {/* A what-if replay changes a rule or an option, so the step's note may no longer be true. */}
       {isWhatIfReplay && <p className={styles.quiet}>{scenarioPanelText.replayNotice}</p>}
       {step.headline !== undefined && (
         <b>
@@ -92,6 +93,7 @@ function StepContent({ step, steps, isOffScenario, isWhatIfReplay }: ScenarioSto
   );
 }
 
+/** Switches between the step's own illustration (its picture) and the usual cluster and log views. */
 function PictureSwitch() {
   const isPictureShown = useStore((state) => state.isPictureShown);
   return (

@@ -11,27 +11,27 @@ import { TimeBar } from './plan/TimeBar.tsx';
 import { teachText } from './text.ts';
 import styles from './plan/PlanFooter.module.css';
 
-/** A ready-made plan's time, and buttons that customize it, present it, or open its next unfinished lesson. */
+/** A ready-made lesson plan's duration, and buttons that customize it, present it, or open its next unfinished lesson. */
 export function ReadyMadePlanFooter(props: { readonly list: MaterialList; readonly lessonPlan: LessonPlan }) {
   const { list, lessonPlan } = props;
   const { id, lessonIds } = lessonPlan;
   const plan = useMemo(() => toPlan(lessonPlan), [lessonPlan]);
-  const times = useResolvedItems(plan).flatMap((resolved) => resolved?.time ?? []);
+  const itemDurations = useResolvedItems(plan).flatMap((resolved) => resolved?.time ?? []);
   const lessons = lessonIds.map((lessonId) => ({ id: lessonId }));
-  const nextIndex = useStore(({ progress }) => lessonIds.indexOf(suggestNextLesson(lessons, progress)?.id ?? ''));
-  const isFinished = nextIndex < 0;
+  const nextLessonIndex = useStore(({ progress }) => lessonIds.indexOf(suggestNextLesson(lessons, progress)?.id ?? ''));
+  const isFinished = nextLessonIndex < 0;
   const start = () =>
-    isFinished ? list.materials[0]!.open() : actions.openLesson(lessonIds[nextIndex]!, { sequenceId: id });
+    isFinished ? list.materials[0]!.open() : actions.openLesson(lessonIds[nextLessonIndex]!, { sequenceId: id });
   return (
     <div className={styles.footer}>
-      <TimeBar times={times} classMinutes={plan.classMinutes} />
+      <TimeBar times={itemDurations} classMinutes={plan.classMinutes} />
       <div className={styles.buttons}>
         <Button onClick={() => void start()}>
           {isFinished
             ? teachText.restartPlan
-            : nextIndex === 0
+            : nextLessonIndex === 0
               ? teachText.startPlan
-              : teachText.continuePlan(nextIndex + 1)}
+              : teachText.continuePlan(nextLessonIndex + 1)}
         </Button>
         <Button onClick={() => customizePlan(plan)}>{teachText.customize}</Button>
         <Button variant="primary" onClick={() => void presentPlan(plan)}>

@@ -17,7 +17,7 @@ const MAX_OBSERVATIONS_PER_SPAN = 10_000;
 
 const shortenText = (text: string): string => shorten(text, MAX_TEXT_LENGTH);
 
-/** Each reply to a duplicated request is an RPC of its own. */
+/** An RPC has the id of its reply, or else of its request. So each reply to a duplicated request is a separate RPC. */
 const rpcIdOf = ({ counterparts }: RunIndex, message: ObservedMessage): number =>
   isReply(message) ? message.id : (counterparts.get(message.id) ?? message).id;
 
@@ -38,7 +38,8 @@ function kindOf(message: ObservedMessage): MessageArrow['kind'] {
 
 /**
  * Returns the messages that the observations from `first` to before `end` send or receive, or null if there are too
- * many. A duplicated message has an arrow for each time it is received.
+ * many. A duplicated message has an arrow for each time it is received. `positionOf` places an observation on the
+ * timeline's axis.
  */
 export function arrowsBetween(
   index: RunIndex,
@@ -104,13 +105,13 @@ export function rpcsAt(index: RunIndex, observation: number): Pick<RunMoment, 'r
   if (shownEvent?.type !== 'messages') return { rpcs: [], omittedMessages: 0 };
   const { received, sent } = shownEvent;
 
-  const endAt = (end: number | undefined): MessageEnd | null =>
-    end === undefined ? null : { observation: end, line: run.observations[end]!.line };
+  const sendOrReceiptAt = (position: number | undefined): MessageEnd | null =>
+    position === undefined ? null : { observation: position, line: run.observations[position]!.line };
   function describeMessage({ id, fields, loss }: ObservedMessage): MessageDetail {
-    const receipt = endAt(id === received?.id ? observation : receipts.get(id));
+    const receipt = sendOrReceiptAt(id === received?.id ? observation : receipts.get(id));
     return {
       fields: fields.slice(0, MAX_FIELDS).map(([name, value]) => [shortenText(name), shortenText(value)]),
-      send: endAt(sends.get(id)),
+      send: sendOrReceiptAt(sends.get(id)),
       receipt,
       loss: receipt === null && loss !== undefined ? shortenText(loss) : null,
     };
@@ -129,9 +130,13 @@ export function rpcsAt(index: RunIndex, observation: number): Pick<RunMoment, 'r
     };
   }
 
-  const isAnswered = sent.some((message) => isReply(message) && counterparts.get(message.id)?.id === received?.id);
+  const repliesToReceivedMessage = sent.some(
+    (message) => isReply(message) && counterparts.get(message.id)?.id === received?.id,
+  );
   return {
-    rpcs: [...(received && !isAnswered ? [received] : []), ...sent.slice(0, MAX_DETAILED_MESSAGES)].map(describeRpc),
+    rpcs: [...(received && !repliesToReceivedMessage ? [received] : []), ...sent.slice(0, MAX_DETAILED_MESSAGES)].map(
+      describeRpc,
+    ),
     omittedMessages: Math.max(0, sent.length - MAX_DETAILED_MESSAGES),
   };
 }

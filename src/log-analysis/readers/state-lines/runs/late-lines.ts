@@ -17,19 +17,20 @@ export interface RunProgress {
 
 export interface LateLineFilter {
   addFinishedRun(run: RunProgress): void;
-  /** `end` is the position of the next test's first line. */
+  /** Whether the line at `position` is from an earlier test than `run`. The next test's first line is at `end`. */
   isLate(run: RunProgress, position: number, end: number): boolean;
 }
 
+/** A server of a finished test. */
 interface OldServer {
   lastLine: StateLine;
   isStillPrinting: boolean;
 }
 
-/** A server that was never stopped can print during all later tests. This many are remembered for each name. */
+/** A server that was never stopped can print during all later tests. Tests reuse names, so this limit is per name. */
 const MAX_OLD_SERVERS = 20;
 
-/** Whether a server that has lost its cluster could print `later` directly after `earlier`. */
+/** Whether a server that is left over from a finished test could print `later` directly after `earlier`. */
 export const followsDirectly = (earlier: StateLine, later: StateLine): boolean =>
   (later.term === earlier.term || later.term === earlier.term + 1) &&
   (later.role !== 'leader' || (earlier.role !== 'follower' && later.term === earlier.term)) &&
@@ -39,8 +40,8 @@ export const followsDirectly = (earlier: StateLine, later: StateLine): boolean =
 export function createLateLineFilter(lines: readonly StateLine[]): LateLineFilter {
   const oldServers = new Map<ServerKey, OldServer[]>();
 
-  /** Whether the server's name soon appears with a state that fits the current run again. */
-  function returnsToRun(
+  /** Whether a line soon after `position` has the same server name and a state that fits the current run again. */
+  function laterLineFitsRun(
     lastLineInRun: StateLine | undefined,
     skipsTerm: boolean,
     position: number,
@@ -81,11 +82,13 @@ export function createLateLineFilter(lines: readonly StateLine[]): LateLineFilte
         // A new entry or a new term is normal progress, but not both at the same time.
         if (line.term === lastLineInRun.term || lastLogIndexOf(line) <= highestIndex) return false;
       }
-      const hasForeignLog = skipsTerm && line.log !== undefined && (endOf(line.log)?.term ?? 0) > highestTerm;
+      const hasEntryFromUnseenTerm = skipsTerm && line.log !== undefined && (endOf(line.log)?.term ?? 0) > highestTerm;
       const isLate =
         (oldServer.isStillPrinting && skipsTerm) ||
-        (hasForeignLog && lastLineInRun !== undefined && lastLogIndexOf(line) === lastLogIndexOf(oldServer.lastLine)) ||
-        returnsToRun(lastLineInRun, skipsTerm, position, end);
+        (hasEntryFromUnseenTerm &&
+          lastLineInRun !== undefined &&
+          lastLogIndexOf(line) === lastLogIndexOf(oldServer.lastLine)) ||
+        laterLineFitsRun(lastLineInRun, skipsTerm, position, end);
       if (isLate) Object.assign(oldServer, { lastLine: line, isStillPrinting: true });
       return isLate;
     },

@@ -8,6 +8,8 @@ import { lineWidth, MIN_TEXT_SIZE } from '../../../geometry/picture/text.ts';
 import { PictureText } from '../parts/PictureText.tsx';
 import styles from './logs.module.css';
 
+const IS_LABEL_BOLD = true;
+
 interface CommitBracketsProps {
   readonly scene: Scene;
   /** The servers that have a row. */
@@ -21,16 +23,16 @@ interface CommitBracketsProps {
 /** Says below the logs which indexes are committed, like Figure 6 of the paper. */
 export function CommitBrackets({ scene: { logs }, servers, columns, y, width }: CommitBracketsProps) {
   const lastIndex = Math.min(columns.last, Math.max(...servers.map((server) => server.lastIndex)));
-  const lastCommitted = Math.max(
+  const lastCommittedIndex = Math.max(
     columns.first - 1,
     ...logs.entries.filter(({ committed }) => committed).map(({ index }) => index),
   );
-  // Entries from the starting logs may have been committed before the run.
-  const lastUnknown = Math.max(
-    lastCommitted,
+  // Entries that were in the logs when the run started may or may not be committed, so no bracket covers them.
+  const lastUnknownStatusIndex = Math.max(
+    lastCommittedIndex,
     ...logs.entries.filter(({ isCommitStatusUnknown }) => isCommitStatusUnknown).map(({ index }) => index),
   );
-  const committedIndexes = range(columns.first, Math.min(lastIndex, lastCommitted) + 1);
+  const committedIndexes = range(columns.first, Math.min(lastIndex, lastCommittedIndex) + 1);
   // The label must not seem to describe a conflicting entry in the same column, or the empty row right above it.
   const hasConflict = committedIndexes.some((index) =>
     servers.some(({ id }) => entryAt(logs, id, index)?.committed === false),
@@ -39,7 +41,7 @@ export function CommitBrackets({ scene: { logs }, servers, columns, y, width }: 
     ...(hasConflict || servers.at(-1)!.lastIndex < columns.first ? ['committed (filled entries)'] : []),
     hasConflict ? 'filled: committed' : 'committed',
   ];
-  const isOnlyBracket = lastUnknown >= lastIndex;
+  const hasNoUncommittedBracket = lastUnknownStatusIndex >= lastIndex;
   const bracket = (first: Index, last: Index, texts: readonly string[], overflowSide: 'left' | 'right') =>
     first <= last && (
       <Bracket
@@ -50,8 +52,13 @@ export function CommitBrackets({ scene: { logs }, servers, columns, y, width }: 
     );
   return (
     <>
-      {bracket(columns.first, Math.min(lastIndex, lastCommitted), committedTexts, isOnlyBracket ? 'right' : 'left')}
-      {bracket(lastUnknown + 1, lastIndex, ['not committed'], 'right')}
+      {bracket(
+        columns.first,
+        Math.min(lastIndex, lastCommittedIndex),
+        committedTexts,
+        hasNoUncommittedBracket ? 'right' : 'left',
+      )}
+      {bracket(lastUnknownStatusIndex + 1, lastIndex, ['not committed'], 'right')}
     </>
   );
 }
@@ -67,30 +74,35 @@ interface BracketProps extends Pick<CommitBracketsProps, 'y' | 'width'> {
 
 function Bracket({ left, right, y, width, texts, overflowSide }: BracketProps) {
   const placements = texts.map((text) => {
-    const textWidth = lineWidth(text, MIN_TEXT_SIZE, true);
-    const arm = (right - left - textWidth) / 2 - 4;
+    const textWidth = lineWidth(text, MIN_TEXT_SIZE, IS_LABEL_BOLD);
+    // The length of the bracket's horizontal line on each side of a centered label.
+    const armLength = (right - left - textWidth) / 2 - 4;
     const outsideX = overflowSide === 'left' ? left - 8 - textWidth / 2 : right + 8 + textWidth / 2;
     const fitsOutside = outsideX >= textWidth / 2 && outsideX + textWidth / 2 <= width;
-    return { text, arm, outsideX, fits: arm >= 0, fitsOutside };
+    return { text, armLength, outsideX, fitsInside: armLength >= 0, fitsOutside };
   });
-  const placement = placements.find(({ fits, fitsOutside }) => fits || fitsOutside);
+  const placement = placements.find(({ fitsInside, fitsOutside }) => fitsInside || fitsOutside);
   // A label that fits in neither place is left out, because the cells show the same by their fill.
   if (placement === undefined) return null;
-  const { text, arm, outsideX, fits } = placement;
+  const { text, armLength, outsideX, fitsInside } = placement;
   return (
     <>
       <path
         className={styles.bracket}
-        d={fits ? `M${left},${y - 11}v12h${arm}M${right},${y - 11}v12h${-arm}` : `M${left},${y - 11}v12H${right}v-12`}
+        d={
+          fitsInside
+            ? `M${left},${y - 11}v12h${armLength}M${right},${y - 11}v12h${-armLength}`
+            : `M${left},${y - 11}v12H${right}v-12`
+        }
       />
       <PictureText
-        x={fits ? (left + right) / 2 : outsideX}
+        x={fitsInside ? (left + right) / 2 : outsideX}
         y={y}
         text={text}
         size={MIN_TEXT_SIZE}
         anchor="middle"
         tone="muted"
-        isBold
+        isBold={IS_LABEL_BOLD}
       />
     </>
   );

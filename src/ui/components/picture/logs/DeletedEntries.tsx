@@ -5,6 +5,9 @@ import { lineWidth, MIN_TEXT_SIZE } from '../../../geometry/picture/text.ts';
 import { PictureText } from '../parts/PictureText.tsx';
 import { PictureEntry } from './PictureEntry.tsx';
 
+const LABEL_GAP = 10;
+const IS_LABEL_BOLD = true;
+
 interface DeletedEntriesProps {
   /** At least one entry, in index order. */
   readonly entries: readonly LogCell[];
@@ -18,11 +21,11 @@ interface DeletedEntriesProps {
 /** The entries that a log no longer has, crossed out below the places where they were. */
 export function DeletedEntries({ entries, label, columns, showsCommands, top, height }: DeletedEntriesProps) {
   const y = top + height / 2;
-  const start = columnLeft(columns, entries[0]!.index) - 10;
+  const leftLabelEnd = columnLeft(columns, entries[0]!.index) - LABEL_GAP;
   const labelPosition =
-    start - lineWidth(label, MIN_TEXT_SIZE, true) >= columns.left
-      ? ({ x: start, anchor: 'end' } as const)
-      : { x: columnRight(columns, entries.at(-1)!.index) + 10 };
+    leftLabelEnd - lineWidth(label, MIN_TEXT_SIZE, IS_LABEL_BOLD) >= columns.left
+      ? ({ x: leftLabelEnd, anchor: 'end' } as const)
+      : { x: columnRight(columns, entries.at(-1)!.index) + LABEL_GAP };
   return (
     <>
       {entries.map((entry) => (
@@ -34,7 +37,7 @@ export function DeletedEntries({ entries, label, columns, showsCommands, top, he
           box={cellBox(columns, entry.index, y, height)}
         />
       ))}
-      <PictureText {...labelPosition} y={y} text={label} size={MIN_TEXT_SIZE} tone="danger" isBold />
+      <PictureText {...labelPosition} y={y} text={label} size={MIN_TEXT_SIZE} tone="danger" isBold={IS_LABEL_BOLD} />
     </>
   );
 }

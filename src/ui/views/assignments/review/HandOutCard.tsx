@@ -14,10 +14,12 @@ import { EditDialog } from './EditDialog.tsx';
 /** The link for students, and the actions on the assignment itself. */
 export function HandOutCard({ saved }: { readonly saved: SavedAssignment }): ReactNode {
   const { assignment } = saved;
-  const id = useId();
-  const link = useStudentLink(assignment);
+  const headingId = useId();
+  const linkFragment = useStudentLink(assignment);
+  // The fragment has the form `assignment/<encoded assignment>`.
+  const encodedAssignment = linkFragment?.split('/')[1];
   const [isEditing, setIsEditing] = useState(false);
-  // The base URL is not in the state, so the card renders again when the dialog that changes it closes.
+  // The base URL is not in the store. Subscribe to `dialog` to read it again when the dialog that changes it closes.
   useStore((state) => state.dialog);
   const baseUrl = actions.getShareBaseUrl();
   const remove = () => {
@@ -25,16 +27,16 @@ export function HandOutCard({ saved }: { readonly saved: SavedAssignment }): Rea
     removeAssignment(saved.id);
     const undo = () => {
       saveAssignment(saved);
-      // A second Undo would drop the grades that are added in the meantime.
+      // Remove the notice, because a second Undo would drop the grades that are added in the meantime.
       actions.dismissNotice(useStore.getState().notices.find(({ button }) => button?.run === undo)!.id);
     };
     actions.showNotice(`Deleted “${assignment.title}”.`, { label: 'Undo', run: undo });
   };
   return (
-    <section className={layout.card} aria-labelledby={id}>
-      <h2 id={id}>Link for students</h2>
+    <section className={layout.card} aria-labelledby={headingId}>
+      <h2 id={headingId}>Link for students</h2>
       <div className={layout.row}>
-        <CopyLinkButton key={baseUrl} fragment={link} title={assignment.title} appearance="field" />
+        <CopyLinkButton key={baseUrl} fragment={linkFragment} title={assignment.title} appearance="field" />
       </div>
       {isLocalUrl(baseUrl) && (
         <Remark tone="warning">
@@ -46,7 +48,7 @@ export function HandOutCard({ saved }: { readonly saved: SavedAssignment }): Rea
         The link has no answers. Keep task.json to yourself: it grades in another browser or on the command line.
       </p>
       <div className={layout.row}>
-        <PageLink page="assignment" section={link?.split('/')[1]} className={buttonClassName()}>
+        <PageLink page="assignment" section={encodedAssignment} className={buttonClassName()}>
           Try it as a student
         </PageLink>
         <Button onClick={() => downloadTask(assignment)}>Download task.json</Button>

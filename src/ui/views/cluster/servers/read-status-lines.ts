@@ -1,4 +1,4 @@
-/** Status lines for a server's pending reads, lease and clock. Each line is a list of texts, the longest first. */
+/** Status lines for a server's pending reads, lease and clock. Each line has several wordings, the longest first. */
 import { pendingReadsTexts } from '../../../components/pending-reads.ts';
 import type { ServerState } from '../../../store/index.ts';
 import { MS } from '../../../geometry/time-axis/units.ts';
@@ -16,8 +16,8 @@ export function readStatusLines({ pendingReads, lease, clockRate }: ServerState,
 
 function leaseLine(timeLeft: number): Line {
   if (timeLeft === Infinity) return ['lease timer is frozen', 'lease frozen'];
-  const span = `${Math.ceil(timeLeft / MS)} ms`;
+  const duration = `${Math.ceil(timeLeft / MS)} ms`;
   return timeLeft > 0
-    ? [`lease expires in ${span}`, `lease: ${span} left`, `lease ${span}`]
+    ? [`lease expires in ${duration}`, `lease: ${duration} left`, `lease ${duration}`]
     : ['lease expired', 'no lease'];
 }

@@ -33,7 +33,7 @@ export function ClientDetails({ id }: { readonly id: number }) {
     <>
       <DetailsHeading title={sidePanelText.client(id)} description={labels.description} isNamedByTab />
       <FieldList>
-        {/* The first variant of a status line is the longest. */}
+        {/* `clientStatusLine` returns several wordings of the status, the longest first. */}
         {showsAnswerSpoilers && (
           <FieldRow name={labels.latestRequest}>
             {operation ? clientStatusLine(operation)[0] : sidePanelText.none}
@@ -50,18 +50,18 @@ export function ClientDetails({ id }: { readonly id: number }) {
 
 /** The other clients and the recent operations. The list comes last, so that its changes don't move the buttons. */
 export function MoreClientDetails({ id }: { readonly id: number }) {
-  const count = useStore(({ network }) => network.settings.clients);
+  const clientCount = useStore(({ network }) => network.settings.clients);
   const { runCommand, rejection } = useCommand();
-  const add = async () => {
-    const problem = await runCommand('changeSetting', { setting: 'clients', value: count + 1 });
-    if (problem === '') selectClient(count + 1);
+  const addClient = async () => {
+    const problem = await runCommand('changeSetting', { setting: 'clients', value: clientCount + 1 });
+    if (problem === '') selectClient(clientCount + 1);
   };
   return (
     <>
       <PanelSection title={labels.clients} note={labels.linksNote}>
         <div className={styles.row} role="group" aria-label={labels.clients}>
-          <Button onClick={() => void add()}>{labels.add}</Button>
-          {range(1, count + 1).map((client) => (
+          <Button onClick={() => void addClient()}>{labels.add}</Button>
+          {range(1, clientCount + 1).map((client) => (
             <Button key={client} aria-pressed={client === id} onClick={() => selectClient(client)}>
               {sidePanelText.client(client)}
             </Button>

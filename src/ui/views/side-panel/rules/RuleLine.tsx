@@ -33,11 +33,11 @@ const labels = {
   },
   firedAt: (clock: string) => ` at ${clock}: `,
   off: 'off',
-  disabledRuleNotice: (shortName: string) => `The ${shortName} is turned off. `,
-  isRuleNeeded: (shortName: string) => `Is the ${shortName} needed?`,
+  disabledRuleNotice: (requirementName: string) => `The ${requirementName} is turned off. `,
+  isRuleNeeded: (requirementName: string) => `Is the ${requirementName} needed?`,
   menu: (rule: string) => `Turn ${rule} on or off`,
-  turnOff: (shortName: string) => `Turn off the ${shortName}`,
-  turnOn: (shortName: string) => `Turn on the ${shortName}`,
+  turnOff: (requirementName: string) => `Turn off the ${requirementName}`,
+  turnOn: (requirementName: string) => `Turn on the ${requirementName}`,
 } as const;
 
 interface Props {
@@ -56,18 +56,18 @@ interface Props {
  */
 export function RuleLine({ rule, count, firings, highlightedEvent, isOpen, disabledRules }: Props) {
   const { id, name, line: statement, byConstruction: whyNeverReported } = rule;
-  const verdict = firings.some(({ verdict }) => verdict === 'rejected')
+  const firingOutcome = firings.some(({ verdict }) => verdict === 'rejected')
     ? 'rejected'
     : firings.length > 0
       ? 'tookEffect'
       : undefined;
   const { tookEffect: allowedCount = 0, rejected: rejectedCount = 0 } = count ?? {};
   const waysToDisable = waysToDisableRule(id);
-  const activeWaysToDisable = waysToDisable.filter((variant) => disabledRules.includes(variant.id));
+  const activeWaysToDisable = waysToDisable.filter((way) => disabledRules.includes(way.id));
   return (
     <li
       className={styles.rule}
-      data-highlighted={verdict}
+      data-highlighted={firingOutcome}
       data-rule={id}
       data-off={activeWaysToDisable.length > 0 || undefined}
     >
@@ -80,8 +80,8 @@ export function RuleLine({ rule, count, firings, highlightedEvent, isOpen, disab
             <code>{id}</code>
           </span>{' '}
           <SubscriptText text={statement} />
-          {verdict && (
-            <span className="visually-hidden">{` (${labels.highlightAnnouncements[firings.some(({ isViolated }) => isViolated) ? 'off' : verdict]})`}</span>
+          {firingOutcome && (
+            <span className="visually-hidden">{` (${labels.highlightAnnouncements[firings.some(({ isViolated }) => isViolated) ? 'off' : firingOutcome]})`}</span>
           )}
         </span>
         <span className={styles.count}>
@@ -93,20 +93,20 @@ export function RuleLine({ rule, count, firings, highlightedEvent, isOpen, disab
         </span>
       </TextButton>
       {waysToDisable.length > 0 && <RuleSwitch rule={id} waysToDisable={waysToDisable} disabledRules={disabledRules} />}
-      {waysToDisable.map(({ id: variant, requirementName: shortName }) => (
+      {waysToDisable.map(({ id: disabledRuleId, requirementName }) => (
         <TextButton
-          key={variant}
+          key={disabledRuleId}
           className={styles.needed}
-          aria-label={`${labels.isRuleNeeded(shortName)} ${ruleName(id)}`}
-          onClick={() => actions.openModelChecker({ start: { kind: 'rule', rule: variant } })}
+          aria-label={`${labels.isRuleNeeded(requirementName)} ${ruleName(id)}`}
+          onClick={() => actions.openModelChecker({ start: { kind: 'rule', rule: disabledRuleId } })}
         >
-          <SubscriptText text={labels.isRuleNeeded(shortName)} />
+          <SubscriptText text={labels.isRuleNeeded(requirementName)} />
         </TextButton>
       ))}
-      {activeWaysToDisable.map(({ id: variant, requirementName: shortName, help }) => (
-        <p key={variant} className={styles.live}>
+      {activeWaysToDisable.map(({ id: disabledRuleId, requirementName, help }) => (
+        <p key={disabledRuleId} className={styles.live}>
           <b>
-            <SubscriptText text={labels.disabledRuleNotice(shortName)} />
+            <SubscriptText text={labels.disabledRuleNotice(requirementName)} />
           </b>
           <SubscriptText text={help} />
         </p>
@@ -156,15 +156,15 @@ function RuleSwitch({ rule, waysToDisable, disabledRules }: SwitchProps) {
       {menuPosition && (
         <LazyMenu
           label={ruleName(rule)}
-          items={waysToDisable.map(({ id, requirementName: shortName }) => {
-            const label = isOff(id) ? labels.turnOn(shortName) : labels.turnOff(shortName);
+          items={waysToDisable.map(({ id, requirementName }) => {
+            const label = isOff(id) ? labels.turnOn(requirementName) : labels.turnOff(requirementName);
             return { id, label, content: <SubscriptText text={label} /> };
           })}
           position={menuPosition}
           onChoose={(id) => {
             setMenuPosition(null);
             void runCommand('setRule', {
-              rule: waysToDisable.find((variant) => variant.id === id)!.id,
+              rule: waysToDisable.find((way) => way.id === id)!.id,
               state: isOff(id) ? 'on' : 'off',
             });
           }}

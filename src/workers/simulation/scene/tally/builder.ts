@@ -19,11 +19,14 @@ export function buildTally(history: History, focus: Focus, since: Moment): Tally
     if (view === 'replicas') return replicaTallies(history.world, focus);
     return view === 'acknowledgments' ? acknowledgmentTallies(history, focus, since) : [];
   });
-  return { decisions, change: latestChange(history.world) };
+  return { decisions, change: latestMembershipChange(history.world) };
 }
 
-/** Returns null if a server uses a third configuration, which is left from an earlier change or from a competing one. */
-function latestChange({ nodes, options }: World): Tally['change'] {
+/**
+ * Returns the voters before and after the latest membership change. Returns null if there is none, if it kept the same
+ * voters, or if a server uses a third configuration, which is left from an earlier change or from a competing one.
+ */
+function latestMembershipChange({ nodes, options }: World): Tally['change'] {
   const changes = nodes.flatMap(({ server: { persistent } }) => {
     const { log } = persistent;
     const entry = lastConfigurationEntry(log);
