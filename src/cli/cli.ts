@@ -77,7 +77,7 @@ export async function runCli(args: readonly string[], output: Terminal, startThr
   // The arguments after “--” belong to the program that `test` or `record` runs.
   const ownArgs = args.includes('--') ? args.slice(0, args.indexOf('--')) : args;
   const wantsHelp = ownArgs.some((arg) => HELP_FLAGS.includes(arg)) || args[0] === 'help';
-  const [name, ...rest] = args[0] === 'help' ? args.slice(1) : args;
+  const [name, ...commandArgs] = args[0] === 'help' ? args.slice(1) : args;
   const command: Command | undefined = isCommand(name) ? COMMANDS[name] : undefined;
   if (wantsHelp || name === undefined) {
     for (const line of (command?.help ?? HELP).split('\n')) terminal.out(line);
@@ -92,13 +92,13 @@ export async function runCli(args: readonly string[], output: Terminal, startThr
     return EXIT_CODES.invalidInput;
   }
   try {
-    return await command.run(rest, terminal, startThread);
+    return await command.run(commandArgs, terminal, startThread);
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    terminal.progress('');
+    terminal.progress(''); // Clears the progress line.
     for (const line of error.lines) terminal.err(line);
-    if (error.lines.some((line) => line.includes('“raftarium ')))
-      for (const line of ownCommandNote()) terminal.err(line);
+    const suggestsCommand = error.lines.some((line) => line.includes('“raftarium '));
+    if (suggestsCommand) for (const line of ownCommandNote()) terminal.err(line);
     return EXIT_CODES.invalidInput;
   }
 }

@@ -17,6 +17,8 @@ export const TOUR_ID = 'tour';
 /** The id of the lesson plan that a new student follows. */
 export const CORE_COURSE_ID = 'core';
 
+const NO_SEQUENCE = '';
+
 export interface LessonsAndPlans {
   readonly lessons: readonly Lesson[];
   readonly plans: readonly LessonPlan[];
@@ -31,7 +33,7 @@ export function findSequenceId(
   lessonId: string,
   followedSequenceId: string,
 ): string {
-  const topicId = lessons.find(({ id }) => id === lessonId)?.topic ?? '';
+  const topicId = lessons.find(({ id }) => id === lessonId)?.topic ?? NO_SEQUENCE;
   const containsLesson = (sequenceId: string) =>
     sequenceId === topicId || plans.some(({ id, lessonIds }) => id === sequenceId && lessonIds.includes(lessonId));
   return lessonId === TOUR_ID ? CORE_COURSE_ID : ([followedSequenceId, CORE_COURSE_ID].find(containsLesson) ?? topicId);
@@ -46,7 +48,8 @@ export function findNextLesson(syllabus: LessonsAndPlans, lessonId: string, foll
   const sequenceId = findSequenceId(syllabus, lessonId, followedSequenceId);
   const plan = plans.find(({ id }) => id === sequenceId);
   if (plan === undefined) {
-    const laterLessons = sequenceId === '' ? [] : lessons.slice(lessons.findIndex(({ id }) => id === lessonId) + 1);
+    const laterLessons =
+      sequenceId === NO_SEQUENCE ? [] : lessons.slice(lessons.findIndex(({ id }) => id === lessonId) + 1);
     return { next: laterLessons.find(({ reviewOf }) => reviewOf === undefined) ?? null, planPosition: null };
   }
   const { title, lessonIds } = plan;

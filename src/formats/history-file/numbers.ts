@@ -30,15 +30,15 @@ export function compareNumerals(a: string, b: string): number {
 const survivesRounding = (numeral: string): boolean =>
   numeral.length <= MAX_EXACT_LENGTH || compareNumerals(numeral, String(Number(numeral))) === 0;
 
-/** Converts a number to its register value: 1.0 becomes '1', and a long number keeps all its digits. */
-const toRegisterValue = (numeral: string): string =>
+/** Normalizes a number's text: 1.0 becomes '1', and a long number keeps all its digits. */
+const toCanonicalText = (numeral: string): string =>
   !/^-?\d{2,}$/.test(numeral) && isNumeral(numeral) && survivesRounding(numeral) ? String(Number(numeral)) : numeral;
 
 /** Returns the number as a double if that is lossless, and otherwise as a string with all its digits. */
 export function exactNumber(numeral: string): number | string {
   const number = Number(numeral);
   if (String(number) === numeral) return number;
-  const text = toRegisterValue(numeral);
+  const text = toCanonicalText(numeral);
   return String(number) === text ? number : text;
 }
 

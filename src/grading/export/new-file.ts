@@ -21,7 +21,7 @@ const OVERWRITE_WARNINGS: Readonly<Record<ExportFormat, string>> = {
     'Uploading this file can replace the grades and feedback comments that these students already have. To keep those, fill in Moodle’s grading worksheet instead.',
 };
 
-/** Nothing in a download tells a group's id from a participant's. */
+/** In submissions downloaded from Moodle, a group's id looks the same as a student's (a participant's) id. */
 const GROUP_WARNING =
   'Don’t upload this file if students submitted in groups: Moodle would take the group IDs for participant IDs, and grade the wrong students. Fill in the grading worksheet instead.';
 
@@ -29,16 +29,20 @@ export function writeLmsFile(rows: readonly GradeRow[], lms: ExportFormat, title
   const { scores, warnings } = chooseScores(rows, lms);
   const uploadSteps = lms === 'canvas' ? CANVAS_UPLOAD_STEPS : moodleUploadSteps({ delimiter: ',', isUtf8: true });
   if (scores.length === 0) return { bytes: null, summary: 'There are no scores to export.', warnings, uploadSteps };
-  const maximum = listMaximums(scores).at(-1)!;
-  const scaled = scores.map((row) => ({ ...row, score: scaleScore(row, maximum), maxScore: maximum }));
-  const scaledUpRows = scores.filter(({ maxScore }) => maxScore !== maximum);
+  const highestMaximum = listMaximums(scores).at(-1)!;
+  const scaledRows = scores.map((row) => ({
+    ...row,
+    score: scaleScore(row, highestMaximum),
+    maxScore: highestMaximum,
+  }));
+  const scaledUpRows = scores.filter(({ maxScore }) => maxScore !== highestMaximum);
   const lateRows = scores.filter(({ student }) => student.isLate);
   return {
-    bytes: encodeUtf8(lms === 'canvas' ? writeCanvasTable(scaled, title) : writeMoodleTable(scaled)),
-    summary: `The new file has the scores of ${pluralize(scores.length, 'student', 'students')}, with a maximum of ${maximum}. ${REQUIREMENTS[lms]}`,
+    bytes: encodeUtf8(lms === 'canvas' ? writeCanvasTable(scaledRows, title) : writeMoodleTable(scaledRows)),
+    summary: `The new file has the scores of ${pluralize(scores.length, 'student', 'students')}, with a maximum of ${highestMaximum}. ${REQUIREMENTS[lms]}`,
     warnings: [
       ...warnings,
-      ...warnAbout(scaledUpRows, `Scaled up to the maximum of ${maximum}`),
+      ...warnAbout(scaledUpRows, `Scaled up to the maximum of ${highestMaximum}`),
       ...warnAbout(lateRows, LATE_WARNING),
       ...(scores.some(isFromMoodleDownload) ? [GROUP_WARNING] : []),
       OVERWRITE_WARNINGS[lms],

@@ -1,13 +1,14 @@
-/** Resolves a link to the input that it replays. Every command and the grader read their links here. */
+/** Turns a Raftarium link into the run or scenario to replay. The CLI commands and the homework grader use this. */
 import { findLibraryScenario, SCENARIO_LIBRARY } from '../../content/scenarios/index.ts';
 import { readLink } from '../../formats/link/index.ts';
 import { unknownNameMessage } from '../../formats/scenario/values/suggestions.ts';
 import { defaultRun } from '../../sim/index.ts';
 import { type InputProblems, parseReplayInput, type ReplayInput } from './input.ts';
 
-const PAGE_LINK = 'This link opens a lesson or another page, not a run. Use a link to a run or a scenario instead.';
+const NOT_A_RUN_MESSAGE =
+  'This link opens a lesson or another page, not a run. Use a link to a run or a scenario instead.';
 
-/** `unknownNameText` starts the message for a name that is not in the library. */
+/** `unknownNameText` starts the error message for a link that names none of the built-in scenarios. */
 export async function readLinkInput(
   link: string,
   unknownNameText = 'There is no scenario named',
@@ -31,7 +32,7 @@ export async function readLinkInput(
       return { kind: 'run', title: '', run: defaultRun(parsed.seed ?? 1, parsed.servers, parsed.preset), end: null };
     case 'lesson':
     case 'page':
-      return { problems: [PAGE_LINK] };
+      return { problems: [NOT_A_RUN_MESSAGE] };
     case 'none':
       return { problems: ['The link is empty. A link to a run has text after the #, such as #figure-8.'] };
     case 'unreadable':

@@ -20,7 +20,7 @@ export interface Candidacy {
 export interface MissingVote {
   readonly server: ServerId;
   readonly because: MissingVoteReason;
-  /** The time at which the wait ends; Infinity if no end is scheduled. */
+  /** The time at which `because` stops applying, such as when a message arrives; Infinity if no end is scheduled. */
   readonly at: Micros;
   /** The candidate that this server voted for in the term; 0 if none. */
   readonly votedFor: ServerId;
@@ -95,9 +95,11 @@ export type MissingReplicaReason =
   | 'needsSnapshotFirst'
   /** The server is in a newer term and rejects the leader's requests. */
   | 'newerTerm'
+  /** The entry has not been sent to the server. */
   | 'notSent'
   /** The server rejected the entry or will reject it. */
   | 'entryRejected'
+  /** The server had the entry, but it is no longer in its log. */
   | 'noLongerStored'
   /** The next heartbeat will carry the new commitIndex. */
   | 'awaitsNextHeartbeat'

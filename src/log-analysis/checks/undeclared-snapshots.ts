@@ -1,7 +1,7 @@
 /**
- * Detects an implementation that prints a compacted log without saying where it starts, or that counts its indexes from
- * there. The observations are its printed lines. Every index would be misread, and the compaction would look like the
- * loss of committed entries.
+ * Detects, from the lines that a Raft implementation printed (the observations), that it compacts its log without
+ * printing the snapshot index, or counts its indexes from the snapshot. Every index would then be misread, and the
+ * compaction would look like the loss of committed entries.
  */
 import type { Observation, ObservedLog, ServerKey } from '../observation.ts';
 
@@ -15,8 +15,8 @@ export function hasUndeclaredSnapshots(observations: readonly Observation[]): bo
     const hasShrunk = earlier !== undefined && (earlier.hasShrunk || log.length < earlier.log.length);
     if (commitIndex > log.length) {
       // A log that lost committed entries is also shorter than commitIndex, but commitIndex doesn't advance past its end.
-      const advances = commitIndex > (earlier?.commitIndex ?? 0);
-      if (advances && (hasShrunk || role === 'leader')) return true;
+      const commitIndexAdvances = commitIndex > (earlier?.commitIndex ?? 0);
+      if (commitIndexAdvances && (hasShrunk || role === 'leader')) return true;
       if (earlier !== undefined && hasLostOnlyItsStart(earlier.log, log)) return true;
     }
     earlierLines.set(server, { log, commitIndex, hasShrunk });
@@ -26,7 +26,8 @@ export function hasUndeclaredSnapshots(observations: readonly Observation[]): bo
 
 /**
  * Whether commitIndex is a position in the compacted log, so that it falls by the number of entries that a snapshot
- * removes. It falls by one more if the log's placeholder gets a term and then looks like an entry.
+ * removes. It falls by one more if the dummy entry that many implementations keep at position 0 gets a term and then
+ * looks like a real entry.
  */
 export function countsFromSnapshot(observations: readonly Observation[]): boolean {
   const earlierLines = new Map<ServerKey, { line: Observation; longestLog: ObservedLog }>();

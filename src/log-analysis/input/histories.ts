@@ -44,13 +44,13 @@ export async function readJepsenLog(file: UnwrappedFile, initialValue: RegisterV
   const texts: string[] = [];
   // Maps a line of the joined text, counted from 1, to its line in the file. Line 0 means the whole file.
   const fileLines = [0];
-  const steps = file.scan(({ text, line }) => {
+  const scanSteps = file.scan(({ text, line }) => {
     if (!JEPSEN_LOG_EVENT.test(text)) return;
     texts.push(text);
-    // A newest-first file has negative line numbers while it is read.
+    // In a file that lists its newest lines first, the scan reports negative line numbers.
     fileLines.push(Math.abs(line));
   });
-  while ((await steps.next()).done !== true);
+  while ((await scanSteps.next()).done !== true);
   const history = readHistory(texts.join('\n'), initialValue);
   if (!history.ok) return { ...history, line: fileLines[history.line]! };
   return {
@@ -71,8 +71,8 @@ export function analyzeHistory(history: HistoryFile, file: number, initialValue:
 }
 
 /**
- * Returns a history that may hold the writes that are missing from a failed one, because it has other clients and
- * writes the key of the conflict.
+ * A history can fail the check only because the writes of other clients are in another file. Returns such a file's
+ * history: one that has different clients, and writes the key on which the check failed.
  */
 export function findOtherPart(
   { history, verdict }: AnalyzedHistory,

@@ -5,7 +5,7 @@ import { LogFile } from './log-file.ts';
 import { type LogInput, requireSizeWithinLimit } from './log-input.ts';
 
 const HEAD_BYTES = 2 ** 16;
-const COMPARED_BYTES = 2 ** 20;
+const COMPARISON_CHUNK_BYTES = 2 ** 20;
 
 export interface OpenedFile {
   readonly input: LogInput;
@@ -48,11 +48,11 @@ async function findSkipReason(
   return null;
 }
 
-/** The inputs have the same size. */
+/** Both inputs must have the same size. */
 async function haveSameBytes(first: LogInput, second: LogInput): Promise<boolean> {
-  for (let start = 0; start < first.size; start += COMPARED_BYTES) {
-    const firstBytes = await first.read(start, start + COMPARED_BYTES);
-    const secondBytes = await second.read(start, start + COMPARED_BYTES);
+  for (let start = 0; start < first.size; start += COMPARISON_CHUNK_BYTES) {
+    const firstBytes = await first.read(start, start + COMPARISON_CHUNK_BYTES);
+    const secondBytes = await second.read(start, start + COMPARISON_CHUNK_BYTES);
     for (let i = 0; i < firstBytes.length; i++) if (firstBytes[i] !== secondBytes[i]) return false;
   }
   return true;

@@ -2,10 +2,10 @@
  * Millions of states share a few thousand parts: nodes, messages, ghost states and budgets. Each distinct part is
  * stored once and gets an id. Raft's `step` is pure, so it runs once for each node and input, and the result is cached.
  *
- * A node is a server with its disk and its outbox of requests. A budget counts the writes, crashes and other bounded
- * actions that are still allowed.
- * A ghost state records facts about the run's past that no server stores. A shape is a hash that keeps server ids apart
- * from all other data.
+ * A state is a row of part ids. It has a node (a server with its disk and its outbox of requests) for each server, the
+ * messages, a ghost state with the facts about the past that no server stores, and a budget of the writes, crashes and
+ * other actions that are still allowed. Parts are compared by shape: a hash that keeps server ids apart from the other
+ * data, so that states that differ only in the numbering of their servers can be recognized.
  */
 import type { Log, Server } from '../../raft/index.ts';
 import { createPersistentState, createServerState } from '../../raft/core/state.ts';
@@ -57,7 +57,7 @@ export interface NodeTransition extends ModelEvent, ExactHash {
   /** The index of the node in a state row. */
   readonly slot: number;
   readonly response: MessagePart | null;
-  /** The id of the first event for which the observer returned the same key, or `NO_GHOST_UPDATE`. */
+  /** Events with the same key change a ghost state in the same way. It is the first one's id, or `NO_GHOST_UPDATE`. */
   readonly ghostUpdateKey: number;
   readonly isWithinBounds: boolean;
 }
@@ -86,7 +86,7 @@ export const NO_PART = 0;
 /** The `ghostUpdateKey` of an event that never changes the ghost state. */
 export const NO_GHOST_UPDATE = -1;
 
-/** The cached result for a message that a node can't receive. It must differ from `MISSING`. */
+/** The cached result for a message that a node can't receive. It must differ from `MISSING`, a cache miss. */
 const UNDELIVERABLE = -2;
 
 export class StateParts<Ghost> {
@@ -97,7 +97,7 @@ export class StateParts<Ghost> {
   readonly transitions: NodeTransition[] = [];
   private readonly initialBudget: ActionBudget;
   private readonly model: RaftModel<Ghost>;
-  private readonly reduce: (server: Server) => Server;
+  private readonly reduceServerState: (server: Server) => Server;
   private readonly byId: (Part<Ghost> | null)[] = [null];
   private readonly byKey = new Map<string, Part<Ghost>>();
   private readonly logs = new Map<string, Log>();
@@ -111,7 +111,7 @@ export class StateParts<Ghost> {
 
   constructor(model: RaftModel<Ghost>) {
     this.model = model;
-    this.reduce = createStateReducer(model);
+    this.reduceServerState = createStateReducer(model);
     this.fingerprints = new Fingerprints(model.nodes.length, symmetryClasses(model));
     this.initialBudget = initialBudget(model);
   }
@@ -127,7 +127,7 @@ export class StateParts<Ghost> {
   }
 
   internNode({ server: fullServer, isDown, diskState, outbox }: ModelNode): NodePart {
-    const server = this.reduce(fullServer);
+    const server = this.reduceServerState(fullServer);
     return this.intern(nodeShape({ server, isDown, diskState, outbox }), (id) => {
       return {
         id,
@@ -298,6 +298,7 @@ export class StateParts<Ghost> {
     let part = this.byKey.get(key);
     if (part === undefined) {
       const [low, high] = shapeHash(shape);
+      // Each half keeps 31 bits, because browsers store larger integers as separate objects.
       this.hashes.push({ low: low >> 1, high: high >> 1 });
       part = createPart(this.fingerprints.register(shape));
       this.byKey.set(key, part);

@@ -17,7 +17,10 @@ import { conflictHintOf } from './backtracking.ts';
 import { commitAndApply } from './commitment.ts';
 import * as report from './reports.ts';
 
-/** The numbers are those of "Receiver implementation" in Figure 2. */
+/**
+ * The numbers are those of "Receiver implementation" in Figure 2. When the user disables a rule, `activeRules` replaces
+ * its function with a faulty version.
+ */
 export const APPEND_ENTRIES_RULES = {
   /** 1. "Reply false if term < currentTerm" (§5.1, rule AE-1). */
   isStaleRequest: (term: Term, currentTerm: Term): boolean => term < currentTerm,
@@ -49,7 +52,7 @@ export const APPEND_ENTRIES_RULES = {
 
   /**
    * 5. "If leaderCommit > commitIndex, set commitIndex = min(leaderCommit, index of last new entry)" (AE-5).
-   * commitIndex never decreases (CM-3).
+   * commitIndex never decreases (CM-3). Only a faulty version of this rule uses `_lastLogIndex`.
    */
   newCommitIndex: (commitIndex: Index, leaderCommit: Index, lastNewIndex: Index, _lastLogIndex: Index): Index =>
     Math.max(commitIndex, Math.min(leaderCommit, lastNewIndex)),
@@ -151,8 +154,8 @@ function updateCommitIndex(context: StepContext, leaderCommit: Index, lastNewInd
 
 /**
  * This reply is always sent, because otherwise a server with a higher term that cannot win an election could never
- * rejoin (PV-7). It has no conflict hint, so that it can't be mistaken for a log mismatch (LR-5). It has no round
- * either, because round numbers restart in each term (RI-3).
+ * rejoin (PV-7). It has no conflict hint, so that it can't be mistaken for a log mismatch (LR-5). It doesn't echo
+ * the request's heartbeat round number either, because those numbers restart in each term (RI-3).
  */
 function replyStaleTerm(context: StepContext, to: ServerId, { prevLogIndex }: AppendEntriesRequest): void {
   const { currentTerm } = context.server.persistent;

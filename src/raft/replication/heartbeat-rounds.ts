@@ -22,9 +22,10 @@ export const LEASE_RULES = {
   mayUseLease: (hasStickiness: boolean): boolean => hasStickiness,
 };
 
+const LEASE_RENEWAL_RULE = 'LL-1';
 const NO_LEASE = 0;
 const NO_ROUNDS: HeartbeatRounds = { round: NO_ROUND, answered: [], renewals: [], leaseUntil: NO_LEASE };
-const reportLeaseGivenUp = reporterOf('LT-5');
+const reportLeaseGivenUp = reporterOf('LT-5'); // A leadership transfer ends the lease.
 
 export function heartbeatRoundsOf({ volatile: { role } }: Server): HeartbeatRounds {
   return (role.name === 'leader' ? leaderExtrasOf(role).rounds : undefined) ?? NO_ROUNDS;
@@ -33,12 +34,12 @@ export function heartbeatRoundsOf({ volatile: { role } }: Server): HeartbeatRoun
 export const lastRoundAcknowledgedBy = (rounds: HeartbeatRounds, server: ServerId): number =>
   rounds.answered[server] ?? NO_ROUND;
 
-/** LL-2: whether leaders hold leases. */
+/** Whether leaders hold leases. They need leader stickiness, unless the user has disabled that rule. */
 export const usesLeases = (options: Options): boolean =>
   options.leases === true && activeRules(LEASE_RULES, options).mayUseLease(options.stickiness === true);
 
 /**
- * Starts a new round, which every later AppendEntries carries. LL-1: the round's lease is measured from now, because a
+ * Starts a new round, which every later AppendEntries carries. The round's lease is measured from now, because a
  * follower's leader stickiness starts when the heartbeat arrives, and its reply can take arbitrarily long.
  */
 export function beginHeartbeatRound(context: StepContext): void {
@@ -59,9 +60,10 @@ export function recordRoundResponse(context: StepContext, from: ServerId, round:
   if (round <= lastRoundAcknowledgedBy(rounds, from)) return;
   changeRounds(context, { answered: withServerValues(rounds.answered, [from], round) });
   const { server, options } = context;
+  // Each pending renewal says until when the lease will last if a majority acknowledges its round.
   const renewal = rounds.renewals.findLast((pending) => hasQuorum(countRoundAcks(server, pending.round, options)));
   if (renewal === undefined) return;
-  reportTookEffect(context, 'LL-1', { round: renewal.round, leaseUntil: renewal.until });
+  reportTookEffect(context, LEASE_RENEWAL_RULE, { round: renewal.round, leaseUntil: renewal.until });
   changeRounds(context, {
     leaseUntil: renewal.until,
     renewals: rounds.renewals.filter((pending) => pending.round > renewal.round),
@@ -106,4 +108,5 @@ function changeRounds(context: StepContext, changes: Partial<HeartbeatRounds>): 
 }
 
 /** Whether a report says that a leader acquired or renewed its lease. */
-export const isLeaseRenewal = ({ rule, verdict }: RuleReport): boolean => rule === 'LL-1' && verdict === 'tookEffect';
+export const isLeaseRenewal = ({ rule, verdict }: RuleReport): boolean =>
+  rule === LEASE_RENEWAL_RULE && verdict === 'tookEffect';

@@ -21,8 +21,9 @@ export type CommandParam =
   | { readonly name: string; readonly type: 'server'; readonly label: string }
   /** A server's id, or `ANY_SERVER`, which is 0. `meaningOfZero` says which server is used then. */
   | { readonly name: string; readonly type: 'target'; readonly label: string; readonly meaningOfZero: string }
-  /** A client's number. Parsed arguments omit it for C1, as runs did before there were several clients. */
+  /** A client's number. Parsed arguments omit it for `FIRST_CLIENT`. */
   | { readonly name: string; readonly type: 'client'; readonly label: string }
+  /** A message's id. */
   | { readonly name: string; readonly type: 'message'; readonly label: string }
   /** A duration in microseconds. */
   | {
@@ -63,7 +64,7 @@ export type CommandParam =
     }
   /** A list of distinct servers. */
   | { readonly name: string; readonly type: 'servers'; readonly label: string; readonly mayBeEmpty?: true }
-  /** Disjoint groups of servers. */
+  /** The sides of a network partition: disjoint groups of servers. */
   | { readonly name: string; readonly type: 'sides'; readonly label: string };
 
 /** The server that a command applies to. */

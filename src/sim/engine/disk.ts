@@ -34,7 +34,7 @@ export function issueWrite(
     return diskWrite;
   }
   node.pendingWrites.push(diskWrite);
-  if (isIdle) scheduleOldest(world, node);
+  if (isIdle) scheduleOldestWrite(world, node);
   return null;
 }
 
@@ -51,7 +51,7 @@ export function completeOldestWrite(world: World, node: SimNode): DiskWrite {
   const write = node.pendingWrites.shift()!;
   node.oldestWriteSeq = NOT_QUEUED;
   makeDurable(world, node, write);
-  if (node.pendingWrites.length > 0) scheduleOldest(world, node);
+  if (node.pendingWrites.length > 0) scheduleOldestWrite(world, node);
   return write;
 }
 
@@ -73,6 +73,7 @@ export function releaseHeldMessages(world: World, node: SimNode): void {
 
 export function sendMessage(world: World, node: SimNode, to: ServerId, message: Message): void {
   transmit(world, node.id, to, message);
+  // The ghost state is a record of the run that only the safety checks can see. It is null if they are off.
   if (world.ghostState !== null && message.type === 'AppendEntriesResponse' && message.success) {
     recordAcknowledgment(world.ghostState, node, to, message);
   }
@@ -81,7 +82,7 @@ export function sendMessage(world: World, node: SimNode, to: ServerId, message: 
 /** Reschedules the pending writes after a switch to the automatic clock. Overdue writes become due now. */
 export function resumeWrites(world: World, node: SimNode): void {
   node.pendingWrites = node.pendingWrites.map((write) => ({ ...write, dueAt: Math.max(world.now, write.dueAt) }));
-  scheduleOldest(world, node);
+  scheduleOldestWrite(world, node);
 }
 
 function makeDurable(world: World, node: SimNode, write: DiskWrite): void {
@@ -89,7 +90,8 @@ function makeDurable(world: World, node: SimNode, write: DiskWrite): void {
   node.lastDurableWriteId = write.write;
 }
 
-function scheduleOldest(world: World, node: SimNode): void {
+/** Schedules the completion of the oldest write. The node keeps the sequence number of that event queue entry. */
+function scheduleOldestWrite(world: World, node: SimNode): void {
   node.oldestWriteSeq = world.nextSeq++;
   if (!world.isClockManual)
     enqueue(world.queue, node.pendingWrites[0]!.dueAt, node.oldestWriteSeq, ScheduledKind.diskWrite, node.id, null);

@@ -21,7 +21,8 @@ export interface CheckedHistory {
   readonly getExcerpt: (query: ExcerptQuery) => HistoryExcerpt;
 }
 
-const MAX_KEYS = 200;
+/** The summary lists at most this many keys, plus the key on which the check failed. */
+const MAX_LISTED_KEYS = 200;
 
 export function prepareHistory(
   file: HistoryFile,
@@ -46,7 +47,7 @@ function summarize(
 ): HistoryCheckSummary {
   const conflict = verdict.kind === 'notLinearizable' ? verdict.conflict : null;
   const keys = new Set<string>();
-  for (const { key } of file.operations) if (keys.size < MAX_KEYS) keys.add(key);
+  for (const { key } of file.operations) if (keys.size < MAX_LISTED_KEYS) keys.add(key);
   const failedKey = failedKeyOf(verdict);
   if (failedKey !== null) keys.add(failedKey);
   const explanation = conflict === null ? [] : explainConflict(file, conflict);

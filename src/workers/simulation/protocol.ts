@@ -62,12 +62,12 @@ export type SimulationParams<Type extends keyof SimulationApi> = RpcParams<Simul
 export type SimulationReply<Value> = RpcReply<Value, SimulationErrorKind>;
 export type SimulationCall<NoReply = never> = RpcCall<SimulationApi, SimulationErrorKind, NoReply>;
 
-/** A request of `PlayAndEditApi` without its viewport, for callers that leave it to the sender. */
+/** A request of `PlayAndEditApi` without `view`, which the code that sends the request fills in. */
 export type PlayOrEditRequest = {
   [Type in keyof PlayAndEditApi]: { readonly type: Type } & Omit<SimulationParams<Type>, 'view'>;
 }[keyof PlayAndEditApi];
 
-/** Replaces the open run. The frame repeats the run, so it is as large as the run. */
+/** Replaces the open run. The frame in the reply contains the whole run, so its size is not bounded. */
 export interface OpenRunApi {
   openRun(params: OpenRunOptions): Frame;
   /** Opens a run with the branches from `exportBranches`. If they are unusable, it opens `run` by itself. */
@@ -91,7 +91,7 @@ export interface PlayAndEditApi {
       readonly stopAt?: Moment;
     },
   ): Frame;
-  /** Takes exactly one event. */
+  /** Steps forward one event. */
   step(params: WithViewport): Frame;
   /** Steps back one event. */
   stepBack(params: WithViewport): Frame;
@@ -190,12 +190,12 @@ export interface ScenarioApi {
   createSurpriseRun(params: { readonly seed: number }): ScenarioResult;
 }
 
-/** Needs no open run and doesn't affect one. */
+/** Generates practice puzzles about logs. This needs no open run and doesn't affect one. */
 export interface PuzzleApi {
   generatePuzzle(params: { readonly level: PuzzleLevel; readonly seed: number }): GeneratedPuzzle;
 }
 
-/** Supplies the data for the pictures of slides. */
+/** Supplies scenes. A scene is the data for one picture of a run, such as a slide. */
 export interface SceneApi {
   getScene(params: { readonly query: SceneQuery }): Scene;
 }
@@ -206,15 +206,16 @@ export interface RangeExportApi {
   getEventSequence(params: { readonly range: TimeRange }): { readonly sequence: EventSequence | null };
   /** The time of the latest key event so far, or else of the next one. `at` is null if the run has none. */
   getNearestKeyEvent(): { readonly at: Micros | null };
-  /** Unlike a query with a `source`, this starts at a checkpoint instead of replaying the whole run. */
+  /** Unlike `getScene` with a `query.source`, this starts at a checkpoint instead of replaying the whole run. */
   getSceneAt(params: { readonly query: SceneQuery; readonly moment: Moment }): Scene;
 }
 
 export interface WithViewport {
+  /** The part of the state that the page shows, such as a range of log indexes. It limits the size of the frame. */
   readonly view: FrameViewport;
 }
 
-/** A command or condition. The worker validates it. */
+/** A command, such as a crash, or a condition that a run can wait for. The worker validates it. */
 export interface NameAndArgs {
   readonly name: string;
   readonly args: CommandArgs;
@@ -269,7 +270,7 @@ export type BranchChange =
    */
   | { readonly op: 'remove'; readonly branch: BranchId };
 
-/** Selects the firings of a rule up to the current moment, newest first. */
+/** Selects the events in which a server applied a Raft rule, up to the current moment and newest first. */
 export interface FiringsQuery {
   readonly rule: RuleId;
   readonly verdict: 'tookEffect' | 'rejected' | 'both';

@@ -55,17 +55,17 @@ export async function logCommand(args: readonly string[], terminal: Terminal): P
 
 async function analyzeAndReport(args: readonly string[], terminal: Terminal): Promise<number> {
   const {
-    positionals: names,
+    positionals: paths,
     values,
     flags,
   } = readOptions(args, ['snippet', 'initial', 'page'], terminal, ['json', 'all']);
   if (values['snippet'] !== undefined) {
-    if (names.length > 0) throw new UsageError('--snippet only prints code, so it cannot be combined with files.');
+    if (paths.length > 0) throw new UsageError('--snippet only prints code, so it cannot be combined with files.');
     for (const line of snippetLines(values['snippet'])) terminal.out(line);
     return EXIT_CODES.success;
   }
-  if (names.length === 0) throw new UsageError('The log command requires at least one file, or - for standard input.');
-  const analysis = await reportFiles(names, terminal, {
+  if (paths.length === 0) throw new UsageError('The log command requires at least one file, or - for standard input.');
+  const analysis = await reportFiles(paths, terminal, {
     printsJson: flags.has('json'),
     showsAll: flags.has('all'),
     pageUrl: values['page'],
@@ -88,8 +88,8 @@ const explainStateLines = (): string[] => [
   ...snippetLines('go').map((line) => `  ${line}`),
 ];
 
-function snippetLines(name: string): string[] {
-  const snippet = STATE_LINE_SNIPPETS.find(({ language }) => language === name.toLowerCase());
+function snippetLines(languageName: string): string[] {
+  const snippet = STATE_LINE_SNIPPETS.find(({ language }) => language === languageName.toLowerCase());
   if (snippet !== undefined) return snippet.code.split('\n');
-  throw new UsageError(unknownNameMessage('--snippet: Unknown language', name, SNIPPET_LANGUAGES));
+  throw new UsageError(unknownNameMessage('--snippet: Unknown language', languageName, SNIPPET_LANGUAGES));
 }

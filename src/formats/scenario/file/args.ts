@@ -28,7 +28,7 @@ import {
 import { ANY_SERVER } from '../../../sim/util/wildcards.ts';
 import { NO_INDEX } from '../../../raft/core/types.ts';
 
-/** A command, verb or condition, reduced to its id and parameters. */
+/** A command (such as `crash`), a verb or a condition to wait for, reduced to its id and parameters. */
 export interface ParameterizedDefinition {
   readonly id: string;
   readonly params: readonly VerbParam[];

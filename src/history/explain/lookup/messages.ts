@@ -48,7 +48,7 @@ const REPLY_TYPES: Readonly<Partial<Record<Body['type'], Body['type']>>> = {
 
 export const isReply = ({ body }: Envelope): boolean => Object.values(REPLY_TYPES).includes(body.type);
 
-/** The number of events that are searched for a reply, or for a message's end beyond the expected range. */
+/** The most events to search for a reply, or for a message's end past the checkpoint by which it was expected. */
 const MAX_LOOKAHEAD = 20_000;
 /** The number of earlier requests that are tried as the request of a reply. Each one takes a replay. */
 const MAX_REQUEST_CANDIDATES = 8;
@@ -71,9 +71,9 @@ export function trackMessage(history: History, id: MessageId, sendEventId: Event
   const envelope = arrival.envelope!;
   const isInInbox = (at: World) => messagesWaiting(at, nodeOf(at, envelope.to)).some((other) => other.id === id);
   if (isInInbox(world)) return { envelope, status: 'queued', endEvent: arrival };
-  const handling = findEndOfWait(history, arrival.id, isInInbox, (event) => isEnd(event) && !isQueued(event));
+  const handlingEvent = findEndOfWait(history, arrival.id, isInInbox, (event) => isEnd(event) && !isQueued(event));
   // A crash empties the inbox of a paused server without an event for each message.
-  return handling ? endedIn(handling) : { envelope, status: 'discarded', endEvent: arrival };
+  return handlingEvent ? endedIn(handlingEvent) : { envelope, status: 'discarded', endEvent: arrival };
 }
 
 const isQueued = ({ marks }: SimEvent): boolean => (marks & EventMark.queuedWhilePaused) !== 0;
@@ -94,11 +94,11 @@ function findEndOfWait(
   isWaiting: (world: World) => boolean,
   isEnd: (event: SimEvent) => boolean,
 ): SimEvent | null {
-  const presentEvents = history.world.events;
-  const worlds = history.checkpoints.filter(({ events }) => events > start && events <= presentEvents);
-  const waitingCount = partitionPoint(0, worlds.length, (i) => isWaiting(worlds[i]!));
-  const limit = Math.min(presentEvents, (worlds[waitingCount]?.events ?? Infinity) + MAX_LOOKAHEAD);
-  for (const event of eventsFrom(history, worlds[waitingCount - 1]?.events ?? start + 1)) {
+  const presentEventCount = history.world.events;
+  const checkpoints = history.checkpoints.filter(({ events }) => events > start && events <= presentEventCount);
+  const waitingCheckpointCount = partitionPoint(0, checkpoints.length, (i) => isWaiting(checkpoints[i]!));
+  const limit = Math.min(presentEventCount, (checkpoints[waitingCheckpointCount]?.events ?? Infinity) + MAX_LOOKAHEAD);
+  for (const event of eventsFrom(history, checkpoints[waitingCheckpointCount - 1]?.events ?? start + 1)) {
     if (event.id >= limit) break;
     if (isEnd(event)) return event;
   }
@@ -112,16 +112,16 @@ function canAnswer(request: Envelope, to: number, body: Body): boolean {
 }
 
 /**
- * Returns the reply to the request that a server handled in `handling`, as it was when sent. The result is
+ * Returns the reply to the request that a server handled in `handlingEvent`, as it was when sent. The result is
  * 'awaitingDisk' while the reply waits for a disk write, and null if there is no reply.
  *
- * Most replies don't name their request, and a slow disk can hold several at the same time. The run is therefore replayed from
- * the request, which allows following the reply by its identity.
+ * Most replies don't name their request, and a slow disk can hold several at the same time. The run is therefore
+ * replayed from the request, so that the reply can be followed by object identity.
  */
-export function findReply(history: History, handling: SimEvent): Envelope | 'awaitingDisk' | null {
-  const request = handling.envelope!;
+export function findReply(history: History, handlingEvent: SimEvent): Envelope | 'awaitingDisk' | null {
+  const request = handlingEvent.envelope!;
   if (REPLY_TYPES[request.body.type] === undefined) return null;
-  const world = worldAt(history, afterEvents(handling.id));
+  const world = worldAt(history, afterEvents(handlingEvent.id));
   const heldBodies = (): Body[] =>
     nodeOf(world, request.to).sendsAwaitingDisk.flatMap(({ to, message, response }) => {
       const body = message ?? response!;
@@ -129,7 +129,7 @@ export function findReply(history: History, handling: SimEvent): Envelope | 'awa
     });
   const earlierBodies = new Set<Body>(heldBodies());
   let heldReply: Body | undefined;
-  const lastEventId = Math.min(history.world.events, handling.id + MAX_LOOKAHEAD);
+  const lastEventId = Math.min(history.world.events, handlingEvent.id + MAX_LOOKAHEAD);
   while (world.events < lastEventId && processNextEventDueBy(world, Infinity)) {
     const { server, id: eventId } = world.currentEvent;
     if (server !== request.to) continue;
@@ -157,13 +157,13 @@ export function findRequestEvent(history: History, reply: Envelope): SimEvent | 
     !isQueued(event) &&
     event.lossReason === null &&
     canAnswer(event.envelope, reply.to, reply.body);
-  let from = reply.sendEventId;
+  let searchBackFrom = reply.sendEventId;
   for (let tried = 0; tried < MAX_REQUEST_CANDIDATES; tried++) {
-    const candidate = lastEventAtServer(history, from, isCandidate);
+    const candidate = lastEventAtServer(history, searchBackFrom, isCandidate);
     if (candidate === null) return null;
     const candidateReply = findReply(history, candidate);
     if (typeof candidateReply === 'object' && candidateReply?.id === reply.id) return candidate;
-    from = candidate.previousAtServer;
+    searchBackFrom = candidate.previousAtServer;
   }
   return null;
 }

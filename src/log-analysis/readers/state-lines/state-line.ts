@@ -8,5 +8,5 @@ import type { Mutable } from '../mutable.ts';
  */
 export type StateLine = Mutable<Observation> & { term: Term; role: RoleName };
 
-/** Adds a note about a line. Notes with the same text are counted as one. */
+/** Adds a note for the user about a line of an input file. Notes with the same text are counted as one. */
 export type AddNote = (text: string, file: number, line: number) => void;

@@ -9,7 +9,7 @@ const BLOCK_MASK = (1 << BLOCK_BITS) - 1;
 
 export class SearchTree {
   private size = 0;
-  /** For each state, the number of its parent and the code of the step from that parent. */
+  /** For each state, two integers: the number of its parent, and the code of the step from that parent. */
   private readonly blocks: Int32Array[] = [];
   private readonly paths = new IntegerList();
 
@@ -26,7 +26,10 @@ export class SearchTree {
     return state === 0 ? [] : [...this.pathTo(this.parentOf(state)), this.stepTo(state)];
   }
 
-  /** Encodes the states from `start` up to `end`, which must all be at `depth`. */
+  /**
+   * Encodes the states from `start` up to `end`, which must all be at `depth`. Each state becomes the number of steps
+   * that its path shares with the previous state's path, followed by the codes of its remaining steps.
+   */
   toBatch(start: number, end: number, depth: number): Batch {
     const { paths } = this;
     // The states on the previous path, indexed by depth.

@@ -6,7 +6,10 @@ import styles from './EmbedLayout.module.css';
 import { showSlides } from './slides.ts';
 import { embedText } from './text.ts';
 
-/** The scenario's current note and question, and a button that opens the slides or returns from a detour to the run. */
+/**
+ * The caption of a run that is embedded in another site: the note and question of the scenario's current step, and a
+ * button that opens the slides. If the user has left a slide to explore the run (a detour), the button goes back to it.
+ */
 export function EmbedCaption() {
   const story = useStore(({ scenario }) => scenario?.story) ?? [];
   const currentStep = useStore(getCurrentStoryStepIndex);

@@ -42,7 +42,7 @@ export function FiredRuleCards({ row }: { row: EventRow }) {
   );
 }
 
-/** The ways to disable a rule that remove its whole check. The other `DisabledRuleId`s only weaken their rule. */
+/** The user can disable rules of Raft. These ids remove a rule's whole check, while the others only weaken a rule. */
 const REMOVED_CHECKS: readonly DisabledRuleId[] = [
   'votesTwice',
   'votesForAnyLog',

@@ -13,13 +13,13 @@ export interface PreviewRequest {
   readonly labels: readonly string[];
 }
 
-/** Requests a preview of the run that has the most steps of the lesson, at the start of one of those steps. */
+/** A lesson's steps can use different runs. Previews the run with the most steps, at the start of one of them. */
 export function lessonPreviewRequest(lesson: Lesson): PreviewRequest {
   const stepsInRun = (run: string) => lesson.steps.filter((_, i) => runNameOfStep(lesson, i) === run);
   const mainRun = greatest(Object.keys(lesson.runs), (run) => stepsInRun(run).length)!;
   return {
     id: `lesson/${lesson.id}`,
-    // Only a lesson that was built from a shared link has an inline run, and such a lesson has no card.
+    // The cast is safe: only a lesson built from a shared link contains its run directly, and it has no card.
     source: lesson.runs[mainRun] as LessonRunSource,
     labels: stepsInRun(mainRun).flatMap(({ startMarker }) => startMarker ?? []),
   };

@@ -20,6 +20,7 @@ import { isHeartbeatTraffic } from '../message-priority.ts';
 
 export interface PlacedStroke<Message extends StrokeMessage = TimelineMessage> {
   readonly message: Message;
+  /** The line runs from `a`, where the message is sent, to `b`. */
   readonly a: Point;
   readonly b: Point;
   readonly lineStyle: StrokeStyle;
@@ -60,7 +61,7 @@ export function placeStrokes({
   tickHalfHeight,
   nextDeliveryAt,
 }: StrokePlacementInput): PlacedStrokes {
-  const areRoundsClose = areHeartbeatsCrowded(messages, scale);
+  const heartbeatsAreCrowded = areHeartbeatsCrowded(messages, scale);
   const placed: PlacedStroke[] = [];
   const heartbeats: TimelineMessage[] = [];
   for (const message of messages) {
@@ -68,7 +69,7 @@ export function placeStrokes({
     const y1 = rowY(message.to, message.client);
     if (y0 === undefined || y1 === undefined) continue;
     const x0 = (message.sentAt - originTime) * scale;
-    if ((collapsesHeartbeats || areRoundsClose) && isHeartbeatTraffic(message.kind)) {
+    if ((collapsesHeartbeats || heartbeatsAreCrowded) && isHeartbeatTraffic(message.kind)) {
       if (message.kind === 'heartbeat') heartbeats.push(message);
       continue;
     }

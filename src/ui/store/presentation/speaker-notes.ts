@@ -36,6 +36,7 @@ export function buildSpeakerNotes(state: State, talkTimer: TalkTimer, nextLesson
   const slide = lesson === null || isOnDetour ? null : slideAt(lesson.lesson, lesson.position);
   return {
     ...(lesson ? notesOfLesson(lesson, state.serverCount, nextLessonTitle) : notesOfScenario(state)),
+    // Unused, but a notes window that runs an earlier version of the app requires this field.
     formerFollowUpQuestion: null,
     isOnDetour,
     headline: slide?.headline ?? headline.text,
@@ -86,17 +87,18 @@ function upNextNotes(
 }
 
 function questionNotes(
-  { text, prompt, because }: LessonQuestion,
+  { text, prompt, because: explanation }: LessonQuestion,
   { handCounts }: OpenLesson,
   serverCount: number,
 ): NonNullable<SpeakerNotes['question']> {
   const options = optionNotes(pollChoicesFor(prompt, serverCount));
-  return { prompt: text, options, handCounts: options.map((_, i) => handCounts[i] ?? 0), explanation: because };
+  return { prompt: text, options, handCounts: options.map((_, i) => handCounts[i] ?? 0), explanation };
 }
 
 const optionNotes = (answers: readonly AnswerOption[]) =>
   answers.map((answer) => ({ text: optionText(answer), isCorrect: answer.right ?? false }));
 
+/** Without a lesson, the notes come from the scenario's story: the list of its steps that have a note or question. */
 function notesOfScenario(state: State): StepNotes {
   const { scenario } = state;
   const story = scenario?.story ?? [];

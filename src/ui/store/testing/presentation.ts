@@ -11,13 +11,15 @@ export async function settle(): Promise<void> {
   await flushPromises();
 }
 
-export async function presentTestLesson(step = ''): Promise<TestStore> {
-  const testStore = await openTestLesson(step);
+/** Presents the test lesson from a step, or by default from where the user stopped. */
+export async function presentTestLesson(stepId = ''): Promise<TestStore> {
+  const testStore = await openTestLesson(stepId);
   testStore.actions.startPresentation();
   await settle();
   return testStore;
 }
 
+/** Simulates a page reload: starts a new store with the same URL hash and saved position. */
 export async function reload({ environment: { presentation, hash } }: TestStore): Promise<TestStore> {
   presentation.closePage();
   const testStore = await startTestStore((environment) => {
@@ -28,7 +30,7 @@ export async function reload({ environment: { presentation, hash } }: TestStore)
   return testStore;
 }
 
-/** Presses the clicker without waiting between the presses: `>` is Next and `<` is Previous. */
+/** Presses buttons on the presenter's remote without waiting between them: `>` is Next and `<` is Previous. */
 export async function pressClicker({ actions }: TestStore, presses: string): Promise<void> {
   for (const press of presses) (press === '>' ? actions.presentNext : actions.presentPrevious)();
   await settle();

@@ -5,7 +5,7 @@ import { createYourRaftStore } from './your-raft.ts';
 
 export const { useYourRaft, yourRaftActions, queryLog } = createYourRaftStore(startLogViewerWorker);
 
-/** Opens the user's own files, so the URL stops naming a sample. */
+/** Opens the user's own files. Setting the page also removes the name of any built-in sample log from the URL. */
 export function openLogFiles(files: readonly File[]): void {
   yourRaftActions.open(files.length > 0 ? files : [new File([], 'Empty folder')]);
   actions.setPage('yourRaft');

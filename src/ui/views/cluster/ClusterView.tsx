@@ -73,7 +73,7 @@ const selectPlannedConfiguration = ({ membership }: State) => plannedConfigurati
 const NO_GROUPS: readonly never[] = [];
 const NO_MOVED_SERVERS: ReadonlyMap<number, Point> = new Map();
 
-/** In a larger cluster, only the selected server's messages are drawn. */
+/** In a cluster that is too large to be drawn as a ring, only the selected server's messages are drawn. */
 const showsAllMessages = (serverCount: number): boolean => serverCount <= MAX_RING_SERVERS;
 
 /** An embed that is narrower than this many pixels has no room for tools. */
@@ -97,14 +97,16 @@ export function ClusterView({ initialSize = DEFAULT_SIZE }: { readonly initialSi
     'presenting',
     'embedded',
   );
+  // The groups of servers that get an outline: C_old and C_new, or two majorities that don't overlap.
   const groups = useServerGroups(clusterState);
   const cluster = useMemo(() => clusterForLabels(clusterState, groups), [clusterState, groups]);
   const pausedTime = useStore(selectPausedTime);
   const messageDisplayMode = useStore(selectMessageDisplayMode);
   const allMessages = useVisibleMessages(messageDisplayMode);
-  const blocked = useBlockedMessages();
-  const unanswered = useUnansweredRequests();
+  const blockedMessages = useBlockedMessages();
+  const unansweredRequests = useUnansweredRequests();
   const endedMessage = useEndedMessage();
+  // The user can view the cluster as one server (`viewpointServer`) believes it to be.
   const perspective = useServerPerspective();
   const [animator] = useState(createClusterAnimator);
   useManualClockTimerRings(animator);
@@ -125,7 +127,7 @@ export function ClusterView({ initialSize = DEFAULT_SIZE }: { readonly initialSi
   const clientCount = isWelcomeOpen ? 0 : knownClientCount;
   const toolbar = chooseToolbar(width, height, { presenting, embedded });
   const baseLayout = useClusterLayout({ width, height, toolbar, draggedPositions, groups, clientCount });
-  const inFlight = useMemo(() => {
+  const messagesBeforePiling = useMemo(() => {
     if (isWelcomeOpen) return allMessages.filter((message) => !isClientMessage(message));
     if (showsAllMessages(serverCount)) return allMessages;
     const selectedServer = selection.kind === 'server' ? selection.server : NO_SERVER;
@@ -139,7 +141,7 @@ export function ClusterView({ initialSize = DEFAULT_SIZE }: { readonly initialSi
     network,
     useTimerRingLayout(baseLayout, servers, roles),
   );
-  // Each of these hooks reserves space in the layout. A pile is a button that stands for several old messages.
+  // Each of the next three hooks places its elements, and returns a layout in which their space is reserved.
   const { snapshotLabels, clusterLayout: layoutWithSnapshots } = useSnapshotLabels(
     layoutWithFaults,
     cluster,
@@ -147,12 +149,13 @@ export function ClusterView({ initialSize = DEFAULT_SIZE }: { readonly initialSi
   );
   const outlinedGroups = perspective.viewpointServer === NO_SERVER ? groups : NO_GROUPS;
   const { disjointLabels, clusterLayout: layoutWithGroups } = useDisjointLabels(outlinedGroups, layoutWithSnapshots);
+  // A pile is a button that is drawn in place of several old messages.
   const {
     messages: messagesInFlight,
     clusterLayout,
     piles,
-    onOpen,
-  } = useMessagePiles(inFlight, layoutWithGroups, selection);
+    onOpen: openPile,
+  } = useMessagePiles(messagesBeforePiling, layoutWithGroups, selection);
   const context: ClusterActionContext = { ...cluster, messagesInFlight };
   const currentPlan = useStore(selectPlannedConfiguration);
   const shownPerspective = useMemo(
@@ -213,12 +216,12 @@ export function ClusterView({ initialSize = DEFAULT_SIZE }: { readonly initialSi
       {useStore((state) => state.lesson !== null) && <LessonMarks {...content} />}
       <ClusterLayers
         {...content}
-        allMessagesInFlight={inFlight}
+        allMessagesInFlight={messagesBeforePiling}
         endedMessage={endedMessage === 'notSent' ? null : endedMessage}
         groups={outlinedGroups}
         disjointLabels={disjointLabels}
-        blockedMessages={blocked}
-        unansweredRequests={unanswered}
+        blockedMessages={blockedMessages}
+        unansweredRequests={unansweredRequests}
         snapshotLabels={snapshotLabels}
         linkFaults={linkFaults}
         showsGlyphs={messageDisplayMode !== 'lines' && messageDisplayMode !== 'linesWithoutHeartbeats'}
@@ -250,8 +253,8 @@ export function ClusterView({ initialSize = DEFAULT_SIZE }: { readonly initialSi
       {(network.cuts.length > 0 || linkFaults.length > 0) && (
         <HealButtons clusterLayout={clusterLayout} linkFaults={linkFaults} showError={showRejection} />
       )}
-      <p className="visually-hidden">{clusterText.inFlight(inFlight.length)}</p>
-      <MessagePiles piles={piles} onOpen={onOpen} />
+      <p className="visually-hidden">{clusterText.inFlight(messagesBeforePiling.length)}</p>
+      <MessagePiles piles={piles} onOpen={openPile} />
       {showsSelectionActions ? (
         <div className={styles.selectionActions} data-control="">
           <SelectionActions />

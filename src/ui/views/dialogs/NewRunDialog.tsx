@@ -7,27 +7,30 @@ import { dialogText } from './text.ts';
 import styles from './dialogs.module.css';
 
 const MAX_SEED = 0xffff_ffff;
-const SIZES = ['1', '2', '3', '4', '5', '6', '7', '8', '9'].map((size) => ({ value: size, label: size }));
+const CLUSTER_SIZE_CHOICES = ['1', '2', '3', '4', '5', '6', '7', '8', '9'].map((size) => ({
+  value: size,
+  label: size,
+}));
 
 /** Starts a new run with the chosen cluster size and random seed. */
 export function NewRunDialog({ onClose }: { readonly onClose: () => void }) {
   const run = useStore((state) => state.run);
   const [servers, setServers] = useState(String(run?.options.servers ?? 5));
   const [seed, setSeed] = useState(String(run?.seed ?? 0));
-  const [problem, setProblem] = useState('');
+  const [seedError, setSeedError] = useState('');
 
   const closeAnd = (action: () => void) => () => {
     onClose();
     action();
   };
-  /** The cluster size chosen here also applies to the editor for starting logs. */
+  /** The cluster size chosen here also applies to the editor in which the user sets the servers' initial logs. */
   const applySizeAnd = (action: () => void) =>
     closeAnd(() => {
       actions.setLogEditorSize(Number(servers));
       action();
     });
   const start = () => {
-    if (!/^\d{1,10}$/.test(seed.trim()) || Number(seed) > MAX_SEED) return setProblem(dialogText.newRun.badSeed);
+    if (!/^\d{1,10}$/.test(seed.trim()) || Number(seed) > MAX_SEED) return setSeedError(dialogText.newRun.badSeed);
     applySizeAnd(() => actions.newRun({ servers: Number(servers), seed: Number(seed) }))();
   };
   return (
@@ -40,7 +43,12 @@ export function NewRunDialog({ onClose }: { readonly onClose: () => void }) {
       >
         <div className={styles.field}>
           <span className={styles.label}>{dialogText.newRun.servers}</span>
-          <ToggleGroup label={dialogText.newRun.servers} choices={SIZES} value={servers} onChange={setServers} />
+          <ToggleGroup
+            label={dialogText.newRun.servers}
+            choices={CLUSTER_SIZE_CHOICES}
+            value={servers}
+            onChange={setServers}
+          />
           <p className={styles.note}>{dialogText.newRun.serversNote}</p>
         </div>
         <DialogField
@@ -48,10 +56,10 @@ export function NewRunDialog({ onClose }: { readonly onClose: () => void }) {
           hint={dialogText.newRun.seedNote}
           inputMode="numeric"
           value={seed}
-          error={problem}
+          error={seedError}
           onChange={(text) => {
             setSeed(text);
-            setProblem('');
+            setSeedError('');
           }}
         />
         <div className={styles.foot}>

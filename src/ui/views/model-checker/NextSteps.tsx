@@ -7,7 +7,10 @@ import { RunPicture } from './run/RunPicture.tsx';
 import { modelCheckerText } from './text.ts';
 import styles from './model-checker.module.css';
 
-/** Lists the changes that can happen within the next two steps, and shows the shortest run to the selected change. */
+/**
+ * Lists the changes to the cluster that the model checker found possible within the next two steps, and shows the
+ * shortest run to the selected change.
+ */
 export function NextSteps({ start, outcomes, selectedPath }: Extract<ModelCheckOutput, { kind: 'nextOutcomes' }>) {
   return (
     <>
@@ -19,10 +22,10 @@ export function NextSteps({ start, outcomes, selectedPath }: Extract<ModelCheckO
       </ResultHeading>
       {selectedPath && <RunPicture run={selectedPath.run} isUnfinished />}
       <div className={styles.groups}>
-        {groups(outcomes, ({ category: topic }) => topic).map(([topic, group]) => (
-          <div key={topic} role="group" aria-label={modelCheckerText.topics[topic]}>
-            <h3>{modelCheckerText.topics[topic]}</h3>
-            {group.map((outcome) => (
+        {groups(outcomes, ({ category }) => category).map(([category, categoryOutcomes]) => (
+          <div key={category} role="group" aria-label={modelCheckerText.topics[category]}>
+            <h3>{modelCheckerText.topics[category]}</h3>
+            {categoryOutcomes.map((outcome) => (
               <Button
                 key={outcome.change}
                 aria-pressed={outcome === selectedPath?.outcome}

@@ -19,7 +19,7 @@ import styles from './model-checker.module.css';
 const useSearch = (id: number | null): ModelCheckEntry | undefined =>
   useModelCheckResults(({ searches }) => searches.find((search) => search.id === id));
 
-/** Shows a search's progress while it runs, and then its result. */
+/** Shows the progress of a model checker search while it runs, and then its result. */
 export function SearchResult({ id }: { readonly id: number }) {
   const modelCheck = useSearch(id);
   const form = useQueryForm((state) => state.form);
@@ -53,6 +53,7 @@ export function SearchResult({ id }: { readonly id: number }) {
             <p>
               {countsText(modelCheck)}. Bounds: {boundsText(query.bounds)}. {modelCheck.assumptions.join(' ')}
             </p>
+            {/* If the search ran with a Raft rule disabled, offer the same search with that rule on. */}
             {start.kind === 'rule' && !start.keepsRuleEnabled && (
               <Button
                 onClick={() => void queryFormActions.applyPreset({ start: { ...start, keepsRuleEnabled: true } })}

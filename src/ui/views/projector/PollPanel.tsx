@@ -16,19 +16,22 @@ import { projectorText } from './text.ts';
 
 const { poll: text } = projectorText;
 
-/** The column next to a poll's options: how to join its `room`, how many have answered, and a button to ask again. */
+/**
+ * The column next to the options of a classroom poll. It shows how students join, how many have answered in this round
+ * of voting, and a button that starts another round.
+ */
 export function PollPanel() {
   const room = usePolls(selectRoom);
   const round = usePolls(useShallow((state) => roundStatusOf(selectQuestion(state))));
   const canAskAgain = usePolls((state) => state.isAsking) && !round.isOpen;
-  const hasClickerHint = usePolls((state) => previousAsksAgain(selectQuestion(state)));
-  const isTyping = usePolls((state) => state.isTypingHandCounts);
+  const previousButtonAsksAgain = usePolls((state) => previousAsksAgain(selectQuestion(state)));
+  const isTypingHandCounts = usePolls((state) => state.isTypingHandCounts);
   return (
     <section className={styles.panel} aria-label={text.title}>
       {room && <JoinInstructions room={room} />}
       <div className={styles.round}>
-        {/* The total stays hidden during typing, because it would reveal the first option's count. */}
-        {!isTyping && <b>{text.answered(round.total)}</b>}
+        {/* While the instructor types counts of raised hands, the total would reveal the first option's count. */}
+        {!isTypingHandCounts && <b>{text.answered(round.total)}</b>}
         <p role="status">{text.roundStatus(round)}</p>
       </div>
       <div className={styles.action}>
@@ -37,7 +40,7 @@ export function PollPanel() {
             {text.askAgain}
           </Button>
         )}
-        {canAskAgain && hasClickerHint && <p>{text.clickerHint}</p>}
+        {canAskAgain && previousButtonAsksAgain && <p>{text.clickerHint}</p>}
       </div>
     </section>
   );

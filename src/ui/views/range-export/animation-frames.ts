@@ -20,7 +20,10 @@ export interface AnimationFrame {
 
 export const MAX_ANIMATION_SECONDS = 20;
 const FRAME_MS = { first: 1000, moving: 80, keyEvent: 1200, last: 2200 };
-/** A gap's weight is the square root of its milliseconds. This limit keeps a short range out of slow motion. */
+/**
+ * The gap between two stops gets frames in proportion to its weight, the square root of its simulated milliseconds.
+ * Without this limit, a short time range would be stretched to fill the longest allowed animation.
+ */
 const MAX_FRAMES_PER_WEIGHT = 1.5;
 const MAX_KEY_FRAMES = Math.floor((MAX_ANIMATION_SECONDS * 1000 - FRAME_MS.first - FRAME_MS.last) / FRAME_MS.keyEvent);
 

@@ -8,6 +8,7 @@ declare module 'gifenc' {
     readonly delay: number;
     readonly transparent: boolean;
     readonly transparentIndex: number;
+    /** The GIF disposal method: what happens to this frame before the next one is drawn. */
     readonly dispose: number;
   }
   export function quantize(rgba: Uint8Array, maxColors: number): Palette;

@@ -34,6 +34,8 @@ const VERTICAL_PADDING = 7;
 const RUN_SHARE_OF_WIDTH = 0.86;
 /** A narrower frame would be too hard to drag. */
 const MIN_FRAME_WIDTH = 10;
+/** The frame can stick out a few pixels past the left edge. */
+const MIN_FRAME_X = -4;
 
 /** A thumbnail of the whole run, with the viewport as a draggable frame. Screen readers see it as a time slider. */
 export const MiniMap = memo(function MiniMap({ ids, gutterWidth, width, span }: Props) {
@@ -44,9 +46,11 @@ export const MiniMap = memo(function MiniMap({ ids, gutterWidth, width, span }: 
   const rowHeight = Math.min(MAX_ROW_HEIGHT, MAX_HEIGHT / Math.max(1, ids.length));
   const frameWidth = Math.max(MIN_FRAME_WIDTH, Math.min(width, span * scale));
   const maxFrameX = width - frameWidth;
-  const getOffsets = useCallback(
+  const getPositions = useCallback(
     () => ({
-      frame: roundToTenth(Math.max(-4, Math.min(maxFrameX, windowRange(getVisibleDiagramWindow()).from * scale))),
+      frame: roundToTenth(
+        Math.max(MIN_FRAME_X, Math.min(maxFrameX, windowRange(getVisibleDiagramWindow()).from * scale)),
+      ),
       now: roundToTenth(live.playhead * scale),
     }),
     [scale, maxFrameX],
@@ -73,7 +77,7 @@ export const MiniMap = memo(function MiniMap({ ids, gutterWidth, width, span }: 
       <OverviewSlider
         label={spaceTimeText.wholeRun}
         frameWidth={frameWidth}
-        {...{ clock, end: endTime, positionText, width, getPositions: getOffsets, onDrag }}
+        {...{ clock, end: endTime, positionText, width, getPositions, onDrag }}
       >
         <RunThumbnail
           ids={ids}
@@ -102,8 +106,8 @@ interface RunThumbnailProps {
   readonly scale: number;
 }
 
-/** With more messages than this, their lines (strokes) are not drawn, because they would blur together. */
-const MAX_STROKES = 400;
+/** With more messages than this, their lines are not drawn, because they would blur together. */
+const MAX_DRAWN_MESSAGES = 400;
 
 /** Draws the whole run in rows a few pixels high, with roles, messages and partitions. */
 export const RunThumbnail = memo(function RunThumbnail({
@@ -114,7 +118,7 @@ export const RunThumbnail = memo(function RunThumbnail({
   endTime,
   scale,
 }: RunThumbnailProps) {
-  const timeline = useWholeRunTimeline(MAX_STROKES);
+  const timeline = useWholeRunTimeline(MAX_DRAWN_MESSAGES);
   const diagram = useMemo(() => diagramOf(timeline ? [{ ...timeline, to: endTime }] : []), [timeline, endTime]);
   const placement = { diagram, ids, rowHeight, originTime: 0, scale };
   const { partitionBands, placedStrokes } = useStrokePlacement({

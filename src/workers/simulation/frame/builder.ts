@@ -87,7 +87,7 @@ export function buildFrame(
     playbackLimit: history.isFrozen ? endMoment(history) : null,
     branches: newBranches(sent, branches),
     run: null,
-    // Only a restore fills this in, with what could not be restored.
+    // Only the reply to `restoreRun` fills this in, with the parts of a saved run that could not be restored.
     restoreProblems: [],
     commands: newCommands(sent, world),
     servers: newServers(sent, world, view, revision),
@@ -122,13 +122,14 @@ function recentEventsOf(
   isFullState: boolean,
 ): Pick<Frame, 'recentEvents' | 'skippedEventCount'> {
   const { events: eventCount } = history.world;
-  const before = sent.eventCount;
+  const sentEventCount = sent.eventCount;
   sent.eventCount = eventCount;
   if (isFullState)
     return filter === 'all' ? { recentEvents: lastEvent(history), skippedEventCount: 0 } : NO_RECENT_EVENTS;
-  const newEventCount = filter === 'all' ? eventCount - before : keyEventsBetween(history, before, eventCount);
+  const newEventCount =
+    filter === 'all' ? eventCount - sentEventCount : countKeyEventsBetween(history, sentEventCount, eventCount);
   if (newEventCount === 0) return NO_RECENT_EVENTS;
-  const { rows } = listEvents(history, { filter, after: before - 1, limit: MAX_RECENT_EVENTS });
+  const { rows } = listEvents(history, { filter, after: sentEventCount - 1, limit: MAX_RECENT_EVENTS });
   return { recentEvents: rows, skippedEventCount: Math.max(0, newEventCount - rows.length) };
 }
 
@@ -138,7 +139,7 @@ function lastEvent(history: History): readonly EventRow[] {
 }
 
 /** Counts by scanning the range, because getting the running total at a past moment would require a replay. */
-function keyEventsBetween(history: History, from: EventId, before: EventId): number {
+function countKeyEventsBetween(history: History, from: EventId, before: EventId): number {
   let count = 0;
   if (from >= before) return count;
   for (const { id, marks } of eventsFrom(history, from)) {
@@ -161,15 +162,16 @@ function newServers(
   { inspectedServer }: FrameViewport,
   revision: number,
 ): Frame['servers'] {
-  // A newly inspected server must be sent again, because earlier frames had only part of its key-value store.
+  // The inspected server is the one whose details panel is open. A newly inspected server must be sent again, because
+  // earlier frames had only part of its key-value store.
   if (sent.inspectedServer !== inspectedServer) sent.serverInputs[inspectedServer] = [];
   sent.inspectedServer = inspectedServer;
   const nodes = takeChangedNodes(sent, world);
   const sampleStore = createKeyValueSampler(nodes, inspectedServer);
-  const members = displayedConfiguration(world);
+  const configuration = displayedConfiguration(world);
   return nodes.map((node) => {
     const state = {
-      ...serverState(node, world.options, members, revision, sampleStore(node)),
+      ...serverState(node, world.options, configuration, revision, sampleStore(node)),
       ...readsAndSessionsState(world, node),
     };
     return node.id === inspectedServer ? { ...state, ...inspectedSnapshot(node), ...sessionsAt(world, node) } : state;
@@ -177,12 +179,12 @@ function newServers(
 }
 
 function newCommands(sent: SentState, { run: { commands } }: World): Frame['commands'] {
-  const before = sent.commands;
-  if (commands === before) return null;
-  const firstDifference = commands.findIndex((command, i) => command !== before[i]);
+  const sentCommands = sent.commands;
+  if (commands === sentCommands) return null;
+  const firstDifference = commands.findIndex((command, i) => command !== sentCommands[i]);
   const sharedCount = firstDifference === -1 ? commands.length : firstDifference;
   sent.commands = commands;
-  return sharedCount === before.length && sharedCount === commands.length
+  return sharedCount === sentCommands.length && sharedCount === commands.length
     ? null
     : { keptCount: sharedCount, added: commands.slice(sharedCount) };
 }
@@ -217,6 +219,7 @@ function newMembership(sent: SentState, world: World): Frame['membership'] {
 }
 
 function newLogs(sent: SentState, world: World, view: FrameViewport, revision: number): Frame['logs'] {
+  // Indexed by server id, which starts at 1.
   const logs: (Log | undefined)[] = [undefined, ...world.nodes.map((node) => persistentStateOf(node).log)];
   // An entry can become committed or reach a majority of disks without a change to any in-memory log.
   const { ghostState, violations } = world;
@@ -235,7 +238,7 @@ function newClientOperations(sent: SentState, world: World): Frame['clientOperat
   return operations.map((operation) => clientOperation(world, operation));
 }
 
-/** Compares by identity: a world shares the list with its forks and replaces it when a rule is turned on or off. */
+/** Compares by identity: copies of a world share the list, and it is replaced when a rule is turned on or off. */
 function newDisabledRules(sent: SentState, { disabledRules }: World): Frame['disabledRules'] {
   if (sent.disabledRules === disabledRules) return null;
   sent.disabledRules = disabledRules;

@@ -14,13 +14,15 @@ import { openHistoryAt } from '../session/stop-conditions.ts';
 import { MAX_REPLAY_MS, type MethodContext, requireSession } from './context.ts';
 
 export function createSceneMethods(context: MethodContext): RpcMethods<SceneApi> {
-  function open(run: Run, { now, events }: Moment): History {
+  function replayToMoment(run: Run, { now, events }: Moment): History {
     return openHistoryAt(run, { at: now, events }, context.startDeadline(MAX_REPLAY_MS), context.historyOptions);
   }
 
   function secondRunOf(first: ComparedRun, query: ComparisonQuery): ComparedRun | null {
+    // The second run is the first one with a feature turned on, a separate run, or another branch of the open run.
     if ('enabled' in query) return replayWithFeature(first, query.enabled, context.startDeadline(MAX_REPLAY_MS));
-    if ('run' in query) return { history: open(query.run, query.moment), showEventsSince: query.showEventsSince };
+    if ('run' in query)
+      return { history: replayToMoment(query.run, query.moment), showEventsSince: query.showEventsSince };
     const branch = branchById(requireSession(context).branches, query.branch);
     return branch === undefined ? null : followBranch(first, branch.history, context.startDeadline(MAX_REPLAY_MS));
   }
@@ -28,7 +30,7 @@ export function createSceneMethods(context: MethodContext): RpcMethods<SceneApi>
   return {
     getScene({ query }) {
       const { source, showEventsSince, comparison } = query;
-      const history = source ? open(source.run, source.moment) : currentHistory(requireSession(context));
+      const history = source ? replayToMoment(source.run, source.moment) : currentHistory(requireSession(context));
       const scene = buildScene(history, query);
       const second = comparison && secondRunOf({ history, showEventsSince }, comparison);
       if (!second) return scene;

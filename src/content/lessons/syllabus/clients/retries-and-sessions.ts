@@ -1,5 +1,6 @@
 /**
- * `again` is the retry, `once` and `twice` say how often the command was executed, and `refused` is the rejected retry.
+ * In this lesson's scenarios, the step labeled `again` is the retry, and `refused` is its rejection. The labels
+ * `once` and `twice` say how often the command has been executed by then.
  */
 import type { Lesson } from '../../types.ts';
 

@@ -1,4 +1,7 @@
-/** Places the rows of a timeline picture, and each instant (a time and an event number). A pitch is a row's height. */
+/**
+ * Lays out a timeline picture: the y of each row, and the x of each instant (a time and an event number). The scene
+ * holds the picture's data, and its `focus` says which clients and messages the picture is about.
+ */
 import type { ServerId } from '../../../../raft/core/types.ts';
 import type { Micros } from '../../../../sim/state/types.ts';
 import type {
@@ -51,8 +54,8 @@ export interface PlotOptions {
 
 export const MIN_WIDE_PLOT = 900;
 const MIN_DURATION = 5 * MS;
-const MIN_PITCH_FOR_SYMBOLS = 58;
-const MIN_PITCH_FOR_LARGE_SYMBOLS = 92;
+const MIN_ROW_HEIGHT_FOR_SYMBOLS = 58;
+const MIN_ROW_HEIGHT_FOR_LARGE_SYMBOLS = 92;
 /** The room before the first instant and after the last one, for their symbols and for messages in flight. */
 const START_PADDING = 26;
 const END_PADDING = 44;
@@ -65,36 +68,41 @@ export function layOutPlot(scene: Scene, timeline: SceneTimeline, options: PlotO
   const allLanes = (scene.focus.clients ?? []).flatMap((client) => lanesOf(client, timeline));
   const rowsFor = (hasLinkLane: boolean) =>
     layOutRows(height, { servers: allServers.length, clients: allLanes.length, hasLinkLane });
-  const idsFor = ({ serverYs }: TimelineRows) => chooseTimelineServers(scene, allServers, serverYs.length);
-  const idsWithoutLinkLane = idsFor(rowsFor(false));
-  const rows = rowsFor(
+  const serverIdsFor = ({ serverYs }: TimelineRows) => chooseTimelineServers(scene, allServers, serverYs.length);
+  const idsWithoutLinkLane = serverIdsFor(rowsFor(false));
+  // Link faults that can't be drawn as a border between two rows need an extra lane above the servers.
+  const needsLinkLane =
     idsWithoutLinkLane.length > 0 &&
-      timeline.linkFaults.some((faults) => partitionBorders(faults, idsWithoutLinkLane).length === 0),
-  );
+    timeline.linkFaults.some((faults) => partitionBorders(faults, idsWithoutLinkLane).length === 0);
+  const rows = rowsFor(needsLinkLane);
 
   const margin = width >= MIN_WIDE_PLOT ? 36 : 20;
-  const hasSymbols = rows.axisY !== null && rows.serverYs.length > 0 && rows.serverPitch >= MIN_PITCH_FOR_SYMBOLS;
-  const serverRadius = !hasSymbols ? null : rows.serverPitch < MIN_PITCH_FOR_LARGE_SYMBOLS ? 21 : 30;
-  const serverHeadWidth = serverRadius === null ? 50 : serverRadius + 66 + (detailsWidth && detailsWidth + 10);
-  const clientHeadWidth = allLanes.length === 0 ? 0 : width >= MIN_WIDE_PLOT ? 124 : 50;
-  const left = margin + Math.max(serverHeadWidth, clientHeadWidth);
+  const hasSymbols = rows.axisY !== null && rows.serverYs.length > 0 && rows.serverPitch >= MIN_ROW_HEIGHT_FOR_SYMBOLS;
+  const serverRadius = !hasSymbols ? null : rows.serverPitch < MIN_ROW_HEIGHT_FOR_LARGE_SYMBOLS ? 21 : 30;
+  const serverHeaderWidth = serverRadius === null ? 50 : serverRadius + 66 + (detailsWidth && detailsWidth + 10);
+  const clientHeaderWidth = allLanes.length === 0 ? 0 : width >= MIN_WIDE_PLOT ? 124 : 50;
+  const left = margin + Math.max(serverHeaderWidth, clientHeaderWidth);
   const right = width - margin;
 
   const endTime = showsTime(scene, timeline, width) ? Math.max(lastTime, timeline.start.at + MIN_DURATION) : null;
   const scale: InstantScale =
     endTime === null ? eventOrderScale(instantsOf(timeline)) : timeScale(timeline.start.at, endTime);
   const fullWidth = right - left - START_PADDING;
-  const widths = trailingLabels
+  // For each label that doesn't fit into its bar: the widest scale that still leaves room for it on the right.
+  const scaleWidthLimits = trailingLabels
     .filter(
       ({ after, barStart = after, width: labelWidth }) =>
         (scale(after) - scale(barStart)) * (fullWidth - END_PADDING) < labelWidth + 40,
     )
     .map((label) => (fullWidth - label.width) / Math.max(0.01, scale(label.after)));
-  const scaleWidth = Math.max((1 - MAX_LABEL_SHARE) * fullWidth, Math.min(fullWidth - END_PADDING, ...widths));
+  const scaleWidth = Math.max(
+    (1 - MAX_LABEL_SHARE) * fullWidth,
+    Math.min(fullWidth - END_PADDING, ...scaleWidthLimits),
+  );
   return {
     ...rows,
     timeline,
-    serverIds: idsFor(rows),
+    serverIds: serverIdsFor(rows),
     clientLanes: allLanes.slice(0, rows.clientYs.length),
     omittedCount: allServers.length + allLanes.length - rows.serverYs.length - rows.clientYs.length,
     margin,
@@ -138,8 +146,11 @@ function showsTime({ focus }: Scene, timeline: SceneTimeline, width: number): bo
 
 /** Chooses whether timelines that are compared all space their events in proportion to time, or only by their order. */
 export function commonSpacing(scenes: readonly Scene[], width: number): 'time' | 'events' {
-  const timed = scenes.filter((scene) => scene.timeline !== null && showsTime(scene, scene.timeline, width));
-  return timed.length === scenes.length || timed.some(({ timeline }) => hasLeasesOrTimers(timeline!))
+  const scenesWithTimeAxis = scenes.filter(
+    (scene) => scene.timeline !== null && showsTime(scene, scene.timeline, width),
+  );
+  return scenesWithTimeAxis.length === scenes.length ||
+    scenesWithTimeAxis.some(({ timeline }) => hasLeasesOrTimers(timeline!))
     ? 'time'
     : 'events';
 }
@@ -179,12 +190,16 @@ function instantsOf(timeline: SceneTimeline): readonly WeightedInstant[] {
 
 /** If not all servers fit, those that are not plain followers come first. */
 function chooseTimelineServers({ servers }: Scene, ids: readonly ServerId[], count: number): readonly ServerId[] {
-  const isPlain = (id: ServerId) => Number(servers[id - 1]!.role === 'follower' && servers[id - 1]!.status === 'up');
-  const chosen = ids.toSorted((a, b) => isPlain(a) - isPlain(b)).slice(0, count);
+  const isPlainFollower = (id: ServerId) =>
+    Number(servers[id - 1]!.role === 'follower' && servers[id - 1]!.status === 'up');
+  const chosen = ids.toSorted((a, b) => isPlainFollower(a) - isPlainFollower(b)).slice(0, count);
   return ids.filter((id) => chosen.includes(id));
 }
 
-/** Returns the rows that have a partition below them. There are none unless the rows of each side are neighbors. */
+/**
+ * Returns the indexes of the rows that have a partition's border below them. There are none unless the servers on each
+ * side of the partition are in adjacent rows.
+ */
 export function partitionBorders({ sides }: LinkFaults, serverIds: readonly ServerId[]): readonly number[] {
   return partitionBandsOf([{ at: 0, until: Infinity, sides }], serverIds, 1).map(({ y }) => y - 1);
 }

@@ -20,7 +20,7 @@ const labels = {
   undo: 'You can undo an option change like any other action.',
 } as const;
 
-const CUSTOM = 'own';
+const CUSTOM_PRESET = 'own';
 
 const optionsIn = (group: OptionDefinition['group']) => catalog.options.filter((option) => option.group === group);
 
@@ -33,18 +33,18 @@ export function ProtocolOptions() {
   return (
     <section className={styles.options} aria-label={labels.title}>
       <h3>{labels.presets}</h3>
-      <ToggleGroup<PresetId | typeof CUSTOM>
+      <ToggleGroup<PresetId | typeof CUSTOM_PRESET>
         label={labels.presets}
-        choices={preset ? choices : [...choices, { value: CUSTOM, label: labels.custom }]}
-        value={preset?.id ?? CUSTOM}
-        onChange={(id) => id !== CUSTOM && void runCommand('setPreset', { preset: id })}
+        choices={preset ? choices : [...choices, { value: CUSTOM_PRESET, label: labels.custom }]}
+        value={preset?.id ?? CUSTOM_PRESET}
+        onChange={(id) => id !== CUSTOM_PRESET && void runCommand('setPreset', { preset: id })}
       />
       <div className={styles.preset}>
         <PanelNote size="small">{preset?.help ?? labels.customHelp}</PanelNote>
         {preset !== undefined && preset.id !== 'paper' && <PresetDifferences preset={preset.id} name={preset.label} />}
       </div>
       <OptionSwitches options={optionsIn('leadership')} />
-      {/* Rule CQ-4 is the need for CheckQuorum. Its warning follows the options, so that none of them moves. */}
+      {/* CQ-4: PreVote and leader stickiness need CheckQuorum. Warn below the switches, so they don't move. */}
       {needsCheckQuorum(optionValues) && (
         <div role="status">
           <RuleCard rule="CQ-4">{labels.whyStuck(optionValues.preVote ? 'PreVote' : 'leader stickiness')}</RuleCard>

@@ -38,16 +38,16 @@ const labels = {
     `All five safety properties hold. They are checked after every event (${events} so far).`,
   showViolation: 'Show the violation in the run',
   ok: 'holds',
-  times: (n: number) => `violated ${n} ${plural(n, 'time', 'times')}`,
+  violatedTimes: (n: number) => `violated ${n} ${plural(n, 'time', 'times')}`,
   statement: (text: string, section: string) => `${text} (${section})`,
   nextViolation: (n: number, total: number) => `Next violation (${n} of ${total})`,
   violates: (property: string) => `This violates ${property}.`,
   earlyCheckNote:
     'This check is not one of the five properties in Figure 3. The check can fail even when all five properties still hold.',
-  pair: 'The two conflicting events',
-  single: 'The event that caused the violation',
+  conflictingPair: 'The two conflicting events',
+  singleCause: 'The event that caused the violation',
   event: (id: string) => `Event ${id}`,
-  ruleOff: (shortName: string) => `The ${shortName} is turned off.`,
+  ruleOff: (requirementName: string) => `The ${requirementName} is turned off.`,
   replay: 'Turn the rule on and replay',
   compareBoth: 'Compare both runs',
   linearizability: 'Linearizability',
@@ -68,14 +68,14 @@ export function SafetyTab() {
       {violations.length === 0 ? (
         <>
           <LinearizabilitySection />
-          <AllHold />
+          <AllPropertiesHoldNote />
         </>
       ) : (
-        <Conflicts violations={violations}>
+        <ViolationPager violations={violations}>
           {disabledRules.map((id) => (
             <DisabledRuleCard key={id} id={id} />
           ))}
-        </Conflicts>
+        </ViolationPager>
       )}
       {violations.length > 0 && <LinearizabilitySection />}
       {hasViolation && <Button onClick={showFirstViolation}>{labels.showViolation}</Button>}
@@ -88,7 +88,7 @@ export function SafetyTab() {
             <li key={id}>
               <CheckMark holds={violationCount === 0} />
               <div>
-                <b>{label}</b> <span>{violationCount === 0 ? labels.ok : labels.times(violationCount)}</span>
+                <b>{label}</b> <span>{violationCount === 0 ? labels.ok : labels.violatedTimes(violationCount)}</span>
                 <p>
                   <SubscriptText text={labels.statement(statement, section)} />
                 </p>
@@ -97,13 +97,13 @@ export function SafetyTab() {
             </li>
           );
         })}
-        <Linearizability />
+        <LinearizabilityListItem />
       </ul>
     </TabScrollArea>
   );
 }
 
-function Linearizability() {
+function LinearizabilityListItem() {
   const kind = useStore((state) => state.clientVerdict.kind);
   if (kind === 'unchecked') return null;
   const { holds, text } = LINEARIZABILITY_STATUS[kind];
@@ -118,20 +118,20 @@ function Linearizability() {
   );
 }
 
-function AllHold() {
+function AllPropertiesHoldNote() {
   return <PanelNote size="lead">{labels.allHold(formatCount(useStore((state) => state.eventCount)))}</PanelNote>;
 }
 
 /** Shows one violation at a time, with a button that goes to the next. */
-function Conflicts({ violations, children }: { violations: readonly Violation[]; children: ReactNode }) {
-  const [position, setPosition] = useState<number | null>(null);
-  const shownIndex = Math.min(position ?? violations.indexOf(mainViolation(violations)!), violations.length - 1);
+function ViolationPager({ violations, children }: { violations: readonly Violation[]; children: ReactNode }) {
+  const [chosenIndex, setChosenIndex] = useState<number | null>(null);
+  const shownIndex = Math.min(chosenIndex ?? violations.indexOf(mainViolation(violations)!), violations.length - 1);
   return (
     <>
-      <Conflict violation={violations[shownIndex]!} />
+      <ViolationDetails violation={violations[shownIndex]!} />
       {children}
       {violations.length > 1 && (
-        <Button onClick={() => setPosition((shownIndex + 1) % violations.length)}>
+        <Button onClick={() => setChosenIndex((shownIndex + 1) % violations.length)}>
           {labels.nextViolation(shownIndex + 1, violations.length)}
         </Button>
       )}
@@ -139,8 +139,8 @@ function Conflicts({ violations, children }: { violations: readonly Violation[];
   );
 }
 
-/** Shows the quorums behind a violation if they are known, and otherwise the conflicting events as numbered cards. */
-function Conflict({ violation }: { violation: Violation }) {
+/** Shows the majorities that made the conflicting decisions if known, or else the events as numbered cards. */
+function ViolationDetails({ violation }: { violation: Violation }) {
   const { check, conflictingEvent, event, index } = violation;
   const question = useMemo(() => ({ about: 'event', event }) as const, [event]);
   const conflicts = useWorkerQuery(actions.fetchExplanation, question)?.quorumConflicts ?? [];
@@ -157,10 +157,10 @@ function Conflict({ violation }: { violation: Violation }) {
         title={<NarrationText parts={violationHeadline(violation)} />}
         subtitle={isEarlyCheck(check) ? namedViolationSentence(violation) : labels.violates(property.label)}
       />
-      <ol className={styles.pair} aria-label={events.length === 2 ? labels.pair : labels.single}>
+      <ol className={styles.pair} aria-label={events.length === 2 ? labels.conflictingPair : labels.singleCause}>
         {events.map((id, i) => (
           <li key={id}>
-            <Card event={id} number={i + 1} />
+            <EventCard event={id} number={i + 1} />
           </li>
         ))}
       </ol>
@@ -168,7 +168,7 @@ function Conflict({ violation }: { violation: Violation }) {
   );
 }
 
-function Card({ event, number }: { event: EventId; number: number }) {
+function EventCard({ event, number }: { event: EventId; number: number }) {
   const row = useEventRow(event);
   const isSelected = useStore(selectSelectedEventId) === event;
   const sentence = row && sentenceOf(withoutViolation(row));
@@ -200,7 +200,7 @@ function withoutViolation<Row extends { readonly outcomes: readonly { readonly w
 }
 
 /** Returns the existing branch that replays the run with the rule on, if there is one. */
-const replayOf = (branches: readonly BranchInfo[], rule: DisabledRuleId): BranchInfo | undefined =>
+const findReplayBranch = (branches: readonly BranchInfo[], rule: DisabledRuleId): BranchInfo | undefined =>
   branches.find(
     ({ firstCommand }) =>
       firstCommand?.name === 'setRule' && firstCommand.args['rule'] === rule && firstCommand.args['state'] === 'on',
@@ -209,14 +209,14 @@ const replayOf = (branches: readonly BranchInfo[], rule: DisabledRuleId): Branch
 /** Describes a disabled rule, and offers to replay the run with the rule enabled. */
 function DisabledRuleCard({ id }: { id: DisabledRuleId }) {
   const branches = useStore((state) => state.branches);
-  const { rule, requirementName: shortName, help } = disabledRuleText(id);
-  // Without such a branch, the replay creates one.
-  const replayBranch = replayOf(branches, id);
+  const { rule, requirementName, help } = disabledRuleText(id);
+  // If no branch has replayed the run with this rule on yet, `startWhatIfReplay` creates one.
+  const replayBranch = findReplayBranch(branches, id);
   return (
     <section>
       <RuleCard rule={rule}>
         <b>
-          <SubscriptText text={labels.ruleOff(shortName)} />
+          <SubscriptText text={labels.ruleOff(requirementName)} />
         </b>{' '}
         <SubscriptText text={help} />
       </RuleCard>

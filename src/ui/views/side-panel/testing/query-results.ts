@@ -1,4 +1,4 @@
-/** Sample worker query results that match the shared test scene. */
+/** Sample results of worker queries for tests. They match the cluster in `sampleState`. */
 import type { EventOutcome } from '../../../../history/describe/outcome.ts';
 import type { EventRow } from '../../../../history/describe/types.ts';
 import { MS } from '../../../../sim/util/time.ts';
@@ -48,16 +48,20 @@ const partitionEvent = makeEventRow(100, 1104, 0, {
   rejection: null,
 });
 const timeoutEvent = sampleState.eventList.rows[1]!;
-/** S3's vote for S4, which is the latest event in the scene. */
+/** S3's vote for S4, which is the latest event in `sampleState`. */
 export const voteEvent = sampleState.eventList.rows[0]!;
 /** Creates a step of a causal chain. `linkKind` says how the step led to the next one. */
-const link = (row: EventRow, linkKind: CausalLink['linkKind']): CausalLink => ({ row, linkKind });
+const causalLink = (row: EventRow, linkKind: CausalLink['linkKind']): CausalLink => ({ row, linkKind });
 
 export const voteExplanation: Explanation = {
   query: { about: 'event', event: voteEvent.id },
   now: sampleState.clock,
   event: voteEvent,
-  causes: [link(partitionEvent, 'blockedMessage'), link(timeoutEvent, 'message'), link(voteEvent, 'explainedEvent')],
+  causes: [
+    causalLink(partitionEvent, 'blockedMessage'),
+    causalLink(timeoutEvent, 'message'),
+    causalLink(voteEvent, 'explainedEvent'),
+  ],
   effects: [
     makeEventRow(144, 1298, 4, {
       what: 'countsVote',
@@ -75,12 +79,12 @@ export const voteExplanation: Explanation = {
   diagnosis: null,
 };
 
-/** An explanation with eight causes, more than Why? shows initially. */
+/** An explanation with eight causes, more than the "Why?" section shows initially. */
 export const longExplanation: Explanation = {
   ...voteExplanation,
   causes: [
     ...[10, 20, 30, 40, 50, 60].map((id) =>
-      link(makeEventRow(id, 500 + id, 1, { what: 'sendsHeartbeats', term: 3, entryCount: 0 }), 'timer'),
+      causalLink(makeEventRow(id, 500 + id, 1, { what: 'sendsHeartbeats', term: 3, entryCount: 0 }), 'timer'),
     ),
     ...voteExplanation.causes.slice(1),
   ],
@@ -91,7 +95,7 @@ export const notCommittedExplanation: Explanation = {
   now: sampleState.clock,
   event: makeEventRow(70, 1010, 1, { what: 'appendsCommand', index: 6, command: 'x=4', term: 3, client: 1 }),
   causes: [
-    link(
+    causalLink(
       makeEventRow(70, 1010, 1, { what: 'appendsCommand', index: 6, command: 'x=4', term: 3, client: 1 }),
       'explainedEvent',
     ),
@@ -127,7 +131,7 @@ export const noLeaderExplanation: Explanation = {
   decision: null,
   quorumConflicts: [],
   diagnosis: {
-    // `at` is when the next election timer expires, and `manual` says whether the clock is manual.
+    // `at` is when the next election timer expires.
     ...{ kind: 'noLeader', needed: 3, nextToTimeOut: 5, at: 1300 * MS, isClockManual: false },
     ...{
       leader: 0,
@@ -218,6 +222,7 @@ export const sampleKnowledge: ServerKnowledge = {
   server: 3,
   others: [
     { ...{ server: 1, event: 88, at: 1100 * MS, term: 3 }, role: 'leader', lastIndex: 5 },
+    // S3 has never heard from S2, so there is no event to refer to.
     { ...{ server: 2, event: -1, at: 0, term: 0 }, role: 'unknown', lastIndex: 0 },
     { ...{ server: 4, event: 133, at: 1283 * MS, term: 4 }, role: 'candidate', lastIndex: 5 },
   ],
