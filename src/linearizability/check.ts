@@ -2,6 +2,7 @@
  * A history is linearizable if and only if the history of each key is (Herlihy and Wing call this locality).
  *
  * A register is the history of one key, and an interval is one operation with the range in which it can take effect.
+ * A budget limits the steps of the search for a valid order of the operations.
  */
 import { anomalyOf, findObservedWrites } from './anomaly.ts';
 import { type OperationInterval, IntervalIndex } from './intervals.ts';
@@ -37,8 +38,12 @@ export function checkHistory(
 
   if (failedRegisters.length > 0) {
     const budgetShare = budget / failedRegisters.length;
-    const failures = failedRegisters.map(([register, suspects]) =>
-      firstFailure(register, suspects, new StepBudget(budgetShare / EXPLANATION_BUDGET_DIVISORS.firstFailure)),
+    const failures = failedRegisters.map(([register, conflictingIntervals]) =>
+      firstFailure(
+        register,
+        conflictingIntervals,
+        new StepBudget(budgetShare / EXPLANATION_BUDGET_DIVISORS.firstFailure),
+      ),
     );
     const earliestFailure = failures.reduce((a, b) => (failureTimeOf(b) < failureTimeOf(a) ? b : a));
     const conflict = conflictOf(earliestFailure, new StepBudget(budget / EXPLANATION_BUDGET_DIVISORS.conflict));
@@ -72,14 +77,14 @@ export function checkHistory(
   return { kind: 'linearizable', order: order.sort((a, b) => points[a]! - points[b]!), points };
 }
 
-function registersOf(history: readonly HistoryOperation[], initial: RegisterValue): Register[] {
+function registersOf(history: readonly HistoryOperation[], initialValue: RegisterValue): Register[] {
   const byKey = new Map<string, number[]>();
   for (const [index, operation] of history.entries()) {
     // A get without a result has no effect and reveals nothing.
     if (operation.op === 'get' && (operation.result === undefined || operation.return === undefined)) continue;
     addToGroup(byKey, operation.key, index);
   }
-  return [...byKey.values()].map((indexes) => createRegister(history, indexes, initial));
+  return [...byKey.values()].map((indexes) => createRegister(history, indexes, initialValue));
 }
 
 /**

@@ -1,6 +1,7 @@
 /**
  * Reduces a non-linearizable history of one key to its first wrong result and the few results that contradict it. A
- * register is that history, an interval is one of its operations, and the budget limits the steps of the search.
+ * register is that history, an interval is one of its operations, and the budget limits the steps of the search. An
+ * order explains some results if running the operations one at a time in that order would produce those results.
  */
 import { hasResult, type OperationInterval, byReturn, precedes } from './intervals.ts';
 import type { StepBudget } from './budget.ts';
@@ -21,9 +22,12 @@ export interface RegisterFailure {
 }
 
 /** How many writes, and how many other operations, to try when looking for a conflict of just two operations. */
-const MAX_PARTNERS = 16;
+const MAX_PAIR_CANDIDATES = 16;
 
-/** Runs a search with a fraction of the budget, so that one trial cannot use up all of it. */
+/**
+ * Searches for an order that explains the results of `enforcedIntervals`. It gets only a fraction of the budget, so
+ * that one trial cannot use up all of it.
+ */
 export const trySearch = (
   register: Register,
   enforcedIntervals: readonly OperationInterval[],
@@ -95,7 +99,7 @@ export function shrinkConflict(
   if (conflictingIntervals.length === 1 || fails([last])) return { intervals: [last], isMinimal: true };
 
   const pairBudget = budget.subBudget(budget.stepsLeft / 2);
-  const partner = partnersOf(register, last).find(
+  const partner = pairCandidatesFor(register, last).find(
     (interval) => trySearch(register, [interval, last], pairBudget) === 'impossible',
   );
   let others = partner === undefined ? conflictingIntervals.slice(0, -1) : [partner];
@@ -116,17 +120,17 @@ export function shrinkConflict(
 }
 
 /**
- * Returns the most likely partners in a conflict: the latest writes that returned before `last` was called, then the
+ * Returns the operations most likely to contradict `last`: the latest writes that returned before `last` was called, then the
  * latest operations of any kind.
  */
-function partnersOf({ answeredIntervals }: Register, last: OperationInterval): OperationInterval[] {
+function pairCandidatesFor({ answeredIntervals }: Register, last: OperationInterval): OperationInterval[] {
   const earlierIntervals = answeredIntervals
     .filter((interval) => byReturn(interval, last) < 0)
     .sort((a, b) => byReturn(b, a));
   const writes = earlierIntervals.filter(
     (interval) => precedes(interval, last) && !isReadOnly(interval.requestWithResult),
   );
-  return [...new Set([...writes.slice(0, MAX_PARTNERS), ...earlierIntervals.slice(0, MAX_PARTNERS)])];
+  return [...new Set([...writes.slice(0, MAX_PAIR_CANDIDATES), ...earlierIntervals.slice(0, MAX_PAIR_CANDIDATES)])];
 }
 
 /** The maximum number of wrong results per key to ignore when looking for an order of the other operations. */

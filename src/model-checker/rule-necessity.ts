@@ -33,17 +33,17 @@ function violates(
   property: ViolatedProperty,
   steps: number,
   bounds: RuleBounds,
-  { description = NEW_CLUSTER, setupSteps: script, ...start }: RuleStart = {},
+  { description = NEW_CLUSTER, setupSteps, ...start }: RuleStart = {},
 ): NecessityFactory {
   return (rule) => {
-    const isRead = property === 'linearizability';
-    const query: ModelCheckQuery = isRead ? { kind: 'staleRead' } : { kind: 'violatesProperty', property };
-    const run = buildRun({ servers: 3, ...start, disabledRules: [rule] }, script);
+    const isLinearizability = property === 'linearizability';
+    const query: ModelCheckQuery = isLinearizability ? { kind: 'staleRead' } : { kind: 'violatesProperty', property };
+    const run = buildRun({ servers: 3, ...start, disabledRules: [rule] }, setupSteps);
     const problem = { run, query, bounds: { ...ELECTIONS_ONLY, ...bounds, steps } };
     return {
       kind: 'search',
       problem,
-      property: isRead ? 'Linearizability' : checkOf(property).label,
+      property: isLinearizability ? 'Linearizability' : checkOf(property).label,
       steps,
       startDescription: description,
     };
@@ -73,7 +73,8 @@ const STALE_LEASE_READ =
 
 /**
  * Keyed by the id of the disabled rule, which describes the faulty behavior. The arguments of `violates` are the
- * property, the length of the shortest violating run, and the bounds, in which `changes` counts membership changes.
+ * property, the length of the shortest violating run, and the search's bounds: the highest term, and the most crashes,
+ * writes, membership changes (`changes`) and so on. An optional last argument is the starting state.
  */
 const NECESSITIES: Readonly<Record<DisabledRuleId, NecessityFactory>> = {
   forgetsVote: violates('electionSafety', 5, { term: 1, crashes: 1 }),

@@ -1,6 +1,6 @@
 /**
- * Quiz items about availability. In scenario ids and markers, `deaf` means unable to receive messages, and `refused`
- * means denied a vote.
+ * Quiz items about availability. In the ids of scenarios and of the points in them, `deaf` means unable to receive
+ * messages, and `refused` means denied a vote.
  */
 import type { QuizItem } from './types.ts';
 

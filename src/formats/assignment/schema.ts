@@ -1,4 +1,7 @@
-/** The format of `task.json` for a log puzzle or a quiz. A task that starts from a run is a scenario file. */
+/**
+ * The format of a homework file, `task.json`, for a quiz or a log puzzle. A puzzle shows the servers' logs, and asks who
+ * can win an election and which entries are safe. Homework that starts from a simulated run is a scenario file instead.
+ */
 import * as v from 'valibot';
 import { MAX_TYPED_TERM } from '../../sim/starting-logs/parser/logs.ts';
 import { MAX_FIRST_INDEX } from '../../sim/starting-logs/parser/table.ts';
@@ -17,7 +20,7 @@ import { ASSIGNMENT_LIMITS } from './limits.ts';
 import { MAX_PUZZLE_ENTRIES } from './puzzle.ts';
 
 const MAX_SERVERS = 9;
-const MAX_LOG_TEXT = 500;
+const MAX_LOG_TEXT_LENGTH = 500;
 
 const header = {
   raftarium: versionSchema,
@@ -26,7 +29,7 @@ const header = {
 };
 
 const serverLogSchema = objectSchema('A server', {
-  log: multilineTextSchema('A log', MAX_LOG_TEXT),
+  log: multilineTextSchema('A log', MAX_LOG_TEXT_LENGTH),
   currentTerm: v.optional(integerSchema('“currentTerm”', 0, MAX_TYPED_TERM)),
   down: v.optional(booleanSchema('“down”'), false),
 });
@@ -36,6 +39,7 @@ export const puzzleFileSchema = objectSchema('A log puzzle', {
   assignment: v.literal('puzzle'),
   firstIndex: v.optional(integerSchema('“firstIndex”', 1, MAX_FIRST_INDEX), 1),
   servers: v.pipe(listSchema('“servers”', serverLogSchema, MAX_SERVERS), v.nonEmpty('“servers” must not be empty.')),
+  // The answer key: the servers that can win an election, and the last entry that no future leader can overwrite.
   key: v.optional(
     objectSchema('The key', {
       winners: listSchema('“winners”', serverSchema('A winner'), MAX_SERVERS),

@@ -1,6 +1,7 @@
 /**
- * Decides whether the fields that an operation doesn't use can be ignored. An annotation such as "node" can. A field
- * that may hold the result, the return time, an argument or the outcome cannot, because the verdict could depend on it.
+ * Decides whether an extra field of an operation in a client history file can be ignored. An annotation such as "node"
+ * can. A field that may hold the result, the return time, an argument or the outcome cannot, because it could change
+ * whether the history is linearizable.
  */
 import { HISTORY_FIELDS } from '../../linearizability/serialization.ts';
 import type { RegisterAction } from '../../linearizability/types.ts';
@@ -83,8 +84,8 @@ export class ExtraFieldChecker {
     const result = fields.rawValue('result');
     if (result !== undefined) this.#seenBeside.result.add(name);
     const isMissing = completed && result === undefined;
-    // A program that always writes every field leaves a placeholder in "result" if it stores the value elsewhere, and a
-    // placeholder in "value" for operations that have no argument.
+    // Some programs write every field, with a placeholder (null, "" or false) in the unused ones. So an empty "result"
+    // can hide a result in another field, whereas a placeholder in that field matters only if a get has no "result".
     const mayHoldResult = isPlaceholder(fieldValue) ? isMissing && op === 'get' : result == null || result === '';
     if (mayHoldResult && (RESULT_NAME.test(name) || closestMatch(name, ['result'])))
       throw misnamedFieldError(fields, name, 'result');

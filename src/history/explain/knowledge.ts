@@ -2,6 +2,7 @@
  * Computes what one server can know about the others from the messages it has received since it last started. An
  * event's marks are bit flags for its categories, such as a role change or a commit.
  */
+import { NO_INDEX, NO_TERM } from '../../raft/core/ids.ts';
 import type { ServerId, Term } from '../../raft/core/types.ts';
 import type { Envelope } from '../../sim/state/envelope.ts';
 import { findLastEvent } from '../queries/event-search.ts';
@@ -16,7 +17,7 @@ import type { LastHeard, ServerKnowledge } from './types.ts';
  * After scanning this many events, the search skips back to the last role change or command (a turning point), since
  * servers stop talking to each other only at such points.
  */
-const SCAN_BATCH = 300;
+const EVENTS_BEFORE_SKIP = 300;
 const TURNING_POINT_MARKS = EventMark.roleChange | EventMark.userAction;
 /** Messages that were in flight at a role change or command arrive within this many events. */
 const SETTLING_EVENTS = 300;
@@ -55,7 +56,9 @@ function collectLastMessages(
     }
     if (lastHeardById.size === peerCount) return;
     event =
-      scannedCount % SCAN_BATCH === 0 ? skipToTurningPoint(history, event) : eventOf(history, event.previousAtServer);
+      scannedCount % EVENTS_BEFORE_SKIP === 0
+        ? skipToTurningPoint(history, event)
+        : eventOf(history, event.previousAtServer);
   }
 }
 
@@ -83,7 +86,7 @@ function senderStateIn({ body }: Envelope): Pick<LastHeard, 'role' | 'lastIndex'
     case 'InstallSnapshotRequest':
       return { role: 'leader', lastIndex: body.lastIncludedIndex };
     case 'TimeoutNowRequest':
-      return { role: 'leader', lastIndex: 0 };
+      return { role: 'leader', lastIndex: NO_INDEX };
     case 'RequestVoteRequest':
       return { role: 'candidate', lastIndex: body.lastLogIndex };
     // A PreVote request carries the term after its sender's own.
@@ -94,14 +97,14 @@ function senderStateIn({ body }: Envelope): Pick<LastHeard, 'role' | 'lastIndex'
     case 'InstallSnapshotResponse':
       return body.installed
         ? { role: 'follower', lastIndex: body.lastIncludedIndex }
-        : { role: body.received > 0 ? 'follower' : 'unknown', lastIndex: 0 };
+        : { role: body.received > 0 ? 'follower' : 'unknown', lastIndex: NO_INDEX };
     case 'RequestVoteResponse':
-      return { role: body.voteGranted ? 'follower' : 'unknown', lastIndex: 0 };
+      return { role: body.voteGranted ? 'follower' : 'unknown', lastIndex: NO_INDEX };
     // A granted pre-vote carries the requested term, not the voter's own.
     case 'PreVoteResponse':
-      return { role: body.voteGranted ? 'preVoteGranter' : 'unknown', lastIndex: 0 };
+      return { role: body.voteGranted ? 'preVoteGranter' : 'unknown', lastIndex: NO_INDEX };
     default:
-      return { role: 'unknown', lastIndex: 0 };
+      return { role: 'unknown', lastIndex: NO_INDEX };
   }
 }
 
@@ -109,7 +112,7 @@ const nothingHeard = (server: ServerId): LastHeard => ({
   server,
   event: NO_EVENT,
   at: 0,
-  term: 0,
+  term: NO_TERM,
   role: 'unknown',
-  lastIndex: 0,
+  lastIndex: NO_INDEX,
 });

@@ -4,7 +4,10 @@
  */
 import type { World } from '../../sim/state/world.ts';
 
-/** The world just before event `events`, without the run's commands. It is only ever forked, never advanced. */
+/**
+ * A world without the run's list of commands. Its `events` field counts the events that have happened so far. A replay
+ * advances a copy, never the checkpoint itself.
+ */
 export type Checkpoint = World;
 
 /** The approximate memory that one world does not share with others, measured with 5 and with 51 servers. */
@@ -15,21 +18,21 @@ const MAX_BYTES = 64_000_000;
 /** A small cluster keeps a checkpoint for every segment for up to two million events. */
 const MAX_CHECKPOINTS = 2000;
 /** The largest spacing to try, in events. At this spacing, the older half has only a few checkpoints left. */
-const LARGEST_GAP = 1e9;
+const MAX_SPACING = 1e9;
 
 /**
  * If there are too many checkpoints, thins the older half to an even spacing, so that seeking takes about equally long
  * anywhere in it. Extra checkpoints after events that are slow to replay are always kept.
  */
-export function thinCheckpoints(checkpoints: Checkpoint[], interval: number): Checkpoint[] {
+export function thinCheckpoints(checkpoints: Checkpoint[], segmentSize: number): Checkpoint[] {
   const limit = maxCheckpoints(checkpoints);
   if (checkpoints.length <= limit) return checkpoints;
   const middleIndex = checkpoints.length >> 1;
   let keptCheckpoints = checkpoints;
   // Doubles the spacing until at most three quarters of the limit remain.
-  for (let spacing = 2 * interval; 4 * keptCheckpoints.length > 3 * limit && spacing <= LARGEST_GAP; spacing *= 2) {
+  for (let spacing = 2 * segmentSize; 4 * keptCheckpoints.length > 3 * limit && spacing <= MAX_SPACING; spacing *= 2) {
     keptCheckpoints = checkpoints.filter(
-      ({ events }, i) => i >= middleIndex || events % interval !== 0 || events % spacing === 0,
+      ({ events }, i) => i >= middleIndex || events % segmentSize !== 0 || events % spacing === 0,
     );
   }
   return keptCheckpoints;

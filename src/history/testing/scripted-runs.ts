@@ -44,7 +44,7 @@ export const ISOLATE_LEADER: ScriptStep = [
   },
 ];
 
-/** C2 writes at a new leader, and then C1 reads at the old leader. */
+/** Client C2 writes at a new leader, and then client C1 reads at the old leader. */
 export const readAtOldLeaderScript = (readMode: ReadModeId | 'usual'): ScriptStep[] => [
   writeX('1', 1),
   60,
@@ -81,7 +81,7 @@ export const automaticClientsScript = (readMode: ReadModeId, retries: number): S
   changeSetting('clientTimeout', 80 * MS),
   ...(retries > 0 ? [changeSetting('retries', retries)] : []),
   300,
-  changeSetting('loss', 150),
+  changeSetting('loss', 150), // per mille
   900,
   ISOLATE_LEADER,
   600,

@@ -20,6 +20,7 @@ export function checkElectionRestriction(context: CheckContext): void {
       const voterText = `${text}, although its own log ${endPhrase(voterEnd)}${textSuffix}`;
       report({
         check: 'electionRestriction',
+        // Some implementations also set votedFor to a leader that they hear from, which is not a real vote.
         isProven: !vote.mayOnlyRecordLeader,
         headline: `${nameOf(voter)} voted in term ${term} for ${nameOf(candidate)}, whose log is less up to date`,
         servers: [voter, candidate],
@@ -35,6 +36,7 @@ export function checkElectionRestriction(context: CheckContext): void {
         reportVote(voterLog, ` and ${nameOf(candidate)}’s log ${endPhrase(candidateLog)}`, []);
       return;
     }
+    // Find a line with the candidate's log: one that shows it as saved on disk, or else one printed as leader.
     const candidatePosition = savedCandidates.find(term, candidate) ?? leaders.find(term, candidate);
     if (candidatePosition === undefined) return;
     // A leader only appends, so its log was no more up to date when it was a candidate.
@@ -53,15 +55,20 @@ export function checkElectionRestriction(context: CheckContext): void {
  * vote itself is missing, and the term's leader has already sent entries.
  */
 function logEndAtVote({ run, leaders }: CheckContext, vote: Vote): LogEnd | null {
-  const { candidate, term, position, previous } = vote;
+  const { candidate, term, position, previous: previousVoterLine } = vote;
   const { log } = run.observations[position]!;
   const end = log === undefined ? null : endOf(log);
-  if (end === null || end.term >= term || (previous?.term === term && previous.votedFor === candidate)) return null;
+  if (
+    end === null ||
+    end.term >= term ||
+    (previousVoterLine?.term === term && previousVoterLine.votedFor === candidate)
+  )
+    return null;
   // The candidate's own entries from earlier terms cannot make the voter's log more up to date than the candidate's.
   const leaderCount = leaders.positionsByTerm.get(term)?.length ?? 0;
   if (leaderCount === 1 && leaders.find(term, candidate!) !== undefined) return end;
-  if (previous === undefined) return leaderCount === 0 ? end : null;
-  const previousEnd = savedLogEndIn(previous);
+  if (previousVoterLine === undefined) return leaderCount === 0 ? end : null;
+  const previousEnd = savedLogEndIn(previousVoterLine);
   return previousEnd?.index === end.index && previousEnd.term === end.term ? end : null;
 }
 

@@ -10,8 +10,8 @@ import { itemAt } from '../util/append-only-list.ts';
 import type { CheckHooks } from './hooks.ts';
 
 /**
- * Runs at every election, and again for the leaders of later terms when an entry becomes committed. An entry that a
- * server only treated as committed counts too, because a client may have been told that it succeeded.
+ * Runs at every election, and again for the leaders of later terms when an entry becomes committed. An entry also
+ * counts if a server wrongly treated it as committed, because a client may have been told that it succeeded.
  */
 export const leaderCompleteness: CheckHooks = {
   elected: ({ ghostState, server, after, report }) => {
@@ -43,7 +43,7 @@ export const leaderCompleteness: CheckHooks = {
       if (term <= committedRecord.commitTerm) continue;
       const entry = entryAt(log, index);
       if (entry !== undefined && sameEntry(entry, committedRecord.entry)) continue;
-      // Facts are numbers. `afterElection: 1` means that the entry was committed after this leader was elected.
+      // A report's facts must be numbers, so 1 means true: the entry was committed after this leader was elected.
       const facts = { ...factsOf(committedRecord), afterElection: 1 };
       report('leaderCompleteness', { conflictingEvent: electionEventId, servers: [server], index, term, facts });
     }

@@ -1,4 +1,7 @@
-/** The two mechanisms that slices are built from: a typed view of the store, and events. */
+/**
+ * The two mechanisms that the store's slices are built from: a typed view of the store, and events. Slices are layered:
+ * a higher slice may depend on a lower one, but not the reverse.
+ */
 
 /** The store as one slice sees it. `State` contains only the slice's own fields and those of lower slices. */
 export interface SliceStore<State> {

@@ -62,6 +62,7 @@ Exit codes:
       was violated unexpectedly
   2   An argument is invalid, or an input could not be read`;
 
+/** Each row has an option, the other option that it requires, and what the value of that other option is. */
 const OPTION_REQUIREMENTS = [
   ['csv', 'expect', 'the task to grade against'],
   ['lms', 'csv', 'the file to write'],
@@ -96,5 +97,6 @@ async function checkScenario(name: string, terminal: Terminal): Promise<number> 
     if (!(error instanceof UsageError)) throw error;
     return printUnreadable(name, error.lines, terminal);
   }
-  return printRunResult(name, { ...playInput(input), input }, null, terminal);
+  const homeworkFailures = null;
+  return printRunResult(name, { ...playInput(input), input }, homeworkFailures, terminal);
 }

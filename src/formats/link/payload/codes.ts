@@ -84,8 +84,8 @@ export const COMMAND_LAYOUTS: readonly CommandLayout[] = [
 export const COMMAND_LETTERS = 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ';
 
 /**
- * Option names, setting names and choice values, by their released names (see `released-run.ts`). A keyword's code is
- * its index. Unlisted words are written out.
+ * Option names, setting names and choice values, spelled as in existing links even if the code has renamed them
+ * since. A keyword's code is its index. Unlisted words are written out.
  */
 export const KEYWORDS: readonly string[] = [
   'set',

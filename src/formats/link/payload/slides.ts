@@ -1,7 +1,7 @@
 /**
  * Encodes the headlines and focuses of a shared run's story, which is its notes and questions. A focus says what a
- * step's picture shows. Both have their own field in the payload, so a link without them still opens in older copies of
- * the app.
+ * step's picture shows. Together they make up the slides. These have their own field in the link's data, so a link
+ * without slides still opens in older copies of the app.
  */
 import { MAX_SERVER_ID } from '../../../sim/commands/params.ts';
 import { MAX_CLIENTS } from '../../../sim/settings/settings.ts';
@@ -23,17 +23,20 @@ import type { SharedRun } from '../types.ts';
 import { InvalidLinkError } from './errors.ts';
 import { isList } from './values.ts';
 
+const NO_SLIDES = 0;
+
+/** A list of steps, or the name of a library scenario. */
 type Story = NonNullable<SharedRun['story']>;
 
-/** Returns one object for each step, or 0 if no step has a headline or a focus. */
+/** Returns one object for each step, or `NO_SLIDES` if no step has a headline or a focus. */
 export function encodeSlides(story: Story): unknown {
-  if (typeof story === 'string' || !story.some(({ headline, focus }) => headline ?? focus)) return 0;
+  if (typeof story === 'string' || !story.some(({ headline, focus }) => headline ?? focus)) return NO_SLIDES;
   return story.map(({ headline, focus }) => ({ headline, focus }));
 }
 
 /** Adds the headlines and focuses to the steps. Throws `InvalidLinkError`. */
 export function withDecodedSlides(story: Story, raw: unknown): Story {
-  if (raw === 0) return story;
+  if (raw === NO_SLIDES) return story;
   if (typeof story === 'string' || !isList(raw) || !raw.every(isSlide))
     throw new InvalidLinkError(linkMessages.invalidRun);
   return story.map((step, i) => ({ ...step, ...(raw[i] as SlideFields) }));
@@ -72,6 +75,7 @@ function objectOf<Fields extends string>(
 }
 
 const isServer = integerIn(1, MAX_SERVER_ID);
+/** A message's sender or receiver: a server, or 0 for a client. */
 const isEndpoint = integerIn(0, MAX_SERVER_ID);
 const isViewList = listOf(oneOf(FOCUS_VIEWS), FOCUS_LIMITS.views);
 

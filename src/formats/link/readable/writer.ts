@@ -1,6 +1,6 @@
 /**
- * Writes human-readable links. The page needs these to keep its URL up to date, so this file is part of the first
- * download.
+ * Writes human-readable links. The page needs these to keep its URL up to date, so this file is in the initial
+ * bundle instead of being loaded on demand.
  */
 import type { PresetId } from '../../../sim/settings/options.ts';
 import { VIEW_STATE_FIELDS } from '../view-state.ts';
@@ -9,7 +9,7 @@ import type { LinkViewState, LinkPosition } from '../types.ts';
 
 export const CLUSTER_PATH = 'cluster';
 
-/** Returns a hash such as `#figure-8?at=1.288.2&view=space-time`. */
+/** Returns a hash such as `#figure-8?at=1.288.2&view=space-time`: at 1.288 seconds, after 2 events at that time. */
 export function writeScenarioLink(name: string, position: LinkPosition | null, viewState: LinkViewState): string {
   const positionParams = position === null ? [] : [`at=${formatPosition(position)}`];
   const viewParams = VIEW_STATE_FIELDS.flatMap(({ key, parameterName }) =>

@@ -32,6 +32,7 @@ const messageRefSchema = objectSchema('A message', {
 });
 const messageIdSchema = v.pipe(v.string(messageProblem), v.regex(/^m[1-9]\d{0,8}$/, messageProblem));
 const LENIENT_MESSAGE_ID = /^\s*[Mm]?([1-9]\d{0,8})\s*$/;
+/** Also accepts an id written as 7 or "M7". The last argument describes those spellings in the published JSON Schema. */
 export const messageSchema = lenientSchema(
   v.union([messageIdSchema, messageRefSchema], messageProblem),
   (value) => (isScalar(value) ? String(value).replace(LENIENT_MESSAGE_ID, 'm$1') : value),

@@ -19,8 +19,8 @@ export interface ScenarioRunState {
   readonly maxEvents: number;
   readonly isOutOfTime: () => boolean;
   /**
-   * Whether every step has an exact position, as in a recording. A rejected command is then not a failure, because the
-   * original run rejected it too.
+   * Whether every step has an exact time, as in a scenario that was saved from a run. A rejected command is then not a
+   * failure, because the original run rejected it too.
    */
   readonly isRecording: boolean;
   /** Why the scenario was stopped early, or '' while it is running. */

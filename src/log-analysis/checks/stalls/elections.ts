@@ -15,9 +15,10 @@ const MIN_LOST_LEADERS = 3;
 const TIME_TO_COUNT_A_VOTE_MS = 50;
 /** Outdated logs explain the failed elections if they caused more than this share of the rejections. */
 const MIN_SHARE_OF_OUTDATED_LOGS = 1 / 3;
-/** The example is among the shortest waits for a heartbeat, but is not the extreme. */
+/** The timeout that is quoted as an example has one of the shorter waits for a heartbeat, but not the very shortest. */
 const EXAMPLE_QUANTILE = 0.25;
 
+/** In `ending`, `cite` quotes the line at a position, with a phrase about its server and the fields to highlight. */
 export function findMissingLeader(ending: RunEnding): Stall | undefined {
   const { run, rpcs, connectedMajority, lastFaultPosition, states, timeSince, nameOf } = ending;
   const lastStepDown = run.observations.findLastIndex(
@@ -34,14 +35,14 @@ export function findMissingLeader(ending: RunEnding): Stall | undefined {
     headline: `No leader for the last ${secondsText(timeSince(startPosition))}, although ${formatList(connectedMajority.map(nameOf), 'and')} can reach each other`,
     servers: connectedMajority,
     ...(requests.length === 0
-      ? (explainOtherRequests(ending, startPosition) ?? explainNoElection(ending))
+      ? (explainRequestsOutsideFigure2(ending, startPosition) ?? explainNoElection(ending))
       : (explainUncountedVotes(ending, requests) ??
         explainSkippedVoter(ending, requests) ??
         explainRejections(ending, requests))),
   };
 }
 
-function explainOtherRequests(
+function explainRequestsOutsideFigure2(
   { rpcs, connectedMajority, nameOf, cite }: RunEnding,
   startPosition: number,
 ): Explanation | undefined {
@@ -119,14 +120,14 @@ function explainSkippedVoter(ending: RunEnding, requests: readonly ObservedRpc[]
 type RejectionReason = 'hasVoted' | 'hasNewerLog' | 'hasHigherTerm' | 'unknown' | 'none';
 
 function findRejectionReason({ from, term = 0, logIndex, logTerm }: ObservedRpc, voter: ServerState): RejectionReason {
-  const ownEnd = voter.log && endOf(voter.log);
+  const voterEnd = voter.log && endOf(voter.log);
   const candidateEnd: LogEnd | undefined =
     logIndex === undefined || logTerm === undefined ? undefined : { index: logIndex, term: logTerm };
   if (voter.term! > term) return 'hasHigherTerm';
   if (voter.term === term && voter.votedFor !== null && voter.votedFor !== from)
     return voter.votedFor === undefined ? 'unknown' : 'hasVoted';
-  if (!ownEnd || !candidateEnd) return 'unknown';
-  return ownEnd.index > 0 && isMoreUpToDate(ownEnd, candidateEnd) ? 'hasNewerLog' : 'none';
+  if (!voterEnd || !candidateEnd) return 'unknown';
+  return voterEnd.index > 0 && isMoreUpToDate(voterEnd, candidateEnd) ? 'hasNewerLog' : 'none';
 }
 
 function explainRejections(ending: RunEnding, requests: readonly ObservedRpc[]): Explanation {
@@ -134,7 +135,7 @@ function explainRejections(ending: RunEnding, requests: readonly ObservedRpc[]):
   const electionCount = pluralize(electionsOf(ending, requests).length, 'election', 'elections');
   const requestsToConnected = requests.filter(({ to }) => connectedMajority.includes(to));
   const rejections = requestsToConnected.flatMap((rpc) => {
-    // Another request can be handled first, so a reason in any of the states counts.
+    // The voter may have handled another request first, so check each state that it had between receipt and reply.
     const reasons =
       rpc.isAccepted === false
         ? states
@@ -185,11 +186,11 @@ function explainRejections(ending: RunEnding, requests: readonly ObservedRpc[]):
         'Choose a new random timeout for every election, from a range that is much longer than an RPC takes. Give each server a different seed.',
     };
   }
-  const lostCount = requestsToConnected.filter(
+  const unansweredCount = requestsToConnected.filter(
     ({ from, term, returnedAt }) => returnedAt === null || states.before(from, returnedAt)?.term !== term,
   ).length;
   return {
-    reason: `None of ${electionCount} was won. Of ${pluralize(requestsToConnected.length, 'request', 'requests')}, ${rejections.length} were rejected, and ${lostCount} got no reply before the candidate had left the term.`,
+    reason: `None of ${electionCount} was won. Of ${pluralize(requestsToConnected.length, 'request', 'requests')}, ${rejections.length} were rejected, and ${unansweredCount} got no reply before the candidate had left the term.`,
     evidence: [citeRequest(requests.at(-1)!)],
     advice:
       'If most were rejected, check when the handler grants a vote. If replies come too late, lengthen the election timeout. On an unreliable network, this can also be bad luck.',
@@ -211,7 +212,7 @@ export function findUnstableLeader(ending: RunEnding): Stall | undefined {
   });
   if (timeouts.length < MIN_LOST_LEADERS) return undefined;
 
-  const cases = timeouts.map(({ term, winPosition, timeoutPosition }) => {
+  const timeoutDetails = timeouts.map(({ term, winPosition, timeoutPosition }) => {
     const [leader, follower] = [winPosition, timeoutPosition].map((position) => run.observations[position]!.server);
     const lastRequest = rpcs.findLast(
       (rpc) =>
@@ -230,9 +231,10 @@ export function findUnstableLeader(ending: RunEnding): Stall | undefined {
       timeSinceContact: timeAt(timeoutPosition) - timeAt(lastContactPosition),
     };
   });
-  const { leader, follower, lastRequest, lastContactPosition, timeoutPosition, timeSinceContact } = cases.toSorted(
-    (a, b) => a.timeSinceContact - b.timeSinceContact,
-  )[Math.floor(cases.length * EXAMPLE_QUANTILE)]!;
+  const { leader, follower, lastRequest, lastContactPosition, timeoutPosition, timeSinceContact } =
+    timeoutDetails.toSorted((a, b) => a.timeSinceContact - b.timeSinceContact)[
+      Math.floor(timeoutDetails.length * EXAMPLE_QUANTILE)
+    ]!;
   return {
     id: 'unstableLeader',
     headline: `${timeouts.length} leaders were deposed in the last ${secondsText(timeSince(0))}, although no server crashed and the network did not change`,

@@ -8,7 +8,7 @@ import { parseCollectionTime, type WrappedText } from './export-fields.ts';
 const DAY = 86_400_000;
 const TIME_ZONE_STEP = 15 * 60_000;
 const MAX_ZONE_DIFFERENCE = 26 * 3_600_000;
-/** If no line has a year, only a step this short over New Year starts another year. */
+/** If no line has a year, a jump from December to January starts a new year only if it is shorter than this. */
 const MAX_NEW_YEAR_STEP = 60 * DAY;
 
 const HALF_A_YEAR = 183 * DAY;
@@ -41,11 +41,11 @@ function completeTime(time: number, nearbyTime: number | null): number {
   return hasFullDate(nearbyTime) || Math.abs(otherYear - nearbyTime) < MAX_NEW_YEAR_STEP ? otherYear : sameYear;
 }
 
-/** The clock of one file. A line that has only a prefix's time gets the time zone of its program's own timestamps. */
+/** The clock of one file. A line that has only a collection time gets the time zone of its program's own timestamps. */
 export class LineClock {
   /** The time of a nearby line, which supplies a missing year. */
   nearbyTime: number | null = null;
-  /** By source: how far the program's timestamps are ahead of the prefix's. */
+  /** For each source (a pod, container or host): how far the program's timestamps are ahead of the collection times. */
   readonly #zoneOffsets = new Map<string, number>();
 
   read(line: WrappedText): number | null {
@@ -78,5 +78,5 @@ export class LineClock {
   }
 }
 
-/** A server keeps its identity when it restarts. */
+/** Turns "etcd[123]" into "etcd", so that a server is still the same source after a restart. */
 export const withoutPid = (source: string): string => (source.includes('[') ? source.replace(/\[\d+\]/, '') : source);

@@ -1,4 +1,7 @@
-/** What one line of hashicorp/raft, or of Consul, Nomad or Vault, says. A line seldom names the server that wrote it. */
+/**
+ * What one log line of hashicorp/raft, or of Consul, Nomad or Vault, says. A line seldom names its writer, the server
+ * that printed it.
+ */
 import type { Index, Term } from '../../../raft/core/types.ts';
 import type { ClusterEvent, ConnectionError, LinePosition, RejectionReason } from '../../observation.ts';
 
@@ -13,6 +16,7 @@ export interface Member {
 
 /** An event that the timeline shows. `address` is the writer's own, which JSON lines leave out. */
 export type RaftEvent =
+  /** `isEmpty` means that the writer started without Raft state. */
   | { readonly type: 'start'; readonly members: readonly Member[]; readonly isEmpty: boolean }
   | { readonly type: 'follower'; readonly address: string | null; readonly leader: ServerReference | null }
   /** With pre-vote, the server only proposes `term`, and may never reach it. */
@@ -33,8 +37,8 @@ export type RaftEvent =
   | { readonly type: 'unknownToPeer'; readonly peer: ServerReference }
   | { readonly type: 'timeout'; readonly peer: ServerReference | null }
   /**
-   * `members` has the peer if the line gives both its id and its address. Only a leader checks its lease, whereas
-   * replication can still fail after a step-down.
+   * `members` has the peer if the line gives both its id and its address. The source 'leaseCheck' proves that the
+   * writer is the leader, whereas 'replication' can still fail after a step-down.
    */
   | {
       readonly type: 'contactLost';
@@ -47,14 +51,15 @@ export type RaftEvent =
   | { readonly type: 'newerTerm'; readonly peer: ServerReference | null; readonly members: readonly Member[] }
   /** A line that follows the writer's win or step-down, possibly much later. */
   | { readonly type: 'leadership'; readonly isAcquired: boolean }
-  /** The writer's log doesn't match a leader's. */
+  /** The writer's log doesn't match a leader's. `isEmpty` means that it has no entries. */
   | { readonly type: 'logMismatch'; readonly isEmpty: boolean }
+  /** The writer left the configuration. `stops` means that it shuts down instead of becoming a follower. */
   | { readonly type: 'removed'; readonly stops: boolean }
   | Extract<
       ClusterEvent,
       { type: 'bootstrapConflict' | 'cannotCampaign' | 'connectionRejected' | 'noLeader' | 'storageFailure' }
     >
-  /** Vault's `standby` message doesn't show that it uses Raft. */
+  /** A leadership transfer. The stage 'standby' is Vault's step-down, which it may also print without using Raft. */
   | { readonly type: 'transfer'; readonly peer: ServerReference | null; readonly stage: 'start' | 'end' | 'standby' }
   | { readonly type: 'leaderElected'; readonly name: string }
   | { readonly type: 'configuration'; readonly members: readonly Member[] }

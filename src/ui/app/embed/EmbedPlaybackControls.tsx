@@ -13,7 +13,7 @@ import { OpenLink } from './OpenLink.tsx';
 import { isRunEmpty, isPlaybackOver } from './playback.ts';
 import { embedText } from './text.ts';
 
-/** The embed's playback controls, its timeline, and a link to the full app. */
+/** The playback controls and timeline of a run that is embedded in another page, with a link to the full app. */
 export function EmbedPlaybackControls({ onPlay }: { readonly onPlay: () => void }) {
   const playing = useStore((state) => state.playing);
   const clock = `${formatClock(useStore((state) => state.clock))} s`;
@@ -57,11 +57,11 @@ const FALLBACK_SIZE = { width: 220, height: 292 };
 /** Pixels above the first row and below the last. */
 const VERTICAL_PADDING = 3;
 const MAX_ROW_HEIGHT = 11;
-/** The timeline's shortest span in microseconds, if the events were chosen by hand. Each then takes one millisecond. */
-const MANUAL_CLOCK_SPAN = 12_000;
+/** The timeline's shortest span in microseconds, if the user chose each event. An event then takes 1 ms. */
+const MIN_MANUAL_CLOCK_SPAN = 12_000;
 
 const selectSpan = ({ recordedEnd, clock, isManualClock }: State) =>
-  overviewSpan(Math.max(recordedEnd.now, clock), isManualClock ? MANUAL_CLOCK_SPAN : undefined);
+  overviewSpan(Math.max(recordedEnd.now, clock), isManualClock ? MIN_MANUAL_CLOCK_SPAN : undefined);
 
 /** A thumbnail of the whole run that also serves as the time slider. */
 function EmbedTimeline() {
@@ -72,7 +72,7 @@ function EmbedTimeline() {
   // The minimum of 1 keeps the slider's range from being empty.
   const end = useStore((state) => Math.max(state.recordedEnd.now, state.clock, 1));
   const clock = useStore((state) => state.clock);
-  const ids = useMemo(() => range(1, serverCount + 1), [serverCount]);
+  const serverIds = useMemo(() => range(1, serverCount + 1), [serverCount]);
   const rowHeight = Math.min(MAX_ROW_HEIGHT, (height - 2 * VERTICAL_PADDING) / Math.max(1, serverCount));
   const pixelsPerMicrosecond = width / span;
   const playheadRef = usePlayhead(pixelsPerMicrosecond);
@@ -86,7 +86,7 @@ function EmbedTimeline() {
     >
       {rowHeight > 0 && (
         <RunThumbnail
-          ids={ids}
+          ids={serverIds}
           width={width}
           rowHeight={rowHeight}
           verticalPadding={VERTICAL_PADDING}

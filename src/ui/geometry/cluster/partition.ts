@@ -39,18 +39,20 @@ export function separatingBand(
   if (gap < 2 * clearance) return null;
   const middle = pointBetween(from, to, 0.5);
   // Unit vector along the band.
-  const along = { x: -(to.y - from.y) / gap, y: (to.x - from.x) / gap };
-  const pointOnBand = { x: middle.x + along.x, y: middle.y + along.y };
+  const direction = { x: -(to.y - from.y) / gap, y: (to.x - from.x) / gap };
+  const pointOnBand = { x: middle.x + direction.x, y: middle.y + direction.y };
   const areAllOnSide = (points: readonly Point[], sign: number) =>
     points.every((p) => sign * sideOfLine(middle, pointOnBand, p) >= clearance - 0.5);
   const sign = Math.sign(sideOfLine(middle, pointOnBand, from));
   if (!areAllOnSide(firstSide, sign) || !areAllOnSide(secondSide, -sign)) return null;
 
-  const offsets = [...firstSide, ...secondSide].map((p) => (p.x - middle.x) * along.x + (p.y - middle.y) * along.y);
+  const offsets = [...firstSide, ...secondSide].map(
+    (p) => (p.x - middle.x) * direction.x + (p.y - middle.y) * direction.y,
+  );
   const overhang = clearance / 2;
   return clipSegment(
-    offsetPoint(middle, along, Math.min(...offsets) - overhang),
-    offsetPoint(middle, along, Math.max(...offsets) + overhang),
+    offsetPoint(middle, direction, Math.min(...offsets) - overhang),
+    offsetPoint(middle, direction, Math.max(...offsets) + overhang),
     frame,
   );
 }
@@ -74,11 +76,11 @@ export function trimBand({ a, b }: PartitionBand, obstacles: readonly Box[]): Pa
   return { a: trimEnd(a, b), b: trimEnd(b, a) };
 }
 
-/** The space for the Heal button on a band, which is enough for a touch screen. */
+/** The space for the button that heals the partition, which is enough for a touch screen. */
 const HEAL_BUTTON_SIZE = { width: 56, height: 44 };
 /** How far the button's center can be beyond the end of the band, in pixels. */
 const HEAL_BUTTON_OVERHANG = 16;
-const BAND_END_FRACTION = 0.2;
+const END_ZONE_FRACTION = 0.2;
 
 /** Returns the free place on a band that is closest to its lower right end, or null if there is none. */
 export function placeHealButton(
@@ -92,11 +94,11 @@ export function placeHealButton(
 ): Box | null {
   const { frame, obstacles, serverPositions, serverClearanceRadius } = surroundings;
   const [start, end] = a.x + a.y > b.x + b.y ? [a, b] : [b, a];
-  // The button can extend past an end of the band. The ends come before the middle, because messages cross there.
-  const fromEnd = range(-HEAL_BUTTON_OVERHANG / distance(a, b), 0.5, 0.015);
+  // The button can extend past an end of the band. The ends come before the middle, where messages cross the band.
+  const fractionsFromEnd = range(-HEAL_BUTTON_OVERHANG / distance(a, b), 0.5, 0.015);
   const boxes = [
-    fromEnd.filter((fraction) => fraction < BAND_END_FRACTION),
-    fromEnd.filter((fraction) => fraction >= BAND_END_FRACTION),
+    fractionsFromEnd.filter((fraction) => fraction < END_ZONE_FRACTION),
+    fractionsFromEnd.filter((fraction) => fraction >= END_ZONE_FRACTION),
   ]
     .flatMap((fractions) => [...fractions, ...fractions.map((fraction) => 1 - fraction)])
     .map((fraction) => boxAround(pointBetween(start, end, fraction), HEAL_BUTTON_SIZE));
@@ -107,8 +109,8 @@ export function placeHealButton(
   return boxes.find(isFree) ?? null;
 }
 
-function offsetPoint(p: Point, along: Point, by: number): Point {
-  return { x: p.x + along.x * by, y: p.y + along.y * by };
+function offsetPoint(p: Point, direction: Point, by: number): Point {
+  return { x: p.x + direction.x * by, y: p.y + direction.y * by };
 }
 
 /**

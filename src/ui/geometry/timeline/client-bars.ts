@@ -48,14 +48,15 @@ interface Label {
 }
 
 export const BAR_FONT_SIZE = 13;
+const IS_LABEL_BOLD = true;
 /** The size of the badge that numbers a bar in a conflict: the operations that together violate linearizability. */
 export const BAR_BADGE_SIZE = 16;
 /** The width of the arrow after a bar whose outcome is unknown. */
 export const BAR_ARROW_WIDTH = 10;
 const MAX_HEIGHT = 24;
 const MIN_WIDTH = 3;
-const GAP = 5;
-/** A label next to its bar clears the focus ring. */
+const INSIDE_GAP = 5;
+/** A label next to its bar is this far away, so that it clears the bar's keyboard focus ring. */
 const OUTSIDE_GAP = 8;
 /** The gap between a label and another bar. It is larger than the gap to the label's own bar. */
 const OTHER_BAR_GAP = 12;
@@ -118,16 +119,16 @@ type Span = Pick<PlacedClientBar, 'left' | 'right' | 'y' | 'height'>;
 /** Adds the labels. Bars that are part of the conflict get the first choice of position. */
 function withLabels<B extends ClientBarSpan>(
   bars: readonly PlacedClientBar<B>[],
-  others: readonly Span[],
+  obstacles: readonly Span[],
   rightLimit: number,
 ): PlacedClientBar<B>[] {
-  const occupiedSpans: Span[] = [...others, ...bars.map(extentOf)];
+  const occupiedSpans: Span[] = [...obstacles, ...bars.map(extentOf)];
   return bars
     .toSorted((a, b) => b.conflictNumber - a.conflictNumber)
     .map((bar) => {
       const label = labelOf(bar, occupiedSpans, rightLimit);
       if (label === null) return bar;
-      const width = textWidth(label.text, BAR_FONT_SIZE, true);
+      const width = textWidth(label.text, BAR_FONT_SIZE, IS_LABEL_BOLD);
       const left = label.anchor === 'end' ? label.x - width : label.x;
       occupiedSpans.push({ left, right: left + width, y: bar.y, height: bar.height });
       return { ...bar, label };
@@ -157,12 +158,12 @@ function labelOf(bar: PlacedClientBar, occupiedSpans: readonly Span[], rightLimi
     rightLimit,
     ...spansInLane.filter(({ right }) => right > ownExtent.right).map(({ left }) => left - OTHER_BAR_GAP),
   );
-  const [innerLeft, innerRight] = [Math.max(0, bar.left) + GAP, Math.min(rightLimit, bar.right) - 2];
-  const [markX, markRadius] =
+  const [innerLeft, innerRight] = [Math.max(0, bar.left) + INSIDE_GAP, Math.min(rightLimit, bar.right) - 2];
+  const [badgeOrPointX, badgeOrPointRadius] =
     bar.conflictNumber > 0 ? [bar.badgeX, BAR_BADGE_SIZE / 2 + 3] : [bar.linearizationX ?? Infinity, 4];
   const insidePositions = [
-    [innerLeft, Math.min(innerRight, markX - markRadius), 'start'],
-    [Math.max(innerLeft, markX + markRadius), innerRight, 'start'],
+    [innerLeft, Math.min(innerRight, badgeOrPointX - badgeOrPointRadius), 'start'],
+    [Math.max(innerLeft, badgeOrPointX + badgeOrPointRadius), innerRight, 'start'],
   ] as const;
   const outsidePositions = [
     [freeLeft, ownExtent.left - OUTSIDE_GAP, 'end'],
@@ -172,28 +173,33 @@ function labelOf(bar: PlacedClientBar, occupiedSpans: readonly Span[], rightLimi
   const positions =
     bar.height > BAR_FONT_SIZE ? [...insidePositions, ...outsidePositions] : [...outsidePositions, ...insidePositions];
   const labels = positions.flatMap(([from, to, anchor]): Label | [] => {
-    const text = firstThatFits(bar.labelVariants, to - from, BAR_FONT_SIZE, true);
+    const text = firstThatFits(bar.labelVariants, to - from, BAR_FONT_SIZE, IS_LABEL_BOLD);
     return text === '' ? [] : { text, x: anchor === 'end' ? to : from, anchor };
   });
   const crossingText =
-    bar.conflictNumber > 0 ? '' : firstThatFits(bar.labelVariants, innerRight - innerLeft, BAR_FONT_SIZE, true);
+    bar.conflictNumber > 0
+      ? ''
+      : firstThatFits(bar.labelVariants, innerRight - innerLeft, BAR_FONT_SIZE, IS_LABEL_BOLD);
   if (crossingText !== '')
     labels.push({ text: crossingText, x: innerLeft, anchor: 'start', crossesLinearizationPoint: true });
   return (bar.conflictNumber > 0 && labels.find(({ text }) => text === bar.labelVariants[0])) || (labels[0] ?? null);
 }
 
-/** Chooses the clients that get a row: the selected one (0 for none), then `conflicting`, then its neighbors. */
+/**
+ * Chooses the clients that get a row: the selected one (0 for none), then those with an operation in the conflict, then
+ * those whose ids are near the selected one.
+ */
 export function chooseVisibleClients(
   clientCount: number,
   rowCount: number,
   selectedClient: number,
-  conflicting: readonly number[],
+  conflictingClients: readonly number[],
 ): number[] {
   if (rowCount === 0) return [];
   const firstIdOnPage =
     Math.min(clientCount - rowCount, Math.floor(Math.max(0, selectedClient - 1) / rowCount) * rowCount) + 1;
   const preferredIds = new Set(
-    [selectedClient, ...conflicting, ...range(firstIdOnPage, firstIdOnPage + rowCount)].filter(
+    [selectedClient, ...conflictingClients, ...range(firstIdOnPage, firstIdOnPage + rowCount)].filter(
       (id) => id >= 1 && id <= clientCount,
     ),
   );

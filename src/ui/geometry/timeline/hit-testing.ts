@@ -21,13 +21,13 @@ export function timelineMessageAt(
   point: Point,
   x: (at: Micros) => number,
   rowY: RowY,
-  scale: number,
+  pixelsPerMicrosecond: number,
 ): MessageHit | null {
-  const areHeartbeatsCollapsed = areHeartbeatsCrowded(messages, scale);
+  const areHeartbeatsCollapsed = areHeartbeatsCrowded(messages, pixelsPerMicrosecond);
   let best: MessageHit | null = null;
   let bestDistance = MAX_POINTER_DISTANCE;
   for (const message of messages) {
-    // Collapsed heartbeats have no line to hit.
+    // Heartbeats that are too close together are not drawn as separate lines, so they can't be hit.
     if (areHeartbeatsCollapsed && isHeartbeatTraffic(message.kind)) continue;
     const ends = endsOf(message, x, rowY);
     if (!ends) continue;

@@ -4,7 +4,7 @@ import { splitAtNames } from './names.ts';
 /** An inline element that holds text. It has its own tag name, so that no selector for `span` applies to it. */
 export const TEXT_RUN = 'text-run';
 
-/** Draws a name that a browser's page translation leaves as it is. */
+/** Draws a name, such as S1 or commitIndex, so that a browser's page translation leaves it as it is. */
 export const noAutoTranslate = (...parts: readonly ReactNode[]): ReactElement =>
   createElement('var', { translate: 'no' }, ...parts);
 
@@ -14,10 +14,11 @@ export const noAutoTranslate = (...parts: readonly ReactNode[]): ReactElement =>
  * @param key must change whenever a part changes
  */
 export function sentenceWithKey(key: string, parts: readonly ReactNode[]): ReactElement {
-  return createElement(TEXT_RUN, { key }, ...parts.flatMap(markNames));
+  return createElement(TEXT_RUN, { key }, ...parts.flatMap(protectNamesFromTranslation));
 }
 
-function markNames(part: ReactNode): ReactNode[] {
+function protectNamesFromTranslation(part: ReactNode): ReactNode[] {
   if (typeof part !== 'string') return [part];
+  // The names are the pieces at odd positions.
   return splitAtNames(part).map((piece, i) => (i % 2 === 1 ? noAutoTranslate(piece) : piece));
 }

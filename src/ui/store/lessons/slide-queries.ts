@@ -1,4 +1,7 @@
-/** Builds the queries for the picture of a slide: which run and moment the worker should draw. */
+/**
+ * Builds the queries for a slide's scene, the data behind its picture: which simulated run the worker should use, and at
+ * which point. Slides refer to those points by markers, which are named points in a lesson's run.
+ */
 import type { Slide } from '../../../content/lessons/slides.ts';
 import type { SlideComparison } from '../../../content/lessons/types.ts';
 import type { ComparisonQuery } from '../../../workers/simulation/scene/comparison.ts';
@@ -18,6 +21,7 @@ export function liveSceneQuery(
 }
 
 function comparisonQuery(comparison: SlideComparison, runs: LoadedLessonRuns): ComparisonQuery {
+  // `enabled` names a rule, option or read mode. The run is compared with a replay that has it turned on.
   if ('enabled' in comparison) return { enabled: comparison.enabled };
   const { run, marker, showEventsSinceMarker = 'start', names } = comparison;
   const { storedRun, momentOf } = runs[run]!;
@@ -29,7 +33,7 @@ function comparisonQuery(comparison: SlideComparison, runs: LoadedLessonRuns): C
   };
 }
 
-/** Returns a query for the slide's own marker (a named point in the lesson's run), whichever run is open. */
+/** Returns a query for the slide's own marker, whichever run is open. */
 export function stillSceneQuery(slide: Slide, runs: LoadedLessonRuns): SceneQuery {
   const { storedRun, momentOf } = runs[slide.runName]!;
   return { ...liveSceneQuery(slide, runs), source: { run: storedRun.run, moment: momentOf(slide.marker)! } };

@@ -1,4 +1,4 @@
-/** Opens new runs, and returns to the previous run on undo. */
+/** Opens new runs (simulations of a cluster), and returns to the previous run on undo. */
 import { versionNotice } from '../../../formats/scenario/file/version.ts';
 import { toRunSettings } from '../../../sim/settings/settings.ts';
 import { type Run, SIMULATOR_VERSION } from '../../../sim/state/types.ts';
@@ -26,7 +26,7 @@ type LeaveListener = (departedRun: StoredRun | null, onOpened: (callback: () => 
 
 export interface SwitchOptions {
   readonly playing: boolean;
-  /** False if the browser has already created the entry, as it does for a pasted link. */
+  /** False if the browser has already created the history entry, as it does for a pasted link. */
   readonly addHistoryEntry: boolean;
 }
 
@@ -70,6 +70,7 @@ export function createRuns({
   let prebuiltRun: StoredRun | null = null;
   const leaveEvent = createSliceEvent<Parameters<LeaveListener>>();
 
+  /** Opens a run, and starts playback if `playing` is set. Resolves with '', or with an error message. */
   async function open(storedRun: StoredRun, playing: boolean): Promise<string> {
     const openId = ++lastOpenId;
     const previousOpenedRun = openedRun;
@@ -87,7 +88,7 @@ export function createRuns({
     notices.dismissAll(({ topic }) => topic === 'startingLogs');
     if (notice !== '') notices.show('info', notice);
     const { reducedMotion, embedded } = getState();
-    // An embed plays only if its `autoplay` parameter says so.
+    // When the app is embedded in another page, it plays only if its `autoplay` parameter says so.
     const staysPaused = reducedMotion || embedded || isManualClockIdle(getState());
     // A newer run may have been opened in the meantime, and this call must not play it.
     if (playing && openId === lastOpenId && !staysPaused) player.play();
@@ -121,8 +122,8 @@ export function createRuns({
     return '';
   }
 
-  async function switchOrReport(nextRun: StoredRun, playing: boolean): Promise<void> {
-    const problem = await switchTo(nextRun, { playing, addHistoryEntry: true });
+  async function switchAndPlayOrReport(nextRun: StoredRun): Promise<void> {
+    const problem = await switchTo(nextRun, { playing: true, addHistoryEntry: true });
     if (problem !== '') notices.show('problem', storeText.runRejected(problem));
   }
 
@@ -134,12 +135,13 @@ export function createRuns({
     const problem = validateNewRun(seed, servers, run.options.servers);
     if (problem !== '') return void notices.show('problem', problem, 'newRun');
     if (prebuiltRun !== null && openedRun === prebuiltRun && seed === run.seed && servers === run.options.servers)
-      return switchOrReport(prebuiltRun, true);
+      return switchAndPlayOrReport(prebuiltRun);
     if (servers !== run.options.servers) notices.show('info', storeText.sizeStartsNewRun);
-    await switchOrReport(toStoredRun(createFreshRun(run, seed, servers, network)), true);
+    await switchAndPlayOrReport(toStoredRun(createFreshRun(run, seed, servers, network)));
   }
 
-  // Undo returns to the previous run until the user gives a command in this one. A lesson has its own way to leave.
+  // Updates the Undo button's label, which is '' if there is nothing to undo. Undo returns to the previous run until the
+  // user gives a command, such as a crash, in this one. A lesson has its own way to leave.
   frames.onPublish(({ run, undoLabel: lastCommandLabel }) => {
     // The demo of a first visit sends writes by itself, and those are not the user's to undo.
     const commandLabel = areAllDemoWrites(run?.commands ?? [], getState().demoWriteCount) ? '' : lastCommandLabel;

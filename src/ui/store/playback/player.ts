@@ -29,7 +29,7 @@ import type { PlaybackState, SpeedMode } from './state.ts';
 export interface GuidedPlayback {
   readonly stopAt: Moment;
   readonly isSlow: boolean;
-  /** Whether the event at `stopAt` decides a question. */
+  /** Whether the event at `stopAt` reveals the answer to the lesson's question. */
   readonly decidesQuestion: boolean;
 }
 
@@ -43,12 +43,15 @@ const SLOW_FACTOR = 0.4;
 const SLOW_MANUAL_FACTOR = 0.5;
 /** Playback is reported as too slow below this fraction of the chosen speed. */
 const MIN_SPEED_FRACTION = 0.9;
+/** A step index in a scenario's story, which is its list of notes and questions. */
+const BEFORE_FIRST_STEP = -1;
 
 type State = ViewState & RunState & PlaybackState;
 
 interface Dependencies {
   readonly store: SliceStore<State>;
   readonly environment: StoreEnvironment;
+  /** The values that change on every animation frame, such as the playhead. */
   readonly live: WritableLiveState;
   readonly view: Pick<ViewSlice, 'getViewport' | 'onViewportChange'>;
   readonly session: Pick<WorkerSession, 'request' | 'onBeforeRunChange'>;
@@ -62,16 +65,17 @@ export function createPlayer({ store, environment, live, view, session, frames, 
   const speedometer = createSpeedometer();
   const tick = createSliceEvent<[number]>();
   const getViewport = () => view.getViewport(store.getState().serverCount);
+  /** The real time of the last key event, such as a vote or a role change, as opposed to routine heartbeats. */
   let lastKeyEventAt = environment.realTime();
   let nextEventAt: Micros = Infinity;
-  let waitStartedAt: Micros = 0;
+  let waitForNextEventStartedAt: Micros = 0;
   /** The real milliseconds for which the last event is shown with the manual clock; 0 with the automatic clock. */
   let manualStepMs = 0;
-  let previousStoryStep = -1;
+  let previousStoryStepIndex = BEFORE_FIRST_STEP;
   let previousEventCount = 0;
   let previousFrameTime: Micros = 0;
   let guidedPlayback: GuidedPlayback | null = null;
-  /** The Auto speed before any slowdown for dwelling on an event. */
+  /** The speed that the Auto speed mode has chosen, before any slowdown for dwelling on an event. */
   let autoSpeed = 0;
   const dwell = createDwellTimer(environment.realTime, () => DWELL_MS / stepSpeedFactor());
   const remainingDwell = (realTime: number): number => (guidedPlayback === null ? 0 : dwell.getRemainingMs(realTime));
@@ -113,7 +117,7 @@ export function createPlayer({ store, environment, live, view, session, frames, 
       const { messages } = live;
       autoSpeed = getAutoSpeed({
         messages,
-        timeBetweenEvents: nextEventAt - waitStartedAt,
+        timeBetweenEvents: nextEventAt - waitForNextEventStartedAt,
         timeToNextEvent,
         msSinceKeyEvent: realTime - lastKeyEventAt,
         elapsedMs,
@@ -145,7 +149,7 @@ export function createPlayer({ store, environment, live, view, session, frames, 
   function findQuestionToStopAt(): Moment | null {
     const state = store.getState();
     if (!live.playing || guidedPlayback !== null || state.embedded || state.scenario === null) return null;
-    // The state lags behind the frames during playback.
+    // The store's position lags during playback, so take the event count and the time from the latest frame.
     const { scenario, run, branch, branches } = state;
     return findNextQuestionMoment({
       scenario,
@@ -157,7 +161,7 @@ export function createPlayer({ store, environment, live, view, session, frames, 
     });
   }
 
-  /** The Details tab holds the question. */
+  /** Also opens the side panel's Details tab, which shows the question. */
   function pauseAtQuestion(): void {
     pause();
     store.setState({ panelTab: 'details', panelOpen: true });
@@ -185,13 +189,14 @@ export function createPlayer({ store, environment, live, view, session, frames, 
   function manualStepDuration({ events: eventCount, now, recentEvents: newEventRows }: Frame): number {
     const state = store.getState();
     const story = state.scenario?.story ?? [];
-    const storyStep = getCurrentStoryStepIndex({ ...state, eventCount, clock: now });
-    const { note = '', question = null } = (storyStep === previousStoryStep ? undefined : story[storyStep]) ?? {};
-    previousStoryStep = storyStep;
+    const storyStepIndex = getCurrentStoryStepIndex({ ...state, eventCount, clock: now });
+    const { note = '', question = null } =
+      (storyStepIndex === previousStoryStepIndex ? undefined : story[storyStepIndex]) ?? {};
+    previousStoryStepIndex = storyStepIndex;
     return getManualStepDuration({
       note: [note, question?.text ?? ''].join(' ').trim(),
       eventMarks: newEventRows.reduce((combinedMarks, row) => combinedMarks | row.marks, 0),
-      eventsBeforeNote: storyStep < 0 ? (story[0]?.moment.events ?? 0) : 0,
+      eventsBeforeNote: storyStepIndex < 0 ? (story[0]?.moment.events ?? 0) : 0,
       speedMultiplier: state.manualSpeed * stepSpeedFactor(),
     });
   }
@@ -207,7 +212,7 @@ export function createPlayer({ store, environment, live, view, session, frames, 
     manualStepMs = frame.isClockManual ? manualStepDuration(frame) : 0;
     if (frame.nextEventAt !== nextEventAt) {
       nextEventAt = frame.nextEventAt;
-      waitStartedAt = frame.now;
+      waitForNextEventStartedAt = frame.now;
     }
     if (isReplyToClock && guidedPlayback !== null && frame.events > previousEventCount) {
       const decidesQuestion = guidedPlayback.decidesQuestion && frame.events >= guidedPlayback.stopAt.events;

@@ -1,6 +1,7 @@
 /**
  * The messages between the projector view and the notes window. A message may come from another version of the app, so
- * anything that doesn't match these schemas is ignored.
+ * anything that doesn't match these schemas is ignored. Messages keep the field names of earlier releases, which
+ * `fromReleasedNames` converts to the names used here.
  */
 import * as v from 'valibot';
 import { fromReleasedNames } from './released-names.ts';
@@ -14,8 +15,9 @@ const poll = v.object({
   round: v.object({ number: count, isOpen: v.boolean(), total: count }),
   /** The count of each option, in each round that has an answer. */
   counts: v.pipe(v.array(v.pipe(v.array(count), v.maxLength(64))), v.maxLength(64)),
-  /** Whether Next closes the round. */
+  /** Whether the presenter's Next key ends the round of voting instead of advancing. */
   closesRound: v.boolean(),
+  /** Whether the presenter's Previous key opens another round of voting instead of going back. */
   previousAsksAgain: v.boolean(),
   /** The number of connected students; null without a connected live poll. */
   participantCount: v.nullable(count),
@@ -38,10 +40,11 @@ const PHASES = [
 const talkTimer = v.object({
   /** In milliseconds since 1970; null while the timer is stopped. */
   startedAt: v.nullable(v.number()),
+  /** The time that had elapsed before the timer was last started. */
   earlierTotalMs: v.number(),
 });
 
-const note = v.object({
+const speakerNotes = v.object({
   /** The title of the lesson or scenario; '' for an untitled run. */
   title: text,
   /** The current step, counted from 1, or 0 before the first. */
@@ -68,7 +71,7 @@ const note = v.object({
 });
 
 const projectorMessage = v.variant('kind', [
-  v.object({ kind: v.literal('note'), presentation: id, note }),
+  v.object({ kind: v.literal('note'), presentation: id, note: speakerNotes }),
   v.object({ kind: v.literal('closed'), presentation: id }),
 ]);
 
@@ -93,7 +96,7 @@ const notesWindowMessage = v.variant('kind', [
   v.object({ kind: v.literal('windowClosed'), presentation: id }),
 ]);
 
-export type SpeakerNotes = v.InferOutput<typeof note>;
+export type SpeakerNotes = v.InferOutput<typeof speakerNotes>;
 export type PollNotes = Pick<v.InferOutput<typeof question>, 'handCounts' | 'poll'>;
 export type TalkTimer = v.InferOutput<typeof talkTimer>;
 export type NotesCommand = (typeof NOTES_COMMANDS)[number];

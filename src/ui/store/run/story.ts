@@ -1,7 +1,7 @@
 /**
  * A scenario's story is its list of notes and questions. This module finds the story's current step, and how much of
  * the story applies to the current branch. It applies as long as the branch has the scenario's commands, ignoring rule
- * changes.
+ * changes. A branch is an alternative continuation of a run, and a command is an action such as crashing a server.
  */
 import type { StoryStep } from '../../../formats/scenario/index.ts';
 import type { BranchId, BranchInfo, Moment } from '../../../history/index.ts';
@@ -18,7 +18,7 @@ interface Divergence {
 const NO_DIVERGENCE: Divergence = { inScenario: undefined, inBranch: undefined };
 
 const isNotRuleChange = ({ name }: RunCommand): boolean => name !== 'setRule';
-const isSame = (a: RunCommand | undefined, b: RunCommand | undefined): boolean =>
+const isSameCommand = (a: RunCommand | undefined, b: RunCommand | undefined): boolean =>
   a !== undefined && b !== undefined && keyOf(a) === keyOf(b);
 
 /** Finds the first difference. Turning a rule on or off doesn't count, because the other commands stay the same. */
@@ -26,7 +26,7 @@ export function findDivergence(inScenario: readonly RunCommand[], inBranch: read
   if (inScenario === inBranch) return NO_DIVERGENCE;
   const [scenarioCommands, branchCommands] = [inScenario.filter(isNotRuleChange), inBranch.filter(isNotRuleChange)];
   const firstDifference = Array.from({ length: Math.max(scenarioCommands.length, branchCommands.length) }).findIndex(
-    (_, i) => !isSame(scenarioCommands[i], branchCommands[i]),
+    (_, i) => !isSameCommand(scenarioCommands[i], branchCommands[i]),
   );
   return firstDifference === -1
     ? NO_DIVERGENCE
@@ -133,6 +133,7 @@ export function hasLeftScenario(state: PositionState & Pick<RunState, 'eventsAtC
   const { scenario, clock, eventsAtCurrentTime } = state;
   if (scenario === null) return false;
   const { inScenario, inBranch } = getDivergence(state);
+  // At the current time, the command has run if more events have happened at that time than come before the command.
   const hasRunUserCommand =
     inBranch !== undefined &&
     (inBranch.at < clock || (inBranch.at === clock && inBranch.eventsAtTime < eventsAtCurrentTime));

@@ -1,6 +1,7 @@
 /**
- * The timeline's scroll position and zoom, shared with the branch rows above it and the playback controls. It changes with
- * every pointer move, so it has its own zustand store, which doesn't wake the main store's subscribers.
+ * The timeline's scroll position and zoom, shared with the playback controls and with the rows above it that show the
+ * run's branches. It changes with every pointer move, so it has its own zustand store, which doesn't wake the main
+ * store's subscribers. The playhead is the line at the current time, and `originX` is its default x position.
  */
 import { create } from 'zustand';
 import type { Micros } from '../../../sim/state/types.ts';
@@ -65,7 +66,7 @@ const isPlayheadInView = (now: Micros, timeScale: TimelineScale): boolean => {
   return x >= 0 && x <= timeScale.originX + ROUNDING_PX;
 };
 
-function recordMove(timeScale: TimelineScale, zoomLevel: number): void {
+function recordPanOrZoom(timeScale: TimelineScale, zoomLevel: number): void {
   useTimelineViewport.setState(({ panZoomCount }) => ({
     zoomLevel,
     isScrolledAway: !isPlayheadInView(live.playhead, timeScale),
@@ -75,11 +76,11 @@ function recordMove(timeScale: TimelineScale, zoomLevel: number): void {
 
 export function panTimeline(pixels: number, timeScale: TimelineScale): void {
   origin = panOrigin(origin, pixels / timeScale.scale, timelineLimits(getTimelineRunExtent().end, timeScale));
-  recordMove(timeScale, useTimelineViewport.getState().zoomLevel);
+  recordPanOrZoom(timeScale, useTimelineViewport.getState().zoomLevel);
 }
 
 /** Zooms around `x`, or around the playhead while the timeline is following it. */
-export function zoomTimeline(zoom: number, x: number, oldScale: TimelineScale, newScale: TimelineScale): void {
+export function zoomTimeline(zoomLevel: number, x: number, oldScale: TimelineScale, newScale: TimelineScale): void {
   const nowX = xOfTime(live.playhead, origin, oldScale);
   const isFollowingPlayhead = !useTimelineViewport.getState().isScrolledAway && nowX >= oldScale.originX - ROUNDING_PX;
   origin = zoomOrigin(
@@ -89,7 +90,7 @@ export function zoomTimeline(zoom: number, x: number, oldScale: TimelineScale, n
     newScale,
     timelineLimits(getTimelineRunExtent().end, newScale),
   );
-  recordMove(newScale, zoom);
+  recordPanOrZoom(newScale, zoomLevel);
 }
 
 /** Zooms the open timeline out by one step, or in for -1. */

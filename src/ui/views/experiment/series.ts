@@ -1,4 +1,7 @@
-/** Code that the plot and the table share: the line styles, and opening a trial. */
+/**
+ * Code that the plot and the table of the election timeout experiment share: the line styles, and opening a trial. Each
+ * series holds the trials of one timeout range.
+ */
 import { actions } from '../../store/index.ts';
 import { type ExperimentState, experimentActions, type TrialSeries } from '../../store/experiment/index.ts';
 import { experimentText } from './text.ts';

@@ -34,7 +34,7 @@ function Term({ entry, isRequested }: { readonly entry: GlossaryEntry; readonly 
       <dd className={styles.references}>
         <span>{section}</span>
         {Object.entries(helpText.glossaryLinks).map(([kind, label]) => {
-          // A scenario's link is only its name.
+          // Links look like "lesson/<id>" or "scenario/<name>", but a scenario's URL has only the name.
           const link = links.find((candidate) => candidate.startsWith(`${kind}/`))?.replace(/^scenario\//, '');
           return (
             link && (

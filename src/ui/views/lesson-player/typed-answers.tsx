@@ -14,7 +14,10 @@ const selectLatestTerm = ({ servers }: State) => Math.max(1, max(servers, (serve
 /** Only the latest terms get a button. Earlier terms must be typed. */
 const MAX_TERM_BUTTONS = 9;
 
-/** An input for a log, written as the terms of its entries. Its length is part of the answer, so it isn't shown. */
+/**
+ * An input for a log, written as the terms of its entries. The log's length is part of the answer, so the preview shows
+ * only the typed entries, as neither committed nor uncommitted ('unknown'), and one empty box.
+ */
 export function LogAnswerField({ server, correctAnswer }: { readonly server: number; readonly correctAnswer: string }) {
   const id = useId();
   const latestTerm = useStore(selectLatestTerm);
@@ -22,7 +25,7 @@ export function LogAnswerField({ server, correctAnswer }: { readonly server: num
   const [text, setText] = useState('');
   const log = parseLogAnswer(text, hasSingleDigitTerms);
 
-  const write = (newText: string) => {
+  const updateAnswer = (newText: string) => {
     setText(newText);
     const terms = parseLogAnswer(newText, hasSingleDigitTerms);
     actions.draftAnswer(terms.length === 0 ? null : { kind: 'log', log: terms.join(' ') });
@@ -40,7 +43,7 @@ export function LogAnswerField({ server, correctAnswer }: { readonly server: num
           autoComplete="off"
           value={text}
           aria-describedby={`${id} how`}
-          onChange={({ currentTarget }) => write(currentTarget.value)}
+          onChange={({ currentTarget }) => updateAnswer(currentTarget.value)}
         />
         <div className={styles.cells} aria-hidden="true">
           {log.map((term, i) => (
@@ -61,12 +64,12 @@ export function LogAnswerField({ server, correctAnswer }: { readonly server: num
             key={term}
             aria-label={lessonPlayerText.term(term)}
             unavailable={log.length >= MAX_ANSWER_LOG_LENGTH}
-            onClick={() => write([...log, term].join(' '))}
+            onClick={() => updateAnswer([...log, term].join(' '))}
           >
             <TermBullet term={term} size={26} />
           </Button>
         ))}
-        <Button unavailable={log.length === 0} onClick={() => write(log.slice(0, -1).join(' '))}>
+        <Button unavailable={log.length === 0} onClick={() => updateAnswer(log.slice(0, -1).join(' '))}>
           {lessonPlayerText.removeLast}
         </Button>
       </div>
@@ -80,14 +83,14 @@ const readNumber = (text: string): number | null => (/^\d{1,9}$/.test(text) ? Nu
 export function NumberAnswerField({ unit }: { readonly unit: string }) {
   const id = useId();
   const [text, setText] = useState('');
-  const write = (newText: string) => {
+  const updateAnswer = (newText: string) => {
     setText(newText);
     const number = readNumber(newText);
     actions.draftAnswer(number === null ? null : { kind: 'number', number });
   };
-  const step = (delta: 1 | -1) => {
+  const adjustBy = (delta: 1 | -1) => {
     const number = readNumber(text);
-    write(String(number === null ? 0 : Math.max(0, number + delta)));
+    updateAnswer(String(number === null ? 0 : Math.max(0, number + delta)));
   };
   return (
     <>
@@ -95,7 +98,7 @@ export function NumberAnswerField({ unit }: { readonly unit: string }) {
         {lessonPlayerText.number}
       </label>
       <div className={styles.field}>
-        <IconButton label={lessonPlayerText.decrease} onClick={() => step(-1)}>
+        <IconButton label={lessonPlayerText.decrease} onClick={() => adjustBy(-1)}>
           −
         </IconButton>
         <input
@@ -105,9 +108,9 @@ export function NumberAnswerField({ unit }: { readonly unit: string }) {
           inputMode="numeric"
           autoComplete="off"
           value={text}
-          onChange={({ currentTarget }) => write(currentTarget.value.replaceAll(/\D/g, ''))}
+          onChange={({ currentTarget }) => updateAnswer(currentTarget.value.replaceAll(/\D/g, ''))}
         />
-        <IconButton label={lessonPlayerText.increase} onClick={() => step(1)}>
+        <IconButton label={lessonPlayerText.increase} onClick={() => adjustBy(1)}>
           +
         </IconButton>
         {unit}

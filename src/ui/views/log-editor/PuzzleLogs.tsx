@@ -12,6 +12,7 @@ export function PuzzleLogs(props: { readonly puzzle: LogPuzzle; readonly logs: r
   const indexes = range(puzzle.firstIndex, Math.max(...logs.map(({ log }) => log.length)) + 1);
   const rows = logs.map(({ id, log, currentTerm }): SmallLogRow => ({
     header: `S${id}${puzzle.servers[id - 1]!.isDown ? ' (down)' : ''}`,
+    // The look 'unknown' draws an entry as neither committed nor uncommitted.
     cells: log
       .slice(puzzle.firstIndex - 1)
       .map((term) => ({ entry: { className: styles.entry, term, look: 'unknown' } })),

@@ -15,19 +15,22 @@ interface Props {
   readonly controls: ReactNode;
 }
 
-/** The slide after a lesson's last step, which introduces the next lesson. */
+/** The slide after a lesson's last step, which introduces the next lesson. A plan is a sequence of lessons. */
 export function EndingSlide({ openLesson, size, controls }: Props) {
   const { ending } = projectorText;
   const { lesson, isFromScenario } = openLesson;
   const { next: nextLesson, planPosition } = useNextLesson(openLesson) ?? {};
   const finishedPlan = openLesson.parentPlan?.lessons.at(-1) === lesson ? openLesson.parentPlan.definition : null;
-  const details = planPosition ? [`${lesson.title} (${ending.inPlan(planPosition.position, planPosition.total)})`] : [];
+  const subtitlesWithPosition = planPosition
+    ? [`${lesson.title} (${ending.inPlan(planPosition.position, planPosition.total)})`]
+    : [];
   const headline = finishedPlan ? ending.planEnd : isFromScenario ? ending.scenarioEnd : ending.end;
   return (
     <SlideSurface size={size}>
       <SlideHeader
         {...{ size, controls, headline }}
-        details={finishedPlan ? [finishedPlan.title, ''] : [...details, lesson.title]}
+        // The header shows the first of these variants that fits.
+        details={finishedPlan ? [finishedPlan.title, ''] : [...subtitlesWithPosition, lesson.title]}
         isViolation={false}
       />
       <section className={styles.ending} aria-label={headline} role="status">

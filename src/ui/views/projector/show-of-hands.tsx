@@ -1,4 +1,4 @@
-/** Counts a show of hands on a question's slide. The class sees only the total until the round closes. */
+/** Counts a show of hands on a question's slide. The class sees only the total until the voting ends. */
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
 import { questionText } from '../../components/question/text.ts';
 import type { OptionControls } from '../../components/slide/SlideOptions.tsx';
@@ -12,7 +12,8 @@ const MAX_DIGITS = 3;
 
 export function useHandControls(): OptionControls {
   const isTyping = usePolls((state) => state.isTypingHandCounts);
-  // In a live poll, a click that only points at an option must not change its count.
+  // A click on an option counts one hand, except in a live poll (a room that students join by phone), where the
+  // presenter may click only to point.
   const countsClicks = usePolls((state) => state.isAsking && selectRoom(state) === null);
   if (isTyping) return { renderCountField: (option) => <HandCountField option={option} /> };
   return countsClicks ? { onCountHand: pollActions.countHand } : {};
@@ -21,7 +22,7 @@ export function useHandControls(): OptionControls {
 /** The total of the counted hands, unless the poll's panel shows it, and the buttons that correct it. */
 export function HandCountStatus({ showsTotal }: { readonly showsTotal: boolean }) {
   const isTyping = usePolls((state) => state.isTypingHandCounts);
-  // The order of the hands is forgotten when the presenter leaves the question.
+  // `countedHands` lists the hands in order, for undo. It is cleared when the presenter leaves the question.
   const canUndo = usePolls((state) => state.countedHands.length > 0);
   const total = usePolls((state) => (showsTotal ? roundStatusOf(selectQuestion(state)).total : 0));
   // The total stays hidden during typing, because it would reveal the first option's count.
@@ -55,17 +56,17 @@ function HandCountField({ option }: { readonly option: number }) {
   useEffect(() => {
     if (option === 0) field.current!.focus();
   }, [option]);
-  const fields = () => [...field.current!.closest('ol')!.querySelectorAll('input')];
+  const getAllCountFields = () => [...field.current!.closest('ol')!.querySelectorAll('input')];
 
   function onKeyDown(event: KeyboardEvent): void {
     const { key } = event;
     if (!['Enter', 'Escape', 'PageDown', 'PageUp'].includes(key)) return;
     event.preventDefault();
     event.stopPropagation();
-    const nextField = key === 'Enter' ? fields()[option + 1] : undefined;
+    const nextField = key === 'Enter' ? getAllCountFields()[option + 1] : undefined;
     if (nextField !== undefined) return nextField.focus();
     pollActions.setTypingHandCounts(false);
-    // Shortcuts are off in a text field, but the clicker must still work.
+    // Shortcuts are off in a text field, but a presentation remote, which sends these keys, must still work.
     if (key === 'PageDown') actions.presentNext();
     if (key === 'PageUp') actions.presentPrevious();
   }
@@ -85,7 +86,7 @@ function HandCountField({ option }: { readonly option: number }) {
       }}
       onKeyDown={onKeyDown}
       onBlur={({ relatedTarget }) =>
-        fields().some((other) => other === relatedTarget) || pollActions.setTypingHandCounts(false)
+        getAllCountFields().some((other) => other === relatedTarget) || pollActions.setTypingHandCounts(false)
       }
     />
   );

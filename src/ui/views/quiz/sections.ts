@@ -37,6 +37,7 @@ export function positionOfQuestion(
   return section ? { sectionId: section.id, questionIndex: section.questions.findIndex(matches) } : null;
 }
 
+/** `missed` means that the last answer was wrong, and `nextTopic` is an unanswered question in another topic. */
 const KINDS_BY_PRIORITY = ['unanswered', 'missed', 'nextTopic', 'alreadyCorrect'] as const;
 
 export interface NextQuizQuestion extends QuizPosition {
@@ -103,7 +104,7 @@ export interface AnswerTally {
 
 /**
  * Matches the answers to a variant. An answer's `question` is a key such as "q07/2" for a quiz variant, or
- * "lesson/step" for a prediction.
+ * "lesson/step" for a question in a lesson.
  */
 const isAnswerTo =
   ({ item, variantIndex }: DueQuizItem) =>

@@ -36,9 +36,10 @@ import { RUN_START } from '../../../history/record/moment.ts';
 const MAX_MESSAGES = 80;
 const MAX_OPERATIONS = 12;
 const MAX_LINK_CHANGES = 8;
-/** The number of events that are described for each server, and the number of outcomes that are kept. */
+/** Limits per server. Describing an event yields its outcomes: what it made the server do, such as become leader. */
 const MAX_DESCRIBED_EVENTS = 400;
 const MAX_OUTCOMES = 60;
+const UNUSED_REVISION = 0;
 
 const ELECTION_OUTCOMES: readonly EventOutcome['what'][] = [
   'startsElection',
@@ -69,7 +70,7 @@ export function sceneTimeline(history: History, focus: Focus, since: Moment): Sc
   const messages = timedMessages(history, focus, since);
   const leases = sceneLeases(history, events, from).filter(({ server }) => servers.includes(server));
 
-  // The timeline begins early enough to show the whole of each message, operation and renewal that reaches into it.
+  // The timeline begins early enough to show the whole of each message, client operation and lease that reaches into it.
   const operationsSince = timedOperations(history, clients, from);
   const wantedStart = Math.min(
     from,
@@ -116,12 +117,13 @@ export function sceneTimeline(history: History, focus: Focus, since: Moment): Sc
 
 const instantOf = ({ at, id }: SimEvent): Instant => ({ at, event: id });
 
+/** Returns the periods since `start` in which the server's role, term and status stayed the same. */
 function segmentsOf({ timeline, world }: History, server: ServerId, start: Instant): ServerHistory['segments'] {
   const { items } = timeline.tracks[server - 1]!;
   const countBefore = (id: number) => countWhile(items, ({ event }) => event < id);
   const segments = items.slice(Math.max(0, countBefore(start.event + 1) - 1), countBefore(world.events));
   if (segments.length > 0) return segments;
-  // A long track has dropped its oldest points, so only the server's present state is known.
+  // In a long run, the server's oldest segments have been dropped, so only its present state is known.
   const { status, server: state } = world.nodes[server - 1]!;
   return [{ ...start, role: state.volatile.role.name, term: state.persistent.currentTerm, status }];
 }
@@ -149,7 +151,9 @@ function outcomesOf(
 ): ServerHistory['outcomes'] {
   const wanted = [...ELECTION_OUTCOMES, ...fields.flatMap((field) => OUTCOMES_BY_FIELD[field] ?? [])];
   return events
-    .filter((event) => event.server === server && (event.marks !== 0 || event.kind !== 'deliver' || hasReads(event)))
+    .filter(
+      (event) => event.server === server && (isNotable(event) || event.kind !== 'deliver' || hasPendingReads(event)),
+    )
     .slice(-MAX_DESCRIBED_EVENTS)
     .flatMap((event) => {
       const outcome = describeRecordedEvent(history, event).outcomes.find(({ what }) => wanted.includes(what));
@@ -160,8 +164,11 @@ function outcomesOf(
     .slice(-MAX_OUTCOMES);
 }
 
-/** A message can change what a read waits for without putting its event in any `EventMark` category. */
-const hasReads = ({ after }: SimEvent): boolean => (after?.volatile.reads?.length ?? 0) > 0;
+/** An event's marks are bit flags for what it did, such as a role change or a commit. */
+const isNotable = ({ marks }: SimEvent): boolean => marks !== 0;
+
+/** A message can change what a pending read waits for, even if its event is not notable. */
+const hasPendingReads = ({ after }: SimEvent): boolean => (after?.volatile.reads?.length ?? 0) > 0;
 
 const isLinkChange = ({ command, rejection }: SimEvent): boolean =>
   command !== null && rejection === null && changesLinks(command.name);
@@ -174,7 +181,7 @@ function linkFaultsOf(history: History, changes: readonly Instant[], now: Instan
     // A state that several commands pass through at one time is not worth drawing.
     if (until !== now && until.at === from.at) return;
     const world: World = until === now ? history.world : worldAt(history, { events: from.event + 1, now: from.at });
-    const { sides, cuts, degradedLinks } = networkState(world, 0);
+    const { sides, cuts, degradedLinks } = networkState(world, UNUSED_REVISION);
     const previous = periods.at(-1);
     const isUnchanged =
       JSON.stringify([previous?.cuts, previous?.degradedLinks]) === JSON.stringify([cuts, degradedLinks]);
@@ -198,10 +205,10 @@ function timedMessages(history: History, focus: Focus, since: Moment): readonly 
   return matchingSightings(history, focus, since)
     .toSorted(([a], [b]) => a.envelope.id - b.envelope.id)
     .slice(-MAX_MESSAGES)
-    .map(([sighting, pattern]) => ({
-      ...toSceneMessage(history, sighting, pattern),
-      sent: { at: sighting.envelope.sentAt, event: sighting.envelope.sendEventId },
-      ended: sighting.endEvent ? instantOf(sighting.endEvent) : null,
+    .map(([trackedMessage, pattern]) => ({
+      ...toSceneMessage(history, trackedMessage, pattern),
+      sent: { at: trackedMessage.envelope.sentAt, event: trackedMessage.envelope.sendEventId },
+      ended: trackedMessage.endEvent ? instantOf(trackedMessage.endEvent) : null,
     }));
 }
 

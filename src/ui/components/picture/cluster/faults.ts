@@ -13,7 +13,7 @@ export interface LinkFault {
   readonly kind: 'cut' | 'oneWayCut' | 'degraded';
   readonly from: ServerId;
   readonly to: ServerId;
-  /** Faults with the same label share it. */
+  /** If several faults have the same label, it is drawn only once. */
   readonly label: string;
 }
 
@@ -27,7 +27,7 @@ export interface PlainLink {
 export interface NetworkFaults {
   readonly partitionBands: readonly PartitionBand[];
   readonly links: readonly LinkFault[];
-  /** The faults that have no mark. Each note is a list of lines. */
+  /** Text about the faults that are not drawn as a band or on a link. Each note is a list of lines. */
   readonly notes: readonly (readonly string[])[];
 }
 
@@ -50,10 +50,10 @@ export function networkFaults(network: NetworkState, layout: ClusterLayout): Net
     ...degradedFaults(network),
   ];
   const canMarkLinks = layout.shape !== 'grid' && links.length <= MAX_MARKED_LINKS;
-  const hasOtherFaults = links.some(({ from, to }) => !isAcrossPartition([from, to]));
+  const hasFaultsWithinSides = links.some(({ from, to }) => !isAcrossPartition([from, to]));
   const notes = [
     sides.length > 0 && partitionBands.length === 0 ? partitionLines(network) : [],
-    hasOtherFaults && !canMarkLinks ? ['Some links are cut, slow or flaky'] : [],
+    hasFaultsWithinSides && !canMarkLinks ? ['Some links are cut, slow or flaky'] : [],
     settings.loss > 0 ? [`Message loss: ${formatPerMille(settings.loss)}`] : [],
   ];
   return { partitionBands, links: canMarkLinks ? links : [], notes: notes.filter(({ length }) => length > 0) };

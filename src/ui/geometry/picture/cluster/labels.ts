@@ -31,7 +31,7 @@ export interface ClusterLabelRequest<Line extends LabelLine> {
   readonly subject: LabelSubject;
   /** Most important first. If space is short, the last lines are left out. */
   readonly lines: readonly Line[];
-  /** Lines that make sense anywhere. They go in the nearest free place if there is none next to the subject. */
+  /** Fallback text that is clear even far from the subject. If no place beside it is free, this goes in the nearest one. */
   readonly detachedLines?: readonly Line[];
 }
 
@@ -49,7 +49,7 @@ export interface LabelSurroundings {
   readonly frame: Box;
   readonly symbols: readonly Box[];
   readonly routes: readonly Route[];
-  /** Lines such as a partition's band. Only a label that goes on one of several points may cover them. */
+  /** Drawn lines other than arrows, such as the strip that marks a partition. Only a `points` label may cover them. */
   readonly otherLines: readonly Route[];
   readonly textSize: number;
 }
@@ -60,7 +60,7 @@ interface Size {
 }
 
 /** The widths at which lines wrap, in multiples of the text size. They are tried in this order. */
-const WRAP_WIDTHS = [15, 10, 6.8];
+const WRAP_WIDTHS_IN_EM = [15, 10, 6.8];
 const NO_BREAK_SPACE = '\u00A0';
 const ROUTE_CLEARANCE = 11;
 /** The extra distances that are tried between a label and its route, and between a label and the side of its symbol. */
@@ -94,10 +94,12 @@ export function placeClusterLabels<Line extends LabelLine>(
     return { labels, omittedCount };
   };
   const isForRoute = ({ subject }: ClusterLabelRequest<Line>): number => Number(subject.kind === 'routes');
-  const first = placeInOrder(requests);
-  const second =
-    first.omittedCount === 0 ? first : placeInOrder(requests.toSorted((a, b) => isForRoute(b) - isForRoute(a)));
-  const { labels } = second.omittedCount < first.omittedCount ? second : first;
+  const firstAttempt = placeInOrder(requests);
+  const secondAttempt =
+    firstAttempt.omittedCount === 0
+      ? firstAttempt
+      : placeInOrder(requests.toSorted((a, b) => isForRoute(b) - isForRoute(a)));
+  const { labels } = secondAttempt.omittedCount < firstAttempt.omittedCount ? secondAttempt : firstAttempt;
   for (const request of requests) {
     if (labels.has(request) || request.detachedLines === undefined) continue;
     const subject = { kind: 'points', points: pointsNear(request.subject, surroundings.frame) } as const;
@@ -144,9 +146,13 @@ function placeLabel<Line extends LabelLine>(
       )
     );
   };
-  const isClear = (box: Box): boolean => isFree(box) && isUnambiguous(box, subject, surroundings);
+  const isFreeAndUnambiguous = (box: Box): boolean => isFree(box) && isUnambiguous(box, subject, surroundings);
   const required = requiredLines(request);
-  const attempt = (text: readonly Line[], placeCount: number, accepts = isClear): PlacedClusterLabel<Line> | null => {
+  const attempt = (
+    text: readonly Line[],
+    placeCount: number,
+    accepts = isFreeAndUnambiguous,
+  ): PlacedClusterLabel<Line> | null => {
     for (const { lines, size, extent } of text.length > 0 ? textLayoutsOf(text, textSize) : []) {
       if (extent.width > frame.right - frame.left || extent.height > frame.bottom - frame.top) continue;
       const centers = candidateCenters(subject, extent).slice(0, placeCount);
@@ -172,7 +178,7 @@ function placeLabel<Line extends LabelLine>(
 /** Yields the ways to wrap and size some lines, from wide and large to narrow and small. */
 function* textLayoutsOf<Line extends LabelLine>(unwrappedLines: readonly Line[], textSize: number) {
   let previousLineCount = 0;
-  for (const wrapWidth of WRAP_WIDTHS) {
+  for (const wrapWidth of WRAP_WIDTHS_IN_EM) {
     const lines = unwrappedLines.flatMap((line) => wrapEvenly(line, wrapWidth).map((text) => ({ ...line, text })));
     if (lines.length === previousLineCount) continue;
     previousLineCount = lines.length;
@@ -188,7 +194,7 @@ function wrapEvenly({ text, isBold }: LabelLine, maxWidthInEm: number): readonly
   // A name such as lastIncludedIndex stays in one piece, and a short value stays with the word before it.
   const unbreakableText = text.replace(/ (?=\S{1,2}$)/, NO_BREAK_SPACE);
   const wordWidth = Math.min(
-    WRAP_WIDTHS[0]!,
+    WRAP_WIDTHS_IN_EM[0]!,
     Math.max(...unbreakableText.split(' ').map((word) => lineWidth(word, 1, isBold))),
   );
   const wrap = (width: number): readonly string[] =>
@@ -226,9 +232,9 @@ function candidateCenters(subject: LabelSubject, { width, height }: Size): reado
         const [first, last, point] = [route[0]!, route.at(-1)!, pointOnRoute(route, fraction)];
         const length = distance(first, last) || 1;
         const normal = { x: (last.y - first.y) / length, y: (first.x - last.x) / length };
-        const reach = ROUTE_CLEARANCE + gap + (Math.abs(normal.x) * width + Math.abs(normal.y) * height) / 2;
+        const offsetFromRoute = ROUTE_CLEARANCE + gap + (Math.abs(normal.x) * width + Math.abs(normal.y) * height) / 2;
         // The side above the route comes first.
-        const sides = normal.y <= 0 ? [reach, -reach] : [-reach, reach];
+        const sides = normal.y <= 0 ? [offsetFromRoute, -offsetFromRoute] : [-offsetFromRoute, offsetFromRoute];
         return sides.map((side) => ({ x: point.x + normal.x * side, y: point.y + normal.y * side }));
       }),
     ),

@@ -1,4 +1,4 @@
-/** Places the rows and columns of the logs in a picture. */
+/** Places the rows and columns of the logs in a picture: one row per server, and one column per log index. */
 import type { Index } from '../../../../raft/core/types.ts';
 import type { Box } from '../../plane.ts';
 
@@ -22,6 +22,7 @@ export interface LogColumns {
   readonly cellWidth: number;
 }
 
+/** The height of the row of index numbers above the logs. */
 export const INDEX_ROW_HEIGHT = 46;
 export const PARTITION_HEIGHT = 28;
 /** The height of the labels below a row. */
@@ -37,7 +38,7 @@ const MAX_ROW_PITCH = 210;
 const MAX_CELL_HEIGHT = 90;
 const MAX_COLUMN_PITCH = 206;
 /** Below this pitch, the number of columns is even, so that a growing log shrinks its cells less often. */
-const MIN_WIDE_PITCH = 175;
+const MIN_PITCH_FOR_ODD_COUNT = 175;
 const MIN_COLUMN_COUNT = 2;
 
 /** Divides the height below the index row. */
@@ -67,13 +68,15 @@ export function placeLogColumns(
   const width = right - left;
   const wantedCount = Math.max(MIN_COLUMN_COUNT, wanted.last - wanted.first + 1);
   const maxCount = Math.max(1, Math.floor(width / MIN_COLUMN_PITCH));
-  const wideCount = Math.floor(width / MAX_COLUMN_PITCH);
+  const countAtMaxPitch = Math.floor(width / MAX_COLUMN_PITCH);
   const count =
-    wantedCount <= wideCount
-      ? wideCount
+    wantedCount <= countAtMaxPitch
+      ? countAtMaxPitch
       : Math.min(
           maxCount,
-          wantedCount <= 4 || width / wantedCount >= MIN_WIDE_PITCH ? wantedCount : 2 * Math.ceil(wantedCount / 2),
+          wantedCount <= 4 || width / wantedCount >= MIN_PITCH_FOR_ODD_COUNT
+            ? wantedCount
+            : 2 * Math.ceil(wantedCount / 2),
         );
   const pitch = Math.min(MAX_COLUMN_PITCH, width / count);
   const first = Math.max(wanted.first, Math.min(requiredIndex, wanted.last - count + 1));

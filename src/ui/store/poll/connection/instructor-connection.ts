@@ -1,4 +1,7 @@
-/** The instructor's connection to the relay (the polls' server). It sends slides and receipts, and receives answers. */
+/**
+ * The instructor's connection to the relay, the server that connects a live poll to the students' phones. It sends
+ * slides, receives answers, and acknowledges each answer with a receipt.
+ */
 import { type FromInstructor, splitIntoBatches, ToInstructor } from '../../../../formats/poll/messages.ts';
 import type { PollAnswer, PollBroadcast } from '../../../../formats/poll/types.ts';
 import { openRelaySocket, type RelayTransport } from './relay-socket.ts';
@@ -16,10 +19,11 @@ import { createSecret } from './secret.ts';
 export type InstructorStatus = 'connecting' | 'connected' | Extract<ToInstructor, { type: 'closed' }>['reason'];
 
 export interface InstructorOptions {
+  /** The relay's key, which allows hosting a poll on it. */
   readonly key: string;
   /** From `createSecret`. It identifies the poll and its owner, so keep it for as long as the poll runs. */
   readonly secret: string;
-  /** The code that this poll had before, if any. */
+  /** The code that students entered to join this poll before, if it had one. */
   readonly code?: string | undefined;
   readonly transport?: RelayTransport;
   onStatus(status: InstructorStatus): void;
@@ -86,14 +90,14 @@ export function connectInstructor(options: InstructorOptions) {
     /** Call this after storing the answers. `isCounted` is false for answers that were too late or invalid. */
     acknowledge(answers: readonly PollAnswer[], isCounted: boolean): void {
       if (status !== 'connected') return;
-      const all = answers.map(({ participant, round, version, age }) => ({
+      const allReceipts = answers.map(({ participant, round, version, age }) => ({
         participant,
         round,
         version,
         age,
         isCounted,
       }));
-      for (const receipts of splitIntoBatches(all)) socket.send({ type: 'receipts', receipts });
+      for (const receipts of splitIntoBatches(allReceipts)) socket.send({ type: 'receipts', receipts });
     },
     /** Disconnects, and leaves the poll running. */
     close: socket.close,

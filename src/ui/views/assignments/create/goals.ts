@@ -26,7 +26,10 @@ export interface GoalKind {
   toValue?(text: string): unknown;
 }
 
+/** The five properties of Figure 3. The early checks are warnings that can fail while those still hold. */
 const SAFETY_PROPERTIES = catalog.checks.filter(({ id }) => !isEarlyCheck(id));
+/** The `server` of a goal whose kind is not per server. */
+const IGNORED_SERVER = 1;
 const ROLES = ['follower', 'candidate', 'leader', 'down'];
 
 const violatedProperties = ({ violations }: RunFacts): readonly string[] =>
@@ -43,7 +46,7 @@ const logTermsText = ({ logs }: RunFacts, server: number, from: number, to: numb
   from < logs.first || to > logs.last
     ? ''
     : [...(logs.rows[server]?.slice(from - logs.first, to - logs.first + 1) ?? [])]
-        .map((position) => logs.entries[position]?.term)
+        .map((entryPosition) => logs.entries[entryPosition]?.term)
         .join(' ');
 
 const numericGoalKind = (name: 'currentTerm' | 'commitIndex'): GoalKind => ({
@@ -130,13 +133,20 @@ export const suggestGoal = (facts: RunFacts, kind: Goal['kind'], server: number)
   value: goalKindOf({ kind }).suggest(facts, server),
 });
 
-/** Suggests a new leader for a task that starts now. For one that starts earlier, it suggests the current state. */
+/**
+ * If the student starts from the run's current state (`startsNow`), suggests electing a new leader. If the student
+ * starts earlier in the run, suggests reaching the current violations or the current leader.
+ */
 export function suggestGoals(facts: RunFacts, startsNow: boolean): readonly Goal[] {
   // A submission fails if it has a violation that the goals don't list.
-  const violations = violatedProperties(facts).map((value): Goal => ({ kind: 'breaks', server: 1, value }));
-  if (!startsNow) return violations.length > 0 ? violations : [suggestGoal(facts, 'leader', 1)];
+  const violations = violatedProperties(facts).map((value): Goal => ({
+    kind: 'breaks',
+    server: IGNORED_SERVER,
+    value,
+  }));
+  if (!startsNow) return violations.length > 0 ? violations : [suggestGoal(facts, 'leader', IGNORED_SERVER)];
   const follower = facts.servers.slice(1).find(({ role, status }) => role !== 'leader' && status === 'up');
-  return [{ kind: 'leader', server: 1, value: follower ? `S${follower.id}` : '' }, ...violations];
+  return [{ kind: 'leader', server: IGNORED_SERVER, value: follower ? `S${follower.id}` : '' }, ...violations];
 }
 
 /** A file has one expectation of each kind, so goals of the same kind are merged. */
@@ -144,8 +154,8 @@ export function toExpectations(goals: readonly Goal[]): readonly ScenarioExpecta
   const values = new Map<Goal['kind'], unknown>();
   for (const goal of goals) {
     const { label, isPerServer, toValue = (text: string) => text } = goalKindOf(goal);
-    const ownValue = toValue(goal.value.trim());
-    const value = isPerServer ? { [`S${goal.server}`]: ownValue } : ownValue;
+    const convertedValue = toValue(goal.value.trim());
+    const value = isPerServer ? { [`S${goal.server}`]: convertedValue } : convertedValue;
     const merged = values.has(goal.kind) ? merge(values.get(goal.kind), value) : value;
     if (merged === undefined) return { problem: `The goal “${label}” appears twice. Change or remove one of them.` };
     values.set(goal.kind, merged);

@@ -10,13 +10,17 @@ import { type RouteProps, useRoute } from './message-lines.tsx';
 import styles from './network.module.css';
 
 export const MESSAGE_LABEL_SIZE = 13;
+const IS_LABEL_BOLD = true;
 export const SELECTION_RING_RADIUS = 20;
 
 interface MovingMessageProps extends RouteProps {
-  /** Null if the message has a glyph. Otherwise, the count to show, or 0 to show nothing. */
+  /**
+   * Null if the message has its own glyph. Waiting messages can instead be collapsed into one "+3" badge. This is then
+   * the number on the badge, or 0 if this message draws neither a glyph nor the badge.
+   */
   readonly collapsedCount: number | null;
   readonly isLabeled: boolean;
-  /** The label's placement while paused. */
+  /** The label's placement while playback is paused. */
   readonly pausedLabel: MessageLabelPlacement | null;
   readonly isSelected: boolean;
   /** Whether the user delivers every message by hand. A held message then gets no pause icon. */
@@ -44,7 +48,7 @@ export const MovingMessage = memo(function MovingMessage(props: MovingMessagePro
   const isCollapsed = collapsedCount !== null;
   const route = useRoute(props);
   const text = isLabeled ? inFlightMessageLabel(message) : '';
-  const labelWidth = useMemo(() => textWidth(text, MESSAGE_LABEL_SIZE, true), [text]);
+  const labelWidth = useMemo(() => textWidth(text, MESSAGE_LABEL_SIZE, IS_LABEL_BOLD), [text]);
   const labelPlacement = useMemo(() => {
     if (text === '' || pausedLabel) return pausedLabel;
     const { positions, ring, occupiedBoxes } = clusterLayout;
@@ -74,7 +78,7 @@ export const MovingMessage = memo(function MovingMessage(props: MovingMessagePro
   return (
     <>
       <svg ref={glyph} className={styles.moving} data-outside-viewpoint={isDimmed || undefined}>
-        {/* The trail must not show through a dimmed glyph. */}
+        {/* The line that marks the message's route must not show through a dimmed glyph. */}
         {isDimmed && !isCollapsed && <circle className={styles.glyphBackground} r={MESSAGE_GLYPH_HALF_HEIGHT} />}
         {isSelected && (
           <circle className={isCollapsed ? styles.endedRoute : styles.selection} r={SELECTION_RING_RADIUS} />

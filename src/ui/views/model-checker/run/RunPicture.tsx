@@ -35,14 +35,15 @@ export function RunPicture({ run, isUnfinished = false, gameLayout }: RunPicture
   const selectedStep = selection?.run === run ? selection.step : null;
   const selectStep = (step: number) => setSelection({ run, step });
   const keyStep = isUnfinished ? null : run.decisiveEvent;
+  // This is -1 if the run has no steps.
   const explainedStep =
     selectedStep ?? keyStep?.stepIndex ?? (isUnfinished || steps.length === 0 ? steps.length - 1 : 0);
   const clusters = [initialCluster, ...steps.map(({ clusterAfter }) => clusterAfter)];
   const serverCount = clusters.at(-1)!.servers.length;
 
   const radioGroupName = useId();
-  const box = useRef<HTMLDivElement>(null);
-  const { width } = useSize(box, { width: 1000, height: 0 });
+  const container = useRef<HTMLDivElement>(null);
+  const { width } = useSize(container, { width: 1000, height: 0 });
   const isNarrowWindow = useIsNarrowWindow();
   const columns = runLogColumns(
     Math.max(gameLayout ? 2 : 1, ...clusters.map(({ longestLogLength }) => longestLogLength)),
@@ -51,7 +52,7 @@ export function RunPicture({ run, isUnfinished = false, gameLayout }: RunPicture
   const slotCount = gameLayout?.slotCount ?? Math.max(1, steps.length);
   const slotsPerLine = isNarrowWindow || gameLayout ? slotCount : stepsPerLine(slotCount, width, columns);
   useEffect(() => {
-    if (selectedStep !== null) box.current!.querySelector(':checked')?.scrollIntoView({ block: 'nearest' });
+    if (selectedStep !== null) container.current!.querySelector(':checked')?.scrollIntoView({ block: 'nearest' });
   }, [selectedStep]);
 
   const renderSlot = (i: number) => {
@@ -85,7 +86,7 @@ export function RunPicture({ run, isUnfinished = false, gameLayout }: RunPicture
   };
   return (
     <div
-      ref={box}
+      ref={container}
       className={styles.run}
       style={{ '--rows': serverCount, '--places': slotsPerLine } as CSSProperties}
       // A finished run that fits on one line is drawn taller.
@@ -94,9 +95,9 @@ export function RunPicture({ run, isUnfinished = false, gameLayout }: RunPicture
       aria-label={runPictureText.steps}
     >
       {range(0, slotCount, slotsPerLine).map((firstSlot) => {
-        const line = range(firstSlot, firstSlot + slotsPerLine);
+        const slotsOnLine = range(firstSlot, firstSlot + slotsPerLine);
         const stepsTaken =
-          selectedStep !== null && line.includes(selectedStep)
+          selectedStep !== null && slotsOnLine.includes(selectedStep)
             ? selectedStep + 1
             : Math.min(firstSlot + slotsPerLine, steps.length);
         return (
@@ -104,7 +105,7 @@ export function RunPicture({ run, isUnfinished = false, gameLayout }: RunPicture
             <div className={styles.start}>
               <ClusterServers cluster={clusters[firstSlot]!} />
             </div>
-            <div className={styles.steps}>{line.map(renderSlot)}</div>
+            <div className={styles.steps}>{slotsOnLine.map(renderSlot)}</div>
             <div className={styles.end}>
               <b>{runPictureText.afterStep(stepsTaken)}</b>
               <ClusterServers cluster={clusters[stepsTaken]!} />

@@ -112,7 +112,7 @@ interface ChangeRow {
  */
 export function serverChangesOf({ before, after, timerBefore, timerAfter }: EventDetail): readonly ChangeRow[] {
   if (before === null || after === null) return [];
-  const row = (name: string, cell: (server: ServerState) => Cell, isAlwaysShown = false): ChangeRow[] => {
+  const row = (name: string, cell: (server: ServerState) => Cell, { isAlwaysShown = false } = {}): ChangeRow[] => {
     const [oldValue, newValue] = [cell(before), cell(after)];
     const changed = textOf(oldValue) !== textOf(newValue);
     return isAlwaysShown || changed ? [{ name, before: oldValue, after: newValue, changed }] : [];
@@ -121,12 +121,12 @@ export function serverChangesOf({ before, after, timerBefore, timerAfter }: Even
   const serverIds = (after.nextIndex.length > 0 ? after : before).nextIndex.map((_, id) => id).slice(1);
   return [
     ...row(labels.status, ({ status }) => labels.statusOf[status]),
-    ...row(labels.term, ({ currentTerm }) => ({ term: currentTerm }), true),
-    ...row(labels.votedFor, ({ votedFor }) => sidePanelText.serverOrNone(votedFor), true),
-    ...row(labels.role, ({ role }) => sidePanelText.role[role], true),
+    ...row(labels.term, ({ currentTerm }) => ({ term: currentTerm }), { isAlwaysShown: true }),
+    ...row(labels.votedFor, ({ votedFor }) => sidePanelText.serverOrNone(votedFor), { isAlwaysShown: true }),
+    ...row(labels.role, ({ role }) => sidePanelText.role[role], { isAlwaysShown: true }),
     ...row(labels.votes, ({ votes }) => String(votes.filter((vote) => vote === Vote.granted).length)),
     ...timerRow(timerBefore, timerAfter),
-    ...row(labels.log, ({ lastIndex }) => labels.entries(lastIndex), true),
+    ...row(labels.log, ({ lastIndex }) => labels.entries(lastIndex), { isAlwaysShown: true }),
     ...row(labels.snapshot, ({ snapshotIndex }) => labels.upTo(snapshotIndex)),
     ...row('commitIndex', ({ commitIndex }) => String(commitIndex)),
     ...row('lastApplied', ({ lastApplied }) => String(lastApplied)),
@@ -146,7 +146,10 @@ export function serverChangesOf({ before, after, timerBefore, timerAfter }: Even
 const textOf = (cell: Cell): string => (typeof cell === 'string' ? cell : String(cell.term));
 const indexAt = (indexes: readonly number[], id: number): string => String(indexes[id] ?? labels.none);
 
-/** The timer counts as changed only if it was reset or stopped, not if it just kept running. */
+/**
+ * The timer counts as changed only if it was reset or stopped, not if it just kept running. The arguments
+ * are the time left on it, which is not finite while it isn't running.
+ */
 function timerRow(before: number, after: number): ChangeRow[] {
   const wasReset = Number.isFinite(after) && after > (Number.isFinite(before) ? before : 0);
   const wasStopped = Number.isFinite(before) && !Number.isFinite(after);

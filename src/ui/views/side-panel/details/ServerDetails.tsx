@@ -42,11 +42,11 @@ const labels = {
 } as const;
 
 /** The most characters of the state machine's contents that fit beside its label. */
-const MAX_INLINE_CONTENTS = 8;
+const MAX_INLINE_CHARACTERS = 8;
 
 /** A server's state, with the names and groups of Figure 2. Values that the last event changed are highlighted. */
 export function ServerDetails({ server }: { readonly server: ServerState }) {
-  const states = { server, previousServer: usePreviousServerState(server) };
+  const serverWithPrevious = { server, previousServer: usePreviousServerState(server) };
   const { id, role, status, currentTerm } = server;
   const isDown = status === 'down';
   const showsAnswerSpoilers = useStore(selectShowsAnswerSpoilers);
@@ -60,18 +60,26 @@ export function ServerDetails({ server }: { readonly server: ServerState }) {
       />
       <FieldColumns>
         <FieldGroup title={labels.persistent} help={labels.persistentHelp} isTitleOptional>
-          <FieldRow name="currentTerm" isVariable changed={currentTerm !== states.previousServer.currentTerm}>
+          <FieldRow
+            name="currentTerm"
+            isVariable
+            changed={currentTerm !== serverWithPrevious.previousServer.currentTerm}
+          >
             <TermValue term={currentTerm} />
           </FieldRow>
-          <VariableRows storage="persistent" {...states} />
-          <Variable name="log[]" getValue={labels.logLength} className={styles.shownInLogs} {...states} />
+          <VariableRows storage="persistent" {...serverWithPrevious} />
+          <Variable name="log[]" getValue={labels.logLength} className={styles.shownInLogs} {...serverWithPrevious} />
         </FieldGroup>
-        {/* A lesson may ask what a crash erases. */}
-        {(showsAnswerSpoilers || !isDown) && <VolatileState {...states} showsStateMachine={showsAnswerSpoilers} />}
+        {/* A lesson may ask what a crash erases, so don't give that away before the question is answered. */}
+        {(showsAnswerSpoilers || !isDown) && (
+          <VolatileState {...serverWithPrevious} showsStateMachine={showsAnswerSpoilers} />
+        )}
       </FieldColumns>
-      {!isDown && role === 'leader' && <ReplicationProgress {...states} />}
-      {!isDown && role === 'follower' && <FollowerState {...states} />}
-      {!isDown && (role === 'candidate' || role === 'preCandidate') && <CandidateState role={role} {...states} />}
+      {!isDown && role === 'leader' && <ReplicationProgress {...serverWithPrevious} />}
+      {!isDown && role === 'follower' && <FollowerState {...serverWithPrevious} />}
+      {!isDown && (role === 'candidate' || role === 'preCandidate') && (
+        <CandidateState role={role} {...serverWithPrevious} />
+      )}
       <ViewpointKnowledge id={id} />
       {showsAnswerSpoilers && <RemovedServerNotice server={id} />}
       <ReplacementGuide server={id} />
@@ -79,8 +87,11 @@ export function ServerDetails({ server }: { readonly server: ServerState }) {
   );
 }
 
-function VolatileState({ showsStateMachine, ...states }: ServerWithPrevious & { readonly showsStateMachine: boolean }) {
-  const { server, previousServer } = states;
+function VolatileState({
+  showsStateMachine,
+  ...serverWithPrevious
+}: ServerWithPrevious & { readonly showsStateMachine: boolean }) {
+  const { server, previousServer } = serverWithPrevious;
   const isDown = server.status === 'down';
   return (
     <FieldGroup
@@ -89,14 +100,14 @@ function VolatileState({ showsStateMachine, ...states }: ServerWithPrevious & { 
       className={isDown ? styles.lost : undefined}
       isTitleOptional
     >
-      <VariableRows storage="volatile" {...states} />
+      <VariableRows storage="volatile" {...serverWithPrevious} />
       {showsStateMachine && (
         <FieldRow
           name={SERVER_FIELDS.stateMachine.title}
           className={styles.shownInLogs}
           changed={String(server.store) !== String(previousServer.store)}
         >
-          {stateMachineText(server, ({ length }) => length <= MAX_INLINE_CONTENTS)}
+          {stateMachineText(server, ({ length }) => length <= MAX_INLINE_CHARACTERS)}
         </FieldRow>
       )}
     </FieldGroup>
@@ -122,28 +133,40 @@ const Variable = ({ server, previousServer, name, getValue, className }: Variabl
   </FieldRow>
 );
 
-function VariableRows({ storage, ...states }: ServerWithPrevious & { readonly storage: 'persistent' | 'volatile' }) {
+function VariableRows({
+  storage,
+  ...serverWithPrevious
+}: ServerWithPrevious & { readonly storage: 'persistent' | 'volatile' }) {
   const membership = useStore((state) => state.membership);
   return Object.values(SERVER_FIELDS)
     .filter((field) => field.storage === storage && field.inDetails === 'variableRow')
     .map(({ title, texts }) => (
-      <Variable key={title} name={title} getValue={(server) => texts(server, { membership })[0]!} {...states} />
+      <Variable
+        key={title}
+        name={title}
+        getValue={(server) => texts(server, { membership })[0]!}
+        {...serverWithPrevious}
+      />
     ));
 }
 
 /** Includes the follower's nextIndex and matchIndex, which users look for here although the leader stores them. */
-function FollowerState(states: ServerWithPrevious) {
-  const { id } = states.server;
+function FollowerState(serverWithPrevious: ServerWithPrevious) {
+  const { id } = serverWithPrevious.server;
   const { servers, viewpointServer } = useStoreFields('servers', 'viewpointServer');
   const leaderId = useStore((state) => leaderOf(state)?.id ?? NO_SERVER);
-  // A follower can't know these values, so "View as" omits them.
+  // The "View as" mode shows only what `viewpointServer` knows, and a follower can't know these values.
   const leader = viewpointServer === NO_SERVER ? servers[leaderId] : undefined;
   // A leader keeps no progress for a server that is not a member, which shows as a nextIndex of 0.
   const nextIndex = leader?.nextIndex[id] ?? 0;
   return (
     <FieldColumns>
       <FieldGroup title={labels.roleState(sidePanelText.role.follower)}>
-        <Variable name="leaderId" getValue={(server) => sidePanelText.serverOrNone(server.leaderId)} {...states} />
+        <Variable
+          name="leaderId"
+          getValue={(server) => sidePanelText.serverOrNone(server.leaderId)}
+          {...serverWithPrevious}
+        />
         <TimerField id={id} />
       </FieldGroup>
       {leader && nextIndex > 0 && (

@@ -11,8 +11,8 @@ import { Pager } from './Pager.tsx';
 import styles from './FindingCard.module.css';
 import resultStyles from './ResultView.module.css';
 
-/** A longer list starts collapsed, so that the timeline stays in view. */
-const MAX_OPEN_FAULTS = 6;
+/** A longer list of injected faults starts collapsed, so that the timeline stays in view. */
+const MAX_EXPANDED_FAULTS = 6;
 
 const KIND_NAMES = { violation: 'Violation', stall: 'Stall', warning: 'Warning' } as const;
 
@@ -29,7 +29,8 @@ export function FindingCard({ report, finding }: Props): ReactNode {
   const kind = kindOfFinding(finding);
   const sameKind = findings.filter((other) => kindOfFinding(other) === kind);
   const position = sameKind.length > 1 ? ` ${sameKind.indexOf(finding) + 1} of ${sameKind.length}` : '';
-  // In the 'stateLines' format, every line has a term and a role, so the lines of two leaders need no captions.
+  // In the 'stateLines' log format, every line prints a term and a role. The two lines that show two leaders in one term
+  // are therefore clear without captions.
   const hasCaptions = check !== 'electionSafety' || format !== 'stateLines';
   return (
     <section className={resultStyles.card} data-tone={isProven ? 'violation' : 'warning'} aria-label="Finding">
@@ -55,7 +56,7 @@ export function FindingCard({ report, finding }: Props): ReactNode {
         {evidence.length > 0 && (
           <ul className={styles.quotes}>
             {evidence.map((item, i) => (
-              <Quote key={i} evidence={item} hasCaption={hasCaptions} hasText={format !== 'recording'} />
+              <Quote key={i} evidence={item} hasCaption={hasCaptions} showsRawLine={format !== 'recording'} />
             ))}
           </ul>
         )}
@@ -91,20 +92,22 @@ interface QuoteProps {
   readonly evidence: QuotedEvidence;
   readonly hasCaption: boolean;
   /** False for a log from `raftarium record`, whose lines the user didn't write and wouldn't recognize. */
-  readonly hasText: boolean;
+  readonly showsRawLine: boolean;
 }
 
 /** A quoted line is split into pieces that alternate between plain text and a field to highlight. */
-const isKeyField = (pieceIndex: number): boolean => pieceIndex % 2 === 1;
+const isHighlightedField = (pieceIndex: number): boolean => pieceIndex % 2 === 1;
 
-function Quote({ evidence, hasCaption, hasText }: QuoteProps): ReactNode {
+function Quote({ evidence, hasCaption, showsRawLine }: QuoteProps): ReactNode {
   return (
     <li>
       <LineLink line={evidence} className={styles.badge} format={(label) => label.replace(/^line /, 'Line ')} />
       <div>
         {hasCaption && <p>{evidence.text}</p>}
-        {hasText && (
-          <code>{evidence.pieces.map((piece, i) => (isKeyField(i) ? <mark key={i}>{piece}</mark> : piece))}</code>
+        {showsRawLine && (
+          <code>
+            {evidence.pieces.map((piece, i) => (isHighlightedField(i) ? <mark key={i}>{piece}</mark> : piece))}
+          </code>
         )}
       </div>
     </li>
@@ -113,7 +116,7 @@ function Quote({ evidence, hasCaption, hasText }: QuoteProps): ReactNode {
 
 function FaultList({ report: { faults, faultCount } }: { readonly report: RunReport }): ReactNode {
   return (
-    <details className={styles.faults} open={faultCount <= MAX_OPEN_FAULTS}>
+    <details className={styles.faults} open={faultCount <= MAX_EXPANDED_FAULTS}>
       <summary>Faults and client requests in this run ({faultCount})</summary>
       <ol>
         {faults.map((fault, i) => (
@@ -145,6 +148,9 @@ const LESSON_TOPICS: Readonly<Record<string, string>> = {
   'normal-election': 'elections',
 };
 
+/** A lesson link without a step resumes where the student stopped. */
+const NO_STEP = '';
+
 function LessonLink({ lesson }: { readonly lesson: string }): ReactNode {
   const open = (event: MouseEvent): void => {
     // With a modifier key, the browser opens the link in a new tab or window.
@@ -153,7 +159,7 @@ function LessonLink({ lesson }: { readonly lesson: string }): ReactNode {
     void actions.openLesson(lesson);
   };
   return (
-    <a className={buttonClassName()} href={writeLessonLink(lesson, '')} onClick={open}>
+    <a className={buttonClassName()} href={writeLessonLink(lesson, NO_STEP)} onClick={open}>
       Open the lesson on {LESSON_TOPICS[lesson] ?? 'this rule'}
     </a>
   );

@@ -6,6 +6,7 @@ const PLAYBACK_MS_PER_EVENT = 700;
 
 export interface Stepping {
   readonly isPlaying: boolean;
+  /** Whether Previous, Next and playback stop only at key events, and skip routine ones. */
   readonly skipsRoutine: boolean;
   /** The numbers of the events that Previous and Next select, or null at an end of the run. */
   readonly previous: number | null;
@@ -19,15 +20,18 @@ export interface Stepping {
   readonly onKeyDown: (event: KeyboardEvent) => void;
 }
 
-/** Moves the selection through a run of `count` observations, which are the events read from the log's lines. */
-export function useStepping(count: number, moment: RunMoment): Stepping {
+/**
+ * Moves the selection through a run's observations, which are the events read from the log's lines. `moment` has the
+ * details of the selected observation, or of the previously selected one while those are loading.
+ */
+export function useStepping(observationCount: number, moment: RunMoment): Stepping {
   const selected = useYourRaft((state) => state.selectedObservation);
   const [skipsRoutine, setSkipsRoutine] = useState(false);
   const [isPlaying, setIsPlaying] = useState(false);
   const [chosenRpcId, setChosenRpcId] = useState<number>();
   const rpc = moment.rpcs.find(({ id }) => id === chosenRpcId) ?? moment.rpcs[0];
   const previous = skipsRoutine ? moment.previousKeyEvent : selected > 0 ? selected - 1 : null;
-  const next = skipsRoutine ? moment.nextKeyEvent : selected < count - 1 ? selected + 1 : null;
+  const next = skipsRoutine ? moment.nextKeyEvent : selected < observationCount - 1 ? selected + 1 : null;
   const isMomentLoaded = moment.mark.observation === selected;
   if (isPlaying && isMomentLoaded && next === null) setIsPlaying(false);
 
@@ -58,7 +62,7 @@ export function useStepping(count: number, moment: RunMoment): Stepping {
       PageDown: moment.previousKeyEvent,
       PageUp: moment.nextKeyEvent,
       Home: 0,
-      End: count - 1,
+      End: observationCount - 1,
     }[event.key];
     if (target === undefined) return;
     event.preventDefault();
