@@ -1,4 +1,4 @@
-/** Turns graded submissions into a report by name, with a total and a CSV file. It doesn't load the simulator. */
+/** Turns graded submissions into a report sorted by name, with a summary and a CSV file. It doesn't load the simulator. */
 import { formatCsvForExcel } from '../formats/csv.ts';
 import { addToGroup } from '../linearizability/collections.ts';
 import { formatList, pluralize } from '../sim/util/english.ts';
@@ -6,9 +6,9 @@ import { formatStudentId, isGraded, isSameStudent, listStudents, studentKey, stu
 import type { GradeRow } from './types.ts';
 
 export interface ReportRow extends GradeRow {
-  /** The row that the report was given, without the report's notes. */
+  /** The row as it was passed to `createReport`, which adds notes. */
   readonly original: GradeRow;
-  /** Whether another row has the same id, or without an id, the same name. */
+  /** Whether another row has the same student id or, if there is no id, the same name. */
   readonly isRepeated: boolean;
 }
 
@@ -18,7 +18,7 @@ export interface GradeReport {
   readonly passedCount: number;
   /** Such as "2 of 3 submissions passed. Average score: 1.5 of 2." */
   readonly total: string;
-  /** It is '' unless the rows have different maximums. */
+  /** Warns that the rows have different maximum scores. It is '' if they don't. */
   readonly versionWarning: string;
 }
 
@@ -33,20 +33,23 @@ export function createReport(gradedRows: readonly GradeRow[]): GradeReport {
   const rowsByLink = groupRows(sortedRows, ({ link }) => link);
   const rows = sortedRows.map((row) => {
     const submissionCount = rowsByStudent.get(studentKey(row))!.length;
-    const copies = row.link === '' ? [] : rowsByLink.get(row.link)!.filter((other) => !isSameStudent(other, row));
+    const othersWithSameLink =
+      row.link === '' ? [] : rowsByLink.get(row.link)!.filter((other) => !isSameStudent(other, row));
     const notes = [
       ...row.notes,
       ...(row.student?.isLate ? ['Handed in late.'] : []),
       ...(submissionCount > 1 ? [`This ${row.student ? 'student' : 'name'} has ${submissionCount} submissions.`] : []),
-      ...(copies.length > 0 ? [`The same link was handed in by ${listStudents(copies, MAX_LISTED_NAMES)}.`] : []),
+      ...(othersWithSameLink.length > 0
+        ? [`The same link was handed in by ${listStudents(othersWithSameLink, MAX_LISTED_NAMES)}.`]
+        : []),
     ];
     return { ...row, notes, original: row, isRepeated: submissionCount > 1 };
   });
   const passedCount = rows.filter(({ status }) => status === 'passed').length;
-  return { rows, passedCount, total: totalText(rows, passedCount), versionWarning: describeVersions(rows) };
+  return { rows, passedCount, total: summaryOf(rows, passedCount), versionWarning: describeVersions(rows) };
 }
 
-/** The maximums of the graded rows, in ascending order. Editing an assignment between two batches can give several. */
+/** The distinct maximum scores, ascending. There can be several if the assignment was edited after some were graded. */
 export const listMaximums = (rows: readonly GradeRow[]): number[] =>
   [...new Set(rows.filter(isGraded).map(({ maxScore }) => maxScore))].sort((a, b) => a - b);
 
@@ -63,7 +66,7 @@ export function groupRows<Row>(rows: readonly Row[], keyOf: (row: Row) => string
   return groups;
 }
 
-function totalText(rows: readonly GradeRow[], passedCount: number): string {
+function summaryOf(rows: readonly GradeRow[], passedCount: number): string {
   const gradedRows = rows.filter(isGraded);
   const unreadableCount = rows.length - gradedRows.length;
   return [

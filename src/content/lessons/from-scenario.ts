@@ -1,7 +1,8 @@
 /**
  * Builds a lesson from the notes and questions of a scenario, for a presentation or for a link to a question.
  *
- * A story is the list of a scenario's steps that have a note or a question. A marker names a point in a run.
+ * A story is the list of a scenario's steps that have a note or a question. A marker names a point in a run. A
+ * slide's focus selects what its picture shows.
  */
 import type { Focus } from '../../formats/focus.ts';
 import type { ScenarioMetadata } from '../../formats/scenario/metadata.ts';
@@ -122,8 +123,8 @@ function headlineOfAnswer(question: MultipleChoiceQuestion): string {
 }
 
 /**
- * Returns the marker where a picture begins, which is normally the previous step. A timeline of client operations begins
- * one step earlier, because a read is fresh or stale only in comparison with the write before it.
+ * Returns the marker from which a slide shows events, normally the previous step's. A timeline of client operations
+ * begins one step earlier, because a read is fresh or stale only in comparison with the write before it.
  */
 function findFirstMarkerToShow({ views, clients, messages }: Focus, earlierSteps: readonly number[]): RunMarker {
   const comparesOperations = views.join() === 'timeline' && clients !== undefined && messages === undefined;

@@ -18,10 +18,10 @@ export const PAGE_PATHS = {
   help: 'help',
 } as const;
 
-/** Every page except the Playground, whose link is the link of its run. */
+/** Every page except the Playground (the simulator), whose link describes the current run instead of naming a page. */
 export type LinkedPage = keyof typeof PAGE_PATHS;
 
-/** A plan's link, such as `#plan/one-class`, opens Teach with the whole link as its section. */
+/** A link to a lesson plan, such as `#plan/one-class`, opens the Teach page with `plan/one-class` as its section. */
 export const PLAN_SECTION_PREFIX = 'plan/';
 
 /** Returns a hash such as `#practice` or `#help/glossary`. */

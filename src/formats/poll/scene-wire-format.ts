@@ -1,6 +1,6 @@
 /**
  * Translates the scene in a poll's slide to and from version 1 of the poll protocol, because the instructor and a phone
- * may have different builds of the app. It covers every value that a picture reads and that has changed since then.
+ * may have different builds of the app. It converts the names and fields that have changed since version 1.
  * A scene is the simulator data from which the slide's picture is drawn.
  */
 import type { DisabledRuleId } from '../../raft/disabled-rules/index.ts';
@@ -39,7 +39,7 @@ function renameField(record: object, from: string, to: string): object {
   return Object.fromEntries(Object.entries(record).map(([field, value]) => [field === from ? to : field, value]));
 }
 
-/** Derives the fields of an event outcome that the first release doesn't send, from the rule and its facts. */
+/** Derives the fields of an event outcome that version 1 lacks, from the rule and the values that it used (`facts`). */
 function addedOutcomeFields({ what, rule, facts }: Readonly<Record<string, unknown>>): object {
   // `what` is the outcome's kind. Rule SN-7 keeps a log that has the snapshot's last entry, and AE-2 is the
   // AppendEntries consistency check.

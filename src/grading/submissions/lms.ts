@@ -7,13 +7,13 @@ export interface LmsFileOwner extends LmsFileName {
   readonly isFullName: boolean;
 }
 
-/** `rootLength` is the length of the folder that all documents share. */
+/** `rootLength` is the number of characters in the path of the folder that contains all documents. */
 export function findLmsFileOwner(document: SubmittedDocument, rootLength: number): LmsFileOwner | null {
   const rootDepth = document.path.slice(0, rootLength).split('/').length - 1;
   for (const [depth, pathSegment] of document.path.split('/').entries()) {
     const fileName = readLmsFileName(pathSegment);
     if (fileName === null) continue;
-    // The instructor's own name for that folder or archive, or for a list, can look like one of Canvas's.
+    // A name that the instructor gave to the root folder, an archive or a spreadsheet can look like a Canvas file name.
     const isAmbiguous = fileName.lms === 'canvas' && !fileName.isLate && !isAnonymousCanvasId(fileName.id);
     if (isAmbiguous && (depth < rootDepth || isSpreadsheet(pathSegment))) continue;
     const fullName = findFullName(fileName, pathSegment, document);
@@ -28,10 +28,10 @@ function findFullName(
   { text, title = '' }: SubmittedDocument,
 ): string | undefined {
   if (lms === 'moodle') return name;
-  // The receipt starts with "Name: Student 1 (student1)".
+  // Blackboard adds a receipt, a text file that starts with "Name: Student 1 (student1)".
   if (lms === 'blackboard')
     return pathSegment === `${attempt}.txt` ? /^[^:\n]{1,20}: (.{1,200}) \(/.exec(text)?.[1] : undefined;
-  // A page's title ends with the full name, which counts if it has the same letters as the file name.
+  // A submitted HTML page's title ends with the full name, which counts if it has the same letters as the file name.
   const fullName = title.split(': ').at(-1)!.slice(0, 200);
   return fullName !== '' && hasSameLetters(fullName, name) ? fullName : undefined;
 }

@@ -1,5 +1,6 @@
 /**
- * Validates stored branches, which are untrusted input. An invalid branch is dropped together with its descendants.
+ * Validates stored branches, which are untrusted input. A branch is an alternative continuation of a run that forks
+ * from its parent branch. An invalid branch is dropped together with its descendants.
  */
 import { isInteger, isRecord } from '../../sim/util/validation.ts';
 import { isBefore } from '../record/moment.ts';
@@ -10,7 +11,7 @@ import { MAX_BRANCH_NAME_LENGTH } from './management.ts';
 import { type BranchId, type StoredBranch, type StoredBranches, NO_BRANCH } from './types.ts';
 
 interface ParsedBranches {
-  /** The valid branches; null if the shown branch is not among them. */
+  /** The valid branches; null if the branch that the user had selected (`shownId`) is not among them. */
   readonly validBranches: StoredBranches | null;
   /** One message for each problem found. */
   readonly problems: readonly string[];

@@ -19,11 +19,11 @@ import type { OperationBar, LinearizationTail, CheckedTimeRange } from '../clien
 /** More bars could not be told apart on screen, and would make the worker's reply too large. */
 const MAX_BARS = 200;
 /**
- * Up to this many operations, those after a conflict get linearization points too, which requires checking the whole
+ * Up to this many operations, those after a violation get linearization points too, which requires checking the whole
  * history.
  */
 const SHORT_HISTORY_LENGTH = 150;
-/** The limits for the linearization list. */
+/** The limits for the list of operations in linearization order. */
 const MAX_LISTED_OPERATIONS = 8;
 const MAX_PENDING_OPERATIONS = 3;
 
@@ -71,8 +71,8 @@ function requiredLength(order: readonly LinearizedCall[], { events, clients }: W
   return end;
 }
 
-/** Returns the linearization points in the given range of events, by operation id. */
-function pointsBetween(history: History, firstEvent: EventId, before: EventId): Map<number, number> {
+/** Returns the linearization points from `firstEvent` up to but excluding `endEvent`, by operation id. */
+function pointsBetween(history: History, firstEvent: EventId, endEvent: EventId): Map<number, number> {
   const { world, linearization } = history;
   if (
     checkLinearizability(history).kind === 'notLinearizable' &&
@@ -84,15 +84,15 @@ function pointsBetween(history: History, firstEvent: EventId, before: EventId): 
   const linearizedCalls = [...linearization.keys.values()].flatMap(({ order }) =>
     order.slice(
       countLinearizedBefore(order, firstEvent),
-      Math.min(countLinearizedBefore(order, before), requiredLength(order, world)),
+      Math.min(countLinearizedBefore(order, endEvent), requiredLength(order, world)),
     ),
   );
   return new Map(linearizedCalls.map(({ id, point }) => [id, point]));
 }
 
 /**
- * Converts the checker's event-based points to times. It interpolates between requests and responses, so each point
- * stays inside its bar and in order.
+ * Converts the checker's points, which are fractional event ids, to times. It interpolates between requests and
+ * responses, so each point stays inside its bar and in order.
  */
 function pointToTimeConverter({ world }: History, operations: readonly SimOperation[]): (point: number) => Micros {
   const knownTimes = operations

@@ -31,7 +31,7 @@ export const PLANNED_CAUSES: readonly CauseId[] = ['transfer', 'stopped', 'remov
 
 interface LossGroup {
   readonly reason: keyof typeof REASONS;
-  /** The server that deposed the leaders, or otherwise the leader. */
+  /** The server whose campaigns deposed the leaders. If there is none, the leader that lost its leadership. */
   readonly server: ServerKey;
   count: number;
   last: LeaderLoss;
@@ -42,6 +42,7 @@ export function describeLosses(run: OrderedRun, tenures: readonly Tenure[], labe
   tenures.forEach((tenure, position) => {
     const loss = findLoss(run, tenure, tenures[position + 1]);
     if (loss === null) return;
+    // `slowReportPositions` are the positions of log lines that report that the leader was slow.
     const reason = loss.slowReportPositions.length > 0 ? 'slow' : loss.reason;
     const server = (reason === 'higherTerm' && loss.campaignCount > 0 ? deposerOf(run, loss) : null) ?? tenure.server;
     const key = `${reason} ${server} ${server === tenure.server}`;
@@ -55,16 +56,16 @@ export function describeLosses(run: OrderedRun, tenures: readonly Tenure[], labe
 
 function describeGroup(run: OrderedRun, { reason, server, count, last }: LossGroup, label: Labeler): DiagnosisDraft {
   const [cause, circumstance] = REASONS[reason];
-  const { tenure, next } = last;
-  const when = count > 1 ? ` ${formatTimes(count)}` : tenure.term === null ? '' : ` in term ${tenure.term}`;
+  const { tenure, next: nextTenure } = last;
+  const countOrTerm = count > 1 ? ` ${formatTimes(count)}` : tenure.term === null ? '' : ` in term ${tenure.term}`;
   const headline =
     server === tenure.server
-      ? `${label(server)} lost leadership${when}${circumstance && ` ${circumstance}`}`
-      : `${label(server)} deposed the leader${when}`;
-  const isExplained = !['timeout', 'notLogged', 'higherTerm'].includes(cause);
-  const serversWorthReading = isExplained
+      ? `${label(server)} lost leadership${countOrTerm}${circumstance && ` ${circumstance}`}`
+      : `${label(server)} deposed the leader${countOrTerm}`;
+  const isCauseKnown = !['timeout', 'notLogged', 'higherTerm'].includes(cause);
+  const serversWorthReading = isCauseKnown
     ? []
-    : [tenure.server, deposerOf(run, last) ?? next?.server].filter((key) => key !== undefined);
+    : [tenure.server, deposerOf(run, last) ?? nextTenure?.server].filter((key) => key !== undefined);
   const text = `${count > 1 ? 'The last time: ' : ''}${describeLoss(run, last, label)}`;
   return { cause, headline, text, servers: [server], count, positions: citedPositionsOf(last), serversWorthReading };
 }

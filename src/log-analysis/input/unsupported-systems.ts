@@ -2,10 +2,13 @@
 
 export type UnsupportedSystem = 'Kafka' | 'TiKV' | 'NATS';
 
-/** The sentences of raft-rs are ported from etcd's library. Older versions even put the server's id before them. */
+/**
+ * Matches a line from TiKV. Its Raft library, raft-rs, is a port of etcd's and logs the same messages, so such a line
+ * could be mistaken for etcd's.
+ */
 export const TIKV_LINE = /\braft\.rs:\d|\[region \d+\] \d|\[(?:region|raft)_id=\d|Welcome to TiKV/;
 
-const SIGNS: readonly (readonly [UnsupportedSystem, RegExp])[] = [
+const LINE_PATTERNS: readonly (readonly [UnsupportedSystem, RegExp])[] = [
   [
     'Kafka',
     /\[(?:RaftManager|QuorumController) (?:id|nodeId)=\d|\((?:org\.apache\.)?kafka\.[\w.$]+\)|apache\.kafka\.raft/,
@@ -17,4 +20,4 @@ const SIGNS: readonly (readonly [UnsupportedSystem, RegExp])[] = [
 const MAX_SEARCHED_LENGTH = 1000;
 
 export const findUnsupportedSystem = (line: string): UnsupportedSystem | null =>
-  SIGNS.find(([, sign]) => sign.test(line.slice(0, MAX_SEARCHED_LENGTH)))?.[0] ?? null;
+  LINE_PATTERNS.find(([, pattern]) => pattern.test(line.slice(0, MAX_SEARCHED_LENGTH)))?.[0] ?? null;

@@ -15,16 +15,17 @@ const CAMPAIGN_DELAY_MS = 5000;
  */
 export function isFiltered(run: OrderedRun): boolean {
   const { observations } = run;
-  const timeoutsWithoutCampaign = new Map<ServerKey, number>();
+  // For each server, the position of a timeout that no line with its new role has followed yet.
+  const pendingTimeoutIndexes = new Map<ServerKey, number>();
   const lastRoles = new Map<ServerKey, string>();
   let [timeouts, campaigns, missingCampaigns, repeatedCampaigns] = [0, 0, 0, 0];
   observations.forEach(({ server, role, event }, index) => {
     if (event?.type === 'timeout' || event?.type === 'transferReceived') {
       timeouts++;
-      if (timeoutsWithoutCampaign.has(server)) missingCampaigns++;
-      timeoutsWithoutCampaign.set(server, index);
+      if (pendingTimeoutIndexes.has(server)) missingCampaigns++;
+      pendingTimeoutIndexes.set(server, index);
     } else if (role !== undefined) {
-      timeoutsWithoutCampaign.delete(server);
+      pendingTimeoutIndexes.delete(server);
       if (role === 'candidate' || role === 'preCandidate') campaigns++;
       // A candidate that logs its role again has started a new campaign, unless the line reports another server's vote.
       const isPeerVote = event?.type === 'vote' && event.voter !== server;
@@ -32,9 +33,9 @@ export function isFiltered(run: OrderedRun): boolean {
       lastRoles.set(server, role);
     }
   });
-  for (const index of timeoutsWithoutCampaign.values())
+  for (const index of pendingTimeoutIndexes.values())
     if (!areWithin(run, index, observations.length - 1, CAMPAIGN_DELAY_MS)) missingCampaigns++;
-  // hashicorp/raft logs a timeout as a warning, and each role as information.
+  // hashicorp/raft logs timeouts at level WARN and roles at level INFO, so a log without INFO lines has no roles.
   const hasOnlyWarnings = run.format === 'hashicorp' && timeouts > 0 && lastRoles.size === 0;
   return missingCampaigns > campaigns || hasOnlyWarnings || (timeouts === 0 && repeatedCampaigns > 1);
 }

@@ -1,6 +1,7 @@
 /**
  * Turns the conditions of the simulator's "Run until" menu, such as "a leader is elected", into search goals. A target
- * is the goal of a search, together with what the model must track to recognize it.
+ * is the goal of a search, together with what the model must track to recognize it. A world is the simulator's
+ * complete state, and ghost state is a record of the past that no server can see.
  */
 import { predicateFor } from '../../sim/conditions/predicates/index.ts';
 import { haveAppliedSameLog } from '../../sim/conditions/predicates/replication.ts';
@@ -45,10 +46,12 @@ function isAlreadyTrue(world: World, { name, args }: NamedCondition): boolean {
 
 function becomesTrueTarget(preparedWorld: World, condition: NamedCondition): SearchTarget {
   const { name, args } = condition;
+  // What the condition needs to observe, such as one server, the whole cluster or messages.
   const scope = SUPPORTED_CONDITIONS[name];
   return {
     ghostObserver: NO_GHOST_STATE,
     goal: goalForCondition(preparedWorld, condition),
+    // The search treats servers as interchangeable, except for one that the condition names.
     distinguishedServers: args['server'] ? [Number(args['server'])] : [],
     observesCrashes: scope === 'crashes' || scope === 'cluster',
     observesDeliveries: scope === 'messages',
@@ -85,6 +88,7 @@ function goalForCondition(preparedWorld: World, { name, args }: NamedCondition):
 
   const replayIfRelevant = memoizeByEvent((event): SimEvent | null => {
     const simEvent = replayEvent(world, ghost, event);
+    // `marks` has a bit for each kind of change that the event caused.
     return (simEvent.marks & (EventMark.roleChange | EventMark.vote | EventMark.apply)) === 0 ? null : simEvent;
   });
   const matchesStep = ({ before, events }: ModelStep): boolean => {

@@ -1,9 +1,10 @@
 /**
  * Runs the simulator's safety checks and their ghost state as a search observer.
  *
- * Each event is replayed in a simulator world so that the checks can run.
+ * Each event is replayed in a world (the simulator's complete state) so that the checks can run.
  * The ghost state is the global record of leaders, entries and commits that no server can see. An observer updates it
- * after each event of a search. A shape is a hash that keeps server ids apart from all other data.
+ * after each event of a search. A shape is a hash that stores server ids separately, so that the search can recognize
+ * states that differ only in how the servers are numbered.
  */
 import { addConfigurationShape, entryShape, logShape } from '../engine/value-shapes.ts';
 import { isLeading } from '../engine/predicates.ts';
@@ -34,7 +35,8 @@ export interface SafetyGhostState {
  * The parts of the ghost state that a search can track.
  * - `leaders`: the leaders of each term.
  * - `committedEntries`: the committed entries, and the acknowledgments that decide future commits.
- * - `laterCommits`: further commits at indexes that are already committed, which matter only in runs that are not safe.
+ * - `laterCommits`: further commits at indexes that are already committed, which matter only if a rule was turned off
+ *   or a disk lost data.
  * - `createdEntries`: every entry ever created.
  * - `appliedEntries`: the first entry applied at each index.
  */
@@ -68,16 +70,16 @@ export function safetyObserver(
         toArray(world.violations).some((violation) => violation.check === id && !comparesStateMachines(violation)),
     );
   // Ignore terms that every server has left. Nothing more can happen in them, unless a server forgets its term.
-  const terms = preparedWorld.nodes.map(({ durable }) => durable.currentTerm);
-  const firstTerm = preparedWorld.hasLostSafetyGuarantees ? 0 : Math.min(...terms);
+  const termsOnDisk = preparedWorld.nodes.map(({ durable }) => durable.currentTerm);
+  const oldestRelevantTerm = preparedWorld.hasLostSafetyGuarantees ? 0 : Math.min(...termsOnDisk);
   const tracksLaterCommits = trackedFields.has('laterCommits') && preparedWorld.hasLostSafetyGuarantees;
   // Up to this index, further acknowledgments and commits don't matter to the search.
   const settledIndex = ({ committedRecords }: GhostState): Index => (tracksLaterCommits ? 0 : committedRecords.length);
-  const startIndex = settledIndex(preparedWorld.ghostState!);
+  const initialSettledIndex = settledIndex(preparedWorld.ghostState!);
   return {
     initialState: { checkerState: world.ghostState!, violatedProperties: findViolations([]) },
     ghostUpdateKey: (event) =>
-      trackedFields.size + properties.length === 0 ? null : ghostUpdateKey(event, preparedWorld, startIndex),
+      trackedFields.size + properties.length === 0 ? null : ghostUpdateKey(event, preparedWorld, initialSettledIndex),
     nextState({ checkerState, violatedProperties }, event) {
       replayEvent(world, checkerState, event, trackedFields.has('appliedEntries'));
       return { checkerState: world.ghostState!, violatedProperties: findViolations(violatedProperties) };
@@ -89,7 +91,7 @@ export function safetyObserver(
         for (const { records } of checkerState.laterCommits) addShapes(shape, entryListShape(records));
       if (trackedFields.has('appliedEntries')) addShapes(shape, entryListShape(checkerState.firstApplications));
       const activeTerms = [...allTerms(checkerState)]
-        .filter(({ term }) => term >= firstTerm)
+        .filter(({ term }) => term >= oldestRelevantTerm)
         .sort((a, b) => a.term - b.term);
       for (const { term, leaders, entryRanges } of activeTerms) {
         if (trackedFields.has('createdEntries'))

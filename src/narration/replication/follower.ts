@@ -1,4 +1,4 @@
-/** Text for AppendEntries at a follower (§5.3). */
+/** Text for AppendEntries at a follower (§5.3). A sentence consists of a rule's id, a headline and a reason. */
 import { NO_TERM } from '../../raft/core/ids.ts';
 import type { Index, ServerId, Term } from '../../raft/core/types.ts';
 import { plural } from '../../sim/util/english.ts';
@@ -10,17 +10,17 @@ import { rejectionSentence, type SentenceWriters, actionSentence } from '../core
 const NOTHING_TO_CHECK = richText`The consistency check always passes when prevLogIndex is 0.`;
 
 export const FOLLOWER_SENTENCES = {
-  receivesHeartbeat: ({ leader, term, hasNoElectionTimer: hasNoTimer }, me) =>
+  receivesHeartbeat: ({ leader, term, hasNoElectionTimer }, me) =>
     actionSentence(
-      'AE-6',
+      'AE-6', // Heartbeats
       richText`${serverRef(me)} receives a heartbeat from ${serverRef(leader)}`,
-      hasNoTimer
+      hasNoElectionTimer
         ? richText`${serverRef(leader)} is the leader of term ${termRef(term)}. ${serverRef(me)} is not a voter, so it has no election timer to reset.`
         : richText`${serverRef(leader)} is the leader of term ${termRef(term)}, so ${serverRef(me)} resets its election timer.`,
     ),
   storesEntries: ({ firstIndex, lastIndex }, me) =>
     actionSentence(
-      'AE-4',
+      'AE-4', // Appending new entries
       richText`${serverRef(me)} appends ${entryRangeText(firstIndex, lastIndex)} to its log`,
       firstIndex === 1
         ? richText`No entry precedes entry 1, so the consistency check passes.`
@@ -28,7 +28,7 @@ export const FOLLOWER_SENTENCES = {
     ),
   alreadyHasEntries: ({ lastIndex }, me) =>
     actionSentence(
-      'AE-8',
+      'AE-8', // Idempotent AppendEntries
       richText`${serverRef(me)} leaves its log unchanged`,
       lastIndex === 0
         ? richText`The AppendEntries request contains no entries.`
@@ -43,13 +43,13 @@ export const FOLLOWER_SENTENCES = {
     ),
   deletesEntries: ({ firstIndex, lastIndex, terms: [firstTerm = NO_TERM] }, me) =>
     actionSentence(
-      'AE-3',
+      'AE-3', // Conflict truncation
       richText`${serverRef(me)} deletes ${entryRangeText(firstIndex, lastIndex)} from its log`,
       richText`${serverRef(me)}’s entry ${firstIndex}, from term ${termRef(firstTerm)}, conflicts with the leader’s entry at that index.`,
     ),
   learnsCommit: ({ firstIndex, lastIndex, leader }, me) =>
     actionSentence(
-      'AE-5',
+      'AE-5', // Follower commitIndex update
       richText`${serverRef(me)} learns that ${entryRangeText(firstIndex, lastIndex)} ${plural(lastIndex - firstIndex + 1, 'is', 'are')} committed`,
       richText`${serverRef(me)} advances commitIndex to ${lastIndex} based on the leaderCommit in ${serverRef(leader)}’s AppendEntries.`,
     ),
@@ -63,16 +63,17 @@ export const stepsDownAndRemoves = (me: ServerId, firstIndex: Index, lastIndex: 
 export const treatsAsCommitted = (me: ServerId, firstIndex: Index, lastIndex: Index): RichText =>
   richText`${serverRef(me)} treats ${entryRangeText(firstIndex, lastIndex)} as committed`;
 
-const otherTermAt = (me: ServerId, index: Index, term: Term, ownTerm: Term): RichText =>
+const termMismatchText = (me: ServerId, index: Index, term: Term, ownTerm: Term): RichText =>
   richText`${serverRef(me)}’s entry at prevLogIndex ${index} is from term ${termRef(ownTerm)}, but prevLogTerm is ${termRef(term)}`;
 
-const noEntryAt = (me: ServerId, index: Index, term: Term, lastIndex: Index): RichText =>
+const missingEntryText = (me: ServerId, index: Index, term: Term, lastIndex: Index): RichText =>
   richText`${serverRef(me)}’s log ${lastIndex === 0 ? 'is empty' : richText`ends at index ${lastIndex}`}, so it has no entry from term ${termRef(term)} at prevLogIndex ${index}`;
 
 const CHECK_IS_OFF = 'The consistency check for this kind of request is turned off.';
 
 /** The text for each rule id, built from the named values (facts) that the rule reported at server `me`. */
 export const FOLLOWER_RULE_TEXT: RuleNarrations = {
+  // Stale AppendEntries
   'AE-1': {
     whenRejected: textFromFacts(
       ['term', 'currentTerm', 'leaderId'],
@@ -97,6 +98,7 @@ export const FOLLOWER_RULE_TEXT: RuleNarrations = {
       'ignores',
     ],
   },
+  // Consistency check
   'AE-2': {
     whenApplied: [
       ...textFromFacts(
@@ -114,25 +116,25 @@ export const FOLLOWER_RULE_TEXT: RuleNarrations = {
       ['prevLogIndex', 'prevLogTerm', 'ownTerm', 'ownLastIndex'],
       (me, index, term, ownTerm, ownLastIndex) =>
         index > ownLastIndex
-          ? richText`${noEntryAt(me, index, term, ownLastIndex)}, and the consistency check fails.`
-          : richText`${otherTermAt(me, index, term, ownTerm)}, so the consistency check fails.`,
+          ? richText`${missingEntryText(me, index, term, ownLastIndex)}, and the consistency check fails.`
+          : richText`${termMismatchText(me, index, term, ownTerm)}, so the consistency check fails.`,
     ),
     rejectionReason: textFromFacts(
       ['prevLogIndex', 'prevLogTerm', 'ownTerm', 'ownLastIndex'],
       (me, index, term, ownTerm, ownLastIndex) =>
         index > ownLastIndex
           ? richText`${serverRef(me)} has no entry at prevLogIndex ${index}.`
-          : richText`${otherTermAt(me, index, term, ownTerm)}.`,
+          : richText`${termMismatchText(me, index, term, ownTerm)}.`,
     ),
     outcomesThatCauseRejection: ['storesEntries', 'deletesEntries', 'appendsCommand'],
     whenDisabled: [
       ...textFromFacts(
         ['prevLogIndex', 'prevLogTerm', 'ownTerm'],
-        (me, index, term, ownTerm) => richText`${otherTermAt(me, index, term, ownTerm)}. ${CHECK_IS_OFF}`,
+        (me, index, term, ownTerm) => richText`${termMismatchText(me, index, term, ownTerm)}. ${CHECK_IS_OFF}`,
       ),
       ...textFromFacts(
         ['prevLogIndex', 'prevLogTerm', 'ownLastIndex'],
-        (me, index, term, lastIndex) => richText`${noEntryAt(me, index, term, lastIndex)}. ${CHECK_IS_OFF}`,
+        (me, index, term, lastIndex) => richText`${missingEntryText(me, index, term, lastIndex)}. ${CHECK_IS_OFF}`,
       ),
     ],
     outcomesExplainedWhenDisabled: [
@@ -143,6 +145,7 @@ export const FOLLOWER_RULE_TEXT: RuleNarrations = {
       'learnsCommit',
     ],
   },
+  // Conflict truncation
   'AE-3': {
     whenApplied: textFromFacts(
       ['from', 'to'],
@@ -150,7 +153,7 @@ export const FOLLOWER_RULE_TEXT: RuleNarrations = {
         richText`${serverRef(me)}’s entry ${from} conflicts with the leader’s, so ${serverRef(me)} deletes ${from === to ? 'it' : entryRangeText(from, to)}.`,
     ),
     whenDisabled: [
-      ...textFromFacts(['kept'], keepsConflict),
+      ...textFromFacts(['kept'], keptConflictText),
       ...textFromFacts(
         ['from'],
         (me, from) =>
@@ -165,6 +168,7 @@ export const FOLLOWER_RULE_TEXT: RuleNarrations = {
       'learnsCommit',
     ],
   },
+  // Appending new entries
   'AE-4': {
     whenApplied: textFromFacts(
       ['from', 'to'],
@@ -177,6 +181,7 @@ export const FOLLOWER_RULE_TEXT: RuleNarrations = {
         richText`${serverRef(me)} already had entry ${from}, but deletes it and appends it again. ${disabledRuleNote('truncatesAlways')}`,
     ),
   },
+  // Follower commitIndex update
   'AE-5': {
     whenApplied: textFromFacts(['leaderCommit', 'commitIndex'], (me, leaderCommit, commitIndex) =>
       leaderCommit === commitIndex
@@ -190,15 +195,16 @@ export const FOLLOWER_RULE_TEXT: RuleNarrations = {
     ),
     outcomesExplainedWhenDisabled: ['learnsCommit'],
   },
+  // Idempotent AppendEntries
   'AE-8': {
     whenApplied: textFromFacts(
       ['from', 'to'],
       (me, from, to) => richText`${serverRef(me)} already has ${entryRangeText(from, to)}, so its log does not change.`,
     ),
-    whenDisabled: textFromFacts(['kept'], keepsConflict),
+    whenDisabled: textFromFacts(['kept'], keptConflictText),
   },
 };
 
-function keepsConflict(me: ServerId, keptIndex: Index): RichText {
+function keptConflictText(me: ServerId, keptIndex: Index): RichText {
   return richText`${serverRef(me)} keeps its own entry ${keptIndex}, although that entry conflicts with the leader’s. ${disabledRuleNote('keepsConflicts')}`;
 }

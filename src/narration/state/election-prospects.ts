@@ -17,8 +17,8 @@ import {
 
 /** Whether a candidate can win with the votes it has, those in flight, and those that reachable voters may yet grant. */
 export function mayStillWin(view: ClusterView, { id, currentTerm, votes }: ServerView): boolean {
-  // Assume that it can win if some messages are not listed, if votes from other terms count, or if a server has just
-  // resumed and is about to process its queued messages.
+  // Assume that it can win if `view` omits some messages in flight, if votes from other terms count, or if a paused
+  // server has just resumed and is about to process its queued messages.
   const hasResumed = serversOf(view).some(
     ({ status, statusChangedAt }) => status === 'up' && statusChangedAt === view.clock,
   );
@@ -45,7 +45,8 @@ export function mayStillWin(view: ClusterView, { id, currentTerm, votes }: Serve
 
 /**
  * If voters with more up-to-date logs (§5.4.1) and voters that are down leave the candidate short of a quorum, returns
- * both lists. Returns null if logs play no part, or if a rule is turned off.
+ * both lists. `down` is empty if the logs are enough to explain it. Returns null if logs play no part, or if a rule is
+ * turned off.
  */
 export function unavailableVoters(
   view: ClusterView,
@@ -55,14 +56,14 @@ export function unavailableVoters(
   const voters = allVotersIn(configurationKnownTo(view, id).configuration);
   // A vote that was granted still counts, whatever has happened to the voter since. A voter in a later term no longer
   // shows how it voted.
-  const undecided = serversOf(view).filter(
+  const votersWithoutGrant = serversOf(view).filter(
     (voter) =>
       voters.includes(voter.id) &&
       votes[voter.id] !== Vote.granted &&
       (voter.currentTerm < currentTerm || (voter.currentTerm === currentTerm && voter.votedFor !== id)),
   );
-  const down = undecided.filter(({ status }) => status === 'down').map((voter) => voter.id);
-  const moreUpToDate = undecided
+  const down = votersWithoutGrant.filter(({ status }) => status === 'down').map((voter) => voter.id);
+  const moreUpToDate = votersWithoutGrant
     .filter((voter) => voter.status !== 'down' && !isLogAsUpToDate({ lastTerm, lastIndex }, voter))
     .map((voter) => voter.id);
   const hasQuorumWithout = (excluded: readonly ServerId[]) =>

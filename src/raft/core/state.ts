@@ -35,8 +35,8 @@ export function createPersistentState(currentTerm: Term, votedFor: ServerId, log
 export const initialPersistentState = (): Persistent => createPersistentState(0, NOBODY, emptyLog());
 
 /**
- * Rule PS-4: the volatile state after a start or restart. commitIndex and lastApplied start at 0, or at the end of the
- * snapshot, whose entries count as committed and applied.
+ * The volatile state after a start or restart. By rule PS-4, commitIndex and lastApplied start at 0, or at the end of
+ * the snapshot, whose entries count as committed and applied.
  */
 export const initialVolatileState = (log: Log, writes: Writes): Volatile => ({
   commitIndex: log.base.index,
@@ -47,7 +47,10 @@ export const initialVolatileState = (log: Log, writes: Writes): Volatile => ({
   reads: undefined,
 });
 
-/** The progress of a disk that has completed every write, up to and including `lastWrite`. */
+/**
+ * The progress of a disk that has completed every write, up to and including `lastWrite`. Each field is a write's id:
+ * the last one issued, the last one completed, and those that contain the current term and the current log.
+ */
 export function completedWrites(lastWrite: WriteId): Writes {
   return { issued: lastWrite, written: lastWrite, term: lastWrite, log: lastWrite };
 }
@@ -68,7 +71,7 @@ export function createFollowerRole(hasRecentLeaderContact: boolean, partialSnaps
 /** Whether the role is a follower that has heard from the leader within the minimum election timeout. */
 export const isFollowerInContact = (role: Role): boolean => role.name === 'follower' && role.hearsLeader === true;
 
-/** SN-5: returns the chunks that a follower has received so far, if any. */
+/** Returns the snapshot chunks that a follower has received so far, if any. */
 export const partialSnapshotOf = (role: Role): PartialSnapshot | null =>
   role.name === 'follower' ? (role.receiving ?? null) : null;
 
@@ -100,7 +103,10 @@ export function withProgress(leader: Leader, changed: Partial<ReplicationProgres
 export const withPendingRequests = (leader: Leader, pending: readonly PendingRequest[]): Leader =>
   createLeaderRole(leader, pending, leader.extras);
 
-/** The extras of a leader in basic Raft. */
+/**
+ * A leader's extras are its state for extensions: the servers `heard` from for CheckQuorum, the target of a leadership
+ * transfer, the snapshots that it is `sending`, and queued membership `changes`. In basic Raft, they are all empty.
+ */
 export const NO_EXTRAS: LeaderExtras = { heard: [], transferee: NOBODY, sending: [], changes: [], catchUp: null };
 
 /** Tolerates leader states from older versions of the package, which have no `extras` field. */

@@ -12,67 +12,72 @@ import { isUpToDate, sendTimeoutNowIfTarget } from '../replication/timeout-now.t
 import { canCampaign } from '../roles/election-timer.ts';
 import { startElection } from './candidate.ts';
 
+const NO_COMMANDS_DURING_TRANSFER_RULE = 'LT-1';
+const TIMEOUT_NOW_RULE = 'LT-3';
+const TRANSFER_TIMEOUT_RULE = 'LT-4';
+
 export const TRANSFER_RULES = {
-  /** Rule LT-1: a leader accepts commands only while no transfer is in progress. */
+  /** A leader accepts commands only while no transfer is in progress. */
   acceptsCommands: (transferee: ServerId): boolean => transferee === NOBODY,
-  /** LT-3: only a follower starts an election on TimeoutNow. */
+  /** Only a follower starts an election on TimeoutNow. */
   obeysTimeoutNow: (role: RoleName): boolean => role === 'follower',
 };
 
-const reportTimeoutNowObeyed = reporterOf('LT-3');
+const reportTimeoutNowObeyed = reporterOf(TIMEOUT_NOW_RULE);
 
 /**
- * LT-1, LT-2: stops accepting commands and brings the target's log up to date. A request for a different target aborts
- * the current transfer first, and a request for the leader itself only aborts it. Repeating the same target does not
- * extend the deadline.
+ * Stops accepting commands and brings the target's log up to date (transfer target catch-up, LT-2). A request for a
+ * different target aborts the current transfer first, and a request for the leader itself only aborts it. Repeating the
+ * same target does not extend the deadline.
  */
 export function transferLeadership(context: StepContext, to: ServerId): void {
   const { id, volatile } = context.server;
   const { role, leaderId } = volatile;
   const isVoter = isVoterIn(configurationOf(context.server, context.options), to);
   if (role.name !== 'leader' || !isVoter || to === leaderExtrasOf(role).transferee) {
-    reportRejected(context, 'LT-1', { transferee: to, leaderId });
+    reportRejected(context, NO_COMMANDS_DURING_TRANSFER_RULE, { transferee: to, leaderId });
     return;
   }
   const leaderWithoutTransfer = abortAnyTransfer(context, role);
   if (to === id) {
-    reportRejected(context, 'LT-1', { transferee: to, leaderId });
+    reportRejected(context, NO_COMMANDS_DURING_TRANSFER_RULE, { transferee: to, leaderId });
     return;
   }
-  reportTookEffect(context, 'LT-1', { transferee: to });
+  reportTookEffect(context, NO_COMMANDS_DURING_TRANSFER_RULE, { transferee: to });
   const leader = withExtras(leaderWithoutTransfer, { transferee: to });
   changeRole(context, leader);
+  // The leader's election timer serves as the deadline of the transfer.
   emitEffect(context, SET_ELECTION_TIMER);
   if (isUpToDate(context, leader.matchIndex[to]!)) sendTimeoutNowIfTarget(context, to);
   else sendAppendEntries(context, leader, to);
 }
 
-/** LT-1: whether the leader rejects a client's command because a transfer is in progress. Reports the rejection. */
+/** Whether the leader rejects a client's command because a transfer is in progress. Reports the rejection. */
 export function rejectsCommandDuringTransfer(context: StepContext, leader: Leader): boolean {
   const { transferee } = leaderExtrasOf(leader);
   if (activeRules(TRANSFER_RULES, context.options).acceptsCommands(transferee)) return false;
-  reportRejected(context, 'LT-1', { transferee });
+  reportRejected(context, NO_COMMANDS_DURING_TRANSFER_RULE, { transferee });
   return true;
 }
 
-/** LT-4: aborts a transfer that timed out or was canceled, so the leader accepts commands again. */
+/** Aborts a transfer that timed out or was canceled, so the leader accepts commands again. */
 export function abortAnyTransfer(context: StepContext, leader: Leader): Leader {
   const { transferee } = leaderExtrasOf(leader);
   if (transferee === NOBODY) return leader;
-  reportTookEffect(context, 'LT-4', { transferee });
+  reportTookEffect(context, TRANSFER_TIMEOUT_RULE, { transferee });
   const resumedLeader = withExtras(leader, { transferee: NOBODY });
   changeRole(context, resumedLeader);
   return resumedLeader;
 }
 
-/** LT-3: starts an election immediately and skips PreVote (PV-6), unless the request is from another term. */
+/** Starts an election immediately, unless the request is from another term. It skips PreVote, as rule PV-6 requires. */
 export function handleTimeoutNowRequest(context: StepContext, request: TimeoutNowRequest): void {
   const { server, options } = context;
   const { currentTerm } = server.persistent;
   const rules = activeRules(TRANSFER_RULES, options);
   const mayStartElection = rules.obeysTimeoutNow(server.volatile.role.name) && canCampaign(server, options);
   if (request.term !== currentTerm || !mayStartElection) {
-    reportRejected(context, 'LT-3', { term: request.term, currentTerm });
+    reportRejected(context, TIMEOUT_NOW_RULE, { term: request.term, currentTerm });
     return;
   }
   reportTimeoutNowObeyed(context);

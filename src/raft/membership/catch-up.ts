@@ -13,10 +13,12 @@ import { type CatchUp, type Index, type Leader, NO_INDEX, type ServerId } from '
 import { sendAppendEntries } from '../replication/leader.ts';
 import { snapshotTransferTo, withoutSnapshotTransfersTo } from '../replication/snapshot-chunks.ts';
 
+const NEW_SERVER_CATCH_UP_RULE = 'MC-7';
+
 export const CATCH_UP_RULES = {
-  /** Rule MC-7: a new server catches up before it becomes a voter. */
+  /** A new server catches up before it becomes a voter. */
   mustCatchUp: (): boolean => true,
-  /** MC-7: a server's progress gives the round more time only if that server had not finished the round. */
+  /** A server's progress gives the round more time only if that server had not finished the round. */
   progressExtendsRound: (wasLagging: boolean): boolean => wasLagging,
 };
 
@@ -24,12 +26,12 @@ const FIRST_ROUND = 1;
 const MAX_ROUNDS = 10;
 
 /**
- * Whether the new servers have caught up, which the released field `isLevel` records. The change may still have to wait
- * for a commit (MC-4, MC-5).
+ * Whether the new servers have caught up, which the field `isLevel` records. The membership change may still have to
+ * wait until the previous change, and an entry from the leader's term, are committed.
  */
 export const hasCompletedCatchUp = (leader: Leader): boolean => leaderExtrasOf(leader).catchUp?.isLevel === true;
 
-/** MC-7: whether these servers have caught up. If they have not, starts or continues the catch-up. */
+/** Whether these servers have caught up. If they have not, starts or continues the catch-up. */
 export function haveCaughtUp(context: StepContext, servers: readonly ServerId[]): boolean {
   const leader = context.server.volatile.role as Leader;
   if (servers.length === 0 || !activeRules(CATCH_UP_RULES, context.options).mustCatchUp()) return true;
@@ -45,7 +47,7 @@ export function haveCaughtUp(context: StepContext, servers: readonly ServerId[])
     else beginCatchUpRound(context, leader, catchUp.servers, catchUp.round + 1);
     return false;
   }
-  reportTookEffect(context, 'MC-7', { round: catchUp.round, upTo: catchUp.upTo });
+  reportTookEffect(context, NEW_SERVER_CATCH_UP_RULE, { round: catchUp.round, upTo: catchUp.upTo });
   emitEffect(context, CLEAR_MIN_ELECTION_TIMER);
   changeRole(context, withExtras(leader, { catchUp: { ...catchUp, isLevel: true } }));
   return true;
@@ -64,7 +66,8 @@ function beginCatchUp(context: StepContext, leader: Leader, servers: readonly Se
 function beginCatchUpRound(context: StepContext, leader: Leader, servers: readonly ServerId[], round: number): void {
   // The round ends when every new server has the log up to this index.
   const upTo = lastIndex(context.server.persistent.log);
-  reportRejected(context, 'MC-7', { round, upTo });
+  // A new round is reported as a rejection, because the membership change can't proceed yet.
+  reportRejected(context, NEW_SERVER_CATCH_UP_RULE, { round, upTo });
   emitEffect(context, SET_MIN_ELECTION_TIMER);
   const catchUp = { servers, round, upTo, isSlow: false, ...measureRound(leader, { servers, upTo }), isLevel: false };
   changeRole(context, withExtras(leader, { catchUp }));
@@ -91,9 +94,12 @@ export function handleCatchUpTimeout(context: StepContext, leader: Leader): void
   changeRole(context, withExtras(leader, { catchUp: { ...catchUp, isSlow: true, ...measurement } }));
 }
 
-/** MC-7: aborts this change and all queued ones, so that no server is removed when its replacement failed (MC-14). */
+/**
+ * Aborts this change and all queued ones, so that no server is removed when its replacement failed (the rule "Add before
+ * remove", MC-14).
+ */
 function abortChanges(context: StepContext, leader: Leader, { round }: CatchUp): void {
-  reportRejected(context, 'MC-7', { round, givenUp: 1 });
+  reportRejected(context, NEW_SERVER_CATCH_UP_RULE, { round, givenUp: 1 });
   changeRole(context, withExtras(leader, { changes: [], catchUp: null }));
 }
 
@@ -122,7 +128,10 @@ function progressOf(leader: Leader, servers: readonly ServerId[]): readonly numb
   return progress;
 }
 
-/** Resets the leader's progress for new servers. A former member may have lost its data since it was removed (PS-6). */
+/**
+ * Resets the leader's progress for new servers. A former member may have lost its data since it was removed (the rule
+ * "New identity after data loss", PS-6).
+ */
 export function withNewServers(leader: Leader, newServers: readonly ServerId[], lastLogIndex: Index): Leader {
   if (newServers.length === 0) return leader;
   const updatedLeader = withProgress(leader, {
@@ -134,13 +143,13 @@ export function withNewServers(leader: Leader, newServers: readonly ServerId[], 
 }
 
 /** The rule that delays a membership change while new servers are behind. */
-export type CatchUpBlocker = 'MC-7';
+export type CatchUpBlocker = typeof NEW_SERVER_CATCH_UP_RULE;
 
 /** Null if no new server is still catching up with this leader. */
 export function catchUpBlockerOf(leader: Leader): CatchUpBlocker | null {
   const { catchUp } = leaderExtrasOf(leader);
-  return catchUp !== null && !hasCompletedCatchUp(leader) ? 'MC-7' : null;
+  return catchUp !== null && !hasCompletedCatchUp(leader) ? NEW_SERVER_CATCH_UP_RULE : null;
 }
 
 /** Whether a report says that a catch-up round began, succeeded or was aborted. */
-export const isCatchUpStep = ({ rule }: RuleReport): boolean => rule === 'MC-7';
+export const isCatchUpStep = ({ rule }: RuleReport): boolean => rule === NEW_SERVER_CATCH_UP_RULE;

@@ -48,11 +48,11 @@ export function entrySafetyRanges(servers: readonly ServerLog[]): readonly Entry
 
   const ranges = new Map<string, EntrySafetyRange>();
   for (const { log } of servers) {
-    const conflictAt = log.findIndex((term, i) => i < safePrefix.length && term !== safePrefix[i]);
+    const conflictPosition = log.findIndex((term, i) => i < safePrefix.length && term !== safePrefix[i]);
     for (const [i, term] of log.entries()) {
       const index = i + 1;
       const status: EntrySafetyStatus =
-        conflictAt >= 0 && i >= conflictAt ? 'removed' : i < safePrefix.length ? 'safe' : 'open';
+        conflictPosition >= 0 && i >= conflictPosition ? 'removed' : i < safePrefix.length ? 'safe' : 'open';
       const holderIds = serversWith(index, term).map(({ id }) => id);
       const key = `${status} ${holderIds.join(' ')}`;
       const range = ranges.get(key);
@@ -63,7 +63,7 @@ export function entrySafetyRanges(servers: readonly ServerLog[]): readonly Entry
         electableWithoutEntries: electableWithout(index, term)
           .filter((rival) => (rival.log.at(-1) ?? 0) > term)
           .map(({ id }) => id),
-        conflictIndex: status === 'removed' ? conflictAt + 1 : 0,
+        conflictIndex: status === 'removed' ? conflictPosition + 1 : 0,
       });
     }
   }

@@ -1,9 +1,10 @@
 /**
- * Two logs that agree at `index` but not at the earlier `differingIndex`. This check is separate from `validity.ts`
- * because `parseRun` needs only this one, and is part of the first download.
+ * Checks the Log Matching Property. It is separate from the other checks of starting logs, in `validity.ts`, so that the
+ * page's initial bundle includes only this one.
  */
 import type { Index, Term } from '../../raft/core/types.ts';
 
+/** Two logs that agree at `index` but not at the earlier `differingIndex`. */
 export interface LogMatchingViolation {
   readonly index: Index;
   readonly differingIndex: Index;

@@ -1,8 +1,8 @@
-/** The text of the frame around the views. */
+/** The text of the app's outer layout: notices, the error screen and the prompts of keyboard shortcuts. */
 import { pluralize, formatClock } from '../../narration/index.ts';
 import { LOADING_TEXT } from '../components/headline/text.ts';
 
-const server = (id: number) => `S${id}`;
+const serverName = (id: number) => `S${id}`;
 
 export const appText = {
   skip: 'Skip to playback controls',
@@ -10,10 +10,10 @@ export const appText = {
   stopped: (at: number) => `The simulation stopped at ${formatClock(at)} s. Restart it to continue your run.`,
   restart: 'Restart from here',
   continueRegion: 'Your last run',
-  continueOffer: (at: number, actionCount: number, notes: number) => {
+  continueOffer: (at: number, actionCount: number, noteCount: number) => {
     const contents = [
-      ...(actionCount > 0 || notes === 0 ? [pluralize(actionCount, 'action', 'actions')] : []),
-      ...(notes > 0 ? [pluralize(notes, 'note or question', 'notes and questions')] : []),
+      ...(actionCount > 0 || noteCount === 0 ? [pluralize(actionCount, 'action', 'actions')] : []),
+      ...(noteCount > 0 ? [pluralize(noteCount, 'note or question', 'notes and questions')] : []),
     ];
     return `You left your last run at ${formatClock(at)} s. It has ${contents.join(' and ')}.`;
   },
@@ -32,7 +32,7 @@ export const appText = {
   tryAgain: 'Try again',
   reload: 'Reload',
 
-  /** Descriptions of search results. */
+  /** Descriptions of search results. A key event is a notable one, such as a vote or a commit. */
   searchResults: {
     keyEvents: 'Choose which events “Next key event” stops at.',
     branches: 'Rename, compare or delete the branches of this run.',
@@ -42,21 +42,22 @@ export const appText = {
     cut: (oneWay: boolean, from: number | null) =>
       from === null
         ? `Cut a link${oneWay ? ' in one direction' : ''}: press two server numbers, or Esc to cancel.`
-        : `Cut the link ${oneWay ? `from ${server(from)} to` : `between ${server(from)} and`} another server: press its number, or Esc to cancel.`,
+        : `Cut the link ${oneWay ? `from ${serverName(from)} to` : `between ${serverName(from)} and`} another server: press its number, or Esc to cancel.`,
     partition: (side: readonly number[]) =>
       side.length === 0
         ? 'Partition: press the server numbers for one side, then Enter. Press Esc to cancel.'
-        : `Partition: ${side.map(server).join(', ')} on one side. Press Enter to apply, or Esc to cancel.`,
+        : `Partition: ${side.map(serverName).join(', ')} on one side. Press Enter to apply, or Esc to cancel.`,
     transfer: (from: number) =>
-      `Transfer leadership from ${server(from)}: press the target’s number, or Esc to cancel.`,
-    delay: (message: number, digits: string) =>
+      `Transfer leadership from ${serverName(from)}: press the target’s number, or Esc to cancel.`,
+    delay: (messageId: number, digits: string) =>
       digits === ''
-        ? `Delay message m${message}: type the delay in milliseconds, then press Enter. Press Esc to cancel.`
-        : `Delay message m${message} by ${digits} ms. Press Enter to apply, or Esc to cancel.`,
+        ? `Delay message m${messageId}: type the delay in milliseconds, then press Enter. Press Esc to cancel.`
+        : `Delay message m${messageId} by ${digits} ms. Press Enter to apply, or Esc to cancel.`,
     needsTwoSides: 'A partition needs at least one server on each side.',
-    noServer: (id: number, size: number) => `There is no S${id}. This cluster has servers S1 to S${size}.`,
+    noServer: (id: number, serverCount: number) =>
+      `There is no S${id}. This cluster has servers S1 to S${serverCount}.`,
     onlyServer: (id: number) => `There is no S${id}. This cluster has only S1.`,
-    notLeader: (id: number) => `${server(id)} is not the leader. Select the leader first.`,
+    notLeader: (id: number) => `${serverName(id)} is not the leader. Select the leader first.`,
     noMessages: 'No messages in flight.',
     noCausalLink: { cause: 'This event has no earlier cause.', effect: 'This event hasn’t had any effects yet.' },
   },

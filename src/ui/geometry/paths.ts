@@ -1,7 +1,8 @@
-/** Creates an SVG path builder that rounds to tenths of a pixel, which is finer than anyone can see. */
+/** Builds SVG path data from line segments. */
 import { pathRound, type Path } from 'd3';
 import type { Point } from './plane.ts';
 
+/** Creates an SVG path builder that rounds to tenths of a pixel, which is finer than anyone can see. */
 export const newPath = (): Path => pathRound(1);
 
 interface Segment {

@@ -3,6 +3,7 @@
  * because any update in the meantime would make React start over.
  */
 
+/** The page as a whole, and the view of the cluster, which is rendered separately. */
 type Part = 'page' | 'cluster';
 
 const pendingParts = new Set<Part>();

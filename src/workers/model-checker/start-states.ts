@@ -40,7 +40,7 @@ function worldOf(start: ModelCheckStart): Omit<StartState, 'searchWorld'> {
   }
   const { run, moment } = start;
   const history = createHistory(run);
-  // The model checker has no steps to choose from until every server has booted.
+  // The model checker has no steps to choose from until every server has booted, which takes one event each.
   advanceToMoment(history, { ...moment, events: Math.max(moment.events, run.options.servers) });
   return { world: history.world, problem: null };
 }
@@ -52,10 +52,11 @@ function problemFor(start: Exclude<ModelCheckStart, { kind: 'moment' }>): ModelC
     case 'logs':
       return problemForLogs(start.logs);
     case 'claim':
+      // A claim is one of the built-in statements about Raft that the model checker can test.
       return problemForClaim(start.claim);
     case 'rule': {
       const necessity = getRuleNecessity(start.rule);
-      // No search can show that this rule is necessary, and `reason` gives the reason.
+      // No search can show that this rule is necessary, and `reason` explains why.
       if (necessity.kind !== 'search') throw new Error(necessity.reason);
       return start.keepsRuleEnabled ? withAllRules(necessity.problem) : necessity.problem;
     }

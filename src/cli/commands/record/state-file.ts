@@ -30,6 +30,7 @@ export interface StateFile {
 export async function updateStateFile(path: string, packageName: string, guess: string): Promise<StateFile> {
   const oldText = existsSync(path) ? await readTextFile(path) : null;
   if (oldText !== null) {
+    // The header holds the fingerprint of the generated code after the `package` line, so an edit causes a mismatch.
     const oldFingerprint = fingerprintOf(oldText.replace(/^[^]*?^package \w+/m, ''));
     const isEdited = !oldText.includes(`guess ${oldFingerprint}`);
     if (isEdited || oldFingerprint === fingerprintOf(guess)) return { text: oldText, isNew: false };

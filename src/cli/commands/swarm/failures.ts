@@ -34,12 +34,12 @@ export function failureIn(outcome: RandomRun): Failure | null {
   if (activity !== null)
     return failureAt(activity.event, 'pausedActivity', `S${activity.server} took an action while it was paused.`);
   const clientFailure = 'verdict' in outcome ? linearizabilityFailure(outcome) : null;
-  const kind = outcome.livenessFailure;
+  const kind = outcome.livenessFailure; // '' if the cluster recovered
   if (clientFailure !== null || kind === '') return clientFailure;
   return { kind, event: null, description: `after the faults stopped, ${RECOVERY_FAILURES[kind]}.` };
 }
 
-/** An undecided history also counts as a failure. */
+/** A history for which the checker could not decide linearizability also counts as a failure. */
 function linearizabilityFailure({ verdict, operations }: ClientRunResult): Failure | null {
   if (verdict.kind === 'linearizable') return null;
   if (verdict.kind === 'undecided') {

@@ -9,7 +9,7 @@ import type { PublishedPoint, ExperimentSetting } from '../types.ts';
 const QUANTILES = [0, 0.05, 0.25, 0.5, 0.75, 0.9, 0.95, 0.99, 1];
 
 const curveFromMs = (...milliseconds: readonly number[]): readonly PublishedPoint[] =>
-  milliseconds.map((at, i) => ({ time: at * MS, fraction: QUANTILES[i]! }));
+  milliseconds.map((downtimeMs, i) => ({ time: downtimeMs * MS, fraction: QUANTILES[i]! }));
 
 export const MIN_TIMEOUT_MS = 150;
 const REAL_TIMER_IMPRECISION = 0.05 * MS;

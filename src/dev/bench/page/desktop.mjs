@@ -25,8 +25,8 @@ export function measure({ otherBuild }) {
     const rows = [];
     /** @param {string} name @param {(page: Page, url: string) => Promise<BenchRow[]>} measureRows */
     async function addRows(name, measureRows) {
-      const pair = await measureBuilds(name, DESKTOP, (page, { url }) => measureRows(page, url));
-      for (const row of mergeRowsOfBuilds(pair)) rows.push({ ...row, metric: `${name}, ${row.metric}` });
+      const rowsOfBuilds = await measureBuilds(name, DESKTOP, (page, { url }) => measureRows(page, url));
+      for (const row of mergeRowsOfBuilds(rowsOfBuilds)) rows.push({ ...row, metric: `${name}, ${row.metric}` });
     }
     for (const cluster of CLUSTERS) {
       const name = `${cluster.servers} servers`;
@@ -51,8 +51,8 @@ async function playbackRows(page, url, { servers, maxWorkMs, maxBytes }, speed) 
   await startPlaying(page, url, servers, speed);
   await page.waitForTimeout(WARM_UP_MS);
   const { frames, workMsPerFrame } = await recordFrameTimes(page);
-  const { messages, animationFrames, largest } =
-    /** @type {{ messages: number, animationFrames: number, largest: number }} */ (
+  const { messages, animationFrames, largestBytes } =
+    /** @type {{ messages: number, animationFrames: number, largestBytes: number }} */ (
       await withTimeout(SHORT_WAIT_MS, 'the worker’s messages', page.evaluate('measureMessages(1500)'))
     );
   const p95 = p95FrameTime(frames);
@@ -73,9 +73,9 @@ async function playbackRows(page, url, { servers, maxWorkMs, maxBytes }, speed) 
     },
     {
       metric: 'worker messages per frame, largest message',
-      value: `${(messages / animationFrames).toFixed(2)}, ${(largest / 1000).toFixed(1)} kB`,
+      value: `${(messages / animationFrames).toFixed(2)}, ${(largestBytes / 1000).toFixed(1)} kB`,
       target: `<= 1, ${maxBytes / 1000} kB`,
-      isTargetMet: messages <= animationFrames + 1 && largest <= maxBytes,
+      isTargetMet: messages <= animationFrames + 1 && largestBytes <= maxBytes,
     },
   ];
 }
@@ -129,8 +129,12 @@ async function seekRows(page, url, servers) {
     // The listener must be in place before the click: otherwise the click can overtake it and is never counted.
     await page.evaluate('countFromNextPress()');
     await page.mouse.click(box.x + fraction * box.width, box.y + box.height / 2);
-    const next = withTimeout(SHORT_WAIT_MS, 'the click on the timeline', page.evaluate('framesUntilClockChanges'));
-    frameDelays.push(/** @type {number} */ (await next));
+    const frameDelay = withTimeout(
+      SHORT_WAIT_MS,
+      'the click on the timeline',
+      page.evaluate('framesUntilClockChanges'),
+    );
+    frameDelays.push(/** @type {number} */ (await frameDelay));
   }
   frameDelays.sort((a, b) => a - b);
   const p95Delay = frameDelays[Math.floor(frameDelays.length * 0.95)] ?? Infinity;
@@ -146,22 +150,22 @@ async function seekRows(page, url, servers) {
 
 /** An init script that defines `countFromNextPress`, which counts the frames from a click until the clock changes. */
 function installSeekCounter() {
-  const clock = () => /\d+\.\d{3} s/.exec(document.querySelector('#playback')?.textContent ?? '')?.[0];
+  const readClock = () => /\d+\.\d{3} s/.exec(document.querySelector('#playback')?.textContent ?? '')?.[0];
   Object.assign(window, {
     countFromNextPress() {
       const framesUntilClockChanges = new Promise((resolve) => {
         addEventListener(
           'pointerdown',
           () => {
-            const clockBefore = clock();
+            const clockBefore = readClock();
             let frames = 0;
-            const next = () => {
+            const countFrame = () => {
               // This callback runs before the frame is painted, so the frame includes any change made so far.
               frames++;
-              if (clock() !== clockBefore || frames > 100) resolve(frames);
-              else requestAnimationFrame(next);
+              if (readClock() !== clockBefore || frames > 100) resolve(frames);
+              else requestAnimationFrame(countFrame);
             };
-            requestAnimationFrame(next);
+            requestAnimationFrame(countFrame);
           },
           { once: true, capture: true },
         );
@@ -175,7 +179,7 @@ function installSeekCounter() {
 function installMessageCounter() {
   let isMeasuring = false;
   let count = 0;
-  let largest = 0;
+  let largestBytes = 0;
   const sizeOf = (/** @type {any} */ value) => {
     let typedArrayBytes = 0;
     const text = JSON.stringify(value, (_, item) => {
@@ -194,7 +198,7 @@ function installMessageCounter() {
         if (!isMeasuring) return;
         // Only updates of the drawn state have the field `isFullState`, so other replies are not counted.
         if (event.data.reply.value?.isFullState !== undefined) count++;
-        largest = Math.max(largest, sizeOf(event.data));
+        largestBytes = Math.max(largestBytes, sizeOf(event.data));
       });
     }
   };
@@ -208,7 +212,7 @@ function installMessageCounter() {
           frames++;
           if (now - start < milliseconds) return requestAnimationFrame(frame);
           isMeasuring = false;
-          return resolve({ messages: count, animationFrames: frames, largest });
+          return resolve({ messages: count, animationFrames: frames, largestBytes });
         });
       }),
   });

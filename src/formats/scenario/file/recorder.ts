@@ -27,7 +27,7 @@ export interface ScenarioRecording {
 
 /** Running the returned scenario reproduces the run, with the same commands and the same final state. */
 export function recordScenario({ run, end, title, notes = [] }: ScenarioRecording): Scenario {
-  const { commands, ...start } = run;
+  const { commands, ...runSetup } = run;
   const commandSteps = commands.map(({ at, eventsAtTime, name, args }) =>
     stepAt({ at, eventsAtTime }, { action: { verb: name, args } }),
   );
@@ -35,7 +35,7 @@ export function recordScenario({ run, end, title, notes = [] }: ScenarioRecordin
     // A file can have a headline or a focus only where it has a note or a question.
     stepAt(
       { at, eventsAtTime },
-      fields.note !== '' || fields.question ? withOwnLabel(fields, `question-${i + 1}`) : {},
+      fields.note !== '' || fields.question ? labelIfSelfAnswering(fields, `question-${i + 1}`) : {},
     ),
   );
   return {
@@ -49,7 +49,7 @@ export function recordScenario({ run, end, title, notes = [] }: ScenarioRecordin
     sections: [],
     // `shows` is the default view of the scenario's slides.
     shows: notes.some(({ question }) => question) ? defaultViewFor(run) : 'timeline',
-    initialRun: { ...start, commands: [] },
+    initialRun: { ...runSetup, commands: [] },
     steps: [...[...commandSteps, ...noteSteps].sort(byPosition), stepAt(end, {})],
     expect: [],
   };
@@ -63,7 +63,8 @@ export const defaultViewFor = ({ initial, commands }: Run): Scenario['shows'] =>
   initial !== undefined || commands.some(({ name }) => name === 'write') ? 'logs' : 'timeline';
 
 /** Labels a step that reveals the answer to its own question, because a file refers to that step by label. */
-const withOwnLabel = (step: Partial<ScenarioStep>, label: string): Partial<ScenarioStep> =>
+const labelIfSelfAnswering = (step: Partial<ScenarioStep>, label: string): Partial<ScenarioStep> =>
+  // `until` names the step that reveals the answer.
   step.question?.until === OWN_STEP ? { ...step, label, question: { ...step.question, until: label } } : step;
 
 /** A step that waits for an exact position. */

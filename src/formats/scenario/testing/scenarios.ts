@@ -16,7 +16,7 @@ export function buildScenario(cluster: object, steps: Steps, expect: object = {}
   return parseValidScenario(JSON.stringify({ raftarium: 1, title: 'A test', cluster, steps, expect }));
 }
 
-/** The usual cluster for scripted tests: three servers, the manual clock and no no-op entries. */
+/** The usual cluster for scripted tests: three servers, no no-op entries, and the script triggers every event. */
 export const MANUAL_CLUSTER = { servers: 3, clock: 'manual', noop: false } as const;
 
 export const runSteps = (

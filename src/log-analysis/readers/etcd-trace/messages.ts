@@ -38,7 +38,7 @@ function describeContent({ type, term, index, logTerm, entries, commit, reject }
   }
 }
 
-/** Messages with the same content share their `fields`, which saves memory and identifies the content. */
+/** Messages with equal content share one `fields` array. This saves memory and lets `pairMessages` use it as a key. */
 export function createMessageConverter(): (message: TraceMessage) => UnpairedMessage {
   const contents = new Map<string, Content>();
   return (message) => {
@@ -55,35 +55,42 @@ interface Transmission {
 
 /** A trace has no message ids, so equal messages between the same servers are paired in order. */
 export function pairMessages(observations: readonly Observation[]): void {
-  const links = new Map<Content['fields'], Map<string, { sends: Transmission[]; receipts: Transmission[] }>>();
+  const transmissionsByContent = new Map<
+    Content['fields'],
+    Map<string, { sends: Transmission[]; receipts: Transmission[] }>
+  >();
   let nextId = 0;
   for (const observation of observations) {
     const { event } = observation;
     if (event?.type !== 'messages') continue;
     const message: UnpairedMessage = event.received ?? event.sent[0]!;
     message.id = nextId++;
-    const byServers = getOrCreate(links, message.fields, () => new Map());
-    const link = getOrCreate(byServers, `${message.from} ${message.to}`, () => ({ sends: [], receipts: [] }));
-    (event.received === null ? link.sends : link.receipts).push({ message, observation });
+    const byServers = getOrCreate(transmissionsByContent, message.fields, () => new Map());
+    const transmissions = getOrCreate(byServers, `${message.from} ${message.to}`, () => ({ sends: [], receipts: [] }));
+    (event.received === null ? transmissions.sends : transmissions.receipts).push({ message, observation });
   }
-  for (const byServers of links.values()) {
+  for (const byServers of transmissionsByContent.values()) {
     for (const { sends, receipts } of byServers.values()) pairInOrder(sends, receipts);
   }
 }
 
-/** Only lines of one file share a clock. Between files, a send can't be shown to come first or second. */
+/** Returns NaN if the order is unknown: a time is missing, or the lines are in different files, whose clocks differ. */
 function compareTimes({ observation: a }: Transmission, { observation: b }: Transmission): number {
   return a.file === b.file && a.time !== null && b.time !== null ? a.time - b.time : NaN;
 }
 
 function pairInOrder(sends: readonly Transmission[], receipts: readonly Transmission[]): void {
-  let next = 0;
+  let nextSendIndex = 0;
   receipts.forEach((receipt, position) => {
     // If more messages were sent than received, the older ones are the lost ones.
-    while (sends.length - next > receipts.length - position && compareTimes(sends[next + 1]!, receipt) <= 0) next++;
-    const send = sends[next];
+    while (
+      sends.length - nextSendIndex > receipts.length - position &&
+      compareTimes(sends[nextSendIndex + 1]!, receipt) <= 0
+    )
+      nextSendIndex++;
+    const send = sends[nextSendIndex];
     if (send === undefined || compareTimes(send, receipt) > 0) return;
     receipt.message.id = send.message.id;
-    next++;
+    nextSendIndex++;
   });
 }

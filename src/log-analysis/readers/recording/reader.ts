@@ -5,10 +5,12 @@ import { parseRecordedEvent } from './event-parser.ts';
 import { RecordingObserver } from './observer.ts';
 
 interface Recording {
+  /** The index of the input file. */
   readonly file: number;
   /** The header's line, which is not 1 if recordings were joined or pasted after other text. */
   readonly firstLine: number;
   readonly header: RecordingHeader;
+  /** Converts the recorded events to observations of each server's state. */
   readonly observer: RecordingObserver;
   /** The last line that was read. */
   lastLine: number;
@@ -59,6 +61,7 @@ export function createRecordingReader(): FormatReader {
 }
 
 function toRun({ header: { suite, test, failure, faults }, observer, firstLine, lastLine }: Recording): ObservedRun {
+  // The lines that show the failure are numbered from the recording's header, so convert them to lines of the file.
   const evidence = failure.evidence
     .map(({ line, text }) => ({ line: line + firstLine - 1, text }))
     .filter(({ line }) => line <= lastLine);

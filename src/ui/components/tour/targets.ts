@@ -3,11 +3,11 @@ import type { TourTarget } from '../../../content/lessons/types.ts';
 import type { ServerState, State } from '../../store/index.ts';
 import { currentLessonStep } from '../question/lesson-selectors.ts';
 
-const control = (name: string): string => `[data-tour="${name}"]`;
+const controlSelector = (name: string): string => `[data-tour="${name}"]`;
 
 /**
- * Selects the CSS selectors of the elements to point at, one per line, or '' for none. The first visible element wins,
- * because a layout may keep a control in a menu.
+ * Returns the CSS selectors of the elements to point at, one per line, or '' for none. The tour points at the first
+ * visible one, so a control that may be hidden in a menu is followed by that menu's button.
  */
 export function selectTourTargets(state: State): string {
   const { lesson, dialog, page } = state;
@@ -27,14 +27,19 @@ function selectorsOf(target: TourTarget, state: State): readonly string[] {
       return serverThenCrashButton(state, ({ status }) => status === 'down');
     case 'write':
       // Once the write is sent, the user only has to watch.
-      return state.playing ? [] : state.clientOperations.length > 0 ? ['#play'] : [control('write'), control('tools')];
+      return state.playing
+        ? []
+        : state.clientOperations.length > 0
+          ? ['#play']
+          : [controlSelector('write'), controlSelector('tools')];
   }
 }
 
 /** Points at the server until it is selected, and then at the button that crashes or restarts it. */
 function serverThenCrashButton({ servers, selection }: State, matches: (server: ServerState) => boolean): string[] {
+  // `servers` is indexed by id, so index 0 is unused.
   const server = servers.slice(1).find(matches);
   if (server === undefined) return [];
   const isSelected = selection.kind === 'server' && selection.server === server.id;
-  return [isSelected ? control('crash') : `[data-target="server ${server.id}"]`];
+  return [isSelected ? controlSelector('crash') : `[data-target="server ${server.id}"]`];
 }

@@ -15,7 +15,7 @@ export const SERVER_CLEARANCE_RADII = 1.7;
 const DENSE_CLEARANCE_RADII = 1.45;
 const MAX_HEIGHT_TO_WIDTH_RATIO = 1.15;
 
-/** The grid starts below a hint and the Tools button. A ring leaves that corner free anyway. */
+/** The grid starts this many pixels down, below the hint text and the Tools button. A ring leaves their corner free. */
 const GRID_TOP = 52;
 /** The largest horizontal radius of a ring with labels, as a fraction of the frame's width. The rest is for labels. */
 const MAX_RADIUS_X_FRACTION = 0.343;
@@ -24,7 +24,7 @@ const NORMAL_RADIUS_X = 216;
 const SIDE_LABEL_WIDTH = 160;
 /** The gap above and below the ring. It grows with the height above `HEIGHT_WITH_MIN_GAP`, up to `MAX_GAP`. */
 const HEIGHT_WITH_MIN_GAP = 190;
-const GAP_PER_PIXEL = 0.06;
+const GAP_PER_PIXEL_OF_HEIGHT = 0.06;
 const MAX_GAP = 24;
 
 export interface RingLayout {
@@ -39,28 +39,29 @@ export interface RingLayout {
   readonly positions: readonly Point[];
 }
 
-/** Positions the servers in the part of the cluster view that the tools leave free. */
+/** Positions the servers in `frame`, the part of the cluster view that the tool buttons leave free. */
 export function layOutRing(serverCount: number, frame: Box): RingLayout {
   const width = frame.right - frame.left;
   const height = frame.bottom - frame.top;
-  if (serverCount > MAX_RING_SERVERS) return grid(serverCount, { ...frame, top: frame.top + GRID_TOP });
+  if (serverCount > MAX_RING_SERVERS) return layOutGrid(serverCount, { ...frame, top: frame.top + GRID_TOP });
   const serverRadius = chooseServerRadius(serverCount, width, height);
   const mode = serverCount > MAX_LABELED_SERVERS ? 'denseRing' : 'ring';
   const clearance = serverRadius * (mode === 'ring' ? SERVER_CLEARANCE_RADII : DENSE_CLEARANCE_RADII);
 
-  // Fit the frame to the lowest server. With an odd number of servers, that server is above the bottom of the ellipse.
+  // With an odd number of servers, none is at the very bottom, so the ellipse can be taller. `lowestServerDepth` is how
+  // far the lowest server is below the center, as a fraction of the vertical radius.
   const angles = range(serverCount).map((i) => (2 * Math.PI * i) / serverCount);
   const lowestServerDepth =
     serverCount < 2 ? 1 : mode === 'denseRing' ? 1 : Math.max(...angles.map((angle) => -Math.cos(angle)));
-  const gap = Math.min(MAX_GAP, Math.max(1, (height - HEIGHT_WITH_MIN_GAP) * GAP_PER_PIXEL));
+  const gap = Math.min(MAX_GAP, Math.max(1, (height - HEIGHT_WITH_MIN_GAP) * GAP_PER_PIXEL_OF_HEIGHT));
   // The leader's crown icon reaches higher than any icon reaches down, so the top gets more of the space.
   const topGap = 1.4 * gap;
   const usableHeight = height - 2 * (clearance + gap);
-  const labeledRx = Math.min(
+  const maxRxWithLabels = Math.min(
     width * MAX_RADIUS_X_FRACTION,
     Math.max(NORMAL_RADIUS_X, width / 2 - clearance - SIDE_LABEL_WIDTH),
   );
-  const maxRx = Math.max(serverRadius, mode === 'ring' ? labeledRx : width / 2 - clearance - 12);
+  const maxRx = Math.max(serverRadius, mode === 'ring' ? maxRxWithLabels : width / 2 - clearance - 12);
   const ry = Math.max(serverRadius, usableHeight / (1 + lowestServerDepth));
   const rx = Math.min(maxRx, MAX_RING_ASPECT * ry);
   const limitedRy = Math.min(ry, MAX_HEIGHT_TO_WIDTH_RATIO * rx);
@@ -69,12 +70,12 @@ export function layOutRing(serverCount: number, frame: Box): RingLayout {
     x: frame.left + width / 2,
     y: frame.top + clearance + topGap + limitedRy + spareHeight / 2,
   };
-  const at = (angle: number): Point => ({
+  const pointAtAngle = (angle: number): Point => ({
     x: center.x + rx * Math.sin(angle),
     y: center.y - limitedRy * Math.cos(angle),
   });
   const serverAngles = mode === 'denseRing' ? equalArcAngles(serverCount, rx, limitedRy) : angles;
-  const positions = serverCount === 1 ? [{ x: center.x, y: frame.top + height / 2 }] : serverAngles.map(at);
+  const positions = serverCount === 1 ? [{ x: center.x, y: frame.top + height / 2 }] : serverAngles.map(pointAtAngle);
   return { mode, serverRadius, center, rx, ry: limitedRy, positions: [center, ...positions] };
 }
 
@@ -100,7 +101,7 @@ function equalArcAngles(count: number, rx: number, ry: number): number[] {
   return range(count).map((i) => (2 * Math.PI * bisectLeft(lengths, (lengths[samples]! * i) / count)) / samples);
 }
 
-function grid(serverCount: number, frame: Box): RingLayout {
+function layOutGrid(serverCount: number, frame: Box): RingLayout {
   const width = frame.right - frame.left;
   const height = frame.bottom - frame.top;
   const columns = Math.ceil(Math.sqrt((serverCount * width) / height));

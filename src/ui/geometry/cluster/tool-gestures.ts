@@ -17,6 +17,7 @@ interface ServerGeometry {
   readonly positions: readonly Point[];
   /** The radius of a server's icon. */
   readonly serverRadius: number;
+  /** The area in which the cluster is drawn. */
   readonly frame: Box;
 }
 
@@ -98,6 +99,8 @@ export function linksCrossed<Id>(
   stroke: readonly Point[],
   links: readonly { readonly id: Id; readonly from: Point; readonly to: Point }[],
 ): Id[] {
-  const steps = pairs(stroke);
-  return links.filter(({ from, to }) => steps.some(([a, b]) => segmentsCross(a, b, from, to))).map(({ id }) => id);
+  const strokeSegments = pairs(stroke);
+  return links
+    .filter(({ from, to }) => strokeSegments.some(([a, b]) => segmentsCross(a, b, from, to)))
+    .map(({ id }) => id);
 }

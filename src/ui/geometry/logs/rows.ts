@@ -1,4 +1,4 @@
-/** The row layout of the log table. Rows share the available height, and a shorter row has room for fewer marks. */
+/** The row layout of the log table. Rows share the available height, and a shorter row shows less detail. */
 
 export interface LogRowLayout {
   readonly rowHeight: number;
@@ -11,8 +11,8 @@ export interface LogRowLayout {
 
 /** All lengths are in pixels. Below the minimum row height, the rows scroll. */
 const ROW_HEIGHT = { min: 22, scrolling: 28, max: 76 };
-/** Each form applies from `minRowHeight` up. */
-const ROW_FORMS = [
+/** A row uses the first style whose `minRowHeight` it reaches. */
+const ROW_STYLES = [
   { minRowHeight: 54, cellTop: 6, heightAroundCells: 20, maxCellHeight: 48, isStacked: true },
   { minRowHeight: 40, cellTop: 3, heightAroundCells: 17, maxCellHeight: 32, isStacked: false },
   { minRowHeight: 32, cellTop: 2, heightAroundCells: 8, maxCellHeight: 28, isStacked: false },
@@ -23,8 +23,8 @@ export function logRows(availableHeight: number, serverCount: number): LogRowLay
   const sharedHeight = Math.floor(availableHeight / Math.max(1, serverCount));
   // Rows that scroll anyway don't need to be cramped.
   const rowHeight = sharedHeight < ROW_HEIGHT.min ? ROW_HEIGHT.scrolling : Math.min(ROW_HEIGHT.max, sharedHeight);
-  const { cellTop, heightAroundCells, maxCellHeight, isStacked } = ROW_FORMS.find(
-    (form) => rowHeight >= form.minRowHeight,
+  const { cellTop, heightAroundCells, maxCellHeight, isStacked } = ROW_STYLES.find(
+    (style) => rowHeight >= style.minRowHeight,
   )!;
   return { rowHeight, cellTop, cellHeight: Math.min(maxCellHeight, rowHeight - heightAroundCells), isStacked };
 }

@@ -15,7 +15,7 @@ const MAX_WIDTH = 1280;
 export const MIN_VIEW_HEIGHT = 440;
 export const MAX_VIEW_HEIGHT = 560;
 const MIN_WIDTH_FOR_TWO_VIEWS = 1000;
-/** The smallest text has 22 units, and it must have 13 pixels on the screen. */
+/** The smallest font size is 22 units, which must be at least 13 pixels on the screen. */
 export const MIN_SCALE = 0.6;
 
 /** Whether a picture of this width draws its views above each other instead of side by side. */
@@ -23,7 +23,8 @@ export const stacksViews = (width: number): boolean => width < MIN_WIDTH_FOR_TWO
 
 /**
  * Chooses the size of a picture for a box that is measured in screen pixels. A narrow box gets a narrower picture instead
- * of smaller text. If the box is too small even for that, the picture is larger than the box.
+ * of smaller text. If the box is too small even for that, the picture is larger than the box. `partCount` is the
+ * number of views or compared runs in the picture.
  */
 export function fitPicture(box: PictureSize, partCount: number): FittedPictureSize {
   const scale = Math.max(MIN_SCALE, Math.min(box.width / MAX_WIDTH, box.height / MIN_VIEW_HEIGHT));

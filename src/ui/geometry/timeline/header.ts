@@ -1,6 +1,6 @@
 /**
- * A mark (the symbol of a fault or key event) in the timeline's header. Each label goes next to its mark without
- * overlaps, and lower-priority labels are omitted if there is no room.
+ * Lays out the marks (symbols of faults and notable events) in the timeline's header. Each label goes next to its mark
+ * without overlaps, and lower-priority labels are omitted if there is no room.
  */
 
 export interface HeaderMark {
@@ -39,9 +39,9 @@ export function chooseLabelSides(
 
   const sides = new Map<number, HeaderLabelSide>();
   for (const mark of byPriority(marks)) {
-    const order: readonly ('left' | 'right')[] = mark.labelWidth > 0 ? ['left', 'right'] : [];
+    const sidesToTry: readonly ('left' | 'right')[] = mark.labelWidth > 0 ? ['left', 'right'] : [];
     const side =
-      order.find((side) => {
+      sidesToTry.find((side) => {
         const { from, to } = headerLabelSpan(mark, side);
         return isFree(from, to, mark.key);
       }) ?? 'none';
@@ -89,8 +89,8 @@ export function findCrowdedMarks(xs: readonly number[]): ReadonlySet<number> {
 }
 
 /** Estimates the width of a label in the UI font, closely enough to keep labels apart. */
-export function headerTextWidth(text: string, size = 13): number {
-  let em = 0;
-  for (const letter of text) em += /[ijltfr.,' ]/.test(letter) ? 0.33 : /[mwMW×]/.test(letter) ? 0.88 : 0.58;
-  return em * size;
+export function headerTextWidth(text: string, fontSize = 13): number {
+  let widthInEms = 0;
+  for (const letter of text) widthInEms += /[ijltfr.,' ]/.test(letter) ? 0.33 : /[mwMW×]/.test(letter) ? 0.88 : 0.58;
+  return widthInEms * fontSize;
 }

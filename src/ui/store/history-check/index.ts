@@ -1,4 +1,7 @@
-/** The history file that the page checks. This module is loaded when a file is dropped or opened. */
+/**
+ * The store for checking whether a file of client operations (a history) is linearizable. This module is loaded when
+ * such a file is dropped or opened.
+ */
 import { useStore } from '../index.ts';
 import { startHistoryWorker } from '../workers.ts';
 import { createHistoryCheckStore } from './history-check.ts';

@@ -3,17 +3,17 @@ import { formatClock } from '../../../narration/index.ts';
 import type { Micros } from '../../../sim/index.ts';
 
 /** Formats a time as seconds without trailing zeros, as in "2.6". */
-const seconds = (at: Micros): string => formatClock(at).replace(/\.?0+$/, '');
+const formatSeconds = (at: Micros): string => formatClock(at).replace(/\.?0+$/, '');
 
 export const linkText = {
   shared: (title: string, actionCount: number, at: Micros) =>
-    `${title === '' ? 'Shared run' : `Shared run “${title}”`}${actionCount === 0 ? '' : ` with ${actionCount} ${actionCount === 1 ? 'action' : 'actions'}`}, paused at ${seconds(at)} s.`,
+    `${title === '' ? 'Shared run' : `Shared run “${title}”`}${actionCount === 0 ? '' : ` with ${actionCount} ${actionCount === 1 ? 'action' : 'actions'}`}, paused at ${formatSeconds(at)} s.`,
   scenario: (title: string, at: Micros) =>
-    at === 0 ? `“${title}” is paused at the start.` : `“${title}” is paused at ${seconds(at)} s.`,
-  beyondEnd: (title: string, end: Micros, requested: Micros) =>
-    `“${title}” is paused at its end (${seconds(end)} s), because the time in the link (${seconds(requested)} s) is past the end.`,
-  fewerEvents: (title: string, at: Micros, eventCount: number, requested: number) =>
-    `“${title}” is paused at ${seconds(at)} s. The link points to event ${requested}, but ${eventCount === 0 ? 'no events occur' : eventCount === 1 ? 'only 1 event occurs' : `only ${eventCount} events occur`} at that time.`,
+    at === 0 ? `“${title}” is paused at the start.` : `“${title}” is paused at ${formatSeconds(at)} s.`,
+  beyondEnd: (title: string, end: Micros, requestedTime: Micros) =>
+    `“${title}” is paused at its end (${formatSeconds(end)} s), because the time in the link (${formatSeconds(requestedTime)} s) is past the end.`,
+  fewerEvents: (title: string, at: Micros, eventCount: number, requestedEvent: number) =>
+    `“${title}” is paused at ${formatSeconds(at)} s. The link points to event ${requestedEvent}, but ${eventCount === 0 ? 'no events occur' : eventCount === 1 ? 'only 1 event occurs' : `only ${eventCount} events occur`} at that time.`,
   otherVersion: (linkVersion: number, currentVersion: number) =>
     `The link was created with simulator version ${linkVersion}, but this is version ${currentVersion}, so the run may play differently.`,
   noScenario: (name: string, suggestion: string | undefined) =>

@@ -5,15 +5,15 @@ import type { Micros } from '../../../sim/state/types.ts';
 const WINDOW_MS = 700;
 
 export function createSpeedometer() {
-  let windowStart: { readonly playhead: Micros; readonly realTime: number } | null = null;
+  let windowStart: { readonly playhead: Micros; readonly realTimeMs: number } | null = null;
   let speed: number | null = null;
   return {
     /** Records the simulated time on screen. Returns the speed over the last complete window; null before the first. */
-    read(playhead: Micros, realTime: number): number | null {
-      windowStart ??= { playhead, realTime };
-      if (realTime - windowStart.realTime >= WINDOW_MS) {
-        speed = (playhead - windowStart.playhead) / 1000 / (realTime - windowStart.realTime);
-        windowStart = { playhead, realTime };
+    read(playhead: Micros, realTimeMs: number): number | null {
+      windowStart ??= { playhead, realTimeMs };
+      if (realTimeMs - windowStart.realTimeMs >= WINDOW_MS) {
+        speed = (playhead - windowStart.playhead) / 1000 / (realTimeMs - windowStart.realTimeMs);
+        windowStart = { playhead, realTimeMs };
       }
       return speed;
     },

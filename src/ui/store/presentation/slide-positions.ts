@@ -11,6 +11,7 @@ export function lastSlidePosition(
   const position = startLesson(lesson, step);
   const { question } = lesson.steps[position.step]!;
   if (question === undefined || question.isUngraded) return position;
+  // Restore the class's votes (a show of hands) if this question was asked before.
   const voteCounts = earlierHandCounts?.[position.step] ?? [];
   return { ...position, phase: 'explaining', answer: { kind: 'classPoll', voteCounts } };
 }

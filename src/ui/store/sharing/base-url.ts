@@ -3,7 +3,7 @@ import type { StoreEnvironment } from '../environment.ts';
 import type { DeviceStorage } from '../storage/device-storage.ts';
 import { storeText } from '../text.ts';
 
-const KEY = 'address';
+const STORAGE_KEY = 'address';
 
 interface Dependencies {
   readonly environment: Pick<StoreEnvironment, 'getPageUrl' | 'getDefaultBaseUrl'>;
@@ -13,12 +13,14 @@ interface Dependencies {
 export type BaseUrlActions = ReturnType<typeof createBaseUrl>;
 
 export function createBaseUrl({ environment, storage }: Dependencies) {
+  // Null until it is loaded from storage, and '' if the user has not set one.
   let customBaseUrl: string | null = null;
 
   /** Returns the user's base URL, or else the build's default, or else the URL of this page. */
   function getShareBaseUrl(): string {
     customBaseUrl ??=
-      storage.load(KEY, (value) => (typeof value === 'string' && validateBaseUrl(value) === '' ? value : '')) ?? '';
+      storage.load(STORAGE_KEY, (value) => (typeof value === 'string' && validateBaseUrl(value) === '' ? value : '')) ??
+      '';
     return customBaseUrl || environment.getDefaultBaseUrl() || environment.getPageUrl();
   }
 
@@ -30,13 +32,13 @@ export function createBaseUrl({ environment, storage }: Dependencies) {
       const problem = validateBaseUrl(normalizedUrl);
       if (problem !== '') return problem;
       customBaseUrl = normalizedUrl;
-      storage.save(KEY, normalizedUrl);
+      storage.save(STORAGE_KEY, normalizedUrl);
       return '';
     },
   };
 }
 
-/** Validates a base URL. It appears in every link, followed by `?embed` or `#`. */
+/** Returns an error message, or '' if the URL is valid. Links append `?embed` or `#`, so it can't have a query or hash. */
 function validateBaseUrl(url: string): string {
   if (url === '') return '';
   if (!/^https?:\/\/[^/]/i.test(url) || !URL.canParse(url)) return storeText.invalidUrl;

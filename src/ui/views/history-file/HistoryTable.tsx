@@ -5,12 +5,15 @@ import type { HistoryOperationsProps } from './HistoryChart.tsx';
 import { historyFileText } from './text.ts';
 import styles from './History.module.css';
 
+const FOCUSABLE_CELLS_PER_ROW = 1;
+
 /** Lists the client operations of a linearizability check, with one tab stop. The arrow keys move the selection. */
 export function HistoryTable(props: HistoryOperationsProps & { readonly isLinearized: boolean }): ReactNode {
   const { operations, conflictSize, selectedId, scrollToId, onSelect, isLinearized } = props;
-  const { gridProps, cellProps } = useRovingGrid(operations.length, () => 1);
+  const { gridProps, cellProps } = useRovingGrid(operations.length, () => FOCUSABLE_CELLS_PER_ROW);
   const { ref } = gridProps;
-  // Operations are numbered in linearization order, or among those that violate linearizability. 0 means no number.
+  // `orderNumber` is an operation's place in the linearization, and `conflictNumber` is its place among the
+  // `conflictSize` operations that together violate linearizability. Each is 0 if it doesn't apply.
   const hasNumbers = isLinearized || conflictSize > 0;
 
   useEffect(() => {

@@ -17,7 +17,7 @@ import styles from './LessonPanel.module.css';
 
 const scrollIntoView = (element: HTMLElement | null): void => element?.scrollIntoView({ block: 'nearest' });
 
-/** Asks the question. The run stays paused before the deciding event until the user answers. */
+/** Asks the question. The run stays paused before the event that reveals the answer until the user answers. */
 export function QuestionPhase({
   openLesson: { position, answerDraft },
   step: { text, question },
@@ -98,11 +98,11 @@ function continueRun(): void {
 export function PlayingPhase({ openLesson: { position }, step: { question }, children }: LessonPhaseProps) {
   const { phase, answer } = position;
   const playing = useStore((state) => state.playing);
-  const isApproaching = phase === 'movingToStep';
+  const isMovingToStep = phase === 'movingToStep';
   return (
     <>
       <p className={styles.text}>
-        {isApproaching
+        {isMovingToStep
           ? lessonPlayerText.approaching
           : phase === 'playingOutcome'
             ? lessonPlayerText.playingOutcome
@@ -119,10 +119,10 @@ export function PlayingPhase({ openLesson: { position }, step: { question }, chi
         </div>
       )}
       {children}
-      {(isApproaching || !playing) && (
+      {(isMovingToStep || !playing) && (
         <StepFooter hidesBackButton>
           <Button onClick={actions.continueLesson}>
-            {isApproaching ? lessonPlayerText.skipAhead : lessonPlayerText.next}
+            {isMovingToStep ? lessonPlayerText.skipAhead : lessonPlayerText.next}
           </Button>
         </StepFooter>
       )}
@@ -130,7 +130,7 @@ export function PlayingPhase({ openLesson: { position }, step: { question }, chi
   );
 }
 
-const choose = (option: number) => {
+const chooseObservation = (option: number) => {
   requestPanelFocus();
   actions.submitObservation(option);
 };
@@ -143,7 +143,7 @@ export function ObservationPhase({ openLesson: { position }, step: { question },
     <>
       {position.observationAnswers.length > 0 && <p className={styles.note}>{lessonPlayerText.tryAgainAfterReplay}</p>}
       <Prompt text={text}>
-        <OptionButtons options={answers} onChoose={choose} />
+        <OptionButtons options={answers} onChoose={chooseObservation} />
       </Prompt>
       {children}
     </>

@@ -27,8 +27,9 @@ const END_INSET = 22;
 const MIN_FRAME_WIDTH = 12;
 /** A frame that would cover more of the run is hidden, because it would leave no room to seek by dragging. */
 const MAX_FRAME_FRACTION = 0.8;
-/** The minimum span in microseconds when the user chooses each event (the manual clock), which takes only 1 ms. */
+/** The shortest time that the overview covers, in microseconds, if the user picks each event. Each then takes 1 ms. */
 const MANUAL_CLOCK_SPAN = 12_000;
+/** `future` covers the time after the recorded run. `line` and `playhead` both mark the current time. */
 const MOVING_PARTS = ['future', 'frame', 'line', 'playhead'] as const;
 
 const selectSpan = ({ recordedEnd, clock, isManualClock }: State) =>
@@ -45,35 +46,35 @@ export const RunOverview = memo(function RunOverview() {
   const span = useStore(selectSpan);
   const axis = useTimelineViewport((viewport) => viewport.axis);
   const plotWidth = Math.max(1, width - START_INSET - END_INSET);
-  const scale = plotWidth / span;
-  const frameWidth = axis ? Math.max(MIN_FRAME_WIDTH, (axis.width / axis.scale) * scale) : 0;
+  const pixelsPerMicrosecond = plotWidth / span;
+  const frameWidth = axis ? Math.max(MIN_FRAME_WIDTH, (axis.width / axis.scale) * pixelsPerMicrosecond) : 0;
   const framedAxis = frameWidth < MAX_FRAME_FRACTION * plotWidth ? axis : null;
   const getPositions = useCallback(() => {
     const { now, end } = getTimelineRunExtent();
-    const frameStart = framedAxis ? leftEdge(getTimelineOrigin(framedAxis), framedAxis) * scale : 0;
+    const frameStart = framedAxis ? leftEdge(getTimelineOrigin(framedAxis), framedAxis) * pixelsPerMicrosecond : 0;
     return {
-      future: Math.round(end * scale),
+      future: Math.round(end * pixelsPerMicrosecond),
       frame: Math.round(Math.max(-START_INSET, Math.min(plotWidth + END_INSET - frameWidth, frameStart))),
-      line: Math.round(now * scale),
-      playhead: Math.round(now * scale),
+      line: Math.round(now * pixelsPerMicrosecond),
+      playhead: Math.round(now * pixelsPerMicrosecond),
     };
-  }, [framedAxis, scale, plotWidth, frameWidth]);
+  }, [framedAxis, pixelsPerMicrosecond, plotWidth, frameWidth]);
   const {
     future: futureRef,
     frame: frameRef,
     line: lineRef,
     playhead: playheadRef,
   } = useTranslateX(MOVING_PARTS, getPositions);
-  const drag = useDrag(framedAxis, scale, frameWidth);
+  const drag = useDrag(framedAxis, pixelsPerMicrosecond, frameWidth);
   return (
     <div ref={element} className={styles.overview} {...useSlider(timeline)} {...drag}>
       <div className={styles.plot} style={{ left: START_INSET }} aria-hidden="true">
-        <OverviewBars timeline={timeline} scale={scale} span={span} />
+        <OverviewBars timeline={timeline} scale={pixelsPerMicrosecond} span={span} />
         <i ref={futureRef} className={styles.future} />
         <i ref={frameRef} className={styles.frame} hidden={framedAxis === null} style={{ width: frameWidth }} />
-        {/* The playhead's line passes behind the marks, so that it never strikes out a term. */}
+        {/* The playhead's line passes behind the marks, so that it never crosses out a term number. */}
         <i ref={lineRef} className={styles.playheadLine} />
-        <OverviewMarks timeline={timeline} scale={scale} />
+        <OverviewMarks timeline={timeline} scale={pixelsPerMicrosecond} />
         {/* A lesson covers everything to the right of `data-now`, so that the overview gives no answer away. */}
         <i ref={playheadRef} className={styles.playhead} data-now="" />
       </div>
@@ -91,16 +92,17 @@ function useSlider(timeline: TimelineData | null) {
 }
 
 /** A drag that starts inside the frame pans the timeline. Any other drag seeks. */
-function useDrag(framedAxis: TimelineScale | null, scale: number, frameWidth: number) {
+function useDrag(framedAxis: TimelineScale | null, pixelsPerMicrosecond: number, frameWidth: number) {
   const isPanning = useRef(false);
   return useSliderDrag((pointerX, previousX) => {
     const x = pointerX - START_INSET;
     if (previousX === null) {
-      const frameStart = framedAxis ? getLeftEdgeTime(framedAxis) * scale : Infinity;
+      const frameStart = framedAxis ? getLeftEdgeTime(framedAxis) * pixelsPerMicrosecond : Infinity;
       isPanning.current = x >= frameStart && x <= frameStart + frameWidth;
     }
-    if (!isPanning.current) actions.seek(Math.max(0, Math.min(useStore.getState().recordedEnd.now, x / scale)));
+    if (!isPanning.current)
+      actions.seek(Math.max(0, Math.min(useStore.getState().recordedEnd.now, x / pixelsPerMicrosecond)));
     else if (framedAxis && previousX !== null)
-      panTimeline(((pointerX - previousX) / scale) * framedAxis.scale, framedAxis);
+      panTimeline(((pointerX - previousX) / pixelsPerMicrosecond) * framedAxis.scale, framedAxis);
   });
 }

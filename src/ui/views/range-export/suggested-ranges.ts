@@ -49,7 +49,8 @@ export async function suggestRange(
   fits: FitsExport,
   fetchRangeData: Actions['fetchRangeData'],
 ): Promise<TimeRange> {
-  async function findFitting(ranges: readonly TimeRange[]) {
+  // An event's `row` is its description in the event list. Only a key event has a notable headline.
+  async function findFirstExportable(ranges: readonly TimeRange[]) {
     for (const range of ranges.map(toWholeMilliseconds)) {
       const sequence = (await fetchRangeData({ type: 'getEventSequence', range }))?.sequence;
       if (sequence && fits(sequence))
@@ -59,12 +60,12 @@ export async function suggestRange(
   }
 
   const currentRanges = rangesAtClock(clock, end);
-  const current = await findFitting(currentRanges);
+  const current = await findFirstExportable(currentRanges);
   if (current?.hasKeyEvent) return current.range;
   const keyEventAt = (await fetchRangeData({ type: 'getNearestKeyEvent' }))?.at ?? null;
   const nearest =
     keyEventAt === null
       ? null
-      : await findFitting(rangesAtKeyEvent(keyEventAt, clock, keyEventAt > end ? Infinity : end));
+      : await findFirstExportable(rangesAtKeyEvent(keyEventAt, clock, keyEventAt > end ? Infinity : end));
   return (nearest ?? current)?.range ?? currentRanges.at(-1)!;
 }

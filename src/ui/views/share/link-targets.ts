@@ -18,6 +18,7 @@ export function linkTargetsIn(state: State): readonly LinkStart[] {
   if (!hasShareableQuestion(state)) return DEFAULT_TARGETS;
   // A link to the question would omit the actions that a student has taken since.
   const hasUserCommands = countUserCommands(scenario?.commands ?? [], run?.commands ?? []) > 0;
+  // Only built-in scenarios have a name.
   const isBuiltIn = scenario?.name !== '';
   return lesson === null && (isBuiltIn || hasUserCommands) ? QUESTION_TARGETS : QUESTION_FIRST_TARGETS;
 }
@@ -31,8 +32,8 @@ export function linkTitle({ lesson, scenario }: State, opensAt: LinkStart): stri
 /** Passes the chosen target from the share dialog to the QR code dialog. Null selects the default target. */
 let requestedTarget: LinkStart | null = null;
 
-export function setQrCodeTarget(next: LinkStart | null): void {
-  requestedTarget = next;
+export function setQrCodeTarget(target: LinkStart | null): void {
+  requestedTarget = target;
 }
 
 export const qrCodeTarget = (state: State): LinkStart => requestedTarget ?? linkTargetsIn(state)[0]!;

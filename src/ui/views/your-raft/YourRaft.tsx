@@ -16,7 +16,7 @@ export function YourRaft(): ReactNode {
   useEffect(() => yourRaftActions.showSample(section), [section]);
   const isDraggingFiles = useDroppedAndPasted({ onFiles: openLogFiles, onText: openLogText });
   return (
-    // The button that closes a log or cancels reading disappears. The key makes the page take the focus again.
+    // Closing a log or canceling its loading removes the focused button. The key remounts the page, which takes the focus.
     <Page key={String(isEmpty)} className={styles.page} title={pageText.names.yourRaft}>
       {overview ? <ResultView overview={overview} /> : <StartView />}
       {isDraggingFiles && <p className={styles.dropHint}>Drop the files to open them</p>}

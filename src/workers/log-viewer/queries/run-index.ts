@@ -28,9 +28,9 @@ export interface ServerTrack {
   readonly observations: number[];
   readonly roles: RoleChange[];
   readonly votes: VoteChange[];
-  /** The state is null from the end of each leadership on. */
+  /** The changes of nextIndex and matchIndex. A null state means that the server stopped leading. */
   readonly leaderStates: { readonly observation: number; readonly state: LeaderState | null }[];
-  /** The observations that apply something, and the starts, which empty the state machine. */
+  /** The observations at which the server applies an entry or starts. A start empties the state machine. */
   readonly appliesAndStarts: number[];
 }
 
@@ -38,10 +38,12 @@ export interface RunIndex extends NetworkIndex {
   readonly run: OrderedRun;
   /** In the order of the run's servers. */
   readonly tracks: readonly ServerTrack[];
+  /** Returns the server's position in `tracks`, or -1 if the server is unknown. */
   readonly rowOf: (server: ServerKey) => number;
   readonly labelOf: (server: ServerKey) => string;
   /** For each observation, the position of its kind in `MARK_KINDS`. The lowest is the most important. */
   readonly importanceRanks: Uint8Array;
+  /** The kinds of event and state that occur somewhere in the run. */
   readonly features: ReadonlySet<RunFeature>;
   readonly maxTerm: Term;
   readonly maxIndex: Index;
@@ -67,7 +69,7 @@ export function indexRun(run: OrderedRun): RunIndex {
     leaderStates: [],
     appliesAndStarts: [],
   }));
-  const progress = run.servers.map((): Pick<Observation, 'log' | 'commitIndex' | 'lastIndex'> => ({}));
+  const lastProgressByRow = run.servers.map((): Pick<Observation, 'log' | 'commitIndex' | 'lastIndex'> => ({}));
   const importanceRanks = new Uint8Array(run.observations.length);
   const features = new Set<RunFeature>();
   // Servers of these formats print their progress so rarely that it would almost always be out of date.
@@ -75,16 +77,20 @@ export function indexRun(run: OrderedRun): RunIndex {
   // These formats show every crash, so a server without lines is known to be running.
   const showsSilence = run.format !== 'recording' && run.format !== 'eventLines';
   /** The observations at which the cluster's highest term rises. */
-  const newTerms: number[] = [];
+  const newTermObservations: number[] = [];
   let maxTerm = 0;
   let maxIndex = 0;
 
-  /** Marks a server as silent from the first term that starts after its last line, or otherwise from `fallback`. */
-  function markAsSilent({ observations, roles }: ServerTrack, fallback: number | undefined): void {
+  /**
+   * Marks a server as silent (it logs nothing although others have moved on) from the first term that starts after its
+   * last line. If there is no such term, it is silent from `fallbackObservation`, if given.
+   */
+  function markAsSilent({ observations, roles }: ServerTrack, fallbackObservation: number | undefined): void {
     const last = roles.at(-1)!;
     if (!showsSilence || last.status !== 'up') return;
     const lastLine = observations.at(-1)!;
-    const observation = newTerms[countWhile(newTerms, (newTerm) => newTerm <= lastLine)] ?? fallback;
+    const observation =
+      newTermObservations[countWhile(newTermObservations, (newTerm) => newTerm <= lastLine)] ?? fallbackObservation;
     if (observation === undefined) return;
     roles.push({ ...last, observation, status: 'silent' });
     features.add('silence');
@@ -102,7 +108,7 @@ export function indexRun(run: OrderedRun): RunIndex {
     if (after !== track.roles.at(-1)) track.roles.push(after);
     if (term !== undefined && term > maxTerm) {
       maxTerm = term;
-      newTerms.push(i);
+      newTermObservations.push(i);
     }
 
     const vote = voteIn(observation, after.term, i);
@@ -110,14 +116,16 @@ export function indexRun(run: OrderedRun): RunIndex {
     const isNewVote = votes && (votes.at(-1)?.candidate !== vote.candidate || votes.at(-1)?.term !== vote.term);
     if (isNewVote) votes.push(vote);
 
-    const known = progress[row]!;
+    const lastProgress = lastProgressByRow[row]!;
     const hasProgressed =
-      isNew(log, known.log) || isNew(commitIndex, known.commitIndex) || isNew(lastIndex, known.lastIndex);
+      isNew(log, lastProgress.log) ||
+      isNew(commitIndex, lastProgress.commitIndex) ||
+      isNew(lastIndex, lastProgress.lastIndex);
     if (hasProgressed)
-      progress[row] = {
-        log: log ?? known.log,
-        commitIndex: commitIndex ?? known.commitIndex,
-        lastIndex: lastIndex ?? known.lastIndex,
+      lastProgressByRow[row] = {
+        log: log ?? lastProgress.log,
+        commitIndex: commitIndex ?? lastProgress.commitIndex,
+        lastIndex: lastIndex ?? lastProgress.lastIndex,
       };
 
     const hasNewLeaderState = trackLeaderState(track, observation, i);
@@ -159,12 +167,13 @@ function trackLeaderState(
   { nextIndex, matchIndex }: Observation,
   observation: number,
 ): boolean {
-  const known = leaderStates.at(-1)?.state;
+  const lastState = leaderStates.at(-1)?.state;
   if (nextIndex === undefined || matchIndex === undefined) {
-    if (known && roles.at(-1)!.observation === observation) leaderStates.push({ observation, state: null });
+    if (lastState && roles.at(-1)!.observation === observation) leaderStates.push({ observation, state: null });
     return false;
   }
-  if (known && haveSameItems(known.nextIndex, nextIndex) && haveSameItems(known.matchIndex, matchIndex)) return false;
+  if (lastState && haveSameItems(lastState.nextIndex, nextIndex) && haveSameItems(lastState.matchIndex, matchIndex))
+    return false;
   leaderStates.push({ observation, state: { nextIndex, matchIndex } });
   return true;
 }
@@ -207,7 +216,7 @@ function kindOfChange(before: ObservedRole, after: ObservedRole, { event }: Obse
   return after.role === 'preCandidate' ? 'candidate' : (after.role ?? 'follower');
 }
 
-/** These events are too frequent for a symbol. */
+/** These events are too frequent to get a symbol on the timeline. */
 const FREQUENT_EVENTS: ReadonlySet<ObservedEvent['type']> = new Set(['messages', 'contactLost', 'save', 'apply']);
 
 function kindOfEvent({ event }: Observation): MarkKind | undefined {

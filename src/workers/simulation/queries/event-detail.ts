@@ -1,4 +1,8 @@
-/** Describes an event together with the state of its server before and after it. */
+/**
+ * Describes an event together with the state of its server before and after it. A world is the state of the whole
+ * simulation, and a node is one simulated server in it.
+ */
+import { NO_TERM } from '../../../raft/core/ids.ts';
 import { lastIndex, type Log, type Term } from '../../../raft/index.ts';
 import {
   describeRecordedEvent,
@@ -30,6 +34,7 @@ const NO_SERVER_STATE = { before: null, after: null, timerBefore: Infinity, time
 export function eventDetail(history: History, id: EventId): EventDetail | null {
   const event = eventById(history, id);
   if (event === undefined) return null;
+  // The event's row in the event list.
   const row = describeRecordedEvent(history, event);
   if (event.server === CLIENT) return { row, ...NO_SERVER_STATE, firstLogIndex: 1, logBefore: [], logAfter: [] };
   const worldBefore = worldAt(history, momentBefore(history, id));
@@ -41,8 +46,8 @@ export function eventDetail(history: History, id: EventId): EventDetail | null {
     row,
     before: stateOf(worldBefore, nodeBefore),
     after: stateOf(worldAfter, nodeAfter),
-    timerBefore: timerLeft(worldBefore, nodeBefore),
-    timerAfter: timerLeft(worldAfter, nodeAfter),
+    timerBefore: electionTimeRemaining(worldBefore, nodeBefore),
+    timerAfter: electionTimeRemaining(worldAfter, nodeAfter),
     firstLogIndex,
     logBefore: termsFrom(worldBefore, logs[0], firstLogIndex),
     logAfter: termsFrom(worldAfter, logs[1], firstLogIndex),
@@ -61,7 +66,7 @@ const stateOf = (world: World, node: SimNode) =>
     createKeyValueSampler([node], node.id)(node),
   );
 
-function timerLeft({ now }: World, { status, electionTimer: { remaining, deadline } }: SimNode): Micros {
+function electionTimeRemaining({ now }: World, { status, electionTimer: { remaining, deadline } }: SimNode): Micros {
   if (status === 'down') return Infinity;
   return Math.max(0, status === 'paused' ? remaining : deadline - now);
 }
@@ -70,6 +75,6 @@ function timerLeft({ now }: World, { status, electionTimer: { remaining, deadlin
 function termsFrom(world: World, log: Log, first: number): readonly Term[] {
   const terms: Term[] = [];
   for (let index = first; index <= lastIndex(log); index++)
-    terms.push(entryAtEvenIfCompacted(world, log, index)?.term ?? 0);
+    terms.push(entryAtEvenIfCompacted(world, log, index)?.term ?? NO_TERM);
   return terms;
 }

@@ -1,4 +1,7 @@
-/** The rows of a picture's table of server variables: one for each field that the slide asks for in `scene.focus`. */
+/**
+ * The rows of the table of server variables on a slide: one for each variable (field) that the slide asks for. A scene
+ * is the simulator data from which the slide is drawn.
+ */
 import type { ServerState } from '../../../../workers/simulation/frame/types.ts';
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
 import { SERVER_FIELDS, type PrintedField, logLengthText, votedForText } from '../../fields/server-fields.ts';
@@ -6,7 +9,7 @@ import { type FieldValue, fieldValue, isPersistent, printedFields } from './fiel
 
 export interface TableRow {
   readonly title: string;
-  /** Where a server keeps the variable. It is shown only if the focus has the field `disk`. */
+  /** Where a server keeps the variable. It is shown only if the slide asks for the field `disk`. */
   readonly storage: 'On disk' | 'In memory' | null;
   readonly field: PrintedField;
   readonly valueOf: (server: ServerState) => FieldValue;
@@ -38,10 +41,10 @@ export function tableRows(scene: Scene): readonly TableRow[] {
 type PersistentState = Pick<ServerState, 'currentTerm' | 'votedFor' | 'lastIndex'>;
 
 /** A row with the value on disk. If a write is pending, it has the value in memory too. */
-function diskRow(scene: Scene, title: string, field: PrintedField, textOf: (state: PersistentState) => string) {
+function diskRow(scene: Scene, title: string, field: PrintedField, formatValue: (state: PersistentState) => string) {
   const valueOf = (server: ServerState): FieldValue => {
-    const [onDisk, inMemory] = [textOf(server.durable), textOf(server)];
-    const earlierText = textOf((scene.earlierServers[server.id - 1] ?? server).durable);
+    const [onDisk, inMemory] = [formatValue(server.durable), formatValue(server)];
+    const earlierText = formatValue((scene.earlierServers[server.id - 1] ?? server).durable);
     return {
       texts: onDisk === inMemory ? [onDisk] : [`${onDisk} (${inMemory} in memory)`, onDisk],
       isEmpty: false,

@@ -7,7 +7,8 @@ import styles from './JointTallies.module.css';
 import { groupText } from './text.ts';
 
 /**
- * Names the outlines of C_old and C_new, and shows how many servers in each have agreed to the next election or commit.
+ * The legend for the outlines drawn around C_old and C_new. If an election or a commit is pending (`decision`), it shows
+ * how many servers in each configuration have agreed to it.
  */
 export function JointTallies({ box, cluster }: { readonly box: Box; readonly cluster: DisplayedCluster }) {
   const { rows, decision } = jointQuorumProgress(cluster);
@@ -24,6 +25,7 @@ export function JointTallies({ box, cluster }: { readonly box: Box; readonly clu
           <b key={group} data-group={group} data-majority={hasMajority || undefined}>
             <i />
             <SubscriptText text={text} />
+            {/* The glyph for a healed fault is a check mark. */}
             {hasMajority && <FaultGlyph kind="heal" size={14} label={groupText.hasMajority} />}
           </b>
         );

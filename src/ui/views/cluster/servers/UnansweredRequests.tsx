@@ -33,7 +33,7 @@ const selectCandidates = ({ servers, network }: State): string =>
     : '';
 /** If an election has more messages than this, no ignored requests are shown. */
 const MAX_MESSAGES = 300;
-const NONE: readonly TimelineMessage[] = [];
+const NO_REQUESTS: readonly TimelineMessage[] = [];
 
 /** Returns the ignored requests of each candidate's current election, which began when its timer was last set. */
 export function useUnansweredRequests(): readonly TimelineMessage[] {
@@ -44,7 +44,7 @@ export function useUnansweredRequests(): readonly TimelineMessage[] {
   );
   // Query again when another run or branch is shown.
   const { historyVersion } = useStoreFields('historyVersion');
-  const [requests, setRequests] = useState(NONE);
+  const [requests, setRequests] = useState(NO_REQUESTS);
 
   useEffect(() => {
     let isCurrent = true;
@@ -64,7 +64,7 @@ export function useUnansweredRequests(): readonly TimelineMessage[] {
       isCurrent = false;
     };
   }, [candidates, queryTime, historyVersion]);
-  return queryTime !== null ? requests : NONE;
+  return queryTime !== null ? requests : NO_REQUESTS;
 }
 
 const idsOf = (requests: readonly TimelineMessage[]): string => requests.map(({ id }) => id).join();
@@ -75,6 +75,7 @@ export interface IgnoredRequestMark {
   readonly term: number;
   /** The start of the line, or null in a large cluster, where lines to every server would cover the view. */
   readonly start: Point | null;
+  /** The center of the dot at the end of the line, next to the server that ignored the request. */
   readonly dot: Point;
 }
 interface UnansweredLayout {
@@ -132,9 +133,10 @@ function placeLabel(
 ): NoReplyLabel | null {
   const { compact, frame, positions, ring, occupiedBoxes, links } = clusterLayout;
   if (compact || ring.mode !== 'ring') return null;
-  const halfWidth = textWidth(clusterText.noReply, FONT_SIZE, true) / 2;
+  const isBold = true;
+  const halfWidth = textWidth(clusterText.noReply, FONT_SIZE, isBold) / 2;
   const offset = halfWidth + DOT_RADIUS + 6;
-  const places = [
+  const candidatePositions = [
     { x, y: y - DOT_RADIUS - 7 },
     { x: x - offset, y: y + 4.5 },
     { x: x + offset, y: y + 4.5 },
@@ -142,7 +144,7 @@ function placeLabel(
     { x: x - offset, y: y - DOT_RADIUS },
     { x: x + offset, y: y - DOT_RADIUS },
   ];
-  for (const at of places) {
+  for (const at of candidatePositions) {
     const box = { left: at.x - halfWidth, right: at.x + halfWidth, top: at.y - FONT_SIZE, bottom: at.y + 3 };
     const isFree =
       boxContains(frame, box) &&
@@ -157,7 +159,7 @@ function placeLabel(
   return null;
 }
 
-/** Drawn in the network layer, because a candidate can't know that its request was ignored. */
+/** Drawn as part of the network and not on the candidate, because a candidate can't know that its request was ignored. */
 export const UnansweredRequests = memo(function UnansweredRequests({ marks }: Pick<UnansweredLayout, 'marks'>) {
   return marks.map(({ from, to, term, start, dot }) => (
     <g key={`${from} ${to}`} data-term={termColorSlot(term)}>

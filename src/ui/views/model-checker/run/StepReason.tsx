@@ -12,11 +12,12 @@ interface ReasonProps {
 
 /** Explains the Raft rule behind a step. A firing is one application of a rule, with the values that it used. */
 export function StepReason({ step, number, keyStep }: ReasonProps) {
+  // Each of `step.rows` describes one event of the step.
   const firings = step.rows.flatMap((row) => row.firedRules.map((firing) => ({ row, firing })));
-  // The leader may have to resend a message for this step, so prefer the rules that fired at the receiver.
+  // A step that delivers an RPC may include the leader resending it, so prefer the rules that fired at the receiver.
   const server = 'rpc' in step.choice ? step.choice.rpc.to : step.choice.server;
   const receiverFirings = firings.filter(({ row }) => row.server === server);
-  // Prefer the run's deciding rule, then a disabled rule that was violated, then the rule that the narration cites.
+  // Prefer the key step's rule, then a disabled rule that was violated, then the rule that the narration cites.
   const mainFiring =
     firings.find(({ row, firing }) => row.id === keyStep?.event && firing.rule === keyStep.rule) ??
     firings.find(({ firing }) => firing.isViolated) ??

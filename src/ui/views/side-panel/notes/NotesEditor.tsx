@@ -14,11 +14,11 @@ import { notesText } from './text.ts';
 
 type StepKind = 'note' | 'question';
 
-/** Lets the user add notes and questions to the run. The step at the current time is open for editing. */
+/** Lets the user add notes and questions to the run. Each is a step, and the one at the current time is editable. */
 export function NotesEditor() {
   const scenario = useStore((state) => state.scenario);
-  const events = useStore((state) => state.eventCount);
-  const clock = formatClock(useStore((state) => state.clock));
+  const eventCount = useStore((state) => state.eventCount);
+  const clockText = formatClock(useStore((state) => state.clock));
   const { steps, stepIndex: currentStepIndex } = useScenarioStory();
   const root = useRef<HTMLElement>(null);
   // The focus must leave the Add button, because otherwise the text that the user types would trigger shortcuts.
@@ -32,7 +32,7 @@ export function NotesEditor() {
       <div>
         <div className={styles.head}>
           <h2>
-            {notesText.title} <small>{notesText.at(clock)}</small>
+            {notesText.title} <small>{notesText.at(clockText)}</small>
           </h2>
           <IconButton variant="quiet" label={notesText.close} onClick={actions.closeNotesEditor}>
             <icons.Cross />
@@ -46,8 +46,8 @@ export function NotesEditor() {
       </div>
       <ol className={styles.steps}>
         {steps.map((step, i) => {
-          // Steps after the current one are either in the future or on another branch.
-          const isOpen = i <= currentStepIndex && step.moment.events === events;
+          // A later step with the same event count is in the future or on another branch of the run, so it stays closed.
+          const isOpen = i <= currentStepIndex && step.moment.events === eventCount;
           return (
             <li key={step.index} className={cx(isOpen && styles.open)}>
               <TextButton

@@ -14,10 +14,10 @@ import { planActions } from '../../../store/plans/index.ts';
 import { updateItem } from './items.ts';
 import { planText } from './text.ts';
 
-/** Either a question of the open plan, or the start of a new question's text. */
+/** What the dialog edits: a question of the open lesson plan, or a new question whose text is prefilled with `text`. */
 export type QuestionTarget = { readonly item: OwnQuestionItem } | { readonly text: string };
 
-/** A new question outlasts its dialog, so that the user can set up its picture in the Playground and come back. */
+/** The draft is kept when the dialog closes, so that the user can set up its picture in the Playground and return. */
 let unfinishedDraft = EMPTY_QUESTION_DRAFT;
 const keepDraft = (draft: QuestionDraft): void => void (unfinishedDraft = draft);
 
@@ -28,6 +28,7 @@ function initialDraftOf(target: QuestionTarget): QuestionDraft {
 
 /** Adds the instructor's own question to the open plan, or changes one. */
 export function QuestionDialog({ target, onClose }: { readonly target: QuestionTarget; readonly onClose: () => void }) {
+  /** `pictureLink` links to the point in a run that illustrates the question. Returns an error message, or ''. */
   async function save(question: EditedQuestion, pictureLink: string): Promise<string> {
     const picture = pictureLink === '' ? null : toItemLink(pictureLink);
     if (picture !== null) {
