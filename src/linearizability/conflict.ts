@@ -120,8 +120,8 @@ export function shrinkConflict(
 }
 
 /**
- * Returns the operations most likely to contradict `last`: the latest writes that returned before `last` was called, then the
- * latest operations of any kind.
+ * Returns the operations most likely to contradict `last`: the latest writes that returned before `last` was
+ * called, then the latest operations of any kind.
  */
 function pairCandidatesFor({ answeredIntervals }: Register, last: OperationInterval): OperationInterval[] {
   const earlierIntervals = answeredIntervals

@@ -31,7 +31,7 @@ export interface ClusterLabelRequest<Line extends LabelLine> {
   readonly subject: LabelSubject;
   /** Most important first. If space is short, the last lines are left out. */
   readonly lines: readonly Line[];
-  /** Fallback text that is clear even far from the subject. If no place beside it is free, this goes in the nearest one. */
+  /** Fallback text that is clear even far from the subject. It goes in the nearest free place if `lines` fit nowhere. */
   readonly detachedLines?: readonly Line[];
 }
 
