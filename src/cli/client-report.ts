@@ -1,4 +1,4 @@
-/** Reports whether the operations of a simulated run's clients are linearizable, which is the verdict. */
+/** Reports whether the operations of a simulated run's clients are linearizable. */
 import { checkHistory, type LinearizabilityVerdict } from '../linearizability/index.ts';
 import { clientHistory } from '../sim/clients/client-history.ts';
 import type { SimOperation } from '../sim/state/operation.ts';

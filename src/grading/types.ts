@@ -10,25 +10,29 @@ export interface SubmittedFile {
 }
 
 export type SubmittedContent =
-  /** A hash such as `#submission/1...`, `#1...` or `#figure-8?at=0.05`, which opens the submission in the web app. */
+  /**
+   * A URL fragment such as `#submission/1...`, `#1...` or `#figure-8?at=0.05`, which opens the submission in the web
+   * app.
+   */
   | { readonly kind: 'link'; readonly link: string }
   /** The text of a scenario file, a trace or a run. */
   | { readonly kind: 'file'; readonly text: string }
   | { readonly kind: 'missing'; readonly problem: string };
 
+/** A student's identity in a learning management system (LMS). */
 export interface LmsStudent {
   readonly lms: 'blackboard' | 'canvas' | 'moodle';
   /**
-   * It is unique only within one LMS. Moodle's ids, and Canvas's anonymous ids, also differ for each assignment. An
+   * The id is unique only within one LMS. Moodle's ids, and Canvas's anonymous ids, also differ for each assignment. An
    * ambiguous file name from Canvas gives an id such as "12 or 10090".
    */
   readonly id: string;
-  /** Only Canvas's download says this. */
+  /** Only the submissions downloaded from Canvas say whether they were late. */
   readonly isLate: boolean;
 }
 
 export interface FoundSubmission {
-  /** The student's name according to the list or the file name, or ''. */
+  /** The student's name according to the list of submissions or the file name, or ''. */
   readonly name: string;
   readonly student?: LmsStudent | undefined;
   /** The file and line, such as `list.csv:4`. */
@@ -50,7 +54,7 @@ export interface GradeRow extends Grade {
   readonly name: string;
   readonly student?: LmsStudent | undefined;
   readonly source: string;
-  /** The hash that opens the submission, or '' if it is not a readable link. */
+  /** The URL fragment that opens the submission, or '' if it is not a readable link. */
   readonly link: string;
   /** Remarks for the instructor that don't affect the score. */
   readonly notes: readonly string[];

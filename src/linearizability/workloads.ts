@@ -18,7 +18,7 @@ type OperationMix = (randomInt: RandomInt, n: number) => RegisterAction;
 const GET: RegisterAction = { op: 'get' };
 
 export const OPERATION_MIXES = {
-  /** Five values, as in Jepsen's test of etcd. */
+  /** Gets, puts and compare-and-sets over five values, as in Jepsen's test of etcd. */
   register: (randomInt) => {
     if (randomInt(3) === 0) return GET;
     return randomInt(2) === 0
@@ -56,11 +56,11 @@ export function generateHistory(
   const delay = (): number => 1 + randomInt(randomInt(20) === 0 ? 1000 : 100);
   const plans = Array.from({ length: operations }, (_, n) => {
     const client = clientFreeAt.indexOf(Math.min(...clientFreeAt));
-    const call = clientFreeAt[client]! + 1 + randomInt(10);
+    const callTime = clientFreeAt[client]! + 1 + randomInt(10);
     const isUnanswered = randomInt(100) < unansweredPercent;
-    const effectTime = call + delay();
+    const effectTime = callTime + delay();
     const returnTime = (clientFreeAt[client] = effectTime + delay());
-    const operation: HistoryOperation = { client, ...mix(randomInt, n), key: `k${randomInt(keys)}`, call };
+    const operation: HistoryOperation = { client, ...mix(randomInt, n), key: `k${randomInt(keys)}`, call: callTime };
     return { operation, effectTime: isUnanswered ? effectTime + delay() : effectTime, returnTime, isUnanswered };
   });
   const store = new Map<string, RegisterValue>();

@@ -40,8 +40,8 @@ export interface ModelCheckOptions {
 const MAX_STATES_FOR_SHORTER_RUN = 200_000;
 
 /**
- * A search whose caches take more bytes per state than this spends most of its time filling them. Every thread would
- * repeat that work, so more threads don't help.
+ * If the expander's caches take more bytes per state than this, the search spends most of its time filling them. Every
+ * thread would repeat that work, so more threads don't help.
  */
 const MAX_CACHE_BYTES_PER_STATE_FOR_THREADS = 55;
 
@@ -53,8 +53,8 @@ export function startModelCheck(
 ): ParseResult<{ search: ModelCheck }> {
   const setup = setUpSearch(world, query, bounds, takenSteps);
   if (!setup.ok) return setup;
-  const { preparedWorld, definition, space, run, state } = setup;
-  const plannedRun = query.kind === 'logs' ? executePlan(space, state, query.logs, bounds, world.options) : null;
+  const { preparedWorld, definition, space, run: takenRun, state: startState } = setup;
+  const plannedRun = query.kind === 'logs' ? executePlan(space, startState, query.logs, bounds, world.options) : null;
   const createExpander = () => createBoundedExpander(definition, MAX_CACHE_BYTES, preparedWorld.world);
   let expander: BoundedExpander | null = createExpander();
   const { root } = expander;
@@ -64,11 +64,12 @@ export function startModelCheck(
   });
 
   function resultOf(outcome: SearchOutcome): ModelCheckResult {
-    const found = (steps: readonly ModelStep[], isShortest: boolean): ModelCheckResult => {
-      return { kind: 'found', witness: replaySteps(preparedWorld, [...run, ...steps]), isShortest };
+    const found = (steps: readonly ModelStep[], { isShortest }: { isShortest: boolean }): ModelCheckResult => {
+      return { kind: 'found', witness: replaySteps(preparedWorld, [...takenRun, ...steps]), isShortest };
     };
-    if (outcome.kind === 'found') return found(followStepCodes(space, outcome.steps, state).run, true);
-    return outcome.kind === 'unfinished' && plannedRun !== null ? found(plannedRun, false) : outcome;
+    if (outcome.kind === 'found')
+      return found(followStepCodes(space, outcome.steps, startState).run, { isShortest: true });
+    return outcome.kind === 'unfinished' && plannedRun !== null ? found(plannedRun, { isShortest: false }) : outcome;
   }
 
   let result: ModelCheckResult | null = null;
@@ -83,8 +84,8 @@ export function startModelCheck(
     assumptions: preparedWorld.assumptions,
     definition,
     root,
-    advance(states) {
-      search.advance((expander ??= createExpander()), states);
+    advance(stateCount) {
+      search.advance((expander ??= createExpander()), stateCount);
       return currentProgress();
     },
     benefitsFromThreads: () => (expander?.builtBytes ?? 0) <= MAX_CACHE_BYTES_PER_STATE_FOR_THREADS * search.stateCount,

@@ -1,4 +1,4 @@
-/** Reads a CSV file in such a way that single cells can be replaced, and every other byte stays the same. */
+/** Reads a CSV gradebook in such a way that single cells can be replaced, and every other byte stays the same. */
 import { detectEncoding } from '../../formats/scenario/file/encoding.ts';
 import { MB, PAGE_LIMITS } from '../limits.ts';
 import { DELIMITERS, scanRows, type ScannedCell, type ScannedRow } from '../submissions/table.ts';

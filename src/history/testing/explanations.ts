@@ -1,4 +1,4 @@
-/** Test helpers for causal chains. */
+/** Test helpers for explanations, which list the chain of earlier events that caused an event. */
 import { type EventRow, type Explanation, type History, describeEvent, stepEvent } from '../index.ts';
 import type { SimEvent } from '../../sim/index.ts';
 import { CLIENT } from '../../sim/state/types.ts';
@@ -17,7 +17,7 @@ export function stepUntil(
   throw new Error(`No event had the outcome ${what}.`);
 }
 
-/** Formats each link as its server, its main outcome and its link kind, such as `S1 crash: blockedMessage`. */
+/** Formats each cause as its server, its main outcome and how it contributed, such as `S1 crash: blockedMessage`. */
 export const summarizeCauses = ({ causes }: Explanation): string[] =>
   causes.map(
     ({ row, linkKind }) => `${row.server === CLIENT ? '' : `S${row.server} `}${mainOutcomeOf(row)}: ${linkKind}`,

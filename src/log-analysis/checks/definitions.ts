@@ -1,6 +1,6 @@
 /**
- * The name, rule, advice and lesson of every check of a log, and what the log must show for it. `causes` lists the
- * checks whose failure can lead to a failure of this one.
+ * Defines the checks that run on the log files of a real Raft implementation. `requires` lists the data that the files
+ * must contain for a check to run, and `causes` lists the checks whose failure can lead to a failure of this one.
  */
 import { CHECKS } from '../../sim/checks/definitions.ts';
 import { RPC_RULES } from './rpcs/definitions.ts';
@@ -14,7 +14,7 @@ function safetyProperty(
 }
 
 const CAUSES_OF_LOST_STATE: readonly LogCheckId[] = ['restoreAfterRestart', 'persistBeforeReply'];
-const CAUSES_OF_FALSE_LEADERS: readonly LogCheckId[] = [
+const CAUSES_OF_ILLEGITIMATE_LEADERS: readonly LogCheckId[] = [
   'adoptHigherTerms',
   'ignoreOldReplies',
   'electionNeedsMajority',
@@ -26,7 +26,7 @@ const CAUSES_IN_REPLICATION: readonly LogCheckId[] = [
   'commitOnlyCheckedEntries',
   'keepMatchingEntries',
   'appendOnlyNewEntries',
-  ...CAUSES_OF_FALSE_LEADERS,
+  ...CAUSES_OF_ILLEGITIMATE_LEADERS,
   'commitNeedsMajority',
   ...CAUSES_OF_LOST_STATE,
 ];
@@ -45,7 +45,7 @@ export const LOG_CHECKS: Readonly<Record<LogCheckId, LogCheckDefinition>> = {
   electionSafety: {
     ...safetyProperty('electionSafety'),
     requires: ['severalServers'],
-    causes: [...CAUSES_OF_FALSE_LEADERS, 'oneVotePerTerm', 'termNeverDecreases'],
+    causes: [...CAUSES_OF_ILLEGITIMATE_LEADERS, 'oneVotePerTerm', 'termNeverDecreases'],
     advice:
       'Check that a candidate counts each vote once, ignores votes from earlier terms, and needs more than half of all servers.',
     lesson: 'one-leader-per-term',
@@ -63,7 +63,7 @@ export const LOG_CHECKS: Readonly<Record<LogCheckId, LogCheckDefinition>> = {
     causes: [
       'consistencyCheck',
       'appendOnlyNewEntries',
-      ...CAUSES_OF_FALSE_LEADERS,
+      ...CAUSES_OF_ILLEGITIMATE_LEADERS,
       ...CAUSES_OF_LOST_STATE,
       'electionSafety',
     ],

@@ -1,7 +1,6 @@
 /**
- * Decides who leads at the end of a run, if its lines show it. A position is an index into the parsed log lines
- * (observations), a view is what they show about one server at their end, and `tenure` is the latest leader's time in
- * office.
+ * Finds the server that is leader at the end of a real cluster's logs, if the logs show it. Every position in this file
+ * is an index into `observations`, the parsed log lines.
  */
 import type { Term } from '../../raft/core/types.ts';
 import type { ServerKey } from '../observation.ts';
@@ -9,16 +8,21 @@ import { areWithin } from '../timeline/time-spans.ts';
 import type { OrderedRun, Tenure } from '../timeline/types.ts';
 import { MAX_GAP_WHILE_LEADERLESS_MS, type ServerView } from './server-views.ts';
 
+const NO_POSITION = -1;
+
 export interface LastLeader {
   readonly server: ServerKey;
   readonly term: Term | null;
-  /** The observation that shows it best. It is another server's if the leader's own log is missing. */
+  /** The line that best shows that this server leads. It is another server's line if the leader's log is missing. */
   readonly position: number;
   /** Whether the log shows its election. */
   readonly isElected: boolean;
 }
 
-/** `hasAllLogs` says whether every server of the run has unfiltered lines of its own. */
+/**
+ * `tenure` is the latest leader's time in office, and `views` has each server's state at the end of the logs.
+ * `hasAllLogs` says whether the run includes every server's unfiltered log.
+ */
 export function findLastLeader(
   run: OrderedRun,
   tenure: Tenure | undefined,
@@ -29,13 +33,13 @@ export function findLastLeader(
   const possibleLeader = isStillLeader ? confirmTenure(run, tenure, views) : findNamedLeader(run, tenure, views);
   if (possibleLeader === null) return null;
   const { leader, confirmedPosition } = possibleLeader;
-  // A killed leader logs nothing, so a server that has lost its leader outweighs all earlier lines.
-  const isContradicted = [...views.values()].some(({ server, leaderless, exitPosition }) => {
+  // A killed leader logs nothing, so another server's later report that it has no leader overrules earlier lines.
+  const isContradicted = [...views.values()].some(({ server, leaderless, exitPosition: leftClusterPosition }) => {
     if (leaderless === null || server === leader.server || leaderless.last < confirmedPosition) return false;
-    // If every log is there, no other server can have become leader unseen.
+    // The server may have found a leader without logging it. With all logs present, that can only be this leader.
     if (leaderless.mayBeOver && hasAllLogs) return false;
     return (
-      exitPosition === null &&
+      leftClusterPosition === null &&
       (leaderless.first > confirmedPosition ||
         !areWithin(run, confirmedPosition, leaderless.last, MAX_GAP_WHILE_LEADERLESS_MS))
     );
@@ -51,27 +55,29 @@ function confirmTenure(
   tenure: Tenure,
   views: ReadonlyMap<ServerKey, ServerView>,
 ): PossibleLeader {
-  const { server, term, isInferred } = tenure;
-  const first = observations[tenure.observation]!;
-  // A leader that was paused and replaced also reports a late heartbeat.
-  const trustsOwnLines = first.event?.type !== 'slow';
-  const beginsInOwnLog = first.server === server && trustsOwnLines;
-  let confirmedPosition = beginsInOwnLog || term !== null || !isInferred ? tenure.observation : -1;
+  const { server, term, isInferred: isElectionUnlogged } = tenure;
+  const firstLine = observations[tenure.observation]!;
+  // A warning about slowness doesn't prove leadership: a leader that was paused and replaced also logs a late
+  // heartbeat.
+  const trustsOwnLines = firstLine.event?.type !== 'slow';
+  const beginsInOwnLog = firstLine.server === server && trustsOwnLines;
+  let confirmedPosition = beginsInOwnLog || term !== null || !isElectionUnlogged ? tenure.observation : NO_POSITION;
   let position = tenure.observation;
   for (let index = tenure.observation + 1; index < observations.length; index++) {
     const { server: writer, event } = observations[index]!;
-    const isNamed = (event?.type === 'leaderKnown' || event?.type === 'rejection') && event.leader === server;
+    const namesLeader = (event?.type === 'leaderKnown' || event?.type === 'rejection') && event.leader === server;
+    // etcd logs a voter's last entry (`voterLog`) when the voter ignores a candidate because it still has a leader.
     const voterKeepsLeader =
       event?.type === 'vote' &&
       event.decision === 'ignored' &&
       event.voterLog !== undefined &&
       views.get(writer)!.leaderless === null;
-    if ((writer === server && trustsOwnLines) || isNamed || voterKeepsLeader) confirmedPosition = index;
-    if (isNamed && !beginsInOwnLog && isInferred) position = index;
+    if ((writer === server && trustsOwnLines) || namesLeader || voterKeepsLeader) confirmedPosition = index;
+    if (namesLeader && !beginsInOwnLog && isElectionUnlogged) position = index;
   }
-  return confirmedPosition < 0
+  return confirmedPosition === NO_POSITION
     ? null
-    : { leader: { server, term, position, isElected: !isInferred }, confirmedPosition };
+    : { leader: { server, term, position, isElected: !isElectionUnlogged }, confirmedPosition };
 }
 
 /** A voter of hashicorp/raft names its leader when it rejects a candidate. */
@@ -85,8 +91,8 @@ function findNamedLeader(
     const server = event?.type === 'rejection' ? (event.leader ?? null) : null;
     if (server === null || server === endedTenure?.server) continue;
     if (views.get(server)?.leaderless) return null;
-    const hasLostIt = (views.get(rejectingVoter)!.leaderless?.last ?? -1) > position;
-    return hasLostIt
+    const hasVoterLostLeaderSince = (views.get(rejectingVoter)!.leaderless?.last ?? NO_POSITION) > position;
+    return hasVoterLostLeaderSince
       ? null
       : { leader: { server, term: null, position, isElected: false }, confirmedPosition: position };
   }

@@ -1,28 +1,28 @@
-/** Finds the test that printed a run, which is the log lines (observations) of one cluster. */
+/** Finds the test that printed a run. A run consists of the parsed log lines (observations) of one cluster. */
 import { countWhile } from '../../sim/util/binary-search.ts';
 import type { LogFormat, ObservedRun, TestResult } from '../observation.ts';
 import type { TestOutput } from './reader.ts';
 
-/** The runs of other formats end where their cluster does, so they can span several tests. */
+/** In the other formats, a run lasts as long as its cluster, so it can span several tests. */
 const FORMATS_WITH_TESTS: readonly LogFormat[] = ['stateLines', 'eventLines'];
 
-/** Adds its test to a run. `outputs` has the test output of each file that was read. */
+/** Returns the run with its test added. `outputs` divides each file into sections, by the test that was printing. */
 export function attachTest(run: ObservedRun, outputs: ReadonlyMap<number, TestOutput>): ObservedRun {
   const test = FORMATS_WITH_TESTS.includes(run.format) ? findTestOf(run, outputs) : null;
   return test === null ? run : { ...run, test, title: run.title ?? test.name };
 }
 
-/** Other tests print between the lines of a parallel test, but rarely more often than this. */
-const MAX_SHARED_SECTIONS = 1000;
+/** How many sections to search backward for a parallel test, whose output is interleaved with that of other tests. */
+const MAX_SECTIONS_TO_SEARCH = 1000;
 
 function findTestOf({ title, observations }: ObservedRun, outputs: ReadonlyMap<number, TestOutput>): TestResult | null {
-  // Servers can print before their test is announced and after its verdict, so the middle line decides.
-  const middle = observations[observations.length >> 1];
-  if (middle === undefined) return null;
-  const { sections } = outputs.get(middle.file)!;
-  const count = countWhile(sections, ({ firstLine }) => firstLine <= middle.line);
-  const { test, isShared } = sections[count - 1]!;
-  if (!isShared) return test;
-  const recentSections = sections.slice(Math.max(0, count - MAX_SHARED_SECTIONS), count);
+  // Servers can print before their test is announced and after its result, so the middle line decides.
+  const middleLine = observations[observations.length >> 1];
+  if (middleLine === undefined) return null;
+  const { sections } = outputs.get(middleLine.file)!;
+  const startedSectionCount = countWhile(sections, ({ firstLine }) => firstLine <= middleLine.line);
+  const { test, isShared: isParallelTest } = sections[startedSectionCount - 1]!;
+  if (!isParallelTest) return test;
+  const recentSections = sections.slice(Math.max(0, startedSectionCount - MAX_SECTIONS_TO_SEARCH), startedSectionCount);
   return recentSections.findLast((section) => section.test?.name === title)?.test ?? null;
 }

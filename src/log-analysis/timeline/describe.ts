@@ -11,17 +11,18 @@ import {
   SLOW_PARTS,
 } from './cluster-phrases.ts';
 
-/** A field that is missing from this many of a server's lines counts as unknown. */
+/** A field's previous value counts as unknown if it is missing from this many of the server's preceding lines. */
 const MAX_LOOK_BACK = 200;
+const NO_OBSERVATION = -1;
 
-/** Returns a function from an observation's position to its text. Creating it reads the whole run, so keep it. */
+/** Returns a function from an observation's position to its text. Creating it reads the whole run, so reuse it. */
 export function createObservationDescriber({ servers, observations }: ObservedRun): (observation: number) => string {
   const label = createServerLabeler(servers);
-  const latest = new Map<ServerKey, number>();
+  const latestIndexByServer = new Map<ServerKey, number>();
   const previousOfSameServer = new Int32Array(observations.length);
   observations.forEach(({ server }, index) => {
-    previousOfSameServer[index] = latest.get(server) ?? -1;
-    latest.set(server, index);
+    previousOfSameServer[index] = latestIndexByServer.get(server) ?? NO_OBSERVATION;
+    latestIndexByServer.set(server, index);
   });
 
   return (index) => {
@@ -88,7 +89,7 @@ function describeRoleChange(current: Observation, previousValueOf: FieldLookup, 
         : `becomes ${ROLE_TEXT[role]}${inTerm(term)}`,
     );
   } else if (isNewTerm) changes.push(`moves to term ${term}`);
-  // The first line of a server shows its state, and not when that state began.
+  // A vote in a server's first line (no `oldTerm`) may have been cast earlier, so it doesn't count as new.
   const isNewVote = oldTerm !== undefined && (isNewTerm || votedFor !== previousValueOf('votedFor'));
   if (typeof votedFor === 'string' && votedFor !== server && isNewVote) {
     changes.push(`votes for ${label(votedFor)}${changes.length > 0 ? '' : inTerm(term)}`);

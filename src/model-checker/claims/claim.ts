@@ -1,6 +1,6 @@
 /**
- * A claim is a statement about Raft that a lesson or quiz relies on. The helpers here script the steps that run before
- * a claim's search.
+ * A claim is a statement about Raft that a lesson or quiz relies on. The model checker tests it by searching for a run
+ * that reaches a goal. The helpers here script the steps that run before that search.
  */
 import type { ServerId } from '../../raft/index.ts';
 import type { ScriptedStep } from '../engine/scripted-steps.ts';
@@ -28,7 +28,7 @@ export const campaign = (
 
 export const clientWrite = (server: ServerId): readonly ScriptedStep[] => [{ do: 'write', server }];
 
-/** Replicates the leader's log to these followers. Three exchanges each allow for up to two rejections. */
+/** Replicates the leader's log to these followers. Each gets three RPCs, which allows for two rejections. */
 export const replicate = (from: ServerId, { to: followers }: { to: readonly ServerId[] }): readonly ScriptedStep[] =>
   followers.flatMap((to) => Array.from({ length: 3 }, () => exchangeRpc(from, to)));
 

@@ -17,6 +17,7 @@ export function stepServer(before: Server, input: ModelEvent['input'], options: 
   let server = before;
   // `inputs` grows during the loop, because each disk write adds a `written` input.
   for (const nextInput of inputs) {
+    // A heartbeat must not start a new round, by which a leader confirms its leadership for reads and leases.
     const result = nextInput === HEARTBEAT ? heartbeatInSameRound(server, options) : step(server, nextInput, options);
     server = result.server;
     for (const effect of result.effects) {

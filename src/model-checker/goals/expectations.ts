@@ -35,8 +35,12 @@ export function expectationTarget(
       'The model checker does not try every value that a client could write. It can answer questions about the key-value store only if you set the bound on client writes to 0.',
     );
   }
-  const text = JSON.stringify({ ...stateExpectations, store: Object.keys(stateExpectations['store'] ?? {}) });
-  const distinguishedServers = [...text.matchAll(/\bS(\d+)/g)].map(([, id]) => Number(id));
+  // The search must keep the ids of the servers that the expectations name. In `store`, only the keys name servers.
+  const expectationsJson = JSON.stringify({
+    ...stateExpectations,
+    store: Object.keys(stateExpectations['store'] ?? {}),
+  });
+  const distinguishedServers = [...expectationsJson.matchAll(/\bS(\d+)/g)].map(([, id]) => Number(id));
   for (const id of distinguishedServers) requireServer(preparedWorld, id, newServersWithin(bounds));
   const ghostFields: GhostField[] = [];
   if ('leaders' in stateExpectations) ghostFields.push('leaders');

@@ -1,4 +1,4 @@
-/** The text that a feature declares for each of its rules, as templates over the values that the rule looked at. */
+/** The text that describes each Raft rule's decisions, as templates over the values that the rule looked at. */
 import type { EventOutcome } from '../../history/describe/outcome.ts';
 import type { RuleId } from '../../raft/catalog/index.ts';
 import type { Facts } from '../../raft/core/reports.ts';
@@ -6,16 +6,16 @@ import type { ServerId } from '../../raft/core/types.ts';
 import type { RichText } from './parts.ts';
 
 /**
- * A fact is a named number that a rule reports. `buildText` receives the server that applied the rule (`me`), and then
- * the values of the facts in `factNames`, in the same order.
+ * A fact is a named number that a rule reports. `buildText` receives the server that applied the rule, and then the
+ * values of the facts in `factNames`, in the same order.
  */
 export interface RuleTemplate {
   readonly factNames: readonly string[];
-  readonly buildText: (me: ServerId, ...values: readonly number[]) => RichText;
+  readonly buildText: (server: ServerId, ...values: readonly number[]) => RichText;
 }
 
 type TextBuilder<Names extends readonly string[]> = (
-  me: ServerId,
+  server: ServerId,
   ...values: { [K in keyof Names]: number }
 ) => RichText;
 
@@ -27,7 +27,7 @@ export const textFromFacts = <const Names extends readonly string[]>(
 
 /** The text of one rule. In each list of templates, the first one whose facts were all reported is used. */
 export interface RuleNarration {
-  /** The text in the list of rules. */
+  /** What the rule found and decided when it took effect. */
   readonly whenApplied?: readonly RuleTemplate[];
   readonly whenRejected?: readonly RuleTemplate[];
   /** Why the rule rejected a message, as the Events list shows it. May use the extra fact `sender`. */
@@ -39,7 +39,9 @@ export interface RuleNarration {
   readonly outcomesThatCauseRejection?: readonly EventOutcome['what'][];
   /** Describes how a server violated the rule while the rule was turned off. */
   readonly whenDisabled?: readonly RuleTemplate[];
-  /** The outcomes that the rule decides. If the rule was violated, the `whenDisabled` text replaces their reason. */
+  /**
+   * The outcomes that the rule decides. After a violation, the `whenDisabled` text replaces their usual explanation.
+   */
   readonly outcomesExplainedWhenDisabled?: readonly EventOutcome['what'][];
 }
 
@@ -57,9 +59,9 @@ export const LEADER_CONTACT_KINDS: readonly EventOutcome['what'][] = [
 /** Fills in the first template whose facts are all present. Returns undefined if there is no such template. */
 export function fillTemplate(
   templates: readonly RuleTemplate[] = [],
-  me: ServerId,
+  server: ServerId,
   facts: Facts,
 ): RichText | undefined {
   const match = templates.find((candidate) => candidate.factNames.every((name) => facts[name] !== undefined));
-  return match?.buildText(me, ...match.factNames.map((name) => facts[name]!));
+  return match?.buildText(server, ...match.factNames.map((name) => facts[name]!));
 }

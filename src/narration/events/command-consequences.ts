@@ -5,7 +5,7 @@ import type { CommandName } from '../../sim/index.ts';
 /** A fixed sentence, or a function if the sentence depends on the command's arguments or its target. */
 type Consequence = string | ((command: EventOutcomeOf<'userCommand'>) => string);
 
-/** A sentence about the command's effect; '' if the command's own sentence says enough. */
+/** A sentence about the command's effect; '' if the sentence that announces the command says enough. */
 export function commandConsequence(command: EventOutcomeOf<'userCommand'>): string {
   const consequence = COMMAND_CONSEQUENCES[command.name];
   return typeof consequence === 'string' ? consequence : consequence(command);

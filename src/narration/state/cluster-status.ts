@@ -1,6 +1,6 @@
 /**
- * Assesses the state of the cluster in one place, so that the headline, the cluster view, the inspector and the spoken
- * state agree. It applies the simulator's own analysis functions to the state that the page has.
+ * Assesses the state of the cluster in one place, so that the headline, the cluster view, the inspector and the text
+ * for screen readers agree. It applies the simulator's own analysis functions to the state that the page has.
  */
 import type { Index, ServerId, Term } from '../../raft/core/types.ts';
 import { allVotersIn } from '../../raft/core/configuration.ts';
@@ -55,7 +55,9 @@ export function leaderOf(view: StatusView): ServerView | undefined {
   return leaders.find((leader) => whyLeaderIsIsolated(view, leader) === '') ?? leaders[0];
 }
 
-/** Whether a server is a voter in its own configuration and reaches a majority of it that would vote for it (§5.4.1). */
+/**
+ * Whether a server is a voter in its own configuration and reaches a majority of it that would vote for it (§5.4.1).
+ */
 export function canWin(view: StatusView, { id, lastTerm, lastIndex }: ServerView): boolean {
   const voters = serverReachability(view, id).responding.filter((otherId) => {
     const voter = view.servers[otherId]!;
@@ -92,8 +94,8 @@ export const serversStoringEntryAt = (
 ): readonly ServerId[] => serversStoringEntry(view, positionOf(view.logs, id, index));
 
 /**
- * Returns the position of a server's entry in `logs.entries`, or -1 if the entry is not in the visible part of the
- * logs.
+ * Returns the position of a server's entry in `logs.entries`, which lists the distinct entries of all servers. The page
+ * has only the visible range of indexes, and the result is -1 for an entry outside it.
  */
 const positionOf = ({ first: firstIndex, rows }: StatusView['logs'], id: ServerId, index: Index): number =>
   rows[id]?.[index - firstIndex] ?? -1;
@@ -118,7 +120,8 @@ export function leaderCommitProgress(view: StatusView, leader: ServerView): Comm
     ...leader,
     termAt: (index) => termOf(view.logs, leader.id, index),
     replicationAt: (index) => quorumStatusForServer(view, leader.id, serversStoringEntryAt(view, leader.id, index)),
-    // With `commitsByCount`, a leader also commits entries from earlier terms by counting their replicas.
+    // The user can disable the commit rule. A leader then also commits entries from earlier terms by counting their
+    // replicas.
     countsAnyTerm: isRuleDisabled(view, 'commitsByCount'),
   });
 }

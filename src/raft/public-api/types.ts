@@ -1,4 +1,4 @@
-/** The released types that differ from those of the implementation. */
+/** The types of the package's public API that differ from the internal types of the same name. */
 import type * as sessions from '../clients/sessions.ts';
 import type * as reports from '../core/reports.ts';
 import type * as core from '../core/types.ts';
@@ -49,7 +49,7 @@ export interface Step {
   readonly fired: readonly RuleReport[];
 }
 
-/** The result of applying one entry to the sessions. */
+/** The result of applying one log entry to the client sessions. */
 export interface SessionStep extends Omit<sessions.SessionStep, 'reports'> {
   readonly fired: readonly RuleReport[];
 }

@@ -20,11 +20,14 @@ import type { Index, Term } from '../core/types.ts';
 import { syncElectionTimer } from '../roles/election-timer.ts';
 import * as report from './reports.ts';
 
+/** The decisions that can be overridden to show what goes wrong. An override may use the `_` parameters. */
 export const COMMIT_RULES = {
-  /** Rule CM-1: "log[N].term == currentTerm". A majority of replicas doesn't protect an older entry (Figure 8). */
+  /**
+   * The commit rule: "log[N].term == currentTerm". A majority of replicas doesn't protect an older entry (Figure 8).
+   */
   isFromCurrentTerm: (log: Log, index: Index, currentTerm: Term, _commitIndex: Index): boolean =>
     termAt(log, index) === currentTerm,
-  /** PS-3: the leader counts its own replica only up to the last index on its disk. */
+  /** The leader counts its own replica only up to the last index on its disk. */
   ownMatchIndex: (durableIndex: Index, _lastLogIndex: Index): Index => durableIndex,
 };
 
@@ -36,10 +39,10 @@ export interface MatchIncrease {
 
 /**
  * "If there exists an N such that N > commitIndex, a majority of matchIndex[i] ≥ N, and log[N].term == currentTerm: set
- * commitIndex = N" (§5.3, §5.4, CM-1). Only the highest N on a majority needs a check: if that entry is from an earlier
+ * commitIndex = N" (§5.3, §5.4). Only the highest N on a majority needs a check: if that entry is from an earlier
  * term, so are all entries before it.
  *
- * MC-3: a configuration entry is committed by the configuration that it introduces, which the leader already uses.
+ * A configuration entry is committed by the configuration that it introduces, which the leader already uses.
  */
 export function advanceCommitIndex(context: StepContext, increase: MatchIncrease): void {
   const { server, options } = context;
@@ -74,9 +77,9 @@ export function countOwnReplica(context: StepContext, durableIndex: Index): void
 }
 
 /**
- * "If commitIndex > lastApplied: increment lastApplied, apply log[lastApplied] to state machine" (§5.3, AP-1, AP-2).
+ * "If commitIndex > lastApplied: increment lastApplied, apply log[lastApplied] to state machine" (§5.3).
  * This happens in the step that sets commitIndex. A server therefore never starts an election with a configuration
- * entry that it knows is committed but has not applied (LN-4).
+ * entry that it knows is committed but has not applied.
  */
 export function commitAndApply(context: StepContext, commitIndex: Index): void {
   const { log } = context.server.persistent;
@@ -84,7 +87,7 @@ export function commitAndApply(context: StepContext, commitIndex: Index): void {
   const oldLastApplied = lastApplied;
   while (commitIndex > lastApplied) {
     const entry = entryAt(log, lastApplied + 1);
-    // Only a disabled rule can move commitIndex past the end of the log.
+    // commitIndex can be past the end of the log only if the user has disabled one of Raft's rules.
     if (entry === undefined) break;
     lastApplied++;
     emitEffect(context, { type: 'apply', index: lastApplied, entry });

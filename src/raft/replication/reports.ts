@@ -1,4 +1,7 @@
-/** What log replication reports to the user, and how to recognize those reports. Nothing here affects the protocol. */
+/**
+ * What log replication reports to the user, and how to recognize those reports. A report names a Raft rule by its id,
+ * and says whether the rule took effect or rejected something. Nothing here affects the protocol.
+ */
 import { lastIndex, termAt } from '../core/log.ts';
 import type { AppendEntriesRequest } from '../core/messages.ts';
 import { countQuorum, hasQuorum, type Quorum, type QuorumCount, withJointConsensusGroup } from '../core/quorum.ts';
@@ -18,6 +21,7 @@ export function staleAppendEntries(context: StepContext, { term }: AppendEntries
   reportRejected(context, 'AE-1', { term, currentTerm: context.server.persistent.currentTerm });
 }
 
+/** A leader received a request from another leader of its own term. */
 export function secondLeader(context: StepContext, request: Pick<AppendEntriesRequest, 'term' | 'leaderId'>): void {
   reportRejected(context, 'RO-2', { leaderId: request.leaderId, term: request.term });
 }
@@ -48,7 +52,7 @@ export const heartbeatsSent = reporterOf('AE-6');
 export const entriesSent = reporterOf('LR-3');
 export const matchIndexUpdated = reporterOf('LR-4');
 export const nextIndexDecremented = reporterOf('LR-5');
-export const termSkipped = reporterOf('LR-6');
+export const termSkipped = reporterOf('LR-6'); // Fast log backtracking
 
 export function rejectionIgnored(context: StepContext, prevLogIndex: Index, nextIndex: Index): void {
   reportRejected(context, 'LR-5', { prevLogIndex, nextIndex });
@@ -75,8 +79,9 @@ export function commitIndexAdvanced(context: StepContext, quorum: Quorum, newCom
 }
 
 /**
- * Reports on the highest entry on a majority if it has just reached that majority. Otherwise, that entry was already
- * reported, so this reports on the entry that has just gained a replica.
+ * Reports why commitIndex stayed the same when a server's matchIndex grew from `oldMatch` to `newMatch`. The report is
+ * about `majorityIndex`, the highest entry on a majority, if that entry has only now reached the majority. Otherwise,
+ * it is about the entry at `newMatch`.
  */
 export function commitIndexUnchanged(
   context: StepContext,

@@ -19,7 +19,7 @@ const DEFAULT_CHUNK_COUNT = 4;
 const reportSnapshotNeeded = reporterOf('SN-3');
 
 /**
- * Rules SN-3, SN-5: sends or resends the current chunk. The leader finishes sending a snapshot even if it has since
+ * Sends or resends the current chunk. The leader finishes sending a snapshot even if it has since
  * taken a newer one. Otherwise, a slow follower might never catch up.
  */
 export function sendSnapshotChunk(context: StepContext, leader: Leader, to: ServerId): void {
@@ -29,7 +29,8 @@ export function sendSnapshotChunk(context: StepContext, leader: Leader, to: Serv
   reportSnapshotNeeded(context);
   const request = installSnapshotRequest({ term: persistent.currentTerm, leaderId: id, snapshot, offset, size });
   sendAfterTermWrite(context, to, request);
-  // Reset sentIndex, so that no new entries are sent until the snapshot is installed.
+  // Reset sentIndex, the highest index already sent to this follower, so that no new entries are sent until the
+  // snapshot is installed.
   const sentIndex = withServerValue(leader.sentIndex, to, NO_INDEX);
   const updatedLeader = sentIndex === leader.sentIndex ? leader : withProgress(leader, { sentIndex });
   changeRole(context, withSnapshotTransfer(updatedLeader, transfer));
@@ -55,7 +56,10 @@ export function withSnapshotTransfer(leader: Leader, transfer: SnapshotTransfer)
 export const withoutSnapshotTransfersTo = (leader: Leader, servers: readonly ServerId[]): Leader =>
   withExtras(leader, { sending: snapshotTransfersOf(leader).filter(({ to }) => !servers.includes(to)) });
 
-/** Stops sending a snapshot that ends at or before the follower's new matchIndex. */
+/**
+ * Stops sending a snapshot that ends at or before the follower's new matchIndex. `extras` is the leader's state beyond
+ * Figure 2.
+ */
 export function withoutObsoleteTransfer(extras: LeaderExtras, follower: ServerId, matchIndex: Index): LeaderExtras {
   if (extras === NO_EXTRAS) return extras;
   const transfer = extras.sending.find(({ to }) => to === follower);

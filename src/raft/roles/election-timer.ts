@@ -1,4 +1,7 @@
-/** The election timer. It runs only on servers that may start an election (rules LN-1, MC-13). */
+/**
+ * The election timer. It runs only on servers that may start an election, which excludes learners and new servers that
+ * no leader has added yet.
+ */
 import {
   configurationAt,
   configurationOf,
@@ -12,15 +15,16 @@ import { emitEffect, type StepContext } from '../core/step-context.ts';
 import { CLEAR_ELECTION_TIMER, SET_ELECTION_TIMER } from '../core/timers.ts';
 import type { Configuration, Options, Server, ServerId } from '../core/types.ts';
 
+/** The decisions that can be overridden to show what goes wrong. An override may use the `_` parameter. */
 export const ELECTION_TIMER_RULES = {
-  /** EL-2: every timeout is a new random one. The simulator draws it and calls this function. */
+  /** Every timeout is a new random one. The simulator draws it and calls this function. */
   electionTimeout: (randomTimeout: number, _minTimeout: number): number => randomTimeout,
-  /** LN-1, MC-10: only a voter in the current or the previous configuration may start an election. */
+  /** Only a voter in the current or the previous configuration may start an election. */
   mayBecomeCandidate: (id: ServerId, current: Configuration, previous: Configuration): boolean =>
     isVoterIn(current, id) || isVoterIn(previous, id),
 };
 
-/** EL-2: restarts the timer with a new random timeout. */
+/** Restarts the timer with a new random timeout. */
 export function resetElectionTimer(context: StepContext): void {
   if (canCampaign(context.server, context.options)) emitEffect(context, SET_ELECTION_TIMER);
 }
@@ -39,7 +43,7 @@ export function canCampaign(server: Server, options: Options): boolean {
 }
 
 /**
- * MC-10: returns the previous configuration while the latest one is uncommitted, because a server that is being removed
+ * Returns the previous configuration while the latest one is uncommitted, because a server that is being removed
  * or demoted may still be needed as leader. In a two-server cluster, it may be the only server with the new entry, so
  * the other server cannot win an election.
  */

@@ -5,9 +5,9 @@
  * `unknown`.
  *
  * `NOBODY` and `ANY_SERVER` are 0, so `server || fallback` uses the fallback if no server is known or chosen.
- * Under the manual clock, nothing happens until the user chooses the next event.
+ * While the clock is manual (`isClockManual`), nothing happens until the user chooses the next event.
  */
-import { type Command, type Index, NOBODY, type RequestId, type ServerId } from '../../raft/core/types.ts';
+import { type Command, type Index, NO_INDEX, NOBODY, type RequestId, type ServerId } from '../../raft/core/types.ts';
 import type { ClientResponse, Envelope } from '../state/envelope.ts';
 import { transmit } from '../network/network.ts';
 import { ScheduledKind, enqueue, removeWhere } from '../state/event-queue.ts';
@@ -26,6 +26,7 @@ import { ANY_SERVER } from '../util/wildcards.ts';
 const RETRY_PAUSE: Micros = 50_000;
 /** The client gives up after this many requests for one operation. */
 export const MAX_ATTEMPTS = 20;
+const NOT_RETURNED: Micros = -1;
 
 /**
  * Starts an operation. For `ANY_SERVER`, the client picks a server, which may be down. `readMode` is null for a write.
@@ -45,17 +46,17 @@ export function invokeOperation(
     target,
     invokedAt: world.now,
     invokeEventId: world.events,
-    returnedAt: -1,
+    returnedAt: NOT_RETURNED,
     returnEventId: NO_EVENT,
     outcome: 'pending',
     result: '',
     remark: '',
     responseEventId: NO_EVENT,
-    index: 0,
+    index: NO_INDEX,
     attempts: 0,
     contactedServer: NOBODY,
     pendingStep: 'requestSent',
-    request: 0,
+    request: 0, // `sendRequest` assigns the id.
     lastRequestAt: world.now,
     lastRequestEventId: world.events,
     mayHaveExecuted: false,
@@ -72,6 +73,7 @@ export function invokeOperation(
 export function startWorkloadOperation(world: World, client: SimClient): void {
   const command = nextWorkloadCommand(world, client);
   world.currentEvent.cause = client.workloadStartEventId;
+  // An open-loop client starts operations at a fixed rate. Any other client waits for this one to finish.
   if (!isOpenLoop(world, client)) client.awaitedOperationId = world.clients.nextOperationId;
   invokeOperation(world, client, command, ANY_SERVER, command['op'] === 'get' ? world.clients.readMode : null);
   scheduleNextOperation(world, client, world.now);
@@ -113,7 +115,10 @@ function handleResult(
   else finishOperation(world, { ...operation, result, remark, index, responseEventId }, 'done');
 }
 
-/** Stores the new session, then sends the write that requested it and the writes that were queued after it. */
+/**
+ * Stores the new session, whose id is the log index of its registration. Then sends the write that requested the
+ * session and the writes that were queued after it.
+ */
 function beginSession(world: World, client: SimClient, operation: SimOperation, clientId: Index): void {
   client.clientId = clientId;
   sendRequest(world, operation, operation.contactedServer, 'requestSent');
@@ -165,8 +170,8 @@ export function timeOutRequest(world: World, operation: SimOperation): void {
 }
 
 /**
- * Retries after an unknown outcome if allowed. Reads and registrations are safe to repeat, so the retry limit doesn't
- * apply to them.
+ * Retries after an unknown outcome if allowed. Reads and session registrations are safe to repeat, so the retry limit
+ * doesn't apply to them.
  */
 function retryOrFinish(world: World, operation: SimOperation): void {
   const { readMode, needsSession, retries, attempts, contactedServer, target } = operation;

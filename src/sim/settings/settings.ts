@@ -15,11 +15,11 @@ interface Definition {
   readonly step: number;
   readonly default: number;
   /**
-   * Set if the setting was added after the first release. It is hashed only when changed, so older runs keep their
-   * hashes.
+   * Set if the setting was added after the first release. A run stores such a setting, and includes it in its hash,
+   * only if it differs from the default, so that older runs keep their hashes.
    */
   readonly addedAfterFirstRelease?: true;
-  /** Set for client settings. With 'eachClient', each client can have its own value. */
+  /** Set for client settings: 'clients' has one value for all clients, and 'eachClient' allows one per client. */
   readonly scope?: 'clients' | 'eachClient';
 }
 type SettingUnit = 'ms' | 'perMille' | 'perSecond' | 'entries' | 'count';

@@ -1,4 +1,7 @@
-/** The checks that can fail in a test, with their text. A step is one input to a server together with its output. */
+/**
+ * The checks that can fail in a test of the user's own Raft implementation, with their text. A step is one input to a
+ * server together with its output.
+ */
 import { FIRST_EVENT_LINE, type RecordedFailure } from '../../formats/lockstep/recording.ts';
 import { LOG_CHECKS } from '../../log-analysis/checks/definitions.ts';
 import { type CheckId, checkOf, type Violation } from '../../sim/index.ts';
@@ -115,7 +118,7 @@ const SIMULATOR_CHECKS: Readonly<Record<CheckId, Pick<CheckText, 'advice' | 'les
 /** An event's position in the recorded events, and what the event shows. */
 export type EventEvidence = readonly [position: number, text: string];
 
-/** Ends a run from anywhere inside the simulator. */
+/** Thrown to end a run from anywhere inside the simulator. */
 export class FailedCheck extends Error {
   readonly failure: RecordedFailure;
 
@@ -130,10 +133,13 @@ export function failedCheck(
   headline: string,
   evidence: readonly EventEvidence[],
 ): FailedCheck {
-  return new FailedCheck({ check, ...HARNESS_CHECKS[check], headline, evidence: toLines(evidence) });
+  return new FailedCheck({ check, ...HARNESS_CHECKS[check], headline, evidence: toEvidenceLines(evidence) });
 }
 
-/** `earlierPosition` is that of the step that the violation contradicts, or equals `position` if there is none. */
+/**
+ * `position` locates the violating step in the recorded events. `earlierPosition` locates the step that it contradicts,
+ * or equals `position` if there is none.
+ */
 export function failedSafetyCheck(violation: Violation, position: number, earlierPosition: number): FailedCheck {
   const { check } = violation;
   const { label, section, statement, headline, sentence } = checkOf(check);
@@ -148,16 +154,17 @@ export function failedSafetyCheck(violation: Violation, position: number, earlie
     advice,
     lesson,
     headline: headline(violation),
-    evidence: toLines(evidence),
+    evidence: toEvidenceLines(evidence),
   });
 }
 
 function describeEarlierStep({ check, servers: [server, otherServer], index, term, facts }: Violation): string {
-  if (check === 'electionSafety' || facts['afterElection'] === 1) return `S${server} becomes leader in term ${term}.`;
+  const wasCommittedAfterElection = facts['afterElection'] === 1;
+  if (check === 'electionSafety' || wasCommittedAfterElection) return `S${server} becomes leader in term ${term}.`;
   if (check === 'stateMachineSafety') return `S${otherServer} applies its entry ${index}.`;
   if (check === 'leaderAppendOnly' || check === 'logMatching') return `The original entry ${index} is created.`;
   return `A majority now has entry ${index}, so it is committed.`;
 }
 
-const toLines = (evidence: readonly EventEvidence[]): RecordedFailure['evidence'] =>
+const toEvidenceLines = (evidence: readonly EventEvidence[]): RecordedFailure['evidence'] =>
   evidence.toSorted(([a], [b]) => a - b).map(([position, text]) => ({ line: position + FIRST_EVENT_LINE, text }));

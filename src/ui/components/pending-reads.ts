@@ -1,7 +1,9 @@
 import { pluralize } from '../../narration/index.ts';
 import type { ServerState } from '../store/index.ts';
 
-/** Says how many reads are pending at a server and what the oldest waits for. The longest text comes first. */
+/**
+ * Returns alternative texts, longest first, for how many reads are pending at a server and what the oldest waits for.
+ */
 export function pendingReadsTexts({
   count,
   waitsFor,
@@ -10,6 +12,10 @@ export function pendingReadsTexts({
   const awaitedText = { commit: 'a commit', round: 'a majority', leader: 'readIndex', apply: `entry ${readIndex}` }[
     waitsFor
   ];
-  const reads = count === 1 ? 'read needs' : `${count} reads need`;
-  return [`${reads} ${awaitedText}`, `${pluralize(count, 'read', 'reads')} waiting`, pluralize(count, 'read', 'reads')];
+  const subjectAndVerb = count === 1 ? 'read needs' : `${count} reads need`;
+  return [
+    `${subjectAndVerb} ${awaitedText}`,
+    `${pluralize(count, 'read', 'reads')} waiting`,
+    pluralize(count, 'read', 'reads'),
+  ];
 }

@@ -13,24 +13,24 @@ type OnKey = (event: KeyboardEvent, activeCell: RovingCell) => boolean | RovingC
 /** A grid whose rows and columns are numbered from 0. `columns(row)` returns the number of cells in a row. */
 export const useRovingGrid = (rows: number, columns: (row: number) => number, onKey: OnKey = () => false): RovingGrid =>
   useSparseRovingGrid((requestedCell) => {
-    const row = clamp(requestedCell.row, rows);
-    return { row, column: clamp(requestedCell.column, columns(row)) };
+    const row = clampIndex(requestedCell.row, rows);
+    return { row, column: clampIndex(requestedCell.column, columns(row)) };
   }, onKey);
 
 /** A position before every cell, so that the grid starts at its first cell. */
-const START: RovingCell = { row: -1, column: -1 };
+const BEFORE_FIRST_CELL: RovingCell = { row: -1, column: -1 };
 
 /** A grid with arbitrary row and column numbers. `nearestCell` maps any position to the closest existing cell. */
 export function useSparseRovingGrid(nearestCell: (requestedCell: RovingCell) => RovingCell, onKey: OnKey) {
   const ref = useRef<HTMLDivElement>(null);
-  const [requestedCell, setRequestedCell] = useState(START);
+  const [requestedCell, setRequestedCell] = useState(BEFORE_FIRST_CELL);
   const [hasFocus, setHasFocus] = useState(false);
   const activeCell = nearestCell(requestedCell);
 
   // Cells appear and disappear during playback, so restore the focus after every render.
   useLayoutEffect(() => {
     if (hasFocus)
-      ref.current?.querySelector<HTMLElement>(`[data-cell="${nameOf(activeCell)}"]`)?.focus({ preventScroll: true });
+      ref.current?.querySelector<HTMLElement>(`[data-cell="${cellIdOf(activeCell)}"]`)?.focus({ preventScroll: true });
   });
 
   const onKeyDown = (event: KeyboardEvent) => {
@@ -57,13 +57,13 @@ export function useSparseRovingGrid(nearestCell: (requestedCell: RovingCell) => 
     hasFocus,
     gridProps: { ref, onKeyDown, onFocus, onBlur },
     cellProps: (row: number, column: number) => ({
-      'data-cell': nameOf({ row, column }),
+      'data-cell': cellIdOf({ row, column }),
       tabIndex: row === activeCell.row && column === activeCell.column ? 0 : -1,
     }),
   };
 }
 
-const nameOf = ({ row, column }: RovingCell) => `${row}:${column}`;
+const cellIdOf = ({ row, column }: RovingCell) => `${row}:${column}`;
 
 /** Returns the cell that contains an element, or null if there is none. */
 export function rovingCellOf(target: EventTarget): RovingCell | null {
@@ -91,4 +91,4 @@ function cellAfterKey(key: string, { row, column }: RovingCell): RovingCell | nu
   }
 }
 
-const clamp = (value: number, count: number) => Math.max(0, Math.min(count - 1, value));
+const clampIndex = (value: number, count: number) => Math.max(0, Math.min(count - 1, value));

@@ -10,6 +10,7 @@ export function locateFailure(
 ): TextProblem[] {
   const parsed = failures.length > 0 ? parseJson(text) : null;
   return failures.map(({ path, problem }) => {
+    // A failure that can't be located gets line and column 0, which stand for the whole file.
     const isLocated = parsed?.ok === true && path.length > 0;
     return {
       ...(isLocated ? parsed.locate(path, 'value') : { line: 0, column: 0, path: formatJsonPath(path) }),

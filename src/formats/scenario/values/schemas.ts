@@ -38,9 +38,9 @@ export function lenientSchema<Schema extends v.GenericSchema>(
   );
 }
 
-/** A schema that parses like `schema`, but appears as `description` in the JSON Schema for editors. */
-function withPublishedSchema<Schema extends v.GenericSchema>(schema: Schema, description: v.GenericSchema): Schema {
-  return { ...(description as Schema), '~run': schema['~run'].bind(schema) };
+/** A schema that parses like `schema`, but appears as `publishedSchema` in the JSON Schema for editors. */
+function withPublishedSchema<Schema extends v.GenericSchema>(schema: Schema, publishedSchema: v.GenericSchema): Schema {
+  return { ...(publishedSchema as Schema), '~run': schema['~run'].bind(schema) };
 }
 
 const markDeprecated = (schema: v.GenericSchema): v.GenericSchema => v.pipe(schema, v.metadata({ deprecated: true }));
@@ -204,8 +204,8 @@ function renameAlternateKeys(
 }
 
 /**
- * For the published JSON Schema, makes a renamed field optional under both names. The reader checks that a required one
- * is present.
+ * For the published JSON Schema, makes a renamed field optional under both names. A missing required field is
+ * still an error when the file is parsed.
  */
 function withBothNames(entries: v.ObjectEntries): v.ObjectEntries {
   return Object.fromEntries(

@@ -1,7 +1,6 @@
 /**
- * Leader election (§5.2, §5.4.1), at the candidate and at the voters. It refers to rules PV-1 (a server requests
- * pre-votes before it starts an election) and PV-2 (a server grants a pre-vote only if it could vote and has not heard
- * from a leader recently).
+ * Describes the events of a leader election (§5.2, §5.4.1) as outcomes: what the candidate or a voter did. It reads the
+ * reports that Raft's rules made in the event, whose `facts` are the numbers behind each decision.
  */
 import type { RuleId } from '../../../raft/catalog/index.ts';
 import { lastIndex, lastTerm } from '../../../raft/core/log.ts';
@@ -25,6 +24,15 @@ import {
 } from '../core/rule-context.ts';
 import type { EventOutcome } from '../outcome.ts';
 
+const ELECTION_START_RULE = 'EL-1';
+const ELECTION_RETRY_RULE = 'EL-4';
+const MAJORITY_VOTE_RULE = 'EL-3';
+const ELECTION_RESTRICTION_RULE = 'RV-3';
+const PRE_VOTE_START_RULE = 'PV-1';
+const PRE_VOTE_GRANT_RULE = 'PV-2';
+const PRE_VOTE_MAJORITY_RULE = 'PV-4';
+const CAMPAIGN_START_RULES = [ELECTION_START_RULE, ELECTION_RETRY_RULE, PRE_VOTE_START_RULE] as const;
+
 /** The election timer of a follower or candidate expired. */
 export function electionTimeoutOutcomes({ before, after, at, waitStartedAt: timerSetAt }: SimEvent): EventOutcome[] {
   const term = after!.persistent.currentTerm;
@@ -43,6 +51,7 @@ export function voteRequestOutcomes(
   delivery: MessageDelivery,
   { candidateId: candidate, term }: RequestVoteRequest,
 ): EventOutcome[] {
+  // The reasons to deny a vote: a stale term, an earlier vote in this term, and the election restriction.
   const rejection = rejectionByRules(delivery, 'RV-1', 'RV-2', 'RV-3');
   if (rejection !== null)
     return [
@@ -65,7 +74,7 @@ export function voteResponseOutcomes(
   { voteGranted: granted, term }: RequestVoteResponse,
 ): EventOutcome[] {
   const { from, before, firedRules } = delivery;
-  const countReport = firedRules.find(({ rule }) => rule === 'EL-3');
+  const countReport = firedRules.find(({ rule }) => rule === MAJORITY_VOTE_RULE);
   const { role } = before.volatile;
   if (countReport === undefined || role.name !== 'candidate') return ignoredMessageOutcomes(delivery);
   const { votes, needed } = countReport.facts as { votes: number; needed: number };
@@ -83,7 +92,7 @@ export function termAndRoleOutcomes(event: SimEvent, before: Server, after: Serv
   const previousRole = before.volatile.role.name;
   if (envelope !== null && term > before.persistent.currentTerm) {
     // A message starts an election if it completes a majority of pre-votes or is a TimeoutNow.
-    const startsElection = firedRules.some(({ rule }) => rule === 'EL-1');
+    const startsElection = firedRules.some(({ rule }) => rule === ELECTION_START_RULE);
     const trigger =
       envelope.body.type === 'TimeoutNowRequest'
         ? { timeoutNowSender: envelope.from }
@@ -96,7 +105,7 @@ export function termAndRoleOutcomes(event: SimEvent, before: Server, after: Serv
   }
   const { role } = after.volatile;
   if (role.name === 'leader' && previousRole !== 'leader') {
-    const winReport = firedRules.find(({ rule, verdict }) => rule === 'EL-3' && verdict === 'tookEffect');
+    const winReport = firedRules.find(({ rule, verdict }) => rule === MAJORITY_VOTE_RULE && verdict === 'tookEffect');
     const { voterCount: groupSize, group } = quorumGroupOf(event, winReport?.facts ?? {});
     // `group` is set only during joint consensus, where the winner has majorities in both C_old and C_new.
     const jointField = group === undefined ? {} : { isJointConsensus: true as const };
@@ -120,12 +129,15 @@ export function findDecisiveElectionEvent(
   events: readonly SimEvent[],
 ): { event: SimEvent; rule: RuleId } {
   const vote = events.find(({ id, server }) => id === winningEvent.cause && server !== winningEvent.server);
-  return vote === undefined ? { event: winningEvent, rule: 'EL-3' } : { event: vote, rule: 'RV-3' };
+  return vote === undefined
+    ? { event: winningEvent, rule: MAJORITY_VOTE_RULE }
+    : { event: vote, rule: ELECTION_RESTRICTION_RULE };
 }
 
 /** The votes or pre-votes that were counted in the event; null if none were. */
 export function voteTally(context: RuleContext): QuorumTally | null {
-  const isVote = reportOf(context, 'EL-3') !== undefined || reportOf(context, 'PV-4') !== undefined;
+  const isVote =
+    reportOf(context, MAJORITY_VOTE_RULE) !== undefined || reportOf(context, PRE_VOTE_MAJORITY_RULE) !== undefined;
   // A server counts if its value is at least `threshold`. `index` is 0, because votes are not about an entry.
   return isVote ? { valuesByServer: ballotsIn(context), threshold: 1, index: 0 } : null;
 }
@@ -138,8 +150,7 @@ function ballotsIn(context: RuleContext): readonly number[] {
   const { before, envelope, options } = context;
   const { body } = envelope ?? {};
   const response = body?.type === 'RequestVoteResponse' || body?.type === 'PreVoteResponse' ? body : null;
-  const isNewCampaign =
-    response === null && (['EL-1', 'EL-4', 'PV-1'] as const).some((rule) => reportOf(context, rule) !== undefined);
+  const isNewCampaign = response === null && CAMPAIGN_START_RULES.some((rule) => reportOf(context, rule) !== undefined);
   const { role } = before.volatile;
   const earlierVotes = !isNewCampaign && (role.name === 'candidate' || role.name === 'preCandidate') ? role.votes : [];
   const from = response === null ? before.id : envelope!.from;
@@ -158,7 +169,10 @@ function ballotsIn(context: RuleContext): readonly number[] {
 
 const readCandidateId = senderFactReader('candidateId');
 
-/** For each rule id, functions that read from an event the values (facts) behind the rule's decision. */
+/**
+ * For each rule id, functions that read from an event the facts behind the rule's decision. `findViolation` returns
+ * facts only if the server broke the rule.
+ */
 export const ELECTION_FACT_READERS: RuleReaders = {
   // A RequestVote from an earlier term is rejected.
   'RV-1': {
@@ -192,7 +206,8 @@ export const ELECTION_FACT_READERS: RuleReaders = {
       const ownLogFacts = { ownLastLogTerm: lastTerm(log), ownLastLogIndex: lastIndex(log) };
       const wasDenied = reportOf(context, 'RV-3')?.verdict === 'rejected';
       // A server that grants a pre-vote has also compared the logs.
-      if (!wasDenied && !didRuleTakeEffect(context, 'RV-3') && !didRuleTakeEffect(context, 'PV-2')) return undefined;
+      if (!wasDenied && !didRuleTakeEffect(context, 'RV-3') && !didRuleTakeEffect(context, PRE_VOTE_GRANT_RULE))
+        return undefined;
       const upToDate = REQUEST_VOTE_RULES.isAtLeastAsUpToDate(
         lastLogTerm,
         lastLogIndex,
@@ -217,11 +232,11 @@ export const ELECTION_FACT_READERS: RuleReaders = {
   },
   // A server starts an election.
   'EL-1': {
-    // The election was started by a timer, by TimeoutNow or by a majority of pre-votes (rule PV-4).
+    // The election was started by a timer, by TimeoutNow or by a majority of pre-votes.
     tookEffect: ({ after, envelope, firedRules }) => {
       const { currentTerm } = after.persistent;
       if (envelope?.body.type === 'TimeoutNowRequest') return { currentTerm, leaderId: envelope.from };
-      const { votes } = firedRules.find(({ rule }) => rule === 'PV-4')?.facts ?? {};
+      const { votes } = firedRules.find(({ rule }) => rule === PRE_VOTE_MAJORITY_RULE)?.facts ?? {};
       return votes === undefined ? { currentTerm } : { currentTerm, votes };
     },
   },

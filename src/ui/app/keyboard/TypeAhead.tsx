@@ -8,23 +8,24 @@ const TAB_STOPS = 'button, select, input:not([type=radio]), input:checked';
 
 /**
  * Stands in for a dialog whose code is still loading. It intercepts the keys that the user types, and types them into
- * the dialog once that has opened. Escape cancels. After a key that it can't repeat, such as a paste, it ignores Enter.
+ * the dialog once that has opened. Escape cancels. After a key that it can't replay, such as a paste, it ignores Enter,
+ * so that incomplete text is not submitted.
  */
 export function TypeAhead({ onCancel }: { readonly onCancel: () => void }): null {
   useEffect(() => {
     const keys: TypedKey[] = [];
-    let hasLostKey = false;
+    let hasUnreplayableKey = false;
     const onKeyDown = (event: KeyboardEvent) => {
       const { key, shiftKey } = event;
       const isBrowserShortcut = (event.ctrlKey || event.metaKey || event.altKey) && !event.getModifierState('AltGraph');
       if (isBrowserShortcut || !(key.length === 1 || key === 'Escape' || EDITING_KEYS.has(key))) {
-        hasLostKey ||= !MODIFIER_KEYS.has(key);
+        hasUnreplayableKey ||= !MODIFIER_KEYS.has(key);
         return;
       }
       event.preventDefault();
       event.stopPropagation();
       if (key === 'Escape') onCancel();
-      else if (key !== 'Enter' || !hasLostKey) keys.push({ key, shiftKey });
+      else if (key !== 'Enter' || !hasUnreplayableKey) keys.push({ key, shiftKey });
     };
     window.addEventListener('keydown', onKeyDown, { capture: true });
     return () => {

@@ -27,7 +27,7 @@ export const findMissingParameter = (
   { params, isFault }: CatalogCommand,
   providedArgs: CommandArgs,
 ): CommandParam | undefined =>
-  // Don't ask for a parameter if any value but its default breaks an assumption of Raft.
+  // A `nonDefaultIsFault` parameter silently keeps its default, because any other value breaks an assumption of Raft.
   params.find(
     (param) => !(param.name in providedArgs) && !('nonDefaultIsFault' in param) && !isOptional(param, isFault),
   );
@@ -40,9 +40,9 @@ const isOptional = (param: CommandParam, isFault = false): boolean =>
   param.type === 'target' || (param.type === 'integer' && param.default !== undefined && !isFault);
 
 /** Sorts buttons by label length, shortest first. More then fit in a row, and the most common actions come first. */
-export const sortByLabelLength = <Named extends { readonly label: string }>(
-  commands: readonly Named[],
-): readonly Named[] => [...commands].sort((a, b) => a.label.length - b.label.length);
+export const sortByLabelLength = <Labeled extends { readonly label: string }>(
+  commands: readonly Labeled[],
+): readonly Labeled[] => [...commands].sort((a, b) => a.label.length - b.label.length);
 
 export const isOfferedForServer = (id: CommandName, server: ServerState): boolean =>
   findCommand(id)?.isOffered?.({ server }) ?? true;

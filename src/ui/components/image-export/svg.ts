@@ -46,7 +46,7 @@ const INHERITED_DEFAULTS: Readonly<Record<string, string>> = {
   'stroke-dashoffset': '0px',
 };
 const NON_INHERITED_DEFAULTS: Readonly<Record<string, string>> = { opacity: '1' };
-const TEXT_PROPERTIES: Readonly<Record<string, string>> = { 'text-anchor': 'start', 'text-decoration-line': 'none' };
+const TEXT_DEFAULTS: Readonly<Record<string, string>> = { 'text-anchor': 'start', 'text-decoration-line': 'none' };
 
 export type SvgStyle = Readonly<Record<string, string>>;
 export const DEFAULT_SVG_STYLE: SvgStyle = INHERITED_DEFAULTS;
@@ -68,11 +68,11 @@ export function applyStyle(element: SVGElement, style: CSSStyleDeclaration, inhe
 
 /** Writes the text properties that the element doesn't inherit from the image's root. */
 export function applyTextStyle(element: SVGElement, style: CSSStyleDeclaration): void {
-  for (const name in TEXT_PROPERTIES) {
+  for (const name in TEXT_DEFAULTS) {
     const value = style.getPropertyValue(name);
-    if (value !== TEXT_PROPERTIES[name]) element.setAttribute(name.replace('-line', ''), value);
+    if (value !== TEXT_DEFAULTS[name]) element.setAttribute(name.replace('-line', ''), value);
   }
-  if (isMono(style)) element.setAttribute('font-family', MONO_FONT_STACK);
+  if (isMonospace(style)) element.setAttribute('font-family', MONO_FONT_STACK);
   element.setAttribute('font-size', toAttributeValue(style.fontSize));
   // Most programs support only font weights that are multiples of 100.
   const weight = Math.floor(Number(style.fontWeight) / 100) * 100;
@@ -90,7 +90,7 @@ export function fixTextWidth(text: SVGElement, width: number): void {
 /** Arial is the first fallback because its width is similar, which matters in programs that ignore `textLength`. */
 export const UI_FONT_STACK = "'Atkinson Hyperlegible Next', Arial, Helvetica, sans-serif";
 export const MONO_FONT_STACK = "'Atkinson Hyperlegible Mono', ui-monospace, monospace";
-const isMono = (style: CSSStyleDeclaration) => style.fontFamily.includes('Mono');
+const isMonospace = (style: CSSStyleDeclaration) => style.fontFamily.includes('Mono');
 
 /** Converts a computed CSS value to an attribute value: '5px, 4px' becomes '5, 4', and colors become hex. */
 function toAttributeValue(value: string): string {
@@ -107,7 +107,7 @@ export function toHexColor(color: string): string {
 
 export const isTransparent = (color: string): boolean => color === 'transparent' || /^rgba\(.*, 0\)$/.test(color);
 
-/** Returns the current value of a color token. During an export, this is the light theme's value. */
+/** Returns the current value of a CSS color variable (a token). During an export, this is the light theme's value. */
 export const tokenColor = (token: string): string =>
   getComputedStyle(document.documentElement).getPropertyValue(token).trim();
 

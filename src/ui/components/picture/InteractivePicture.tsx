@@ -8,7 +8,7 @@ import { FittedPicture, type FittedPictureProps } from './FittedPicture.tsx';
 import { TargetContext, type TargetHandler } from './parts/Target.tsx';
 import type { PictureTarget } from './types.ts';
 
-/** A picture of the open run. Clicking a server, an entry or a message selects it, as in the Playground's own views. */
+/** A diagram of the open run. Clicking a server, an entry or a message selects it, as in the app's main views. */
 export function InteractivePicture(props: FittedPictureProps) {
   return (
     <SelectableTargets>

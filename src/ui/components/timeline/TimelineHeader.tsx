@@ -42,12 +42,13 @@ interface Props {
   readonly rowsHeight: number;
   /** Whether to omit the labels, as on a phone. */
   readonly hidesLabels: boolean;
-  /** The label on the line at the current time (the playhead), while playback is paused. Labels must not overlap it. */
+  /** The flag on the line at the current time (the playhead), while playback is paused. Labels must not overlap it. */
   readonly playheadFlag: HeaderObstacle | null;
 }
 
 /**
- * Draws a symbol (mark) for each fault, command or key event above the rows, with a guide line down through the rows.
+ * Draws a symbol (mark) for each fault, command or key event above the timeline's server rows, with a guide line down
+ * through the rows.
  */
 export const TimelineHeader = memo(function TimelineHeader({
   tiles,
@@ -87,12 +88,12 @@ export const TimelineHeader = memo(function TimelineHeader({
       };
     });
     const spans = placedItems.filter(({ side }) => side !== 'none').map(({ span }) => span);
-    const isFree = (x: number) =>
+    const isClearOfLabels = (x: number) =>
       spans.every(({ from, to }) => x < from - SMALL_MARK_RADIUS || x > to + SMALL_MARK_RADIUS);
-    return placedItems.filter(({ x, isSmall }) => !isSmall || isFree(x));
+    return placedItems.filter(({ x, isSmall }) => !isSmall || isClearOfLabels(x));
   }, [tiles, bookmarks, scale, originTime, hidesLabels, playheadFlag]);
 
-  const labeledUntil = useStore(useMemo(() => selectLabeledUntil(marks), [marks]));
+  const labelsShownUntil = useStore(useMemo(() => selectLabelsShownUntil(marks), [marks]));
 
   const middleY = height / 2 - 1;
   return (
@@ -104,7 +105,7 @@ export const TimelineHeader = memo(function TimelineHeader({
             <path className={styles.guide} d={`M0,${height - middleY - 4}V${height - middleY + rowsHeight}`} />
           )}
           {shape}
-          {side !== 'none' && labelShownAt <= labeledUntil && (
+          {side !== 'none' && labelShownAt <= labelsShownUntil && (
             <text
               className={styles.label}
               textAnchor={side === 'left' ? 'end' : 'start'}
@@ -130,7 +131,7 @@ const SMALL_MARK_RADIUS = 3.5;
  * Creates a selector for the time up to which labels are shown. During playback, a label appears only once the playhead
  * has passed all of it, so that it is never covered or clipped.
  */
-const selectLabeledUntil =
+const selectLabelsShownUntil =
   (marks: readonly { readonly labelShownAt: number }[]) =>
   ({ playing, clock }: State): number =>
     playing
@@ -246,8 +247,8 @@ function ConfigurationSpans({
 }) {
   const end = tiles.at(-1)?.to ?? 0;
   return configurationSpansOf(tiles).map(({ at, until, configuration }) => {
-    const x = (at - originTime) * scale + SPAN_GAP / 2;
-    const width = (Math.min(until, end) - originTime) * scale - x - SPAN_GAP / 2;
+    const x = (at - originTime) * scale + CONFIGURATION_LINE_GAP / 2;
+    const width = (Math.min(until, end) - originTime) * scale - x - CONFIGURATION_LINE_GAP / 2;
     const lineYs = configuration.outgoing.length > 0 ? [y - 2, y + 1.5] : [y];
     return (
       width > 0 && <path key={at} className={styles.configurationSpan} d={horizontalLinesPath(x, width, ...lineYs)} />
@@ -255,7 +256,7 @@ function ConfigurationSpans({
   });
 }
 /** The gap between the lines of two consecutive configurations, in pixels. */
-const SPAN_GAP = 5;
+const CONFIGURATION_LINE_GAP = 5;
 
 const itemOfBookmark = ({ note, moment: { now } }: Bookmark): HeaderItem => ({
   at: now,

@@ -37,7 +37,7 @@ function Outline(props: ShapeProps) {
   // A pre-candidate is hollow like a follower, because it hasn't started a new term.
   const isHollow = role === 'follower' || role === 'preCandidate';
   const fill = { down: styles.sunken, paused: styles.hatch, up: isHollow ? styles.surface : styles.termFill }[status];
-  const arm = 0.95 * radius;
+  const crossHalfSize = 0.95 * radius;
   return (
     <>
       <path
@@ -50,7 +50,7 @@ function Outline(props: ShapeProps) {
       {isDown && (
         <path
           className={styles.danger}
-          d={`M${-arm},${-arm} ${arm},${arm}M${arm},${-arm} ${-arm},${arm}`}
+          d={`M${-crossHalfSize},${-crossHalfSize} ${crossHalfSize},${crossHalfSize}M${crossHalfSize},${-crossHalfSize} ${-crossHalfSize},${crossHalfSize}`}
           strokeWidth={Math.max(2.2, 0.07 * radius)}
         />
       )}
@@ -99,7 +99,7 @@ interface ServerShapeProps extends ShapeProps {
 const MIN_RADIUS_FOR_LONG_NAME = 16;
 const NAME_SIZE_PER_RADIUS = 0.77;
 const LONG_NAME_SIZE_PER_RADIUS = 0.66;
-/** On a smaller server, the rings around the term's bullet would cover the name. */
+/** On a smaller server, the rings (rims) around the term's bullet would cover the name. */
 const MIN_RADIUS_FOR_RIMS = 28;
 
 /** Draws a server, centered on (0, 0). The outline shows its role, and a small circle (the bullet) shows its term. */
@@ -110,8 +110,8 @@ export function ServerShape({ id, minFontSize = 13, bullet, ...shape }: ServerSh
   const fontSize = Math.max(minFontSize, (hasTwoDigits ? LONG_NAME_SIZE_PER_RADIUS : NAME_SIZE_PER_RADIUS) * radius);
   const outline = status === 'down' ? 'circle' : OUTLINE_OF_ROLE[role];
   const nameY = outline === 'crown' ? 0.1 * radius : 0;
-  // The bullet keeps off the name, even on a small server or with a three-digit term.
-  const bulletOffset = (isFar: boolean) => Math.max(14, (isFar ? 1 : 0.87) * radius);
+  // The bullet must not cover the name, even on a small server or with a three-digit term.
+  const bulletOffset = (needsMoreRoom: boolean) => Math.max(14, (needsMoreRoom ? 1 : 0.87) * radius);
   return (
     <g data-term={useTermColorSlot(term)}>
       <Outline {...shape} />

@@ -7,6 +7,7 @@ export const lessonText = {
   simulationStopped:
     'This lesson cannot be opened because the simulation has stopped. Restart the simulation and try again.',
   cannotOpen: (problem: string) => `This lesson cannot be opened. ${problem} Your current run has not changed.`,
+  /** `missingPart` is a sentence that says what a question lacks, or '' if no question is incomplete. */
   noNotes: (missingPart: string) =>
     missingPart === ''
       ? 'This run has no notes or questions to present.'

@@ -8,19 +8,19 @@ import { type DiagramWindow, fitWindow, panWindow, windowRange, zoomWindow } fro
 import { live, useStore } from '../index.ts';
 
 interface DiagramViewport {
-  /** Null while the diagram follows the playhead. */
+  /** The visible time range. Null while the diagram follows the playhead, which is the current playback time. */
   readonly window: DiagramWindow | null;
-  /** The visible duration while following the playhead; null to derive it from the speed. */
+  /** The visible duration while following the playhead; null to derive it from the playback speed. */
   readonly span: Micros | null;
   readonly areHeartbeatsCollapsed: boolean;
 }
 
 /** About three message latencies, which is as much as a user can read at a time. */
-const DEFAULT_SPAN = 50_000;
+const DEFAULT_SPAN_MICROS = 50_000;
 
-/** Zooming out stops at this multiple of the run's length. A shorter run counts as `MIN_RUN_LENGTH` long. */
+/** Zooming out stops at this multiple of the run's length. A shorter run counts as `MIN_RUN_LENGTH_MICROS` long. */
 const MAX_SPAN_FACTOR = 1.6;
-const MIN_RUN_LENGTH = 200_000;
+const MIN_RUN_LENGTH_MICROS = 200_000;
 /** A time counts as in view if it is at least this fraction of the visible range away from both edges. */
 const MARGIN_FRACTION = 0.1;
 
@@ -29,7 +29,7 @@ export const useDiagramViewport = create<DiagramViewport>()(() => ({
   span: null,
   areHeartbeatsCollapsed: false,
 }));
-let automaticSpan = DEFAULT_SPAN;
+let automaticSpan = DEFAULT_SPAN_MICROS;
 
 /** Sets the span to use until the user chooses one. */
 export const setAutomaticSpan = (span: Micros): void => {
@@ -51,7 +51,7 @@ export function zoomDiagramBy(factor: number, at: Micros = live.playhead): void 
   // There is nothing to see far beyond the ends of the run.
   const maxSpan = Math.max(
     currentWindow.span,
-    MAX_SPAN_FACTOR * Math.max(MIN_RUN_LENGTH, useStore.getState().recordedEnd.now),
+    MAX_SPAN_FACTOR * Math.max(MIN_RUN_LENGTH_MICROS, useStore.getState().recordedEnd.now),
   );
   const zoomedWindow = zoomWindow(currentWindow, at, Math.min(factor, maxSpan / currentWindow.span));
   useDiagramViewport.setState(

@@ -8,22 +8,22 @@ export interface LogProblem {
   readonly details: readonly string[];
 }
 
-const MAX_NOTES = 5;
+const MAX_DETAILS_PER_KIND = 5;
 const SUPPORTED_LOGS = 'This page reads state lines, client histories, and the logs of etcd, Consul, Nomad and Vault.';
 
 export const logProblems = {
   unreadable: (reason: string): LogProblem => ({ title: 'The log could not be opened', details: [reason] }),
-  nothingRecognized: ({ files, notes, parts, unsupportedSystems }: LogOverview): LogProblem => ({
+  nothingRecognized: ({ files, notes, parts: runsAndTests, unsupportedSystems }: LogOverview): LogProblem => ({
     title:
       unsupportedSystems.length > 0
         ? `Logs of ${formatList(unsupportedSystems, 'and')} are not supported`
         : 'Nothing in this log was recognized',
     details: [
-      ...parts
-        .slice(0, MAX_NOTES)
+      ...runsAndTests
+        .slice(0, MAX_DETAILS_PER_KIND)
         .flatMap(({ test }) => (test ? `${testOutcome(test)}. ${test.message[0] ?? ''}` : [])),
       ...notes
-        .slice(0, MAX_NOTES)
+        .slice(0, MAX_DETAILS_PER_KIND)
         .map(({ file, line, text }) => `${files[file]!.name}${line > 0 ? `, line ${line}` : ''}: ${text}`),
       unsupportedSystems.length > 0
         ? `${SUPPORTED_LOGS} Other programs that use etcd’s Raft library or hashicorp/raft work too.`

@@ -1,4 +1,7 @@
-/** The form in which the user predicts the results, and the comparison of that prediction with the measurements. */
+/**
+ * The form in which the user predicts which election timeout range elects a leader fastest and which has the longest
+ * tail, and the comparison of that prediction with the measurements.
+ */
 import { Button, ToggleGroup } from '../../kit/controls/index.ts';
 import {
   type ExperimentState,
@@ -14,10 +17,14 @@ import { selectSeries } from './series.ts';
 import { statisticText, experimentText } from './text.ts';
 import styles from './Experiment.module.css';
 
+const NO_RANGE = '';
+const MEDIAN = 0.5;
+const TAIL_QUANTILE = 0.99;
+
 const selectPrediction = ({ prediction }: ExperimentState) => prediction;
 
-/** "Start over" removes the button that had the focus, so move the focus to the heading. */
-function focusAfterResults(heading: HTMLElement | null): void {
+/** The "Start over" button disappears with the results while it has the focus, so move the focus to the heading. */
+function focusIfFocusWasLost(heading: HTMLElement | null): void {
   if (document.activeElement === document.body) heading?.focus();
 }
 
@@ -28,7 +35,7 @@ export function Prediction() {
     label: label.replace(' ms', ''),
     ariaLabel: experimentText.range(label.replace(' ms', '')),
   }));
-  const isComplete = prediction.fastest !== '' && prediction.longestTail !== '';
+  const isComplete = prediction.fastest !== NO_RANGE && prediction.longestTail !== NO_RANGE;
   const rangePicker = (question: 'fastest' | 'longestTail') => (
     <ToggleGroup
       label={experimentText[question]}
@@ -40,7 +47,7 @@ export function Prediction() {
   );
   return (
     <section className={styles.question}>
-      <h2 ref={focusAfterResults} tabIndex={-1}>
+      <h2 ref={focusIfFocusWasLost} tabIndex={-1}>
         {experimentText.question}
       </h2>
       <p>{experimentText.fastest}</p>
@@ -72,7 +79,7 @@ export function PredictionOutcome() {
   const allSeries = useExperiment(selectSeries);
   const prediction = useExperiment(selectPrediction);
   const measuredRanges = { fastest: findFastestSetting(allSeries), longestTail: findLongestTailSetting(allSeries) };
-  if (measuredRanges.fastest === '') return null;
+  if (measuredRanges.fastest === NO_RANGE) return null;
   const comparison = (question: 'fastest' | 'longestTail', quantile: number) => (
     <dd>
       {experimentText.predictedLabel} <b>{describeRange(allSeries, prediction[question], quantile)}</b>.{' '}
@@ -84,9 +91,9 @@ export function PredictionOutcome() {
       <h2>{experimentText.outcome}</h2>
       <dl>
         <dt>{experimentText.outcomeFastest}</dt>
-        {comparison('fastest', 0.5)}
+        {comparison('fastest', MEDIAN)}
         <dt>{experimentText.outcomeTail}</dt>
-        {comparison('longestTail', 0.99)}
+        {comparison('longestTail', TAIL_QUANTILE)}
       </dl>
       <ul>
         {experimentText.explanation.map((sentence) => (

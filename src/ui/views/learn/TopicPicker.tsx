@@ -5,7 +5,9 @@ import type { LearnSection } from './section.ts';
 import { learnText } from './text.ts';
 import styles from './TopicPicker.module.css';
 
-/** The page's heading on a narrow screen. It opens the browser's own list of the topics. */
+const SAVED_SCENARIOS_VALUE = '';
+
+/** The Learn page's heading on a narrow screen. It opens a native dropdown of the topics. */
 export function TopicPicker(props: {
   readonly syllabus: Syllabus;
   /** Null on the page of saved scenarios. */
@@ -25,9 +27,9 @@ export function TopicPicker(props: {
       </span>
       <select
         aria-label={learnText.allTopics}
-        value={section?.id ?? ''}
+        value={section?.id ?? SAVED_SCENARIOS_VALUE}
         onChange={({ currentTarget: { value } }) =>
-          value === '' ? actions.setPage('savedScenarios') : actions.setPage('learn', value)
+          value === SAVED_SCENARIOS_VALUE ? actions.setPage('savedScenarios') : actions.setPage('learn', value)
         }
       >
         <option value={course.id}>{course.title}</option>
@@ -38,7 +40,7 @@ export function TopicPicker(props: {
             </option>
           ))}
         </optgroup>
-        <option value="">{learnText.saved.title}</option>
+        <option value={SAVED_SCENARIOS_VALUE}>{learnText.saved.title}</option>
       </select>
     </div>
   );

@@ -6,10 +6,10 @@ import { currentLessonStep } from '../../components/question/lesson-selectors.ts
 import type { State } from '../../store/index.ts';
 import { getRootBranch } from '../../store/run/story.ts';
 
-/** The student watches the outcome of a question in the picture of its answer, which draws the deciding event. */
+/** In these phases, the student watches a question's outcome on the answer slide, which draws the deciding event. */
 const OUTCOME_PHASES: ReadonlySet<LessonPhase> = new Set(['playingOutcome', 'askingWhatHappened', 'replaying']);
 
-/** A task needs the Playground's own views, in which the student can act. */
+/** A step with a hands-on task has no picture, because the student needs the interactive views to do the task. */
 const hasPicture = ({ slide, task }: LessonStep): boolean => slide !== undefined && task === undefined;
 
 /** Returns null if no lesson is open, or if its step has no picture. */
@@ -25,7 +25,10 @@ export function selectRunNotice({ lesson }: State): string {
   return runNotice && `${runNotice}.`;
 }
 
-/** Whether the run is at the slide's marker, the point that it describes. The student may have moved elsewhere. */
+/**
+ * Whether the run is at the named point (`marker`) that the slide describes. The student may have moved to another
+ * time, or branched off the lesson's run.
+ */
 export function isRunAtSlide({ lesson, eventCount, branch, branches }: State, { runName, marker }: Slide): boolean {
   const isOnLessonBranch = branch === getRootBranch(branches, branch);
   return isOnLessonBranch && lesson?.runs[runName]?.momentOf(marker)?.events === eventCount;

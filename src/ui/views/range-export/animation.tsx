@@ -20,10 +20,11 @@ const VIEWS = {
 } as const satisfies Record<string, readonly FocusView[]>;
 export type AnimationPicture = keyof typeof VIEWS;
 
-/** GIF pixels per slide unit. The smallest text is then 16 pixels high. */
+/** GIF pixels per unit of a frame's SVG. The smallest text is then 16 pixels high. */
 const PIXEL_DENSITY = 0.75;
 /** More clients than this would crowd out the servers. */
 const MAX_CLIENTS = 3;
+const NO_CLIENT = 0;
 
 /** Resolves with the file's name. `focus` says what every frame shows, and `scene` is the data for one frame. */
 export async function saveAnimation(range: TimeRange, picture: AnimationPicture, job: ExportJob): Promise<string> {
@@ -49,7 +50,7 @@ export async function saveAnimation(range: TimeRange, picture: AnimationPicture,
 
 function focusOf(picture: AnimationPicture, { events }: EventSequence): Focus {
   const views: readonly FocusView[] = VIEWS[picture];
-  const clients = [...new Set(events.map(({ client }) => client))].filter((client) => client !== 0);
+  const clients = [...new Set(events.map(({ client }) => client))].filter((client) => client !== NO_CLIENT);
   return {
     views,
     clients: clients.slice(0, MAX_CLIENTS).sort((a, b) => a - b),

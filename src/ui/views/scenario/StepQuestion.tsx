@@ -15,13 +15,14 @@ export function StepQuestion({ question }: { readonly question: ScenarioQuestion
   // Null while the answer is hidden. `chosenOption` is null if the answer was shown without a choice.
   const [reveal, setReveal] = useState<{ readonly chosenOption: number | null } | null>(null);
   const root = useRef<HTMLDivElement>(null);
-  const verdict = useRef<HTMLParagraphElement>(null);
+  const resultMessage = useRef<HTMLParagraphElement>(null);
   useEffect(() => {
     root.current?.scrollIntoView({ block: 'nearest' });
     // The option that had the focus is gone once it is chosen.
-    verdict.current?.focus();
+    resultMessage.current?.focus();
   }, [reveal]);
-  // A layout effect hides the explanations before they are painted next to the question.
+  // While the question is unanswered, the app hides the explanations that would give the answer away. A layout effect
+  // does so before they are painted.
   useLayoutEffect(() => {
     actions.setScenarioQuestionOpen(reveal === null);
     return () => actions.setScenarioQuestionOpen(false);
@@ -44,7 +45,7 @@ export function StepQuestion({ question }: { readonly question: ScenarioQuestion
         </h3>
       )}
       {chosenOption !== null && (
-        <p ref={verdict} tabIndex={-1} className={styles.verdict} data-right={options[chosenOption]?.right}>
+        <p ref={resultMessage} tabIndex={-1} className={styles.verdict} data-right={options[chosenOption]?.right}>
           {options[chosenOption]?.right ? questionText.correct : questionText.incorrect}
         </p>
       )}

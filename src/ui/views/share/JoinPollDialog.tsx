@@ -18,9 +18,9 @@ const labels = {
 /** Shows the QR code for joining the live poll (`room`) during a presentation, and otherwise the one for the run. */
 export function PollOrRunQrCodeDialog({ onClose }: { readonly onClose: () => void }) {
   const room = usePolls(selectRoom);
-  const [showsRun, setShowsRun] = useState(() => !useStore.getState().presenting);
-  if (room === null || showsRun) return <QrCodeDialog onClose={onClose} />;
-  return <JoinPollDialog {...{ room, onClose }} onShowRun={() => setShowsRun(true)} />;
+  const [showsRunQrCode, setShowsRunQrCode] = useState(() => !useStore.getState().presenting);
+  if (room === null || showsRunQrCode) return <QrCodeDialog onClose={onClose} />;
+  return <JoinPollDialog {...{ room, onClose }} onShowRun={() => setShowsRunQrCode(true)} />;
 }
 
 interface Props {
@@ -31,12 +31,13 @@ interface Props {
 
 function JoinPollDialog({ room, onClose, onShowRun }: Props) {
   useCloseOnClicker(onClose);
+  const canStudentsReachSite = room.siteUrl !== '';
   return (
     <Dialog title={labels.title} closeLabel={shareText.close} onClose={onClose} className={styles.dialog}>
       <div className={styles.layout}>
         <JoinInstructions room={room} />
         <div className={styles.details}>
-          {room.siteUrl !== '' && <p>{labels.privacy}</p>}
+          {canStudentsReachSite && <p>{labels.privacy}</p>}
           <ConnectionStatus />
           <Button onClick={onShowRun}>{labels.runQrCode}</Button>
         </div>

@@ -20,17 +20,18 @@ import {
 import { memberStatusIn, restoreStateMachine, type SimNode } from '../../../sim/index.ts';
 import type { KeyValues, SnapshotTransferState, ServerState } from './types.ts';
 
-const NONE: readonly number[] = [];
+const EMPTY_LIST: readonly number[] = [];
 
 /**
  * `members` is the configuration that determines whether the server is drawn as a voter, a learner or a non-member.
+ * `revision` is the number of the frame, by which the page recognizes a changed state.
  */
 export function serverState(
   node: SimNode,
   { checkQuorum }: Options,
   members: Configuration,
   revision: number,
-  store: KeyValues,
+  keyValues: KeyValues,
 ): ServerState {
   const { server, durable, stateMachine, status } = node;
   const isDown = status === 'down';
@@ -54,9 +55,9 @@ export function serverState(
     lastIndex: lastIndex(log),
     lastTerm: lastTerm(log),
     snapshotIndex: log.base.index,
-    votes: 'votes' in role ? role.votes : NONE,
-    nextIndex: role.name === 'leader' ? role.nextIndex : NONE,
-    matchIndex: role.name === 'leader' ? role.matchIndex : NONE,
+    votes: 'votes' in role ? role.votes : EMPTY_LIST,
+    nextIndex: role.name === 'leader' ? role.nextIndex : EMPTY_LIST,
+    matchIndex: role.name === 'leader' ? role.matchIndex : EMPTY_LIST,
     ...(role.name === 'leader' && leaderExtras(role, node.id, checkQuorum === true)),
     ...(role.name === 'follower' && followerExtras(role)),
     durable: {
@@ -68,7 +69,7 @@ export function serverState(
     },
     pendingWriteCount: node.pendingWrites.length,
     queuedInputCount: node.inbox.length,
-    store,
+    store: keyValues,
     storeSize: stateMachine.keys.length,
   };
 }

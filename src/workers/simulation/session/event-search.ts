@@ -38,7 +38,8 @@ export interface EventSearchLimits {
 const EVENTS_PER_CLOCK_CHECK = 64;
 
 /**
- * Runs one slice. A failed search discards what it simulated, so that a command at the old end doesn't start a branch.
+ * Runs one slice. A failed search discards what it simulated. Otherwise, the run's former end would be in the past, and
+ * a user command there would start a new branch of the run.
  */
 export function runSearchSlice(session: SimulationSession, isFirstSlice: boolean, slice: () => MoveResult): MoveResult {
   const history = currentHistory(session);
@@ -63,20 +64,19 @@ function returnToSearchStart(session: SimulationSession): void {
   if (history.isFrozen && history.world === history.end) return;
   // If the search ran into a safety or linearizability violation, keep it in view instead of going back.
   if (search?.history !== history || history.end.violations.length > search.violationCount) return;
-  const verdict = currentVerdict(session);
-  if (verdict.kind === 'notLinearizable' && verdict.conflict.event >= search.end.events) return;
+  const linearizability = currentVerdict(session);
+  if (linearizability.kind === 'notLinearizable' && linearizability.conflict.event >= search.end.events) return;
   const { events, now } = currentMoment(history);
   const { from, end } = search;
   const recordedEnd = endMoment(history);
   const wasTruncated = truncateHistory(history, end);
   seek(history, from);
-  // A new history version makes the page drop replies about the discarded events. A full-state frame resends the whole
-  // state.
+  // A new history version makes the page drop the worker's replies about the discarded events.
   if (wasTruncated && recordedEnd.events > end.events) bumpHistoryVersion(session);
   else if (from.events !== events || from.now !== now) requestFullState(session);
 }
 
-/** Takes events one at a time until `isGoal` returns true for one of them. */
+/** Steps through events one at a time until `isGoal` returns true for one of them. */
 export function runUntilEvent(
   history: History,
   { giveUpAt, isOutOfTime }: EventSearchLimits,
@@ -98,20 +98,20 @@ export function findEvent(
   session: SimulationSession,
   goal: EventSearchGoal,
   isBackward: boolean,
-  search: EventSearchLimits,
+  limits: EventSearchLimits,
 ): MoveResult {
-  return isBackward ? findBefore(session, goal, search) : findAfter(session, goal, search);
+  return isBackward ? findBefore(session, goal, limits) : findAfter(session, goal, limits);
 }
 
-function findAfter(session: SimulationSession, goal: EventSearchGoal, search: EventSearchLimits): MoveResult {
+function findAfter(session: SimulationSession, goal: EventSearchGoal, limits: EventSearchLimits): MoveResult {
   const history = currentHistory(session);
-  if (goal.kind === 'message') return runUntilEvent(history, search, endsMessage);
-  if (goal.kind === 'time') return runToTime(session, search);
+  if (goal.kind === 'message') return runUntilEvent(history, limits, endsMessage);
+  if (goal.kind === 'time') return runToTime(session, limits);
   const { marks } = goal;
   const matchingEvent = findNextEvent(history, history.world.events, marks);
   if (matchingEvent !== null) return stopAt(session, matchingEvent.id);
   goToEnd(session);
-  return runUntilEvent(history, search, (event) => (event.marks & marks) !== 0);
+  return runUntilEvent(history, limits, (event) => (event.marks & marks) !== 0);
 }
 
 function goToEnd(session: SimulationSession): void {
@@ -137,9 +137,9 @@ function runToTime(session: SimulationSession, { giveUpAt, isOutOfTime }: EventS
 /** Searches backward. It skips the latest event, so that repeating a search doesn't find the same event again. */
 function findBefore(session: SimulationSession, goal: EventSearchGoal, { isOutOfTime }: EventSearchLimits): MoveResult {
   const history = currentHistory(session);
-  const before = history.world.events - 1;
-  if (goal.kind === 'message') return findArrivalBefore(session, before, isOutOfTime);
-  const matchingEvent = goal.kind === 'marks' ? findLastEvent(history, before, goal.marks) : null;
+  const latestEventId = history.world.events - 1;
+  if (goal.kind === 'message') return findArrivalBefore(session, latestEventId, isOutOfTime);
+  const matchingEvent = goal.kind === 'marks' ? findLastEvent(history, latestEventId, goal.marks) : null;
   return matchingEvent === null
     ? { eventFilter: 'key', search: { found: false, isFinished: true } }
     : stopAt(session, matchingEvent.id);

@@ -1,4 +1,4 @@
-/** Markers such as `a-repaired` use the letters of Figure 7, whose followers (a) to (f) are S2 to S7. */
+/** In names such as `a-repaired`, the letter is one of Figure 7's followers (a) to (f), which are S2 to S7 here. */
 import type { Focus } from '../../../../formats/focus.ts';
 import type { Lesson } from '../../types.ts';
 
@@ -6,13 +6,13 @@ const NEW_ENTRY: Focus = {
   views: ['logs'],
   messages: [{ type: 'AppendEntries', only: 'entries', fields: ['entries'] }],
 };
-/** `conflict` lists the fields of the rejection to draw. A log that is too short has no conflicting term. */
-const repairOf = (follower: number, conflict = ['conflictTerm', 'conflictIndex']): Focus => ({
+/** Shows S1 repairing a follower's log. If that log is too short, the rejection has no `conflictTerm` to draw. */
+const repairOf = (follower: number, rejectionFields = ['conflictTerm', 'conflictIndex']): Focus => ({
   views: ['logs'],
   servers: [1, follower],
   messages: [
     { type: 'AppendEntries', fields: ['prevLogIndex'] },
-    { type: 'AppendEntriesResponse', only: 'rejected', fields: conflict },
+    { type: 'AppendEntriesResponse', only: 'rejected', fields: rejectionFields },
   ],
 });
 

@@ -1,4 +1,3 @@
-/** At `on-its-way` the snapshot is in flight, and at `left-aside` S3 has ignored the old snapshot. */
 import type { Focus } from '../../../../formats/focus.ts';
 import type { Lesson } from '../../types.ts';
 
@@ -99,7 +98,7 @@ export const snapshotAndFollowerLog: Lesson = {
     {
       id: 'further',
       run: 'longerLog',
-      startMarker: 'on-its-way',
+      startMarker: 'on-its-way', // The snapshot is in flight.
       jumpsToStartMarker: true,
       text:
         'In this second run, S3 has stored five entries, but its reply to S1 is delayed. S1 assumes that S3’s ' +
@@ -215,7 +214,7 @@ export const snapshotAndFollowerLog: Lesson = {
           },
         },
         hint: 'Compare the old snapshot’s lastIncludedIndex with S3’s commitIndex.',
-        playUntilMarker: 'left-aside',
+        playUntilMarker: 'left-aside', // S3 has ignored the old snapshot.
         observationQuestion: {
           text: 'How did S3 respond to the duplicate chunks?',
           answers: [

@@ -31,15 +31,15 @@ const isInside = (point: Point, discs: readonly Disc[]): boolean =>
 /** Returns the straightest routes that avoid the obstacles, or else the ones that touch them least. */
 export function findRoutes({ from, to, laneCount, ends, obstacles, frame }: RouteQuery): readonly Route[] {
   const length = distance(from, to);
-  const shift = ({ x, y }: Point, by: number): Point => ({
+  const shiftSideways = ({ x, y }: Point, by: number): Point => ({
     x: x - ((to.y - from.y) / length) * by,
     y: y + ((to.x - from.x) / length) * by,
   });
   const steps = Math.ceil(length / POINT_SPACING);
   const curve = (bend: number, lane: number): Route => {
     const offset = (lane - (laneCount - 1) / 2) * LANE_WIDTH;
-    const [start, end] = [shift(from, offset), shift(to, offset)];
-    const control = shift(pointBetween(start, end, 0.5), bend);
+    const [start, end] = [shiftSideways(from, offset), shiftSideways(to, offset)];
+    const control = shiftSideways(pointBetween(start, end, 0.5), bend);
     const points = range(steps + 1).map((step) =>
       pointBetween(pointBetween(start, control, step / steps), pointBetween(control, end, step / steps), step / steps),
     );
@@ -72,12 +72,12 @@ export function piecesOutside(
   margin: number,
 ): readonly { a: Point; b: Point }[] {
   const pieces: { a: Point; b: Point }[] = [];
-  let wasFree = false;
+  let wasClear = false;
   for (const point of pointsAlong(a, b)) {
-    const isFree = boxes.every((box) => distanceToBox(point, box) > margin);
-    if (isFree && wasFree) pieces.at(-1)!.b = point;
-    else if (isFree) pieces.push({ a: point, b: point });
-    wasFree = isFree;
+    const isClear = boxes.every((box) => distanceToBox(point, box) > margin);
+    if (isClear && wasClear) pieces.at(-1)!.b = point;
+    else if (isClear) pieces.push({ a: point, b: point });
+    wasClear = isClear;
   }
   return pieces.filter((piece) => distance(piece.a, piece.b) > 2 * POINT_SPACING);
 }

@@ -12,6 +12,7 @@ interface ClusterViewLayoutOptions {
   readonly height: number;
   readonly toolbar: ToolbarForm;
   readonly draggedPositions: ReadonlyMap<number, Point>;
+  /** The groups of servers to outline. During joint consensus, the group of kind 'old' is C_old. */
   readonly groups: readonly { readonly kind: string; readonly servers: readonly number[] }[];
   readonly clientCount: number;
 }
@@ -61,15 +62,17 @@ function chooseLabeledServers(state: State, width: number, height: number): read
   const { servers, serverCount, selection, viewpointServer, comparedBranch, pointerTool } = state;
   const isCrowded = serverCount > MAX_LABELED_SERVERS;
   if (!isCrowded && !isCompactWidth(width)) return [];
-  // "View as", a branch comparison and the Membership tool all show their results in the labels.
-  const labelsAll =
+  // Viewing the cluster as one server sees it, comparing two branches of the run, and the Membership tool all show
+  // their results in the labels.
+  const labelsEveryServer =
     !isCrowded && (viewpointServer !== NO_SERVER || comparedBranch !== NO_BRANCH || pointerTool === 'members');
   const isLabeled = (server: ServerState) =>
     isCandidate(server) ||
     hasUnusualState(server) ||
     (server.role === 'leader' && (isCrowded || height >= MIN_HEIGHT_FOR_LEADER_LABEL)) ||
     (isCrowded && selection.kind === 'server' && selection.server === server.id);
-  return servers.slice(1).flatMap((server) => (labelsAll || isLabeled(server) ? [server.id] : []));
+  // `servers` is indexed by id, so element 0 is unused.
+  return servers.slice(1).flatMap((server) => (labelsEveryServer || isLabeled(server) ? [server.id] : []));
 }
 
 const isCandidate = (server: ServerState | undefined): boolean =>

@@ -5,6 +5,7 @@ export interface RunLogColumns {
   readonly count: number;
   /** The distance from the start of one cell to the start of the next. */
   readonly columnSpacing: number;
+  /** Whether the cells are wide enough to show each entry's command. */
   readonly hasCommands: boolean;
 }
 
@@ -16,9 +17,9 @@ const NAMES_WIDTH = 196;
 
 /** Fits the logs into `width`, first by hiding commands, and then by showing only the last entries. */
 export function runLogColumns(longestLogLength: number, width: number): RunLogColumns {
-  const hasCommands = longestLogLength * WIDE_COLUMN_SPACING <= width;
+  const fitsWideColumns = longestLogLength * WIDE_COLUMN_SPACING <= width;
   // A three-digit index needs the wide column.
-  const columnSpacing = hasCommands || longestLogLength > 99 ? WIDE_COLUMN_SPACING : NARROW_COLUMN_SPACING;
+  const columnSpacing = fitsWideColumns || longestLogLength > 99 ? WIDE_COLUMN_SPACING : NARROW_COLUMN_SPACING;
   return {
     count: Math.min(longestLogLength, MAX_DIAGRAM_ENTRIES, Math.max(1, Math.floor(width / columnSpacing))),
     columnSpacing,

@@ -33,7 +33,7 @@ export function SettingsTab() {
         value={section}
         onChange={actions.openPanel}
       />
-      {/* The key makes each section start at its top. */}
+      {/* The `key` resets the scroll position when the section changes. */}
       <TabScrollArea key={section} className={styles.section}>
         <Contents />
       </TabScrollArea>

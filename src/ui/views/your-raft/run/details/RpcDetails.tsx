@@ -17,24 +17,28 @@ interface Props {
 }
 
 /**
- * One RPC of the selected event (`mark`), with its arguments and results. It links to the logged events that send and
- * receive them, each of which has a number, `observation`.
+ * One RPC of the selected event, with its arguments and results. It links to the logged events that send and receive
+ * them. `observation` is such an event's position in the run.
  */
-export function RpcDetails({ moment: { mark, rpcs, omittedMessages }, rpc, onSelect }: Props): ReactNode {
+export function RpcDetails({
+  moment: { mark: selectedEvent, rpcs, omittedMessages },
+  rpc,
+  onSelect,
+}: Props): ReactNode {
   const { id, request, reply } = rpc;
-  const endLink = (end: MessageEnd, text: string): ReactNode => (
+  const eventLink = (sendOrReceipt: MessageEnd, text: string): ReactNode => (
     <button
       type="button"
-      aria-current={end.observation === mark.observation}
-      onClick={() => onSelect(end.observation, id)}
+      aria-current={sendOrReceipt.observation === selectedEvent.observation}
+      onClick={() => onSelect(sendOrReceipt.observation, id)}
     >
       {text}
     </button>
   );
-  const fateOf = ({ send, receipt, loss }: MessageDetail): ReactNode => (
+  const deliveryStatusOf = ({ send, receipt, loss }: MessageDetail): ReactNode => (
     <span className={styles.fate}>
-      {send ? endLink(send, runText.sentAt(send.line)) : <span>{runText.notSent}</span>}
-      {receipt && endLink(receipt, runText.receivedAt(receipt.line))}
+      {send ? eventLink(send, runText.sentAt(send.line)) : <span>{runText.notSent}</span>}
+      {receipt && eventLink(receipt, runText.receivedAt(receipt.line))}
       {loss !== null && <b>{runText.lost(loss)}</b>}
       {receipt === null && loss === null && <span>{runText.notReceived}</span>}
     </span>
@@ -48,7 +52,7 @@ export function RpcDetails({ moment: { mark, rpcs, omittedMessages }, rpc, onSel
           <label>
             <select
               value={id}
-              onChange={({ currentTarget }) => onSelect(mark.observation, Number(currentTarget.value))}
+              onChange={({ currentTarget }) => onSelect(selectedEvent.observation, Number(currentTarget.value))}
             >
               {rpcs.map((choice) => (
                 <option key={choice.id} value={choice.id}>
@@ -62,11 +66,11 @@ export function RpcDetails({ moment: { mark, rpcs, omittedMessages }, rpc, onSel
         {omittedMessages > 0 && runText.moreMessages(omittedMessages)}
       </div>
       {request && (
-        <FieldGroup title={runText.arguments} status={fateOf(request)}>
+        <FieldGroup title={runText.arguments} status={deliveryStatusOf(request)}>
           {fieldRows(request)}
         </FieldGroup>
       )}
-      <FieldGroup title={runText.results} status={reply ? fateOf(reply) : runText.noReply(rpc)}>
+      <FieldGroup title={runText.results} status={reply ? deliveryStatusOf(reply) : runText.noReply(rpc)}>
         {reply && fieldRows(reply)}
       </FieldGroup>
     </section>
