@@ -42,7 +42,8 @@ export interface MatchIncrease {
  * commitIndex = N" (§5.3, §5.4). Only the highest N on a majority needs a check: if that entry is from an earlier
  * term, so are all entries before it.
  *
- * A configuration entry is committed by the configuration that it introduces, which the leader already uses.
+ * A configuration entry is committed by the configuration that it introduces, which the leader already uses
+ * (Commit under the new configuration, MC-3).
  */
 export function advanceCommitIndex(context: StepContext, increase: MatchIncrease): void {
   const { server, options } = context;
@@ -79,7 +80,8 @@ export function countOwnReplica(context: StepContext, durableIndex: Index): void
 /**
  * "If commitIndex > lastApplied: increment lastApplied, apply log[lastApplied] to state machine" (§5.3).
  * This happens in the step that sets commitIndex. A server therefore never starts an election with a configuration
- * entry that it knows is committed but has not applied.
+ * entry that it knows is committed but has not applied (Apply before campaigning, LN-4). Applying an entry depends
+ * only on the log (Deterministic state machine, AP-2).
  */
 export function commitAndApply(context: StepContext, commitIndex: Index): void {
   const { log } = context.server.persistent;

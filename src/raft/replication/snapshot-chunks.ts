@@ -19,8 +19,8 @@ const DEFAULT_CHUNK_COUNT = 4;
 const reportSnapshotNeeded = reporterOf('SN-3');
 
 /**
- * Sends or resends the current chunk. The leader finishes sending a snapshot even if it has since
- * taken a newer one. Otherwise, a slow follower might never catch up.
+ * Sends or resends the current chunk, because chunks are sent one at a time (SN-5). The leader finishes sending a
+ * snapshot even if it has since taken a newer one. Otherwise, a slow follower might never catch up.
  */
 export function sendSnapshotChunk(context: StepContext, leader: Leader, to: ServerId): void {
   const { id, persistent } = context.server;

@@ -1,6 +1,6 @@
 /**
- * The election timer. It runs only on servers that may start an election, which excludes learners and new servers that
- * no leader has added yet.
+ * The election timer. It runs only on servers that may start an election, which excludes learners (LN-1) and new
+ * servers that no leader has added yet (MC-13).
  */
 import {
   configurationAt,
@@ -17,9 +17,9 @@ import type { Configuration, Options, Server, ServerId } from '../core/types.ts'
 
 /** The decisions that can be overridden to show what goes wrong. An override may use the `_` parameter. */
 export const ELECTION_TIMER_RULES = {
-  /** Every timeout is a new random one. The simulator draws it and calls this function. */
+  /** Every timeout is a new random one (EL-2). The simulator draws it and calls this function. */
   electionTimeout: (randomTimeout: number, _minTimeout: number): number => randomTimeout,
-  /** Only a voter in the current or the previous configuration may start an election. */
+  /** Only a voter in the current or the previous configuration may start an election (MC-10). */
   mayBecomeCandidate: (id: ServerId, current: Configuration, previous: Configuration): boolean =>
     isVoterIn(current, id) || isVoterIn(previous, id),
 };
