@@ -6,8 +6,8 @@ import { readInstructorKey, readListenOptions } from '../cli/server/listen-optio
 import { modifiedTime, newestSourceTime, SITE_SOURCES } from './build/source-times.mjs';
 import { installMissingPackages, repositoryRoot } from './setup/install.mjs';
 
-const root = `${repositoryRoot}/node_modules/.cache/raftarium-classroom`;
-const folder = `${root}/package/dist`;
+const buildFolder = `${repositoryRoot}/node_modules/.cache/raftarium-classroom`;
+const distFolder = `${buildFolder}/package/dist`;
 
 /** @param {readonly string[]} args the web server's options */
 export async function serveClassroom(args) {
@@ -19,12 +19,12 @@ export async function serveClassroom(args) {
     console.error(errorLine(error));
     process.exit(2);
   }
-  if (newestSourceTime(SITE_SOURCES) > modifiedTime(`${folder}/page/sw.js`)) {
+  if (newestSourceTime(SITE_SOURCES) > modifiedTime(`${distFolder}/page/sw.js`)) {
     installMissingPackages();
     console.log('Building Raftarium. The next start will be faster.\n');
     const { buildPackage } = await import('./package/build.mjs');
-    await buildPackage(root);
+    await buildPackage(buildFolder);
   }
   process.argv.splice(2, Infinity, ...args);
-  await import(pathToFileURL(`${folder}/raftarium.js`).href);
+  await import(pathToFileURL(`${distFolder}/raftarium.js`).href);
 }

@@ -4,7 +4,9 @@ import { shrinkRun } from '../sim/shrinking/shrink-run.ts';
 import type { Suite } from './suites/index.ts';
 import { replayPlan, type Trial, type TrialPlan } from './trial.ts';
 
-/** The budget counts inputs instead of seconds, so that every machine gets the same result. */
+/**
+ * Limits all replays together. It counts steps (inputs to servers), not seconds, so every machine gets the same result.
+ */
 const MAX_STEPS = 60_000;
 
 /** A failed process must be started again, which can include compiling it. */
@@ -23,7 +25,7 @@ export function shrinkTrial(cluster: LockstepCluster, suite: Suite, original: Tr
     return true;
   };
   shrinkRun(original.run, (run) => stillFails({ run, faultsEndAt }));
-  // The time between the last remaining command and the progress check is often not needed.
+  // Once the faults end, a trial checks that the cluster makes progress. Try ending them right at the last command.
   if (needsProgressCheck) stillFails({ run: smallest.run, faultsEndAt: smallest.run.commands.at(-1)?.at ?? 0 });
   return smallest;
 }

@@ -1,6 +1,6 @@
 /**
- * Groups the scenarios by topic and into families: a main scenario and its variations. The strings are the names that
- * links use. If no lesson runs a variant, the Learn page lists it with its main scenario.
+ * Groups the scenarios by topic and into families: a main scenario and its variants. The strings are the scenarios'
+ * names in URLs. If no lesson runs a variant, the Learn page lists it with its main scenario.
  */
 import type { SyllabusTopicId } from '../lessons/types.ts';
 

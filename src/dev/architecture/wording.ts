@@ -2,8 +2,8 @@
 import ts from 'typescript';
 
 /**
- * Each nonstandard phrase, and what to write instead. Ids, which may keep an old wording, are not
- * prose and are not checked.
+ * Each nonstandard phrase, and what to write instead. Ids, such as the names of scenarios, are not
+ * checked, because they must stay as they were released.
  */
 const PHRASES: readonly (readonly [avoid: RegExp, write: string])[] = [
   // Raft terms
@@ -56,7 +56,7 @@ export function findNonstandardPhrases(path: string, texts: readonly string[]): 
   );
 }
 
-/** Pairs of straight quotes are left alone, because commands use them. */
+/** Pairs of straight quotes are left alone, because shell commands use them. */
 export const findStraightApostrophes = (path: string, texts: readonly string[]): string[] =>
   texts
     .filter((text) => /\w'/.test(text.replaceAll(/(?<!\w)'[^']*'/g, '')))

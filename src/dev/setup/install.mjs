@@ -37,6 +37,9 @@ export function satisfiesVersionRange(range, version) {
 /** @param {string} text */
 const numbersOf = (text) => (text.match(/\d+/g) || []).map(Number);
 
+/** The key under which a lock file lists the project itself. */
+const ROOT_PACKAGE_PATH = '';
+
 /**
  * Returns the packages in the lock file that are missing from node_modules or have a different version there. Optional
  * packages are ignored, because most of them are for other platforms.
@@ -49,7 +52,7 @@ export function missingPackages(folder = repositoryRoot) {
   const installedPackages = readPackages(`${folder}/node_modules/.package-lock.json`);
   return Object.keys(lockedPackages).filter(
     (path) =>
-      path !== '' &&
+      path !== ROOT_PACKAGE_PATH &&
       !lockedPackages[path]?.optional &&
       lockedPackages[path]?.version !== installedPackages[path]?.version,
   );
@@ -82,9 +85,13 @@ export function installMissingPackages() {
 }
 
 /**
- * Whether npm is installing the dependencies of a checkout. In that case, the package doesn't need to be built.
- * @param {Readonly<Record<string, string | undefined>>} variables
+ * Whether npm is installing dependencies inside a clone of this repository, which doesn't require building Raftarium.
+ * @param {Readonly<Record<string, string | undefined>>} variables the environment variables that npm sets
  */
-export function isDevelopmentInstall({ npm_command: command, npm_config_global: isGlobal, INIT_CWD: caller = '' }) {
-  return (command === 'ci' || command === 'install') && !isGlobal && `${caller}${sep}`.startsWith(repositoryRoot);
+export function isDevelopmentInstall({
+  npm_command: command,
+  npm_config_global: isGlobal,
+  INIT_CWD: startFolder = '',
+}) {
+  return (command === 'ci' || command === 'install') && !isGlobal && `${startFolder}${sep}`.startsWith(repositoryRoot);
 }

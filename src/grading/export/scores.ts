@@ -25,16 +25,16 @@ export function chooseScores(
 ): { readonly scores: readonly IdentifiedRow[]; readonly warnings: readonly string[] } {
   const hasId = (row: GradeRow): row is IdentifiedRow => row.student?.lms === lms;
   const scores: IdentifiedRow[] = [];
-  const [unidentified, partlyGraded]: [GradeRow[], GradeRow[]] = [[], []];
-  const [anonymous, ungraded, ambiguous]: [GradeRow[], GradeRow[], GradeRow[]] = [[], [], []];
+  const [withAmbiguousId, partlyGraded]: [GradeRow[], GradeRow[]] = [[], []];
+  const [anonymous, ungraded, withDifferentScores]: [GradeRow[], GradeRow[], GradeRow[]] = [[], [], []];
   for (const attempts of groupRows(rows.filter(hasId), studentKey).values()) {
     const gradedAttempts = attempts.filter(isGraded);
     const row = gradedAttempts[0] ?? attempts[0]!;
     if (isAnonymousCanvasId(row.student.id)) anonymous.push(row);
     else if (!isGraded(row)) ungraded.push(row);
-    else if (possibleIds(row.student).length > 1) unidentified.push(row);
+    else if (possibleIds(row.student).length > 1) withAmbiguousId.push(row);
     else if (gradedAttempts.some(({ score, maxScore }) => score * row.maxScore !== row.score * maxScore))
-      ambiguous.push(row);
+      withDifferentScores.push(row);
     else {
       scores.push(row);
       if (gradedAttempts.length < attempts.length) partlyGraded.push(row);
@@ -52,11 +52,11 @@ export function chooseScores(
     ),
     ...warnAbout(ungraded, 'Left out, because their submission could not be graded'),
     ...warnAbout(
-      unidentified,
+      withAmbiguousId,
       'Left out, because their file name fits two Canvas IDs. Fill in a gradebook that has only one of them, or enter the score in Canvas',
     ),
     ...warnAbout(
-      ambiguous,
+      withDifferentScores,
       `Left out, because their submissions have different scores. Enter the one that counts in ${LMS_NAMES[lms]}`,
     ),
     ...warnAbout(

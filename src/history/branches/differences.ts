@@ -2,6 +2,7 @@
  * Lists the differences between two worlds, most important first, for comparing two branches of a run. A world is the
  * state of the whole simulation at one moment.
  */
+import { NO_TERM } from '../../raft/core/ids.ts';
 import { lastIndex, type Log } from '../../raft/core/log.ts';
 import { type ServerId, Vote } from '../../raft/core/types.ts';
 import { FIRST_CLIENT } from '../../sim/commands/params.ts';
@@ -71,9 +72,9 @@ export function diffWorlds(a: World, b: World): readonly BranchDifference[] {
  */
 function diffResponses(a: World, b: World): BranchDifference[] {
   const [inA, inB] = [operationsOf(a), operationsOf(b)];
-  const isPlainWrite = ({ client, readMode, retries }: SimOperation) =>
+  const isFirstClientWriteWithoutRetry = ({ client, readMode, retries }: SimOperation) =>
     client === FIRST_CLIENT && readMode === null && retries === 0;
-  if (inA.every(isPlainWrite) && inB.every(isPlainWrite)) return [];
+  if (inA.every(isFirstClientWriteWithoutRetry) && inB.every(isFirstClientWriteWithoutRetry)) return [];
   const [textsA, textsB] = [inA.map(responseText), inB.map(responseText)];
   const [onlyA, onlyB] = [subtractItems(textsA, textsB), subtractItems(textsB, textsA)];
   if (onlyA.length === 0 && onlyB.length === 0) return [];
@@ -130,7 +131,7 @@ function voteCountOf({ server }: SimNode): number {
 function termsOf(world: World, log: Log): string {
   const terms: number[] = [];
   for (let index = 1; index <= lastIndex(log); index++)
-    terms.push(entryAtEvenIfCompacted(world, log, index)?.term ?? 0);
+    terms.push(entryAtEvenIfCompacted(world, log, index)?.term ?? NO_TERM);
   return terms.join(' ');
 }
 
@@ -163,7 +164,7 @@ const abbreviateList = (list: readonly string[]): string =>
 function messagesOf(world: World): string[] {
   return messagesInFlight(world).map((envelope) => {
     const term = messageTerm(envelope);
-    return `${messageKind(envelope)} ${endpointName(envelope.from)}-${endpointName(envelope.to)}${term === 0 ? '' : ` t${term}`}`;
+    return `${messageKind(envelope)} ${endpointName(envelope.from)}-${endpointName(envelope.to)}${term === NO_TERM ? '' : ` t${term}`}`;
   });
 }
 
@@ -174,7 +175,7 @@ const violationsOf = ({ violations }: World): string[] => [...new Set(toArray(vi
 
 /**
  * Describes each network by the sides of its partition (`1 2 | 3 4 5`), or by its cut links if the sides do not show
- * the difference. A network without cuts is 0.
+ * the difference.
  */
 function diffCuts(a: World, b: World): BranchDifference[] {
   const ids = [CLIENT, ...(a.nodes.length < b.nodes.length ? a : b).nodes.map(({ id }) => id)];
@@ -183,7 +184,7 @@ function diffCuts(a: World, b: World): BranchDifference[] {
   if (ids.every((from) => ids.every((to) => isSameInBoth(from, to)))) return [];
   const [sidesA, sidesB] = [sidesText(a), sidesText(b)];
   const [cutA, cutB] =
-    sidesA === sidesB ? [linksText(a), linksText(b)] : [sidesA || linksText(a), sidesB || linksText(b)];
+    sidesA === sidesB ? [cutLinksText(a), cutLinksText(b)] : [sidesA || cutLinksText(a), sidesB || cutLinksText(b)];
   return [{ what: 'cuts', servers: [], a: cutA, b: cutB }];
 }
 
@@ -192,7 +193,9 @@ const sidesText = (world: World): string =>
     .map((side) => side.join(' '))
     .join(' | ');
 
-function linksText(world: World): Value {
+const NO_CUTS = 0;
+
+function cutLinksText(world: World): Value {
   const ids = world.nodes.map(({ id }) => id);
   const links = ids.flatMap((from) =>
     ids.flatMap((to) => {
@@ -200,5 +203,5 @@ function linksText(world: World): Value {
       return [isCut(world, to, from) ? `S${from}-S${to}` : `S${from} to S${to}`];
     }),
   );
-  return links.length === 0 ? 0 : abbreviateList(links);
+  return links.length === 0 ? NO_CUTS : abbreviateList(links);
 }

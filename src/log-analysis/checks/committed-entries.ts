@@ -26,7 +26,7 @@ export function checkCommittedEntries(context: CheckContext): void {
     if (term === undefined || log === undefined) return;
     if (!progressByServer.has(server)) progressByServer.set(server, { highestTerm: 0, committedIndex: 0 });
     const progress = progressByServer.get(server)!;
-    // A server whose term has fallen may have learned of the commit in its highest term.
+    // A faulty server's term can decrease. It may have learned of the commit earlier, so its highest term counts.
     progress.highestTerm = Math.max(progress.highestTerm, term);
     const firstNewIndex = Math.max(progress.committedIndex + 1, log.snapshotIndex);
     progress.committedIndex = committedIndexIn(observation, log);
@@ -36,13 +36,13 @@ export function checkCommittedEntries(context: CheckContext): void {
     const commitTerm = Math.max(progress.highestTerm, termIn(log, progress.committedIndex) ?? 0);
     const claim = { position, index: progress.committedIndex, term: commitTerm };
     if (claim.index > (highestClaimByTerm.get(claim.term)?.index ?? 0)) highestClaimByTerm.set(claim.term, claim);
-    let hasReported = false;
+    let hasReportedConflict = false;
     for (let index = firstNewIndex; index <= claim.index; index++) {
       if (termIn(log, index) === null) continue;
       const earlier = claimsByIndex.get(index);
       if (earlier !== undefined && entriesDiffer(context.run.observations[earlier.position]!.log!, log, index)) {
-        if (!hasReported) reportConflict(context, earlier, claim, index);
-        hasReported = true;
+        if (!hasReportedConflict) reportConflict(context, earlier, claim, index);
+        hasReportedConflict = true;
       } else if (earlier === undefined || claim.term < earlier.term) claimsByIndex.set(index, claim);
     }
   });
@@ -66,13 +66,13 @@ const citeClaim = ({ run, cite }: CheckContext, { position }: CommitClaim, index
 
 /** Sorts the claims by term, and keeps those that reach a higher index than all earlier ones. */
 function keepIncreasingClaims(claimsByTerm: ReadonlyMap<Term, CommitClaim>): CommitClaim[] {
-  const kept: CommitClaim[] = [];
+  const increasingClaims: CommitClaim[] = [];
   for (const claim of [...claimsByTerm.values()].toSorted((a, b) => a.term - b.term))
-    if (claim.index > (kept.at(-1)?.index ?? 0)) kept.push(claim);
-  return kept;
+    if (claim.index > (increasingClaims.at(-1)?.index ?? 0)) increasingClaims.push(claim);
+  return increasingClaims;
 }
 
-/** Only a leader's first log matters, because Leader Append-Only covers its later changes. */
+/** Checks only the first log that a leader prints in its term, because Leader Append-Only covers later changes. */
 function checkLeaderCompleteness(
   context: CheckContext,
   claimsByIndex: ReadonlyMap<Index, CommitClaim>,

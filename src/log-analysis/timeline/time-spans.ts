@@ -2,15 +2,15 @@
 import { pluralize } from '../../sim/util/english.ts';
 import type { OrderedRun } from './types.ts';
 
-/** In a log without times, lines count as close if there are fewer events than this between them. */
-const NEARBY_EVENTS = 20;
+/** In a log without times, lines count as close if their indexes differ by at most this much. */
+const MAX_NEARBY_LINE_DISTANCE = 20;
 
 /** In seconds. */
 const [MINUTE, HOUR] = [60, 3600];
 
 /** Whether the log lines at indexes `a` and `b` are at most `milliseconds` apart, in either order. */
 export const areWithin = ({ hasClock, times }: OrderedRun, a: number, b: number, milliseconds: number): boolean =>
-  hasClock ? Math.abs(times[a]! - times[b]!) <= milliseconds : Math.abs(a - b) <= NEARBY_EVENTS;
+  hasClock ? Math.abs(times[a]! - times[b]!) <= milliseconds : Math.abs(a - b) <= MAX_NEARBY_LINE_DISTANCE;
 
 /** "1.4 seconds", "24 seconds", "7 minutes" or "2 hours" */
 export function formatSpan(milliseconds: number): string {

@@ -1,6 +1,6 @@
 /**
- * Describes a choice, which is an event that the user can pick next when the clock is manual: its title, its result and
- * the verbs of its actions.
+ * Describes a choice, which is an event that the user can pick next when the simulation doesn't advance by itself: its
+ * title, its result and the verbs of its actions.
  */
 import type { NextEventChoice } from '../../history/index.ts';
 import type { ChoiceSubject } from '../../sim/index.ts';

@@ -9,13 +9,14 @@ import { optionOf } from '../../sim/settings/options.ts';
 const MAX_ACTION_LENGTH = 32;
 
 /**
- * Returns a label such as "Undo crash S3". It uses the command's sentence without "You" if that is short, and otherwise
- * the command's label. A rule or option is named by its new state: "Undo “PreVote on”".
+ * Returns a label such as "Undo crash S3". It uses the sentence that describes the command ("You crash S3.") without
+ * "You" if that is short, and otherwise the command's label. A rule or option is named by its new state:
+ * "Undo “PreVote on”".
  */
 export function undoText(verb: 'Undo' | 'Redo', undoable: Undoable | null): string {
   if (undoable === null) return '';
   if (undoable.kind === 'removal') return `${verb} remove branch ${undoable.branch}`;
-  // A replay that enabled no rule or option is a run from the model checker.
+  // A replay either repeats the run with a rule or option turned on, or loads a run that the model checker found.
   if (undoable.kind === 'replay')
     return `${verb} ${undoable.enabledSwitch === null ? 'load model checker run' : `replay with ${whatIfChangeName(undoable.enabledSwitch)}`}`;
   const { command, message } = undoable;

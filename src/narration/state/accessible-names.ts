@@ -23,15 +23,15 @@ export function serverAccessibleName(
   { nameParts }: StateMessages = STATE_TEXT,
 ): string {
   const { id, role, status, currentTerm, votedFor } = server;
-  const count = (agreeingServers: readonly ServerId[]) => quorumStatusForServer(cluster, id, agreeingServers);
+  const quorumStatusOf = (agreeingServers: readonly ServerId[]) => quorumStatusForServer(cluster, id, agreeingServers);
   const facts = [
     `S${id}`,
     nameParts.status[server.isPausedWithClockRunning ? 'stalled' : status],
     status === 'down' ? '' : nameParts.role[role],
     nameParts.term(currentTerm),
-    role === 'candidate' && status !== 'down' ? nameParts.votes(count(votersFor(server)), 'vote') : '',
-    role === 'preCandidate' ? nameParts.votes(count(votersFor(server)), 'pre-vote') : '',
-    server.respondedServers ? nameParts.recentContact(count(server.respondedServers)) : '',
+    role === 'candidate' && status !== 'down' ? nameParts.votes(quorumStatusOf(votersFor(server)), 'vote') : '',
+    role === 'preCandidate' ? nameParts.votes(quorumStatusOf(votersFor(server)), 'pre-vote') : '',
+    server.respondedServers ? nameParts.recentContact(quorumStatusOf(server.respondedServers)) : '',
     server.transferee ? nameParts.transferring(server.transferee) : '',
     ...(server.outgoingSnapshots ?? []).map(({ to, chunkNumber, chunkCount }) =>
       nameParts.sendingChunk(to, chunkNumber, chunkCount),

@@ -25,7 +25,7 @@ export function replicationText(view: ClusterView, leader: ServerView, strings: 
   const { id, lastIndex, commitIndex } = leader;
   if (serversOf(view).every((server) => server.lastIndex === 0)) return strings.noEntries;
   const progress = leaderCommitProgress(view, leader);
-  const olderEntryText = (entry: EntryReplication, requirement: RichText): RichText =>
+  const earlierTermEntryText = (entry: EntryReplication, requirement: RichText): RichText =>
     isCommittedAt(view, id, entry.index)
       ? requirement
       : richText`${strings.entryReplicas(entry, serverCount)} ${requirement}`;
@@ -36,12 +36,12 @@ export function replicationText(view: ClusterView, leader: ServerView, strings: 
     case 'unknown':
       return strings.uncommitted(lastIndex - commitIndex);
     case 'currentTermEntry':
-      return olderEntryText(progress.earlierTermEntry, strings.needsOwnEntry(id));
+      return earlierTermEntryText(progress.earlierTermEntry, strings.needsOwnEntry(id));
     case 'replicas': {
       const { nextToCommit: nextEntry, earlierTermEntry } = progress;
       if (earlierTermEntry !== null)
-        return olderEntryText(earlierTermEntry, strings.waitsForOwnTermMajority(id, nextEntry));
-      // With a rule turned off, the leader's count may not be what commits the entry.
+        return earlierTermEntryText(earlierTermEntry, strings.waitsForOwnTermMajority(id, nextEntry));
+      // If the user has turned off one of Raft's rules, reaching a majority may not be what commits the entry.
       const isPlainMajority = !nextEntry.joint && (view.disabledRules ?? []).length === 0;
       return isPlainMajority && nextEntry.agreedCount > 0
         ? strings.entryAwaitsMajority(nextEntry, serverCount)

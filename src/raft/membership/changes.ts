@@ -1,6 +1,7 @@
 /**
  * Membership changes (§6, diss. §4). Every change is a log entry. A change of one voter takes a single entry, and a
- * larger change uses joint consensus.
+ * larger change uses joint consensus. The code reports each rule that it applies under an id such as MC-1, so that the
+ * page can explain the step.
  */
 import {
   countDifferences,
@@ -49,7 +50,7 @@ export const MEMBERSHIP_CHANGE_RULES = {
   remainsLeaderAfterRemoval: (changeIndex: Index, commitIndex: Index): boolean => changeIndex > commitIndex,
 };
 
-const reportChangeRequested = reporterOf('MC-6');
+const reportChangeRequested = reporterOf('MC-6'); // Membership change requests
 
 /** MC-6: queues a membership change. The leader starts it after all earlier changes have finished. */
 export function changeMembership(
@@ -95,7 +96,7 @@ export function continueMembershipChange(context: StepContext): void {
   const rules = activeRules(MEMBERSHIP_CHANGE_RULES, context.options);
   const latestConfig = latestConfiguration(persistent.log, context.options);
   const changeIndex = latestConfigurationIndex(persistent.log);
-  // The leader was removed or demoted to learner (LN-3). After joint consensus, this happens once C_new commits (JC-5).
+  // A leader that was removed or demoted to learner steps down once that entry (C_new, after joint consensus) commits.
   if (!isVoterIn(latestConfig, id) && !rules.remainsLeaderAfterRemoval(changeIndex, commitIndex)) {
     reportTookEffect(context, 'MC-9', { index: changeIndex });
     // If configurations take effect when applied, the followers rely on this server until they learn of the commit.
@@ -105,8 +106,8 @@ export function continueMembershipChange(context: StepContext): void {
   }
   const { changes, transferee } = leaderExtrasOf(role);
   if (isJoint(latestConfig)) {
-    // JC-4: also finishes a change that an earlier leader started. This need not wait for a commit in the current term
-    // (MC-5), because every leader would append the same C_new.
+    // The leader appends C_new once C_old,new is committed, even if an earlier leader started the change. This need not
+    // wait for a commit in the current term, because every leader would append the same C_new.
     if (transferee === NOBODY && rules.isPreviousChangeCommitted(changeIndex, commitIndex)) {
       appendConfiguration(context, finalConfiguration(latestConfig));
       reportTookEffect(context, 'JC-2', { index: lastIndex(context.server.persistent.log) });
@@ -120,7 +121,7 @@ export function continueMembershipChange(context: StepContext): void {
     beginChange(context, target);
 }
 
-/** MC-1, JC-1: appends the configuration entry for the first queued change. */
+/** Appends the entry for the first queued change: a single-server change (MC-1) or C_old,new (JC-1). */
 function beginChange(context: StepContext, target: Configuration): void {
   const latestConfig = latestConfiguration(context.server.persistent.log, context.options);
   const nextConfig = nextConfiguration(latestConfig, target, context.options);
@@ -144,7 +145,7 @@ export function nextConfiguration(
   return rules.needsJointConsensus(current.voters, target.voters) ? { ...target, outgoing: current.voters } : target;
 }
 
-/** MC-2: the configuration takes effect on append, so the leader stops replicating to removed servers (MC-8). */
+/** The configuration takes effect on append, so the leader stops replicating to removed servers. */
 function appendConfiguration(context: StepContext, configuration: Configuration): void {
   const leader = context.server.volatile.role as Leader;
   const { currentTerm, log } = context.server.persistent;
@@ -157,14 +158,17 @@ function appendConfiguration(context: StepContext, configuration: Configuration)
 }
 
 /** The rules that keep a leader from starting a membership change. */
-export type ChangeBlocker = 'LT-1' | 'MC-4' | 'MC-5';
+export type ChangeBlocker =
+  | 'LT-1' // No commands during transfer
+  | 'MC-4' // One change at a time
+  | 'MC-5'; // Commit before reconfiguring
 
 /** Returns the rule that keeps a change from starting now, or null if it may start. */
 export function changeBlockerOf({ persistent, volatile }: Server, options: Options): ChangeBlocker | null {
   const rules = activeRules(MEMBERSHIP_CHANGE_RULES, options);
   const { currentTerm, log } = persistent;
   const { commitIndex, role } = volatile;
-  // A transfer target could not catch up if the log kept growing (LT-2).
+  // The target of a leadership transfer could not catch up if the log kept growing.
   if (role.name === 'leader' && leaderExtrasOf(role).transferee !== NOBODY) return 'LT-1';
   if (!rules.isPreviousChangeCommitted(latestConfigurationIndex(log), commitIndex)) return 'MC-4';
   return rules.hasCommittedInCurrentTerm(currentTerm, termAt(log, commitIndex)) ? null : 'MC-5';
@@ -188,7 +192,9 @@ export function awaitedEntryOf(blocker: ChangeBlocker): 'configuration' | 'ownTe
 }
 
 /** The rules that define which majority must store a configuration entry to commit it. */
-export type ChangeCommitRule = 'JC-1' | 'MC-3';
+export type ChangeCommitRule =
+  | 'JC-1' // Joint consensus: majorities of both C_old and C_new
+  | 'MC-3'; // Commit under the new configuration
 
 export const commitRuleOf = (configuration: Configuration): ChangeCommitRule =>
   isJoint(configuration) ? 'JC-1' : 'MC-3';

@@ -1,4 +1,4 @@
-/** Starts a server, for the first time or after a crash (§5.1, rule PS-4). */
+/** Starts a server, for the first time or after a crash (§5.1). */
 import { takesEffectAtApply } from '../core/configuration.ts';
 import { appliedConfigurationIndex, lastIndex, newServerLog, snapshotOf } from '../core/log.ts';
 import { reporterOf } from '../core/reports.ts';
@@ -17,27 +17,27 @@ import { resetElectionTimer } from '../roles/election-timer.ts';
 import { honorLease } from '../roles/leader-stickiness.ts';
 
 export const RECOVERY_RULES = {
-  /** PS-1, PS-2, PS-3: a restarted server recovers all of its persistent state. */
+  /** A restarted server recovers all of its persistent state: currentTerm, votedFor and the log. */
   recoveredState: (stateOnDisk: Persistent): Persistent => stateOnDisk,
-  /** LL-2: a lease may depend on a heartbeat that a restarted server has forgotten, so it doesn't vote for a while. */
+  /** A leader's lease may depend on a heartbeat that a restarted server has forgotten, so the server delays voting. */
   delaysVoteAfterRestart: (): boolean => true,
 };
 
-const reportVolatileStateLost = reporterOf('PS-4');
-const reportStartedAsFollower = reporterOf('RO-1');
+const reportVolatileStateLost = reporterOf('PS-4'); // Volatile state
+const reportStartedAsFollower = reporterOf('RO-1'); // Start as follower
 
 /** Creates a server that has not run yet. Step it with a `start` input. `persistent` is the content of its disk. */
 export function bootServer(id: ServerId, persistent: Persistent = initialPersistentState()): Server {
   return freshServer(id, persistent, NO_WRITE);
 }
 
-/** MC-13: creates a server to be added to a cluster. It has no configuration until it receives one from a leader. */
+/** Creates a server to be added to a cluster. It has no configuration until it receives one from a leader. */
 export const bootNewServer = (id: ServerId): Server => bootServer(id, createPersistentState(0, NOBODY, newServerLog()));
 
 /**
- * PS-4: only the disk survives a crash. The caller must already have dropped the server's timers, its unfinished writes
+ * Only the disk survives a crash. The caller must already have dropped the server's timers, its unfinished writes
  * and the messages that waited for them. The snapshot is restored immediately. The server then relearns commitIndex
- * from the leader and rebuilds the state machine from the log (PS-5).
+ * from the leader and rebuilds the state machine from the log.
  */
 export function restart(context: StepContext): void {
   reportVolatileStateLost(context);
@@ -46,7 +46,7 @@ export function restart(context: StepContext): void {
 }
 
 /**
- * RO-1: starts as a follower with the state on disk (PS-6). Write ids continue from before the crash, so a stale
+ * Starts as a follower with the state on disk. The ids of disk writes continue from before the crash, so a stale
  * completion can't be mistaken for that of a new write.
  */
 export function start(context: StepContext): void {

@@ -1,4 +1,4 @@
-/** Terms (§5.1): the logical clock that every message carries, including rejections (rule TM-2). */
+/** Terms (§5.1): the logical clock that every message carries, including rejections. */
 import { respondUnknown } from '../core/client-responses.ts';
 import { changeTermAndVote } from '../core/durability.ts';
 import type { Message } from '../core/messages.ts';
@@ -11,19 +11,21 @@ import { NOBODY, type RoleName, type ServerId, type Term } from '../core/types.t
 import { resetElectionTimer } from './election-timer.ts';
 import { clearLeaderContact, honorLease } from './leader-stickiness.ts';
 
-/** The parameters that start with an underscore matter only if a rule is disabled or replaced. */
+/** The parameters that start with an underscore matter only if the user disables or replaces one of these rules. */
 export const TERM_RULES = {
-  /** "If RPC request or response contains term T > currentTerm: set currentTerm = T, convert to follower" (TM-1). */
+  /**
+   * "If RPC request or response contains term T > currentTerm: set currentTerm = T, convert to follower" (Figure 2).
+   */
   adoptsTerm: (message: Message, currentTerm: Term, _role: RoleName): boolean => message.term > currentTerm,
-  /** PS-2: votedFor is the vote in the current term, so only a new term clears it. */
+  /** votedFor is the vote in the current term, so only a new term clears it. */
   clearsVote: (term: Term, currentTerm: Term): boolean => term > currentTerm,
-  /** EL-8: a new term has no known leader. */
+  /** A new term has no known leader. */
   leaderOfNewTerm: (_formerLeader: ServerId): ServerId => NOBODY,
 };
 
-const reportTermAdopted = reporterOf('TM-1');
-const reportVoteCleared = reporterOf('PS-2');
-const reportLeaderForgotten = reporterOf('EL-8');
+const reportTermAdopted = reporterOf('TM-1'); // Term update
+const reportVoteCleared = reporterOf('PS-2'); // Persistent votedFor
+const reportLeaderForgotten = reporterOf('EL-8'); // Leader hint reset
 
 /** Runs before the handler of every message, in every role. */
 export function updateTerm(context: StepContext, message: Message): void {
@@ -38,12 +40,12 @@ export function updateTerm(context: StepContext, message: Message): void {
   if (isFollowerInContact(volatile.role) && !isFromLeader) honorLease(context);
 }
 
-/** PV-3: a pre-vote request and a granted pre-vote carry a term that no server has started. */
+/** A pre-vote request and a granted pre-vote carry a term that no server has started. */
 export const carriesProposedTerm = (message: Message): boolean =>
   message.type === 'PreVoteRequest' || (message.type === 'PreVoteResponse' && message.voteGranted);
 
 /**
- * Becomes a follower in `term`, which is either new or the current term (RO-2). Every accepted AppendEntries calls
+ * Becomes a follower in `term`, which is either new or the current term. Every accepted AppendEntries calls
  * this, and usually nothing changes.
  */
 export function becomeFollowerInTerm(context: StepContext, term: Term): void {
@@ -59,13 +61,13 @@ export function becomeFollowerInTerm(context: StepContext, term: Term): void {
   becomeFollower(context);
 }
 
-/** CQ-1, MC-9: the leader becomes a follower without changing its term. */
+/** The leader becomes a follower without changing its term, after a failed CheckQuorum or its own removal. */
 export function stepDown(context: StepContext): void {
   changeLeaderId(context, NOBODY);
   becomeFollower(context);
 }
 
-/** EL-8: forgets the leader of the previous term, so that clients are not redirected to it. */
+/** Forgets the leader of the previous term, so that clients are not redirected to it. */
 export function forgetLeader(context: StepContext): void {
   const { leaderId } = context.server.volatile;
   clearLeaderContact(context);
@@ -76,7 +78,7 @@ export function forgetLeader(context: StepContext): void {
 }
 
 /**
- * A candidate's election timer keeps running, because stepping down doesn't mean that a leader is alive (RV-5, AE-1). A
+ * A candidate's election timer keeps running, because stepping down doesn't mean that a leader is alive. A
  * leader starts its election timer and tells its waiting clients that their outcome is unknown.
  */
 function becomeFollower(context: StepContext): void {
@@ -85,7 +87,7 @@ function becomeFollower(context: StepContext): void {
   changeRole(context, FOLLOWER);
   if (role.name !== 'leader') return;
   emitEffect(context, CLEAR_HEARTBEAT_TIMER);
-  // On a leader, this timer times the catch-up rounds of new servers (MC-7).
+  // On a leader, this timer times the catch-up rounds of new servers.
   if (leaderExtrasOf(role).catchUp !== null) emitEffect(context, CLEAR_MIN_ELECTION_TIMER);
   resetElectionTimer(context);
   respondUnknown(context, role.pending);

@@ -10,6 +10,7 @@ export function showFirstViolation(): void {
   const violation = mainViolation(violations);
   if (violation !== undefined) actions.selectWithinPanel({ kind: 'event', event: violation.event });
   // Seek to just after the conflicting response, because the conflict's bars are visible only around that time.
+  // The event count determines the position, and the seek raises `now` to the time of that response.
   else if (clientVerdict.kind === 'notLinearizable')
     actions.seekMoment({ events: clientVerdict.conflict.event + 1, now: 0 });
 }

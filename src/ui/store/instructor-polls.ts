@@ -1,4 +1,7 @@
-/** The instructor's polls, for views. This file is outside `poll`, because the app's store depends on that folder. */
+/**
+ * Gives views the store and actions of the instructor's polls. This file imports the app's store, which imports the
+ * `poll` folder, so it stays outside that folder to avoid a cycle.
+ */
 import { appStore } from './instance.ts';
 import { pollsOf } from './poll/instructor/polls.ts';
 

@@ -12,19 +12,19 @@ import { type CheckedHistory, prepareHistory } from './checked-history.ts';
 import type { HistoryCheckApi } from './protocol.ts';
 
 export function createHistoryCheckService(): RpcCall<HistoryCheckApi> {
-  let checked: CheckedHistory | null = null;
+  let checkedHistory: CheckedHistory | null = null;
   return createRpcHandler<HistoryCheckApi>({
     async checkHistory({ bytes, initialValue }) {
       const text = await readHistoryText(bytes);
       if (typeof text !== 'string') return { type: 'rejected', problem: text };
       const file = readHistory(text, initialValue);
       if (!file.ok) return { type: 'rejected', problem: file };
-      checked = prepareHistory(file, checkHistory(file.operations, { initial: initialValue }), initialValue);
-      return { type: 'checked', summary: checked.summary, excerpt: checked.firstExcerpt };
+      checkedHistory = prepareHistory(file, checkHistory(file.operations, { initial: initialValue }), initialValue);
+      return { type: 'checked', summary: checkedHistory.summary, excerpt: checkedHistory.firstExcerpt };
     },
     getExcerpt({ query }) {
-      if (checked === null) throw new Error('No history has been checked.');
-      return checked.getExcerpt(query);
+      if (checkedHistory === null) throw new Error('No history has been checked.');
+      return checkedHistory.getExcerpt(query);
     },
   });
 }

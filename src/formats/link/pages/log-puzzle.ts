@@ -1,6 +1,7 @@
 /**
- * Reads and writes a link to a log puzzle, such as `#log-puzzles?logs=1.1.2,1.1,empty&terms=S1:3&down=S2&first=4`. If a
- * log was typed as anything but a list of terms, the texts are packed into `text` instead of `logs`.
+ * Reads and writes a link to a log puzzle, such as `#log-puzzles?logs=1.1.2,1.1,empty&terms=S1:3&down=S2&first=4`.
+ * `logs` has the terms of each server's entries, `terms` the currentTerms, and `first` the index of the first entry. If
+ * a log was typed as anything but a list of terms, the texts are encoded in `text` instead of `logs`.
  */
 import { MAX_TYPED_TERM } from '../../../sim/starting-logs/parser/logs.ts';
 import { MAX_FIRST_INDEX } from '../../../sim/starting-logs/parser/table.ts';

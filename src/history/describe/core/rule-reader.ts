@@ -8,15 +8,17 @@ import type { Persistent } from '../../../raft/core/types.ts';
 import type { FactReader } from './rule-context.ts';
 
 export interface RuleReader {
-  /** Recovers the values (facts) that a rule's report omits, when the rule took effect. */
+  /** Recovers the facts that the server omitted when it reported that the rule took effect. */
   readonly tookEffect?: FactReader;
-  /** Recovers those values when the rule rejected something. */
+  /** Recovers the facts that the server omitted when it reported that the rule rejected something. */
   readonly rejected?: FactReader;
-  /** The facts that show that a server broke the rule; undefined if the published rule would have done the same. */
+  /** The facts that show that a server broke the rule; undefined if correct Raft would have done the same. */
   readonly findViolation?: FactReader;
-  /** Set if the server reports this rule's decision under another id. A violation of this rule hides that report. */
+  /**
+   * Set if the server reports this rule's decision as another rule's. If this rule is violated, that report is hidden.
+   */
   readonly reportedAs?: RuleId;
-  /** The state that made the rule reject. An explanation leads back to the event that last changed it. */
+  /** The state that made the rule reject. The page explains the rejection by the event that last changed that state. */
   readonly rejectionDependsOn?: (facts: Facts, before: Persistent) => StateCheckedByRule;
 }
 

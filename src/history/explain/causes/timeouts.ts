@@ -24,17 +24,18 @@ export function findTimeoutCause(history: History, timeout: SimEvent): SimEvent 
   const { before, server, id } = timeout;
   const awaitedServer = before === null ? NOBODY : serverAwaitedBy(before);
   if (awaitedServer === NOBODY || awaitedServer === server) return null;
-  const lastContact = lastContactWith(history, timeout, awaitedServer);
-  const removal = removalOf(history, timeout, lastContact);
+  const lastContactEventId = lastContactWith(history, timeout, awaitedServer);
+  const removal = removalOf(history, timeout, lastContactEventId);
   if (removal !== null) return removal;
   const faults = { separation: NO_FAULT, messageFault: NO_FAULT, stepDown: NO_FAULT };
+  // Scans backward until the callback returns true, so the earliest fault of each kind remains.
   lastEventWhere(
     history,
     id,
     EventMark.userAction | EventMark.messageLost | EventMark.roleChange,
     ANY_SERVER,
     (event) => {
-      if (event.id <= lastContact) return true;
+      if (event.id <= lastContactEventId) return true;
       if (stopsServer(event, awaitedServer) || cutsLink(event, awaitedServer, server)) faults.separation = event;
       else if (stopsMessage(event, awaitedServer, server)) faults.messageFault = event;
       else if (event.server === awaitedServer && wasDeposed(event)) faults.stepDown = event;
@@ -42,8 +43,8 @@ export function findTimeoutCause(history: History, timeout: SimEvent): SimEvent 
     },
   );
   const { separation, messageFault, stepDown } = faults;
-  // The link may have been cut before the last message arrived. Such a cut is found through a message that it dropped
-  // later.
+  // The link may have been cut before the last contact. The search above stops too
+  // soon to find such a cut, but it finds a message that the cut dropped.
   if (separation === null && messageFault?.lossReason === 'cut')
     return lastCut(history, messageFault.id, awaitedServer, server) ?? messageFault;
   return (
@@ -60,20 +61,20 @@ export function findTimeoutCause(history: History, timeout: SimEvent): SimEvent 
  * Returns the event in which a leader removed the server. The leader then sends it nothing, not even the entry that
  * removes it.
  */
-function removalOf(history: History, { id, server }: SimEvent, lastContact: EventId): SimEvent | null {
+function removalOf(history: History, { id, server }: SimEvent, lastContactEventId: EventId): SimEvent | null {
   const matchingEvent = lastEventWhere(
     history,
     id,
     EventMark.append,
     ANY_SERVER,
-    ({ id: other, before, after, firedRules, options }) => {
-      if (other <= lastContact) return true;
+    ({ id: otherEventId, before, after, firedRules, options }) => {
+      if (otherEventId <= lastContactEventId) return true;
       // Only a single-server change or the C_new entry of joint consensus can remove a server.
       if (!firedRules.map(configurationStepOf).some((step) => step === 'single' || step === 'new')) return false;
       return membersOf(before!, options).includes(server) && !membersOf(after!, options).includes(server);
     },
   );
-  return matchingEvent !== null && matchingEvent.id > lastContact ? matchingEvent : null;
+  return matchingEvent !== null && matchingEvent.id > lastContactEventId ? matchingEvent : null;
 }
 
 /**

@@ -14,18 +14,23 @@ import { toRowFields } from './tables.ts';
 /** Bounds the work for one record. A prefix, an export and a container's record are one layer each. */
 const MAX_LAYERS = 8;
 
-/** Parsing every JSON line would be slow, and the readers understand the programs' own records. */
+/**
+ * Matches text that suggests that a log collector wrapped a JSON line. Other lines are not parsed here, because that
+ * would be slow, and the format readers understand a Raft program's own JSON.
+ */
 const COLLECTOR_SIGN =
   /"(?:(?:message|Message|MESSAGE|log|[lL]ine|content|body|textPayload|_raw|pod(?:_name)?|@logStream)" ?: ?(?:"|\[ ?["\d[])|(?:kubernetes|jsonPayload|_source|attributes)" ?:)|\[[A-Z]{3,5}\] |"\{\\"(?:level|@)/;
-/** etcd's own records are the most common, and need a second look only if something was added to them. */
+/** etcd's own records are the most common, so they get a cheaper test: a pod field or a level such as "[INFO]". */
 const ETCD_RECORD = /^\{"level":"\w+","ts":/;
-const LEVEL = /\[[A-Z]+\] /;
-/** A line of an indented document that lost its beginning, or an item in a list of lines. */
+const BRACKETED_LOG_LEVEL = /\[[A-Z]+\] /;
+/** A JSON string with a time in it, on its own line: part of a truncated indented document, or an item in a list. */
 const JSON_STRING = /^\s*(?:"[\w@]+" ?: ?)?("(?=.{0,80}\d\d:\d\d:\d\d).*"),?$/;
 const RECORD_BOUNDARY = /(?<=\})[ ,]?(?=\{"(?:level|@level)")/;
 
-const mayBeCollected = (text: string): boolean =>
-  ETCD_RECORD.test(text) ? text.includes('pod') || (text.includes('[') && LEVEL.test(text)) : COLLECTOR_SIGN.test(text);
+const mayBeWrappedByCollector = (text: string): boolean =>
+  ETCD_RECORD.test(text)
+    ? text.includes('pod') || (text.includes('[') && BRACKETED_LOG_LEVEL.test(text))
+    : COLLECTOR_SIGN.test(text);
 
 const hasSeveralRecords = (text: string): boolean => {
   const firstEnd = text.indexOf('}');
@@ -46,7 +51,7 @@ export interface Unwrapping {
   quote(record: FileRecord): string;
 }
 
-const nest = (outer: WrappedText, inner: WrappedText): WrappedText => ({
+const mergeLayers = (outer: WrappedText, inner: WrappedText): WrappedText => ({
   text: inner.text,
   collectionTime: outer.collectionTime || inner.collectionTime,
   source: outer.source === inner.source ? outer.source : joinNames(outer.source, inner.source),
@@ -78,32 +83,33 @@ export function createUnwrapping({ table, isJsonDocument = false }: Layout): Unw
       const value = parseJson(JSON_STRING.exec(text)?.[1] ?? 'null');
       return typeof value === 'string' ? withoutWrapping(value) : null;
     }
-    if (first !== '{' || !mayBeCollected(text)) return null;
+    if (first !== '{' || !mayBeWrappedByCollector(text)) return null;
     return exportReader.read(parseObjectIn(text), false);
   }
 
   function start(onLine: LineHandler): RecordUnwrapper {
+    // Containers can split one line across several records, which this puts back together.
     const joiner = createOutputJoiner((output, line) => addMessage(output, line, 1, true));
 
     /** A message can have several lines and color codes. */
-    function addMessage(message: WrappedText, line: number, removedLayers: number, isFromJoiner: boolean): void {
+    function addMessage(message: WrappedText, line: number, removedLayers: number, isAlreadyJoined: boolean): void {
       const { collectionTime, source, stream } = message;
       const whole = cleanUp(message.text);
       for (const text of whole.includes('\n') ? whole.split(/\r?\n/) : [whole])
-        addLine({ text, collectionTime, source, stream }, line, removedLayers, isFromJoiner);
+        addLine({ text, collectionTime, source, stream }, line, removedLayers, isAlreadyJoined);
     }
 
-    function addLine(outer: WrappedText, line: number, removedLayers: number, isFromJoiner: boolean): void {
+    function addLine(outer: WrappedText, line: number, removedLayers: number, isAlreadyJoined: boolean): void {
       for (; removedLayers < MAX_LAYERS; removedLayers++) {
         const { text } = outer;
-        const output = isFromJoiner ? null : readOutputRecord(text);
+        const output = isAlreadyJoined ? null : readOutputRecord(text);
         if (output !== null) return joiner.add(output, outer, line);
         const message = readJsonLine(text);
         if (message !== null && message.text !== text)
-          return addMessage(nest(outer, message), line, removedLayers + 1, isFromJoiner);
+          return addMessage(mergeLayers(outer, message), line, removedLayers + 1, isAlreadyJoined);
         // A collector can add its fields to the program's own record.
         const inner = message ?? readPrefix(text);
-        if (inner !== null) outer = nest(outer, inner);
+        if (inner !== null) outer = mergeLayers(outer, inner);
         if (inner === message) break;
       }
       joiner.flush();

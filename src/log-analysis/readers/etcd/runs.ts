@@ -16,6 +16,7 @@ export function splitIntoRuns(
   knownNames: ReadonlyMap<ServerKey, string> = new Map(),
   prepare: (entries: readonly EtcdEntry[]) => readonly EtcdEntry[] = (entries) => entries,
 ): { runs: ObservedRun[]; notes: InputNote[] } {
+  // Some programs run many Raft groups with the same server ids. For etcd, the only group is ''.
   const groups = new Map<string, Map<ServerKey, EtcdEntry[][]>>();
   for (const { group, server, entries } of logs) {
     const servers = getOrCreate(groups, group, () => new Map<ServerKey, EtcdEntry[][]>());
@@ -63,17 +64,18 @@ const noteAbout = (lines: readonly LinePosition[], text: string): InputNote[] =>
 
 /** Groups the servers that mention each other, the same peer or the same cluster id. */
 function findRelatedServers(histories: readonly Incarnation[][]): Incarnation[][][] {
-  const idsOf = new Map(histories.map((history) => [history, mentionedIds(history)]));
-  relateExcerpts(idsOf);
-  const mentions = new Map<string, Incarnation[][]>();
-  for (const [history, ids] of idsOf) for (const id of ids) getOrCreate(mentions, id, () => []).push(history);
+  const mentionedIdsByHistory = new Map(histories.map((history) => [history, mentionedIds(history)]));
+  relateExcerpts(mentionedIdsByHistory);
+  const historiesById = new Map<string, Incarnation[][]>();
+  for (const [history, ids] of mentionedIdsByHistory)
+    for (const id of ids) getOrCreate(historiesById, id, () => []).push(history);
   const remaining = new Set(histories);
   return histories.flatMap((first) => {
     const related = remaining.delete(first) ? [first] : [];
     for (const history of related) {
-      for (const id of idsOf.get(history)!) {
-        for (const other of mentions.get(id) ?? []) if (remaining.delete(other)) related.push(other);
-        mentions.delete(id);
+      for (const id of mentionedIdsByHistory.get(history)!) {
+        for (const other of historiesById.get(id) ?? []) if (remaining.delete(other)) related.push(other);
+        historiesById.delete(id);
       }
     }
     return related.length > 0 ? [related] : [];
@@ -90,12 +92,13 @@ function mentionedIds(history: readonly Incarnation[]): Set<string> {
 }
 
 /**
- * An excerpt may not show who else is in a server's cluster. Such a server is related to the other excerpts of its file,
- * and their cluster ids, leaders and times then decide.
+ * An excerpt, which is a server's log without any configuration line, may not show who else is in the cluster. This
+ * relates the excerpts of one file by giving them a shared id. `groupIntoClusters` then separates them where their
+ * cluster ids, leaders or times differ.
  */
-function relateExcerpts(idsOf: ReadonlyMap<readonly Incarnation[], Set<string>>): void {
+function relateExcerpts(mentionedIdsByHistory: ReadonlyMap<readonly Incarnation[], Set<string>>): void {
   const excerptsByFile = new Map<number, (readonly Incarnation[])[]>();
-  for (const [history, ids] of idsOf) {
+  for (const [history, ids] of mentionedIdsByHistory) {
     // A filtered log may show nothing about membership. All such servers count as related, in any file.
     if (ids.size === 1 && !anyEntry(history, (entry) => peersIn(entry).length > 0)) ids.add('unknown membership');
     if (!anyEntry(history, ({ event }) => event?.type === 'configuration'))
@@ -105,10 +108,10 @@ function relateExcerpts(idsOf: ReadonlyMap<readonly Incarnation[], Set<string>>)
     const withoutPeers = excerpts.filter(
       (history) => !anyEntry(history, ({ server, peer = server }) => peer !== server),
     );
-    // Several servers that each count only their own vote are clusters of one.
+    // Several servers that each count only their own vote are single-server clusters, so they stay unrelated.
     const selfVoters = withoutPeers.filter((history) => anyEntry(history, ({ peer }) => peer !== undefined));
     if (withoutPeers.length > 0 && selfVoters.length <= 1)
-      for (const history of excerpts) idsOf.get(history)!.add(`file ${file}`);
+      for (const history of excerpts) mentionedIdsByHistory.get(history)!.add(`file ${file}`);
   }
 }
 

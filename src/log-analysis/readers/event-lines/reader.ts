@@ -35,7 +35,7 @@ const NOTES = {
     'The "log" of this state line was ignored. It must list terms, and "logKept" cannot exceed the previous log.',
 };
 
-/** Tells the kinds of line apart cheaply. A collision only costs time. */
+/** Cheaply tells apart lines with different keys, to choose a field reader. A collision only makes reading slower. */
 const hashOfKeyLengths = (keys: readonly string[]): number =>
   keys.reduce((hash, key) => (hash * 31 + key.length) % 65_521, 0);
 
@@ -48,18 +48,19 @@ interface Line {
 
 export function createEventLineReader(): FormatReader {
   const intern = createInterner();
-  // A field reader is fast for one kind of line, and the kinds alternate.
+  // A field reader is fast only while consecutive lines have the same keys, so each set of keys gets its own reader.
   const fieldReaders = new Map<number, ReturnType<typeof createFieldReader>>();
-  const serverKeys = new Map<number, ServerKey | null | undefined>();
+  const serverKeysByNumber = new Map<number, ServerKey | null | undefined>();
   const logReader = createLogReader(intern);
   const notes = new Map<string, InputNote>();
   const clustersByFile = new Map<number, ClusterBuilder[]>();
 
-  function toKey(value: PrintedValue | undefined): ServerKey | null | undefined {
-    if (typeof value === 'number' && serverKeys.has(value)) return serverKeys.get(value);
+  /** Returns null for a value that means "nobody", and undefined for one that is missing or can't be a name. */
+  function toServerKey(value: PrintedValue | undefined): ServerKey | null | undefined {
+    if (typeof value === 'number' && serverKeysByNumber.has(value)) return serverKeysByNumber.get(value);
     const name = toServerName(value);
     const key = typeof name === 'string' ? intern(name) : name;
-    if (typeof value === 'number') serverKeys.set(value, key);
+    if (typeof value === 'number') serverKeysByNumber.set(value, key);
     return key;
   }
   const toText = (value: PrintedValue | undefined, name = ''): string =>
@@ -76,7 +77,7 @@ export function createEventLineReader(): FormatReader {
   }
 
   function toVote(cluster: ClusterBuilder, { term, votedFor }: Fields): ServerKey | null | undefined {
-    const key = toKey(votedFor);
+    const key = toServerKey(votedFor);
     return key === undefined || (key !== null && toInteger(term)! > 0 && cluster.servers.includes(key)) ? key : null;
   }
 
@@ -90,7 +91,7 @@ export function createEventLineReader(): FormatReader {
     if (keptEntryCount <= 0) return logReader.read(fields, previous);
     const added = logReader.read({ ...fields, snapshotIndex: undefined }, undefined);
     if (previous === undefined || added === undefined || keptEntryCount > previous.length) return undefined;
-    // The arrays can grow in place, unless an earlier log has entries there.
+    // Logs share their arrays, so an array grows in place only if that overwrites no entry of an earlier log.
     const extend = <Item>(items: readonly Item[], more: readonly Item[]): Item[] => {
       const result = items.length === keptEntryCount ? (items as Item[]) : items.slice(0, keptEntryCount);
       for (const item of more) result.push(item);
@@ -100,6 +101,7 @@ export function createEventLineReader(): FormatReader {
     return { ...previous, length: keptEntryCount + added.length, terms: extend(previous.terms, added.terms), commands };
   }
 
+  /** Like the other functions that add a line, returns a note for the user if the line has a problem, or else null. */
   function addState(cluster: ClusterBuilder, line: Line): string | null {
     const { source, fields, get } = line;
     const log = readLog(cluster.logOf(source.server), line);
@@ -133,7 +135,7 @@ export function createEventLineReader(): FormatReader {
       const kind = cluster.kindOf(id);
       return kind && cluster.reply(source, id, readReply(kind, body), toFields(body)) ? null : NOTES.unknownRpc;
     }
-    const [to, method] = [toKey(get('to')), toText(get('method'))];
+    const [to, method] = [toServerKey(get('to')), toText(get('method'))];
     if (typeof to !== 'string' || !cluster.servers.includes(to)) return NOTES.unknownServer;
     if (method === '') return NOTES.incomplete;
     cluster.send(source, id, readRequest(source.server, to, method, body), method, toFields(body));
@@ -172,7 +174,7 @@ export function createEventLineReader(): FormatReader {
       case 'network': {
         const list = get('sides');
         if (!Array.isArray(list) || !list.every(Array.isArray)) return NOTES.incomplete;
-        const sides = list.map((side: PrintedValue[]) => side.map((server) => toKey(server) ?? ''));
+        const sides = list.map((side: PrintedValue[]) => side.map((server) => toServerKey(server) ?? ''));
         if (!sides.flat().every((server) => cluster.servers.includes(server))) return NOTES.unknownServer;
         cluster.setSides(source, sides);
         return null;
@@ -194,7 +196,7 @@ export function createEventLineReader(): FormatReader {
   function startCluster(list: PrintedValue | undefined, file: number): string | null {
     const count = toInteger(list) ?? 0;
     const keys = Array.isArray(list)
-      ? list.map(toKey)
+      ? list.map(toServerKey)
       : Array.from({ length: count > MAX_SERVERS ? 0 : count }, (_, id) => String(id));
     const isValid = keys.length > 0 && keys.length <= MAX_SERVERS && keys.every((key) => typeof key === 'string');
     clustersByFile.set(file, clustersByFile.get(file) ?? []);
@@ -215,7 +217,7 @@ export function createEventLineReader(): FormatReader {
     const time = toTime(fields.time);
     if (time === null) return NOTES.noTime;
     // An observation needs a server, although these events belong to none.
-    const server = event === 'network' || event === 'end' ? cluster.servers[0] : toKey(fields.server);
+    const server = event === 'network' || event === 'end' ? cluster.servers[0] : toServerKey(fields.server);
     if (typeof server !== 'string' || !cluster.servers.includes(server)) return NOTES.unknownServer;
     const parsed = { source: { file, line, time, server }, fields, get };
     return toRole(fields.role) === undefined ? addEvent(cluster, event, parsed) : addState(cluster, parsed);
@@ -247,7 +249,9 @@ export function createEventLineReader(): FormatReader {
   };
 }
 
-/** The clusters of one file come from the same code. */
+/**
+ * Takes all clusters of one file, because they come from one implementation and so share its conventions and faults.
+ */
 function toRuns(allClusters: readonly Cluster[]): ObservedRun[] {
   const clusters = allClusters.filter(({ observations }) => observations.length > 0);
   convertIndexes(clusters);

@@ -1,18 +1,18 @@
-/** The messages of hashicorp/raft, Consul, Nomad and Vault whose values are in named fields. */
+/** Parses the log messages of hashicorp/raft, Consul, Nomad and Vault whose values are in named fields (`term=3`). */
 import type { RejectionReason } from '../../observation.ts';
 import { classifyError } from '../connection-errors.ts';
 import type { Member, ParsedLine } from './statements.ts';
 
 /** Returns a field's value, or null if it is missing or empty. Some fields have another name in other versions. */
-type Fields = (name: string, otherName?: string) => string | null;
+type FieldGetter = (name: string, otherName?: string) => string | null;
 
 export const toFields =
-  (read: (name: string) => string): Fields =>
+  (read: (name: string) => string): FieldGetter =>
   (name, otherName) =>
     read(name) || (otherName !== undefined && read(otherName)) || null;
 
 /** Returns null if a field that the real message always has is missing, as in a truncated line. */
-type MessageParser = (field: Fields) => ParsedLine | null;
+type MessageParser = (field: FieldGetter) => ParsedLine | null;
 
 export function toCount(text: string | null | undefined): number | null {
   return typeof text === 'string' && /^\d{1,15}$/.test(text) ? Number(text) : null;
@@ -45,7 +45,7 @@ function parsePeer(text: string | null): { peer: string; members: Member[] } | n
 
 const parseReplicating: MessageParser = (field) => {
   const peer = parsePeer(field('peer'));
-  // Without braces, the address may be truncated.
+  // Only a peer in braces counts, because without a closing brace, the line may have been truncated in the address.
   return peer && peer.members.length > 0 ? { type: 'replicating', ...peer } : null;
 };
 
@@ -89,9 +89,9 @@ const REJECTION_REASONS: Readonly<Record<string, RejectionReason>> = {
   'node is not a voter': 'notVoter',
 };
 
-const REJECTIONS = Object.entries(REJECTION_REASONS).flatMap(([logged, reason]) =>
+const REJECTIONS = Object.entries(REJECTION_REASONS).flatMap(([reasonText, reason]) =>
   [false, true].map((isPreVote): [string, MessageParser] => [
-    `rejecting ${isPreVote ? 'pre-vote' : 'vote'} request since ${logged}`,
+    `rejecting ${isPreVote ? 'pre-vote' : 'vote'} request since ${reasonText}`,
     (field) => {
       const peer = field('from', 'candidate');
       return peer === null ? null : { type: 'voteRejected', peer, isPreVote, reason, leader: field('leader') };
@@ -99,7 +99,10 @@ const REJECTIONS = Object.entries(REJECTION_REASONS).flatMap(([logged, reason]) 
   ]),
 );
 
-/** "lost leadership" is absent on purpose: every server prints it when it sees a higher term, whether it led or not. */
+/**
+ * The parser for each message text. "lost leadership" is absent on purpose: every server prints it when it sees a
+ * higher term, whether it led or not.
+ */
 export const MESSAGES = new Map<string, MessageParser>([
   [
     'initial configuration',

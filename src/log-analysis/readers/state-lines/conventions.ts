@@ -6,10 +6,12 @@ import type { ServerKey } from '../../observation.ts';
 import { lastIndexOf } from '../../observed-log.ts';
 import type { StateLine } from './state-line.ts';
 
-/** Makes each vote in a run name a server the way that the server names itself, or nobody. */
+/**
+ * Rewrites each votedFor to the name that the server uses in its own lines, to null (nobody) or to undefined (unknown).
+ */
 export function resolveVotes(lines: readonly StateLine[]): void {
   const servers = new Set<ServerKey>();
-  const candidatesByOwnVote = new Map<ServerKey, ServerKey>();
+  const candidatesByNameInVotes = new Map<ServerKey, ServerKey>();
   let hasVoteForNobody = false;
   let hasVoteZeroInTermZero = false;
   for (const { server, term, role, votedFor } of lines) {
@@ -19,22 +21,23 @@ export function resolveVotes(lines: readonly StateLine[]): void {
     if (
       typeof votedFor === 'string' &&
       (role === 'leader' || role === 'candidate') &&
-      !candidatesByOwnVote.has(votedFor)
+      !candidatesByNameInVotes.has(votedFor)
     )
-      candidatesByOwnVote.set(votedFor, server);
+      candidatesByNameInVotes.set(votedFor, server);
   }
   // Candidates vote for themselves. If none seems to, votes use other names, such as 1 for the server "S1".
-  const usesOtherNames = candidatesByOwnVote.size > 0 && !lines.some(({ server, votedFor }) => votedFor === server);
-  const canTranslate = [...candidatesByOwnVote.keys()].every((name) => !servers.has(name));
-  // 0 can be a server whose lines are missing, if another value means nobody or if no candidate's lines are there.
+  const usesOtherNames = candidatesByNameInVotes.size > 0 && !lines.some(({ server, votedFor }) => votedFor === server);
+  const canTranslate = [...candidatesByNameInVotes.keys()].every((name) => !servers.has(name));
+  // A vote for 0 can mean nobody. It can also name a server whose lines are missing, if the implementation prints
+  // another value for nobody, or if there are no lines from any candidate.
   const isZeroAServer =
-    servers.has('0') || (!hasVoteZeroInTermZero && (hasVoteForNobody || candidatesByOwnVote.size === 0));
+    servers.has('0') || (!hasVoteZeroInTermZero && (hasVoteForNobody || candidatesByNameInVotes.size === 0));
 
   for (const line of lines) {
     const { votedFor, term } = line;
     if (typeof votedFor !== 'string') continue;
     if (term === 0) line.votedFor = null;
-    else if (usesOtherNames) line.votedFor = canTranslate ? candidatesByOwnVote.get(votedFor) : undefined;
+    else if (usesOtherNames) line.votedFor = canTranslate ? candidatesByNameInVotes.get(votedFor) : undefined;
     else if (votedFor === '0' && !isZeroAServer) line.votedFor = hasVoteForNobody ? undefined : null;
   }
 }
@@ -56,6 +59,7 @@ export function shiftIndexes(lines: readonly StateLine[]): void {
   }
 }
 
+/** Raises negative indexes, such as -1 for "none", to 0. */
 export function clampIndexes(lines: readonly StateLine[]): void {
   for (const line of lines) {
     if (line.commitIndex! < 0) line.commitIndex = 0;

@@ -1,6 +1,6 @@
 /**
- * A hash of 62 bits. Unlike a fingerprint, it depends on server ids. Each half has 31 bits, because browsers store
- * larger integers as separate objects.
+ * A 62-bit hash of a model checker state. It tells apart states that differ only in how the servers are numbered. Each
+ * half has 31 bits, because browsers store larger integers as separate objects.
  */
 export interface ExactHash {
   readonly low: number;

@@ -1,7 +1,7 @@
 /**
  * Evaluates the conditions about elections and leaders. A condition is something that a run can wait for. Each
  * predicate says whether an event made its condition true. An event's `marks` are bit flags that say what kind of thing
- * happened in it.
+ * happened in it, and its `before` and `after` are the states of the server that handled it.
  */
 import type { Server } from '../../../raft/index.ts';
 import { isVoteRejection } from '../../../raft/elections/reports.ts';
@@ -35,6 +35,7 @@ export const ELECTION_PREDICATES = {
   /** True for the vote that leaves every candidate short of a majority (§5.2). */
   voteSplits: (world, { marks, before, after }) => {
     if ((marks & EventMark.vote) === 0 || before === null || after === null) return false;
+    // A crashed server counts with the term and vote on its disk.
     const servers = world.nodes.map(({ status, server, durable }) =>
       status === 'down' ? { ...server, persistent: durable } : server,
     );

@@ -10,5 +10,5 @@ const commonShortcuts = Object.entries(helpText.commonShortcuts).map(([name, des
   return { description, keys: [key] };
 });
 
-/** The Help page with the shortcuts from the keyboard's table, which views can't import. */
+/** Passes the keyboard shortcuts to the Help page, because code in `views` may not import them from `app`. */
 export const HelpWithShortcuts = () => <Help shortcuts={shortcutRows(isMac())} commonShortcuts={commonShortcuts} />;

@@ -7,7 +7,7 @@ interface PageSidebarProps {
   readonly label: string;
   readonly title: string;
   readonly subtitle?: string;
-  /** Stays at the bottom, below a rule. */
+  /** Stays at the bottom, below a horizontal line. */
   readonly footer?: ReactNode;
   /** Sets the width, and hides or rearranges the sidebar on narrow screens. */
   readonly className: string | undefined;

@@ -25,8 +25,12 @@ const CONTROLS_WIDTH = 212;
 const STATUS_WIDTH = 350;
 const RUN_NOTICE_FRAME_WIDTH = 32;
 const SEPARATOR = ' · ';
+/** The font sizes to try for each slide form: a normal slide, a small iframe and a phone. */
 const HEADLINE_SIZES = { full: [42, 40, 38, 36, 34, 32, 30], short: [34, 32, 30, 28, 26], narrow: [36, 32] } as const;
 const WRAPPED_HEADLINE_SIZE = 28;
+const MAX_HEADLINE_SIZE_WITH_LONG_DETAIL = 36;
+const LINE_HEIGHT = 1.2;
+const IS_BOLD = true;
 
 /** The height of the second line and the padding, which matches the style sheet. */
 const HEIGHT_WITHOUT_HEADLINE = 44;
@@ -36,7 +40,7 @@ export function headerHeightOf(headline: string, size: ElementSize): number {
   const form = slideFormOf(size);
   const width = size.width - 2 * MARGIN[form] - CONTROLS_WIDTH;
   const lineCount = countLines([{ text: headline, isBold: true }], width, WRAPPED_HEADLINE_SIZE);
-  return Math.max(HEADER_HEIGHT[form], HEIGHT_WITHOUT_HEADLINE + lineCount * WRAPPED_HEADLINE_SIZE * 1.2);
+  return Math.max(HEADER_HEIGHT[form], HEIGHT_WITHOUT_HEADLINE + lineCount * WRAPPED_HEADLINE_SIZE * LINE_HEIGHT);
 }
 
 /** The dark bar at the top of a slide. The controls have their own space, so they never cover text. */
@@ -53,19 +57,19 @@ export function SlideHeader({
   const form = slideFormOf(size);
   const isNarrow = form === 'narrow';
   const width = size.width - 2 * MARGIN[form] - (controls && !isNarrow ? CONTROLS_WIDTH : 0);
-  const noticeWidth = runNotice === '' ? 0 : RUN_NOTICE_FRAME_WIDTH + slideTextWidth(runNotice, MIN_TEXT_SIZE, true);
+  const noticeWidth = runNotice === '' ? 0 : RUN_NOTICE_FRAME_WIDTH + slideTextWidth(runNotice, MIN_TEXT_SIZE, IS_BOLD);
   const detailWidth =
     width -
     noticeWidth -
     (status ? STATUS_WIDTH : 0) -
-    slideTextWidth(warning && warning + SEPARATOR, MIN_TEXT_SIZE, true);
+    slideTextWidth(warning && warning + SEPARATOR, MIN_TEXT_SIZE, IS_BOLD);
   const detail = details.find((text) => slideTextWidth(text, MIN_TEXT_SIZE) <= detailWidth) ?? details.at(-1) ?? '';
   const hasLongDetail = !isNarrow && slideTextWidth(detail, MIN_TEXT_SIZE) > detailWidth;
   const fontSize =
     HEADLINE_SIZES[form].find(
       (candidate) =>
         countLines([{ text: headline, isBold: true }], width, candidate) <= (isNarrow ? 2 : 1) &&
-        !(hasLongDetail && candidate > 36),
+        !(hasLongDetail && candidate > MAX_HEADLINE_SIZE_WITH_LONG_DETAIL),
     ) ?? WRAPPED_HEADLINE_SIZE;
   return (
     <header

@@ -1,6 +1,6 @@
 /**
- * The elements that got the focus from a click or from code, not from keyboard navigation. After keyboard navigation,
- * the next key is meant for the focused control. After a click, it is meant as a shortcut for the page.
+ * The elements that got the focus from a click or from `focusAsIfClicked`, not from keyboard navigation. After keyboard
+ * navigation, the next key is meant for the focused control. After a click, it is meant as a shortcut for the page.
  */
 const focusedWithoutKeyboard = new WeakSet<Element>();
 

@@ -8,17 +8,19 @@ export interface QuizDraft {
   readonly instructions: string;
   /** The keys of the chosen built-in questions. */
   readonly questionKeys: readonly string[];
+  /** The questions that the instructor wrote. */
   readonly ownQuestions: readonly MultipleChoiceQuestion[];
 }
 
 export const EMPTY_QUIZ_DRAFT: QuizDraft = { title: '', instructions: '', questionKeys: [], ownQuestions: [] };
 
-const KEY = 'quizDraft';
+const STORAGE_KEY = 'quizDraft';
 const FIELDS = Object.keys(EMPTY_QUIZ_DRAFT) as (keyof QuizDraft)[];
 
 const optionSchema = v.object({
   text: v.string(),
   detail: v.exactOptional(v.string()),
+  /** Whether the option is a correct answer. */
   right: v.exactOptional(v.boolean()),
   because: v.exactOptional(v.string()),
 });
@@ -30,18 +32,19 @@ const storedSchema = v.object({
 });
 
 export function createQuizDraftStorage(storage: DeviceStorage) {
-  let saveFailed = false;
+  let hasLastSaveFailed = false;
   const loadQuizDraft = (): QuizDraft =>
-    storage.load(KEY, (value) => (v.is(storedSchema, value) ? value : null)) ?? EMPTY_QUIZ_DRAFT;
+    storage.load(STORAGE_KEY, (value) => (v.is(storedSchema, value) ? value : null)) ?? EMPTY_QUIZ_DRAFT;
   return {
     loadQuizDraft,
     /** Saves only the fields that have changed, so that typing a title keeps the questions from another tab. */
     saveQuizDraft(draft: QuizDraft, previous: QuizDraft): void {
-      const changes = FIELDS.filter((field) => saveFailed || draft[field] !== previous[field]).map((field) => [
+      const changes = FIELDS.filter((field) => hasLastSaveFailed || draft[field] !== previous[field]).map((field) => [
         field,
         draft[field],
       ]);
-      if (changes.length > 0) saveFailed = !storage.save(KEY, { ...loadQuizDraft(), ...Object.fromEntries(changes) });
+      if (changes.length > 0)
+        hasLastSaveFailed = !storage.save(STORAGE_KEY, { ...loadQuizDraft(), ...Object.fromEntries(changes) });
     },
   };
 }

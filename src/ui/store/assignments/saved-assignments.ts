@@ -16,7 +16,7 @@ export interface SavedAssignment {
   readonly isStored: boolean;
 }
 
-const KEY = 'assignments';
+const STORAGE_KEY = 'assignments';
 /** An id is a time in milliseconds, written with digits and letters. */
 const ID_RADIX = 36;
 
@@ -33,7 +33,7 @@ const gradeRowSchema = v.object({
   reason: v.string(),
   notes: v.array(v.string()),
 });
-/** `task` is the text of `task.json`. */
+/** `task` is the assignment, serialized as in its file `task.json`. */
 const storedSchema = v.object({ task: v.string(), grades: v.array(gradeRowSchema) });
 
 export type SavedAssignments = ReturnType<typeof createSavedAssignments>;
@@ -52,13 +52,13 @@ export function createSavedAssignments(storage: DeviceStorage) {
   const reloadAssignments = (): void => useSavedAssignments.setState({ list: loadList() });
 
   /** Starts from the stored list, so that the changes of another tab are kept. */
-  function change(id: string, saved: SavedAssignment | null): void {
+  function storeChange(id: string, saved: SavedAssignment | null): void {
     unstoredChanges.set(id, saved);
     if (storeList(storage, loadList())) unstoredChanges.clear();
     reloadAssignments();
   }
   const saveAssignment = (saved: Omit<SavedAssignment, 'isStored'>): void =>
-    change(saved.id, { ...saved, isStored: false });
+    storeChange(saved.id, { ...saved, isStored: false });
 
   /** Returns the id. An assignment that is already saved keeps its id and its grades. */
   function addAssignment(assignment: Assignment): string {
@@ -75,20 +75,23 @@ export function createSavedAssignments(storage: DeviceStorage) {
     useSavedAssignments,
     addAssignment,
     saveAssignment,
-    removeAssignment: (id: string): void => change(id, null),
+    removeAssignment: (id: string): void => storeChange(id, null),
     reloadAssignments,
   };
 }
 
 function storeList(storage: DeviceStorage, list: readonly SavedAssignment[]): boolean {
   const entries = list.map(({ id, assignment, grades }) => [id, { task: writeAssignment(assignment), grades }]);
-  return storage.save(KEY, Object.fromEntries(entries));
+  return storage.save(STORAGE_KEY, Object.fromEntries(entries));
 }
 
-/** If an assignment is damaged, the storage backs up the whole list, and the other assignments are stored again. */
+/**
+ * If an assignment is damaged, the callback returns null, which makes the storage back up the whole list. The readable
+ * assignments are then stored again.
+ */
 function loadStoredList(storage: DeviceStorage): readonly SavedAssignment[] {
   let readableList: readonly SavedAssignment[] = [];
-  const intactList = storage.load(KEY, (value) => {
+  const intactList = storage.load(STORAGE_KEY, (value) => {
     if (!isRecord(value)) return null;
     readableList = Object.entries(value).flatMap(([id, stored]) => readStoredAssignment(id, stored) ?? []);
     return readableList.length === Object.keys(value).length ? readableList : null;
@@ -99,8 +102,8 @@ function loadStoredList(storage: DeviceStorage): readonly SavedAssignment[] {
 
 function readStoredAssignment(id: string, stored: unknown): SavedAssignment | null {
   if (!/^[0-9a-z]{1,10}$/.test(id) || !v.is(storedSchema, stored)) return null;
-  const read = readAssignment(stored.task);
-  return read.ok
-    ? { id, assignment: read.assignment, grades: stored.grades.map(withStudentFromSource), isStored: true }
+  const parsed = readAssignment(stored.task);
+  return parsed.ok
+    ? { id, assignment: parsed.assignment, grades: stored.grades.map(withStudentFromSource), isStored: true }
     : null;
 }

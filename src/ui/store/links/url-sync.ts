@@ -1,6 +1,7 @@
 /**
  * Keeps the URL and the state in sync: opens what the URL specifies, and updates the URL while the run is paused. Each
- * page, lesson and run gets its own entry in the browser's history.
+ * page, lesson and run gets its own entry in the browser's history. Here, a page is any screen other than the one that
+ * shows the run, and a hash is the part of the URL after `#`.
  */
 import { isEmptyHash } from '../../../formats/link/empty-hash.ts';
 import { writePageLink } from '../../../formats/link/page-paths.ts';
@@ -76,7 +77,7 @@ export function createUrlSync({
 }: Dependencies) {
   const { getState, setState, subscribe } = store;
   const visitedRuns = createVisitedRuns();
-  /** The hash that this slice last read or wrote. */
+  /** The hash that this module last read or wrote. */
   let syncedHash = '';
   /** That hash as the browser reports it, which differs if the browser escaped it or rejected the change. */
   let browserHash = '';
@@ -86,6 +87,7 @@ export function createUrlSync({
   let commandsInHash: readonly RunCommand[] | null = [];
   /** The number of history changes that wait in the queue. Later ones must wait too, to keep their order. */
   let queuedNavigationCount = 0;
+  /** What the current history entry leads to. */
   let entryKind: EntryKind = 'run';
   /** Whether the page is changing because the URL did, in which case the history entry already exists. */
   let isFollowingUrl = false;
@@ -108,11 +110,11 @@ export function createUrlSync({
     { store, environment, notices },
     {
       restoreHash: (hash) => void (isHashChangePending() || setBrowserHash(hash, 'replace')),
-      onDismissed: () => void (getState().playing || write()),
+      onDismissed: () => void (getState().playing || writeUrl()),
     },
   );
   /** Opens the default run and starts playback. */
-  const openDefault = () => runs.load(getState().isWelcomeOpen ? createDemoRun() : createDefaultRun(), true);
+  const openDefaultRun = () => runs.load(getState().isWelcomeOpen ? createDemoRun() : createDefaultRun(), true);
   const reportLoadFailure = () => notices.show('problem', storeText.loadFailed);
 
   let cancelPendingWrite = () => {};
@@ -120,10 +122,10 @@ export function createUrlSync({
     if (FIELDS_AFFECTING_URL.every((key) => state[key] === previousState[key])) return;
     cancelPendingWrite();
     if (!isFollowingUrl && !state.embedded) recordNavigation(state, previousState);
-    // The encoder is loaded early, so that leaving for a page doesn't wait for the network.
+    // The code that encodes a run as a link is loaded early, so that leaving for a page doesn't wait for the network.
     if (state.playing && state.run !== previousState.run && isRunEntryStale(state)) loadRunEncoder().catch(() => {});
     if (state.phase === 'ready' && !state.playing)
-      cancelPendingWrite = environment.setTimer(DEBOUNCE_MS, () => void write());
+      cancelPendingWrite = environment.setTimer(DEBOUNCE_MS, () => void writeUrl());
   });
 
   /** Adds a history entry for a change of page. */
@@ -141,7 +143,7 @@ export function createUrlSync({
       const hasClosedPage = previousState.page !== 'run';
       if (hasClosedPage && openRunHash !== null)
         navigate(() => void (openRunHash !== null && setEntry(openRunHash, entryKindOf(state), 'push')));
-      else if (hasClosedPage || (hasLeftLesson && state.playing)) void write();
+      else if (hasClosedPage || (hasLeftLesson && state.playing)) void writeUrl();
     }
   }
 
@@ -156,11 +158,11 @@ export function createUrlSync({
     void enqueue((isCurrent) => change(isCurrent).finally(() => queuedNavigationCount--));
   }
 
-  /** Whether the run's entry lacks some commands, as it does when they were given during playback. */
+  /** Whether the run's history entry lacks some commands, as it does when they were given during playback. */
   const isRunEntryStale = (state: State): boolean =>
     entryKind === 'run' && openRunHash !== null && !deepEqual(userCommandsOf(state), commandsInHash);
 
-  /** Updates the entry of a run that is left for a page. After a reload, that link is all that Back can open. */
+  /** Updates the run's history entry when the user leaves for a page. After a reload, Back can open only that URL. */
   function refreshRunEntry(runState: State): void {
     const storedRun = runSerializer.getCurrent();
     const fetchedBranches = runSerializer.fetchBranches();
@@ -177,25 +179,25 @@ export function createUrlSync({
   }
 
   /** Writes the hash of `state`, unless the user has since switched between the run and a page. */
-  function updateHash(hash: string, state: State, entry: 'replace' | 'push'): void {
+  function updateHash(hash: string, state: State, historyMode: 'replace' | 'push'): void {
     if ((state.page === 'run') !== (getState().page === 'run')) return;
     if (state.page === 'run') commandsInHash = userCommandsOf(state);
-    setEntry(hash, entryKindOf(state), entry);
+    setEntry(hash, entryKindOf(state), historyMode);
   }
 
   /** A run never replaces the entry of a page or a lesson, so that Back returns there. */
-  function setEntry(hash: string, kind: EntryKind, entry: 'replace' | 'push'): void {
+  function setEntry(hash: string, kind: EntryKind, historyMode: 'replace' | 'push'): void {
     if (isHashChangePending()) return;
     brokenLinkNotice.stopKeepingUrl();
     if (kind !== 'page') openRunHash = hash;
     const needsNewEntry = kind !== entryKind && entryKind !== 'run';
     entryKind = kind;
-    if (hash !== syncedHash) setBrowserHash(hash, needsNewEntry ? 'push' : entry);
+    if (hash !== syncedHash) setBrowserHash(hash, needsNewEntry ? 'push' : historyMode);
   }
 
-  function setBrowserHash(hash: string, entry: 'replace' | 'push'): void {
+  function setBrowserHash(hash: string, historyMode: 'replace' | 'push'): void {
     syncedHash = hash;
-    environment.setHash(hash, entry);
+    environment.setHash(hash, historyMode);
     browserHash = environment.getHash();
   }
 
@@ -215,18 +217,18 @@ export function createUrlSync({
       ? (writeLessonHash(state) ?? taskHashOf(state) ?? writeRunHash({ state, branches, opensAt: 'moment' }))
       : writeRunHash({ state, branches, opensAt: 'page' });
 
-  const fetchHashOfState = async (): Promise<string> => {
+  const fetchCurrentHash = async (): Promise<string> => {
     const state = getState();
     return state.run ? hashOf(state, await runSerializer.fetchBranches()) : '';
   };
 
-  /** Keeps an empty hash empty while the default run is unchanged or the welcome is open. */
+  /** Keeps an empty hash empty while the default run is unchanged or the welcome screen is open. */
   async function hashToWrite(state: State, branches: StoredBranches | null): Promise<string> {
     const hash = await hashOf(state, branches);
     return openRunHash === '' && state.page === 'run' && (hash === DEFAULT_HASH || state.isWelcomeOpen) ? '' : hash;
   }
 
-  function write(): Promise<void> {
+  function writeUrl(): Promise<void> {
     const writeId = ++lastWriteId;
     return enqueue(async (isCurrent) => {
       const state = getState();
@@ -246,7 +248,7 @@ export function createUrlSync({
     if (writeLessonHash(previousState) === null)
       visitedRuns.remember(openRunHash, storedRun, toViewParams(previousState));
     openRunHash = null;
-    onOpened(() => void write());
+    onOpened(() => void writeUrl());
   });
 
   /** Gives the new run its own history entry, and makes the previous entry lead back to the run that was left. */
@@ -268,7 +270,7 @@ export function createUrlSync({
     });
   }
 
-  async function open(isFirstLink: boolean): Promise<void> {
+  async function openUrl(isFirstLink: boolean): Promise<void> {
     const hash = environment.getHash();
     browserHash = hash;
     if (!isFirstLink && hash === syncedHash) return;
@@ -304,9 +306,10 @@ export function createUrlSync({
     if (warning !== '') notices.show('info', warning, 'link');
     if (!isFirstLink) return;
     openRunHash = '';
+    // Offer to continue the run from the user's last visit.
     previousRun.offer();
-    await openDefault();
-    // The default run starts playing, so pause it until the user opens the Playground.
+    await openDefaultRun();
+    // The default run starts playing, so pause it until the user opens the Playground. Setting a page does that.
     pages.setPage(getState().page, getState().pageSection);
   }
 
@@ -319,7 +322,7 @@ export function createUrlSync({
     if (target.kind === 'nothing') {
       followUrl(() => setState({ page: 'run' }));
       await (isFirstLink
-        ? openDefault()
+        ? openDefaultRun()
         : runs.switchTo(createDefaultRun(), { playing: true, addHistoryEntry: false }));
       openRunHash = hash;
       commandsInHash = [];
@@ -356,8 +359,8 @@ export function createUrlSync({
 
   function reportBrokenLink(problem: string, link: BrokenLink, isFirstLink: boolean): void {
     const message = isFirstLink ? linkText.showsDefault(problem) : linkText.keepsCurrentRun(problem);
-    const defaultRunOpened = isFirstLink ? openDefault() : Promise.resolve('');
-    brokenLinkNotice.show(message, link, () => defaultRunOpened.then(fetchHashOfState));
+    const defaultRunOpened = isFirstLink ? openDefaultRun() : Promise.resolve('');
+    brokenLinkNotice.show(message, link, () => defaultRunOpened.then(fetchCurrentHash));
   }
 
   return {
@@ -366,11 +369,11 @@ export function createUrlSync({
       syncedHash = browserHash = environment.getHash();
       if (isEmptyHash(syncedHash)) openRunHash = syncedHash;
       // If the hash changes before the first run has opened, the new link counts as the first.
-      environment.onHashChange(() => void open(getState().phase === 'loading').catch(reportLoadFailure));
-      if (isEmptyHash(syncedHash)) return void openDefault();
-      void open(true).catch(() => {
+      environment.onHashChange(() => void openUrl(getState().phase === 'loading').catch(reportLoadFailure));
+      if (isEmptyHash(syncedHash)) return void openDefaultRun();
+      void openUrl(true).catch(() => {
         reportLoadFailure();
-        return openDefault();
+        return openDefaultRun();
       });
     },
   };

@@ -20,10 +20,13 @@ type State = ViewState & RunState & LessonState & PresentationState;
 
 export function syncPollsWithPresentation(store: SliceStore<State>, polls: Polls) {
   const { actions } = polls;
-  /** Tells whether a presentation continues the same lesson, because each opening of a lesson creates new `runs`. */
+  /**
+   * The simulation runs of the lesson that was last presented. Each opening of a lesson creates a new object, so the
+   * same object means that a presentation continues that lesson.
+   */
   let lastPresentedRuns: OpenLesson['runs'] | undefined;
-  /** Identifies the poll whose join code was shown automatically. */
-  let secretOfIntroducedPoll = '';
+  /** Identifies the poll whose join code was shown automatically. Each live poll has a room with its own secret. */
+  let secretOfAnnouncedPoll = '';
 
   /** Makes this tab the one that hosts the poll. */
   const takeOverPoll = (): void => actions.resume('presentation');
@@ -35,14 +38,16 @@ export function syncPollsWithPresentation(store: SliceStore<State>, polls: Polls
 
   store.subscribe((state, previousState) => {
     const { presenting, lesson, detour } = state;
-    const hasToggled = presenting !== previousState.presenting;
-    if (presenting && hasToggled) takeOverPoll();
-    if (hasToggled || (presenting && lesson?.position !== previousState.lesson?.position)) syncQuestion();
+    const hasStartedOrStopped = presenting !== previousState.presenting;
+    if (presenting && hasStartedOrStopped) takeOverPoll();
+    if (hasStartedOrStopped || (presenting && lesson?.position !== previousState.lesson?.position)) syncQuestion();
     if (previousState.presenting) lastPresentedRuns = previousState.lesson?.runs;
     // While the presenter is away from the slide (a detour), the phones keep it, so that students can still answer.
-    const showsNoSlide = presenting ? lesson?.position.phase === 'ended' || (lesson === null && !hasToggled) : !detour;
-    const hasMoved = hasToggled || detour !== previousState.detour || lesson !== previousState.lesson;
-    if (showsNoSlide && hasMoved) void actions.showOnPhones(null);
+    const showsNoSlide = presenting
+      ? lesson?.position.phase === 'ended' || (lesson === null && !hasStartedOrStopped)
+      : !detour;
+    const hasPresenterMoved = hasStartedOrStopped || detour !== previousState.detour || lesson !== previousState.lesson;
+    if (showsNoSlide && hasPresenterMoved) void actions.showOnPhones(null);
   });
   // Another tab can start or end a poll during the presentation.
   polls.store.subscribe((state, previousState) => {
@@ -58,8 +63,8 @@ export function syncPollsWithPresentation(store: SliceStore<State>, polls: Polls
       if (detour === null && (lesson === null || lesson.runs !== lastPresentedRuns)) actions.endShowOfHands();
       takeOverPoll();
       const { poll } = polls.store.getState();
-      if (poll?.room && toResults(poll).questions.length === 0 && poll.room.secret !== secretOfIntroducedPoll) {
-        secretOfIntroducedPoll = poll.room.secret;
+      if (poll?.room && toResults(poll).questions.length === 0 && poll.room.secret !== secretOfAnnouncedPoll) {
+        secretOfAnnouncedPoll = poll.room.secret;
         store.setState({ dialog: 'qrCode' });
       }
       syncQuestion();

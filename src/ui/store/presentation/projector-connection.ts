@@ -1,4 +1,7 @@
-/** The projector's end of the channel: sends the notes to the notes window and carries out its commands. */
+/**
+ * Connects the browser tab that shows the slides (the projector) to the presenter's notes window. It sends the speaker
+ * notes to that window and carries out its commands.
+ */
 import type { StoreEnvironment } from '../environment.ts';
 import type { LessonState } from '../lessons/state.ts';
 import type { RunState } from '../run/state.ts';
@@ -21,7 +24,7 @@ import { toReleasedNames } from './released-names.ts';
 type State = ViewState & RunState & LessonState & PresentationState;
 
 /** The notes window counts as closed after this long without a message. */
-const TIMEOUT_MS = 4000;
+const NOTES_WINDOW_TIMEOUT_MS = 4000;
 
 /** The commands that change what the projector shows. The others control the talk timer. */
 export type ProjectorCommand = Exclude<NotesCommand, 'start' | 'stop' | 'reset'>;
@@ -34,6 +37,7 @@ interface Dependencies {
   readonly environment: Pick<StoreEnvironment, 'setTimer'> &
     Pick<PresentationEnvironment, 'wallClockTime' | 'loadTalkTimer' | 'saveTalkTimer'>;
   readonly runCommand: (command: ProjectorCommand) => void;
+  /** Records how many students raised their hands for an answer option. */
   readonly setHandCount: (option: number, count: number) => void;
   readonly getPollNotes: () => PollNotes;
   readonly setNotesWindowOpen: (open: boolean) => void;
@@ -58,6 +62,7 @@ export function createProjectorConnection({
   let lastSentJson = '';
   let cancelTimeout = () => {};
 
+  // Messages and storage use the field names of earlier releases, to stay compatible with them.
   const send = (message: ProjectorMessage) => channel.send(toReleasedNames(message));
 
   function sendNotes(evenIfUnchanged: boolean): void {
@@ -87,11 +92,11 @@ export function createProjectorConnection({
 
   channel.listen((data) => {
     const message = parseNotesWindowMessage(data);
-    // Ignore a notes window that follows another tab.
+    // Ignore a notes window that follows another tab. It sends '' as the id until some tab has replied.
     if (message === null || (message.presentation !== id && message.presentation !== '')) return;
     if (message.kind === 'windowClosed') return markNotesWindowClosed();
     cancelTimeout();
-    cancelTimeout = environment.setTimer(TIMEOUT_MS, () => setNotesWindowOpen(false));
+    cancelTimeout = environment.setTimer(NOTES_WINDOW_TIMEOUT_MS, () => setNotesWindowOpen(false));
     setNotesWindowOpen(true);
     if (message.kind === 'requestNotes') return sendNotes(true);
     if (message.kind === 'setHandCount') return setHandCount(message.option, message.count);

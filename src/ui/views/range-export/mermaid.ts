@@ -2,7 +2,7 @@
 import { formatClock } from '../../../narration/core/numbers.ts';
 import { notableHeadlineOf } from '../../../narration/events/notable-headline.ts';
 import { STATE_TEXT } from '../../../narration/state/state-text.ts';
-import type { EventId } from '../../../sim/state/types.ts';
+import { type EventId, NO_EVENT } from '../../../sim/state/types.ts';
 import type { MessageField } from '../../../workers/simulation/frame/message-fields.ts';
 import type { EventSequence, SequenceEvent, SequenceMessage } from '../../../workers/simulation/protocol.ts';
 import { fillLines } from '../../geometry/picture/text.ts';
@@ -38,12 +38,16 @@ export function mermaidDiagram(sequence: EventSequence, title: string, includesH
     .map(({ client }) => client ?? NO_CLIENT)
     .filter((id) => id !== NO_CLIENT);
   const clients = [...new Set(clientIds)].sort((a, b) => a - b).map((id) => `C${id}`);
+  // In Mermaid, a note over "S1,S5" spans all servers.
   const allServers = [...new Set([servers[0], servers.at(-1)])].join(',');
 
   const lastNoteEventIds = new Map<string, EventId>();
   // An arrow below a later note about its sender would otherwise seem to have been sent after that note.
   const arrowOf = (message: SequenceMessage) =>
-    arrow(message, (lastNoteEventIds.get(participantOf(message.from, message.client)) ?? -1) > message.sendEventId);
+    arrow(
+      message,
+      (lastNoteEventIds.get(participantOf(message.from, message.client)) ?? NO_EVENT) > message.sendEventId,
+    );
   const lines: string[] = [];
   for (const event of events) {
     const { id, client, message, row } = event;
@@ -70,7 +74,10 @@ export function mermaidDiagram(sequence: EventSequence, title: string, includesH
 
 const participantOf = (id: number, client = 1): string => (id === CLIENT_ENDPOINT ? `C${client}` : `S${id}`);
 
-/** Returns the note for an event, or '' if it needs none. The arrow of a lost message already says what happened. */
+/**
+ * Returns the note for an event, or '' if it needs none. `row` describes the event, and is null for a routine one. The
+ * arrow of a lost message already says what happened.
+ */
 function noteOf({ row, message }: SequenceEvent): string {
   return row !== null && (message === null || message.fate === 'arrived') ? (notableHeadlineOf(row) ?? '') : '';
 }
@@ -78,16 +85,19 @@ function noteOf({ row, message }: SequenceEvent): string {
 /** Hides each heartbeat that has no notable effect and is not rejected, along with its reply. */
 function createHeartbeatFilter({ start, events, unfinishedMessages }: EventSequence) {
   const messages = [...events.flatMap(({ message }) => message ?? []), ...unfinishedMessages];
-  const eventsWithOtherMessages = new Set(
+  const eventsSendingMoreThanSuccess = new Set(
     messages.filter(({ kind }) => kind !== 'appendEntriesSuccess').map((sent) => sent.sendEventId),
   );
   const heartbeatEvents = events.filter(({ message }) => message?.kind === 'heartbeat');
-  const quietEvents = heartbeatEvents.filter((event) => noteOf(event) === '' && !eventsWithOtherMessages.has(event.id));
+  const quietEvents = heartbeatEvents.filter(
+    (event) => noteOf(event) === '' && !eventsSendingMoreThanSuccess.has(event.id),
+  );
   const quietEventIds = new Set(quietEvents.map(({ id }) => id));
   const quietHeartbeats = new Set(quietEvents.map(({ message }) => message));
   return (message: SequenceMessage): boolean => {
     const { kind, fate, sendEventId } = message;
     if (kind === 'heartbeat') return fate !== 'inFlight' && !quietHeartbeats.has(message);
+    // A successful reply is also hidden if it was sent before the range, where `start.events` is the first event's id.
     return kind !== 'appendEntriesSuccess' || (sendEventId >= start.events && !quietEventIds.has(sendEventId));
   };
 }

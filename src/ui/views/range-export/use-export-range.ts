@@ -11,21 +11,28 @@ import { rangeExportText } from './text.ts';
 
 const fitsAlways: FitsExport = () => true;
 
-/** `range` is null while a field is invalid, and until the default is known. `fits` must keep its identity. */
-export function useExportRange(fits: FitsExport = fitsAlways) {
+/**
+ * The returned `range` is null while a field is invalid, and until the suggested default is known. `fitsFormat` says
+ * whether events are within the export format's limits, and must be the same function on every render.
+ */
+export function useExportRange(fitsFormat: FitsExport = fitsAlways) {
   const [{ clock, recordedEnd }] = useState(useStore.getState);
   const [texts, setTexts] = useState<TimeRangeTexts | null>(null);
   const [suggestedEnd, setSuggestedEnd] = useState(0);
   useEffect(() => {
-    void suggestRange(clock, recordedEnd.now, fits, actions.fetchRangeData).then((suggested) => {
+    void suggestRange(clock, recordedEnd.now, fitsFormat, actions.fetchRangeData).then((suggested) => {
       setSuggestedEnd(suggested.to);
       // Whatever the user has typed in the meantime takes precedence.
       setTexts((typed) => typed ?? textsOf(suggested));
     });
-  }, [clock, recordedEnd, fits]);
-  const end = useStore((state) => Math.max(state.recordedEnd.now, suggestedEnd));
+  }, [clock, recordedEnd, fitsFormat]);
+  const latestAllowedTime = useStore((state) => Math.max(state.recordedEnd.now, suggestedEnd));
   const shownTexts = texts ?? textsOf(rangesAtClock(clock, recordedEnd.now)[0]!);
-  const { range, problems } = parseTimeRange(shownTexts, end, rangeExportText.afterEnd(end));
+  const { range, problems } = parseTimeRange(
+    shownTexts,
+    latestAllowedTime,
+    rangeExportText.afterEnd(latestAllowedTime),
+  );
   return { range: texts && range, fields: { texts: shownTexts, problems, onChange: setTexts } };
 }
 

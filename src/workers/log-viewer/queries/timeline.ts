@@ -1,7 +1,7 @@
 /**
  * Summarizes a range of a run for the timeline. The size of the result depends on the width, and not on the run. An
- * observation is what one line of a log file says about one server, and is referred to by its position in the run. A
- * row is one server, and a mark is the symbol for an observation. `pinned` observations always get one.
+ * observation is what one line of a log file says about one server, and is referred to by its index in the run. The
+ * timeline has a row for each server, with a symbol (mark) for each sampled or `pinned` observation.
  */
 import type { LeaderlessPeriod } from '../../../log-analysis/timeline/types.ts';
 import { countWhile, partitionPoint } from '../../../sim/util/binary-search.ts';
@@ -10,7 +10,9 @@ import { arrowsBetween } from './messages.ts';
 import type { RoleChange, RunIndex } from './run-index.ts';
 import { type AxisRange, MAX_ROWS, type RolePeriod, type RunTimeline, type TimelineQuery } from './types.ts';
 
-/** The range is divided into slots of this many pixels. A row has one mark and at most two periods in each slot. */
+/**
+ * The range is divided into slots of this many pixels. A row has one mark and at most two role periods in each slot.
+ */
 const SLOT_WIDTH = 4;
 /** In a large cluster the slots are wider, so that all rows together have at most this many. */
 const MAX_SLOTS = 2400;
@@ -24,49 +26,54 @@ export function summarizeRange(
   const { run, importanceRanks, partitions } = index;
   const { times } = run;
   const tracks = index.tracks.slice(0, MAX_ROWS);
-  const positionOf = (observation: number) => (axis === 'time' ? times[observation]! : observation);
+  const axisValueOf = (observation: number) => (axis === 'time' ? times[observation]! : observation);
   const slotSpan = (to - from) / Math.min(width / SLOT_WIDTH, MAX_SLOTS / tracks.length);
-  const slotOf = (observation: number) => Math.floor(positionOf(observation) / slotSpan);
-  const first = partitionPoint(0, times.length, (i) => positionOf(i) < from);
-  const end = partitionPoint(first, times.length, (i) => positionOf(i) <= to);
+  const slotOf = (observation: number) => Math.floor(axisValueOf(observation) / slotSpan);
+  const firstInRange = partitionPoint(0, times.length, (i) => axisValueOf(i) < from);
+  const firstAfterRange = partitionPoint(firstInRange, times.length, (i) => axisValueOf(i) <= to);
   const clip = (start: number, stop: number): AxisRange => ({ from: Math.max(from, start), to: Math.min(to, stop) });
 
   function periodsOf(roles: readonly RoleChange[]): RolePeriod[] {
-    const start = Math.max(0, countWhile(roles, ({ observation }) => observation < first) - 1);
-    const kept: RoleChange[] = [roles[start]!];
-    for (let i = start + 1; i < roles.length && roles[i]!.observation < end; i++) {
-      const [change, last, beforeLast] = [roles[i]!, kept.at(-1)!, kept.at(-2)];
+    const start = Math.max(0, countWhile(roles, ({ observation }) => observation < firstInRange) - 1);
+    const shownChanges: RoleChange[] = [roles[start]!];
+    for (let i = start + 1; i < roles.length && roles[i]!.observation < firstAfterRange; i++) {
+      const [change, last, beforeLast] = [roles[i]!, shownChanges.at(-1)!, shownChanges.at(-2)];
       const slot = slotOf(change.observation);
-      // The last change in a slot decides what follows it, but a leader stays visible however briefly it led.
+      // A change replaces the previous one in the same slot, but a leader stays visible however briefly it led.
       const keepsLast =
         !beforeLast ||
         slotOf(last.observation) !== slot ||
-        (last.role === 'leader' && (kept.length === 2 || slotOf(beforeLast.observation) !== slot));
-      kept[kept.length - (keepsLast ? 0 : 1)] = change;
+        (last.role === 'leader' && (shownChanges.length === 2 || slotOf(beforeLast.observation) !== slot));
+      shownChanges[shownChanges.length - (keepsLast ? 0 : 1)] = change;
     }
-    return kept.map(({ observation, ...state }, i) => ({
+    return shownChanges.map(({ observation, ...state }, i) => ({
       ...state,
-      ...clip(positionOf(observation), i + 1 < kept.length ? positionOf(kept[i + 1]!.observation) : to),
+      ...clip(
+        axisValueOf(observation),
+        i + 1 < shownChanges.length ? axisValueOf(shownChanges[i + 1]!.observation) : to,
+      ),
     }));
   }
 
   /** Returns the most important of a server's observations in each slot. */
   function sample(observations: readonly number[]): number[] {
-    const kept: number[] = [];
-    for (let i = countWhile(observations, (observation) => observation < first); i < observations.length; i++) {
-      const [observation, last] = [observations[i]!, kept.at(-1)];
-      if (observation >= end) break;
-      if (last === undefined || slotOf(last) !== slotOf(observation)) kept.push(observation);
-      else if (importanceRanks[observation]! <= importanceRanks[last]!) kept[kept.length - 1] = observation;
+    // A lower rank is more important.
+    const bestPerSlot: number[] = [];
+    for (let i = countWhile(observations, (observation) => observation < firstInRange); i < observations.length; i++) {
+      const [observation, last] = [observations[i]!, bestPerSlot.at(-1)];
+      if (observation >= firstAfterRange) break;
+      if (last === undefined || slotOf(last) !== slotOf(observation)) bestPerSlot.push(observation);
+      else if (importanceRanks[observation]! <= importanceRanks[last]!)
+        bestPerSlot[bestPerSlot.length - 1] = observation;
     }
-    return kept;
+    return bestPerSlot;
   }
 
-  const positionOfTime = (time: number) =>
+  const axisValueOfTime = (time: number) =>
     axis === 'time' ? time : partitionPoint(0, times.length, (i) => times[i]! < time);
   const leaderless: AxisRange[] = [];
   for (const period of leaderlessPeriods) {
-    const range = clip(positionOfTime(period.start), period.isOpen ? to : positionOfTime(period.end));
+    const range = clip(axisValueOfTime(period.start), period.isOpen ? to : axisValueOfTime(period.end));
     const last = leaderless.at(-1);
     if (range.to <= range.from) continue;
     if (last && range.from - last.to < slotSpan) leaderless[leaderless.length - 1] = { from: last.from, to: range.to };
@@ -75,7 +82,7 @@ export function summarizeRange(
 
   const sampled = tracks.flatMap(({ observations }) => sample(observations));
   const observations = new Set([
-    ...pinned.filter((observation) => observation >= first && observation < end),
+    ...pinned.filter((observation) => observation >= firstInRange && observation < firstAfterRange),
     ...sampled.sort((a, b) => importanceRanks[a]! - importanceRanks[b]! || b - a),
   ]);
   return {
@@ -86,9 +93,9 @@ export function summarizeRange(
     partitions: partitions
       .map(({ observation, sides }, i) => ({
         sides,
-        ...clip(positionOf(observation), partitions[i + 1] ? positionOf(partitions[i + 1]!.observation) : to),
+        ...clip(axisValueOf(observation), partitions[i + 1] ? axisValueOf(partitions[i + 1]!.observation) : to),
       }))
       .filter((partition) => partition.sides.length > 0 && partition.to - partition.from > slotSpan / SLOT_WIDTH),
-    messages: index.sends.size === 0 ? [] : arrowsBetween(index, first, end, positionOf),
+    messages: index.sends.size === 0 ? [] : arrowsBetween(index, firstInRange, firstAfterRange, axisValueOf),
   };
 }

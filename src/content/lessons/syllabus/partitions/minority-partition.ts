@@ -1,7 +1,9 @@
 import type { Lesson } from '../../types.ts';
 import partitionRun from './minority-partition.json?raw';
 
-/** At `s1-takes` and `s3-takes`, that leader has appended a client's write. */
+/**
+ * The markers `s1-takes` and `s3-takes` name the points in the run at which S1 and S3 have appended a client's write.
+ */
 export const minorityPartition: Lesson = {
   id: 'minority-partition',
   topic: 'partitions',
@@ -15,7 +17,8 @@ export const minorityPartition: Lesson = {
     'Pause when two servers are labeled as leaders, and ask whether this is split brain. It would be split brain ' +
     'if both leaders could get conflicting writes committed. Watch for students who expect S1 to step down when S3 wins: no ' +
     'message from term 2 can reach S1. Allow seven minutes. Next: A deposed leader.',
-  // Unlike the library's scenario, whose commands are in released links, this run lets x=1 reach S2.
+  // This run differs from the built-in scenario of the same name in that x=1 reaches S2. That scenario can't change,
+  // because published links contain its commands.
   runs: { cut: { text: partitionRun } },
   steps: [
     {

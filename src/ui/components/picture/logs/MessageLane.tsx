@@ -29,30 +29,30 @@ const BADGE_RADIUS = 17;
  */
 export function MessageLane({ message, checks, columns, y, height }: MessageLaneProps) {
   if (message.status === 'delivered') {
-    const shown = checks.filter(({ prevLogIndex }) => hasColumn(columns, prevLogIndex));
-    if (shown.length === 0 || !showsConsistencyChecks(message)) return null;
-    const results = new Map(shown.map(({ prevLogIndex, hasPassed }) => [prevLogIndex, hasPassed]));
-    const xs = [...results.keys()].map((index) => columnCenter(columns, index));
+    const visibleChecks = checks.filter(({ prevLogIndex }) => hasColumn(columns, prevLogIndex));
+    if (visibleChecks.length === 0 || !showsConsistencyChecks(message)) return null;
+    const hasPassedByIndex = new Map(visibleChecks.map(({ prevLogIndex, hasPassed }) => [prevLogIndex, hasPassed]));
+    const badgeXs = [...hasPassedByIndex.keys()].map((index) => columnCenter(columns, index));
     return (
       <>
-        {[...results.values()].map((hasPassed, i) => (
+        {[...hasPassedByIndex.values()].map((hasPassed, i) => (
           <g key={i}>
-            {i > 0 && xs[i - 1]! - xs[i]! > 1.5 * columns.pitch && (
+            {i > 0 && badgeXs[i - 1]! - badgeXs[i]! > 1.5 * columns.pitch && (
               <Arrow
-                from={{ x: xs[i - 1]! - BADGE_RADIUS, y }}
-                to={{ x: xs[i]! + BADGE_RADIUS + 3, y }}
+                from={{ x: badgeXs[i - 1]! - BADGE_RADIUS, y }}
+                to={{ x: badgeXs[i]! + BADGE_RADIUS + 3, y }}
                 thickness={3}
                 tone="muted"
               />
             )}
-            <circle className={styles.checkBadge} cx={xs[i]} cy={y} r={BADGE_RADIUS} />
-            <PictureTickOrCross kind={hasPassed ? 'tick' : 'cross'} x={xs[i]!} y={y} size={22} />
+            <circle className={styles.checkBadge} cx={badgeXs[i]} cy={y} r={BADGE_RADIUS} />
+            <PictureTickOrCross kind={hasPassed ? 'tick' : 'cross'} x={badgeXs[i]!} y={y} size={22} />
           </g>
         ))}
         <LaneLabel
-          text={results.size === 1 ? 'consistency check' : 'consistency checks'}
-          start={Math.min(...xs) - BADGE_RADIUS}
-          end={Math.max(...xs) + BADGE_RADIUS}
+          text={hasPassedByIndex.size === 1 ? 'consistency check' : 'consistency checks'}
+          start={Math.min(...badgeXs) - BADGE_RADIUS}
+          end={Math.max(...badgeXs) + BADGE_RADIUS}
           {...{ columns, y }}
         />
       </>
@@ -84,7 +84,7 @@ export function MessageLane({ message, checks, columns, y, height }: MessageLane
 
 interface LaneLabelProps extends Pick<MessageLaneProps, 'columns' | 'y'> {
   readonly text: string;
-  /** The extent of the marks that the label names. */
+  /** The left and right x of the entries or check results that the label names. */
   readonly start: number;
   readonly end: number;
 }

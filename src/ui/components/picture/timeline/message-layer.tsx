@@ -28,7 +28,7 @@ const IN_FLIGHT_WIDTH = 36;
 const REPEAT_DISTANCE = 320;
 /** The cross of a blocked message stays this far from the middle of the partition's hatched band, which has a label. */
 const CROSS_CLEARANCE = 22;
-const WRAP_WIDTH = 220;
+const LABEL_WRAP_WIDTH = 220;
 /** More arrows than this are drawn thinner. */
 const MAX_THICK_ARROWS = 16;
 const ARROW_SIZES = { normal: { thickness: 3.5, crossSize: 24 }, dense: { thickness: 2, crossSize: 18 } };
@@ -39,7 +39,10 @@ const MIN_DISTANCE_FROM_ROW = 3;
 /** The places of a lost message's cross, as fractions of its arrow. */
 const NEAR_SENDER = 0.1;
 const NEAR_RECEIVER = 0.85;
-/** The cross for a band right next to the sender's row would be before the arrow's start, by up to this fraction. */
+/**
+ * If a partition's band is right next to the sender's row, the cross in front of it falls before the arrow's start. The
+ * band still counts as blocking the message, down to this fraction of the arrow.
+ */
 const MIN_BAND_FRACTION = -0.2;
 /** Just short of the middle between two rows, as a fraction of their distance. */
 const MIDDLE_OF_GAP = 0.45;
@@ -108,15 +111,15 @@ function arrowOf(plot: TimelinePlot, message: TimedMessage, obstacles: readonly 
   );
   if (fromY === undefined || toY === undefined) return null;
   const direction = Math.sign(toY - fromY);
-  const edgeOf = (pointX: number, y: number, side: number): Point => {
+  const pointAtEdge = (pointX: number, y: number, side: number): Point => {
     const covering = obstacles.filter(
       (box) =>
         box.left - OBSTACLE_MARGIN <= pointX && pointX <= box.right + OBSTACLE_MARGIN && box.top < y && y < box.bottom,
     );
     return { x: pointX, y: y + side * Math.max(MIN_DISTANCE_FROM_ROW, ...covering.map(({ bottom }) => bottom - y)) };
   };
-  const from = edgeOf(x(message.sent), fromY, direction);
-  const to = edgeOf(message.ended ? x(message.ended) : x(timeline.now) + IN_FLIGHT_WIDTH, toY, -direction);
+  const from = pointAtEdge(x(message.sent), fromY, direction);
+  const to = pointAtEdge(message.ended ? x(message.ended) : x(timeline.now) + IN_FLIGHT_WIDTH, toY, -direction);
   if (message.status !== 'lost') return { message, from, to };
   return { message, from, to: pointBetween(from, to, lossFraction(plot, { message, from, to }, direction)) };
 }
@@ -132,8 +135,8 @@ function lossFraction(plot: TimelinePlot, { message, from, to }: MessageArrow, d
     if (bandFractions.length > 0) return Math.max(NEAR_SENDER, Math.min(...bandFractions));
   }
   // The cross goes between two rows, because on a row it would look like an arrival.
-  const firstGap = Math.min(0.5, (MIDDLE_OF_GAP * plot.serverPitch) / Math.abs(height));
-  return message.to === CLIENT_ENDPOINT ? firstGap : 1 - firstGap;
+  const fractionToFirstGap = Math.min(0.5, (MIDDLE_OF_GAP * plot.serverPitch) / Math.abs(height));
+  return message.to === CLIENT_ENDPOINT ? fractionToFirstGap : 1 - fractionToFirstGap;
 }
 
 /** Returns the y of each partition's band that exists while the message is in flight. */
@@ -144,7 +147,7 @@ function bandYsDuring(plot: TimelinePlot, { sent, ended }: TimedMessage): readon
     .flatMap((faults) => partitionBorders(faults, plot.serverIds).map((row) => bandYBelow(plot, row)));
 }
 
-const linesOf = (message: TimedMessage): readonly string[] => {
+const labelLinesOf = (message: TimedMessage): readonly string[] => {
   const [name, ...fields] = messageLines(message);
   return [message.status === 'lost' && message.client !== undefined ? `${name} (lost)` : name!, ...fields];
 };
@@ -158,7 +161,7 @@ function groupArrows(arrows: readonly MessageArrow[]): readonly (readonly Messag
       const isNear =
         arrow.from.x - first!.from.x < REPEAT_DISTANCE || kind === 'heartbeat' || kind === 'appendEntriesSuccess';
       const isSame = first!.message.term === term && first!.message.client === client;
-      return isNear && isSame && linesOf(first!.message).join() === linesOf(arrow.message).join();
+      return isNear && isSame && labelLinesOf(first!.message).join() === labelLinesOf(arrow.message).join();
     });
     if (group) group.push(arrow);
     else groups.push([arrow]);
@@ -168,12 +171,12 @@ function groupArrows(arrows: readonly MessageArrow[]): readonly (readonly Messag
 
 function labelOf({ serverPitch }: TimelinePlot, group: readonly MessageArrow[]): TimelineLabel {
   const { message } = group[0]!;
-  const lines = linesOf(message);
+  const lines = labelLinesOf(message);
   return {
     texts: [
       lines,
       [lines.join(', ')],
-      lines.flatMap((line) => wrapText(line, WRAP_WIDTH, MIN_TEXT_SIZE, true)),
+      lines.flatMap((line) => wrapText(line, LABEL_WRAP_WIDTH, MIN_TEXT_SIZE, true)),
       lines.slice(0, 1),
     ],
     // A response is labeled near its client, where there are fewer other messages.

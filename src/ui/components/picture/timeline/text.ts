@@ -63,6 +63,7 @@ export const withServerName = (server: number, label: string): string =>
 
 export const FAULT_LABELS = { crash: 'Crashed', restart: 'Restarted', pause: 'Paused', resume: 'Resumed' } as const;
 
+/** Returns alternative labels for a running timer, longest first. `isCutShort` means that a crash ended it. */
 export function timerLabels({ kind, at, until, isCutShort }: TimerPeriod): readonly string[] {
   if (isCutShort) return ['Ignores RequestVote until it crashes', 'Ignores RequestVote'];
   const length = formatDuration(until - at);
@@ -71,6 +72,7 @@ export function timerLabels({ kind, at, until, isCutShort }: TimerPeriod): reado
     : [`Election timeout: ${length}`, `Timeout: ${length}`, length];
 }
 
+/** Returns the two lines of the label for a server's clock speed. `clockRate` is a percentage. */
 export function clockLines({ clockRate }: ServerState, isShort: boolean): readonly string[] {
   if (isShort) return ['Clock', `${clockRate ?? 100}%`];
   return clockRate === undefined ? ['Accurate', 'clock'] : ['Clock at', `${clockRate}% speed`];
@@ -120,7 +122,7 @@ export function describeTimeline(
     ...linkFaults.map((faults) => timelineText.mark(linkFaultLabels(faults)[0]!, faults.from.at)),
     ...leases.map(({ server, at, until }) => timelineText.lease(server, at, until)),
     ...messages.slice(-MAX_DESCRIBED_MESSAGES).map((message) => `${describeMessage(message)}.`),
-    ...operations.map((bar) => `${operationSentence(bar)}, ${operationTimesText(bar)}.`),
-    ...conclusions.map((verdict) => `${verdict}.`),
+    ...operations.map((operation) => `${operationSentence(operation)}, ${operationTimesText(operation)}.`),
+    ...conclusions.map((conclusion) => `${conclusion}.`),
   ].join(' ');
 }

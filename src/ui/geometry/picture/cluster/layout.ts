@@ -30,7 +30,7 @@ const MIN_HEIGHT_FOR_CLIENTS_ABOVE_ROW = 300;
 const MIN_HEIGHT_FOR_LABELS_BELOW = 380;
 const MIN_RADIUS = 20;
 /** The width that a server and its term number need in a row or a grid. */
-const MIN_CELL_WITH_TERM = 78;
+const MIN_CELL_SIZE_WITH_TERM = 78;
 
 /** A ring with more servers needs more height, and has smaller symbols. */
 const RING_SIZES = [
@@ -51,7 +51,7 @@ export function layOutCluster(serverCount: number, width: number, height: number
     hasClients && height < MIN_HEIGHT_FOR_CLIENTS_ABOVE_ROW
       ? width - 2 * (margin + CLIENT_SIZE.width + 16)
       : width - 2 * margin;
-  const fitsInRow = rowWidth / serverCount >= MIN_CELL_WITH_TERM;
+  const fitsInRow = rowWidth / serverCount >= MIN_CELL_SIZE_WITH_TERM;
   if (serverCount < 3 || (height < MIN_RING_HEIGHT && fitsInRow))
     return { ...shared, ...row(serverCount, rowWidth, shared.center) };
   if (height < ringSizeFor(serverCount).minHeight) return { ...shared, ...grid(serverCount, frame) };
@@ -93,7 +93,7 @@ function grid(serverCount: number, { left, top, right, bottom }: Box): Arrangeme
   const rows = Math.max(1, Math.round(Math.sqrt((serverCount * height) / width)));
   const columns = Math.ceil(serverCount / rows);
   const [cellWidth, cellHeight] = [width / columns, height / rows];
-  const hasRoomForTerms = cellWidth >= MIN_CELL_WITH_TERM + 12 && cellHeight >= MIN_CELL_WITH_TERM + 12;
+  const hasRoomForTerms = cellWidth >= MIN_CELL_SIZE_WITH_TERM + 12 && cellHeight >= MIN_CELL_SIZE_WITH_TERM + 12;
   const positions = range(serverCount).map((i) => ({
     x: left + cellWidth * ((i % columns) + 0.5),
     y: top + cellHeight * (Math.floor(i / columns) + 0.5),
@@ -102,7 +102,9 @@ function grid(serverCount: number, { left, top, right, bottom }: Box): Arrangeme
   return { shape: 'grid', radius, positions, hasRoomForTerms };
 }
 
-/** Clients sit in the corners: C1 at the top left, C2 at the top right, and the next two at the bottom. */
+/**
+ * Clients sit in the corners. `corner` is 0 for top left, 1 for top right, 2 for bottom left and 3 for bottom right.
+ */
 export function clientPosition({ frame }: ClusterLayout, corner: number): Point {
   const [insetX, insetY] = [CLIENT_SIZE.width / 2 + 4, CLIENT_SIZE.height / 2 + 0.03 * frame.bottom];
   return {

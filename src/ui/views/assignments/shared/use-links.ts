@@ -3,7 +3,7 @@ import { readAssignmentLink, writeAssignmentLink } from '../../../../formats/ass
 import type { Assignment } from '../../../../formats/assignment/types.ts';
 import { useLatestResult } from './use-latest-result.ts';
 
-/** Returns the part of the link for students after `#`, or null while it is being built. */
+/** Returns the link with which students open the assignment, from after its `#`, or null while it is being built. */
 export function useStudentLink(assignment: Assignment): string | null {
   const write = useCallback(async () => (await writeAssignmentLink(assignment)).slice(1), [assignment]);
   return useLatestResult(write) ?? null;

@@ -22,11 +22,11 @@ import { CLIENT_ENDPOINT } from '../../../geometry/server-ids.ts';
 import type { ClusterViewLayout } from '../layout/cluster-layout.ts';
 import type { LinkFaultArrow } from '../network/link-fault-arrows.ts';
 
-type Pair = readonly [number, number];
+type LinkEnds = readonly [number, number];
 
 export interface FaultGroup {
   /** The affected links. For a client, each pair is the client id and a server id. */
-  readonly links: readonly Pair[];
+  readonly links: readonly LinkEnds[];
   readonly kind: 'partition' | 'link' | 'degraded' | 'client';
   /** Whether this is the only fault in the network. */
   readonly isOnlyFault: boolean;
@@ -41,7 +41,7 @@ const GAP = 4;
 const AMPLE_CLEARANCE = 40;
 /** Covering a link costs as much as this many pixels of clearance. */
 const CROSSED_LINK_COST = 50;
-const DISTANCES_FROM_MARK = [GAP, 24, 44, 64];
+const DISTANCES_FROM_FAULT = [GAP, 24, 44, 64];
 
 interface Size {
   readonly width: number;
@@ -69,12 +69,15 @@ export function groupFaults(
       clusterLayout,
       faultGroups.map(({ buttonBox }) => buttonBox),
     );
-  /** Moves away from the marks until there is room, because a client's links start in a crowded corner. */
-  const bestButtonBoxNear = (marks: readonly Box[]) =>
-    DISTANCES_FROM_MARK.map((gap) => bestButtonBox(marks.flatMap((box) => positionsAround(box, size, gap)))).find(
+  /**
+   * Moves away from the faults' labels or stop signs until there is room, because a client's links start in a crowded
+   * corner.
+   */
+  const bestButtonBoxNear = (faultBoxes: readonly Box[]) =>
+    DISTANCES_FROM_FAULT.map((gap) => bestButtonBox(faultBoxes.flatMap((box) => positionsAround(box, size, gap)))).find(
       Boolean,
     );
-  const add = (kind: FaultGroup['kind'], affectedLinks: readonly Pair[], buttonBox: Box | undefined) => {
+  const add = (kind: FaultGroup['kind'], affectedLinks: readonly LinkEnds[], buttonBox: Box | undefined) => {
     if (buttonBox)
       faultGroups.push({
         links: affectedLinks,
@@ -110,7 +113,7 @@ export function groupFaults(
 }
 
 /** Returns candidate positions next to a link's stop sign that don't cover it. */
-function positionsAtLink([a, b]: Pair, { links }: ClusterViewLayout, size: Size): Point[] {
+function positionsAtLink([a, b]: LinkEnds, { links }: ClusterViewLayout, size: Size): Point[] {
   const stop = links.find(({ from, to }) => (from === a && to === b) || (from === b && to === a))?.stopSign;
   if (!stop) return [];
   const { x, y } = stop;
@@ -144,16 +147,18 @@ function bestPosition(
   otherButtons: readonly Box[],
 ) {
   const { frame, positions, ring, occupiedBoxes, links } = clusterLayout;
+  // `positions` is indexed by server id, so its first item is unused.
+  const serverCenters = positions.slice(1);
   const boxes = centers.map((center) => boxAround(center, size));
   const freeBoxes = boxes.filter(
     (box) =>
       boxContains(frame, box) &&
       [...occupiedBoxes, ...otherButtons].every((other) => !boxesOverlap(box, other)) &&
       links.every(({ stopSign }) => !stopSign || distanceToBox(stopSign, box) > STOP_SIGN_RADIUS) &&
-      positions.slice(1).every((p) => distanceToBox(p, box) > ring.serverRadius * SERVER_CLEARANCE_RADII * 0.9),
+      serverCenters.every((p) => distanceToBox(p, box) > ring.serverRadius * SERVER_CLEARANCE_RADII * 0.9),
   );
   return greatest(freeBoxes, (box) => {
-    const clearance = Math.min(AMPLE_CLEARANCE, ...positions.slice(1).map((p) => distanceToBox(p, box)));
+    const clearance = Math.min(AMPLE_CLEARANCE, ...serverCenters.map((p) => distanceToBox(p, box)));
     return clearance - CROSSED_LINK_COST * links.filter(({ a, b }) => segmentIntersectsBox(a, b, box, GAP)).length;
   });
 }

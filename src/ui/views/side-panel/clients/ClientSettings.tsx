@@ -29,24 +29,24 @@ const OPTIONS = catalog.options.filter(({ group }) => group === 'clients');
 export function ClientSettings() {
   const network = useStore((state) => state.network);
   const disabledRules = useStore((state) => state.disabledRules);
-  const anchor = usePanelAnchor('clients');
+  const scrollTargetRef = usePanelAnchor('clients');
   const [chosenClient, setChosenClient] = useState(ALL_CLIENTS);
   const hasSeveralClients = network.clients.length > 1;
   const targetClient = hasSeveralClients && chosenClient <= network.clients.length ? chosenClient : ALL_CLIENTS;
   // A client's own values override the shared ones.
   const values = { ...network.settings, ...network.clients[targetClient - 1]?.settings };
-  const notes = settingNotes(network);
+  const effectNotes = settingNotes(network);
   const renderRow = (setting: SettingDefinition) => (
     <SettingRow
       key={setting.id}
       setting={setting}
       client={setting.scope === 'eachClient' ? targetClient : ALL_CLIENTS}
       value={values[setting.id]}
-      effectNote={notes[setting.id] ?? ''}
+      effectNote={effectNotes[setting.id] ?? ''}
     />
   );
   return (
-    <div ref={anchor} className={styles.settings}>
+    <div ref={scrollTargetRef} className={styles.settings}>
       <PanelSection title={labels.clients}>
         {renderRow(CLIENT_COUNT_SETTING!)}
         {hasSeveralClients && (
