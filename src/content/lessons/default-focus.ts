@@ -15,7 +15,7 @@ import type { Run } from '../../sim/index.ts';
 
 /** What all pictures of one scenario have in common. */
 export interface ScenarioTraits {
-  /** The view of a step whose text calls for no other. */
+  /** The view to use unless the step's text suggests a different one. */
   readonly mainView: 'cluster' | 'logs' | 'timeline';
   /** The servers that any step names. */
   readonly servers: readonly number[];
@@ -49,7 +49,7 @@ type Cues<Value> = readonly (readonly [pattern: RegExp, value: Value])[];
 export const ABOUT_LOGS =
   /\blogs?\b|\bentr(y|ies)\b|commit|\b(store|append|execute)[sd]?\b|\bappl(y|ies|ied)\b|snapshot/i;
 const ABOUT_LOG_CONTENTS = /\blogs?\b(?! Matching)|\bentr(y|ies)\b/i;
-/** The logs and the timeline can draw a partition, but not single links. */
+/** Text about single links needs the cluster view, because the logs and the timeline can draw only a partition. */
 const ABOUT_NETWORK_LINKS = /\blinks?\b(?! between C)|(?<!’s )one-way|\breach only|(cannot|do not|no longer) reach/i;
 const ABOUT_TIME =
   /\bseconds?\b(?! (round|time|rejection))|\d ms\b|after another|repeat|\bkeeps? \w+ing|(many|\d+) elections/i;
@@ -104,7 +104,7 @@ export function defaultFocus(note: string, question: string, traits: ScenarioTra
     clients: showsClients ? traits.clients : [],
     messages: messagesIn(note, views),
     entries: capturedNumbers(/\b(?:entry|index) (\d{1,9})\b/gi, note).map((index) => ({ index })),
-    // A field that only the last sentence of the question names could be its answer.
+    // Ignore the question's last sentence, because showing a field that only it names could reveal the answer.
     fields: valuesCuedBy(FIELD_CUES, `${note} ${question.replace(/[^.]*$/, '')}`),
   };
   return { views, ...Object.fromEntries(Object.entries(lists).filter(([, list]) => list.length > 0)) };
@@ -139,7 +139,7 @@ function messagesIn(note: string, views: readonly FocusView[]): readonly Message
   const requests = valuesCuedBy(MESSAGE_CUES, note);
   const [, sender] = SENDER.exec(note) ?? [];
   if (sender !== undefined) return requests.map((type) => ({ type, from: Number(sender) }));
-  // The logs show the result of a request next to its arrow.
+  // The logs view needs no replies, because it shows the result of a request next to the request's arrow.
   const showsReplies = REPLY_CUE.test(note) && !views.includes('logs');
   const replies = showsReplies ? requests.flatMap((type) => REPLY_TYPES[type] ?? []) : [];
   const [first, second, third] = capturedNumbers(SERVER_NAME, note);

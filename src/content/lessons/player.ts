@@ -35,7 +35,7 @@ export interface LessonPosition {
 }
 
 export type LessonEvent =
-  /** The run has reached the target from `playbackTargetFor`. Slides skip the question about what the student saw. */
+  /** The run has reached the target from `playbackTargetFor`. A lesson shown as slides sets `skipsObservation`. */
   | { readonly kind: 'playbackArrived'; readonly skipsObservation?: boolean }
   | { readonly kind: 'continue' }
   /** The student submits an answer, which can't be changed afterward. */
@@ -50,7 +50,9 @@ export interface PlaybackTarget {
   readonly runName: string;
   /** The destination, or null to stay at the current moment. */
   readonly toMarker: RunMarker | null;
-  /** `playAndLinger` plays to the deciding event of a question, and lingers on that event even if it is a routine one. */
+  /**
+   * `playAndLinger` plays to the deciding event of a question, and lingers on that event even if it is a routine one.
+   */
   readonly mode: 'play' | 'playAndLinger' | 'slowReplay' | 'jump';
   /** The starting point, or null to start at the current moment. */
   readonly fromMarker: RunMarker | null;
@@ -103,8 +105,8 @@ function phaseAfterArriving(
     case 'movingToStep':
       return question !== undefined ? 'asking' : task !== undefined ? 'doingTask' : 'reading';
     case 'playingOutcome':
-      // A student who was right has seen the expected outcome. A class poll has no grade, because some students were
-      // wrong.
+      // A student who was right has seen the expected outcome. A class poll has no single answer to grade, so it
+      // is treated like a wrong answer.
       return skipsObservation || question!.observationQuestion === null || gradeAnswer(step, answer)?.isCorrect
         ? 'explaining'
         : 'askingWhatHappened';

@@ -1,4 +1,7 @@
-/** Finds the top-level objects of a JSON or EDN text, whether they follow each other or are items of one list. */
+/**
+ * Finds the top-level objects of a JSON or EDN (Clojure's data format) text, whether they follow each other or are
+ * items of one list.
+ */
 import { COMMENT } from './syntax.ts';
 import { BadRecordError, type SourceSpan } from './types.ts';
 
@@ -43,6 +46,7 @@ export function* findRecords(text: string, syntax: 'json' | 'edn'): Generator<So
     } else if (separatorPattern.test(text)) {
       offset = separatorPattern.lastIndex;
     } else if (syntax === 'edn' && text.startsWith('#_', offset)) {
+      // In EDN, `#_` comments out the next value.
       discardNext = true;
       offset += 2;
     } else if (openListSpan === null && !discardNext && character in CLOSERS) {

@@ -1,7 +1,7 @@
 /**
  * Undo and redo. If anything happened after an undone command, that part of the run stays as a branch. Redo swaps the
  * two branches back, so neither operation loses recorded events. A branch is an alternative continuation of a run.
- * Under the manual clock, nothing happens until the user picks the next event.
+ * A replay is a branch that reruns it with a rule or option turned on, or that plays a model checker counterexample.
  */
 import { forkHistory, dropCaches } from '../record/fork.ts';
 import type { History } from '../record/history.ts';
@@ -66,18 +66,18 @@ export function undo(branches: Branches): boolean {
   const command = world.run.commands[world.nextCommandIndex - 1];
   if (command === undefined) return false;
   const id = commandEvents[world.nextCommandIndex - 1]!;
-  const owner = branchOfEvent(branches, currentBranch, id);
-  const after = momentAfterCommand(owner.history, id);
-  const entry = { kind: 'command', command, shown: currentBranch.id, momentAfterCommand: after } as const;
+  const owningBranch = branchOfEvent(branches, currentBranch, id);
+  const afterCommand = momentAfterCommand(owningBranch.history, id);
+  const entry = { kind: 'command', command, shown: currentBranch.id, momentAfterCommand: afterCommand } as const;
   const undoneCommand =
-    owner.firstCommand === command
-      ? returnToParent(branches, owner, {
+    owningBranch.firstCommand === command
+      ? returnToParent(branches, owningBranch, {
           ...entry,
-          undoneBranch: owner,
+          undoneBranch: owningBranch,
           branchWithoutCommand: NO_BRANCH,
           mergedSibling: null,
         })
-      : splitOffCommand(branches, owner, entry, id);
+      : splitOffCommand(branches, owningBranch, entry, id);
   if (undoneCommand === null) return false;
   branches.redoStack = [...branches.redoStack, undoneCommand];
   return true;
@@ -143,22 +143,22 @@ function splitOffCommand(
   const siblingBranch = branches.list.find(
     ({ parent, firstCommand, fork }) => parent === branch.id && firstCommand === null && fork.events === id,
   );
-  const isListed = isWorthKeeping(branches, branch, entry.momentAfterCommand, before);
-  if (isListed && siblingBranch === undefined && isAtBranchLimit(branches)) return null;
+  const keepsUndoneBranch = isWorthKeeping(branches, branch, entry.momentAfterCommand, before);
+  if (keepsUndoneBranch && siblingBranch === undefined && isAtBranchLimit(branches)) return null;
   const history = siblingBranch?.history ?? forkWithoutCommand(branch.history, id);
   const undoneBranch: Branch = {
-    id: isListed ? branches.nextId++ : NO_BRANCH,
+    id: keepsUndoneBranch ? branches.nextId++ : NO_BRANCH,
     name: '',
     parent: branch.id,
     fork: before,
     firstCommand: entry.command,
     history: branch.history,
   };
-  if (isListed) reparentChildren(branches, branch.id, undoneBranch.id, before);
+  if (keepsUndoneBranch) reparentChildren(branches, branch.id, undoneBranch.id, before);
   if (siblingBranch !== undefined) mergeBranch(branches, siblingBranch.id, branch.id);
   replaceBranch(branches, { ...branch, history });
   dropCaches(undoneBranch.history);
-  if (isListed) addToList(branches, undoneBranch);
+  if (keepsUndoneBranch) addToList(branches, undoneBranch);
   branches.shownId = branch.id;
   seek(history, before);
   return { ...entry, undoneBranch, branchWithoutCommand: branch.id, mergedSibling: siblingBranch ?? null };
@@ -218,7 +218,10 @@ function branchOfEvent(branches: Branches, branch: Branch, id: EventId): Branch 
   return parent !== undefined && id < branch.fork.events ? branchOfEvent(branches, parent, id) : branch;
 }
 
-/** The manual clock advances only for commands, so undoing a command also reverts that time step. */
+/**
+ * With the manual clock, where the user picks each event, time advances only for commands. So undoing a command also
+ * reverts that time step.
+ */
 function momentBeforeCommand(history: History, id: EventId): Moment {
   const { isClockManual, now } = worldAt(history, afterEvents(id));
   return { events: id, now: isClockManual ? now : eventById(history, id)!.at };
@@ -244,11 +247,15 @@ function momentAfterCommand(history: History, id: EventId): Moment {
 }
 
 /**
- * Whether the branch is worth keeping: it has events after `moment`, pending commands, or children that fork after
- * `before`.
+ * Whether the branch has events after `eventsAfter`, pending commands, or children that fork after `forksAfter`.
  */
-function isWorthKeeping({ list }: Branches, { id, history }: Branch, moment: Moment, before = moment): boolean {
+function isWorthKeeping(
+  { list }: Branches,
+  { id, history }: Branch,
+  eventsAfter: Moment,
+  forksAfter = eventsAfter,
+): boolean {
   const { end } = history;
-  const hasLaterContent = end.events > moment.events || end.nextCommandIndex < end.run.commands.length;
-  return hasLaterContent || list.some(({ parent, fork }) => parent === id && isBefore(before, fork));
+  const hasLaterContent = end.events > eventsAfter.events || end.nextCommandIndex < end.run.commands.length;
+  return hasLaterContent || list.some(({ parent, fork }) => parent === id && isBefore(forksAfter, fork));
 }

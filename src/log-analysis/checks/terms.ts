@@ -32,6 +32,7 @@ export function checkTermNeverDecreases(context: CheckContext): void {
     return termAt(position) === 0 && (ranLongEnough || (lastPanicPositions.get(server) ?? 0) > position);
   }
 
+  /** A crash could explain the loss of an unsaved term, so that is reported only if the log shows restarts. */
   function reportDecrease(history: TermHistory, position: number): void {
     const { server, term = 0, event } = run.observations[position]!;
     const { lastPosition, savedPosition } = history;

@@ -19,8 +19,8 @@ export function createStateReducer({
   // PreVote and follower reads need leaderId. Otherwise it only redirects clients, and a search sends
   // writes directly to a leader.
   const keepsLeaderId = options.preVote === true || readMode === 'follower';
-  // sentIndex normally just avoids resending entries, which heartbeats resend anyway. But it can affect which snapshot
-  // is sent.
+  // sentIndex is the last entry that the leader has sent to each follower. Normally it just avoids resending entries,
+  // which heartbeats resend anyway. But it can affect which snapshot is sent.
   const keepsSentIndex = Boolean(bounds.snapshots) || nodes.some(({ server }) => server.persistent.log.base.index > 0);
 
   function reducedRole({ persistent, volatile: { role } }: Server): Role {
@@ -29,7 +29,7 @@ export function createStateReducer({
     if (role.name !== 'leader')
       return { name: role.name, votes: role.votes.map((vote) => (vote === Vote.granted ? Vote.granted : Vote.none)) };
     const sentIndex = keepsSentIndex ? role.sentIndex : role.sentIndex.map(() => lastIndex(persistent.log));
-    // `pending` holds the client requests that await a response, which matter only if the query observes clients.
+    // `pending` holds the client requests that await a response, which matter only if the search checks responses.
     return createLeaderRole({ ...role, sentIndex }, observesClientResponses ? role.pending : [], leaderExtrasOf(role));
   }
 

@@ -1,10 +1,10 @@
-/** The text for a rule that delays a membership change. */
+/** The types of the texts that tell the user which rule a membership change is waiting for. */
 import type { MembershipChangeWait } from '../../history/index.ts';
 import type { Index, ServerId } from '../../raft/core/types.ts';
 import type { RichText } from './parts.ts';
 
 export interface ChangeWaitText {
-  /** The answer to "Why?". The wait's `index` is the entry that must be committed, or that new servers must reach. */
+  /** The text of the "Why?" panel. `wait.index` is the entry that must be committed, or that new servers must reach. */
   readonly explanation: (wait: MembershipChangeWait) => readonly RichText[];
   /** Set if the change has started, which means that its configuration entry is already in the log. */
   readonly hasStarted?: true;

@@ -7,8 +7,8 @@ import { sentenceOf, spokenSentence } from './event-sentence.ts';
 const MAX_LENGTH = 140;
 
 /**
- * Says what the event did, followed by `stateNote`, a sentence about the cluster's state. If there is no note, the
- * event's reason follows if it fits.
+ * Says what the event did, followed by `stateNote`, a sentence about the cluster's state. If `stateNote` is '', the
+ * reason for the event follows instead, provided that the text stays within `MAX_LENGTH`.
  */
 export function stepText(row: EventRow, stateNote: string): string {
   const sentence = sentenceOf(row);

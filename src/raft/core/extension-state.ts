@@ -9,9 +9,9 @@ import type { Snapshot } from './log.ts';
 export interface Configuration {
   /** The servers whose votes and replicas count. During joint consensus, these are the voters of C_new. */
   readonly voters: readonly ServerId[];
-  /** Rule JC-1: the voters of C_old during joint consensus. Empty otherwise. */
+  /** The voters of C_old during joint consensus. Empty otherwise. */
   readonly outgoing: readonly ServerId[];
-  /** LN-1: the servers that receive entries but do not count toward any majority. */
+  /** The servers that receive entries but do not count toward any majority. */
   readonly learners: readonly ServerId[];
 }
 
@@ -24,11 +24,11 @@ export type ReadMode = 'any' | 'leader' | 'readIndex' | 'lease' | 'follower';
 
 export interface WaitingRead {
   readonly request: RequestId;
-  /** RI-5: the follower that requested a readIndex, or `NOBODY` if the read came directly from a client. */
+  /** The follower that requested a readIndex, or `NOBODY` if the read came directly from a client. */
   readonly follower: ServerId;
   /**
-   * What the read is waiting for: a commit in the leader's term (RI-1), a heartbeat round (RI-3), a readIndex from the
-   * leader (RI-5), or lastApplied to reach the readIndex (RI-4, RI-6).
+   * What the read is waiting for: a commit in the leader's term, a heartbeat round that confirms leadership, a
+   * readIndex from the leader (for a follower read), or lastApplied to reach the readIndex.
    */
   readonly waitsFor: 'commit' | 'round' | 'leader' | 'apply';
   /** The result must reflect the log at least up to this index. */
@@ -41,23 +41,26 @@ export const NO_ROUND = 0;
 
 /** A leader's state for extensions. */
 export interface LeaderExtras {
-  /** CQ-2: the other servers that have replied since the last quorum check. */
+  /** For CheckQuorum: the other servers that have replied since the last quorum check. */
   readonly heard: readonly ServerId[];
-  /** LT-1: the target of the leadership transfer in progress, or `NOBODY`. */
+  /** The target of the leadership transfer in progress, or `NOBODY`. */
   readonly transferee: ServerId;
-  /** SN-5: the snapshots being sent in chunks, at most one per follower. */
+  /** The snapshots being sent in chunks, at most one per follower. */
   readonly sending: readonly SnapshotTransfer[];
-  /** MC-6: the requested configurations that are not in the log yet, in the order in which they will be applied. */
+  /** The requested configurations that are not in the log yet, in the order in which they will be applied. */
   readonly changes: readonly Configuration[];
-  /** MC-7: the catch-up phase of the new voters, or null if there is none. */
+  /** The catch-up phase of the new voters, or null if there is none. */
   readonly catchUp: CatchUp | null;
   /** The heartbeat rounds. Absent until a read or a lease needs them. */
   readonly rounds?: HeartbeatRounds;
-  /** LT-5: set once the leader has sent TimeoutNow, after which it must not use a lease. */
+  /** Set once the leader has sent TimeoutNow, after which it must not use a lease. */
   readonly hasHandedOver?: true;
 }
 
-/** RI-3, LL-1: a leader numbers its heartbeat rounds, so that a reply shows how recently a follower accepted it. */
+/**
+ * For reads and leases, a leader numbers its heartbeat rounds, so that a reply shows how recently a follower accepted
+ * it.
+ */
 export interface HeartbeatRounds {
   /** The last round started, counted from 1 in each term. */
   readonly round: number;
@@ -73,11 +76,11 @@ export interface HeartbeatRounds {
 export interface Clock {
   /** The current time. It is never negative and never decreases. */
   readonly now: number;
-  /** LL-1: the minimum election timeout divided by the clock drift bound. */
+  /** The minimum election timeout divided by the clock drift bound. */
   readonly leaseDuration: number;
 }
 
-/** MC-7: a catch-up round lasts until the new servers have every entry that the leader had when the round began. */
+/** A catch-up round lasts until the new servers have every entry that the leader had when the round began. */
 export interface CatchUp {
   readonly servers: readonly ServerId[];
   /** Counted from 1. */
@@ -86,11 +89,16 @@ export interface CatchUp {
   readonly upTo: Index;
   /** Whether the round has taken longer than the minimum election timeout. */
   readonly isSlow: boolean;
-  /** By server id: each server's progress when the round's timer was last set. */
+  /**
+   * By server id: a number that changes whenever the server makes progress, as of when the round's timer was last set.
+   */
   readonly progress: readonly number[];
   /** The servers that had not finished the round at that time. */
   readonly lagging: readonly ServerId[];
-  /** Whether the new servers have caught up. The change may still have to wait for a commit (MC-4, MC-5). */
+  /**
+   * Whether the new servers have caught up. The change may still have to wait until the previous change, and an entry
+   * from the leader's term, are committed.
+   */
   readonly isLevel: boolean;
 }
 

@@ -18,7 +18,7 @@ export const stateMachineSafety: CheckHooks = {
     const firstApplication = itemAt(ghostState.firstApplications, index - 1);
     if (firstApplication === undefined || firstApplication.stateHash === restoreStateMachine(snapshot).contentHash)
       return;
-    // Facts are numbers, so 1 means true: the violation was found in a snapshot.
+    // A report's `facts` hold only numbers, so 1 means true: the violation was found in a snapshot.
     const facts = { snapshot: 1 };
     report('stateMachineSafety', {
       conflictingEvent: firstApplication.event,

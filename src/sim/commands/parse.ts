@@ -47,6 +47,7 @@ export function parseArgs(
     const value = raw[param.name] ?? defaultOf(param);
     const problem = paramProblem(param, value);
     if (problem !== null) return { ok: false, problem: `${errorPrefix}: ${problem}` };
+    // A client argument is left out if it names the default client.
     if (param.type !== 'client' || value !== FIRST_CLIENT) args[param.name] = value as ArgValue;
   }
   const unknownName = Object.keys(raw).find((name) => !definition.params.some((param) => param.name === name));

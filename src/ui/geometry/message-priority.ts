@@ -1,4 +1,4 @@
-/** At most this many messages are labeled at a time: election messages first, then replication, then heartbeats. */
+/** Chooses which messages in flight get a label: election messages first, then replication, then heartbeats. */
 import { sort } from 'd3';
 import type { MessageKind } from '../../sim/index.ts';
 

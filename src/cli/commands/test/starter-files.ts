@@ -1,4 +1,4 @@
-/** `test --starter`: writes a file that contains the I/O loop of a server. */
+/** `test --starter`: writes a starter file for the user's own Raft server, with the I/O loop already implemented. */
 import { writeFileSync } from 'node:fs';
 import { errorLine } from '../../escape-controls.mjs';
 import { resolveUserPath, statUserPath } from '../../input.ts';
@@ -30,7 +30,8 @@ export function writeStarter(language: string, outName: string | undefined, term
     throw new UsageError(`${name} already exists. Use --out to choose another name.`);
   const testCommand = `${ownCommand()} test -- ${runner} ${name}`;
   try {
-    // A backslash would start an escape sequence in Python's docstring.
+    // Put the real test command into the starter's opening comment. In Python, that is a docstring, where a backslash
+    // would start an escape sequence.
     writeFileSync(
       path,
       source.replace(/raftarium test -- .*/, () => testCommand.replaceAll('\\', '/')),

@@ -17,7 +17,7 @@ export interface RoomsOptions {
   /** The instructor key, which is needed to start a poll. */
   readonly key: string;
   networkUrls(): readonly string[];
-  /** For privacy, a line never contains an address, a key, a code or an id. */
+  /** Writes a line to the server's log. For privacy, a line never contains an address, a key, a code or an id. */
   log(line: string): void;
 }
 
@@ -41,7 +41,7 @@ export class Rooms {
       else peer.closeWith({ type: 'closed', reason: 'wrong-key' });
       return isCorrect;
     };
-    // The owner of a running poll has already shown the key, so other people's guesses never delay the owner.
+    // The owner of a running poll has already shown the key, so the owner skips the queue that slows down key guessing.
     if (this.#rooms.has(id)) attempt();
     else peer.onClose(this.#keyGuesses.add(peer.address, attempt));
   }
@@ -55,7 +55,8 @@ export class Rooms {
       else peer.closeWith({ type: 'closed', reason: this.#endedRoomIds.has(id) ? 'ended' : 'waiting' });
       return room !== undefined;
     };
-    // A room's id can't be guessed, and its code is no secret at an address that is already in the room.
+    // Skip the queue that slows down code guessing if the student has the room's id, which can't be guessed, or if
+    // a client with the same IP address is already in the room, and so knows its code.
     if (id !== undefined || findRoom()?.hasClientAt(peer.address)) attempt();
     else peer.onClose(this.#codeGuesses.add(peer.address, attempt));
   }
@@ -107,8 +108,8 @@ export class Rooms {
   #end(room: Room, cause: 'ended' | 'expired'): void {
     room.end();
     this.#rooms.delete(room.id);
-    const [oldest = room.id] = this.#endedRoomIds.add(room.id);
-    if (this.#endedRoomIds.size > MAX_ENDED_ROOMS) this.#endedRoomIds.delete(oldest);
+    const [oldestId = room.id] = this.#endedRoomIds.add(room.id);
+    if (this.#endedRoomIds.size > MAX_ENDED_ROOMS) this.#endedRoomIds.delete(oldestId);
     this.#options.log(`A poll ${cause}. Running polls: ${this.#rooms.size}.`);
   }
 

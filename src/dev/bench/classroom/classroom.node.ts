@@ -17,6 +17,7 @@ import { SHORT_WAIT_MS, timeoutError } from '../harness/deadline.mjs';
 import { PRINT_USAGE_ON_EXIT, readUsage } from '../harness/resource-usage.mjs';
 
 export interface LectureResult {
+  /** The number of polls that run at the same time. */
   readonly rooms: number;
   readonly studentsPerRoom: number;
   /** The time until 95% of the phones had a slide, for the slowest slide. */
@@ -35,14 +36,14 @@ const SLIDE_LENGTH = 5000;
 const BYTES_PER_BASE64_CHARACTER = 0.75;
 
 const cliPath = process.argv[2]!;
-const key = createSecret();
+const instructorKey = createSecret();
 const port = await freePort();
 const transport = { pageUrl: `http://127.0.0.1:${port}/`, WebSocket };
 
 /** Returns a function that stops the relay and returns its peak memory in bytes. */
 async function startRelay(): Promise<() => Promise<number>> {
   const args = [...PRINT_USAGE_ON_EXIT, cliPath, '--classroom', '--host=127.0.0.1', `--port=${port}`];
-  const relay = spawn(process.execPath, args, { env: { ...process.env, RAFTARIUM_INSTRUCTOR_KEY: key } });
+  const relay = spawn(process.execPath, args, { env: { ...process.env, RAFTARIUM_INSTRUCTOR_KEY: instructorKey } });
   process.once('exit', () => relay.kill());
   const stderr = text(relay.stderr);
   await once(relay.stdout, 'data');
@@ -60,10 +61,10 @@ async function waitFor(description: string, condition: () => boolean): Promise<v
   }
 }
 
-async function openRoom(size: number, onSlide: () => void) {
+async function openRoom(studentCount: number, onSlide: () => void) {
   const room = { code: '', participants: 0, answers: new Map<string, PollAnswer>() };
   const instructor = connectInstructor({
-    key,
+    key: instructorKey,
     secret: createSecret(),
     transport,
     onStatus: () => (room.participants = 0),
@@ -74,11 +75,11 @@ async function openRoom(size: number, onSlide: () => void) {
         const id = `${answer.participant} ${answer.round}`;
         if (answer.version > (room.answers.get(id)?.version ?? 0)) room.answers.set(id, answer);
       }
-      instructor.acknowledge(answers, true);
+      instructor.acknowledge(answers, /* isCounted */ true);
     },
   });
   await waitFor('a code', () => room.code !== '');
-  const students = Array.from({ length: size }, () => {
+  const students = Array.from({ length: studentCount }, () => {
     // `version` numbers a student's answers, so that the latest one counts. A receipt confirms a version.
     const student = { version: 0, confirmedVersion: 0 };
     const connection = connectStudent({

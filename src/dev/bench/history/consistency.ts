@@ -33,27 +33,27 @@ const RUN_DURATION = 9500 * SECOND;
 
 /** Navigates at random until it has returned to a previously seen position `comparisons` times. */
 export async function checkConsistency(
-  servers: number,
-  events: number,
+  serverCount: number,
+  minEventCount: number,
   comparisons: number,
 ): Promise<ConsistencyResult> {
   // A frozen real-time clock makes the replies deterministic.
-  const handle = createSimulationService(() => 0);
+  const handleRequest = createSimulationService(() => 0);
   const randomUpTo = createBenchRandom();
-  const tracker = new CommandTracker();
+  const commandTracker = new CommandTracker();
   const hashByPosition = new Map<string, number>();
   const positions: Moment[] = [];
   let [compared, mismatches] = [0, 0];
-  let branches: readonly BranchId[] = [1];
+  let branchIds: readonly BranchId[] = [1];
 
   const track = (frame: Frame): Frame => {
-    tracker.track(frame);
-    branches = frame.branches?.map(({ id }) => id) ?? branches;
+    commandTracker.track(frame);
+    branchIds = frame.branches?.map(({ id }) => id) ?? branchIds;
     return frame;
   };
   /** Returns null if the request is rejected, such as when there is nothing to undo. */
   const request = async (move: PlayOrEditRequest): Promise<Frame | null> => {
-    const reply = await handle({ ...move, view: BENCH_VIEWPORT });
+    const reply = await handleRequest({ ...move, view: BENCH_VIEWPORT });
     return reply.ok ? track(reply.value) : null;
   };
   /** Returns a keyframe for the position of `frame`. Seeking away and back forces the worker to send one. */
@@ -65,7 +65,7 @@ export async function checkConsistency(
   };
   const compareKeyframe = async (frame: Frame): Promise<void> => {
     const keyframe = await toKeyframe(frame);
-    const position = tracker.positionOf(keyframe);
+    const position = commandTracker.positionOf(keyframe);
     const hash = hashKeyframe(keyframe);
     const earlierHash = hashByPosition.get(position);
     if (earlierHash === undefined) hashByPosition.set(position, hash);
@@ -75,11 +75,11 @@ export async function checkConsistency(
     }
   };
 
-  track(unwrapFrame(await handle({ type: 'openRun', run: createFaultyRun(servers, RUN_DURATION), at: 0 })));
+  track(unwrapFrame(await handleRequest({ type: 'openRun', run: createFaultyRun(serverCount, RUN_DURATION), at: 0 })));
   const eventRate = await eventsPerSecond(request);
   let frame = (await request({ type: 'seek', to: { kind: 'end' } }))!;
-  for (let sample = 1; frame.events < events; sample++) {
-    const to = Math.round(((sample * events) / SAMPLE_COUNT / eventRate) * SECOND);
+  for (let sample = 1; frame.events < minEventCount; sample++) {
+    const to = Math.round(((sample * minEventCount) / SAMPLE_COUNT / eventRate) * SECOND);
     frame = (await request({
       type: 'advance',
       to: Math.max(to, frame.now),
@@ -100,7 +100,7 @@ export async function checkConsistency(
   for (; compared < comparisons; moves++) {
     const movedFrame = await move();
     if (movedFrame !== null) await compareKeyframe(movedFrame);
-    maxBranches = Math.max(maxBranches, branches.length);
+    maxBranches = Math.max(maxBranches, branchIds.length);
   }
   return { events: totalEvents, moves, compared, mismatches, branches: maxBranches };
 
@@ -116,11 +116,11 @@ export async function checkConsistency(
       case 2:
         return request({
           type: 'changeBranch',
-          change: { op: 'show', branch: branches[randomUpTo(branches.length - 1)]! },
+          change: { op: 'show', branch: branchIds[randomUpTo(branchIds.length - 1)]! },
         });
       case 3: {
         if (randomUpTo(3) > 0) return null;
-        const server = 1 + randomUpTo(servers - 1);
+        const server = 1 + randomUpTo(serverCount - 1);
         return request({ type: 'runCommand', name: randomUpTo(1) === 0 ? 'crash' : 'timeout', args: { server } });
       }
       case 4:

@@ -32,6 +32,7 @@ export function randomUserHistory(seed: number, commandCount: number, run: Run =
   const issuedCount = () => history.world.run.commands.length;
   while (issuedCount() < commandCount) {
     // During playback a command falls between events. After stepping, it has the same time as an event.
+    // `random(n)` is an integer from 0 to n, so playback lasts up to 2^10 to 2^21 microseconds (about 1 ms to 2 s).
     if (!oneIn(3, random)) advance(history, history.world.now + random(1 << (10 + random(11))));
     for (let steps = random(3); steps > 0; steps--) stepEvent(history);
     issueRandomCommand(history, random);
@@ -61,9 +62,9 @@ function issueRandomCommand(history: History, random: RandomSource): void {
   else issueCommand(history, 'hold', { message });
 }
 
-function randomSides(servers: number, random: RandomSource): number[][] {
-  const firstSideSize = 1 + random(servers - 2);
-  const ids = Array.from({ length: servers }, (_, i) => i + 1);
+function randomSides(serverCount: number, random: RandomSource): number[][] {
+  const firstSideSize = 1 + random(serverCount - 2);
+  const ids = Array.from({ length: serverCount }, (_, i) => i + 1);
   return [ids.slice(0, firstSideSize), ids.slice(firstSideSize)];
 }
 

@@ -1,4 +1,4 @@
-/** The `log` expectation: the terms of the entries in each server's log. */
+/** Checks a scenario file's `log` expectation, which lists the terms of the entries in each server's log. */
 import { logSchema } from '../values/log-terms.ts';
 import { defineExpectation } from './define.ts';
 import {
@@ -20,8 +20,8 @@ export const log = defineExpectation({
   check: (history, expectedByServer) =>
     checkEachServer(history, expectedByServer, (node, expected, name) => {
       const actualLog = serverLog(node);
-      const { index } = actualLog.base;
-      const subject = index === 0 ? `${name}’s log` : `${name}’s log after index ${index}`;
+      const snapshotIndex = actualLog.base.index;
+      const subject = snapshotIndex === 0 ? `${name}’s log` : `${name}’s log after index ${snapshotIndex}`;
       return describeMismatch(subject, quoteLogTerms(expected), quoteLogTerms(logTermsText(actualLog)));
     }),
 });

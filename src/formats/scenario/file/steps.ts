@@ -36,10 +36,14 @@ export const CONDITION_BY_NAME: ReadonlyMap<string, ParameterizedDefinition> = n
   CONDITIONS.map((condition) => [condition.id, condition]),
 );
 
-export function readSteps(steps: readonly FileStep[], servers: number, report: ProblemReporter): ScenarioStep[] {
-  let lastTimedStep = { at: 0, n: 0, step: -1 };
+export function readSteps(
+  steps: readonly FileStep[],
+  initialServerCount: number,
+  report: ProblemReporter,
+): ScenarioStep[] {
+  let lastTimedStep = { at: 0, n: 0, index: -1 };
   const labelOwners = new Map<string, string>(BUILT_IN_LABELS);
-  let serverCount = servers;
+  let serverCount = initialServerCount;
   return steps.map((step, i) => {
     const path = ['steps', i];
     // `n` is the number of events at exactly the time `at` that come before the step.
@@ -48,10 +52,10 @@ export function readSteps(steps: readonly FileStep[], servers: number, report: P
       if (at < lastTimedStep.at || (at === lastTimedStep.at && n < lastTimedStep.n)) {
         report(
           [...path, 'at'],
-          `This step is earlier than step ${lastTimedStep.step + 1} (at ${lastTimedStep.at}, n ${lastTimedStep.n}). Steps must be in chronological order.`,
+          `This step is earlier than step ${lastTimedStep.index + 1} (at ${lastTimedStep.at}, n ${lastTimedStep.n}). Steps must be in chronological order.`,
         );
       }
-      lastTimedStep = { at, n, step: i };
+      lastTimedStep = { at, n, index: i };
     }
     if (step.label !== undefined) {
       const owner = labelOwners.get(step.label);
@@ -76,7 +80,7 @@ const BUILT_IN_LABELS = [
   ['end', 'The end of the scenario'],
 ] as const;
 
-function readStep(step: FileStep, servers: number, path: JsonPath, report: ProblemReporter): ScenarioStep {
+function readStep(step: FileStep, serverCount: number, path: JsonPath, report: ProblemReporter): ScenarioStep {
   if (Object.keys(step).length === 0) {
     report(
       path,
@@ -84,8 +88,8 @@ function readStep(step: FileStep, servers: number, path: JsonPath, report: Probl
     );
   }
   return {
-    wait: readWait(step, servers, path, report),
-    action: readAction(step, servers, path, report),
+    wait: readWait(step, serverCount, path, report),
+    action: readAction(step, serverCount, path, report),
     note: step.note ?? '',
     question: step.ask === undefined ? null : readQuestion(step.ask, [...path, 'ask'], report),
     label: step.label ?? '',
@@ -93,7 +97,7 @@ function readStep(step: FileStep, servers: number, path: JsonPath, report: Probl
   };
 }
 
-function readSlideFields(step: FileStep, servers: number, path: JsonPath, report: ProblemReporter): SlideFields {
+function readSlideFields(step: FileStep, serverCount: number, path: JsonPath, report: ProblemReporter): SlideFields {
   const { headline, focus, note = '', ask } = step;
   for (const field of ['headline', 'focus']) {
     if (field in step && note === '' && ask === undefined)
@@ -105,13 +109,13 @@ function readSlideFields(step: FileStep, servers: number, path: JsonPath, report
   }
   return {
     ...(headline !== undefined && { headline }),
-    ...(focus !== undefined && { focus: readFocus(focus, servers, [...path, 'focus'], report) }),
+    ...(focus !== undefined && { focus: readFocus(focus, serverCount, [...path, 'focus'], report) }),
   };
 }
 
 function readWait(
   { at, n, after, when }: FileStep,
-  servers: number,
+  serverCount: number,
   path: JsonPath,
   report: ProblemReporter,
 ): StepWait | null {
@@ -127,26 +131,26 @@ function readWait(
   if (when === undefined) return null;
   const { condition, within = DEFAULT_WAIT_LIMIT_MS } = when;
   const whenPath = [...path, 'when'];
-  const args = readValidArgs(CONDITION_BY_NAME.get(condition)!, when, servers, whenPath, report);
+  const args = readValidArgs(CONDITION_BY_NAME.get(condition)!, when, serverCount, whenPath, report);
   if (args === null) return null;
   const parsed = parseCondition({ name: condition, args });
   if (!parsed.ok) report(whenPath, parsed.problem);
   return parsed.ok ? { kind: 'until', condition, args: parsed.condition.args, timeLimit: toMicros(within) } : null;
 }
 
-function readAction(step: FileStep, servers: number, path: JsonPath, report: ProblemReporter): StepAction | null {
+function readAction(step: FileStep, serverCount: number, path: JsonPath, report: ProblemReporter): StepAction | null {
   const verb = step.do;
   if (verb === undefined) return null;
   const addsServers = mayNameNewServers(verb);
   const validArgs = readValidArgs(
     STEP_KIND_BY_NAME.get(verb)!,
     step,
-    addsServers ? MAX_SERVER_ID : servers,
+    addsServers ? MAX_SERVER_ID : serverCount,
     path,
     report,
   );
   if (validArgs === null || findCommand(verb) === undefined) return { verb, args: validArgs ?? {} };
-  const args = addsServers ? checkNewServers({ verb, args: validArgs }, servers, path, report) : validArgs;
+  const args = addsServers ? checkNewServers({ verb, args: validArgs }, serverCount, path, report) : validArgs;
   // A message that is described by its type gets its id only when the step runs, so validate with a placeholder id.
   const argsWithIds = Object.entries(args).map(([name, value]) => [name, isMessageRef(value) ? 1 : value] as const);
   const parsed = parseCommand({ name: verb, args: Object.fromEntries(argsWithIds) });
@@ -157,24 +161,24 @@ function readAction(step: FileStep, servers: number, path: JsonPath, report: Pro
 /** Returns null if any argument is invalid, after passing each problem to `report`. */
 function readValidArgs(
   definition: ParameterizedDefinition,
-  file: FileStep | NonNullable<FileStep['when']>,
-  servers: number,
+  stepOrCondition: FileStep | NonNullable<FileStep['when']>,
+  serverCount: number,
   path: JsonPath,
   report: ProblemReporter,
 ): StepActionArgs | null {
-  const args = readArgs(definition, file);
+  const args = readArgs(definition, stepOrCondition);
   const problems = definition.params.flatMap((param) => {
     const value = args[param.name];
-    const problem = value === undefined ? null : argProblem(param, value, servers);
+    const problem = value === undefined ? null : argProblem(param, value, serverCount);
     return problem === null ? [] : [{ param, problem }];
   });
   for (const { param, problem } of problems) report([...path, param.name], problem);
   return problems.length === 0 ? args : null;
 }
 
-function argProblem(param: VerbParam, value: StepActionValue, servers: number): string | null {
-  const unknownServer = serversIn(param, value).find((id) => id > servers);
-  if (unknownServer !== undefined) return unknownServerProblem(unknownServer, servers);
+function argProblem(param: VerbParam, value: StepActionValue, serverCount: number): string | null {
+  const unknownServer = serversIn(param, value).find((id) => id > serverCount);
+  if (unknownServer !== undefined) return unknownServerProblem(unknownServer, serverCount);
   return param.type === 'index' || isMessageRef(value) ? null : paramProblem(param, value);
 }
 

@@ -29,11 +29,11 @@ export interface Incarnation {
   isFromMixedLog: boolean;
   /** Whether the time went back before it, so that it may be from another file that was appended. */
   readonly followsGap: boolean;
-  /** What the incarnation says about itself. */
+  /** The server's own id, address and name, or null if its lines don't state them. */
   id: string | null;
   address: string | null;
   name: string | null;
-  /** The first server that it saw joining the gossip pool. After a start, that is the server itself. */
+  /** The first server that it saw joining Consul's or Nomad's gossip pool. After a start, that is the server itself. */
   firstGossipName: string | null;
   readonly addressById: Map<string, string>;
   /** By address: the servers that Consul or Nomad announced. */
@@ -81,41 +81,44 @@ function hasInterleavedServers(entries: readonly SourceLine[]): boolean {
   for (const { statement, time } of entries) {
     if (isStart(statement) || goesBack(time, latest)) address = null;
     latest = time ?? latest;
-    const own = ownAddressIn(statement);
-    if (own !== null && address !== null && own !== address) return true;
-    address = own ?? address;
+    const lineAddress = ownAddressIn(statement);
+    if (lineAddress !== null && address !== null && lineAddress !== address) return true;
+    address = lineAddress ?? address;
   }
   return false;
 }
 
 /** The library prints each of these lines directly before one that has the writer's address. */
-const NEXT_LINE: Readonly<Partial<Record<ParsedLine['type'], ParsedLine['type']>>> = {
+const NEXT_LINE_TYPE: Readonly<Partial<Record<ParsedLine['type'], ParsedLine['type']>>> = {
   start: 'follower',
   quorumLost: 'follower',
   timeout: 'candidate',
   electionWon: 'leader',
 };
 
-/** Keeps only the lines whose writer is certain. The names of the servers apply to all writers. */
+/**
+ * Groups the lines by the server that wrote them, and drops those whose writer is uncertain. Each group also gets the
+ * line that announces its server's name, whoever wrote that line.
+ */
 function separateServers(entries: readonly SourceLine[]): SourceLine[][] {
   const byAddress = new Map<string, SourceLine[]>();
-  const names = new Map<string, SourceLine>();
+  const nameLines = new Map<string, SourceLine>();
   entries.forEach((entry, index) => {
-    if (entry.statement.type === 'serverAdded') names.set(entry.statement.address, entry);
+    if (entry.statement.type === 'serverAdded') nameLines.set(entry.statement.address, entry);
     const address = ownAddressIn(entry.statement);
     if (address === null) return;
-    const own = getOrCreate(byAddress, address, () => []);
+    const serverLines = getOrCreate(byAddress, address, () => []);
     const previous = entries[index - 1];
-    if (previous && NEXT_LINE[previous.statement.type] === entry.statement.type) own.push(previous);
-    own.push(entry);
+    if (previous && NEXT_LINE_TYPE[previous.statement.type] === entry.statement.type) serverLines.push(previous);
+    serverLines.push(entry);
   });
-  return Array.from(byAddress, ([address, own]) => {
-    const name = names.get(address);
-    return name ? [...own, { ...name, time: null }] : own;
+  return Array.from(byAddress, ([address, serverLines]) => {
+    const nameLine = nameLines.get(address);
+    return nameLine ? [...serverLines, { ...nameLine, time: null }] : serverLines;
   });
 }
 
-function createIncarnation(source: Source, isFromMixedLog: boolean, followsGap: boolean): Incarnation {
+function createIncarnation(source: Source, isFromMixedLog: boolean, timeWentBack: boolean): Incarnation {
   return {
     source,
     events: [],
@@ -124,7 +127,7 @@ function createIncarnation(source: Source, isFromMixedLog: boolean, followsGap: 
     forcesNewCluster: false,
     isFounder: false,
     isFromMixedLog,
-    followsGap,
+    followsGap: timeWentBack,
     id: null,
     address: null,
     name: null,
@@ -195,15 +198,17 @@ function isTruncated(entries: readonly SourceLine[], index: number, lowestNextTe
   const { statement } = entries[index]!;
   if (statement.type !== 'candidate' || statement.term === null) return false;
   if (String(statement.term).length >= String(lowestNextTerm).length) return false;
-  const later = entries
+  const nextCampaignTerm = entries
     .slice(index + 1, index + TRUNCATION_LOOKAHEAD)
     .map((entry) => campaignTermIn(entry.statement))
     .find((term) => term !== null);
-  return (later ?? lowestNextTerm) >= lowestNextTerm;
+  return (nextCampaignTerm ?? lowestNextTerm) >= lowestNextTerm;
 }
 
-/** Whether the incarnation may have had Raft state. An incarnation that started empty has state only after a campaign. */
-const showsState = ({ isEmpty, lowestNextTerm, events }: Incarnation): boolean =>
+/**
+ * Whether the incarnation may have had Raft state. An incarnation that started empty has state only after a campaign.
+ */
+const mayHaveHadState = ({ isEmpty, lowestNextTerm, events }: Incarnation): boolean =>
   lowestNextTerm > 0 || (!isEmpty && events.some(({ statement }) => !canOccurWithoutState(statement)));
 
 const isNotFailedVoteRequest = ({ statement }: SourceLine): boolean =>
@@ -214,13 +219,13 @@ function divideIntoIncarnations(
   entries: readonly SourceLine[],
   isFromMixedLog: boolean,
 ): Incarnation[] {
-  const incarnations = [createIncarnation(source, isFromMixedLog, false)];
+  const incarnations = [createIncarnation(source, isFromMixedLog, /* timeWentBack */ false)];
   entries.forEach((entry, index) => {
     let incarnation = incarnations.at(-1)!;
     const { statement, time } = entry;
     if (isTruncated(entries, index, incarnation.lowestNextTerm)) return;
-    const followsGap = goesBack(time, incarnation.end);
-    // The library never lowers a term, so the start of another process is missing before a campaign for a lower one.
+    const timeWentBack = goesBack(time, incarnation.end);
+    // A process never lowers its term, so a campaign for a lower term is from a new process whose start wasn't logged.
     const lastEvent =
       campaignTermIn(statement) === null ? null : incarnation.events.findLast(isNotFailedVoteRequest)?.statement.type;
     const continuesCampaign =
@@ -230,11 +235,11 @@ function divideIntoIncarnations(
       (campaignTermIn(statement) ?? Infinity) < incarnation.lowestNextTerm &&
       !(continuesCampaign && !(time! - incarnation.end > MAX_TIME_DISORDER_MS));
     const isEmpty = statement.type === 'bootstrap' || (statement.type === 'logMismatch' && statement.isEmpty);
-    const hasLostState = isEmpty && showsState(incarnation);
-    if (followsGap || hasLowerTerm || hasLostState || (isStart(statement) && incarnation.events.length > 0)) {
-      // A banner has no time, so it belongs to the lines after it.
+    const hasLostState = isEmpty && mayHaveHadState(incarnation);
+    if (timeWentBack || hasLowerTerm || hasLostState || (isStart(statement) && incarnation.events.length > 0)) {
+      // If the incarnation has only boot lines so far, such as Consul's startup banner, they belong to this process.
       if (incarnation.events.length > 0 || incarnation.boot === null)
-        incarnations.push((incarnation = createIncarnation(source, isFromMixedLog, followsGap)));
+        incarnations.push((incarnation = createIncarnation(source, isFromMixedLog, timeWentBack)));
     }
     addEntry(incarnation, entry);
   });
@@ -242,11 +247,17 @@ function divideIntoIncarnations(
 }
 
 export function findIncarnations(source: Source): Incarnation[] {
-  if (!hasInterleavedServers(source.entries)) return divideIntoIncarnations(source, source.entries, false);
-  return separateServers(source.entries).flatMap((entries) => divideIntoIncarnations(source, entries, true));
+  if (!hasInterleavedServers(source.entries))
+    return divideIntoIncarnations(source, source.entries, /* isFromMixedLog */ false);
+  return separateServers(source.entries).flatMap((entries) =>
+    divideIntoIncarnations(source, entries, /* isFromMixedLog */ true),
+  );
 }
 
-/** Only a leader checks its lease, so such a line after a line about another role is from another server, or follows a gap. */
+/**
+ * Removes and returns the lease checks that were logged while the server was not the leader. Only a leader checks its
+ * lease, so such a line is from another server, or lines are missing before it.
+ */
 export function removeMisplacedLines(incarnation: Incarnation): SourceLine[] {
   const misplaced = new Set<SourceLine>();
   let isLeader: boolean | null = null;

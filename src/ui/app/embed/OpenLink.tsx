@@ -7,7 +7,7 @@ interface Props {
   readonly children: ReactNode;
 }
 
-/** Opens the full app in a new tab, at the lesson's current step, or else at the current time. */
+/** A link in an embedded view that opens the full app in a new tab, at the current lesson step or simulated time. */
 export function OpenLink({ label, className, children }: Props) {
   const [pageUrl] = useState(() => window.location.href.replace(/[?#].*$/s, ''));
   const openInNewTab = (event: MouseEvent) => {

@@ -1,4 +1,7 @@
-/** Listens for key presses, and runs the matching shortcut unless a focused control needs the key. */
+/**
+ * Listens for key presses, and runs the matching shortcut unless a focused control needs the key. A layout is an
+ * arrangement of the views that show the simulated run, such as the projector view.
+ */
 import { useEffect, useMemo, useState } from 'react';
 import type { CommandFunction } from '../../../sim/index.ts';
 import { isMac } from '../../hooks/use-copy.ts';
@@ -26,25 +29,25 @@ export function triggerShortcut(action: ShortcutAction): void {
 }
 
 /**
- * Handles shortcuts that need no layout of the run, so none of them has a mode or a command. With `capture`, they take
- * priority over all others.
+ * Handles shortcuts that also work while the run is not shown. They can't wait for more keys or send a command to the
+ * simulator. With `capture`, they take priority over all others.
  */
 export function usePageShortcuts(
-  table: readonly Pick<Shortcut, 'chords' | 'run'>[] = shortcutsOnEveryPage,
+  pageShortcuts: readonly Pick<Shortcut, 'chords' | 'run'>[] = shortcutsOnEveryPage,
   capture = false,
 ): void {
   useEffect(() => {
     const onKeyDown = (event: KeyboardEvent) => {
       const state = useStore.getState();
       const chord = chordOf(event);
-      const shortcut = table.find(({ chords }) => chords.includes(chord));
+      const shortcut = pageShortcuts.find(({ chords }) => chords.includes(chord));
       if (!shortcut || event.repeat || !areShortcutsActive(event, chord, state)) return;
       event.preventDefault();
       shortcut.run({ state, chord, enterMode: () => {}, command: () => {} });
     };
     window.addEventListener('keydown', onKeyDown, capture);
     return () => window.removeEventListener('keydown', onKeyDown, capture);
-  }, [table, capture]);
+  }, [pageShortcuts, capture]);
 }
 
 /** Handles a layout's shortcuts. Returns the keyboard mode: a status message, or a shortcut that awaits more keys. */
@@ -109,7 +112,8 @@ export function useKeyboard(layoutShortcuts: readonly Shortcut[] = shortcuts): K
 /** Runs the shortcut. Returns false if the browser should keep its default behavior for the key. */
 function runShortcut(shortcut: ShortcutAction, context: ShortcutContext): boolean {
   if (shortcut.requiredSelection && !isSelected(shortcut, context.state)) {
-    // Enter and the menu keys have other uses, so don't report a missing selection for them.
+    // The shortcuts that accept any selection (Enter and the menu keys) have other uses, so don't report that nothing
+    // is selected.
     if (shortcut.requiredSelection === 'selection') return false;
     context.enterMode({ kind: 'status', text: appText.missingSelection[shortcut.requiredSelection] });
   } else shortcut.run(context);
@@ -158,7 +162,7 @@ function bypassesControl(event: KeyboardEvent, chord: string): boolean {
   const target = targetOf(event);
   if (!wasFocusedWithoutKeyboard(target)) return false;
   if (chord === 'Space') return true;
-  // Clickers send arrow keys too, so during a presentation no control keeps them.
+  // Presentation remotes send arrow keys, so during a presentation the arrows always control playback.
   const keepsArrows = !useStore.getState().presenting && target.closest(ARROW_CONTROLS) !== null;
   return /^(Arrow(Left|Right)|Home|End)$/.test(chord) && !keepsArrows;
 }

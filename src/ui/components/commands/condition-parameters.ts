@@ -1,4 +1,4 @@
-/** Default values, options and labels for the parameters of a condition in a form. */
+/** Default values, options and labels for the form in which the user sets the parameters of a "Run until" condition. */
 import type { OfferedCondition } from '../../../narration/navigation/run-until.ts';
 import type { NamedCondition } from '../../../sim/conditions/parse.ts';
 import type { CommandArgs, CommandParam } from '../../../sim/index.ts';
@@ -68,5 +68,6 @@ export function initialParameterValue(param: CommandParam): string {
   return param.type === 'duration' ? String(param.default / MS) : '0';
 }
 
+/** A choice is the id of a safety check, or a key of `CHOICE_LABELS`. Any other choice is its own label. */
 const nameOfChoice = (choice: string): string =>
   catalog.checks.find(({ id }) => id === choice)?.label ?? CHOICE_LABELS[choice] ?? choice;

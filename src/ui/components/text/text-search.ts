@@ -58,9 +58,9 @@ function patternOf(term: string): string {
   const [stem, ending] = splitPluralEnding(term);
   const [firstLetter = '', ...otherLetters] = [...stem];
   const wordStart = /[\p{L}\p{N}]/u.test(firstLetter)
-    ? `(?:(?<![\\p{L}\\p{N}])${anyCase(firstLetter)}|(?<=\\p{Ll})${escapeRegExp(firstLetter.toUpperCase())})`
-    : anyCase(firstLetter);
-  return wordStart + otherLetters.map(anyCase).join('') + ending;
+    ? `(?:(?<![\\p{L}\\p{N}])${lenientPatternOf(firstLetter)}|(?<=\\p{Ll})${escapeRegExp(firstLetter.toUpperCase())})`
+    : lenientPatternOf(firstLetter);
+  return wordStart + otherLetters.map(lenientPatternOf).join('') + ending;
 }
 
 /** Splits a word into its stem and a pattern that matches its singular and plural endings. */
@@ -72,7 +72,7 @@ function splitPluralEnding(word: string): readonly [stem: string, ending: string
   return [word, /\p{L}$/u.test(word) ? '(?:e?s(?!\\p{L}))?' : ''];
 }
 
-function anyCase(letter: string): string {
+function lenientPatternOf(letter: string): string {
   if (/[-‐‑]/.test(letter)) return '[\\s‐‑-]?';
   if (/['’]/.test(letter)) return "['’]";
   const capital = letter.toUpperCase();

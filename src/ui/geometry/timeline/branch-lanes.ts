@@ -1,4 +1,4 @@
-/** The line of one branch. A run's branches are stacked vertically and share the timeline's time axis. */
+/** Lays out a run's branches (its alternative continuations) as stacked lines that share the timeline's time axis. */
 import type { BranchId, BranchInfo } from '../../../history/index.ts';
 import type { Micros } from '../../../sim/state/types.ts';
 import { newPath } from '../paths.ts';
@@ -16,6 +16,7 @@ export interface BranchLane {
    * absent or out of view.
    */
   readonly commandX: number | null;
+  /** The x of the mark for the first leader that was elected after the fork. */
   readonly leaderX: number | null;
   readonly endX: number | null;
 }
@@ -31,25 +32,33 @@ const COMMAND_OFFSET = 30;
 export function layOutBranchLanes(
   branches: readonly BranchInfo[],
   laneHeight: number,
-  { originTime, scale, minX, maxX }: { originTime: Micros; scale: number; minX: number; maxX: number },
+  {
+    originTime,
+    scale: pixelsPerMicrosecond,
+    minX,
+    maxX,
+  }: { originTime: Micros; scale: number; minX: number; maxX: number },
 ): readonly BranchLane[] {
   const laneY = (i: number) => (i + 0.5) * laneHeight;
   const ifVisible = (x: number) => (x >= minX && x <= maxX ? x : null);
   return branches.map(({ id, parent, fork: { now: forkAt }, end: { now: endAt }, firstLeader }, i) => {
     const y = laneY(i);
     const parentIndex = branches.findIndex((other) => other.id === parent);
-    const startX = (forkAt - originTime) * scale;
+    const startX = (forkAt - originTime) * pixelsPerMicrosecond;
     const parentY = parentIndex < 0 ? null : laneY(parentIndex);
-    const stopX = Math.max((endAt - originTime) * scale, parentY === null ? startX : startX + COMMAND_OFFSET);
-    const isBent = parentY !== null && startX >= minX;
+    const stopX = Math.max(
+      (endAt - originTime) * pixelsPerMicrosecond,
+      parentY === null ? startX : startX + COMMAND_OFFSET,
+    );
+    const curvesFromParent = parentY !== null && startX >= minX;
     const [from, to] = [Math.max(startX, minX), Math.min(stopX, maxX)];
     return {
       id,
       y,
-      linePath: to <= from ? '' : isBent ? curvedPath(from, parentY, y, to) : straightPath(from, to, y),
-      forkPoint: isBent && startX <= maxX ? { x: startX, y: parentY } : null,
+      linePath: to <= from ? '' : curvesFromParent ? curvedPath(from, parentY, y, to) : straightPath(from, to, y),
+      forkPoint: curvesFromParent && startX <= maxX ? { x: startX, y: parentY } : null,
       commandX: parentY === null ? null : ifVisible(startX + COMMAND_OFFSET),
-      leaderX: firstLeader && ifVisible((firstLeader.at - originTime) * scale),
+      leaderX: firstLeader && ifVisible((firstLeader.at - originTime) * pixelsPerMicrosecond),
       endX: ifVisible(stopX),
     };
   });

@@ -14,7 +14,10 @@ const LINE_HEIGHT_EM = 1.2;
 /** The distance from the middle of a line of text down to its baseline. */
 const BASELINE_OFFSET_EM = 0.35;
 
-/** Draws a client, centered on (0, 0). It has the color of text, because it has no term. A small one says only "C1". */
+/**
+ * Draws a client, centered on (0, 0). Servers are colored by term, but a client has none, so it has the color of text.
+ * A small client is labeled only "C1".
+ */
 export function ClientShape({ id, width, height, fontSize }: ClientShapeProps) {
   const fullName = width >= FULL_NAME_WIDTH * fontSize ? `Client C${id}` : `C${id}`;
   const lines = height >= TWO_LINES_HEIGHT * fontSize ? ['Client', `C${id}`] : [fullName];

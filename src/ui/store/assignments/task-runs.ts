@@ -8,11 +8,11 @@ import { FIRST_BRANCH, type StoredRun } from '../run/stored-run.ts';
 import type { StudentWorkStore } from './student-work.ts';
 
 const SAVE_DELAY_MS = 300;
-const SAVED_FIELDS = ['run', 'branches', 'bookmarks', 'clock', 'eventCount'] as const;
+const FIELDS_THAT_TRIGGER_SAVE = ['run', 'branches', 'bookmarks', 'clock', 'eventCount'] as const;
 
-const scenarioWithoutStory = (title: string): OpenScenario => ({ name: '', title, story: [], commands: [], text: '' });
+const scenarioWithoutNotes = (title: string): OpenScenario => ({ name: '', title, story: [], commands: [], text: '' });
 
-const toRunAt = (
+const toStoredRun = (
   { run, moment, end }: Pick<SharedRun, 'run' | 'moment' | 'end'>,
   scenario: OpenScenario,
 ): StoredRun => ({
@@ -43,9 +43,9 @@ export function createTaskRuns(
     const played = await actions.fetchPlayedScenario({ text });
     if (played === null) return 'The start of the task could not be simulated. Reload the page and try again.';
     const { run, end } = played.result;
-    const scenario = { ...scenarioWithoutStory(title), commands: run.commands, assignment: link };
+    const scenario = { ...scenarioWithoutNotes(title), commands: run.commands, assignment: link };
     // Undo must not remove the actions that lead to the task's start.
-    return showOnceOpen(runs.switchToPrebuiltRun(toRunAt({ run, moment: end, end }, scenario)));
+    return showOnceOpen(runs.switchToPrebuiltRun(toStoredRun({ run, moment: end, end }, scenario)));
   }
 
   /** Saves the open run after each change, until the returned function is called. */
@@ -59,7 +59,7 @@ export function createTaskRuns(
       if (run?.scenario?.assignment === link) updateWork(assignmentId(task), () => ({ run }));
     }
     const unsubscribe = store.subscribe((state, previousState) => {
-      if (SAVED_FIELDS.some((field) => state[field] !== previousState[field]))
+      if (FIELDS_THAT_TRIGGER_SAVE.some((field) => state[field] !== previousState[field]))
         timer ??= setTimeout(saveChanges, SAVE_DELAY_MS);
     });
     window.addEventListener('pagehide', saveChanges);
@@ -78,11 +78,11 @@ export function createTaskRuns(
       const { run } = loadWork(assignmentId(task));
       if (run === null) return startTask(task, link);
       // The instructor may have sent a new link with a corrected title or instructions.
-      const scenario = { ...scenarioWithoutStory(task.title), ...run.scenario, title: task.title, assignment: link };
+      const scenario = { ...scenarioWithoutNotes(task.title), ...run.scenario, title: task.title, assignment: link };
       return open({ ...run, scenario });
     },
     openSubmittedRun: (sharedRun: SharedRun): Promise<string> =>
-      open(toRunAt(sharedRun, scenarioWithoutStory(sharedRun.title))),
+      open(toStoredRun(sharedRun, scenarioWithoutNotes(sharedRun.title))),
     autosaveTask,
   };
 }

@@ -1,6 +1,7 @@
 /**
  * The store of the experiment page. The user makes a prediction, and then a worker runs the trials in batches. A
- * setting is one variant of the experiment, such as a range of election timeouts.
+ * setting is one variant of the experiment, such as a range of election timeouts. A trial is one simulated run that
+ * measures how long the cluster has no leader.
  */
 import { create } from 'zustand';
 import type { Experiment, TrialScenario } from '../../../content/experiment/index.ts';
@@ -20,8 +21,11 @@ export interface ExperimentState {
   readonly allSeries: readonly TrialSeries[];
 }
 
-/** `trials` is the initial number of trials per setting. */
-export function createExperimentStore({ id, settings }: Experiment, startWorker: () => WorkerLike, trials: number) {
+export function createExperimentStore(
+  { id, settings }: Experiment,
+  startWorker: () => WorkerLike,
+  initialTrialsPerSetting: number,
+) {
   const resizeSeries = (targetCount: number, previousSeries: readonly TrialSeries[]): readonly TrialSeries[] =>
     settings.map((setting, i) => {
       const series = previousSeries[i] ?? createTrialSeries(setting, 0);
@@ -30,8 +34,8 @@ export function createExperimentStore({ id, settings }: Experiment, startWorker:
   const NO_PREDICTION = { phase: 'predicting', prediction: { fastest: '', longestTail: '' } } as const;
   const useExperiment = create<ExperimentState>()(() => ({
     ...NO_PREDICTION,
-    targetCount: trials,
-    allSeries: resizeSeries(trials, []),
+    targetCount: initialTrialsPerSetting,
+    allSeries: resizeSeries(initialTrialsPerSetting, []),
   }));
   const { getState, setState } = useExperiment;
   const client = connectWorkerOnDemand<ExperimentApi>(startWorker, fail);

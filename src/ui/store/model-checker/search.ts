@@ -1,5 +1,6 @@
 /**
- * One search in its own worker. The page requests one time slice after another, and stops the search by not requesting
+ * Runs one model checker search in its own worker. The page requests one time slice after another, and stops the search
+ * by not requesting
  * more.
  */
 import type { ModelCheckUpdate, ModelCheckRequest } from '../../../workers/model-checker/protocol.ts';
@@ -10,12 +11,13 @@ export interface ModelCheckState extends ModelCheckUpdate {
   readonly query: ModelCheckRequest;
   /** A `stopped` search can be resumed. A `released` search has lost its worker, and would have to start over. */
   readonly phase: 'searching' | 'stopped' | 'released' | 'ended' | 'failed';
+  /** Sentences for the user about the search's starting state and limits. */
   readonly assumptions: readonly string[];
   /** The error message if the search failed, and otherwise ''. */
   readonly problem: string;
 }
 
-/** The real time per slice. The counters would be unreadable if they updated more often. */
+/** The real time per slice. The progress counters on the page would be unreadable if they updated more often. */
 const SLICE_MS = 500;
 const NOT_STARTED: ModelCheckUpdate = {
   progress: { stateCount: 0, depth: 0, depthFraction: 0, result: null },
@@ -33,7 +35,7 @@ export function startModelCheck(
 ) {
   const client = createModelCheckerClient(startWorker);
   let state: ModelCheckState = { ...NOT_STARTED, query, phase: 'searching', assumptions: [], problem: '' };
-  let isWorking = false;
+  let isRequestingSlices = false;
   const hasWorker = () => state.phase === 'searching' || state.phase === 'stopped';
 
   function change(changes: Partial<ModelCheckState>): void {
@@ -44,18 +46,18 @@ export function startModelCheck(
   }
   const fail = ({ message }: Error) => change({ phase: 'failed', problem: message });
 
-  async function work(): Promise<void> {
-    if (isWorking) return;
-    isWorking = true;
+  async function requestSlices(): Promise<void> {
+    if (isRequestingSlices) return;
+    isRequestingSlices = true;
     while (state.phase === 'searching') {
       const update = await client.request({ type: 'continueCheck', budgetMs: SLICE_MS });
       change({ ...update, ...(update.progress.result && { phase: 'ended' }) });
     }
-    isWorking = false;
+    isRequestingSlices = false;
   }
   function resume(): void {
     change({ phase: 'searching' });
-    work().catch(fail);
+    requestSlices().catch(fail);
   }
 
   client.request({ type: 'startCheck', ...query }).then((assumptions) => change({ assumptions }), fail);

@@ -1,4 +1,6 @@
-/** Values that change on every animation frame, and so are kept out of the state. Only the animation loop reads them. */
+/**
+ * Values that change on every animation frame, and so are kept out of the store. Only the animation loop reads them.
+ */
 import type { Micros } from '../../../sim/state/types.ts';
 import type { MessageInFlight } from '../../../workers/simulation/frame/types.ts';
 
@@ -6,6 +8,7 @@ export interface LiveState {
   /** The simulated time that is currently drawn. */
   readonly playhead: Micros;
   readonly playing: boolean;
+  /** The ratio of simulated to real time. */
   readonly speed: number;
   readonly messages: readonly MessageInFlight[];
   /** A pair of [setAt, deadline] for each server, starting with S1; NaN if no timer is running. */

@@ -1,4 +1,7 @@
-/** The text of the cluster view, except for the Membership tool. A list holds alternatives, longest first. */
+/**
+ * The text of the cluster view, except for the Membership tool. A list holds alternatives, longest first, and the view
+ * shows the first one that fits.
+ */
 import { SERVER_LABELS } from '../../components/text/server-labels.ts';
 import { pluralize, plural } from '../../../narration/index.ts';
 import type { RoleName } from '../../../raft/core/types.ts';
@@ -18,8 +21,8 @@ export const clusterText = {
     return [`${clusterText.role[role]}, term ${term}?`, `${clusterText.role[role]}?`];
   },
   /** For screen readers: "S1, leader of term 3, according to S2, last heard 12 ms ago." */
-  believedName: (id: number, role = '', line = '') =>
-    `${[`S${id}`, role.charAt(0).toLowerCase() + role.slice(1), line].filter(Boolean).join(', ')}.`,
+  believedName: (id: number, role = '', statusLine = '') =>
+    `${[`S${id}`, role.charAt(0).toLowerCase() + role.slice(1), statusLine].filter(Boolean).join(', ')}.`,
   lastHeard: (elapsed: string) => [`last heard ${elapsed} ago`, `${elapsed} ago`],
   inFlight: (n: number) => (n === 0 ? 'No messages in flight.' : `${pluralize(n, 'message', 'messages')} in flight.`),
   pile: (count: number, a: number, b: number) =>
@@ -124,8 +127,9 @@ export const clusterText = {
   then: 'then',
   noReply: 'no reply',
 
+  /** The caption of one side of a network partition. */
   side: {
-    /** `letter` identifies the side if no band separates the sides, and is '' otherwise. */
+    /** `letter` identifies the side. It is '' if a hatched band is drawn between the sides instead. */
     title: (letter: string, isMajority: boolean, size: number, total: number) =>
       `${letter === '' ? (isMajority ? 'Majority' : 'Minority') : `Side ${letter}`}: ${size} of ${total}`,
     runningTitle: (letter: string, count: number) =>

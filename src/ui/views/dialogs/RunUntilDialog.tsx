@@ -15,6 +15,7 @@ import { dialogText } from './text.ts';
 import styles from './dialogs.module.css';
 
 const labels = dialogText.runUntil;
+const NO_PROBLEM = { paramName: '', text: '' };
 type Params = OfferedCondition['params'];
 
 const toModelCheckerQuestion = (condition: OfferedCondition, args?: CommandArgs) =>
@@ -51,7 +52,7 @@ export function RunUntilDialog({ onClose }: { readonly onClose: () => void }) {
               {condition.params.length > 0 && '…'}
             </button>
             {expandedId === condition.id && (
-              <Form
+              <ParameterForm
                 submitLabel={scope === 'thisRun' ? labels.run : labels.search}
                 params={condition.params}
                 onRun={(args) => run(condition, args)}
@@ -64,7 +65,7 @@ export function RunUntilDialog({ onClose }: { readonly onClose: () => void }) {
   );
 }
 
-function Form(props: {
+function ParameterForm(props: {
   readonly submitLabel: string;
   readonly params: Params;
   readonly onRun: (args: CommandArgs) => void;
@@ -74,7 +75,7 @@ function Form(props: {
   const [values, setValues] = useState<Readonly<Record<string, string>>>(() =>
     Object.fromEntries(params.map((param) => [param.name, initialParameterValue(param)])),
   );
-  const [problem, setProblem] = useState({ name: '', text: '' });
+  const [problem, setProblem] = useState(NO_PROBLEM);
   const submit = (event: FormEvent) => {
     event.preventDefault();
     const args: Record<string, string | number> = {};
@@ -85,7 +86,7 @@ function Form(props: {
         // Durations are typed in milliseconds, and stored in microseconds.
         const number = value.trim() === '' ? Number.NaN : Number(value) * (param.type === 'duration' ? 1000 : 1);
         if (param.type === 'integer' && !(Number.isInteger(number) && number >= param.min && number <= param.max))
-          return setProblem({ name: param.name, text: labels.outOfRange(param.label, param.min, param.max) });
+          return setProblem({ paramName: param.name, text: labels.outOfRange(param.label, param.min, param.max) });
         args[param.name] = number;
       }
     }
@@ -93,7 +94,7 @@ function Form(props: {
   };
   const change = (name: string) => (value: string) => {
     setValues({ ...values, [name]: value });
-    setProblem({ name: '', text: '' });
+    setProblem(NO_PROBLEM);
   };
   return (
     <form className={styles.conditionForm} onSubmit={submit}>
@@ -103,7 +104,7 @@ function Form(props: {
           param={param}
           serverCount={serverCount}
           value={values[param.name]!}
-          problem={problem.name === param.name ? problem.text : ''}
+          problem={problem.paramName === param.name ? problem.text : ''}
           onChange={change(param.name)}
         />
       ))}

@@ -11,7 +11,7 @@ interface VerdictProps {
   readonly isEmpty: boolean;
   /** The value that keys are assumed to have before their first write, or null for no value. */
   readonly initialValue: string | null;
-  /** Omit this if the history has already been checked with the likely initial value. */
+  /** Omit this if the history has already been checked with `summary.suggestedInitial`. */
   readonly onCheckWithInitialValue?: (initial: string) => void;
 }
 

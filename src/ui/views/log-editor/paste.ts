@@ -1,4 +1,4 @@
-/** Applies a pasted table of logs to the form. */
+/** Applies a pasted table of logs to the log editor's form, which has one row for each server. */
 import { formatLog, type ParsedLogTable, parseLogs, parseLogTable } from '../../../narration/log-text.ts';
 import { MAX_PUZZLE_ENTRIES } from '../../../formats/assignment/puzzle.ts';
 import { type LogEditorForm, resizeForm, CLUSTER_SIZES } from './draft.ts';
@@ -31,6 +31,7 @@ export function pasteLogs(
   const { table } = parsed;
   const paste = applyTable(form, table);
   if (table.ambiguity === 'indexRow') {
+    // The first row was read as a log, but it could be a header of log indexes, such as "1 2 3".
     const parsedWithHeader = parseLogTable(text, { firstServer, hasIndexRow: true });
     const headerPaste = parsedWithHeader.ok
       ? applyTable(form, parsedWithHeader.table)
@@ -40,7 +41,7 @@ export function pasteLogs(
     return { ...paste, notes, alternative: { label: logEditorText.useAsIndexRow, paste: headerPaste } };
   }
   if (table.ambiguity === 'singleLog') {
-    // A field holds one log, so prefer that interpretation.
+    // A line such as "1, 1, 2" could be several logs or one. A field holds one log, so prefer that interpretation.
     if (!replacesField || paste.problem !== '') return null;
     const oneLog = applyTable(form, {
       ...table,

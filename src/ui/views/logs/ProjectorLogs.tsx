@@ -28,7 +28,7 @@ export const ProjectorLogs = memo(function ProjectorLogs() {
   const { serverCount, logs: logWindow } = useStoreFields('serverCount', 'logs');
   const serverIds = useMemo(() => range(1, serverCount + 1), [serverCount]);
   const sideColumn = useSideColumn(LABEL_FONT_SIZE);
-  // Terms alone don't explain the values in the state machines.
+  // If the side column shows the state machines, the entries keep their commands, which explain the values there.
   const keepsCommands = sideColumn?.kind === 'stateMachine';
   const availableWidth = Math.max(MIN_ENTRIES_WIDTH, width - ROW_LABEL_WIDTH - MARGIN - (sideColumn?.width ?? 0));
   const rows = useMemo(() => projectorLogRows(height - HEADER_HEIGHT, serverCount), [height, serverCount]);
@@ -37,7 +37,7 @@ export const ProjectorLogs = memo(function ProjectorLogs() {
     () => projectorLogColumns(availableWidth, logWindow, { cellHeight, keepsCommands }),
     [availableWidth, logWindow, cellHeight, keepsCommands],
   );
-  const visible = useVisibleLogs(logWindow, layout, COMMAND_FONT_SIZE * textScale);
+  const visibleLogs = useVisibleLogs(logWindow, layout, COMMAND_FONT_SIZE * textScale);
   const fontSizes = {
     '--term-size': `${TERM_FONT_SIZE * textScale}px`,
     '--command-size': `${COMMAND_FONT_SIZE * textScale}px`,
@@ -47,7 +47,7 @@ export const ProjectorLogs = memo(function ProjectorLogs() {
     <section className={styles.logs} style={fontSizes as CSSProperties} aria-label={logsText.logs}>
       <div ref={scroller} className={styles.scroller}>
         <LogTable
-          {...{ visible, serverIds, layout, rows, availableWidth, sideColumn }}
+          {...{ visible: visibleLogs, serverIds, layout, rows, availableWidth, sideColumn }}
           headerHeight={HEADER_HEIGHT}
           inset={MARGIN}
           glyphSize={24}
@@ -58,7 +58,7 @@ export const ProjectorLogs = memo(function ProjectorLogs() {
         {logWindow.longestLogLength === 0 ? (
           logsText.empty
         ) : (
-          <LogLegend {...{ visible, layout, serverIds }} leader={NO_SERVER} showsApplied form="line" />
+          <LogLegend {...{ visible: visibleLogs, layout, serverIds }} leader={NO_SERVER} showsApplied form="line" />
         )}
       </div>
     </section>

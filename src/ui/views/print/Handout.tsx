@@ -19,7 +19,7 @@ export interface HandoutProps extends HandoutLink {
   readonly title: string;
   readonly metadata: HandoutMetadata;
   readonly steps: readonly HandoutStep[];
-  /** The headline at the current time. It is omitted from handouts with questions. */
+  /** The one-line summary of the cluster's current state. It is omitted from handouts with questions. */
   readonly headline: string;
   /** The current state of the cluster. It is omitted from handouts with questions. */
   readonly cluster: PrintedState;

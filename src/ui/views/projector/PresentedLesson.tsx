@@ -24,7 +24,7 @@ interface Props {
 
 const panel = <PollPanel />;
 
-/** A lesson's slide in front of a class, which answers on phones if a poll `room` is open, or with a show of hands. */
+/** A lesson's slide in front of a class, which answers on phones if a live poll is running, or with a show of hands. */
 export function PresentedLesson({ openLesson, ...slideProps }: Props) {
   const poll = useSlidePoll(openLesson);
   const problem = usePolls(selectProblem);
@@ -45,14 +45,17 @@ function selectProblem(state: PollState) {
   return state.status === 'connecting' ? 'connecting' : 'disconnected';
 }
 
-/** Returns the poll's bars and panel, or undefined for none. A show of hands has neither until a round closes. */
+/**
+ * Returns the poll's result bars and its panel, which says how to join, or undefined for none. A show of hands has
+ * neither until a round of voting closes.
+ */
 function useSlidePoll({ position }: OpenLesson): SlidePoll | undefined {
   const question = usePolls(selectQuestion);
-  const isLive = usePolls(selectRoom) !== null;
+  const isPhonePoll = usePolls(selectRoom) !== null;
   if (question === undefined) return undefined;
   const rounds = countRounds(question);
-  const { number, isOpen } = roundStatusOf(question);
-  const showsResultBars = rounds.length > 0 && (number > 1 || !isOpen);
-  if (!showsResultBars && (!isLive || position.phase === 'explaining')) return undefined;
+  const { number: roundNumber, isOpen } = roundStatusOf(question);
+  const showsResultBars = rounds.length > 0 && (roundNumber > 1 || !isOpen);
+  if (!showsResultBars && (!isPhonePoll || position.phase === 'explaining')) return undefined;
   return { rounds: isOpen ? [] : rounds, panel };
 }

@@ -9,11 +9,11 @@ import { projectorText } from './text.ts';
 /** The presentation is laid out at this height and then scaled up, so that the views need only one set of sizes. */
 const LAYOUT_HEIGHT = 540;
 /** Below this width, the cluster view would switch to its phone layout. */
-const MIN_WIDTH = 640;
+const MIN_LAYOUT_WIDTH = 640;
 
 /** Returns the scale factor, which is 2 at 1920 x 1080 and never less than 1. */
 const getScale = ({ width, height }: WindowSize): string =>
-  String(Math.max(1, Math.min(height / LAYOUT_HEIGHT, width / MIN_WIDTH)));
+  String(Math.max(1, Math.min(height / LAYOUT_HEIGHT, width / MIN_LAYOUT_WIDTH)));
 
 /** The presentation's container. It scales up its content, and overlays the pointer ring and the blank screen. */
 export function ProjectorWindow({ className, style, children, ...divProps }: HTMLAttributes<HTMLDivElement>) {
@@ -40,15 +40,15 @@ window.addEventListener('pointermove', ({ clientX: x, clientY: y }) => (lastPoin
 
 /** A hollow ring for pointing at things. It follows the pointer until a click fixes it in place. */
 function PointerRing() {
-  const pointer = useStore((state) => state.pointerRing);
+  const ringMode = useStore((state) => state.pointerRing);
   const ring = useRef<HTMLDivElement>(null);
-  const isVisible = pointer !== null;
+  const isVisible = ringMode !== null;
   useEffect(() => {
     const moveRingTo = ({ x, y }: { readonly x: number; readonly y: number }) => {
       if (ring.current) ring.current.style.transform = `translate(${x}px, ${y}px)`;
     };
     if (isVisible) moveRingTo(lastPointer);
-    if (pointer !== 'followsMouse') return undefined;
+    if (ringMode !== 'followsMouse') return undefined;
     const move = ({ clientX: x, clientY: y }: PointerEvent) => moveRingTo({ x, y });
     // The click only fixes the ring in place, so keep it from reaching the element underneath.
     const consume = (event: Event) => {
@@ -63,10 +63,10 @@ function PointerRing() {
       window.removeEventListener('pointermove', move);
       for (const type of consumedEvents) window.removeEventListener(type, consume, { capture: true });
     };
-  }, [pointer, isVisible]);
+  }, [ringMode, isVisible]);
   if (!isVisible) return null;
   return (
-    <div ref={ring} className={styles.ring} data-ring={pointer} aria-hidden="true">
+    <div ref={ring} className={styles.ring} data-ring={ringMode} aria-hidden="true">
       <i />
     </div>
   );

@@ -32,7 +32,7 @@ export function useFullScreen(onEnd: () => void): void {
   useEffect(() => {
     const page = document.documentElement;
     let isFullScreen = document.fullscreenElement === page;
-    let lostToOtherWindow = false;
+    let needsRestoring = false;
     let isAskingToLeave = false;
     const onBeforeUnload = () => void (isAskingToLeave = true);
     const enterFullScreen = () =>
@@ -45,14 +45,14 @@ export function useFullScreen(onEnd: () => void): void {
       if (document.fullscreenElement === page) isFullScreen = true;
       else if (isFullScreen) {
         isFullScreen = false;
-        lostToOtherWindow = isAskingToLeave || performance.now() < windowOpeningUntil;
-        if (!lostToOtherWindow) onEnd();
+        needsRestoring = isAskingToLeave || performance.now() < windowOpeningUntil;
+        if (!needsRestoring) onEnd();
       }
     };
     const restore = () => {
       isAskingToLeave = false;
-      if (!lostToOtherWindow) return;
-      lostToOtherWindow = false;
+      if (!needsRestoring) return;
+      needsRestoring = false;
       void enterFullScreen();
     };
     document.addEventListener('fullscreenchange', onFullScreenChange);
@@ -124,7 +124,7 @@ export function useIdlePointer(): boolean {
 
 /**
  * Prevents leaving a presentation by accident. Closing or reloading the page asks for confirmation. A Back navigation,
- * from a mouse, a clicker or a swipe, is reversed before other listeners can react to it.
+ * from a mouse, a presentation remote or a swipe, is reversed before other listeners can react to it.
  */
 export function useLeaveGuard(): void {
   useEffect(() => {

@@ -30,6 +30,8 @@ interface Props {
   readonly onShowExampleRun: () => void;
 }
 
+const NOTHING_CHOSEN = -1;
+
 /** Shows a question, and its explanation once it is submitted. Digits choose an option. Enter submits or continues. */
 export function QuizQuestionCard({
   question,
@@ -42,14 +44,14 @@ export function QuizQuestionCard({
   onPrevious,
   onShowExampleRun,
 }: Props) {
-  const [chosenIndex, setChosenIndex] = useState(-1);
+  const [chosenIndex, setChosenIndex] = useState(NOTHING_CHOSEN);
   const isSubmitted = submittedOption !== null;
   const heading = useRef<HTMLHeadingElement>(null);
   const { text, answers } = question.variant;
   useEffect(() => heading.current?.focus(), []);
 
   const submit = () => {
-    if (chosenIndex >= 0) onAnswer(chosenIndex);
+    if (chosenIndex !== NOTHING_CHOSEN) onAnswer(chosenIndex);
   };
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.altKey || event.ctrlKey || event.metaKey || event.repeat) return;
@@ -84,7 +86,12 @@ export function QuizQuestionCard({
           </>
         ) : (
           <>
-            <Button variant="primary" unavailable={chosenIndex < 0} aria-describedby="submit-hint" onClick={submit}>
+            <Button
+              variant="primary"
+              unavailable={chosenIndex === NOTHING_CHOSEN}
+              aria-describedby="submit-hint"
+              onClick={submit}
+            >
               {quizText.submit}
             </Button>
             <Button onClick={onNext}>{nextButtonLabel}</Button>
@@ -95,7 +102,7 @@ export function QuizQuestionCard({
       {/* This hint is below the buttons and present until submission, so that nothing moves when an option is chosen. */}
       {!isSubmitted && (
         <p id="submit-hint" className={styles.small}>
-          {chosenIndex < 0 ? quizText.chooseFirst : quizText.thenSubmit}
+          {chosenIndex === NOTHING_CHOSEN ? quizText.chooseFirst : quizText.thenSubmit}
         </p>
       )}
       {footnote !== '' && <p className={styles.small}>{footnote}</p>}
@@ -111,14 +118,14 @@ function Answered({
   readonly variant: MultipleChoiceQuestion;
   readonly chosenIndex: number;
 }) {
-  const verdict = useRef<HTMLDivElement>(null);
+  const feedbackElement = useRef<HTMLDivElement>(null);
   const chosenAnswer = variant.answers[chosenIndex]!;
   const { wrongAnswerFeedback: mistake } = gradeOption(chosenAnswer);
   const correctTexts = correctOptions(variant).map(optionText);
   // The option that had the focus is gone, so move the focus to the explanation.
-  useEffect(() => verdict.current?.focus(), []);
+  useEffect(() => feedbackElement.current?.focus(), []);
   return (
-    <div ref={verdict} className={styles.verdict} tabIndex={-1}>
+    <div ref={feedbackElement} className={styles.verdict} tabIndex={-1}>
       <AnswerVerdict
         isCorrect={!mistake}
         label={mistake ? questionText.incorrect : questionText.correct}

@@ -25,7 +25,7 @@ export function QrCodeSection({ link, opensAt }: { readonly link: string; readon
       if (key.toLowerCase() !== 'a' || ctrlKey || metaKey || altKey) return;
       if (target instanceof Element && target.matches('input, textarea, select')) return;
       event.preventDefault();
-      showLarge(opensAt);
+      showFullScreen(opensAt);
     };
     // Listen in the capture phase, because the dialog stops key events from bubbling.
     document.addEventListener('keydown', onKeyDown, true);
@@ -36,7 +36,7 @@ export function QrCodeSection({ link, opensAt }: { readonly link: string; readon
       <div className={styles.card} aria-busy={link === ''}>
         {code ? <QrPicture code={code} label={shareText.qrCode} /> : link !== '' && <p>{shareText.tooLongForQrCode}</p>}
       </div>
-      <Button unavailable={unavailable} aria-keyshortcuts="A" onClick={() => showLarge(opensAt)}>
+      <Button unavailable={unavailable} aria-keyshortcuts="A" onClick={() => showFullScreen(opensAt)}>
         {shareText.showFullScreen}
         <kbd className={styles.key} aria-hidden>
           A
@@ -47,7 +47,7 @@ export function QrCodeSection({ link, opensAt }: { readonly link: string; readon
   );
 }
 
-function showLarge(opensAt: LinkStart): void {
+function showFullScreen(opensAt: LinkStart): void {
   setQrCodeTarget(opensAt);
   actions.openDialog('qrCode');
 }
@@ -58,7 +58,7 @@ const MAX_TYPABLE_URL_LENGTH = 100;
 /** Shows the QR code large enough to scan from across a room, with the URL and a description of what it opens. */
 export function QrCodeDialog({ onClose }: { readonly onClose: () => void }) {
   const [opensAt, setOpensAt] = useState(() => qrCodeTarget(useStore.getState()));
-  // The requested target applies only once, so that opening this dialog with its shortcut shows the default link.
+  // Clear the target that `showFullScreen` set, so that opening this dialog with its shortcut shows the default link.
   useEffect(() => setQrCodeTarget(null), []);
   const [editsBaseUrl, setEditsBaseUrl] = useState(false);
   const hasQuestionTarget = useStore((state) =>

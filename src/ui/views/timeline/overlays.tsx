@@ -20,6 +20,7 @@ export interface TimelineLayerProps {
   readonly originTime: Micros;
   /** Pixels per microsecond. */
   readonly scale: number;
+  /** The ids of the servers, in the order of their rows. */
   readonly ids: readonly number[];
   readonly rowHeight: number;
 }
@@ -27,7 +28,7 @@ export interface TimelineLayerProps {
 const FLAG_HEIGHT = 6;
 const FONT_SIZE = 13;
 /** Shorter rows have no room for labels below a leader's bar. */
-const MIN_LABELED_ROW = 36;
+const MIN_LABELED_ROW_HEIGHT = 36;
 
 /** Draws a flag below the leader's bar wherever it advanced commitIndex, labeled with the index if there is room. */
 export const TimelineCommitFlags = memo(function TimelineCommitFlags({
@@ -46,7 +47,7 @@ export const TimelineCommitFlags = memo(function TimelineCommitFlags({
     });
     const maxLabelWidth = Math.max(0, ...flags.map(({ index }) => textWidth(`${index}`, FONT_SIZE)));
     const labeledIndexes =
-      rowHeight < MIN_LABELED_ROW ? new Set<number>() : chooseLabeledFlags(flags, maxLabelWidth + 12);
+      rowHeight < MIN_LABELED_ROW_HEIGHT ? new Set<number>() : chooseLabeledFlags(flags, maxLabelWidth + 12);
     return {
       lines: segmentsPath(flags.map(({ x, y }) => ({ a: { x, y }, b: { x, y: y + FLAG_HEIGHT } }))),
       labels: flags.filter((_, i) => labeledIndexes.has(i)),
@@ -135,7 +136,7 @@ export const CausalChainOverlay = memo(function CausalChainOverlay(
           (endEventId < 0 || events.has(endEventId)),
       ),
     );
-    // Positions are relative to `originTime`, like everything else in the strip.
+    // Positions are relative to `originTime`, like everything else on the timeline.
     const range = { from: originTime, to: tiles.at(-1)?.to ?? 0, scale };
     return layOutTileStrokes(strokes, range, (server) => timelineRowY(ids, rowHeight, server)).paths;
   }, [chain, tiles, originTime, scale, ids, rowHeight]);

@@ -11,7 +11,7 @@ import { serverDependencies } from './server-state.ts';
 import { NOBODY } from '../../../raft/core/types.ts';
 
 export interface SentState {
-  /** Increases with every frame, so an object stamped with it differs from all earlier versions. */
+  /** Increases with every frame. Objects in a frame carry this number as their version. */
   revision: number;
   /** Whether the next frame must contain the whole state. */
   needsFullState: boolean;
@@ -28,12 +28,15 @@ export interface SentState {
   commands: readonly RunCommand[];
   branches: readonly BranchInfo[] | null;
   disabledRules: readonly DisabledRuleId[] | null;
+  /** The result of the linearizability check of the clients' operations. */
   verdict: ClientVerdict | null;
-  /** The number of violations sent, or -1 if not even an empty list has been sent. */
+  /** The number of safety violations sent, or `NO_LIST_SENT` if not even an empty list has been sent. */
   violationCount: number;
   /** The number of events that had happened at the last frame. */
   eventCount: number;
 }
+
+const NO_LIST_SENT = -1;
 
 export function createSentState(): SentState {
   return {
@@ -50,7 +53,7 @@ export function createSentState(): SentState {
     branches: null,
     disabledRules: null,
     verdict: null,
-    violationCount: -1,
+    violationCount: NO_LIST_SENT,
     eventCount: 0,
   };
 }

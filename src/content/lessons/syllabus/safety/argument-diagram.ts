@@ -33,9 +33,12 @@ interface Premise {
   readonly property?: Property;
 }
 
+/** An empty line keeps the place of a rule that a later slide adds. */
+const RULE_NOT_SHOWN_YET = '';
+
 /** The diagram up to and including one premise of `current`. A hidden premise is shown as a question. */
 export function diagramThrough(current: Property, premise: string, hidesLastPremise = false): readonly ArgumentRow[] {
-  const last = PREMISES.findIndex(
+  const lastShownIndex = PREMISES.findIndex(
     ({ supports, rule, property }: Premise) => supports === current && (rule ?? property) === premise,
   );
   return PROPERTIES.map((name, row) => {
@@ -43,11 +46,13 @@ export function diagramThrough(current: Property, premise: string, hidesLastPrem
       candidate.supports === name ? { ...candidate, i } : [],
     );
     const ruleText = (rule: string, i: number): string =>
-      i > last ? '' : i === last && hidesLastPremise ? 'Which rule?' : rule;
+      i > lastShownIndex ? RULE_NOT_SHOWN_YET : i === lastShownIndex && hidesLastPremise ? 'Which rule?' : rule;
     return {
       property: name,
       rules: premises.flatMap(({ rule, i }) => (rule === undefined ? [] : ruleText(rule, i))),
-      restsOn: premises.flatMap(({ property, i }) => (property && i <= last ? PROPERTIES.indexOf(property) : [])),
+      restsOn: premises.flatMap(({ property, i }) =>
+        property && i <= lastShownIndex ? PROPERTIES.indexOf(property) : [],
+      ),
       status: name === current ? 'current' : row < PROPERTIES.indexOf(current) ? 'established' : 'open',
     };
   });
@@ -60,7 +65,7 @@ export const COMPLETE_DIAGRAM: readonly ArgumentRow[] = diagramThrough(
 
 export const EMPTY_DIAGRAM: readonly ArgumentRow[] = COMPLETE_DIAGRAM.map(({ property, rules }) => ({
   property,
-  rules: rules.map(() => ''),
+  rules: rules.map(() => RULE_NOT_SHOWN_YET),
   restsOn: [],
   status: 'open',
 }));

@@ -1,6 +1,6 @@
 /**
- * Splits the printed state lines of one file into runs, one for each cluster: at a test runner's markers, such as `===
- * RUN`, and where the servers form a new cluster.
+ * Splits the state lines of one file, in which the user's servers print their Raft state, into one run per cluster.
+ * It splits at a test runner's markers, such as `=== RUN`, and where the servers form a new cluster.
  */
 import type { TestMarker } from '../../../test-output/markers.ts';
 import type { AddNote, StateLine } from '../state-line.ts';
@@ -35,7 +35,7 @@ interface OpenRun extends SourceRun, RunProgress {
 /**
  * What the markers around some lines say about them.
  *
- * - `oneCluster`: a test of the course lab, which never builds a second cluster.
+ * - `oneCluster`: a test of the MIT 6.5840 lab, which never builds a second cluster.
  * - `oneTest`: any other test. It may build several clusters, for example one for each seed.
  */
 type TestScope = 'oneCluster' | 'oneTest' | 'none';
@@ -76,8 +76,8 @@ export function splitSource(
 
   function addLine(line: StateLine): void {
     run.lines.push(line);
-    const saved = line.mayBeUnsaved === true ? run.lastLines.get(line.server) : undefined;
-    run.lastLines.set(line.server, saved === undefined ? line : { ...saved, time: line.time });
+    const lastStateOnDisk = line.mayBeUnsaved === true ? run.lastLines.get(line.server) : undefined;
+    run.lastLines.set(line.server, lastStateOnDisk === undefined ? line : { ...lastStateOnDisk, time: line.time });
     run.hasLeader ||= line.role === 'leader';
     run.highestTerm = Math.max(run.highestTerm, line.term);
     run.highestIndex = Math.max(run.highestIndex, lastLogIndexOf(line));
@@ -85,9 +85,9 @@ export function splitSource(
 
   /** If `nextLine` is given, the lines of term 0 directly before it count as the first of the next run. */
   function startRun(title: string | null, isAfterMarker: boolean, nextLine?: StateLine): void {
-    const isOld = (line: StateLine): boolean =>
+    const staysInOldRun = (line: StateLine): boolean =>
       line.term > 0 || nextLine === undefined || clockWentBack(line, nextLine);
-    const movedLines = run.lines.splice(run.lines.findLastIndex(isOld) + 1);
+    const movedLines = run.lines.splice(run.lines.findLastIndex(staysInOldRun) + 1);
     if (run.lines.length > 0) {
       runs.push({ title: run.title, lines: run.lines, isAfterMarker: run.isAfterMarker });
       lateLines.addFinishedRun(run);
@@ -139,8 +139,12 @@ export function splitSource(
         run.lastLines.size < MAX_CLUSTER_SIZE;
       return mayBeNewCluster && startsNewCluster(run.lastLines, lines, position, end);
     }
-    const sign = findRestartSign(earlier, line);
-    if (sign === null || (scope === 'oneTest' && sign !== 'clear') || isBeforeDiskIsRead(earlier, lines, position))
+    const restartSign = findRestartSign(earlier, line);
+    if (
+      restartSign === null ||
+      (scope === 'oneTest' && restartSign !== 'clear') ||
+      isBeforeDiskIsRead(earlier, lines, position)
+    )
       return false;
     return isOneOfSeveralFiles || startsNewCluster(run.lastLines, lines, position, end);
   }
@@ -152,7 +156,8 @@ export function splitSource(
         const earlier = run.lastLines.get(line.server);
         if (earlier === undefined || line.term === 0 || !followsDirectly(earlier, line)) startRun(null, true);
       }
-      // One server's file doesn't show which terms the cluster has reached, so only a marker makes a line suspect there.
+      // Skip a late line, which a server of an earlier test printed. One server's file doesn't show which terms the
+      // cluster has reached, so in such a file, look for late lines only in a run that follows a marker.
       if ((!isOneOfSeveralFiles || run.isAfterMarker) && lateLines.isLate(run, position, end)) {
         addNote(LATE_LINE_NOTE, line.file, line.line);
         continue;

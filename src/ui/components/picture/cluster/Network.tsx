@@ -8,21 +8,25 @@ import styles from './cluster.module.css';
 import type { ClusterDrawing } from './drawing.ts';
 import type { DrawnLinkFault } from './routing.ts';
 
+/** The gaps, in pixels, between a label and a link or the band that is drawn between the sides of a partition. */
+const LINK_LABEL_GAP = 2;
+const BAND_LABEL_GAP = 8;
+
 /** The links between the servers, and their faults. Lines are interrupted where they would run through a label. */
 export function Network({ scene, drawing }: { readonly scene: Scene; readonly drawing: ClusterDrawing }) {
   const { links, partitionBands, linkFaults, labels } = drawing;
   const labelBoxes = labels.map(({ box }) => box);
-  const linkPath = (isEmphasized: boolean): string =>
+  const linkPath = ({ isEmphasized }: { readonly isEmphasized: boolean }): string =>
     segmentsPath(
       links
         .filter((link) => link.isEmphasized === isEmphasized)
-        .flatMap(({ a, b }) => piecesOutside(a, b, labelBoxes, 2)),
+        .flatMap(({ a, b }) => piecesOutside(a, b, labelBoxes, LINK_LABEL_GAP)),
     );
-  const bandPath = segmentsPath(partitionBands.flatMap(({ a, b }) => piecesOutside(a, b, labelBoxes, 8)));
+  const bandPath = segmentsPath(partitionBands.flatMap(({ a, b }) => piecesOutside(a, b, labelBoxes, BAND_LABEL_GAP)));
   return (
     <g data-draws={scene.network.cuts.length > 0 ? 'partition' : undefined}>
-      <path className={styles.link} d={linkPath(false)} />
-      <path className={styles.workingLink} d={linkPath(true)} />
+      <path className={styles.link} d={linkPath({ isEmphasized: false })} />
+      <path className={styles.workingLink} d={linkPath({ isEmphasized: true })} />
       <path className={styles.bandOutline} d={bandPath} />
       <path className={styles.band} d={bandPath} />
       {linkFaults.map((fault) => (
@@ -36,12 +40,12 @@ export function Network({ scene, drawing }: { readonly scene: Scene; readonly dr
 function FaultyLink({ fault, labelBoxes }: { readonly fault: DrawnLinkFault; readonly labelBoxes: readonly Box[] }) {
   const { kind, route, mark } = fault;
   const [start, end] = [route[0]!, route.at(-1)!];
-  const beforeMark = (gap: number) => pointBetween(mark, start, Math.min(1, gap / (distance(mark, start) || 1)));
-  const pieces = [start, end].flatMap((point) => piecesOutside(point, mark, labelBoxes, 2));
+  const beforeCross = (gap: number) => pointBetween(mark, start, Math.min(1, gap / (distance(mark, start) || 1)));
+  const pieces = [start, end].flatMap((point) => piecesOutside(point, mark, labelBoxes, LINK_LABEL_GAP));
   return (
     <>
       <path className={styles.faultyLink} d={segmentsPath(pieces)} />
-      {kind === 'oneWayCut' && <Arrow from={beforeMark(48)} to={beforeMark(13)} tone="danger" thickness={3.5} />}
+      {kind === 'oneWayCut' && <Arrow from={beforeCross(48)} to={beforeCross(13)} tone="danger" thickness={3.5} />}
       {kind !== 'degraded' && <PictureTickOrCross kind="cross" {...mark} size={30} />}
     </>
   );

@@ -30,6 +30,7 @@ const AXIS_HEIGHT = 52;
 const LANE_HEIGHT = 32;
 const MIN_PITCH = 42;
 const MAX_PITCH = 170;
+const MAX_CLIENT_PITCH_BELOW_SERVERS = 90;
 /** A client's row is this share of a server's row, because a client has no labels above its line. */
 const CLIENT_ROW_SHARE = 0.56;
 /** A line is below the middle of its row if the row is tall enough for labels above the line. */
@@ -40,31 +41,32 @@ export function layOutRows(height: number, { servers, clients, hasLinkLane }: Ro
   const axisY = height >= MIN_HEIGHT_FOR_AXIS ? AXIS_HEIGHT : null;
   const top = (axisY ?? 0) + (hasLinkLane ? LANE_HEIGHT : 0);
   const fitsAll = (servers + clients) * MIN_PITCH <= height - top;
-  const bottom = height - (fitsAll ? (axisY === null ? 4 : 12) : LANE_HEIGHT);
-  const capacity = fitsAll ? servers + clients : Math.max(1, Math.floor((bottom - top) / MIN_PITCH));
-  const clientCount = Math.min(clients, Math.max(capacity - servers, Math.floor(capacity / 3)));
-  const serverCount = Math.min(servers, capacity - clientCount);
+  const bottomMargin = axisY === null ? 4 : 12;
+  const bottom = height - (fitsAll ? bottomMargin : LANE_HEIGHT);
+  const rowCapacity = fitsAll ? servers + clients : Math.max(1, Math.floor((bottom - top) / MIN_PITCH));
+  const shownClientCount = Math.min(clients, Math.max(rowCapacity - servers, Math.floor(rowCapacity / 3)));
+  const shownServerCount = Math.min(servers, rowCapacity - shownClientCount);
 
   const space = bottom - top;
-  const heightPerServer = space / (serverCount + CLIENT_ROW_SHARE * clientCount);
+  const heightPerServer = space / (shownServerCount + CLIENT_ROW_SHARE * shownClientCount);
   const clientPitch = Math.min(
-    serverCount > 0 ? 90 : MAX_PITCH,
+    shownServerCount > 0 ? MAX_CLIENT_PITCH_BELOW_SERVERS : MAX_PITCH,
     Math.max(MIN_PITCH, CLIENT_ROW_SHARE * heightPerServer),
   );
   // Below the last server, the extra height goes to the messages between servers and clients.
   const serverPitch = Math.min(
-    clientCount > 0 ? 1.6 * MAX_PITCH : MAX_PITCH,
-    (space - clientCount * clientPitch) / Math.max(1, serverCount),
+    shownClientCount > 0 ? 1.6 * MAX_PITCH : MAX_PITCH,
+    (space - shownClientCount * clientPitch) / Math.max(1, shownServerCount),
   );
-  const serversTop = top + (space - serverCount * serverPitch - clientCount * clientPitch) / 2;
-  const clientsTop = serversTop + serverCount * serverPitch;
+  const serversTop = top + (space - shownServerCount * serverPitch - shownClientCount * clientPitch) / 2;
+  const clientsTop = serversTop + shownServerCount * serverPitch;
   const lineOffset =
     serverPitch < MIN_PITCH_FOR_OFFSET ? serverPitch / 2 : Math.min(MAX_LINE_OFFSET, 0.6 * serverPitch);
   return {
     axisY,
     linkLaneY: top - LANE_HEIGHT / 2 + 3,
-    serverYs: Array.from({ length: serverCount }, (_, i) => serversTop + lineOffset + i * serverPitch),
-    clientYs: Array.from({ length: clientCount }, (_, i) => clientsTop + (i + 0.5) * clientPitch),
+    serverYs: Array.from({ length: shownServerCount }, (_, i) => serversTop + lineOffset + i * serverPitch),
+    clientYs: Array.from({ length: shownClientCount }, (_, i) => clientsTop + (i + 0.5) * clientPitch),
     serverPitch,
     clientPitch,
     top,

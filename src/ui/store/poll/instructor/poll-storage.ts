@@ -15,10 +15,10 @@ export function createPollStorage(
   storage: DeviceStorage,
   now: () => number,
 ) {
-  /** Stored data must not replace newer data that could not be stored. */
+  /** The keys whose last write failed. They are not read back, because the state has newer data than the storage. */
   const unsavedKeys = new Set<string>();
-  /** The start times of the polls that this tab has ended. */
-  const endedPolls = new Set<number | undefined>();
+  /** Identifies the polls that this tab has ended. */
+  const endedPollStartTimes = new Set<number | undefined>();
 
   function write(key: string, value: unknown): boolean {
     const isSaved = storage.save(key, value);
@@ -32,7 +32,7 @@ export function createPollStorage(
 
   /** An ended poll stays in storage until its results are stored, so that a reload still finds its answers. */
   function removeEndedPoll(): void {
-    if (!unsavedKeys.has(RESULTS_KEY) && endedPolls.has(storage.load(POLL_KEY, readPoll)?.startedAt))
+    if (!unsavedKeys.has(RESULTS_KEY) && endedPollStartTimes.has(storage.load(POLL_KEY, readPoll)?.startedAt))
       storage.remove(POLL_KEY);
   }
 
@@ -63,7 +63,7 @@ export function createPollStorage(
       const results = toResults(poll);
       unsavedKeys.delete(POLL_KEY);
       setState({ poll: null, isUnsaved: unsavedKeys.size > 0 });
-      endedPolls.add(poll.startedAt);
+      endedPollStartTimes.add(poll.startedAt);
       if (results.questions.length === 0) removeEndedPoll();
       else writeResults([...resultsExcept(poll.startedAt), results]);
     },

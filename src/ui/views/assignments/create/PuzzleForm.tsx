@@ -47,8 +47,14 @@ export function PuzzleForm(): ReactNode {
 
 function toAssignment(puzzle: LogPuzzle | null, { title, instructions }: Header): FormResult {
   if (puzzle === null) return { problem: 'Enter the logs first, or use a figure from the paper.' };
-  const key = solvePuzzle(puzzle);
-  if ('problem' in key) return key;
-  const text = writeAssignment({ kind: 'puzzle', title: title.trim() || DEFAULT_TITLE, instructions, puzzle, key });
+  const answerKey = solvePuzzle(puzzle);
+  if ('problem' in answerKey) return answerKey;
+  const text = writeAssignment({
+    kind: 'puzzle',
+    title: title.trim() || DEFAULT_TITLE,
+    instructions,
+    puzzle,
+    key: answerKey,
+  });
   return toFormResult(readAssignment(text));
 }

@@ -1,4 +1,7 @@
-/** Labels each server with its own state or, when viewing as one server, with what that server believes about it. */
+/**
+ * Labels each server with its own state or, when viewing as one server, with what that server believes about it. The
+ * `...Variants` props hold alternative wordings of one label, one per line, longest first.
+ */
 import { selectShowsAnswerSpoilers } from '../../../components/question/lesson-selectors.ts';
 import { useStore } from '../../../store/index.ts';
 import { NO_SERVER, isOutsideViewpoint } from '../../../geometry/server-ids.ts';
@@ -42,7 +45,7 @@ export function ServerLabels({
   const { labelSlots, fontScale, frame, showsDetails } = clusterLayout;
   const showsAnswerSpoilers = useStore(selectShowsAnswerSpoilers);
   const { viewpointServer, beliefs, diffLabels } = perspective;
-  // Only leases need the time. Without them, a constant avoids a render on every tick.
+  // Only leader leases need the time. Without leases, the constant 0 avoids a render whenever the clock advances.
   const now = useStore(({ clock, network }) => (network.options.leases ? clock : 0));
 
   return cluster.servers.slice(1).map((server) => {
@@ -72,7 +75,7 @@ export function ServerLabels({
     const lineCount = slot.lineCount === 3 && tallyRows.length === 0 && diffLabel === '' ? 2 : 1;
     const snapshotLabel = snapshotLabels.find(({ to }) => to === id);
     const ignoredCandidates = ignoredRequests.flatMap(({ from, to }) => (to === id ? [from] : []));
-    const [line, secondLine] = serverStatusLines(server, cluster, {
+    const [firstLineVariants, secondLineVariants] = serverStatusLines(server, cluster, {
       now,
       lineCount,
       recentReplyCount: replyCounts[id],
@@ -80,17 +83,19 @@ export function ServerLabels({
       snapshotLabel,
       omitsRoutine: !showsDetails,
     });
-    // A server can't know that it is stale, and a lesson may be asking about it.
-    const isStale =
+    // Don't call a leader stale when viewing as one server, which can't know that, or when it could spoil an answer.
+    const showsStaleLabel =
       !showsDetails && showsAnswerSpoilers && viewpointServer === NO_SERVER && isStaleLeader(server, cluster);
     const incomingSnapshot = lineCount === 1 || snapshotLabel ? undefined : snapshotInFlightTo(server, cluster);
     return (
       <ServerLabel
         key={id}
         {...sharedProps}
-        roleVariants={[...(isStale ? [clusterText.staleLeader] : []), ...roleLabels(server, cluster)].join('\n')}
-        statusVariants={line.join('\n')}
-        secondStatusVariants={incomingSnapshot ? '' : secondLine.join('\n')}
+        roleVariants={[...(showsStaleLabel ? [clusterText.staleLeader] : []), ...roleLabels(server, cluster)].join(
+          '\n',
+        )}
+        statusVariants={firstLineVariants.join('\n')}
+        secondStatusVariants={incomingSnapshot ? '' : secondLineVariants.join('\n')}
         hintVariants={id === hintedLeader ? hintVariants().join('\n') : ''}
         tallyRows={tallyRows.length > 0 ? tallyRows : undefined}
         isPreVote={role === 'preCandidate'}

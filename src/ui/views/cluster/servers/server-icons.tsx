@@ -12,12 +12,12 @@ interface ServerShapeProps {
   readonly x: number;
   readonly y: number;
   readonly radius: number;
-  /** Whether the server needs the wider timer ring. */
+  /** Whether the timer ring must be wider than usual, to fit around a candidate's diamond or a leader's crown. */
   readonly hasWideTimerRing: boolean;
   readonly role: GlyphRole;
   readonly status: GlyphStatus;
   readonly membership: ServerState['nonVoterStatus'];
-  /** Whether to dim the server, because the user is viewing as a different one. */
+  /** Whether to dim the server, because the view shows the cluster as another server knows it. */
   readonly isDimmed: boolean;
 }
 
@@ -27,7 +27,7 @@ interface ServerIconProps extends ServerShapeProps {
   readonly sideLetter: string;
 }
 
-/** Draws a server at its place in the ring. */
+/** Draws a server at its place in the circle of servers. */
 export const ServerIcon = memo(function ServerIcon(props: ServerIconProps) {
   const {
     id,
@@ -66,7 +66,7 @@ export const ServerIcon = memo(function ServerIcon(props: ServerIconProps) {
 });
 
 interface ServerBackdropProps extends ServerShapeProps {
-  /** Whether the server is inside a group outline. */
+  /** Whether the server is inside an outline that is drawn around a group of servers. */
   readonly isInsideOutline: boolean;
   /** A server can be selected, inside the partition lasso, or different in the compared branch. */
   readonly highlight: 'none' | 'selected' | 'lassoed' | 'differs';
@@ -170,8 +170,8 @@ function Timer({
 /** Whether the role is candidate or pre-candidate. Their diamond shape is wider than a circle. */
 export const isElecting = (role: GlyphRole | undefined): boolean => role === 'candidate' || role === 'preCandidate';
 
-/** The minimum real milliseconds between two displayed role changes. Faster changes are merged to avoid flicker. */
-const MIN_ROLE_DURATION = 400;
+/** The minimum real time between two displayed role changes. Faster changes are merged to avoid flicker. */
+const MIN_ROLE_DURATION_MS = 400;
 
 interface ShownRole {
   readonly role: GlyphRole;
@@ -188,7 +188,9 @@ export function useThrottledRoles(servers: readonly ServerState[], playing: bool
     if (!isOutdated) return;
     const delays = currentRoles.flatMap((role, id) => {
       const shownRole = shownRoles[id];
-      return shownRole?.role === role ? [] : (shownRole?.shownAt ?? -Infinity) + MIN_ROLE_DURATION - performance.now();
+      return shownRole?.role === role
+        ? []
+        : (shownRole?.shownAt ?? -Infinity) + MIN_ROLE_DURATION_MS - performance.now();
     });
     const updateShownRoles = () =>
       setShownRoles((previousRoles) => throttleRoles(previousRoles, currentRoles, performance.now()));
@@ -231,7 +233,7 @@ function throttleRoles(
 ): readonly ShownRole[] {
   return currentRoles.map((role, id) => {
     const shownRole = previousRoles[id];
-    return shownRole && (shownRole.role === role || realTime - shownRole.shownAt < MIN_ROLE_DURATION)
+    return shownRole && (shownRole.role === role || realTime - shownRole.shownAt < MIN_ROLE_DURATION_MS)
       ? shownRole
       : { role, shownAt: realTime };
   });

@@ -1,4 +1,4 @@
-/** Form fields for client operations and links. */
+/** Form fields for client operations and for the clients' network links. */
 import { useId } from 'react';
 import styles from './clients.module.css';
 

@@ -57,7 +57,10 @@ export function PlanEditor({ content }: { readonly content: CatalogContent }) {
   );
 }
 
-/** A confirmation is only for screen readers, because the list already shows the change. */
+/**
+ * Shows the message about the last edit. Unless it reports a problem or offers Undo, it is only for screen readers,
+ * because the list already shows the change.
+ */
 function LatestMessage() {
   const message = usePlans((state) => state.message);
   const undo = () => {

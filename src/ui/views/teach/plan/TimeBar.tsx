@@ -2,18 +2,18 @@ import { type TeachingTime, totalTime } from '../../../../content/plans/timing.t
 import { planText } from './text.ts';
 import styles from './PlanFooter.module.css';
 
-/** Shows how much of the class the items of a lesson plan fill. `classMinutes` is 0 if there is no limit. */
+/** Shows how much of the class time the items of a lesson plan fill. `classMinutes` is 0 if there is no limit. */
 export function TimeBar(props: { readonly times: readonly TeachingTime[]; readonly classMinutes: number }) {
   const { times, classMinutes } = props;
   const { minutes, slideMinutes, pollMinutes } = totalTime(times);
-  const isOver = classMinutes > 0 && minutes > classMinutes;
+  const isOvertime = classMinutes > 0 && minutes > classMinutes;
   const shareOf = (part: number) => `${(100 * part) / Math.max(minutes, classMinutes, 1)}%`;
   return (
     <>
       <p className={styles.legend}>
         <b role="status">
           {planText.total(minutes, classMinutes)}
-          {isOver && <em> ({planText.overtime(minutes - classMinutes)})</em>}
+          {isOvertime && <em> ({planText.overtime(minutes - classMinutes)})</em>}
         </b>{' '}
         <span>{planText.slideTime(slideMinutes)}</span> <span data-polls>{planText.pollTime(pollMinutes)}</span>
       </p>
@@ -22,7 +22,7 @@ export function TimeBar(props: { readonly times: readonly TeachingTime[]; readon
           <span key={i} style={{ width: shareOf(time.slideMinutes) }} />
         ))}
         <span data-polls style={{ width: shareOf(pollMinutes) }} />
-        {isOver && <div style={{ left: shareOf(classMinutes) }} />}
+        {isOvertime && <div style={{ left: shareOf(classMinutes) }} />}
       </div>
     </>
   );

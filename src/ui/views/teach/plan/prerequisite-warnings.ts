@@ -8,18 +8,21 @@ import { planText } from './text.ts';
 const CORE_LESSON_IDS = new Set(LESSON_PLANS.find(({ id }) => id === CORE_COURSE_ID)!.lessonIds);
 
 /**
- * Returns a warning or '' for each item. A plan without any core lesson is probably for a class that has taken the
- * course, so it gets one warning for all of the course's concepts.
+ * Returns a warning or '' for each item of the plan. A plan without any lesson of the core course is probably for a
+ * class that has taken that course, so it gets one warning for all of the course's concepts.
  */
 export function prerequisiteWarnings(lessons: readonly (Lesson | null)[]): readonly string[] {
   const assumesCourse = !lessons.some((lesson) => lesson !== null && CORE_LESSON_IDS.has(lesson.id));
   const isAssumed = ({ introducedBy }: MissingConcept): boolean =>
     assumesCourse && CORE_LESSON_IDS.has(introducedBy.id);
   const missingByItem = findMissingConcepts(lessons);
-  const firstToAssume = missingByItem.findIndex((missingConcepts) => missingConcepts.some(isAssumed));
+  const firstItemAssumingCourse = missingByItem.findIndex((missingConcepts) => missingConcepts.some(isAssumed));
   return missingByItem.map((missingConcepts, i) => {
-    const others = missingConcepts.filter((missingConcept) => !isAssumed(missingConcept));
-    return [i === firstToAssume && planText.assumesCourse, others.length > 0 && describeMissing(others, lessons[i]!)]
+    const unassumedConcepts = missingConcepts.filter((missingConcept) => !isAssumed(missingConcept));
+    return [
+      i === firstItemAssumingCourse && planText.assumesCourse,
+      unassumedConcepts.length > 0 && describeMissing(unassumedConcepts, lessons[i]!),
+    ]
       .filter(Boolean)
       .join(' ');
   });

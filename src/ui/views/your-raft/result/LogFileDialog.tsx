@@ -88,7 +88,8 @@ function Lines({ page: { file, start, highlightedLine } }: { readonly page: File
       run === undefined ? null : queryLog({ type: 'findObservations', run, ...range }),
     ]);
   }, [file, start, run]);
-  const [lines, observations] = useAsyncResult(load)[0] ?? [];
+  const [replies] = useAsyncResult(load);
+  const [lines, observations] = replies ?? [];
   return (
     <div className={styles.lines} role="region" aria-label="Text of the file" tabIndex={0}>
       <ol translate="no">
@@ -113,7 +114,11 @@ interface LineProps {
 
 function Line({ source: { line, text }, isHighlighted, observation }: LineProps): ReactNode {
   return (
-    <li ref={isHighlighted ? reveal : null} aria-current={isHighlighted} tabIndex={isHighlighted ? -1 : undefined}>
+    <li
+      ref={isHighlighted ? focusAndScrollTo : null}
+      aria-current={isHighlighted}
+      tabIndex={isHighlighted ? -1 : undefined}
+    >
       {observation === undefined ? (
         <span>{line}</span>
       ) : (
@@ -134,7 +139,7 @@ function Line({ source: { line, text }, isHighlighted, observation }: LineProps)
   );
 }
 
-function reveal(line: HTMLElement | null): void {
+function focusAndScrollTo(line: HTMLElement | null): void {
   line?.focus({ preventScroll: true });
   line?.scrollIntoView({ block: 'center' });
 }
