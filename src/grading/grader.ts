@@ -37,6 +37,7 @@ export function evaluate(
       ],
     };
   try {
+    // A run that was submitted as a link is graded only up to the point at which the link opens it.
     return gradeRun(task, 'sharedRun' in work ? inputAtMoment(work.sharedRun) : work, options);
   } catch (error) {
     return describeCrash(error);
@@ -60,6 +61,6 @@ const MAX_LISTED_PROBLEMS = 3;
 
 function summarize(problems: readonly string[]): string {
   const omittedCount = problems.length - MAX_LISTED_PROBLEMS;
-  const rest = omittedCount > 0 ? [`(${pluralize(omittedCount, 'more problem', 'more problems')}.)`] : [];
-  return [...problems.slice(0, MAX_LISTED_PROBLEMS), ...rest].join(' ');
+  const omittedNote = omittedCount > 0 ? [`(${pluralize(omittedCount, 'more problem', 'more problems')}.)`] : [];
+  return [...problems.slice(0, MAX_LISTED_PROBLEMS), ...omittedNote].join(' ');
 }

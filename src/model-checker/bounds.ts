@@ -1,4 +1,4 @@
-/** The bounds of a search: their ranges, labels and summary. */
+/** The bounds of a model checker search: their ranges, labels and summary. */
 import { pluralize } from '../sim/util/english.ts';
 import type { ModelCheckBounds } from './types.ts';
 

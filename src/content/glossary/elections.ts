@@ -1,6 +1,6 @@
+/** The glossary's entries on leader election. */
 import type { GlossarySection } from './types.ts';
 
-/** The step `whole-again` is the one in which a partition heals. */
 export const elections: GlossarySection = {
   title: 'Leader election',
   entries: [
@@ -99,7 +99,7 @@ export const elections: GlossarySection = {
       section: '§5.1, diss. §3.3',
       links: [
         'lesson/deposed-leader/s1-steps-down',
-        'lesson/losing-a-leader/whole-again',
+        'lesson/losing-a-leader/whole-again', // The step in which a partition heals.
         'scenario/leader-isolated',
         'rule/TM-1',
         'rule/TM-2',

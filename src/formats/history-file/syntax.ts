@@ -1,4 +1,7 @@
-/** Recognizes a history file and its syntax. This file has no imports, so the page can load it without the parsers. */
+/**
+ * Recognizes a history file, which lists client operations for a linearizability check, and its syntax. This file has
+ * no imports, so the page can load it without the parsers.
+ */
 
 export type HistorySyntax = 'json' | 'edn' | 'log';
 
@@ -6,10 +9,10 @@ export type HistorySyntax = 'json' | 'edn' | 'log';
 export const JEPSEN_LOG_EVENT =
   /(?:^|[ \t])(\d+|:?nemesis)[ \t]+:(invoke|ok|fail|info)[ \t]+:?([^\s,]+)(?:[ \t]+(.*))?$/m;
 
-/** A comment in either syntax, or a line that starts with "# ". */
+/** A comment in JSON or EDN (Clojure's data notation, which Jepsen writes), or a line that starts with "# ". */
 export const COMMENT = /\/\/.*|\/\*[^]*?\*\/|;.*|#(?=\s).*/;
 
-/** Everything that may come before the first record: comments, a code fence, an opening bracket and a tag. */
+/** Everything that may come before the first record: comments, a code fence, an opening bracket and an EDN tag. */
 const BEFORE_RECORD = new RegExp(String.raw`[\s\p{Cf},[(]+|\x60{3}\w*|${COMMENT.source}|#[\w./-]+`, 'uy');
 
 function skipPreamble(text: string, from: number): number {

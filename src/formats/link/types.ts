@@ -94,8 +94,8 @@ export interface SharedStep extends SlideFields {
   readonly moment: Moment;
   readonly note: string;
   /**
-   * The question's `until` says where its answer is revealed. A link has no step labels, so that is the next step
-   * (''), the end of the run ('end') or `OWN_STEP`. If no answer is marked as right, the sender withheld the solution.
+   * The question's `until` says where its answer is revealed. In a link, that is the next step (''), the end of the run
+   * ('end') or this same step (`OWN_STEP`). If no answer is marked as right, the sender withheld the solution.
    */
   readonly question: ScenarioQuestion | null;
 }

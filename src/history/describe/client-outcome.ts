@@ -110,8 +110,8 @@ export type RequestHandlingOutcome =
       readonly noLeaseReason: NoLeaseReason | null;
     } & Omit<WaitingRead, 'request'>)
   /**
-   * A response leaves the oldest read short of a majority. `isFromEarlierRound` means that it belongs to an earlier
-   * round.
+   * The leader receives a heartbeat response, but its oldest waiting read still lacks a majority. `isFromEarlierRound`
+   * means that the response is to an earlier round of heartbeats than the one that the read waits for.
    */
   | {
       readonly what: 'countsHeartbeatResponse';
@@ -135,6 +135,7 @@ export type RequestHandlingOutcome =
       readonly index: Index;
       readonly command: string;
       readonly session: Index;
+      /** The session rule that made the server skip the command. */
       readonly rule: SkipRule;
     };
 

@@ -8,6 +8,7 @@ import { commandDefinition, type CommandName, type SimEvent } from '../../sim/in
 import { eventById } from '../record/replay.ts';
 import { leaderOf, runWith } from '../../sim/testing/fixtures.ts';
 
+/** A name that is listed several times is chosen more often. */
 const COMMAND_NAMES: readonly CommandName[] = [
   'read',
   'read',
@@ -34,6 +35,7 @@ const COMMAND_NAMES: readonly CommandName[] = [
 
 /** Consecutive seeds cycle through the read modes. `watch` is called before every command. */
 export function randomClientHistory(seed: number, watch?: (history: History) => void): History {
+  // `random(max)` returns an integer from 0 to `max`, inclusive.
   const random = createRandomSource(seed);
   const readMode = READ_MODE_IDS[seed % READ_MODE_IDS.length]!;
   const usesLeases = readMode === 'lease';
@@ -45,7 +47,8 @@ export function randomClientHistory(seed: number, watch?: (history: History) => 
     loss: random(80),
     diskLatency: random(1) * 3 * MS,
   };
-  const run = runWith(settings, seed % 7 === 0 ? 1 : 3 + 2 * random(1), seed);
+  const serverCount = seed % 7 === 0 ? 1 : 3 + 2 * random(1);
+  const run = runWith(settings, serverCount, seed);
   const randomOptions = { sessions: !oneIn(3, random), monotonicReads: oneIn(2, random), preVote: oneIn(3, random) };
   const options = { ...run.options, ...randomOptions, readMode, leases: usesLeases, stickiness: usesLeases };
   const history = createHistory({ ...run, options });

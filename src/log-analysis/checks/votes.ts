@@ -53,12 +53,12 @@ export function forEachVote(
     const hasSameVote = previous?.votedFor === votedFor;
     if (hasSameVote && previous.term === term && previous.mayBeUnsaved === mayBeUnsaved) return;
     if (votedFor === null && (hasSameVote || previous?.term !== term)) return;
-    // With RPCs, it is known whether the field changed because of a RequestVote.
+    // If the log records RPCs, it shows whether the field changed because of a RequestVote.
     const isBookkeeping =
       run.rpcs !== undefined && votedFor !== null && votedFor !== server && observation.rpc?.kind !== 'RequestVote';
     if (isBookkeeping) return;
     const leaderPosition = votedFor === null ? undefined : leaders.find(term, votedFor);
-    // The field may still hold the vote from the previous term, unless its server is known to have run in this term.
+    // The field may still hold the vote from the previous term, unless the server it names is a candidate in this term.
     const mayBeLeftOver = hasSameVote && previous.term !== term && leaderPosition === undefined;
     if (mayBeLeftOver && candidates.find(term, votedFor!) === undefined) return;
     visit({

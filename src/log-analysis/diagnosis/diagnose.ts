@@ -32,7 +32,7 @@ export function diagnoseCluster(
   const serversWithoutLogs = run.servers.map(({ key }) => key).filter(lacksLog);
   const hasUnidentifiedServer = run.servers.some(({ isUnidentified }) => isUnidentified);
 
-  function nameMissingLogs({ cause, serversWorthReading }: DiagnosisDraft): string {
+  function missingLogsAdvice({ cause, serversWorthReading }: DiagnosisDraft): string {
     const missing = [...new Set(serversWorthReading)].filter(lacksLog);
     // A log that doesn't name its server may belong to one of the servers that seem to have no log.
     const isCauseUnclear = ['noVotes', 'notShown', 'notLogged', 'endsEarly'].includes(cause);
@@ -45,14 +45,15 @@ export function diagnoseCluster(
       : '';
   }
 
-  function complete(draft: DiagnosisDraft): Diagnosis {
+  function toDiagnosis(draft: DiagnosisDraft): Diagnosis {
     const { cause, headline, text, servers, count, positions } = draft;
     const evidence = [...new Set(positions)]
       .slice(0, MAX_CITED_LINES)
       .sort((a, b) => a - b)
       .map((observation) => {
         const { file, line } = run.observations[observation]!;
-        return { file, line, observation, text: describe(observation).slice(0, -1), fields: [] };
+        const textWithoutPeriod = describe(observation).slice(0, -1);
+        return { file, line, observation, text: textWithoutPeriod, fields: [] };
       });
     const { nextStep, scenario } = ADVICE[cause];
     return {
@@ -62,7 +63,7 @@ export function diagnoseCluster(
       servers,
       count,
       evidence,
-      advice: `${nextStep} ${nameMissingLogs(draft)}`.trim(),
+      advice: `${nextStep} ${missingLogsAdvice(draft)}`.trim(),
       scenario,
     };
   }
@@ -86,8 +87,8 @@ export function diagnoseCluster(
   return {
     ...ending,
     isHealthy: ending.isHealthy && checks.findings.length === 0 && unplanned.length === 0,
-    ending: complete({ ...draft, text: (draft.text + lossCountText).trim() }),
-    losses: losses.slice(0, MAX_LOSSES).map(complete),
+    ending: toDiagnosis({ ...draft, text: (draft.text + lossCountText).trim() }),
+    losses: losses.slice(0, MAX_LOSSES).map(toDiagnosis),
     omittedLosses: Math.max(0, losses.length - MAX_LOSSES),
   };
 }

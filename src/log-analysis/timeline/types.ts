@@ -1,5 +1,5 @@
 /**
- * A run in the order in which it is shown, and the summary of its leaders. No check depends on either. A run is the
+ * A run in the order in which it is shown, and the summary of its leaders. The safety checks use neither. A run is the
  * life of one cluster, and each observation is one parsed line of its log.
  */
 import type { Term } from '../../raft/core/types.ts';
@@ -24,7 +24,7 @@ export interface ObservedLine extends LinePosition {
 export interface Leadership {
   readonly server: ServerKey;
   readonly term: Term | null;
-  /** The first observation that shows it. */
+  /** The position of the first observation that shows the server as leader. */
   readonly observation: number;
 }
 
@@ -51,11 +51,11 @@ export interface LeaderLoss {
     | 'higherTerm'
     | 'timeout'
     | 'notLogged';
-  /** Where the tenure ends. */
+  /** The position at which the tenure ends. */
   readonly observation: number;
-  /** The line that shows the reason. */
+  /** The position of the line that shows the reason. */
   readonly position: number;
-  /** The number of elections that the server with the higher term had started. */
+  /** For 'higherTerm', the number of elections that the server with that term had started. Otherwise 0. */
   readonly campaignCount: number;
   /** Further lines about the reason, such as failed connections. */
   readonly detailPositions: readonly number[];
@@ -82,7 +82,7 @@ export interface LeaderChangeCause {
   readonly lines: readonly ObservedLine[];
 }
 
-/** The line is the first one that shows the new leader. */
+/** A server became leader. The inherited fields locate the first line that shows this. */
 export interface LeaderChange extends ObservedLine {
   readonly server: ServerKey;
   /** Null if the log doesn't show the term. */

@@ -1,7 +1,7 @@
 /**
  * Search goals for log entries: whether an entry can be lost, overwritten, committed or applied. A target is the goal
- * of a search, together with what the model must track to recognize it. `checkerState` is the safety checks' global
- * record of committed entries.
+ * of a search, together with an observer that tracks the ghost state needed to recognize it. Ghost state is history that
+ * no server stores, such as the record of all committed entries in `checkerState`.
  */
 import { isLeading } from '../engine/predicates.ts';
 import { NO_GHOST_STATE } from '../engine/commit-ghost.ts';
@@ -14,6 +14,9 @@ import type { EntryQuery } from '../types.ts';
 import { type SearchTarget, ALREADY_TRUE } from '../search-target.ts';
 import { entriesAt, existingEntry } from './entry-lookup.ts';
 import { type SafetyGhostState, safetyObserver } from './safety-observer.ts';
+
+/** These targets only read the ghost state, and check no safety property. */
+const NO_PROPERTIES = [] as const;
 
 export function entryLostTarget(world: World, { index, term }: EntryQuery): SearchTarget<null> {
   const entry = existingEntry(world, index, term);
@@ -36,7 +39,7 @@ export function entryLostTarget(world: World, { index, term }: EntryQuery): Sear
  */
 export function committedEntryLostTarget(world: World): SearchTarget<SafetyGhostState> {
   return {
-    ghostObserver: safetyObserver(world, [], ['committedEntries']),
+    ghostObserver: safetyObserver(world, NO_PROPERTIES, ['committedEntries']),
     goal: {
       matchesState({ servers, ghostState: { checkerState } }) {
         const { items, length } = checkerState.committedRecords;
@@ -65,7 +68,7 @@ export function committedEntryOverwrittenTarget(world: World): SearchTarget<Safe
         event.before.server.persistent.log !== event.after.server.persistent.log &&
         toArray(before.ghostState.checkerState.committedRecords).some(({ entry }) => overwrites(event, entry)),
     );
-  return { ghostObserver: safetyObserver(world, [], ['committedEntries']), goal: { matchesStep } };
+  return { ghostObserver: safetyObserver(world, NO_PROPERTIES, ['committedEntries']), goal: { matchesStep } };
 }
 
 const overwrites = ({ input, before, after }: ModelEvent, entry: Entry): boolean =>
@@ -86,7 +89,7 @@ export function entryCommittedTarget(world: World, query: EntryQuery): SearchTar
     });
   }
   const target: SearchTarget<SafetyGhostState> = {
-    ghostObserver: safetyObserver(world, [], ['committedEntries', 'laterCommits']),
+    ghostObserver: safetyObserver(world, NO_PROPERTIES, ['committedEntries', 'laterCommits']),
     goal: {
       matchesState: ({ ghostState }) =>
         commitsAt(ghostState.checkerState, index).some(({ entry }) => isQueriedEntry(entry)),

@@ -1,4 +1,4 @@
-/** The text of the rules, for views that may not import `raft`. */
+/** The text of the rules, for views, which are not allowed to import from the `raft` folder. */
 import { type RuleBox, type RuleEntry, type RuleId, RULES } from '../../raft/catalog/index.ts';
 
 export interface RuleText {
@@ -17,7 +17,7 @@ export function ruleText(rule: string): RuleText | undefined {
 
 export interface RuleRow extends RuleText {
   readonly id: RuleId;
-  /** Explains why no event reports the rule. It is '' for rules that events do report. */
+  /** For a rule that always holds by design, so that no event reports it, this explains why. Otherwise it is ''. */
   readonly byConstruction: string;
 }
 
@@ -28,7 +28,7 @@ export interface RuleGroup {
   readonly rules: readonly RuleRow[];
 }
 
-// The keys are the released names of the rule groups, and the values are the titles to show.
+// The keys are part of the public API and can't change. The values are the titles to show.
 const GROUP_TITLES: Readonly<Record<RuleBox, string>> = {
   State: 'State',
   RequestVote: 'RequestVote RPC',

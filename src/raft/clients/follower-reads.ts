@@ -1,4 +1,4 @@
-/** Follower reads (rule RI-5, diss. §6.4): a follower gets a readIndex from the leader, then serves the read itself. */
+/** Follower reads (diss. §6.4): a follower gets a readIndex from the leader, then serves the read itself. */
 import { sendAfterTermWrite } from '../core/durability.ts';
 import { readIndexRequest, type ReadIndexRequest, type ReadIndexResponse } from '../core/messages.ts';
 import { reportRejected, reportTookEffect } from '../core/reports.ts';
@@ -6,8 +6,11 @@ import { changeReads, type StepContext } from '../core/step-context.ts';
 import { NO_INDEX, NO_ROUND, NOBODY, type ServerId, type WaitingRead } from '../core/types.ts';
 import { beginReadIndex, enqueueRead, rejectRead, waitingReadsOf } from './read-index.ts';
 
+const APPLY_BEFORE_READING_RULE = 'RI-4';
+const FOLLOWER_READS_RULE = 'RI-5';
+
 export function requestReadIndex(context: StepContext, read: WaitingRead): void {
-  reportTookEffect(context, 'RI-5', { leaderId: context.server.volatile.leaderId });
+  reportTookEffect(context, FOLLOWER_READS_RULE, { leaderId: context.server.volatile.leaderId });
   sendRequest(context, read);
   enqueueRead(context, { ...read, waitsFor: 'leader' });
 }
@@ -29,7 +32,7 @@ export function handleReadIndexRequest(
     beginReadIndex(context, read);
     return;
   }
-  reportRejected(context, 'RI-5', { term, currentTerm });
+  reportRejected(context, FOLLOWER_READS_RULE, { term, currentTerm });
   rejectRead(context, read);
 }
 
@@ -49,7 +52,7 @@ export function handleReadIndexResponse(context: StepContext, response: ReadInde
   }
   const { lastApplied } = context.server.volatile;
   const readIndex = Math.max(read.readIndex, response.readIndex);
-  if (lastApplied < readIndex) reportRejected(context, 'RI-4', { readIndex, lastApplied });
+  if (lastApplied < readIndex) reportRejected(context, APPLY_BEFORE_READING_RULE, { readIndex, lastApplied });
   changeReads(context, reads.with(position, { ...read, waitsFor: 'apply', readIndex }));
   // An earlier request that is still unanswered may have been lost. Resend it, or its read could wait forever.
   const unansweredRead = reads.slice(0, position).findLast(({ waitsFor }) => waitsFor === 'leader');

@@ -9,11 +9,14 @@ export type SafetyProperty =
   | 'Leader Completeness'
   | 'State Machine Safety';
 
-/** Entries covered by a snapshot count as present, because they are committed and reflected in the state machine. */
+/**
+ * Entries covered by a snapshot, which are those up to `log.base.index`, count as present, because they are committed and
+ * reflected in the state machine.
+ */
 export class SafetyOracle {
   readonly violations = new Set<SafetyProperty>();
   private readonly leaderByTerm = new Map<Term, ServerId>();
-  private readonly committed = new Map<Index, { entry: Entry; term: Term }>();
+  private readonly committed = new Map<Index, { entry: Entry; commitTerm: Term }>();
   private readonly applied = new Map<Index, Entry>();
 
   /** Checks one server's step, and compares its log with the logs of all servers. */
@@ -25,34 +28,35 @@ export class SafetyOracle {
       if (!isPrefix(before.persistent.log, log)) this.violations.add('Leader Append-Only');
     }
     for (let index = log.base.index + 1; index <= Math.min(after.volatile.commitIndex, lastIndex(log)); index++) {
-      if (!this.committed.has(index)) this.committed.set(index, { entry: entryAt(log, index)!, term: currentTerm });
+      if (!this.committed.has(index))
+        this.committed.set(index, { entry: entryAt(log, index)!, commitTerm: currentTerm });
     }
     for (const other of allServers)
       if (!satisfiesLogMatching(log, other.persistent.log)) this.violations.add('Log Matching');
   }
 
-  /** Checks an applied entry, given the entries applied `before` it. No entry may be skipped or applied twice. */
-  apply(index: Index, entry: Entry, before: readonly Entry[]): void {
+  /** Checks an applied entry, given the server's earlier ones. No entry may be skipped or applied twice. */
+  apply(index: Index, entry: Entry, alreadyApplied: readonly Entry[]): void {
     const firstAppliedEntry = this.applied.get(index);
     if (firstAppliedEntry === undefined) this.applied.set(index, entry);
     else if (!isSameEntry(firstAppliedEntry, entry)) this.violations.add('State Machine Safety');
-    if (index !== before.length + 1) this.violations.add('State Machine Safety');
+    if (index !== alreadyApplied.length + 1) this.violations.add('State Machine Safety');
   }
 
   /**
    * Checks a restored snapshot. It must match what other servers applied, and must not roll the state machine back.
    */
-  restore(state: readonly Entry[], before: readonly Entry[]): void {
-    const isKnown = state.every((entry, i) => isSameEntry(this.applied.get(i + 1), entry));
-    if (!isKnown || state.length < before.length) this.violations.add('State Machine Safety');
+  restore(snapshotEntries: readonly Entry[], alreadyApplied: readonly Entry[]): void {
+    const matchesApplied = snapshotEntries.every((entry, i) => isSameEntry(this.applied.get(i + 1), entry));
+    if (!matchesApplied || snapshotEntries.length < alreadyApplied.length) this.violations.add('State Machine Safety');
   }
 
   private checkNewLeader({ id, persistent: { currentTerm, log } }: Server): void {
     const firstLeader = this.leaderByTerm.get(currentTerm);
     if (firstLeader !== undefined && firstLeader !== id) this.violations.add('Election Safety');
     this.leaderByTerm.set(currentTerm, firstLeader ?? id);
-    for (const [index, { entry, term }] of this.committed) {
-      if (term < currentTerm && !containsEntry(log, index, entry)) this.violations.add('Leader Completeness');
+    for (const [index, { entry, commitTerm }] of this.committed) {
+      if (commitTerm < currentTerm && !containsEntry(log, index, entry)) this.violations.add('Leader Completeness');
     }
   }
 }

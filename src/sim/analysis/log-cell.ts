@@ -53,7 +53,7 @@ export function logCell(entry: Entry, log: Log, world: World): LogCell {
   };
 }
 
-/** Limits searches through earlier entries, so that the cost of a frame doesn't grow with the log. */
+/** Limits searches through earlier entries, so that the cost of each page update doesn't grow with the log. */
 const MAX_LOOKBACK = 300;
 
 function jointPhaseOf({ index, payload }: Entry, log: Log, world: World): LogCell['jointPhase'] {
@@ -68,15 +68,16 @@ function jointPhaseOf({ index, payload }: Entry, log: Log, world: World): LogCel
 }
 
 /** Returns the session id and sequence number of an entry's command, or null if it has none. */
-const serialIn = (entry: Entry | undefined): Serial | null =>
+const sessionFieldsOf = (entry: Entry | undefined): Serial | null =>
   entry?.payload.kind === 'command' ? serialOf(entry.payload.command) : null;
 
 /** Returns the index of an earlier entry with the same session and sequence number, or 0 if none is found. */
 function firstCopyIndex(entry: Entry, log: Log, world: World): number {
-  const serial = serialIn(entry);
+  const serial = sessionFieldsOf(entry);
   if (serial === null) return 0;
+  // `clientId` is the index of the entry that opened the session, so no copy can come before it.
   for (let index = Math.max(serial.clientId, entry.index - MAX_LOOKBACK); index < entry.index; index++) {
-    const otherSerial = serialIn(entryAtEvenIfCompacted(world, log, index));
+    const otherSerial = sessionFieldsOf(entryAtEvenIfCompacted(world, log, index));
     if (otherSerial?.clientId === serial.clientId && otherSerial.sequenceNum === serial.sequenceNum) return index;
   }
   return 0;

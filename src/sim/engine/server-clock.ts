@@ -29,7 +29,10 @@ export function setClockRate(world: World, node: SimNode, ratePercent: number): 
   node.clock = { ratePercent, anchorTime: world.now, readingAtAnchor: serverTime(world, node) };
 }
 
-/** A lease ends before leader stickiness expires at any voter, as long as clock drift is within the bound. */
+/**
+ * After hearing from a leader, a voter ignores candidates for the minimum election timeout. A lease ends before that
+ * time is over at any voter, as long as clocks drift by at most `driftBound` thousandths.
+ */
 export const leaseDuration = ({ electionTimeoutMin, driftBound }: Settings): Micros =>
   Math.floor((electionTimeoutMin * PER_MILLE) / (PER_MILLE + driftBound));
 

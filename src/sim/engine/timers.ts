@@ -3,6 +3,7 @@
  * deadlines, so most never arrive. The queue therefore has one entry per timer, and the deadline is rechecked when that
  * entry is due.
  * Under the manual clock, timers are not queued, and fire only when the user chooses them.
+ * A queue entry's sequence number (`seq`) identifies it, and orders the entries that are due at the same time.
  */
 import type { TimerKind } from '../../raft/core/types.ts';
 import { activeRules } from '../../raft/core/rules.ts';
@@ -30,7 +31,7 @@ export function timerOf(node: SimNode, kind: TimerKind): ServerTimer {
 export function setTimer(world: World, node: SimNode, kind: TimerKind): void {
   const timer = timerOf(node, kind);
   timer.setAt = world.now;
-  timer.setEventId = world.events;
+  timer.setEventId = world.events; // The number of events so far is the current event's id.
   startTimer(world, node, kind, world.now + simulatedDuration(node, durationOf(world, node, kind)));
 }
 
@@ -127,7 +128,7 @@ function queueTimer(world: World, node: SimNode, kind: TimerKind, timer: ServerT
   enqueue(world.queue, timer.deadline, timer.seq, scheduledKindOf(kind), node.id, null);
 }
 
-/** Draws an election timeout. It goes through the rule table, so that a disabled rule can remove the randomness. */
+/** Draws an election timeout. If the user has disabled the rule that randomizes it, `activeRules` removes the randomness. */
 function electionTimeout(world: World, node: SimNode): Micros {
   const { electionTimeoutMin, electionTimeoutMax, timerJitter } = world.settings;
   const counter = node.electionDrawCount++;

@@ -13,9 +13,11 @@ export function installFastQueries(): () => void {
     const requiredTag = requiredTagOf(selector);
     return (requiredTag === null || requiredTag === this.localName.toLowerCase()) && matches.call(this, selector);
   } as typeof matches;
-  const removals = [Element.prototype, Object.getPrototypeOf(document) as Document].map(installFastSelectorLists);
+  const restoreFunctions = [Element.prototype, Object.getPrototypeOf(document) as Document].map(
+    installFastSelectorLists,
+  );
   return () => {
-    for (const remove of removals) remove();
+    for (const restore of restoreFunctions) restore();
     window.getComputedStyle = getComputedStyle;
     Element.prototype.matches = matches;
   };
@@ -77,7 +79,7 @@ const inheritsInline = (element: Element | null, property: string): boolean =>
 
 const displaysByTag = new Map<string, string>();
 
-/** The only style sheets are those of `browser-behavior.ts`, so only dialogs and popovers change their `display`. */
+/** Caches `display` by tag. The style sheets in tests change it only for dialogs and popovers. */
 function defaultDisplay(element: Element, style: CSSStyleDeclaration): string {
   const { tagName } = element;
   if (tagName === 'DIALOG' || element.hasAttribute('popover')) return style.display;

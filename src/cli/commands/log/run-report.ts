@@ -54,7 +54,8 @@ async function printDiagnosis(
     if (text !== '') print(`  ${text}`);
     await printEvidence(context, evidence);
     if (advice !== '') print(`  Next: ${advice}`);
-    if (scenario !== null) print(`  Scenario: ${pageUrl}${writeScenarioLink(scenario, null, {})}`);
+    if (scenario !== null)
+      print(`  Scenario: ${pageUrl}${writeScenarioLink(scenario, /* position */ null, /* viewState */ {})}`);
   }
   await printPart('DIAGNOSIS', finalState);
   const shownLosses = leaderLosses.slice(0, showsAll ? Infinity : MAX_FINDINGS);
@@ -142,7 +143,7 @@ async function printFinding(context: ReportContext, finding: Finding): Promise<v
     await printEvidence(context, cause.evidence);
   }
   if (advice !== '') print(`  ${advice}`);
-  if (lesson !== '') print(`  Lesson: ${pageUrl}${writeLessonLink(lesson, '')}`);
+  if (lesson !== '') print(`  Lesson: ${pageUrl}${writeLessonLink(lesson, /* step */ '')}`);
 }
 
 async function printEvidence({ analysis, print }: ReportContext, evidence: readonly Evidence[]): Promise<void> {

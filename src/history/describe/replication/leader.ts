@@ -1,4 +1,7 @@
-/** Log replication at the leader (§5.3): heartbeats, and the responses that move nextIndex and matchIndex. */
+/**
+ * Describes log replication at the leader (§5.3): heartbeats, and the responses that move nextIndex and matchIndex. An
+ * outcome describes one thing that a server did in an event.
+ */
 import { replicationTargetsOf } from '../../../raft/core/configuration.ts';
 import type { AppendEntriesResponse } from '../../../raft/core/messages.ts';
 import type { Facts } from '../../../raft/core/reports.ts';

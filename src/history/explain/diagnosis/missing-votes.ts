@@ -39,6 +39,7 @@ export function candidacyOf(world: World, node: SimNode): readonly Candidacy[] {
   const grantingVoters = role.votes.flatMap((vote, id) => (vote === Vote.granted ? [id] : []));
   // During joint consensus, `group` says whether the counts refer to C_old or C_new.
   const { agreedCount: votes, needed, group } = quorumStatusAt(world, node, grantingVoters);
+  // `at` is the time at which the reason stops applying, or Infinity if no end is scheduled.
   const possibleVoters = missing
     .filter(({ because, at }) => !BLOCKING_REASONS.has(because) || at < Infinity)
     .map((vote) => vote.server);
@@ -117,6 +118,7 @@ function whyCannotVote(
   if (voterState.currentTerm === term && !rules.mayVoteFor(voterState.votedFor, candidate.id))
     return indefiniteWait('votedForAnother');
   const logEnds = [lastTerm(log), lastIndex(log), lastTerm(voterState.log), lastIndex(voterState.log)] as const;
+  // `rules` reflects any rule that the user has disabled, while `REQUEST_VOTE_RULES` is correct Raft.
   if (!rules.isAtLeastAsUpToDate(...logEnds))
     return indefiniteWait(
       REQUEST_VOTE_RULES.isAtLeastAsUpToDate(...logEnds) ? 'electionRestrictionDisabled' : 'logNotUpToDate',

@@ -66,13 +66,14 @@ export function createEtcdReader(fileNames: readonly string[]): FormatReader {
     }));
   }
 
+  /** `group` names the Raft group in programs that run several groups. It is '' for etcd. */
   function add(state: FileState, logLine: LogLine, group: string, entry: EtcdEntry): void {
     const { server } = entry;
     const origin = originOf(state, logLine);
     // Short ids are not unique. For example, Dgraph's "zero" and "alpha" containers both count from 1.
     const key = server.length >= MIN_RANDOM_ID_LENGTH ? server : `${server} ${group} ${origin.name}`;
     const log = getOrCreate(state.logs, key, () => ({ server, group, entries: [], peers: new Set<ServerKey>() }));
-    assignWaitingLines(origin, log, entry.event?.type === 'start');
+    assignLinesWithoutId(origin, log, entry.event?.type === 'start');
     // Many lines only mention a peer, and one mention after each start is enough.
     const { term, event, peer } = entry;
     if (event?.type === 'start') log.peers.clear();
@@ -91,12 +92,14 @@ export function createEtcdReader(fileNames: readonly string[]): FormatReader {
   function readLine(logLine: LogLine): boolean {
     const { text, file, line } = logLine;
     const state = files[file]!;
+    // A sentence is one message that the Raft library prints. It is distinctive if no other program prints those words.
     let end = 0;
     for (let found; (found = findRaftSentence(text, end, intern)) !== null; end = found.end) {
       const hasShortId = found.server.length < MIN_RANDOM_ID_LENGTH;
+      // TiKV prints similar sentences, but its logs are not supported.
       if (hasShortId && TIKV_LINE.test(text)) return false;
       const prefix = text.slice(end, found.start);
-      // Pasting can lose the line breaks.
+      // Pasting can lose the line breaks, so one line can hold several sentences, each with its own timestamp.
       const time = end === 0 ? logLine.time : findTimestamp(prefix);
       const group = hasShortId ? intern(findRaftGroup(prefix, text.slice(found.end))) : '';
       add(state, logLine, group, createEntry(found, file, line, time));
@@ -142,10 +145,11 @@ function createEntry({ server, facts }: RaftSentence, file: number, line: number
 }
 
 /**
- * Assigns the waiting lines when a line names its server. In concatenated files, the lines between two servers belong to
- * the first server only if the second one's log begins with its start.
+ * Assigns `origin.linesWithoutId` to a server's log, once a line has named the server of `next` or the file has ended
+ * (null). In concatenated files, the lines between two servers belong to the first server only if the second one's log
+ * begins with its startup line (`isStart`).
  */
-function assignWaitingLines(origin: Origin, next: ServerLog | null, isStart: boolean): void {
+function assignLinesWithoutId(origin: Origin, next: ServerLog | null, isStart: boolean): void {
   const previous = origin.latest ?? next;
   for (const { entry, precedesServerId } of origin.linesWithoutId) {
     const log = precedesServerId ? next : previous === next || isStart ? previous : null;
@@ -161,7 +165,10 @@ function assignWaitingLines(origin: Origin, next: ServerLog | null, isStart: boo
   origin.latest = next;
 }
 
-/** An excerpt can lack its server's id. Next to logs with ids, it is skipped, because it may be from one of their servers. */
+/**
+ * Handles the files in which no line has a server id, by naming the server after the file or the lines' prefix. If other
+ * files do have ids, these lines are skipped instead, because they may be from one of those servers.
+ */
 function nameUnnamedServers(
   files: readonly FileState[],
   fileNames: readonly string[],
@@ -182,7 +189,7 @@ function nameUnnamedServers(
 }
 
 function finishFile({ logs, origins }: FileState): ServerLog[] {
-  for (const origin of origins.values()) assignWaitingLines(origin, null, true);
+  for (const origin of origins.values()) assignLinesWithoutId(origin, null, /* isStart */ true);
   const unreliable = new Set(
     [...origins.values()].flatMap(({ isInterleaved, inferred }) => (isInterleaved ? inferred : [])),
   );

@@ -12,12 +12,12 @@ import { isEventAtServer } from './event-tests.ts';
 import type { ConditionPredicates } from './types.ts';
 
 export const CLIENT_PREDICATES = {
-  /** Holds for manual writes and for those from `writeRate`. `server` is the one that the client contacts first. */
+  /** Holds for manual writes and for those that the `writeRate` setting generates. `server` is contacted first. */
   clientWrites: (_, { id: eventId, operation }, { server }) =>
     operation?.invokeEventId === eventId &&
     operation.readMode === null &&
     (server === ANY_SERVER || operation.contactedServer === server),
-  /** Holds for manual reads and for those from `readRate`. `server` is the one that the client contacts first. */
+  /** Holds for manual reads and for those that the `readRate` setting generates. `server` is contacted first. */
   clientReads: (_, { id: eventId, operation }, { server }) =>
     operation?.invokeEventId === eventId &&
     operation.readMode !== null &&
@@ -35,6 +35,7 @@ export const CLIENT_PREDICATES = {
   /** Holds for a retry after an unknown outcome. Following a redirect is not a retry. */
   clientRetries: (_, { id: eventId, operation }) =>
     operation?.lastRequestEventId === eventId && operation.pendingStep === 'retrying',
+  /** Holds when a read at the server starts to wait for what `args.for` names, such as a commit. */
   readWaits: (_, event, args) => {
     const reads = event.after?.volatile.reads;
     if (reads === undefined || !isEventAtServer(event, args.server)) return false;

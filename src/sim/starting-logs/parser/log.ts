@@ -10,7 +10,7 @@ export interface LogContext {
   readonly maxEntries: number;
   /** The index of the first entry in the text. */
   readonly firstIndex: Index;
-  /** "12" is one entry if this term is at least 12. Otherwise each digit is an entry. */
+  /** Decides how to read digits without separators: "12" is one entry if this value is at least 12, and otherwise two. */
   readonly highestPlausibleTerm: Term;
 }
 

@@ -27,7 +27,7 @@ const SpaceTime = lazyComponent(async () => (await import('../../views/spacetime
 interface Props extends HTMLAttributes<HTMLDivElement> {
   readonly headline: ReactNode;
   readonly panel: ReactNode;
-  /** The picture of a step, which replaces the cluster and the logs. */
+  /** The illustration of a lesson's or scenario's current step, which replaces the cluster and the logs. */
   readonly picture: ReactNode;
   readonly playback: ReactNode;
   /**
@@ -72,6 +72,7 @@ export function PlaygroundFrame({
   const occupiedHeight = (showsTimeline ? timeline.height : 0) + (isSheet ? sheetHeight : 0) + taskBarHeight;
   const hidesLogs = showsSpaceTime || Boolean(picture) || (layout === 'phone' && panelKind === 'welcome');
   const logsPlacement = hidesLogs ? 'hidden' : logsPlacementOf(windowSize, occupiedHeight);
+  // With 'instead', there is room for either the cluster or the logs, and `singleView` says which one is shown.
   const canSwitchView = logsPlacement === 'instead' && !isCoveredBySheet;
 
   function chooseViews(): FrameRegions {

@@ -20,7 +20,7 @@ export interface QuestionDraft {
   /** Options without text are left out of the question. */
   readonly options: readonly EditedOption[];
   readonly explanation: string;
-  /** A link, or '' for no picture. */
+  /** A link to the point of a run that illustrates the question, or '' for no picture. */
   readonly picture: string;
 }
 

@@ -1,7 +1,7 @@
-/** An event whose `marks` is a bit mask of `EventMark`s: the kinds of things that happened in it, such as a commit. */
 import { KEY_EVENT_MARKS, EventMark } from '../../../sim/state/types.ts';
 
 interface MarkedEvent {
+  /** A bit mask of `EventMark`s: the kinds of things that happened in the event, such as a commit. */
   readonly marks: number;
 }
 

@@ -1,7 +1,8 @@
 /**
  * A browser that translates the page replaces its text nodes. React then updates a node that is no longer in the page,
  * or throws when it removes one (https://github.com/facebook/react/issues/11538). React keeps no reference to a text
- * that is the only child of an element, so this module gives every text an element of its own.
+ * that is the only child of an element, so this module gives every text an element of its own. It also keeps names,
+ * such as S1 and commitIndex, from being translated.
  */
 import { createElement, type ElementType, Fragment, type ReactElement, type ReactNode } from 'react';
 import { hasNames, hasOnlyNames } from './names.ts';
@@ -32,8 +33,8 @@ export function translatableProps(type: ElementType, props: Props): Props {
   const wrapped = text ?? wrapTexts(children, holdsPlainText ? svgText : htmlText);
   if (CODE_TAGS.has(type) || (holdsPlainText && text !== undefined && hasOnlyNames(text)))
     return { translate: 'no', ...props, children: wrapped };
-  const marksNames = text !== undefined && !holdsPlainText && props.translate !== 'no' && hasNames(text);
-  return withChildren(props, marksNames ? sentenceWithKey(text, [text]) : wrapped);
+  const protectsNames = text !== undefined && !holdsPlainText && props.translate !== 'no' && hasNames(text);
+  return withChildren(props, protectsNames ? sentenceWithKey(text, [text]) : wrapped);
 }
 
 const withChildren = (props: Props, children: ReactNode): Props =>

@@ -23,5 +23,6 @@ export const { useQueryForm, ...queryFormActions } = createQueryForm(
   createModelCheckerClient(startModelCheckerWorker),
   modelCheckResults,
 );
+// In the "Break it" game, the user chooses events to cause a safety violation.
 export const { useGame, ...game } = createGame(appStore.storage, startModelCheckerWorker);
 export const foundRunActions = createFoundRuns(appStore);

@@ -1,4 +1,7 @@
-/** Handles clicker presses: goes to the next or previous slide, or key event if no lesson is open. */
+/**
+ * Handles the buttons of a presenter's remote (clicker). They go to the next or previous slide, or, if no lesson is open,
+ * to the next or previous important event of the run, such as an election.
+ */
 import type { LessonPlayer } from '../lessons/lesson-player.ts';
 import type { LessonState, OpenLesson, OpenPlan } from '../lessons/state.ts';
 import type { Notices } from '../notices/notices.ts';
@@ -18,7 +21,7 @@ interface Dependencies {
   readonly search: Pick<TimeSearchActions, 'nextKeyEvent' | 'previousKeyEvent'>;
 }
 
-/** Opens the lessons before and after one that is not a part of an open lesson plan. */
+/** Opens the adjacent lessons when no lesson plan, which is an instructor's own list of lessons, supplies them. */
 interface Neighbors {
   openNextLesson(currentLesson: OpenLesson): Promise<void>;
   openPreviousLesson(currentLesson: OpenLesson): Promise<void>;
@@ -33,7 +36,7 @@ export function createClicker(
   function reveal(): void {
     if (store.getState().lesson?.position.phase !== 'asking') return;
     polls.actions.closeRound();
-    // The lesson's own panel shows the last round if the presenter exits on the answer.
+    // Copy the last round's votes to the lesson, whose panel shows them if the presenter now exits the presentation.
     const question = selectQuestion(polls.store.getState());
     const counts = question && countRounds(question).at(-1);
     counts?.forEach((count, option) => lessons.actions.setHandCount(option, count));

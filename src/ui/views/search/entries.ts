@@ -8,6 +8,8 @@ import type { CatalogContent } from '../../components/page/catalog-content.ts';
 import { pageEntries } from './page-entries.ts';
 import { searchText } from './text.ts';
 
+const PLAYGROUND_PAGE = 'run';
+
 export type SearchEntryKind = 'page' | 'lesson' | 'scenario' | 'question' | 'rule' | 'action';
 
 export interface SearchEntry {
@@ -19,7 +21,7 @@ export interface SearchEntry {
   readonly secondaryText: string;
   /** The sentences to search. The first one describes the entry. */
   readonly texts: readonly string[];
-  /** The id of the entry's lesson or quiz item. One result for each id is listed before any repeats. */
+  /** The id of the entry's lesson or quiz item. The results list one entry of each parent before a second of any. */
   readonly parentId: string;
   readonly open: () => void;
 }
@@ -57,7 +59,7 @@ export const buildSearchEntries = ({
   ...ruleGroups().flatMap(({ box: groupTitle, rules }) =>
     rules.map(({ id, line: statement, section }): SearchEntry => {
       const open = () => {
-        actions.setPage('run');
+        actions.setPage(PLAYGROUND_PAGE);
         actions.openRule(id);
       };
       return {
@@ -73,7 +75,7 @@ export const buildSearchEntries = ({
   ),
   ...searchableActions.map(({ id, title, help, shortcutKey, staysOnPage, run }): SearchEntry => {
     const open = () => {
-      if (!staysOnPage) actions.setPage('run');
+      if (!staysOnPage) actions.setPage(PLAYGROUND_PAGE);
       run();
     };
     return {
@@ -89,8 +91,8 @@ export const buildSearchEntries = ({
 ];
 
 /*
- * Misconceptions are not indexed for lessons, scenarios or questions, because a reader would take one as true in a list
- * of results.
+ * Lessons, scenarios and questions each state a common misconception. It is not indexed, because a reader would take it
+ * as true in a list of results. A scenario's `correction`, which says why its misconception is wrong, is indexed.
  */
 
 /** Returns entries for the lesson and for its steps up to `lastStepIndex`. */

@@ -4,9 +4,8 @@ import { editDistance } from '../../../formats/scenario/values/suggestions.ts';
 
 const MAX_SUGGESTIONS = 3;
 const MIN_LENGTH_FOR_TWO_TYPOS = 8;
-/** These two apply to suggestions, which may be further from the query than a correction. */
-const LETTERS_PER_TYPO = 3;
-const MAX_COMPARED_LENGTH = 40;
+const SUGGESTION_LETTERS_PER_TYPO = 3;
+const MAX_SUGGESTION_QUERY_LENGTH = 40;
 
 export interface Speller {
   /** Returns the closest known word, or the term itself if it is known or nothing is close. */
@@ -35,8 +34,8 @@ export function createSpeller(names: readonly string[], texts: readonly string[]
     suggest(query) {
       const nearbyNames = nearestOf(
         names,
-        query.slice(0, MAX_COMPARED_LENGTH),
-        Math.max(1, Math.floor(query.length / LETTERS_PER_TYPO)),
+        query.slice(0, MAX_SUGGESTION_QUERY_LENGTH),
+        Math.max(1, Math.floor(query.length / SUGGESTION_LETTERS_PER_TYPO)),
       );
       return [...new Set(nearbyNames)].slice(0, MAX_SUGGESTIONS);
     },

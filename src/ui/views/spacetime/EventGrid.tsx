@@ -28,7 +28,7 @@ interface Props {
   /** The server ids, plus `CLIENT_ROW_ID` if the client has a row. */
   readonly ids: readonly number[];
   readonly layout: DiagramLayout;
-  /** Whether to label each row with its side of a partition, because no hatched band can separate the sides. */
+  /** Whether to label each row with its side of a partition, for when the sides are not blocks of adjacent rows. */
   readonly showsSideLetters: boolean;
   /** Reports the focused event, so that the plot can draw a focus ring. */
   readonly onFocusEvent: (focusedEvent: DiagramEvent | null) => void;
@@ -65,18 +65,19 @@ export const EventGrid = memo(function EventGrid({ diagram, ids, layout, showsSi
     focusedCell.column === HEADER_COLUMN
       ? []
       : range(index - PREFETCH_COUNT, index + PREFETCH_COUNT + 1).flatMap((i) => cells[i]?.event ?? []);
-  const eventRows = useEventRows(hasFocus ? nearbyEvents : []);
+  const descriptionsByEventId = useEventRows(hasFocus ? nearbyEvents : []);
 
-  const at = cells[index]?.event === focusedCell.column ? cells[index]!.at : null;
+  const focusedEventTime = cells[index]?.event === focusedCell.column ? cells[index]!.at : null;
   useEffect(
-    () => onFocusEvent(hasFocus && at !== null ? { server: focusedCell.row, at } : null),
-    [hasFocus, at, focusedCell.row, onFocusEvent],
+    () =>
+      onFocusEvent(hasFocus && focusedEventTime !== null ? { server: focusedCell.row, at: focusedEventTime } : null),
+    [hasFocus, focusedEventTime, focusedCell.row, onFocusEvent],
   );
 
-  const name = (timelineEvent: TimelineEvent): string => {
-    const row = eventRows.get(timelineEvent.event);
-    return row
-      ? spaceTimeText.describedEvent(plainText(spokenSentence(sentenceOf(row))), row.at)
+  const accessibleNameOf = (timelineEvent: TimelineEvent): string => {
+    const description = descriptionsByEventId.get(timelineEvent.event);
+    return description
+      ? spaceTimeText.describedEvent(plainText(spokenSentence(sentenceOf(description))), description.at)
       : spaceTimeText.event(timelineEvent.event, timelineEvent.server, timelineEvent.at);
   };
   return (
@@ -115,7 +116,7 @@ export const EventGrid = memo(function EventGrid({ diagram, ids, layout, showsSi
               onClick={() => actions.select({ kind: 'event', event: timelineEvent.event })}
               {...cellProps(id, timelineEvent.event)}
             >
-              {name(timelineEvent)}
+              {accessibleNameOf(timelineEvent)}
             </span>
           ))}
         </div>
@@ -202,17 +203,17 @@ const ServerHeader = memo(function ServerHeader(props: {
 }) {
   const { id, layout, showsSideLetters } = props;
   const { role, membership, status, term, partitionSideLetter, selected, isRoleUnknown } = useRowHeader(id);
-  const { serverRadius, gutterWidth: gutter, rowHeight: row } = layout;
+  const { serverRadius, gutterWidth, rowHeight } = layout;
   return (
     <>
-      <span className="visually-hidden">{timelineText.server(id, role, status, term, '')}</span>
-      <svg width={gutter} height={row} aria-hidden="true">
-        {showsSideLetters && partitionSideLetter !== '' && gutter > MAX_COMPACT_GUTTER_WIDTH && (
-          <text className={styles.side} x="10" y={row / 2 + 5}>
+      <span className="visually-hidden">{timelineText.server(id, role, status, term, /* partitionSide */ '')}</span>
+      <svg width={gutterWidth} height={rowHeight} aria-hidden="true">
+        {showsSideLetters && partitionSideLetter !== '' && gutterWidth > MAX_COMPACT_GUTTER_WIDTH && (
+          <text className={styles.side} x="10" y={rowHeight / 2 + 5}>
             {partitionSideLetter}
           </text>
         )}
-        <g transform={`translate(${gutter / 2} ${row / 2})`} data-term={termColorSlot(term)}>
+        <g transform={`translate(${gutterWidth / 2} ${rowHeight / 2})`} data-term={termColorSlot(term)}>
           {selected && <circle className={styles.focus} r={serverRadius * 1.45} />}
           <g data-outside-viewpoint={isRoleUnknown || undefined}>
             <RoleShape role={role} membership={membership} status={status} term={term} radius={serverRadius} />

@@ -50,7 +50,7 @@ export const isInChain = (
 const MAX_BATCH = 24;
 const MAX_CACHED = 400;
 
-/** Fetches the details of some events, and returns those that have loaded so far. */
+/** Fetches the descriptions of some events (their rows in the Events list), and returns those that have loaded so far. */
 export function useEventRows(events: readonly number[]): ReadonlyMap<number, EventRow> {
   // Start a new cache when another run or branch is shown.
   const historyVersion = useStore((state) => state.historyVersion);

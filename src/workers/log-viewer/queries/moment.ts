@@ -1,6 +1,7 @@
 /**
  * Collects what the log has said about each server, up to one observation. An observation is what one line of a log
- * file says about one server, and is referred to by its position in the run.
+ * file says about one server, and is referred to by its position in the run. A track is one server's history, and a row
+ * is that server's position among the tracks.
  */
 import type { Observation, ObservedLog } from '../../../log-analysis/observation.ts';
 import { commandIn, lastIndexOf, termIn } from '../../../log-analysis/observed-log.ts';
@@ -24,11 +25,12 @@ const MAX_COMMAND_LENGTH = 100;
 
 const shortenCommand = (command: string | null): string | null => command && shorten(command, MAX_COMMAND_LENGTH);
 
+/** Returns the cluster's state at the selected line, which is `query.observation`. */
 export function momentAt(index: RunIndex, query: MomentQuery): Omit<RunMoment, 'sentence'> {
   const { observation, entryCount } = query;
   const { run, importanceRanks, labelOf, features } = index;
   const { file, line } = run.observations[observation]!;
-  const mark = markOf(index, observation);
+  const selectedLineMark = markOf(index, observation);
   const tracks = index.tracks.slice(0, MAX_ROWS);
 
   /** Returns a field from the server's latest line that has it. A restart makes the earlier values unknown. */
@@ -48,9 +50,10 @@ export function momentAt(index: RunIndex, query: MomentQuery): Omit<RunMoment, '
   const logs = tracks.map((track) => (features.has('logs') ? latest(track, 'log') : null));
   const knownLogs = logs.filter((log) => log !== null);
   const lastIndex = Math.max(0, ...knownLogs.map(lastIndexOf));
-  const ownLog = logs[mark.row];
-  const previousLog = ownLog && latest(tracks[mark.row]!, 'log', observation - 1);
-  const centerIndex = (previousLog && firstRemovedIndex(previousLog, ownLog)) ?? firstConflictIndex(knownLogs);
+  const selectedServerLog = logs[selectedLineMark.row];
+  const previousLog = selectedServerLog && latest(tracks[selectedLineMark.row]!, 'log', observation - 1);
+  const centerIndex =
+    (previousLog && firstRemovedIndex(previousLog, selectedServerLog)) ?? firstConflictIndex(knownLogs);
   const wantedIndex = query.firstIndex ?? (centerIndex ?? Infinity) - Math.floor((entryCount - 1) / 2);
   const firstIndex = Math.max(1, Math.min(wantedIndex, lastIndex - entryCount + 1));
 
@@ -62,9 +65,9 @@ export function momentAt(index: RunIndex, query: MomentQuery): Omit<RunMoment, '
     return {
       role,
       term,
-      // A server is 'silent' if it has no lines although others have moved on, which starts only after the server's
-      // last line.
-      status: status === 'silent' && row === mark.row ? 'up' : status,
+      // A server is 'silent' if it has no lines although others have moved on. The server that wrote the selected line
+      // is not silent at that line.
+      status: status === 'silent' && row === selectedLineMark.row ? 'up' : status,
       vote: isVoteCurrent ? { candidate: vote.candidate && labelOf(vote.candidate), term: vote.term } : null,
       commitIndex: features.has('commitIndex') ? latest(track, 'commitIndex') : null,
       lastIndex: log ? lastIndexOf(log) : features.has('lastIndex') ? latest(track, 'lastIndex') : null,
@@ -80,12 +83,12 @@ export function momentAt(index: RunIndex, query: MomentQuery): Omit<RunMoment, '
   }
 
   return {
-    mark,
+    mark: selectedLineMark,
     position: { file, line },
     previousKeyEvent: nearestKeyEvent(-1),
     nextKeyEvent: nearestKeyEvent(1),
     servers: tracks.map(serverMoment),
-    leaders: leadersAt(tracks, observation, mark.row),
+    leaders: leadersAt(tracks, observation, selectedLineMark.row),
     sides: changeAt(index.partitions, observation)?.sides ?? [],
     firstIndex,
     lastIndex,
@@ -105,6 +108,7 @@ function lastApplied({ run }: RunIndex, { appliesAndStarts }: ServerTrack, obser
   return applied;
 }
 
+/** Returns the leader with the highest term, and also the server in `selectedRow` if it is another leader. */
 function leadersAt(tracks: readonly ServerTrack[], observation: number, selectedRow: number): LeaderMoment[] {
   const termOf = ({ row }: LeaderMoment) => changeAt(tracks[row]!.roles, observation)!.term ?? 0;
   const leaders = tracks.flatMap(({ leaderStates }, row) => {

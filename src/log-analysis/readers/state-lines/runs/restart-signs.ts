@@ -1,13 +1,16 @@
-/** Compares two lines of one server, for signs that the later line is from a new cluster that uses the same names. */
+/**
+ * Compares two lines in which one server printed its state, for signs that the later line is from a new cluster that
+ * uses the same server names, as when a log holds several tests.
+ */
 import { commandIn, lastIndexOf, termIn } from '../../../observed-log.ts';
 import { isSameUpdate } from '../../../checks/half-updated-lines.ts';
 import type { StateLine } from '../state-line.ts';
 
-/** How far to look for a server's next line. */
+/** How many lines to search for a server's next line. */
 export const MAX_LOOKAHEAD = 500;
 
 /** A server reads its disk within this many milliseconds after it starts, or else within this many lines. */
-const MAX_LOADING_TIME = 20;
+const MAX_LOADING_TIME_MS = 20;
 const MAX_LOADING_LINES = 4;
 
 export const lastLogIndexOf = ({ log }: StateLine): number => (log === undefined ? 0 : lastIndexOf(log));
@@ -29,7 +32,8 @@ export function keepsLog(earlier: StateLine, later: StateLine): boolean {
 }
 
 /**
- * Returns how clearly the later line starts over. Each sign can also come from a bug, so the other servers decide.
+ * Returns how clearly the later line starts over. Each sign can also come from a bug, so the caller also checks the other
+ * servers.
  *
  * - `clear`: the server is back in its initial state, or its clock has restarted along with its state.
  * - `likely`: its term fell or its log is gone.
@@ -37,14 +41,15 @@ export function keepsLog(earlier: StateLine, later: StateLine): boolean {
  */
 export function findRestartSign(earlier: StateLine, later: StateLine): 'clear' | 'likely' | 'sameTerm' | null {
   // A server that has forgotten only its term still has entries or a vote, which a new server can't have.
+  // Some implementations print a votedFor of 0 for "no vote".
   const keepsVote = typeof later.votedFor === 'string' && later.votedFor !== '0' && later.votedFor === earlier.votedFor;
   if (later.term === 0 && earlier.term > 0 && (keepsVote || (lastLogIndexOf(later) > 0 && keepsLog(earlier, later))))
     return null;
   const termFell = later.term < earlier.term;
   const isLogKept = keepsLog(earlier, later);
   if (clockWentBack(earlier, later)) {
-    const isLargeStep = later.time! < earlier.time! / 2;
-    if (termFell || ((isLargeStep || isEarlyState(later)) && !mayBeFromDisk(earlier, later))) return 'clear';
+    const clockFellByHalf = later.time! < earlier.time! / 2;
+    if (termFell || ((clockFellByHalf || isEarlyState(later)) && !mayBeFromDisk(earlier, later))) return 'clear';
   }
   if (earlier.mayBeUnsaved === true) return null;
   if (termFell) {
@@ -69,7 +74,10 @@ function mayBeFromDisk(earlier: StateLine, later: StateLine): boolean {
   );
 }
 
-/** A server becomes a candidate only by entering a new term, but it can print its role before or after that term. */
+/**
+ * Whether the server starts an election in a term that it was already in, although every election needs a new term. Lines
+ * that differ only in the role don't count, because a server can print its new term first and its new role afterward.
+ */
 export const campaignsAgain = (earlier: StateLine, later: StateLine): boolean =>
   later.term === earlier.term &&
   !changesOnlyRole(earlier, later) &&
@@ -90,7 +98,7 @@ export function isBeforeDiskIsRead(earlier: StateLine, lines: readonly StateLine
   for (let i = position + 1; i < end; i++) {
     const next = lines[i]!;
     if (next.server !== line.server) continue;
-    const isImmediate = (next.time ?? 0) - (line.time ?? 0) <= MAX_LOADING_TIME;
+    const isImmediate = (next.time ?? 0) - (line.time ?? 0) <= MAX_LOADING_TIME_MS;
     return isImmediate && next.term === earlier.term && next.role === 'follower' && keepsLog(earlier, next);
   }
   return false;

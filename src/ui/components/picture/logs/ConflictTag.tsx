@@ -17,19 +17,20 @@ interface ConflictTagProps {
 }
 
 const PADDING = 8;
+const IS_BOLD = true;
 
 /** Says what a server applied in a violation of State Machine Safety. It covers the empty slots after the log. */
-export function ConflictTag({ application, lastIndex, columns, y, height }: ConflictTagProps) {
+export function ConflictTag({ application: appliedEntry, lastIndex, columns, y, height }: ConflictTagProps) {
   if (!hasColumn(columns, lastIndex + 1)) return null;
   const left = columnLeft(columns, lastIndex + 1);
   const width = columnRight(columns, columns.last) - left;
-  const text = applicationText(application);
-  const size = fittingTextSize(text, width - 2 * PADDING, Math.min(30, 0.7 * height), true);
-  if (lineWidth(text, size, true) > width) return null;
+  const text = applicationText(appliedEntry);
+  const size = fittingTextSize(text, width - 2 * PADDING, Math.min(30, 0.7 * height), IS_BOLD);
+  if (lineWidth(text, size, IS_BOLD) > width) return null;
   return (
     <>
       <rect className={styles.backing} x={left - 2} y={y - height / 2 - 2} width={width + 4} height={height + 4} />
-      <PictureText x={left + PADDING} y={y} text={text} size={size} tone="danger" isBold />
+      <PictureText x={left + PADDING} y={y} text={text} size={size} tone="danger" isBold={IS_BOLD} />
     </>
   );
 }

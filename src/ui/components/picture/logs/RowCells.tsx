@@ -22,6 +22,7 @@ interface RowCellsProps {
   /** Entries to draw crossed out, in their empty slots or next to the entries that replaced them. */
   readonly deletedEntries: readonly LogCell[];
   readonly showsCommands: boolean;
+  /** Whether to leave out what would give away a question's answer, such as that an entry is a duplicate. */
   readonly hidesAnswerSpoilers: boolean;
 }
 
@@ -29,7 +30,8 @@ interface RowCellsProps {
 const DELETED_SHARE = 0.44;
 
 /**
- * One server's log: its snapshot, its entries and empty slots. The entries that `scene.focus` lists are highlighted.
+ * One server's log in a slide's picture: its snapshot, its entries and empty slots. `scene` has the state to draw, and its
+ * `focus` says what to highlight. The `data-draws` attributes let tests check that a picture shows what its text mentions.
  */
 export function RowCells(props: RowCellsProps) {
   const { scene, server, columns, y, height, deletedEntries, showsCommands, hidesAnswerSpoilers } = props;
@@ -38,7 +40,7 @@ export function RowCells(props: RowCellsProps) {
   const details = scene.logDetails[id - 1];
   const boxAt = (index: Index): Box => cellBox(columns, index, y, height);
   const indexes = range(columns.first, columns.last + 1);
-  const isPointedOut = (index: Index): boolean =>
+  const isHighlighted = (index: Index): boolean =>
     index > snapshotIndex &&
     index <= server.lastIndex &&
     (focus.entries ?? []).some((entry) => entry.index === index && (entry.server ?? id) === id);
@@ -53,7 +55,7 @@ export function RowCells(props: RowCellsProps) {
   const snapshotBox = { ...boxAt(columns.first), right: boxAt(Math.min(snapshotIndex, columns.last)).right };
   return (
     <g data-draws={`log:${id}`}>
-      {indexes.filter(isPointedOut).map((index) => (
+      {indexes.filter(isHighlighted).map((index) => (
         <rect key={index} className={styles.pointedOut} {...rectOf(insetBox(boxAt(index), -6))} rx={10} />
       ))}
       {snapshotIndex >= columns.first && (

@@ -1,4 +1,7 @@
-/** A student's part in one poll. It has its own store, because a phone doesn't start the rest of the app. */
+/**
+ * A student's part in one live poll, whose messages pass through a server (the relay). It has its own store, because a
+ * phone doesn't start the rest of the app.
+ */
 import { createStore } from 'zustand/vanilla';
 import type { BroadcastQuestion, PollBroadcast, RoundId } from '../../../../formats/poll/types.ts';
 import { createDeviceStorage } from '../../storage/device-storage.ts';
@@ -40,7 +43,9 @@ export function createStudentPoll(code: string) {
   });
   let connection: StudentConnection | undefined;
   let latestBroadcast: PollBroadcast | undefined;
+  // The secret identifies this student, so that answers from several tabs or reloads count once.
   let joinedPolls = { secret: createSecret(), polls: [] as JoinedPoll[] };
+  // The relay's id for the poll, which is known once this phone has joined it.
   let room: string | undefined;
 
   /** Adds what other tabs have stored, so that saving doesn't overwrite it. */

@@ -16,7 +16,11 @@ import styles from './drawings.module.css';
 
 export const SAMPLE_TERM = 2;
 const SERVER_RADIUS = 18;
+const MESSAGE_HALF_HEIGHT = 11.5;
+const FAULT_HALF_HEIGHT = 7.5;
 const WIDTH = 96;
+/** Client messages carry no term. */
+const NO_TERM = 0;
 
 interface DrawingProps {
   readonly height?: number;
@@ -62,14 +66,14 @@ export const ServerDrawing = ({ timerRadius, children, ...server }: ServerDrawin
 /** A message on its way to the right. The line behind a reply is dashed. */
 export const MessageDrawing = ({ kind }: { readonly kind: MessageGlyphKind }) => (
   // A PreVote message has the color of the term before the one that it proposes.
-  <Drawing term={kind.startsWith('client') ? 0 : SAMPLE_TERM}>
+  <Drawing term={kind.startsWith('client') ? NO_TERM : SAMPLE_TERM}>
     <path className={styles.termLine} d="M-38,0H-14" strokeDasharray={isReplyKind(kind) ? '4 3' : undefined} />
     <path className={styles.routeAhead} d="M25,0H38" />
     <MessageShape
       kind={kind}
       term={SAMPLE_TERM + (kind.startsWith('preVote') ? 1 : 0)}
       entryCount={1}
-      unit={11.5}
+      unit={MESSAGE_HALF_HEIGHT}
       direction={0}
     />
   </Drawing>
@@ -92,12 +96,12 @@ interface PlacedFaultProps {
 
 export const PlacedFault = ({ kind, x = 0, y = 0 }: PlacedFaultProps) => (
   <g transform={`translate(${x} ${y})`}>
-    <FaultShape kind={kind} unit={7.5} />
+    <FaultShape kind={kind} unit={FAULT_HALF_HEIGHT} />
   </g>
 );
 
 interface EntryDrawingProps extends ComponentProps<typeof EntryBox> {
-  /** Adds the bar after the entry, or the line below it. */
+  /** 'commitIndex' adds a bar after the entry, and 'applied' adds a line below it. */
   readonly marker?: 'commitIndex' | 'applied';
 }
 

@@ -10,25 +10,27 @@ import { SelectOptions, SelectField, ParsedField, IntegerField } from './fields.
 import { queryFormText } from './text.ts';
 import styles from './Form.module.css';
 
+const NO_PROBLEM = '';
 const EXAMPLE_EXPECTATION = { leader: 'S2' };
 const CONDITIONS = OFFERED_CONDITIONS.map((option) => ({
   label: option.label,
   goal: { kind: 'condition', condition: buildCondition(option) } as const,
 })).filter(({ goal }) => whyUnsupported(goal) === null);
-const GROUPS: Readonly<Record<string, readonly { readonly label: string; readonly goal: QueryGoal }[]>> = {
-  [queryFormText.properties]: [
-    { label: queryFormText.anyProperty, goal: { kind: 'violatesProperty', property: 'any' } },
-    ...catalog.checks.map(({ id }) => ({
-      label: queryFormText.violated(checkName(id)),
-      goal: { kind: 'violatesProperty', property: id } as const,
-    })),
-  ],
-  [queryFormText.conditions]: CONDITIONS,
-  [queryFormText.expectation]: [
-    { label: queryFormText.expectationMet, goal: { kind: 'expect', expect: EXAMPLE_EXPECTATION } },
-    { label: queryFormText.expectationFails, goal: { kind: 'expect', expect: EXAMPLE_EXPECTATION, isNegated: true } },
-  ],
-};
+const GOALS_BY_GROUP_LABEL: Readonly<Record<string, readonly { readonly label: string; readonly goal: QueryGoal }[]>> =
+  {
+    [queryFormText.properties]: [
+      { label: queryFormText.anyProperty, goal: { kind: 'violatesProperty', property: 'any' } },
+      ...catalog.checks.map(({ id }) => ({
+        label: queryFormText.violated(checkName(id)),
+        goal: { kind: 'violatesProperty', property: id } as const,
+      })),
+    ],
+    [queryFormText.conditions]: CONDITIONS,
+    [queryFormText.expectation]: [
+      { label: queryFormText.expectationMet, goal: { kind: 'expect', expect: EXAMPLE_EXPECTATION } },
+      { label: queryFormText.expectationFails, goal: { kind: 'expect', expect: EXAMPLE_EXPECTATION, isNegated: true } },
+    ],
+  };
 
 /** Returns the value of a goal's option in the select field. */
 function keyOf(goal: QueryGoal): string {
@@ -37,13 +39,13 @@ function keyOf(goal: QueryGoal): string {
   return goal.kind === 'expect' && goal.isNegated ? 'not' : goal.kind;
 }
 const goalByKey = (key: string): QueryGoal =>
-  Object.values(GROUPS)
+  Object.values(GOALS_BY_GROUP_LABEL)
     .flat()
     .find(({ goal }) => keyOf(goal) === key)!.goal;
 
 /**
  * The form for a custom question. Its goal, which the model checker searches for, is a violated safety property, a "Run
- * until" condition or a scenario file's `expect` clause. An optional second condition excludes runs.
+ * until" condition or a scenario file's `expect` clause. An optional second condition must not hold before the goal.
  */
 export function CustomQuery({
   question,
@@ -60,7 +62,7 @@ export function CustomQuery({
       <label>
         {queryFormText.goal}
         <SelectField label={queryFormText.goal} value={keyOf(goal)} onChange={(key) => set(goalByKey(key), exclusion)}>
-          {Object.entries(GROUPS).map(([group, options]) => (
+          {Object.entries(GOALS_BY_GROUP_LABEL).map(([group, options]) => (
             <optgroup key={group} label={group}>
               <SelectOptions options={options.map((option) => [keyOf(option.goal), option.label])} />
             </optgroup>
@@ -68,7 +70,7 @@ export function CustomQuery({
         </SelectField>
       </label>
       {goal.kind === 'condition' && (
-        <Params
+        <ConditionParameterFields
           condition={goal.condition}
           serverCount={serverCount}
           onChange={(condition) => set({ ...goal, condition }, exclusion)}
@@ -84,7 +86,7 @@ export function CustomQuery({
             if (!parsed.ok || typeof parsed.value !== 'object' || Array.isArray(parsed.value))
               return queryFormText.notJson;
             set({ ...goal, expect: { ...parsed.value } }, exclusion);
-            return '';
+            return NO_PROBLEM;
           }}
         />
       )}
@@ -100,13 +102,17 @@ export function CustomQuery({
         </SelectField>
       </label>
       {exclusion && (
-        <Params condition={exclusion} serverCount={serverCount} onChange={(condition) => set(goal, condition)} />
+        <ConditionParameterFields
+          condition={exclusion}
+          serverCount={serverCount}
+          onChange={(condition) => set(goal, condition)}
+        />
       )}
     </div>
   );
 }
 
-function Params(props: {
+function ConditionParameterFields(props: {
   readonly condition: NamedCondition;
   readonly serverCount: number;
   readonly onChange: (condition: NamedCondition) => void;

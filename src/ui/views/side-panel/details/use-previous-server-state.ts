@@ -2,8 +2,8 @@ import { useWorkerQuery, NO_ARGUMENTS } from '../../../hooks/use-worker-query.ts
 import { actions, type EventDetail, type ServerState, useStore } from '../../../store/index.ts';
 
 const fetchLastEventDetail = (): Promise<EventDetail | null> => {
-  const last = useStore.getState().eventCount - 1;
-  return last < 0 ? Promise.resolve(null) : actions.fetchEventDetail(last);
+  const lastEventId = useStore.getState().eventCount - 1;
+  return lastEventId < 0 ? Promise.resolve(null) : actions.fetchEventDetail(lastEventId);
 };
 
 /**
@@ -11,8 +11,9 @@ const fetchLastEventDetail = (): Promise<EventDetail | null> => {
  * here. Returns the current state during playback, or if the last event didn't involve this server.
  */
 export function usePreviousServerState(server: ServerState): ServerState {
-  const last = useStore((state) => state.eventCount - 1);
+  const lastEventId = useStore((state) => state.eventCount - 1);
   const playing = useStore((state) => state.playing);
+  // Null turns the query off.
   const detail = useWorkerQuery(fetchLastEventDetail, playing ? null : NO_ARGUMENTS);
-  return (!playing && detail?.row.id === last && detail.row.server === server.id && detail.before) || server;
+  return (!playing && detail?.row.id === lastEventId && detail.row.server === server.id && detail.before) || server;
 }

@@ -24,12 +24,13 @@ const labels = {
 
   /** Labels for events that the user or the network caused, rather than a rule. */
   causes: { you: 'you', cut: 'cut', lost: 'lost', slow: 'slow' },
-  /** What screen readers announce for each shape of the marker icon next to an event. */
+  /** What screen readers announce for the icon next to an event. A hollow icon means that something was rejected. */
   mark: { solid: '', hollow: 'Rejected: ', fault: 'Fault: ', userAction: '' },
 } as const;
 /** Older rows are loaded when the list is scrolled to within this many pixels of its end. */
 const LOAD_MORE_THRESHOLD = 240;
 const ROWS_PER_PAGE = 8;
+const UNKNOWN_ROW_COUNT = -1;
 const EVENT_COLUMN = 0;
 const RULE_COLUMN = 1;
 
@@ -80,7 +81,12 @@ export function EventList({ eventList, selectedEventId }: ListProps) {
 
   return (
     <TabScrollArea ref={scrollArea} onScroll={loadOlder}>
-      <div role="grid" aria-label={labels.list} aria-rowcount={hasOlder ? -1 : lines.length} onKeyDown={move}>
+      <div
+        role="grid"
+        aria-label={labels.list}
+        aria-rowcount={hasOlder ? UNKNOWN_ROW_COUNT : lines.length}
+        onKeyDown={move}
+      >
         {lines.map((line, index) => (
           <EventLine
             key={line.row.id}
@@ -115,6 +121,7 @@ function areLinePropsEqual(a: LineProps, b: LineProps): boolean {
 
 const EventLine = memo(function EventLine({ line, selected, isTabStop, onFocus }: LineProps) {
   const { row, sentence, eventIds } = line;
+  // `sentence.rule` is a rule id, a key of `labels.causes`, or ''. Only a rule id has a text.
   const rule = ruleText(sentence.rule);
   return (
     <div role="row" aria-selected={selected} className={styles.line}>

@@ -18,10 +18,11 @@ import { livePollText } from './text.ts';
 export function LivePollCard() {
   const id = useId();
   const room = usePolls(selectRoom);
-  const isUnsaved = usePolls((state) => state.isUnsaved);
+  const hasStorageProblem = usePolls((state) => state.isUnsaved);
   const [hasPollServer] = useAsyncResult(hasRelay);
   const heading = useRef<HTMLHeadingElement>(null);
   const wasRunning = useRef(room !== null);
+  // Reconnects to a poll that is already running, unless another tab has taken it over.
   useEffect(() => pollActions.resume('teachPage'), []);
   // Starting or ending a poll removes the control that had the focus.
   useEffect(() => {
@@ -35,7 +36,7 @@ export function LivePollCard() {
       </h2>
       <p>{room ? livePollText.running : livePollText.description}</p>
       {room ? <RunningPoll room={room} /> : hasPollServer ? <StartPoll /> : hasPollServer === false && <NoPollServer />}
-      {isUnsaved && (
+      {hasStorageProblem && (
         <p role="alert" className={styles.problem}>
           {pollText.unsaved}
         </p>
