@@ -24,7 +24,7 @@ export interface SearchTarget<Ghost = unknown> extends Pick<RaftModel<Ghost>, Mo
   readonly goal: SearchGoal<Ghost>;
   /** Bounds that the query itself imposes. */
   readonly extraBounds?: Pick<ModelBounds, 'maxLogLength' | 'participants'>;
-  /** Sentences that describe `extraBounds`, to be shown with a "no". */
+  /** Sentences that describe `extraBounds`, to be shown if the search finds no run. */
   readonly assumptions?: readonly string[];
 }
 
@@ -34,7 +34,8 @@ export const ALREADY_TRUE: SearchTarget<null> = { ghostObserver: NO_GHOST_STATE,
 /** The query can't be checked in this world. The message is shown to the user. */
 export class UnsupportedQueryError extends Error {}
 
-export function requireServer({ nodes }: World, server: ServerId, newServers = 0): void {
-  if (Number.isInteger(server) && server >= 1 && server <= nodes.length + newServers) return;
+/** Throws unless the server exists, or is one of those that membership changes may add during the search. */
+export function requireServer({ nodes }: World, server: ServerId, maxNewServers = 0): void {
+  if (Number.isInteger(server) && server >= 1 && server <= nodes.length + maxNewServers) return;
   throw new UnsupportedQueryError(`There is no S${server}. The highest-numbered server is S${nodes.length}.`);
 }

@@ -74,7 +74,7 @@ export type QueryGoal =
   | { readonly kind: 'expect'; readonly expect: Readonly<Record<string, unknown>>; readonly isNegated?: boolean }
   /** Whether the servers can have logs with these terms, starting with S1. */
   | { readonly kind: 'logs'; readonly logs: readonly (readonly Term[])[] }
-  /** Whether a run proves a `reachable` claim or refutes an `unreachable` claim. See `claims/`. */
+  /** Whether a run can reach the situation in a claim, which is a predefined statement that it can or cannot occur. */
   | { readonly kind: 'claim'; readonly claim: ClaimId };
 
 /** The limits of a search. Actions are counted from its start. `steps`, `writes` and `crashes` may be Infinity. */
@@ -108,7 +108,7 @@ export interface ModelCheck {
   readonly query: ModelCheckQuery;
   /** Facts about the starting state that the user needs to interpret the answer, each one or two sentences long. */
   readonly notes: readonly string[];
-  /** One sentence for each simplification of the starting state. Show these with every "no". */
+  /** One sentence for each simplification of the starting state. Show these whenever the search finds no run. */
   readonly assumptions: readonly string[];
   /** Expands up to `states` more states. The search only runs during this call, so there is nothing to cancel. */
   advance(states: number): ModelCheckProgress;
@@ -116,9 +116,9 @@ export interface ModelCheck {
   // With the remaining members, other threads can do the work of `advance`.
   readonly definition: SearchDefinition;
   readonly root: SearchRoot;
-  /** False while the search mostly meets new server states, because every thread would have to compute those again. */
+  /** False while most server states are still new to the search, because each thread would compute them separately. */
   benefitsFromThreads(): boolean;
-  /** Returns null if there is nothing to expand until earlier batches have been merged. */
+  /** Takes a batch of states to expand. Returns null if there is nothing to expand until earlier batches have been merged. */
   takeBatch(): Batch | null;
   /** Batches must be merged in the order in which they were taken. `advance` redoes those that haven't been. */
   merge(batch: ExpandedBatch): ModelCheckProgress;
@@ -183,7 +183,7 @@ export interface WitnessStep extends DescribedStep {
   readonly end: Moment;
 }
 
-/** The current position when the user chooses the steps by hand. */
+/** The steps so far and the possible next ones, when the user chooses each step instead of running a search. */
 export interface ManualWalk {
   readonly witness: WitnessRun;
   /** Whether the last step reaches the query's goal. */

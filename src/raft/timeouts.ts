@@ -20,6 +20,7 @@ export const TIMEOUT_RULES = {
   startsElection: (role: RoleName): boolean => role !== 'leader',
 };
 
+/** Reports that a server without a vote, such as a learner, does not start an election (rule LN-1). */
 const reportCannotCampaign = reporterOf('LN-1', 'rejected');
 
 export function handleTimeout(context: StepContext, timer: TimerKind): void {
@@ -32,6 +33,7 @@ export function handleTimeout(context: StepContext, timer: TimerKind): void {
       if (role.name === 'leader') sendHeartbeats(context);
       break;
     case 'minElection':
+      // This timer lasts the minimum election timeout. A leader uses it to check that new servers are catching up.
       if (role.name === 'leader') handleCatchUpTimeout(context, role);
       else handleLeaderContactTimeout(context);
       break;

@@ -30,8 +30,8 @@ const TAR_HEADER = {
 const REGULAR_FILE = '0';
 
 /**
- * Returns the package and a small JSON file that gives the package's file name. Compression takes about a second, so it waits until the package is
- * read.
+ * Returns the package and a small JSON file that gives the package's file name. Compression takes about a second, so
+ * it is deferred until the package is read.
  * @param root the folder with `package.json` and `LICENSE`
  * @param builtFiles the contents of `package/dist`
  */
@@ -73,7 +73,7 @@ function tarEntry(path: string, content: Buffer): Buffer[] {
   writeText(TAR_HEADER.fileType, REGULAR_FILE);
   writeText(TAR_HEADER.format, 'ustar\u000000');
   writeText(TAR_HEADER.folder, dir);
-  // The checksum counts its own field as spaces, and the last of them stays.
+  // The checksum is computed with its own field filled with spaces. It then overwrites all but the last space.
   const [checksumOffset, checksumSize] = TAR_HEADER.checksum;
   writeText(TAR_HEADER.checksum, ' '.repeat(checksumSize));
   const checksum = header.reduce((sum, byte) => sum + byte, 0);

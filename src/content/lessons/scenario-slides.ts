@@ -11,14 +11,14 @@ export type NarratedStep = Omit<StoryStep, 'index'>;
 /** The longest headline that fits on one line of a slide, in characters. */
 const MAX_HEADLINE_LENGTH = 64;
 const SENTENCE_BREAK = /(?<=\.)\s+(?=\p{Lu}|\w=)/u;
-const STARTS_WITH_NAME = /^[SC]\d/;
+const STARTS_WITH_SERVER_OR_CLIENT = /^[SC]\d/;
 /** A sentence that starts with a pronoun is misleading once the sentence before it has moved to the headline. */
 const REFERS_BACK = /^(?:It|Its|They|Their|This|That|These|Those)\b/;
 /** A final clause that can be dropped without making the sentence false, unlike one with "but", "unless" or "if". */
 const DROPPABLE_CLAUSE = /^(.*), (because|which|even though|although) ([^,]*)$/;
 /** A conditional sentence isn't split at its consequence, which would then read as a fact. */
 const CONDITION = /\b(?:if|unless|would|could|may|might|suppose)\b/i;
-/** The last clause can stand by itself if it starts with a name and has no pronoun. */
+/** A final clause after "and" or "so" can be a sentence by itself if it starts with a name such as S1 and has no pronoun. */
 const CONSEQUENCE = /^(.*), (?:and|so) ([SC]\d(?!.*\b(?:it|them|that)\b).*)$/;
 
 export const fitsHeadline = (text: string): boolean =>
@@ -31,12 +31,12 @@ export const fitsHeadline = (text: string): boolean =>
 export function slidesOfStory(
   story: readonly NarratedStep[],
   run: Run,
-  { title, shows }: Pick<ScenarioMetadata, 'title' | 'shows'>,
+  { title, shows: defaultView }: Pick<ScenarioMetadata, 'title' | 'shows'>,
 ): readonly SlideContent[] {
   const traits = scenarioTraitsOf(
     story.map((step) => `${step.note} ${step.question?.text ?? ''}`).join(' '),
     run,
-    shows,
+    defaultView,
   );
   return story.map(({ note, question, headline, focus }) => ({
     ...(headline === undefined ? splitNote(withoutRuleIds(note), title) : { headline, caption: note }),
@@ -53,7 +53,7 @@ function splitNote(note: string, title: string): Pick<SlideContent, 'headline' |
   const sentences = note.split(SENTENCE_BREAK);
   const position = Math.max(
     0,
-    sentences.findLastIndex((sentence) => STARTS_WITH_NAME.test(sentence)),
+    sentences.findLastIndex((sentence) => STARTS_WITH_SERVER_OR_CLIENT.test(sentence)),
   );
   const split = headlineCandidatesOf(sentences[position]!.replace(/\.$/, '')).find(({ headline }) =>
     fitsHeadline(headline),
@@ -61,8 +61,8 @@ function splitNote(note: string, title: string): Pick<SlideContent, 'headline' |
   if (split === undefined) return { headline: title, caption: note };
   const rest = split.rest.filter(Boolean).map((clause) => `${clause}.`);
   const captionSentences = sentences.toSpliced(position, 1, ...rest);
-  const isReferredTo = position > 0 && REFERS_BACK.test(captionSentences[position] ?? '');
-  return { headline: split.headline, caption: isReferredTo ? note : captionSentences.join(' ') };
+  const captionRefersToHeadline = position > 0 && REFERS_BACK.test(captionSentences[position] ?? '');
+  return { headline: split.headline, caption: captionRefersToHeadline ? note : captionSentences.join(' ') };
 }
 
 /** Lists the parts of a sentence that are true by themselves, longest first, each with the rest as separate sentences. */
@@ -72,12 +72,12 @@ function headlineCandidatesOf(
   const [, mainClause = sentence, conjunction, clause = ''] = DROPPABLE_CLAUSE.exec(sentence) ?? [];
   const [, cause = '', consequence = ''] = CONDITION.test(mainClause) ? [] : (CONSEQUENCE.exec(mainClause) ?? []);
   // A clause with "which" can't stand by itself, so its sentence stays whole.
-  const restWith = (...clauses: readonly string[]) =>
+  const remainingSentencesWith = (...clauses: readonly string[]) =>
     conjunction === 'which' ? [sentence] : [...clauses, capitalizeWord(clause)];
   return [
     { headline: sentence, rest: [] },
-    { headline: mainClause, rest: restWith() },
-    { headline: consequence, rest: restWith(cause) },
+    { headline: mainClause, rest: remainingSentencesWith() },
+    { headline: consequence, rest: remainingSentencesWith(cause) },
   ];
 }
 

@@ -3,7 +3,7 @@
 /** Words that suggest a statement about all runs, and not just about the run shown. */
 const GENERALIZING_WORDS = /\b(always|never|at most|only|cannot|can[’']t)\b/i;
 
-/** Every sentence in a piece of data, at any depth, except in `claims` fields, which hold only ids. */
+/** Every sentence in a piece of data, at any depth, except in `claims` fields, which hold only the ids of model checks. */
 export function sentencesIn(data: unknown): readonly string[] {
   if (typeof data === 'string') return data.split(/(?<=[.!?:;])\s+/);
   if (typeof data !== 'object' || data === null) return [];

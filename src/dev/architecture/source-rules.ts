@@ -1,4 +1,4 @@
-/** Rules for source files, which the architecture tests enforce. Each function returns one message per finding. */
+/** Rules for source files, which the architecture tests enforce. Each function returns one message per violation. */
 import ts from 'typescript';
 
 /**
@@ -18,7 +18,7 @@ const colorPattern =
 
 /** Code that could make a run differ between machines or JavaScript engines. */
 export function findNondeterminism(path: string, source: ts.SourceFile): string[] {
-  return collectFindings(source, (node) => {
+  return collectViolations(source, (node) => {
     if (ts.isPropertyAccessExpression(node)) {
       const name = node.name.text;
       if (node.expression.getText(source) === 'Math')
@@ -33,7 +33,7 @@ export function findNondeterminism(path: string, source: ts.SourceFile): string[
     if (ts.isPropertySignature(node.parent)) return undefined;
     if (node.text === 'Math') return ts.isPropertyAccessExpression(node.parent) ? undefined : 'destructuring Math';
     return impureNames.test(node.text) ? node.text : undefined;
-  }).map((finding) => `${path}: ${finding} is not deterministic`);
+  }).map((violation) => `${path}: ${violation} is not deterministic`);
 }
 
 function isPowerOfVariables(node: ts.Node): boolean {
@@ -46,7 +46,7 @@ function isPowerOfVariables(node: ts.Node): boolean {
 
 /** Colors in scripts. They belong in the design tokens, so that both themes work. */
 export function findColorLiterals(path: string, source: ts.SourceFile): string[] {
-  return collectFindings(source, (node) => {
+  return collectViolations(source, (node) => {
     if (ts.isJsxAttribute(node)) {
       const value = node.initializer && ts.isStringLiteral(node.initializer) ? node.initializer.text : undefined;
       const isNamedColor = /^(fill|stroke|color)$/.test(node.name.getText(source)) && /^[a-z]+$/.test(value ?? '');
@@ -54,7 +54,7 @@ export function findColorLiterals(path: string, source: ts.SourceFile): string[]
     }
     const isText = ts.isStringLiteralLike(node) || ts.isTemplateHead(node) || ts.isTemplateMiddleOrTemplateTail(node);
     return isText ? colorPattern.exec(node.text)?.[0] : undefined;
-  }).map((finding) => `${path}: the color ${finding} belongs in a token in src/ui/kit`);
+  }).map((violation) => `${path}: the color ${violation} belongs in a token in src/ui/kit`);
 }
 
 /** Colors in a style sheet, which should use the design tokens instead. */
@@ -74,13 +74,13 @@ export function findLeftovers(path: string, text: string): string[] {
   return matches.map(([word]) => `${path}: '${word}' does not belong here`);
 }
 
-function collectFindings(source: ts.SourceFile, examine: (node: ts.Node) => string | undefined): string[] {
-  const findings: string[] = [];
+function collectViolations(source: ts.SourceFile, examine: (node: ts.Node) => string | undefined): string[] {
+  const violations: string[] = [];
   const visit = (node: ts.Node): void => {
-    const finding = examine(node);
-    if (finding !== undefined) findings.push(finding);
+    const violation = examine(node);
+    if (violation !== undefined) violations.push(violation);
     ts.forEachChild(node, visit);
   };
   ts.forEachChild(source, visit);
-  return findings;
+  return violations;
 }

@@ -10,11 +10,12 @@ import { repositoryRoot } from '../setup/install.mjs';
  * screen that needs one module of a group downloads all of it, so widely used code comes first.
  */
 const GROUPS: readonly { readonly name: string; readonly files: readonly string[] }[] = [
-  // `early.ts` imports these three, and the browser runs each of them in its own task.
+  // The page's entry point imports these three groups, and the browser runs each of them in its own task.
   { name: 'react-dom', files: [createRequire(import.meta.url).resolve('react-dom/client')] },
   { name: 'store', files: ['src/ui/store/instance.ts'] },
   { name: 'app', files: ['src/ui/app/main.tsx'] },
-  // Slides share these with the logs and the timeline, which a student's poll page doesn't need.
+  // Slides share these files with the log and timeline views. As a separate group, they let a student's poll page
+  // show a slide without downloading those views.
   {
     name: 'drawing',
     files: [
@@ -114,7 +115,8 @@ export const PAGE_CHUNKS: Rolldown.CodeSplittingGroup[] = [
 
 /**
  * Returns the comment that makes Chromium compile all of a chunk's functions in the background while it downloads. By
- * default, it compiles each one on the main thread when it is first called. Only startup code calls enough of them.
+ * default, it compiles each one on the main thread when it is first called. That pays off only in the startup
+ * chunks, where most functions are called.
  */
 export const compileHintFor = ({ name }: Rolldown.RenderedChunk): string =>
   ['store', 'react-dom', 'app'].includes(name) ? '//# allFunctionsCalledOnLoad' : '';

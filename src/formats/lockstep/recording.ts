@@ -20,7 +20,7 @@ export interface RecordingHeader {
   readonly failure: RecordedFailure;
   /** The run's faults and client requests, as sentences that start with their times. */
   readonly faults: readonly string[];
-  /** Only a replay reads the run, and it must validate the run first. */
+  /** The simulator's input for replaying the run. Parsing the header doesn't validate it, so a replay must do that. */
   readonly run: Run;
   /** The time at which the faults stop and the progress checks begin. */
   readonly faultsEndAt: Micros;

@@ -16,7 +16,7 @@ const HEADINGS = {
   feedback: /^(feedback comments|feedback als kommentar|feedback par commentaires)$/i,
 };
 
-/** The order is: grade, maximum grade, whether the grade can be changed, and the first date. */
+/** The columns are in this order: grade, maximum grade, whether the grade can be changed, and the first date. */
 const COLUMNS_FROM_MAXIMUM_TO_DATE = 2;
 
 const SEPARATOR_NAMES: Readonly<Record<string, string>> = { ';': 'Semicolon', '\t': 'Tab' };
@@ -30,7 +30,10 @@ export function moodleUploadSteps({ delimiter, isUtf8 }: Pick<Sheet, 'delimiter'
   ].join(' ');
 }
 
-/** Moodle stores feedback as HTML. Entities suit any encoding, and keep a spreadsheet from finding a formula in it. */
+/**
+ * Moodle stores feedback as HTML. Non-ASCII characters become entities, which work in any file encoding. So does =, +,
+ * @ or - after a semicolon, where a spreadsheet could otherwise start a new cell and read a formula.
+ */
 export const formatFeedback = (reason: string): string =>
   `<p>${escapeHtml(reason).replaceAll(/[^ -~]|(?<=(?:;|[^ -~])[ =+@-]*)[=+@-]/gu, (character) => `&#${character.codePointAt(0)};`)}</p>`;
 
@@ -58,7 +61,7 @@ export function readMoodleWorksheet(sheet: Sheet): Gradebook | ExportProblem | n
   if (columnOf('scale') >= 0)
     return { problem: 'This assignment is graded on a scale. In its settings in Moodle, set the grade type to Point.' };
 
-  // In any other language, the columns are known only by their order.
+  // In a language that `HEADINGS` doesn't cover, the columns are known only by their order.
   const isKnownLanguage = columnOf('grade') >= 0 && columnOf('maximum') >= 0;
   const maximumColumn = isKnownLanguage ? columnOf('maximum') : dateColumns[0]! - COLUMNS_FROM_MAXIMUM_TO_DATE;
   const gradeColumn = isKnownLanguage ? columnOf('grade') : maximumColumn - 1;
@@ -79,7 +82,8 @@ export function readMoodleWorksheet(sheet: Sheet): Gradebook | ExportProblem | n
     if (id === undefined) return [];
     return {
       id,
-      // An anonymous worksheet has only the identifier, and in another language, any of these cells may be the name.
+      // The name column is missing in an anonymous worksheet, and can't be identified in an unknown language. All the
+      // cells before the grade then serve as the name.
       name:
         cells[nameColumn!]?.value ??
         cells

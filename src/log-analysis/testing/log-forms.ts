@@ -13,8 +13,8 @@ export interface LogForm {
   readonly namesServers: boolean;
 }
 
-const iso = (time: number): string => new Date(time).toISOString();
-const spaced = (time: number): string => iso(time).replace('T', ' ').slice(0, -1);
+const isoTime = (time: number): string => new Date(time).toISOString();
+const spaceSeparatedTime = (time: number): string => isoTime(time).replace('T', ' ').slice(0, -1);
 
 /** The machine is an hour ahead of UTC. */
 function syslogTime(time: number): string {
@@ -24,38 +24,41 @@ function syslogTime(time: number): string {
 
 function kibanaTime(time: number): string {
   const [, day, month, year] = new Date(time).toUTCString().split(' ');
-  return `${month} ${Number(day)}, ${year} @ ${iso(time).slice(11, -1)}`;
+  return `${month} ${Number(day)}, ${year} @ ${isoTime(time).slice(11, -1)}`;
 }
 
-const eachLine = (namesServers: boolean, write: (line: CollectedLine, index: number) => string): LogForm => ({
+const lineByLineForm = (namesServers: boolean, write: (line: CollectedLine, index: number) => string): LogForm => ({
   namesServers,
   write: (lines) => lines.map(write),
 });
 
 export const PREFIX_FORMS: Readonly<Record<string, LogForm>> = {
-  'no prefix': eachLine(false, ({ text }) => text),
-  journald: eachLine(true, ({ text, time, server }) => `${syslogTime(time)} ${server} app[812]: ${text}`),
-  'syslog without a pid': eachLine(true, ({ text, time, server }) => `${syslogTime(time)} ${server} app: ${text}`),
-  'journalctl -o short-iso': eachLine(
+  'no prefix': lineByLineForm(false, ({ text }) => text),
+  journald: lineByLineForm(true, ({ text, time, server }) => `${syslogTime(time)} ${server} app[812]: ${text}`),
+  'syslog without a pid': lineByLineForm(
     true,
-    ({ text, time, server }) => `${iso(time).slice(0, 19)}+0000 ${server} app[812]: ${text}`,
+    ({ text, time, server }) => `${syslogTime(time)} ${server} app: ${text}`,
   ),
-  'Docker Compose': eachLine(true, ({ text, server }) => `${server}-1  | ${text}`),
-  'kubectl --prefix --timestamps': eachLine(
+  'journalctl -o short-iso': lineByLineForm(
     true,
-    ({ text, time, server }) => `[pod/${server}/app] ${iso(time)} ${text}`,
+    ({ text, time, server }) => `${isoTime(time).slice(0, 19)}+0000 ${server} app[812]: ${text}`,
   ),
-  'kubectl --timestamps': eachLine(false, ({ text, time }) => `${iso(time)} ${text}`),
-  stern: eachLine(true, ({ text, server }) => `${server}-0 app ${text}`),
-  'grep -Hn': eachLine(true, ({ text, server }, i) => `logs/${server}.log:${i + 1}:${text}`),
-  'grep -n': eachLine(false, ({ text }, i) => `${i + 1}:${text}`),
-  'aws logs tail': eachLine(
+  'Docker Compose': lineByLineForm(true, ({ text, server }) => `${server}-1  | ${text}`),
+  'kubectl --prefix --timestamps': lineByLineForm(
     true,
-    ({ text, time, server }) => `${iso(time).replace('Z', '000+00:00')} ecs/app/${server} ${text}`,
+    ({ text, time, server }) => `[pod/${server}/app] ${isoTime(time)} ${text}`,
   ),
-  logcli: eachLine(true, ({ text, time, server }) => `${iso(time).slice(0, 19)}Z {pod="${server}"} ${text}`),
-  'Grafana’s text': eachLine(false, ({ text, time }) => `${time}\t${iso(time)}\t${text}`),
-  'Kubernetes container log': eachLine(false, ({ text, time }) => `${iso(time)} stderr F ${text}`),
+  'kubectl --timestamps': lineByLineForm(false, ({ text, time }) => `${isoTime(time)} ${text}`),
+  stern: lineByLineForm(true, ({ text, server }) => `${server}-0 app ${text}`),
+  'grep -Hn': lineByLineForm(true, ({ text, server }, i) => `logs/${server}.log:${i + 1}:${text}`),
+  'grep -n': lineByLineForm(false, ({ text }, i) => `${i + 1}:${text}`),
+  'aws logs tail': lineByLineForm(
+    true,
+    ({ text, time, server }) => `${isoTime(time).replace('Z', '000+00:00')} ecs/app/${server} ${text}`,
+  ),
+  logcli: lineByLineForm(true, ({ text, time, server }) => `${isoTime(time).slice(0, 19)}Z {pod="${server}"} ${text}`),
+  'Grafana’s text': lineByLineForm(false, ({ text, time }) => `${time}\t${isoTime(time)}\t${text}`),
+  'Kubernetes container log': lineByLineForm(false, ({ text, time }) => `${isoTime(time)} stderr F ${text}`),
 };
 
 const quote = (cell: string | number): string =>
@@ -94,11 +97,11 @@ const toCloudLoggingEntry = ({ text, time, server }: CollectedLine): object => (
   insertId: 'a1',
   ...(text.startsWith('{"level"') ? { jsonPayload: JSON.parse(text) as object } : { textPayload: text }),
   resource: { type: 'k8s_container', labels: { container_name: 'app', pod_name: server } },
-  timestamp: iso(time),
+  timestamp: isoTime(time),
 });
 
-const toInsightsFields = ({ text, time, server }: CollectedLine): object[] =>
-  Object.entries({ '@timestamp': spaced(time), '@message': text, '@logStream': server, '@ptr': 'Cm' }).map(
+const toCloudWatchInsightsFields = ({ text, time, server }: CollectedLine): object[] =>
+  Object.entries({ '@timestamp': spaceSeparatedTime(time), '@message': text, '@logStream': server, '@ptr': 'Cm' }).map(
     ([field, value]) => ({ field, value }),
   );
 
@@ -106,11 +109,11 @@ export const EXPORT_FORMS: Readonly<Record<string, LogForm>> = {
   'CloudWatch’s CSV': csv('timestamp,message,logStreamName', ({ text, time, server }) => [time, `${text}\n`, server]),
   'Grafana’s CSV': csv('"labels","Time","Line"', ({ text, time, server }) => [
     JSON.stringify({ pod: server }),
-    spaced(time).slice(0, 19),
+    spaceSeparatedTime(time).slice(0, 19),
     text,
   ]),
   'Datadog’s CSV': csv('Date,Host,Service,Content', ({ text, time, server }) => [
-    iso(time),
+    isoTime(time),
     `"${server}"`,
     '"app"',
     text,
@@ -120,7 +123,7 @@ export const EXPORT_FORMS: Readonly<Record<string, LogForm>> = {
     namesServers: true,
     write: (lines) => [
       'host\t_time\t_raw',
-      ...lines.map(({ text, time, server }) => `${server}\t${iso(time)}\t${text}`),
+      ...lines.map(({ text, time, server }) => `${server}\t${isoTime(time)}\t${text}`),
     ],
   },
   'a Markdown table': {
@@ -128,19 +131,19 @@ export const EXPORT_FORMS: Readonly<Record<string, LogForm>> = {
     write: (lines) => [
       '| @timestamp | @message | @logStream |',
       '| --- | --- | --- |',
-      ...lines.map(({ text, time, server }) => `| ${spaced(time)} | ${text} | ${server} |`),
+      ...lines.map(({ text, time, server }) => `| ${spaceSeparatedTime(time)} | ${text} | ${server} |`),
     ],
   },
   'journalctl -o json': jsonLines(toJournalEntry),
   'journalctl -o json-pretty': jsonLines(toJournalEntry, 8),
   'Fluent Bit': jsonLines(({ text, time, server }) => ({
     log: text,
-    time: iso(time),
+    time: isoTime(time),
     kubernetes: { pod_name: server },
   })),
   Splunk: jsonLines(({ text, time, server }) => ({
     preview: false,
-    result: { _raw: text, _time: iso(time), host: server },
+    result: { _raw: text, _time: isoTime(time), host: server },
   })),
   'Grafana’s JSON': jsonDocument((lines) => lines.map(toGrafanaRow), 0),
   'gcloud logging read': jsonDocument((lines) => lines.map(toCloudLoggingEntry), 2),
@@ -152,7 +155,7 @@ export const EXPORT_FORMS: Readonly<Record<string, LogForm>> = {
     4,
   ),
   'aws logs get-query-results': jsonDocument(
-    (lines) => ({ results: lines.map(toInsightsFields), status: 'Complete' }),
+    (lines) => ({ results: lines.map(toCloudWatchInsightsFields), status: 'Complete' }),
     4,
   ),
   Elasticsearch: jsonDocument(
@@ -161,7 +164,7 @@ export const EXPORT_FORMS: Readonly<Record<string, LogForm>> = {
       hits: {
         hits: lines.map(({ text, time, server }) => ({
           _index: 'logs',
-          _source: { '@timestamp': iso(time), message: text, host: { name: server } },
+          _source: { '@timestamp': isoTime(time), message: text, host: { name: server } },
         })),
       },
     }),

@@ -9,7 +9,7 @@ import { type Causes, NO_CAUSE } from './causality.ts';
 export const PRINT_JITTER_MS = 50;
 const SECOND = 1000;
 const MINUTE = 60 * SECOND;
-/** A slow disk or network can explain a shorter delay between sending and receiving. */
+/** A delay between sending and receiving of up to this long may be due to a slow disk or network, and not to the clocks. */
 const MAX_DELIVERY_TIME = 10 * SECOND;
 const TIME_ZONE_STEP = 15 * MINUTE;
 const MAX_ALIGNMENT_ROUNDS = 100;
@@ -25,7 +25,7 @@ interface Clock {
   readonly previousClock: number;
   readonly firstTime: number;
   lastTime: number;
-  hasFractions: boolean;
+  hasSubsecondTimes: boolean;
 }
 
 export interface LocalTimes {
@@ -36,36 +36,37 @@ export interface LocalTimes {
   readonly times: Float64Array;
 }
 
-/** How much too early a correct time can look. */
-const toleranceOf = ({ hasFractions, firstTime }: Clock): number =>
-  !hasFractions && isCalendarTime(firstTime) ? SECOND : PRINT_JITTER_MS;
+/** Returns how many milliseconds too early a correct time can look, for example because it is printed in whole seconds. */
+const toleranceOf = ({ hasSubsecondTimes, firstTime }: Clock): number =>
+  !hasSubsecondTimes && isCalendarTime(firstTime) ? SECOND : PRINT_JITTER_MS;
 
 export function readLocalTimes(observations: readonly Observation[]): LocalTimes {
   const clocks: Clock[] = [];
-  const current = new Map<ServerKey, number>();
+  const currentClockByServer = new Map<ServerKey, number>();
   function startClock(server: ServerKey, time: number): number {
     clocks.push({
       server,
-      previousClock: current.get(server) ?? NO_CLOCK,
+      previousClock: currentClockByServer.get(server) ?? NO_CLOCK,
       firstTime: time,
       lastTime: time,
-      hasFractions: false,
+      hasSubsecondTimes: false,
     });
-    current.set(server, clocks.length - 1);
+    currentClockByServer.set(server, clocks.length - 1);
     return clocks.length - 1;
   }
-  for (const { server, time } of observations) if (time !== null && !current.has(server)) startClock(server, time);
+  for (const { server, time } of observations)
+    if (time !== null && !currentClockByServer.has(server)) startClock(server, time);
 
   const clockOf = new Int32Array(observations.length);
   const times = new Float64Array(observations.length);
   observations.forEach(({ server, time }, index) => {
-    let id = current.get(server) ?? NO_CLOCK;
+    let id = currentClockByServer.get(server) ?? NO_CLOCK;
     if (time !== null) {
       if (time < clocks[id]!.lastTime - (isCalendarTime(time) ? SECOND : PRINT_JITTER_MS))
         id = startClock(server, time);
       const clock = clocks[id]!;
       clock.lastTime = Math.max(clock.lastTime, time);
-      clock.hasFractions ||= time % SECOND !== 0;
+      clock.hasSubsecondTimes ||= time % SECOND !== 0;
     }
     clockOf[index] = id;
     times[index] = id === NO_CLOCK ? 0 : clocks[id]!.lastTime;
@@ -73,7 +74,7 @@ export function readLocalTimes(observations: readonly Observation[]): LocalTimes
   return { clocks, clockOf, times };
 }
 
-/** What the log shows about `offset[to] - offset[from]`. */
+/** What the log shows about `offsets[to] - offsets[from]`. A clock's offset is added to its times to align them. */
 interface ClockPair {
   readonly from: number;
   readonly to: number;
@@ -105,13 +106,13 @@ function compareClocks({ clocks, clockOf, times }: LocalTimes, { causeOf, isDeli
 
 const upperMedian = (values: readonly number[]): number => values.toSorted((a, b) => a - b)[values.length >> 1]!;
 
-/** Rounds to a difference between time zones, if there is one at most `below` lower or `above` higher. */
-function roundToTimeZone(offset: number, below: number, above: number): number {
+/** Rounds to a possible difference between time zones, unless that changes the offset by more than the given limits. */
+function roundToTimeZone(offset: number, maxDecrease: number, maxIncrease: number): number {
   const zone = Math.round(offset / TIME_ZONE_STEP) * TIME_ZONE_STEP;
-  return zone >= offset - below && zone <= offset + above ? zone : offset;
+  return zone >= offset - maxDecrease && zone <= offset + maxIncrease ? zone : offset;
 }
 
-/** Removes large differences, by assuming that most messages are delivered promptly. */
+/** Estimates the offset of each clock, by assuming that most messages are delivered promptly. */
 function estimateOffsets(clocks: readonly Clock[], pairs: readonly ClockPair[]): number[] {
   const neighbors = clocks.map((): [clock: number, difference: number][] => []);
   for (const { from, to, estimates } of pairs.toSorted((a, b) => b.estimates.length - a.estimates.length)) {
@@ -172,19 +173,19 @@ export function alignClocks(local: LocalTimes, causes: Causes): AlignedTimes {
   const offsets =
     satisfyCauses(clocks, pairs, estimates, MINUTE) ?? satisfyCauses(clocks, pairs, estimates, 0) ?? estimates;
 
-  // The median of the clocks that could be compared stays as it is, and so does every other clock.
-  const compared = new Set(
+  // Shift the servers whose clocks could be compared so that their median offset is 0. Other servers are not shifted.
+  const comparedServers = new Set(
     pairs.flatMap(({ from, to }) =>
       clocks[from]!.server === clocks[to]!.server ? [] : [clocks[from]!.server, clocks[to]!.server],
     ),
   );
   const firstOffsets = offsets.filter(
-    (_, id) => clocks[id]!.previousClock === NO_CLOCK && compared.has(clocks[id]!.server),
+    (_, id) => clocks[id]!.previousClock === NO_CLOCK && comparedServers.has(clocks[id]!.server),
   );
-  const reference = firstOffsets.length > 0 ? upperMedian(firstOffsets) : 0;
+  const medianOffset = firstOffsets.length > 0 ? upperMedian(firstOffsets) : 0;
   const shifts = new Map<ServerKey, number>();
   clocks.forEach(({ server, previousClock, firstTime }, id) => {
-    if (compared.has(server)) offsets[id]! -= reference;
+    if (comparedServers.has(server)) offsets[id]! -= medianOffset;
     if (previousClock === NO_CLOCK) shifts.set(server, offsets[id]!);
     else offsets[id] = Math.max(offsets[id]!, offsets[previousClock]! + clocks[previousClock]!.lastTime - firstTime);
   });

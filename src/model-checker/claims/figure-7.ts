@@ -5,7 +5,7 @@
 import { type Log, termAt } from '../../raft/index.ts';
 import { replicate, type Claim, restart, campaign, clientWrite } from './claim.ts';
 
-/** S1 is the server at the top of the figure, S2 to S7 are (a) to (f). */
+/** The terms of each log's entries. S1 is the server at the top of the figure, and S2 to S7 are (a) to (f). */
 const FIGURE_7_LOGS = [
   '1 1 1 4 4 5 5 6 6 6',
   '1 1 1 4 4 5 5 6 6',

@@ -27,14 +27,14 @@ export const SIMULATION_SENTENCES = {
     rule: LOSS_LABELS[lossReason],
     mark: 'fault',
   }),
-  queuedWhilePaused: ({ from, message, client = FIRST_CLIENT }, me) =>
+  queuedWhilePaused: ({ from, message, client = FIRST_CLIENT }, recipient) =>
     actionSentence(
       // This label appears in the event's row in place of a rule id.
       'slow',
       message === 'write'
-        ? richText`A disk write is pending at ${serverRef(me)}`
-        : richText`${MESSAGE_NAMES[message](from, client)} is queued at ${serverRef(me)}`,
-      richText`${serverRef(me)} is paused and will handle the ${message === 'write' ? 'write' : 'message'} when it resumes.`,
+        ? richText`A disk write is pending at ${serverRef(recipient)}`
+        : richText`${MESSAGE_NAMES[message](from, client)} is queued at ${serverRef(recipient)}`,
+      richText`${serverRef(recipient)} is paused and will handle the ${message === 'write' ? 'write' : 'message'} when it resumes.`,
     ),
   violates: ({ violation }) => ({
     headline: violationText(violation),

@@ -1,7 +1,7 @@
 /**
  * Counts progress toward a quorum, for both the page and the explanations. A quorum is a majority of the voters in the
- * server's configuration, or of both C_old and C_new during joint consensus. A disabled rule can
- * change this.
+ * server's configuration, or of both C_old and C_new during joint consensus. The user can disable Raft
+ * rules, which can change this, so the definition in effect is passed in as `rules`.
  */
 import { countQuorum, hasQuorum, type QuorumRules } from '../../raft/core/quorum.ts';
 import type { Configuration, ServerId } from '../../raft/core/types.ts';
@@ -12,7 +12,7 @@ export interface GroupCount {
   readonly voterCount: number;
 }
 
-/** In joint consensus, the counts are for the group without a majority, if any. */
+/** In joint consensus, the inherited counts are for C_old if only C_old lacks a majority, and otherwise for C_new. */
 export interface QuorumStatus extends GroupCount {
   /** Whether the counts are for C_old or C_new; absent outside joint consensus. */
   readonly group?: 'old' | 'new';
@@ -25,11 +25,11 @@ export function quorumStatusOf(
   rules: QuorumRules,
   configuration: Configuration,
   self: ServerId,
-  agreed: readonly ServerId[],
+  agreeingServers: readonly ServerId[],
 ): QuorumStatus {
   const groups = rules.quorumGroups(configuration);
   const countIn = (group: readonly ServerId[]): GroupCount => {
-    const { agreedCount, needed } = countQuorum({ groups: [group], self, rules }, (id) => agreed.includes(id));
+    const { agreedCount, needed } = countQuorum({ groups: [group], self, rules }, (id) => agreeingServers.includes(id));
     return { agreedCount, needed, voterCount: group.length };
   };
   const [newVoters, oldVoters] = groups;

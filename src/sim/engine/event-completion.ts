@@ -71,10 +71,10 @@ function persistentChangeMarks(world: World, before: Persistent, after: Persiste
   if (lastIndex(after.log) > oldLastIndex || lastTerm(after.log) !== oldLastTerm) marks |= EventMark.append;
   // Installing a snapshot is not a truncation if the snapshot covers the same entries that the log had.
   const isCoveredBySnapshot = oldLastIndex < after.log.base.index;
-  const termNow = isCoveredBySnapshot
+  const newTermAtOldLastIndex = isCoveredBySnapshot
     ? (entryAtEvenIfCompacted(world, after.log, oldLastIndex)?.term ?? oldLastTerm)
     : termAt(after.log, oldLastIndex);
-  if (lastIndex(after.log) < oldLastIndex || termNow !== oldLastTerm) marks |= EventMark.truncate;
+  if (lastIndex(after.log) < oldLastIndex || newTermAtOldLastIndex !== oldLastTerm) marks |= EventMark.truncate;
   return marks;
 }
 
@@ -102,7 +102,8 @@ function hasNotableRejection(reports: readonly RuleReport[]): boolean {
 
 function isRoutineRejection(report: RuleReport): boolean {
   const { rule } = report;
-  // TM-3 ignores stale replies, EL-3 counts votes, CM-3 never lowers commitIndex, and LR-5 lowers nextIndex.
+  // These rules ignore stale replies (TM-3), count votes (EL-3), keep commitIndex from decreasing (CM-3), and lower
+  // nextIndex after a log mismatch (LR-5).
   if (rule === 'TM-3' || rule === 'EL-3' || rule === 'CM-3' || rule === 'LR-5') return true;
   // RI-4 makes a follower read wait for its readIndex, which nearly every such read does briefly.
   if (rule === 'RI-4') return true;

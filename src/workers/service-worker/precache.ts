@@ -27,7 +27,7 @@ export interface Precache {
   respond(request: Request): Promise<Response> | null;
 }
 
-/** Says whether the server has a relay for live polls. */
+/** The file that says whether the web server has a relay, which forwards the messages of live classroom polls. */
 export const RELAY_FILE = 'relay.json';
 /** Files in this folder have a content hash in their name, so they can be served from any version's cache. */
 const ASSETS_FOLDER = 'assets/';
@@ -103,7 +103,7 @@ export function createPrecache(
       const url = request.url.replace(/[?#].*$/s, '').replace(`${scope}index.html`, scope);
       // A server can gain or lose its relay without a new build, so this file is never cached.
       if (url === scope + RELAY_FILE) return fetch(request).catch(() => Response.json({ relay: false }));
-      // An update removes the previous package from the server, so a cached name would be wrong.
+      // This file names the npm package that the site offers. An update replaces the package, so it is never cached.
       if (url === scope + PACKAGE_POINTER_FILE) return fetch(request).catch(() => Response.json({}));
       if (!urls.has(url) && !url.startsWith(scope + ASSETS_FOLDER)) return null;
       return findResponse(url, request);

@@ -124,7 +124,7 @@ Exit codes:
 const flagFor = (bound: keyof ModelCheckBounds): string => (bound === 'messagesInFlight' ? 'in-flight' : bound);
 
 /** `--flights` is the former name of `--in-flight`. */
-const withStandardFlag = (arg: string): string => arg.replace(/^--flights(?==|$)/, '--in-flight');
+const replaceFormerFlagName = (arg: string): string => arg.replace(/^--flights(?==|$)/, '--in-flight');
 
 const LARGEST_STATE_LIMIT = 1e9;
 
@@ -146,7 +146,7 @@ export async function searchCommand(
   terminal: Terminal,
   startThread: StartThread,
 ): Promise<number> {
-  const parsedArgs = readOptions(args.map(withStandardFlag), [...OPTIONS, 'jobs'], terminal);
+  const parsedArgs = readOptions(args.map(replaceFormerFlagName), [...OPTIONS, 'jobs'], terminal);
   const context = { terminal, startThread, jobs: readJobs(parsedArgs.values['jobs'], MAX_DEFAULT_THREADS) };
   const { can, cannot, rule, logs } = parsedArgs.values;
   if (can !== undefined && cannot !== undefined) throw new UsageError('Use either --can or --cannot, not both.');
@@ -185,8 +185,8 @@ async function checkRuleNecessity(name: string, parsedArgs: ParsedArguments, con
   const [rule, ...extraRules] = readRules('--rule', name);
   if (rule === undefined || extraRules.length > 0) throw new UsageError('--rule requires exactly one rule, or “all”.');
   const necessity = getRuleNecessity(rule);
-  const { requirementName: shortName, rule: id, label } = disabledRuleText(rule);
-  terminal.out(`The ${shortName} (${id}) is disabled. ${label}.`);
+  const { requirementName, rule: ruleId, label } = disabledRuleText(rule);
+  terminal.out(`The ${requirementName} (${ruleId}) is disabled. ${label}.`);
   if (necessity.kind !== 'search') {
     terminal.out(`${necessity.reason} For an example, see ${describeEvidence(necessity)}.`);
     return EXIT_CODES.success;
@@ -211,13 +211,17 @@ function searchForLogs(text: string, parsedArgs: ParsedArguments, context: Searc
   return runModelCheck(worldAfterLastCommand(run), query, bounds, parsedArgs, context);
 }
 
+/** Rejects a scenario argument, the options that set a starting state, and `otherOptions`. */
 function rejectOtherOptions(
   mode: string,
-  { positionals: names, values }: ParsedArguments,
+  { positionals, values }: ParsedArguments,
   otherOptions: readonly string[],
 ): void {
   const options = ['at', 'servers', 'unsafe', ...otherOptions].filter((option) => option in values);
-  const [conflictingArgument] = [...names.map((name) => `“${name}”`), ...options.map((option) => `--${option}`)];
+  const [conflictingArgument] = [
+    ...positionals.map((argument) => `“${argument}”`),
+    ...options.map((option) => `--${option}`),
+  ];
   if (conflictingArgument !== undefined)
     throw new UsageError(
       `${mode} defines its own starting state and goal, so it cannot be combined with ${conflictingArgument}.`,
@@ -247,7 +251,7 @@ async function runModelCheck(
   terminal.out(queryText(query));
   for (const note of [definitionFor(query), ...notes]) if (note !== '') terminal.out(`  ${note}`);
   terminal.out(resultText(progress, bounds));
-  if (result?.kind === 'found') await printResult(result.witness, query, values['page'] ?? DEFAULT_PAGE_URL, terminal);
+  if (result?.kind === 'found') await printWitness(result.witness, query, values['page'] ?? DEFAULT_PAGE_URL, terminal);
   else {
     for (const sentence of assumptions) terminal.out(sentence);
     if (bounds.messagesInFlight === 0)
@@ -268,8 +272,8 @@ function readBounds(values: ParsedArguments['values']): Partial<ModelCheckBounds
   return Object.fromEntries(entries);
 }
 
-/** The link opens at the end of the run, so that `check` or another search can continue from there. */
-async function printResult(
+/** The link opens at the end of the run, so that `raftarium check` or another search can continue from there. */
+async function printWitness(
   { run, start, steps }: WitnessRun,
   query: ModelCheckQuery,
   pageUrl: string,

@@ -85,7 +85,7 @@ export async function testCommand(args: readonly string[], terminal: Terminal): 
     ]);
   const timeoutMs = readDuration('--timeout', values['timeout'] ?? DEFAULT_TIMEOUT) / MS;
   if (timeoutMs === 0) throw new UsageError('--timeout must be longer than 0s.');
-  const selection = readSelection(values);
+  const suitesAndSeeds = readSuitesAndSeeds(values);
   const replayedHeader = values['replay'] === undefined ? null : await readRecordingHeader(values['replay']);
   const fileName = values['out'] ?? (replayedHeader === null ? FAILURE_FILE : REPLAY_FILE);
   await requireReplaceable(fileName);
@@ -104,7 +104,7 @@ export async function testCommand(args: readonly string[], terminal: Terminal): 
   try {
     const failure =
       replayedHeader === null
-        ? runSuites(cluster, { ...selection, onRun, onPass, onShrink })
+        ? runSuites(cluster, { ...suitesAndSeeds, onRun, onPass, onShrink })
         : replayRecording(cluster, replayedHeader);
     terminal.progress('');
     const failureJson = failure === null ? null : reportFailure(failure, cluster, fileName, parsedArguments, terminal);
@@ -117,7 +117,11 @@ export async function testCommand(args: readonly string[], terminal: Terminal): 
   }
 }
 
-function readSelection({ suite, seeds, replay }: ParsedArguments['values']): Pick<SuiteOptions, 'suites' | 'seeds'> {
+function readSuitesAndSeeds({
+  suite,
+  seeds,
+  replay,
+}: ParsedArguments['values']): Pick<SuiteOptions, 'suites' | 'seeds'> {
   if (replay !== undefined && (suite ?? seeds) !== undefined)
     throw new UsageError('--replay runs only the recorded run, so it cannot be combined with --suite or --seeds.');
   const suites = suite?.split(',').map((name) => readChoice('--suite', name, SUITE_IDS)) ?? SUITE_IDS;
@@ -141,18 +145,19 @@ function reportFailure(
   { values, flags }: ParsedArguments,
   terminal: Terminal,
 ): object {
-  const { suite, test, run, faults, failure: finding } = failure.header;
+  const { suite, test, run, faults, failure: failedCheck } = failure.header;
   const details = describeProcess(failure, cluster);
   if (flags.has('verbose')) for (const line of traceFailure(failure, cluster)) terminal.err(line);
+  // A server that prints more than one line for an input makes the test results meaningless.
   const extraOutput = failure.error === null ? cluster.findExtraOutput() : null;
   // The run is not worth saving if the program never answered, for example because of a syntax error.
   if (extraOutput !== null || !cluster.hasAnswered) {
-    const [headline, ...errorDetails] = extraOutput ?? [finding.headline, ...details];
+    const [headline, ...errorDetails] = extraOutput ?? [failedCheck.headline, ...details];
     for (const line of [`FAILED: ${headline}`, ...errorDetails.map((detail) => `  ${detail}`)]) terminal.err(line);
     return { suite, test, check: 'serverError', headline, details: errorDetails, recording: null };
   }
   const recording = saveRecording(fileName, failure.recording, terminal) ? fileName : null;
   for (const line of describeFailure(failure, details, recording, values['page'] ?? DEFAULT_PAGE_URL))
     terminal.err(line);
-  return { suite, test, seed: run.seed, ...finding, details, faults, recording };
+  return { suite, test, seed: run.seed, ...failedCheck, details, faults, recording };
 }

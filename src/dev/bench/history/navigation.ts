@@ -105,6 +105,6 @@ async function measureLatency(
     durations.push(performance.now() - start);
   }
   durations.sort((a, b) => a - b);
-  const at = (share: number) => durations[Math.min(durations.length - 1, Math.floor(durations.length * share))]!;
-  return { p50: at(0.5), p95: at(0.95), max: durations[durations.length - 1]! };
+  const quantile = (share: number) => durations[Math.min(durations.length - 1, Math.floor(durations.length * share))]!;
+  return { p50: quantile(0.5), p95: quantile(0.95), max: durations[durations.length - 1]! };
 }

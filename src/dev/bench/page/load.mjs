@@ -7,6 +7,7 @@ import { measureFirstVisit } from './first-visit.mjs';
 export const title = 'First visit, 10 s, gzip, software rendering';
 
 /** @typedef {import('./first-visit.mjs').Visit} Visit */
+// `own` is a visit to this build, and `other` is a visit to the build that `--against` names.
 /** @typedef {{ own: Visit, other: Visit | undefined }} VisitPair */
 /** @typedef {{ max?: number, maxRatio?: number }} Target */
 
@@ -32,7 +33,7 @@ const METRICS = [
   { key: 'droppedPercent', label: 'dropped frames', unit: '%', phone: { max: 5 } },
 ];
 
-/** The offline cache is not part of the figures. */
+/** Blocks the service worker, so that its downloads for the offline cache are not measured. */
 const WITHOUT_OFFLINE_CACHE = /** @type {const} */ ({ serviceWorkers: 'block' });
 
 /** @param {import('../harness/options.mjs').BenchOptions} options */

@@ -32,7 +32,7 @@ function findWaits({ run, rpcs, states, timeAt }: RpcContext): Wait[] {
   const rpcsByReplyPosition = new Map(rpcs.map((rpc) => [rpc.repliedAt, rpc]));
   const openWaits = new Map<ServerKey, Pick<Wait, 'start' | 'request' | 'rejectedRequest'>>();
   const waits: Wait[] = [];
-  run.observations.forEach(({ server, role, term, event, rpc: cause }, position) => {
+  run.observations.forEach(({ server, role, term, event, rpc: handledRpc }, position) => {
     const rpc = rpcsByReplyPosition.get(position);
     if (role === undefined && rpc === undefined && event?.type !== 'start') return;
     const before = states.before(server, position);
@@ -44,8 +44,9 @@ function findWaits({ run, rpcs, states, timeAt }: RpcContext): Wait[] {
       rpc?.kind === 'RequestVote'
         ? rpc.isAccepted !== false
         : rpc !== undefined && (rpc.term ?? Infinity) >= (before?.term ?? 0);
-    // A leader has no running timer. Stepping down because of a reply is left out, because only requests are judged.
-    const stepsDown = role === 'follower' && (before?.role === 'leader' || cause?.from === server);
+    // Discard the wait if a leader steps down, because its timer wasn't running. Also discard it if a reply makes the
+    // server step down, because this check covers only how requests affect the timer.
+    const stepsDown = role === 'follower' && (before?.role === 'leader' || handledRpc?.from === server);
     if (event?.type === 'start' || stepsDown) openWaits.delete(server);
     else if (startsElection || isReset)
       openWaits.set(server, { start: position, request: rpc ?? null, rejectedRequest: null });
@@ -93,7 +94,7 @@ function checkMissingResets({ nameOf, cite, report }: RpcContext, waits: readonl
   });
 }
 
-/** The waits in which nothing was rejected show how long the timeout can be. */
+/** Detects a timer that is reset when RequestVote is rejected. Waits without a rejection show the normal timeout. */
 function checkExtraResets({ nameOf, cite, report, timeAt }: RpcContext, waits: readonly Wait[]): void {
   const undisturbedDurations = waits
     .flatMap(({ rejectedRequest, durationMs }) => (rejectedRequest === null ? [durationMs] : []))
@@ -101,7 +102,7 @@ function checkExtraResets({ nameOf, cite, report, timeAt }: RpcContext, waits: r
   if (undisturbedDurations.length < MIN_UNDISTURBED_WAITS) return;
   const timeout = undisturbedDurations[Math.floor(undisturbedDurations.length * TIMEOUT_QUANTILE)]!;
   const limit = timeout * MAX_WAIT_IN_TIMEOUTS;
-  // Such a wait is too long, but fits a timer that started at the rejection.
+  // Find the waits that are too long overall, but have a normal length if measured from the rejection.
   const longWaits = waits.filter(({ rejectedRequest, durationMs, end }) => {
     const sinceRejection = rejectedRequest === null ? 0 : timeAt(end) - timeAt(rejectedRequest.repliedAt!);
     return durationMs > limit && sinceRejection >= undisturbedDurations[0]! && sinceRejection <= limit;

@@ -1,6 +1,6 @@
 /**
  * Checks that a leader has a majority for its election and for each commit. A position, including an RPC's
- * `returnedAt`, is an index into the run's parsed log lines (observations).
+ * `returnedAt` (where the sender receives the reply), is an index into the run's parsed log lines (observations).
  */
 import type { Term } from '../../../raft/core/types.ts';
 import { formatList, plural, pluralize } from '../../../sim/util/english.ts';
@@ -31,18 +31,19 @@ export function findCommits(context: RpcContext): Commit[] {
   context.forEachChange((before, after) => {
     const { server, role, term = 0, commitIndex = 0, log, position } = after;
     if (role !== 'leader' || before.term !== term || commitIndex <= (before.commitIndex ?? Infinity)) return;
-    // A leader that installs an old snapshot learns of a commit without counting.
+    // A leader that installs an old snapshot learns of a commit without counting replicas.
     if (log === undefined || commitIndex <= log.snapshotIndex || commitIndex > lastIndexOf(log)) return;
     while ((replies.at(-1)?.returnedAt ?? Infinity) <= position) {
       const rpc = replies.pop()!;
       const key = `${rpc.term} ${rpc.from} ${rpc.to}`;
+      // If the request doesn't show which entries it covers, assume that the reply acknowledges all of them.
       const showsCoveredIndex =
         rpc.logIndex !== undefined && (rpc.kind !== 'AppendEntries' || rpc.entries !== undefined);
       acknowledged.set(key, Math.max(acknowledged.get(key) ?? 0, showsCoveredIndex ? coveredIndexOf(rpc) : Infinity));
     }
     const holders = run.servers.filter(({ key }) => {
-      const ownLog = key === server ? log : states.before(key, position)?.log;
-      if (ownLog !== undefined && hasEntry(ownLog, commitIndex, termIn(log, commitIndex))) return true;
+      const serverLog = key === server ? log : states.before(key, position)?.log;
+      if (serverLog !== undefined && hasEntry(serverLog, commitIndex, termIn(log, commitIndex))) return true;
       return (acknowledged.get(`${term} ${server} ${key}`) ?? 0) >= commitIndex;
     });
     commits.push({ leader: after, holders: holders.map(({ key }) => key) });
@@ -94,35 +95,36 @@ export function checkElectionMajority(context: RpcContext): void {
         continue;
       }
       const candidacyPosition = candidates.find(term, server);
-      const oldVote = requests
+      const earlierTermVote = requests
         .filter((rpc) => rpc.from === server && rpc.term! < term && isVote(rpc))
         .toSorted((a, b) => a.returnedAt! - b.returnedAt!)
         .at(-1);
-      const countsOldVote = oldVote !== undefined && oldVote.returnedAt! > (candidacyPosition ?? before?.position ?? 0);
+      const countsEarlierTermVote =
+        earlierTermVote !== undefined && earlierTermVote.returnedAt! > (candidacyPosition ?? before?.position ?? 0);
       const votes = `${pluralize(voteCount, 'vote', 'votes')} of ${run.servers.length}`;
-      const win = cite(position, `is leader in term ${term}, with ${votes} from that term`, ['term', 'role']);
+      const winEvidence = cite(position, `is leader in term ${term}, with ${votes} from that term`, ['term', 'role']);
       const commonFields = { isProven: true, servers: [server], term };
-      if (!countsOldVote) {
+      if (!countsEarlierTermVote) {
         report({
           ...commonFields,
           check: 'electionNeedsMajority',
           headline: `${nameOf(server)} became leader in term ${term} with ${votes}`,
-          evidence: [win],
+          evidence: [winEvidence],
         });
         continue;
       }
       report({
         ...commonFields,
         check: 'ignoreOldReplies',
-        headline: `${nameOf(server)} became leader in term ${term} by counting a vote from term ${oldVote.term}`,
+        headline: `${nameOf(server)} became leader in term ${term} by counting a vote from term ${earlierTermVote.term}`,
         evidence: [
-          citeRequest(oldVote),
+          citeRequest(earlierTermVote),
           cite(
-            oldVote.returnedAt!,
-            `receives that vote from ${nameOf(oldVote.to)} after it has left term ${oldVote.term}`,
+            earlierTermVote.returnedAt!,
+            `receives that vote from ${nameOf(earlierTermVote.to)} after it has left term ${earlierTermVote.term}`,
             [],
           ),
-          win,
+          winEvidence,
         ],
       });
     }

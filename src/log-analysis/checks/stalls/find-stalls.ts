@@ -33,7 +33,7 @@ export function findStalls(context: RpcContext): Finding[] {
   ];
 }
 
-/** Each step of Raft needs the ones before it, so only the first that is stuck is reported. */
+/** Election, replication, commitment and applying each need the stages before them, so only the first stall is reported. */
 function findStall(ending: RunEnding): Stall | undefined {
   const leader = findLeader(ending);
   return (

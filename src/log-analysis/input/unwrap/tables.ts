@@ -7,8 +7,9 @@ import { endOfLine, type FileRecord, MAX_RECORD_LENGTH, type RecordSplitter } fr
 export interface Table {
   readonly delimiter: string;
   readonly columns: readonly string[];
-  /** It is -1 if no column's name says that it has the message. */
+  /** The index of the column with the log message, or -1 if no column's name identifies it as that column. */
   readonly messageColumn: number;
+  /** Whether the first column may hold the log message, so that a row can start like a plain log line. */
   readonly mayBeginWithMessage: boolean;
 }
 
@@ -21,11 +22,11 @@ function createTable(delimiter: string, columns: readonly string[]): Table {
 }
 
 const DELIMITERS: readonly string[] = [',', '\t', ';', '|'];
-/** A command, a code fence or Excel's `sep=,` can come before the header. */
+/** A shell command, a code fence or Excel's `sep=,` can come before the header. */
 const MAX_HEADER_LINE = 5;
 const COLUMN_NAME = /^(?:[@_a-z][\w@. ()/-]{0,100})?$/i;
-const SAMPLE_ROWS = 50;
-/** A time or a name has none of these, but the beginning of a program's line does. */
+const SAMPLE_LINE_COUNT = 50;
+/** Matches text such as `[INFO] ` or `raft: `, which occurs in plain log lines but not in a cell with a time or a name. */
 const LOOKS_LIKE_LOG_LINE = /\[[A-Z]{3,8}\] |[A-Za-z]: | \| |RAFT \{/;
 
 /** Returns the position of the quote that ends a cell, or -1 if the text ends first. */
@@ -70,14 +71,17 @@ const ESCAPED_FORMULA = /^"'[=+@-]/;
 
 const isQuoted = (cell: string): boolean => cell.length >= 2 && cell[0] === '"' && cell.endsWith('"');
 
-/** Rows keep their quotes, because a newest-first file is split twice and read only once. */
+/**
+ * Removes a cell's quotes. `readRow` leaves them in to save work: a file that lists its newest line first is split into
+ * rows twice, but its cells are read only once.
+ */
 function unquote(cell: string): string {
   if (!isQuoted(cell)) return cell;
   const content = cell.slice(cell[1] === "'" && ESCAPED_FORMULA.test(cell) ? 2 : 1, -1);
   return content.includes('"') ? content.replace(/""/g, '"') : content;
 }
 
-/** Tells a row from a program's line that happens to contain the delimiter. */
+/** Distinguishes a table row from a plain log line that happens to contain the delimiter. */
 function isRow({ delimiter, columns, messageColumn, mayBeginWithMessage }: Table, cells: readonly string[]): boolean {
   const extraCellCount = cells.length - columns.length;
   if (extraCellCount < 0 || (extraCellCount > 0 && messageColumn < 0)) return false;
@@ -92,11 +96,11 @@ function isRow({ delimiter, columns, messageColumn, mayBeginWithMessage }: Table
 
 export const createRowSplitter =
   (table: Table): RecordSplitter =>
-  (text, { line }, isLast) => {
+  (text, { line }, isEndOfFile) => {
     const records: FileRecord[] = [];
     let start = 0;
     while (start < text.length) {
-      const row = readRow(text, start, table.delimiter, !isLast);
+      const row = readRow(text, start, table.delimiter, !isEndOfFile);
       if (row === null) break;
       const isTableRow = isRow(table, row.cells);
       if (isTableRow) records.push({ line, text: text.slice(start, row.end), cells: row.cells });
@@ -110,7 +114,7 @@ export const createRowSplitter =
 
 /** Returns the cells of the first rows, without empty lines. */
 function sampleRows(lines: readonly string[], delimiter: string): string[][] {
-  const text = lines.slice(0, SAMPLE_ROWS).join('\n');
+  const text = lines.slice(0, SAMPLE_LINE_COUNT).join('\n');
   const rows: string[][] = [];
   for (let start = 0; start < text.length;) {
     const { cells, end } = readRow(text, start, delimiter, false)!;
@@ -133,19 +137,19 @@ export function findTable(lines: readonly string[]): Table | null {
   return columns && createTable(',', columns);
 }
 
-/** A program can print a heading before lines that merely have commas. */
+/** Whether table rows follow the header. A program can also print a heading before plain log lines that have commas. */
 function hasRows(table: Table, rows: readonly string[][]): boolean {
   const [first] = rows;
   if (first === undefined || !isRow(table, first) || /^(?:RAFT )?\{"/.test(first[0]!)) return false;
-  // Any line can pass for a row that begins with a message without quotes.
+  // If the first column is an unquoted message, a plain log line can look like a row, so most lines must be rows.
   if (table.messageColumn !== 0 || isQuoted(first[0]!)) return true;
   return rows.filter((cells) => isRow(table, cells)).length * 2 > rows.length;
 }
 
 function isHeader(cells: readonly string[]): boolean {
   const roles = cells.map(roleOfField);
-  const isKnown = roles.includes('message') || roles.includes('structuredMessage') || roles.includes('time');
-  return isKnown && cells.length > 1 && cells.every((cell) => COLUMN_NAME.test(cell));
+  const hasKnownColumn = roles.includes('message') || roles.includes('structuredMessage') || roles.includes('time');
+  return hasKnownColumn && cells.length > 1 && cells.every((cell) => COLUMN_NAME.test(cell));
 }
 
 const isTime = (cell: string): boolean =>
@@ -161,7 +165,7 @@ function guessColumns(quotedRows: readonly string[][]): string[] | null {
     if (cells.every(isTime)) return 'time';
     if (cells.every((cell) => /^\{"[^"]*":"[^{}]*\}$/.test(cell) && !/"(?:msg|@message)"/.test(cell))) return 'labels';
     if (cells.some((cell) => /\S \S+ \S/.test(cell))) return 'message';
-    // An id of the row differs in every row.
+    // Host names repeat, whereas a column of row ids has a different value in every row.
     const isName = cells.every((cell) => /^[a-z][\w./-]*$/i.test(cell) && !LEVEL_NAME.test(cell));
     return isName && new Set(cells).size < cells.length ? 'host' : '';
   });

@@ -21,9 +21,9 @@ export interface Incarnation {
   readonly isRestored: boolean;
   /** Whether the lines don't follow from the previous ones, because a restart is missing or two processes share an id. */
   readonly followsGap: boolean;
-  /** Whether the server found a cluster that had continued from the server's previous incarnation. */
+  /** Whether the server came back to the same cluster that its previous incarnation was in, and not to a rebuilt one. */
   readonly hasRejoined: boolean;
-  /** The times of the first and the last entry with a term, or null without a clock. */
+  /** The times of the first and the last entry with a term, or null if those entries have no times. */
   readonly span: { readonly start: number; readonly end: number } | null;
   readonly elections: ElectionResults;
 }
@@ -34,6 +34,7 @@ const leaderIn = ({ server, role, event }: EtcdEntry): ServerKey | null =>
 /** A cluster is founded, or restored from a snapshot, in term 1. */
 const BOOTSTRAP_TERM = 1;
 
+/** An incarnation whose entries are still being collected. */
 interface Segment {
   readonly entries: EtcdEntry[];
   readonly followsGap: boolean;
@@ -43,15 +44,16 @@ interface Segment {
   lastSavedTerm: Term;
 }
 
-/** Adds the position of each line whose term was truncated to `truncatedLines`, and leaves the line out. */
+/** A line that is cut off within its term, such as "term 1" for term 12, is left out and added to `truncatedLines`. */
 export function splitIncarnations(entries: readonly EtcdEntry[], truncatedLines: LinePosition[]): Incarnation[] {
   const segments: Segment[] = [];
-  const begin = (followsGap: boolean): Segment => {
+  const beginSegment = (followsGap: boolean): Segment => {
     segments.push({ entries: [], followsGap, clusterId: null, term: 0, lastSavedTerm: 0 });
     return segments.at(-1)!;
   };
-  let segment = begin(false);
-  let previous: EtcdEntry | undefined;
+  let segment = beginSegment(false);
+  let previousWithTerm: EtcdEntry | undefined;
+  // A log that never shows the server as a follower or a candidate has probably been filtered.
   const isFiltered = !entries.some(({ role }) => role === 'follower' || role === 'candidate');
   /** The position of the next entry that has a term. */
   let nextWithTerm = 0;
@@ -60,37 +62,39 @@ export function splitIncarnations(entries: readonly EtcdEntry[], truncatedLines:
       nextWithTerm++;
     const nextTerm = entries[nextWithTerm]?.term;
     const { term, event, clusterId } = entry;
-    if (entry.isOtherProcess === true) segment = begin(true);
+    if (entry.isOtherProcess === true) segment = beginSegment(true);
     if (event?.type === 'start') {
       const startTerm = term ?? nextTerm ?? segment.term;
       if (isNewDataDirectory(segment, startTerm, clusterId)) {
         const preamble = takePreamble(segment.entries);
-        segment = begin(false);
+        segment = beginSegment(false);
         for (const earlier of preamble) segment.entries.push(earlier);
       }
       segment.clusterId = clusterId ?? segment.clusterId;
       segment.term = startTerm;
       segment.lastSavedTerm = Math.max(segment.lastSavedTerm, term ?? 0);
     } else if (term !== undefined && term < segment.term) {
-      const isOutlier = (nextTerm ?? Infinity) >= segment.term;
-      const expected = [segment.term, segment.term + 1, nextTerm];
-      if (isOutlier && expected.some((full) => String(full).startsWith(String(term)))) {
+      const isIsolatedLowTerm = (nextTerm ?? Infinity) >= segment.term;
+      const plausibleTerms = [segment.term, segment.term + 1, nextTerm];
+      if (isIsolatedLowTerm && plausibleTerms.some((fullTerm) => String(fullTerm).startsWith(String(term)))) {
         truncatedLines.push(entry);
         return;
       }
-      // One line with a lower term is left to the checks, unless there is a reason to think that a restart is missing.
-      if (!isOutlier || isFiltered || term <= BOOTSTRAP_TERM || previous?.file !== entry.file) segment = begin(true);
+      // A single line with a lower term stays in this segment, so that the safety checks can report it, unless there is a
+      // reason to think that a restart is missing from the log.
+      if (!isIsolatedLowTerm || isFiltered || term <= BOOTSTRAP_TERM || previousWithTerm?.file !== entry.file)
+        segment = beginSegment(true);
     }
     segment.entries.push(entry);
     if (term === undefined) return;
-    previous = entry;
+    previousWithTerm = entry;
     segment.term = Math.max(segment.term, term);
     if (leaderIn(entry) !== null) segment.lastSavedTerm = term;
   });
   return segments.map((_, ordinal) => summarize(segments, ordinal));
 }
 
-/** A crash can undo terms that were not on disk yet, so a slightly lower term is not enough. */
+/** A crash can undo terms that were not on disk yet, so only a start below the last saved term shows data loss. */
 function isNewDataDirectory(segment: Segment, startTerm: Term, clusterId: string | undefined): boolean {
   if (clusterId !== undefined && segment.clusterId !== null && !isSameCluster(clusterId, segment.clusterId))
     return true;
@@ -104,16 +108,16 @@ export const isSameCluster = (a: string, b: string): boolean => a.startsWith(b) 
 function takePreamble(entries: EtcdEntry[]): EtcdEntry[] {
   const isPreamble = ({ term, peer, event }: EtcdEntry): boolean =>
     term === undefined && peer === undefined && (event === undefined || event.type === 'configuration');
-  const last = entries.findLastIndex((entry) => !isPreamble(entry));
+  const lastNonPreamble = entries.findLastIndex((entry) => !isPreamble(entry));
   // The previous process can end with such entries too, so the preamble starts at the last name.
-  const first = entries.findLastIndex((entry, i) => i > last && entry.name !== undefined);
-  return first < 0 ? [] : entries.splice(first);
+  const preambleStart = entries.findLastIndex((entry, i) => i > lastNonPreamble && entry.name !== undefined);
+  return preambleStart < 0 ? [] : entries.splice(preambleStart);
 }
 
 function summarize(segments: readonly Segment[], ordinal: number): Incarnation {
   const { entries, clusterId, followsGap } = segments[ordinal]!;
   const { server } = entries[0]!;
-  const oldTerm = segments[ordinal - 1]?.lastSavedTerm ?? 0;
+  const previousIncarnationTerm = segments[ordinal - 1]?.lastSavedTerm ?? 0;
   const elections: ElectionResults = new Map();
   let [start, end] = [Infinity, -Infinity];
   let [hasForcedNewCluster, hasPanicked, hasRepeatedElection] = [false, false, false];
@@ -124,18 +128,18 @@ function summarize(segments: readonly Segment[], ordinal: number): Incarnation {
       end = Math.max(end, time);
     }
     hasPanicked ||= event?.type === 'panic' && isLostDataPanic(event.text);
-    // After a forced restart, servers of the same cluster can disagree.
+    // After a start with --force-new-cluster, servers of the same cluster can disagree about elections, so skip those.
     hasForcedNewCluster ||= event?.type === 'start' && event.forcesNewCluster === true;
     if (hasForcedNewCluster || term === undefined) continue;
     const leader = leaderIn(entry);
     if (leader !== null) addResult(elections, LEADERS_KEY, term, leader);
     if (event?.type === 'vote' && event.decision === 'granted' && !event.isPreVote) {
       addResult(elections, event.voter, event.term, event.candidate);
-      hasRepeatedElection ||= event.term <= oldTerm;
+      hasRepeatedElection ||= event.term <= previousIncarnationTerm;
     }
   }
-  const firstInTerm = entries.find(({ term }) => term !== undefined && term > 0);
-  const isBootstrap = firstInTerm?.term === BOOTSTRAP_TERM;
+  const firstEntryWithTerm = entries.find(({ term }) => term !== undefined && term > 0);
+  const isBootstrap = firstEntryWithTerm?.term === BOOTSTRAP_TERM;
   const firstLeaderTerm = entries.find((entry) => leaderIn(entry) !== null)?.term ?? -1;
   return {
     server,
@@ -144,9 +148,9 @@ function summarize(segments: readonly Segment[], ordinal: number): Incarnation {
     incarnationCount: segments.length,
     clusterId,
     isBootstrap,
-    isRestored: isBootstrap && firstInTerm.event?.type === 'start',
+    isRestored: isBootstrap && firstEntryWithTerm.event?.type === 'start',
     followsGap,
-    hasRejoined: hasPanicked || (firstLeaderTerm >= oldTerm && !hasRepeatedElection),
+    hasRejoined: hasPanicked || (firstLeaderTerm >= previousIncarnationTerm && !hasRepeatedElection),
     span: start <= end ? { start, end } : null,
     elections,
   };

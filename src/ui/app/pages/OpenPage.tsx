@@ -4,7 +4,10 @@ import { usePageShortcuts } from '../keyboard/use-keyboard.ts';
 import styles from './OpenPage.module.css';
 import type { OtherPage } from './PageContent.tsx';
 
-/** The table of pages loads on demand too, because the build adds the names of all the files that each page needs. */
+/**
+ * `PageContent` chooses the component for a page. Like the pages, it loads on demand, because the build adds the names
+ * of all the pages' files to it, which makes it large.
+ */
 export const PageContent = lazyComponent(async () => (await import('./PageContent.tsx')).PageContent);
 
 /** Shows any page but the Playground, with the notices and the keyboard shortcuts that all pages share. */

@@ -27,13 +27,16 @@ const PANEL_SHORTCUTS: readonly Shortcut['action'][] = [
   'events',
   'panel',
 ];
-/** Commands that other results cover: each setting and option has its own, and healing a link heals both ways. */
+/**
+ * Simulator commands that need no search result: each setting and option is listed separately, and the command that
+ * heals a link heals both directions.
+ */
 const COVERED_ELSEWHERE: readonly CatalogCommand['id'][] = ['changeSetting', 'setOption', 'healOneWay'];
 
 const openDialog = (dialog: State['dialog']) => () => actions.openDialog(dialog);
 const openModelChecker = (preset: State['modelCheckPreset']) => () => actions.openModelChecker(preset);
 
-/** Returns each available action once. On a Mac, Mod is the Command key. */
+/** Returns each available action once. `isMac` decides whether shortcuts show the Command key or Ctrl. */
 export function searchableActions(isMac: boolean): readonly SearchableAction[] {
   const hasPanel = useStore.getState().lesson === null;
   const shortcutActions = shortcuts.flatMap((shortcut): readonly SearchableAction[] => {
@@ -161,7 +164,8 @@ function handlerFor({ id, subject, params }: CatalogCommand, hasPanel: boolean):
   if (subject === 'clock')
     return () =>
       triggerShortcut({ run: ({ state, command }) => command(id, { clock: state.isManualClock ? 'auto' : 'manual' }) });
-  // Match only a shortcut's primary command. All membership commands open the membership tool.
+  // A shortcut can run several commands, but only its first one counts here. All membership commands use the shortcut
+  // for `changeMembership`, which opens the membership tool.
   const shortcut = shortcuts.find(
     ({ commands }) => commands?.[0] === (subject === 'membership' ? 'changeMembership' : id),
   );

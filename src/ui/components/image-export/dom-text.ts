@@ -17,8 +17,8 @@ interface Piece {
 
 const pieces = new WeakMap<Element, Piece>();
 
-/** In pixels. WebKit rounds the box of a character outward to whole pixels. */
-const TOLERANCE = 1.1;
+/** WebKit rounds the box of a character outward to whole pixels. */
+const ROUNDING_TOLERANCE_PX = 1.1;
 
 /** Writes a text node as one `text` element per rendered line, each at its position on the page. */
 export function writeText(node: Text, style: CSSStyleDeclaration, parent: SVGElement, context: ExportContext): void {
@@ -61,9 +61,9 @@ const styleOf = ({ attributes }: Element): string =>
 function separatorBetween({ line, spaceWidth }: Piece, { line: next }: Piece): string | null {
   if (Math.abs(line.top - next.top) >= 1) return null;
   const gap = next.left - line.right;
-  if (Math.abs(gap) <= TOLERANCE) return '';
-  // A piece that ends or starts with a space is rounded on that side too.
-  return gap > 0 && Math.abs(gap - spaceWidth) <= 2 * TOLERANCE ? ' ' : null;
+  if (Math.abs(gap) <= ROUNDING_TOLERANCE_PX) return '';
+  // WebKit's rounding affects both sides of the space, so the tolerance is doubled.
+  return gap > 0 && Math.abs(gap - spaceWidth) <= 2 * ROUNDING_TOLERANCE_PX ? ' ' : null;
 }
 
 /** Splits a text node into its rendered lines by measuring each character. Collapsed white space is skipped. */
@@ -93,9 +93,9 @@ function linesOf(node: Text): Line[] {
 
 /** Finds a line's baseline. The height of a line's box is the font's ascent plus its descent (CSS 2.2, §10.6.1). */
 function baseline({ top, bottom }: Line, style: CSSStyleDeclaration): number {
-  const letter = measureText('x', fontOf(style));
-  if (!letter) return bottom;
-  const { fontBoundingBoxAscent: ascent, fontBoundingBoxDescent: descent } = letter;
+  const metrics = measureText('x', fontOf(style));
+  if (!metrics) return bottom;
+  const { fontBoundingBoxAscent: ascent, fontBoundingBoxDescent: descent } = metrics;
   return top + ((bottom - top) * ascent) / (ascent + descent);
 }
 

@@ -6,7 +6,7 @@ import { encodeQrCode, type QrCode } from '../sharing/qr-code.ts';
 interface JoinDetails {
   /** Opens the poll directly. It is null if phones can't reach the site. */
   readonly qrCode: QrCode | null;
-  /** The URL to type, or ''. */
+  /** The URL to type, or '' if phones can't reach the site. */
   readonly address: string;
   /** The code in two groups of three digits. */
   readonly code: string;

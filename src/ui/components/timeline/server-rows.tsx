@@ -10,7 +10,10 @@ import { isOutsideViewpoint } from '../../geometry/server-ids.ts';
 import { timelineText } from './text.ts';
 import styles from './Timeline.module.css';
 
-/** Selects the ids of the leaders and candidates as one string, so that equal lists compare as equal. */
+/**
+ * Selects the ids of the leaders and candidates, whose rows are pinned at the top when the rows scroll. The result is
+ * one string, so that equal lists compare as equal.
+ */
 const selectPinnedIds = (state: State) =>
   state.servers
     .filter((server) => server && server.status === 'up' && server.role !== 'follower')
@@ -42,8 +45,8 @@ export function useServerRows(screen: ScreenClass): ServerRows {
     const servers = range(1, serverCount + 1).map((id) => ({ id, isPinned: pinnedIds.has(id) }));
     const ids = chooseVisibleRows(servers, layout.visibleRowCount, firstRow);
     const hiddenCount = serverCount - ids.length;
-    const pinnedRows = hiddenCount > 0 ? ids.filter((id) => pinnedIds.has(id)).length : 0;
-    return { layout, ids, hiddenCount, hiddenAboveCount: Math.min(firstRow, hiddenCount), pinnedCount: pinnedRows };
+    const pinnedCount = hiddenCount > 0 ? ids.filter((id) => pinnedIds.has(id)).length : 0;
+    return { layout, ids, hiddenCount, hiddenAboveCount: Math.min(firstRow, hiddenCount), pinnedCount };
   }, [serverCount, screen, availableHeight, clientCount, pinnedIdList, firstRow]);
 }
 
@@ -79,6 +82,7 @@ const selectRowHeader = (id: number) => (state: State) => {
     term: server?.currentTerm ?? 0,
     partitionSideLetter: letterOfSide(side),
     selected: selection.kind === 'server' && selection.server === id,
+    // The "View as" mode shows only what `viewpointServer` knows.
     isRoleUnknown: isOutsideViewpoint(id, viewpointServer),
   };
 };

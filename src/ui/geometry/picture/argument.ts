@@ -1,4 +1,7 @@
-/** Places the rows of the safety argument: rules on the left, and a box for each property on the right. */
+/**
+ * Lays out the diagram of Raft's safety argument. Each row has a box for one safety property on the right, and the rules
+ * that the property follows from on the left.
+ */
 import { sum } from 'd3';
 import type { Box } from '../plane.ts';
 import type { PictureSize } from './picture-size.ts';

@@ -1,4 +1,4 @@
-/** Chooses what Learn shows: the core course or a topic. */
+/** Chooses the section that the Learn page shows: the core course, or the lessons and scenarios of one topic. */
 import { CORE_COURSE_ID, findSequenceId } from '../../../content/lessons/next-lesson.ts';
 import type { LessonPlan } from '../../../content/lessons/types.ts';
 import type { CatalogContent } from '../../components/page/catalog-content.ts';
@@ -11,15 +11,16 @@ export type LearnSection = Pick<LessonPlan, 'id' | 'title' | 'goal'>;
 export function sectionToShow({ syllabus, library }: CatalogContent, state: State): LearnSection {
   const { pageSection, lesson: openLesson, scenario, progress } = state;
   const course = syllabus.plans.find(({ id }) => id === CORE_COURSE_ID)!;
-  const card = library.cards.find(({ name }) => name === scenario?.name);
+  const followedSequenceId = progress.plan ?? '';
+  const scenarioCard = library.cards.find(({ name }) => name === scenario?.name);
   const relatedLessons = [
     ...syllabus.lessons.filter(({ id }) => id === openLesson?.lesson.id),
-    ...(card ? lessonsOfScenario(card, syllabus.lessons) : []),
+    ...(scenarioCard ? lessonsOfScenario(scenarioCard, syllabus.lessons) : []),
   ];
   const candidateIds = [
     pageSection,
-    ...relatedLessons.flatMap(({ id, topic }) => [findSequenceId(syllabus, id, progress.plan ?? ''), topic]),
-    card?.topicId,
+    ...relatedLessons.flatMap(({ id, topic }) => [findSequenceId(syllabus, id, followedSequenceId), topic]),
+    scenarioCard?.topicId,
   ];
   const sections = [course, ...syllabus.topics];
   return candidateIds.flatMap((id) => sections.filter((section) => section.id === id))[0] ?? course;

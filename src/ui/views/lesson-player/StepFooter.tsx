@@ -5,7 +5,7 @@ import { actions, type OpenLesson } from '../../store/index.ts';
 import { lessonPlayerText } from './text.ts';
 import styles from './LessonPanel.module.css';
 
-/** The props that the component for each phase receives. */
+/** The props of the components that each show one phase of a lesson step, such as reading its text or answering. */
 export interface LessonPhaseProps {
   readonly openLesson: OpenLesson;
   readonly step: LessonStep;
@@ -33,7 +33,7 @@ export function StepFooter({
   );
 }
 
-/** The footer after a reading or an explanation. */
+/** The footer below a step's text, or below the explanation of its answer. */
 export function ContinueButton({ openLesson: { lesson, position } }: Pick<LessonPhaseProps, 'openLesson'>) {
   const isLastStep = position.step === lesson.steps.length - 1;
   return (

@@ -10,13 +10,16 @@ import { useNextLesson } from './use-next-lesson.ts';
 /** Keeps a click from moving the focus, so that Enter still reveals the answer. */
 export const keepFocus = (event: { preventDefault(): void }): void => event.preventDefault();
 
-/** The previous and next buttons, for presenting without a clicker. */
+/** The previous and next buttons, for presenting without a clicker (a presenter's remote control). */
 export function ClickerButtons() {
   const action = useStore(({ lesson }) => nextButtonActionOf(lesson));
   const endedLesson = useStore(({ lesson }) => (lesson?.position.phase === 'ended' ? lesson : null));
   const isEndOfCourse = useNextLesson(endedLesson)?.next === null;
-  const isEndOfEmbed = useStore(({ embedded, lesson }) => embedded && lesson !== null && isOnLastSlide(lesson));
-  const [label, name] = projectorText.next[usePolls(selectNextClosesRound) ? 'closeRound' : action];
+  const isEndOfEmbeddedLesson = useStore(
+    ({ embedded, lesson }) => embedded && lesson !== null && isOnLastSlide(lesson),
+  );
+  // While a class poll is open, the next button closes the current round of voting.
+  const [label, accessibleName] = projectorText.next[usePolls(selectNextClosesRound) ? 'closeRound' : action];
   return (
     <span className={styles.steps}>
       <Button
@@ -30,8 +33,8 @@ export function ClickerButtons() {
       <Button
         variant="headline"
         className={styles.next}
-        aria-label={name}
-        unavailable={isEndOfEmbed || isEndOfCourse}
+        aria-label={accessibleName}
+        unavailable={isEndOfEmbeddedLesson || isEndOfCourse}
         onMouseDown={keepFocus}
         onClick={actions.presentNext}
       >

@@ -20,9 +20,9 @@ interface Props {
   readonly status?: ReactNode;
   readonly poll?: SlidePoll | undefined;
   readonly optionControls?: OptionControls | undefined;
-  /** Called with the slide and its picture's data (`scene`), once the run has reached the slide's moment. */
+  /** Called with the slide and its picture's data (`scene`), once the run has reached the point that the slide shows. */
   readonly onShown?: ((slide: Slide, scene: Scene) => void) | undefined;
-  /** The controls that appear next to the picture of a step that has a task. Without them, the task is left out. */
+  /** The controls for a step's task, which asks the user to change the run. Without them, the task is left out. */
   readonly taskControls?: ReactNode;
 }
 
@@ -37,7 +37,7 @@ export function LessonSlide({ openLesson, taskControls, onShown, ...slideProps }
   const { lesson, position, runs } = openLesson;
   const { step, phase } = position;
   const slide = slideAt(lesson, position);
-  // The question stays on the screen while its outcome plays, but the picture already shows what the answer needs.
+  // While the run plays a question's outcome, the question's text stays, but the picture is that of the answer slide.
   const pictureSlide = phase === 'playingOutcome' ? slideAt(lesson, { step, phase: 'explaining' }) : slide;
   const isMoving = phase === 'movingToStep';
   const isJumping = isMoving && playbackTargetFor(lesson, position).mode === 'jump';

@@ -1,5 +1,5 @@
 /**
- * The queries behind the panel that draws one run of a log. An observation is what one line of a log file says about
+ * The queries for the panel that draws one run (one execution of a cluster) from the user's log files. An observation is what one line of a log file says about
  * one server, and is given by its position in the run. A row is a position in the run's list of servers, and a mark is
  * the symbol for an observation on the timeline. Null always means that the log doesn't say.
  */
@@ -33,7 +33,7 @@ export type RunFeature =
   | ('logs' | 'commands' | 'commitIndex' | 'lastIndex' | 'applies')
   | ('silence' | 'leaderless' | 'messages' | 'partition' | 'loss');
 
-/** A position on the `time` axis is in milliseconds. On the `order` axis, it is the observation itself. */
+/** A position on the `time` axis is in milliseconds. On the `order` axis, it is an observation's position in the run. */
 export type RunAxis = 'time' | 'order';
 
 export interface AxisRange {
@@ -136,8 +136,9 @@ export interface RunMoment {
   readonly lastIndex: Index;
   /** The RPCs whose request or reply the observation receives, sends or acts on. */
   readonly rpcs: readonly RpcDetail[];
+  /** The number of messages that the observation sends but `rpcs` leaves out, to keep the list short. */
   readonly omittedMessages: number;
-  /** The number of observations, up to this one, that it takes to include several messages. */
+  /** How many observations, counting back from this one, the timeline must show for several messages to be in view. */
   readonly messageSpan: number;
 }
 
@@ -163,7 +164,7 @@ export interface AppliedEntry {
 
 export const MAX_APPLIED_ENTRIES = 3;
 
-/** The arrays are by row. */
+/** Each array has one value for each server, indexed by the server's row. */
 export type LeaderState = Readonly<Record<'nextIndex' | 'matchIndex', readonly Index[]>>;
 
 export interface LeaderMoment {
@@ -173,7 +174,7 @@ export interface LeaderMoment {
   readonly previousState: LeaderState | null;
 }
 
-/** The log shows at least one of the two messages. */
+/** One RPC. At least one of `request` and `reply` is not null. */
 export interface RpcDetail {
   readonly id: number;
   /** The request's type, or the reply's if the request is unknown. */

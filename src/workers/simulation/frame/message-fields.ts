@@ -1,6 +1,6 @@
 /**
- * Lists the fields of a message. To keep the worker's regular updates small, only the data for pictures and the details
- * of a message include them.
+ * Lists the fields of a message for display. The worker sends them to the page only for a picture of the run or for
+ * the details of one message, which keeps its regular updates small.
  */
 import type { Entry } from '../../../raft/index.ts';
 import { serialOf } from '../../../raft/clients/sessions.ts';
@@ -11,13 +11,14 @@ import { clientCommandText, configurationText, entryText, type Envelope } from '
 export type MessageField = readonly [name: string, value: string | number | boolean | readonly string[]];
 
 /** The number of entries to list from an AppendEntries request. The rest are only counted. */
-const MAX_ENTRIES = 12;
+const MAX_LISTED_ENTRIES = 12;
 
 /**
- * Lists the fields in the order of Figures 2 and 13, followed by the heartbeat round. Omits the type and request ids.
+ * Lists the fields in the order of Figures 2 and 13, followed by `round`, the number of the leader's round of
+ * heartbeats. Omits the type and request ids.
  */
 export function messageFields({ body }: Envelope): readonly MessageField[] {
-  return [...ownFields(body), ...definedFields({ round: 'round' in body ? body.round : undefined })];
+  return [...typeSpecificFields(body), ...definedFields({ round: 'round' in body ? body.round : undefined })];
 }
 
 const definedFields = (fields: Readonly<Record<string, MessageField[1] | undefined>>): readonly MessageField[] =>
@@ -31,7 +32,7 @@ const REMARKS = {
   expired: 'not executed, because the session has expired',
 } as const;
 
-function ownFields(body: Envelope['body']): readonly MessageField[] {
+function typeSpecificFields(body: Envelope['body']): readonly MessageField[] {
   switch (body.type) {
     case 'RequestVoteRequest': {
       const { term, candidateId, lastLogIndex, lastLogTerm } = body;
@@ -53,7 +54,7 @@ function ownFields(body: Envelope['body']): readonly MessageField[] {
     case 'AppendEntriesResponse': {
       const { term, success, matchIndex, prevLogIndex, conflictTerm, conflictIndex, oldTerm } = body;
       if (success) return Object.entries({ term, success, matchIndex });
-      // The request was rejected for its stale term, so the reply says nothing about the log.
+      // `oldTerm` is true if the request was rejected for its stale term, so the reply says nothing about the log.
       if (oldTerm) return Object.entries({ term, success });
       const rejection = { term, success, prevLogIndex };
       return Object.entries(conflictIndex > 0 ? { ...rejection, conflictTerm, conflictIndex } : rejection);
@@ -92,12 +93,12 @@ function ownFields(body: Envelope['body']): readonly MessageField[] {
     case 'TimeoutNowRequest':
       return Object.entries({ term: body.term });
     case 'ClientRequest': {
-      const { command, readMode = 'log', highestSeenIndex: lastSeenIndex } = body;
-      const label = command['op'] === 'get' ? readModeOf(readMode).label : undefined;
+      const { command, readMode = 'log', highestSeenIndex } = body;
+      const readModeLabel = command['op'] === 'get' ? readModeOf(readMode).label : undefined;
       return definedFields({
         command: clientCommandText(command),
-        readMode: label,
-        seen: lastSeenIndex,
+        readMode: readModeLabel,
+        seen: highestSeenIndex,
         ...serialOf(command),
       });
     }
@@ -113,8 +114,10 @@ const truncateData = (data: string): string =>
 
 /** Formats each entry as index, term and command: `index 6, term 3: x=4`. */
 function formatEntries(entries: readonly Entry[]): readonly string[] {
-  const entryTexts = entries.slice(0, MAX_ENTRIES).map((entry) => {
+  const entryTexts = entries.slice(0, MAX_LISTED_ENTRIES).map((entry) => {
     return `index ${entry.index}, term ${entry.term}: ${entryText(entry) || 'no-op'}`;
   });
-  return entries.length > MAX_ENTRIES ? [...entryTexts, `and ${entries.length - MAX_ENTRIES} more`] : entryTexts;
+  return entries.length > MAX_LISTED_ENTRIES
+    ? [...entryTexts, `and ${entries.length - MAX_LISTED_ENTRIES} more`]
+    : entryTexts;
 }

@@ -1,4 +1,7 @@
-/** What the simulation worker's methods share. */
+/**
+ * The state and helpers that the simulation worker's methods share. Most methods reply with a frame, which is the data
+ * that the page needs to draw the run's current state.
+ */
 import type { HistoryOptions } from '../../../history/index.ts';
 import { RpcError } from '../../rpc/server.ts';
 import type { Frame, FrameViewport } from '../frame/types.ts';

@@ -24,6 +24,7 @@ export function sceneLeases(history: History, events: readonly SimEvent[], from:
     .map((lease) => ({ ...lease, renewedAt: renewalTimeOf(lease, events) }));
 }
 
+/** Returns when the leader began the round of heartbeats that last renewed the lease, or null if `events` lacks that. */
 function renewalTimeOf({ server, until }: LeasePeriod, events: readonly SimEvent[]): Micros | null {
   const leaderEvents = events.filter((event) => event.server === server && event.at < until);
   const round = leaderEvents.flatMap(({ firedRules }) => firedRules).findLast(isLeaseRenewal)?.facts['round'] ?? NaN;
@@ -44,9 +45,9 @@ export function timerPeriodOf(
   from: Micros,
 ): TimerPeriod | null {
   const node = nodeOf(world, server);
-  const ownEvents = events.filter((event) => event.server === server);
+  const serverEvents = events.filter((event) => event.server === server);
   if (fields?.includes('electionTimer')) {
-    const expiry = ownEvents.findLast(
+    const expiry = serverEvents.findLast(
       ({ kind, timer, before }) => kind === 'timeout' && timer === 'election' && !isLeader(before),
     );
     if (expiry && expiry.at > from) return { kind: 'electionTimer', at: expiry.waitStartedAt, until: expiry.at };
@@ -56,22 +57,24 @@ export function timerPeriodOf(
       : { kind: 'electionTimer', at: setAt, until: deadline };
   }
   if (world.options.leases !== true || world.options.stickiness !== true) return null;
-  const end = ownEvents.find((event) => event.at > from && endsStickiness(event));
-  const until = end?.at ?? node.minElectionTimer.deadline;
-  if (until === Infinity || (end === undefined && !hearsLeader(node.server))) return null;
-  const contact = ownEvents.findLast((event) => event.id < (end?.id ?? Infinity) && beginsStickiness(event));
-  return contact === undefined
+  const endEvent = serverEvents.find((event) => event.at > from && endsStickiness(event));
+  const until = endEvent?.at ?? node.minElectionTimer.deadline;
+  if (until === Infinity || (endEvent === undefined && !hasRecentLeaderContact(node.server))) return null;
+  const startEvent = serverEvents.findLast((event) => event.id < (endEvent?.id ?? Infinity) && beginsStickiness(event));
+  return startEvent === undefined
     ? null
-    : { kind: 'stickiness', at: contact.at, until, isCutShort: end?.command?.name === 'crash' };
+    : { kind: 'stickiness', at: startEvent.at, until, isCutShort: endEvent?.command?.name === 'crash' };
 }
 
-const hearsLeader = ({ volatile: { role } }: Server): boolean => isFollowerInContact(role);
+const hasRecentLeaderContact = ({ volatile: { role } }: Server): boolean => isFollowerInContact(role);
 
 const endsStickiness = ({ before, after, command }: SimEvent): boolean =>
-  command?.name !== 'restart' && hearsLeader(before!) && (command?.name === 'crash' || !hearsLeader(after!));
+  command?.name !== 'restart' &&
+  hasRecentLeaderContact(before!) &&
+  (command?.name === 'crash' || !hasRecentLeaderContact(after!));
 
-/** Each message from the leader begins the period again. So does a restart. */
+/** Each request from the leader begins the period of leader stickiness again. So does a restart. */
 function beginsStickiness({ after, envelope, lossReason, command }: SimEvent): boolean {
   const isFromLeader = envelope?.from === after!.volatile.leaderId && envelope.body.type.endsWith('Request');
-  return hearsLeader(after!) && lossReason === null && (isFromLeader || command?.name === 'restart');
+  return hasRecentLeaderContact(after!) && lossReason === null && (isFromLeader || command?.name === 'restart');
 }

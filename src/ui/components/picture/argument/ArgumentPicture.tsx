@@ -30,11 +30,17 @@ export function ArgumentPicture({ scene, width, height }: PictureViewProps) {
         return (
           <g key={property}>
             <PictureText x={layout.rulesRight} y={y} text={rules} size={TEXT_SIZE} anchor="end" />
+            {/* An empty string keeps the place of a rule that a later slide adds. */}
             {rules.some(Boolean) && (
               <Arrow from={{ x: layout.rulesRight + 8, y }} to={{ x: box.left - 3, y }} thickness={ARROW_THICKNESS} />
             )}
-            {restsOn.map((row) => (
-              <Dependency key={row} from={layout.rows[row]!} to={layout.rows[i]!} isAdjacent={row === i - 1} />
+            {restsOn.map((rowIndex) => (
+              <DependencyArrow
+                key={rowIndex}
+                from={layout.rows[rowIndex]!}
+                to={layout.rows[i]!}
+                isAdjacent={rowIndex === i - 1}
+              />
             ))}
             <rect
               className={styles[status]}
@@ -61,7 +67,7 @@ export function ArgumentPicture({ scene, width, height }: PictureViewProps) {
 }
 
 /** An arrow that skips a row goes around that row's right side. */
-function Dependency({ from, to, isAdjacent }: { from: RowLayout; to: RowLayout; isAdjacent: boolean }) {
+function DependencyArrow({ from, to, isAdjacent }: { from: RowLayout; to: RowLayout; isAdjacent: boolean }) {
   const { left, right, top } = to.box;
   const center = (left + right) / 2;
   if (isAdjacent)
@@ -82,7 +88,7 @@ function Dependency({ from, to, isAdjacent }: { from: RowLayout; to: RowLayout; 
 
 function describeArgument(rows: readonly ArgumentRow[]): string {
   const sentences = rows.map(({ property, rules, restsOn }) => {
-    const premises = [...restsOn.map((row) => rows[row]!.property), ...rules.filter(Boolean)];
+    const premises = [...restsOn.map((rowIndex) => rows[rowIndex]!.property), ...rules.filter(Boolean)];
     return premises.length === 0
       ? `${property}: not explained yet.`
       : `${property} rests on: ${formatList(premises, 'and')}.`;

@@ -37,7 +37,7 @@ const NO_LINKS: ClusterViewLayout['links'] = [];
 
 interface Press {
   readonly start: Point;
-  readonly id: number;
+  readonly pointerId: number;
   readonly drawingTool: 'partition' | 'cut' | null;
   /** The server under the pointer, or `NO_SERVER`. */
   readonly server: number;
@@ -74,7 +74,7 @@ export function useGestures(input: GestureInput) {
       hitMargin: Math.min(maxHitMargin, Math.max(8, ring.serverRadius)),
     });
   };
-  const choose = (target: ClusterTarget | null) => {
+  const applyToolTo = (target: ClusterTarget | null) => {
     actions.dismissHint();
     if (pointerTool === 'members' && target?.kind === 'server') input.onToggleMember(target.server);
     else if (pointerTool === 'cut' && target?.kind === 'link') void cutAll([target]).then(input.showError);
@@ -119,7 +119,7 @@ export function useGestures(input: GestureInput) {
       const { clientX, clientY } = event;
       press.current = {
         start: at,
-        id: event.pointerId,
+        pointerId: event.pointerId,
         drawingTool: pressedTool,
         server,
         grabOffset: { x: position.x - at.x, y: position.y - at.y },
@@ -136,13 +136,13 @@ export function useGestures(input: GestureInput) {
     },
     onPointerMove(event: PointerEvent<HTMLElement>) {
       const currentPress = press.current;
-      if (currentPress?.id !== event.pointerId) return;
+      if (currentPress?.pointerId !== event.pointerId) return;
       const at = pointerPositionIn(event);
       if (!currentPress.moved && distance(currentPress.start, at) < CLICK_TOLERANCE) return;
       if (!currentPress.moved) {
         currentPress.moved = true;
         clearTimeout(currentPress.longPressTimer);
-        event.currentTarget.setPointerCapture(currentPress.id);
+        event.currentTarget.setPointerCapture(currentPress.pointerId);
         if (currentPress.drawingTool) setDrawingTool(currentPress.drawingTool);
       }
       if (currentPress.drawingTool)
@@ -155,7 +155,7 @@ export function useGestures(input: GestureInput) {
     },
     onPointerUp(event: PointerEvent<HTMLElement>) {
       const currentPress = press.current;
-      if (currentPress?.id !== event.pointerId) return;
+      if (currentPress?.pointerId !== event.pointerId) return;
       if (currentPress.moved) {
         ignoreClick.current = true;
         if (currentPress.drawingTool && lassoedServers.length + linksToCut.length === 0)
@@ -180,21 +180,22 @@ export function useGestures(input: GestureInput) {
     onClick(event: MouseEvent<HTMLElement>) {
       if (ignoreClick.current || isControl(event)) return void (ignoreClick.current = false);
       const at = pointerPositionIn(event);
-      // The Cut tool looks through messages to the link that carries them.
+      // The Cut tool ignores messages, so that a click reaches the link under them.
       const targets = targetsUnder(at, event).filter(({ kind }) => pointerTool !== 'cut' || kind !== 'message');
       // A click from a keyboard or assistive technology has no useful position, so use the button that received it.
       const keyboardTarget = keyboardButtonTarget(event);
-      if (event.detail === 0 && keyboardTarget) return choose(keyboardTarget);
+      if (event.detail === 0 && keyboardTarget) return applyToolTo(keyboardTarget);
       if (event.detail > 1) return;
       const isRepeatClick = lastClick.current !== null && distance(at, lastClick.current.at) < CLICK_TOLERANCE;
       const selectedIndex = targets.findIndex((target) => isSelected(target, selection));
       const overlappingMessages = targets.filter(({ kind }) => kind === 'message');
+      // Clicking again in the same place cycles through the messages that overlap there.
       const nextTarget =
         isRepeatClick && selectedIndex >= 0 && targets[selectedIndex]!.kind === 'message'
           ? overlappingMessages[(selectedIndex + 1) % overlappingMessages.length]
           : targets[0];
       lastClick.current = { at, target: nextTarget ?? null };
-      choose(nextTarget ?? null);
+      applyToolTo(nextTarget ?? null);
     },
     onDoubleClick(event: MouseEvent<HTMLElement>) {
       // With these tools, the first click has already toggled a server or cut a link.

@@ -15,9 +15,12 @@ const LANE_OFFSET = 6;
 const CLIENT_GAP = 6;
 /** A duplicate travels this many pixels beside its original. */
 const DUPLICATE_OFFSET = 10;
-/** A route that leaves a client downward at a steeper slope would cross its status line. */
+/** A route that leaves a client downward at a steeper slope would cross the status text below the client's name. */
 const MIN_SLOPE_THROUGH_STATUS = 0.22;
-/** The directions to try for a client that has no room, in radians from straight out of the ring. */
+/**
+ * If the layout has no room to draw a client, its messages start near their server in one of these directions. They are
+ * in radians, and 0 points away from the center of the ring of servers.
+ */
 const OUTWARD_ANGLES = [0, -0.7, 0.7, -1.2, 1.2];
 
 type RouteEnds = Pick<MessageInFlight, 'from' | 'to' | 'fate' | 'duplicate'> & { readonly client?: number | undefined };
@@ -28,21 +31,24 @@ export function routeBetween(
   clusterLayout: ClusterViewLayout,
 ): MessageRoute | null {
   const client = clusterLayout.clients.find(({ id }) => id === clientId);
-  const [a, b] = [endpointPosition(from, to, clusterLayout, client), endpointPosition(to, from, clusterLayout, client)];
-  if (!a || !b) return null;
+  const [start, end] = [
+    endpointPosition(from, to, clusterLayout, client),
+    endpointPosition(to, from, clusterLayout, client),
+  ];
+  if (!start || !end) return null;
   const offset = duplicate ? DUPLICATE_OFFSET : 0;
   const [fromClearance, toClearance] = [serverClearance(clusterLayout, from), serverClearance(clusterLayout, to)];
   const fullRoute = !isClientMessage({ from, to })
-    ? shortenRoute(createRoute(a, b, 0, LANE_OFFSET + offset), fromClearance, toClearance)
+    ? shortenRoute(createRoute(start, end, 0, LANE_OFFSET + offset), fromClearance, toClearance)
     : client
       ? (cachedDetour(client, from, to, clusterLayout) ??
         shortenRoute(
-          createRoute(a, b, 0, offset),
-          from === CLIENT_ENDPOINT ? edgeOfClient(client, a, b) : fromClearance,
-          to === CLIENT_ENDPOINT ? edgeOfClient(client, b, a) : toClearance,
+          createRoute(start, end, 0, offset),
+          from === CLIENT_ENDPOINT ? edgeOfClient(client, start, end) : fromClearance,
+          to === CLIENT_ENDPOINT ? edgeOfClient(client, end, start) : toClearance,
         ))
       : shortenRoute(
-          createRoute(a, b, 0),
+          createRoute(start, end, 0),
           from === CLIENT_ENDPOINT ? 0 : fromClearance + MESSAGE_GLYPH_HALF_HEIGHT,
           to === CLIENT_ENDPOINT ? 0 : toClearance + MESSAGE_GLYPH_HALF_HEIGHT,
         );
@@ -92,7 +98,7 @@ function detourTo(server: number, client: ClientPlacement, clusterLayout: Cluste
 
 /** Returns the distance from a client's center to its edge toward a server, including the status line below it. */
 function edgeOfClient({ nameBox, ...clientBox }: ClientPlacement, center: Point, to: Point): number {
-  // A client in a list has a fixed point where its messages start and end.
+  // If clients are drawn in a row or a column, each one's messages start and end exactly at its `messageAnchor`.
   if (clientBox.messageAnchor) return 0;
   const [dx, dy] = [to.x - center.x, to.y - center.y];
   const { left, right, top, bottom } = dy > MIN_SLOPE_THROUGH_STATUS * Math.abs(dx) ? clientBox : nameBox;
@@ -102,27 +108,27 @@ function edgeOfClient({ nameBox, ...clientBox }: ClientPlacement, center: Point,
 }
 
 /**
- * Returns the position of an endpoint. If a client has no room, its messages start next to their server, outside the
- * ring if possible.
+ * Returns the position of an endpoint. If the layout has no room to draw a client, its messages start next to their
+ * server, outside the ring if possible.
  */
 function endpointPosition(
   id: number,
-  other: number,
+  otherEndpointId: number,
   { positions, ring, frame }: ClusterViewLayout,
   client?: ClientPlacement,
 ): Point | undefined {
   if (id !== CLIENT_ENDPOINT) return positions[id];
   if (client) return client.messageAnchor ?? boxCenter(client.nameBox);
-  const p = positions[other] ?? ring.center;
+  const p = positions[otherEndpointId] ?? ring.center;
   const outwardAngle = Math.atan2(p.y - ring.center.y, p.x - ring.center.x);
-  const reach = ring.serverRadius * 3;
+  const distanceFromServer = ring.serverRadius * 3;
   const inFrame = ({ x, y }: Point) =>
     x > frame.left + 8 && x < frame.right - 8 && y > frame.top + 8 && y < frame.bottom - 8;
-  const spots = OUTWARD_ANGLES.map((angleOffset) => ({
-    x: p.x + Math.cos(outwardAngle + angleOffset) * reach,
-    y: p.y + Math.sin(outwardAngle + angleOffset) * reach,
+  const candidatePositions = OUTWARD_ANGLES.map((angleOffset) => ({
+    x: p.x + Math.cos(outwardAngle + angleOffset) * distanceFromServer,
+    y: p.y + Math.sin(outwardAngle + angleOffset) * distanceFromServer,
   }));
-  return spots.find(inFrame) ?? { x: p.x, y: p.y + reach };
+  return candidatePositions.find(inFrame) ?? { x: p.x, y: p.y + distanceFromServer };
 }
 
 export const isClientMessage = ({ from, to }: Pick<RouteEnds, 'from' | 'to'>): boolean =>

@@ -26,13 +26,12 @@ export interface TimerRings {
   draw(): void;
 }
 
-const MAX_SPEEDS = { smallCluster: 20, largeCluster: 0.5 };
+const MAX_PLAYBACK_SPEEDS = { smallCluster: 20, largeCluster: 0.5 };
 
-/** The highest speed at which rings are drawn, since they only flicker above it. It is lower for large clusters. */
+/** The highest playback speed at which rings are drawn, since they only flicker above it. It is lower for large clusters. */
 const maxSpeed = (ringCount: number): number =>
-  ringCount > MAX_RING_SERVERS ? MAX_SPEEDS.largeCluster : MAX_SPEEDS.smallCluster;
-/** A change of fewer percent than this isn't visible. */
-const MIN_CHANGE = 0.3;
+  ringCount > MAX_RING_SERVERS ? MAX_PLAYBACK_SPEEDS.largeCluster : MAX_PLAYBACK_SPEEDS.smallCluster;
+const MIN_VISIBLE_CHANGE_PERCENT = 0.3;
 const WARNING_PERCENT = 20;
 
 export function createTimerRings(): TimerRings {
@@ -51,7 +50,7 @@ export function createTimerRings(): TimerRings {
 
   function drawRing(ring: Ring, server: number): void {
     const percentLeft = percentLeftOf(server);
-    if (Number.isNaN(percentLeft) || Math.abs(percentLeft - ring.drawnPercent) < MIN_CHANGE) return;
+    if (Number.isNaN(percentLeft) || Math.abs(percentLeft - ring.drawnPercent) < MIN_VISIBLE_CHANGE_PERCENT) return;
     ring.remaining?.setAttribute('stroke-dashoffset', (100 - percentLeft).toFixed(1));
     const warningStaysHidden = Math.min(percentLeft, ring.drawnPercent) >= WARNING_PERCENT;
     const warningOffset = WARNING_PERCENT - (percentLeft < WARNING_PERCENT ? percentLeft : 0);

@@ -11,8 +11,8 @@ const labels = {
 } as const;
 
 /**
- * A radio group of the read modes. The caller applies the choice later, because arrow keys select each mode in turn and
- * Lease read turns on other options.
+ * A radio group of the read modes. `onChange` must not apply the mode immediately: arrow keys select each mode in turn,
+ * and passing over Lease read would turn on other options.
  */
 export function ReadModePicker({
   value,

@@ -64,7 +64,7 @@ export function EventsTab() {
 
 const FILTERS = Object.keys(labels.filter) as EventListState['filter'][];
 /** Returns the server for the "Only S1" button: the server being filtered on, or otherwise the selected one, if any. */
-const selectServer = (state: State) =>
+const selectServerForFilterButton = (state: State) =>
   state.eventList.server !== ANY_SERVER
     ? state.eventList.server
     : state.selection.kind === 'server'
@@ -72,7 +72,7 @@ const selectServer = (state: State) =>
       : ANY_SERVER;
 
 function Filters({ eventList }: { eventList: EventListState }) {
-  const server = useStore(selectServer);
+  const server = useStore(selectServerForFilterButton);
   const isFilteringByServer = eventList.server !== ANY_SERVER;
   return (
     <div className={styles.filters} role="group" aria-label={labels.filters}>

@@ -57,7 +57,10 @@ function selectWaitingClient({ playing, servers, clientOperations }: State): num
   return clientOperations.find(({ outcome }) => outcome === 'pending')?.client ?? null;
 }
 
-/** Returns the selected server if Why? explains its commitIndex instead of its role. */
+/**
+ * Returns the selected server if it is a leader whose commitIndex is behind its log. The "Why?" tab then explains that
+ * instead of the server's role.
+ */
 function selectLeaderWithPendingCommit(state: State): ServerState | undefined {
   const server = state.selection.kind === 'server' ? state.servers[state.selection.server] : undefined;
   return server && pendingCommitSubject(state, server) ? server : undefined;
@@ -90,9 +93,9 @@ export function SuggestedQuestions({ currentQuestion, diagnosis }: Props) {
     if (waitingClient !== null) queries.push({ about: 'client', client: waitingClient });
     return queries;
   }, [isLeaderless, unsentEntry, isMembershipChanging, nonVoter, outOfSyncServer, waitingClient]);
-  const explainsUnsent = diagnosis?.kind === 'compacted' && diagnosis.isLeader;
+  const isUnsentEntryExplained = diagnosis?.kind === 'compacted' && diagnosis.isLeader;
   const links = questions
-    .filter(({ about }) => about !== currentQuestion?.about && !(about === 'unsentEntry' && explainsUnsent))
+    .filter(({ about }) => about !== currentQuestion?.about && !(about === 'unsentEntry' && isUnsentEntryExplained))
     .filter(({ about }) => !(about === 'client' && diagnosis?.kind === 'operationPending'))
     .map((question) => <QuestionLink key={question.about} question={question} />);
   return (
