@@ -58,6 +58,7 @@ export function renameIds(value: unknown, rename: (name: string) => string): unk
 function translate(value: unknown, rename: (name: string) => string, depth = 0): unknown {
   if (typeof value !== 'object' || value === null || depth === MAX_DEPTH) return value;
   if (Array.isArray(value)) return value.map((item) => translate(item, rename, depth + 1));
+  // A command is `{ name, args }`, and its name is an id too.
   const holdsId = (field: string) => ID_FIELDS.includes(currentName(field)) || (field === 'name' && 'args' in value);
   return Object.fromEntries(
     Object.entries(value).map(([field, item]) => [

@@ -13,11 +13,11 @@ import type { Assignment, StudentAssignment, StudentWork, Submission } from './t
 
 type Problem = { readonly problem: string };
 
-const pack = async (path: string, text: string): Promise<string> =>
+const encodeHash = async (path: string, text: string): Promise<string> =>
   `#${path}/${(await wrapPayload(text)).slice('#'.length)}`;
 
-/** `packed` is the text after the slash. It gets the same repairs as a link to a run. */
-async function unpack(packed: string): Promise<{ readonly text: string } | Problem> {
+/** `packed` is the text after the slash. `cleanUpHash` first undoes any damage from copying or sending the link. */
+async function decodeHash(packed: string): Promise<{ readonly text: string } | Problem> {
   const text = cleanUpHash(`#${packed}`);
   if (hasNewerVersion(text)) return withoutFileAdvice(linkMessages.needsNewerVersion(linkMessages.unknownFormat));
   if (!text.startsWith(LINK_VERSION)) return { problem: linkMessages.damagedContents };
@@ -33,18 +33,18 @@ const withoutFileAdvice = (message: string): Problem => ({
 });
 
 export const writeAssignmentLink = (assignment: Assignment): Promise<string> =>
-  pack('assignment', JSON.stringify(JSON.parse(writeStudentAssignment(assignment))));
+  encodeHash('assignment', JSON.stringify(JSON.parse(writeStudentAssignment(assignment))));
 
 /** `packed` is the text after `#assignment/`. Never rejects. */
 export async function readAssignmentLink(
   packed: string,
 ): Promise<{ readonly assignment: StudentAssignment } | Problem> {
-  const payload = await unpack(packed);
+  const payload = await decodeHash(packed);
   if ('problem' in payload) return payload;
-  const read = readAssignment(payload.text, { allowsMissingAnswers: true });
-  if (!read.ok) return { problem: linkMessages.cannotOpen(read.problems[0]!.problem) };
-  if (read.assignment.kind !== 'puzzle') return { assignment: read.assignment };
-  const { kind, title, instructions, puzzle } = read.assignment;
+  const parsed = readAssignment(payload.text, { allowsMissingAnswers: true });
+  if (!parsed.ok) return { problem: linkMessages.cannotOpen(parsed.problems[0]!.problem) };
+  if (parsed.assignment.kind !== 'puzzle') return { assignment: parsed.assignment };
+  const { kind, title, instructions, puzzle } = parsed.assignment;
   return { assignment: { kind, title, instructions, puzzle } };
 }
 
@@ -73,7 +73,10 @@ type EncodedWork = v.InferOutput<typeof workSchema>;
 
 export function writeSubmissionLink({ assignmentId, title, name, createdAt, work }: Submission): Promise<string> {
   const shortName = name.trim().slice(0, ASSIGNMENT_LIMITS.studentName);
-  return pack('submission', JSON.stringify([assignmentId, title, shortName, Math.round(createdAt), encodeWork(work)]));
+  return encodeHash(
+    'submission',
+    JSON.stringify([assignmentId, title, shortName, Math.round(createdAt), encodeWork(work)]),
+  );
 }
 
 function encodeWork(work: StudentWork): EncodedWork {
@@ -84,7 +87,7 @@ function encodeWork(work: StudentWork): EncodedWork {
 
 /** `packed` is the text after `#submission/`. Never rejects. */
 export async function readSubmissionLink(packed: string): Promise<{ readonly submission: Submission } | Problem> {
-  const payload = await unpack(packed);
+  const payload = await decodeHash(packed);
   if ('problem' in payload) return payload;
   const fields = v.safeParse(v.pipe(v.string(), v.parseJson(), submissionSchema), payload.text);
   if (!fields.success) return { problem: linkMessages.cannotOpen('It does not contain a valid submission.') };

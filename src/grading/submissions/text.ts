@@ -5,7 +5,10 @@ import { isPackedLink, linksIn } from './links.ts';
 
 export const decodeLeniently = (bytes: Uint8Array): string => decodeWithFallback(bytes).text.replaceAll(/\r\n?/g, '\n');
 
-/** Older spreadsheets save Windows-1252, which is also a harmless way to read a binary file. Drops a byte order mark. */
+/**
+ * Decodes UTF-8 or UTF-16, and drops a byte order mark. Invalid UTF-8 is read as Windows-1252, which older spreadsheets
+ * save, and which never fails, even for a binary file.
+ */
 export function decodeWithFallback(bytes: Uint8Array): { readonly text: string; readonly isUtf8: boolean } {
   const encoding = detectEncoding(bytes);
   const isUtf8 = encoding === 'utf-8';
@@ -43,7 +46,10 @@ export function decodeEntities(text: string): string {
   );
 }
 
-/** Editors put these tags in the middle of a word, so removing them must not leave a space. */
+/**
+ * Editors put these tags in the middle of a word, so removing them must not leave a space. `w:` tags are
+ * from Word, and `text:` tags from OpenDocument.
+ */
 const INLINE_TAG = /^<\/?(span|wbr|b|i|u|em|strong|font|w:(?!br|tab)\w+|text:span)\b/i;
 
 /** Removes the tags of HTML or XML. It keeps the line breaks, and the text of any tag that may contain a link. */

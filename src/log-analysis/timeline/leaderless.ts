@@ -1,11 +1,11 @@
 /**
- * Finds the periods without a leader. It counts only the time that lines show, so the result is a lower bound. An
- * observation is one parsed log line.
+ * Finds the periods without a leader. It counts only the time for which log lines show that there was none, so the
+ * result is a lower bound. An observation is one parsed log line.
  */
 import type { Observation, ServerKey } from '../observation.ts';
 import type { LeaderChange, LeaderlessPeriod, OrderedRun } from './types.ts';
 
-const isGone = ({ event }: Observation): boolean =>
+const hasStopped = ({ event }: Observation): boolean =>
   event?.type === 'stop' || event?.type === 'crash' || event?.type === 'panic';
 
 const isLeaderless = ({ role, event }: Observation): boolean =>
@@ -22,28 +22,34 @@ interface LeaderLoss {
 function findLeaderLoss(
   { observations, times }: OrderedRun,
   leader: LeaderChange | undefined,
-  end: number,
+  endObservation: number,
 ): LeaderLoss {
   let stepDownTime = Infinity;
   const leaderlessSince = new Map<ServerKey, number>();
-  for (let index = leader ? leader.observation + 1 : 0; index < end; index++) {
+  for (let index = leader ? leader.observation + 1 : 0; index < endObservation; index++) {
     const observation = observations[index]!;
     const { server, role, term, event } = observation;
-    if (server === leader?.server && (isGone(observation) || event?.type === 'start' || (role && role !== 'leader')))
+    if (
+      server === leader?.server &&
+      (hasStopped(observation) || event?.type === 'start' || (role && role !== 'leader'))
+    )
       stepDownTime = Math.min(stepDownTime, times[index]!);
     const isLaterTerm = term !== undefined && term > (leader?.term ?? Infinity);
-    // A server that campaigns for the leader's own term, or an earlier one, has only not heard of the leader yet.
+    // A server that campaigns for the leader's own term, or an earlier one, simply hasn't heard of the leader yet.
     const isBehind = term !== undefined && (role === 'candidate' ? term : term + 1) <= (leader?.term ?? -1);
     if (isLeaderless(observation) && role !== 'leader' && !isBehind) {
       if (!leaderlessSince.has(server)) leaderlessSince.set(server, times[index]!);
-    } else if (isGone(observation) || event?.type === 'leaderKnown' || (role === 'follower' && !isLaterTerm)) {
+    } else if (hasStopped(observation) || event?.type === 'leaderKnown' || (role === 'follower' && !isLaterTerm)) {
       leaderlessSince.delete(server);
     }
   }
   return { stepDownTime, leaderlessSince };
 }
 
-/** Leaves out each leader that won when its term or a later one already had a leader. */
+/**
+ * Leaves out each leader that won when its term or a later one already had a leader, unless an operator had restarted
+ * it with a forced configuration.
+ */
 function withoutStaleLeaders(changes: readonly LeaderChange[]): LeaderChange[] {
   let highestTerm = -1;
   return changes.filter(({ term, cause }) => {
@@ -79,9 +85,10 @@ export function findLeaderlessPeriods(run: OrderedRun, allChanges: readonly Lead
 
   const { stepDownTime, leaderlessSince } = findLeaderLoss(run, changes.at(-1), observations.length);
   // A few servers without a leader may only be partitioned from a working majority.
-  const halfLeaderlessSince = [...leaderlessSince.values()][Math.ceil(servers.length / 2) - 1] ?? Infinity;
-  const start = Math.min(hasAllLogs ? stepDownTime : Infinity, halfLeaderlessSince);
+  const halfOfServersLeaderlessSince = [...leaderlessSince.values()][Math.ceil(servers.length / 2) - 1] ?? Infinity;
+  const start = Math.min(hasAllLogs ? stepDownTime : Infinity, halfOfServersLeaderlessSince);
   const end = times.at(-1) ?? 0;
+  // An open period is one that is still going on when the log ends.
   if (start < end) periods.push({ start, end, isOpen: true });
   return periods;
 }

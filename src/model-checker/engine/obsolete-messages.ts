@@ -43,6 +43,7 @@ export function obsoleteMessageTest(model: RaftModel<unknown>): ObsoleteMessageT
     ...nodes.map(({ server }) => server.persistent.currentTerm),
     ...(model.preexistingMessages ?? []).map(({ message }) => message.term),
   ];
+  // `bounds.term` is the highest term in which the search lets a server start an election.
   const highestTerm = Math.max(bounds.term, ...terms);
   const isBasicRaft = isFigure2(model);
 
@@ -70,6 +71,7 @@ export function obsoleteMessageTest(model: RaftModel<unknown>): ObsoleteMessageT
           !senderMayLearnTerm && (hasStaleTerm || (votedFor === from ? !awaitsVote(sender, to) : votedFor !== NOBODY))
         );
       case 'AppendEntriesRequest':
+        // A stale request is rejected, so its reply confirms no entries (matchIndex 0).
         return !senderMayLearnTerm && hasStaleTerm && isReplyRedundant(sender, to, 0);
       default:
         return false;
@@ -88,7 +90,7 @@ function isFigure2({ options, bounds, nodes }: RaftModel<unknown>): boolean {
   // `bounds.changes` is the number of membership changes that the search may make.
   if (options.checkQuorum || bounds.snapshots || bounds.changes || bounds.transfers || bounds.reads) return false;
   return nodes.every(({ server: { persistent, volatile } }) => {
-    const hasExtraState = volatile.role.name === 'leader' && volatile.role.extras !== NO_EXTRAS;
-    return !hasExtraState && persistent.log.base.index === 0 && lastConfigurationEntry(persistent.log) === null;
+    const hasExtensionState = volatile.role.name === 'leader' && volatile.role.extras !== NO_EXTRAS;
+    return !hasExtensionState && persistent.log.base.index === 0 && lastConfigurationEntry(persistent.log) === null;
   });
 }

@@ -22,13 +22,15 @@ import { LINK_CUT, LINK_OPEN, linkIndex, type World } from '../state/world.ts';
 import { PER_MILLE, PER_MILLE_PER_PERCENT } from '../util/rates.ts';
 
 /**
- * Sends a message. All random streams of a directed link share one counter, so changing one setting doesn't reshuffle
- * the other draws. Client messages are never duplicated, because clients use connections. `sendDelay` is the time
+ * Sends a message. Each random draw (latency, loss, duplication) depends on the link's count of sent messages and not on
+ * earlier draws, so changing one setting doesn't change the other draws.
+ *
+ * Client messages are never duplicated, because clients use connections. `sendDelay` is the time
  * before the message leaves the sender.
  */
 export function transmit(world: World, from: ServerId, to: ServerId, body: Envelope['body'], sendDelay = 0): void {
   const link = linkIndex(world, from, to);
-  const counter = world.sentCountByLink[link]!++;
+  const sentCount = world.sentCountByLink[link]!++;
   if (
     world.cutLinks[link] === LINK_CUT ||
     ((from === CLIENT || to === CLIENT) && isClientCut(world, { from, to, body }))
@@ -43,12 +45,12 @@ export function transmit(world: World, from: ServerId, to: ServerId, body: Envel
     return;
   }
   const { duplication } = world.settings;
-  const fate: MessageFate = isLost(world, from, to, counter) ? 'lose' : 'arrive';
+  const fate: MessageFate = isLost(world, from, to, sentCount) ? 'lose' : 'arrive';
   const envelope = createEnvelope(
     world,
     from,
     to,
-    world.now + sendDelay + latency(world, RandomPurpose.latency, from, to, counter),
+    world.now + sendDelay + latency(world, RandomPurpose.latency, from, to, sentCount),
     fate,
     NO_MESSAGE,
     body,
@@ -58,20 +60,20 @@ export function transmit(world: World, from: ServerId, to: ServerId, body: Envel
     duplication > 0 &&
     from !== CLIENT &&
     to !== CLIENT &&
-    drawChance(world, RandomPurpose.duplication, from, to, counter, duplication)
+    drawChance(world, RandomPurpose.duplication, from, to, sentCount, duplication)
   ) {
-    const arrivalTime = world.now + sendDelay + latency(world, RandomPurpose.duplicateLatency, from, to, counter);
+    const arrivalTime = world.now + sendDelay + latency(world, RandomPurpose.duplicateLatency, from, to, sentCount);
     scheduleDelivery(world, createEnvelope(world, from, to, arrivalTime, 'arrive', envelope.id, body));
   }
 }
 
-function isLost(world: World, from: ServerId, to: ServerId, counter: number): boolean {
+function isLost(world: World, from: ServerId, to: ServerId, sentCount: number): boolean {
   const { loss } = world.settings;
-  if (loss > 0 && drawChance(world, RandomPurpose.loss, from, to, counter, loss)) return true;
+  if (loss > 0 && drawChance(world, RandomPurpose.loss, from, to, sentCount, loss)) return true;
   const degradedLink = findDegradedLink(world, from, to);
   return (
     degradedLink !== undefined &&
-    drawChance(world, RandomPurpose.flakyLink, from, to, counter, degradedLink.loss * PER_MILLE_PER_PERCENT)
+    drawChance(world, RandomPurpose.flakyLink, from, to, sentCount, degradedLink.loss * PER_MILLE_PER_PERCENT)
   );
 }
 
@@ -81,7 +83,7 @@ function isClientCut({ clients }: World, envelope: Pick<Envelope, 'from' | 'to' 
 }
 
 function scheduleDelivery(world: World, envelope: Envelope): void {
-  // The 0 fills the queue entry's `data`, which only marks the messages that are requeued from an inbox.
+  // The 0 fills the queue entry's `data`, which is `FROM_INBOX` only for a message that waited at a paused server.
   enqueue(world.queue, envelope.deliverAt, world.nextSeq++, ScheduledKind.message, 0, envelope);
 }
 
@@ -110,8 +112,8 @@ export function sendAllHeld(world: World): void {
   world.heldMessages = [];
   for (const envelope of held) {
     const { from, to } = envelope;
-    const counter = world.sentCountByLink[linkIndex(world, from, to)]!++;
-    const deliverAt = world.now + latency(world, RandomPurpose.latency, from, to, counter);
+    const sentCount = world.sentCountByLink[linkIndex(world, from, to)]!++;
+    const deliverAt = world.now + latency(world, RandomPurpose.latency, from, to, sentCount);
     scheduleDelivery(world, { ...envelope, deliverAt, fate: 'arrive' });
   }
 }
@@ -119,10 +121,10 @@ export function sendAllHeld(world: World): void {
 /** Sends a copy of a message with its own latency, for the Duplicate command. */
 export function sendDuplicate(world: World, original: Envelope): void {
   const { from, to, body, id } = original;
-  const counter = world.sentCountByLink[linkIndex(world, from, to)]!++;
+  const sentCount = world.sentCountByLink[linkIndex(world, from, to)]!++;
   const arrivalTime = world.isClockManual
     ? Infinity
-    : world.now + latency(world, RandomPurpose.duplicateLatency, from, to, counter);
+    : world.now + latency(world, RandomPurpose.duplicateLatency, from, to, sentCount);
   const copy = createEnvelope(world, from, to, arrivalTime, world.isClockManual ? 'held' : 'arrive', id, body);
   if (world.isClockManual) world.heldMessages.push(copy);
   else scheduleDelivery(world, copy);
@@ -131,17 +133,17 @@ export function sendDuplicate(world: World, original: Envelope): void {
 /** Cuts one direction of a link. Each message in flight on it is lost immediately, in a separate event. */
 export function cutLink(world: World, from: ServerId, to: ServerId): void {
   world.cutLinks[linkIndex(world, from, to)] = LINK_CUT;
-  stopMessages(world, (envelope) => envelope.from === from && envelope.to === to);
+  loseMessagesInFlight(world, (envelope) => envelope.from === from && envelope.to === to);
 }
 
 /** Cuts the client's links to these servers in both directions, and restores its other links. */
 export function cutClientFrom(world: World, client: SimClient, servers: readonly ServerId[]): void {
   client.disconnectedServers = servers;
-  stopMessages(world, (envelope) => isClientCut(world, envelope));
+  loseMessagesInFlight(world, (envelope) => isClientCut(world, envelope));
 }
 
-function stopMessages(world: World, isStopped: (envelope: Envelope) => boolean): void {
-  for (const envelope of unsortedMessagesInFlight(world).filter(isStopped).sort(byId)) {
+function loseMessagesInFlight(world: World, isOnCutLink: (envelope: Envelope) => boolean): void {
+  for (const envelope of unsortedMessagesInFlight(world).filter(isOnCutLink).sort(byId)) {
     removeFromFlight(world, envelope.id);
     enqueue(world.queue, world.now, world.nextSeq++, ScheduledKind.lossOnCutLink, world.events, envelope);
   }
@@ -201,8 +203,8 @@ const envelopesOf = (items: readonly Pick<QueueEntry, 'envelope'>[]): Envelope[]
   items.map(({ envelope }) => envelope).filter((envelope) => envelope !== null);
 
 /**
- * Whether a queue entry holds a message that has not arrived. Messages requeued from an inbox on resume have already
- * arrived.
+ * Whether a queue entry holds a message that has not arrived. The messages in a paused server's inbox are requeued
+ * when it resumes, but they have already arrived.
  */
 function isInFlight({ kind, data }: QueueEntry): boolean {
   return kind === ScheduledKind.message && data !== FROM_INBOX;
@@ -235,11 +237,11 @@ function createEnvelope(
   };
 }
 
-function latency(world: World, purpose: RandomPurpose, from: ServerId, to: ServerId, counter: number): Micros {
+function latency(world: World, purpose: RandomPurpose, from: ServerId, to: ServerId, sentCount: number): Micros {
   const { latency, jitter } = world.settings;
   const minLatency = latency + (findDegradedLink(world, from, to)?.delay ?? 0);
   if (jitter === 0) return minLatency;
-  return minLatency + scaleRandom(drawRandom(world.run.seed, streamOf(purpose, from, to), counter), jitter);
+  return minLatency + scaleRandom(drawRandom(world.run.seed, streamOf(purpose, from, to), sentCount), jitter);
 }
 
 /** Returns true with a probability of `perMille` / 1000. */
@@ -248,10 +250,10 @@ function drawChance(
   purpose: RandomPurpose,
   from: ServerId,
   to: ServerId,
-  counter: number,
+  sentCount: number,
   perMille: number,
 ): boolean {
-  return scaleRandom(drawRandom(world.run.seed, streamOf(purpose, from, to), counter), PER_MILLE - 1) < perMille;
+  return scaleRandom(drawRandom(world.run.seed, streamOf(purpose, from, to), sentCount), PER_MILLE - 1) < perMille;
 }
 
 /**

@@ -1,6 +1,6 @@
 /**
- * Random runs in which several clients write and read during faults, followed by a linearizability check. A run
- * respects the assumptions of its read modes and retry policy, so the safe ones must always pass.
+ * Random runs in which several clients write and read during faults, followed by a linearizability check. A run injects
+ * only the faults that its read modes and retry policy tolerate, so with safe modes and policies it must always pass.
  *
  * `random(max)` returns an integer from 0 to `max`, inclusive.
  */
@@ -39,7 +39,7 @@ export const SAFE_READ_MODES: readonly ReadModeId[] = READ_MODES.filter(({ isSaf
 export interface ClientRunOptions extends RandomRunOptions {
   /** The read modes that each run draws from. Defaults to all safe modes. */
   readonly readModes?: readonly ReadModeId[];
-  /** By default, each run draws one of the two safe policies. */
+  /** By default, each run draws one of the two safe policies, 'none' and 'sessions'. */
   readonly retryPolicy?: RetryPolicy;
   /** Lets clocks drift, stop and jump even in runs that use leases. */
   readonly allowsClockFaults?: boolean;
@@ -56,11 +56,11 @@ export function simulateClientRun(seed: number, options: ClientRunOptions = {}):
   const modes = [pickRandom(readModes, random), pickRandom(readModes, random)];
   const world = createWorld(randomClientRun(seed, random, modes, options));
   const mayDisturbClocks = allowsClockFaults || !modes.includes('lease');
-  const changesMembers = oneIn(4, random);
+  const changesMembership = oneIn(4, random);
   for (let step = 0; step < steps; step++) {
     // Wait for up to 4 ms to 0.5 s, with the limit drawn on a logarithmic scale.
     advanceTo(world, world.now + random(1 << (12 + random(7))));
-    if (changesMembers && oneIn(6, random)) changeMembershipRandomly(world, random, mayDisturbClocks);
+    if (changesMembership && oneIn(6, random)) changeMembershipRandomly(world, random, mayDisturbClocks);
     else injectFault(world, random, modes, mayDisturbClocks);
     readAtEveryLeader(world, random, modes);
     onStep?.(world);
@@ -69,7 +69,7 @@ export function simulateClientRun(seed: number, options: ClientRunOptions = {}):
     executeCommand(world, name, args);
   });
   // Removed servers may keep disrupting the cluster, so responses are not guaranteed after membership changes.
-  const livenessFailure = answersReads(world, modes) || changesMembers ? '' : 'readUnanswered';
+  const livenessFailure = answersReads(world, modes) || changesMembership ? '' : 'readUnanswered';
   return clientRunResult(world, livenessFailure);
 }
 
@@ -84,7 +84,7 @@ export function injectFault(
   else executeRandomFault(world, random, mayDisturbClocks ? [...FAULTS, ...CLOCK_FAULTS] : FAULTS);
 }
 
-/** Without these reads, clients would soon stop contacting a partitioned leader. */
+/** Sends a read to each server that acts as leader. Otherwise, clients would soon stop contacting a partitioned one. */
 export function readAtEveryLeader(world: World, random: RandomSource, modes: readonly ReadModeId[]): void {
   for (const { id, server } of world.nodes) {
     if (server.volatile.role.name === 'leader')
@@ -211,10 +211,12 @@ function replaceLeader(world: World, random: RandomSource, mode: ReadModeId, may
   executeCommand(world, 'changeSetting', { setting: 'writeRate', value: writeRate });
 }
 
+const EVENTS_PER_CHECK = 1;
+
 /** Runs until `isDone` returns true, but for at most one election timeout. */
 function advanceUntil(world: World, isDone: () => boolean): void {
   const deadline = world.now + world.settings.electionTimeoutMax;
-  while (world.now < deadline && !isDone()) advanceTo(world, deadline, 1);
+  while (world.now < deadline && !isDone()) advanceTo(world, deadline, EVENTS_PER_CHECK);
 }
 
 function crashAndRestart(world: World, server: ServerId): void {

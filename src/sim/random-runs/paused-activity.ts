@@ -11,23 +11,23 @@ export interface PausedActivity {
 }
 
 /**
- * Commands that are not checked. The first two make the network resend earlier messages, and the others can cancel a
- * lease.
+ * Commands that are not checked. The first two make the network resend a paused server's earlier messages, and the
+ * others can change its state by canceling its lease.
  */
 const EXEMPT_COMMANDS: readonly string[] = ['duplicate', 'setClock', 'setOption', 'setPreset', 'setReadMode'];
 
-/** Replays the first `events` events of a run and returns the first one that breaks the invariant, or null. */
-export function pausedActivityIn(run: Run, events: number): PausedActivity | null {
+/** Replays the first `eventCount` events of a run and returns the first one that breaks the invariant, or null. */
+export function pausedActivityIn(run: Run, eventCount: number): PausedActivity | null {
   const world = createWorld(run, { runsSafetyChecks: false });
-  while (world.events < events) {
+  while (world.events < eventCount) {
     const pausedServers = world.nodes
       .filter(({ status }) => status === 'paused')
-      .map((node) => ({ node, state: node.server, sent: messagesSentBy(world, node.id) }));
+      .map((node) => ({ node, state: node.server, sentCount: messagesSentBy(world, node.id) }));
     const { id: event, command } = processNextEvent(world)!;
     if (command !== null && EXEMPT_COMMANDS.includes(command.name)) continue;
     const offender = pausedServers.find(
-      ({ node, state, sent }) =>
-        node.status === 'paused' && (node.server !== state || messagesSentBy(world, node.id) > sent),
+      ({ node, state, sentCount }) =>
+        node.status === 'paused' && (node.server !== state || messagesSentBy(world, node.id) > sentCount),
     );
     if (offender !== undefined) return { event, server: offender.node.id };
   }

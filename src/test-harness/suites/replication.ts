@@ -1,4 +1,8 @@
-/** Tests of log replication. They use partitions instead of crashes, so that they pass without persistence. */
+/**
+ * Tests of log replication. They use partitions instead of crashes, so that they pass without persistence.
+ * `driver.replicate(leader, count)` sends `count` writes and waits for them to spread, while `driver.write` doesn't wait.
+ * `driver.partition` separates the given servers from all others, and replaces any earlier partition.
+ */
 import type { ServerId } from '../../raft/core/types.ts';
 import { MS } from '../../sim/util/time.ts';
 import { ROUND_TRIP_MS, type TestCase, type TestDriver } from './test-driver.ts';
@@ -20,20 +24,20 @@ export function divergeLogs(driver: TestDriver): void {
 
 /** Figure 8 of the paper. `remove` takes a leader out of the cluster, and brings back the one that it removed before. */
 export function playFigure8(driver: TestDriver, remove: (leader: ServerId) => void): void {
-  const first = driver.awaitLeader();
-  const [follower, rival, ...rest] = driver.others(first) as [ServerId, ServerId, ...ServerId[]];
+  const firstLeader = driver.awaitLeader();
+  const [follower, rival, ...rest] = driver.others(firstLeader) as [ServerId, ServerId, ...ServerId[]];
   driver.wait(100);
-  driver.partition(first, follower);
-  driver.replicate(first, 2);
+  driver.partition(firstLeader, follower);
+  driver.replicate(firstLeader, 2);
   driver.campaign(rival);
   driver.partition(rival);
   driver.write(rival);
   driver.wait(15);
   remove(rival);
   driver.wait(100);
-  driver.campaign(first);
+  driver.campaign(firstLeader);
   driver.wait(300);
-  remove(first);
+  remove(firstLeader);
   driver.campaign(rival);
   driver.replicate(driver.awaitLeader([rival, follower, ...rest]));
 }

@@ -55,14 +55,14 @@ export function snapshotCauses(history: History, path: readonly SimEvent[]): rea
   return [];
 }
 
-/** Returns the last event before `before` in which the server took or installed a snapshot that covers `index`. */
-export function compactionOf(history: History, server: ServerId, index: Index, before: number): SimEvent | null {
-  const marks = EventMark.userAction | EventMark.commit | EventMark.apply;
+/** Returns the last event before `beforeEventId` in which the server took or installed a snapshot that covers `index`. */
+export function compactionOf(history: History, server: ServerId, index: Index, beforeEventId: number): SimEvent | null {
+  const eventCategories = EventMark.userAction | EventMark.commit | EventMark.apply;
   const snapshotIndexOf = (state: SimEvent['after']) => state?.persistent.log.base.index ?? 0;
   return lastEventWhere(
     history,
-    before,
-    marks,
+    beforeEventId,
+    eventCategories,
     server,
     (event) => snapshotIndexOf(event.before) < index && snapshotIndexOf(event.after) >= index,
   );

@@ -77,19 +77,24 @@ export function explainStaleRead(
   );
   if (evidence === null) return null;
   const { latest: latestWrite, missed: missedOperations } = evidence;
-  // Prefer the write itself to a read of its value.
+  // Prefer the write itself, whose `readMode` is null, to a read of its value.
   const write = missedOperations.findLast(
     ({ operation, value }) => operation.readMode === null && value === latestWrite.value,
   );
   const { operation: newerOperation, index, value } = write ?? missedOperations.at(-1)!;
   const election = electionAfter(history, event);
-  const newer = { client: newerOperation.client, isRead: newerOperation.readMode !== null, value, index };
+  const newerOperationSummary = {
+    client: newerOperation.client,
+    isRead: newerOperation.readMode !== null,
+    value,
+    index,
+  };
   return {
     diagnosis: {
       kind: 'stale',
       server: event.server,
       response,
-      newerOperation: newer,
+      newerOperation: newerOperationSummary,
       newLeader: election?.server ?? NOBODY,
     },
     observationEvent: eventOf(history, newerOperation.returnEventId),
@@ -98,13 +103,13 @@ export function explainStaleRead(
 }
 
 function tookEffectAt(history: History, { remark, index, responseEventId }: SimOperation): Index {
-  // A repeated command took effect at its first entry.
+  // The remark 'repeated' means that the session detected a duplicate, so the command took effect at its first entry.
   return remark === 'repeated'
     ? firstExecutionIndex(logBeforeCompaction(eventOf(history, responseEventId)!), index)
     : index;
 }
 
-/** Returns the first election in a term later than the term of this event's server. */
+/** Returns the first election before this event whose term is later than the term of the event's server. */
 function electionAfter(history: History, event: SimEvent): SimEvent | null {
   // The ghost state is the simulator's global record of leaders and entries. It is null if the safety checks are off.
   const { ghostState } = history.end;

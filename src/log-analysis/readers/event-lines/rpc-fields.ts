@@ -1,4 +1,7 @@
-/** Finds the fields of Figure 2 in a request or a reply, under the names that implementations give them. */
+/**
+ * Finds the fields of Figure 2 in a request or a reply, under the names that implementations give them. A
+ * `PrintedObject` is a struct or dictionary as the program printed it in its log file.
+ */
 import type { EntryRun, ObservedRpc } from '../../observed-rpc.ts';
 import { toInteger } from '../state-lines/fields.ts';
 import { PrintedObject, type PrintedValue } from '../state-lines/printed-object.ts';
@@ -34,7 +37,10 @@ function kindOf(method: string, args: PrintedObject): ObservedRpc['kind'] {
   return /append/i.test(method) ? 'AppendEntries' : 'other';
 }
 
-/** An item is a term, an object with a term, or "3x120" for 120 entries of term 3. */
+/**
+ * Reads one item of a list of entries as a run of consecutive entries with the same term. An item is a term, an object
+ * with a term, or "3x120" for 120 entries of term 3.
+ */
 function toEntryRun(item: PrintedValue): EntryRun | undefined {
   const [, term, count] = (typeof item === 'string' && /^(\d+)x(\d+)$/.exec(item)) || [];
   if (count !== undefined) return { term: Number(term), count: Number(count) };

@@ -5,6 +5,7 @@ export function normalizeLogText(text: string): string {
   return (
     text
       .replaceAll(/\r\n?|[\v\u0085\u2028\u2029]/g, '\n')
+      // Remove invisible formatting characters, such as zero-width spaces.
       .replaceAll(/\p{Cf}/gu, '')
       .replaceAll(/[^\S\t\n]+/g, ' ')
       // Convert full-width characters, and subscripts in labels such as S₁.
@@ -16,6 +17,7 @@ export function normalizeLogText(text: string): string {
       .replaceAll(/["“]([^"“”\n]*)["”]/g, (_, quotedText: string) =>
         /^\d+[ ,]+\d/.test(quotedText) ? `[${quotedText}]` : ` ${quotedText} `,
       )
+      // Remove Markdown's asterisks and backticks, except between two digits.
       .replaceAll(/(?<![\d*`])[*`]+|(?<![*`])[*`]+(?![\d*`])/g, '')
       .replaceAll(/ {2,}/g, ' ')
   );

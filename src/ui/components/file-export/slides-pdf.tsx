@@ -1,4 +1,4 @@
-/** Saves the slides of a lesson, a scenario or a plan as a PDF, with one slide per page. */
+/** Saves the slides of a lesson, a scenario or a lesson plan as a PDF, with one slide per page. */
 import { lessonFromScenario } from '../../../content/lessons/from-scenario.ts';
 import { slidesOf } from '../../../content/lessons/slides.ts';
 import type { Lesson, LessonRunSource } from '../../../content/lessons/types.ts';
@@ -24,6 +24,7 @@ export async function saveSlidesPdf(source: SlidesSource, { signal, reportProgre
   for (const lesson of lessons) {
     const runs = await actions.fetchLessonRuns(lesson);
     for (const slide of slidesOf(lesson)) {
+      // A scene is the simulated state that the slide's picture shows.
       const scene = runs && (await actions.fetchScene(stillSceneQuery(slide, runs)));
       if (scene === null) throw new ExportProblem(fileExportText.simulationFailed);
       await pdf.addPage(paintSlide(<SlideView {...{ lesson, slide, scene }} />));

@@ -34,6 +34,7 @@ export function useTranslateX<Name extends string>(
 const MAX_OFFSET = 2 ** 22;
 const TRACK_ENDS = [`translateX(${-MAX_OFFSET}px)`, `translateX(${MAX_OFFSET}px)`];
 
+/** Each element gets a paused animation (its track) between `TRACK_ENDS`, and is moved by setting its `currentTime`. */
 function createTranslator<Name extends string>(names: readonly Name[]) {
   const movers = new Map<Name, { readonly track: Animation; x: number }>();
   const refOf = (name: Name) => (element: HTMLElement) => {
@@ -56,6 +57,7 @@ function createTranslator<Name extends string>(names: readonly Name[]) {
         mover.x = xByName[name];
         mover.track.currentTime = MAX_OFFSET + mover.x;
       }
+      // Ask for another frame only during playback.
       return live.playing;
     };
     move();

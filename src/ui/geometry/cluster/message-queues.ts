@@ -34,11 +34,11 @@ export function layOutQueues(heldMessages: readonly WaitingMessage[], selectedId
     const { from, to, routeLength } = queue[0]!;
     const startFraction = queues.has(`${to} ${from}`) ? 0.5 : 0;
     const capacity = Math.max(2, Math.floor(((1 - startFraction) * routeLength) / GLYPH_SPACING));
-    const overflow = queue.length <= capacity ? 0 : queue.length - capacity + 1;
-    const hiddenIds = new Set(queue.slice(0, overflow).map(({ id }) => id));
-    if (selectedId !== undefined && hiddenIds.delete(selectedId)) hiddenIds.add(queue[overflow]!.id);
+    const hiddenCount = queue.length <= capacity ? 0 : queue.length - capacity + 1;
+    const hiddenIds = new Set(queue.slice(0, hiddenCount).map(({ id }) => id));
+    if (selectedId !== undefined && hiddenIds.delete(selectedId)) hiddenIds.add(queue[hiddenCount]!.id);
     const visibleMessages = queue.filter(({ id }) => !hiddenIds.has(id));
-    const slotCount = visibleMessages.length + Math.sign(overflow);
+    const slotCount = visibleMessages.length + Math.sign(hiddenCount);
     const fractionOf = (slot: number) => startFraction + ((1 - startFraction) * (slot + 1)) / (slotCount + 1);
     visibleMessages.forEach(({ id }, i) => routeFractions.set(id, fractionOf(slotCount - 1 - i)));
     for (const id of hiddenIds) {
@@ -46,7 +46,7 @@ export function layOutQueues(heldMessages: readonly WaitingMessage[], selectedId
       collapsedIds.add(id);
     }
     const [firstHiddenId] = hiddenIds;
-    if (firstHiddenId !== undefined) collapsedCounts.set(firstHiddenId, overflow);
+    if (firstHiddenId !== undefined) collapsedCounts.set(firstHiddenId, hiddenCount);
   }
   return { routeFractions, collapsedCounts, collapsedIds };
 }

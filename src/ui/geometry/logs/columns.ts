@@ -44,6 +44,7 @@ export function logColumns(availableWidth: number, window: LogWindowData, option
   const { entries, longestLogLength } = window;
   const limits = CELL_WIDTHS[isStacked ? 'stacked' : 'inline'];
   const termWidth = String(Math.max(0, ...entries.map(({ term }) => term))).length * DIGIT_WIDTH;
+  // The underscore in a name such as C_new only starts a subscript, so it takes no room.
   const widthFor = (command: string) =>
     Math.floor(scale * (textWidth(command.replace('_', ''), COMMAND_FONT_SIZE) + (isStacked ? 3 : termWidth + 11)));
   const termCellWidth = Math.ceil(scale * (termWidth + limits.termPadding));
@@ -52,11 +53,12 @@ export function logColumns(availableWidth: number, window: LogWindowData, option
     Math.max(termCellWidth, widthFor('no-op'), ...entries.map((entry) => widthFor(requiredText(entry)))),
   );
   const firstVisibleIndex = (width: number) => longestLogLength - countFittingColumns(availableWidth, width) + 1;
-  const importantIndex = hasSnapshot ? 1 : firstConflictIndex(window);
+  const indexToKeepVisible = hasSnapshot ? 1 : firstConflictIndex(window);
   const termsOnly = {
     always: false,
     preferred:
-      importantIndex < firstVisibleIndex(commandCellWidth) && importantIndex >= firstVisibleIndex(termCellWidth),
+      indexToKeepVisible < firstVisibleIndex(commandCellWidth) &&
+      indexToKeepVisible >= firstVisibleIndex(termCellWidth),
     ifAllFit: firstVisibleIndex(commandCellWidth) > 1,
     never: true,
   }[commands];
@@ -81,7 +83,10 @@ export function logColumns(availableWidth: number, window: LogWindowData, option
   };
 }
 
-/** The text that a cell makes room for. Configurations and `register` are rare, so only their shorter form must fit. */
+/**
+ * The text that a cell makes room for. `commandTexts` lists the longest form first. Configurations and the `register`
+ * command, which opens a client session, are rare, so only their second form must fit.
+ */
 const requiredText = (entry: LogEntryData): string =>
   commandTexts(entry)[entry.command === 'register' || (entry.kind === 'configuration' && !entry.jointPhase) ? 1 : 0]!;
 

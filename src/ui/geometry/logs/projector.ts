@@ -5,17 +5,20 @@ import { type LogRowLayout, centeredRow } from './rows.ts';
 
 const ROW_HEIGHT = { min: 26, max: 52 };
 const CELL_SHARE_OF_ROW = 0.76;
-/** The text grows with taller cells, so that five servers have terms of about 48 px on a 1080p projector. */
+/** The text grows with taller cells, so that with five servers, term numbers are about 48 px tall at 1080p. */
 const UNSCALED_CELL_HEIGHT = 24;
 
 /** Rows that don't fit at their minimum height scroll. */
 export function projectorLogRows(availableHeight: number, serverCount: number): LogRowLayout {
-  const sharedHeight = Math.floor(availableHeight / Math.max(1, serverCount));
-  const rowHeight = Math.max(ROW_HEIGHT.min, Math.min(ROW_HEIGHT.max, sharedHeight));
+  const heightPerServer = Math.floor(availableHeight / Math.max(1, serverCount));
+  const rowHeight = Math.max(ROW_HEIGHT.min, Math.min(ROW_HEIGHT.max, heightPerServer));
   return centeredRow(rowHeight, Math.round(CELL_SHARE_OF_ROW * rowHeight));
 }
 
-/** The text shrinks before the commands are dropped. With `keepsCommands`, the logs scroll instead of dropping them. */
+/**
+ * Shrinks the text until the entries' commands fit. If they don't fit at any size, the cells show only terms, or with
+ * `keepsCommands` the logs scroll.
+ */
 export function projectorLogColumns(
   availableWidth: number,
   window: LogWindowData,

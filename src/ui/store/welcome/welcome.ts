@@ -53,15 +53,16 @@ export function createWelcome({ store, environment, view, session, player }: Dep
 
   player.onTick(() => {
     const { isWelcomeOpen, demoWriteCount, run, servers, eventCount, recordedEnd, serverCount } = getState();
-    const sentWriteCount = run?.commands.length ?? 0;
-    const args = DEMO_WRITES[sentWriteCount];
-    if (!isWelcomeOpen || args === undefined || sentWriteCount < demoWriteCount) return;
-    // A write in the recorded past would create a branch.
+    const executedWriteCount = run?.commands.length ?? 0;
+    const nextWrite = DEMO_WRITES[executedWriteCount];
+    // `demoWriteCount` also includes a write that was requested but is not in the run yet.
+    if (!isWelcomeOpen || nextWrite === undefined || executedWriteCount < demoWriteCount) return;
+    // If the user has gone back in time, a write would start a new branch of the run.
     if (eventCount < recordedEnd.events) return;
     // Wait until every server knows that the previous write is committed. The leader's no-op takes the first index.
-    if (servers.slice(1).some(({ commitIndex }) => commitIndex <= sentWriteCount)) return;
-    setState({ demoWriteCount: sentWriteCount + 1 });
-    void session.request({ type: 'runCommand', name: 'write', args, view: view.getViewport(serverCount) });
+    if (servers.slice(1).some(({ commitIndex }) => commitIndex <= executedWriteCount)) return;
+    setState({ demoWriteCount: executedWriteCount + 1 });
+    void session.request({ type: 'runCommand', name: 'write', args: nextWrite, view: view.getViewport(serverCount) });
   });
 
   return {

@@ -39,7 +39,7 @@ export function AssignmentsCard(): ReactNode {
 
 function AssignmentItem({ saved }: { readonly saved: SavedAssignment }): ReactNode {
   const { id, assignment, grades } = saved;
-  const link = useStudentLink(assignment);
+  const linkFragment = useStudentLink(assignment);
   const passedCount = grades.filter(({ status }) => status === 'passed').length;
   const isGraded = grades.length > 0;
   const result = isGraded
@@ -57,7 +57,7 @@ function AssignmentItem({ saved }: { readonly saved: SavedAssignment }): ReactNo
         </div>
       )}
       <div className={layout.row}>
-        {!isGraded && <CopyLinkButton fragment={link} title={assignment.title} />}
+        {!isGraded && <CopyLinkButton fragment={linkFragment} title={assignment.title} />}
         <PageLink page="assignments" section={id} className={buttonClassName()} aria-description={assignment.title}>
           {isGraded ? 'Review' : 'Grade submissions'}
         </PageLink>

@@ -60,6 +60,7 @@ export function LogEditor({ initialState }: { readonly initialState: EditorState
     actions.setLogPuzzle(toLogPuzzle(form));
     actions.setLogEditorSize(form.draft.length);
   }, [form]);
+  // `draft` has the text that the user typed for each server's log.
   const { draft, firstIndex } = form;
   const [lastPaste, setLastPaste] = useState<PastedLogs | null>(null);
   const analysis = useMemo(() => analyzeDraft(draft, firstIndex), [draft, firstIndex]);
@@ -68,20 +69,20 @@ export function LogEditor({ initialState }: { readonly initialState: EditorState
   const analysisElement = useRef<HTMLElement>(null);
   /** The number of servers up to the last non-empty log. Later servers also vote, so a notice points them out. */
   const usedRowCount = draft.findLastIndex(({ text }) => text.trim() !== '') + 1;
-  const change = (newForm: LogEditorForm, paste: PastedLogs | null = null) => {
+  const changeForm = (newForm: LogEditorForm, paste: PastedLogs | null = null) => {
     setForm(newForm);
     setLastPaste(paste);
     setAttempt(null);
   };
-  const startWith = (newForm: LogEditorForm, isPuzzle: boolean) => {
-    change(newForm);
+  const startWith = (newForm: LogEditorForm, { isPuzzle }: { readonly isPuzzle: boolean }) => {
+    changeForm(newForm);
     setHidesAnswers(isPuzzle);
     setPuzzleNumber((number) => number + 1);
   };
   const startNewPuzzle = async (level: PuzzleLevel) => {
     const puzzle = await actions.fetchRandomPuzzle(level);
     if (puzzle === null) return;
-    flushSync(() => startWith(createPuzzleForm(puzzle), true));
+    flushSync(() => startWith(createPuzzleForm(puzzle), { isPuzzle: true }));
     formElement.current?.scrollIntoView({ block: 'nearest' });
   };
   const toggleAnswers = (newAttempt: PuzzleAnswers | null) => {
@@ -95,21 +96,22 @@ export function LogEditor({ initialState }: { readonly initialState: EditorState
   };
   const isSolving = hidesAnswers && analysis.result !== null;
   const shownPuzzle = isSolving ? toLogPuzzle(form) : null;
-  const shownRanges = hidesAnswers ? [] : (analysis.result?.safetyRanges ?? []);
+  const shownSafetyRanges = hidesAnswers ? [] : (analysis.result?.safetyRanges ?? []);
   const pasteAt = (rowIndex: number, text: string, replacesField: boolean): boolean => {
     const paste = pasteLogs(form, rowIndex, text, replacesField);
-    if (paste !== null) change(paste.form, paste);
+    if (paste !== null) changeForm(paste.form, paste);
     return paste !== null;
   };
-  const chooseAlternative = (paste: PastedLogs) => {
-    change(paste.form, paste);
+  const choosePasteInterpretation = (paste: PastedLogs) => {
+    changeForm(paste.form, paste);
     // The clicked button disappears, so move the focus to the first log.
     formElement.current!.querySelector<HTMLElement>('[data-log]')!.focus();
   };
+  /** Returns an error message, or '' if the index is valid. */
   const setFirstIndex = (index: number): string => {
     if (!Number.isInteger(index) || index < 1 || index > MAX_FIRST_INDEX)
       return logEditorText.firstIndexRange(MAX_FIRST_INDEX);
-    change({ ...form, firstIndex: index });
+    changeForm({ ...form, firstIndex: index });
     return '';
   };
   return (
@@ -138,11 +140,13 @@ export function LogEditor({ initialState }: { readonly initialState: EditorState
             <span aria-hidden="true">{logEditorText.startWith}</span>
             <span role="group" aria-label={logEditorText.startWith}>
               {EXAMPLES.map((name) => (
-                <Button key={name} onClick={() => startWith(createEditorForm(exampleDrafts[name]), true)}>
+                <Button key={name} onClick={() => startWith(createEditorForm(exampleDrafts[name]), { isPuzzle: true })}>
                   {logEditorText.examples[name]}
                 </Button>
               ))}
-              <Button onClick={() => startWith(createEmptyForm(draft.length), false)}>{logEditorText.emptyLogs}</Button>
+              <Button onClick={() => startWith(createEmptyForm(draft.length), { isPuzzle: false })}>
+                {logEditorText.emptyLogs}
+              </Button>
             </span>
             <span className={styles.size}>
               <span aria-hidden="true">{logEditorText.servers}</span>
@@ -150,11 +154,11 @@ export function LogEditor({ initialState }: { readonly initialState: EditorState
                 label={logEditorText.servers}
                 choices={SIZE_CHOICES}
                 value={String(draft.length)}
-                onChange={(size) => change(resizeForm(form, Number(size)))}
+                onChange={(size) => changeForm(resizeForm(form, Number(size)))}
               />
             </span>
           </div>
-          <PasteNotice paste={lastPaste} onChoose={chooseAlternative} />
+          <PasteNotice paste={lastPaste} onChoose={choosePasteInterpretation} />
           {shownPuzzle && (
             <div className={styles.compactLogs}>
               <PuzzleLogs puzzle={shownPuzzle} logs={logs} />
@@ -169,16 +173,16 @@ export function LogEditor({ initialState }: { readonly initialState: EditorState
                 key={serverLog.id}
                 row={draft[i]!}
                 serverLog={serverLog}
-                ranges={shownRanges}
+                ranges={shownSafetyRanges}
                 firstIndex={firstIndex}
                 problem={problems.find(({ server }) => server === serverLog.id)}
                 note={notes[i]!}
-                onChange={(changes) => change({ ...form, draft: draft.with(i, { ...draft[i]!, ...changes }) })}
+                onChange={(changes) => changeForm({ ...form, draft: draft.with(i, { ...draft[i]!, ...changes }) })}
                 onPaste={(text, replacesField) => pasteAt(i, text, replacesField)}
               />
             ))}
           </LogTable>
-          {shownRanges.length > 0 && <EntryKey />}
+          {shownSafetyRanges.length > 0 && <EntryKey />}
           <div className={styles.help}>
             <p>{logEditorText.help}</p>
             <NumberField label={logEditorText.firstIndex} value={firstIndex} onCommit={setFirstIndex} />
@@ -210,7 +214,7 @@ export function LogEditor({ initialState }: { readonly initialState: EditorState
                 logs.slice(usedRowCount).map(({ id }) => id),
                 firstIndex,
               )}
-              <Button onClick={() => change(resizeForm(form, usedRowCount))}>
+              <Button onClick={() => changeForm(resizeForm(form, usedRowCount))}>
                 {logEditorText.shrinkCluster(usedRowCount)}
               </Button>
             </p>
@@ -221,7 +225,7 @@ export function LogEditor({ initialState }: { readonly initialState: EditorState
             variant="primary"
             unavailable={problems.length > 0}
             aria-describedby="start-note"
-            onClick={() => void start(draft, analysis)}
+            onClick={() => void startRun(draft, analysis)}
           >
             {logEditorText.start}
           </Button>
@@ -253,7 +257,7 @@ function scrollToAndFocus(section: HTMLElement): void {
 }
 
 /** Starts a run from the logs, and closes the editor once the run has loaded. */
-async function start(draft: LogsDraft, { logs }: DraftAnalysis): Promise<void> {
+async function startRun(draft: LogsDraft, { logs }: DraftAnalysis): Promise<void> {
   await actions.startWithLogs(logs.map(({ currentTerm, log }, i) => ({ currentTerm, log, down: draft[i]!.isDown })));
   actions.setPage('run');
 }

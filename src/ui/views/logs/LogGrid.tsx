@@ -31,7 +31,7 @@ export interface LogGridProps {
 /** The index at x = 0 moves after this many entries, so that coordinates stay small even with a million entries. */
 const REBASE_INTERVAL = 1000;
 /** Leaves room for a commitIndex bar to the left of the first cell. */
-const MARGIN = CELL_GAP;
+const LEFT_MARGIN = CELL_GAP;
 /** Leaves room for a nextIndex pointer after the last cell. */
 const RIGHT_MARGIN = 12;
 
@@ -51,8 +51,8 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
   const { logWindow, first, last, mergedColumnCount, snapshotIndexes } = visible;
   const { columnCount, columnPitch } = layout;
   /** Entries that have scrolled out of view are merged into one cell at the start of the row. */
-  const prefixCells = mergedColumnCount > 0 ? 1 : 0;
-  const cellCount = Math.max(0, last - first + 1) + prefixCells;
+  const mergedCellCount = mergedColumnCount > 0 ? 1 : 0;
+  const cellCount = Math.max(0, last - first + 1) + mergedCellCount;
   const view = useRef<HTMLDivElement>(null);
   const scrollHandlers = useLogScroll(view, columnPitch, columnCount);
   const isFastPlayback = useStore((state) => state.playing && state.speed > 1);
@@ -60,15 +60,17 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
   const shouldSlide = !isFastPlayback && snapshotIndexes.every((snapshotIndex) => snapshotIndex === 0);
 
   const selectCell = (at: RovingCell) => {
+    // Row 0 holds the log indexes, and column 0 is the row's header.
     const server = serverIds[at.row - 1];
     if (server === undefined) return;
-    const index = first + at.column - 1 - prefixCells;
+    const index = first + at.column - 1 - mergedCellCount;
     const entry = index < first ? undefined : entryAt(logWindow, server, index);
     actions.select(entry ? { kind: 'entry', server, index, term: entry.term } : { kind: 'server', server });
   };
   const { activeCell, gridProps, cellProps } = useRovingGrid(
     serverIds.length + 1,
     () => cellCount + 1,
+    // Returns whether the key was handled, or the cell to focus.
     ({ key }, current) => {
       if (key === 'Enter' || key === ' ') {
         selectCell(current);
@@ -84,15 +86,15 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
   const originIndex = Math.floor(first / REBASE_INTERVAL) * REBASE_INTERVAL + 1;
   // Keep drawing the column that is sliding out of view, unless it would slide under the merged entries.
   const drawnFirst = mergedColumnCount > 0 ? first : Math.max(logWindow.first, first - 1);
-  const viewStart = (first - mergedColumnCount - originIndex) * columnPitch - MARGIN;
+  const viewStart = (first - mergedColumnCount - originIndex) * columnPitch - LEFT_MARGIN;
   const rowProps = { visible, drawnFirst, originIndex, layout, rows, leader, showsApplied };
   const hasSpareColumn = last < columnCount && !hasNotes;
-  const viewWidth = availableWidth + MARGIN + RIGHT_MARGIN;
+  const viewWidth = availableWidth + LEFT_MARGIN + RIGHT_MARGIN;
   return (
     <div
       ref={view}
       className={styles.view}
-      style={{ left: left - MARGIN, width: viewWidth }}
+      style={{ left: left - LEFT_MARGIN, width: viewWidth }}
       data-scrolls=""
       {...scrollHandlers}
     >
@@ -107,7 +109,7 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
           {
             transform: `translateX(${-viewStart}px)`,
             '--entries-start': `${viewStart}px`,
-            '--entries-width': `${MARGIN + availableWidth}px`,
+            '--entries-width': `${LEFT_MARGIN + availableWidth}px`,
           } as CSSProperties
         }
         onClick={(event: MouseEvent) => {
@@ -136,13 +138,13 @@ function lastIndexAfterKey(
   at: RovingCell,
   cellCount: number,
   { last, mergedColumnCount }: VisibleLogs,
-  columns: number,
+  columnCount: number,
 ): number | null {
   const lastIndexByKey: Readonly<Record<string, number | null>> = {
-    ArrowLeft: at.column === 1 && last > columns ? last - 1 : null,
+    ArrowLeft: at.column === 1 && last > columnCount ? last - 1 : null,
     ArrowRight: at.column === cellCount ? last + 1 : null,
-    PageUp: last - columns + mergedColumnCount,
-    PageDown: last + columns - mergedColumnCount,
+    PageUp: last - columnCount + mergedColumnCount,
+    PageDown: last + columnCount - mergedColumnCount,
     Home: 0,
     End: Infinity,
   };

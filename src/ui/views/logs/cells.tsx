@@ -13,8 +13,7 @@ export interface GridCellProps {
   readonly tabIndex: number;
 }
 
-/** Returns the attributes that every grid cell has. */
-const gridCell = ({ accessibleName, left, width, gridPosition, tabIndex }: GridCellProps) => ({
+const gridCellAttributes = ({ accessibleName, left, width, gridPosition, tabIndex }: GridCellProps) => ({
   role: 'gridcell',
   className: styles.cell,
   style: { left, width },
@@ -44,7 +43,7 @@ export const EntryCell = memo(function EntryCell(props: EntryCellProps) {
     props;
   return (
     <div
-      {...gridCell(props)}
+      {...gridCellAttributes(props)}
       aria-selected={selected}
       data-highlighted={isHighlighted || undefined}
       data-state={state}
@@ -67,7 +66,7 @@ export const CoveredCell = memo(function CoveredCell(props: CoveredProps) {
   const { applied, selected = false, isHighlighted = false } = props;
   return (
     <div
-      {...gridCell(props)}
+      {...gridCellAttributes(props)}
       aria-selected={selected}
       data-highlighted={isHighlighted || undefined}
       data-state="covered"
@@ -81,7 +80,7 @@ export const CoveredCell = memo(function CoveredCell(props: CoveredProps) {
 /** A placeholder for an index at which this log has no entry. */
 export const MissingCell = memo(function MissingCell(props: GridCellProps & { readonly height: number }) {
   return (
-    <div {...gridCell(props)} data-state="missing">
+    <div {...gridCellAttributes(props)} data-state="missing">
       <EntryBox className={styles.box} look="missing" width={props.width} height={props.height} />
     </div>
   );

@@ -17,14 +17,15 @@ interface Props {
 /** Presents a run without a lesson. The headline is the cluster's status. */
 export function FreeRunSlide({ size, controls, children }: Props) {
   const { text, detail, isViolation } = useStore(useShallow(runStatusHeadline));
-  const disabledRules = useStore((state) => (isViolation ? '' : disabledRulesSummary(state.disabledRules)));
+  const disabledRulesWarning = useStore((state) => (isViolation ? '' : disabledRulesSummary(state.disabledRules)));
+  // The header shows the first of `details` that fits, so '' drops the detail if the warning leaves no room for it.
   return (
     <SlideSurface size={size}>
       <SlideHeader
         {...{ size, controls, isViolation }}
         headline={text}
-        warning={disabledRules}
-        details={disabledRules === '' ? [detail] : [detail, '']}
+        warning={disabledRulesWarning}
+        details={disabledRulesWarning === '' ? [detail] : [detail, '']}
       />
       {children}
     </SlideSurface>

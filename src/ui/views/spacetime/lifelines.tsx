@@ -18,6 +18,7 @@ import styles from './SpaceTime.module.css';
 import { useEventRows } from './use-causal-chain.ts';
 import { spaceTimeText } from './text.ts';
 
+/** When the user views the run as one server (`viewpointServer`), the other servers' rows are dimmed. */
 const dimOutsideViewpoint = (id: number, viewpointServer: number) => ({
   'data-outside-viewpoint': isOutsideViewpoint(id, viewpointServer) || undefined,
 });
@@ -112,15 +113,15 @@ export const LifelineCommitFlags = memo(function LifelineCommitFlags({
   viewpointServer,
   occupiedBoxes,
 }: CommitsProps) {
-  const commits = diagram.events.filter((dot) => isCommitEvent(dot) && ids.includes(dot.server));
+  const commits = diagram.events.filter((event) => isCommitEvent(event) && ids.includes(event.server));
   const labeledCommits = commits.length <= MAX_LABELED_FLAGS ? commits : [];
-  const rows = useEventRows(labeledCommits.map(({ event }) => event));
+  const descriptionByEvent = useEventRows(labeledCommits.map(({ event }) => event));
   // The flag starts at the edge of a leader's bar, so that it stays visible for every role.
   const top = layout.leaderThickness / 2 - 4;
   const baseline = top + 16;
   const flags = commits.map(({ event, server, at }) => {
-    const row = rows.get(event);
-    const index = row ? newCommitIndexOf(row) : 0;
+    const description = descriptionByEvent.get(event);
+    const index = description ? newCommitIndexOf(description) : 0;
     const y = diagramRowY(ids.indexOf(server), layout.rowHeight) + baseline;
     return { event, server, x: (at - originTime) * scale, y, text: index > 0 ? spaceTimeText.commit(index) : '' };
   });

@@ -34,8 +34,7 @@ import { useRowTouchScroll, useTimelineWheel } from './use-timeline-pointer.ts';
 import { useTiles } from './use-tiles.ts';
 import styles from '../../components/timeline/Timeline.module.css';
 
-/** The margin to the right of the plot. */
-const MARGIN = 20;
+const RIGHT_MARGIN = 20;
 const MIN_PLOT_WIDTH = 120;
 /** The pixels that are reserved in a presentation or on a phone, so that the playhead's "Now" flag isn't clipped. */
 const FLAG_WIDTH = 66;
@@ -54,12 +53,12 @@ export const Timeline = memo(function Timeline() {
   const { layout, ids } = rows;
   const element = useRef<HTMLElement>(null);
   const width = useWidth(element, DEFAULT_WIDTH);
-  const zoom = useTimelineViewport(selectZoomLevel);
-  const margin = screen === 'phone' ? 12 : MARGIN;
+  const userZoomSteps = useTimelineViewport(selectZoomLevel);
+  const margin = screen === 'phone' ? 12 : RIGHT_MARGIN;
   const plotWidth = Math.max(MIN_PLOT_WIDTH, width - layout.gutterWidth - margin);
   const automaticZoomLevel = useAutomaticZoomLevel() - (plotWidth < NARROW_WIDTH ? 1 : 0);
   // A higher zoom level shows a longer time span.
-  const zoomLevel = clampZoomLevel(automaticZoomLevel + zoom);
+  const zoomLevel = clampZoomLevel(automaticZoomLevel + userZoomSteps);
   const reservedWidth = screen === 'presentation' || screen === 'phone' ? FLAG_WIDTH : 0;
   const axis = useMemo(() => timelineScale(zoomLevel, plotWidth, reservedWidth), [zoomLevel, plotWidth, reservedWidth]);
   useEffect(() => publishTimelineAxis(axis, automaticZoomLevel), [axis, automaticZoomLevel]);
@@ -88,14 +87,15 @@ export const Timeline = memo(function Timeline() {
   });
   const dragHandlers = useRowTouchScroll(layout.rowHeight, (steps) => scrollRows(steps, rows));
   const { tiles, messageTiles } = useTiles(axis);
-  const chain = useSelectedEventChain();
+  const causalChain = useSelectedEventChain();
 
   const isScrolledAway = useTimelineViewport(selectIsScrolledAway);
   const branchCount = useStore((state) => state.branches.length);
+  // Branches are alternative versions of the run. Their list has a height only on a desktop screen.
   const showsBranches = branchCount > 1 && branchListHeight(2, screen) > 0;
   useEffect(() => void afterFirstInput().then(whenIdle).then(BranchStrip.preload), []);
   const [focusRing, setFocusRing] = useState<HighlightRing | null>(null);
-  const selectedRing = useSelectedRing(tiles, ids, chain);
+  const selectedRing = useSelectedRing(tiles, ids, causalChain);
   const rings = useMemo(() => [selectedRing, focusRing].filter((ring) => ring !== null), [selectedRing, focusRing]);
 
   // A hatched band can show a partition only if each side's rows are adjacent. Otherwise, each row shows the letter of
@@ -127,7 +127,7 @@ export const Timeline = memo(function Timeline() {
           tiles={tiles}
           messageTiles={messageTiles}
           rings={rings}
-          causalChain={chain}
+          causalChain={causalChain}
           onZoom={onZoom}
           onZoomToHeartbeat={onZoomToHeartbeat}
         />
@@ -184,7 +184,7 @@ function Clients({ layout, axis }: { readonly layout: RowLayout; readonly axis: 
 function useSelectedRing(
   tiles: readonly TimelineTile[],
   ids: readonly number[],
-  chain: ReturnType<typeof useSelectedEventChain>,
+  causalChain: ReturnType<typeof useSelectedEventChain>,
 ) {
   const selection = useStore((state) => state.selection);
   const eventRows = useStore((state) => state.eventList.rows);
@@ -193,9 +193,9 @@ function useSelectedRing(
     if (selection.kind !== 'event') return null;
     const row = eventRows.find(({ id }) => id === selection.event);
     const mark = [...headerMarksOf(tiles), ...commitsOf(tiles)].find(({ event }) => event === selection.event);
-    const selectedEvent = row ?? mark ?? chain?.find(({ id }) => id === selection.event);
+    const selectedEvent = row ?? mark ?? causalChain?.find(({ id }) => id === selection.event);
     // A client's event has no mark in the header, so its operation bar gets the ring instead.
     if (hasClientBars && !mark && selectedEvent?.server === CLIENT_ENDPOINT) return null;
     return selectedEvent ? { key: 'selected', row: ids.indexOf(selectedEvent.server), at: selectedEvent.at } : null;
-  }, [selection, eventRows, tiles, ids, chain, hasClientBars]);
+  }, [selection, eventRows, tiles, ids, causalChain, hasClientBars]);
 }

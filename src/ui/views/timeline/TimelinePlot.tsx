@@ -59,6 +59,7 @@ import styles from '../../components/timeline/Timeline.module.css';
 interface Props extends ViewportTiles {
   readonly rows: ServerRows;
   readonly axis: TimelineScale;
+  /** The circles around the selected event and the event that has the keyboard focus. */
   readonly rings: readonly HighlightRing[];
   /** The selected event's causal chain. All other messages are dimmed. */
   readonly causalChain: readonly EventRow[] | null;
@@ -108,7 +109,8 @@ export const TimelinePlot = memo(function TimelinePlot({
   const segments = useMemo(() => serverIds.map((id) => lifelineSegmentsOf(tiles, id)), [tiles, serverIds]);
   const bookmarks = useBranchBookmarks();
 
-  // This deliberately reads a value that isn't React state. `rerender` is called when a term at the edge changes.
+  // Each row shows its server's term at the plot's left edge. The time at that edge changes on every frame, so it isn't
+  // React state. Instead, `rerender` is called when one of those terms changes.
   const edgeTime = getLeftEdgeTime(axis) + EDGE_INSET / scale;
   const {
     terms: edgeTerms,
@@ -122,7 +124,7 @@ export const TimelinePlot = memo(function TimelinePlot({
     () => createOffsetGetter(originTime, axis, { from: changedAt, until: nextChange, onLeave: rerender }),
     [originTime, axis, changedAt, nextChange],
   );
-  const strips = useTranslateX(STRIPS, getOffsets);
+  const movingRefs = useTranslateX(MOVING_ELEMENTS, getOffsets);
   const pointer = useTimelinePointer(
     axis,
     ({ x, y }) =>
@@ -142,8 +144,8 @@ export const TimelinePlot = memo(function TimelinePlot({
   const layerProps = { tiles, originTime, scale, ids: serverIds, rowHeight };
   const tileProps = (tile: TimelineTile) => ({ tile, scale, x: x(tile.from), serverIds, rowHeight });
   const pausedTime = useStore(selectPausedTime);
-  // From one server's perspective, the other rows are dimmed, so don't draw marks on top of them.
-  const overlayTiles = useStore((state) => state.viewpointServer !== NO_SERVER) ? [] : tiles;
+  // When the user views the run as one server, the other rows are dimmed, so don't draw marks on top of them.
+  const latestMarkTiles = useStore((state) => state.viewpointServer !== NO_SERVER) ? [] : tiles;
   const until = pausedTime ?? Infinity;
   const flagMovesAside = useMemo(
     () =>
@@ -186,8 +188,8 @@ export const TimelinePlot = memo(function TimelinePlot({
       aria-hidden="true"
       data-scrolls=""
     >
-      <div className={styles.clip} data-scrolls="" ref={strips.recordedClip} style={layerStyle}>
-        <SlidingStrip stripRef={strips.recordedStrip} isDimmed={isChainVisible}>
+      <div className={styles.clip} data-scrolls="" ref={movingRefs.recordedClip} style={layerStyle}>
+        <SlidingStrip stripRef={movingRefs.recordedStrip} isDimmed={isChainVisible}>
           {ruler}
           <ForkLine originTime={originTime} scale={scale} height={bottom} />
           <TimelineHeader
@@ -218,13 +220,13 @@ export const TimelinePlot = memo(function TimelinePlot({
       </div>
       <div
         className={styles.ahead}
-        ref={strips.dimOverlay}
+        ref={movingRefs.dimOverlay}
         data-future-overlay=""
         style={{ ...layerStyle, top: headerHeight, height: rowsHeight }}
       />
-      <div className={styles.clip} data-scrolls="" ref={strips.pendingClip} style={layerStyle} data-future="">
+      <div className={styles.clip} data-scrolls="" ref={movingRefs.pendingClip} style={layerStyle} data-future="">
         <FutureRows layout={layout} width={width} />
-        <SlidingStrip stripRef={strips.pendingStrip}>
+        <SlidingStrip stripRef={movingRefs.pendingStrip}>
           {ruler}
           <g transform={`translate(0 ${headerHeight})`}>
             {partitionLayer}
@@ -244,21 +246,21 @@ export const TimelinePlot = memo(function TimelinePlot({
       )}
       <EdgeTermBullets layout={layout} edgeTerms={edgeTerms} />
       <DimmedRows layout={layout} ids={serverIds} width={width} />
-      <Playhead layout={layout} elementRef={strips.playhead} flagMovesAside={flagMovesAside} />
+      <Playhead layout={layout} elementRef={movingRefs.playhead} flagMovesAside={flagMovesAside} />
       <div
         className={styles.clip}
         data-scrolls=""
-        ref={strips.latestMarksClip}
+        ref={movingRefs.latestMarksClip}
         data-latest-marks=""
         data-opaque=""
-        style={{ left: 0, width: OVERLAY_RANGE.before + OVERLAY_RANGE.after }}
+        style={{ left: 0, width: LATEST_MARKS_RANGE.before + LATEST_MARKS_RANGE.after }}
       >
-        <SlidingStrip stripRef={strips.latestMarksStrip}>
+        <SlidingStrip stripRef={movingRefs.latestMarksStrip}>
           {flagMovesAside && (
             <HeaderMarks tiles={tiles} originTime={originTime} scale={scale} height={headerHeight} until={until} />
           )}
           <g transform={`translate(0 ${headerHeight})`}>
-            {overlayTiles.map((tile) => (
+            {latestMarkTiles.map((tile) => (
               <TileMarks key={tile.index} {...tileProps(tile)} maxX={(until - tile.from) * scale + 0.5} />
             ))}
             <HighlightRings rings={rings} originTime={originTime} scale={scale} rowHeight={rowHeight} />
@@ -273,7 +275,7 @@ export const TimelinePlot = memo(function TimelinePlot({
  * The elements that move on every frame. Each clip contains a strip that slides: the recorded history, the messages in
  * flight after it, and the latest marks on top of the playhead. `dimOverlay` dims the history after the current time.
  */
-const STRIPS = [
+const MOVING_ELEMENTS = [
   'recordedClip',
   'recordedStrip',
   'pendingClip',
@@ -285,7 +287,7 @@ const STRIPS = [
 ] as const;
 
 /** The range of pixels around the playhead in which marks are drawn on top of it. */
-const OVERLAY_RANGE = { before: 32, after: 18 };
+const LATEST_MARKS_RANGE = { before: 32, after: 18 };
 
 /**
  * Returns a function that computes the x offset of each moving element. It calls `edge.onLeave` once, when the left edge
@@ -295,7 +297,7 @@ function createOffsetGetter(
   originTime: Micros,
   axis: TimelineScale,
   edge: { readonly from: Micros; readonly until: Micros; readonly onLeave: () => void },
-): () => Readonly<Record<(typeof STRIPS)[number], number>> {
+): () => Readonly<Record<(typeof MOVING_ELEMENTS)[number], number>> {
   const { width, scale } = axis;
   let hasNotified = false;
   return () => {
@@ -312,7 +314,7 @@ function createOffsetGetter(
     const endX = Math.min(width + 1, end === now ? nowX : Math.round(xOfTime(end, origin, axis)));
     const [recordedClip, recordedStrip] = showLeftOf(endX, baseX, width);
     const [pendingClip, pendingStrip] = showRightOf(endX, baseX);
-    const [latestMarksClip, latestMarksStrip] = showRightOf(nowX - OVERLAY_RANGE.before, baseX);
+    const [latestMarksClip, latestMarksStrip] = showRightOf(nowX - LATEST_MARKS_RANGE.before, baseX);
     // Move the dimming overlay out of view if the playhead is at the end of the run.
     const dimOverlay = endX > nowX ? nowX : width + 1;
     return {

@@ -1,6 +1,7 @@
 /**
  * The worker's methods for the panel that draws one run of a cluster from a log file. An observation is what one line
- * of a log file says about one server, and a mark is its symbol on the timeline.
+ * of a log file says about one server, and a mark is its symbol on the timeline. A moment is the state of all
+ * servers at one observation.
  */
 import type { AnalyzedRun } from '../../../log-analysis/analysis.ts';
 import { createObservationDescriber } from '../../../log-analysis/timeline/describe.ts';
@@ -14,13 +15,13 @@ import { MAX_ROWS, type RunQueryApi } from './types.ts';
 
 const MAX_SENTENCE_LENGTH = 400;
 
-export function createRunQueries(getRun: (run: number) => AnalyzedRun): RpcMethods<RunQueryApi> {
+export function createRunQueries(getRun: (runNumber: number) => AnalyzedRun): RpcMethods<RunQueryApi> {
   /** Only the run that the page shows stays indexed. */
-  let open: { readonly index: RunIndex; readonly describe: (observation: number) => string } | null = null;
-  function openRun(position: number): NonNullable<typeof open> {
-    const { run } = getRun(position);
-    if (open?.index.run !== run) open = { index: indexRun(run), describe: createObservationDescriber(run) };
-    return open;
+  let indexedRun: { readonly index: RunIndex; readonly describe: (observation: number) => string } | null = null;
+  function openRun(runNumber: number): NonNullable<typeof indexedRun> {
+    const { run } = getRun(runNumber);
+    if (indexedRun?.index.run !== run) indexedRun = { index: indexRun(run), describe: createObservationDescriber(run) };
+    return indexedRun;
   }
 
   return {

@@ -21,8 +21,9 @@ import type { OptionId, ReadModeId, SimEvent } from '../../../sim/index.ts';
 import type { Micros, Run } from '../../../sim/state/types.ts';
 import { MS } from '../../../sim/util/time.ts';
 
+/** The second run is a replay with a feature `enabled`, another `branch` of the first run, or a separate `run`. */
 export type ComparisonQuery = {
-  /** The names of the first and the second run, which are the titles if no setting differs. */
+  /** The names of the first and the second run, shown as their titles if the runs have the same settings. */
   readonly names?: readonly [string, string];
 } & (
   | { readonly enabled: ComparedFeature }
@@ -51,14 +52,15 @@ export function replayWithFeature(
   isOutOfTime: () => boolean,
 ): ComparedRun | null {
   const { world } = first.history;
-  const whatIfSwitch = feature === 'rule' ? world.disabledRules[0] : feature;
-  const replay = whatIfSwitch && forkWithSwitch(first.history, whatIfSwitch)?.history;
+  const featureId = feature === 'rule' ? world.disabledRules[0] : feature;
+  const replay = featureId && forkWithSwitch(first.history, featureId)?.history;
   return replay ? stopAtSameEvent(first, replay, isOutOfTime) : null;
 }
 
 /** Follows a copy of another branch, which may not have been simulated as far as the first run. */
 export function followBranch(first: ComparedRun, branch: History, isOutOfTime: () => boolean): ComparedRun {
   const copy = forkHistory(branch, endMoment(branch));
+  // Keep the branch's remaining commands, and whether it may be simulated past its recorded end (`isFrozen`).
   copy.end.run = branch.end.run;
   copy.isFrozen = branch.isFrozen;
   return stopAtSameEvent(first, copy, isOutOfTime);

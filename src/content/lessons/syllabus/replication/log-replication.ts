@@ -1,15 +1,15 @@
 import type { Focus } from '../../../../formats/focus.ts';
 import type { Lesson } from '../../types.ts';
 
-const WRITE: Focus = {
+const WRITE_FOCUS: Focus = {
   views: ['logs'],
   clients: [1],
   messages: [{ type: 'AppendEntries', only: 'entries', fields: ['entries'] }],
   fields: ['commitIndex'],
 };
-const APPLIED: Focus = { ...WRITE, fields: ['stateMachine', 'commitIndex'] };
-const HEARTBEAT: Focus = {
-  ...APPLIED,
+const APPLIED_FOCUS: Focus = { ...WRITE_FOCUS, fields: ['stateMachine', 'commitIndex'] };
+const HEARTBEAT_FOCUS: Focus = {
+  ...APPLIED_FOCUS,
   messages: [{ type: 'AppendEntries', only: 'heartbeat', fields: ['leaderCommit'] }],
 };
 
@@ -36,7 +36,7 @@ export const logReplication: Lesson = {
         headline: 'S1 is the leader, and every log is empty',
         caption:
           'Log replication is how the leader copies its entries to the followers. This lesson follows one write from the client to every server.',
-        focus: WRITE,
+        focus: WRITE_FOCUS,
         showEventsSinceMarker: 's1-leads',
       },
     },
@@ -48,7 +48,7 @@ export const logReplication: Lesson = {
         headline: 'The leader appends x=1 and sends it out',
         caption:
           'A client sends the write x=1. S1 appends it to its own log as entry 1, and then sends the entry to all four followers.',
-        focus: { ...WRITE, entries: [{ server: 1, index: 1 }] },
+        focus: { ...WRITE_FOCUS, entries: [{ server: 1, index: 1 }] },
       },
     },
     {
@@ -57,7 +57,7 @@ export const logReplication: Lesson = {
       slide: {
         headline: 'Only S1 has stored entry 1 so far',
         caption: 'S2 will receive the entry first, followed by S3.',
-        focus: WRITE,
+        focus: WRITE_FOCUS,
       },
       question: {
         text: 'How many servers must store entry 1 for it to be committed?',
@@ -119,7 +119,7 @@ export const logReplication: Lesson = {
       slide: {
         headline: 'S1 has sent its response to the client',
         caption: 'A server applies an entry by executing its command.',
-        focus: WRITE,
+        focus: WRITE_FOCUS,
         showEventsSinceMarker: 'committed',
       },
       question: {
@@ -155,7 +155,7 @@ export const logReplication: Lesson = {
         answerSlide: {
           headline: 'Only the leader has applied x=1',
           caption: 'S2 and S3 have stored the entry, but they don’t know yet that it is committed.',
-          focus: APPLIED,
+          focus: APPLIED_FOCUS,
           showEventsSinceMarker: 'appended',
         },
       },
@@ -169,7 +169,7 @@ export const logReplication: Lesson = {
         headline: 'All five store x=1, but only S1 has applied it',
         caption:
           'The followers’ commitIndex is still 0. A server applies an entry only after it learns that the entry is committed.',
-        focus: APPLIED,
+        focus: APPLIED_FOCUS,
         showEventsSinceMarker: 'answered',
       },
       modelCheckerClaims: [],
@@ -180,7 +180,7 @@ export const logReplication: Lesson = {
       slide: {
         headline: 'S1 is about to send a heartbeat',
         caption: 'A heartbeat is an AppendEntries RPC with no entries.',
-        focus: HEARTBEAT,
+        focus: HEARTBEAT_FOCUS,
         showEventsSinceMarker: 'everywhere',
       },
       question: {
@@ -228,7 +228,7 @@ export const logReplication: Lesson = {
         headline: 'An entry is stored, then committed, then applied',
         caption:
           'When the client got its response, entry 1 was committed. Three servers had stored it, but only S1 knew that it was committed and had applied it.',
-        focus: APPLIED,
+        focus: APPLIED_FOCUS,
         showEventsSinceMarker: 'appended',
       },
       modelCheckerClaims: ['committed-entries-never-conflict', 'followers-learn-of-commits'],

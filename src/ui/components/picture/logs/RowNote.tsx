@@ -11,7 +11,7 @@ interface RowNoteProps {
   readonly height: number;
 }
 
-const PREFERRED_SIZE = 25;
+const PREFERRED_FONT_SIZE = 25;
 
 /** Wraps a list of fields between its items, so that no field is separated from its value. */
 function wrapLines(lines: readonly NoteLine[], width: number, size: number): readonly NoteLine[] {
@@ -25,18 +25,18 @@ function wrapLines(lines: readonly NoteLine[], width: number, size: number): rea
 /** A few lines beside a log. If they don't all fit, the bold ones are kept. */
 export function RowNote({ lines, x, y, width, height }: RowNoteProps) {
   // Counting at least two lines gives neighboring notes the same size.
-  const lineCount = Math.max(2, wrapLines(lines, width, PREFERRED_SIZE).length);
-  const wrapsTitle = lines.some(({ text, isBold }) => isBold && lineWidth(text, PREFERRED_SIZE, true) > width);
-  const fitsLarge = !wrapsTitle && lineCount * lineHeightOf(PREFERRED_SIZE) <= height;
-  const size = fitsLarge ? PREFERRED_SIZE : MIN_TEXT_SIZE;
+  const lineCount = Math.max(2, wrapLines(lines, width, PREFERRED_FONT_SIZE).length);
+  const wrapsBoldLine = lines.some(({ text, isBold }) => isBold && lineWidth(text, PREFERRED_FONT_SIZE, true) > width);
+  const fitsPreferredSize = !wrapsBoldLine && lineCount * lineHeightOf(PREFERRED_FONT_SIZE) <= height;
+  const size = fitsPreferredSize ? PREFERRED_FONT_SIZE : MIN_TEXT_SIZE;
   const lineHeight = lineHeightOf(size);
-  const wrapped = wrapLines(lines, width, size);
-  const kept = [...wrapped]
+  const wrappedLines = wrapLines(lines, width, size);
+  const fittingLines = [...wrappedLines]
     .sort((a, b) => Number(b.isBold) - Number(a.isBold))
     .slice(0, Math.floor(height / lineHeight));
-  return wrapped
-    .filter((line) => kept.includes(line))
+  return wrappedLines
+    .filter((line) => fittingLines.includes(line))
     .map((line, i) => (
-      <PictureText key={i} x={x} y={y + (i - (kept.length - 1) / 2) * lineHeight} size={size} {...line} />
+      <PictureText key={i} x={x} y={y + (i - (fittingLines.length - 1) / 2) * lineHeight} size={size} {...line} />
     ));
 }

@@ -11,6 +11,7 @@ export function configurationLabelOf({ membership, servers, tally }: Scene, serv
   return configuration.learners.includes(server) ? 'learner' : configurationLabel(configuration, tally.change);
 }
 
+/** `hidesAnswerSpoilers` is set while the count would give away the answer to a lesson's question. */
 export const countText = ({ agreeingServers, members }: TallyRow, hidesAnswerSpoilers: boolean): string =>
   `${hidesAnswerSpoilers ? '?' : agreeingServers.length} of ${members.length}`;
 
@@ -35,6 +36,6 @@ export function describeRow(row: TallyRow, hidesAnswerSpoilers: boolean): string
     `The voters are ${serverNames(members)}.`,
     ...notes,
     ...(agreeingNonVoters.length === 0 ? [] : [`Also ${serverNames(agreeingNonVoters)}, outside these voters.`]),
-    ...(hidesAnswerSpoilers ? [] : [`${countText(row, false)}, ${verdictText(row)}.`]),
+    ...(hidesAnswerSpoilers ? [] : [`${countText(row, hidesAnswerSpoilers)}, ${verdictText(row)}.`]),
   ].join(' ');
 }

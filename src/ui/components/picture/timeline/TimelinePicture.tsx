@@ -22,24 +22,28 @@ import styles from './timeline.module.css';
 export function TimelinePicture(props: PictureViewProps) {
   const { width, height } = props;
   const content = timelineContent(props);
-  const { plot, operations, overlaps, revealedLeases } = content;
+  const { plot, operations, overlaps: leaseOverlaps, revealedLeases } = content;
   const { layers, labels } = buildLayers(props, content);
-  // Without an axis, labels may use some of its room.
+  // `axisEnd` is null if the picture shows only the order of events. Labels may then use some of the time axis's room.
   const top = Math.max(0, (plot.axisY ?? 0) - (plot.axisEnd === null ? 8 : 0));
   const placedLabels = placeTimelineLabels(
     labels,
     { boxes: boxesOf(layers), lines: layers.flatMap(({ lines = [] }) => lines) },
     { left: plot.left - 4, right: width - 8, top, bottom: plot.bottom + 4 },
   );
-  const verdicts = [
-    ...(overlaps.length > 0 ? [LEASE_OVERLAP_LABEL] : []),
+  const violationTexts = [
+    ...(leaseOverlaps.length > 0 ? [LEASE_OVERLAP_LABEL] : []),
     ...operations
       .filter(({ isNonLinearizable }) => isNonLinearizable)
       .map(({ client }) => `C${client}’s result is not linearizable`),
   ];
   return (
     <g>
-      <Description text={describeTimeline(plot.timeline, revealedLeases, verdicts)} width={width} height={height} />
+      <Description
+        text={describeTimeline(plot.timeline, revealedLeases, violationTexts)}
+        width={width}
+        height={height}
+      />
       {layers.map(({ shapes }, i) => (
         <Fragment key={i}>{shapes}</Fragment>
       ))}
@@ -82,7 +86,7 @@ const boxesOf = (layers: readonly Layer[]): readonly Box[] => layers.flatMap(({ 
 
 const labelsOf = (layers: readonly Layer[]): readonly TimelineLabel[] => layers.flatMap(({ labels = [] }) => labels);
 
-/** With more labels than this on the rows, each kind of symbol is labeled only once, and the symbols tell the rest. */
+/** With more labels than this on the rows, each kind of symbol is labeled only at its leftmost occurrence. */
 const MAX_REPEATED_LABELS = 6;
 
 function withoutRepeats(labels: readonly TimelineLabel[]): readonly TimelineLabel[] {
@@ -98,7 +102,7 @@ function buildLayers(
   { scene }: PictureViewProps,
   content: TimelineContent,
 ): { readonly layers: readonly Layer[]; readonly labels: readonly TimelineLabel[] } {
-  const { plot, operations, conflict, overlaps, clockLabels, showsStateMachines } = content;
+  const { plot, operations, conflict, overlaps: leaseOverlaps, clockLabels, showsStateMachines } = content;
   const { timeline } = plot;
   const rows = plot.serverIds.map((id, i) => ({
     server: scene.servers[id - 1]!,
@@ -112,6 +116,7 @@ function buildLayers(
   );
   const barLayers = rows.flatMap((row, i) => {
     const barRow = { ...row, symbols: symbolLayers[i]!.boxes ?? [] };
+    // A lease is not revealed while its real end would give away the answer to a lesson's question.
     const leaseLayers = row.leases.map((lease) =>
       leaseLayer(plot, lease, barRow, !content.revealedLeases.includes(lease)),
     );
@@ -122,7 +127,8 @@ function buildLayers(
   const showsLeaderlessPeriods =
     rows.length > 0 && plot.axisY !== null && !hasLeasesOrTimers(timeline) && operations.length === 0;
   const bandLayers = [
-    ...overlaps.map((overlap, i) => overlapLayer(plot, overlap, i === 0)),
+    // Only the first overlap is labeled.
+    ...leaseOverlaps.map((overlap, i) => overlapLayer(plot, overlap, i === 0)),
     ...(showsLeaderlessPeriods ? [leaderlessLayer(plot)] : []),
   ];
   // Without server rows, the picture shows why the clients' results are or aren't linearizable.
@@ -144,7 +150,7 @@ function buildLayers(
   return {
     layers: [
       ...bandLayers,
-      axisLayer(plot, overlaps.length > 0 ? (plot.axisY ?? 0) : plot.clientsTop),
+      axisLayer(plot, leaseOverlaps.length > 0 ? (plot.axisY ?? 0) : plot.clientsTop),
       ...rows.map(({ server, y }) => rowHeadLayer(plot, server, y, clockLabels.get(server.id))),
       ...plot.clientLanes.flatMap(({ client }, i, lanes) =>
         lanes[i - 1]?.client === client ? [] : [clientHeadLayer(plot, client, plot.clientYs[i]!)],

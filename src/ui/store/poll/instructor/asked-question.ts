@@ -5,7 +5,10 @@ import { optionText } from '../../../../formats/multiple-choice.ts';
 import type { OpenLesson } from '../../lessons/state.ts';
 import type { AskedQuestion } from './record.ts';
 
-/** A question's `key` assumes a fixed cluster size, because the cluster may change before the answer is shown. */
+/**
+ * A question's `key` identifies it and includes its options, which can list the servers. The key assumes a fixed cluster
+ * size, because the cluster may change before the answer is shown.
+ */
 const SERVER_COUNT_FOR_KEY = 5;
 
 /** Returns null unless the lesson shows a question that has options, its outcome or its answer. */
@@ -15,14 +18,14 @@ export function askedQuestionOf(
 ): AskedQuestion | null {
   const { id, question } = lesson.steps[position.step]!;
   if (question === undefined || !['asking', 'playingOutcome', 'explaining'].includes(position.phase)) return null;
-  const optionsFor = (servers: number) =>
-    pollChoicesFor(question.prompt, servers).map((choice) => ({
+  const optionsFor = (clusterSize: number) =>
+    pollChoicesFor(question.prompt, clusterSize).map((choice) => ({
       text: optionText(choice),
       isCorrect: choice.right === true,
     }));
   const [options, text] = [optionsFor(serverCount), pollQuestionText(question)];
   if (options.length === 0) return null;
-  // A plan can ask the same question about different runs or moments.
+  // A lesson plan can ask the same question about different runs, or about different points (markers) in one run.
   const run = runs[runNameOfStep(lesson, position.step)]!;
   const runAndMoment = [run.storedRun.run.seed, run.momentOf(markerOfStep(lesson, position.step))];
   const key = JSON.stringify([lesson.title, id, runAndMoment, text, optionsFor(SERVER_COUNT_FOR_KEY)]);

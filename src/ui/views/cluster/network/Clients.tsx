@@ -43,16 +43,16 @@ interface ClientsProps {
 
 const NAME_FONT_SIZE = 13.5;
 
-/** Draws the clients, each with its status, and a warning if its response is part of a linearizability `conflict`. */
+/** Draws the clients, each with its status, and a warning if its response is not linearizable. */
 export const Clients = memo(function Clients({ clusterLayout, selectedClientId, isDimmed }: ClientsProps) {
   const clientOperations = useStore((state) => state.clientOperations);
   const run = useStore((state) => state.run);
   const isSingleClient = !useStore(selectClientsAreNumbered);
-  const conflict = useStore(selectLinearizabilityConflict);
-  return clusterLayout.clients.map((place) => {
-    const { id, nameBox } = place;
+  const linearizabilityConflict = useStore(selectLinearizabilityConflict);
+  return clusterLayout.clients.map((placement) => {
+    const { id, nameBox } = placement;
     const operation = isDimmed ? undefined : selectLatestOperation({ clientOperations, run }, id);
-    const wrongResponse = wrongResponseLine(conflict, operation);
+    const wrongResponse = wrongResponseLine(linearizabilityConflict, operation);
     const isWrong = wrongResponse !== undefined;
     const { x, y } = boxCenter(nameBox);
     const [width, height] = [nameBox.right - nameBox.left, nameBox.bottom - nameBox.top];
@@ -86,7 +86,7 @@ export const Clients = memo(function Clients({ clusterLayout, selectedClientId, 
         )}
         {operation && (
           <StatusLines
-            placement={place}
+            placement={placement}
             lines={[
               clientStatusLine(operation),
               wrongResponse ?? (isSingleClient ? [] : responseSourceTexts(operation)),
@@ -116,11 +116,12 @@ function StatusLines({
 }: {
   readonly placement: ClientPlacement;
   readonly lines: readonly (readonly string[])[];
-  /** Whether a lesson question hides the lines. A numbered client's status stays, because questions rely on it. */
+  /** Whether a lesson question hides the lines. The status of C1, C2 and so on stays, because questions rely on it. */
   readonly hidesStatusInQuestion: boolean;
 }) {
   const { nameBox, right, bottom } = placement;
-  // Only the clients in a list have a `messageAnchor`.
+  // Clients that are arranged in a list have their status beside their name. Only they have a `messageAnchor`, the
+  // point where their messages start and end.
   const isBesideName = placement.messageAnchor !== undefined;
   const left = isBesideName ? nameBox.right + GAP : placement.left;
   const top = isBesideName

@@ -21,6 +21,7 @@ interface LayerProps {
   readonly cluster: DisplayedCluster;
   /** The role to draw for each server, indexed by id. */
   readonly roles: readonly RoleName[];
+  /** The server as which the user views the run, if any, and the servers that differ in a compared branch. */
   readonly perspective: ServerPerspective;
   /** How many servers have recently replied to each leader, indexed by id. */
   readonly replyCounts: readonly (number | undefined)[];
@@ -40,7 +41,7 @@ const shapeProps = (server: ServerState, { clusterLayout, roles, perspective }: 
 
 interface ServerBackdropsProps extends LayerProps {
   readonly selection: Selection;
-  /** The servers inside the partition lasso. */
+  /** The servers inside the loop that the user is drawing to create a partition. */
   readonly lassoedServers: readonly number[];
   readonly groupOutlines: readonly { readonly servers: readonly number[] }[];
   readonly animator: ClusterAnimator;
@@ -68,7 +69,10 @@ export const ServerBackdrops = memo(function ServerBackdrops(props: ServerBackdr
     ));
 });
 
-/** Returns the counts for a leader's quorum ring. A leadership transfer without CheckQuorum gets a plain timer ring. */
+/**
+ * Returns the counts for the ring around a leader that shows how many voters have recently replied. A leadership
+ * transfer without CheckQuorum gets a plain timer ring.
+ */
 function quorumRingCounts(
   { role, transferee, respondedServers }: ServerState,
   replyCount: number | undefined,
@@ -84,7 +88,7 @@ const TIMER_ONLY = { replyCount: 1, voterCount: 1, quorumSize: 1 };
 interface ServerIconsProps extends LayerProps {
   readonly snapshotLabels: readonly SnapshotLabel[];
   readonly ignoredRequests: readonly IgnoredRequestMark[];
-  /** Whether playback is slow enough for the first-visit hint. */
+  /** Whether playback is slow enough for the hint that invites a new user to crash the leader. */
   readonly allowsHint: boolean;
 }
 

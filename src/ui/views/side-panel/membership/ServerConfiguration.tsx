@@ -13,6 +13,7 @@ const labels = {
   note: 'Servers can use different configurations at the same time.',
   uses: 'this server uses',
   none: 'none yet, because its log has no configuration entry',
+  /** Index 0 means the cluster's initial configuration, which has no log entry. */
   withEntryIndex: (members: string, index: number) => (index === 0 ? members : `${members}, from entry ${index}`),
   others: 'other servers use',
   other: (ids: readonly number[], members: string) => `${sidePanelText.servers(ids)}: ${members}`,
@@ -39,13 +40,13 @@ export function ServerConfiguration({ server }: { readonly server: ServerState }
   const ownConfiguration = membership.configurationsInUse[ownPosition];
   if (!hasChanged || ownConfiguration === undefined) return null;
   const { index, configuration } = ownConfiguration;
-  const isNew = configuration.voters.length === 0;
+  const hasNoConfiguration = configuration.voters.length === 0;
   const otherConfigurationLines = otherConfigurations(membership, ownPosition);
   return (
     <PanelSection title={labels.title} note={labels.note}>
       <FieldList>
         <FieldRow name={labels.uses}>
-          {isNew ? labels.none : labels.withEntryIndex(configurationText(configuration), index)}
+          {hasNoConfiguration ? labels.none : labels.withEntryIndex(configurationText(configuration), index)}
         </FieldRow>
         {otherConfigurationLines.length > 0 && (
           <FieldRow name={labels.others}>
@@ -54,7 +55,7 @@ export function ServerConfiguration({ server }: { readonly server: ServerState }
             ))}
           </FieldRow>
         )}
-        <FieldRow name={labels.status}>{labels.statuses[membershipStatus(server, isNew)]}</FieldRow>
+        <FieldRow name={labels.status}>{labels.statuses[membershipStatus(server, hasNoConfiguration)]}</FieldRow>
       </FieldList>
       <div className={styles.commands}>
         {(server.nonVoterStatus === 'learner' || server.nonVoterStatus === 'none') && (
@@ -67,7 +68,7 @@ export function ServerConfiguration({ server }: { readonly server: ServerState }
 }
 
 /**
- * A button that opens the answer to a question under Why?. `voter` asks why the server doesn't count toward a
+ * A button that opens an explanation in the "Why?" panel. `voter` asks why the server doesn't count toward a
  * majority, and `configuration` asks why it uses its configuration.
  */
 function WhyButton(question: Extract<ExplanationQuery, { about: 'voter' | 'configuration' }>) {
@@ -75,11 +76,14 @@ function WhyButton(question: Extract<ExplanationQuery, { about: 'voter' | 'confi
 }
 
 /** Returns the server's membership status in the newest leader's configuration. */
-function membershipStatus({ role, nonVoterStatus }: ServerState, isNew: boolean): keyof typeof labels.statuses {
+function membershipStatus(
+  { role, nonVoterStatus }: ServerState,
+  hasNoConfiguration: boolean,
+): keyof typeof labels.statuses {
   // The status is undefined for a voter, and 'none' for a server that is not a member.
   if (nonVoterStatus !== 'none') return nonVoterStatus ?? 'voter';
   if (role === 'leader') return 'leads';
-  return isNew ? 'new' : 'removed';
+  return hasNoConfiguration ? 'new' : 'removed';
 }
 
 /** Describes each configuration that differs from this server's, with its users: "S4 and S5: {S1, S2, S3}". */

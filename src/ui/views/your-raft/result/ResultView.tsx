@@ -16,7 +16,7 @@ import styles from './ResultView.module.css';
 
 /**
  * Shows one `part` of the open log file: a run, a test or a client history. A finding is a problem that a check found,
- * and a diagnosis explains the cluster's health.
+ * such as a stall, in which the cluster stops making progress. A diagnosis explains the cluster's health.
  */
 export function ResultView({ overview }: { readonly overview: LogOverview }): ReactNode {
   const part = useYourRaft((state) => state.part!);
@@ -28,7 +28,8 @@ export function ResultView({ overview }: { readonly overview: LogOverview }): Re
   const runPanel = useRef<HTMLElement>(null);
   const revealTimeline = useCallback(() => runPanel.current?.scrollIntoView({ block: 'nearest' }), []);
   const unsuccessfulTest = part.test?.verdict === 'passed' ? null : part.test;
-  const hasOtherProblem =
+  // With any of these problems, "No violation found" must not look like a success.
+  const isInconclusive =
     unsuccessfulTest !== null ||
     report?.diagnosis?.isHealthy === false ||
     report?.leaderChangeCount === 0 ||
@@ -39,7 +40,7 @@ export function ResultView({ overview }: { readonly overview: LogOverview }): Re
       {unsuccessfulTest && <TestCard test={unsuccessfulTest} report={report} />}
       {report && report.stateProblems.length > 0 && <StateProblemsCard problems={report.stateProblems} />}
       {report && (
-        <div key={report.run} className={styles.run} data-inconclusive={hasOtherProblem || undefined}>
+        <div key={report.run} className={styles.run} data-inconclusive={isInconclusive || undefined}>
           <RevealTimelineContext value={revealTimeline}>
             {finding && <FindingCard report={report} finding={finding} />}
             {diagnosis && <DiagnosisCard cluster={report.diagnosis!} shown={diagnosis} />}

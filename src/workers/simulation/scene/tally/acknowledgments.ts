@@ -19,25 +19,35 @@ export function acknowledgmentTallies(history: History, focus: Focus, since: Mom
   const { world } = history;
   return world.nodes.flatMap(({ id, status, server }) => {
     if (status === 'down' || focus.servers?.includes(id) === false) return [];
-    if (isLeader(server)) return tallyOf(history, server, false);
+    if (isLeader(server)) return tallyOf(history, server, { hasFailedCheck: false });
     const wasLeader = ({ before }: SimEvent): boolean => isLeader(before);
     const stepDown = lastEventWhere(history, world.events, EventMark.roleChange, id, wasLeader);
     if (stepDown === null || stepDown.id < since.events) return [];
-    return tallyOf(history, stepDown.before!, stepDown.firedRules.some(isQuorumLoss));
+    return tallyOf(history, stepDown.before!, { hasFailedCheck: stepDown.firedRules.some(isQuorumLoss) });
   });
 }
 
-function tallyOf({ world }: History, leader: Server, hasFailedCheck: boolean): readonly AcknowledgmentTally[] {
+/**
+ * Tallies the heartbeat round that a read is waiting for, or else the CheckQuorum replies, or else the latest round.
+ * Rounds count from 1. `hasFailedCheck` means that CheckQuorum made the leader step down.
+ */
+function tallyOf(
+  { world }: History,
+  leader: Server,
+  { hasFailedCheck }: { readonly hasFailedCheck: boolean },
+): readonly AcknowledgmentTally[] {
   const { id, persistent, volatile } = leader;
   if (volatile.role.name !== 'leader') return [];
-  const { heard } = volatile.role.extras;
+  const { heard: repliedSinceQuorumCheck } = volatile.role.extras;
   const rounds = heartbeatRoundsOf(leader);
   const awaitedRound = volatile.reads?.find((read) => read.waitsFor === 'round' && read.round > 0)?.round;
   const isQuorumCheck = awaitedRound === undefined && world.options.checkQuorum === true;
   const round = awaitedRound ?? rounds.round;
   if (!isQuorumCheck && round === 0) return [];
   const cells = world.nodes.map(({ id: follower, server }): TallyCell => {
-    const hasReplied = isQuorumCheck ? heard.includes(follower) : lastRoundAcknowledgedBy(rounds, follower) >= round;
+    const hasReplied = isQuorumCheck
+      ? repliedSinceQuorumCheck.includes(follower)
+      : lastRoundAcknowledgedBy(rounds, follower) >= round;
     if (hasReplied || follower === id) return { hasAgreed: true };
     const isInNewerTerm = server.persistent.currentTerm > persistent.currentTerm;
     const note = obstacleBetween(world, id, follower) ?? (isInNewerTerm ? 'newerTerm' : 'awaitingReply');
