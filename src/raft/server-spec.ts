@@ -44,7 +44,10 @@ export interface ServerSpec {
   readonly lastApplied?: Index;
   readonly leaderId?: ServerId;
   readonly role?: RoleName;
-  /** For a follower: whether it has heard from the leader within the minimum election timeout (rules PV-2, CQ-3). */
+  /**
+   * For a follower: whether it has heard from the leader within the minimum election timeout.
+   * The pre-vote conditions (rule PV-2) and leader stickiness (rule CQ-3) depend on it.
+   */
   readonly hearsLeader?: boolean;
   /** For a candidate or pre-candidate: the servers that have granted their votes. Defaults to only itself. */
   readonly votes?: readonly ServerId[];
@@ -81,16 +84,18 @@ export function serverFromSpec(spec: ServerSpec, options: Options): Server {
 function roleFromSpec(spec: ServerSpec, lastLogIndex: Index, members: readonly ServerId[]): Role {
   const { id, role, hearsLeader = false, votes = [id], nextIndex = {}, matchIndex = {} } = spec;
   const serverIds = perServerArray(members, NOBODY).map((_, server) => server);
-  const voteSlots = serverIds.map((voter) => (votes.includes(voter) ? Vote.granted : Vote.none));
-  if (role === 'candidate') return createCandidateRole(voteSlots);
-  if (role === 'preCandidate') return createPreCandidateRole(voteSlots);
-  if (role !== 'leader') return createFollowerRole(hearsLeader, null);
-  const matchSlots = serverIds.map((server) => matchIndex[server] ?? (server === id ? lastLogIndex : NO_INDEX));
-  const nextSlots = matchSlots.map(
+  const voteByServer = serverIds.map((voter) => (votes.includes(voter) ? Vote.granted : Vote.none));
+  if (role === 'candidate') return createCandidateRole(voteByServer);
+  if (role === 'preCandidate') return createPreCandidateRole(voteByServer);
+  const partialSnapshot = null;
+  if (role !== 'leader') return createFollowerRole(hearsLeader, partialSnapshot);
+  const matchIndexByServer = serverIds.map((server) => matchIndex[server] ?? (server === id ? lastLogIndex : NO_INDEX));
+  const nextIndexByServer = matchIndexByServer.map(
     (match, server) => nextIndex[server] ?? (match === NO_INDEX ? lastLogIndex : match) + 1,
   );
   const sentIndex = perServerArray(members, lastLogIndex);
-  return createLeaderRole({ nextIndex: nextSlots, matchIndex: matchSlots, sentIndex }, []);
+  const pendingRequests = [] as const;
+  return createLeaderRole({ nextIndex: nextIndexByServer, matchIndex: matchIndexByServer, sentIndex }, pendingRequests);
 }
 
 /** Builds a log whose commands depend only on index and term, so that separately built logs satisfy Log Matching. */
@@ -106,6 +111,7 @@ export function logFromSpec(entries: readonly (Term | ConfigurationEntrySpec)[],
   );
 }
 
+/** `union` with an empty list sorts the ids and removes duplicates. */
 export const configurationFromSpec = ({ voters, outgoing = [], learners = [] }: ConfigurationSpec): Configuration => ({
   voters: union([], voters),
   outgoing: union([], outgoing),

@@ -23,14 +23,14 @@ export const asksForServer = (args) =>
 
 /**
  * Throws an error with a message for the user if the arguments are invalid.
- * @param {readonly string[]} given
+ * @param {readonly string[]} originalArgs
  * @returns {ListenOptions}
  */
-export function readListenOptions(given) {
-  const args = [...given];
+export function readListenOptions(originalArgs) {
+  const args = [...originalArgs];
   // `--host` without a value means all interfaces.
-  const bareHost = args.findIndex((arg, i) => arg === '--host' && !/^[^-]/.test(args[i + 1] ?? ''));
-  if (bareHost >= 0) args[bareHost] = '--host=';
+  const bareHostIndex = args.findIndex((arg, i) => arg === '--host' && !/^[^-]/.test(args[i + 1] ?? ''));
+  if (bareHostIndex >= 0) args[bareHostIndex] = '--host=';
   const { tokens } = util.parseArgs({
     args,
     options: { host: { type: 'string' }, port: { type: 'string' } },
@@ -54,7 +54,8 @@ export function readListenOptions(given) {
 }
 
 /**
- * Returns the instructor key from the environment, if it is set. Throws an error for the user if the key is invalid.
+ * Returns the instructor's secret key for live polls from the environment, if it is set. Throws an error for the user
+ * if the key is invalid.
  * @param {Readonly<Record<string, string | undefined>>} variables
  */
 export function readInstructorKey(variables) {
@@ -73,18 +74,18 @@ function readPort(text) {
 /**
  * Reconstructs the arguments that the user typed. PowerShell removes the `--` from `npm start -- --host 0.0.0.0`, so
  * npm treats `--host` as its own option: it sets `npm_config_host` and passes only `0.0.0.0` to the script.
- * @param {readonly string[]} given
+ * @param {readonly string[]} originalArgs
  * @param {Readonly<Record<string, string | undefined>>} variables
  */
-export function restoreNpmArguments(given, variables) {
-  const args = [...given];
-  for (const { option, value } of [
-    { option: 'port', value: /^\d+$/ },
-    { option: 'host', value: /^[^-]*[^-\d]/ },
+export function restoreNpmArguments(originalArgs, variables) {
+  const args = [...originalArgs];
+  for (const { option, valuePattern } of [
+    { option: 'port', valuePattern: /^\d+$/ },
+    { option: 'host', valuePattern: /^[^-]*[^-\d]/ },
   ]) {
     const npmValue = variables[`npm_config_${option}`];
     if (!npmValue) continue;
-    const valueIndex = args.findIndex((arg) => value.test(arg));
+    const valueIndex = args.findIndex((arg) => valuePattern.test(arg));
     const [detachedValue = ''] = npmValue === 'true' && valueIndex >= 0 ? args.splice(valueIndex, 1) : [];
     args.push(`--${option}=${npmValue === 'true' ? detachedValue : npmValue}`);
   }

@@ -1,9 +1,9 @@
 /**
- * The data of a live poll. The instructor's browser is the only place where results are kept. The relay just passes
- * slides to the phones and answers back, so it can restart at any time.
+ * The data of a live poll. The instructor's browser is the only place where results are kept. The relay server only
+ * passes slides to the students' phones and their answers back, so it can restart at any time.
  */
 
-/** One round of one question. It is unique within a poll, and a round that is reopened keeps its id. */
+/** Identifies one round of voting on one question. It is unique within a poll, and a round that is reopened keeps its id. */
 export type RoundId = string;
 
 /** What all phones show now. Each broadcast replaces the previous one. */
@@ -18,7 +18,7 @@ export interface BroadcastQuestion {
   /** The question's rounds so far, in order. Only the last one can be open. */
   readonly rounds: readonly RoundId[];
   readonly isOpen: boolean;
-  /** The positions of the correct options. It is null until the reveal. */
+  /** The positions of the correct options. It is null until the instructor reveals the answer. */
   readonly correctOptions: readonly number[] | null;
 }
 
@@ -26,6 +26,7 @@ export interface PollAnswer {
   /** A random id for one browser in one poll. It is not a secret, and cannot be used to answer for that browser. */
   readonly participant: string;
   readonly round: RoundId;
+  /** The position of the chosen option. */
   readonly option: number;
   /** Increases with each answer of a participant. The highest version in a round counts, so resending is harmless. */
   readonly version: number;

@@ -25,7 +25,7 @@ function fieldsOf(body: Envelope['body']): object {
       return { ...body, entries: toTraceEntries(body.entries) };
     case 'InstallSnapshotRequest':
       return { ...body, ...toTraceConfiguration(body) };
-    // Client messages keep their released names in traces.
+    // The trace format is released, so it keeps the names `way`, `seen` and `ClientAnswer`.
     case 'ClientRequest': {
       const { readMode: way, highestSeenIndex: seen, ...fields } = body;
       const { command, ...sessionFields } = toTraceCommand(body.command);

@@ -17,7 +17,8 @@ export interface Branch {
   readonly firstCommand: RunCommand | null;
   readonly history: History;
   /**
-   * Set if the branch was created by a what-if replay or from a counterexample, which undo reverts as a single step.
+   * Set if the branch was created by replaying the run with a rule or option turned on (a what-if replay), or from a
+   * counterexample. Undo reverts either as a single step.
    */
   readonly replay?: BranchReplay;
 }
@@ -85,6 +86,7 @@ interface RemovedBranch {
   readonly branch: BranchId;
   /** The removed branch and its descendants. */
   readonly subtree: readonly Branch[];
+  /** The branch that was shown, and the redo stack, before the removal. */
   readonly shown: BranchId;
   readonly redoStack: readonly RedoEntry[];
 }

@@ -9,6 +9,7 @@ export type EventFilter = 'key' | 'all' | 'faults' | 'rejected';
 /** The marks that the "Faults" filter shows: injected faults, lost messages and safety violations. */
 export const FAULT_MARKS = EventMark.fault | EventMark.messageLost | EventMark.violation;
 
+/** A mask with every bit set. */
 const ALL_MARKS = -1;
 /** An event passes a filter if it has one of these marks. Every event passes `all`, even one without marks. */
 const FILTER_MARKS: Readonly<Record<EventFilter, number>> = {
@@ -24,8 +25,8 @@ export function passesFilter({ marks }: SimEvent, filter: EventFilter): boolean 
 }
 
 /**
- * Whether the event happened at the server, or happened at no server and ended a message from or to it. `ANY_SERVER`
- * matches every event.
+ * Whether the event happened at the server, or was the delivery or loss of a message from or to it. The latter counts
+ * only for an event that happened at no server, whose `server` is `CLIENT`. `ANY_SERVER` matches every event.
  */
 export function concernsServer(event: SimEvent, server: ServerId): boolean {
   if (server === ANY_SERVER) return true;

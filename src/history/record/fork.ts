@@ -15,17 +15,20 @@ import { forkTimeline } from './timeline-record.ts';
 /** Returns a copy of `history` up to `moment`, without any later events or commands. */
 export function forkHistory(history: History, moment: Moment = currentMoment(history)): History {
   const world = worldAt(history, moment);
-  const { events, run, nextCommandIndex } = world;
+  const { events: eventCount, run, nextCommandIndex } = world;
   world.run = { ...run, commands: run.commands.slice(0, nextCommandIndex) };
-  const segment = segmentOf(history, events);
+  const openSegmentNumber = segmentOf(history, eventCount);
   // The events of the newest segment, which is still growing.
   const openSegment =
-    events % history.segmentSize === 0 ? [] : segmentEvents(history, segment).slice(0, events % history.segmentSize);
-  const openTally = continueTally(history.tallies[segment]!);
+    eventCount % history.segmentSize === 0
+      ? []
+      : segmentEvents(history, openSegmentNumber).slice(0, eventCount % history.segmentSize);
+  // A tally has the cumulative event counts up to some point in the run.
+  const openTally = continueTally(history.tallies[openSegmentNumber]!);
   for (const event of openSegment) addToTally(openTally, event, history.ruleNumbers);
   const segmentCache = createSegmentCache();
-  for (const [cachedNumber, list] of history.segmentCache)
-    if (cachedNumber < segment) cacheSegment(segmentCache, cachedNumber, list);
+  for (const [cachedNumber, cachedEvents] of history.segmentCache)
+    if (cachedNumber < openSegmentNumber) cacheSegment(segmentCache, cachedNumber, cachedEvents);
   return {
     world,
     end: world,
@@ -34,20 +37,20 @@ export function forkHistory(history: History, moment: Moment = currentMoment(his
     segmentSize: history.segmentSize,
     checkpoints: history.checkpoints.slice(
       0,
-      countWhile(history.checkpoints, (checkpoint) => checkpoint.events <= events),
+      countWhile(history.checkpoints, (checkpoint) => checkpoint.events <= eventCount),
     ),
-    // The cumulative event counts at each segment boundary. `ruleNumbers` gives each rule's position in those counts.
-    tallies: history.tallies.slice(0, segment + 1),
+    // One tally for each segment boundary. `ruleNumbers` gives each rule's position in a tally's counts.
+    tallies: history.tallies.slice(0, openSegmentNumber + 1),
     ruleNumbers: history.ruleNumbers,
     openSegment,
     openTally,
     segmentCache,
     rowCache: new Map(),
     timeline: forkTimeline(history.timeline, world),
-    linearization: forkLinearizationRecord(history.linearization, events),
+    linearization: forkLinearizationRecord(history.linearization, eventCount),
     // The linearizability violation is kept only if it happened before the fork.
     linearizabilityConflict:
-      history.linearizabilityConflict !== null && history.linearizabilityConflict.event < events
+      history.linearizabilityConflict !== null && history.linearizabilityConflict.event < eventCount
         ? history.linearizabilityConflict
         : null,
     commandEvents: history.commandEvents.slice(0, nextCommandIndex),

@@ -57,7 +57,7 @@ interface TrackPoint extends TrackSegment {
 
 /** A command, snapshot, timeout, election or violation that is marked on the timeline. */
 export type TimelineMark = MarkDetails &
-  /** `name` is the command. An automatic snapshot is shown as `compact`. */
+  /** `name` is the command's name, or '' for a mark without one. An automatic snapshot has the name `compact`. */
   (
     | { readonly kind: 'command' | 'client' | 'snapshot'; readonly name: CommandName }
     | { readonly kind: 'timeout' | 'leader' | 'violation'; readonly name: '' }
@@ -87,19 +87,26 @@ export interface ConfigurationPoint {
   readonly configuration: Configuration;
 }
 
-/** The limit for all tracks together. It lasts for days of one fault per second, and takes some tens of megabytes. */
-const MAX_POINTS = 300_000;
+/** The limit for all tracks together. At one fault per second it lasts for days, and it takes some tens of megabytes. */
+const MAX_TRACK_POINTS = 300_000;
 const MAX_MARKS = 50_000;
 const NO_ARGS: CommandArgs = {};
+const LOG_COMPACTION_RULE = 'SN-1';
 
 export function createTimelineRecord(world: World): TimelineRecord {
   const tracks = world.nodes.map((node) => createTrack(world, node, NO_EVENT));
-  const marks = () => createBoundedList<TimelineMark>(MAX_MARKS);
+  const createMarkList = () => createBoundedList<TimelineMark>(MAX_MARKS);
   const configurations = createBoundedList<ConfigurationPoint>(MAX_MARKS);
   pushBounded(configurations, { at: world.now, event: NO_EVENT, configuration: currentConfiguration(world) });
   return {
     tracks,
-    marks: { command: marks(), timeout: marks(), leader: marks(), violation: marks(), snapshot: marks() },
+    marks: {
+      command: createMarkList(),
+      timeout: createMarkList(),
+      leader: createMarkList(),
+      violation: createMarkList(),
+      snapshot: createMarkList(),
+    },
     partitions: createBoundedList(MAX_MARKS),
     configurations,
     commits: createCommitRecord(),
@@ -108,7 +115,7 @@ export function createTimelineRecord(world: World): TimelineRecord {
 }
 
 function createTrack({ nodes, now }: World, { server, status }: SimNode, event: EventId): BoundedList<TrackPoint> {
-  const points = createBoundedList<TrackPoint>(Math.floor(MAX_POINTS / nodes.length));
+  const points = createBoundedList<TrackPoint>(Math.floor(MAX_TRACK_POINTS / nodes.length));
   const { persistent, volatile } = server;
   pushBounded(points, { at: now, event, role: volatile.role.name, term: persistent.currentTerm, status });
   return points;
@@ -118,6 +125,7 @@ function createTrack({ nodes, now }: World, { server, status }: SimNode, event: 
 export function addToTimeline(timeline: TimelineRecord, world: World, event: SimEvent): void {
   const { marks, at, id, kind, command, rejection } = event;
   if (world.nodes.length > timeline.tracks.length) addNewServers(timeline, world, event);
+  // `event.server` is `CLIENT` if no server took part in the event.
   if (event.server !== CLIENT && (marks & (EventMark.roleChange | EventMark.termChange | EventMark.userAction)) !== 0)
     addToTrack(timeline, world, event);
   if (mayChangeConfiguration(timeline, event)) addConfiguration(timeline, world, event);
@@ -174,11 +182,13 @@ function addConfiguration({ configurations }: TimelineRecord, world: World, { at
     pushBounded(configurations, { at, event: id, configuration });
 }
 
-/** Returns the last index that the server compacted in this event (rule SN-1), or 0 if it took no snapshot. */
+/** Returns the last index that the server compacted in this event, or 0 if it took no snapshot. */
 function compactedIndex({ before, after, firedRules }: SimEvent): Index {
   const snapshotBase = after?.persistent.log.base;
   if (snapshotBase === undefined || snapshotBase === before?.persistent.log.base) return 0;
-  return firedRules.some(({ rule, verdict }) => rule === 'SN-1' && verdict === 'tookEffect') ? snapshotBase.index : 0;
+  return firedRules.some(({ rule, verdict }) => rule === LOG_COMPACTION_RULE && verdict === 'tookEffect')
+    ? snapshotBase.index
+    : 0;
 }
 
 /**
@@ -196,19 +206,19 @@ export function messageOfCommand(
   return message === undefined ? {} : { message };
 }
 
-/** Returns a copy of the record as it was in an earlier world of the same history. */
+/** Returns a copy of the record as it was at `world`, an earlier state of the same run. */
 export function forkTimeline(
   { tracks, marks, partitions, configurations, commits, leases }: TimelineRecord,
   world: World,
 ): TimelineRecord {
-  const id = world.events;
+  const nextEventId = world.events;
   const copyBeforeFork = <T extends { readonly event: EventId }>({
     items,
     capacity,
   }: BoundedList<T>): BoundedList<T> => ({
     items: items.slice(
       0,
-      countWhile(items, ({ event }) => event < id),
+      countWhile(items, ({ event }) => event < nextEventId),
     ),
     capacity,
   });
@@ -223,7 +233,7 @@ export function forkTimeline(
     },
     partitions: copyBeforeFork(partitions),
     configurations: copyBeforeFork(configurations),
-    commits: forkCommits(commits, id),
+    commits: forkCommits(commits, nextEventId),
     leases: { ...leases, items: leasesAsOf(leases, world) },
   };
 }

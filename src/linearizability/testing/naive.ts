@@ -25,7 +25,7 @@ const matchesResults = (operation: HistoryOperation, results: readonly unknown[]
   !('result' in operation) || results.includes(operation.result);
 const isAnswered = (operation: HistoryOperation): boolean =>
   operation.return !== undefined && (operation.op !== 'get' || 'result' in operation);
-const endOf = (operation: HistoryOperation): number => operation.return ?? Infinity;
+const responseTimeOf = (operation: HistoryOperation): number => operation.return ?? Infinity;
 
 /**
  * Whether the history of one key has a valid order. Operations that are not enforced may be omitted, and their results
@@ -38,51 +38,55 @@ export function hasOrder(
 ): boolean {
   if (enforcedOperations.length === 0) return true;
   return history.some((first) => {
-    if (enforcedOperations.some((other) => endOf(other) < first.call)) return false;
+    if (enforcedOperations.some((other) => responseTimeOf(other) < first.call)) return false;
     const [nextValue, ...results] = execute(first, value);
     if (enforcedOperations.includes(first) ? !matchesResults(first, results) : nextValue === value) return false;
-    const isRemaining = (other: HistoryOperation): boolean => other !== first && endOf(other) >= first.call;
+    const isRemaining = (other: HistoryOperation): boolean => other !== first && responseTimeOf(other) >= first.call;
     return hasOrder(history.filter(isRemaining), nextValue, enforcedOperations.filter(isRemaining));
   });
 }
 
 /**
- * Returns what is wrong with a verdict or its evidence, or null. Conflicts can be checked only for small histories of
- * one key.
+ * Returns what is wrong with the real checker's verdict, or null. A conflict is a minimal set of operations that have
+ * no valid order. It can be checked only for a small history of one key.
  */
 export function findVerdictError(
   history: readonly HistoryOperation[],
-  initial: RegisterValue,
+  initialValue: RegisterValue,
   verdict: LinearizabilityVerdict,
 ): string | null {
-  const { points } = verdict;
+  const { points: linearizationPoints } = verdict;
   const isWithin = (point: number | null, i: number): boolean =>
-    point === null || (point >= history[i]!.call && point <= endOf(history[i]!));
-  if (!points.every(isWithin)) return 'a point lies outside its interval';
+    point === null || (point >= history[i]!.call && point <= responseTimeOf(history[i]!));
+  if (!linearizationPoints.every(isWithin)) return 'a point lies outside its interval';
   if (verdict.kind === 'undecided') return 'undecided';
   if (verdict.kind === 'notLinearizable') {
     const conflict = verdict.conflict.operations.map((i) => history[i]!);
-    if (hasOrder(history, initial)) return 'there is an order';
-    if (hasOrder(history, initial, conflict)) return 'the conflict has an order';
-    if (conflict.some((_, i) => !hasOrder(history, initial, conflict.toSpliced(i, 1)))) return 'not minimal';
+    if (hasOrder(history, initialValue)) return 'there is an order';
+    if (hasOrder(history, initialValue, conflict)) return 'the conflict has an order';
+    if (conflict.some((_, i) => !hasOrder(history, initialValue, conflict.toSpliced(i, 1)))) return 'not minimal';
     const earlierOperations = history.filter(
-      (operation) => isAnswered(operation) && endOf(operation) < endOf(conflict.at(-1)!),
+      (operation) => isAnswered(operation) && responseTimeOf(operation) < responseTimeOf(conflict.at(-1)!),
     );
-    return hasOrder(history, initial, earlierOperations) ? null : 'there is an earlier conflict';
+    return hasOrder(history, initialValue, earlierOperations) ? null : 'there is an earlier conflict';
   }
   const placedIndexes = new Set(verdict.order);
   if (placedIndexes.size < verdict.order.length) return 'an operation comes twice';
   if (history.some((operation, i) => isAnswered(operation) && !placedIndexes.has(i))) return 'an operation is missing';
-  if (points.some((point, i) => (point !== null) !== placedIndexes.has(i))) return 'points and order differ';
+  if (linearizationPoints.some((point, i) => (point !== null) !== placedIndexes.has(i)))
+    return 'points and order differ';
   const store = new Map<string, RegisterValue>();
   let now = -Infinity;
   for (const i of verdict.order) {
     const operation = history[i]!;
-    const [nextValue, ...results] = execute(operation, store.has(operation.key) ? store.get(operation.key)! : initial);
+    const [nextValue, ...results] = execute(
+      operation,
+      store.has(operation.key) ? store.get(operation.key)! : initialValue,
+    );
     if (isAnswered(operation) && !matchesResults(operation, results)) return 'the order gives another result';
-    if (points[i]! < now) return 'the points go back in time';
+    if (linearizationPoints[i]! < now) return 'the points go back in time';
     store.set(operation.key, nextValue);
-    now = points[i]!;
+    now = linearizationPoints[i]!;
   }
   return null;
 }

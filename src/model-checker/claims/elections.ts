@@ -1,6 +1,7 @@
 /**
  * Claims about elections. A claim says that a state is reachable or unreachable, and a search verifies it. `ghostState`
- * records the leader of each term and the longest log prefix that any commitIndex has covered.
+ * records the leader of each term and the longest log prefix that any commitIndex has covered. `bounds.term` is the
+ * highest term in which a server may start an election.
  */
 import { NOBODY } from '../../raft/index.ts';
 import { sharePrefix, electedIn, isLeading } from '../engine/predicates.ts';

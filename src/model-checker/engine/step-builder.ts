@@ -11,8 +11,8 @@ import type { ExactHash } from './storage/recent-hashes.ts';
 import type { RaftModel } from './types.ts';
 
 /**
- * A state is a row of part ids: the nodes, the ghost state, the budget, and one slot for each message that may be in
- * flight. An empty message slot holds `NO_PART`.
+ * A state is a row with the id of each of its parts: the servers (nodes), the ghost state, the budget, and one slot for
+ * each message that may be in flight. An empty message slot holds `NO_PART`.
  */
 export type StateRow = Int32Array;
 
@@ -21,7 +21,7 @@ export const NO_SLOT = -1;
 export class StepBuilder<Ghost> implements ExactHash {
   before: StateRow;
   readonly after: StateRow;
-  /** The exclusive or of the hashes of the parts in `after`. It is valid only after `computeHash`. */
+  /** The two halves of the state's hash, the exclusive or of its parts' hashes. Valid only after `computeHash`. */
   low = 0;
   high = 0;
   /** The step's events: at most a heartbeat, the request that it sends, and the reply. */
@@ -68,7 +68,7 @@ export class StepBuilder<Ghost> implements ExactHash {
     return false;
   }
 
-  /** Returns the id of the ghost state before the event, which `undo` needs. */
+  /** Applies one event at one server. Returns the id of the ghost state before the event, which `undo` needs. */
   apply(transition: NodeTransition): number {
     const { after, ghostSlot } = this;
     const ghostId = after[ghostSlot]!;
@@ -105,7 +105,10 @@ export class StepBuilder<Ghost> implements ExactHash {
     this.high ^= message.high;
   }
 
-  /** Returns `NO_SLOT` if the message is already in flight. It needs no second slot, because it can be duplicated. */
+  /**
+   * Returns the first empty message slot, or `NO_SLOT` if there is none or the message is already in flight. A second
+   * copy needs no slot, because the model can duplicate a message in flight.
+   */
   findFreeSlot({ id }: MessagePart): number {
     const { after } = this;
     let freeSlot = NO_SLOT;

@@ -18,6 +18,7 @@ import {
 import { type RuleNarrations, textFromFacts } from '../core/rule-templates.ts';
 import { rejectionSentence, type SentenceWriters, actionSentence } from '../core/sentence.ts';
 
+/** For each kind of event outcome at server `me`, a sentence made of the rule's id, a headline and a reason. */
 export const CANDIDATE_SENTENCES = {
   startsElection: (
     { term, waited: waitTime, isRepeat: isRetry, timeoutNowSender: previousLeader, followsPreVote: wonPreVote },
@@ -78,9 +79,10 @@ export const CANDIDATE_SENTENCES = {
 
 /**
  * The text for each rule id, built from the named values (facts) that the rule reported at server `me`. The fact
- * `outgoing` is reported only during joint consensus.
+ * `outgoing` is reported only during joint consensus, and is 1 if the votes were counted in C_old.
  */
 export const CANDIDATE_RULE_TEXT: RuleNarrations = {
+  // Election start
   'EL-1': {
     whenApplied: [
       ...textFromFacts(
@@ -98,12 +100,14 @@ export const CANDIDATE_RULE_TEXT: RuleNarrations = {
       ),
     ],
   },
+  // Randomized election timeout
   'EL-2': {
     whenApplied: textFromFacts(
       [],
       (me) => richText`${serverRef(me)} resets its election timer with a new timeout from the configured range.`,
     ),
   },
+  // Majority vote
   'EL-3': {
     whenApplied: [
       ...textFromFacts(
@@ -136,6 +140,7 @@ export const CANDIDATE_RULE_TEXT: RuleNarrations = {
     ),
     outcomesExplainedWhenDisabled: ['countsVote', 'becomesLeader'],
   },
+  // Election retry
   'EL-4': {
     whenApplied: textFromFacts(
       ['term', 'currentTerm'],
@@ -143,6 +148,7 @@ export const CANDIDATE_RULE_TEXT: RuleNarrations = {
         richText`${serverRef(me)} timed out before winning the election for term ${termRef(term)}, so it starts a new election in term ${termRef(currentTerm)}.`,
     ),
   },
+  // Leader initialization
   'EL-5': {
     whenApplied: textFromFacts(
       ['currentTerm', 'nextIndex'],
@@ -150,6 +156,7 @@ export const CANDIDATE_RULE_TEXT: RuleNarrations = {
         richText`As the new leader of term ${termRef(term)}, ${serverRef(me)} sets nextIndex to ${nextIndex} and matchIndex to 0 for every follower.`,
     ),
   },
+  // No-op entry
   'EL-6': {
     whenApplied: textFromFacts(
       ['index', 'term'],
@@ -157,6 +164,7 @@ export const CANDIDATE_RULE_TEXT: RuleNarrations = {
         richText`${serverRef(me)} begins term ${termRef(term)} by appending a no-op entry at index ${index}.`,
     ),
   },
+  // Leader hint reset
   'EL-8': {
     whenApplied: textFromFacts(
       ['leaderId', 'currentTerm'],

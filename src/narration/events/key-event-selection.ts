@@ -58,9 +58,9 @@ export function selectKeyEvents(events: readonly KeyEvent[], limit: number): rea
     const { row, headline } = event;
     if (isFault(row) || isElectionWin(row)) counts.clear();
     const kind = WEIGHT_BY_KIND.findIndex(([matches]) => matches(row));
-    const key = isViolation(row) ? headline : kind;
-    const count = (counts.get(key) ?? 0) + 1;
-    counts.set(key, count);
+    const repetitionKey = isViolation(row) ? headline : kind;
+    const count = (counts.get(repetitionKey) ?? 0) + 1;
+    counts.set(repetitionKey, count);
     const [, weight] = WEIGHT_BY_KIND[kind]!;
     return { event, importance: weight / count };
   });

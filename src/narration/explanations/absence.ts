@@ -77,8 +77,8 @@ function notCommitted(
   const {
     index,
     term,
-    copies,
-    needed,
+    copies: replicaCount,
+    needed: quorumSize,
     group,
     isOnEveryServer,
     safety,
@@ -88,12 +88,13 @@ function notCommitted(
     ownTermIndex,
   } = diagnosis;
   return {
-    // `safety` is set only for an entry from the starting logs. `blocker` is '' if nothing blocks the commit.
+    // `safety` says whether a future leader can overwrite the entry. It is set only for an entry that was in the
+    // logs at the start of the run, whose history is unknown. `blocker` is '' if nothing blocks the commit.
     headline: safety === undefined ? strings.notCommitted(index) : strings.entrySafetyTitle[safety](index),
     reasons: [
       ...(safety === undefined ? [] : strings.startingEntryNotes(safety)),
       // During joint consensus, `group` says whether the counts refer to C_old or C_new.
-      strings.replicaCount(index, term, copies, needed, group),
+      strings.replicaCount(index, term, replicaCount, quorumSize, group),
       ...(blocker === '' ? [] : strings.commitBlocker[blocker](term, leader, leaderTerm, ownTermIndex)),
       ...(isOnEveryServer && safety === undefined ? [strings.storedOnEveryServer] : []),
     ],
@@ -135,27 +136,30 @@ function compacted(
       ...(isLeader ? [strings.snapshotSentInstead(index)] : []),
     ],
     serverNotes: groupServerNotes(
-      missing.map((copy) => [copy.server, () => strings.missingReplyLabel(copy.because, server, copy.at - now)]),
+      missing.map((follower) => [
+        follower.server,
+        () => strings.missingReplyLabel(follower.because, server, follower.at - now),
+      ]),
     ),
   };
 }
 
 function transferInProgress(
-  { leader, to, at, missing }: DiagnosisOf<'transfersLeadership'>,
+  { leader, to: target, at: deadline, missing }: DiagnosisOf<'transfersLeadership'>,
   now: Micros,
   strings: ExplanationMessages,
 ): DiagnosisText {
   return {
     headline: strings.notAcceptingCommands(leader),
     reasons: [
-      strings.transferring(leader, to),
-      missing === null ? strings.sentTimeoutNow(leader, to) : strings.mustCatchUp(leader, to),
-      ...(at === Infinity ? [] : [strings.transferDeadline(leader, to, at - now)]),
+      strings.transferring(leader, target),
+      missing === null ? strings.sentTimeoutNow(leader, target) : strings.mustCatchUp(leader, target),
+      ...(deadline === Infinity ? [] : [strings.transferDeadline(leader, target, deadline - now)]),
     ],
     serverNotes:
       missing === null
         ? []
-        : [{ servers: [to], text: strings.missingReplyLabel(missing.because, leader, missing.at - now) }],
+        : [{ servers: [target], text: strings.missingReplyLabel(missing.because, leader, missing.at - now) }],
   };
 }
 
@@ -286,11 +290,11 @@ function noLeader(diagnosis: DiagnosisOf<'noLeader'>, now: Micros, strings: Expl
     checksQuorum,
     slowVoteRound,
     nextToTimeOut,
-    at,
+    at: nextTimeoutAt,
     isClockManual,
   } = diagnosis;
   // `maxConnected` is the largest number of running voters that one server reaches, including itself.
-  const shortfall =
+  const whyNoMajority =
     upCount === 0
       ? strings.noVoterUp
       : upCount < needed
@@ -300,7 +304,7 @@ function noLeader(diagnosis: DiagnosisOf<'noLeader'>, now: Micros, strings: Expl
     ? [strings.manualClockTimerNote]
     : nextToTimeOut === NOBODY
       ? []
-      : [strings.nextTimerToExpire(nextToTimeOut, at - now)];
+      : [strings.nextTimerToExpire(nextToTimeOut, nextTimeoutAt - now)];
   const mentionsStickiness = candidates.some(({ missing }) =>
     missing.some(({ because: reason }) => reason === 'leaderStickiness'),
   );
@@ -316,7 +320,7 @@ function noLeader(diagnosis: DiagnosisOf<'noLeader'>, now: Micros, strings: Expl
               slowVoteRound.maxElectionTimeout,
             ),
           ]),
-      ...(isUnwinnable(diagnosis) ? [strings.noServerCanWin(leader !== NOBODY, shortfall)] : []),
+      ...(isUnwinnable(diagnosis) ? [strings.noServerCanWin(leader !== NOBODY, whyNoMajority)] : []),
       ...groupCandidates(candidates).map((group) => strings.candidateVoteCounts(group)),
       // `stickyVoters` still hear from the leader, so they reject other candidates. `checksQuorum` says whether
       // CheckQuorum will make that leader step down.

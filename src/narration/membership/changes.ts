@@ -15,6 +15,8 @@ import { configurationName, oldOrNewLabel, disabledRuleNote } from '../core/phra
 import { type RuleNarrations, textFromFacts } from '../core/rule-templates.ts';
 import { rejectionSentence, type SentenceWriters, actionSentence } from '../core/sentence.ts';
 
+const LATEST_CONFIGURATION_RULE = 'MC-2';
+
 const namesOf = (ids: readonly ServerId[]): RichText => joinList(ids.map(serverRef), 'and');
 const hasOrHave = (ids: readonly ServerId[]): string => plural(ids.length, 'has', 'have');
 
@@ -24,6 +26,7 @@ const mustCatchUp = (targetIndex: Index): string =>
 const roundFinished = (round: number, targetIndex: Index): string =>
   `Catch-up round ${round}${targetIndex === 0 ? '' : `, which covered the log through entry ${targetIndex},`} finished within an election timeout`;
 
+/** For each kind of event outcome at server `me`, a sentence made of the rule's id, a headline and a reason. */
 export const MEMBERSHIP_SENTENCES = {
   delaysMembershipChange: ({ rule, index }, me) =>
     rejectionSentence(
@@ -74,12 +77,16 @@ export const MEMBERSHIP_SENTENCES = {
   learnsConfiguration: ({ index, configuration }, me) => {
     const deletionReason = richText`${serverRef(me)} has deleted the configuration entry that it was using.`;
     if (configuration.voters.length === 0)
-      return actionSentence('MC-2', richText`${serverRef(me)} no longer has a configuration`, deletionReason);
+      return actionSentence(
+        LATEST_CONFIGURATION_RULE,
+        richText`${serverRef(me)} no longer has a configuration`,
+        deletionReason,
+      );
     const name = configurationName(configuration);
     return index === 0
-      ? actionSentence('MC-2', richText`${serverRef(me)} falls back to ${name}`, deletionReason)
+      ? actionSentence(LATEST_CONFIGURATION_RULE, richText`${serverRef(me)} falls back to ${name}`, deletionReason)
       : actionSentence(
-          'MC-2',
+          LATEST_CONFIGURATION_RULE,
           richText`${serverRef(me)} learns about ${name}`,
           richText`Entry ${index} is now the latest configuration entry in ${serverRef(me)}’s log.`,
         );
@@ -110,6 +117,7 @@ const entryIsPending = (index: Index): RichText =>
 /** The text for each rule that a membership change can be waiting for. */
 export const CHANGE_WAITS: Readonly<ChangeWaits> = {
   ...TRANSFER_CHANGE_WAIT,
+  // One change at a time
   'MC-4': {
     reason: entryIsPending,
     status: () => 'The change is on hold until the leader knows that the previous change is committed.',
@@ -118,6 +126,7 @@ export const CHANGE_WAITS: Readonly<ChangeWaits> = {
       richText`Two concurrent membership changes could produce majorities that do not overlap.`,
     ],
   },
+  // Commit before reconfiguring
   'MC-5': {
     reason: () => richText`The leader’s commitIndex has not reached an entry from its current term.`,
     status: (leader) => `The change is on hold until S${leader}’s commitIndex reaches an entry from its current term.`,
@@ -128,6 +137,7 @@ export const CHANGE_WAITS: Readonly<ChangeWaits> = {
       richText`Until an entry from the current term is committed, an earlier leader’s unfinished membership change could still take effect.`,
     ],
   },
+  // New server catch-up
   'MC-7': {
     status: (_, servers) =>
       `The change is on hold until ${serverNames(servers)} ${hasOrHave(servers)} caught up with the leader’s log.`,
@@ -138,12 +148,14 @@ export const CHANGE_WAITS: Readonly<ChangeWaits> = {
       richText`A voter that is missing most of the log could delay every commit.`,
     ],
   },
+  // Joint consensus
   'JC-1': {
     hasStarted: true,
     explanation: ({ index }) => [
       richText`Entry ${index} contains C_old,new, so it needs a majority of both the old and the new configuration. Once that entry is committed, the leader appends C_new.`,
     ],
   },
+  // Commit under the new configuration
   'MC-3': { hasStarted: true, explanation: ({ index }) => [entryIsPending(index)] },
   noLeader: {
     hasStarted: true,
@@ -163,6 +175,7 @@ interface PendingChange {
 export const pendingChangeStatus = ({ leader, waitsFor, catchUp }: PendingChange): string =>
   waitsFor === null ? '' : CHANGE_WAITS[waitsFor].status(leader, catchUp?.servers ?? []);
 
+/** Facts are numbers, so `isOldConfiguration` is 1 for C_old and 0 for C_new. */
 const tooFewAgree = (agreedCount: number, total: number, isOldConfiguration: number): RichText =>
   richText`Only ${agreedCount} of the ${total} servers in the ${oldOrNewLabel(isOldConfiguration)} configuration ${agreedCount === 1 ? 'agrees' : 'agree'}`;
 
@@ -171,6 +184,7 @@ const tooFewAgree = (agreedCount: number, total: number, isOldConfiguration: num
  * `outgoing` is reported only during joint consensus.
  */
 export const MEMBERSHIP_RULE_TEXT: RuleNarrations = {
+  // Single-server change
   'MC-1': {
     whenApplied: textFromFacts(
       ['index'],
@@ -184,6 +198,7 @@ export const MEMBERSHIP_RULE_TEXT: RuleNarrations = {
     ),
     outcomesExplainedWhenDisabled: ['appendsConfiguration'],
   },
+  // One change at a time
   'MC-4': {
     whenRejected: textFromFacts(
       ['index', 'commitIndex'],
@@ -197,6 +212,7 @@ export const MEMBERSHIP_RULE_TEXT: RuleNarrations = {
     ),
     outcomesExplainedWhenDisabled: ['appendsConfiguration'],
   },
+  // Commit before reconfiguring
   'MC-5': {
     whenRejected: textFromFacts(
       ['currentTerm', 'commitIndex'],
@@ -210,6 +226,7 @@ export const MEMBERSHIP_RULE_TEXT: RuleNarrations = {
     ),
     outcomesExplainedWhenDisabled: ['appendsConfiguration'],
   },
+  // Membership change requests
   'MC-6': {
     whenApplied: textFromFacts(
       [],
@@ -223,6 +240,7 @@ export const MEMBERSHIP_RULE_TEXT: RuleNarrations = {
           : richText`${serverRef(me)} is a follower of ${serverRef(leader)}, so it rejects the membership change.`,
     ),
   },
+  // New server catch-up
   'MC-7': {
     whenApplied: textFromFacts(
       ['round', 'upTo'],
@@ -253,6 +271,7 @@ export const MEMBERSHIP_RULE_TEXT: RuleNarrations = {
     ),
     outcomesExplainedWhenDisabled: ['appendsConfiguration'],
   },
+  // Server removal
   'MC-8': {
     whenRejected: textFromFacts(
       ['server'],
@@ -270,6 +289,7 @@ export const MEMBERSHIP_RULE_TEXT: RuleNarrations = {
     ),
     outcomesExplainedWhenDisabled: ['stepsDownAfterRemoval'],
   },
+  // Removed leader
   'MC-9': {
     whenApplied: textFromFacts(
       ['index'],
@@ -290,6 +310,7 @@ export const MEMBERSHIP_RULE_TEXT: RuleNarrations = {
       'checksQuorum',
     ],
   },
+  // Joint consensus
   'JC-1': {
     whenApplied: textFromFacts(
       ['index'],
@@ -320,12 +341,14 @@ export const MEMBERSHIP_RULE_TEXT: RuleNarrations = {
       'stepsDownWithoutQuorum',
     ],
   },
+  // Transition to the new configuration
   'JC-2': {
     whenApplied: textFromFacts(
       ['index'],
       (me, index) => richText`C_old,new is committed, so ${serverRef(me)} appends C_new as entry ${index}.`,
     ),
   },
+  // Roles in joint consensus
   'JC-3': {
     whenDisabled: textFromFacts(
       ['agreed', 'of', 'outgoing'],
@@ -341,6 +364,7 @@ export const MEMBERSHIP_RULE_TEXT: RuleNarrations = {
       'checksQuorum',
     ],
   },
+  // Learners
   'LN-1': {
     whenRejected: textFromFacts(
       [],

@@ -30,8 +30,8 @@ export function sampleEvenly(
 }
 
 /**
- * Returns the first position from `from` on at which `predicate` is false, or `to` if there is none. The list must be
- * sorted by it.
+ * Returns the first position from `from` on at which `predicate` is false, or `to` if there is none. All positions at
+ * which it is true must come before those at which it is false.
  */
 export function partitionPoint(from: number, to: number, predicate: (position: number) => boolean): number {
   let low = from;

@@ -1,4 +1,7 @@
-/** A small implementation of Figure 2 for testing the harness. It has switchable bugs and harmless variations. */
+/**
+ * A small implementation of Figure 2 with switchable bugs and harmless variations. It is used to test the harness that
+ * drives a Raft implementation in lockstep: the harness gives a server one input at a time and reads its output.
+ */
 import type {
   JsonValue,
   LockstepCluster,
@@ -34,6 +37,7 @@ export type Bug =
   | 'heartbeatsStop'
   | 'neverBacktracks'
   | 'appliesTwice'
+  // The leader sends another AppendEntries after every reply, even to a follower that is up to date.
   | 'answersEveryReply';
 
 export type Variation =
@@ -41,6 +45,7 @@ export type Variation =
   | 'replicatesOnlyWithHeartbeats'
   | 'oneEntryPerMessage'
   | 'emptyHeartbeats'
+  // A candidate gets its own vote by sending RequestVote to itself.
   | 'votesByMessage'
   | 'leaderPersistsAtCommit'
   | 'lowersCommitIndex'

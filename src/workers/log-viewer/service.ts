@@ -1,6 +1,6 @@
 /**
  * The methods of the worker that reads log files. An observation is what one line of a log file says about one server,
- * and a history is a list of client operations.
+ * and a history is a list of client operations. The parameters `run` and `history` are indexes into the analysis.
  */
 import type { LogAnalysis } from '../../log-analysis/analysis.ts';
 import { type CheckedHistory, prepareHistory } from '../history-check/checked-history.ts';
@@ -14,11 +14,11 @@ import { listLeaderChanges, reportRun } from './reports.ts';
 import { readSourceLines } from './source-lines.ts';
 
 export function createLogViewerService(): RpcCall<LogViewerApi> {
-  let steps: AsyncGenerator<ReadingStep, ReadingStep>;
+  let readingSteps: AsyncGenerator<ReadingStep, ReadingStep>;
   let analysis: LogAnalysis;
   const checkedHistories: CheckedHistory[] = [];
 
-  const continueReading = async (): Promise<ReadingStep> => (await steps.next()).value;
+  const continueReading = async (): Promise<ReadingStep> => (await readingSteps.next()).value;
 
   function getCheckedHistory(index: number): CheckedHistory {
     const { history, verdict, initialValue } = analysis.histories[index]!;
@@ -28,7 +28,7 @@ export function createLogViewerService(): RpcCall<LogViewerApi> {
   const handle = createRpcHandler<LogViewerApi>({
     ...createRunQueries((run) => analysis.runs[run]!),
     startReading({ files }) {
-      steps = readFiles(files, (result) => (analysis = result));
+      readingSteps = readFiles(files, (result) => (analysis = result));
       return continueReading();
     },
     continueReading,
@@ -51,6 +51,6 @@ export function createLogViewerService(): RpcCall<LogViewerApi> {
       return observationsByLine;
     },
   });
-  // Any text in a reply may come from the log.
+  // Any text in a reply may come from the log file, so replace its control characters.
   return async (request) => replaceControls(await handle(request));
 }

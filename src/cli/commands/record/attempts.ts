@@ -1,4 +1,7 @@
-/** Runs a student's Go tests, with the recorder compiled in, once or repeatedly, and keeps the output of one run. */
+/**
+ * Runs the Go tests of a student's Raft implementation (the lab) once or repeatedly, and keeps the output of one run.
+ * The recorder is our code that is compiled into the tests and prints each Raft event as a line of JSON.
+ */
 import { copyFileSync, createWriteStream, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
@@ -33,8 +36,9 @@ function splitLine(line: string): { labText: string | null; eventLine: string | 
 function echoLine(line: string, terminal: Terminal): void {
   const { labText, eventLine } = splitLine(line);
   if (labText !== null) terminal.out(removeTerminalCodes(labText).replaceAll('\t', '    '));
-  const blocked = BLOCKED_EVENT.exec(eventLine ?? '')?.[1];
-  if (blocked !== undefined) terminal.err(`${blocked} If the test hangs, press Ctrl+C to see the report.`);
+  const blockedMessage = BLOCKED_EVENT.exec(eventLine ?? '')?.[1];
+  if (blockedMessage !== undefined)
+    terminal.err(`${blockedMessage} If the test hangs, press Ctrl+C to see the report.`);
 }
 
 /** Marks any `RAFT {...}` line that the student's own code prints, so that it isn't read as one of the recorder's. */
@@ -45,6 +49,7 @@ function toRecordedText(line: string): string {
   return eventLine === null ? markedText : `${markedText}${eventLine}\n`;
 }
 
+/** Runs the tests once, writes their output to `path`, and returns whether they passed. */
 async function recordTo(
   path: string,
   isCompressed: boolean,
@@ -74,15 +79,15 @@ export async function recordAttempts(run: GoTestRun, options: AttemptOptions, te
   const stopSignal = AbortSignal.any([run.stopSignal, stopOthers.signal]);
   const pathOf = (attempt: number): string => join(run.tempFolder, `attempt-${attempt}`);
   const abortedAttempts: number[] = [];
-  let [startedCount, passed] = [0, 0];
+  let [startedCount, passedCount] = [0, 0];
   let hasStartedCluster = false;
   let failedAttempt: number | undefined;
   let lastPassedAttempt: number | undefined;
   const showProgress = (): void =>
-    terminal.progress(`${passed} of ${maxAttempts} runs passed, ${startedCount - passed} running`);
+    terminal.progress(`${passedCount} of ${maxAttempts} runs passed, ${startedCount - passedCount} running`);
 
   async function runRemainingAttempts(): Promise<void> {
-    while (startedCount < maxAttempts && !stopSignal.aborted && (hasStartedCluster || passed === 0)) {
+    while (startedCount < maxAttempts && !stopSignal.aborted && (hasStartedCluster || passedCount === 0)) {
       const attempt = ++startedCount;
       if (maxAttempts > 1) showProgress();
       const onLine = (line: string): void => {
@@ -92,7 +97,7 @@ export async function recordAttempts(run: GoTestRun, options: AttemptOptions, te
       if (await recordTo(pathOf(attempt), outPath.endsWith('.gz'), { ...run, stopSignal }, onLine)) {
         if (lastPassedAttempt !== undefined) rmSync(pathOf(lastPassedAttempt));
         lastPassedAttempt = attempt;
-        passed++;
+        passedCount++;
       } else if (stopSignal.aborted) abortedAttempts.push(attempt);
       else {
         failedAttempt = attempt;
@@ -109,12 +114,14 @@ export async function recordAttempts(run: GoTestRun, options: AttemptOptions, te
         : 'No test started a cluster, so nothing was recorded. Check the pattern after -run.',
     );
   if (maxAttempts > 1) {
-    const passes = `${pluralize(passed, 'run', 'runs')} passed.`;
-    terminal.out(failedAttempt === undefined ? passes : `Run ${failedAttempt} of ${maxAttempts} failed, and ${passes}`);
+    const passedText = `${pluralize(passedCount, 'run', 'runs')} passed.`;
+    terminal.out(
+      failedAttempt === undefined ? passedText : `Run ${failedAttempt} of ${maxAttempts} failed, and ${passedText}`,
+    );
   }
   copyFileSync(
     pathOf(failedAttempt ?? (abortedAttempts.length > 0 ? Math.min(...abortedAttempts) : lastPassedAttempt!)),
     outPath,
   );
-  return passed === maxAttempts;
+  return passedCount === maxAttempts;
 }

@@ -3,10 +3,11 @@
  */
 import type { WebSocket } from 'ws';
 
-/** A client that lets this much pile up is disconnected. It gets the current state when it reconnects. */
+/** A client that lets this much unsent data pile up is disconnected. It gets the current state when it reconnects. */
 const MAX_UNSENT_BYTES = 1_000_000;
 
 export interface RateLimit {
+  /** The sustained number of messages per second, and the number that may arrive all at the same time. */
   readonly perSecond: number;
   readonly burst: number;
 }

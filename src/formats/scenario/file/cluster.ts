@@ -83,7 +83,7 @@ export function writeCluster({ simulatorVersion, seed, clock, options, initial }
   const changedOptions = Object.entries(otherOptions).filter(
     ([name, value]) => defaults.options[name as 'noop'] !== value,
   );
-  // The reader turns on the options that the read mode requires, so write them explicitly if they are off.
+  // `readCluster` turns on the options that the read mode requires, so write them explicitly if they are off.
   const impliedOptions = Object.keys(optionsRequiredBy(options.readMode ?? DEFAULT_READ_MODE)).map(
     (id) => [id, false] as const,
   );

@@ -1,6 +1,6 @@
 /**
- * Reads that wait at a server, and the heartbeat rounds of ReadIndex (diss. §6.4). It refers to rule RI-2 (the leader
- * records commitIndex as the readIndex).
+ * Describes what an event did (its outcomes) to the reads that wait at a server, including the heartbeat rounds of
+ * ReadIndex (diss. §6.4).
  */
 import { waitingReadsOf, READ_INDEX_RULES } from '../../../raft/clients/read-index.ts';
 import { isLeaseRead } from '../../../raft/clients/reads.ts';
@@ -16,6 +16,11 @@ import { didRuleTakeEffect, senderFactReader } from '../core/rule-context.ts';
 import type { EventOutcome } from '../outcome.ts';
 import { leaseOutcomes, noLeaseReasonOf } from './leases.ts';
 
+const RECORD_READ_INDEX_RULE = 'RI-2';
+const CONFIRM_LEADERSHIP_RULE = 'RI-3';
+const FOLLOWER_READ_RULE = 'RI-5';
+const NO_CLIENT = 0;
+
 /**
  * A read's `waitsFor` says what it is waiting for: the leader's readIndex, a commit in the leader's term, a heartbeat
  * round, or the state machine.
@@ -30,7 +35,7 @@ export function pendingReadOutcomes(event: SimEvent, before: Server, after: Serv
 }
 
 /**
- * A follower ignores a readIndex that no read is waiting for (rule RI-5). Otherwise the read's own outcome describes
+ * A follower ignores a readIndex that no read is waiting for. Otherwise the read's own outcome describes
  * the event.
  */
 export function readIndexResponseOutcomes(
@@ -40,7 +45,7 @@ export function readIndexResponseOutcomes(
   const isAwaited = waitingReadsOf(before).some(
     ({ request, waitsFor }) => request === response.request && waitsFor === 'leader',
   );
-  return isAwaited ? [] : [{ what: 'ignores', from, rule: 'RI-5', facts: {} }];
+  return isAwaited ? [] : [{ what: 'ignores', from, rule: FOLLOWER_READ_RULE, facts: {} }];
 }
 
 /** Describes a read that started waiting or changed phase. If several did, only the last is described. */
@@ -48,7 +53,7 @@ function waitingReadOutcomes(event: SimEvent, before: Server, after: Server): Ev
   const read = waitingReadsOf(after).findLast((waitingRead) => !waitingReadsOf(before).includes(waitingRead));
   if (read === undefined) return [];
   const { request: _, ...waitFields } = read;
-  const client = event.envelope === null ? 0 : clientOfEnvelope(event.envelope);
+  const client = event.envelope === null ? NO_CLIENT : clientOfEnvelope(event.envelope);
   return [
     {
       what: 'queuesRead',
@@ -65,7 +70,11 @@ function heartbeatResponseOutcomes(event: SimEvent, after: Server): EventOutcome
   const read = waitingReadsOf(after).find(({ waitsFor }) => waitsFor === 'round');
   if (read === undefined || envelope?.body.type !== 'AppendEntriesResponse') return [];
   const { term, round = 0 } = envelope.body;
-  if (term !== after.persistent.currentTerm || didRuleTakeEffect(event, 'RI-2') || didRuleTakeEffect(event, 'RI-3'))
+  if (
+    term !== after.persistent.currentTerm ||
+    didRuleTakeEffect(event, RECORD_READ_INDEX_RULE) ||
+    didRuleTakeEffect(event, CONFIRM_LEADERSHIP_RULE)
+  )
     return [];
   const { agreedCount: responseCount, needed } = countRoundAcks(after, read.round, options);
   return [
@@ -94,11 +103,12 @@ function followerReplyOutcomes(event: SimEvent, before: Server, after: Server): 
       return {
         what: 'repliesToReadIndexRequest',
         follower,
-        readIndex: didRuleTakeEffect(event, 'RI-3') ? savedIndex : null,
+        readIndex: didRuleTakeEffect(event, CONFIRM_LEADERSHIP_RULE) ? savedIndex : null,
       };
     });
 }
 
+/** Returns the ReadIndex request that the event delivers, if any, as a read that has just begun to wait. */
 function readIndexRequestIn({ envelope }: SimEvent): WaitingRead[] {
   if (envelope?.body.type !== 'ReadIndexRequest') return [];
   return [{ request: envelope.body.request, follower: envelope.from, waitsFor: 'commit', readIndex: 0, round: 0 }];
@@ -109,21 +119,24 @@ export const READ_FACT_READERS: RuleReaders = {
   // A read waits for a commit in the leader's term.
   'RI-1': {
     findViolation: (context) => {
-      if (!didRuleTakeEffect(context, 'RI-2') && !context.firedRules.some(isLeaseRead)) return undefined;
+      if (!didRuleTakeEffect(context, RECORD_READ_INDEX_RULE) && !context.firedRules.some(isLeaseRead))
+        return undefined;
       const { currentTerm, log } = context.after.persistent;
       return READ_INDEX_RULES.hasCommittedInCurrentTerm(currentTerm, termAt(log, context.after.volatile.commitIndex))
         ? undefined
         : { currentTerm };
     },
+    // A read that has to wait is explained by the event in which the server won its election.
     rejectionDependsOn: () => 'election',
   },
   // A majority confirms the leader in a new heartbeat round.
-  'RI-3': {
+  [CONFIRM_LEADERSHIP_RULE]: {
     findViolation: (context, { heard: responseCount = 0, needed = 0 }) =>
-      didRuleTakeEffect(context, 'RI-3') && !READ_INDEX_RULES.isLeadershipConfirmed(responseCount, needed)
+      didRuleTakeEffect(context, CONFIRM_LEADERSHIP_RULE) &&
+      !READ_INDEX_RULES.isLeadershipConfirmed(responseCount, needed)
         ? { needed }
         : undefined,
   },
   // A follower asks the leader for a readIndex.
-  'RI-5': { rejected: senderFactReader('follower') },
+  [FOLLOWER_READ_RULE]: { rejected: senderFactReader('follower') },
 };

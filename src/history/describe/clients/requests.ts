@@ -20,6 +20,7 @@ export const REQUEST_FACT_READERS: RuleReaders = {
   // The leader appends a client's command.
   'LR-1': {
     tookEffect: newestEntryFacts,
+    // A rejection is explained by the event that last changed the server's role.
     rejectionDependsOn: () => 'role',
   },
   // The leader responds after it has applied the command.

@@ -1,6 +1,7 @@
 /**
- * Compares the printed state with the RPCs. The function that prints it was guessed or written by hand, so it can be
- * wrong. A position, including an RPC's `sentAt`, is an index into the cluster's parsed log lines (observations).
+ * Compares the server state that a Raft implementation printed with the RPCs in the same log file. The function that
+ * prints the state was guessed or written by hand, so it can be wrong.
+ * A position, including an RPC's `sentAt`, is an index into the cluster's parsed log lines (observations).
  */
 import type { LinePosition } from '../../observation.ts';
 import { lastIndexOf, termIn } from '../../observed-log.ts';
@@ -19,13 +20,13 @@ export interface Disagreement extends LinePosition {
 
 interface Tally {
   agreements: number;
-  count: number;
+  comparisonCount: number;
   firstDisagreement?: Disagreement;
 }
 
 /**
  * Bugs in Raft also make a term, a role or a vote disagree with an RPC now and then, and a leader may send less than
- * its commitIndex. So for these, most comparisons must disagree. Otherwise one is enough.
+ * its commitIndex. So these are reported only if most comparisons disagree. For the rest, one disagreement is enough.
  */
 const COMPARISONS = {
   term: { field: 'term', mustMostlyDisagree: true },
@@ -37,7 +38,7 @@ const COMPARISONS = {
   highCommitIndex: { field: 'commitIndex', mustMostlyDisagree: true },
 } as const;
 
-/** `problem` continues a sentence about the server. */
+/** Tallies one comparison. `problem` returns the words after the server's name, such as "sends prevLogIndex 12". */
 type Compare = (comparison: keyof typeof COMPARISONS, agrees: boolean, problem: () => string) => void;
 
 export function findDisagreements(clusters: readonly Cluster[]): Disagreement[] {
@@ -48,10 +49,10 @@ export function findDisagreements(clusters: readonly Cluster[]): Disagreement[] 
     const compareAt =
       (position: number): Compare =>
       (comparison, agrees, problem) => {
-        if (!tallies.has(comparison)) tallies.set(comparison, { agreements: 0, count: 0 });
+        if (!tallies.has(comparison)) tallies.set(comparison, { agreements: 0, comparisonCount: 0 });
         const tally = tallies.get(comparison)!;
         const { file, line, server } = observations[position]!;
-        tally.count++;
+        tally.comparisonCount++;
         if (agrees) tally.agreements++;
         else
           tally.firstDisagreement ??= {
@@ -76,11 +77,12 @@ export function findDisagreements(clusters: readonly Cluster[]): Disagreement[] 
       compareAt(rpc.repliedAt!)('vote', votes.includes(rpc.from), problem);
     }
   }
-  const disagreements = [...tallies].flatMap(([comparison, { agreements, count, firstDisagreement }]) =>
-    firstDisagreement !== undefined && (!COMPARISONS[comparison].mustMostlyDisagree || agreements * 2 < count)
+  const disagreements = [...tallies].flatMap(([comparison, { agreements, comparisonCount, firstDisagreement }]) =>
+    firstDisagreement !== undefined && (!COMPARISONS[comparison].mustMostlyDisagree || agreements * 2 < comparisonCount)
       ? [firstDisagreement]
       : [],
   );
+  // Keep only the first disagreement for each field.
   return disagreements.filter((found) => found === disagreements.find(({ field }) => field === found.field));
 }
 
@@ -110,7 +112,7 @@ function compareRequest(rpc: ObservedRpc, before: ServerState, after: ServerStat
   compare('highCommitIndex', leaderCommit >= Math.min(first.commitIndex, last.commitIndex), problem);
 }
 
-/** A snapshot index that is too high shows only here: the log grows past the end of the request. */
+/** Detects a printed snapshot index that is too high: the receiver's log then seems to grow past the request's end. */
 function compareAppend(rpc: ObservedRpc, states: readonly ServerState[], compare: Compare): void {
   const changedStateIndex = states.findIndex((state) => state.rpc === rpc);
   const [before, after] = [states[changedStateIndex - 1]?.log, states[changedStateIndex]?.log];
@@ -134,8 +136,9 @@ function findLogProblem(rpc: ObservedRpc, { log }: ServerState): string | null {
 }
 
 /**
- * Compares only a compacted log. AppendEntries shows whether any other is read correctly, and then a wrong lastLogIndex
- * is a bug in Raft. Some implementations send the length of the log, which is harmless if all servers do.
+ * Compares RequestVote's lastLogIndex with the candidate's log, but only if that log is compacted. An uncompacted log
+ * is already compared with AppendEntries, so a mismatch here would be a bug in Raft and not in the printed state.
+ * Some implementations send the length of the log, which is harmless if all servers do.
  */
 function compareLastLogIndex({ logIndex }: ObservedRpc, [state]: readonly ServerState[], compare: Compare): void {
   const log = state?.role === 'candidate' ? state.log : undefined;

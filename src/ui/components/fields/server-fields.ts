@@ -3,12 +3,12 @@ import type { FocusField } from '../../../formats/focus.ts';
 import { pluralize, serverSet, shortServerSet } from '../../../narration/index.ts';
 import type { KeyValues, ServerState } from '../../../workers/simulation/frame/types.ts';
 import type { Scene } from '../../../workers/simulation/scene/types.ts';
-import type { ServerId } from '../../../raft/core/types.ts';
+import { NOBODY, type ServerId } from '../../../raft/core/types.ts';
 import { shortConfiguration } from '../../geometry/logs/cells.ts';
 import { pendingReadsTexts } from '../pending-reads.ts';
 import { configurationName } from '../quorum/configuration-names.ts';
 
-/** The election timer has no value to print. Pictures draw it as a ring or a bar. */
+/** The fields that can be shown as text. Pictures draw the election timer as a ring or a bar instead. */
 export type PrintedField = Exclude<FocusField, 'electionTimer'>;
 
 /** The parts of the cluster that a field's value may depend on, besides the server itself. */
@@ -31,7 +31,10 @@ interface ServerField {
   readonly texts: (server: ServerState, context: FieldContext) => readonly string[];
   /** A `variableRow` is added to the field's `storage` group. A `custom` field has its own component in Details. */
   readonly inDetails: 'variableRow' | 'custom';
-  /** A pointer needs a value that is a log index. It becomes a column if the rows are too short for its label. */
+  /**
+   * How a picture of the logs shows the field. A `PointerShape` needs a value that is a log index, and is replaced by
+   * a column of text if the rows are too short for its label.
+   */
   readonly inLogsPicture: PointerShape | 'column' | 'partOfLog';
   readonly inClusterPicture: 'always' | 'unlessEmpty';
   /** The view that shows the field if a picture has both the cluster and the logs. */
@@ -142,7 +145,7 @@ export const SERVER_FIELDS: Readonly<Record<PrintedField, ServerField>> = {
   },
 };
 
-export const votedForText = (votedFor: number): string => (votedFor === 0 ? EMPTY_TEXTS.none : `S${votedFor}`);
+export const votedForText = (votedFor: number): string => (votedFor === NOBODY ? EMPTY_TEXTS.none : `S${votedFor}`);
 
 function leaderIndexTexts(variable: 'nextIndex' | 'matchIndex'): ServerField['texts'] {
   return (server, { leader }) => {
@@ -151,7 +154,7 @@ function leaderIndexTexts(variable: 'nextIndex' | 'matchIndex'): ServerField['te
   };
 }
 
-/** During a membership change, the list of voters gets the name that the quorum tally uses for it. */
+/** During a membership change, the list of voters gets a name, such as C_old, in front of it. */
 function configurationTexts({ id }: ServerState, { membership, nameVoters = shortServerSet }: FieldContext): string[] {
   const name = configurationName(membership, id);
   const { voters = [], outgoing = [] } =
@@ -170,8 +173,8 @@ export function storeTexts(store: KeyValues, size: number): string[] {
   if (size === 0) return [EMPTY_TEXTS.empty];
   const pairs = store.map((pair) => pair.join('='));
   const lists = pairs.map((_, omitted) => {
-    const shown = pairs.slice(0, pairs.length - omitted);
-    return shown.join(', ') + (shown.length < size ? ` and ${size - shown.length} more` : '');
+    const listedPairs = pairs.slice(0, pairs.length - omitted);
+    return listedPairs.join(', ') + (listedPairs.length < size ? ` and ${size - listedPairs.length} more` : '');
   });
   return [...lists, pluralize(size, 'key', 'keys')];
 }
@@ -187,6 +190,7 @@ function sessionTexts({ sessions }: ServerState): string[] {
   const count = pluralize(sessions.count, 'session', 'sessions');
   if (sessions.newest.length < sessions.count) return [count];
   const descriptions = sessions.newest.map(({ client, clientId, sequenceNum, response }) => {
+    // `client` is 0 until a client has learned the session's id.
     const owner = client === 0 ? `Session ${clientId}` : `C${client}`;
     return sequenceNum === 0 ? `${owner}: no command yet` : `${owner}: command ${sequenceNum} returned ${response}`;
   });

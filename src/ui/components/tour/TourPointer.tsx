@@ -3,12 +3,13 @@ import { useStore } from '../../store/index.ts';
 import styles from './TourPointer.module.css';
 import { selectTourTargets } from './targets.ts';
 
-/** The space between the ring and its target, and the least space between the ring and the window's edge, in pixels. */
-const GAP = 3;
-const MARGIN = 2;
+/** In pixels. */
+const GAP_TO_TARGET = 3;
+const MIN_GAP_TO_WINDOW_EDGE = 2;
 
 /** Draws a ring around the control that a step of the guided tour names. Screen readers get the step's text instead. */
 export function TourPointer() {
+  // The CSS selectors of the possible targets, one per line, or '' if there is nothing to point at.
   const selectors = useStore(selectTourTargets);
   const ring = useRef<HTMLDivElement>(null);
   useEffect(() => {
@@ -37,9 +38,9 @@ function findVisibleBox(selectors: readonly string[]): DOMRect | undefined {
 function placeRing(ring: HTMLElement, box: DOMRect | undefined): void {
   ring.toggleAttribute('hidden', box === undefined);
   if (box === undefined) return;
-  const left = Math.max(MARGIN, box.left - GAP);
-  const top = Math.max(MARGIN, box.top - GAP);
-  const width = Math.min(window.innerWidth - MARGIN, box.right + GAP) - left;
-  const height = Math.min(window.innerHeight - MARGIN, box.bottom + GAP) - top;
+  const left = Math.max(MIN_GAP_TO_WINDOW_EDGE, box.left - GAP_TO_TARGET);
+  const top = Math.max(MIN_GAP_TO_WINDOW_EDGE, box.top - GAP_TO_TARGET);
+  const width = Math.min(window.innerWidth - MIN_GAP_TO_WINDOW_EDGE, box.right + GAP_TO_TARGET) - left;
+  const height = Math.min(window.innerHeight - MIN_GAP_TO_WINDOW_EDGE, box.bottom + GAP_TO_TARGET) - top;
   Object.assign(ring.style, { left: `${left}px`, top: `${top}px`, width: `${width}px`, height: `${height}px` });
 }

@@ -9,9 +9,9 @@ export const spansOverlap = (a: Span, b: Span): boolean => a.left < b.right && b
 
 /** Drops each span that overlaps an earlier one that was kept. */
 export function dropOverlappingSpans<Item extends Span>(items: readonly Item[]): Item[] {
-  const kept: Item[] = [];
-  for (const item of items) if (!kept.some((other) => spansOverlap(item, other))) kept.push(item);
-  return kept;
+  const keptSpans: Item[] = [];
+  for (const item of items) if (!keptSpans.some((other) => spansOverlap(item, other))) keptSpans.push(item);
+  return keptSpans;
 }
 
 const FLAG_GAP = 3;

@@ -1,4 +1,6 @@
-/** Places the glyphs and labels of the space-time diagram without overlaps. Earlier items have priority. */
+/**
+ * Places the message icons (glyphs) and labels of the space-time diagram without overlaps. Earlier items have priority.
+ */
 import { boxesOverlap, pointBetween, boxContains, distance, type Box, type Point } from '../plane.ts';
 import type { PlacedStroke } from './strokes.ts';
 import { textWidth } from '../text-width.ts';
@@ -33,11 +35,11 @@ export interface LabelRequest {
 
 /** A line has no room for a glyph if it is shorter than this multiple of half the glyph's height. */
 const MIN_LINE_LENGTH_FACTOR = 3.4;
-const GAP = 4;
+const SHAPE_TO_LABEL_GAP = 4;
 
 /**
- * Places a glyph at the midpoint of each message's line, or at its current position if it hasn't come that far. `playheadX`
- * is the x of the playhead. The glyphs' boxes are added to `occupiedBoxes`.
+ * Places a glyph at the midpoint of each message's line, or at its current position if it hasn't come that far.
+ * `playheadX` is the x of the current time. The glyphs' boxes are added to `occupiedBoxes`.
  */
 export function placeGlyphs(
   strokes: readonly PlacedStroke[],
@@ -77,7 +79,8 @@ export function placeDiagramLabels(
   { fontSize, occupiedBoxes, lifelines, frame }: LabelArea,
 ): readonly (LabelPosition | null)[] {
   return requests.map((request) => {
-    const width = textWidth(request.text, fontSize, true);
+    const isBold = true;
+    const width = textWidth(request.text, fontSize, isBold);
     for (const position of candidatePositions(request, fontSize)) {
       const box = boxOf(position, width, fontSize);
       if (!boxContains(frame, box)) continue;
@@ -98,14 +101,14 @@ export const FLAG_GAP = 5;
  */
 export function chooseUnobstructedFlags(
   flags: readonly (Point & { readonly text: string })[],
-  size: number,
+  fontSize: number,
   occupiedBoxes: readonly Box[],
 ): readonly boolean[] {
   return flags.map(({ x, y, text }, i) => {
     if (text === '') return false;
-    const box = boxOf({ x: x + FLAG_GAP, y, anchor: 'start' }, textWidth(text, size), size);
-    const isCrossed = flags.slice(i + 1).some((later) => later.y === y && later.x < box.right);
-    return !isCrossed && !occupiedBoxes.some((other) => boxesOverlap(box, other));
+    const box = boxOf({ x: x + FLAG_GAP, y, anchor: 'start' }, textWidth(text, fontSize), fontSize);
+    const overlapsLaterFlag = flags.slice(i + 1).some((later) => later.y === y && later.x < box.right);
+    return !overlapsLaterFlag && !occupiedBoxes.some((other) => boxesOverlap(box, other));
   });
 }
 
@@ -115,13 +118,17 @@ export function chooseUnobstructedFlags(
  */
 function candidatePositions(
   { at: { x, y }, shapeRadius, slope, verticalClearance = shapeRadius, prefersRight = false }: LabelRequest,
-  size: number,
+  fontSize: number,
 ): readonly LabelPosition[] {
-  const [left, right] = [x - shapeRadius - GAP, x + shapeRadius + GAP];
+  const [left, right] = [x - shapeRadius - SHAPE_TO_LABEL_GAP, x + shapeRadius + SHAPE_TO_LABEL_GAP];
   const upperY = y - (slope === 0 ? verticalClearance + 5 : 2);
-  const lowerY = y + (slope === 0 ? verticalClearance + size : 2 + size * 0.7);
-  const above: LabelPosition = { x, y: y - Math.max(shapeRadius, verticalClearance) - GAP - 2, anchor: 'middle' };
-  const below: LabelPosition = { x, y: y + Math.max(shapeRadius, verticalClearance) + size, anchor: 'middle' };
+  const lowerY = y + (slope === 0 ? verticalClearance + fontSize : 2 + fontSize * 0.7);
+  const above: LabelPosition = {
+    x,
+    y: y - Math.max(shapeRadius, verticalClearance) - SHAPE_TO_LABEL_GAP - 2,
+    anchor: 'middle',
+  };
+  const below: LabelPosition = { x, y: y + Math.max(shapeRadius, verticalClearance) + fontSize, anchor: 'middle' };
   const upperLeft: LabelPosition = { x: left, y: upperY, anchor: 'end' };
   const upperRight: LabelPosition = { x: right, y: upperY, anchor: 'start' };
   const lowerLeft: LabelPosition = { x: left, y: lowerY, anchor: 'end' };
@@ -138,7 +145,7 @@ export const boxAround = ({ x, y }: Point, radius: number): Box => ({
   bottom: y + radius,
 });
 
-function boxOf({ x, y, anchor }: LabelPosition, width: number, size: number): Box {
+function boxOf({ x, y, anchor }: LabelPosition, width: number, fontSize: number): Box {
   const left = x - (anchor === 'start' ? 0 : anchor === 'end' ? width : width / 2);
-  return { left: left - 2, right: left + width + 2, top: y - size * 0.9, bottom: y + size * 0.3 };
+  return { left: left - 2, right: left + width + 2, top: y - fontSize * 0.9, bottom: y + fontSize * 0.3 };
 }

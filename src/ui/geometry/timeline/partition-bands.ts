@@ -1,6 +1,6 @@
 /**
- * A time interval during which links are cut. It is drawn as a hatched band between rows, but only if each side's rows
- * are adjacent.
+ * Places the hatched bands that show a network partition between the timeline's rows. A partition gets bands only if
+ * the rows on each of its sides are adjacent.
  */
 import { pairs } from 'd3';
 import type { ServerId } from '../../../raft/core/types.ts';
@@ -24,6 +24,8 @@ export interface TimelinePartitionBand {
 
 /** If there is no band, a blocked message ends this many rows from the middle of its sender's row. */
 const BLOCKED_MESSAGE_ROWS = 0.64;
+/** The side index of a server that is on no side of the partition. */
+const NO_SIDE = -1;
 
 export const bandHeight = (rowHeight: number): number => (rowHeight >= 33 ? 8 : 6);
 
@@ -34,9 +36,9 @@ export function partitionBandsOf(
   rowHeight: number,
 ): readonly TimelinePartitionBand[] {
   return cuts.flatMap((cut) => {
-    const sideOf = sidesOfRows(cut, rows);
+    const sideByRow = sidesOfRows(cut, rows);
     const bands = bandsBetweenSides(cut, rows, rowHeight);
-    return !sideOf.includes(-1) && bands.length === new Set(sideOf).size - 1 ? bands : [];
+    return !sideByRow.includes(NO_SIDE) && bands.length === new Set(sideByRow).size - 1 ? bands : [];
   });
 }
 

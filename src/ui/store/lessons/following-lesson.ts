@@ -7,8 +7,10 @@ import {
 import type { LessonState, OpenLesson } from './state.ts';
 import type { LessonCatalog } from './syllabus.ts';
 
-/** The id of the ready-made plan or topic that the student follows; '' if there is none. */
-export const selectFollowedSequenceId = ({ progress }: LessonState): string => progress.plan ?? '';
+const NO_SEQUENCE = '';
+
+/** The id of the sequence of lessons (a ready-made lesson plan or a syllabus topic) that the student follows. */
+export const selectFollowedSequenceId = ({ progress }: LessonState): string => progress.plan ?? NO_SEQUENCE;
 
 /** Returns the next lesson of the teacher's plan, or otherwise of the ready-made plan or topic. */
 export function findFollowingLesson(openLesson: OpenLesson, syllabus: LessonCatalog, sequenceId: string): NextLesson {
@@ -18,12 +20,9 @@ export function findFollowingLesson(openLesson: OpenLesson, syllabus: LessonCata
   return { next: lessons[lessonIndex + 1] ?? null, planPosition };
 }
 
-/**
- * A sequence is a ready-made plan or a topic. Returns the id of the one that the student follows after opening a lesson
- * without choosing a sequence.
- */
+/** Returns the id of the sequence that the student follows after opening a lesson without choosing a sequence. */
 export function findContinuingSequenceId(
-  { lesson: openLesson, progress: { plan: followedSequenceId = '' } }: LessonState,
+  { lesson: openLesson, progress: { plan: followedSequenceId = NO_SEQUENCE } }: LessonState,
   syllabus: LessonsAndPlans,
   lessonId: string,
 ): string {
@@ -31,7 +30,8 @@ export function findContinuingSequenceId(
   const { id: endedLessonId, topic } = openLesson.lesson;
   const { next, planPosition } = findNextLesson(syllabus, endedLessonId, followedSequenceId);
   const isPlanOver = planPosition !== null && next === null;
-  if (next?.id !== lessonId) return findSequenceId(syllabus, lessonId, isPlanOver ? '' : followedSequenceId);
+  if (next?.id !== lessonId) return findSequenceId(syllabus, lessonId, isPlanOver ? NO_SEQUENCE : followedSequenceId);
   const sequenceId = findSequenceId(syllabus, endedLessonId, followedSequenceId);
+  // A student who follows a topic moves on to the next lesson's topic, which may be a different one.
   return sequenceId === topic ? next.topic : sequenceId;
 }

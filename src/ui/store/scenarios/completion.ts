@@ -10,10 +10,12 @@ interface Dependencies {
   readonly storage: DeviceStorage;
 }
 
-const KEY = 'done';
+const STORAGE_KEY = 'done';
+/** The name of a scenario that comes from a file or a link instead of the library. */
+const NO_LIBRARY_NAME = '';
 
 export const loadCompletedScenarios = ({ store, storage }: Dependencies): void =>
-  store.setState({ completedScenarios: storage.load(KEY, readNames) ?? [] });
+  store.setState({ completedScenarios: storage.load(STORAGE_KEY, readNames) ?? [] });
 
 /** `getResult` returns the cached result of simulating a scenario's text, if there is one. */
 export function trackCompletion(
@@ -25,17 +27,17 @@ export function trackCompletion(
     if (
       eventCount === previousState.eventCount ||
       scenario === null ||
-      scenario.name === '' ||
+      scenario.name === NO_LIBRARY_NAME ||
       completedScenarios.includes(scenario.name)
     )
       return;
     const result = getResult(scenario.text);
     if (result === undefined || eventCount < result.end.events) return;
-    // Only reaching the end on the scenario's own branch counts.
+    // The end counts only on the first branch, and only if that still has as many commands as the scenario.
     const isOnScenarioBranch = branch === branches[0]?.id && (run?.commands.length ?? 0) >= result.run.commands.length;
     if (!isOnScenarioBranch) return;
     setState({ completedScenarios: [...getState().completedScenarios, scenario.name] });
-    storage.save(KEY, getState().completedScenarios);
+    storage.save(STORAGE_KEY, getState().completedScenarios);
   });
 }
 

@@ -14,11 +14,11 @@ const DRAFT_KEY = 'raftarium.draft';
 const MAX_NAME_LENGTH = 80;
 
 const errorText = {
-  full: 'Browser storage is full or unavailable. Download the scenario file to keep your work.',
+  storageFull: 'Browser storage is full or unavailable. Download the scenario file to keep your work.',
   nameless: 'Enter a name for the scenario.',
   tooLong: `The name can be at most ${MAX_NAME_LENGTH} characters long.`,
   taken: (name: string) => `A saved scenario named “${name}” already exists.`,
-  gone: (name: string) => `The saved scenario “${name}” no longer exists.`,
+  notFound: (name: string) => `The saved scenario “${name}” no longer exists.`,
 };
 
 /**
@@ -41,7 +41,7 @@ export function createSavedScenarios(storage: () => StorageLike) {
       storage().setItem(SCENARIOS_KEY, JSON.stringify(list.toSorted((a, b) => (a.name < b.name ? -1 : 1))));
       lastSeenScenarios = list;
       return '';
-    }, errorText.full);
+    }, errorText.storageFull);
   const scenariosExcept = (name: string) => loadScenarios().filter((entry) => entry.name !== name);
   const wasSeenByThisTab = ({ name, text }: SavedScenario) =>
     lastSeenScenarios.some((entry) => entry.name === name && entry.text === text);
@@ -74,7 +74,7 @@ export function createSavedScenarios(storage: () => StorageLike) {
     renameSavedScenario: (name: string, untrimmedName: string): Promise<string> => {
       const newName = untrimmedName.trim();
       const entry = loadScenarios().find((scenario) => scenario.name === name);
-      if (entry === undefined) return Promise.resolve(errorText.gone(name));
+      if (entry === undefined) return Promise.resolve(errorText.notFound(name));
       if (newName !== name && loadScenarios().some((scenario) => scenario.name === newName))
         return Promise.resolve(errorText.taken(newName));
       return Promise.resolve(
@@ -90,7 +90,7 @@ export function createSavedScenarios(storage: () => StorageLike) {
           if (text === '') storage().removeItem(DRAFT_KEY);
           else storage().setItem(DRAFT_KEY, text);
           return '';
-        }, errorText.full),
+        }, errorText.storageFull),
       ),
   };
 }
@@ -103,10 +103,10 @@ function nameProblem(name: string): string {
 /** Returns null if the text is not a valid list of scenarios. */
 function parseScenarios(text: string | null): SavedScenario[] | null {
   const value: unknown = tryOrFallback(() => JSON.parse(text ?? '[]') as unknown, null);
-  return Array.isArray(value) && value.every(isSaved) ? value : null;
+  return Array.isArray(value) && value.every(isSavedScenario) ? value : null;
 }
 
-function isSaved(value: unknown): value is SavedScenario {
+function isSavedScenario(value: unknown): value is SavedScenario {
   if (typeof value !== 'object' || value === null) return false;
   const { name, text } = value as Partial<Record<string, unknown>>;
   return typeof name === 'string' && typeof text === 'string';

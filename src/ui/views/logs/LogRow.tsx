@@ -21,10 +21,11 @@ import { logsText } from './text.ts';
 
 interface LogRowProps {
   readonly visible: VisibleLogs;
+  /** The server's id. */
   readonly id: number;
   /** The row's position in the grid. */
   readonly rowNumber: number;
-  /** Null if another row has the tab stop. */
+  /** The column of the cell that the Tab key reaches, or null if that cell is in another row. */
   readonly tabStopColumn: number | null;
   /** The first index to draw. It is one less than `visible.first` while a column slides out of view. */
   readonly drawnFirst: number;
@@ -37,10 +38,10 @@ interface LogRowProps {
   readonly showsApplied: boolean;
 }
 
-/** In pixels. */
+/** The height of the triangle that points at nextIndex or matchIndex, in pixels. */
 const POINTER_HEIGHT = 12;
 
-const selectReplication = (leader: number, id: number) => (state: State) => {
+const selectMatchAndNextIndex = (leader: number, id: number) => (state: State) => {
   const { matchIndex, nextIndex } = (leader !== id ? state.servers[leader] : undefined) ?? {};
   return [matchIndex?.[id] ?? 0, nextIndex?.[id] ?? 0] as const;
 };
@@ -56,8 +57,8 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
   const { visible, id, rowNumber, tabStopColumn, drawnFirst, originIndex, layout, rows, leader } = props;
   const { logWindow, first, last, mergedColumnCount, snapshotIndexes } = visible;
   const progress = useLogProgress(id, logWindow);
-  const { commitIndex, lastApplied, status, isCommitUnsafe, isShown } = progress;
-  const [matchIndex, nextIndex] = useStore(useShallow(selectReplication(leader, id)));
+  const { commitIndex, lastApplied, status, isCommitUnsafe, isShown: showsCommitAndApplied } = progress;
+  const [matchIndex, nextIndex] = useStore(useShallow(selectMatchAndNextIndex(leader, id)));
   // The entries that a lesson points out or that the student picked, such as "highlighted 3" and "chosen 4".
   const entryHighlights = useStore(createEntryMarksSelector(id)).split(',');
   const selectedEntry = useStore((state) => (state.selection.kind === 'entry' ? state.selection : null));
@@ -72,7 +73,7 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
     { first: drawnFirst, last },
     showsAnswerSpoilers,
   );
-  const showsApplied = props.showsApplied && isShown;
+  const showsApplied = props.showsApplied && showsCommitAndApplied;
   // A pointer that has to overlap its cell moves to the corner, away from the text.
   const pointerOffset = spaceBelowCells(rows) >= POINTER_HEIGHT ? cellWidth / 2 : cellWidth - 5;
   // Without a spare column, the pointer to the next entry goes in the margin.
@@ -149,7 +150,7 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
         );
       })}
       <IncomingSnapshotBar id={id} visible={visible} originIndex={originIndex} />
-      {isShown && commitIndex >= first - 1 && commitIndex <= last && commitIndex > 0 && (
+      {showsCommitAndApplied && commitIndex >= first - 1 && commitIndex <= last && commitIndex > 0 && (
         <i
           className={styles.bar}
           data-hollow={isDown || undefined}
@@ -181,13 +182,13 @@ interface RowNameProps {
 function RowName({ id, progress, snapshotIndex }: RowNameProps) {
   const diskStatus = useStore(selectDiskStatus(id));
   const incomingSnapshot = useIncomingSnapshot(id);
-  const members = useStore((state) =>
+  const configuration = useStore((state) =>
     selectHasMembershipChanged(state) ? configurationText(configurationKnownTo(state, id).configuration) : '',
   );
   const storedValue = useStore((state) => (selectShowsStateMachines(state) ? storedValueText(state, id) : ''));
   const sentences = [
     logsText.server(id, progress.commitIndex, progress.lastApplied, progress.status),
-    members && logsText.usesConfiguration(members),
+    configuration && logsText.usesConfiguration(configuration),
     storedValue && logsText.stateMachineValue(storedValue),
     snapshotIndex > 0 && logsText.inSnapshot(snapshotIndex),
     incomingSnapshot && logsText.incomingSnapshot(incomingSnapshot),

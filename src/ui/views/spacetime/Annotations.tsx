@@ -29,6 +29,7 @@ import styles from './SpaceTime.module.css';
 import { spaceTimeText } from './text.ts';
 
 interface AnnotationsProps extends AnnotatedLayerProps {
+  /** The lines of the messages in the selected event's causal chain. */
   readonly chainStrokes: readonly PlacedStroke[];
   readonly otherStrokes: readonly PlacedStroke[];
   /** The times at the left and right edges of the viewport. */
@@ -50,12 +51,12 @@ const PLAYHEAD_NOTE_WIDTH = 210;
 export const Annotations = memo(function Annotations(props: AnnotationsProps) {
   const { causalChain, ids, layout, compact } = props;
   const fontSize = compact ? 13 : 15;
-  const { glyphs, ignoredPoints, texts, occupiedBoxes } = useMemo(
+  const { glyphs, ignoredPoints, placedLabels, occupiedBoxes } = useMemo(
     () => layOutAnnotations(props, fontSize),
     [props, fontSize],
   );
   const event = causalChain?.event;
-  const ring =
+  const ringCenter =
     event && (ids.includes(event.server) || isClientEvent(event))
       ? diagramPointOf(props, timelineEventOf(props, event))
       : null;
@@ -74,8 +75,10 @@ export const Annotations = memo(function Annotations(props: AnnotationsProps) {
           />
         </g>
       ))}
-      {ring && <circle className={styles.ring} cx={ring.x} cy={ring.y} r={layout.bulletRadius * 1.65} />}
-      {texts.map(({ key, text, position, isEmphasized }) => (
+      {ringCenter && (
+        <circle className={styles.ring} cx={ringCenter.x} cy={ringCenter.y} r={layout.bulletRadius * 1.65} />
+      )}
+      {placedLabels.map(({ key, text, position, isEmphasized }) => (
         <text
           key={key}
           className={styles.label}
@@ -149,7 +152,8 @@ function layOutAnnotations(props: AnnotationsProps, fontSize: number) {
   }));
   if (firstWriteTime !== null) obstacles.push({ ...frame, top: clientY - 4, bottom: clientY + 22 });
   if (layout.clients.length > 0) obstacles.push({ ...frame, top: rowHeight * ids.length, bottom: layout.height });
-  // Reserve space for the circled term numbers at the left edge, the partition labels, and the playhead's note.
+  // Reserve space for the circled term numbers at the left edge, the partition labels, and the note next to
+  // the playhead (the line at the current time).
   for (let i = 0; i < ids.length; i++)
     occupiedBoxes.push(boxAround({ x: frame.left + 17, y: diagramRowY(i, rowHeight) }, bulletRadius));
   for (const { y } of props.partitionBands)
@@ -161,7 +165,7 @@ function layOutAnnotations(props: AnnotationsProps, fontSize: number) {
   const chainEvents = causalChain
     ? [...causalChain.events.values()].sort((a, b) => Number(b === causalChain.event) - Number(a === causalChain.event))
     : [];
-  const events = chainEvents
+  const eventLabels = chainEvents
     .filter((item) => item.at >= visibleFrom && item.at <= visibleTo)
     .map((item) => ({
       key: `event ${item.id}`,
@@ -199,26 +203,26 @@ function layOutAnnotations(props: AnnotationsProps, fontSize: number) {
   if (causalChain?.event && !isClientEvent(causalChain.event))
     occupiedBoxes.push(boxAround(pointAt(causalChain.event.server, causalChain.event.at), bulletRadius * 1.7));
 
-  const texts: PlacedLabel[] = [];
+  const placedLabels: PlacedLabel[] = [];
   const placeLabels = (
     requests: readonly (LabelRequest & { readonly key: string; readonly isEmphasized: boolean })[],
   ) =>
     placeDiagramLabels(requests, { fontSize, occupiedBoxes, lifelines: obstacles, frame }).forEach((position, i) => {
       const { key, text, isEmphasized } = requests[i]!;
-      if (position && text !== '') texts.push({ key, text, position, isEmphasized });
+      if (position && text !== '') placedLabels.push({ key, text, position, isEmphasized });
     });
   const byPriority = (a: PlacedStroke, b: PlacedStroke) =>
     labelPriorityOf(a.message) - labelPriorityOf(b.message) || Math.abs(a.b.x - nowX) - Math.abs(b.b.x - nowX);
   const visibleStrokes = otherStrokes.filter(
     (item) => item.lineStyle !== 'lost' && inView(item) && !(causalChain && isHeartbeatTraffic(item.message.kind)),
   );
-  const candidates =
+  const glyphCandidates =
     visibleStrokes.length <= MAX_GLYPHS
       ? visibleStrokes
       : visibleStrokes.filter(({ message }) => !isHeartbeatTraffic(message.kind));
 
   const chainGlyphs = placeGlyphs([...chainStrokes].filter(inView).sort(byPriority), nowX, glyphSize, occupiedBoxes);
-  placeLabels(events);
+  placeLabels(eventLabels);
   placeLabels(labelsOf(chainGlyphs, glyphSize));
   if (!hidesLabels) {
     placeLabels(markLabels);
@@ -234,13 +238,13 @@ function layOutAnnotations(props: AnnotationsProps, fontSize: number) {
     );
   }
   const otherGlyphs = placeGlyphs(
-    [...candidates].sort(byPriority).slice(0, MAX_GLYPHS),
+    [...glyphCandidates].sort(byPriority).slice(0, MAX_GLYPHS),
     nowX,
     glyphSize,
     occupiedBoxes,
   );
   if (!hidesLabels) placeLabels(labelsOf(otherGlyphs, glyphSize));
-  return { glyphs: [...otherGlyphs, ...chainGlyphs], ignoredPoints, texts, occupiedBoxes };
+  return { glyphs: [...otherGlyphs, ...chainGlyphs], ignoredPoints, placedLabels, occupiedBoxes };
 }
 
 /** Returns label requests for the glyphs. A round of heartbeats gets only one label. */
@@ -266,7 +270,7 @@ function labelsOf(glyphs: readonly PlacedGlyph[], glyphSize: number) {
   });
 }
 
-/** Whether an event belongs to a client. Network events also have no server, so the id isn't enough. */
+/** Whether an event belongs to a client. Network events have the same `server` value, so that isn't enough. */
 const isClientEvent = ({ server, outcomes }: EventRow): boolean =>
   server === CLIENT_ROW_ID && outcomes.some(({ what }) => what.startsWith('client'));
 
@@ -295,6 +299,6 @@ function bulletPositions({ diagram, ids, layout, originTime, scale }: Annotation
   return [...preVotes, ...terms];
 }
 
-/** Prefers the event's dot in the diagram, because only the dot records which client it belongs to. */
+/** Returns the diagram's record of the event, which unlike `row` names the event's client. Falls back to `row`. */
 const timelineEventOf = ({ diagram }: AnnotationsProps, row: EventRow) =>
   diagram.events.find(({ event }) => event === row.id) ?? row;

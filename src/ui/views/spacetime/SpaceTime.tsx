@@ -36,14 +36,15 @@ const ZOOM_OVER_TIMELINE = 7;
  * chooses each event. The user can zoom in further.
  */
 const MIN_DEFAULT_SPAN = 20_000;
-/** Below this width, the diagram uses smaller text and a narrower gutter. */
+/** Below this width, the diagram uses smaller text and a narrower gutter (the column of row names). */
 const COMPACT_WIDTH = 600;
 const MARGIN = 20;
 const MIN_PLOT_WIDTH = 120;
-/** With more messages than this in view, heartbeats are always collapsed. */
+/** With more messages than this in view, each round of heartbeats is always collapsed into a tick mark. */
 const MAX_UNCOLLAPSED_MESSAGES = 700;
 /** A click within this many pixels of an event or a message selects it. */
 const HIT_RADIUS = 14;
+const NO_ROW = -1;
 
 /**
  * The space-time diagram, which draws servers as horizontal lifelines and messages as slanted lines (strokes). An
@@ -59,7 +60,7 @@ export const SpaceTime = memo(function SpaceTime({ isEmbedded = false }: { reado
   const ids = useMemo(() => range(1, serverCount + 1), [serverCount]);
   const firstWriteTime = useStore(selectFirstWriteTime);
   const hasClient = firstWriteTime !== null;
-  const rows = useMemo(() => (hasClient ? [...ids, CLIENT_ROW_ID] : ids), [ids, hasClient]);
+  const rowIds = useMemo(() => (hasClient ? [...ids, CLIENT_ROW_ID] : ids), [ids, hasClient]);
   const clients = useVisibleClients(useStore((state) => clientRowCount(height, state.clientVerdict.clientCount)));
   const layout = useMemo(
     () => diagramLayout(serverCount, height - 8, compact, clients),
@@ -75,9 +76,10 @@ export const SpaceTime = memo(function SpaceTime({ isEmbedded = false }: { reado
   const visibleSpan = pannedWindow?.span ?? span ?? defaultSpan;
   const axis = useMemo(() => diagramScale(visibleSpan, width), [visibleSpan, width]);
   const { scale } = axis;
-  /** Null while the axis follows the playhead, which moves between renders. */
+  /** Null while the axis follows the playhead (the current time), which moves between renders. */
   const fixedOrigin = pannedWindow?.origin ?? null;
   const getLeftEdge = useCallback(() => leftEdge(fixedOrigin ?? live.playhead, axis), [fixedOrigin, axis]);
+  // The time at x = 0 of the wide drawing that slides behind the visible window.
   const originTime = stripOrigin(diagram.from, tileDuration);
 
   const causalChain = useCausalChain();
@@ -102,13 +104,13 @@ export const SpaceTime = memo(function SpaceTime({ isEmbedded = false }: { reado
   const sides = useStore((state) => state.network.sides);
   // Letters name the sides of the current partition if no hatched band between the rows shows it.
   const showsSideLetters = sides.length > 0 && !partitionBands.some(({ until }) => until === Infinity);
-  const [focusRing, setFocusRing] = useState<DiagramEvent | null>(null);
+  const [focusedEvent, setFocusedEvent] = useState<DiagramEvent | null>(null);
 
   /** Finds what is under the pointer: an event, otherwise a message, otherwise a lifeline. */
   const hitTest = ({ x, y }: Point) => {
     const leftOffset = leftEdge(fixedOrigin ?? currentTime, axis) - originTime;
     const point = { x: x + leftOffset * scale, y: y - layout.headerHeight };
-    const server = rows[Math.min(serverCount, Math.floor(point.y / layout.rowHeight))] ?? -1;
+    const server = rowIds[Math.min(serverCount, Math.floor(point.y / layout.rowHeight))] ?? NO_ROW;
     const time = originTime + point.x / scale;
     const { y: rowCenterY } = diagramPointOf({ ids, layout, originTime, scale }, { server, at: time });
     const onRow = Math.abs(point.y - rowCenterY) < Math.max(HIT_RADIUS, layout.rowHeight * 0.2);
@@ -119,8 +121,8 @@ export const SpaceTime = memo(function SpaceTime({ isEmbedded = false }: { reado
       ? nearbyEvents.sort((a, b) => Math.abs(a.at - time) - Math.abs(b.at - time))[0]?.event
       : undefined;
     const message = event === undefined ? placedStrokeAt(placedStrokes.strokes, point, HIT_RADIUS)?.message : undefined;
-    const arrival = message && message.end !== 'inFlight' ? message.endEventId : undefined;
-    return { event: event ?? arrival, message, server, onRow, time };
+    const messageEndEvent = message && message.end !== 'inFlight' ? message.endEventId : undefined;
+    return { event: event ?? messageEndEvent, message, server, onRow, time };
   };
   const pointer = useDiagramPointer(scroller, {
     gutterWidth: layout.gutterWidth,
@@ -175,14 +177,14 @@ export const SpaceTime = memo(function SpaceTime({ isEmbedded = false }: { reado
             placedStrokes={placedStrokes}
             axis={axis}
             fixedOrigin={fixedOrigin}
-            focusRing={focusRing}
+            focusRing={focusedEvent}
           />
           <EventGrid
             diagram={diagram}
-            ids={rows}
+            ids={rowIds}
             layout={layout}
             showsSideLetters={showsSideLetters}
-            onFocusEvent={setFocusRing}
+            onFocusEvent={setFocusedEvent}
           />
           {clients.length > 0 && (
             <ClientRows

@@ -27,10 +27,11 @@ export interface SimulationSession {
   watch: ConditionWatch | null;
   /** The linearizability checker. It is null until a run has a client history to check. */
   checkLinearizability: ((history: History) => LinearizabilityResult) | null;
+  /** What the page has been sent so far, so that a frame can leave out what has not changed. */
   sent: SentState;
   // Increases whenever a different sequence of events is shown; see `bumpHistoryVersion`.
   historyVersion: number;
-  /** The search in progress, or the most recent one. */
+  /** The search for an event that is in progress, or the most recent one. */
   search: EventSearchStart | null;
 }
 
@@ -75,8 +76,8 @@ export interface FrameRequestResult {
 export type StartDeadline = (budget: number) => () => boolean;
 
 /**
- * A session for a newly opened run. It continues the history versions and revisions of the `previous` one, and keeps
- * its checker.
+ * A session for a newly opened run. Its `historyVersion` and its frame counter continue from those of the `previous`
+ * session, and it keeps that session's linearizability checker.
  */
 export function createSession(branches: Branches, previous: SimulationSession | null = null): SimulationSession {
   return {

@@ -1,6 +1,6 @@
 import type { Lesson } from '../../types.ts';
 
-/** At `nearly`, the next election timer is about to expire. */
+/** `nearly` labels the point in the scenario at which the next election timer is about to expire. */
 export const splitVote: Lesson = {
   id: 'split-vote',
   topic: 'elections',

@@ -1,6 +1,6 @@
 import type { Lesson } from '../../types.ts';
 
-/** At `restless`, the removed server keeps starting elections. */
+/** `restless` labels the point in the scenario at which the removed server keeps starting elections. */
 export const removingTheLeader: Lesson = {
   id: 'removing-the-leader',
   topic: 'membership',

@@ -11,6 +11,7 @@ import { PictureEntry, rectOf } from './PictureEntry.tsx';
 
 interface SnapshotBlockProps {
   readonly server: ServerState;
+  /** The key-value pairs in the snapshot. */
   readonly store: LogDetails['snapshotStore'];
   /** Whether to show lastIncludedIndex and lastIncludedTerm. */
   readonly showsMetadata: boolean;
@@ -18,6 +19,9 @@ interface SnapshotBlockProps {
 }
 
 const MIN_HEIGHT_FOR_TWO_LINES = 60;
+const TITLE_TEXT_SIZE = 26;
+
+const boldWidth = (text: string, size: number): number => lineWidth(text, size, true);
 
 /** The snapshot that replaces the start of a log, drawn as a stack of sheets. */
 export function SnapshotBlock({ server, store, showsMetadata, box }: SnapshotBlockProps) {
@@ -26,7 +30,7 @@ export function SnapshotBlock({ server, store, showsMetadata, box }: SnapshotBlo
   const { x, y } = boxCenter(box);
   const range = formatEntryRange(snapshotIndex);
   const content = storeTexts(store, snapshot?.keys ?? 0)[0];
-  const fitting = (texts: readonly string[], size: number, isBold: boolean) =>
+  const firstThatFits = (texts: readonly string[], size: number, { isBold }: { readonly isBold: boolean }) =>
     texts.find((text) => lineWidth(text, size, isBold) <= width - 10);
   const titles = [`Snapshot: ${content}`, 'Snapshot'];
   const details = [
@@ -35,14 +39,17 @@ export function SnapshotBlock({ server, store, showsMetadata, box }: SnapshotBlo
     entryRangeText(1, snapshotIndex),
     range,
   ];
-  const title = height >= MIN_HEIGHT_FOR_TWO_LINES ? fitting(titles, 26, true) : undefined;
-  const oneLine = fitting([`Snapshot of ${range}: ${content}`, `Snapshot ${range}`, range], MIN_TEXT_SIZE, true) ?? '';
-  const detail = fitting(details, MIN_TEXT_SIZE, false) ?? '';
+  const title =
+    height >= MIN_HEIGHT_FOR_TWO_LINES ? firstThatFits(titles, TITLE_TEXT_SIZE, { isBold: true }) : undefined;
+  const oneLine =
+    firstThatFits([`Snapshot of ${range}: ${content}`, `Snapshot ${range}`, range], MIN_TEXT_SIZE, { isBold: true }) ??
+    '';
+  const detail = firstThatFits(details, MIN_TEXT_SIZE, { isBold: false }) ?? '';
   const labelSize =
     title === undefined
-      ? { width: lineWidth(oneLine, MIN_TEXT_SIZE, true), height: Math.min(28, height - 8) }
+      ? { width: boldWidth(oneLine, MIN_TEXT_SIZE), height: Math.min(28, height - 8) }
       : {
-          width: Math.max(lineWidth(title, 26, true), lineWidth(detail, MIN_TEXT_SIZE)),
+          width: Math.max(boldWidth(title, TITLE_TEXT_SIZE), lineWidth(detail, MIN_TEXT_SIZE)),
           height: Math.min(60, height - 8),
         };
   return (
@@ -53,7 +60,7 @@ export function SnapshotBlock({ server, store, showsMetadata, box }: SnapshotBlo
         <PictureText x={x - 2} y={y + 2} text={oneLine} size={MIN_TEXT_SIZE} anchor="middle" isBold />
       ) : (
         <>
-          <PictureText x={x - 2} y={y - 12} text={title} size={26} anchor="middle" isBold />
+          <PictureText x={x - 2} y={y - 12} text={title} size={TITLE_TEXT_SIZE} anchor="middle" isBold />
           <PictureText x={x - 2} y={y + 18} text={detail} size={MIN_TEXT_SIZE} anchor="middle" />
         </>
       )}

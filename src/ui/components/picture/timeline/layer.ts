@@ -4,6 +4,7 @@ import type { TimelineLabelRequest, Obstacles } from '../../../geometry/picture/
 import type { Tone } from '../parts/tones.ts';
 
 export interface TimelineLabel extends TimelineLabelRequest {
+  /** The name of the text's color. */
   readonly tone: Tone;
   /** The term whose color the tones `term` and `onTerm` use. */
   readonly term?: Term;
@@ -11,7 +12,10 @@ export interface TimelineLabel extends TimelineLabelRequest {
   readonly topic?: string;
 }
 
-/** One kind of thing in a timeline picture. Labels are placed only after all layers have said what they cover. */
+/**
+ * The shapes and labels for one part of a timeline picture, such as a server's line. Labels are placed last, so that
+ * they can avoid the obstacles of all layers.
+ */
 export interface Layer extends Partial<Obstacles> {
   readonly shapes?: ReactNode;
   readonly labels?: readonly TimelineLabel[];

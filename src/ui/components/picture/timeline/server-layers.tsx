@@ -1,4 +1,7 @@
-/** Draws a server's row: its name, its roles and terms, and what it did. */
+/**
+ * Draws a server's row in a timeline picture: its name, its roles and terms, and what it did. Each function returns a
+ * layer, which has shapes, labels that are yet to be placed, and boxes that no label may cover.
+ */
 import { greatest } from 'd3';
 import { formatDuration } from '../../../../narration/index.ts';
 import type { ServerState } from '../../../../workers/simulation/frame/types.ts';
@@ -23,7 +26,7 @@ import styles from './timeline.module.css';
 /** Half the thickness of a leader's line. */
 const LEADER_HALF_HEIGHT = 10;
 
-/** Between closer rows, a label could belong to either row, so it names its server. */
+/** If rows are fewer pixels apart than this, a label could belong to either row, so it names its server. */
 const MIN_PITCH_WITHOUT_NAMES = 100;
 
 /** A crash and a restart that are closer than this share a label. */
@@ -147,22 +150,23 @@ export function stateMachineLayer({ x, timeline }: TimelinePlot, server: ServerS
 export function symbolLayer(plot: TimelinePlot, history: ServerHistory, y: number, leaseHalfHeight: number): Layer {
   const { x, serverPitch, left } = plot;
   const { server, segments, outcomes } = history;
-  const first = segments[0]!;
+  const firstSegment = segments[0]!;
   const allSymbols = rowSymbols(history);
   // A term is never shown by color alone, and the symbol at the head of the row has only the current term's number.
-  const needsFirstTerm = !hasTermInRowHeader(plot) || first.term !== segments.at(-1)!.term;
-  const firstTerm = { ...first, kind: 'term' as const, x: Math.max(x(first), left + 14), radius: 19 };
+  const needsFirstTerm = !hasTermInRowHeader(plot) || firstSegment.term !== segments.at(-1)!.term;
+  const firstTerm = { ...firstSegment, kind: 'term' as const, x: Math.max(x(firstSegment), left + 14), radius: 19 };
   const radiusOf = (symbol: RowSymbol) => (isTimeout(symbol) ? Math.max(22, Math.min(28, serverPitch / 2 - 13)) : 19);
   const symbols = dropCrowdedSymbols([
     ...(needsFirstTerm ? [firstTerm] : []),
     ...allSymbols.map((symbol) => ({ ...symbol, x: x(symbol), radius: radiusOf(symbol) })),
   ]);
 
-  const label = (texts: readonly string[], instant: Instant): TimelineLabel => {
+  const createLabel = (texts: readonly string[], instant: Instant): TimelineLabel => {
     const symbol = symbols.find(({ event }) => event === instant.event);
     // The result of an election soon follows its start, so the start is labeled on the left.
     const side = symbol && isTimeout(symbol) ? 'end' : 'middle';
 
+    // The label's possible positions, at distances that clear the row's line, a symbol, or a lease.
     const spots = spotsAround(
       { x: x(instant), y },
       [LEADER_HALF_HEIGHT + 4, 21, Math.max(30, leaseHalfHeight + 2)],
@@ -190,7 +194,7 @@ export function symbolLayer(plot: TimelinePlot, history: ServerHistory, y: numbe
     if (!(symbol.kind in FAULT_LABELS) || isQuickRestart(allSymbols[i - 1], symbol)) return [];
     const text = FAULT_LABELS[symbol.kind as keyof typeof FAULT_LABELS];
     const combined = isQuickRestart(symbol, allSymbols[i + 1]) ? ['Crashed and restarted'] : [];
-    return [label([...combined, ...pauseLabels(symbol), text], symbol)];
+    return [createLabel([...combined, ...pauseLabels(symbol), text], symbol)];
   });
   const stepDowns = segments.filter(
     ({ role, status, event }, i) =>
@@ -201,10 +205,12 @@ export function symbolLayer(plot: TimelinePlot, history: ServerHistory, y: numbe
       outcomes.every((outcome) => outcome.event !== event),
   );
   // Only the first of several equal labels is written.
-  const notes = outcomes
-    .map((note) => ({ ...note, texts: outcomeLabels(note.outcome) }))
+  const labeledOutcomes = outcomes
+    .map((labeledOutcome) => ({ ...labeledOutcome, texts: outcomeLabels(labeledOutcome.outcome) }))
     .filter(({ texts }, i, all) => all.findIndex((other) => other.texts[0] === texts[0]) === i);
-  const dots = notes.filter(({ event }) => allSymbols.every((symbol) => symbol.event !== event));
+  const outcomesWithoutSymbol = labeledOutcomes.filter(({ event }) =>
+    allSymbols.every((symbol) => symbol.event !== event),
+  );
   const drawnFields = outcomes.flatMap(({ field }) => field ?? []);
   return {
     boxes: symbols.map((symbol) =>
@@ -212,15 +218,15 @@ export function symbolLayer(plot: TimelinePlot, history: ServerHistory, y: numbe
     ),
     labels: [
       ...faultLabels,
-      ...stepDowns.map((segment) => label(['Stepped down'], segment)),
-      ...notes.toReversed().map((note) => label(note.texts, note)),
+      ...stepDowns.map((segment) => createLabel(['Stepped down'], segment)),
+      ...labeledOutcomes.toReversed().map((labeledOutcome) => createLabel(labeledOutcome.texts, labeledOutcome)),
     ],
     shapes: (
       <g
         aria-hidden="true"
         data-draws={[...new Set(drawnFields)].map((field) => `field:${field}:${server}`).join(' ') || undefined}
       >
-        {dots.map((dot) => (
+        {outcomesWithoutSymbol.map((dot) => (
           <circle key={dot.event} className={styles.dot} cx={x(dot)} cy={y} r={7} />
         ))}
         {symbols.map((symbol) => (
@@ -252,12 +258,12 @@ export function leaderlessLayer({ x, timeline, top, clientsTop }: TimelinePlot):
     }))
     .filter(({ left, right, isOver }) => isOver || right - left >= MIN_ONGOING_WIDTH);
   // Among many periods, one label is enough to say what the shading means.
-  const hasMany = periods.length > MAX_LABELED_PERIODS;
-  const labeledPeriods = hasMany ? [greatest(periods, ({ left, right }) => right - left)!] : periods;
+  const hasManyPeriods = periods.length > MAX_LABELED_PERIODS;
+  const labeledPeriods = hasManyPeriods ? [greatest(periods, ({ left, right }) => right - left)!] : periods;
   return {
     labels: labeledPeriods.map(({ left, right, length }) => ({
       texts: singleLines([
-        ...(timeline.isClockManual || hasMany ? [] : [`No leader: ${formatDuration(length)}`]),
+        ...(timeline.isClockManual || hasManyPeriods ? [] : [`No leader: ${formatDuration(length)}`]),
         'No leader',
       ]),
       spots: spotsInBand(left, right, top, clientsTop).filter(

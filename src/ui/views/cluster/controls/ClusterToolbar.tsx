@@ -13,6 +13,7 @@ import styles from './ClusterToolbar.module.css';
 import { selectOffersNewRun, toolMenuItems } from './tool-menu.ts';
 
 interface ClusterToolbarProps {
+  /** Whether the tools are a row of buttons, a single menu button, or absent. */
   readonly form: ToolbarForm;
   /** The width of the cluster view, in pixels. */
   readonly width: number;
@@ -29,15 +30,15 @@ export const ClusterToolbar = memo(function ClusterToolbar({ form, width }: Clus
     'isWelcomeOpen',
   );
   const hasTools = useStore(selectOffersTools) && form !== 'none';
-  const hasRow = hasTools && form === 'row';
+  const hasButtonRow = hasTools && form === 'row';
   const instructions = clusterText.instructions[pointerTool][form === 'row' ? 'long' : 'short'];
-  const showsRunButtons = hasRow && !isWelcomeOpen && instructions === '' && viewpointServer === NO_SERVER;
+  const showsRunButtons = hasButtonRow && !isWelcomeOpen && instructions === '' && viewpointServer === NO_SERVER;
   return (
     <div className={styles.toolbar} data-form={form} data-control="">
       {hasTools && (
         <div role="group" aria-label={clusterText.toolbar} className={styles.buttons}>
-          {hasRow && <MainButtons />}
-          <ToolsButton replacesToolbar={!hasRow} />
+          {hasButtonRow && <MainButtons />}
+          <ToolsButton replacesToolbar={!hasButtonRow} />
         </div>
       )}
       <p role="status" className={styles.instructions}>

@@ -37,6 +37,7 @@ export function linkShapes(
   const cutShapes = shapes.filter(({ state }) => state === 'cut');
   const stopFractions = placeStopSigns(
     cutShapes.map(({ a, b }) => ({ from: a, to: b })),
+    // `positions` is indexed by server id, which starts at 1.
     positions.slice(1),
     occupiedBoxes,
     serverRadius * SERVER_CLEARANCE_RADII,

@@ -2,10 +2,11 @@ import { pointOnRoute, routeSegments, type MessageRoute } from '../../../geometr
 import type { Point } from '../../../geometry/plane.ts';
 import { createTransformTrack } from '../../../kit/transform-track.ts';
 
-/** Moves an element that is positioned at the cluster view's origin along a route. */
+/** Moves an element that is positioned at the cluster view's origin along a message's route. */
 export interface RouteFollower {
   /** With its own compositor layer, the element moves without a repaint, but is less sharp and takes more memory. */
   moveTo(routeDistance: number, usesOwnLayer: boolean): void;
+  /** Cancels the animation that gives the element its own layer. */
   release(): void;
 }
 
@@ -33,4 +34,7 @@ export function createRouteFollower(element: HTMLElement | SVGElement, route: Me
   };
 }
 
-const pointsOf = (route: MessageRoute): readonly Point[] => [route.from, ...routeSegments(route).map(({ b }) => b)];
+const pointsOf = (route: MessageRoute): readonly Point[] => [
+  route.from,
+  ...routeSegments(route).map(({ b: end }) => end),
+];

@@ -9,7 +9,7 @@ import { isChoiceSelected, choiceKey, selectionForChoice, type TimerCommandName 
 import styles from './NextEvents.module.css';
 
 const labels = {
-  verb: (verb: string, server: number) => `${verb} S${server}`,
+  timerButton: (verb: string, server: number) => `${verb} S${server}`,
   timers: {
     heartbeat: 'Heartbeat timers',
     checkQuorum: 'CheckQuorum timers',
@@ -128,7 +128,7 @@ export function TimerChoiceRow({ commandName, choices, selection, onAction }: Ti
               onClick={() => onAction(choice, action)}
             >
               <TimerRing fractionLeft={choice.subject.fractionRemaining} />
-              {labels.verb(text.buttonLabels[0]!, choice.subject.server)}
+              {labels.timerButton(text.buttonLabels[0]!, choice.subject.server)}
             </Button>
           );
         })}

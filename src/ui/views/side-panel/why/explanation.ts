@@ -10,7 +10,7 @@ export async function loadExplanation(query: ExplanationQuery | typeof LATEST_EV
   return row && actions.fetchExplanation({ about: 'event', event: row.id });
 }
 
-/** Returns the direct cause of the explained event, or null if the event starts the chain. */
+/** Returns the direct cause of the explained event, or null if it has none. `causes` ends with the event itself. */
 export const previousCause = ({ causes }: Explanation): EventId | null => causes.at(-2)?.row.id ?? null;
 
 /** Returns the first effect of the explained event, or null if it has none yet. */

@@ -18,7 +18,7 @@ interface Option {
   readonly choose: () => void;
 }
 
-const LINK = /(https?|file):\/\/|^#\S|\/#\S/i;
+const LINK_PATTERN = /(https?|file):\/\/|^#\S|\/#\S/i;
 const MAX_QUERY_LENGTH = 300;
 
 /** A search field that adds a lesson, a scenario, a question or a link to the end of the open lesson plan. */
@@ -41,6 +41,7 @@ export function AddItemField(props: {
   }, [id, activeIndex, text]);
 
   function add(items: readonly PlanItem[], confirmation: string): void {
+    // The reason why the plan cannot be changed, or '' if the items were added.
     const rejection = planActions.edit((openPlan) => addItems(openPlan, structuredClone(items)));
     setProblem(rejection);
     if (rejection !== '') return;
@@ -55,7 +56,8 @@ export function AddItemField(props: {
   }
 
   function listOptions(): readonly Option[] {
-    if (LINK.test(text.trim())) return [{ title: planText.addLink, detail: '', choose: () => void addLink(text) }];
+    if (LINK_PATTERN.test(text.trim()))
+      return [{ title: planText.addLink, detail: '', choose: () => void addLink(text) }];
     const query = text.trim().slice(0, MAX_QUERY_LENGTH);
     const matches = findSuggestions(suggestions, query).map(({ item, title, topic }) => ({
       title,
@@ -76,6 +78,7 @@ export function AddItemField(props: {
       const detail = matches.length === 0 ? planText.noMatches : '';
       return [...matches, { title: planText.writeTypedQuestion(query), detail, choose: writeQuestion }];
     }
+    // The link opens the run at its current moment.
     const addCurrentRun = () => void actions.fetchLink('moment').then((link) => link && addLink(link.hash));
     return [
       { title: planText.writeQuestion, detail: '', choose: writeQuestion },

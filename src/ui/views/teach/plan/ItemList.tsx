@@ -26,6 +26,7 @@ export function ItemList(props: {
   const count = plan.items.length;
   const warnings = isEditable ? prerequisiteWarnings(resolvedItems.map((resolved) => resolved?.lesson ?? null)) : [];
   const list = useRef<HTMLOListElement>(null);
+  // The row key of the one item whose steps are listed below it, if any.
   const [unfoldedKey, setUnfoldedKey] = useState<number | null>(null);
   const { drag, startDrag } = useRowDrag(list, move);
   useScrollToAddedItem(list, count);
@@ -52,7 +53,7 @@ export function ItemList(props: {
         const title = resolved?.title ?? planText.loading;
         const isUnfolded = key === unfoldedKey;
         const toggleLabel = isEditable ? planText.trim : planText.steps;
-        const present = isPresentable(resolved) ? () => void presentPlan(plan, index) : null;
+        const startPresenting = isPresentable(resolved) ? () => void presentPlan(plan, index) : null;
         const minutesLabel = resolved && isPresentable(resolved) && planText.minutes(resolved.time.minutes);
         const isDropTarget = drag?.to === index && drag.from !== index;
         return (
@@ -68,7 +69,7 @@ export function ItemList(props: {
                   {...{ title, index, count }}
                   onPointerDown={(event) => startDrag(event, index)}
                   onMove={(to) => move(index, to)}
-                  onPresent={present}
+                  onPresent={startPresenting}
                 />
               )}
               <b className={styles.number} aria-hidden="true">
@@ -110,7 +111,7 @@ export function ItemList(props: {
               )}
             </div>
             {isUnfolded && resolved && (
-              <ItemSteps resolved={{ ...resolved, item }} isEditable={isEditable} onPresent={present} />
+              <ItemSteps resolved={{ ...resolved, item }} isEditable={isEditable} onPresent={startPresenting} />
             )}
           </li>
         );
@@ -119,14 +120,14 @@ export function ItemList(props: {
   );
 }
 
-/** A new item goes to the end of the list, which may be out of view. */
+/** Scrolls to the end of the list when an item is added there, and to the top when another plan is opened. */
 function useScrollToAddedItem(list: RefObject<HTMLElement | null>, count: number): void {
-  const openId = usePlans((state) => state.openId);
-  const previous = useRef({ openId, count });
+  const openPlanId = usePlans((state) => state.openId);
+  const previous = useRef({ openPlanId, count });
   useEffect(() => {
     const element = list.current!;
-    if (openId !== previous.current.openId) element.scrollTo({ top: 0 });
+    if (openPlanId !== previous.current.openPlanId) element.scrollTo({ top: 0 });
     else if (count > previous.current.count) element.scrollTo({ top: element.scrollHeight });
-    previous.current = { openId, count };
-  }, [list, openId, count]);
+    previous.current = { openPlanId, count };
+  }, [list, openPlanId, count]);
 }

@@ -24,7 +24,7 @@ export function RunPanel({ ref, report }: { readonly ref: Ref<HTMLElement>; read
   const outline = useLatestReply(useCallback(() => queryLog({ type: 'getRunOutline', run }), [run]));
   return (
     <section ref={ref} className={styles.panel} aria-label={runText.panel}>
-      {outline && <OutlinedRun report={report} outline={outline} />}
+      {outline && <RunWithOutline report={report} outline={outline} />}
     </section>
   );
 }
@@ -34,16 +34,16 @@ interface RunProps {
   readonly outline: RunOutline;
 }
 
-function OutlinedRun({ report, outline }: RunProps): ReactNode {
+function RunWithOutline({ report, outline }: RunProps): ReactNode {
   const { run } = report;
   const observation = useYourRaft((state) => state.selectedObservation);
   const [view, setView] = useState<ServerView>(outline.features.has('logs') ? 'terms' : 'state');
   const windowHeight = useWindowValue(({ height }) => height, DEFAULT_WINDOW_HEIGHT);
   const layout = panelLayout(outline, view, windowHeight, useIsNarrowWindow());
   const { entryCount } = layout;
-  /** The user's choice of log entries lasts until another event is selected. */
-  const [page, setPage] = useState<{ observation: number; firstIndex: number } | null>(null);
-  const firstIndex = page?.observation === observation ? page.firstIndex : null;
+  /** The first log index to show, if the user has paged through the logs. It lasts until another event is selected. */
+  const [logPage, setLogPage] = useState<{ observation: number; firstIndex: number } | null>(null);
+  const firstIndex = logPage?.observation === observation ? logPage.firstIndex : null;
   const moment = useLatestReply(
     useCallback(
       () => queryLog({ type: 'getRunMoment', run, observation, entryCount, firstIndex }),
@@ -56,7 +56,7 @@ function OutlinedRun({ report, outline }: RunProps): ReactNode {
         <ServerPane
           {...{ outline, layout, moment, view }}
           onViewChange={setView}
-          onFirstIndexChange={(index) => setPage({ observation, firstIndex: index })}
+          onFirstIndexChange={(index) => setLogPage({ observation, firstIndex: index })}
         />
       </RunAtMoment>
     )
@@ -73,17 +73,17 @@ interface RunAtMomentProps extends RunProps {
 function RunAtMoment({ report, outline, layout, moment, children }: RunAtMomentProps): ReactNode {
   const stepping = useStepping(report.observationCount, moment);
   const { rowHeight, serverPaneWidth } = layout;
-  const rowsBelow = moment.servers.length - 1 - moment.mark.row;
+  const rowsBelowSelected = moment.servers.length - 1 - moment.mark.row;
   const panes = useRef<HTMLDivElement>(null);
-  // The rows of a large cluster scroll. `scrollIntoView` would also scroll the page.
+  // Keep the row of the selected event's server in view. `scrollIntoView` would also scroll the page.
   useEffect(() => {
     const element = panes.current!;
     const { scrollTop, scrollHeight, clientHeight } = element;
-    const rowBottom = scrollHeight - rowsBelow * rowHeight;
+    const rowBottom = scrollHeight - rowsBelowSelected * rowHeight;
     // The row above the selected one may be covered by the axis.
     if (rowBottom - 2 * rowHeight < scrollTop || rowBottom > scrollTop + clientHeight)
       element.scrollTop = rowBottom - clientHeight / 2;
-  }, [rowsBelow, rowHeight]);
+  }, [rowsBelowSelected, rowHeight]);
   const sizes = { '--row-height': `${rowHeight}px`, '--server-pane-width': `${serverPaneWidth}px` } as CSSProperties;
   return (
     <>
