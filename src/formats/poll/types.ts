@@ -3,7 +3,10 @@
  * passes slides to the students' phones and their answers back, so it can restart at any time.
  */
 
-/** Identifies one round of voting on one question. It is unique within a poll, and a round that is reopened keeps its id. */
+/**
+ * Identifies one round of voting on one question. It is unique within a poll, and a round that is reopened keeps its
+ * id.
+ */
 export type RoundId = string;
 
 /** What all phones show now. Each broadcast replaces the previous one. */

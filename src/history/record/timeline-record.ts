@@ -87,7 +87,9 @@ export interface ConfigurationPoint {
   readonly configuration: Configuration;
 }
 
-/** The limit for all tracks together. At one fault per second it lasts for days, and it takes some tens of megabytes. */
+/**
+ * The limit for all tracks together. At one fault per second it lasts for days, and it takes some tens of megabytes.
+ */
 const MAX_TRACK_POINTS = 300_000;
 const MAX_MARKS = 50_000;
 const NO_ARGS: CommandArgs = {};
