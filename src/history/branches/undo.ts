@@ -140,6 +140,7 @@ function splitOffCommand(
   id: EventId,
 ): UndoneCommand | null {
   const before = momentBeforeCommand(branch.history, id);
+  // An earlier redo may have left a child branch that already continues without the command.
   const siblingBranch = branches.list.find(
     ({ parent, firstCommand, fork }) => parent === branch.id && firstCommand === null && fork.events === id,
   );

@@ -225,17 +225,18 @@ function divideIntoIncarnations(
     const { statement, time } = entry;
     if (isTruncated(entries, index, incarnation.lowestNextTerm)) return;
     const timeWentBack = goesBack(time, incarnation.end);
-    // A process never lowers its term, so a campaign for a lower term is from a new process whose start wasn't logged.
     const lastEvent =
       campaignTermIn(statement) === null ? null : incarnation.events.findLast(isNotFailedVoteRequest)?.statement.type;
     const continuesCampaign =
       statement.type !== 'candidate' &&
       (lastEvent === 'candidate' || lastEvent === 'vote' || lastEvent === 'preVoteWon');
+    // A process never lowers its term, so a campaign for a lower term is from a new process whose start wasn't logged.
+    // The exception is a line that continues the current campaign without a long pause.
     const hasLowerTerm =
       (campaignTermIn(statement) ?? Infinity) < incarnation.lowestNextTerm &&
       !(continuesCampaign && !(time! - incarnation.end > MAX_TIME_DISORDER_MS));
-    const isEmpty = statement.type === 'bootstrap' || (statement.type === 'logMismatch' && statement.isEmpty);
-    const hasLostState = isEmpty && mayHaveHadState(incarnation);
+    const showsEmptyState = statement.type === 'bootstrap' || (statement.type === 'logMismatch' && statement.isEmpty);
+    const hasLostState = showsEmptyState && mayHaveHadState(incarnation);
     if (timeWentBack || hasLowerTerm || hasLostState || (isStart(statement) && incarnation.events.length > 0)) {
       // If the incarnation has only boot lines so far, such as Consul's startup banner, they belong to this process.
       if (incarnation.events.length > 0 || incarnation.boot === null)

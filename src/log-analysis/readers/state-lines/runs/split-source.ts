@@ -96,6 +96,10 @@ export function splitSource(
     movedLines.forEach(addLine);
   }
 
+  /**
+   * A `description` marker is printed by a lab test, and a `heading` by the user's own code. `replay` comes before a
+   * test's captured output, and `resume` switches to another of Go's parallel tests.
+   */
   function applyMarker({ kind, name, position }: LineSource['markers'][number]): void {
     const nextLine = lines[position];
     if (kind === 'description') {
@@ -139,6 +143,7 @@ export function splitSource(
         run.lastLines.size < MAX_CLUSTER_SIZE;
       return mayBeNewCluster && startsNewCluster(run.lastLines, lines, position, end);
     }
+    // Inside a test, only an unambiguous (`clear`) sign that the server started over can begin a new cluster.
     const restartSign = findRestartSign(earlier, line);
     if (
       restartSign === null ||
