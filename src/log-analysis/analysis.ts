@@ -78,7 +78,7 @@ export interface AnalysisProgress {
 /** Reading the files takes about this fraction of the whole analysis. */
 const READING_SHARE = 0.8;
 /** The number of lines that are searched for signs of a system that has no reader. */
-const UNSUPPORTED_SYSTEM_LINES = 2000;
+const MAX_LINES_SEARCHED_FOR_SYSTEM = 2000;
 
 /** A run is ordered, checked and summarized, and each stage takes about as long. */
 const STAGES_PER_RUN = 3;
@@ -117,11 +117,12 @@ export async function* analyzeLogs(
     const index = files.length;
     if (isDamaged) notes.push(noteAt(index, WHOLE_FILE, DAMAGED_GZIP));
     if (skipReason !== null) notes.push(noteAt(index, WHOLE_FILE, skipReason));
-    const head = skipReason === null ? (await file.readSlice(0, true)).text : '';
+    const head = skipReason === null ? (await file.readSlice(0, /* splitsLongLines */ true)).text : '';
     const content = skipReason === null ? await UnwrappedFile.open(file, index, findLayout(head)) : null;
     files.push({ input, content, hasHistoryRecords: startsWithHistoryRecords(head) });
     yield { stage: 'reading', fraction: 0 };
   }
+  // A file whose timestamps have no year takes the year from another file.
   shareYear(files.flatMap(({ content }) => content ?? []));
 
   const historyFiles: number[] = [];
@@ -146,6 +147,7 @@ export async function* analyzeLogs(
   yield { stage: 'checking', fraction: READING_SHARE };
   // Emptying the list frees the readers' buffers for the checks.
   const results = readers.splice(0).map((reader) => reader.finish());
+  // The line numbers of a newest-first file are negated for the analysis, so that they rise with time, and restored later.
   const hasReversedFile = files.some(({ content }) => content?.isNewestFirst);
   const observedRuns = results.flatMap((result) => result.runs).map((run) => attachTest(run, testOutputs));
   const runs = yield* analyzeRuns(observedRuns, hasReversedFile);
@@ -186,7 +188,7 @@ async function* readFile(
   let nonRaftLineCount = 0;
   let leaderMentionLine: number | null = null;
   const testReader = createTestOutputReader(file);
-  const steps = content.scan((logLine) => {
+  const scanProgress = content.scan((logLine) => {
     const { text, line } = logLine;
     let isRaftLine = false;
     for (let i = 0; i < readers.length && !isRaftLine; i++) isRaftLine = readers[i]!.readLine(logLine);
@@ -194,17 +196,17 @@ async function* readFile(
     hasRaftLines ||= isRaftLine;
     if (isRaftLine) return;
     hasJepsenEvents ||= isJepsenInvocation(text);
-    if (nonRaftLineCount++ >= UNSUPPORTED_SYSTEM_LINES) return;
+    if (nonRaftLineCount++ >= MAX_LINES_SEARCHED_FOR_SYSTEM) return;
     detectedSystem ??= findUnsupportedSystem(text);
     if (leaderMentionLine === null && LEADER_MENTION.test(text)) leaderMentionLine = line;
   });
-  for await (const fraction of steps) yield toProgress(fraction);
+  for await (const fraction of scanProgress) yield toProgress(fraction);
 
-  // A list of operations is read again as a whole, in its own order.
+  // A file that only lists client operations is parsed later by `analyzeHistories`, so this scan's notes don't apply.
   const isOperationList = hasHistoryRecords && !hasRaftLines;
   const isHistory = hasJepsenEvents || isOperationList;
   const isUnknown = !isHistory && !hasRaftLines;
-  // A file that is not recognized has no positions to explain, so it needs no note about its layout.
+  // Notes about the whole file explain its layout, which doesn't matter if no line of the file was recognized.
   if (!isOperationList) notes.push(...content.notes.filter(({ line }) => line !== WHOLE_FILE || !isUnknown));
   const unsupportedSystem = isUnknown ? detectedSystem : null;
   if (unsupportedSystem !== null)

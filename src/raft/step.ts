@@ -63,7 +63,7 @@ export function step(server: Server, input: Input, options: Options, clock?: Clo
   return finishStep(context);
 }
 
-/** Checks leader stickiness first, then the message's term (rule TM-1), and then calls the message's handler. */
+/** Checks leader stickiness, then adopts the message's term if it is higher (rule TM-1), and then calls its handler. */
 function receive(context: StepContext, from: ServerId, message: Message): void {
   if (context.options.stickiness === true && ignoresVoteRequest(context, message)) return;
   updateTerm(context, message);

@@ -19,11 +19,11 @@ interface Passage {
   readonly introduces: readonly Concept[];
 }
 
-/** Returns one list for each lesson. A concept is reported only where it is first used. */
+/** Returns one list for each lesson, which is empty for a null. A concept is reported only where it is first used. */
 export function findMissingConcepts(lessons: readonly (Lesson | null)[]): readonly (readonly MissingConcept[])[] {
   const introducedOrReported = new Set<Concept>();
   return lessons.map((lesson) => {
-    // Only the lessons of the syllabus say what they introduce.
+    // `lesson` may skip steps of the built-in lesson with its id. Only built-in lessons say what they introduce.
     const wholeLesson = LESSONS.find(({ id }) => id === lesson?.id);
     if (lesson === null || wholeLesson === undefined) return [];
     return lesson.steps.flatMap(passagesOf).flatMap(({ step, text, introduces }) => {

@@ -1,5 +1,6 @@
 /**
- * Reads and writes `task.json`, and the copy of it that the link for students contains.
+ * Reads and writes `task.json`, which holds an assignment, and the copy of it that the link for students contains. An
+ * assignment is a quiz, a puzzle about given logs, or a scenario whose expectations the student's run must meet.
  *
  * In the file, `raftarium` is the format's version, and `key` is a puzzle's answer key. `right` marks a correct option,
  * and `because` explains an option.
@@ -133,7 +134,7 @@ function writeQuestions(assignment: Exclude<Assignment, { kind: 'run' }>, hasAns
  * title, the instructions or the key doesn't change it. Submission links contain it, so it must stay stable.
  */
 export function assignmentId(assignment: StudentAssignment): string {
-  // The file's reader turns tabs into spaces.
+  // Whitespace is normalized, because reading the file turns tabs into spaces, which must not change the id.
   const text = JSON.stringify(askedContents(assignment)).replaceAll(/(\\[tnr]|\s)+/g, ' ');
   return textHash(text).toString(36);
 }

@@ -23,17 +23,18 @@ async function parseHash(hash: string): Promise<ParsedLink | { problem: string }
   if (text === '') return { kind: 'none' };
   if (text.toLowerCase().startsWith(PLAN_SECTION_PREFIX))
     return { kind: 'page', page: 'teach', section: PLAN_SECTION_PREFIX + text.slice(PLAN_SECTION_PREFIX.length) };
-  // These pages read their own section, which is case-sensitive.
+  // The section (the text after the slash) is case-sensitive, and each of these pages parses it by itself.
   const [, page, section] = /^(assignment|submission)\/(.+)/i.exec(text) ?? [];
   if (page && section) return { kind: 'page', page: page.toLowerCase() as 'assignment' | 'submission', section };
+  // A link that contains a whole run starts with the format's version, followed by the encoded run.
   if (text.startsWith(LINK_VERSION)) return readRun(text.slice(LINK_VERSION.length));
   return hasNewerVersion(text)
     ? { problem: linkMessages.needsNewerVersion(linkMessages.unknownFormat) }
     : parseReadableLink(text);
 }
 
-async function readRun(envelope: string): Promise<ParsedLink | { problem: string }> {
-  const payload = await unwrapPayload(envelope);
+async function readRun(encodedRun: string): Promise<ParsedLink | { problem: string }> {
+  const payload = await unwrapPayload(encodedRun);
   return 'problem' in payload ? payload : { kind: 'run', sharedRun: decodePayload(payload.text) };
 }
 

@@ -10,10 +10,11 @@ export interface ScenarioMetadata {
   /** Tasks for the student, one line each. */
   readonly tasks: readonly string[];
   readonly instructorNotes: string;
+  /** How long the scenario takes; 0 if the file doesn't say. */
   readonly minutes: number;
   /** The relevant sections of the paper or dissertation, such as "§5.4.2". */
   readonly sections: readonly string[];
-  /** Whether the scenario's slides show the logs by default. */
+  /** The view that the scenario's slides show by default. */
   readonly shows: 'timeline' | 'logs';
 }
 

@@ -21,7 +21,7 @@ export interface ListEntry {
 const FIRST_NAME = /^(first|given|fore)[ _-]?names?$|^(first|vorname|prénom)$/i;
 const LAST_NAME = /^(last|family|sur)[ _-]?names?$|^(last|nachname|nom de famille|apellidos?)$/i;
 const ID_HEADING = /^((user|team|group) ?name|login|e-?mail( address)?|(student[ _]?)?id|identifier)$/i;
-/** A form numbers its responses under the heading "ID", so that heading is not enough. */
+/** Doesn't match a plain "ID", because a form uses that heading for the numbers of its responses. */
 const STUDENT_ID_HEADING = /^student[ _]?(id|number)$/i;
 /** The first heading of Moodle's grading worksheet, which has the links if students hand in online text. */
 const WORKSHEET_HEADING = /^id(entifi(er|ant|cador))?$/i;
@@ -38,10 +38,10 @@ const DEFAULT_LINK_COLUMN = 1;
 
 export function readList(text: string, isSpreadsheet: boolean): ListEntry[] {
   const allRows = readTable(text, isSpreadsheet);
-  // A title above the header may have a link to the assignment or its scenario.
+  // A title above the header may link to the assignment or its scenario. `distinctLinks` drops such quoted links.
   const linkRows = allRows.filter(({ linkColumn }) => linkColumn >= 0);
-  const likelyLinks = new Set(distinctLinks(linkRows.flatMap(linksInRow)));
-  const firstLinkRow = linkRows.find((row) => linksInRow(row).some((link) => likelyLinks.has(link)));
+  const studentLinks = new Set(distinctLinks(linkRows.flatMap(linksInRow)));
+  const firstLinkRow = linkRows.find((row) => linksInRow(row).some((link) => studentLinks.has(link)));
   const header = allRows.find(
     (row) => row.line < (firstLinkRow?.line ?? Infinity) && row.linkColumn < 0 && isHeader(row),
   );
@@ -49,8 +49,10 @@ export function readList(text: string, isSpreadsheet: boolean): ListEntry[] {
   // An anonymous form has an empty "Name" column next to the question that asks for the name.
   const filledColumns = new Set(rows.flatMap(({ cells }) => cells.flatMap((cell, i) => (cell === '' ? [] : i))));
   const headings = header?.cells ?? [];
-  const bestHeadings = headings.map((heading, i) => (filledColumns.has(i) && !ID_HEADING.test(heading) ? heading : ''));
-  const nameColumns = [bestHeadings, headings].map(findNameColumns).find((columns) => columns.length > 0);
+  const preferredHeadings = headings.map((heading, i) =>
+    filledColumns.has(i) && !ID_HEADING.test(heading) ? heading : '',
+  );
+  const nameColumns = [preferredHeadings, headings].map(findNameColumns).find((columns) => columns.length > 0);
   const entries = rows.map((row): ListEntry => ({
     line: row.line,
     student: WORKSHEET_HEADING.test(headings[0] ?? '') ? findParticipant(row) : undefined,
@@ -64,7 +66,7 @@ export function readList(text: string, isSpreadsheet: boolean): ListEntry[] {
   const isTable = (firstLinkRow ?? header)?.cells[1] !== undefined;
   const idColumn = headings.findIndex((heading) => STUDENT_ID_HEADING.test(heading));
   const ids = rows.map(({ cells }) => cells[idColumn] ?? '');
-  return (isTable ? labelNamesakes(entries, ids) : entriesOfProse(withoutQuotations(entries))).filter(
+  return (isTable ? labelNamesakes(entries, ids) : entriesOfPlainText(withoutQuotedScenarioLinks(entries))).filter(
     ({ name, links }) => /[\p{L}\d]/u.test(name) || links.length > 0,
   );
 }
@@ -92,7 +94,7 @@ const linksInRow = ({ cells }: TableRow): string[] => cells.flatMap(linksIn);
  * If the text has a link to a run, drops each link to a built-in scenario that is in a sentence, because it quotes the
  * task. A link to a scenario next to just a name is kept.
  */
-function withoutQuotations(lines: readonly ListEntry[]): readonly ListEntry[] {
+function withoutQuotedScenarioLinks(lines: readonly ListEntry[]): readonly ListEntry[] {
   if (!lines.some(({ links }) => links.some(isPackedLink))) return lines;
   const isSentence = ({ name }: ListEntry): boolean => name.split(' ').length > MAX_NAME_WORDS;
   return lines.map((line) => (isSentence(line) ? { ...line, links: line.links.filter(isPackedLink) } : line));
@@ -118,8 +120,8 @@ function findNameColumns(headings: readonly string[]): number[] {
 
 function nameInColumns({ cells, linkColumn }: TableRow, columns: readonly number[], columnCount: number): string {
   // "Last, First" without quotation marks pushes the link beyond the last column.
-  const extraCount = columns.length === 1 ? Math.max(0, linkColumn + 1 - columnCount) : 0;
-  const name = columns.map((column) => cells.slice(column, column + 1 + extraCount).join(', ')).join(' ');
+  const extraNameCellCount = columns.length === 1 ? Math.max(0, linkColumn + 1 - columnCount) : 0;
+  const name = columns.map((column) => cells.slice(column, column + 1 + extraNameCellCount).join(', ')).join(' ');
   return withoutUrls(name);
 }
 
@@ -149,7 +151,7 @@ function withoutUrls(text: string): string {
 const MAX_NAME_WORDS = 6;
 
 /** A line without a link is the name for the link on the next line, a student without a link, or other text. */
-function entriesOfProse(lines: readonly ListEntry[]): ListEntry[] {
+function entriesOfPlainText(lines: readonly ListEntry[]): ListEntry[] {
   const isBareLink = (entry: ListEntry | undefined): boolean => entry?.name === '' && entry.links.length > 0;
   const isNameOnly = (entry: ListEntry | undefined): boolean =>
     entry?.links.length === 0 &&
@@ -160,6 +162,7 @@ function entriesOfProse(lines: readonly ListEntry[]): ListEntry[] {
     const isStudent = isNameOnly(entry) && !isBareLink(lines[i + 1]) && !entry.name.endsWith(':');
     return entry.links.length > 0 || isStudent ? entry : [];
   });
+  // Lines without a link count as students only if the text has links and each of them has a name.
   const linkEntries = entries.filter(({ links }) => links.length > 0);
   return linkEntries.length > 0 && linkEntries.every(({ name }) => name !== '') ? entries : linkEntries;
 }

@@ -93,7 +93,7 @@ export interface Explanation {
   readonly quorumConflicts: readonly QuorumConflict[];
 }
 
-/** The quorum decisions behind a safety violation (Figure 10). */
+/** The elections or commits behind a safety violation, such as the two disjoint majorities in the paper's Figure 10. */
 export interface QuorumConflict {
   readonly violation: Violation;
   /** Two conflicting decisions, the earlier one first, or a single decision that was made without a majority. */
@@ -150,7 +150,7 @@ export type Diagnosis =
        * Whether every server has the entry and will keep it, so that it cannot be lost although it is not committed.
        */
       readonly isOnEveryServer: boolean;
-      /** Only for an entry from the starting logs, which may have been committed before the run began. */
+      /** Only for an entry that was in the logs when the run started, which may have been committed earlier. */
       readonly safety?: EntrySafety;
       /** The leader that would have to commit the entry; 0 if there is none. */
       readonly leader: ServerId;
@@ -194,6 +194,7 @@ export type Diagnosis =
         | 'olderTerm'
         | 'leaderCannotReachServer'
         | '';
+      /** For `olderTerm`, the index of the current-term entry that must be committed first. */
       readonly ownTermIndex: Index;
       readonly missing: readonly MissingReplica[];
     }

@@ -8,12 +8,13 @@ export interface Diagnosis {
   /** Selects the advice and the scenario. */
   readonly cause: CauseId;
   readonly headline: string;
-  /** What the lines show, in sentences. If `count` is above 1, it describes the last time. */
+  /** What the log lines show, in sentences. If this happened several times, the text describes the last time. */
   readonly text: string;
   /** The servers that the headline is about. */
   readonly servers: readonly ServerKey[];
+  /** How many times this happened. */
   readonly count: number;
-  /** In the run's order. */
+  /** The log lines that support the diagnosis, in the order in which they happened. */
   readonly evidence: readonly Evidence[];
   /** What to check next, or which log would tell more. */
   readonly advice: string;
@@ -22,10 +23,13 @@ export interface Diagnosis {
 }
 
 export interface ClusterDiagnosis {
-  /** `noLeader` means that a server has none, or that all servers have stopped. Other servers may still have one. */
+  /** `noLeader` means that some server has no leader, or that all servers have stopped. Other servers may still have one. */
   readonly status: 'leader' | 'noLeader' | 'unknown';
   readonly leader: { readonly server: ServerKey; readonly term: Term | null } | null;
-  /** Whether the log ends with a leader, shows no problem at that time, has no finding, and lost leaders only as planned. */
+  /**
+   * Whether the log ends with a leader and shows no problem at that time, no check found anything, and every loss of a
+   * leader was planned.
+   */
   readonly isHealthy: boolean;
   /** How the log ends. */
   readonly ending: Diagnosis;
@@ -41,7 +45,7 @@ export interface Statement {
   readonly positions: readonly number[];
 }
 
-/** A diagnosis before its lines are described. */
+/** A diagnosis that has only the `positions` of its log lines, and no `evidence` or `advice` yet. */
 export interface DiagnosisDraft extends Statement, Pick<Diagnosis, 'cause' | 'headline' | 'servers' | 'count'> {
   /** The servers whose logs would tell more. */
   readonly serversWorthReading: readonly ServerKey[];

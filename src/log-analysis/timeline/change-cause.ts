@@ -19,16 +19,18 @@ interface Clues {
   transferReceived?: number;
   /** The first line that ends the previous leadership. */
   departure?: number;
-  /** The latest timeout of the new leader, or else of any server that names the leader that it lost. */
-  ownTimeout?: number;
-  otherTimeout?: number;
+  /** The latest timeout of the new leader. */
+  newLeaderTimeout?: number;
+  /** The latest timeout of another server whose line names the leader that it lost. */
+  otherServerTimeout?: number;
+  /** The leader that such a timeout line names. */
   lostLeader?: ServerKey;
   /** The first term that the new leader's log shows. */
   firstTerm?: Term;
 }
 
 function endsLeadership(event: ObservedEvent, leader: ServerKey, format: LogFormat): boolean {
-  // In hashicorp/raft, the leader may have another key in a configuration, so its tenure decides.
+  // A hashicorp/raft configuration may list the leader under another name or address, so its absence proves nothing.
   if (event.type === 'configuration')
     return format !== 'hashicorp' && event.voters.length > 0 && !event.voters.includes(leader);
   return ['stop', 'crash', 'panic', 'quorumLost', 'start'].includes(event.type);
@@ -38,22 +40,22 @@ function collectClues({ observations, format }: ObservedRun, previous: Leadershi
   const clues: Clues = {};
   for (let index = previous ? previous.observation + 1 : 0; index <= next.observation; index++) {
     const { server, term, event } = observations[index]!;
-    const isWinner = server === next.server;
-    if (isWinner && term !== undefined) clues.firstTerm ??= term;
+    const isNewLeader = server === next.server;
+    if (isNewLeader && term !== undefined) clues.firstTerm ??= term;
     if (!event) continue;
-    if (event.type === 'transferReceived' && isWinner) clues.transferReceived = index;
+    if (event.type === 'transferReceived' && isNewLeader) clues.transferReceived = index;
     else if (event.type === 'transferStarted' && (event.target ?? next.server) === next.server) {
       // A transfer that was logged late belongs to the previous change.
-      if (!isWinner && (previous === null || server === previous.server)) clues.transferSent = index;
+      if (!isNewLeader && (previous === null || server === previous.server)) clues.transferSent = index;
     } else if (event.type === 'timeout') {
-      if (isWinner) clues.ownTimeout = index;
-      else if (event.lastLeader !== undefined) clues.otherTimeout = index;
-      if (event.lastLeader !== undefined && (isWinner || clues.ownTimeout === undefined))
+      if (isNewLeader) clues.newLeaderTimeout = index;
+      else if (event.lastLeader !== undefined) clues.otherServerTimeout = index;
+      if (event.lastLeader !== undefined && (isNewLeader || clues.newLeaderTimeout === undefined))
         clues.lostLeader = event.lastLeader;
     } else if (server === previous?.server && endsLeadership(event, server, format)) clues.departure ??= index;
   }
   const end = Math.min(observations.length, next.observation + LATE_TRANSFER_LINES);
-  for (let index = next.observation + 1; index < end && clues.ownTimeout === undefined; index++) {
+  for (let index = next.observation + 1; index < end && clues.newLeaderTimeout === undefined; index++) {
     const { server, event } = observations[index]!;
     if (server !== next.server && event?.type === 'transferStarted' && (event.target ?? next.server) === next.server)
       clues.transferSent ??= index;
@@ -65,12 +67,12 @@ function collectClues({ observations, format }: ObservedRun, previous: Leadershi
 function isTransferElection(
   { observations }: ObservedRun,
   transferPosition: number,
-  { ownTimeout = -1 }: Clues,
+  { newLeaderTimeout = -1 }: Clues,
   next: Leadership,
 ): boolean {
   const { term, event } = observations[transferPosition]!;
   if (event?.type === 'transferReceived' && term !== undefined && next.term !== null) return next.term <= term + 1;
-  return ownTimeout < transferPosition && (term === undefined || next.term === null || next.term <= term + 1);
+  return newLeaderTimeout < transferPosition && (term === undefined || next.term === null || next.term <= term + 1);
 }
 
 const NOT_LOGGED: LeaderChangeCause = { type: 'notLogged', text: 'The cause is not logged.', lines: [] };
@@ -90,15 +92,16 @@ export function createChangeExplainer(
   tenures: readonly Tenure[],
 ): (previous: Leadership | null, next: Leadership) => LeaderChangeCause {
   const label = createServerLabeler(run.servers);
+  // The positions at which an operator restarted each server with a forced configuration.
   const forcedStarts = new Map<ServerKey, number[]>();
   run.observations.forEach(({ server, event }, index) => {
     if (event?.type === 'start' && event.forcesNewCluster) addToGroup(forcedStarts, server, index);
   });
   /** A timeout is often only the consequence of whatever ended the previous tenure. */
-  function refine(cause: LeaderChangeCause, next: Leadership): LeaderChangeCause {
-    // A line can show a former leader and the next one, whose tenure is then the later of the two.
-    const position = firstWhere(tenures.length, (index) => tenures[index]!.observation > next.observation) - 1;
-    const [tenure, successor] = [tenures[position - 1], tenures[position]];
+  function refineCause(cause: LeaderChangeCause, next: Leadership): LeaderChangeCause {
+    // Two tenures can start at one line if it names both a former leader and the next one. This finds the later tenure.
+    const tenureIndex = firstWhere(tenures.length, (index) => tenures[index]!.observation > next.observation) - 1;
+    const [tenure, successor] = [tenures[tenureIndex - 1], tenures[tenureIndex]];
     const isCauseUnclear = cause.type === 'timeout' || cause.type === 'notLogged';
     if (!isCauseUnclear || !tenure || successor?.observation !== next.observation) return cause;
     const loss = findLoss(run, tenure, successor);
@@ -116,10 +119,11 @@ export function createChangeExplainer(
   return (previous, next) => {
     const starts = forcedStarts.get(next.server) ?? [];
     const start = starts[firstWhere(starts.length, (index) => starts[index]! > next.observation) - 1];
-    // If several servers were forced, another one may have won in between, but with a term that is not lower.
-    const isRival = (next.term ?? Infinity) <= (previous?.term ?? -1);
-    if (start === undefined || (start < (previous?.observation ?? 0) && !isRival))
-      return refine(explainChange(run, previous, next, label), next);
+    // If several servers were restarted with a forced configuration, another of them may have won since this restart.
+    // The restart still explains this win if its term is not higher than the other server's.
+    const isTermNotHigher = (next.term ?? Infinity) <= (previous?.term ?? -1);
+    if (start === undefined || (start < (previous?.observation ?? 0) && !isTermNotHigher))
+      return refineCause(explainChange(run, previous, next, label), next);
     return toCause(
       run,
       'forcedRestart',
@@ -162,7 +166,7 @@ function explainChange(
     return toCause(run, 'transfer', text, clues.transferSent, clues.transferReceived);
   }
 
-  const timeout = clues.ownTimeout ?? clues.otherTimeout;
+  const timeout = clues.newLeaderTimeout ?? clues.otherServerTimeout;
   // Leaders in between can be missing from the log, and then the known leader's departure explains nothing.
   const isPredecessor = previous !== null && (clues.lostLeader ?? previous.server) === previous.server;
   if (isPredecessor && clues.departure !== undefined) {
@@ -174,6 +178,7 @@ function explainChange(
   const isFromStart = Math.min(next.term ?? Infinity, clues.firstTerm ?? Infinity) <= firstElectionTerm;
   if (previous === null && clues.lostLeader === undefined && isFromStart)
     return toCause(run, 'firstElection', 'First election.');
+  // Only the format 'eventLines', which `raftarium record` writes for a course lab, has `rpcs`.
   if (run.rpcs !== undefined) return explainByNetwork(run, previous, next, label);
   if (timeout !== undefined) {
     const { server, event } = observations[timeout]!;
@@ -188,7 +193,10 @@ function explainChange(
   return NOT_LOGGED;
 }
 
-/** Event lines show no timeouts, but in a lab every election starts with one, and they show the partitions. */
+/**
+ * Explains a change in the log of a course lab (the format 'eventLines'). That log shows partitions but no timeouts,
+ * although every election in a lab starts with a timeout.
+ */
 function explainByNetwork(
   run: ObservedRun,
   previous: Leadership | null,

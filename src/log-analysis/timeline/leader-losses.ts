@@ -1,7 +1,7 @@
 /**
- * Finds why each leader of a real cluster was lost. One server's lines are enough, without any election. A position is
- * an index into the parsed log lines (observations). A tenure is one leader's time in office, and is inferred if no
- * line announces that leader.
+ * Finds why each leader of a real cluster was lost. This works even with one server's log that shows no election. A
+ * position is an index into the parsed log lines (observations). A tenure is one leader's time in office, from position
+ * `tenure.observation` to `tenure.end`, and is inferred if no line announces that leader.
  */
 import { getOrCreate } from '../../linearizability/collections.ts';
 import type { ObservedEvent, ServerKey } from '../observation.ts';
@@ -31,14 +31,15 @@ interface Campaigns {
   count: number;
 }
 
-/** Positions in the run's observations. */
+/** The positions of the lines that may explain a loss. */
 interface Clues {
   transfer?: number;
   readonly campaigns: Map<ServerKey, Campaigns>;
   /** The leader's lines about being slow, by the part that was slow. */
   readonly slowReportPositions: Map<string, number>;
-  /** The leader's lines about each peer that it cannot reach, and the best line of a peer that cannot reach the leader. */
+  /** The leader's line about each peer that it cannot reach. */
   readonly unreachablePeers: Map<ServerKey, number>;
+  /** Among the lines of peers that cannot reach the leader, the one with the most specific error. */
   unreachableLeader?: number;
 }
 
@@ -46,17 +47,17 @@ const NO_POSITIONS: readonly number[] = [];
 
 /** Returns null if the tenure may last until the end of the log, or if its term has a second leader. */
 export function findLoss(run: OrderedRun, tenure: Tenure, next: Tenure | undefined): LeaderLoss | null {
-  const observation = Math.min(tenure.end ?? Infinity, next?.observation ?? Infinity);
-  const hasRival = observation !== tenure.end && (next?.term ?? Infinity) <= (tenure.term ?? -1);
-  if (observation === Infinity || hasRival) return null;
-  const clues = collectClues(run, tenure, next, observation);
-  // A leader that was paused or partitioned learns of its loss after the next election, so those lines are no cause.
-  const endingEvent = observation === tenure.end ? run.observations[observation]!.event : undefined;
+  const lossPosition = Math.min(tenure.end ?? Infinity, next?.observation ?? Infinity);
+  const hasSecondLeader = lossPosition !== tenure.end && (next?.term ?? Infinity) <= (tenure.term ?? -1);
+  if (lossPosition === Infinity || hasSecondLeader) return null;
+  const clues = collectClues(run, tenure, next, lossPosition);
+  // A leader that was paused or partitioned logs its end only after the next election. Such a late line is not the cause.
+  const endingEvent = lossPosition === tenure.end ? run.observations[lossPosition]!.event : undefined;
   const toLoss = (reason: LeaderLoss['reason'], position: number, overrides: Partial<LeaderLoss> = {}): LeaderLoss => ({
     tenure,
     next,
     reason,
-    observation,
+    observation: lossPosition,
     position,
     campaignCount: 0,
     detailPositions: NO_POSITIONS,
@@ -64,55 +65,55 @@ export function findLoss(run: OrderedRun, tenure: Tenure, next: Tenure | undefin
     ...overrides,
   });
 
-  const ownReason = endingEvent && LOSS_REASON_BY_EVENT[endingEvent.type];
-  if (ownReason) return toLoss(ownReason, observation);
+  const reasonFromEndingEvent = endingEvent && LOSS_REASON_BY_EVENT[endingEvent.type];
+  if (reasonFromEndingEvent) return toLoss(reasonFromEndingEvent, lossPosition);
   const slowReportPositions = [...clues.slowReportPositions.values()];
   if (endingEvent?.type === 'quorumLost')
-    return toLoss('quorumLost', observation, {
+    return toLoss('quorumLost', lossPosition, {
       detailPositions: [...clues.unreachablePeers.values()],
       slowReportPositions,
     });
   const winnerCampaigns = next && clues.campaigns.get(next.server);
   // If the next leader timed out after the transfer began, the transfer had failed.
   const { transfer = -1 } = clues;
-  if ((winnerCampaigns?.last ?? -1) < transfer && !isDeposedByOther(run.observations[transfer]!.event, endingEvent))
+  if ((winnerCampaigns?.last ?? -1) < transfer && !isDeposedByNonTarget(run.observations[transfer]!.event, endingEvent))
     return toLoss('transfer', transfer);
 
   if (endingEvent?.type === 'higherTerm') {
     const campaigns = endingEvent.peer === null ? undefined : clues.campaigns.get(endingEvent.peer);
-    const isElection =
+    const isDeposedByElection =
       endingEvent.message === 'voteRequest'
         ? campaigns?.count === 1
         : endingEvent.newTerm !== null && endingEvent.newTerm === next?.term;
-    if (!isElection || winnerCampaigns === undefined)
-      return toLoss('higherTerm', observation, {
+    if (!isDeposedByElection || winnerCampaigns === undefined)
+      return toLoss('higherTerm', lossPosition, {
         campaignCount: campaigns?.count ?? 0,
         detailPositions: campaigns ? [campaigns.first] : NO_POSITIONS,
         slowReportPositions,
       });
   }
-  const timeout =
-    winnerCampaigns ?? [...clues.campaigns.values()].findLast(({ first }) => namesLeader(run, first, tenure));
-  if (timeout === undefined) {
-    const isUncertain = observation !== tenure.end && mayBeSameLeader(run, tenure, next!);
-    return isUncertain ? null : toLoss('notLogged', observation, { slowReportPositions });
+  const timedOutCampaigns =
+    winnerCampaigns ?? [...clues.campaigns.values()].findLast(({ first }) => timeoutNamesLeader(run, first, tenure));
+  if (timedOutCampaigns === undefined) {
+    const isUncertain = lossPosition !== tenure.end && mayBeSameLeader(run, tenure, next!);
+    return isUncertain ? null : toLoss('notLogged', lossPosition, { slowReportPositions });
   }
   const detailPositions = clues.unreachableLeader === undefined ? NO_POSITIONS : [clues.unreachableLeader];
-  return toLoss('timeout', timeout.first, { detailPositions, slowReportPositions });
+  return toLoss('timeout', timedOutCampaigns.first, { detailPositions, slowReportPositions });
 }
 
-function isDeposedByOther(transfer: ObservedEvent | undefined, endingEvent: ObservedEvent | undefined): boolean {
+function isDeposedByNonTarget(transfer: ObservedEvent | undefined, endingEvent: ObservedEvent | undefined): boolean {
   if (transfer?.type !== 'transferStarted' || endingEvent?.type !== 'higherTerm' || endingEvent.message === 'reply')
     return false;
   return transfer.target !== null && endingEvent.peer !== null && endingEvent.peer !== transfer.target;
 }
 
-/** In an excerpt, one server can have several keys. */
+/** A partial log may identify one server in several ways, such as by name and by address, without connecting them. */
 const mayBeSameLeader = (run: OrderedRun, tenure: Tenure, next: Tenure): boolean =>
   hasAlias(run, tenure) !== hasAlias(run, next) ||
   (next.isInferred && run.servers.some(({ isUnidentified }) => isUnidentified));
 
-function namesLeader({ observations }: OrderedRun, timeout: number, { server }: Tenure): boolean {
+function timeoutNamesLeader({ observations }: OrderedRun, timeout: number, { server }: Tenure): boolean {
   const { event } = observations[timeout]!;
   return event?.type === 'timeout' && event.lastLeader === server;
 }

@@ -162,6 +162,7 @@ export const INVARIANT_CLAIMS = {
           lastIndex(log) === lastIndex(previous.persistent.log)
         )
           return false;
+        // In a 'write' step, a leader appends a client's command to its own log.
         if (choice.do === 'write') return choice.server !== id;
         const message = 'rpc' in choice ? choice.rpc.message : null;
         return message?.type !== 'AppendEntriesRequest' || message.entries.length === 0;

@@ -1,4 +1,7 @@
-/** Phrases that earlier versions displayed. Scripts may contain them, so the parser still accepts them. Never edit them. */
+/**
+ * Phrases that earlier versions displayed for the conditions and read modes in a model checker query. Users' scripts may
+ * contain them, so the query parser still accepts them. Never edit them.
+ */
 import { serverOrAny } from '../../sim/conditions/definitions.ts';
 import type { ConditionName } from '../../sim/conditions/index.ts';
 import type { NamedCondition } from '../../sim/conditions/parse.ts';

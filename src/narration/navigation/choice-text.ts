@@ -32,6 +32,7 @@ export const CHOICE_TEXT = {
   writesEntries: (server: ServerId, first: Index, last: Index): RichText =>
     richText`Then ${serverRef(server)} writes ${entryRangeText(first, last)} to disk.`,
   resultSentence: (headline: RichText): RichText => richText`Then ${lowercaseFirst(headline)}.`,
+  /** The label of the button that runs a command. */
   verb(name: CommandName): string {
     const { shortLabel, label } = commandDefinition(name);
     return shortLabel ?? label;

@@ -32,6 +32,7 @@ export const COMMITMENT_SENTENCES = {
         richText`${serverRef(me)} cannot advance commitIndex to ${index} yet`,
         richText`${replicaCountText(me, copies, index)}${inConfiguration(configurationLabel)} but needs ${majority}.`,
       );
+    // LR-4 is the rule "matchIndex update".
     if (index === 0)
       return actionSentence(
         'LR-4',
@@ -63,6 +64,7 @@ export const COMMITMENT_SENTENCES = {
       richText`Entry ${index} is stored on a majority, but it is from an earlier term (term ${termRef(term)}).`,
     ),
   applies: ({ index, command, configuration }, me) => {
+    // AP-1 is the rule "In-order apply".
     const headline = richText`${serverRef(me)} applies entry ${index}`;
     if (configuration !== undefined)
       return actionSentence(
@@ -91,6 +93,7 @@ const ownTermWaitText = (me: ServerId, index: Index, term: Term, currentTerm: Te
  * `outgoing` is reported only during joint consensus.
  */
 export const COMMITMENT_RULE_TEXT: RuleNarrations = {
+  // Commit rule
   'CM-1': {
     whenApplied: [
       ...textFromFacts(
@@ -140,6 +143,7 @@ export const COMMITMENT_RULE_TEXT: RuleNarrations = {
     ],
     outcomesExplainedWhenDisabled: ['commits'],
   },
+  // Indirect commit
   'CM-2': {
     whenApplied: textFromFacts(
       ['from', 'term', 'to', 'lastTerm', 'currentTerm'],
@@ -149,6 +153,7 @@ export const COMMITMENT_RULE_TEXT: RuleNarrations = {
           : richText`${serverRef(me)} advances commitIndex to entry ${to}, which is from term ${termRef(lastTerm)} rather than term ${termRef(currentTerm)}. ${disabledRuleNote('commitsByCount')}`,
     ),
   },
+  // Monotonic commitIndex
   'CM-3': {
     whenRejected: textFromFacts(
       ['leaderCommit', 'commitIndex', 'leaderId'],
@@ -166,6 +171,7 @@ export const COMMITMENT_RULE_TEXT: RuleNarrations = {
     ),
     outcomesExplainedWhenDisabled: ['receivesHeartbeat', 'storesEntries', 'alreadyHasEntries'],
   },
+  // In-order apply
   'AP-1': {
     whenApplied: textFromFacts(
       ['from', 'to'],

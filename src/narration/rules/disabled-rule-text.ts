@@ -1,6 +1,6 @@
 /**
- * The descriptions of the disabled rules. They are separate from `raft/disabled-rules` to keep them out of the first
- * download. Each id names a faulty behavior that the user can substitute for a rule of Raft.
+ * The descriptions of the disabled rules. They are separate from `raft/disabled-rules` to keep them out of the page's
+ * initial bundle. Each id names a faulty behavior that the user can substitute for a rule of Raft.
  */
 import type { RuleId } from '../../raft/catalog/index.ts';
 import type { DisabledRule } from '../../raft/disabled-rules/define.ts';

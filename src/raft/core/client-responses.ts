@@ -12,16 +12,18 @@ export const CLIENT_RESPONSE_RULES = {
 
 export const NO_PENDING_REQUESTS: readonly PendingRequest[] = [];
 const UNKNOWN_OUTCOME: Answer = { status: 'unknown' };
-const reportResponded = reporterOf('LR-2');
+const reportResponded = reporterOf('LR-2'); // Records that the rule "Response after apply" fired.
 
 export function clientResponse(request: RequestId, answer: Answer): Effect {
+  // `after` is the disk write that an effect must wait for. A response waits for none.
   return { type: 'answer', request, answer, after: NO_WRITE };
 }
 
-/** LR-2: responds to the clients whose entries have been applied, in log order. */
+/** Responds to the clients whose entries have been applied, in log order (rule LR-2). */
 export function respondToApplied(context: StepContext): void {
   const { role, lastApplied } = context.server.volatile;
   if (role.name !== 'leader') return;
+  // The user can turn a rule off, which replaces its function with a faulty one.
   const rules = activeRules(CLIENT_RESPONSE_RULES, context.options);
   const { pending } = role;
   let answeredCount = 0;

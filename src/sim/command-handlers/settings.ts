@@ -32,8 +32,8 @@ export const SETTING_HANDLERS: CommandHandlers<typeof SETTING_COMMANDS> = {
   changeSetting: {
     check: (world, { setting: settingId, value }) => {
       const { label } = findSetting(settingId)!;
-      const hasNoOverrides = !world.clients.all.some(({ settingOverrides }) => settingId in settingOverrides);
-      if (hasNoOverrides && world.settings[settingId] === value) {
+      const hasNoClientOverrides = !world.clients.all.some(({ settingOverrides }) => settingId in settingOverrides);
+      if (hasNoClientOverrides && world.settings[settingId] === value) {
         return rejectCommand('settingUnchanged', {
           setting: label.toLowerCase(),
           value: formatSetting(findSetting(settingId)!, value),
@@ -52,7 +52,8 @@ export const SETTING_HANDLERS: CommandHandlers<typeof SETTING_COMMANDS> = {
     apply: (world, { client: id = FIRST_CLIENT, setting: settingId, value }) => {
       const client = ensureClient(world, id);
       client.settingOverrides = { ...client.settingOverrides, [settingId]: value };
-      ensureWorkload(world, client, world.events);
+      const commandEventId = world.events;
+      ensureWorkload(world, client, commandEventId);
     },
   },
   setClock: {
@@ -69,7 +70,8 @@ export const SETTING_HANDLERS: CommandHandlers<typeof SETTING_COMMANDS> = {
       if ((world.options[option] === true) === isOn) {
         return rejectCommand('optionUnchanged', { option: optionOf(option).label, state });
       }
-      // Switching this option is unsafe during a change.
+      // With `configurationAtApply`, a configuration takes effect when it is applied. Switching that option is unsafe
+      // during a membership change.
       return option === 'configurationAtApply' ? atApplySwitchRejection(world) : null;
     },
     apply: (world, { option, state }) => {
@@ -133,8 +135,8 @@ function switchOptions(world: World, newValues: Partial<OptionValues>): void {
 }
 
 /**
- * A current leader starts or stops its quorum checks. During a leadership transfer, the timer keeps running for the
- * transfer.
+ * Starts or stops a leader's CheckQuorum checks, which use its election timer. During a leadership transfer, that timer
+ * limits the transfer, so it keeps running.
  */
 function updateQuorumTimer(world: World, node: SimNode, isOn: boolean): void {
   const { role } = node.server.volatile;

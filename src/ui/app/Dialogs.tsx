@@ -57,7 +57,7 @@ const dialogs = {
 
 export function Dialogs({ dialog }: { readonly dialog: Exclude<State['dialog'], 'none'> }) {
   const projectorShortcuts = useStore((state) => (state.presenting ? selectListedShortcuts(state) : null));
-  const isPageOpen = useStore((state) => state.page !== 'run');
+  const isNonRunPageOpen = useStore((state) => state.page !== 'run');
   // The browser fires a dialog's close event late, and by then the user may have opened another dialog.
   const close = () => {
     if (useStore.getState().dialog === dialog) actions.openDialog('none');
@@ -69,6 +69,6 @@ export function Dialogs({ dialog }: { readonly dialog: Exclude<State['dialog'], 
         onClose={close}
       />
     );
-  const DialogComponent = dialog === 'share' && isPageOpen ? PageShareDialog : dialogs[dialog];
+  const DialogComponent = dialog === 'share' && isNonRunPageOpen ? PageShareDialog : dialogs[dialog];
   return <DialogComponent onClose={close} />;
 }

@@ -1,14 +1,16 @@
 /**
  * The page's single animation loop. Anything that moves on every frame registers a callback here. Callbacks may only
- * move or hide elements and change dashes, and must not read layout. The loop stops when every callback returns false.
+ * move or hide elements and change SVG dash patterns, and must not read layout. The loop stops when every callback
+ * returns false.
  */
 type FrameCallback = (now: DOMHighResTimeStamp) => boolean;
 
 const callbacks = new Set<FrameCallback>();
 let beforeDrawCallbacks: ((now: DOMHighResTimeStamp) => void)[] = [];
+/** 0 while no frame is requested. */
 let frameRequestId = 0;
 
-/** Calls `callback` on each frame until the returned function is called. It returns true while it needs more frames. */
+/** Calls `callback` on each frame until the returned function is called. `callback` returns true to request another frame. */
 export function onAnimationFrame(callback: FrameCallback): () => void {
   callbacks.add(callback);
   wakeAnimationLoop();

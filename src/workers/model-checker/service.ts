@@ -41,6 +41,7 @@ export function createModelCheckerService(environment: SearchEnvironment): RpcCa
 
   return createRpcHandler<ModelCheckerApi>({
     proposeCheck({ start, question: requestedQuestion }) {
+      // `searchWorld` is the start's `world` without its future commands, and with the chosen rule turned off.
       const { searchWorld, problem } = startStateFor(start);
       const question = requestedQuestion ?? problem?.query ?? { kind: 'committedEntryLost' };
       const isDefaultQuery = problem !== null && JSON.stringify(question) === JSON.stringify(problem.query);
@@ -81,7 +82,7 @@ export function createModelCheckerService(environment: SearchEnvironment): RpcCa
         const { query, bounds } = necessity.problem;
         return [{ rule, property: necessity.property, shortestStepCount: necessity.steps, question: query, bounds }];
       }),
-    // Replays the steps that the player has chosen in "Break it", and lists the possible next steps.
+    // Replays the steps that the player has chosen in the game "Break it", and lists the possible next steps.
     getGamePosition({ start, question, bounds, priorSteps = [] }) {
       const { world, searchWorld } = startStateFor(start);
       const {

@@ -28,6 +28,7 @@ export async function runGoTest(run: GoTestRun, onLine: (line: string) => void):
   function kill(): void {
     try {
       if (isWindows) spawnSync('taskkill', ['/pid', String(child.pid), '/t', '/f']);
+      // A negative process id addresses the whole process group, which includes the test.
       else process.kill(-child.pid!, 'SIGKILL');
     } catch {
       // The processes have already exited.

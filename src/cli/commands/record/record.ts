@@ -59,16 +59,16 @@ Exit codes:
   2     The tests could not be built or recorded
   ${EXIT_CODES.interrupted}   Stopped with Ctrl+C`;
 
-const shownPath = (path: string): string => relative(resolveUserPath('.'), path);
+const toRelativePath = (path: string): string => relative(resolveUserPath('.'), path);
 
 export async function recordCommand(args: readonly string[], terminal: Terminal): Promise<number> {
   const separator = args.includes('--') ? args.indexOf('--') : args.indexOf('go');
-  const ownArgs = separator < 0 ? args : args.slice(0, separator);
-  const { positionals, values, flags } = readOptions(ownArgs, ['repeat', 'jobs', 'out', 'page'], terminal, [
+  const recordArgs = separator < 0 ? args : args.slice(0, separator);
+  const { positionals, values, flags } = readOptions(recordArgs, ['repeat', 'jobs', 'out', 'page'], terminal, [
     'no-state',
     'all',
   ]);
-  const command = parseGoTestCommand([...positionals, ...args.slice(ownArgs.length).filter((arg) => arg !== '--')]);
+  const command = parseGoTestCommand([...positionals, ...args.slice(recordArgs.length).filter((arg) => arg !== '--')]);
   const maxAttempts = readNumber('--repeat', values['repeat'] ?? '1', 1, MAX_REPEATS);
   const jobs = readNumber('--jobs', values['jobs'] ?? String(Math.min(availableParallelism(), MAX_JOBS)), 1, MAX_JOBS);
   const lab = findLab(command);
@@ -76,7 +76,7 @@ export async function recordCommand(args: readonly string[], terminal: Terminal)
   const statePath = join(lab.folder, OUTPUT_FOLDER, 'state.go');
   prepareFolders(dirname(statePath), outPath);
   const stateText = flags.has('no-state') ? null : await prepareStateFunction(lab, statePath, terminal);
-  const files = instrument(lab, stateText === null ? null : { path: statePath, text: stateText });
+  const instrumentedFiles = instrument(lab, stateText === null ? null : { path: statePath, text: stateText });
 
   const interruption = new AbortController();
   const interrupt = (): void => interruption.abort();
@@ -91,9 +91,10 @@ export async function recordCommand(args: readonly string[], terminal: Terminal)
       tempFolder,
       stopSignal: interruption.signal,
     };
-    const overlayFlags = writeOverlay(files, tempFolder);
+    // Go's overlay feature builds the instrumented copies in place of the student's files, which stay unchanged.
+    const overlayFlags = writeOverlay(instrumentedFiles, tempFolder);
     terminal.progress('Building the tests');
-    await requireBuild(run, overlayFlags, shownPath(statePath));
+    await requireBuild(run, overlayFlags, toRelativePath(statePath));
     terminal.progress('');
     if (run.stopSignal.aborted) return EXIT_CODES.interrupted;
     const options: AttemptOptions = { maxAttempts, jobs, outPath };
@@ -105,7 +106,11 @@ export async function recordCommand(args: readonly string[], terminal: Terminal)
 
   terminal.out('');
   const pageUrl = values['page'] ?? ownSiteUrl() ?? DEFAULT_PAGE_URL;
-  const hasViolation = await explainRecording(shownPath(outPath), { pageUrl, showsAll: flags.has('all') }, terminal);
+  const hasViolation = await explainRecording(
+    toRelativePath(outPath),
+    { pageUrl, showsAll: flags.has('all') },
+    terminal,
+  );
   if (interruption.signal.aborted) return EXIT_CODES.interrupted;
   return hasPassed && !hasViolation ? EXIT_CODES.success : EXIT_CODES.failure;
 }
@@ -127,17 +132,17 @@ async function explainRecording(name: string, options: ReportOptions, terminal: 
 /** Fails before the tests run, rather than minutes later. */
 function prepareFolders(outputFolder: string, outPath: string): void {
   if (statUserPath(outPath)?.isDirectory() === true || outPath.endsWith('.go'))
-    throw new UsageError(`--out needs the name of a file for the recording, not “${shownPath(outPath) || '.'}”.`);
+    throw new UsageError(`--out needs the name of a file for the recording, not “${toRelativePath(outPath) || '.'}”.`);
   try {
     if (mkdirSync(outputFolder, { recursive: true }) !== undefined)
       writeFileSync(join(outputFolder, '.gitignore'), '*\n');
     accessSync(dirname(outPath), constants.W_OK);
   } catch (error) {
-    throw new UsageError(`Cannot write ${shownPath(outPath)}: ${errorLine(error)}`);
+    throw new UsageError(`Cannot write ${toRelativePath(outPath)}: ${errorLine(error)}`);
   }
 }
 
-/** Returns the text of the state file, or null if there is no moment at which the state is known to be consistent. */
+/** Returns the text of the state file, or null if the Raft struct has no mutex under which its state can be read. */
 async function prepareStateFunction(lab: Lab, path: string, terminal: Terminal): Promise<string | null> {
   if (findMutex(lab.raftFiles) === undefined) {
     terminal.err(
@@ -145,17 +150,19 @@ async function prepareStateFunction(lab: Lab, path: string, terminal: Terminal):
     );
     return null;
   }
-  const guess = guessStateFunction(lab.raftFiles.filter((file) => !lab.testerFiles.includes(file)));
-  const { text, isNew } = await updateStateFile(path, lab.packageName, guess);
+  const guessedFunction = guessStateFunction(lab.raftFiles.filter((file) => !lab.testerFiles.includes(file)));
+  const { text, isNew } = await updateStateFile(path, lab.packageName, guessedFunction);
   if (isNew) {
-    const lines = guess.split('\n').map((line) => `  ${line.replaceAll('\t', '    ')}`);
-    terminal.err(`The recorder reads your Raft struct with this function. If it is wrong, edit ${shownPath(path)}.`);
+    const lines = guessedFunction.split('\n').map((line) => `  ${line.replaceAll('\t', '    ')}`);
+    terminal.err(
+      `The recorder reads your Raft struct with this function. If it is wrong, edit ${toRelativePath(path)}.`,
+    );
     for (const line of ['', ...lines, '']) terminal.err(line);
   }
-  // The guess has a comment for each value that it could not find. A missing IsCandidate gets no warning.
+  // The generated function has a comment for each value that was not found. A missing IsCandidate gets no warning.
   if (/^\s*\/\/.*not found in the struct/m.test(text.replace(/.*IsCandidate.*/, '')))
     terminal.err(
-      `The state function is incomplete. If your struct has what its comments ask for, add that to ${shownPath(path)}.`,
+      `The state function is incomplete. If your struct has what its comments ask for, add that to ${toRelativePath(path)}.`,
     );
   return text;
 }

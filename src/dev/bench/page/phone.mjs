@@ -7,6 +7,7 @@ export const title = 'Phone, 390x844, 4x CPU throttling, software rendering';
 
 // The numbers are multiples of real time, and 'auto' is the playback speed that adapts to the events.
 const SPEEDS = ['auto', 1, 100];
+const SERVER_COUNT = 5;
 const MAX_DROPPED_PERCENT = 5;
 
 /** @param {import('../harness/options.mjs').BenchOptions} options */
@@ -14,10 +15,11 @@ export function measure({ otherBuild }) {
   return withBuilds(otherBuild, async (measureBuilds) => {
     const rows = [];
     for (const speed of SPEEDS) {
-      const name = `5 servers, ${speed === 'auto' ? 'Auto' : `${speed}x`}`;
+      // Each speed is measured in this build, and also in `otherBuild` if one is given for comparison.
+      const name = `${SERVER_COUNT} servers, ${speed === 'auto' ? 'Auto' : `${speed}x`}`;
       // A phone has its speeds in a menu, so playback starts in a window that shows the speed picker.
-      const pair = await measureBuilds(name, DESKTOP, async (page, { url }) => {
-        await startPlaying(page, url, 5, speed);
+      const rowsByBuild = await measureBuilds(name, DESKTOP, async (page, { url }) => {
+        await startPlaying(page, url, SERVER_COUNT, speed);
         await page.setViewportSize(PHONE.viewport);
         await throttleCpu(page);
         await page.waitForTimeout(WARM_UP_MS);
@@ -32,7 +34,7 @@ export function measure({ otherBuild }) {
           },
         ];
       });
-      rows.push(...mergeRowsOfBuilds(pair));
+      rows.push(...mergeRowsOfBuilds(rowsByBuild));
     }
     return rows;
   });

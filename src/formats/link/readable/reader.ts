@@ -19,7 +19,7 @@ const LESSON_PATH_PATTERN = /^lesson\/([a-z0-9-]{1,64})(?:\/([a-z0-9-]{1,64}))?$
 const CLUSTER_PARAMETER_RANGES = { seed: [0, 0xffff_ffff], servers: [1, MAX_SERVER_ID] } as const;
 
 const CLUSTER_PARAMETERS = [...Object.keys(CLUSTER_PARAMETER_RANGES), 'options'];
-const SCENARIO_PARAMETERS = ['at', ...VIEW_STATE_FIELDS.map((part) => part.parameterName)];
+const SCENARIO_PARAMETERS = ['at', ...VIEW_STATE_FIELDS.map((field) => field.parameterName)];
 /**
  * Cluster fields of scenario files. They are rejected instead of ignored, because ignoring them would open a different
  * cluster than the author intended.
@@ -31,20 +31,20 @@ const SCENARIO_FILE_FIELDS = ['preset', ...OPTION_IDS.map((id) => releasedName(i
  */
 const RESERVED_NAMES = [...CLUSTER_PARAMETERS, ...SCENARIO_PARAMETERS, ...SCENARIO_FILE_FIELDS, 'step'];
 
-/** `text` must be the output of `cleanUpHash`. */
+/** `text` is the part of the URL after `#`, from which `cleanUpHash` has removed escapes and surrounding text. */
 export async function parseReadableLink(text: string): Promise<ParsedLink | { readonly problem: string }> {
   // Other sites append their parameters after a second `?`, or after an `&` even if there is no `?`.
   const [path = '', ...query] = text.split(/[?&]/);
   const name = path.replace(/\/$/, '').toLowerCase();
   const pageLink = await readPageLink(name, query);
   if (pageLink !== null) return pageLink;
-  const parts = withoutThirdPartyParameters(query, RESERVED_NAMES);
+  const parameterTexts = withoutThirdPartyParameters(query, RESERVED_NAMES);
   const [, lesson, step = ''] = LESSON_PATH_PATTERN.exec(name) ?? [];
-  if (lesson !== undefined && parts.length === 0) return { kind: 'lesson', lesson, step };
+  if (lesson !== undefined && parameterTexts.length === 0) return { kind: 'lesson', lesson, step };
   if (/^lesson([^\w-]|$)/.test(name)) return { problem: linkMessages.badLesson(shorten(text)) };
   if (!/^[a-z][a-z0-9-]{0,63}$/.test(name)) return { problem: linkMessages.unrecognized(shorten(text)) };
   const allowed = name === CLUSTER_PATH ? CLUSTER_PARAMETERS : SCENARIO_PARAMETERS;
-  const params = readParameters(parts, allowed);
+  const params = readParameters(parameterTexts, allowed);
   if ('problem' in params) return params;
   return name === CLUSTER_PATH ? readCluster(params) : readScenario(name, params);
 }

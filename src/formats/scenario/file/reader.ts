@@ -52,12 +52,12 @@ function readValue(value: unknown, report: ProblemReporter): Scenario | null {
     return null;
   }
   const file = validation.output as unknown as ScenarioFile;
-  const startRun = readCluster(file.cluster ?? {}, report);
+  const initialRun = readCluster(file.cluster ?? {}, report);
   const steps = readSteps(file.steps, file.cluster?.servers ?? DEFAULT_SERVERS, report);
-  if (startRun === null) return null;
+  if (initialRun === null) return null;
   return {
     ...readMetadata(file),
-    initialRun: startRun,
+    initialRun,
     steps,
     expect: readExpect(file.expect),
   };

@@ -18,8 +18,10 @@ import { findViolationCauses } from './violation.ts';
 const MAX_LINKS = 16;
 /** The most steps that are followed back in search of the start of a chain. */
 const MAX_HOPS = 48;
-/** Links reserved for the causes of the events that a violation conflicts with. */
+/** A safety violation conflicts with earlier events, such as another election. This many links are kept for their causes. */
 const RESERVED_LINKS = 3;
+/** An event's `marks` are bit flags for its categories, such as a role change or a fault. */
+const NO_EVENT_CATEGORIES = 0;
 
 /**
  * The steps of the chain so far. The `linkKind` 'state' marks a step that produced state that a later decision used.
@@ -39,7 +41,8 @@ export function causalChainOf(history: History, event: SimEvent): CausalLink[] {
     if (!links.has(step.event.id)) links.set(step.event.id, step);
   for (const relatedEvent of conflictingEvents)
     if (!links.has(relatedEvent.id)) links.set(relatedEvent.id, { event: relatedEvent, linkKind: 'state' });
-  for (const relatedEvent of clientEvents) addIfRoom(links, { event: relatedEvent, linkKind: 'client' }, 1);
+  for (const relatedEvent of clientEvents)
+    addIfRoom(links, { event: relatedEvent, linkKind: 'client' }, { reservedCount: 1 });
   ensureValidStart(history, links);
   for (const relatedEvent of conflictingEvents) addCauses(history, links, relatedEvent);
   for (const relatedEvent of [...rejectionCauses, ...decidingEvents(history, event)])
@@ -48,7 +51,7 @@ export function causalChainOf(history: History, event: SimEvent): CausalLink[] {
   for (const step of [...links.values()]) {
     // A degradation is a command that changed a clock's rate, or made a link flaky or slow.
     const degradation = findDegradationCause(history, step.event);
-    if (degradation !== null) addIfRoom(links, { event: degradation, linkKind: 'degradation' }, 0);
+    if (degradation !== null) addIfRoom(links, { event: degradation, linkKind: 'degradation' }, { reservedCount: 0 });
   }
   return [...links.values()].sort((a, b) => a.event.id - b.event.id).map((step) => toCausalLink(history, step));
 }
@@ -74,12 +77,17 @@ function pathTo(history: History, event: SimEvent): CausalStep[] {
 }
 
 /**
- * With `isBrief`, the path stops at the nearest possible start. Rejections and client responses use this, because
- * earlier state explains them better than messages do.
+ * Returns the direct causes of `event`, nearest first. Rejections and client responses use `stopsAtNearestStart`,
+ * because earlier state explains them better than messages do.
  */
-function mainPath(history: History, event: SimEvent, isBrief: boolean, maxLength: number): readonly CausalStep[] {
+function mainPath(
+  history: History,
+  event: SimEvent,
+  stopsAtNearestStart: boolean,
+  maxLength: number,
+): readonly CausalStep[] {
   const path = truncatePath(pathTo(history, event), maxLength);
-  return isBrief ? upToNearestChainStart(path) : path;
+  return stopsAtNearestStart ? upToNearestChainStart(path) : path;
 }
 
 const upToNearestChainStart = (path: readonly CausalStep[]): readonly CausalStep[] =>
@@ -96,7 +104,8 @@ function addSideChain(history: History, links: Links, event: SimEvent): void {
   if (links.has(event.id) || links.size === MAX_LINKS) return;
   const path = truncatePath(pathTo(history, event), MAX_LINKS);
   // For a routine event such as a received heartbeat, the nearest possible start is enough.
-  const sideChain = newSteps(links, event.marks === 0 ? upToNearestChainStart(path) : path);
+  const isRoutine = event.marks === NO_EVENT_CATEGORIES;
+  const sideChain = newSteps(links, isRoutine ? upToNearestChainStart(path) : path);
   if (links.size + 1 + sideChain.length > MAX_LINKS && event.id < oldestOf(links).id) return;
   links.set(event.id, { event, linkKind: 'state' });
   addSteps(links, sideChain);
@@ -107,7 +116,7 @@ function addCauses(history: History, links: Links, event: SimEvent): void {
 }
 
 /** `reservedCount` is the number of links that must remain available. */
-function addIfRoom(links: Links, step: CausalStep, reservedCount: number): void {
+function addIfRoom(links: Links, step: CausalStep, { reservedCount }: { readonly reservedCount: number }): void {
   if (!links.has(step.event.id) && links.size + reservedCount < MAX_LINKS) links.set(step.event.id, step);
 }
 
@@ -153,11 +162,11 @@ function addContextEvent(history: History, links: Links, event: SimEvent): void 
  * nextIndex.
  */
 function contextEventOf(history: History, { lossReason, envelope }: SimEvent): SimEvent | null {
-  const sender = envelope === null ? null : eventOf(history, envelope.sendEventId);
-  if (lossReason !== null || sender === null) return lossReason === 'cut' ? sender : null;
-  const { body } = sender.envelope ?? {};
+  const sendEvent = envelope === null ? null : eventOf(history, envelope.sendEventId);
+  if (lossReason !== null || sendEvent === null) return lossReason === 'cut' ? sendEvent : null;
+  const { body } = sendEvent.envelope ?? {};
   const followsRejection = body?.type === 'AppendEntriesResponse' && !body.success;
-  return followsRejection && envelope?.body.type === 'AppendEntriesRequest' ? eventOf(history, sender.cause) : null;
+  return followsRejection && envelope?.body.type === 'AppendEntriesRequest' ? eventOf(history, sendEvent.cause) : null;
 }
 
 const oldestOf = (links: Links): SimEvent => links.get(Math.min(...links.keys()))!.event;

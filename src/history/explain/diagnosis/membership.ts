@@ -24,7 +24,7 @@ import { stillHearsLeader } from './missing-votes.ts';
 import { diagnoseMissingReplica } from './missing-acks.ts';
 import { progressOfLeader, leaderStateOf, replicatesTo } from '../lookup/leaders.ts';
 import type { Diagnosis, MembershipChangeWait } from '../types.ts';
-import { NOBODY } from '../../../raft/core/types.ts';
+import { NO_INDEX, NOBODY } from '../../../raft/core/types.ts';
 
 /**
  * Returns what the requested or ongoing membership change is waiting for, including the id of the `rule` that delays
@@ -40,11 +40,11 @@ export function membershipChangeWait(world: World): MembershipChangeWait | null 
   const commonFields = { leader: leader.id, round: 0, servers: [] };
   // No requested change is waiting to start, but the latest one may be uncommitted or still in joint consensus.
   if (extras.changes.length === 0) {
-    const latestMembers = latestConfiguration(log, world.options);
-    if (!isJoint(latestMembers) && index <= leader.server.volatile.commitIndex) return null;
+    const newestConfiguration = latestConfiguration(log, world.options);
+    if (!isJoint(newestConfiguration) && index <= leader.server.volatile.commitIndex) return null;
     return {
       ...commonFields,
-      rule: commitRuleOf(latestMembers),
+      rule: commitRuleOf(newestConfiguration),
       index,
       missing: missingReplicas(world, leader, index),
     };
@@ -52,7 +52,7 @@ export function membershipChangeWait(world: World): MembershipChangeWait | null 
   const catchUpRule = catchUpBlockerOf(leaderStateOf(leader)!);
   if (catchUpRule !== null) {
     const catchUp = extras.catchUp!;
-    // In this round, the new `servers` must catch up to entry `upTo`.
+    // In this round of catch-up, the new `servers` must receive the log up to index `upTo`.
     const { round, upTo, servers } = catchUp;
     const laggingIds = laggingServers(leaderStateOf(leader)!, catchUp);
     const missing = laggingIds.map((id) => diagnoseMissingReplica(world, leader, nodeOf(world, id), upTo));
@@ -60,16 +60,18 @@ export function membershipChangeWait(world: World): MembershipChangeWait | null 
   }
   const rule = changeBlockerOf(leader.server, world.options);
   if (rule === null) return null;
+  // The rule may be waiting for the commit of the latest configuration entry, or of an entry from the leader's own term.
   const awaitedEntry = awaitedEntryOf(rule);
   if (awaitedEntry === 'configuration')
     return { ...commonFields, rule, index, missing: missingReplicas(world, leader, index) };
   const progress = progressOfLeader(world, leader);
-  const ownTermIndex = awaitedEntry === 'ownTerm' && 'nextToCommit' in progress ? progress.nextToCommit.index : 0;
+  const ownTermIndex =
+    awaitedEntry === 'ownTerm' && 'nextToCommit' in progress ? progress.nextToCommit.index : NO_INDEX;
   return {
     ...commonFields,
     rule,
     index: ownTermIndex,
-    missing: ownTermIndex === 0 ? [] : missingReplicas(world, leader, ownTermIndex),
+    missing: ownTermIndex === NO_INDEX ? [] : missingReplicas(world, leader, ownTermIndex),
   };
 }
 
@@ -153,7 +155,7 @@ export function diagnoseConfiguration(world: World, node: SimNode): Diagnosis | 
   };
   const ownEntry = entryAt(node.server.persistent.log, entryIndex);
   const leaderEntry = entryAt(leader.server.persistent.log, entryIndex);
-  const isRecipient = replicatesTo(world, leader, node.id);
+  const isReplicatedTo = replicatesTo(world, leader, node.id);
   const hasLeaderConfiguration = sameConfiguration(
     latestConfiguration(node.server.persistent.log, options),
     leaderMembers,
@@ -164,7 +166,7 @@ export function diagnoseConfiguration(world: World, node: SimNode): Diagnosis | 
       ? 'diverged'
       : entryIndex > leaderEntryIndex
         ? 'diverged'
-        : isRecipient
+        : isReplicatedTo
           ? 'behind'
           : 'removed';
   return {

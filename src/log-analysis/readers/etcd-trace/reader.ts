@@ -32,18 +32,18 @@ export function createEtcdTraceReader(fileNames: readonly string[]): FormatReade
   const convertMessage = createMessageConverter();
 
   function add(event: TraceEvent, file: number, line: number, time: number | null): void {
-    const { name, nid, state, msg } = event;
-    const traced = getOrCreate(files[file]!, nid, () => createTracedServer(nid));
+    const { name, nid: serverId, state, msg } = event;
+    const traced = getOrCreate(files[file]!, serverId, () => createTracedServer(serverId));
     const { server, entries, previous } = traced;
     traced.previous = event;
     // A starting server logs these events before it loads its term, vote and commitIndex from disk.
     if (name === 'InitState' || (name === 'ApplyConfChange' && state.term === 0)) {
-      const isStarted = entries.at(-1)?.event?.type === 'start' && entries.at(-1)!.term === undefined;
-      if (!isStarted) entries.push({ server, file, line, time, event: { type: 'start' } });
+      const hasStartEntry = entries.at(-1)?.event?.type === 'start' && entries.at(-1)!.term === undefined;
+      if (!hasStartEntry) entries.push({ server, file, line, time, event: { type: 'start' } });
       Object.assign(traced, { previous: null, request: null, logEnd: null, voters: '' });
       return;
     }
-    const change = findEvent(event, traced);
+    const voteOrConfiguration = findVoteOrConfiguration(event, traced);
     const entry: EtcdEntry = {
       server,
       file,
@@ -52,15 +52,19 @@ export function createEtcdTraceReader(fileNames: readonly string[]): FormatReade
       term: state.term,
       role: TRACE_ROLES.get(event.role),
       // The library sends a vote before it updates its state.
-      votedFor: change?.type === 'vote' && change.decision === 'granted' ? change.candidate : votedFor(event),
+      votedFor:
+        voteOrConfiguration?.type === 'vote' && voteOrConfiguration.decision === 'granted'
+          ? voteOrConfiguration.candidate
+          : votedFor(event),
       commitIndex: state.commit,
+      // The trace's `log` field is the last index of the log.
       lastIndex: event.log,
       mayBeUnsaved: true,
       peer: msg?.from === server ? msg.to : msg?.from,
-      event: change,
+      event: voteOrConfiguration,
     };
     const hasMessage = msg !== undefined && msg.from !== msg.to;
-    if (change !== undefined || (!hasMessage && hasChanged(event, previous))) entries.push(entry);
+    if (voteOrConfiguration !== undefined || (!hasMessage && hasChanged(event, previous))) entries.push(entry);
     if (!hasMessage) return;
     const message = convertMessage(msg);
     const [received, sent] = name.startsWith('Receive') ? [message, []] : [null, [message]];
@@ -70,6 +74,7 @@ export function createEtcdTraceReader(fileNames: readonly string[]): FormatReade
   return {
     readLine(logLine) {
       const { text, file, line } = logLine;
+      // Every trace event has the field `nid`, which is the id of the node that wrote it.
       if (!text.includes('"nid"')) return false;
       const event = parseTraceEvent(text);
       if (event !== null) add(event, file, line, logLine.time);
@@ -111,12 +116,13 @@ const hasChanged = (event: TraceEvent, previous: TraceEvent | null): boolean =>
   event.state.commit !== previous.state.commit;
 
 /** Returns the vote or the configuration that a trace event shows, and updates what is known about the server. */
-function findEvent(event: TraceEvent, traced: TracedServer): ObservedEvent | undefined {
+function findVoteOrConfiguration(event: TraceEvent, traced: TracedServer): ObservedEvent | undefined {
   const { name, state, msg, prop } = event;
   const { server, request } = traced;
   if (name === 'BecomeCandidate')
     return { type: 'vote', voter: server, candidate: server, term: state.term, decision: 'granted', isPreVote: false };
   if (name === 'ApplyConfChange') {
+    // `cc` is the configuration change, and `newconf` lists the voters after it.
     const voters = prop?.cc?.newconf;
     if (!Array.isArray(voters) || !voters.every(isTraceId) || voters.join() === traced.voters) return undefined;
     traced.voters = voters.join();
@@ -147,7 +153,7 @@ function findEvent(event: TraceEvent, traced: TracedServer): ObservedEvent | und
 
 /** Infers the term of the last entry from a message that the server sends. Returns null if the term is unknown. */
 function findLogEnd(
-  { log }: TraceEvent,
+  { log: lastIndex }: TraceEvent,
   sent: TraceMessage,
   request: TraceMessage | null,
   knownLogEnd: LogEnd | null,
@@ -156,6 +162,8 @@ function findLogEnd(
   if (sent.type !== 'MsgAppResp' || sent.reject === true) return knownLogEnd;
   // A leader acknowledges its own new entries.
   if (sent.to === sent.from) return { index: sent.index, term: sent.term };
-  if (request?.type !== 'MsgApp' || request.index + request.entries !== log || sent.index !== log) return null;
-  return request.entries === 0 || request.logTerm === request.term ? { index: log, term: request.logTerm } : null;
+  // In AppendEntries (MsgApp), `index` and `logTerm` are prevLogIndex and prevLogTerm, and `entries` is a count.
+  if (request?.type !== 'MsgApp' || request.index + request.entries !== lastIndex || sent.index !== lastIndex)
+    return null;
+  return request.entries === 0 || request.logTerm === request.term ? { index: lastIndex, term: request.logTerm } : null;
 }

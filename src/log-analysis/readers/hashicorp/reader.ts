@@ -16,8 +16,8 @@ import { buildRun } from './observations.ts';
 import { groupRelatedIncarnations, separateFolders } from './related-servers.ts';
 import type { Source, ParsedLine } from './statements.ts';
 
-/** Other programs can print the remaining messages too, so a source counts only if it has one of these. */
-const DISTINCTIVE: readonly ParsedLine['type'][] = [
+/** A source counts as a hashicorp/raft log only if it has one of these lines. Other programs can print the rest too. */
+const DISTINCTIVE_LINE_TYPES: readonly ParsedLine['type'][] = [
   'start',
   'follower',
   'candidate',
@@ -47,6 +47,7 @@ function readCluster(
   usesPreVote: boolean,
   notes: Map<Source, InputNote>,
 ): ObservedRun[] {
+  // The directory maps each id or address of a server to one key. A writer is the server that logged an incarnation.
   const directory = createDirectory(incarnations);
   const writers = identifyWriters(incarnations, directory, fileNames);
   const incarnationsByServer = new Map<ServerKey, Incarnation[]>();
@@ -74,8 +75,9 @@ function readCluster(
     addToGroup(incarnationsByServer, key, incarnation);
   }
   if (incarnationsByServer.size === 0) return [];
-  return divideIntoGenerations(incarnationsByServer).map((lifetimes) =>
-    buildRun(lifetimes, { directory, usesPreVote, unidentifiedWriters, hasOneLog: incarnationsByServer.size === 1 }),
+  // A cluster that was rebuilt with the same names is a new generation, and gets its own run.
+  return divideIntoGenerations(incarnationsByServer).map((generation) =>
+    buildRun(generation, { directory, usesPreVote, unidentifiedWriters, hasOneLog: incarnationsByServer.size === 1 }),
   );
 }
 
@@ -85,17 +87,17 @@ export function createHashicorpReader(fileNames: readonly string[]): FormatReade
   const distinctiveSources = new Set<Source>();
   const sections = new PastedSections();
   let usesPreVote = false;
-  let latest: { readonly source: Source; readonly stream: string } | undefined;
+  let cached: { readonly source: Source; readonly stream: string } | undefined;
 
   /** Consecutive lines usually have the same source, and building the key is slow. */
   function sourceOf(logLine: LogLine): Source {
     const { file, stream } = logLine;
     const origin = sections.sourceOf(logLine);
-    if (latest?.source.file !== file || latest.source.origin !== origin || latest.stream !== stream) {
+    if (cached?.source.file !== file || cached.source.origin !== origin || cached.stream !== stream) {
       const key = `${file} ${origin} ${stream}`;
-      latest = { source: getOrCreate(sources, key, () => ({ file, origin: intern(origin), entries: [] })), stream };
+      cached = { source: getOrCreate(sources, key, () => ({ file, origin: intern(origin), entries: [] })), stream };
     }
-    return latest.source;
+    return cached.source;
   }
 
   return {
@@ -112,14 +114,17 @@ export function createHashicorpReader(fileNames: readonly string[]): FormatReade
         statement.type === 'usesPreVote' ||
         statement.type === 'preVoteWon' ||
         (statement.type === 'voteRejected' && statement.isPreVote);
-      if (DISTINCTIVE.includes(statement.type) || (statement.type === 'transfer' && statement.stage === 'start'))
+      if (
+        DISTINCTIVE_LINE_TYPES.includes(statement.type) ||
+        (statement.type === 'transfer' && statement.stage === 'start')
+      )
         distinctiveSources.add(source);
       return distinctiveSources.has(source);
     },
     finish() {
       const incarnations = [...distinctiveSources].flatMap(findIncarnations);
       for (const incarnation of incarnations) incarnation.address = findOwnAddress(incarnation);
-      const misplaced = incarnations.flatMap(removeMisplacedLines);
+      const misplacedLines = incarnations.flatMap(removeMisplacedLines);
       const notes = new Map<Source, InputNote>();
       const runs = groupRelatedIncarnations(incarnations, fileNames)
         .flatMap((related) => separateFolders(related, fileNames))
@@ -127,8 +132,10 @@ export function createHashicorpReader(fileNames: readonly string[]): FormatReade
         .filter(({ observations }) => observations.length > 0);
       const text =
         'Only a leader prints this line, but its server was not leader, so the line was skipped. It may be another server’s.';
-      const skipped = misplaced.slice(0, 1).map(({ file, line }) => ({ file, line, text, count: misplaced.length }));
-      return { runs, notes: [...notes.values(), ...skipped] };
+      const skippedLineNotes = misplacedLines
+        .slice(0, 1)
+        .map(({ file, line }) => ({ file, line, text, count: misplacedLines.length }));
+      return { runs, notes: [...notes.values(), ...skippedLineNotes] };
     },
   };
 }

@@ -20,7 +20,7 @@ const NOTES: Readonly<Record<CliSource['kind'], string>> = {
 /** Shows `raftarium` commands in the form that works for a visitor of this page. */
 export function CliCommands({ commands }: { readonly commands: readonly CliCommand[] }): ReactNode {
   const [source] = useAsyncResult(findCliSource);
-  // Hidden commands fill the space until the server replies, so that the page doesn't jump.
+  // Until the site says whether it offers the package, hidden commands fill the space, so that the page doesn't jump.
   const shownSource = source ?? { kind: 'clone' };
   return (
     <div className={styles.commands} style={{ visibility: source ? undefined : 'hidden' }}>
@@ -35,7 +35,7 @@ export function CliCommands({ commands }: { readonly commands: readonly CliComma
 function startOfCommand(source: CliSource, args: string): string {
   if (source.kind === 'site') return npxCommand(source.packageUrl);
   if (source.kind === 'unreachable') return 'raftarium';
-  // This command runs in the folder of the user’s own Raft code, outside the clone.
+  // `record` runs in the folder of the user’s own Raft code, outside the clone.
   if (args.startsWith('record ')) return 'npm --prefix path/to/clone run raftarium --';
   // Unlike `npm run raftarium`, `npm start` also works if PowerShell removes the `--`.
   return args === '--classroom' ? 'npm start --' : 'npm run raftarium --';

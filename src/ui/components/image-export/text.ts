@@ -16,6 +16,7 @@ const SUBSCRIPT_DROP = 0.2;
 /** The assumed width of a character if the browser can't measure text, as a fraction of the font size. */
 const FALLBACK_CHARACTER_WIDTH = 0.6;
 
+/** `splitAtSubscripts` returns normal text and subscripts in turn, so the subscripts are at the odd positions. */
 const isSubscript = (position: number): boolean => position % 2 === 1;
 
 /** Returns the width of a line in pixels, as `createTextLine` draws it. */

@@ -13,6 +13,7 @@ const HEIGHT = 102;
 /** The part of the drawing that the logs may fill. */
 const LOGS_WIDTH = 166;
 const LOGS_HEIGHT = 84;
+/** A pitch is the distance from one row or column to the next. */
 const MAX_CELL_PITCH = 25;
 const MIN_COLUMNS = 3;
 const RING_RADIUS = 33;
@@ -43,7 +44,7 @@ function ServerRing({ servers }: Pick<ScenarioPreview, 'servers'>) {
     <>
       <path className={styles.links} d={links.join('')} />
       {servers.map((server, i) => (
-        <ServerMark key={server.id} server={server} {...points[i]!} radius={10} />
+        <ServerSymbol key={server.id} server={server} {...points[i]!} radius={10} />
       ))}
     </>
   );
@@ -61,7 +62,7 @@ function LogRows({ servers, logs }: ScenarioPreview) {
     const y = (row - (servers.length - 1) / 2) * rowPitch;
     return (
       <g key={server.id}>
-        <ServerMark server={server} x={left + 0.4 * columnPitch} y={y} radius={Math.min(6.5, 0.44 * height)} />
+        <ServerSymbol server={server} x={left + 0.4 * columnPitch} y={y} radius={Math.min(6.5, 0.44 * height)} />
         {logRowCells(logOfServer(logs, server.id, server.snapshotIndex), columns).map(({ state, entry }, column) => (
           <EntryShape
             key={column}
@@ -80,7 +81,7 @@ function LogRows({ servers, logs }: ScenarioPreview) {
 /** The radius for which the strokes of a role's shape are designed. */
 const ROLE_RADIUS = 9;
 
-function ServerMark(props: {
+function ServerSymbol(props: {
   readonly server: ServerState;
   readonly x: number;
   readonly y: number;

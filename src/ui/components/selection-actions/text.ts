@@ -1,4 +1,4 @@
-/** The text of the selection's action buttons and of its menu. */
+/** The text of the buttons and the menu that act on the selected server, client, message, link or log entry. */
 import type { ActionTarget } from './selection-action.ts';
 
 export const actionText = {

@@ -5,8 +5,9 @@ import type { ScaledTimeRange } from '../../geometry/timeline/role-bars.ts';
 import styles from './time-axis.module.css';
 
 interface Props extends ScaledTimeRange {
+  /** The time at x = 0. */
   readonly originTime: Micros;
-  /** The y of the end of the grid lines that has the labels. */
+  /** The y at which the grid lines start, next to their labels. */
   readonly y?: number;
   readonly gridLineLength: number;
   /** With the labels above, as in the larger space-time diagram, a fainter line runs halfway between two ticks. */
@@ -17,16 +18,16 @@ interface Props extends ScaledTimeRange {
 export const TimeTicks = memo(function TimeTicks(props: Props) {
   const { originTime, from, to, scale: pixelsPerMicrosecond, y = 0, gridLineLength, labelSide = 'above' } = props;
   const isAbove = labelSide === 'above';
-  const halfTickX = (niceStep(TICK_SPACING / pixelsPerMicrosecond) * pixelsPerMicrosecond) / 2;
+  const halfTickSpacing = (niceStep(TICK_SPACING / pixelsPerMicrosecond) * pixelsPerMicrosecond) / 2;
   const ticks = timeTicks(from, to, pixelsPerMicrosecond).map(({ at, text }) => ({
     x: (at - originTime) * pixelsPerMicrosecond,
     label: `${text} s`,
   }));
-  const length = isAbove ? gridLineLength : -gridLineLength;
+  const signedLength = isAbove ? gridLineLength : -gridLineLength;
   return (
     <>
-      <GridLines ticks={ticks} y={y} length={length} />
-      {isAbove && <path className={styles.halfTick} d={gridLinesPath(ticks, halfTickX, y, length)} />}
+      <GridLines ticks={ticks} y={y} length={signedLength} />
+      {isAbove && <path className={styles.halfTick} d={gridLinesPath(ticks, halfTickSpacing, y, signedLength)} />}
       <TickLabels ticks={ticks} y={y + (isAbove ? -8 : 17)} />
     </>
   );

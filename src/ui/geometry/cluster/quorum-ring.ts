@@ -5,7 +5,7 @@
 
 /** The gap between two arcs, in pixels. */
 const GAP = 7;
-/** With more servers, the arcs would look like dots, so arcs of the same kind are merged. */
+/** With more servers, the arcs would look like dots, so one arc covers all that have replied, and one the rest. */
 const MAX_ARCS = 9;
 /** How far the bar extends on each side of the ring. */
 const BAR_OVERHANG = 7;
@@ -21,10 +21,10 @@ interface QuorumRing {
 export function quorumRingPaths(radius: number, repliedCount: number, total: number, majority: number): QuorumRing {
   const anglePerServer = (2 * Math.PI) / total;
   const gap = total === 1 ? 0 : GAP / radius;
-  const arcs = (first: number, last: number) => {
-    if (first === last) return { path: '', arcCount: 0 };
-    const serversPerArc = total > MAX_ARCS ? last - first : 1;
-    const starts = Array.from({ length: (last - first) / serversPerArc }, (_, i) => first + i * serversPerArc);
+  const arcs = (start: number, end: number) => {
+    if (start === end) return { path: '', arcCount: 0 };
+    const serversPerArc = total > MAX_ARCS ? end - start : 1;
+    const starts = Array.from({ length: (end - start) / serversPerArc }, (_, i) => start + i * serversPerArc);
     const path = starts
       .map((at) => arc(radius, at * anglePerServer + gap / 2, (at + serversPerArc) * anglePerServer - gap / 2))
       .join('');
@@ -44,10 +44,10 @@ export function quorumRingPaths(radius: number, repliedCount: number, total: num
  * form a full circle.
  */
 function arc(radius: number, from: number, to: number): string {
-  const at = (angle: number) =>
+  const pointAt = (angle: number) =>
     `${roundToTenths(radius * Math.sin(angle))},${roundToTenths(-radius * Math.cos(angle))}`;
   const arcCommand = `A${roundToTenths(radius)},${roundToTenths(radius)},0,0,1,`;
-  return `M${at(from)}${arcCommand}${at((from + to) / 2)}${arcCommand}${at(to)}`;
+  return `M${pointAt(from)}${arcCommand}${pointAt((from + to) / 2)}${arcCommand}${pointAt(to)}`;
 }
 
 const roundToTenths = (value: number): number => Math.round(value * 10) / 10;

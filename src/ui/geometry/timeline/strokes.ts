@@ -41,11 +41,12 @@ export type BlockedMessageEndY = (fromY: number, toY: number, at: Micros) => num
 
 /** A successful reply that spans fewer pixels than this is omitted, because it would overlap its request. */
 const MIN_REPLY_WIDTH = 2;
+/** The width of the line of a message that the user is holding back, in pixels. */
 const HELD_MESSAGE_WIDTH = 12;
 /** The fraction of its path at which a randomly lost or dropped message ends. */
 const LOSS_FRACTION = 0.6;
-/** Half the height of a cross, and half the height of a tick. */
 const CROSS_ARM_LENGTH = 4;
+/** A tick stands for a heartbeat round when the rounds are too close to draw as lines. */
 const TICK_HALF_HEIGHT = 4;
 
 /** Lays out the messages that were sent within one tile, which is a fixed time range of the timeline. */
@@ -171,7 +172,7 @@ const STYLE_BY_KIND: Partial<Record<MessageKind, StrokeStyle>> = {
   heartbeat: 'heartbeat',
   appendEntriesSuccess: 'reply',
   appendEntriesRejected: 'reply',
-  oldTerm: 'reply',
+  oldTerm: 'reply', // A rejection of a request that had a stale term.
   snapshot: 'snapshot',
   snapshotChunkReply: 'reply',
   preVoteRequest: 'preVote',

@@ -6,7 +6,7 @@ import type { DeviceStorage } from '../storage/device-storage.ts';
 import type { WelcomeState } from '../welcome/state.ts';
 import type { CommentaryState } from './state.ts';
 
-const KEY = 'hintSeen';
+const STORAGE_KEY = 'hintSeen';
 /** The real time from the start of playback until the hint can appear. */
 const DELAY_MS = 8000;
 
@@ -24,11 +24,11 @@ export function createFirstVisitHint({ store, storage, player }: Dependencies) {
   let dismissed: boolean | null = null;
   let startedAt: number | null = null;
   const isDismissed = () =>
-    (dismissed ??= storage.load(KEY, (value) => (typeof value === 'boolean' ? value : null)) === true);
+    (dismissed ??= storage.load(STORAGE_KEY, (value) => (typeof value === 'boolean' ? value : null)) === true);
 
   player.onTick((realTime) => {
     const { firstVisitHint, scenario, servers, isWelcomeOpen } = getState();
-    // A scenario and the welcome have their own text to guide the user.
+    // A scenario and the welcome panel have their own text to guide the user.
     if (isDismissed() || firstVisitHint !== 'none' || scenario !== null || isWelcomeOpen) return;
     startedAt ??= realTime;
     const hasLeader = servers.some((server) => server?.role === 'leader' && server.status === 'up');
@@ -39,7 +39,7 @@ export function createFirstVisitHint({ store, storage, player }: Dependencies) {
     dismissHint(): void {
       if (isDismissed()) return;
       dismissed = true;
-      storage.save(KEY, true);
+      storage.save(STORAGE_KEY, true);
       setState({ firstVisitHint: 'none' });
     },
   };

@@ -23,6 +23,7 @@ export interface PlansState {
   /** A new plan joins `plans` with its first change. */
   readonly openPlan: Plan;
   readonly hasUnsavedChanges: boolean;
+  /** The number of stored plans that could not be read. */
   readonly unreadableCount: number;
   readonly message: PlanMessage | null;
 }
@@ -32,18 +33,18 @@ const DEFAULT_CLASS_MINUTES = 50;
 const MAX_BYTES_PER_CHARACTER = 3;
 
 export function createPlansStore(storage: DeviceStorage, createId: () => string) {
-  /** Changes stay here while storage is full or blocked, and every later save tries them again. */
+  /** Changes stay here while storage is full or blocked, and every later save retries them. Null deletes a plan. */
   const unsavedChanges = new Map<string, Plan | null>();
   const loaded = loadPlans(storage);
   const usePlans = create<PlansState>()(() => ({
     ...loaded,
-    ...selection(loaded.plans, loaded.openId),
+    ...selectPlan(loaded.plans, loaded.openId),
     hasUnsavedChanges: false,
     message: null,
   }));
   const { getState, setState } = usePlans;
 
-  function newSelection(plans: PlansState['plans']): Pick<PlansState, 'openId' | 'openPlan'> {
+  function selectNewPlan(plans: PlansState['plans']): Pick<PlansState, 'openId' | 'openPlan'> {
     const titles = titlesOf(plans);
     let number = 1;
     while (titles.has(plansText.newTitle(number))) number++;
@@ -52,9 +53,9 @@ export function createPlansStore(storage: DeviceStorage, createId: () => string)
   }
 
   /** If the plan doesn't exist, this selects the newest plan, or otherwise a new one. */
-  function selection(plans: PlansState['plans'], id: string): Pick<PlansState, 'openId' | 'openPlan'> {
+  function selectPlan(plans: PlansState['plans'], id: string): Pick<PlansState, 'openId' | 'openPlan'> {
     const openId = plans.has(id) ? id : [...plans.keys()].at(-1);
-    return openId === undefined ? newSelection(plans) : { openId, openPlan: plans.get(openId)! };
+    return openId === undefined ? selectNewPlan(plans) : { openId, openPlan: plans.get(openId)! };
   }
 
   function withUnsavedChanges(storedPlans: PlansState['plans']): PlansState['plans'] {
@@ -67,7 +68,7 @@ export function createPlansStore(storage: DeviceStorage, createId: () => string)
 
   function open(id: string): void {
     const plans = withUnsavedChanges(getState().plans);
-    const selected = selection(plans, id);
+    const selected = selectPlan(plans, id);
     if (savePlans(storage, unsavedChanges, selected.openId)) unsavedChanges.clear();
     setState({ plans, ...selected, hasUnsavedChanges: unsavedChanges.size > 0, message: null });
   }
@@ -99,7 +100,7 @@ export function createPlansStore(storage: DeviceStorage, createId: () => string)
         setState({ plans, unreadableCount });
         if (!deepEqual(storedPlan, openPlan)) setState({ openPlan: storedPlan, message: null });
       },
-      openNewPlan: (): void => setState({ ...newSelection(getState().plans), message: null }),
+      openNewPlan: (): void => setState({ ...selectNewPlan(getState().plans), message: null }),
       /** Changes the open plan. Returns '', or the reason why the change was rejected. */
       edit(change: (plan: Plan) => Plan | PlanResult): string {
         const { openId, openPlan } = getState();
@@ -118,9 +119,9 @@ export function createPlansStore(storage: DeviceStorage, createId: () => string)
         if ('problem' in result)
           return showMessage({ text: plansText.cannotImport(file.name, result.problem), isProblem: true });
         const contents = writePlanFile(result.plan);
-        const [sameId] = [...getState().plans].find(([, plan]) => writePlanFile(plan) === contents) ?? [];
-        if (sameId === undefined) addCopy(result.plan);
-        else open(sameId);
+        const [identicalPlanId] = [...getState().plans].find(([, plan]) => writePlanFile(plan) === contents) ?? [];
+        if (identicalPlanId === undefined) addCopy(result.plan);
+        else open(identicalPlanId);
         showMessage({ text: plansText.imported(file.name) });
       },
     },

@@ -6,7 +6,7 @@ import type { Player } from './player.ts';
 import type { TimeSearchActions } from './time-search.ts';
 import { MANUAL_SPEEDS, type PlaybackState, SPEEDS } from './state.ts';
 
-/** A speed within this fraction of a step counts as that step. */
+/** A speed that differs from one of the `SPEEDS` by less than this fraction counts as equal to it. */
 const SPEED_TOLERANCE = 0.001;
 
 type State = RunState & PlaybackState;
@@ -37,21 +37,20 @@ export function createPlayback({ store, notices, player, search }: Dependencies)
   /** Sets the replay speed for the manual clock, under which each event is chosen by hand: one of `MANUAL_SPEEDS`. */
   const setManualSpeed = (manualSpeed: number): void => setState({ manualSpeed });
   /**
-   * Moves to the next faster or slower step. It starts from the chosen speed, or from the current one in Auto mode. The
-   * measured speed would be misleading at a fixed setting, because the machine may be too slow or the setting too
-   * recent.
+   * Moves to the next faster or slower preset speed. In Auto mode, it starts from the measured speed. Otherwise, it
+   * starts from the chosen speed, because the measured one lags after a change and is lower on a slow machine.
    */
   function changeSpeed(direction: 1 | -1): void {
-    const { speedMode, speed: currentSpeed, isManualClock, manualSpeed } = getState();
+    const { speedMode, speed: measuredSpeed, isManualClock, manualSpeed } = getState();
     if (isManualClock)
       return setManualSpeed(
-        MANUAL_SPEEDS[MANUAL_SPEEDS.findIndex((step) => step === manualSpeed) + direction] ?? manualSpeed,
+        MANUAL_SPEEDS[MANUAL_SPEEDS.findIndex((preset) => preset === manualSpeed) + direction] ?? manualSpeed,
       );
-    const speed = speedMode.kind === 'fixed' ? speedMode.speed : currentSpeed;
+    const speed = speedMode.kind === 'fixed' ? speedMode.speed : measuredSpeed;
     const nextSpeed =
       direction === 1
-        ? SPEEDS.find((step) => step > speed * (1 + SPEED_TOLERANCE))
-        : SPEEDS.findLast((step) => step < speed * (1 - SPEED_TOLERANCE));
+        ? SPEEDS.find((preset) => preset > speed * (1 + SPEED_TOLERANCE))
+        : SPEEDS.findLast((preset) => preset < speed * (1 - SPEED_TOLERANCE));
     if (nextSpeed !== undefined) setSpeed(nextSpeed);
   }
 

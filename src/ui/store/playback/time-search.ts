@@ -15,6 +15,7 @@ import type { ViewState } from '../view/state.ts';
 import type { Player } from './player.ts';
 import type { KeyEventKind, PlaybackState, TimeSearch } from './state.ts';
 
+/** A request to search for one slice of real time. */
 type SliceRequest = Extract<PlayOrEditRequest, { giveUpAt: Micros }>;
 /** A search request without the fields that `find` fills in. */
 type SearchRequest = SliceRequest extends infer S
@@ -73,7 +74,7 @@ export function createTimeSearch({ store, notices, player }: Dependencies) {
   }
 
   /** Selects the event that was found. A selected server, message or entry stays unless `replacesAnySelection`. */
-  function selectFound(replacesAnySelection: boolean): void {
+  function selectFound({ replacesAnySelection }: { readonly replacesAnySelection: boolean }): void {
     const { selection, eventCount } = getState();
     if (replacesAnySelection || selection.kind === 'event' || selection.kind === 'none') {
       setState({ selection: { kind: 'event', event: eventCount - 1 } });
@@ -87,11 +88,14 @@ export function createTimeSearch({ store, notices, player }: Dependencies) {
     notFoundText: string,
   ): Promise<void> {
     const isGoalMet = await find(label, { type: 'findEvent', goal, direction }, EVENT_SEARCH_RANGE);
-    if (isGoalMet === true) selectFound(false);
+    if (isGoalMet === true) selectFound({ replacesAnySelection: false });
     if (isGoalMet === false)
       notices.show('info', direction === 1 ? whyNotFound(notFoundText) : notFoundText, 'playbackControls');
   }
-  /** Explains a failed search. A lesson's limit or the manual clock (the user picks each event) takes precedence. */
+  /**
+   * Returns `notFoundText`, unless the search ended early: at the time beyond which a lesson hides the run, or because
+   * the clock is manual, so that the user picks each event.
+   */
   function whyNotFound(notFoundText: string): string {
     if (isAtPlaybackLimit(getState())) return player.whyCannotAdvance();
     return endsOnManualClock(getState().run) ? storeText.manualClockIdle : notFoundText;
@@ -117,7 +121,7 @@ export function createTimeSearch({ store, notices, player }: Dependencies) {
       if (!parsed.ok) return notices.show('problem', parsed.problem, 'playbackControls');
       const { name, args } = parsed.condition;
       const isGoalMet = await find(runUntilText(name, args), { type: 'runUntil', name, args }, CONDITION_SEARCH_RANGE);
-      if (isGoalMet === true) selectFound(true);
+      if (isGoalMet === true) selectFound({ replacesAnySelection: true });
       if (isGoalMet === false)
         notices.show(
           'info',
@@ -125,7 +129,7 @@ export function createTimeSearch({ store, notices, player }: Dependencies) {
           'playbackControls',
         );
     },
-    /** Advances to a time past the recorded end. The `timeSearch` state is set in the meantime. */
+    /** Advances to a time that has not been simulated yet. The `timeSearch` state is set in the meantime. */
     runToTime(at: Micros): void {
       const { clock, recordedEnd, isManualClock } = getState();
       if (isManualClock) notices.show('info', storeText.manualClockIdle, 'playbackControls');

@@ -1,7 +1,7 @@
 /**
- * The run that plays next to a first-time visitor's welcome. It opens with a leader and two committed writes, and the
- * welcome sends the other writes as it plays. No write is scheduled ahead, so the user's first command never creates a
- * branch.
+ * The run that plays next to the welcome panel on a first visit. It opens with a leader and two committed writes, and the
+ * panel sends the other writes during playback. They are not scheduled ahead, because a user's command before a
+ * scheduled one would fork the run into a new branch.
  */
 import { defaultRun, type RunCommand } from '../../../sim/index.ts';
 import { MS } from '../../../sim/util/time.ts';
@@ -36,7 +36,10 @@ export function withoutDemoWrites(commands: readonly RunCommand[]): readonly Run
   return firstUserCommand < 0 ? [] : commands.slice(firstUserCommand);
 }
 
-/** Whether the commands are only the demo's. `demoWriteCount` excludes an identical write that the user sent later. */
+/**
+ * Whether the commands are only the demo's. `demoWriteCount` is the number of writes that the demo has sent, so that an
+ * identical write from the user isn't mistaken for the demo's next one.
+ */
 export const areAllDemoWrites = (commands: readonly RunCommand[], demoWriteCount: number): boolean =>
   commands.length > 0 && commands.length <= demoWriteCount && withoutDemoWrites(commands).length === 0;
 

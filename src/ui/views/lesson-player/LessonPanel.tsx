@@ -36,7 +36,8 @@ const PHASES = {
 } as const;
 
 /** The step's text starts this many pixels down, below the heading of the phase. */
-const TEXT_TOP = 32;
+const STEP_TEXT_TOP = 32;
+const NO_RULE = '';
 
 /** The panel next to the cluster view in which the user reads a lesson and answers its questions. */
 export function LessonPanel() {
@@ -55,7 +56,7 @@ function OpenLessonPanel({ openLesson }: { readonly openLesson: OpenLesson }) {
   const positionKey = `${lesson.id} ${position.step} ${phase}`;
   useEffect(() => {
     scroller.current?.scrollTo(0, 0);
-    if (useStore.getState().selectedRule !== '') actions.openRule('');
+    if (useStore.getState().selectedRule !== NO_RULE) closeRuleCard();
     if (takePanelFocusRequest()) heading.current?.focus({ preventScroll: true });
   }, [positionKey]);
   useEffect(() => {
@@ -69,7 +70,7 @@ function OpenLessonPanel({ openLesson }: { readonly openLesson: OpenLesson }) {
     return () => observer.disconnect();
   }, [positionKey, isPhone]);
   const step = currentLessonStep(openLesson);
-  // A step's claims about all runs would reveal the answer, so they come later.
+  // The step's claims (statements that the model checker verifies) would reveal the answer, so they follow the question.
   const showsClaims = phase === 'explaining' || (phase === 'reading' && !step.question);
   const Phase = phase === 'ended' && step.question?.isUngraded ? AnsweredPhase : PHASES[phase];
   return (
@@ -78,7 +79,7 @@ function OpenLessonPanel({ openLesson }: { readonly openLesson: OpenLesson }) {
       <div
         ref={scroller}
         className={styles.scroller}
-        onScroll={({ currentTarget }) => setScrolled(currentTarget.scrollTop > TEXT_TOP)}
+        onScroll={({ currentTarget }) => setScrolled(currentTarget.scrollTop > STEP_TEXT_TOP)}
       >
         <div className={styles.body}>
           <h2 ref={heading} tabIndex={-1} className={styles.kicker}>
@@ -103,10 +104,10 @@ function OpenLessonPanel({ openLesson }: { readonly openLesson: OpenLesson }) {
 /** Returns the panel's heading. An ungraded question from a shared link has its own headings. */
 function headingText(openLesson: OpenLesson): string {
   const { phase } = openLesson.position;
-  const isShared = currentLessonStep(openLesson).question?.isUngraded;
-  return isShared && phase === 'asking'
+  const isUngraded = currentLessonStep(openLesson).question?.isUngraded;
+  return isUngraded && phase === 'asking'
     ? lessonPlayerText.question
-    : isShared && phase === 'ended'
+    : isUngraded && phase === 'ended'
       ? lessonPlayerText.submitted
       : lessonPlayerText.phaseHeadings[phase];
 }
@@ -117,12 +118,12 @@ function requestFocusOnNavigation({ target }: { readonly target: EventTarget }):
 }
 
 const RULES = new Map(ruleGroups().flatMap(({ rules }) => rules.map((rule) => [rule.id, rule] as const)));
-const close = () => actions.openRule('');
+const closeRuleCard = () => actions.openRule(NO_RULE);
 
 /** Summarizes the rule whose name the user clicked in the lesson text. */
 function RuleCard() {
   const id = useStore((state) => state.selectedRule);
-  const rule = id === '' ? undefined : RULES.get(id);
+  const rule = id === NO_RULE ? undefined : RULES.get(id);
   if (!rule) return null;
   return (
     <section className={styles.rule} aria-live="polite" aria-label={`Rule: ${rule.name}`}>
@@ -132,7 +133,7 @@ function RuleCard() {
           <SubscriptText text={rule.line} />
         </p>
       </div>
-      <IconButton variant="quiet" label={lessonPlayerText.close} onClick={close}>
+      <IconButton variant="quiet" label={lessonPlayerText.close} onClick={closeRuleCard}>
         <icons.Cross />
       </IconButton>
     </section>

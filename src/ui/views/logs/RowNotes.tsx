@@ -4,6 +4,7 @@ import styles from './LogTable.module.css';
 import type { RowNote } from './row-notes.ts';
 
 interface RowNotesProps {
+  /** By server id. */
   readonly notes: ReadonlyMap<number, RowNote>;
   readonly rows: LogRowLayout;
   /** The position of the first row's first cell, and the width that the cells may use, in pixels. */
@@ -24,8 +25,8 @@ const GAP = 4;
 const OVERHANG = 16;
 
 /**
- * Draws each note after the last entry, or below the row if the entries leave no room. There it names its server,
- * because it is between two rows. A note that fits in neither place is left out.
+ * Draws a short note about a server's log after its last entry, or below its row if the entries leave no room. Below the
+ * row, the note names its server, because it is between two rows. A note that fits in neither place is left out.
  * Screen readers get the same facts from the grid's row headers and cells.
  */
 export function RowNotes({ notes, rows, top, left, availableWidth, entriesWidth, hasMarksBelow }: RowNotesProps) {

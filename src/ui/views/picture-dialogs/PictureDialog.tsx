@@ -38,7 +38,7 @@ export function PictureDialog<View extends FocusView>({
   useEffect(() => actions.pause(), []);
   const clock = useStore((state) => state.clock);
   const showsAnswerSpoilers = useStore(selectShowsAnswerSpoilers);
-  const fetched = useScene(query);
+  const pictureData = useScene(query);
   return (
     <Dialog title={title} closeLabel={labels.close} onClose={onClose} className={styles.dialog}>
       <div className={styles.controls}>
@@ -48,7 +48,7 @@ export function PictureDialog<View extends FocusView>({
         <Button onClick={() => actions.nextKeyEvent()}>{labels.next}</Button>
       </div>
       <div className={styles.picture}>
-        <FittedPicture {...fetched} hidesAnswerSpoilers={!showsAnswerSpoilers} />
+        <FittedPicture {...pictureData} hidesAnswerSpoilers={!showsAnswerSpoilers} />
       </div>
     </Dialog>
   );

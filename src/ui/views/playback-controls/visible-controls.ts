@@ -16,9 +16,11 @@ export interface PlaybackSituation {
   readonly isWelcomeOpen: boolean;
   readonly isGuided: boolean;
   readonly isWaitingForChoice: boolean;
+  /** Whether the space-time diagram is open. */
   readonly showsSpaceTime: boolean;
 }
 
+/** Each boolean says whether the bar shows that button or switch. */
 export interface VisibleControls {
   /** 'medium' shortens the labels, and 'compact' shows only icons. */
   readonly density: 'full' | 'medium' | 'compact';

@@ -11,7 +11,10 @@ export interface NetworkIndex {
   readonly receipts: ReadonlyMap<number, number>;
   /** The other message of the same RPC, by the id of the request or the reply. */
   readonly counterparts: ReadonlyMap<number, ObservedMessage>;
-  /** The rows on each side of the partition from an observation on. There are no sides without a partition. */
+  /**
+   * Each change of the network: the observation that shows it, and the servers on each side of the partition, as row
+   * numbers in the view. `sides` is empty if there is no partition.
+   */
   readonly partitions: readonly { readonly observation: number; readonly sides: readonly (readonly number[])[] }[];
 }
 

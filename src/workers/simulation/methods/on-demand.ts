@@ -42,6 +42,9 @@ import type { RpcMethods } from '../../rpc/server.ts';
 import type { SimulationApi, SimulationParams } from '../protocol.ts';
 import { MAX_EVENT_ROWS, MAX_REPLAY_MS, type MethodContext, moveMethod, requireSession } from './context.ts';
 
+/** The frame in the reply lists only the key events, such as role changes, instead of all recent events. */
+const REPORT_KEY_EVENTS: MoveResult = { eventFilter: 'key' };
+
 export function createOnDemandMethods(context: MethodContext) {
   const { startDeadline } = context;
   const history = () => currentHistory(requireSession(context));
@@ -96,14 +99,15 @@ function runUntilCondition(
   const parsed = parseCondition({ name: params.name, args: params.args });
   if (!parsed.ok) return moveFailure('badRequest', parsed.problem);
   const { name, args } = parsed.condition;
-  const holds = predicateFor(name);
+  const isConditionMet = predicateFor(name);
   const history = currentHistory(session);
-  const isGoal = (event: SimEvent) => holds(history.world, event, args);
+  const isGoal = (event: SimEvent) => isConditionMet(history.world, event, args);
   return runSearchSlice(session, params.isFirstSlice, () =>
     runUntilEvent(history, { giveUpAt: params.giveUpAt, isOutOfTime }, isGoal),
   );
 }
 
+/** Adds a branch that replays the run with the rule, option or read mode `id` turned on. */
 function addWhatIfBranch(session: SimulationSession, id: unknown, isOutOfTime: () => boolean): MoveResult {
   if (!isDisabledRuleId(id) && !isOptionId(id) && !isReadModeId(id)) {
     return moveFailure('badRequest', `“${String(id)}” is not a rule, an option or a read mode.`);
@@ -118,7 +122,7 @@ function addWhatIfBranch(session: SimulationSession, id: unknown, isOutOfTime: (
       : moveFailure('tooManyBranches', TOO_MANY_BRANCHES);
   }
   bumpHistoryVersion(session);
-  return { eventFilter: 'key' };
+  return REPORT_KEY_EVENTS;
 }
 
 function addBranch(session: SimulationSession, { name, commands, end }: SimulationParams<'addBranch'>): MoveResult {
@@ -126,7 +130,7 @@ function addBranch(session: SimulationSession, { name, commands, end }: Simulati
   if (!openCounterexample(branches, commands, end)) return moveFailure('tooManyBranches', TOO_MANY_BRANCHES);
   renameBranch(branches, branches.shownId, name);
   bumpHistoryVersion(session);
-  return { eventFilter: 'key' };
+  return REPORT_KEY_EVENTS;
 }
 
 const ROWS_PER_EXPORT_PART = 400;

@@ -27,9 +27,9 @@ export interface LogDetails {
    * count, unless a snapshot has replaced a log that conflicted with it.
    */
   readonly deletedEntries: readonly LogCell[];
-  /** The last consistency check since then at each index of the log window. */
+  /** The last consistency check in the scene's time range for each index in the log window (the visible indexes). */
   readonly consistencyChecks: readonly ConsistencyCheck[];
-  /** Counts every failed check since then. */
+  /** The number of consistency checks that failed in the scene's time range. */
   readonly failedCheckCount: number;
   /** The entry that this server applied in conflict with another server (State Machine Safety), if any. */
   readonly conflictingApplication: Application | null;
@@ -60,7 +60,7 @@ export function logDetails(
   events: readonly SimEvent[],
   window: LogWindow,
 ): readonly LogDetails[] {
-  const conflict = conflictingApplications(world);
+  const conflictsByServer = conflictingApplications(world);
   return world.nodes.map((node, i) => {
     const { log } = persistentStateOf(node);
     const snapshot = snapshotOf(log);
@@ -71,7 +71,7 @@ export function logDetails(
       deletedEntries: deletedEntries(world, log, earlierWorld.nodes[i], window, hasDiscardedLog),
       consistencyChecks: lastCheckPerIndex(checks, window),
       failedCheckCount: checks.filter(({ hasPassed }) => !hasPassed).length,
-      conflictingApplication: conflict[node.id] ?? null,
+      conflictingApplication: conflictsByServer[node.id] ?? null,
       snapshotStore: snapshot === null ? [] : firstKeys(restoreStateMachine(snapshot), MAX_SNAPSHOT_KEYS),
     };
   });
@@ -86,8 +86,8 @@ function consistencyCheckIn({ envelope, firedRules }: SimEvent): ConsistencyChec
 
 /** Keeps the order in which the indexes were first checked. */
 function lastCheckPerIndex(checks: readonly ConsistencyCheck[], { first, last }: LogWindow): ConsistencyCheck[] {
-  const shown = checks.filter(({ prevLogIndex }) => prevLogIndex >= first - 1 && prevLogIndex <= last);
-  return [...new Map(shown.map((check) => [check.prevLogIndex, check])).values()];
+  const checksInWindow = checks.filter(({ prevLogIndex }) => prevLogIndex >= first - 1 && prevLogIndex <= last);
+  return [...new Map(checksInWindow.map((check) => [check.prevLogIndex, check])).values()];
 }
 
 /** Limits the work in long logs. */
@@ -106,7 +106,7 @@ function conflictingApplications({ violations, ghostState, nodes }: World): Part
   if (violation === undefined || ghostState === null) return {};
   const { index, term } = violation;
   const [laterServer, firstServer] = [violation.servers[0]!, violation.servers[1]!];
-  // One server can take both parts if it restarted in between. A view can't show that in two rows.
+  // One server can have applied both entries if it restarted in between. The view can't show that in two rows.
   if (laterServer === firstServer) return {};
   const { persistent, volatile } = nodes[laterServer - 1]!.server;
   // Two different commands show the harm better than the no-ops or configurations before them.

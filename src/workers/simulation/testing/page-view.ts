@@ -16,6 +16,10 @@ import { persistentStateOf, serverState } from '../frame/server-state.ts';
 import { NOBODY } from '../../../raft/core/types.ts';
 import { ANY_SERVER } from '../../../sim/util/wildcards.ts';
 
+/** The worker labels each part of the view with the number of its page update, which tests don't need. */
+const UNUSED_REVISION = 0;
+const NO_KEY_VALUES = [] as const;
+
 const VIEWPORT = {
   logEnd: FOLLOW_LOG_END,
   logColumns: 500,
@@ -34,8 +38,9 @@ export interface PageView extends ClusterView {
 
 /** `logColumns` is the number of log indices to include, counted from the end. */
 export function pageViewOf(world: World, logColumns = VIEWPORT.logColumns): PageView {
-  // All revisions are 0, and the key-value stores are left out.
-  const serverStates = world.nodes.map((node) => serverState(node, world.options, currentConfiguration(world), 0, []));
+  const serverStates = world.nodes.map((node) =>
+    serverState(node, world.options, currentConfiguration(world), UNUSED_REVISION, NO_KEY_VALUES),
+  );
   const logs = [undefined, ...world.nodes.map((node) => persistentStateOf(node).log)];
   const { messages: messagesInFlight, omittedCount } = selectMessagesInFlight(world, VIEWPORT);
   return {
@@ -44,9 +49,9 @@ export function pageViewOf(world: World, logColumns = VIEWPORT.logColumns): Page
     servers: [serverStates[0]!, ...serverStates],
     messagesInFlight,
     omittedMessageCount: omittedCount,
-    network: networkState(world, 0),
+    network: networkState(world, UNUSED_REVISION),
     membership: membershipState(world),
-    logs: logWindow(logs, world, { ...VIEWPORT, logColumns }, 0),
+    logs: logWindow(logs, world, { ...VIEWPORT, logColumns }, UNUSED_REVISION),
     violations: [],
     disabledRules: world.disabledRules,
     isManualClock: world.isClockManual,

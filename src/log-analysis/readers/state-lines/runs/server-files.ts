@@ -17,7 +17,7 @@ const UNPAIRED_NOTE =
 type FileRuns = readonly SourceRun[];
 
 export function joinServerFiles(sources: readonly LineSource[], addNote: AddNote): RunLines[] {
-  const files = sources.map((source) => splitSource(source, true, addNote));
+  const files = sources.map((source) => splitSource(source, /* isOneOfSeveralFiles */ true, addNote));
   if (!files.every((runs) => runs.some(({ title }) => title !== null))) return pairRuns(files, addNote);
   const filesByTitle = new Map<string | null, Map<FileRuns, SourceRun[]>>();
   for (const file of files) {
@@ -32,28 +32,32 @@ export function joinServerFiles(sources: readonly LineSource[], addNote: AddNote
 }
 
 function pairRuns(files: readonly FileRuns[], addNote: AddNote): RunLines[] {
-  const mostRuns = files.reduce((most, runs) => (runs.length > most.length ? runs : most));
-  const filesWithAllRuns = files.filter((runs) => runs.length === mostRuns.length);
-  const filesWithFewerRuns = files.filter((runs) => runs.length < mostRuns.length);
+  const fileWithMostRuns = files.reduce((most, runs) => (runs.length > most.length ? runs : most));
+  const filesWithAllRuns = files.filter((runs) => runs.length === fileWithMostRuns.length);
+  const filesWithFewerRuns = files.filter((runs) => runs.length < fileWithMostRuns.length);
 
+  // A marker is a line of test output, such as the start of a test. Without one, a split into runs may be wrong.
   if (
     filesWithFewerRuns.length > 0 &&
     !files.some((runs) => runs.slice(1).some(({ isAfterMarker }) => isAfterMarker))
   ) {
     if (isOneRun(files)) return [joinRuns(files.flat())];
-    if (files.every((runs) => sharesClock(runs, mostRuns))) {
+    if (files.every((runs) => sharesClock(runs, fileWithMostRuns))) {
       const { title, lines } = joinRuns(files.flat());
       const byTime = lines.toSorted((a, b) => a.time! - b.time!);
       const source = { file: lines[0]!.file, lines: byTime, markers: [] };
-      return splitSource(source, false, addNote).map((run) => ({ title, lines: run.lines }));
+      return splitSource(source, /* isOneOfSeveralFiles */ false, addNote).map((run) => ({ title, lines: run.lines }));
     }
   }
-  // If first lines are missing, a run can go unnoticed, so equal numbers of runs could be a coincidence.
+  // A run whose first lines (in term 0) are missing can go unnoticed, so equal numbers of runs could be a coincidence.
   const canPair = filesWithFewerRuns.length === 0 || filesWithAllRuns.flat().every(({ lines }) => lines[0]!.term === 0);
   for (const [firstRun] of filesWithFewerRuns)
     addNote(UNPAIRED_NOTE, firstRun!.lines[0]!.file, firstRun!.lines[0]!.line);
   return canPair
-    ? [...mostRuns.map((_, i) => joinRuns(filesWithAllRuns.map((runs) => runs[i]!))), ...filesWithFewerRuns.flat()]
+    ? [
+        ...fileWithMostRuns.map((_, i) => joinRuns(filesWithAllRuns.map((runs) => runs[i]!))),
+        ...filesWithFewerRuns.flat(),
+      ]
     : files.flat();
 }
 
@@ -62,12 +66,12 @@ const joinRuns = (runs: readonly RunLines[]): RunLines => ({
   lines: runs.flatMap(({ lines }) => lines),
 });
 
-/** Whether the servers that start over have only lost their state, while the others continue. */
+/** Whether the files show a single run, in which some servers lost their state and started over while others continued. */
 function isOneRun(files: readonly FileRuns[]): boolean {
-  const restarting = files.filter((runs) => runs.length > 1);
-  if (restarting.length === files.length) return false;
-  if (restarting.length === 1 && !restarting[0]!.some(isClusterOfOne)) return true;
-  return restarting.every((runs) =>
+  const restartingFiles = files.filter((runs) => runs.length > 1);
+  if (restartingFiles.length === files.length) return false;
+  if (restartingFiles.length === 1 && !restartingFiles[0]!.some(isClusterOfOne)) return true;
+  return restartingFiles.every((runs) =>
     runs.slice(1).every(({ lines }, i) => {
       const last = runs[i]!.lines.at(-1)!;
       // A server that rejoins its cluster skips the terms that a new cluster would go through.

@@ -1,6 +1,6 @@
 /** Turns each decision (an election, commit or heartbeat round) into a table row per majority that it needs. */
 import { type QuorumRow, quorumRows, shortServerSet } from '../../../../narration/index.ts';
-import type { Configuration, ServerId } from '../../../../raft/core/types.ts';
+import { type Configuration, NOBODY, type ServerId } from '../../../../raft/core/types.ts';
 import type { Tally, TallyDecision } from '../../../../workers/simulation/scene/tally/types.ts';
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
 import { NO_CONFIGURATION_TEXT, paperNameOf } from '../../quorum/configuration-names.ts';
@@ -17,16 +17,17 @@ export interface TallyRow extends QuorumRow {
 }
 
 export function tallyRows(scene: Scene): readonly TallyRow[] {
+  // `change` has the old and the new voters of a membership change, if there is one.
   const { decisions, change } = scene.tally;
   return decisions.flatMap((decision) =>
     quorumRows(decision.configuration, agreeingServersOf(decision)).map((row) => {
-      const isEveryone = !hasSeveralConfigurations(scene) && row.members.length === scene.servers.length;
+      const needsNoGroupName = !hasSeveralConfigurations(scene) && row.members.length === scene.servers.length;
       return {
         ...row,
         decision,
         hasMajority: row.agreeingServers.length >= row.quorumSize,
         title: titleOf(decision),
-        groupName: row.group === 'all' ? (isEveryone ? '' : votersName(row.members, change)) : `C_${row.group}`,
+        groupName: row.group === 'all' ? (needsNoGroupName ? '' : votersName(row.members, change)) : `C_${row.group}`,
         detail: detailOf(decision, scene),
       };
     }),
@@ -43,10 +44,10 @@ export const hasSeveralConfigurations = ({ tally, membership }: Scene): boolean 
 export const agreeingServersOf = ({ cells }: TallyDecision): readonly ServerId[] =>
   cells.flatMap(({ hasAgreed }, i) => (hasAgreed ? [i + 1] : []));
 
-/** Returns the server that collects the votes or replies, or 0 if there is none. */
+/** Returns the server that collects the votes or replies, or `NOBODY` if there is none. */
 export function candidateOrLeaderOf(decision: TallyDecision): ServerId {
   if ('candidate' in decision) return decision.candidate;
-  return decision.kind === 'replicas' ? (decision.leader?.server ?? 0) : decision.leader;
+  return decision.kind === 'replicas' ? (decision.leader?.server ?? NOBODY) : decision.leader;
 }
 
 export const votersName = (voters: readonly ServerId[], change: Tally['change']): string =>

@@ -1,4 +1,7 @@
-/** Lays out a quorum tally: a column for each server, and a row for each group that needs a majority. */
+/**
+ * Lays out a quorum tally, which is a table of votes or replicas: a column for each server, a row for each group that
+ * needs a majority, and a conclusion in words below the rows. All sizes are in pixels.
+ */
 import type { PictureSize } from '../picture-size.ts';
 
 export interface TallyLayoutInput extends PictureSize {
@@ -11,6 +14,7 @@ export interface TallyLayout {
   /** In a wide box, a row's title and count are beside its frame. Otherwise, they are above it. */
   readonly isWide: boolean;
   readonly margin: number;
+  /** The outer edges of the first and the last column. */
   readonly left: number;
   readonly right: number;
   readonly columnWidth: number;
@@ -44,6 +48,7 @@ const MAX_SERVERS_WITH_MARGIN = 5;
 export const ROW_HEADING_HEIGHT = 30;
 /** Tall frames shrink by this much, to separate each heading from the row above it. */
 const HEADING_CLEARANCE = 12;
+const MIN_FRAME_HEIGHT_AFTER_CLEARANCE = 66;
 
 export function layOutTally({
   width,
@@ -69,19 +74,27 @@ export function layOutTally({
   const gap = isWide ? 14 : ROW_HEADING_HEIGHT + 4;
   const minFrameHeight = isWide ? 54 : isShort ? 24 : 38;
   const bottomMargin = isWide ? 12 : 4;
-  const rowsThatFit = (reserved: number): number =>
-    Math.floor((height - headerBottom - Math.max(bottomMargin, reserved)) / (gap + minFrameHeight));
+  const rowsThatFit = (reservedHeight: number): number =>
+    Math.floor((height - headerBottom - Math.max(bottomMargin, reservedHeight)) / (gap + minFrameHeight));
   const fullConclusionHeight = isWide ? 74 : 58;
   // The rows matter more than the conclusion, which follows from them.
   const fitsOnlyWithoutConclusion = rowsThatFit(fullConclusionHeight) < rowCount && rowsThatFit(0) >= rowCount;
   const conclusionHeight = isShort || fitsOnlyWithoutConclusion ? 0 : fullConclusionHeight;
-  const space = height - headerBottom - Math.max(bottomMargin, conclusionHeight);
+  const heightForRows = height - headerBottom - Math.max(bottomMargin, conclusionHeight);
   const visibleRowCount = Math.max(1, Math.min(rowCount, rowsThatFit(conclusionHeight)));
-  const fullHeight = Math.max(minFrameHeight, Math.min(isWide ? 200 : 150, space / visibleRowCount - gap));
-  const clearance = !isWide && fullHeight >= 66 + HEADING_CLEARANCE ? HEADING_CLEARANCE : 0;
-  const frameHeight = fullHeight - clearance;
-  const firstTop = headerBottom + gap + clearance + Math.max(0, space - visibleRowCount * (fullHeight + gap)) / 3;
-  const frameTops = Array.from({ length: visibleRowCount }, (_, i) => firstTop + i * (fullHeight + gap));
+  const frameHeightWithClearance = Math.max(
+    minFrameHeight,
+    Math.min(isWide ? 200 : 150, heightForRows / visibleRowCount - gap),
+  );
+  const clearance =
+    !isWide && frameHeightWithClearance >= MIN_FRAME_HEIGHT_AFTER_CLEARANCE + HEADING_CLEARANCE ? HEADING_CLEARANCE : 0;
+  const frameHeight = frameHeightWithClearance - clearance;
+  const firstTop =
+    headerBottom +
+    gap +
+    clearance +
+    Math.max(0, heightForRows - visibleRowCount * (frameHeightWithClearance + gap)) / 3;
+  const frameTops = Array.from({ length: visibleRowCount }, (_, i) => firstTop + i * (frameHeightWithClearance + gap));
   const rowsBottom = frameTops.at(-1)! + frameHeight;
   return {
     isWide,

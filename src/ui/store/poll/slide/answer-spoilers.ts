@@ -23,12 +23,15 @@ export function withoutAnswerSpoilers(scene: Scene): Scene {
       ...logs,
       entries: logs.entries.map((cell) => ({ ...cell, isOnMajority: false, willBeOverwritten: false })),
     },
-    activity: activity.map((each) => ({ ...each, recentOutcomes: each.recentOutcomes.map(withoutViolations) })),
+    activity: activity.map((serverActivity) => ({
+      ...serverActivity,
+      recentOutcomes: serverActivity.recentOutcomes.map(withoutViolations),
+    })),
     messages: messages.map(messageWithoutViolations),
     clientOperations: clientOperations.map(({ isStale: _isStale, ...operation }) => operation),
     logDetails: logDetails.map((details) => ({ ...details, conflictingApplication: null })),
     tally: { ...tally, decisions: tally.decisions.map(withoutResult) },
-    timeline: timeline && timelineWithoutVerdicts(timeline),
+    timeline: timeline && timelineWithoutConclusions(timeline),
     ...(comparison && {
       comparison: { ...comparison, scene: withoutAnswerSpoilers(comparison.scene), outcomes: [NO_OUTCOME, NO_OUTCOME] },
     }),
@@ -49,9 +52,10 @@ function withoutResult(decision: TallyDecision): TallyDecision {
   return decision.status === 'won' ? { ...decision, status: 'open' } : decision;
 }
 
-const timelineWithoutVerdicts = (timeline: SceneTimeline): SceneTimeline => ({
+const timelineWithoutConclusions = (timeline: SceneTimeline): SceneTimeline => ({
   ...timeline,
   messages: timeline.messages.map(messageWithoutViolations),
   operations: timeline.operations.map(({ isStale: _isStale, linearizationPoint: _point, ...operation }) => operation),
+  // If a slow clock made a lease outlast its duration, the lease's end would give that away, so the end is hidden.
   leases: timeline.leases.map((lease) => (lastsTooLong(lease, timeline) ? { ...lease, until: Infinity } : lease)),
 });

@@ -7,7 +7,7 @@ import { isHeartbeatTraffic } from '../../../geometry/message-priority.ts';
 /** How messages are drawn, from the slowest playback to the fastest. The last mode also omits successful AppendEntries replies. */
 export type MessageDisplayMode = 'clickableGlyphs' | 'movingGlyphs' | 'lines' | 'linesWithoutHeartbeats';
 
-/** Up to this speed, a message's button lasts long enough to be used. */
+/** Speeds are multiples of real time. Up to this speed, a message is on screen long enough to be clicked. */
 const MAX_CLICKABLE_SPEED = 0.1;
 const MAX_SPEED_FOR_GLYPHS = 20;
 const MAX_SPEED_FOR_HEARTBEATS = 50;
@@ -17,7 +17,7 @@ const MIN_TRAVEL_TIME_MS = 50;
 export const selectMessageDisplayMode = ({ playing, speed, network: { settings } }: State): MessageDisplayMode => {
   if (!playing || speed <= MAX_CLICKABLE_SPEED) return 'clickableGlyphs';
   if (speed > MAX_SPEED_FOR_HEARTBEATS) return 'linesWithoutHeartbeats';
-  // The average, in real time.
+  // The average time that a message is in flight, in real milliseconds.
   const travelTimeMs = (settings.latency + settings.jitter / 2) / MS / speed;
   return speed > MAX_SPEED_FOR_GLYPHS || travelTimeMs < MIN_TRAVEL_TIME_MS ? 'lines' : 'movingGlyphs';
 };
@@ -48,7 +48,7 @@ interface MessageSource {
   getMessages(): readonly MessageInFlight[];
 }
 
-/** React renders a change within the animation frame that finds it, so the browser updates the page only once. */
+/** Checks for new messages on every animation frame. React renders them in that frame, so the page is painted once. */
 const CURRENT_MESSAGES: MessageSource = {
   subscribe(onChange) {
     const stopFollowingStore = useStore.subscribe(onChange);
@@ -61,7 +61,7 @@ const CURRENT_MESSAGES: MessageSource = {
       stopFollowingFrames();
     };
   },
-  // The store lags behind during playback.
+  // During playback, `live` is updated on every animation frame, and the store lags behind it.
   getMessages: () => (live.playing ? live.messages : useStore.getState().messagesInFlight),
 };
 

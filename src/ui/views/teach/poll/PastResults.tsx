@@ -6,7 +6,10 @@ import { downloadResults } from './download-results.ts';
 import styles from './LivePollCard.module.css';
 import { livePollText } from './text.ts';
 
-/** The results of ended polls and of shows of hands, newest first. A show of hands has no `room` on a poll server. */
+/**
+ * The results of ended polls and of shows of hands, newest first. A show of hands is a poll without students' devices, so
+ * its `room` (the session on the poll server) is null.
+ */
 export function PastResults() {
   const poll = usePolls((state) => state.poll);
   const pastResults = usePolls((state) => state.pastResults);
