@@ -147,7 +147,7 @@ function createTimelineCache({ store, session }: Dependencies) {
     if (cachedTimeline) return cachedTimeline;
     const timeline = fetch(from, to, maxMessages, maxEvents);
     cache.set(key, timeline);
-    for (const oldestKey of [...cache.keys()].slice(0, cache.size - MAX_CACHED_TIMELINES)) cache.delete(oldestKey);
+    for (const oldestKey of [...cache.keys()].slice(0, -MAX_CACHED_TIMELINES)) cache.delete(oldestKey);
     return timeline;
   };
 }
