@@ -56,7 +56,7 @@ export const buildSearchEntries = ({
   ),
   ...library.cards.map(scenarioEntry),
   ...syllabus.quiz.flatMap(questionEntries),
-  ...ruleGroups().flatMap(({ box: groupTitle, rules }) =>
+  ...ruleGroups().flatMap(({ title: groupTitle, rules }) =>
     rules.map(({ id, line: statement, section }): SearchEntry => {
       const open = () => {
         actions.setPage(PLAYGROUND_PAGE);

@@ -59,3 +59,8 @@ test('does not match on stop words', () => {
   expect(find('pizza with the cheese')).toMatchObject({ groups: [], suggestions: [], isPartialMatch: false });
   expect(find('pizza and snapshots').topic?.name).toBe('Snapshot');
 });
+
+test('a rule names its group as the list of rules does', () => {
+  const hits = find('MC-2').groups.flatMap((group) => group.hits);
+  expect(hits.find(({ entry }) => entry.id === 'rule/MC-2')?.entry.secondaryText).toBe('Membership changes');
+});
