@@ -132,7 +132,6 @@ function runUntilLeaderIsKnown(world: World, deadline: Micros): boolean {
       followerCount = 0;
     } else if (startsFollowing(event, leader, term) && ++followerCount === FINAL_FOLLOWER_COUNT) return true;
   }
-  return false;
 }
 
 const becomesLeader = ({ before, after }: SimEvent): boolean =>
