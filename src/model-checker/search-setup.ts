@@ -19,7 +19,7 @@ export interface SearchModel extends ScriptResult<unknown> {
   readonly assumptions: readonly string[];
 }
 
-/** `world` must be the one that the definition describes. Throws `UnsupportedQueryError`. */
+/** `world` must be the simulator's state at the definition's starting event. Throws `UnsupportedQueryError`. */
 export function buildSearchModel(world: World, { query, bounds, takenSteps }: SearchDefinition): SearchModel {
   const target = targetForQuery(world, query, bounds);
   const space = new StateSpace(modelFromWorld(world, bounds, target));
@@ -63,6 +63,7 @@ export function createBoundedExpander(
   };
 }
 
+/** Simulates the run up to the event at which the search starts. */
 function replayStart({ run, eventCount }: SearchDefinition): World {
   const world = createWorld(run);
   while (world.events < eventCount && processNextEvent(world) !== null);

@@ -1,5 +1,6 @@
 /**
- * A trial runs one test once, from its script or from the commands of an earlier run, and applies all checks.
+ * A trial runs one test once against a user's Raft implementation, from the test's script or from the commands of an
+ * earlier run, and applies all checks. It first injects faults, and then checks that the cluster makes progress.
  */
 import type { LockstepCluster } from '../formats/lockstep/protocol.ts';
 import { FIRST_EVENT_LINE, type RecordedEvent, type RecordedFailure } from '../formats/lockstep/recording.ts';
@@ -34,7 +35,10 @@ export interface Trial extends TrialPlan {
   readonly stepCount: number;
 }
 
-/** A run that fails early gets this much more time, because removing a command can delay the failure. */
+/**
+ * The replay of a failed trial continues this long past the failure, because shrinking the run by removing a command
+ * can delay the failure.
+ */
 const TIME_AFTER_FAILURE = 500 * MS;
 
 export function runScript(cluster: LockstepCluster, suite: Suite, run: Run, { script }: TestCase): Trial {
@@ -103,8 +107,8 @@ function runTrial(
 }
 
 /**
- * The earlier failure is closer to the bug: a second vote in a term comes before the second leader. The simulator's commit
- * rule has many possible causes, so a rule that fails in the same step is more specific.
+ * The earlier failure is closer to the bug: for example, a second vote in a term comes before the second leader. A
+ * failure of the simulator's commit rule check has many possible causes, so a rule broken in the same step wins.
  */
 function isCloserToBug(brokenRule: RecordedFailure, failure: RecordedFailure | null): boolean {
   if (failure === null) return true;
@@ -129,9 +133,10 @@ export function endWithFailure(trial: Trial, failure: RecordedFailure): Trial {
   };
 }
 
+/** A failure's evidence refers to lines of the trial's recording, which has one line per event. */
 const lastLineOf = ({ evidence }: RecordedFailure): number => Math.max(...evidence.map(({ line }) => line));
 
-/** Applies the checks for log files, and returns the earliest proven finding. */
+/** Checks the events as if they were a log file, and returns the earliest rule violation that they prove. */
 function findBrokenRule(events: readonly RecordedEvent[]): RecordedFailure | null {
   const fileIndex = 0;
   const observer = new RecordingObserver(fileIndex);

@@ -53,7 +53,7 @@ export function parsePage(path: string, markdown: string): MarkdownPage {
 export function readManual(root: string): MarkdownPage[] {
   const read = (path: string) => parsePage(path, readFileSync(join(root, path), 'utf8'));
   const home = read(HOME);
-  // The table comes last, so the last link to each page decides its position.
+  // That table is at the end of the README, so the last link to each page decides its position.
   const linkedPaths = home.links
     .map(({ path }) => path)
     .filter((path) => /^(docs\/[\w-]+|CONTRIBUTING)\.md$/.test(path));
@@ -68,7 +68,7 @@ export const fileNameOf = (path: string): string =>
 function renderBody(page: MarkdownPage, manual: readonly MarkdownPage[]): string {
   const anchors = [...page.anchors];
   const marked = new Marked({
-    // The Markdown files have straight apostrophes, which are easier to type. The site uses the same kind as the app.
+    // The Markdown files have straight apostrophes, which are easier to type. The site uses curly ones, like the app.
     walkTokens(token) {
       if (token.type === 'text') token.text = token.text.replaceAll("'", '’');
     },

@@ -17,8 +17,9 @@ const forEachKey =
   (values) =>
     Object.entries(values).flatMap(([key, value]) => describe(key, value));
 
-const counter = (name: string) => forEachKey<number>((server, value) => `${server}’s ${name} is ${value}.`);
-const leaderState = (name: string) =>
+const describeServerVariable = (name: string) =>
+  forEachKey<number>((server, value) => `${server}’s ${name} is ${value}.`);
+const describeLeaderVariable = (name: string) =>
   forEachKey<Record<string, number>>((leader, values) =>
     Object.entries(values).map(
       ([follower, value]) => `${leader} is the leader, and its ${name} for ${follower} is ${value}.`,
@@ -45,12 +46,12 @@ const DESCRIPTIONS: Readonly<Record<ExpectationName, Describe<never>>> = {
     (server, candidate) =>
       `${server} has ${candidate === null ? 'not voted' : `voted for ${candidate}`} in its current term.`,
   ),
-  currentTerm: counter('currentTerm'),
-  commitIndex: counter('commitIndex'),
-  lastApplied: counter('lastApplied'),
-  lastIncludedIndex: counter('lastIncludedIndex'),
-  nextIndex: leaderState('nextIndex'),
-  matchIndex: leaderState('matchIndex'),
+  currentTerm: describeServerVariable('currentTerm'),
+  commitIndex: describeServerVariable('commitIndex'),
+  lastApplied: describeServerVariable('lastApplied'),
+  lastIncludedIndex: describeServerVariable('lastIncludedIndex'),
+  nextIndex: describeLeaderVariable('nextIndex'),
+  matchIndex: describeLeaderVariable('matchIndex'),
   members: (servers: string) => `The voting members are ${servers || 'none'}.`,
   learners: (servers: readonly string[]) =>
     servers.length === 0 ? 'There are no learners.' : `The learners are exactly ${formatList(servers, 'and')}.`,

@@ -1,15 +1,15 @@
 /**
- * Changes a plan. A change that could make the plan invalid is checked, so that its link and its file always open. A
- * plan is an instructor's list of lessons, scenarios and questions for one class.
+ * Changes a plan, which is an instructor's list of lessons, scenarios and questions for one class. A change that could
+ * make the plan invalid is validated, so that the plan's link and file can always be opened.
  */
 import { validatePlan } from './schema.ts';
 import type { Plan, PlanItem, PlanResult } from './types.ts';
 
 export const addItems = (plan: Plan, items: readonly PlanItem[]): PlanResult =>
-  checked({ ...plan, items: [...plan.items, ...items] });
+  validated({ ...plan, items: [...plan.items, ...items] });
 
 export const replaceItem = (plan: Plan, index: number, item: PlanItem): PlanResult =>
-  checked({ ...plan, items: plan.items.with(index, item) });
+  validated({ ...plan, items: plan.items.with(index, item) });
 
 export const removeItem = (plan: Plan, index: number): Plan => ({ ...plan, items: plan.items.toSpliced(index, 1) });
 
@@ -20,7 +20,7 @@ export const moveItem = (plan: Plan, from: number, to: number): Plan => ({
 });
 
 /** Returns the plan itself instead of the validated copy, so that its items keep their identity. */
-function checked(plan: Plan): PlanResult {
+function validated(plan: Plan): PlanResult {
   const result = validatePlan(plan);
   return 'problem' in result ? result : { plan };
 }

@@ -1,7 +1,6 @@
 /**
  * Adds a user's command, such as a crash, to a run. At the end of the recorded run it extends the branch on the screen,
- * and at an earlier point it creates a new branch. Under the manual clock, nothing happens until the user picks the
- * next event.
+ * and at an earlier point it creates a new branch (an alternative history).
  */
 import type { CommandInput, CommandName } from '../../sim/index.ts';
 import { MANUAL_STEP_TIME } from '../../sim/util/time.ts';
@@ -18,8 +17,8 @@ export type IssueResult =
   | { readonly ok: false; readonly problem: 'tooManyBranches' };
 
 /**
- * Issues a command at the point that the user is viewing. The manual clock does not advance by itself, so it is first
- * moved on by one step.
+ * Issues a command at the point that the user is viewing. With the manual clock, where the user picks each event, time
+ * doesn't advance by itself, so this first advances it by one step.
  */
 export function issueOnBranch<Name extends CommandName>(
   branches: Branches,
@@ -41,8 +40,8 @@ export function issueOnBranch<Name extends CommandName>(
 }
 
 /**
- * Runs the boot events at time 0, which must precede any command. Otherwise a manual clock would have no timers to
- * offer.
+ * Runs the boot events at time 0, which must precede any command. Otherwise, with the manual clock, the user
+ * would have no timers to pick.
  */
 function bootServers(history: History): void {
   const { events, nodes } = history.world;

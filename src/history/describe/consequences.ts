@@ -1,4 +1,7 @@
-/** Describes the state changes that an event's input caused, by comparing the server before and after the event. */
+/**
+ * Describes the state changes that an event's input caused, by comparing the server before and after the event. Each
+ * change, such as a new term or a commit, becomes one `EventOutcome`.
+ */
 import type { SimEvent } from '../../sim/state/types.ts';
 import { delayedChangeOutcomes, transferStartOutcomes } from './availability/transfer.ts';
 import { termAndRoleOutcomes } from './elections/elections.ts';

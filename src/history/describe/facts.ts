@@ -28,7 +28,7 @@ import { LEADER_FACT_READERS } from './replication/leader.ts';
 import { SNAPSHOT_FACT_READERS } from './snapshots/snapshots.ts';
 import type { DescribedReport } from './types.ts';
 
-/** Violated rules are listed in this order. */
+/** The readers of all rules, by rule id. The order of the keys is the order in which violated rules are listed. */
 export const RULE_READERS: RuleReaders = {
   ...PERSISTENCE_FACT_READERS,
   ...TERM_FACT_READERS,

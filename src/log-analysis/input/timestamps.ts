@@ -14,11 +14,11 @@ const WITHOUT_YEAR = new RegExp(
 /** The year of a date that has none. It is a leap year, so that February 29 is valid, and no real log is from it. */
 const UNKNOWN_YEAR = 1972;
 
-/** Far enough after `UNKNOWN_YEAR` that a log without years doesn't get there by passing New Year. */
+/** Far enough after `UNKNOWN_YEAR` that a log without years stays before it, even if the log spans a New Year. */
 const FIRST_FULL_DATE = Date.UTC(1980, 0);
 const MINUTE_MS = 60_000;
 
-/** Whether a time came with a full date. Otherwise, only its time of day is worth showing, even after New Year. */
+/** Whether a timestamp included a year. If not, its date is made up, and only its time of day is worth showing. */
 export const hasFullDate = (time: number): boolean => time >= FIRST_FULL_DATE;
 
 /**
@@ -49,25 +49,28 @@ const twoDigitsAt = (text: string, position: number): number =>
   digitAt(text, position) * 10 + digitAt(text, position + 1);
 
 /** Consecutive lines are usually from the same day, and converting a date is slow. */
-let lastDay = { digits: 0, time: 0 };
+let cachedDay = { yyyymmdd: 0, midnightMillis: 0 };
 
-/** At `start`, the text has the layout of `2024-01-02T03:04:05`, with any separators. It runs for nearly every line. */
+/**
+ * At `start`, the text has the layout of `2024-01-02T03:04:05`, with any separators. The digits are read by position
+ * for speed, because this function runs for nearly every log line.
+ */
 function readFullTimestamp(text: string, start: number): number {
   const year = twoDigitsAt(text, start) * 100 + twoDigitsAt(text, start + 2);
   const month = twoDigitsAt(text, start + 5);
   const day = twoDigitsAt(text, start + 8);
-  const digits = year * 10_000 + month * 100 + day;
-  if (digits !== lastDay.digits) lastDay = { digits, time: Date.UTC(year, month - 1, day) };
+  const yyyymmdd = year * 10_000 + month * 100 + day;
+  if (yyyymmdd !== cachedDay.yyyymmdd) cachedDay = { yyyymmdd, midnightMillis: Date.UTC(year, month - 1, day) };
   const minutes = twoDigitsAt(text, start + 11) * 60 + twoDigitsAt(text, start + 14);
   let end = start + 19;
   let fraction = 0;
-  let length = 0;
+  let fractionDigitCount = 0;
   if ((text[end] === '.' || text[end] === ',') && digitAt(text, end + 1) >= 0) {
-    for (end++; length < MAX_FRACTION_DIGITS && digitAt(text, end) >= 0; length++)
+    for (end++; fractionDigitCount < MAX_FRACTION_DIGITS && digitAt(text, end) >= 0; fractionDigitCount++)
       fraction = fraction * 10 + digitAt(text, end++);
   }
-  const millis = twoDigitsAt(text, start + 17) * 1000 + (fraction * 1000) / POWERS_OF_TEN[length]!;
-  return lastDay.time + minutes * MINUTE_MS + millis - readZoneOffset(text, end);
+  const millis = twoDigitsAt(text, start + 17) * 1000 + (fraction * 1000) / POWERS_OF_TEN[fractionDigitCount]!;
+  return cachedDay.midnightMillis + minutes * MINUTE_MS + millis - readZoneOffset(text, end);
 }
 
 function readZoneOffset(text: string, position: number): number {

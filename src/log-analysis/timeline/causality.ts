@@ -36,39 +36,41 @@ export function findCauses(observations: readonly Observation[]): Causes {
   const candidacies = new FirstInTerm();
   const wins = new FirstInTerm();
   const leaders: { readonly index: number; readonly term: Term; readonly followsForcedRestart: boolean }[] = [];
-  const sends = new Map<number, number>();
-  const forcedServers = new Set<ServerKey>();
+  const sendObservationByMessageId = new Map<number, number>();
+  const forciblyRestartedServers = new Set<ServerKey>();
   observations.forEach(({ server, term, role, event }, index) => {
     if (term !== undefined && role === 'candidate') candidacies.add(server, term, index);
     if (term !== undefined && role === 'leader' && wins.add(server, term, index))
-      leaders.push({ index, term, followsForcedRestart: forcedServers.has(server) });
-    if (event?.type === 'messages') for (const { id } of event.sent) sends.set(id, index);
-    if (event?.type === 'start' && event.forcesNewCluster) forcedServers.add(server);
+      leaders.push({ index, term, followsForcedRestart: forciblyRestartedServers.has(server) });
+    if (event?.type === 'messages') for (const { id } of event.sent) sendObservationByMessageId.set(id, index);
+    if (event?.type === 'start' && event.forcesNewCluster) forciblyRestartedServers.add(server);
   });
 
   const causeOf = new Int32Array(observations.length).fill(NO_CAUSE);
   const isDelivery = new Uint8Array(observations.length);
-  // Leaders are elected in the order of their terms, except that a forced restart begins a separate sequence of terms.
-  let earlier: (typeof leaders)[number] | undefined;
+  // Leaders are elected in the order of their terms, except after an operator has restarted a server and forced it
+  // to form a new cluster, which begins a separate sequence of terms.
+  let previousLeader: (typeof leaders)[number] | undefined;
   for (const leader of leaders.sort((a, b) => a.term - b.term)) {
-    if (earlier && earlier.term < leader.term) causeOf[leader.index] = earlier.index;
-    if (!leader.followsForcedRestart) earlier = leader;
+    if (previousLeader && previousLeader.term < leader.term) causeOf[leader.index] = previousLeader.index;
+    if (!leader.followsForcedRestart) previousLeader = leader;
   }
 
   const votes = new FirstInTerm();
   observations.forEach(({ server, term, votedFor, event }, index) => {
-    let sender: number | undefined;
-    if (event?.type === 'messages' && event.received) sender = sends.get(event.received.id);
+    let sendObservation: number | undefined;
+    if (event?.type === 'messages' && event.received)
+      sendObservation = sendObservationByMessageId.get(event.received.id);
     else if (event?.type === 'vote') {
       if (event.voter === server && !event.isPreVote && event.decision === 'granted')
-        sender = candidacies.get(event.candidate, event.term);
+        sendObservation = candidacies.get(event.candidate, event.term);
     } else if (term !== undefined && event?.type === 'leaderKnown') {
       causeOf[index] = wins.get(event.leader, term) ?? NO_CAUSE;
     } else if (term !== undefined && typeof votedFor === 'string' && votes.add(server, term, index)) {
-      sender = candidacies.get(votedFor, term);
+      sendObservation = candidacies.get(votedFor, term);
     }
-    if (sender !== undefined && observations[sender]!.server !== server) {
-      causeOf[index] = sender;
+    if (sendObservation !== undefined && observations[sendObservation]!.server !== server) {
+      causeOf[index] = sendObservation;
       isDelivery[index] = 1;
     }
     if (causeOf[index] !== NO_CAUSE && observations[causeOf[index]!]!.server === server) causeOf[index] = NO_CAUSE;

@@ -40,6 +40,7 @@ export function withoutRounds(server: Server): Server {
   };
 }
 
+/** Removes the heartbeat round number from a message. */
 export function withoutRound(modelMessage: ModelMessage): ModelMessage {
   if (!('round' in modelMessage.message)) return modelMessage;
   const { round: _round, ...message } = modelMessage.message;

@@ -14,7 +14,7 @@ import { NO_RULE } from '../core/sentence.ts';
 import { stepsDownAndRemoves, treatsAsCommitted } from '../replication/follower.ts';
 import { RULE_TEXT, SENTENCES } from './features.ts';
 
-/** Actions that trigger an event that could also have happened by itself. */
+/** User commands that trigger an event that could also have happened by itself. */
 export const TRIGGER_COMMANDS: ReadonlySet<CommandName> = new Set([
   'deliver',
   'timeout',
@@ -24,7 +24,7 @@ export const TRIGGER_COMMANDS: ReadonlySet<CommandName> = new Set([
   'expireMinTimeout',
 ]);
 
-/** Actions whose effect depends on the server's state. */
+/** User commands whose effect depends on the server's state. */
 const COMMANDS_DESCRIBED_BY_EFFECT: ReadonlySet<CommandName> = new Set([...TRIGGER_COMMANDS, 'changeMembership']);
 
 /** Describes the most relevant outcome of the event. */
@@ -39,7 +39,7 @@ export function sentenceOf(row: EventRow): Sentence {
     firstOutcome.rejection === null &&
     COMMANDS_DESCRIBED_BY_EFFECT.has(firstOutcome.name)
   ) {
-    // The effect of the action is more informative than its general description.
+    // The effect of the command is more informative than its general description.
     const [, effect] = sentencesOf(row);
     return effect === undefined
       ? sentence
@@ -75,14 +75,14 @@ function withPronoun(headline: RichText, [subject, followingText, ...rest]: Rich
   return richText`it${followingText.replace(/^’s/, 's')}${rest}`;
 }
 
-const nothingChanges = (me: ServerId): RichText =>
-  me === NOBODY ? richText`Nothing changes` : richText`Nothing changes at ${serverRef(me)}`;
+const nothingChanges = (subjectServer: ServerId): RichText =>
+  subjectServer === NOBODY ? richText`Nothing changes` : richText`Nothing changes at ${serverRef(subjectServer)}`;
 
 /**
  * Describes one outcome. If a rule that decides the outcome was violated, the rule's text replaces the normal reason.
  */
 function sentenceOfOutcome(outcome: EventOutcome, row: EventRow): Sentence {
-  const { server: me, firedRules: ruleReports } = row;
+  const { server: subjectServer, firedRules: ruleReports } = row;
   const defaultSentence = normalSentence(outcome, row);
   // Of the user's commands, only a restart involves a rule.
   if (outcome.what === 'userCommand' && outcome.name !== 'restart') return defaultSentence;
@@ -94,23 +94,32 @@ function sentenceOfOutcome(outcome: EventOutcome, row: EventRow): Sentence {
     headline:
       // A follower advanced commitIndex, but with a rule off the entries may not be committed.
       outcome.what === 'learnsCommit'
-        ? treatsAsCommitted(me, outcome.firstIndex, outcome.lastIndex)
+        ? treatsAsCommitted(subjectServer, outcome.firstIndex, outcome.lastIndex)
         : defaultSentence.headline,
-    reason: fillTemplate(RULE_TEXT[disabledRule.rule]?.whenDisabled, me, disabledRule.facts) ?? defaultSentence.reason,
+    reason:
+      fillTemplate(RULE_TEXT[disabledRule.rule]?.whenDisabled, subjectServer, disabledRule.facts) ??
+      defaultSentence.reason,
     rule: disabledRule.rule,
     mark: defaultSentence.mark,
   };
 }
 
-function normalSentence(outcome: EventOutcome, { server: me, firedRules: ruleReports, kind }: EventRow): Sentence {
+function normalSentence(
+  outcome: EventOutcome,
+  { server: subjectServer, firedRules: ruleReports, kind }: EventRow,
+): Sentence {
   // TypeScript cannot tell that the writer for `outcome.what` accepts `outcome`.
   const writeSentence = SENTENCES[outcome.what] as (
     outcome: EventOutcome,
-    me: ServerId,
+    subjectServer: ServerId,
     context: SentenceContext,
   ) => Sentence;
   const rejectionReasonFor: SentenceContext['rejectionReasonFor'] = ({ rule, facts }, sender) =>
-    fillTemplate(RULE_TEXT[rule]?.rejectionReason, me, { ...facts, sender }) ??
+    fillTemplate(RULE_TEXT[rule]?.rejectionReason, subjectServer, { ...facts, sender }) ??
     richText`The protocol does not allow it.`;
-  return writeSentence(outcome, me, { ruleReports, rejectionReasonFor, isUserTriggered: kind === 'command' });
+  return writeSentence(outcome, subjectServer, {
+    ruleReports,
+    rejectionReasonFor,
+    isUserTriggered: kind === 'command',
+  });
 }

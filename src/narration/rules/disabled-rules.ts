@@ -2,7 +2,7 @@
 import type { RuleId } from '../../raft/catalog/index.ts';
 import { DISABLED_RULES, type DisabledRuleId } from '../../raft/disabled-rules/index.ts';
 
-/** Returns the rule of Raft that this faulty behavior replaces. */
+/** A `DisabledRuleId` names a faulty behavior. Returns the id of the Raft rule that the behavior replaces. */
 export const catalogRuleOf = (id: DisabledRuleId): RuleId => DISABLED_RULES[id].rule;
 
 /**

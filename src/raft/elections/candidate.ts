@@ -1,4 +1,7 @@
-/** The candidate's side of an election (Figure 2, §5.2): requesting votes and counting them. */
+/**
+ * The candidate's side of an election (Figure 2, §5.2): requesting votes and counting them. Its decisions are the
+ * functions in `CANDIDATE_RULES`, which `activeRules` replaces if the options override them.
+ */
 import { allVotersIn, configurationOf, union } from '../core/configuration.ts';
 import { changeTermAndVote, sendAfterTermWrite } from '../core/durability.ts';
 import {
@@ -51,7 +54,7 @@ export function startElection(context: StepContext, cause: ElectionCause): void 
   countOwnVote(context);
 }
 
-/** Returns a slot for each voter and for the candidate, which may have been removed from the configuration (MC-10). */
+/** Returns an empty vote slot for each voter and for the candidate, which may no longer be a voter (rule MC-10). */
 export const noVotesYet = ({ server, options }: StepContext): readonly Vote[] =>
   perServerArray(union(allVotersIn(configurationOf(server, options)), [server.id]), Vote.none);
 
@@ -71,7 +74,8 @@ export function countOwnVote(context: StepContext): void {
   const { id, volatile } = context.server;
   const { role, writes } = volatile;
   if (role.name !== 'candidate' || role.votes[id] !== Vote.none) return;
-  if (activeRules(CANDIDATE_RULES, context.options).mayCountOwnVote(writes)) countVote(context, role, id, true);
+  const isGranted = true;
+  if (activeRules(CANDIDATE_RULES, context.options).mayCountOwnVote(writes)) countVote(context, role, id, isGranted);
 }
 
 export function handleRequestVoteResponse(context: StepContext, from: ServerId, response: RequestVoteResponse): void {

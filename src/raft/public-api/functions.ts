@@ -1,4 +1,7 @@
-/** The exported functions whose arguments or results contain released names. Each calls the implementation. */
+/**
+ * The package's functions whose arguments or results use names that were published (released) and differ from the
+ * internal (core) names. Each function translates between the two and calls the implementation.
+ */
 import * as sessions from '../clients/sessions.ts';
 import * as configuration from '../core/configuration.ts';
 import type * as reports from '../core/reports.ts';
@@ -22,7 +25,8 @@ export function step(server: core.Server, input: Input, options: Options, clock?
 
 /**
  * Returns the options for basic Raft on servers 1 to `n`, with no-op entries and fast log backtracking. All other
- * extensions are off. If you turn on PreVote or leader stickiness, also turn on CheckQuorum (rule CQ-4).
+ * extensions are off. If you turn on PreVote or leader stickiness, also turn on CheckQuorum. Without it, a leader that
+ * cannot reach a majority can prevent the election of a new leader (rule CQ-4).
  */
 export function defaultOptions(n: number): Options {
   const { ruleOverrides: _, ...options } = defaultCoreOptions(n);

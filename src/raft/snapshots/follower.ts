@@ -99,7 +99,8 @@ function install(context: StepContext, snapshot: Snapshot): void {
   changeLog(context, logFromSnapshot(snapshot));
   changeCommitAndApplied(context, snapshot.index, snapshot.index);
   emitEffect(context, { type: 'restore', snapshot });
-  // If the server could already start elections, this request has reset its timer (SN-4).
+  // The snapshot's configuration can change whether the server may start elections, and so whether it needs an election
+  // timer. If that is unchanged, the handler has already reset the timer (rule SN-4).
   if (canCampaign(context.server, context.options) !== couldCampaign) syncElectionTimer(context);
 }
 

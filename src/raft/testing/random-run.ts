@@ -18,9 +18,11 @@ const stepsOf = (action: fc.Arbitrary<number>): fc.Arbitrary<RandomStep[]> =>
 
 export const randomSteps = stepsOf(fc.nat(99));
 
+const MEMBERSHIP_CHANGE_ACTION = 99;
+
 /** Random steps with more frequent membership changes. */
 export const randomMembershipSteps = stepsOf(
-  fc.oneof({ weight: 15, arbitrary: fc.nat(99) }, { weight: 1, arbitrary: fc.constant(99) }),
+  fc.oneof({ weight: 15, arbitrary: fc.nat(99) }, { weight: 1, arbitrary: fc.constant(MEMBERSHIP_CHANGE_ACTION) }),
 );
 
 /** Every combination of the protocol options. */
@@ -37,7 +39,7 @@ export const anyOptions: fc.Arbitrary<Partial<Options>> = fc.record({
   configurationAtApply: fc.boolean(),
 });
 
-/** Membership changes happen only if there are new servers. */
+/** `newServers` is the number of servers outside the initial configuration. With none, the membership never changes. */
 export function randomRun(
   steps: readonly RandomStep[],
   servers: number,
@@ -73,6 +75,7 @@ function performStep(cluster: Cluster, { action, operand }: RandomStep): void {
   const isPicked = (sent: unknown) => sent === pickedMessage;
   if (action < 54) cluster.deliverMessages(cluster.removeMessages(isPicked));
   else if (action < 56) cluster.removeMessages(isPicked);
+  // Delivering a message without removing it duplicates it.
   else if (action < 59 && pickedMessage !== undefined) cluster.deliverMessages([pickedMessage]);
   else if (action < 82) cluster.flushDisk(server, 1 + (operand % 4));
   else if (action < 84) cluster.fireElectionTimer(server);

@@ -10,7 +10,7 @@ import { levelOf, type PuzzleLevel } from './levels.ts';
 import { playTerms } from './planned-run.ts';
 import { planFirstTerm, planNextTerm, type TermPlan } from './term-plans.ts';
 
-/** Every server's currentTerm is the default that `withCurrentTerms` derives from the logs. */
+/** A puzzle stores no currentTerm, because `withCurrentTerms` infers it from the logs. */
 export interface GeneratedPuzzle {
   readonly logs: readonly (readonly Term[])[];
   readonly downServers: readonly ServerId[];
@@ -27,7 +27,10 @@ export function generatePuzzle(level: PuzzleLevel, seed: number): GeneratedPuzzl
   return { logs, downServers };
 }
 
-/** Draws sequences of terms until one ends in a puzzle of the level. In a third of them, the last leader stays down. */
+/**
+ * Plans random sequences of terms until one ends in a puzzle of the given difficulty level. In a third of the puzzles,
+ * the last leader stays down.
+ */
 export function planPuzzle(
   level: PuzzleLevel,
   random: RandomSource,
@@ -40,6 +43,7 @@ export function planPuzzle(
       plans.push(plan);
       const downServers = isLastLeaderDown ? [plan.leader] : [];
       if (levelOf(plan.servers, downServers) !== level) continue;
+      // The currentTerm that is inferred from the logs must be the real one.
       if (withCurrentTerms(plan.servers.map(({ log }) => log))[0]!.currentTerm === term) return { plans, downServers };
     }
   }

@@ -13,8 +13,8 @@ export interface ShrinkOptions {
 const DEFAULT_MAX_ATTEMPTS = 1000;
 
 /**
- * Returns the smallest failing run that it finds. The remaining commands keep their times. Commands that have become
- * pointless are rejected, which is harmless.
+ * Returns the smallest failing run that it finds. The remaining commands keep their times. The simulator rejects
+ * a command that no longer applies, such as a restart whose crash was removed, which is harmless.
  */
 export function shrinkRun(
   run: Run,

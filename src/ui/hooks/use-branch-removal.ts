@@ -5,8 +5,8 @@ import { actions, type BranchId, type State, useStore } from '../store/index.ts'
 const selectBranches = (state: State) => state.branches;
 
 /**
- * Returns a function that removes a branch. Afterward, the focus moves to the current branch in `list`, or back to the
- * page if the list is gone.
+ * Returns a function that removes a branch (an alternative history of the run). Afterward, the keyboard focus moves to
+ * the current branch in `list`, which has the attribute `data-shown`, or back to the page if the list is gone.
  */
 export function useBranchRemoval(list: RefObject<HTMLElement | null>): (branch: BranchId) => void {
   const branches = useStore(selectBranches);
@@ -16,7 +16,7 @@ export function useBranchRemoval(list: RefObject<HTMLElement | null>): (branch: 
     pendingRemovalId.current = null;
     list.current?.querySelector<HTMLElement>('[data-shown] button')?.focus();
   }, [branches, list]);
-  // Removing the second-to-last branch may unmount the list itself.
+  // A removal that leaves only one branch may unmount the list itself.
   useEffect(() => () => void (pendingRemovalId.current !== null && recoverFocus()), []);
   return (branch) => {
     pendingRemovalId.current = branch;

@@ -17,7 +17,10 @@ import {
 
 export type CatalogCommand = CommandDefinition<CommandName>;
 
-/** The name and statement of a safety property, or of an early check, which is stricter than those properties. */
+/**
+ * The name and statement of a safety property from Figure 3, or of an early check, which is a stricter check that can
+ * fail while all of those properties still hold.
+ */
 export interface CatalogSafetyCheck {
   readonly id: CheckId;
   readonly label: string;

@@ -1,4 +1,4 @@
-/** Prints the result of one run, with the file and line of each failure. Each function returns an exit code. */
+/** Prints the result of one run, with the file and line of each failure. The print functions return an exit code. */
 import { locateFailure } from '../../../formats/scenario/file/failure-location.ts';
 import type { ReplayInput } from '../../../grading/replay/input.ts';
 import type { PlayedInput } from '../../../grading/replay/playback.ts';
@@ -14,21 +14,21 @@ export function printUnreadable(name: string, problems: readonly string[], termi
   return EXIT_CODES.invalidInput;
 }
 
-/** `taskLines` are the formatted failures of a homework task, or null if there is no task. */
+/** `taskFailureLines` is null if the run is not checked against a homework task. */
 export function printRunResult(
   name: string,
   { input, history, failures, notice }: PlayedInput & { readonly input: ReplayInput },
-  taskLines: readonly string[] | null,
+  taskFailureLines: readonly string[] | null,
   terminal: Terminal,
 ): number {
   const text = input.kind === 'scenario' ? input.text : '';
-  const failureLines = [...failures.map((failure) => formatFailure(name, text, failure)), ...(taskLines ?? [])];
+  const failureLines = [...failures.map((failure) => formatFailure(name, text, failure)), ...(taskFailureLines ?? [])];
   const lines = [...failureLines, notice].filter((line) => line !== '').map((line) => `  ${line}`);
   if (failureLines.length > 0) {
     for (const line of [`FAILED ${name}`, ...lines]) terminal.err(line);
     return EXIT_CODES.failure;
   }
-  const statusText = taskLines !== null || expectsSomething(input) ? 'ok' : 'no expectations in';
+  const statusText = taskFailureLines !== null || expectsSomething(input) ? 'ok' : 'no expectations in';
   const clients = checkClients(history.end);
   const clientVerdict = clients === null ? '' : `, ${VERDICT_LABELS[clients.verdict.kind]}`;
   const result = `${statusText} ${name} (${history.end.events} events, state hash ${stateHashText(history)}${clientVerdict})`;

@@ -1,4 +1,4 @@
-/** Finds the submissions in the arguments: links, files and folders. */
+/** Finds students' homework submissions in the command-line arguments, which are links, files and folders. */
 import { closeSync, openSync, readdirSync, readFileSync, readSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import { readLink } from '../../../formats/link/index.ts';
@@ -11,6 +11,7 @@ import { readSource, resolveUserPath, statUserPath } from '../../input.ts';
 import { UsageError } from '../../options.ts';
 
 interface CollectedSubmissions {
+  /** Files are read together, so that one student's files form one submission. */
   readonly byStudent: FoundSubmission[];
   /** Each file is read by itself, so a file without a link is reported even if it is next to one with a link. */
   readonly byFile: FoundSubmission[];
@@ -27,7 +28,7 @@ export async function collectSubmissions(
   const skippedPaths = nonSubmissionFiles.map(resolveUserPath);
   const byStudent: FoundSubmission[][] = [];
   const byFile: FoundSubmission[][] = [];
-  // Files that follow each other are read together, because one student can have several.
+  // Consecutive file arguments are read together, because one student can have several.
   let paths: string[] = [];
   const readFiles = (): void => {
     const documents = paths.flatMap((path) => openFile(lazyFile(path), CLI_LIMITS.fileBytes));
@@ -81,7 +82,10 @@ function lazyFile(name: string): SubmittedFile {
   };
 }
 
-/** Reads only the start of a file that is too large. That is enough for a trace, whose first line contains the run. */
+/**
+ * Reads only the start of a file that is too large. That is enough for a trace file, whose first line describes the
+ * whole run.
+ */
 function readFileStart(path: string): Uint8Array {
   const bytes = new Uint8Array(PAGE_LIMITS.fileBytes);
   const descriptor = openSync(path, 'r');

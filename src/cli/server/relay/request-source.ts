@@ -1,4 +1,4 @@
-/** Where a request comes from. */
+/** Determines where a request to the relay (the server for classroom polls) comes from. */
 import type { IncomingHttpHeaders } from 'node:http';
 
 /** An IPv6 address has eight groups of 16 bits, and the first four name its /64 network. */
@@ -17,8 +17,9 @@ export function isSameOrigin({ origin, host }: IncomingHttpHeaders): boolean {
 }
 
 /**
- * The address that limits apply to. `forwardedFor` is the header of a trusted proxy, which wrote its last entry. The
- * earlier entries come from the client. An IPv6 client can choose any address in its /64 network, so that counts as one.
+ * Returns the address that per-client limits apply to. `forwardedFor` is the X-Forwarded-For header from a trusted
+ * proxy. The proxy wrote only its last entry, and the client could have forged the others. An IPv6 client can choose
+ * any address in its /64 network, so the whole network counts as one address.
  */
 export function clientAddress(socketAddress: string, forwardedFor: string | undefined): string {
   const address = forwardedFor?.split(',').at(-1)?.trim() || socketAddress;

@@ -6,15 +6,16 @@ import type { RuleReaders } from '../core/rule-reader.ts';
 import { type FactReader, onRequestVote, reportOf, senderFactReader } from '../core/rule-context.ts';
 import type { EventOutcome } from '../outcome.ts';
 
-/**
- * Describes a vote or pre-vote request that the server ignored (rule CQ-3). Returns null if the server handled the
- * request.
- */
+/** A server that has recently heard from a leader ignores RequestVote. */
+const STICKINESS_RULE = 'CQ-3';
+
+/** Describes a vote or pre-vote request that the server ignored. Returns null if the server handled the request. */
 export function stickinessOutcomes(delivery: MessageDelivery, candidate: ServerId, term: Term): EventOutcome[] | null {
-  const rejection = rejectionByRules(delivery, 'CQ-3');
+  const rejection = rejectionByRules(delivery, STICKINESS_RULE);
   return rejection && [{ what: 'ignoresCandidate', candidate, term, leader: rejection.facts['leaderId'] ?? NOBODY }];
 }
 
+/** Describes the expiry of the timer that measures the minimum election timeout since the last leader contact. */
 export function leaderContactTimeoutOutcomes({
   before,
   at,
@@ -32,12 +33,12 @@ export const readSilentLeaderId: FactReader = ({ before }) => ({ leaderId: befor
 
 /** For each rule id, functions that read from an event the values (facts) behind the rule's decision. */
 export const STICKINESS_FACT_READERS: RuleReaders = {
-  // A server that has recently heard from a leader ignores RequestVote.
-  'CQ-3': {
+  [STICKINESS_RULE]: {
     tookEffect: readSilentLeaderId,
     rejected: senderFactReader('candidateId'),
+    // Stickiness must not apply to a candidate that a leadership transfer started.
     findViolation: onRequestVote(({ candidateId, transfer }, context) =>
-      transfer === true && reportOf(context, 'CQ-3') !== undefined
+      transfer === true && reportOf(context, STICKINESS_RULE) !== undefined
         ? { candidateId, leaderId: context.before.volatile.leaderId }
         : undefined,
     ),

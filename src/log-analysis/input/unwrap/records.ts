@@ -22,7 +22,7 @@ export interface SplitState {
 
 export const START_OF_FILE: SplitState = { rest: '', line: 1, depth: 0 };
 
-/** `text` begins with the state's `rest`. After the last text of a file, nothing remains. */
+/** `text` begins with the state's `rest`. `isLast` is true for a file's last slice, which leaves no `rest`. */
 export type RecordSplitter = (
   text: string,
   state: SplitState,

@@ -1,4 +1,4 @@
-/** Names the configuration that a server uses. During joint consensus, these are the paper's names. */
+/** Names the configuration that a server uses. During joint consensus, it uses the paper's names, such as C_old. */
 import { range } from 'd3';
 import { configurationText, serverSet } from '../../../narration/index.ts';
 import type { Configuration } from '../../../raft/core/types.ts';
@@ -12,6 +12,7 @@ interface VoterChange {
   readonly newVoters: readonly number[];
 }
 
+/** In a joint configuration, `outgoing` holds the old voters. In any other configuration, it is empty. */
 export const changeOf = (joint: Configuration): VoterChange => ({ oldVoters: joint.outgoing, newVoters: joint.voters });
 
 /** The paper's name for a configuration that is joint or is one side of `change`. Any other configuration has none. */

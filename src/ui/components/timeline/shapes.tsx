@@ -62,7 +62,7 @@ export function RowMarks(props: {
   const { row, x = 0, y, radius, candidateRadius, glyphSize } = props;
   // Where two bullets would overlap, the later term is the one that matters.
   const bullets = row.termBullets.filter((bullet, i, all) => (all[i + 1]?.x ?? Infinity) - bullet.x >= 1.5 * radius);
-  // A fault's mark is drawn under the bullets, so it moves out from under one.
+  // Bullets are drawn on top of fault marks, so a mark that a bullet would hide is moved to that bullet's edge.
   const besideBullets = (markX: number) => {
     const bullet = bullets.find((bullet) => Math.abs(bullet.x - markX) < radius);
     return bullet ? bullet.x + (markX < bullet.x ? -radius : radius) : markX;
@@ -89,7 +89,7 @@ export function RowMarks(props: {
 
 interface FaultMarkProps {
   readonly kind: 'crash' | 'restart' | 'pause' | 'resume';
-  /** The radius of the row's term bullets, which a crash matches. */
+  /** The radius of the row's term bullets. The symbol for a crash has about the same size. */
   readonly radius: number;
   readonly glyphSize: number;
 }

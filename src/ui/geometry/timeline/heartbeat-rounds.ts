@@ -12,7 +12,7 @@ import { textWidth } from '../text-width.ts';
 /** Returns the y of a server's row, or undefined if the row is hidden. */
 export type RowY = (server: ServerId) => number | undefined;
 
-/** A bracket on the sender's row that spans `count` rounds. */
+/** A bracket on the sender's row that spans `count` rounds, between the x coordinates `from` and `to`. */
 interface Bracket {
   readonly from: number;
   readonly to: number;
@@ -36,13 +36,14 @@ const LABEL_SIZE = 13;
 const LABEL_MARGIN = 6;
 
 /** Whether more than half of the heartbeat rounds are within `MIN_ROUND_SPACING` pixels of the previous round. */
-export function areHeartbeatsCrowded(messages: readonly TimelineMessage[], scale: number): boolean {
+export function areHeartbeatsCrowded(messages: readonly TimelineMessage[], pixelsPerMicrosecond: number): boolean {
   const lastSentAt = new Map<ServerId, Micros>();
   const gaps: number[] = [];
   for (const { kind, from, sentAt } of messages) {
     if (kind !== 'heartbeat') continue;
     const previousSentAt = lastSentAt.get(from);
-    if (previousSentAt !== undefined && previousSentAt !== sentAt) gaps.push((sentAt - previousSentAt) * scale);
+    if (previousSentAt !== undefined && previousSentAt !== sentAt)
+      gaps.push((sentAt - previousSentAt) * pixelsPerMicrosecond);
     lastSentAt.set(from, sentAt);
   }
   return gaps.filter((gap) => gap < MIN_ROUND_SPACING).length * 2 > gaps.length;
@@ -101,12 +102,12 @@ function roundsBySender(heartbeats: readonly TimelineMessage[], x: (at: Micros) 
   for (const { from, to, sentAt, term, end } of sort(heartbeats, bySendTime)) {
     const rounds = senders.get(from) ?? [];
     senders.set(from, rounds);
-    const at = x(sentAt);
+    const roundX = x(sentAt);
     const last = rounds.at(-1);
     // In the key, the letter x marks a lost message.
     const receiverKey = `${to}${end === 'arrived' || end === 'inFlight' ? '' : 'x'} `;
-    if (last !== undefined && last.x === at && last.term === term) last.receiverKey += receiverKey;
-    else rounds.push({ x: at, term, receiverKey });
+    if (last !== undefined && last.x === roundX && last.term === term) last.receiverKey += receiverKey;
+    else rounds.push({ x: roundX, term, receiverKey });
   }
   return senders;
 }

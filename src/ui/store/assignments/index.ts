@@ -23,7 +23,7 @@ export const { useGrading, gradeBatch, cancelGrading, clearGrades, removeGrade, 
 export const { loadQuizDraft, saveQuizDraft } = createQuizDraftStorage(appStore.storage);
 export const { useWork, loadWork, updateWork } = studentWork;
 export const { startTask, continueTask, openSubmittedRun, autosaveTask } = createTaskRuns(appStore, studentWork);
-/** For single checks, which must not wait for a batch or be canceled with it. */
+/** A separate worker for checking one submission, which must not wait for `gradeBatch` or be canceled with it. */
 export const gradingClient: GradingClient = connectWorkerOnDemand(startGradingWorker);
 
 /** Saves the file's assignment and opens its page. Resolves with '', or with an error message. */
@@ -34,6 +34,7 @@ export async function openTaskFile(file: File): Promise<string> {
   return '';
 }
 
+// Picks up the changes that another tab saves.
 window.addEventListener('storage', ({ key }) => {
   if (key === 'raftarium.assignments') savedAssignments.reloadAssignments();
   if (key?.startsWith('raftarium.work.')) Object.keys(useWork.getState()).forEach(loadWork);

@@ -9,7 +9,7 @@ export { announcementOf };
 
 export const clusterStateAnnouncement = (state: RunState): string => speakState(toClusterView(state));
 
-/** Returns the announcement for a seek, or for a command that started a new branch. */
+/** Returns the announcement for a jump in time (a seek), or for a command that started a new branch of the run. */
 export function jumpAnnouncement(
   { historyVersion: previousVersion, eventCount: previousEventCount }: Pick<RunState, 'historyVersion' | 'eventCount'>,
   { historyVersion: newVersion, recentEvents: newEventRows, events: newEventCount, now: time }: Frame,

@@ -1,6 +1,7 @@
 /**
- * Captures everything that is needed to reopen the run after a reload, a worker crash or a visit to another run. The
- * state has only the current branch, so the others are fetched from the worker whenever they change.
+ * Captures everything that is needed to reopen the run after a reload, a worker crash or a visit to another run. A run
+ * can have several branches (alternative histories). The store has the commands of only the current one, so the others
+ * are fetched from the simulation worker whenever they change.
  */
 import type { StoredBranches } from '../../../history/index.ts';
 import type { LessonLimits } from '../run/lesson-limits.ts';
@@ -21,17 +22,17 @@ export function createRunSerializer({ store, session, lessonLimits }: Dependenci
   const { getState, subscribe } = store;
   let exportedBranches: StoredBranches | null = null;
 
-  async function refresh(): Promise<void> {
+  async function refreshExportedBranches(): Promise<void> {
     const { branches } = getState();
     if (branches.length < 2) return void (exportedBranches = null);
     const reply = await session.request({ type: 'exportBranches' });
     if (reply?.ok && getState().branches === branches) exportedBranches = reply.value;
   }
   subscribe((state, previousState) => {
-    if (state.branches !== previousState.branches) void refresh();
+    if (state.branches !== previousState.branches) void refreshExportedBranches();
   });
 
-  /** Whether `getCurrent` has all branches. */
+  /** Whether the result of `getCurrent` would include all branches. */
   const hasAllBranches = (): boolean => {
     const { branches, branch } = getState();
     return branches.length < 2 || withCurrentBranch(getState(), exportedBranches)?.shownId === branch;
@@ -43,7 +44,7 @@ export function createRunSerializer({ store, session, lessonLimits }: Dependenci
     hasAllBranches,
     /** Returns all branches, fetching them if necessary, or null if there is only one. */
     async fetchBranches(): Promise<StoredBranches | null> {
-      if (!hasAllBranches()) await refresh();
+      if (!hasAllBranches()) await refreshExportedBranches();
       return withCurrentBranch(getState(), exportedBranches);
     },
   };

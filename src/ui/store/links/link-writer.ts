@@ -84,7 +84,10 @@ export function createRunHashWriter({ queries, scenarios }: Dependencies): RunHa
     return linkToWholeRun(state, { branches, viewState, moment: startOf(state.run!) });
   }
 
-  /** Encodes the run only up to the current question. Returns null if there is no question. */
+  /**
+   * Encodes the run and its story (the steps with notes and questions) only up to the current question. Returns null if
+   * there is no question.
+   */
   async function linkToQuestion(state: State): Promise<string | null> {
     const story = getStoryUpToQuestion(state);
     if (story === null) return null;
@@ -107,7 +110,7 @@ export function createRunHashWriter({ queries, scenarios }: Dependencies): RunHa
     return count;
   }
 
-  /** Such a run needs no encoding, because the link can name the scenario. */
+  /** An unmodified scenario from the library needs no encoding, because the link can name the scenario. */
   async function isUnmodifiedLibraryScenario(state: State): Promise<boolean> {
     const { scenario, run } = state;
     if (!hasOneBranch(state) || !scenario?.name) return false;

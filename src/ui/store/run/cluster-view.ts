@@ -1,4 +1,4 @@
-/** Converts the run's state to the form that the narration reads. */
+/** Converts the run's state to the input of the narration module, which describes the cluster in sentences. */
 import { branchName, type ClusterView } from '../../../narration/index.ts';
 import type { ServerState } from '../../../workers/simulation/frame/types.ts';
 import type { RunState } from './state.ts';
@@ -21,9 +21,9 @@ export function toClusterView(state: ClusterState): ClusterView {
 }
 
 /**
- * With the manual clock, the user chooses each event. Counts the choices without asking the worker: one per message,
- * per disk with a pending write, and per timer of a running server. Returns undefined with the automatic clock, and
- * until all servers have started.
+ * With the manual clock, the user chooses each event. Counts the choices without asking the simulation worker: one per
+ * message, per disk with a pending write, and per timer of a running server. Returns undefined with the automatic
+ * clock, and until all servers have started, which takes one event each.
  */
 function countChoices({
   isManualClock,

@@ -1,4 +1,7 @@
-/** Opens scenarios from the library, from text or at random. The worker parses and simulates them. */
+/**
+ * Opens scenarios (scripted runs) from the built-in library, from text or at random. The simulation worker parses and
+ * simulates them.
+ */
 import type { ScenarioResult, TextProblem } from '../../../formats/scenario/index.ts';
 import { withoutStepLabel } from '../../../formats/scenario/deciding-step.ts';
 import { slideFieldsOf } from '../../../formats/scenario/slide-fields.ts';
@@ -62,7 +65,7 @@ export function createScenarios({ store, environment, notices, storage, session,
     );
   }
 
-  async function switchToRun(storedRun: StoredRun, playing: boolean): Promise<boolean> {
+  async function switchToRun(storedRun: StoredRun, { playing }: { readonly playing: boolean }): Promise<boolean> {
     const problem = await runs.switchTo(storedRun, { playing, addHistoryEntry: true });
     if (problem === '') store.setState({ page: 'run' });
     else notices.show('problem', scenarioText.cannotOpen(problem));
@@ -74,7 +77,9 @@ export function createScenarios({ store, environment, notices, storage, session,
     const result = await runner.playRandom(seed);
     if (result === null) return;
     if (
-      !(await switchToRun(toScenarioRun(result, { name: '', title: scenarioText.randomTitle(seed), text: '' }), true))
+      !(await switchToRun(toScenarioRun(result, { name: '', title: scenarioText.randomTitle(seed), text: '' }), {
+        playing: true,
+      }))
     )
       return;
     const { options, commands } = result.run;
@@ -84,7 +89,7 @@ export function createScenarios({ store, environment, notices, storage, session,
   }
 
   const actions = {
-    /** Loaded when the library is first opened. */
+    /** Returns the list of built-in scenarios, which is downloaded when the library is first opened. */
     fetchLibrary: loadLibrary,
     /** Simulates a scenario without opening it. Resolves with null if it is invalid or the simulation has stopped. */
     fetchPlayedScenario: load,
@@ -97,7 +102,7 @@ export function createScenarios({ store, environment, notices, storage, session,
     async openScenario(name: string, { playing }: { readonly playing: boolean }): Promise<void> {
       const storedRun = await loadRun(name);
       if (storedRun === null) notices.show('problem', scenarioText.notFound(name));
-      else await switchToRun(storedRun, playing);
+      else await switchToRun(storedRun, { playing });
     },
     openRandomScenario,
     /** Returns the problems in a scenario's text, without opening it. */
@@ -106,7 +111,7 @@ export function createScenarios({ store, environment, notices, storage, session,
     async openScenarioText(text: string): Promise<readonly TextProblem[]> {
       const outcome = await runner.play(text);
       if ('problems' in outcome) return outcome.problems;
-      await switchToRun(toScenarioRun(outcome.result, { name: '', title: outcome.title, text }), false);
+      await switchToRun(toScenarioRun(outcome.result, { name: '', title: outcome.title, text }), { playing: false });
       return [];
     },
     /** Exports the current branch, as far as it has been simulated, as a scenario file with its notes and questions. */

@@ -67,7 +67,7 @@ export function CodeEditor(props: {
 
 const VALIDATION_DEBOUNCE_MS = 250;
 
-/** Validates the text and returns its problems, or null while validation is pending. */
+/** Validates the text of a scenario file and returns its problems, or null while validation is pending. */
 export function useProblems(text: string | null): readonly TextProblem[] | null {
   const [result, setResult] = useState<{ text: string; problems: readonly TextProblem[] } | null>(null);
   useEffect(() => {
@@ -112,6 +112,9 @@ export function Problems(props: {
 
 export type JumpToPosition = (line: number, column: number) => void;
 
+/** The line number of a problem that concerns the whole file. */
+const WHOLE_FILE = 0;
+
 /** Clicking a problem moves the caret to its position in the text. */
 export function ProblemList({
   problems,
@@ -125,7 +128,7 @@ export function ProblemList({
       {problems.map(({ line, column, path, problem }) => (
         <li key={`${line}:${column}:${path}:${problem}`}>
           <button type="button" onClick={() => onJump(Math.max(1, line), Math.max(1, column))}>
-            <b>{line === 0 ? editorText.wholeFile : editorText.position(line, column)}</b>
+            <b>{line === WHOLE_FILE ? editorText.wholeFile : editorText.position(line, column)}</b>
             {path !== '' && <code>{path}</code>}
             <span>{problem}</span>
           </button>

@@ -18,7 +18,7 @@ export interface SearchHit {
   readonly entry: SearchEntry;
   /** The sentence that matches the query, or otherwise the entry's description. */
   readonly excerpt: string;
-  /** The glossary topic that links to the entry, if the query isn't in the title or the sentence. Otherwise ''. */
+  /** The name of the query's glossary topic, if neither the title nor the excerpt has a query term. Otherwise ''. */
   readonly topic: string;
 }
 
@@ -48,7 +48,7 @@ export type SearchFunction = (typed: string) => SearchResults;
 const KINDS: readonly SearchEntryKind[] = ['page', 'lesson', 'scenario', 'question', 'rule', 'action'];
 /** Matches the lowercase server names s1 to s51. */
 const SERVER_PATTERN = /^s([1-9]|[1-4]\d|5[01])$/;
-const LOG_PUZZLES_ID = 'page/logEditor';
+const LOG_PUZZLES_PAGE_ID = 'page/logEditor';
 /** Longer queries are treated as questions, and their spelling is not corrected. */
 const MAX_CORRECTED_TERMS = 4;
 
@@ -69,7 +69,7 @@ export function createSearch(entries: readonly SearchEntry[], sections: readonly
     const queryNamesTopic = topic !== null && namesOf(topic).some((name) => startsWithTerms(name, terms));
     const linkRank = queryNamesTopic ? RANK.linkedFromTopic : RANK.linkedFromPartOfQuery;
     const linkRanks = new Map<string, number>((topic?.links ?? []).map((id) => [id, linkRank]));
-    if (isQuestionAboutLogs(query)) linkRanks.set(LOG_PUZZLES_ID, RANK.directAnswer);
+    if (isQuestionAboutLogs(query)) linkRanks.set(LOG_PUZZLES_PAGE_ID, RANK.directAnswer);
     const linkedEntries = [...linkRanks].flatMap(([id, rank]) => {
       const entry = byId.get(id);
       // A query that is exactly an action's title, such as "Add a server", puts that action first.
@@ -171,8 +171,9 @@ function excerptOf({ title, texts }: SearchEntry, phrasings: Phrasings): string 
   const fullMatch = texts.find((text) => phrasings.some((terms) => containsAllTerms([text], terms)));
   if (fullMatch !== undefined || phrasings.some((terms) => containsAllTerms([title], terms)))
     return fullMatch ?? description;
-  const count = (text: string) => phrasings.flat().filter((term) => containsAllTerms([text], [term])).length;
-  return texts.reduce((best, text) => (count(text) > count(best) ? text : best), description);
+  const countMatchingTerms = (text: string) =>
+    phrasings.flat().filter((term) => containsAllTerms([text], [term])).length;
+  return texts.reduce((best, text) => (countMatchingTerms(text) > countMatchingTerms(best) ? text : best), description);
 }
 
 /** Lists the first hit of each lesson or question before any further hits of the same one. */

@@ -13,6 +13,8 @@ import type { Envelope } from '../../../sim/state/envelope.ts';
 import type { EventSequence, SequenceEvent, SequenceMessage, TimeRange } from '../protocol.ts';
 import { messageFields } from '../frame/message-fields.ts';
 
+const NO_CLIENT = 0;
+
 /** About 25 seconds of an idle cluster with five servers. */
 export const MAX_SEQUENCE_EVENTS = 5000;
 
@@ -28,7 +30,7 @@ export function eventSequence(history: History, { from, to }: TimeRange): EventS
     events.push({
       id: event.id,
       at: event.at,
-      client: event.operation?.client ?? 0,
+      client: event.operation?.client ?? NO_CLIENT,
       message: handlesOrLosesMessage(event) ? toSequenceMessage(event.envelope!, event.lossReason ?? 'arrived') : null,
       row: event.marks === 0 ? null : describeRecordedEvent(history, event),
     });

@@ -14,7 +14,7 @@ import { type MessageId, NO_EVENT, NO_MESSAGE } from '../../../sim/state/types.t
 import type { MessageDetail, MessageRecord } from '../protocol.ts';
 import { messageFields } from '../frame/message-fields.ts';
 
-/** Returns null if the message has not been sent by the present moment. */
+/** Returns null if the message has not been sent yet at the history's current position. */
 export function messageDetail(history: History, id: MessageId): MessageDetail | null {
   const tracked = trackById(history, id);
   if (tracked === null) return null;
@@ -43,7 +43,7 @@ function trackById(history: History, id: MessageId): TrackedMessage | null {
   return sendEvent && trackMessage(history, id, sendEvent.id);
 }
 
-/** Returns the message that the server itself sent, if this one is a copy. */
+/** If the network duplicated a message to make this one, returns the message that the server sent. */
 function originalOf(history: History, envelope: Envelope): Envelope {
   const original = envelope.duplicateOf === NO_MESSAGE ? null : trackById(history, envelope.duplicateOf);
   return original === null ? envelope : originalOf(history, original.envelope);

@@ -1,6 +1,5 @@
 import type { Lesson } from '../../types.ts';
 
-/** At `noted`, S1 has recorded the readIndex. */
 export const readIndexLesson: Lesson = {
   id: 'ask-a-majority',
   topic: 'clients',
@@ -84,7 +83,7 @@ export const readIndexLesson: Lesson = {
     {
       id: 'read-index',
       run: 'readIndex',
-      startMarker: 'noted',
+      startMarker: 'noted', // S1 has just recorded the readIndex.
       jumpsToStartMarker: true,
       text:
         'ReadIndex is a cheaper way to serve linearizable reads (dissertation §6.4). C1’s read has just reached ' +

@@ -1,6 +1,5 @@
 import type { Lesson } from '../../types.ts';
 
-/** In `oldName`, a server with an empty disk reuses its old ID. */
 export const replacingAServer: Lesson = {
   id: 'replacing-a-server',
   topic: 'membership',
@@ -19,7 +18,7 @@ export const replacingAServer: Lesson = {
     main: { scenario: 'replace-server' },
     removeFirst: { scenario: 'remove-before-add' },
     addFirst: { scenario: 'add-before-remove' },
-    oldName: { scenario: 'old-name-empty-disk' },
+    oldName: { scenario: 'old-name-empty-disk' }, // A server with an empty disk reuses its old ID.
   },
   steps: [
     {

@@ -1,7 +1,7 @@
 import type { Lesson } from '../../types.ts';
 import logMatchingRun from './log-matching.json?raw';
 
-const PREVIOUS_ENTRY = ['prevLogIndex', 'prevLogTerm'];
+const PREVIOUS_ENTRY_FIELDS = ['prevLogIndex', 'prevLogTerm'];
 
 export const logMatching: Lesson = {
   id: 'log-matching',
@@ -74,7 +74,7 @@ export const logMatching: Lesson = {
         focus: {
           views: ['logs'],
           servers: [2, 3],
-          messages: [{ type: 'AppendEntries', from: 2, to: 3, fields: PREVIOUS_ENTRY, only: 'entries' }],
+          messages: [{ type: 'AppendEntries', from: 2, to: 3, fields: PREVIOUS_ENTRY_FIELDS, only: 'entries' }],
           entries: [{ server: 3, index: 2 }],
         },
         showEventsSinceMarker: 'second-entry',
@@ -90,7 +90,7 @@ export const logMatching: Lesson = {
         caption: 'S1 has restarted, and its log has an entry at index 2.',
         focus: {
           views: ['logs'],
-          messages: [{ type: 'AppendEntries', from: 3, to: 1, fields: PREVIOUS_ENTRY, only: 'inFlight' }],
+          messages: [{ type: 'AppendEntries', from: 3, to: 1, fields: PREVIOUS_ENTRY_FIELDS, only: 'inFlight' }],
         },
       },
       question: {
@@ -130,7 +130,7 @@ export const logMatching: Lesson = {
             'S1’s entry 2 has term 1 instead of term 2, so S1 rejects entry 3. Otherwise, two logs would share entry 3 but differ before it.',
           focus: {
             views: ['logs'],
-            messages: [{ type: 'AppendEntries', from: 3, to: 1, fields: PREVIOUS_ENTRY, only: 'delivered' }],
+            messages: [{ type: 'AppendEntries', from: 3, to: 1, fields: PREVIOUS_ENTRY_FIELDS, only: 'delivered' }],
           },
         },
       },

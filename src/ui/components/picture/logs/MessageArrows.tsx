@@ -12,7 +12,7 @@ import { isReply } from './message-notes.ts';
 
 interface MessageArrowsProps {
   readonly messages: readonly SceneMessage[];
-  /** The right end of the logs. */
+  /** The x at which the arrows' area begins, which is the right end of the logs. */
   readonly left: number;
   /** The vertical middle of each row, by server id. */
   readonly rowYs: ReadonlyMap<ServerId, number>;
@@ -28,12 +28,13 @@ const SPACING = 24;
 
 /** Arrows from the end of the sender's log to the end of the recipient's. */
 export function MessageArrows({ messages, left, rowYs }: MessageArrowsProps) {
-  // All requests from one server share the start of their arrows, and so do all replies to one server.
+  // Arrows with the same key attach to a server's row at the same point. All requests from that server share one
+  // point, all replies to it share another, and every other message has its own.
   const attachmentKeyOf = (message: SceneMessage, server: ServerId): string =>
     isReply(message) === (message.to === server) ? String(isReply(message)) : `message ${message.id}`;
   const yOf = (message: SceneMessage, server: ServerId): number | undefined => {
     const rowY = rowYs.get(server);
-    // Replies take the outer places, so that their arrows enclose those of the requests.
+    // Replies attach above or below the requests, so that their arrows enclose those of the requests.
     const sortRank = (other: SceneMessage): number =>
       isReply(other) ? Math.sign(2 * server - other.from - other.to) : 0;
     const messagesAtServer = messages

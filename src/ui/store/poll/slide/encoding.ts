@@ -61,19 +61,20 @@ export async function encodeSlide(
           ? withoutAnswerSpoilers(scene)
           : scene,
   };
-  const text = await pack(slide);
-  return text.length <= MAX_SLIDE_LENGTH ? text : pack({ ...slide, scene: 'too-large' });
+  const text = await compressSlide(slide);
+  return text.length <= MAX_SLIDE_LENGTH ? text : compressSlide({ ...slide, scene: 'too-large' });
 }
 
 /** Returns null if the text is damaged. */
 export async function decodeSlide(text: string): Promise<PhoneSlide | null> {
   const inflated = await inflate(fromBase64url(text));
   try {
+    // A string is an error code.
     return typeof inflated === 'string' ? null : v.parse(PhoneSlide, JSON.parse(inflated.text, fromWireValue));
   } catch {
     return null;
   }
 }
 
-const pack = async (slide: PhoneSlide): Promise<string> =>
+const compressSlide = async (slide: PhoneSlide): Promise<string> =>
   toBase64url(await deflate(JSON.stringify(slide, toWireValue)));

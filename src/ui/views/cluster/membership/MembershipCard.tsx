@@ -78,7 +78,8 @@ export function MembershipCard({ draft, onDraftChange, isToolbarHidden }: Member
 
   // Discard the chosen configuration when the user switches tools.
   useEffect(() => () => onDraftChange(null), [onDraftChange]);
-  // If the tool was opened with a keyboard shortcut, move the focus into the card, and restore it afterward.
+  // If the tool was opened with a keyboard shortcut, so that no control has the focus, move the focus into the card.
+  // Restore the focus when the card closes.
   useEffect(() => {
     if (document.activeElement?.closest('[data-control]')) return;
     focusAsIfClicked(card.current!.querySelector('button'));
@@ -86,6 +87,7 @@ export function MembershipCard({ draft, onDraftChange, isToolbarHidden }: Member
   }, []);
 
   // If a key press removed the focused button, focus the first of the new buttons.
+  // A click event that comes from the keyboard has a `detail` of 0.
   const pressedByKey = useRef(false);
   const isChoosing = draft !== null;
   useEffect(() => {
@@ -106,7 +108,7 @@ export function MembershipCard({ draft, onDraftChange, isToolbarHidden }: Member
       data-without-toolbar={isToolbarHidden || undefined}
       role="group"
       aria-label={membershipCardText.card}
-      // Marks a control, which the gestures and image export ignore.
+      // The cluster view's pointer gestures and its image export ignore elements with this attribute.
       data-control=""
     >
       {/* The key makes React replace the buttons, so that a focused button never turns into a different one. */}

@@ -20,12 +20,17 @@ export interface EndedMessagePlacement {
   readonly route: MessageRoute;
   readonly at: Point;
   readonly label: MessageLabelPlacement | undefined;
-  /** The space of the glyph and its label. */
+  /** The areas that the glyph and its label occupy. */
   readonly boxes: readonly Box[];
 }
 
-const RING_SIZE = { width: 2 * SELECTION_RING_RADIUS, height: 2 * SELECTION_RING_RADIUS };
-/** Distances to the right of a route that clear the lane of the reply, which is on the route's left. */
+const IS_LABEL_BOLD = true;
+const NO_END_CLEARANCE = 0;
+const SELECTION_RING_SIZE = { width: 2 * SELECTION_RING_RADIUS, height: 2 * SELECTION_RING_RADIUS };
+/**
+ * The offsets to try, in pixels to the right of a route. The reply travels just left of the route, so the offset to the
+ * left is larger.
+ */
 const SIDE_OFFSETS = [26, -40];
 
 /** Returns a point near the end of a route, to one side so that the glyph doesn't cover the message's reply. */
@@ -33,9 +38,10 @@ function placeBesideReceiver(route: MessageRoute, { frame, occupiedBoxes }: Clus
   const { x, y } = pointOnRoute(route, Math.max(0, route.length - 0.7 * SELECTION_RING_RADIUS));
   const [sin, cos] = [Math.sin(route.angle), Math.cos(route.angle)];
   const points = SIDE_OFFSETS.map((offset) => ({ x: x - sin * offset, y: y + cos * offset })).filter((point) =>
-    boxContains(frame, boxAround(point, RING_SIZE)),
+    boxContains(frame, boxAround(point, SELECTION_RING_SIZE)),
   );
-  const isFree = (point: Point) => !occupiedBoxes.some((box) => boxesOverlap(box, boxAround(point, RING_SIZE)));
+  const isFree = (point: Point) =>
+    !occupiedBoxes.some((box) => boxesOverlap(box, boxAround(point, SELECTION_RING_SIZE)));
   return points.find(isFree) ?? points[0] ?? { x, y };
 }
 
@@ -50,18 +56,19 @@ export function placeEndedMessage(
   const fate = isLostOnTheWay ? 'lose' : 'arrive';
   const wholeRoute = routeBetween({ ...message, fate, duplicate: message.isDuplicate }, clusterLayout);
   if (!wholeRoute) return null;
+  // The route of a lost message ends where the message is lost.
   const at = isLostOnTheWay
     ? pointOnRoute(wholeRoute, wholeRoute.length)
     : placeBesideReceiver(wholeRoute, clusterLayout);
-  const route = createRoute(wholeRoute.from, at, 0);
-  const labelWidth = textWidth(inFlightMessageLabel(message), MESSAGE_LABEL_SIZE, true);
+  const route = createRoute(wholeRoute.from, at, NO_END_CLEARANCE);
+  const labelWidth = textWidth(inFlightMessageLabel(message), MESSAGE_LABEL_SIZE, IS_LABEL_BOLD);
   const label = placeStationaryLabels([{ id: message.id, group: '', route, routeDistance: route.length, labelWidth }], {
     serverPositions: positions.slice(1),
     serverClearanceRadius: ring.serverRadius * SERVER_CLEARANCE_RADII,
     occupiedBoxes,
     frame,
   }).get(message.id);
-  const glyphBox = boxAround(at, RING_SIZE);
+  const glyphBox = boxAround(at, SELECTION_RING_SIZE);
   const boxes = label ? [glyphBox, messageLabelBox(at, label, labelWidth)] : [glyphBox];
   return { message, isLost: !wasDelivered(message), route, at, label, boxes };
 }

@@ -44,7 +44,7 @@ export const MessageLine = memo(function MessageLine(props: RouteProps) {
 
 interface MessageTrailProps extends RouteProps {
   readonly reducedMotion: boolean;
-  /** Where along the route an arrowhead stands in for a glyph that has no room, or null. */
+  /** If there is no room for the message's glyph, the distance along the route of the arrowhead that replaces it. */
   readonly arrowDistance: number | null;
   readonly animator: ClusterAnimator;
 }
@@ -75,14 +75,14 @@ export const MessageTrail = memo(function MessageTrail(props: MessageTrailProps)
       <path ref={background} className={styles.lineBackground} d={path} />
       <path ref={line} d={path} />
       {tipDistance !== null && (
-        <path className={styles.arrow} d="M0,0l-9,5.5v-11Z" transform={tipOf(route, tipDistance)} />
+        <path className={styles.arrow} d="M0,0l-9,5.5v-11Z" transform={arrowheadTransform(route, tipDistance)} />
       )}
     </g>
   );
 });
 
 /** Returns the transform for an arrowhead at a distance along a route. */
-function tipOf(route: MessageRoute, routeDistance: number): string {
+function arrowheadTransform(route: MessageRoute, routeDistance: number): string {
   const [beforeTip, tip] = [pointOnRoute(route, routeDistance - 1), pointOnRoute(route, routeDistance)];
   const degrees = (Math.atan2(tip.y - beforeTip.y, tip.x - beforeTip.x) * 180) / Math.PI;
   return `translate(${tip.x} ${tip.y}) rotate(${degrees})`;

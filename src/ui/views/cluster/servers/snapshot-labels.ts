@@ -36,6 +36,7 @@ export function snapshotTransfersKey(
   const { servers } = cluster;
   if (!servers.some((leader) => leader?.outgoingSnapshots)) return '';
   const selectedServer = selection.kind === 'server' ? selection.server : NO_SERVER;
+  // `servers` is indexed by server id, so index 0 is unused.
   const receivers = servers
     .slice(1)
     .filter(({ id }) => servers.length - 1 <= MAX_SERVERS_FOR_ALL_LABELS || id === selectedServer);
@@ -87,7 +88,7 @@ export function placeSnapshotLabels(transfersKey: string, clusterLayout: Cluster
         ...surroundings,
         ...endpoints,
         width: widthOf(snapshot, isBrief),
-        height: HEIGHT,
+        height: LABEL_HEIGHT,
         occupiedBoxes: obstacles,
       });
       if (!box) continue;
@@ -101,7 +102,8 @@ export function placeSnapshotLabels(transfersKey: string, clusterLayout: Cluster
 export const TITLE_FONT_SIZE = 13.5;
 export const ENTRY_FONT_SIZE = 13;
 export const CHUNK_BOX = { width: 22, height: 17, gap: 4 };
-const HEIGHT = 44;
+const LABEL_HEIGHT = 44;
+const IS_BOLD = true;
 /** More chunks than this are drawn as one progress bar. */
 export const MAX_DRAWN_CHUNKS = 8;
 const MAX_DRAWN_ENTRIES = 3;
@@ -112,7 +114,7 @@ function widthOf(snapshot: DisplayedSnapshotTransfer, isBrief: boolean): number 
     ? clusterText.shortSnapshotTitle(totalChunks, totalChunks)
     : clusterText.snapshotTitle(lastIncludedIndex, totalChunks, totalChunks);
   return Math.max(
-    textWidth(title, TITLE_FONT_SIZE, true),
+    textWidth(title, TITLE_FONT_SIZE, IS_BOLD),
     isBrief ? chunksWidth(totalChunks) : layOutChunkRow(snapshot).width,
   );
 }
@@ -129,18 +131,18 @@ interface LaterEntry {
 /** Lays out the row below the title: the chunks, the word "then", and the entries after the snapshot. */
 export function layOutChunkRow({ lastIncludedIndex, totalChunks, leaderLastIndex }: DisplayedSnapshotTransfer) {
   const chunksEnd = chunksWidth(totalChunks);
-  const count = Math.max(0, leaderLastIndex - lastIncludedIndex);
+  const laterEntryCount = Math.max(0, leaderLastIndex - lastIncludedIndex);
   const texts =
-    count > MAX_DRAWN_ENTRIES
+    laterEntryCount > MAX_DRAWN_ENTRIES
       ? [clusterText.indexRange(lastIncludedIndex + 1, leaderLastIndex)]
-      : Array.from({ length: count }, (_, i) => `${lastIncludedIndex + 1 + i}`);
+      : Array.from({ length: laterEntryCount }, (_, i) => `${lastIncludedIndex + 1 + i}`);
   const separatorX = chunksEnd + 9;
-  let end = count === 0 ? chunksEnd : separatorX + textWidth(clusterText.then, ENTRY_FONT_SIZE) + 7;
+  let end = laterEntryCount === 0 ? chunksEnd : separatorX + textWidth(clusterText.then, ENTRY_FONT_SIZE) + 7;
   const laterEntries = texts.map((text): LaterEntry => {
-    const width = Math.max(CHUNK_BOX.width, textWidth(text, ENTRY_FONT_SIZE, true) + 8);
+    const width = Math.max(CHUNK_BOX.width, textWidth(text, ENTRY_FONT_SIZE, IS_BOLD) + 8);
     const x = end;
     end += width + CHUNK_BOX.gap;
     return { x, width, text };
   });
-  return { separatorX, laterEntries, width: count === 0 ? end : end - CHUNK_BOX.gap };
+  return { separatorX, laterEntries, width: laterEntryCount === 0 ? end : end - CHUNK_BOX.gap };
 }

@@ -13,14 +13,17 @@ import styles from './why.module.css';
 
 const labels = {
   section: 'Why?',
-  nothing: 'Nothing has happened yet.',
-  unknown: 'No explanation is available at this point in the run.',
+  noEventsYet: 'Nothing has happened yet.',
+  noExplanation: 'No explanation is available at this point in the run.',
   back: 'Back to the selection',
   pinned: 'You are stepping through this explanation.',
   unpin: 'Explain this step',
 } as const;
 
-/** Answers one question with a chain of causes and the rule that decided, and offers related questions. */
+/**
+ * Answers one question about the run, and offers related questions. The answer is either an event with its chain of
+ * causes, or a diagnosis of why something hasn't happened.
+ */
 export function WhySection({ why }: { readonly why: WhyState }) {
   const { question, query, explanation, isLoading, pinnedStep } = why;
   const userQuestion = useStore((state) => state.explanationQuery);
@@ -28,16 +31,17 @@ export function WhySection({ why }: { readonly why: WhyState }) {
   const isPresenting = useStore((state) => state.presenting);
   const isViolation = useStore((state) => state.headline.isViolation);
   const hasMembershipChanged = useStore(selectHasMembershipChanged);
-  const anchor = usePanelAnchor('why', !isLoading);
+  const scrollTarget = usePanelAnchor('why', !isLoading);
   if (explanation === undefined) return null;
   const hasAnswer = explanation !== null && (explanation.event !== null || explanation.diagnosis !== null);
-  const isLatest = query === LATEST_EVENT;
-  const title = isLatest && hasAnswer ? `${question}: ${plainText(explanationTitle(explanation))}` : question;
-  // The causes of a violation matter too much to be a click away, and a presentation can't show a selected event.
+  const isAboutLatestEvent = query === LATEST_EVENT;
+  const title = isAboutLatestEvent && hasAnswer ? `${question}: ${plainText(explanationTitle(explanation))}` : question;
+  // The latest event normally gets only a summary, with its causes a click away. It is explained in full if a safety
+  // property is violated, or during a presentation, which can't show a selected event.
   const eventToSummarize =
-    isLatest && !isViolation && !isPresenting && explanation?.diagnosis === null && explanation.event;
+    isAboutLatestEvent && !isViolation && !isPresenting && explanation?.diagnosis === null && explanation.event;
   return (
-    <div ref={anchor} role="group" aria-label={labels.section} className={styles.why} {...why.readingHandlers}>
+    <div ref={scrollTarget} role="group" aria-label={labels.section} className={styles.why} {...why.readingHandlers}>
       {pinnedStep !== null && (
         <div className={styles.aside}>
           {labels.pinned} <LinkButton onClick={why.unpin}>{labels.unpin}</LinkButton>
@@ -56,7 +60,7 @@ export function WhySection({ why }: { readonly why: WhyState }) {
       ) : (
         <div>
           <h3 className={styles.question}>{question}</h3>
-          <PanelNote>{isLatest ? labels.nothing : labels.unknown}</PanelNote>
+          <PanelNote>{isAboutLatestEvent ? labels.noEventsYet : labels.noExplanation}</PanelNote>
         </div>
       )}
       {(hasMembershipChanged || isEventSelected) && explanation?.decision && (
