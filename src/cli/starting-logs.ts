@@ -1,4 +1,4 @@
-/** Reads `--logs`, and prints the logs that a search starts from. */
+/** Reads the Raft logs in the `--logs` option, and prints the logs that the model checker starts from or looks for. */
 import { MAX_SEARCH_SERVERS } from '../model-checker/limits.ts';
 import type { Term } from '../raft/index.ts';
 import type { Log } from '../raft/core/log.ts';

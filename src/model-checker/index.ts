@@ -1,10 +1,11 @@
 /**
- * The model checker's entry point. `bounds.ts`, `supported-checks.ts` and `text.ts` can be imported by themselves, which
- * doesn't load the engine.
+ * The model checker's entry point. A problem is its input: a starting cluster, a query and the bounds of the search.
+ * `bounds.ts`, `supported-checks.ts` and `text.ts` can be imported by themselves, which doesn't load the engine.
  */
 export type * from './types.ts';
 export { worldAfterLastCommand } from './replay/manual-world.ts';
 export { problemForLogs } from './log-planner/problem.ts';
+// Each level of the "Break it" game turns off one rule, and the player looks for a safety violation.
 export { BREAK_IT_LEVELS, getRuleNecessity } from './rule-necessity.ts';
 export { playSteps, listNextOutcomes } from './next-steps.ts';
 export { defaultBoundsFor } from './default-bounds.ts';

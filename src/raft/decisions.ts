@@ -7,8 +7,9 @@ import { countQuorum, hasQuorum, highestIndexOnQuorum, quorumIn } from './core/q
 import { type Index, NOBODY, type ServerId, NO_INDEX } from './core/types.ts';
 
 /**
- * Rules CM-1, JC-1: returns the highest index that a majority stores. An entry at that index is committed if it is from
- * the leader's term. A server that is missing from `matchIndex` counts as having no entries.
+ * Returns the highest index that a majority stores (rule CM-1), or that both majorities of a joint configuration store
+ * (rule JC-1). An entry at that index is committed if it is from the leader's term. A server that is missing from
+ * `matchIndex` counts as having no entries.
  */
 export const committedIndex = (members: ConfigurationSpec, matchIndex: Readonly<Record<ServerId, Index>>): Index =>
   highestIndexOnQuorum(quorumIn(configurationFromSpec(members), NOBODY), matchIndex, NO_INDEX);
@@ -19,7 +20,10 @@ export const committedIndex = (members: ConfigurationSpec, matchIndex: Readonly<
  */
 export type VoteResult = 'won' | 'lost' | 'pending';
 
-/** EL-3, JC-1: returns the result of an election so far. A server that is missing from `votes` has not replied. */
+/**
+ * Returns the result of an election so far. A win takes a majority (rule EL-3), or both majorities of a joint
+ * configuration (rule JC-1). A server that is missing from `votes` has not replied.
+ */
 export function voteResult(members: ConfigurationSpec, votes: Readonly<Record<ServerId, boolean>>): VoteResult {
   const quorum = quorumIn(configurationFromSpec(members), NOBODY);
   const isGranted = (server: ServerId): boolean => Boolean(votes[server]);

@@ -1,8 +1,9 @@
 import type { GlossarySection } from './types.ts';
 
 /**
- * Ids are released names: `deaf-leader` is about a leader that can send but not receive, `loyal-voters` about leader
- * stickiness, and `half-of-the-links` about partial connectivity.
+ * Each link names a kind of content and its id, such as `rule/PV-1` for one of the PreVote rules. The lesson id
+ * `deaf-leader` is about a leader that can send but not receive, `loyal-voters` about leader stickiness, and
+ * `half-of-the-links` about partial connectivity.
  */
 export const availability: GlossarySection = {
   title: 'Availability',

@@ -6,12 +6,14 @@
 import { CORE_COURSE_ID } from './next-lesson.ts';
 import type { Lesson, LessonPlan } from './types.ts';
 
+const NOT_FOR_A_CLASS = 0;
+
 const CORE_COURSE: LessonPlan = {
   id: CORE_COURSE_ID,
   title: 'Core course',
   summary: 'Core Raft for self-study',
   goal: 'Learn how Raft elects a leader and replicates a log, and why a committed entry is never lost. The course covers §2 and §5 of the Raft paper.',
-  classMinutes: 0,
+  classMinutes: NOT_FOR_A_CLASS,
   lessonIds: [
     ...['several-copies', 'a-majority', 'an-ordered-log', 'one-leader-per-term', 'catching-up', 'losing-a-leader'],
     ...['the-whole-log', 'figure-7', 'log-matching', 'figure-8-rule', 'safety-argument', 'lost-promises'],
@@ -140,7 +142,7 @@ export const createLessonPlans = (lessons: readonly Lesson[]): readonly LessonPl
     title: 'Self-study course',
     summary: 'Every lesson, in order',
     goal: 'This plan includes every lesson in order, from the introduction to PreVote and CheckQuorum.',
-    classMinutes: 0,
+    classMinutes: NOT_FOR_A_CLASS,
     lessonIds: lessons.map(({ id }) => id),
   },
 ];

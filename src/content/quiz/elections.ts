@@ -1,5 +1,5 @@
 /** Quiz items about leader election. */
-import equalTimeouts from '../lessons/syllabus/elections/equal-timeouts.json?raw';
+import equalTimeoutsScenario from '../lessons/syllabus/elections/equal-timeouts.json?raw';
 import countingVotesScenario from '../lessons/syllabus/elections/counting-votes.json?raw';
 import type { QuizItem } from './types.ts';
 import slowNetworkTimeoutsScenario from './runs/slow-network-timeouts.json?raw';
@@ -124,7 +124,7 @@ export const elections: readonly QuizItem[] = [
   },
   {
     id: 'q03',
-    proof: { run: { text: equalTimeouts }, marker: 'term-4' },
+    proof: { run: { text: equalTimeoutsScenario }, marker: 'term-4' },
     modelCheckerClaims: ['one-vote-per-term', 'one-leader-per-term'],
     variants: [
       {

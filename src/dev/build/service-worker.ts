@@ -23,6 +23,7 @@ export function serviceWorker(): Plugin {
         const files = siteFiles(bundle, publicFolder)
           // This file says whether the server offers live polls, so it must not come from the offline cache.
           .filter(([path]) => path !== RELAY_FILE)
+          // The page is cached under the site's root URL, whose relative path is ''.
           .map(([path, content]) => [path === 'index.html' ? '' : path, integrityOf(content)] as const)
           .sort(([a], [b]) => (a < b ? -1 : 1));
         const version = createHash('sha256').update(JSON.stringify(files)).digest('hex').slice(0, 16);

@@ -1,7 +1,7 @@
 /**
  * What-if replays: the same start and the same commands, but with a rule or option turned on or another read mode. That
- * rule, option or read mode is called the switch. A command refers to a message by its id, which may belong to a
- * different message in the replay.
+ * rule, option or read mode is called the switch. A moment is a position in a run: an event count and a time.
+ * A command refers to a message by its id, which may belong to a different message in the replay.
  */
 import { isDisabledRuleId } from '../../raft/disabled-rules/index.ts';
 import { commandDefinition } from '../../sim/index.ts';
@@ -77,17 +77,19 @@ export function forkWithSwitch(
  */
 function forkPointOf(history: History, id: WhatIfSwitch): Moment | null {
   const { checkpoints, commandEvents, end } = history;
-  const world = checkpoints[0]!;
-  const start = afterEvents(Math.min(world.nodes.length, end.events));
-  const switches = commandEvents.flatMap((event, position) => {
+  const initialWorld = checkpoints[0]!;
+  // A run begins with one boot event for each server.
+  const afterBoot = afterEvents(Math.min(initialWorld.nodes.length, end.events));
+  const switchChanges = commandEvents.flatMap((event, position) => {
     const command = end.run.commands[position]!;
     const turnsOff = isReadModeId(id)
       ? selectsOtherReadMode(command, id)
       : setsSwitch(command, id) && command.args['state'] === 'off';
     return turnsOff || setsSwitch(command, id) ? [{ event, turnsOff }] : [];
   });
-  if (isSwitchOffIn(world, id) && switches[0]?.event !== start.events) return start;
-  const turnOffEvent = switches.find((candidate) => candidate.turnsOff);
+  const isSetRightAfterBoot = switchChanges[0]?.event === afterBoot.events;
+  if (isSwitchOffIn(initialWorld, id) && !isSetRightAfterBoot) return afterBoot;
+  const turnOffEvent = switchChanges.find((candidate) => candidate.turnsOff);
   return turnOffEvent === undefined ? null : momentBefore(history, turnOffEvent.event);
 }
 

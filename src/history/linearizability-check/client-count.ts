@@ -1,6 +1,6 @@
 /**
- * Decides whether a branch has a client history worth checking and drawing. It looks at the whole run, so that the
- * chart has its rows before the first operation.
+ * Decides whether a run has a client history worth checking for linearizability and drawing. It also looks at the run's
+ * future commands, so that the chart of operations has a row for each client before the first operation.
  */
 import type { CommandArgs } from '../../sim/commands/params.ts';
 import type { History } from '../record/history.ts';
@@ -8,11 +8,11 @@ import { CLIENT, type Run } from '../../sim/state/types.ts';
 
 const countCache = new WeakMap<Run, number>();
 
-/** Returns the number of clients in the branch, or 0 if a single client only writes and nothing is sent twice. */
+/** Returns the number of clients in the run, or 0 if a single client only writes and nothing is sent twice. */
 export function countClientsToCheck({ end: { run }, timeline }: History): number {
   const count = countCache.get(run) ?? countClientsIn(run);
   countCache.set(run, count);
-  // The timeline has a record (a mark) of each command. A client's request that the user duplicated is also sent twice.
+  // A single client also counts if the user duplicated its request. The timeline has a record (a mark) of each command.
   const { items: commandMarks } = timeline.marks.command;
   return count || Number(commandMarks.some(({ name, message }) => name === 'duplicate' && message?.from === CLIENT));
 }

@@ -1,4 +1,4 @@
-/** Compares the Raft logs that two lines show. Entries that a snapshot hides never count as different. */
+/** Compares the Raft logs that servers printed in two lines of a log file. Entries that a snapshot hides never count as different. */
 import type { Index } from '../../raft/core/types.ts';
 import type { LogEnd, Observation, ObservedLog } from '../observation.ts';
 import { commandIn, lastIndexOf, termIn } from '../observed-log.ts';
@@ -6,11 +6,11 @@ import { commandIn, lastIndexOf, termIn } from '../observed-log.ts';
 /** Returns the first index at which `later` lacks an entry of `earlier` or has another one, or Infinity. */
 export function firstLostIndex(earlier: ObservedLog, later: ObservedLog): Index {
   const lastSharedIndex = Math.min(lastIndexOf(earlier), lastIndexOf(later));
-  const sharesEntries =
+  const sharesEntryArrays =
     earlier.terms === later.terms &&
     earlier.commands === later.commands &&
     earlier.snapshotIndex === later.snapshotIndex;
-  if (!sharesEntries) {
+  if (!sharesEntryArrays) {
     for (let index = Math.max(earlier.snapshotIndex, later.snapshotIndex); index <= lastSharedIndex; index++)
       if (entriesDiffer(earlier, later, index)) return index;
   }
@@ -26,7 +26,10 @@ export const isMoreUpToDate = (a: LogEnd, b: LogEnd): boolean =>
 export const knownValuesDiffer = <Value>(a: Value | null, b: Value | null): boolean =>
   a !== null && b !== null && a !== b;
 
-/** The last entry of the line's log that the server treats as committed. A snapshot covers only committed entries. */
+/**
+ * The last index of `log` that the server treats as committed, according to one parsed line (an observation). A snapshot
+ * covers only committed entries.
+ */
 export const committedIndexIn = ({ commitIndex = 0, lastApplied = 0 }: Observation, log: ObservedLog): Index =>
   Math.min(Math.max(commitIndex, lastApplied, log.snapshotIndex), lastIndexOf(log));
 

@@ -22,13 +22,14 @@ export function describeLeaderlessPeriod(
   label: Labeler,
 ): Statement {
   const { first, last, formerLeader, campaignCount, firstCampaign, lastCampaign, mayBeOver } = leaderless;
-  const span = run.hasClock ? run.times[lastCampaign]! - run.times[firstCampaign]! : 0;
+  const campaignSpanMs = run.hasClock ? run.times[lastCampaign]! - run.times[firstCampaign]! : 0;
   const actions = [
     formerLeader !== undefined && formerLeader !== server && `lost its leader (${label(formerLeader)})`,
     campaignCount > 0 &&
-      `campaigned ${formatTimes(campaignCount)}${span >= MIN_REPORTED_SPAN_MS ? ` in ${formatSpan(span)}` : ''}`,
+      `campaigned ${formatTimes(campaignCount)}${campaignSpanMs >= MIN_REPORTED_SPAN_MS ? ` in ${formatSpan(campaignSpanMs)}` : ''}`,
     campaignCount > 0 && mayBeOver && 'became a follower again',
   ].filter((action) => action !== false);
+  // `mayBeOver` is set if the server may have found a leader without logging that.
   const sentences = actions.length > 0 ? [`${label(server)} ${actions.join(', then ')}.`] : [];
   if (!mayBeOver && run.wallClockStart !== null) {
     const start = formatDate(run.wallClockStart + run.times[first]!);
@@ -46,7 +47,8 @@ export function describeVotes(
 ): string[] {
   if (leaderless.campaignCount === 0) return [];
   const sentences: string[] = [];
-  // A follower of hashicorp/raft doesn't log changes, so a request to a non-member shows that `voters` is outdated.
+  // A follower of hashicorp/raft doesn't log membership changes, so `voters` can be outdated. It is outdated if one of
+  // this server's problems involves a peer that is not in it.
   const peers = problems.flatMap((problem) => (problem.servers.includes(server) ? problem.peers : []));
   if (voters !== null && voters.length > 1 && [server, ...peers].every((key) => voters.includes(key)))
     sentences.push(`A win needs ${majorityOf(voters)} of ${voters.length} votes in the last logged configuration.`);

@@ -5,20 +5,24 @@
  */
 const TERMINAL_CODES = /\u001b\[[\d;:?]{0,40}[A-Za-z]|\u001b\(B|[\0\uFEFF]+/g;
 
-const COLOR = /\[[\d;]*m/y;
-const SEMICOLON = 59;
+const COLOR_AFTER_ESCAPE = /\[[\d;]*m/y;
+const SEMICOLON_CHAR_CODE = 59;
 /** The ways in which `cat -v`, `less`, syslog, string literals and browsers show the escape character. */
 const SPELLED_OUT_COLORS = /(?:\^\[|\\{1,4}(?:x1[bB]|u001[bB]|033|e)|#033|ESC|[␛←\uFFFD])\[[\d;]{0,20}[mK]/g;
-/** Pasting often drops the escape character. A reset shows that this happened, unless it is a duration such as `[0ms]`. */
+/**
+ * Pasting often drops the escape character, which leaves bare codes. The reset code `[0m` shows that this happened,
+ * unless it is part of a duration such as `[0ms]`.
+ */
 const BARE_RESET = /\[0m(?!s)/;
 const BARE_COLORS = /\[(?:0?[0-4]|[349]\d)(?:;\d{1,3}){0,5}m/g;
 
 /** Jumping from bracket to bracket is several times faster than a search with the pattern. */
 function hasColor(text: string): boolean {
   for (let i = text.indexOf('['); i >= 0; i = text.indexOf('[', i + 1)) {
-    if (text.charCodeAt(i + 1) > SEMICOLON && text[i + 1] !== 'm') continue;
-    COLOR.lastIndex = i;
-    if (COLOR.test(text)) return true;
+    // A color code continues with a digit, a semicolon or `m`. The digits come before the semicolon in ASCII.
+    if (text.charCodeAt(i + 1) > SEMICOLON_CHAR_CODE && text[i + 1] !== 'm') continue;
+    COLOR_AFTER_ESCAPE.lastIndex = i;
+    if (COLOR_AFTER_ESCAPE.test(text)) return true;
   }
   return false;
 }
@@ -28,6 +32,8 @@ export function removeTerminalCodes(text: string): string {
   const hasControls = text.includes('\u001b') || text.includes('\0') || text.includes('\uFEFF');
   const visible = hasControls ? text.replace(TERMINAL_CODES, '') : text;
   if (!hasColor(visible)) return visible;
-  const rest = visible.replace(SPELLED_OUT_COLORS, '');
-  return BARE_RESET.test(rest) ? rest.replace(BARE_COLORS, '') : rest;
+  const withoutSpelledOutColors = visible.replace(SPELLED_OUT_COLORS, '');
+  return BARE_RESET.test(withoutSpelledOutColors)
+    ? withoutSpelledOutColors.replace(BARE_COLORS, '')
+    : withoutSpelledOutColors;
 }

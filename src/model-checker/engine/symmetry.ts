@@ -1,7 +1,7 @@
 /**
  * Determines which servers are interchangeable. Anything in the model that refers to a specific server breaks the
- * symmetry.
- * A shape is a hash that keeps server ids apart from all other data.
+ * symmetry. A shape has one hash for each server, which records where a value mentions that server, and one shared hash
+ * for all other data.
  */
 import { messageShape } from './value-shapes.ts';
 import { emptyShape, addShapes, addServers, addValue, type HashShape } from './shape.ts';
@@ -20,9 +20,10 @@ export function symmetryClasses(model: RaftModel<unknown>): HashShape {
   addServers(shape, ...(bounds.participants ?? []));
   // New servers are added in the order of their ids, so they are not interchangeable.
   const futureServers = nodes.slice(nodes.length - newServerCount).map(({ server }) => server.id);
+  // Adding a server by itself gives it a unique hash. The distinguished servers are those that the query names.
   for (const id of [...distinguishedServers, ...futureServers]) addServers(shape, id);
-  // For messages sent before the search, fix the id of the server that made the request. Servers that got identical
-  // requests from it remain interchangeable.
+  // A server that made a request before the search began is not interchangeable with any other. Servers that got
+  // identical requests from it remain interchangeable.
   for (const id of new Set(preexistingMessages.map(requesterOf))) addServers(shape, id);
   addShapes(shape, ...preexistingMessages.map(shapeWithRequester));
   return shape;

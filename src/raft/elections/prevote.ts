@@ -20,10 +20,11 @@ import {
 import { passesElectionRestriction, REQUEST_VOTE_RULES } from './voter.ts';
 import * as report from './reports.ts';
 
+/** The correct decisions. `activeRules` swaps in a faulty version of each one that the user has turned off. */
 export const PRE_VOTE_RULES = {
-  /** Rule PV-3: a granted pre-vote carries the proposed term, not the voter's currentTerm. */
+  /** A granted pre-vote carries the proposed term, not the voter's currentTerm (rule PV-3). */
   termOfGrantedPreVote: (proposedTerm: Term, _currentTerm: Term): Term => proposedTerm,
-  /** PV-4: a pre-vote is not a vote, so it never resets the election timer. */
+  /** A pre-vote is not a vote, so it never resets the election timer (rule PV-4). */
   resetsElectionTimer: (_isGranted: boolean): boolean => false,
 };
 
@@ -31,8 +32,8 @@ const proposedTermOf = ({ server, options }: StepContext): Term =>
   activeRules(CANDIDATE_RULES, options).electionTerm(server.persistent.currentTerm);
 
 /**
- * PV-1: sends PreVote requests for the next term. No server changes currentTerm or votedFor, but this server stops
- * redirecting clients to the old leader (EL-8).
+ * Sends PreVote requests for the next term (rule PV-1). No server changes currentTerm or votedFor, but this server
+ * stops redirecting clients to the old leader (rule EL-8).
  */
 export function startPreVote(context: StepContext): void {
   const { id, persistent } = context.server;
@@ -46,7 +47,9 @@ export function startPreVote(context: StepContext): void {
   countPreVote(context, preCandidate, id, true);
 }
 
-/** PV-2: decides like RequestVote, but also denies if the server has recently heard from a leader. No state changes. */
+/**
+ * Decides like RequestVote, but also denies if the server has recently heard from a leader (rule PV-2). No state changes.
+ */
 export function handlePreVoteRequest(context: StepContext, from: ServerId, request: PreVoteRequest): void {
   const rules = activeRules(PRE_VOTE_RULES, context.options);
   const isGranted = wouldVote(context, request);
@@ -84,7 +87,7 @@ function wouldVote(context: StepContext, request: PreVoteRequest): boolean {
   return true;
 }
 
-/** PV-3: a granted pre-vote carries the proposed term, which the pre-candidate has not entered yet. */
+/** A granted pre-vote carries the proposed term, which the pre-candidate has not entered yet (rule PV-3). */
 export function handlePreVoteResponse(context: StepContext, from: ServerId, response: PreVoteResponse): void {
   const { persistent, volatile } = context.server;
   const { term, voteGranted } = response;
@@ -96,7 +99,7 @@ export function handlePreVoteResponse(context: StepContext, from: ServerId, resp
   countPreVote(context, volatile.role, from, voteGranted);
 }
 
-/** PV-4: records a pre-vote, and starts the real election (EL-1) once a majority has granted one. */
+/** Records a pre-vote, and starts the real election once a majority has granted one (rules PV-4 and EL-1). */
 function countPreVote(context: StepContext, preCandidate: PreCandidate, voter: ServerId, isGranted: boolean): void {
   const votes = withVote(context, preCandidate.votes, voter, isGranted);
   if (votes !== preCandidate.votes) changeRole(context, createPreCandidateRole(votes));

@@ -16,8 +16,10 @@ const reply = afterHeartbeat.effects.find((effect) => effect.type === 'send')!.m
 const { effects } = step(afterRead.server, { type: 'message', from: 2, message: reply }, options);
 export const { answer } = effects.find((effect) => effect.type === 'answer')!; // { status: 'read', index: 1 }
 
-// In a state machine: entry 2 opens a session, and two later entries contain the same increment.
+// In a state machine: entry 2 opens a session, and two later entries contain the same increment. The session's id is
+// the index of the entry that opened it.
+const maxSessions = 50;
 let x = 0;
-const serial = { clientId: 2, sequenceNum: 1, firstUnanswered: 1 };
-const first = executeOnce(registerClient([], 2, 50).sessions, serial, () => String(++x));
-export const { outcome, response } = executeOnce(first.sessions, serial, () => String(++x)); // 'repeated', '1'
+const requestId = { clientId: 2, sequenceNum: 1, firstUnanswered: 1 };
+const firstExecution = executeOnce(registerClient([], 2, maxSessions).sessions, requestId, () => String(++x));
+export const { outcome, response } = executeOnce(firstExecution.sessions, requestId, () => String(++x)); // 'repeated', '1'

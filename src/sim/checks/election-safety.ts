@@ -2,6 +2,7 @@
  * This safety check runs at every election. The ghost state is the global record of leaders, entries and commits that
  * no server can see.
  */
+import { NO_INDEX } from '../../raft/core/types.ts';
 import { findTermRecord } from '../state/ghost.ts';
 import type { CheckHooks } from './hooks.ts';
 
@@ -16,7 +17,7 @@ export const electionSafety: CheckHooks = {
     report('electionSafety', {
       conflictingEvent: firstLeader.electionEventId,
       servers: [firstLeader.server, server],
-      index: 0,
+      index: NO_INDEX,
       term,
       facts: {},
     });

@@ -29,6 +29,7 @@ export function playTerms(plans: readonly TermPlan[]): World {
 function playTerm(world: World, { leader, writeCount, replicatedIndexes }: TermPlan): void {
   const isReplication = ({ body }: Envelope) => body.type === 'AppendEntriesRequest';
   executeCommand(world, 'timeout', { server: leader });
+  // Deliver every message except AppendEntries, which completes the election without replicating anything.
   while (deliverFirst(world, (envelope) => !isReplication(envelope)));
   for (let i = 0; i < writeCount; i++) {
     executeCommand(world, 'write', { op: 'increment', key: 'x', value: '', target: leader });

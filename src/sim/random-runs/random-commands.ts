@@ -1,5 +1,5 @@
 /**
- * Random commands with valid arguments, derived from the registry.
+ * Generates random simulator commands with valid arguments, from the parameters that each command declares.
  *
  * `random(max)` returns an integer from 0 to `max`, inclusive.
  * Under the manual clock, nothing happens until the user chooses the next event.
@@ -39,7 +39,7 @@ const MEMBERSHIP_CHANGES = [
   'changeMembership',
 ] as const;
 
-/** The commands that fault runs draw from. Membership changes are drawn separately. */
+/** The commands that a run with random faults picks from. Membership changes are picked separately. */
 export const FAULT_RUN_COMMANDS = SAFE_COMMANDS.filter(({ id }) => !MEMBERSHIP_CHANGES.some((name) => name === id));
 
 export const randomCommand = (random: RandomSource): CommandDefinition<CommandName> =>
@@ -49,9 +49,9 @@ export function executeWithRandomArgs(world: World, name: CommandName, random: R
   executeCommand(world, name, randomArgs(world, commandDefinition(name), random));
 }
 
-/** Sends the request to any leader, including an isolated one that has been replaced. */
+/** Requests a random membership change from any leader, including an isolated one that has been replaced. */
 export function changeMembershipRandomly(world: World, random: RandomSource, mayForceTimeouts = true): void {
-  if (mayForceTimeouts && oneIn(8, random)) return removeEachOther(world, random);
+  if (mayForceTimeouts && oneIn(8, random)) return makeLeadersRemoveEachOther(world, random);
   const name = MEMBERSHIP_CHANGES[random(MEMBERSHIP_CHANGES.length - 1)]!;
   const args = randomArgs(world, commandDefinition(name), random);
   const leaders = world.nodes.filter(({ status, server }) => status === 'up' && server.volatile.role.name === 'leader');
@@ -63,7 +63,7 @@ export function changeMembershipRandomly(world: World, random: RandomSource, may
  * Two partitioned leaders each remove the other, which is safe only because a leader must commit an entry from its own
  * term before it changes the configuration.
  */
-function removeEachOther(world: World, random: RandomSource): void {
+function makeLeadersRemoveEachOther(world: World, random: RandomSource): void {
   const firstLeader = newestLeader(world)?.id;
   const secondLeader = 1 + random(world.nodes.length - 1);
   if (firstLeader === undefined || firstLeader === secondLeader) return;
@@ -84,7 +84,7 @@ function removeEachOther(world: World, random: RandomSource): void {
 /** Takes a few steps under the manual clock, then may switch back, because little happens while the clock is manual. */
 export function maybeResumeClock(world: World, random: RandomSource, execute: CommandFunction<void>): void {
   if (!world.isClockManual) return;
-  for (let choices = random(8); choices > 0; choices--) {
+  for (let stepsLeft = random(8); stepsLeft > 0; stepsLeft--) {
     const choice = randomChoice(world);
     if (choice !== null) execute(choice.name, choice.args);
   }
@@ -124,12 +124,13 @@ function randomMembers({ nodes }: World, random: RandomSource): CommandArgs {
 }
 
 function randomValue(world: World, param: CommandParam, random: RandomSource): CommandArgs[string] {
-  const servers = world.nodes.length;
+  const serverCount = world.nodes.length;
   switch (param.type) {
     case 'server':
-      return 1 + random(servers - 1);
+      return 1 + random(serverCount - 1);
     case 'target':
-      return random(servers);
+      // A server, or 0 for any server.
+      return random(serverCount);
     case 'client':
       return 1 + random(2);
     case 'message': {
@@ -141,7 +142,7 @@ function randomValue(world: World, param: CommandParam, random: RandomSource): C
     case 'integer':
       return param.min + random(param.max - param.min);
     case 'choice':
-      // Any other value would break an assumption of Raft.
+      // A value other than the default would break an assumption of Raft, for example by losing persisted state.
       if (param.nonDefaultIsFault === true) return param.default;
       return param.choices[random(param.choices.length - 1)]!;
     case 'text':
@@ -153,7 +154,7 @@ function randomValue(world: World, param: CommandParam, random: RandomSource): C
     case 'sides': {
       const sides: number[][] = [[], [], []];
       // The nested draw favors the first side, so the sides usually differ in size.
-      for (let id = 1; id <= servers; id++) sides[random(random(2))]!.push(id);
+      for (let id = 1; id <= serverCount; id++) sides[random(random(2))]!.push(id);
       return sides.filter((side) => side.length > 0);
     }
   }

@@ -1,7 +1,7 @@
 /**
- * The queue of scheduled events, ordered by time and then by sequence number. It is a pairing heap whose insertions
- * descend a few levels. A short queue therefore stays a sorted chain, from which the first entry is removed without any
- * comparison, and a long queue still takes logarithmic time.
+ * The queue of scheduled events, ordered by time and then by sequence number. It is a pairing heap in which a new
+ * entry moves down to its sorted position, up to a maximum depth. A short queue therefore stays a sorted chain, from
+ * which the first entry is removed without any comparison, and a long queue still takes logarithmic time.
  */
 import type { Envelope } from './envelope.ts';
 import type { Micros } from './types.ts';
@@ -31,7 +31,7 @@ export const ScheduledKind = {
 } as const;
 export type ScheduledKind = (typeof ScheduledKind)[keyof typeof ScheduledKind];
 
-/** Marks a message that has already left the network. */
+/** The `data` of a message that has already arrived, and has waited in the inbox of a paused server. */
 export const FROM_INBOX = 1;
 
 export interface QueueEntry {
@@ -166,5 +166,5 @@ function mergeSiblings(firstSibling: QueueEntry): QueueEntry | null {
   return root;
 }
 
-/** In place of the sequence number of a queue entry, when nothing is scheduled. */
+/** Code that remembers a queue entry's sequence number stores this value when nothing is scheduled. */
 export const NOT_QUEUED = -1;

@@ -1,6 +1,6 @@
 /**
- * Random faults for an implementation of Figure 2. Each step of a server costs a round trip to its process, so the faults
- * come quickly and aim at the leader.
+ * A test that injects random faults into an external implementation of the paper's Figure 2. Each step of a server costs
+ * a round trip to its process, so the test is short: the faults come quickly and mostly target the leader.
  */
 import { pickRandom } from '../../sim/random-runs/random-source.ts';
 import { MS } from '../../sim/util/time.ts';
@@ -13,6 +13,7 @@ export const RANDOM_TEST: TestCase = {
   clusterSizes: [3, 5, 3, 4, 3, 5],
   script: (driver) => {
     const { random: randomUpTo } = driver;
+    // Two runs in three get an unreliable network. The factor `randomUpTo(1)` is 0 half of the time, and otherwise 1.
     if (randomUpTo(2) > 0)
       driver.setNetwork({
         loss: randomUpTo(1) * randomUpTo(25),
@@ -22,7 +23,7 @@ export const RANDOM_TEST: TestCase = {
     driver.campaign(driver.pickServer());
     for (let i = 0; i < ACTION_COUNT; i++) {
       actRandomly(driver);
-      // The limit is drawn on a logarithmic scale, from 16 to 256 ms.
+      // The upper limit of the wait is drawn on a logarithmic scale, from 16 to 256 ms.
       driver.wait(randomUpTo(16 << randomUpTo(4)));
     }
   },

@@ -2,14 +2,17 @@
 import { useEffect, useReducer, useState } from 'react';
 import { actions, type LinkStart, type ShareLink, type State, useStore } from '../store/index.ts';
 
-/** Selects a key for the paused moment, or '' during playback. It can change until the worker's last update arrives. */
-const selectMoment = ({ playing, historyVersion, clock, eventCount, eventsAtCurrentTime }: State) =>
+/**
+ * Selects a string that identifies the point at which the run is paused, or '' during playback. It can still change just
+ * after pausing, until the worker's last update arrives.
+ */
+const selectPausedMomentKey = ({ playing, historyVersion, clock, eventCount, eventsAtCurrentTime }: State) =>
   playing ? '' : `${historyVersion} ${clock} ${eventCount} ${eventsAtCurrentTime}`;
 
 /** Pauses playback, so that the shared moment is fixed. Returns a key for it, or '' until playback has stopped. */
 export function usePausedMoment(): string {
   useEffect(() => actions.pause(), []);
-  return useStore(selectMoment);
+  return useStore(selectPausedMomentKey);
 }
 
 export interface ShareLinkState {

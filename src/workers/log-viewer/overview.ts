@@ -13,15 +13,19 @@ const MAX_TEXT_LENGTH = 400;
 
 export function summarizeLog(analysis: LogAnalysis): LogOverview {
   const { files, runs, histories, tests, notes } = analysis;
-  const allParts = listRunsAndTests(analysis);
-  const laterProblems = allParts
+  const runAndTestParts = listRunsAndTests(analysis);
+  const problemPartsPastLimit = runAndTestParts
     .slice(MAX_LISTED_PARTS)
     .filter(({ hasViolation, test }) => hasViolation || (test !== null && test.verdict !== 'passed'));
   const historyParts = histories.map(({ file, verdict }, index): LogPart => {
     const hasViolation = verdict.kind === 'notLinearizable';
     return { type: 'history', index, title: files[file]!.name, hasViolation, test: null };
   });
-  const parts = [...allParts.slice(0, MAX_LISTED_PARTS), ...laterProblems.slice(0, MAX_LISTED_PARTS), ...historyParts];
+  const parts = [
+    ...runAndTestParts.slice(0, MAX_LISTED_PARTS),
+    ...problemPartsPastLimit.slice(0, MAX_LISTED_PARTS),
+    ...historyParts,
+  ];
   return {
     files,
     runCount: runs.length,
@@ -35,17 +39,17 @@ export function summarizeLog(analysis: LogAnalysis): LogOverview {
   };
 }
 
-/** Puts each test without a run before the runs of the tests that follow it. */
+/** Lists the runs in order. A test that didn't pass and has no run is listed by itself, at its place among them. */
 function listRunsAndTests({ runs, tests }: LogAnalysis): LogPart[] {
   const testsWithRuns = new Set(runs.map(({ run }) => run.test));
   const positions = new Map(tests.map((test, position) => [test, position]));
   const parts: LogPart[] = [];
-  let next = 0;
+  let nextTestIndex = 0;
   function addTestsBefore(end: number): void {
-    for (; next < end; next++) {
-      const test = tests[next]!;
+    for (; nextTestIndex < end; nextTestIndex++) {
+      const test = tests[nextTestIndex]!;
       if (test.verdict !== 'passed' && !testsWithRuns.has(test))
-        parts.push({ type: 'test', index: next, title: test.name, hasViolation: false, test });
+        parts.push({ type: 'test', index: nextTestIndex, title: test.name, hasViolation: false, test });
     }
   }
   runs.forEach(({ run: { title, test = null }, checks }, index) => {
@@ -57,15 +61,15 @@ function listRunsAndTests({ runs, tests }: LogAnalysis): LogPart[] {
 }
 
 function chooseFirstPart(parts: readonly LogPart[], { runs }: LogAnalysis): number {
-  /** A test that builds several clusters ends in its last one. */
-  function findEndOfFirstTest(verdict: TestResult['verdict']): number {
+  /** A test that builds several clusters has a run for each. This finds the last part of the first test with `verdict`. */
+  function findLastPartOfFirstTest(verdict: TestResult['verdict']): number {
     const first = parts.find(({ test }) => test?.verdict === verdict)?.test;
     return parts.findLastIndex(({ test }) => test === first);
   }
   const candidates = [
-    findEndOfFirstTest('failed'),
+    findLastPartOfFirstTest('failed'),
     parts.findIndex(({ hasViolation }) => hasViolation),
-    findEndOfFirstTest('unfinished'),
+    findLastPartOfFirstTest('unfinished'),
     parts.findLastIndex(({ type, index }) => type === 'run' && runs[index]!.diagnosis?.isHealthy === false),
   ];
   return candidates.find((position) => position >= 0) ?? 0;

@@ -5,7 +5,8 @@
  * text compresses to half the size of a JSON list.
  *
  * A layout is a command's name followed by the names of the arguments that are written. The other arguments have the
- * values in `OMITTED_ARGS`.
+ * values in `OMITTED_ARGS`. Links keep the names that commands and choices had when they were released, and
+ * `releasedName` and `currentName` translate between those names and the ones in the code.
  */
 import {
   commandDefinition,
@@ -29,6 +30,7 @@ export function encodeCommands(commands: readonly RunCommand[], baseTime: number
   let [at, eventsAtTime, previousMessageId] = [baseTime, -1, 0];
   const texts = commands.map((command) => {
     const timeDelta = command.at - at;
+    // If the previous command has the same time, only the events since that command are counted.
     const position = timeDelta === 0 ? command.eventsAtTime - eventsAtTime - 1 : command.eventsAtTime;
     const layout = shortestLayoutFor(command, layouts);
     const args = paramsOf(layout).map(({ name, type }) => {

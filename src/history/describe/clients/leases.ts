@@ -1,5 +1,7 @@
 /**
- * Leader leases (diss. §6.4.1). It refers to rule LL-3 (a lease serves reads only after a commit in the leader's term).
+ * Reads what happened to a leader lease (diss. §6.4.1) from the rules that fired in an event. Responses from a majority
+ * renew the lease (rule LL-1), a lease needs leader stickiness (LL-2), and it serves reads only after a commit in the
+ * leader's term (LL-3). A rule reports its values (facts) as numbers, with 1 for true and 0 for false or none.
  */
 import { activeRules } from '../../../raft/core/rules.ts';
 import { hasSentTimeoutNow, LEASE_RULES } from '../../../raft/replication/heartbeat-rounds.ts';
@@ -31,7 +33,7 @@ export function noLeaseReasonOf({ firedRules, after }: SimEvent): NoLeaseReason 
 /** Whether the server began to ignore candidates in this event because a lease may still depend on it (rule LL-2). */
 export const startsHonoringLease = (event: SimEvent): boolean => didRuleTakeEffect(event, 'LL-2');
 
-/** For each rule id, functions that read from an event the values (facts) behind the rule's decision. */
+/** For each rule id, functions that read from an event the facts behind the rule's decision. */
 export const LEASE_FACT_READERS: RuleReaders = {
   // Responses from a majority renew the lease.
   'LL-1': { rejected: ({ after }) => (hasSentTimeoutNow(after) ? { sentTimeoutNow: 1 } : undefined) },

@@ -32,6 +32,7 @@ export const JOINT_QUORUM_FACT_READERS: RuleReaders = {
     findViolation: (context) => (countsOldVoters(context) ? undefined : recount(context, 'quorumGroups')),
   },
   // A removed leader does not count itself, and steps down once its removal is committed.
+  // The empty object reports a violation that has no further facts.
   'MC-9': { findViolation: (context) => (recount(context, 'countedServers') === undefined ? undefined : {}) },
 };
 
@@ -50,18 +51,22 @@ const OLD_VOTER = 1;
 function recount(context: RuleContext, publishedRule: keyof QuorumRules): Facts | undefined {
   const tally = replicaTally(context) ?? responseTally(context) ?? voteTally(context);
   if (tally === null) return undefined;
-  const members = configurationUsedFor(context, tally.index);
+  const configuration = configurationUsedFor(context, tally.index);
   const count = (rules: QuorumRules): QuorumCount =>
-    countQuorum(quorumIn(members, context.before.id, rules), (id) => tally.valuesByServer[id]! >= tally.threshold);
+    countQuorum(
+      quorumIn(configuration, context.before.id, rules),
+      (id) => tally.valuesByServer[id]! >= tally.threshold,
+    );
   const rulesInUse = activeRules(QUORUM_RULES, context.options);
   const publishedCount = count({ ...rulesInUse, [publishedRule]: QUORUM_RULES[publishedRule] });
   if (hasQuorum(count(rulesInUse)) === hasQuorum(publishedCount)) return undefined;
   // `enough: 1` means that the published rule finds a quorum where the server found none.
   if (hasQuorum(publishedCount)) return { enough: 1 };
+  // Otherwise, the facts describe the group without a majority: `agreed` out of `of` voters. `outgoing` is 1 for C_old.
   const { agreedCount, isOldGroup } = publishedCount;
   return {
     agreed: agreedCount,
-    of: (isOldGroup ? members.outgoing : members.voters).length,
+    of: (isOldGroup ? configuration.outgoing : configuration.voters).length,
     outgoing: Number(isOldGroup),
   };
 }

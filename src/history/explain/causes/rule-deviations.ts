@@ -14,13 +14,13 @@ const MAX_LOOKBACK = 5000;
 const MAX_DEVIATIONS = 3;
 
 /**
- * Returns the deviations newest first, or none if no rule was disabled and no disk lost data. `roots` are the
- * events whose causal past is searched: those that conflict in the violation.
+ * Returns the deviations newest first, or none if no rule was disabled and no disk lost data. `conflictingEvents`
+ * are the events that together violate the safety property.
  */
-export function findRuleDeviations(history: History, roots: readonly EventId[]): SimEvent[] {
+export function findRuleDeviations(history: History, conflictingEvents: readonly EventId[]): SimEvent[] {
   if (!history.world.hasLostSafetyGuarantees) return [];
   const deviations: SimEvent[] = [];
-  const causalPast = new Set(roots.filter((id) => id !== NO_EVENT));
+  const causalPast = new Set(conflictingEvents.filter((id) => id !== NO_EVENT));
   const newestId = Math.max(...causalPast);
   for (let id = newestId; id >= Math.max(0, newestId - MAX_LOOKBACK) && deviations.length < MAX_DEVIATIONS; id--) {
     if (!causalPast.has(id)) continue;

@@ -28,17 +28,19 @@ export function whyEntryNeverArrived(history: History, node: SimNode, index: Ind
     world,
     null,
     node,
-    (envelope) => carriesEntry(envelope) && isAccepted(node, envelope),
+    (envelope) => carriesEntry(envelope) && hasAcceptableTerm(node, envelope),
   );
   if (arrival !== null) return { server, because: 'requestInFlight', at: arrival };
   if (nextArrivalTime(world, null, node, carriesEntry) !== null) return { server, ...indefiniteWait('entryRejected') };
-  const lastMessage = lastMessageTo(history, node, index, term, carriesEntry);
-  if (lastMessage === null) return { server, ...indefiniteWait('notSent') };
-  if (lastMessage.lossReason !== null) return { server, ...indefiniteWait('lost') };
+  const lastMessageEvent = lastMessageTo(history, node, index, term, carriesEntry);
+  if (lastMessageEvent === null) return { server, ...indefiniteWait('notSent') };
+  if (lastMessageEvent.lossReason !== null) return { server, ...indefiniteWait('lost') };
   return {
     server,
     ...indefiniteWait(
-      lastMessage.after !== null && holdsEntry(lastMessage.after, index, term) ? 'noLongerStored' : 'entryRejected',
+      lastMessageEvent.after !== null && holdsEntry(lastMessageEvent.after, index, term)
+        ? 'noLongerStored'
+        : 'entryRejected',
     ),
   };
 }
@@ -58,25 +60,27 @@ export function whyCommitNeverArrived(history: History, node: SimNode, index: In
     world,
     null,
     node,
-    (envelope) => carriesCommit(envelope) && isAccepted(node, envelope),
+    (envelope) => carriesCommit(envelope) && hasAcceptableTerm(node, envelope),
   );
   if (arrival !== null) return { server, because: 'requestInFlight', at: arrival };
-  const earlierCommit = lastEventWhere(history, world.events, EventMark.commit, server, ({ after }) => {
+  const earlierCommitEvent = lastEventWhere(history, world.events, EventMark.commit, server, ({ after }) => {
     return after !== null && after.volatile.commitIndex >= index && holdsEntry(after, index, term);
   });
   // The server knew of the commit, but lost its commitIndex in a crash.
-  if (earlierCommit !== null) return { server, ...indefiniteWait('commitIndexLostInCrash') };
-  const lastMessage = lastMessageTo(history, node, index, term, carriesCommit);
+  if (earlierCommitEvent !== null) return { server, ...indefiniteWait('commitIndexLostInCrash') };
+  const lastMessageEvent = lastMessageTo(history, node, index, term, carriesCommit);
   return {
     server,
     ...indefiniteWait(
-      lastMessage === null || lastMessage.lossReason === null ? 'commitIndexNotSent' : 'commitIndexMessageLost',
+      lastMessageEvent === null || lastMessageEvent.lossReason === null
+        ? 'commitIndexNotSent'
+        : 'commitIndexMessageLost',
     ),
   };
 }
 
 /** A request from an earlier term is rejected on arrival. */
-const isAccepted = ({ server }: SimNode, envelope: Envelope): boolean =>
+const hasAcceptableTerm = ({ server }: SimNode, envelope: Envelope): boolean =>
   messageTerm(envelope) >= server.persistent.currentTerm;
 
 /**
@@ -92,9 +96,9 @@ function lastMessageTo(
 ): SimEvent | null {
   const { events } = history.world;
   const creationId = entryCreationEvent(history, index, term, events)?.id ?? 0;
-  const endMarks = EventMark.messageLost | EventMark.append | EventMark.ruleRejection;
+  const deliveryOrLossMarks = EventMark.messageLost | EventMark.append | EventMark.ruleRejection;
   // The search stops at the creation of the entry.
-  const matchingEvent = lastEventWhere(history, events, endMarks, ANY_SERVER, ({ id, envelope }) => {
+  const matchingEvent = lastEventWhere(history, events, deliveryOrLossMarks, ANY_SERVER, ({ id, envelope }) => {
     return id <= creationId || (envelope !== null && envelope.to === node.id && matches(envelope));
   });
   return matchingEvent !== null && matchingEvent.id > creationId ? matchingEvent : null;

@@ -10,7 +10,7 @@ import type { Finding } from '../types.ts';
 /** A handler that panics ends the process within this many milliseconds. */
 const PANIC_TIME_MS = 50;
 
-/** Shows the request that was being handled when the test panicked. The stack trace says where, but not with what. */
+/** Shows the request that was being handled when the test panicked. The stack trace doesn't show that request. */
 export function explainPanic({
   run,
   rpcs,
@@ -22,15 +22,15 @@ export function explainPanic({
 }: RpcContext): Finding | undefined {
   if (run.test?.message[0]?.startsWith('panic: runtime error') !== true) return undefined;
   const endTime = timeAt(run.observations.length - 1);
-  const pending = rpcs.filter(
+  const recentUnansweredRpcs = rpcs.filter(
     ({ receivedAt, repliedAt }) =>
       receivedAt !== null && repliedAt === null && endTime - timeAt(receivedAt) < PANIC_TIME_MS,
   );
-  const [rpc] = pending.toSorted((a, b) => a.receivedAt! - b.receivedAt!);
+  const [rpc] = recentUnansweredRpcs.toSorted((a, b) => a.receivedAt! - b.receivedAt!);
   const state = rpc && states.before(rpc.to, rpc.receivedAt!);
   if (rpc === undefined || state?.log === undefined) return undefined;
   const { log, position } = state;
-  const snapshot = log.snapshotIndex > 0 ? `, and a snapshot through index ${log.snapshotIndex}` : '';
+  const snapshotText = log.snapshotIndex > 0 ? `, and a snapshot through index ${log.snapshotIndex}` : '';
   return {
     check: 'panic',
     label: 'A panic',
@@ -41,7 +41,7 @@ export function explainPanic({
     servers: [rpc.to],
     evidence: [
       citeRequest(rpc),
-      cite(position, `has a log that ends at index ${lastIndexOf(log)}${snapshot}`, ['log']),
+      cite(position, `has a log that ends at index ${lastIndexOf(log)}${snapshotText}`, ['log']),
     ].sort((a, b) => a.observation - b.observation),
     cause: null,
     advice:

@@ -1,7 +1,6 @@
 /**
- * Finds a server that is running but no longer handles requests, which usually means a deadlock. The stall describes
- * that lack of progress. A position, including an RPC's `receivedAt`, is an index into the run's parsed log lines
- * (observations).
+ * Finds a server that is running but no longer handles requests, which usually means a deadlock. A position,
+ * including an RPC's `receivedAt`, is an index into the run's parsed log lines (observations).
  */
 import type { ServerKey } from '../../observation.ts';
 import { requestNameOf } from '../../observed-rpc.ts';
@@ -22,33 +21,34 @@ function checkServer({ run, rpcs, endTime, timeAt, nameOf, cite }: RunEnding, se
       ({ server: other, role, event }) => other === server && (role !== undefined || event?.type === 'start'),
     ),
   );
+  // A 'blocked' event is a log line that says that the server has held its mutex for a long time.
   const blockedPosition = run.observations.findLastIndex(
     ({ server: other, event }) => other === server && event?.type === 'blocked',
   );
-  const pending = rpcs.filter(
+  const unansweredRpcs = rpcs.filter(
     ({ to, receivedAt, repliedAt }) => to === server && repliedAt === null && (receivedAt ?? -1) > lastActivityPosition,
   );
-  const [first] = pending;
-  const waitingTime = first === undefined ? 0 : endTime - timeAt(first.receivedAt!);
-  const event = blockedPosition > lastActivityPosition ? run.observations[blockedPosition]!.event : undefined;
-  if (event === undefined && waitingTime < 2 * MIN_STALL_MS) return undefined;
+  const [firstUnansweredRpc] = unansweredRpcs;
+  const waitingTime = firstUnansweredRpc === undefined ? 0 : endTime - timeAt(firstUnansweredRpc.receivedAt!);
+  const blockedEvent = blockedPosition > lastActivityPosition ? run.observations[blockedPosition]!.event : undefined;
+  if (blockedEvent === undefined && waitingTime < 2 * MIN_STALL_MS) return undefined;
   return {
     id: 'serverStopsResponding',
     headline: `${nameOf(server)} has stopped responding, possibly because of a deadlock`,
     servers: [server],
     evidence: [
-      ...(first
+      ...(firstUnansweredRpc
         ? [
             cite(
-              first.receivedAt!,
-              `receives ${requestNameOf(first)} from ${nameOf(first.from)}, and has not replied ${secondsText(waitingTime)} later`,
+              firstUnansweredRpc.receivedAt!,
+              `receives ${requestNameOf(firstUnansweredRpc)} from ${nameOf(firstUnansweredRpc.from)}, and has not replied ${secondsText(waitingTime)} later`,
               [],
             ),
           ]
         : []),
-      ...(event ? [cite(blockedPosition, 'is still holding its mutex', [])] : []),
+      ...(blockedEvent ? [cite(blockedPosition, 'is still holding its mutex', [])] : []),
     ],
-    reason: event?.type === 'blocked' ? event.text : null,
+    reason: blockedEvent?.type === 'blocked' ? blockedEvent.text : null,
     advice: ADVICE,
   };
 }

@@ -2,7 +2,8 @@
  * Computes the successors of each state in a batch, and checks them against the goal. This is most of a search's work.
  * An expander has only caches, so any number of them can share a search, and one can be replaced at any time. Each must
  * get its batches in the order of the queue.
- * The ghost state is the part of a state that records facts about the run's past, which no server stores.
+ * A state is a row of slots with the ids of its parts: the servers, the messages in flight, and the ghost state, which
+ * records facts about the run's past that no server stores. A state's fingerprint ignores how the servers are numbered.
  */
 import { matchesCluster } from '../scripted-steps.ts';
 import type { GhostPart } from '../state-parts.ts';
@@ -15,7 +16,7 @@ import type { Batch, ExpandedBatch } from './batch.ts';
 
 /** What the search needs to know about the state in which it starts. */
 export interface SearchRoot {
-  /** The halves of the state's fingerprint. */
+  /** The low and high bits of the state's fingerprint, which is too long for one integer. */
   readonly low: number;
   readonly high: number;
   readonly matchesGoal: boolean;
@@ -32,12 +33,12 @@ export class Expander<Ghost> {
    * is cheaper than computing a fingerprint and looking it up among millions.
    */
   private readonly recentStates = new RecentHashes();
-  /** States without their messages in flight, which `matchesState` can't see. */
+  /** Recent states, hashed without their messages in flight, because `goal.matchesState` doesn't look at those. */
   private readonly recentClusters = new RecentHashes();
   /** Whether a step can matter even if it leads to a known state. */
   private readonly visitsEveryStep: boolean;
   private readonly successors = new IntegerList();
-  private readonly ends = new IntegerList();
+  private readonly successorEnds = new IntegerList();
   private goalStep: StepCode | null = null;
 
   constructor(space: StateSpace<Ghost>, goal: SearchGoal<Ghost>, start: StateRow = space.initialState) {
@@ -57,19 +58,20 @@ export class Expander<Ghost> {
   }
 
   expand({ depth, paths }: Batch): ExpandedBatch {
-    const { space, path, successors, ends } = this;
+    const { space, path, successors, successorEnds } = this;
     while (path.length <= depth) path.push(path[0]!.slice());
     this.goalStep = null;
     for (let offset = 0; offset < paths.length && this.goalStep === null;) {
+      // For each state, `paths` has the number of steps shared with the previous state's path, then the remaining steps.
       for (let step = paths[offset++]!; step < depth; step++)
         space.takeStep(path[step]!, paths[offset++]!, path[step + 1]!);
-      space.forEachStep(path[depth]!, this.visit, this.visitsEveryStep ? null : this.recentStates);
-      ends.push(successors.length);
+      space.forEachStep(path[depth]!, this.visitStep, this.visitsEveryStep ? null : this.recentStates);
+      successorEnds.push(successors.length);
     }
-    return { successors: successors.drain(), ends: ends.drain(), goalStep: this.goalStep };
+    return { successors: successors.drain(), ends: successorEnds.drain(), goalStep: this.goalStep };
   }
 
-  private readonly visit = (): void => {
+  private readonly visitStep = (): void => {
     if (this.goalStep !== null) return;
     const { space, goal } = this;
     const isRecent = this.visitsEveryStep && !this.recentStates.add(space.step.low, space.step.high);
@@ -94,6 +96,7 @@ export class Expander<Ghost> {
     if (goal.matchesGhostState !== undefined && after[ghostSlot] !== before[ghostSlot])
       if (goal.matchesGhostState(parts.partById<GhostPart<Ghost>>(after[ghostSlot]!).ghost)) return true;
     if (goal.matchesState === undefined) return false;
+    // A state's hash is the XOR of its parts' hashes, so applying each message's hash again removes it.
     let { low, high } = step;
     for (let slot = step.firstMessageSlot; slot < after.length; slot++) {
       low ^= parts.hashes[after[slot]!]!.low;

@@ -22,6 +22,7 @@ type SelectionRequirement = keyof ShortcutText['selectionRequirements'];
 export interface ShortcutContext {
   readonly state: State;
   readonly chord: KeyChord;
+  /** Makes the keyboard wait for more input, such as the servers of a link to cut, or shows a status message. */
   enterMode(mode: KeyboardMode): void;
   /** Runs a simulator command. If the command is rejected, the status line shows the reason. */
   readonly command: CommandFunction<void>;
@@ -46,6 +47,9 @@ export const shortcutsInGroup = (
   group: ShortcutGroup,
   entries: readonly Omit<Shortcut, 'group'>[],
 ): readonly Shortcut[] => entries.map((shortcut) => ({ ...shortcut, group }));
+
+const ZOOM_IN = -1;
+const ZOOM_OUT = 1;
 
 const explicitShortcuts: readonly Shortcut[] = [
   ...shortcutsInGroup('time', [
@@ -144,8 +148,18 @@ const explicitShortcuts: readonly Shortcut[] = [
   ...shortcutsInGroup('network', [
     { chords: ['W'], action: 'write', commands: ['write'], run: () => actions.openDialog('write') },
     { chords: ['R'], action: 'read', commands: ['read'], run: () => actions.openDialog('read') },
-    { chords: ['K'], action: 'cut', commands: ['cut', 'healLink'], run: (context) => startCut(context, false) },
-    { chords: ['Shift+K'], action: 'cutOneWay', commands: ['cutOneWay'], run: (context) => startCut(context, true) },
+    {
+      chords: ['K'],
+      action: 'cut',
+      commands: ['cut', 'healLink'],
+      run: (context) => startCut(context, { oneWay: false }),
+    },
+    {
+      chords: ['Shift+K'],
+      action: 'cutOneWay',
+      commands: ['cutOneWay'],
+      run: (context) => startCut(context, { oneWay: true }),
+    },
     {
       chords: ['L'],
       action: 'partition',
@@ -169,8 +183,8 @@ const explicitShortcuts: readonly Shortcut[] = [
       action: 'spaceTime',
       run: ({ state }) => cycleTimeView(state.historyView),
     },
-    { chords: ['Z'], action: 'zoomIn', repeats: true, run: () => zoomOrOpenTimeline(-1) },
-    { chords: ['Shift+Z'], action: 'zoomOut', repeats: true, run: () => zoomOrOpenTimeline(1) },
+    { chords: ['Z'], action: 'zoomIn', repeats: true, run: () => zoomOrOpenTimeline(ZOOM_IN) },
+    { chords: ['Shift+Z'], action: 'zoomOut', repeats: true, run: () => zoomOrOpenTimeline(ZOOM_OUT) },
     { chords: ['S'], action: 'share', run: () => actions.openDialog('share') },
     { chords: ['Shift+A'], action: 'qrCode', run: () => actions.openDialog('qrCode') },
     { chords: ['F'], action: 'present', run: actions.startPresentation },
@@ -209,12 +223,15 @@ const ACTIONS_ON_EVERY_PAGE: readonly Shortcut['action'][] = [
   'showShortcuts',
 ];
 
-/** The shortcuts that also work while a page hides the run. */
+/** The shortcuts that also work on pages that don't show the simulation. */
 export const shortcutsOnEveryPage: readonly Shortcut[] = shortcuts.filter(({ action }) =>
   ACTIONS_ON_EVERY_PAGE.includes(action),
 );
 
-/** Returns the shortcuts for another layout. */
+/**
+ * Returns the shortcuts for a reduced view, such as the projector view or an embed: those of the 'page' group that are
+ * listed as kept, and those of the other groups that are not excluded.
+ */
 export const filterShortcuts = ({
   excluded,
   keptFromPageGroup,
@@ -249,6 +266,7 @@ function shortcutsForCommand({ id, label, shortcut, subject, params }: CatalogCo
 /** Opens the timeline if it is closed, and otherwise switches between the timeline and the space-time diagram. */
 function cycleTimeView(historyView: State['historyView']): void {
   if (historyView === 'timeline' && isTimelineCollapsed()) return actions.setTimelineExpanded(true);
+  // With null, the window's height decides again whether the timeline is open.
   actions.setTimelineExpanded(null);
   actions.setHistoryView(historyView === 'timeline' ? 'spaceTime' : 'timeline');
 }
@@ -266,7 +284,7 @@ function openSelectionMenu(): void {
   selected?.dispatchEvent(new KeyboardEvent('keydown', { key: 'ContextMenu', bubbles: true, cancelable: true }));
 }
 
-/** Goes to the cause or the first effect of the event that Why? explains, and selects it. */
+/** Goes to the cause or the first effect of the event that the "Why?" panel explains, and selects it. */
 async function followCausalLink(
   { state: { explanationQuery, selection }, enterMode }: ShortcutContext,
   to: 'cause' | 'effect',
@@ -285,7 +303,7 @@ function cancelOrDeselect({ state }: ShortcutContext): void {
   else if (state.comparedBranch !== NO_BRANCH) actions.compareWithBranch(NO_BRANCH);
 }
 
-function startCut({ enterMode }: ShortcutContext, oneWay: boolean): void {
+function startCut({ enterMode }: ShortcutContext, { oneWay }: { readonly oneWay: boolean }): void {
   enterMode({ kind: 'cut', oneWay, firstServer: null });
 }
 

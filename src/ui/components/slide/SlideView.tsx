@@ -21,14 +21,14 @@ interface Props {
   readonly slide: Slide;
   /** The data for the slide's picture, which shows one moment of a run. Null while it loads. */
   readonly scene: Scene | null;
-  /** In slide units. `ScaledSlide` supplies the size that fills a box. */
+  /** The slide's size before it is scaled to fit the screen. */
   readonly size?: ElementSize;
   /** The buttons in the header. */
   readonly controls?: ReactNode;
   /** Appears at the end of the header's second line. */
   readonly status?: ReactNode;
   readonly optionControls?: OptionControls | undefined;
-  /** Puts a question's options next to the picture, with bars. */
+  /** Puts a question's options next to the picture, with a bar for each option's votes. */
   readonly poll?: SlidePoll | undefined;
   /** A task for the presenter, which follows the caption in bold. */
   readonly instruction?: string;
@@ -62,21 +62,23 @@ export function SlideView({
   const content = footerContentOf(slide, choices, instruction);
   const footer = layOutFooter(content, size);
   const lessonFooterHeight = useMemo(() => footerHeightOf(lesson, size), [lesson, size]);
-  // A split view shares no positions with the other slides, and it needs all the height that it can get.
+  // A lesson's slides share one footer height, so that the picture stays in place. A slide that is split between two
+  // runs has a different picture anyway, and needs all the height that it can get.
   const footerHeight = content.isSplit ? footer.height : Math.max(footer.height, lessonFooterHeight);
   const hidesAnswerSpoilers = slide.kind === 'question';
-  const isComplete = scene !== null && !isBusy && !isApproaching;
-  // Without a picture, the options fill the slide as they do in a poll. A footer would repeat a question in the headline.
-  const isPoll =
+  const isFullyShown = scene !== null && !isBusy && !isApproaching;
+  // The poll layout is also used if the slide has no picture, or if the headline is the question, which a footer would
+  // repeat.
+  const usesPollLayout =
     choices.length > 0 &&
     (poll !== undefined || slide.focus.views.length === 0 || slide.headline === slide.question?.text);
-  const pollHeadings = isPoll ? pollHeadingsOf(lesson, slide) : null;
+  const pollHeadings = usesPollLayout ? pollHeadingsOf(lesson, slide) : null;
   const headline = pollHeadings?.headline ?? slide.headline;
   return (
     <SlideSurface
       size={size}
-      data-slide={isComplete ? `${lesson.steps[slide.step]!.id}/${slide.kind}` : undefined}
-      aria-busy={!isComplete || undefined}
+      data-slide={isFullyShown ? `${lesson.steps[slide.step]!.id}/${slide.kind}` : undefined}
+      aria-busy={!isFullyShown || undefined}
     >
       <SlideHeader
         {...{ size, controls, status }}

@@ -19,10 +19,10 @@ export interface DetourInput {
   readonly frame: Box;
 }
 
-/** A straight route within this many radii of a server would touch its timer ring. */
+/** A straight route within this many radii of a server would touch the ring around it that shows its election timer. */
 const MIN_CLEARANCE_RADII = 1.4;
 /** How far the route may bulge to either side, as fractions of its length, flattest first. */
-const CURVE_HEIGHTS = range(0.025, 0.41, 0.025).flatMap((fraction) => [fraction, -fraction]);
+const CURVE_HEIGHT_FRACTIONS = range(0.025, 0.41, 0.025).flatMap((fraction) => [fraction, -fraction]);
 /**
  * Penalties, expressed as extra curve height: for each pixel too close to a server, for each segment on a box, and for
  * leaving the view.
@@ -39,7 +39,7 @@ export function findDetour(input: DetourInput): MessageRoute | null {
     !obstacles.some((box) => segmentIntersectsBox(from, to, box));
   if (isClear) return null;
   let best = { route: null as MessageRoute | null, cost: Infinity };
-  for (const fraction of CURVE_HEIGHTS) {
+  for (const fraction of CURVE_HEIGHT_FRACTIONS) {
     const route = curvedRoute(input, fraction);
     // The remaining curves are even higher, so none of them can cost less.
     if (Math.abs(route.curve!.height) >= best.cost) break;
@@ -51,6 +51,7 @@ export function findDetour(input: DetourInput): MessageRoute | null {
 
 /** Builds a curved route that points at the server's center when it ends. */
 function curvedRoute({ from, to, targetClearance }: DetourInput, fraction: number): MessageRoute {
+  // A parabola whose height is `fraction` of its span has a slope of 4 * `fraction` at its ends.
   const arrivalAngle = createRoute(from, to, 0).angle - Math.atan(4 * fraction);
   const end = {
     x: to.x - Math.cos(arrivalAngle) * targetClearance,

@@ -21,9 +21,12 @@ export interface LogEntryData {
   /** Whether the entry will be overwritten, because its log conflicts with a committed entry. */
   readonly willBeOverwritten: boolean;
 }
+
+const NO_ENTRY = -1;
+
 /**
  * All servers' entries for the indexes `first` to `last`. `rows` is indexed by server id, and holds positions in
- * `entries`, or -1 for no entry.
+ * `entries`, or `NO_ENTRY`.
  */
 export interface LogWindowData {
   readonly first: Index;
@@ -60,6 +63,7 @@ export function commandTexts({ command, kind, jointPhase, duplicateOfIndex }: En
   if (jointPhase) return [JOINT_ENTRY_NAMES[jointPhase], jointPhase === 'joint' ? 'joint' : 'config'];
   if (kind === 'configuration') return [command, shortConfiguration(command), 'config'];
   if (command === '') return ['no-op', 'noop'];
+  // This command registers a client session.
   if (command === 'register') return [command, 'reg'];
   const key = /^([^=]+)=/.exec(command)?.[1];
   const texts = key === undefined ? [command] : [command, `set ${key}`, 'set'];
@@ -72,7 +76,7 @@ export const entryState = ({ committed, isCommitStatusUnknown }: LogEntryData): 
 /** Returns undefined if the server has no entry at the index, or the index is outside the window. */
 export function entryAt(window: LogWindowData, server: ServerId, index: Index): LogEntryData | undefined {
   if (index < window.first || index > window.last) return undefined;
-  return window.entries[window.rows[server]?.[index - window.first] ?? -1];
+  return window.entries[window.rows[server]?.[index - window.first] ?? NO_ENTRY];
 }
 
 /**

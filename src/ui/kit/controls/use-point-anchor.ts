@@ -29,14 +29,14 @@ export function usePointAnchor({ x, y, opensUpward = false }: ViewportPoint) {
 }
 
 /**
- * The Playground page stays in the document, hidden, while another page is open. Its `main` has no box even when it is
- * visible, so this checks the parent's.
+ * The Playground page stays in the document, hidden, while another page is open. Its `main` element has no layout box
+ * even when it is visible, so this checks whether the parent element has one.
  */
 const isRendered = (main: Element): boolean => main.parentElement!.getClientRects().length > 0;
 
 /**
- * Returns the portal props for a popup. It renders in its owner's dialog if there is one, and otherwise in `main`,
- * because all content should be inside a landmark.
+ * Returns the portal props for a popup. It renders in the dialog that contains `owner` if there is one, and otherwise
+ * in `main`, because all content should be inside an ARIA landmark.
  */
 export const portalPropsFor = (owner?: Element) => ({
   container: owner?.closest('dialog') ?? [...document.querySelectorAll('main')].find(isRendered) ?? null,

@@ -1,7 +1,9 @@
 /** Messages from the presentation and the speaker notes window. */
 export const presentationText = {
-  lastStep: (title: string) =>
-    title === '' ? 'This is the last step.' : `This is the last step. The next lesson is “${title}”.`,
+  lastStep: (nextLessonTitle: string) =>
+    nextLessonTitle === ''
+      ? 'This is the last step.'
+      : `This is the last step. The next lesson is “${nextLessonTitle}”.`,
   nextLesson: (title: string) => (title === '' ? 'There are no more lessons.' : `Next lesson: ${title}`),
   nextInPlan: (title: string) => `Next in the plan: ${title}`,
   endOfScenario: 'This is the end of the scenario.',

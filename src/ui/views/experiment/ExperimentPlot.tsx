@@ -16,7 +16,7 @@ import styles from './ExperimentPlot.module.css';
 /** The plot's size in a 1440 x 900 window, which is used until the container has been measured. */
 const DEFAULT_SIZE = { width: 1020, height: 640 };
 
-/** The time axis, in microseconds. It starts where the paper's figure does and ends at the trials' time limit. */
+/** The time axis, in microseconds. It starts where the paper's Figure 16 does and ends at the trials' time limit. */
 const MIN_TIME = 80_000;
 const MAX_TIME = 200_000_000;
 const Y_AXIS_TICKS = [0, 0.25, 0.5, 0.75, 1];
@@ -24,11 +24,11 @@ const Y_AXIS_TICKS = [0, 0.25, 0.5, 0.75, 1];
 const [LABEL_WIDTH, SHORT_LABEL_WIDTH] = [64, 40];
 const FIRST_LABEL_INSET = 44;
 
-/** Plots the cumulative distribution of election times for each timeout range (`setting`), over the paper's curves. */
+/** Plots the cumulative distribution of election times for each timeout range (`setting`), over Figure 16's curves. */
 export function ExperimentPlot() {
   const allSeries = useExperiment(selectSeries);
-  const box = useRef<HTMLDivElement>(null);
-  const { width, height } = useSize(box, DEFAULT_SIZE);
+  const containerRef = useRef<HTMLDivElement>(null);
+  const { width, height } = useSize(containerRef, DEFAULT_SIZE);
   // `rank` is the trial's zero-based position in its series, which is sorted by election time.
   const [hoveredPoint, setHoveredPoint] = useState<{ readonly curve: number; readonly rank: number } | null>(null);
   const plotArea = createPlotArea(width, height, MIN_TIME, MAX_TIME);
@@ -36,7 +36,7 @@ export function ExperimentPlot() {
   const hoveredSeries = hoveredPoint && allSeries[hoveredPoint.curve];
   const trial = hoveredPoint && hoveredSeries?.trials[hoveredPoint.rank];
   const trialTime = hoveredSeries && trial && getTrialTime(trial, hoveredSeries.setting);
-  const [rank, total] = [(hoveredPoint?.rank ?? 0) + 1, hoveredSeries?.trials.length ?? 0];
+  const [trialNumber, trialTotal] = [(hoveredPoint?.rank ?? 0) + 1, hoveredSeries?.trials.length ?? 0];
 
   const hoverNearest = ({ currentTarget, clientX, clientY }: PointerEvent<SVGSVGElement>) => {
     const { left, top } = currentTarget.getBoundingClientRect();
@@ -44,7 +44,7 @@ export function ExperimentPlot() {
   };
   return (
     <figure className={styles.figure}>
-      <div ref={box} className={styles.box}>
+      <div ref={containerRef} className={styles.box}>
         <svg
           role="img"
           aria-label={experimentText.plot}
@@ -80,13 +80,18 @@ export function ExperimentPlot() {
           </svg>
           <Labels allSeries={allSeries} plotArea={plotArea} />
           {trialTime && (
-            <circle className={styles.point} r="6" cx={plotArea.x(trialTime.time)} cy={plotArea.y(rank / total)} />
+            <circle
+              className={styles.point}
+              r="6"
+              cx={plotArea.x(trialTime.time)}
+              cy={plotArea.y(trialNumber / trialTotal)}
+            />
           )}
         </svg>
       </div>
       <figcaption className={styles.caption}>
         {hoveredSeries && trialTime
-          ? experimentText.hoveredTrial(hoveredSeries.setting.label, rank, total, statisticText(trialTime))
+          ? experimentText.hoveredTrial(hoveredSeries.setting.label, trialNumber, trialTotal, statisticText(trialTime))
           : experimentText.hoverHint}
       </figcaption>
     </figure>

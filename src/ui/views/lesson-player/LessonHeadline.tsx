@@ -16,14 +16,16 @@ export function LessonHeadline() {
   const slide = useStore(selectShownSlide);
   const isPictureShown = useStore((state) => state.isPictureShown);
   const headline = useStore(useShallow(lessonHeadline));
-  // A phone shows two runs one at a time, and has no room to say why the status is hidden.
+  // A phone shows the runs of a comparison one at a time, so it omits the notice that they are side by side. It also
+  // has no room to say why the cluster's status is hidden.
   const isPhoneWithPicture = useLayout() === 'phone' && isPictureShown;
   const runNotice = useStore((state) => (isPhoneWithPicture && slide?.comparison ? '' : selectRunNotice(state)));
   const statusDetail = isPhoneWithPicture && headline.detail === HIDDEN_STATUS_TEXT.reason ? '' : headline.detail;
-  // An event could answer the open question. With two runs in the picture, it would be unclear which one it is in.
+  // Describing an event could give away the answer to the open question. With two runs in the picture, it would be
+  // unclear which run the event belongs to.
   const mayDescribeEvent = useStore(selectShowsAnswerSpoilers) && !slide?.comparison;
-  const stepText = useStepText();
-  const detail = mayDescribeEvent && stepText !== '' ? stepText : statusDetail;
+  const steppedEventText = useStepText();
+  const detail = mayDescribeEvent && steppedEventText !== '' ? steppedEventText : statusDetail;
   return (
     <>
       <StatusHeadline {...headline} detail={`${runNotice} ${detail}`.trim()} />

@@ -24,8 +24,11 @@ export function LessonSummary({ openLesson, children }: LessonPhaseProps) {
   const { lesson, isFromScenario, parentPlan } = openLesson;
   const syllabus = useLessonCatalog();
   const answers = useStore((state) => state.progress.answers);
-  const sequenceId = useStore(selectFollowedSequenceId);
-  const { next: nextLesson, planPosition } = syllabus ? findFollowingLesson(openLesson, syllabus, sequenceId) : {};
+  // The id of the lesson plan or topic that the user is following, which determines the next lesson.
+  const followedSequenceId = useStore(selectFollowedSequenceId);
+  const { next: nextLesson, planPosition } = syllabus
+    ? findFollowingLesson(openLesson, syllabus, followedSequenceId)
+    : {};
   const courseEnding = useCourseEnding(openLesson, syllabus);
   const openNext = (id: string) =>
     parentPlan
@@ -74,14 +77,14 @@ export function LessonSummary({ openLesson, children }: LessonPhaseProps) {
 }
 
 /**
- * Asks the quiz questions that are due, starting with this lesson's. The list is fetched only once, because a question
- * is no longer due after it is answered.
+ * Asks the quiz questions that are due for review, starting with this lesson's. The list is fetched only once, because
+ * an answered question is no longer due, and would disappear before the user has read its explanation.
  */
 function ReviewQuestions({ lessonQuizIds }: { readonly lessonQuizIds: readonly string[] }) {
   const [dueItems] = useAsyncResult(actions.fetchDueQuizItems);
-  const rank = ({ item }: DueQuizItem) => (lessonQuizIds.includes(item.id) ? 0 : 1);
+  const sortOrder = ({ item }: DueQuizItem) => (lessonQuizIds.includes(item.id) ? 0 : 1);
   const [index, setIndex] = useState(0);
-  const questions = [...(dueItems ?? [])].sort((a, b) => rank(a) - rank(b)).slice(0, MAX_REVIEW_QUESTIONS);
+  const questions = [...(dueItems ?? [])].sort((a, b) => sortOrder(a) - sortOrder(b)).slice(0, MAX_REVIEW_QUESTIONS);
   const currentQuestion = questions[index];
   // Show one question at a time, so that none is hidden below the panel's footer.
   const showNext = index < questions.length - 1 ? () => setIndex(index + 1) : null;

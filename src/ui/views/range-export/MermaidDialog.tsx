@@ -14,18 +14,20 @@ import { rangeExportText } from './text.ts';
 import { fetchEventSequence, useExportRange } from './use-export-range.ts';
 
 const text = rangeExportText.mermaid;
+const INCLUDES_HEARTBEATS_BY_DEFAULT = false;
 const fitsDiagram = (sequence: EventSequence) =>
-  mermaidDiagram(sequence, runTitle(useStore.getState()), false).length <= MAX_DIAGRAM_LENGTH;
+  mermaidDiagram(sequence, runTitle(useStore.getState()), INCLUDES_HEARTBEATS_BY_DEFAULT).length <= MAX_DIAGRAM_LENGTH;
 
 /** Shows a time range as Mermaid code, to copy or download. */
 export function MermaidDialog({ onClose }: { readonly onClose: () => void }) {
   const { range, fields } = useExportRange(fitsDiagram);
-  const [includesHeartbeats, setIncludesHeartbeats] = useState(false);
+  const [includesHeartbeats, setIncludesHeartbeats] = useState(INCLUDES_HEARTBEATS_BY_DEFAULT);
   const { code, problem } = useDiagram(range, includesHeartbeats);
-  const box = useRef<HTMLTextAreaElement>(null);
-  const { copyStatus, copiedText, copy } = useCopy(box);
-  const status = copiedText === code ? copyStatus : 'idle';
-  const copyMessage = status === 'blocked' ? manualCopyHint(isMac()) : status === 'copied' ? text.copied : '';
+  const textAreaRef = useRef<HTMLTextAreaElement>(null);
+  const { copyStatus, copiedText, copy } = useCopy(textAreaRef);
+  const currentCopyStatus = copiedText === code ? copyStatus : 'idle';
+  const copyMessage =
+    currentCopyStatus === 'blocked' ? manualCopyHint(isMac()) : currentCopyStatus === 'copied' ? text.copied : '';
   const save = () =>
     saveFile(new Blob([code], { type: 'text/vnd.mermaid' }), rangeFileName(useStore.getState(), range!, 'mmd'));
   return (
@@ -40,7 +42,15 @@ export function MermaidDialog({ onClose }: { readonly onClose: () => void }) {
         />
         {text.includeHeartbeats}
       </label>
-      <textarea ref={box} className={styles.code} aria-label={text.code} readOnly rows={9} wrap="off" value={code} />
+      <textarea
+        ref={textAreaRef}
+        className={styles.code}
+        aria-label={text.code}
+        readOnly
+        rows={9}
+        wrap="off"
+        value={code}
+      />
       <div className={styles.buttons}>
         <Button unavailable={code === ''} onClick={save}>
           {text.save}

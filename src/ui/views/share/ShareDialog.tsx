@@ -26,8 +26,8 @@ export function ShareDialog({ onClose }: { readonly onClose: () => void }) {
   const url = link?.url ?? '';
   // A link without commands opens a new cluster instead of this run.
   const sharedTitle = opensAt === 'withoutCommands' ? clusterTitle(serverCount) : title;
-  // QR codes and embeds are useless for a file: URL, because other devices can't open it.
-  const isShareable = !actions.getShareBaseUrl().startsWith('file:');
+  // QR codes and embeds are useless for a `file:` URL.
+  const opensOnOtherDevices = !actions.getShareBaseUrl().startsWith('file:');
   return (
     <Dialog title={shareText.title} closeLabel={shareText.close} onClose={onClose} className={styles.dialog}>
       <Tabs
@@ -38,7 +38,11 @@ export function ShareDialog({ onClose }: { readonly onClose: () => void }) {
         onChange={setTab}
         className={styles.tabs}
       />
-      <div {...tabPanelProps('share', tab)} className={styles.columns} data-one-column={!isShareable || undefined}>
+      <div
+        {...tabPanelProps('share', tab)}
+        className={styles.columns}
+        data-one-column={!opensOnOtherDevices || undefined}
+      >
         {tab === 'link' ? (
           <>
             <div>
@@ -53,7 +57,7 @@ export function ShareDialog({ onClose }: { readonly onClose: () => void }) {
                 <p className={styles.note}>{shareText.stateHash(stateHash)}</p>
               )}
             </div>
-            <div>{isShareable && <QrCodeSection link={url} opensAt={opensAt} />}</div>
+            <div>{opensOnOtherDevices && <QrCodeSection link={url} opensAt={opensAt} />}</div>
           </>
         ) : (
           <>
@@ -61,7 +65,7 @@ export function ShareDialog({ onClose }: { readonly onClose: () => void }) {
               <ExportSection />
               <BaseUrlSection link={link} onChanged={linkState.rebuild} />
             </div>
-            <div>{isShareable && <EmbedSection link={url} title={sharedTitle} />}</div>
+            <div>{opensOnOtherDevices && <EmbedSection link={url} title={sharedTitle} />}</div>
           </>
         )}
       </div>

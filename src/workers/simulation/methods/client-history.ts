@@ -1,6 +1,6 @@
 /**
- * The methods that examine the client history. This chunk contains the linearizability checker. A bar is a client
- * operation in the form that the page draws.
+ * The worker methods that examine the client history. The linearizability checker is loaded together with this module.
+ * The page draws each client operation as a bar from its request to its response.
  */
 import { serializeHistory } from '../../../linearizability/serialization.ts';
 import { operationBarsIn, linearizationTail } from '../../../history/linearizability-check/bars.ts';
@@ -24,6 +24,7 @@ export function createClientHistoryMethods(context: MethodContext): RpcMethods<C
       return takeChangedVerdict(session);
     },
     getOperationBars: ({ range, clients }) => ({ bars: operationBarsIn(history(), range, clients) }),
+    // The last few operations in linearization order, and the pending ones that are not in that order.
     getLinearizationTail: () => linearizationTail(history()),
     getLinearizabilityResult: ({ range }) => checkLinearizabilityIn(history(), range),
     compareReadModes: () => ({ comparison: compareReadModes(history(), context.startDeadline(MAX_REPLAY_MS)) }),

@@ -1,4 +1,7 @@
-/** In released ids, `parted` means partitioned, and `loyalty` means leader stickiness, which `disloyal` lacks. */
+/**
+ * Links contain the ids in this lesson, so they can't be renamed. `parted` is the moment when S1 is partitioned, and
+ * `stands` when it is paused or stalls. `loyalty` means leader stickiness, which is off in the step `disloyal`.
+ */
 import type { Lesson } from '../../types.ts';
 
 export const leases: Lesson = {

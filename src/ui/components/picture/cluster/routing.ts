@@ -35,14 +35,14 @@ interface Surroundings {
   readonly frame: Box;
 }
 
-type Line = SceneMessage | LinkFault;
+type MessageOrLinkFault = SceneMessage | LinkFault;
 
 /** The share of its route that the arrow of a message in flight covers, when it has just left and when it is due. */
 const [LEAVING_SHARE, ARRIVING_SHARE] = [0.45, 0.8];
 /** A message that is held in the network has no arrival time, so it is drawn as if it had made this much progress. */
 const HELD_PROGRESS = 0.4;
 /** The shares of its route at which a lost message stops. */
-const [PAST_MIDDLE, NEAR_RECIPIENT] = [0.6, 0.88];
+const [PAST_MIDDLE_SHARE, NEAR_RECIPIENT_SHARE] = [0.6, 0.88];
 /** A blocked message stops this far from the partition's band, which is the thick line between the sides. */
 const BAND_CLEARANCE = 24;
 /** The places along a link that are tried for the cross of a cut, best first. */
@@ -56,10 +56,10 @@ export function endpointsOf(
   clients: ReadonlyMap<number, Point>,
   hasTimerRings: boolean,
 ): ReadonlyMap<string, Endpoint> {
-  const bullet = termBulletOffset(radius);
+  const bulletOffset = termBulletOffset(radius);
   const endpoints = new Map<string, Endpoint>();
   positions.forEach((center, i) => {
-    const bulletDisc = { x: center.x + bullet.x, y: center.y + bullet.y, radius: TERM_BULLET_RADIUS + 8 };
+    const bulletDisc = { x: center.x + bulletOffset.x, y: center.y + bulletOffset.y, radius: TERM_BULLET_RADIUS + 8 };
     endpoints.set(`S${i + 1}`, {
       center,
       box: insetBox(serverBox(center, radius), hasTimerRings ? -0.2 * radius : 0),
@@ -102,15 +102,25 @@ const wasLostAt = ({ from, to, lossReason }: SceneMessage, fault: LinkFault): bo
   ((from === fault.from && to === fault.to) || (fault.kind === 'cut' && from === fault.to && to === fault.from));
 
 /** Lines between the same two symbols run side by side. */
-function routesOf(lines: readonly Line[], { endpoints, frame }: Surroundings): ReadonlyMap<Line, Route> {
-  const routes = new Map<Line, Route>();
-  for (const [, sameLink] of groups(lines, (line) => String(endpointNames(line).toSorted()))) {
-    const [fromName, toName] = endpointNames(sameLink[0]!);
+function routesOf(
+  lines: readonly MessageOrLinkFault[],
+  { endpoints, frame }: Surroundings,
+): ReadonlyMap<MessageOrLinkFault, Route> {
+  const routes = new Map<MessageOrLinkFault, Route>();
+  for (const [, linesOnLink] of groups(lines, (line) => String(endpointNames(line).toSorted()))) {
+    const [fromName, toName] = endpointNames(linesOnLink[0]!);
     const [from, to] = [endpoints.get(fromName)!, endpoints.get(toName)!];
     const obstacles = [...endpoints.values()].flatMap((other) => (other === from || other === to ? [] : other.discs));
-    const ends = [...from.discs, ...to.discs];
-    const lanes = findRoutes({ from: from.center, to: to.center, laneCount: sameLink.length, ends, obstacles, frame });
-    sameLink.forEach((line, i) =>
+    const endpointDiscs = [...from.discs, ...to.discs];
+    const lanes = findRoutes({
+      from: from.center,
+      to: to.center,
+      laneCount: linesOnLink.length,
+      ends: endpointDiscs,
+      obstacles,
+      frame,
+    });
+    linesOnLink.forEach((line, i) =>
       routes.set(line, endpointNames(line)[0] === fromName ? lanes[i]! : lanes[i]!.toReversed()),
     );
   }
@@ -129,7 +139,7 @@ function coveredShare(
     partitionBands.some(({ a, b }) => distanceToSegment(point, a, b) < BAND_CLEARANCE),
   );
   if (lossReason === 'cut' && bandPointIndex >= 0) return bandPointIndex / (route.length - 1);
-  return lossReason === 'down' ? NEAR_RECIPIENT : PAST_MIDDLE;
+  return lossReason === 'down' ? NEAR_RECIPIENT_SHARE : PAST_MIDDLE_SHARE;
 }
 
 /** Returns a point near the middle of a route that clearly belongs to no other route. */

@@ -13,28 +13,28 @@ interface Props {
   readonly y: number;
   readonly width: number;
   readonly height: number;
-  /** Set if there are so many servers that a cell shows a symbol instead of its reason. */
+  /** Set if there are so many servers that a cell shows a symbol instead of why its server hasn't agreed. */
   readonly usesSymbols: boolean;
-  /** Set for a server that has agreed but is not one of the row's voters. The text says why it doesn't count. */
+  /** Set for a server that has agreed but is not one of the voters being counted. The text says why it doesn't count. */
   readonly nonVoterNote?: string;
 }
 
-/** A narrower cell has no marks, and is drawn only if its server has agreed. */
-const MIN_MARKED_WIDTH = 22;
+/** A narrower cell has no text or symbol, and is drawn only if its server has agreed. */
+const MIN_WIDTH_FOR_CONTENT = 22;
 
 /** One server's part in an election or commit: a filled cell with a check mark, or a dashed cell that says why not. */
 export function TallyCellShape({ cell, x, y, width, height, usesSymbols, nonVoterNote }: Props) {
   const text = cellText(cell);
   const isNonVoter = nonVoterNote !== undefined;
-  const look = isNonVoter ? styles.outsider : cell.hasAgreed ? styles.agreed : styles.missing;
+  const cellClassName = isNonVoter ? styles.outsider : cell.hasAgreed ? styles.agreed : styles.missing;
   const isPending = !cell.hasAgreed && text?.outlook === 'pending';
   const box = { width, height };
-  if (width < MIN_MARKED_WIDTH)
-    return cell.hasAgreed && <rect className={look} x={x - width / 2} y={y - height / 2} {...box} />;
+  if (width < MIN_WIDTH_FOR_CONTENT)
+    return cell.hasAgreed && <rect className={cellClassName} x={x - width / 2} y={y - height / 2} {...box} />;
   return (
     <g transform={`translate(${x} ${y})`}>
       <rect
-        className={cx(look, isPending && styles.pending)}
+        className={cx(cellClassName, isPending && styles.pending)}
         x={-width / 2}
         y={-height / 2}
         rx={Math.min(8, width / 4)}

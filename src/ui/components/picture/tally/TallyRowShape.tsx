@@ -12,11 +12,11 @@ interface Props {
   readonly row: TallyRow;
   readonly layout: TallyLayout;
   readonly top: number;
-  /** Set if this row is what keeps a joint configuration from deciding. */
+  /** Set if this row's half of a joint configuration lacks a majority, which blocks the decision. */
   readonly isBlocking: boolean;
 }
 
-/** With more servers, the cells show symbols instead of reasons. */
+/** With more servers, a cell shows a symbol instead of the reason why its server hasn't agreed. */
 const MAX_SERVERS_WITH_REASONS = 5;
 
 /** Draws which servers have agreed to one decision, such as an election or a commit, with a frame around its voters. */
@@ -33,9 +33,9 @@ export function TallyRowShape({ row, layout, top, isBlocking }: Props) {
   const isVoter = (id: number): boolean => configuration.voters.includes(id) || configuration.outgoing.includes(id);
   const hasCell = (id: number): boolean => members.includes(id) || (cells[id - 1]!.hasAgreed && !isVoter(id));
   const servers = range(1, cells.length + 1);
-  const withoutCell = servers.filter((id) => !hasCell(id));
-  const nonVoterGaps = [...new Set(withoutCell.map(nonVoterNote))].flatMap((note) =>
-    adjacentRuns(withoutCell.filter((id) => nonVoterNote(id) === note)),
+  const serversWithoutCell = servers.filter((id) => !hasCell(id));
+  const nonVoterGaps = [...new Set(serversWithoutCell.map(nonVoterNote))].flatMap((note) =>
+    adjacentRuns(serversWithoutCell.filter((id) => nonVoterNote(id) === note)),
   );
   const spanOf = ([first, last]: readonly [number, number]) => ({
     x: columnLeft(layout, first),
@@ -75,6 +75,7 @@ export function TallyRowShape({ row, layout, top, isBlocking }: Props) {
   );
 }
 
+/** Tests read the `data-draws` attribute to find out what a picture shows, such as one server's log entry or vote. */
 function dataDrawsValueOf({ decision }: TallyRow, server: number): string | undefined {
   const { hasAgreed, note } = decision.cells[server - 1]!;
   if (decision.kind === 'replicas') return hasAgreed ? `entry:${server}:${decision.index}` : undefined;

@@ -9,14 +9,15 @@ import { linkFaultLabels } from './text.ts';
 import styles from './timeline.module.css';
 
 const BAND_HEIGHT = 14;
-/** Between closer rows, a label on the band would touch them. */
+/** The pitch is the distance between two rows. If it is smaller than this, a label on the band would touch the rows. */
 const MIN_PITCH_FOR_LABEL = 54;
 /** A label interrupts its band, this far from the band's start. */
 const LABEL_INDENT = 22;
 const LABEL_PADDING = 6;
 const LABEL_HEIGHT = 26;
+const IS_LABEL_BOLD = true;
 const GAP_BESIDE_BAND = 8;
-/** The distance from a row down to its band, if the rows are far enough apart for a choice. */
+/** The distance from a row down to its band is the larger of these two, but at most halfway to the next row. */
 const BAND_DISTANCE = { min: 44, shareOfPitch: 0.4 };
 
 /** Returns the y of the band below a row. It is closer to that row, because the next row has its labels above it. */
@@ -26,8 +27,8 @@ export const bandYBelow = ({ serverYs, serverPitch }: TimelinePlot, row: number)
 /** A band lies between the rows that a partition separates. Other faults get a band above all rows. */
 export function linkFaultLayers(plot: TimelinePlot, faults: LinkFaults): readonly Layer[] {
   if (plot.serverIds.length === 0) return [];
-  const borders = partitionBorders(faults, plot.serverIds);
-  const isBetweenRows = borders.length > 0;
+  const rowsAboveBands = partitionBorders(faults, plot.serverIds);
+  const isBetweenRows = rowsAboveBands.length > 0;
   const left = plot.x(faults.from);
   const band = {
     left,
@@ -36,7 +37,7 @@ export function linkFaultLayers(plot: TimelinePlot, faults: LinkFaults): readonl
     hasRoomForLabel: !isBetweenRows || plot.serverPitch >= MIN_PITCH_FOR_LABEL,
     hasCuts: faults.cuts.length > 0,
   };
-  const ys = isBetweenRows ? borders.map((row) => bandYBelow(plot, row)) : [plot.linkLaneY];
+  const ys = isBetweenRows ? rowsAboveBands.map((row) => bandYBelow(plot, row)) : [plot.linkLaneY];
   return ys.map((y) => bandLayer(band, y));
 }
 
@@ -48,23 +49,32 @@ interface Band extends Pick<Box, 'left' | 'right'> {
 }
 
 function bandLayer({ left, right, texts, hasRoomForLabel, hasCuts }: Band, y: number): Layer {
-  const widthOf = (text: string): number => lineWidth(text, MIN_TEXT_SIZE, true);
+  const widthOf = (text: string): number => lineWidth(text, MIN_TEXT_SIZE, IS_LABEL_BOLD);
   const [top, bottom] = [y - BAND_HEIGHT / 2, y + BAND_HEIGHT / 2];
   const bandBox = { left: left - 2, right: right + 2, top, bottom };
   const hatching = (from: number, to: number) => (
     <rect className={styles.band} x={from} y={top} width={to - from} height={BAND_HEIGHT} />
   );
-  const draws = hasCuts ? 'partition' : undefined;
+  // Tests read the `data-draws` attribute to find out what a picture shows.
+  const dataDrawsValue = hasCuts ? 'partition' : undefined;
   const text = texts.find((candidate) => hasRoomForLabel && widthOf(candidate) + 2 * LABEL_INDENT <= right - left);
   if (text === undefined) {
-    const spots = [
+    const labelPositions = [
       { x: right + GAP_BESIDE_BAND, y, anchor: 'start', verticalAnchor: 'middle' },
       { x: left - GAP_BESIDE_BAND, y, anchor: 'end', verticalAnchor: 'middle' },
     ] as const;
     return {
-      labels: [{ texts: singleLines(texts), spots, size: MIN_TEXT_SIZE, isBold: true, tone: 'danger' }],
+      labels: [
+        {
+          texts: singleLines(texts),
+          spots: labelPositions,
+          size: MIN_TEXT_SIZE,
+          isBold: IS_LABEL_BOLD,
+          tone: 'danger',
+        },
+      ],
       boxes: [bandBox],
-      shapes: <g data-draws={draws}>{hatching(left, right)}</g>,
+      shapes: <g data-draws={dataDrawsValue}>{hatching(left, right)}</g>,
     };
   }
   const labelLeft = left + LABEL_INDENT;
@@ -73,7 +83,7 @@ function bandLayer({ left, right, texts, hasRoomForLabel, hasCuts }: Band, y: nu
   return {
     boxes: [bandBox, { left: labelLeft, right: labelRight, top: labelTop - 1, bottom: labelTop + LABEL_HEIGHT + 1 }],
     shapes: (
-      <g data-draws={draws}>
+      <g data-draws={dataDrawsValue}>
         <rect
           className={styles.labelBackground}
           x={labelLeft}
@@ -89,7 +99,7 @@ function bandLayer({ left, right, texts, hasRoomForLabel, hasCuts }: Band, y: nu
           text={text}
           size={MIN_TEXT_SIZE}
           anchor="middle"
-          isBold
+          isBold={IS_LABEL_BOLD}
           tone="danger"
         />
       </g>

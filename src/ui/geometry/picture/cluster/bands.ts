@@ -5,7 +5,10 @@ import { clipSegment, type PartitionBand, separatingBand } from '../../cluster/p
 import type { ClusterLayout } from './layout.ts';
 
 const MAX_SIDES = 3;
-/** The distance from a straight band to the servers, in server radii. It is larger if a V shape is an alternative. */
+/**
+ * The minimum distance from a straight band to the servers, in server radii. The roomy one applies if the side can be
+ * separated by two bands in a V shape instead.
+ */
 const [MIN_CLEARANCE_RADII, ROOMY_CLEARANCE_RADII] = [1.4, 1.9];
 
 /** Separates each side but the largest from the rest. Returns no bands at all if that is impossible for some side. */
@@ -25,18 +28,26 @@ function bandsAround(side: readonly number[], layout: ClusterLayout): readonly P
   const centers = positions.map(({ x, y }) => ({ x: x + 7, y: y + 5 }));
   const inside = centers.filter((_, i) => side.includes(i + 1));
   const outside = centers.filter((center) => !inside.includes(center));
-  const canBend = shape === 'ring' && side.length === 1;
-  const band = separatingBand(inside, outside, (canBend ? ROOMY_CLEARANCE_RADII : MIN_CLEARANCE_RADII) * radius, frame);
-  if (band === null) return canBend ? vShapedBands(side[0]! - 1, layout) : [];
+  const canUseVShape = shape === 'ring' && side.length === 1;
+  const band = separatingBand(
+    inside,
+    outside,
+    (canUseVShape ? ROOMY_CLEARANCE_RADII : MIN_CLEARANCE_RADII) * radius,
+    frame,
+  );
+  if (band === null) return canUseVShape ? vShapedBands(side[0]! - 1, layout) : [];
   // Servers in a row give the band almost no length, so it spans the picture's height instead.
   return shape === 'row' ? [{ a: { x: band.a.x, y: frame.top }, b: { x: band.a.x, y: frame.bottom } }] : [band];
 }
 
-/** A straight band is a tight fit between one server and the others, so two bands form a V instead. */
-function vShapedBands(index: number, { positions, center, radius, frame }: ClusterLayout): readonly PartitionBand[] {
-  const server = positions[index]!;
+/** Separates one server of the ring with two bands that form a V, for when a straight band has too little room. */
+function vShapedBands(
+  serverIndex: number,
+  { positions, center, radius, frame }: ClusterLayout,
+): readonly PartitionBand[] {
+  const server = positions[serverIndex]!;
   const apex = pointBetween(server, center, (1.3 * radius + 42) / distance(server, center));
-  return [positions.at(index - 1)!, positions[(index + 1) % positions.length]!].map((neighbor) =>
+  return [positions.at(serverIndex - 1)!, positions[(serverIndex + 1) % positions.length]!].map((neighbor) =>
     clipSegment(apex, pointBetween(apex, pointBetween(server, neighbor, 0.55), 1.45), frame),
   );
 }

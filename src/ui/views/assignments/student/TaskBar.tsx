@@ -19,14 +19,17 @@ import { useSavedWork } from './use-saved-work.ts';
 /** Longer goals would take too much of the Playground's height, so they are only on the assignment's page. */
 const MAX_GOALS_LENGTH = 160;
 
-/** Shows an assignment's goals and its Hand in button above the simulator while the student works on it. */
+/**
+ * Shows an assignment's goals and its Hand in button above the simulator while the student works on it. `link` is the
+ * encoded assignment from the page's URL.
+ */
 export function TaskBar({ link }: { readonly link: string }): ReactNode {
   const parsedLink = useLinkedAssignment(link);
   if (parsedLink === undefined || !('assignment' in parsedLink)) return null;
-  return parsedLink.assignment.kind === 'run' && <Bar task={parsedLink.assignment} link={link} />;
+  return parsedLink.assignment.kind === 'run' && <RunTaskBar task={parsedLink.assignment} link={link} />;
 }
 
-function Bar({ task, link }: { readonly task: RunAssignment; readonly link: string }): ReactNode {
+function RunTaskBar({ task, link }: { readonly task: RunAssignment; readonly link: string }): ReactNode {
   const [dialog, setDialog] = useState<'none' | 'startOver' | 'handIn'>('none');
   const close = () => setDialog('none');
   useEffect(() => autosaveTask(task, link), [task, link]);
@@ -50,7 +53,7 @@ function Bar({ task, link }: { readonly task: RunAssignment; readonly link: stri
         </Button>
       </div>
       {dialog === 'startOver' && <StartOverDialog task={task} link={link} onClose={close} />}
-      {dialog === 'handIn' && <HandInRun task={task} onClose={close} />}
+      {dialog === 'handIn' && <HandInRunDialog task={task} onClose={close} />}
     </section>
   );
 }
@@ -81,8 +84,8 @@ function StartOverDialog(props: {
   );
 }
 
-/** Grades the run as the instructor will, so that a student doesn't hand in a moment at which the goals aren't met. */
-function HandInRun({ task, onClose }: { readonly task: RunAssignment; readonly onClose: () => void }): ReactNode {
+/** Grades the run as the instructor will, up to the paused moment, and tells the student whether it meets the goals. */
+function HandInRunDialog({ task, onClose }: { readonly task: RunAssignment; readonly onClose: () => void }): ReactNode {
   useSavedWork(task);
   const isPaused = usePausedMoment() !== '';
   const { run, clock, eventCount } = useStoreFields('run', 'clock', 'eventCount');
@@ -92,7 +95,7 @@ function HandInRun({ task, onClose }: { readonly task: RunAssignment; readonly o
     const sharedRun = { run, branches: null, moment, end: moment, viewState: {}, title: task.title };
     return { kind: 'run', sharedRun } as const;
   }, [isPaused, run, clock, eventCount, task]);
-  const reply = useLatestResult(
+  const gradingReply = useLatestResult(
     useCallback(async () => {
       if (work === null) return undefined;
       const { run: submittedRun, moment } = work.sharedRun;
@@ -102,13 +105,13 @@ function HandInRun({ task, onClose }: { readonly task: RunAssignment; readonly o
   const time = `At ${formatClock(clock)} s`;
   return (
     <HandInDialog assignment={task} work={work} onClose={onClose}>
-      {reply?.value?.status === 'passed' ? (
+      {gradingReply?.value?.status === 'passed' ? (
         <Remark tone="success">{time}, your run meets every goal.</Remark>
       ) : (
         <Remark tone="warning">
-          {reply?.ok
-            ? `Your run doesn’t solve the task yet. ${reply.value.reason}`
-            : reply === undefined
+          {gradingReply?.ok
+            ? `Your run doesn’t solve the task yet. ${gradingReply.value.reason}`
+            : gradingReply === undefined
               ? 'Checking your run…'
               : 'Your run could not be checked, but you can hand it in.'}
         </Remark>

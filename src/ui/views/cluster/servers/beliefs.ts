@@ -36,11 +36,14 @@ export function beliefsOf(knowledge: ServerKnowledge, now: number): ReadonlyMap<
   );
 }
 
-/** Describes each server's first difference, which is its most significant one. */
+/**
+ * Describes, for each server, how it differs in the other branch, which is `b` in the comparison. Only a server's first
+ * difference is described, which is its most significant one.
+ */
 export function firstDifferencesOf(comparison: BranchComparisonResult): ReadonlyMap<number, string> {
-  const lines = new Map<number, string>();
-  for (const { what, servers, b: otherBranchValue } of comparison.differences)
+  const textByServer = new Map<number, string>();
+  for (const { what: field, servers, b: otherBranchValue } of comparison.differences)
     for (const server of servers)
-      if (!lines.has(server)) lines.set(server, otherBranchText(comparison.b, what, otherBranchValue));
-  return lines;
+      if (!textByServer.has(server)) textByServer.set(server, otherBranchText(comparison.b, field, otherBranchValue));
+  return textByServer;
 }

@@ -14,7 +14,9 @@ import { CustomQuery } from './CustomQuery.tsx';
 import { queryFormText } from './text.ts';
 import styles from './Form.module.css';
 
-const READ_MODES = catalog.readModes.filter(({ id }) => whyUnsupported({ kind: 'staleRead', readMode: id }) === null);
+const SUPPORTED_READ_MODES = catalog.readModes.filter(
+  ({ id }) => whyUnsupported({ kind: 'staleRead', readMode: id }) === null,
+);
 
 const isAboutEntry = (question: ModelCheckQuery): question is EntryQuery => question.kind in queryFormText.outcomes;
 
@@ -25,9 +27,12 @@ function radioIdOf(question: ModelCheckQuery): string {
   return ['violatesProperty', 'condition', 'expect'].includes(question.kind) ? 'other' : question.kind;
 }
 
-/** A radio button with inline fields for each common question, and a final one that opens the custom question form. */
+/**
+ * A radio button with inline fields for each common question, and a final one that opens the custom question form. If
+ * the form was opened for a predefined claim about Raft or for a set of target logs (`start`), that question comes first.
+ */
 export function CommonQueries({ form: { start, question, cluster } }: { readonly form: ModelCheckForm }) {
-  const name = useId();
+  const radioGroupName = useId();
   const { index, server } = fieldValuesOf(question, cluster);
   const radioButton = (query: ModelCheckQuery, text: ReactNode = queryText(query)) => {
     const isChosen = radioIdOf(query) === radioIdOf(question);
@@ -35,7 +40,7 @@ export function CommonQueries({ form: { start, question, cluster } }: { readonly
       <label className={styles.question}>
         <input
           type="radio"
-          name={name}
+          name={radioGroupName}
           aria-label={typeof text === 'string' ? text : queryText(query)}
           checked={isChosen}
           onChange={() => void queryFormActions.setQuestion(query)}
@@ -153,12 +158,14 @@ export function CommonQueries({ form: { start, question, cluster } }: { readonly
             label={queryFormText.readMode}
             value={question.readMode ?? ''}
             onChange={(value) => {
-              const readMode = READ_MODES.find(({ id }) => id === value)?.id;
+              const readMode = SUPPORTED_READ_MODES.find(({ id }) => id === value)?.id;
               void queryFormActions.setQuestion({ kind: 'staleRead', ...(readMode && { readMode }) });
             }}
           >
             <option value="">{queryFormText.defaultReadMode}</option>
-            <SelectOptions options={READ_MODES.map(({ id, sentencePhrase: description }) => [id, description])} />
+            <SelectOptions
+              options={SUPPORTED_READ_MODES.map(({ id, sentencePhrase: description }) => [id, description])}
+            />
           </SelectField>
         </div>
       )}

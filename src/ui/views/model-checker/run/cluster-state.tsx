@@ -9,7 +9,7 @@ import type { RunLogColumns } from './layout.ts';
 import { runPictureText } from './text.ts';
 import styles from './cluster-state.module.css';
 
-/** In pixels. An entry shows its term, and its command in the room that is left. */
+/** These sizes are in pixels. An entry's box shows its term, and its command if that fits into the remaining width. */
 const ENTRY_PADDING = 14;
 const ENTRY_GAP = 3;
 const DIGIT_WIDTH = 9;

@@ -10,7 +10,7 @@ import styles from './DiagnosisCard.module.css';
 import findingStyles from './FindingCard.module.css';
 import resultStyles from './ResultView.module.css';
 
-const MAX_LISTED_LOSSES = 3;
+const MAX_LISTED_LEADER_LOSSES = 3;
 
 interface Props {
   readonly cluster: ClusterDiagnosis;
@@ -18,14 +18,14 @@ interface Props {
 }
 
 /**
- * Explains a cluster's health from its log files: first how they end, then the `losses`, which say why earlier leaders
- * were lost. Each piece of evidence is a logged event, identified by its number, `observation`.
+ * Explains a cluster's health from its log files, one diagnosis at a time: first the cluster's state at the end of the
+ * files, then why earlier leaders were lost. Each piece of evidence is a logged event, whose number is `observation`.
  */
 export function DiagnosisCard({ cluster, shown }: Props): ReactNode {
   const { ending, losses, omittedLosses, isHealthy } = cluster;
   const { headline, text, evidence, advice, scenario } = shown;
-  const parts = [ending, ...losses];
-  const index = parts.indexOf(shown);
+  const diagnoses = [ending, ...losses];
+  const index = diagnoses.indexOf(shown);
   return (
     <section className={resultStyles.card} data-tone={isHealthy ? 'safe' : 'warning'} aria-label="Diagnosis">
       <div className={resultStyles.banner}>
@@ -39,8 +39,8 @@ export function DiagnosisCard({ cluster, shown }: Props): ReactNode {
           noun="part of the diagnosis"
           start={index}
           pageSize={1}
-          total={parts.length}
-          onChange={(start) => yourRaftActions.showDiagnosis(parts[start]!)}
+          total={diagnoses.length}
+          onChange={(start) => yourRaftActions.showDiagnosis(diagnoses[start]!)}
         />
       </div>
       <div className={findingStyles.body}>
@@ -52,7 +52,7 @@ export function DiagnosisCard({ cluster, shown }: Props): ReactNode {
             </li>
           ))}
         </ul>
-        {index === 0 && losses.length > 0 && <LossList losses={losses} />}
+        {index === 0 && losses.length > 0 && <LeaderLossList losses={losses} />}
         <div className={findingStyles.advice}>
           {advice !== '' && (
             <p>
@@ -73,7 +73,7 @@ export function DiagnosisCard({ cluster, shown }: Props): ReactNode {
   );
 }
 
-function LossList({ losses }: { readonly losses: readonly Diagnosis[] }): ReactNode {
+function LeaderLossList({ losses }: { readonly losses: readonly Diagnosis[] }): ReactNode {
   function show(loss: Diagnosis, button: HTMLElement): void {
     // The list disappears, so the focus moves to the pager, which leads to the other causes.
     button.closest('section')!.querySelector('button')!.focus();
@@ -83,7 +83,7 @@ function LossList({ losses }: { readonly losses: readonly Diagnosis[] }): ReactN
     <div className={styles.losses}>
       <b>Earlier:</b>
       <ul>
-        {losses.slice(0, MAX_LISTED_LOSSES).map((loss, i) => (
+        {losses.slice(0, MAX_LISTED_LEADER_LOSSES).map((loss, i) => (
           <li key={i}>
             <button
               type="button"
@@ -94,8 +94,8 @@ function LossList({ losses }: { readonly losses: readonly Diagnosis[] }): ReactN
             </button>
           </li>
         ))}
-        {losses.length > MAX_LISTED_LOSSES && (
-          <li>and {countLabel(losses.length - MAX_LISTED_LOSSES, 'more cause')}</li>
+        {losses.length > MAX_LISTED_LEADER_LOSSES && (
+          <li>and {countLabel(losses.length - MAX_LISTED_LEADER_LOSSES, 'more cause')}</li>
         )}
       </ul>
     </div>

@@ -45,16 +45,17 @@ export interface PlacedMark extends Point, Span {
   readonly mark: EventMark;
 }
 
+/** A small badge with a term's number. */
 type TermBullet = Point & Span & { readonly term: number };
 
 export interface PlotLayout extends PlotFrame {
   /** Null until the worker has replied. */
   readonly timeline: RunTimeline | null;
   readonly ticks: readonly (Span & { readonly x: number; readonly label: string })[];
-  /** Every mark has a tick on its row, but only the most important of those that overlap has a symbol. */
+  /** Every mark is drawn as a short line on its row. Where marks overlap, only the most important one has a symbol. */
   readonly marks: readonly PlacedMark[];
   readonly symbols: readonly PlacedMark[];
-  /** The numbers of the terms whose own symbol is hidden, out of view or too small for a number. */
+  /** For the terms whose number no symbol shows, because the symbol is hidden, out of view or too small. */
   readonly termBullets: readonly TermBullet[];
   readonly labels: readonly (LabelPosition & { readonly text: string; readonly isCited: boolean })[];
   /** The lines that the finding quotes. */
@@ -66,13 +67,14 @@ export interface PlotLayout extends PlotFrame {
 const MAX_LABELS = 60;
 const MAX_LABEL_LENGTH = 32;
 const LABEL_HEIGHT = 20;
-const LABEL_CLEARANCE = 45;
+const IS_FLAG_BOLD = true;
+const MIN_DISTANCE_FROM_LABEL_END_TO_SYMBOL = 45;
 /** Symbols may overlap by this much on each side, because their numbers stay legible. */
 const SYMBOL_OVERLAP = 2;
 /** A message that doesn't arrive ends this far to the right of its start. */
 const UNDELIVERED_WIDTH = 12;
 const ARROW_HIT_DISTANCE = 6;
-const HIT_RADIUS = 12;
+const SYMBOL_HIT_RADIUS = 12;
 const NETWORK_MARK_Y = 7;
 
 export const rowY = (row: number, rowHeight: number): number => (row + 0.5) * rowHeight;
@@ -112,7 +114,7 @@ export function layOutPlot(timeline: RunTimeline | null, frame: PlotFrame): Plot
     const placed = marks.find(({ mark, x }) => mark.observation === observation && x >= 0 && x <= width);
     const text = runText.flag(line);
     return placed
-      ? [{ x: placed.x, y: placed.y, observation, text, width: textWidth(text, LABEL_FONT_SIZE, true) + 12 }]
+      ? [{ x: placed.x, y: placed.y, observation, text, width: textWidth(text, LABEL_FONT_SIZE, IS_FLAG_BOLD) + 12 }]
       : [];
   });
   const partitionBands = (timeline?.partitions ?? []).flatMap(({ from, to, sides }) =>
@@ -188,9 +190,9 @@ function placeLabels(
   { scale, width, finding }: PlotFrame,
 ): PlotLayout['labels'] {
   const cited = new Set(citedObservations(finding));
-  const hasArrows = timeline?.messages?.length !== 0;
-  // Arrows already show where the votes go, and would cross the labels.
-  const labeled = marks.filter(({ mark }) => mark.label !== '' && (!hasArrows || cited.has(mark.observation)));
+  const hasMessages = timeline?.messages?.length !== 0;
+  // Only votes have labels, such as "votes for S1". Message arrows show the same, and would cross the labels.
+  const labeled = marks.filter(({ mark }) => mark.label !== '' && (!hasMessages || cited.has(mark.observation)));
   const occupiedBoxes = symbols.map(({ left, right, x, y }): Box => {
     const halfHeight = Math.min(MARK_RADIUS, x - left);
     return { left, right, top: y - halfHeight, bottom: y + halfHeight };
@@ -198,8 +200,8 @@ function placeLabels(
   return labeled.slice(0, MAX_LABELS).flatMap(({ mark, x, y, right }) => {
     const text = elide(mark.label, MAX_LABEL_LENGTH);
     const isCited = cited.has(mark.observation);
-    // Only a label that the finding needs may cover a leader's bar.
-    const lifelines = (isCited ? [] : (timeline?.rows[mark.row] ?? []))
+    // A row shows its server's time as leader as a bar. Only the label of a cited event may cover that bar.
+    const leaderBars = (isCited ? [] : (timeline?.rows[mark.row] ?? []))
       .filter(({ role, status }) => role === 'leader' && status === 'up')
       .map(({ from, to }): Box => ({ left: scale.xOf(from), right: scale.xOf(to), top: y - MARK_RADIUS, bottom: y }));
     const request = { at: { x, y }, text, shapeRadius: right - x + 1, slope: 0, verticalClearance: 1 } as const;
@@ -208,13 +210,15 @@ function placeLabels(
     const [position] = placeDiagramLabels([request], {
       fontSize: LABEL_FONT_SIZE,
       occupiedBoxes,
-      lifelines,
+      lifelines: leaderBars,
       frame,
     });
     if (!position) return [];
     // A label that ends next to another symbol could be read as belonging to that one.
     const farEnd = position.x + (position.anchor === 'end' ? -1 : 1) * textWidth(text, LABEL_FONT_SIZE);
-    const isAmbiguous = symbols.some((symbol) => symbol.y === y && Math.abs(symbol.x - farEnd) < LABEL_CLEARANCE);
+    const isAmbiguous = symbols.some(
+      (symbol) => symbol.y === y && Math.abs(symbol.x - farEnd) < MIN_DISTANCE_FROM_LABEL_END_TO_SYMBOL,
+    );
     return isCited || !isAmbiguous ? [{ ...position, text, isCited }] : [];
   });
 }
@@ -228,7 +232,7 @@ function placeArrow(
   const a = { x: scale.xOf(sentAt), y: rowY(message.fromRow, rowHeight) };
   const x = receivedAt === null ? a.x + UNDELIVERED_WIDTH : scale.xOf(receivedAt);
   const toY = rowY(message.toRow, rowHeight);
-  // A message whose fate is unknown ends partway too, but without the cross.
+  // A message whose fate is unknown ends partway like a lost one, but without the cross that marks a loss.
   const y =
     end === 'arrived'
       ? toY
@@ -236,9 +240,10 @@ function placeArrow(
   return { message, a, b: { x, y }, lineStyle: end === 'arrived' || end === 'inFlight' ? strokeStyleOf(kind) : 'lost' };
 }
 
+/** What the pointer is on. */
 export interface PlotTarget {
   readonly observation: number;
-  /** Set if the point is on one of an RPC's arrows. */
+  /** The RPC's id, if the point is on one of its arrows. */
   readonly rpc?: number;
 }
 
@@ -256,8 +261,9 @@ export function targetAt({ flags, symbols, marks, arrows, rowHeight }: PlotLayou
   }
   return (
     flag ??
-    nearest(symbols.filter((symbol) => distance(symbol, point) <= Math.min(HIT_RADIUS, symbol.right - symbol.x + 4)))
-      ?.mark ??
+    nearest(
+      symbols.filter((symbol) => distance(symbol, point) <= Math.min(SYMBOL_HIT_RADIUS, symbol.right - symbol.x + 4)),
+    )?.mark ??
     nearest(marksWithin(ARROW_HIT_DISTANCE))?.mark ??
     arrowTarget() ??
     (nearest(marksWithin(rowHeight / 2)) ?? nearest(marks))?.mark ??
