@@ -17,6 +17,8 @@ import { modelFromWorld } from './model.ts';
 import { replaySteps } from './replay/replay.ts';
 import type { ModelCheckBounds, ModelCheckProblem } from './types.ts';
 
+const SEED = 1;
+
 const SCRIPT_BOUNDS: ModelCheckBounds = {
   ...ELECTIONS_ONLY,
   term: Infinity,
@@ -30,7 +32,7 @@ const SCRIPT_BOUNDS: ModelCheckBounds = {
 export function buildRun(start: InitialCluster, script: readonly ScriptedStep[] = []): Run {
   const { maxEntries, snapshotParts, ...raftOptions } = initialOptions(start);
   const { servers, disabledRules, logs } = start;
-  const defaults = defaultRun(1, servers);
+  const defaults = defaultRun(SEED, servers);
   const initialServers = createInitialCluster(start).servers.map(
     ({ id, persistent: { currentTerm, votedFor, log } }) => {
       return { id, currentTerm, votedFor, log: log.entries.map(({ term }) => term) };
@@ -46,7 +48,7 @@ export function buildRun(start: InitialCluster, script: readonly ScriptedStep[] 
   const initialRun: Run = { ...defaults, clock: 'manual', options, ...(logs && { initial: initialServers }) };
   if (script.length === 0) return initialRun;
   // Follow the script in the model, starting from the world in which all servers have booted, and then replay it in the
-  // simulator. `observesDeliveries` keeps obsolete messages in flight.
+  // simulator. `observesDeliveries` keeps the model from discarding messages whose delivery would change nothing.
   const preparedWorld = prepareWorld(worldAfterLastCommand(initialRun));
   const space = new StateSpace(
     modelFromWorld(preparedWorld.world, SCRIPT_BOUNDS, {

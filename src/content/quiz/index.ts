@@ -16,6 +16,7 @@ import { sessions } from './sessions.ts';
 import { snapshots } from './snapshots.ts';
 import { systemModel } from './system-model.ts';
 
+/** Moves each variant's correct answer to a position that its text determines, so that the order gives no hint. */
 function arrangeQuizOptions(item: QuizItem): QuizItem {
   const [first, second, ...others] = item.variants;
   return { ...item, variants: [arrangeOptions(first), arrangeOptions(second), ...others.map(arrangeOptions)] };

@@ -1,5 +1,5 @@
 /** Quiz items about snapshots and log compaction. */
-import snapshotOfAPrefix from './runs/snapshot-of-a-prefix.json?raw';
+import snapshotOfAPrefixScenario from './runs/snapshot-of-a-prefix.json?raw';
 import type { QuizItem } from './types.ts';
 
 export const snapshots: readonly QuizItem[] = [
@@ -104,7 +104,7 @@ export const snapshots: readonly QuizItem[] = [
   },
   {
     id: 'q30',
-    proof: { run: { text: snapshotOfAPrefix }, marker: 'kept' },
+    proof: { run: { text: snapshotOfAPrefixScenario }, marker: 'kept' },
     variants: [
       {
         text: 'A follower has entries 1 through 20, which match the leader’s log. The follower’s acknowledgment is delayed, so the leader sends it a snapshot that covers entries 1 through 15. What does the follower do with entries 16 through 20?',

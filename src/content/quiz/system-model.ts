@@ -1,13 +1,13 @@
 /** Quiz items about what Raft assumes of servers, state machines and timing (§2, §5.6). */
 import slowNetworkTimeoutsScenario from './runs/slow-network-timeouts.json?raw';
-import sameCommands from './runs/same-commands.json?raw';
-import threeOfSevenDown from './runs/three-of-seven-down.json?raw';
+import sameCommandsScenario from './runs/same-commands.json?raw';
+import threeOfSevenDownScenario from './runs/three-of-seven-down.json?raw';
 import type { QuizItem } from './types.ts';
 
 export const systemModel: readonly QuizItem[] = [
   {
     id: 'q41',
-    proof: { run: { text: threeOfSevenDown }, marker: 'committed' },
+    proof: { run: { text: threeOfSevenDownScenario }, marker: 'committed' },
     modelCheckerClaims: ['majority-stays-available', 'commits-with-a-majority'],
     variants: [
       {
@@ -124,7 +124,7 @@ export const systemModel: readonly QuizItem[] = [
   },
   {
     id: 'q43',
-    proof: { run: { text: sameCommands }, marker: 'applied' },
+    proof: { run: { text: sameCommandsScenario }, marker: 'applied' },
     modelCheckerClaims: ['committed-entries-never-conflict'],
     variants: [
       {

@@ -25,7 +25,7 @@ export const PLAN_LIMITS = {
   answerCount: 5,
   answer: STORY_LIMITS.answer,
   explanation: STORY_LIMITS.explanation,
-  /** The characters in the plan's file. */
+  /** The number of characters in the plan's file. */
   size: 1_000_000,
 } as const;
 
@@ -40,7 +40,7 @@ export const TOO_LARGE = `A plan can have at most ${PLAN_LIMITS.size} characters
 const requiredText = (label: string, length: number) =>
   v.pipe(multilineTextSchema(label, length), v.regex(/\S/, `${label} must not be empty.`));
 
-/** Any characters are allowed, because the text is a name or has its own reader. */
+/** Any characters are allowed, because the text is a name, or a link or scenario that is parsed separately. */
 const rawText = (label: string, length: number) =>
   v.pipe(textSchema(label), v.maxLength(length, `${label} can have at most ${length} characters.`));
 

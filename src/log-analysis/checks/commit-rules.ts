@@ -63,10 +63,11 @@ export function checkCommitOnlyCurrentTerm(context: CheckContext): void {
   const { run, leaders, nameOf, cite, report } = context;
   forEachCommitIndexChange(context, (before, after, beforePosition, position) => {
     const { server, term = 0, commitIndex = 0, log } = after;
-    // A follower learns commitIndex from its leader, but a candidate or a leader can advance it only by counting.
+    // A follower learns commitIndex from its leader, but a candidate or a leader can advance it only by counting replicas.
     if (log === undefined || commitIndex < before.commitIndex! || !isSameLeadership(before, after)) return;
     if ((termIn(log, commitIndex) ?? term) >= term) return;
-    // A cluster of one server may safely skip the rule. That server wins every election, unlike one whose peers' lines are missing.
+    // A cluster of one server may safely skip the rule. The log may also just lack the other servers' lines, so
+    // assume a single server only if it also led the previous term.
     if (run.servers.length === 1 && leaders.find(term - 1, server) !== undefined) return;
     const entry = entryPhrase(log, commitIndex);
     report({

@@ -33,19 +33,23 @@ const linesWhile =
     return following.slice(0, end < 0 ? undefined : end);
   };
 
-const FRAME_POSITION = /^\s+(\S.*\.go:\d+)(?: \+0x\w+.*)?$/;
+const FRAME_FILE_AND_LINE = /^\s+(\S.*\.go:\d+)(?: \+0x\w+.*)?$/;
 const LIBRARY_FUNCTION = /^\s*(?:panic\(|(?:runtime|testing|sync|internal|reflect|log|fmt|encoding|time|math)[./])/;
 
-/** Returns the position of the innermost frame of a Go stack trace that is not in the standard library. */
-function findOwnFrame(trace: readonly string[]): string[] {
-  const frame = trace.find((text, i) => i > 0 && FRAME_POSITION.test(text) && !LIBRARY_FUNCTION.test(trace[i - 1]!));
-  return frame === undefined ? [] : [FRAME_POSITION.exec(frame)![1]!];
+/** Returns the file and line of the innermost frame of a Go stack trace that is not in the standard library. */
+function findUserCodeFrame(trace: readonly string[]): string[] {
+  const frame = trace.find(
+    (text, i) => i > 0 && FRAME_FILE_AND_LINE.test(text) && !LIBRARY_FUNCTION.test(trace[i - 1]!),
+  );
+  return frame === undefined ? [] : [FRAME_FILE_AND_LINE.exec(frame)![1]!];
 }
 
 const findRacingAccesses = (report: readonly string[]): string[] =>
   report
     .flatMap((text, i) =>
-      /^(?:Previous )?(?:atomic )?(?:read|write) at /i.test(text) ? [[text, ...findOwnFrame(report.slice(i))]] : [],
+      /^(?:Previous )?(?:atomic )?(?:read|write) at /i.test(text)
+        ? [[text, ...findUserCodeFrame(report.slice(i))]]
+        : [],
     )
     .slice(0, 2)
     .flat();
@@ -54,7 +58,7 @@ const findRacingAccesses = (report: readonly string[]): string[] =>
 const FORMATS: readonly MessageFormat[] = [
   // Go, and the testers of MIT's course 6.5840
   { start: /^panic: test timed out/, kind: 'fatal', continuation: noLines },
-  { start: /^(?:panic|fatal error): /, kind: 'fatal', continuation: findOwnFrame },
+  { start: /^(?:panic|fatal error): /, kind: 'fatal', continuation: findUserCodeFrame },
   { start: /^Fatal: /, kind: 'fatal', continuation: linesWhile(/^\s+\S.*\.go:\d+$/) },
   { start: /^[\d/:. ]*(apply error: .*)/, kind: 'fatal', continuation: noLines },
   { start: /^WARNING: DATA RACE/, kind: 'race', continuation: findRacingAccesses },
@@ -76,7 +80,7 @@ const mayStartMessage = (text: string): boolean =>
   text.includes('apply error') ||
   text.endsWith(': Failure');
 
-const RANKS: Readonly<Record<MessageFormat['kind'], number>> = {
+const PRIORITY_BY_KIND: Readonly<Record<MessageFormat['kind'], number>> = {
   fatal: 4,
   logged: 3,
   race: 2,
@@ -106,7 +110,7 @@ export const messageFromLastOutput = (text: string, line: number): FailureMessag
 /** Whether `later` explains a failure better than the best message so far. */
 export const supersedes = (later: FailureMessage, best: FailureMessage | null): boolean =>
   best === null ||
-  RANKS[later.format.kind] > RANKS[best.format.kind] ||
+  PRIORITY_BY_KIND[later.format.kind] > PRIORITY_BY_KIND[best.format.kind] ||
   (later.format.kind === best.format.kind && (best.format.kind === 'logged' || best.format.kind === 'exception'));
 
 export const linesOfMessage = ({ format, firstLine, following }: FailureMessage): string[] =>

@@ -9,7 +9,7 @@ export interface TestMarker {
    * - `heading` comes before one or more tests, and is printed by the user's own code.
    * - `replay` comes before a test's captured output, which the runner prints after the test.
    * - `pause` and `resume` switch between Go tests that run in parallel.
-   * - `verdict` says nothing about where the test's output ends.
+   * - `verdict` gives a test's result, but says nothing about where the test's output ends.
    * - `exit` is how a process ended, and `packageEnd` is Go's last line about it.
    */
   readonly kind:
@@ -23,13 +23,13 @@ export interface TestMarker {
     | 'verdict'
     | 'exit'
     | 'packageEnd';
-  /** A verdict without a name applies only to a test that the same runner has announced. */
+  /** `lab` is MIT's 6.5840 tester. A verdict without a name applies only to a test that the same runner announced. */
   readonly runner: 'go' | 'lab' | 'other';
   readonly name: string | null;
   readonly verdict: MarkerVerdict | null;
 }
 
-type Pattern = readonly [TestMarker['kind'], RegExp, MarkerVerdict?];
+type Pattern = readonly [kind: TestMarker['kind'], pattern: RegExp, defaultVerdict?: MarkerVerdict];
 
 /** The first pattern that matches counts. */
 const PATTERNS: Readonly<Record<TestMarker['runner'], readonly Pattern[]>> = {
@@ -88,7 +88,7 @@ const MAX_MARKER_LENGTH = 300;
 let lastLine = '';
 let lastMarker: TestMarker | null = null;
 
-/** The readers of state lines and of test output both ask about each line, so the last answer is remembered. */
+/** Several parsers call this for the same line in a row, so the last result is cached. */
 export function findTestMarker(line: string): TestMarker | null {
   if (line !== lastLine) lastMarker = matchMarker(line);
   lastLine = line;

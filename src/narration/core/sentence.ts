@@ -52,11 +52,11 @@ export interface SentenceContext {
   readonly rejectionReasonFor: (rejection: Pick<DescribedReport, 'rule' | 'facts'>, sender: ServerId) => RichText;
 }
 
-/** One function for each kind of outcome; `me` is the server at which it happened. Headlines are in the present tense. */
+/** One function for each kind of outcome; `server` is where it happened. Headlines are in the present tense. */
 export type SentenceWriters = {
   readonly [What in EventOutcome['what']]: (
     outcome: EventOutcome & { readonly what: What },
-    me: ServerId,
+    server: ServerId,
     context: SentenceContext,
   ) => Sentence;
 };

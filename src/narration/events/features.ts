@@ -1,4 +1,7 @@
-/** Collects the text of all protocol features. */
+/**
+ * Collects the text of all protocol features: a sentence for each outcome (one thing that a server or client did in an
+ * event), and the explanations of the rules.
+ */
 import { CHECK_QUORUM_RULE_TEXT, CHECK_QUORUM_SENTENCES } from '../availability/check-quorum.ts';
 import { STICKINESS_RULE_TEXT, STICKINESS_SENTENCES } from '../availability/leader-stickiness.ts';
 import { PREVOTE_RULE_TEXT, PREVOTE_SENTENCES } from '../availability/prevote.ts';

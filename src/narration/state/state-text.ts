@@ -52,7 +52,7 @@ function votesNeeded({ agreedCount, needed, group }: VoteCount, noun: 'vote' | '
 }
 
 type PendingReads = NonNullable<ServerView['pendingReads']>;
-function readsWait({ count, waitsFor, readIndex }: PendingReads): string {
+function pendingReadsText({ count, waitsFor, readIndex }: PendingReads): string {
   const waitDescriptions = {
     commit: 'an entry from the leader’s term to be committed',
     round: 'heartbeat replies from a majority',
@@ -61,8 +61,8 @@ function readsWait({ count, waitsFor, readIndex }: PendingReads): string {
   };
   return `${count === 1 ? 'a read' : `the first of ${count} pending reads`} is waiting for ${waitDescriptions[waitsFor]}`;
 }
-const readsWaitAt = (id: ServerId, reads: PendingReads): RichText =>
-  richText`At ${serverRef(id)}, ${readsWait(reads)}.`;
+const pendingReadsTextAt = (id: ServerId, reads: PendingReads): RichText =>
+  richText`At ${serverRef(id)}, ${pendingReadsText(reads)}.`;
 
 /**
  * Returns the noun for what a quorum is counted among: "servers", "voters", or "voters in C_old" during joint
@@ -239,12 +239,13 @@ export const STATE_TEXT = {
     richText`${stillLeaderText(id, term)}${stepsDownForHigherTerm ? ', because it hasn’t seen a higher term yet' : ''}.`,
   isolatedCandidate: (id: ServerId, isPreVote: boolean): RichText =>
     richText`${serverRef(id)} is ${isPreVote ? 'requesting pre-votes' : 'a candidate'}, but it can’t exchange messages with a majority.`,
+  /** A stalled server is paused, but its clock keeps running. */
   leaderPaused: (id: ServerId, term: Term, isStalled = false): RichText =>
     richText`${serverRef(id)}, the leader of term ${termRef(term)}, is ${isStalled ? 'stalled' : 'paused'}`,
-  readsWait: readsWaitAt,
+  readsWait: pendingReadsTextAt,
   /** For a leader that has been replaced. */
   oldLeaderWithReads: (id: ServerId, term: Term, reads: PendingReads): RichText =>
-    richText`${stillLeaderText(id, term)}. ${readsWaitAt(id, reads)}`,
+    richText`${stillLeaderText(id, term)}. ${pendingReadsTextAt(id, reads)}`,
   oldLeaderWithLease: (id: ServerId, term: Term): RichText =>
     richText`${stillLeaderText(id, term)}, and according to its own clock its lease is still valid.`,
   noEntries: richText`All logs are empty.`,
@@ -330,7 +331,7 @@ export const STATE_TEXT = {
   nameParts: {
     role: { follower: 'follower', preCandidate: 'pre-candidate', candidate: 'candidate', leader: 'leader' },
     status: { up: '', down: 'down', paused: 'paused', stalled: 'stalled' },
-    reads: readsWait,
+    reads: pendingReadsText,
     clockRate: (percent: number): string => `clock speed ${percent}%`,
     clientRequestKind: { read: 'Client read', session: 'Session request' },
     term: (term: Term): string => `term ${term}`,
@@ -356,7 +357,9 @@ export const STATE_TEXT = {
         : kind === 'appendEntriesSuccess'
           ? `matchIndex ${count}`
           : '',
-    arrives: (span: Micros): string => (span === 0 ? 'due to arrive now' : `arrives in ${spokenSpan(span)}`),
+    arrives: (duration: Micros): string =>
+      duration === 0 ? 'due to arrive now' : `arrives in ${spokenDuration(duration)}`,
+    /** For a message that stays in the network until the user releases it. */
     held: 'held',
     willBeLost: 'will be lost',
   },
@@ -366,8 +369,8 @@ export const STATE_TEXT = {
 
 export type StateMessages = typeof STATE_TEXT;
 
-function spokenSpan(span: Micros): string {
-  const [value, unit] = formatDuration(span).split(' ');
+function spokenDuration(duration: Micros): string {
+  const [value, unit] = formatDuration(duration).split(' ');
   const name = unit === 'ms' ? 'millisecond' : 'second';
   return `${value} ${value === '1' ? name : `${name}s`}`;
 }

@@ -27,9 +27,9 @@ import {
 } from './types.ts';
 
 export const DURABILITY_RULES = {
-  /** Rules PS-1, RV-4: a message that contains currentTerm or a vote waits until they are on disk. */
+  /** A message that contains currentTerm (rule PS-1) or a vote (rule RV-4) waits until they are on disk. */
   pendingTermWrite: (writes: Writes): WriteId => (isTermDurable(writes) ? NO_WRITE : writes.term),
-  /** PS-3: an acknowledgment of log entries waits until the log is on disk. */
+  /** An acknowledgment of log entries waits until the log is on disk (rule PS-3). */
   pendingLogWrite: (writes: Writes): WriteId => (isLogDurable(writes) ? NO_WRITE : writes.log),
 };
 
@@ -37,7 +37,7 @@ const reportWaitsForTerm = reporterOf('PS-1');
 const reportWaitsForVote = reporterOf('RV-4');
 const reportWaitsForLog = reporterOf('PS-3');
 
-/** Changes currentTerm or votedFor, and issues a disk write (PS-1, PS-2). */
+/** Changes currentTerm or votedFor, and issues a disk write, because both are persistent (rules PS-1, PS-2). */
 export function changeTermAndVote(context: StepContext, currentTerm: Term, votedFor: ServerId): void {
   const { persistent, volatile } = context.server;
   const issued = issueWrite(context);
@@ -45,7 +45,7 @@ export function changeTermAndVote(context: StepContext, currentTerm: Term, voted
   changePersistent(context, createPersistentState(currentTerm, votedFor, persistent.log), writes);
 }
 
-/** Changes the log, and issues a disk write (PS-3). */
+/** Changes the log, and issues a disk write, because the log is persistent (rule PS-3). */
 export function changeLog(context: StepContext, log: Log): void {
   const { persistent, volatile } = context.server;
   const issued = issueWrite(context);
@@ -76,21 +76,21 @@ export function finishStep(context: StepContext): Step {
   return context;
 }
 
-/** PS-1: sends a message that contains currentTerm once that term is on disk. */
+/** Sends a message that contains currentTerm once that term is on disk (rule PS-1). */
 export function sendAfterTermWrite(context: StepContext, to: ServerId, message: Message): void {
   const termWrite = activeRules(DURABILITY_RULES, context.options).pendingTermWrite(context.server.volatile.writes);
   if (termWrite !== NO_WRITE) reportWaitsForTerm(context);
   emitEffect(context, { type: 'send', to, message, after: termWrite });
 }
 
-/** RV-4: sends a granted vote once votedFor is on disk. The same write contains currentTerm. */
+/** Sends a granted vote once votedFor is on disk (rule RV-4). The same write contains currentTerm. */
 export function sendAfterVoteWrite(context: StepContext, to: ServerId, message: Message): void {
   const voteWrite = activeRules(DURABILITY_RULES, context.options).pendingTermWrite(context.server.volatile.writes);
   if (voteWrite !== NO_WRITE) reportWaitsForVote(context);
   emitEffect(context, { type: 'send', to, message, after: voteWrite });
 }
 
-/** PS-3: sends an acknowledgment once both the log and currentTerm are on disk. */
+/** Sends an acknowledgment once both the log and currentTerm are on disk (rule PS-3). */
 export function sendAfterLogWrite(context: StepContext, to: ServerId, message: Message): void {
   const rules = activeRules(DURABILITY_RULES, context.options);
   const { writes } = context.server.volatile;

@@ -26,6 +26,7 @@ export function becomeLeader(context: StepContext): void {
   const { currentTerm, log } = server.persistent;
   const lastLogIndex = lastIndex(log);
   report.becameLeader(context);
+  // With CheckQuorum, a leader uses its election timer to check that it still hears from a majority.
   emitEffect(context, options.checkQuorum === true ? SET_ELECTION_TIMER : CLEAR_ELECTION_TIMER);
   if (options.noop) {
     report.noopAppended(context);
@@ -39,7 +40,8 @@ export function becomeLeader(context: StepContext): void {
   // a resend of entries that are still in flight.
   const sentIndex = perServerArray(members, NO_INDEX);
   // The leader counts toward a majority through its own slot of matchIndex, which says how much of its log is on disk.
-  // The old entries are normally on disk, because RequestVote waited for a later write and writes complete in order.
+  // The entries from before the election are normally on disk: RequestVote waited for the write of the new term, which
+  // was issued after theirs, and writes complete in order.
   const durableIndex = isLogDurable(server.volatile.writes) ? lastLogIndex : NO_INDEX;
   matchIndex[id] = activeRules(COMMIT_RULES, options).ownMatchIndex(
     durableIndex,

@@ -16,7 +16,7 @@ export const transcript = (history: readonly ClusterEvent[], names: readonly str
     const name = names[server]!;
     switch (input.type) {
       case 'message':
-        return [`${route(names, input.from, server)}${describeMessage(input.message)}   | ${rules}`];
+        return [`${formatRoute(names, input.from, server)}${describeMessage(input.message)}   | ${rules}`];
       case 'timeout':
         return [`${name}: ${input.timer} timeout   | ${rules}`];
       case 'clientRequest':
@@ -40,7 +40,7 @@ export const transcript = (history: readonly ClusterEvent[], names: readonly str
     }
   });
 
-const route = (names: readonly string[], from: ServerId, to: ServerId) => `${names[from]} -> ${names[to]}: `;
+const formatRoute = (names: readonly string[], from: ServerId, to: ServerId) => `${names[from]} -> ${names[to]}: `;
 
 function describeMessage(message: Message): string {
   switch (message.type) {

@@ -10,13 +10,14 @@ import type { CommandHandlers } from './handler.ts';
 import { rejectCommand, rejectIfUnknownServer } from './preconditions.ts';
 import { ANY_SERVER } from '../util/wildcards.ts';
 
+const NO_READ_MODE = null;
+
 export const CLIENT_HANDLERS: CommandHandlers<typeof CLIENT_COMMANDS> = {
   write: {
     check: (world, { target }) => (target === ANY_SERVER ? null : rejectIfUnknownServer(world, target)),
     apply: (world, { op, key, value, target, client = FIRST_CLIENT }) => {
-      // The last argument of `invokeOperation` is the read mode, which is null for a write.
       const command = op === 'set' ? { op, key, value } : { op, key };
-      invokeOperation(world, ensureClient(world, client), command, target, null);
+      invokeOperation(world, ensureClient(world, client), command, target, NO_READ_MODE);
     },
   },
   read: {
@@ -36,6 +37,7 @@ export const CLIENT_HANDLERS: CommandHandlers<typeof CLIENT_COMMANDS> = {
       const disconnectedServers = world.clients.all[client - 1]?.disconnectedServers ?? [];
       if (countDifferences(disconnectedServers, servers) === 0)
         return rejectCommand('clientLinksUnchanged', { client });
+      // Server ids are consecutive, so it is enough to check the highest one.
       return rejectIfUnknownServer(world, Math.max(1, ...servers));
     },
     apply: (world, { client = FIRST_CLIENT, servers }) => {

@@ -14,7 +14,7 @@ import type { ServerLog } from '../starting-logs/validity.ts';
 export type PuzzleLevel = 'easy' | 'medium' | 'hard';
 
 const MIN_DISTINCT_LOGS = 4;
-const MIN_LONGEST_LOG = 4;
+const MIN_LONGEST_LOG_LENGTH = 4;
 
 const isNeverDown = (): boolean => false;
 
@@ -25,13 +25,14 @@ export function levelOf(servers: readonly ServerLog[], downServers: readonly Ser
   const isVaried =
     new Set(logs.map(String)).size >= MIN_DISTINCT_LOGS &&
     new Set(logs.flat()).size > 1 &&
-    longestLength >= MIN_LONGEST_LOG;
+    longestLength >= MIN_LONGEST_LOG_LENGTH;
   if (!isVaried) return null;
 
   const ranges = entrySafetyRanges(servers);
   const lastSafeIndex = ranges.findLast(({ status }) => status === 'safe')?.lastIndex ?? 0;
   const electableLogs = electabilityOf(servers, isNeverDown).winners.map((id) => logs[id - 1]!);
-  // Otherwise, an entry can be lost only after several elections, which the page's analysis doesn't walk through.
+  // The safe entries must be exactly those that all possible winners share. Otherwise, some entry can be lost only
+  // after several elections, which the puzzle's explanation doesn't walk through.
   const isDecidedByNextElection = lastSafeIndex === commonPrefixLength(electableLogs);
   if (!isDecidedByNextElection) return null;
   if (ranges.some(({ isOnMajority, status }) => isOnMajority && status !== 'safe')) return 'hard';
@@ -41,8 +42,8 @@ export function levelOf(servers: readonly ServerLog[], downServers: readonly Ser
   if (logs.every((log) => commonPrefixLength([log, longestLog]) === log.length)) return 'easy';
   const { candidates, winners } = electabilityOf(servers, (id) => downServers.includes(id));
   const isLongest = (id: ServerId) => logs[id - 1]!.length === longestLength;
-  const hasLongestLoser = candidates.some(({ id }) => isLongest(id) && !winners.includes(id));
-  return hasLongestLoser && !winners.every(isLongest) ? 'medium' : null;
+  const hasLongestLogThatCannotWin = candidates.some(({ id }) => isLongest(id) && !winners.includes(id));
+  return hasLongestLogThatCannotWin && !winners.every(isLongest) ? 'medium' : null;
 }
 
 const commonPrefixLength = (logs: readonly (readonly Term[])[]): number =>

@@ -54,11 +54,11 @@ export interface RandomRunOptions {
   readonly servers?: number;
   /** Rules that are off in the run. */
   readonly extraDisabledRules?: readonly DisabledRuleId[];
-  /** The options that are on. By default, each run draws its own and switches them as it goes. */
+  /** The optional Raft features that are on. By default, each run draws its own and switches them as it goes. */
   readonly enabledOptions?: readonly OptionId[];
   /** Set to false to end the run as soon as the faults are healed, which is much faster. */
   readonly checksLiveness?: boolean;
-  /** Called after every step, to inspect the world. */
+  /** Called after every step, to inspect the world (the simulator's whole state). */
   readonly onStep?: (world: World) => void;
 }
 
@@ -82,7 +82,7 @@ export function simulateFaultRun(
       : FAULT_RUN_COMMANDS.filter(({ id }) => id !== 'setOption' && id !== 'setReadMode');
   const changesMembers = oneIn(2, random);
   for (let step = 0; step < steps; step++) {
-    // Wait for up to 1 µs to 0.25 s, with the limit drawn on a logarithmic scale.
+    // Wait for a random time. Its upper limit is itself a random power of two, from 1 µs to about 0.25 s.
     advanceTo(world, world.now + random(1 << random(18)));
     if (changesMembers && oneIn(4, random)) changeMembershipRandomly(world, random);
     else executeRandomStep(world, random, commands);

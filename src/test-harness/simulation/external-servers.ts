@@ -32,6 +32,7 @@ import {
   type ServerId,
   type Step,
   NO_INDEX,
+  NO_WRITE,
 } from '../../raft/core/types.ts';
 import { recordAcknowledgment } from '../../sim/checks/monitor.ts';
 import type { Envelope, SimNode, World } from '../../sim/index.ts';
@@ -49,7 +50,7 @@ import {
   type ServerStep,
 } from './step-checks.ts';
 
-/** The simulator delivers a message of a type that it doesn't know without reading it. */
+/** Carries a message between servers under test. The simulator doesn't know this type, so it delivers it unread. */
 interface WrappedMessage {
   readonly type: 'Wrapped';
   /** The message's number in the recording. */
@@ -70,15 +71,17 @@ const ROLES = {
 
 /** What the harness knows about one server, in addition to its `SimNode`. */
 export interface ExternalServer {
-  /** The state in the last output, in both forms. */
+  /** The state in the last output, converted to the simulator's form. */
   server: Server;
+  /** The log in the last output, as the server reported it. */
   log: LockstepState['log'];
   disk: JsonValue;
   /** Whether the term, the vote or the log has changed since the server last persisted. */
   hasUnsavedChanges: boolean;
   readonly runningTimers: Set<LockstepTimer>;
-  /** The positions of the last step, and of the last step that made a state visible to other servers. */
+  /** The position of the server's last step. */
   lastPosition: number;
+  /** The position of its last step that sent a message or, as leader, advanced commitIndex. */
   lastVisiblePosition: number;
 }
 
@@ -222,7 +225,7 @@ export class ExternalServers {
   /**
    * The contents of a disk are opaque, so `node.durable` holds the state that the server must have on disk instead: its
    * state when it last sent a message. A leader may replicate entries before it persists them (dissertation §10.2.1), so
-   * its own entries are required only when it commits them. The simulator counts replicas in that state.
+   * its own entries are required only when it commits them. The simulator counts replicas in `node.durable`.
    */
   #requireDurability(node: SimNode, { world, position, before, after }: ServerStep, hasSent: boolean): void {
     const { currentTerm, votedFor, log } = after.persistent;
@@ -248,7 +251,7 @@ export class ExternalServers {
   #sendEffects({ send = [] }: LockstepOutput): Effect[] {
     return send.map(({ to, message: content }) => {
       const message: WrappedMessage = { type: 'Wrapped', number: ++this.messageCount, content };
-      return { type: 'send', to, message: message as unknown as Message, after: 0 };
+      return { type: 'send', to, message: message as unknown as Message, after: NO_WRITE };
     });
   }
 
@@ -278,7 +281,7 @@ export class ExternalServers {
       }
       const request = command === null ? undefined : this.#commands.find(command)!.request;
       const isFirstCopy = state.log.findIndex((entry) => entry.command === command) === index - 1;
-      if (isFirstCopy && node.requests.some((open) => open.request === request))
+      if (isFirstCopy && node.requests.some((pending) => pending.request === request))
         effects.push(clientResponse(request!, { status: 'applied', index }));
     }
     return effects;

@@ -22,7 +22,7 @@ export class ErrorBoundary extends Component<Props, { readonly hasError: boolean
     if (!this.props.isApp) return;
     // Only an attempt to save shows whether storage is full.
     actions.saveRun();
-    // If the dialog caused the error, trying again would repeat it.
+    // Close any open dialog. If it caused the error, trying again would repeat the error.
     actions.openDialog('none');
   }
 
@@ -34,7 +34,7 @@ export class ErrorBoundary extends Component<Props, { readonly hasError: boolean
 
 /** The stores outlive the views, so trying again keeps the work that a reload would lose. */
 function CrashScreen({ isApp, onRetry }: { readonly isApp: boolean; readonly onRetry: () => void }): ReactNode {
-  const work = useStore(({ embedded, hasStorageProblem }) =>
+  const saveStatus = useStore(({ embedded, hasStorageProblem }) =>
     !isApp || embedded ? 'none' : hasStorageProblem ? 'unsaved' : 'saved',
   );
   return (
@@ -42,14 +42,14 @@ function CrashScreen({ isApp, onRetry }: { readonly isApp: boolean; readonly onR
       <div role="alert">
         <h1>{appText.crashed}</h1>
       </div>
-      <p>{appText.crashAdvice[work]}</p>
+      <p>{appText.crashAdvice[saveStatus]}</p>
       <div className={styles.crashButtons}>
-        {work !== 'saved' && (
+        {saveStatus !== 'saved' && (
           <Button variant="primary" onClick={onRetry}>
             {appText.tryAgain}
           </Button>
         )}
-        <Button {...(work === 'saved' && { variant: 'primary' })} onClick={() => window.location.reload()}>
+        <Button {...(saveStatus === 'saved' && { variant: 'primary' })} onClick={() => window.location.reload()}>
           {appText.reload}
         </Button>
       </div>

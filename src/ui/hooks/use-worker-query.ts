@@ -2,8 +2,9 @@
 import { useEffect, useState } from 'react';
 import { type State, useStore } from '../store/index.ts';
 
-/** During playback, a result stays on the screen for at least this many milliseconds, so that it can be read. */
-const MIN_DISPLAY_TIME = 1000;
+/** During playback, a result stays on the screen for at least this long, so that it can be read. */
+const MIN_DISPLAY_MS = 1000;
+const NO_TIMER = 0;
 
 /** The query to pass if `fetch` has no parameter. */
 export const NO_ARGUMENTS = {};
@@ -13,6 +14,7 @@ interface CachedResult<Query, T> {
   readonly result: T | null;
 }
 
+/** Returns a string that changes when the user views another event or branch, or the recorded run changes. */
 const positionKeyOf = ({ historyVersion, branch, eventCount, recordedEnd }: State): string =>
   `${historyVersion} ${branch} ${eventCount} ${recordedEnd.events}`;
 
@@ -34,9 +36,9 @@ export function useWorkerQuery<Query, T>(
     let isFetching = false;
     let fetchedPositionKey = '';
     let hasResult = false;
-    let timer = 0;
+    let timer = NO_TIMER;
     const refresh = async () => {
-      timer = 0;
+      timer = NO_TIMER;
       const positionKey = positionKeyOf(useStore.getState());
       if (!isCurrent || isFetching || positionKey === fetchedPositionKey) return;
       isFetching = true;
@@ -52,15 +54,15 @@ export function useWorkerQuery<Query, T>(
     // Only one request runs at a time. Changes in the meantime trigger another request afterward.
     const scheduleRefresh = () => {
       const state = useStore.getState();
-      if (isFetching || timer !== 0 || positionKeyOf(state) === fetchedPositionKey) return;
+      if (isFetching || timer !== NO_TIMER || positionKeyOf(state) === fetchedPositionKey) return;
       // Only a real result gets the minimum display time. An empty result is refreshed immediately.
-      if (state.playing && hasResult) timer = window.setTimeout(() => void refresh(), MIN_DISPLAY_TIME);
+      if (state.playing && hasResult) timer = window.setTimeout(() => void refresh(), MIN_DISPLAY_MS);
       else void refresh();
     };
     const onStateChange = (state: State, previousState: State) => {
-      if (!state.playing && previousState.playing && timer !== 0) {
+      if (!state.playing && previousState.playing && timer !== NO_TIMER) {
         clearTimeout(timer);
-        timer = 0;
+        timer = NO_TIMER;
       }
       scheduleRefresh();
     };

@@ -1,8 +1,8 @@
 /**
- * The API of the worker that reads log files. The analysis stays in the worker, and every reply is bounded. `run` and
- * `history` are positions in the lists of runs and client histories, and an observation, which is what one line of a
- * file says about one server, is given by its position in the run. A finding is a suspected or proven safety violation,
- * and its evidence is the lines that show it.
+ * The API of the worker that reads log files. The analysis stays in the worker, and every reply has a limited size.
+ * `run` and `history` are positions in the lists of runs and client histories, and an observation, which is what one
+ * line of a file says about one server, is given by its position in the run. A finding is a suspected or proven safety
+ * violation, and its evidence is the lines that show it.
  */
 import type { ExcerptQuery, HistoryExcerpt } from '../../formats/history-file/excerpt.ts';
 import type { RegisterValue } from '../../linearizability/types.ts';
@@ -34,7 +34,7 @@ export interface LogViewerApi extends RunQueryApi {
   getHistoryExcerpt(params: { readonly history: number; readonly query: ExcerptQuery }): HistoryExcerpt;
   /** Reads lines from the file again. There are fewer than `count` at the end of the file. */
   getLines(params: LineRange): readonly SourceLine[];
-  /** Maps each line in the range that has an observation in the run to its last one. */
+  /** Maps each line number in the range to that line's last observation in the run, if it has one. */
   findObservations(params: LineRange & { readonly run: number }): ReadonlyMap<number, number>;
 }
 
@@ -62,6 +62,7 @@ export interface LogOverview {
   readonly firstPart: number;
   readonly notes: readonly InputNote[];
   readonly omittedNotes: number;
+  /** The systems whose logs are among the files, but in a format that can't be read. */
   readonly unsupportedSystems: readonly string[];
 }
 
@@ -100,11 +101,13 @@ export interface RunReport extends CheckResults {
   readonly diagnosis: ClusterDiagnosis | null;
   /** A sentence about the state at the end of a test that did not pass. */
   readonly lastState: string | null;
+  /** The ways in which the logged server states contradict the logged RPCs. */
   readonly stateProblems: NonNullable<ObservedRun['stateProblems']>;
-  /** In a recording, the first of the faults that lead to the failure. */
+  /** In a recording of a simulated test, the first few of the `faultCount` faults that led to the failure. */
   readonly faults: readonly string[];
   readonly faultCount: number;
   readonly hasClock: boolean;
+  /** A sentence for each server whose times were shifted, because its clock disagrees with the others. */
   readonly clockNotes: readonly string[];
   readonly leaderChangeCount: number;
   /** The observation of the first leader change, or 0 if there is none. */

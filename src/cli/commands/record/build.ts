@@ -1,6 +1,6 @@
 /**
- * Compiles a student's Go tests with the recorder before they run, so that a compile error isn't taken for a failed
- * test.
+ * Compiles a student's Go tests together with the recorder, the Go package that records what their servers do. This
+ * happens before the tests run, so that a compile error isn't taken for a failed test.
  */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -27,11 +27,14 @@ export function writeOverlay(files: ReadonlyMap<string, string>, tempFolder: str
 async function compile(run: GoTestRun, flags: readonly string[]): Promise<string[] | null> {
   const lines: string[] = [];
   const args = ['-c', '-o', join(run.tempFolder, 'raft.test'), ...flags, ...run.args];
-  const hasPassed = await runGoTest({ ...run, args }, (line) => lines.push(line.replaceAll('\t', '    ')));
-  return hasPassed || run.stopSignal.aborted ? null : lines;
+  const hasCompiled = await runGoTest({ ...run, args }, (line) => lines.push(line.replaceAll('\t', '    ')));
+  return hasCompiled || run.stopSignal.aborted ? null : lines;
 }
 
-/** Throws `UsageError` unless the tests compile. `stateFileName` is the name to show. */
+/**
+ * Throws `UsageError` unless the tests compile. `stateFileName` names the editable file with the state function, the Go
+ * code that reads a server's state from the student's Raft struct.
+ */
 export async function requireBuild(
   run: GoTestRun,
   overlayFlags: readonly string[],

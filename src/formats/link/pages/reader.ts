@@ -11,11 +11,11 @@ const PAGES_BY_PATH = new Map<string, LinkedPage>([
   ...Object.entries(PAGE_PATHS).map(([page, path]) => [path, page as LinkedPage] as const),
   // Earlier releases used this path for the list of lessons.
   ['lessons', 'learn'],
-  // A plan's link that has lost its plan.
+  // A link to a lesson plan that lacks the encoded plan opens the page for instructors.
   ['plan', 'teach'],
 ]);
 
-/** Returns null if `path`, which must be in lowercase, is not a page's path. Throws if a packed value is invalid. */
+/** Returns null if `path`, which must be in lowercase, is not a page's path. Throws on a bad compressed parameter. */
 export async function readPageLink(
   path: string,
   query: readonly string[],

@@ -19,8 +19,9 @@ import { runAction } from './actions.ts';
 import { advanceUntilBooted, createRunState, type ScenarioRunState, type ScenarioRunOptions } from './run-state.ts';
 import { waitForStep } from './waits.ts';
 
-/** In place of a step's index. */
+/** Used in place of a step's index for the expectations that are checked after the last step. */
 const END_OF_SCENARIO = -1;
+const NO_PROBLEM = '';
 
 export interface ScenarioWithHistory {
   readonly result: ScenarioResult;
@@ -38,8 +39,8 @@ export function runScenarioWithHistory(scenario: Scenario, options: ScenarioRunO
   const story: StoryStep[] = [];
   const markers: Record<string, Moment> = {};
   const failures: ScenarioFailure[] = [];
-  const fail = (step: number, problem: string, subpath: ScenarioFailure['path'] = []) => {
-    if (problem === '') return;
+  const reportIfProblem = (step: number, problem: string, subpath: ScenarioFailure['path'] = []) => {
+    if (problem === NO_PROBLEM) return;
     const location = step === END_OF_SCENARIO ? 'At the end' : `Step ${step + 1}`;
     const path = step === END_OF_SCENARIO ? subpath : ['steps', step, ...subpath];
     failures.push({ step, path, problem: `${location}: ${problem}`, event: history.world.events - 1 });
@@ -47,21 +48,22 @@ export function runScenarioWithHistory(scenario: Scenario, options: ScenarioRunO
   const checkExpectations = (step: number, expectations: readonly ScenarioExpectation[]) => {
     for (const { name, value } of expectations) {
       for (const [key, part] of splitByKey(value)) {
-        fail(step, checkExpectation(history, { name, value: part }), ['expect', name, ...key]);
+        reportIfProblem(step, checkExpectation(history, { name, value: part }), ['expect', name, ...key]);
       }
     }
   };
   let previousStepStart: EventId = 0;
   for (const [i, step] of scenario.steps.entries()) {
     previousStepStart = runStep(state, step, previousStepStart, (problem) => {
-      fail(i, problem);
+      reportIfProblem(i, problem);
     });
     if (state.stopReason !== '') {
-      fail(i, state.stopReason);
+      reportIfProblem(i, state.stopReason);
       break;
     }
     if (step.note !== '' || step.question !== null) {
       const { note, label } = step;
+      // A question's `until` is the label of the step that reveals its answer.
       const question =
         label !== '' && step.question?.until === label ? { ...step.question, until: OWN_STEP } : step.question;
       story.push({ index: i, moment: currentMoment(history), note, question, ...slideFieldsOf(step) });
@@ -81,14 +83,14 @@ function runStep(
   state: ScenarioRunState,
   { wait, action }: ScenarioStep,
   previousStepStart: EventId,
-  fail: (problem: string) => void,
+  reportIfProblem: (problem: string) => void,
 ): EventId {
-  fail(waitForStep(state, wait, previousStepStart));
+  reportIfProblem(waitForStep(state, wait, previousStepStart));
   const { world } = state.history;
   const firstEventId = world.events;
   if (action !== null && state.stopReason === '') {
     const problem = runAction(state, action);
-    if (state.stopReason === '') fail(problem);
+    if (state.stopReason === '') reportIfProblem(problem);
   }
   return firstEventId;
 }

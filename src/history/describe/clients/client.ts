@@ -3,6 +3,7 @@
  * (`noValue`), the session's cached response was returned (`repeated`), or the session had expired (`expired`).
  */
 import type { ClientOutcome } from '../client-outcome.ts';
+import { NO_SESSION } from '../../../sim/state/clients.ts';
 import type { SimOperation } from '../../../sim/state/operation.ts';
 import type { ClientResponse } from '../../../sim/state/envelope.ts';
 import { clientCommandText } from '../../../sim/state/command-text.ts';
@@ -56,14 +57,16 @@ function sendOutcome({ kind, at, waitStartedAt: timerSetAt }: SimEvent, operatio
   const command = clientCommandText(operation.command);
   if (clientPhase === 'waitingForSession') return { what: 'clientQueues', client, command };
   if (isRegistering) return { what: 'clientRegisters', client, to, command };
-  // A write without a session (`clientId` 0) has no sequence number, so its retry may be applied twice.
+  // A write without a session has no sequence number, so its retry may be applied twice.
   if (clientPhase === 'retrying' && operation.retries > 0) {
-    const requestKind = readMode !== null ? 'read' : clientId === 0 ? 'writeWithoutSession' : 'writeWithSession';
+    const requestKind =
+      readMode !== null ? 'read' : clientId === NO_SESSION ? 'writeWithoutSession' : 'writeWithSession';
     return {
       what: 'clientRetries',
       client,
       to,
       command,
+      // An event of the kind `client` is the expiry of the client's timer.
       waited: kind === 'client' ? at - timerSetAt : 0,
       requestKind,
     };

@@ -1,4 +1,4 @@
-/** Helpers shared by the descriptions of all message deliveries. */
+/** Helpers that turn a message delivery into outcomes: the things that its receiver did, such as follow a leader. */
 import type { RuleId } from '../../../raft/catalog/index.ts';
 import type { RuleReport } from '../../../raft/core/reports.ts';
 import type { Options, Server, ServerId } from '../../../raft/core/types.ts';

@@ -33,13 +33,13 @@ export function originOf(history: History, query: ExplanationQuery): SimEvent | 
     case 'entry': {
       const { server, index, term } = query;
       return isCompacted(history, server, index)
-        ? originOfCompacted(history, server, index)
+        ? originOfCompactedEntry(history, server, index)
         : originOfEntry(history, server, index, term);
     }
     // Why a leader can no longer send an entry to its followers.
     case 'unsentEntry':
       return isCompacted(history, query.server, query.index)
-        ? originOfCompacted(history, query.server, query.index)
+        ? originOfCompactedEntry(history, query.server, query.index)
         : null;
     case 'role':
       return originOfRole(history, query.server);
@@ -52,7 +52,7 @@ export function originOf(history: History, query: ExplanationQuery): SimEvent | 
       return originOfLeader(history);
     // What a membership change is waiting for, or how it ended.
     case 'membershipChange':
-      return originOfChange(history);
+      return originOfMembershipChange(history);
     // Why a server does not count toward a majority, or why it uses its configuration.
     case 'voter':
     case 'configuration':
@@ -69,15 +69,15 @@ function originOfEntry(history: History, server: ServerId, index: Index, term: T
   const hasEntry = ({ nodes }: World) => holdsEntry(nodes[server - 1]!.server, index, term);
   let upperBound = world.events;
   if (hasEntry(world)) {
-    const hadAt = (events: number) => hasEntry(worldAt(history, afterEvents(events)));
+    const hadEntryAfter = (events: number) => hasEntry(worldAt(history, afterEvents(events)));
     let lowerBound = roundDownTo(upperBound - 1, segmentSize);
-    for (let step = segmentSize; lowerBound > 0 && hadAt(lowerBound); step *= 2) {
+    for (let step = segmentSize; lowerBound > 0 && hadEntryAfter(lowerBound); step *= 2) {
       upperBound = lowerBound;
       lowerBound = Math.max(0, lowerBound - step);
     }
     while (upperBound - lowerBound > segmentSize) {
       const middle = roundDownTo((upperBound + lowerBound) / 2, segmentSize);
-      if (hadAt(middle)) upperBound = middle;
+      if (hadEntryAfter(middle)) upperBound = middle;
       else lowerBound = middle;
     }
   }
@@ -88,7 +88,7 @@ const isCompacted = ({ world }: History, server: ServerId, index: Index): boolea
   index <= nodeOf(world, server).server.persistent.log.base.index;
 
 /** For a compacted entry, returns the start of the snapshot transfer that replaces it, or otherwise the compaction. */
-function originOfCompacted(history: History, server: ServerId, index: Index): SimEvent | null {
+function originOfCompactedEntry(history: History, server: ServerId, index: Index): SimEvent | null {
   const { world } = history;
   const { volatile } = nodeOf(world, server).server;
   const transfers = volatile.role.name === 'leader' ? snapshotTransfersOf(volatile.role) : [];
@@ -97,11 +97,16 @@ function originOfCompacted(history: History, server: ServerId, index: Index): Si
   );
   const installsSnapshot = (event: SimEvent) => {
     const { body, from } = event.envelope ?? {};
-    const [baseBefore, baseAfter] = [
+    const [snapshotIndexBefore, snapshotIndexAfter] = [
       event.before?.persistent.log.base.index ?? 0,
       event.after?.persistent.log.base.index ?? 0,
     ];
-    return body?.type === 'InstallSnapshotRequest' && from === server && baseBefore < index && baseAfter >= index;
+    return (
+      body?.type === 'InstallSnapshotRequest' &&
+      from === server &&
+      snapshotIndexBefore < index &&
+      snapshotIndexAfter >= index
+    );
   };
   const installation =
     activeTransfer === undefined
@@ -117,7 +122,7 @@ function originOfCompacted(history: History, server: ServerId, index: Index): Si
 const roundDownTo = (events: number, interval: number): number => Math.floor(events / interval) * interval;
 
 /** Returns the last event in which a leader appended a configuration entry or aborted a membership change. */
-function originOfChange(history: History): SimEvent | null {
+function originOfMembershipChange(history: History): SimEvent | null {
   const isChange = ({ firedRules }: SimEvent) =>
     firedRules.some((report) => configurationStepOf(report) !== undefined || report.facts['givenUp'] === 1);
   return lastEventWhere(

@@ -8,12 +8,13 @@ import { hasFullDate } from '../timestamps.ts';
 import { parseCollectionTime, type WrappedText } from './export-fields.ts';
 import { findOwnTime } from './line-clock.ts';
 
+/** A state line is a `RAFT {...}` line in which an implementation prints one server's state. */
 const STATE_LINE = /raft[\]:=]{0,2}[ \t]{0,8}\{/i;
 const STATE_TIME = /\btime(?:stamp)?\\?["']? ?: ?["']?(\d+(?:\.\d+)?)(?![\d:/-])/i;
-/** Each server of a lab can count from its own start. */
+/** Each server of a course lab may measure time from its own start, so state lines are compared per server. */
 const STATE_SERVER = /\b(?:server|id|me|node)\\?["']? ?: ?\\?["']?([\w.:-]+)/i;
 const TERM = /(?: at term | term=)(\d+)/;
-/** The libraries print the second line of each pair right after the first. */
+/** Raft libraries print the second line of each pair right after the first. */
 const CONSECUTIVE_LINES: readonly (readonly [first: RegExp, second: RegExp])[] = [
   [/timeout .*starting election|is starting a new election/i, /entering candidate state|became (?:pre-)?candidate/i],
   [/stepping down|stepped down to|with higher term/, /entering follower state|became follower/i],
@@ -60,7 +61,7 @@ function countSteps(lines: readonly WrappedText[]) {
     equalTimes: 0,
     termDecreases: 0,
     termIncreases: 0,
-    reversedPairs: 0,
+    netReversedLinePairs: 0,
     hasStateLines: false,
   };
   const latestByWriter = new Map<string, LineTimes>();
@@ -70,9 +71,14 @@ function countSteps(lines: readonly WrappedText[]) {
     if (findTestMarker(text) !== null) latestByWriter.clear();
     const isStateLine = STATE_LINE.test(text);
     steps.hasStateLines ||= isStateLine;
-    const ownTime = findOwnTime(line);
-    const ownTimes = ownTime !== null && hasFullDate(ownTime) ? [ownTime, null] : [null, ownTime];
-    const times = [parseCollectionTime(collectionTime), ...ownTimes, isStateLine ? numberIn(text, STATE_TIME) : null];
+    const printedTime = findOwnTime(line);
+    const datedAndUndatedTime =
+      printedTime !== null && hasFullDate(printedTime) ? [printedTime, null] : [null, printedTime];
+    const times = [
+      parseCollectionTime(collectionTime),
+      ...datedAndUndatedTime,
+      isStateLine ? numberIn(text, STATE_TIME) : null,
+    ];
     const current = { times, term: numberIn(text, TERM), text: text.slice(0, MAX_SEARCHED_LENGTH) };
     if (current.term === null && times.every((time) => time === null)) continue;
     const key = `${source} ${stream} ${isStateLine && collectionTime === '' ? STATE_SERVER.exec(text)?.[1] : ''}`;
@@ -82,7 +88,7 @@ function countSteps(lines: readonly WrappedText[]) {
     const timeDifference = compareTimes(previous, current);
     steps[timeDifference < 0 ? 'timeDecreases' : timeDifference > 0 ? 'timeIncreases' : 'equalTimes']++;
     if (timeDifference === 0)
-      steps.reversedPairs +=
+      steps.netReversedLinePairs +=
         Number(areConsecutive(current.text, previous.text)) - Number(areConsecutive(previous.text, current.text));
     if (timeDifference !== 0 || previous.term === null) continue;
     current.term ??= previous.term;
@@ -93,13 +99,20 @@ function countSteps(lines: readonly WrappedText[]) {
 
 /** Terms decide between lines that have the same time or none. */
 export function isNewestFirst(lines: readonly WrappedText[]): boolean {
-  const { timeDecreases, timeIncreases, equalTimes, termDecreases, termIncreases, reversedPairs, hasStateLines } =
-    countSteps(lines);
+  const {
+    timeDecreases,
+    timeIncreases,
+    equalTimes,
+    termDecreases,
+    termIncreases,
+    netReversedLinePairs,
+    hasStateLines,
+  } = countSteps(lines);
   // State lines come from an implementation under test, where a term that falls can be the bug itself.
   if (timeDecreases + timeIncreases === 0)
     return !hasStateLines && termDecreases >= 2 && termDecreases > MIN_DECREASES_PER_INCREASE * termIncreases;
   if (timeDecreases <= MIN_DECREASES_PER_INCREASE * timeIncreases) return false;
-  if (timeDecreases >= CONCLUSIVE_DECREASES || reversedPairs > 0) return true;
+  if (timeDecreases >= CONCLUSIVE_DECREASES || netReversedLinePairs > 0) return true;
   // A few decreases among many equal times can also come from joined excerpts of several servers.
   return (
     termDecreases > termIncreases || (termIncreases === 0 && timeDecreases >= 2 && equalTimes <= 2 * timeDecreases)

@@ -43,7 +43,7 @@ export function readOutputRecord(line: string): OutputRecord | null {
 const textOf = (value: unknown): string => (typeof value === 'string' ? value : '');
 
 export interface OutputJoiner {
-  /** `outer` is what the layers around the record said. */
+  /** `outer` has the metadata, such as the source, from any log collector that wrapped the record. */
   add(record: OutputRecord, outer: WrappedText, line: number): void;
   /** Call this before any other kind of line, and at the end of the file. */
   flush(): void;
@@ -70,7 +70,8 @@ export function createOutputJoiner(onOutput: (output: WrappedText, line: number)
     add({ text, collectionTime, writer, goTest }, outer, line) {
       if (lastWriter !== null && writer !== lastWriter) {
         flush();
-        // Go tests several packages at the same time. A marker keeps their clusters from being read as one.
+        // Go tests several packages at the same time. Emit the line that `go test -v` prints when it switches tests,
+        // so that their Raft clusters aren't read as one.
         if (goTest !== undefined)
           onOutput({ ...outer, text: goTest === '' ? '=== NAME' : `=== RUN   ${goTest}` }, line);
       } else if (goTest && goTest !== lastGoTest && /^ {4}\S+\.go:/.test(text)) {

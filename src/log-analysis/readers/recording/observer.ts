@@ -61,7 +61,7 @@ export class RecordingObserver {
     };
   }
 
-  #addStep({ server, input, output, received: receivedNumber }: RecordedStep, source: Observation): void {
+  #addStep({ server, input, output, received: receivedNumber }: RecordedStep, baseObservation: Observation): void {
     for (const id of input.type === 'start' ? [server, ...input.servers] : [server]) this.#serverIds.add(id);
     const received = receivedNumber === undefined ? null : (this.#messages[receivedNumber - 1] ?? null);
     if (received !== null) {
@@ -72,12 +72,12 @@ export class RecordingObserver {
     const trigger = describeInput(server, input);
     const messagesEvent: ObservedEvent = { type: 'messages', received, sent, ...(trigger !== null && { trigger }) };
     if (output === null) {
-      this.#observations.push({ ...source, event: messagesEvent });
+      this.#observations.push({ ...baseObservation, event: messagesEvent });
       return;
     }
     const { role, term, votedFor, commitIndex, log } = output.state;
     const state = {
-      ...source,
+      ...baseObservation,
       role,
       term,
       votedFor: votedFor === null ? null : String(votedFor),
@@ -87,7 +87,7 @@ export class RecordingObserver {
     const observations: Observation[] = input.type === 'start' ? [{ ...state, event: { type: 'start' } }] : [];
     if (input.type !== 'start' || sent.length > 0) observations.push({ ...state, event: messagesEvent });
     if (input.type === 'timeout' && input.timer === 'election' && role === 'candidate')
-      this.#observations.push({ ...source, event: { type: 'timeout' } });
+      this.#observations.push({ ...baseObservation, event: { type: 'timeout' } });
     this.#observations.push(...observations);
     const unsaved = this.#unsaved.get(server) ?? [];
     unsaved.push(...observations);

@@ -6,7 +6,7 @@ import { type LabeledRow, labelNote, splitLabel } from './label.ts';
 import { normalizeLogText } from './normalization.ts';
 import { contentLines, type TextLine, splitLine } from './rows.ts';
 
-/** The entries before the first index are filled in, so this limit bounds the length of the logs. */
+/** If the index row starts after 1, the earlier entries are filled in, so this limit keeps the logs short. */
 export const MAX_FIRST_INDEX = 200;
 const MAX_CHARACTERS = 10_000;
 
@@ -51,18 +51,19 @@ function readTable(text: string, { firstServer = 1, hasIndexRow = false }: LogTa
   const lines = contentLines(normalizeLogText(text));
   const notes: string[] = [];
   const body = withoutHeadings(lines, notes);
-  const header = body.length > 1 ? readIndexRow(body, hasIndexRow) : null;
-  const logLines = header?.isCertain ? body.slice(1) : body;
-  if (header?.isCertain) notes.push(`Line ${body[0]!.number} is read as the index row.`);
-  requireLabels(lines.slice(0, lines.length - logLines.length), logLines);
+  const indexRow = body.length > 1 ? readIndexRow(body, hasIndexRow) : null;
+  const logLines = indexRow?.isCertain ? body.slice(1) : body;
+  if (indexRow?.isCertain) notes.push(`Line ${body[0]!.number} is read as the index row.`);
+  requireLabelsBelowServerHeading(lines.slice(0, lines.length - logLines.length), logLines);
   const rows = readRows(logLines, lines.length === 1, notes);
   const placedRows = placeRows(rows, firstServer, notes);
-  const couldBeOneLog = lines.length === 1 && rows.length > 1 && splitLine(lines[0]!.text, false).length === 1;
+  const couldBeOneLog =
+    lines.length === 1 && rows.length > 1 && splitLine(lines[0]!.text, /* splitAlways */ false).length === 1;
   return {
     ...placedRows,
-    firstIndex: header?.isCertain ? header.firstIndex : null,
+    firstIndex: indexRow?.isCertain ? indexRow.firstIndex : null,
     notes,
-    ambiguity: couldBeOneLog ? 'singleLog' : header?.isCertain === false ? 'indexRow' : null,
+    ambiguity: couldBeOneLog ? 'singleLog' : indexRow?.isCertain === false ? 'indexRow' : null,
   };
 }
 
@@ -154,7 +155,7 @@ function readRows(lines: readonly TextLine[], isOnlyLine: boolean, notes: string
 }
 
 /** Requires a label on every row below a "Server" heading. A bare leading number could be either a label or a term. */
-function requireLabels(headings: readonly TextLine[], rows: readonly TextLine[]): void {
+function requireLabelsBelowServerHeading(headings: readonly TextLine[], rows: readonly TextLine[]): void {
   const heading = headings.find(({ text }) =>
     /^(?:server|node|replica) ?[\t,;|]/i.test(withoutLeadingSeparators(text)),
   );

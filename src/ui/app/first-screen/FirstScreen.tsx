@@ -9,8 +9,9 @@ import frameStyles from '../frame/Frame.module.css';
 import playgroundStyles from '../frame/PlaygroundFrame.module.css';
 
 /**
- * The parts of the app that need no run, in the places where the app shows them. The build renders this component into
- * index.html, and `reveal.ts` adapts it to the visitor. It never runs in the browser.
+ * What a visitor sees while the app loads: the parts that need no simulation, in the places where the app shows them.
+ * The build renders this component into index.html, so it never runs in the browser. `reveal.ts` adapts the HTML to
+ * the visitor.
  */
 export function FirstScreen() {
   return (

@@ -21,7 +21,7 @@ const NO_TERMS: readonly number[] = [];
 /** The layout while a lesson is open. The lesson's panel and headline replace the normal ones. */
 export function LessonLayout() {
   useLessonKeys();
-  // This layout replaces the previous one, including the element that had the focus.
+  // This layout replaces the previous one, including the element that had the focus, so focus the Play button.
   useEffect(() => {
     if (useStore.getState().openedRunCount > 0 && document.activeElement === document.body) focusPlay();
   }, []);
@@ -32,6 +32,7 @@ export function LessonLayout() {
   const fillsScreen = useStore(
     (state) => state.lesson?.lesson.id !== TOUR_ID && (state.isPictureShown || selectShownSlide(state) === null),
   );
+  // The picture reports which terms it has given colors to, so that the text shows those terms in the same colors.
   const [reservedColorTerms, setReservedColorTerms] = useState(NO_TERMS);
   const withPictureColors = (text: ReactNode) => (
     <ReservedColorTermsContext value={slide === null ? NO_TERMS : reservedColorTerms}>{text}</ReservedColorTermsContext>
@@ -68,7 +69,8 @@ const MAX_ANNOUNCED_EVENTS = 60;
  */
 function OutcomeAnnouncement() {
   const phase = useStore(selectLessonPhase);
-  // Announce the events before asking about them. A correct answer skips that question, so announce them then.
+  // Announce the events before asking about them. A correct prediction skips that question, so in that case
+  // announce them with the explanation.
   const shouldAnnounce = useStore(
     ({ lesson }) => phase === 'askingWhatHappened' || (phase === 'explaining' && skippedFollowUpQuestion(lesson)),
   );

@@ -10,7 +10,7 @@ import styles from './EntryBox.module.css';
 interface EntryBoxProps extends ComponentProps<'span'> {
   readonly look: EntryLook;
   readonly term?: Term | undefined;
-  /** Follows the term. For a snapshot, this is its label. */
+  /** The text shown after the term. For a snapshot, this is its label. */
   readonly command?: string;
   readonly isConfiguration?: boolean;
   /** Adds a cross in a circle. */
@@ -18,7 +18,7 @@ interface EntryBoxProps extends ComponentProps<'span'> {
   /** The size in pixels. If a class changes the size, the shape is stretched. */
   readonly width?: number;
   readonly height?: number;
-  /** Leaves out the term's number, in a legend. */
+  /** Whether the box is a sample in a legend, which leaves out the term's number. */
   readonly isSwatch?: boolean;
 }
 

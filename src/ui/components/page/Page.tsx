@@ -27,14 +27,14 @@ interface Props {
 }
 
 /**
- * The main landmark of any page but the Playground: a flex column that fills the space below the app bar and scrolls.
- * Escape returns to the Playground.
+ * The main landmark of any page but the Playground (the page `run`, which shows the simulation): a flex column that
+ * fills the space below the app bar and scrolls. Escape returns to the Playground.
  */
 export function Page({ title, header, className, onEscape, children }: Props) {
   const main = useRef<HTMLElement>(null);
   useDocumentTitle(title);
   useEscape(onEscape);
-  // Screen readers announce the new page, and the arrow keys scroll it. A child may already have taken the focus.
+  // Focus the page, so that screen readers announce it and the arrow keys scroll it, unless a child has the focus.
   useEffect(() => {
     if (!main.current!.contains(document.activeElement)) main.current!.focus({ preventScroll: true });
   }, []);

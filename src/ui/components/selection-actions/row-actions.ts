@@ -106,16 +106,17 @@ const LINK_COMMANDS = [
 function linkRow(from: number, to: number, context: ActionContext): RowAction[] {
   const offered = linkActions(from, to, context);
   return LINK_COMMANDS.map(([id, label, Icon, whyNotOffered]) => {
-    // A command for one direction is offered once for each direction that works.
+    // A command that affects one direction of the link is offered once for each direction that works, and the user
+    // chooses between them.
     const choices = offered.filter((action) => action.id.startsWith(`${id} `));
-    const choice = { kind: 'choice', title: actionText.chooseDirection, choices } as const;
+    const directionPrompt = { kind: 'choice', title: actionText.chooseDirection, choices } as const;
     return {
       id,
       label,
       Icon,
       help: COMMAND_HELP[id],
       disabledReason: choices.length === 0 ? whyNotOffered : '',
-      effect: choices[0]?.effect.kind === 'commands' ? choices[0].effect : choice,
+      effect: choices[0]?.effect.kind === 'commands' ? choices[0].effect : directionPrompt,
     };
   });
 }
@@ -125,7 +126,7 @@ function entryRow(
   state: ServerState,
   context: ActionContext,
 ): RowAction[] {
-  const canBeLost = {
+  const checkEntryLossAction = {
     id: 'canBeLost',
     label: actionText.canBeLost,
     help: actionText.canBeLostHelp,
@@ -142,7 +143,7 @@ function entryRow(
       disabledReason: whyCannotCompact(state, index),
       effect: commandEffect('compact', { server, upTo: index }),
     },
-    ...(canOpenPages(context) ? [canBeLost] : []),
+    ...(canOpenPages(context) ? [checkEntryLossAction] : []),
     { ...selectServerAction(server), Icon: icons.ArrowRight },
   ];
 }

@@ -12,9 +12,9 @@ import { Paragraph } from './SlideFooter.tsx';
 import type { OptionControls } from './SlideOptions.tsx';
 
 export interface SlidePoll {
-  /** The count of each option in each round. It is empty while a round is open, so that it doesn't sway the class. */
+  /** The votes per option in each voting round. It is empty while a round is open, so that it doesn't sway the class. */
   readonly rounds: readonly (readonly number[])[];
-  /** The state of the round, and how to join. The answer's slide needs its space for the explanation. */
+  /** Shows the state of the round and how to join. The answer's slide omits it, to make room for the explanation. */
   readonly panel: ReactNode;
 }
 
@@ -34,15 +34,15 @@ export function PollBody({ slide, scene, choices, size, poll, optionControls, he
   const rounds = poll?.rounds ?? [];
   const hasPanel = poll !== undefined && !isRevealed;
   const { headline, caption, paragraphs } = pollTextOf(slide, headings, choices, rounds.at(-1) ?? []);
-  const partCount = scene === null || slide.focus.views.length === 0 ? 0 : countPictureParts(scene);
+  const picturePartCount = scene === null || slide.focus.views.length === 0 ? 0 : countPictureParts(scene);
   const options = choices.map(optionText);
-  const layout = layOutPoll({ headline, partCount, caption, paragraphs, options, hasPanel }, size);
+  const layout = layOutPoll({ headline, partCount: picturePartCount, caption, paragraphs, options, hasPanel }, size);
   const { isStacked, pictureSize, isCaptionBelowPicture, textSize } = layout;
   // The caption introduces a question, but it follows the question once it explains the answer.
   const textAbove = isCaptionBelowPicture ? paragraphs : paragraphs.toSpliced(isRevealed ? 1 : 0, 0, caption);
   return (
     <div className={styles.body} data-stacked={isStacked || undefined}>
-      {scene !== null && partCount > 0 && (
+      {scene !== null && picturePartCount > 0 && (
         <div className={styles.picture} style={{ width: pictureSize.width }}>
           <div style={{ flexBasis: pictureSize.height }}>
             <Picture scene={scene} hidesAnswerSpoilers={!isRevealed} {...pictureSize} />

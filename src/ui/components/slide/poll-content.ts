@@ -21,7 +21,7 @@ export interface PollHeadings {
 /** This many characters take three lines of the header. */
 const MAX_HEADLINE_LENGTH = 180;
 
-/** A poll has no footer, so its question is the headline, unless it is too long or the answer has its own headline. */
+/** Uses the question as the headline, unless it is too long or the answer's slide has its own headline. */
 export function pollHeadingsOf(lesson: Lesson, slide: Slide): PollHeadings {
   const question = pollQuestionText(slide.question!);
   const hasOwnHeadline = slide.headline !== lesson.title && slide.headline !== question;

@@ -1,6 +1,6 @@
 /**
- * One fixed-length slice of the run's history. Tiles are fetched one by one and cached, and a tile is fetched again
- * only while it is still growing or has messages in flight.
+ * A tile is one fixed-length slice of the run's history. Tiles are fetched one by one and cached, and are fetched again
+ * only while they are still growing or have messages in flight.
  */
 import { range } from 'd3';
 import type { Tiling } from '../../geometry/time-axis/tiling.ts';
@@ -33,15 +33,15 @@ const MAX_TILE_STRETCH = 4;
 const MAX_CACHED_TILES = 48;
 
 /**
- * Returns the tiles that can be drawn in a window whose own tiles have the given length. Much longer tiles would need
- * thousands of ticks.
+ * Returns the tiles that can be drawn in a window whose own tiles have the given duration. Much longer tiles would
+ * need thousands of time-axis ticks.
  */
-export const drawableTiles = (tiles: readonly TimelineTile[], length: Micros): readonly TimelineTile[] =>
-  tiles.filter(({ from, to }) => to - from <= MAX_TILE_STRETCH * length);
+export const drawableTiles = (tiles: readonly TimelineTile[], tileDuration: Micros): readonly TimelineTile[] =>
+  tiles.filter(({ from, to }) => to - from <= MAX_TILE_STRETCH * tileDuration);
 
 export class TileCache {
   private readonly cachedTiles = new Map<string, CachedTile>();
-  private readonly extendedTiles = new WeakMap<TimelineTile, TimelineTile>();
+  private readonly placeholderTiles = new WeakMap<TimelineTile, TimelineTile>();
   private readonly fetchTimeline: (from: Micros, to: Micros) => Promise<TimelineData>;
   private readonly drawsPassingMessages: boolean;
 
@@ -56,7 +56,7 @@ export class TileCache {
 
   /**
    * Fetches the tiles that are missing or may have changed, up to the end of the run. The requests go out together,
-   * newest first, because each reply can wait a long time for a busy page.
+   * newest first, because a busy page can take a long time to handle each reply.
    */
   async refresh({ tileDuration, firstTile, lastTile }: Tiling, end: Micros): Promise<void> {
     const newestTile = Math.min(lastTile, Math.floor(end / tileDuration));
@@ -75,7 +75,7 @@ export class TileCache {
       const cachedTile = this.cachedTiles.get(`${tileDuration} ${index}`);
       const previous = tiles.at(-1);
       if (cachedTile) tiles.push(cachedTile);
-      else if (previous && fillsMissingTiles) tiles.push(this.extendTile(previous));
+      else if (previous && fillsMissingTiles) tiles.push(this.placeholderAfter(previous));
     }
     return tiles;
   }
@@ -99,15 +99,15 @@ export class TileCache {
   }
 
   // Creates a placeholder for the tile after `previous`, in which each server's last state continues.
-  private extendTile(previous: TimelineTile): TimelineTile {
-    const cached = this.extendedTiles.get(previous);
+  private placeholderAfter(previous: TimelineTile): TimelineTile {
+    const cached = this.placeholderTiles.get(previous);
     if (cached) return cached;
     const from = previous.to;
     const to = from + previous.to - previous.from;
     const tracks = previous.timeline.tracks.map(({ server, segments }) => ({ server, segments: segments.slice(-1) }));
     const partitions = previous.timeline.partitions.filter(({ until }) => until > from);
     const tile = { index: previous.index + 1, from, to, timeline: { ...EMPTY_TIMELINE, from, to, tracks, partitions } };
-    this.extendedTiles.set(previous, tile);
+    this.placeholderTiles.set(previous, tile);
     return tile;
   }
 }
@@ -127,9 +127,9 @@ const EMPTY_TIMELINE = {
  */
 const TILES_PER_ORIGIN = 64;
 
-/** Returns the time at x = 0 for a window that starts at `from` and has tiles of the given length. */
-export const stripOrigin = (from: Micros, length: Micros): Micros =>
-  Math.floor(from / (TILES_PER_ORIGIN * length)) * TILES_PER_ORIGIN * length;
+/** Returns the time at x = 0 for a window that starts at `from` and has tiles of the given duration. */
+export const stripOrigin = (from: Micros, tileDuration: Micros): Micros =>
+  Math.floor(from / (TILES_PER_ORIGIN * tileDuration)) * TILES_PER_ORIGIN * tileDuration;
 
 export const areSameTiles = (tiles: readonly TimelineTile[], previous: readonly TimelineTile[]): boolean =>
   tiles.length === previous.length && tiles.every((tile, i) => tile === previous[i]);
@@ -146,7 +146,7 @@ export function differOnlyInMessageLines(a: TimelineTile, b: TimelineTile): bool
 const drawsMarkOnRow = ({ kind, end, ignored }: TimelineMessage): boolean =>
   kind === 'preVoteRequest' || ignored === true || (end !== 'arrived' && end !== 'inFlight');
 
-/** Returns the segments of a server's lifeline within a tile. */
+/** Returns the segments of a server's lifeline (its row of roles and terms over time) within a tile. */
 export const lifelineSegmentsInTile = (tile: TimelineTile, server: number): readonly RoleSegment[] =>
   tile.timeline.tracks.find((track) => track.server === server)?.segments ?? [];
 

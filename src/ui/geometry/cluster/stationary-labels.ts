@@ -1,4 +1,4 @@
-/** Places the labels of messages that aren't moving. Each goes in a free position next to its glyph, or is omitted. */
+/** Places the labels of messages that aren't moving. Each goes in a free position by its glyph (icon), or is omitted. */
 import { boxContains, boxesOverlap, distanceToBox, segmentIntersectsBox, type Box, type Point } from '../plane.ts';
 import { routeSegments, pointOnRoute, type MessageRoute } from './routes.ts';
 import { messageLabelBox, messageLabelCandidates, type MessageLabelPlacement } from './message-labels.ts';
@@ -55,7 +55,7 @@ export function placeStationaryLabels(
     if (!spot) continue;
     labeledGroups.add(group);
     occupiedBoxes.push(messageLabelBox(glyphCenters[i]!, spot, labelWidth));
-    // Equal distances pin the label to one point on the route.
+    // A label follows its glyph between `minDistance` and `maxDistance`, so equal values pin it to one point.
     placements.set(id, { ...spot, minDistance: routeDistance, maxDistance: routeDistance });
   }
   return placements;

@@ -3,8 +3,9 @@ import type { Box, Point } from '../plane.ts';
 
 /** The smallest radius of a term's bullet at which its number has the minimum text size. */
 export const TERM_BULLET_RADIUS = 18.1;
+const SYMBOL_EXTENT_IN_RADII = 1.3;
 
-/** Returns the center of the term's bullet relative to the server's center. The bullet never covers the name. */
+/** Returns the center of the term's bullet relative to the server's center. It never covers the server's name. */
 export const termBulletOffset = (radius: number): Point => ({
   x: Math.max(29, 0.92 * radius),
   y: Math.max(radius < 26 ? 8 : 26, 0.85 * radius),
@@ -14,9 +15,9 @@ export const termBulletOffset = (radius: number): Point => ({
 export function serverBox({ x, y }: Point, radius: number): Box {
   const bullet = termBulletOffset(radius);
   return {
-    left: x - 1.3 * radius,
-    top: y - 1.3 * radius,
-    right: x + Math.max(1.3 * radius, bullet.x + TERM_BULLET_RADIUS + 1),
-    bottom: y + Math.max(1.3 * radius, bullet.y + TERM_BULLET_RADIUS + 1),
+    left: x - SYMBOL_EXTENT_IN_RADII * radius,
+    top: y - SYMBOL_EXTENT_IN_RADII * radius,
+    right: x + Math.max(SYMBOL_EXTENT_IN_RADII * radius, bullet.x + TERM_BULLET_RADIUS + 1),
+    bottom: y + Math.max(SYMBOL_EXTENT_IN_RADII * radius, bullet.y + TERM_BULLET_RADIUS + 1),
   };
 }

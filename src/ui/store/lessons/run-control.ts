@@ -1,4 +1,7 @@
-/** How a lesson controls the run: holds it at a question, plays it to a moment, and waits until a task is done. */
+/**
+ * How a lesson controls the simulated run: it holds the run at a question, plays it to a moment (a position in the
+ * run), and waits until the student has done a task.
+ */
 import type { Moment } from '../../../history/index.ts';
 import type { CommandArgs } from '../../../sim/index.ts';
 import type { Player } from '../playback/player.ts';
@@ -61,7 +64,7 @@ export function createRunControl({ store, player }: Dependencies) {
       const guidance = { stopAt: moment, isSlow: mode === 'slowReplay', decidesQuestion: mode !== 'play' };
       player.play(guidance);
       const arrived = await waitFor(
-        // Wait for the pause too, so that the decisive event is seen before the lesson explains it.
+        // Wait for the pause too, so that the user sees the event that reveals the answer before it is explained.
         (state) => hasArrived(state, moment) && !state.playing,
         (state) => state.historyVersion !== historyVersion,
         (cancel) => (cancelPlay = cancel),

@@ -5,12 +5,12 @@ import { POSITION_KEY, readSavedPosition } from './saved-position.ts';
 export interface PresentationEnvironment {
   /** Returns null if the browser doesn't support `BroadcastChannel`. */
   openChannel(name: string): PresentationChannel | null;
-  /** The name survives a reload, so that an open notes window can reconnect. */
+  /** The name survives a reload, so that an open speaker notes window can reconnect. */
   presentationName(): string;
   /** Returns the saved talk timer as JSON, or '' if there is none. */
   loadTalkTimer(): string;
   saveTalkTimer(timer: string): void;
-  /** Returns and clears the position that was saved before a reload; '' if there is none. */
+  /** Returns and clears the position in the presentation that was saved before a reload; '' if there is none. */
   takePosition(): string;
   savePosition(position: string): void;
   /** Returns 16 random letters and digits. */
@@ -24,7 +24,7 @@ export interface PresentationEnvironment {
   onShow(callback: () => void): void;
 }
 
-/** These keys are released, so they can't change. */
+/** Released versions store data under these keys, so they can't change. */
 const NAME_KEY = 'raftarium.wall';
 const TIMER_KEY = 'raftarium.talk';
 let cachedName = '';

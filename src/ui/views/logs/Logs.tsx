@@ -22,18 +22,18 @@ const DEFAULT_SIZE = { width: 400, height: 553 };
 const DEFAULT_TABLE_SIZE = { width: 400, height: 406 };
 /** A shorter box gets the compact form, which has no header and a legend in one line. */
 const MIN_FULL_HEIGHT = 330;
-/** A narrower compact box is a phone's, which has room for only the main marks and controls. */
-const MIN_WIDE_WIDTH = 480;
+/** A narrower compact box is a phone's, which has room for only the main legend items and controls. */
+const MIN_WIDTH_FOR_ALL_CONTROLS = 480;
 const MARGINS = {
-  full: { inset: 20, left: 73, right: 12, indexRow: 21 },
-  compact: { inset: 16, left: 66, right: 12, indexRow: 18 },
+  full: { inset: 20, left: 73, right: 12, indexRowHeight: 21 },
+  compact: { inset: 16, left: 66, right: 12, indexRowHeight: 18 },
 };
 /** The space for the line that is drawn below applied entries. */
 const APPLIED_LINE_SPACE = 5;
 const MAX_TERM_CELL_HEIGHT = 36;
 const MIN_ENTRIES_WIDTH = 60;
 
-/** Returns the leader whose nextIndex and matchIndex are shown, or `NO_SERVER`. */
+/** Returns the leader whose nextIndex and matchIndex are shown, or `NO_SERVER`. "View as" overrides the selection. */
 function selectInspectedLeader({ selection, servers, viewpointServer }: State): number {
   const server = servers[viewpointServer || (selection.kind === 'server' ? selection.server : NO_SERVER)];
   return server?.role === 'leader' && server.status !== 'down' ? server.id : NO_SERVER;
@@ -46,8 +46,8 @@ export const Logs = memo(function Logs() {
   const box = useSize(element, DEFAULT_SIZE);
   const { width, height } = useSize(scroller, DEFAULT_TABLE_SIZE);
   const isCompact = box.height < MIN_FULL_HEIGHT;
-  const isMinimal = isCompact && box.width < MIN_WIDE_WIDTH;
-  const { inset, left, right, indexRow } = MARGINS[isCompact ? 'compact' : 'full'];
+  const isMinimal = isCompact && box.width < MIN_WIDTH_FOR_ALL_CONTROLS;
+  const { inset, left, right, indexRowHeight } = MARGINS[isCompact ? 'compact' : 'full'];
 
   const { serverCount, logs: logWindow, isWelcomeOpen } = useStoreFields('serverCount', 'logs', 'isWelcomeOpen');
   const serverIds = useMemo(() => range(1, serverCount + 1), [serverCount]);
@@ -56,27 +56,33 @@ export const Logs = memo(function Logs() {
   const hasSnapshot = useStore(selectHasSnapshot);
   const [chosenPolicy, setChosenPolicy] = useState<CommandPolicy | null>(null);
   // A side column shows configurations or stored values, which make sense only next to the entries' commands.
-  const commands = chosenPolicy ?? (sideColumn ? 'preferred' : 'ifAllFit');
+  const commandPolicy = chosenPolicy ?? (sideColumn ? 'preferred' : 'ifAllFit');
   const availableWidth = Math.max(MIN_ENTRIES_WIDTH, width - left - right - (sideColumn?.width ?? 0));
-  const fullRows = useMemo(() => logRows(height - indexRow, serverCount), [height, indexRow, serverCount]);
-  const { isStacked } = fullRows;
+  const unadjustedRows = useMemo(
+    () => logRows(height - indexRowHeight, serverCount),
+    [height, indexRowHeight, serverCount],
+  );
+  const { isStacked } = unadjustedRows;
   const reservedWidth = notes.size > 0 && !isMinimal ? ROW_NOTE_WIDTH : 0;
   const layout = useMemo(
-    () => logColumns(availableWidth, logWindow, { commands, isStacked, reservedWidth, hasSnapshot }),
-    [availableWidth, logWindow, commands, isStacked, reservedWidth, hasSnapshot],
+    () => logColumns(availableWidth, logWindow, { commands: commandPolicy, isStacked, reservedWidth, hasSnapshot }),
+    [availableWidth, logWindow, commandPolicy, isStacked, reservedWidth, hasSnapshot],
   );
   const visible = useVisibleLogs(logWindow, layout);
 
   const isInLesson = useStore((state) => state.lesson !== null);
-  const rows = useMemo(() => adjustCells(fullRows, layout.termsOnly, isInLesson), [fullRows, layout, isInLesson]);
+  const rows = useMemo(
+    () => adjustCells(unadjustedRows, layout.termsOnly, isInLesson),
+    [unadjustedRows, layout, isInLesson],
+  );
   const showsApplied = spaceBelowCells(rows) >= APPLIED_LINE_SPACE;
   const inspectedLeader = useStore(selectInspectedLeader);
   const leader = isMinimal ? NO_SERVER : inspectedLeader;
 
   const selectedServer = useStore(({ selection }) => ('server' in selection ? selection.server : NO_SERVER));
   useEffect(() => {
-    if (selectedServer !== NO_SERVER) revealRow(scroller.current!, selectedServer, rows.rowHeight, indexRow);
-  }, [selectedServer, rows.rowHeight, indexRow]);
+    if (selectedServer !== NO_SERVER) revealRow(scroller.current!, selectedServer, rows.rowHeight, indexRowHeight);
+  }, [selectedServer, rows.rowHeight, indexRowHeight]);
 
   const isScrollable = logWindow.longestLogLength > layout.columnCount;
   const controls = (isScrollable || layout.termsOnly || chosenPolicy !== null) && (
@@ -97,12 +103,12 @@ export const Logs = memo(function Logs() {
       <div ref={scroller} className={styles.scroller}>
         <LogTable
           {...{ visible, serverIds, layout, rows, inset, left, availableWidth, leader, showsApplied, sideColumn }}
-          headerHeight={indexRow}
+          headerHeight={indexRowHeight}
           hasNotes={reservedWidth > 0}
         >
           <RowNotes
             {...{ notes, rows, left, availableWidth }}
-            top={indexRow}
+            top={indexRowHeight}
             entriesWidth={(visible.last - visible.first + 1 + visible.mergedColumnCount) * layout.columnPitch}
             hasMarksBelow={leader !== NO_SERVER}
           />

@@ -1,3 +1,4 @@
+/** The text of the view that shows all servers' logs as a table, including its text for screen readers. */
 import type { IncomingSnapshot } from '../../components/incoming-snapshot.ts';
 import { ENTRY_LABELS, entryStateText } from '../../components/log-entry/text.ts';
 import type { LogEntryData } from '../../geometry/logs/cells.ts';

@@ -8,6 +8,8 @@ import { slideText } from '../../components/slide/text.ts';
 import { violatedPropertyIn } from '../../components/slide/violation.ts';
 import { rangeExportText } from './text.ts';
 
+const FOOTER_HEIGHT = 0;
+
 /** One frame of a GIF: a slide with the picture that `scene` describes. An empty headline is replaced by the title. */
 export function AnimationSlide(props: { readonly title: string; readonly headline: string; readonly scene: Scene }) {
   const { title, headline, scene } = props;
@@ -23,7 +25,11 @@ export function AnimationSlide(props: { readonly title: string; readonly headlin
         details={headline === '' ? [time] : [`${title} · ${time}`, time]}
         isViolation={isViolation}
       />
-      <Picture scene={scene} hidesAnswerSpoilers={false} {...pictureSizeFor(SLIDE_SIZE, 0, scene.focus.views.length)} />
+      <Picture
+        scene={scene}
+        hidesAnswerSpoilers={false}
+        {...pictureSizeFor(SLIDE_SIZE, FOOTER_HEIGHT, scene.focus.views.length)}
+      />
     </SlideSurface>
   );
 }

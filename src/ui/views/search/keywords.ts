@@ -1,4 +1,4 @@
-/** Ranks entries by keywords, for queries that are whole questions. */
+/** Ranks search entries by keywords, for queries that are whole questions. */
 import { containsAllTerms } from '../../components/text/text-search.ts';
 import type { SearchEntry } from './entries.ts';
 import { RANK } from './ranks.ts';

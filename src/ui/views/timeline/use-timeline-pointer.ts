@@ -19,18 +19,19 @@ const DRAG_THRESHOLD = 4;
 /** A pinch zooms by one step when the distance between the fingers has changed by this factor. */
 const PINCH_RATIO = 1.5;
 
+/** A step of 1 zooms out, and -1 zooms in. */
 type ZoomByStep = (steps: 1 | -1, x: number) => void;
 
 /** A drag scrubs through the recorded history. A drag that starts outside the history pans, and a pinch zooms. */
 export function useTimelinePointer(axis: TimelineScale, onTap: (point: Point) => void, onZoom: ZoomByStep) {
   const drag = useRef<'scrub' | 'pan' | null>(null);
   /** The distance between the fingers at the start of the pinch, or at its latest zoom step. */
-  const pinchStart = useRef<number | null>(null);
+  const pinchReferenceDistance = useRef<number | null>(null);
   return useAxisPointer({
     startsDrag: (distanceX, distanceY) => distanceX >= DRAG_THRESHOLD && distanceX >= distanceY,
     onPress() {
       drag.current = null;
-      pinchStart.current = null;
+      pinchReferenceDistance.current = null;
     },
     onDragStart(x) {
       const at = timeAt(x, getTimelineOrigin(axis), axis);
@@ -41,10 +42,10 @@ export function useTimelinePointer(axis: TimelineScale, onTap: (point: Point) =>
       else if (drag.current === 'scrub') actions.seek(getTimeAtX(x, axis));
     },
     onPinch({ previousDistance: oldDistance, distance: newDistance, x }) {
-      pinchStart.current ??= oldDistance;
-      const ratio = newDistance / Math.max(1, pinchStart.current);
+      pinchReferenceDistance.current ??= oldDistance;
+      const ratio = newDistance / Math.max(1, pinchReferenceDistance.current);
       if (ratio < PINCH_RATIO && ratio > 1 / PINCH_RATIO) return;
-      pinchStart.current = newDistance;
+      pinchReferenceDistance.current = newDistance;
       onZoom(ratio > 1 ? -1 : 1, x);
     },
     onTap,
@@ -77,14 +78,14 @@ export function seekToClicked({ at, y, tiles, ids, rowHeight, scale, bookmarks }
   if (bookmark && (!mark || distanceTo(bookmark.moment.now) < distanceTo(mark.at)))
     return actions.goToBookmark(bookmark.id);
   if (mark) return actions.seekEvent(mark.event);
-  // Commit flags are in the lower half of a row. A click in the upper half seeks to the time instead.
+  // The symbols for commits are in the lower half of a row. A click in the upper half seeks to the time instead.
   const isInLowerHalf = server !== undefined && y > timelineRowY(ids, rowHeight, server)!;
   const commits = isInLowerHalf ? commitsOf(tiles).filter((entry) => entry.server === server) : [];
   const commit = nearest(commits, (entry) => entry.at);
   if (commit) return actions.seekEvent(commit.event);
-  const strokes = tiles.flatMap((tile) => tile.timeline.messages);
+  const messages = tiles.flatMap((tile) => tile.timeline.messages);
   const hit = timelineMessageAt(
-    strokes,
+    messages,
     { x: at * scale, y },
     (time) => time * scale,
     (id) => timelineRowY(ids, rowHeight, id),

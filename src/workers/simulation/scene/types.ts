@@ -1,4 +1,7 @@
-/** A scene: the data behind one picture. Unlike a frame, it is complete by itself, so it can show any moment of any run. */
+/**
+ * A scene is the data behind one picture. Unlike the frames that update the UI during playback, it is complete by
+ * itself, so it can show any moment of any run.
+ */
 import type { Focus } from '../../../formats/focus.ts';
 import type { LinearizabilityResult } from '../../../history/client-verdict.ts';
 import type { Moment } from '../../../history/index.ts';
@@ -42,8 +45,9 @@ export interface Scene {
   readonly messages: readonly SceneMessage[];
   /** Whether the focus selects more messages than a scene can have. */
   readonly hasOmittedMessages: boolean;
-  /** In the same order as `servers`. */
+  /** Each server's recent actions and election timer, in the same order as `servers`. */
   readonly activity: readonly ServerActivity[];
+  /** The decisions that need a majority, and what each server has contributed to them. */
   readonly tally: Tally;
   /** The terms that reserve a color: the first ones that had a leader or are in a log, in ascending order. */
   readonly reservedColorTerms: readonly Term[];

@@ -19,7 +19,7 @@ export interface ClusterLabelLine extends LabelLine {
   readonly draws?: string;
 }
 
-/** These happen all the time, so a server's label mentions them only if nothing else has happened. */
+/** These outcomes (things that a server did) are so common that its label has them only if nothing else happened. */
 const ROUTINE_OUTCOMES: ReadonlySet<EventOutcome['what']> = new Set([
   'receivesHeartbeat',
   'alreadyHasEntries',
@@ -31,18 +31,22 @@ const OUTCOMES_SHOWN_BY_REPLIES: ReadonlySet<EventOutcome['what']> = new Set([
   'rejectsEntries',
   'followsLeader',
 ]);
-/** An event's outcomes (what the server did) come by importance. In time, a new term is first and a commit is last. */
+/** Puts an event's outcomes, which are listed by importance, in time order: a new term first and a commit last. */
 const CHRONOLOGICAL_RANK: Readonly<Partial<Record<EventOutcome['what'], number>>> = { adoptsTerm: -1, commits: 1 };
 /** A longer value is replaced by its shorter form, if it has one. */
 const MAX_VALUE_LENGTH = 40;
 const MAX_ACTION_LINES = 2;
 
 /** Returns the lines that follow a server's role: the focus's fields, what it just did, and its votes. */
-export function serverDetailLines(scene: Scene, server: ServerState, isShort = false): readonly ClusterLabelLine[] {
+export function serverDetailLines(
+  scene: Scene,
+  server: ServerState,
+  isPictureShort = false,
+): readonly ClusterLabelLine[] {
   const clockLines = server.clockRate === undefined ? [] : [`Clock at ${server.clockRate}% speed`];
   return [
     ...fieldLines(scene, server),
-    ...actionLines(scene, server, isShort),
+    ...actionLines(scene, server, isPictureShort),
     ...timerLines(scene, server),
     ...(server.transferee ? [{ text: `Transferring to S${server.transferee}`, isBold: true }] : []),
     ...voteLines(scene, server),
@@ -78,7 +82,7 @@ function timerLines({ focus, activity }: Scene, { id, role, status }: ServerStat
 function actionLines(
   { focus, activity }: Scene,
   { id, role, status, currentTerm }: ServerState,
-  isShort: boolean,
+  isPictureShort: boolean,
 ): readonly ClusterLabelLine[] {
   if (status === 'down') return [];
   const isWorthSaying = (outcome: EventOutcome): boolean => {
@@ -108,7 +112,7 @@ function actionLines(
   const notableEvents = events.map((outcomes) => outcomes.filter(({ what }) => !ROUTINE_OUTCOMES.has(what)));
   const outcomes = [...notableEvents, ...events].find(({ length }) => length > 0) ?? [];
   return outcomes
-    .filter(({ what }) => !isShort || !OUTCOMES_SHOWN_BY_REPLIES.has(what))
+    .filter(({ what }) => !isPictureShort || !OUTCOMES_SHOWN_BY_REPLIES.has(what))
     .slice(0, MAX_ACTION_LINES)
     .sort((a, b) => (CHRONOLOGICAL_RANK[a.what] ?? 0) - (CHRONOLOGICAL_RANK[b.what] ?? 0))
     .map((outcome) => ({ text: labelOf(outcome), isBold: true }));
@@ -134,13 +138,13 @@ export function clientLabelLines(
   client: number,
   hidesAnswerSpoilers: boolean,
 ): readonly ClusterLabelLine[] {
-  const { status, verdict } = clientLabel(scene, client, hidesAnswerSpoilers);
+  const { status, verdict: resultProblem } = clientLabel(scene, client, hidesAnswerSpoilers);
   // Next to a client's arrows, its status would repeat them or be mistaken for their label.
   const hasArrows = scene.messages.some((message) => message.client === client);
   const { cutFrom = [] } = scene.network.clients[client - 1] ?? {};
   const lines: readonly ClusterLabelLine[] = [
     { text: hasArrows ? '' : status, isBold: true },
-    { text: verdict, isBold: true, tone: 'danger' },
+    { text: resultProblem, isBold: true, tone: 'danger' },
     { text: cutFrom.length > 0 ? `Can’t reach ${serverNames(cutFrom, 'or')}` : '', tone: 'danger' },
   ];
   return lines.filter(({ text }) => text !== '');

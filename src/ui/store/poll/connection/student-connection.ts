@@ -4,12 +4,15 @@ import type { PollBroadcast, RoundId } from '../../../../formats/poll/types.ts';
 import { openRelaySocket, type RelayTransport } from './relay-socket.ts';
 
 const RESEND_INTERVAL_MS = 4000;
-/** Network delay makes an answer look later than it was, so one that is rejected after a longer delay is resent. */
+/**
+ * Network delay makes an answer look later than it was. An answer that is rejected as too late is resent if its round
+ * trip took longer than this.
+ */
 const MAX_TRUSTED_DELAY_MS = 1500;
 
 /**
  * `connecting` is the first status, and returns whenever the connection is lost. `waiting` means that the relay is
- * reachable but the instructor is not. Answers are kept in both. These are final:
+ * reachable but the instructor is not. Answers are kept in both. The following statuses are final:
  *
  * - `wrong-code`: no running poll has this code.
  * - `full`: the poll has too many participants.
@@ -59,7 +62,8 @@ export function connectStudent(options: StudentOptions) {
     transport,
     onOpen: () => socket.send({ type: 'join', code, room, secret }),
     onDisconnect() {
-      // The relay disconnects a phone whose room is missing, and the status should not flicker with each attempt.
+      // The relay disconnects a phone if it doesn't have the phone's poll (`room`). Stay in `waiting` then, so that the
+      // status doesn't flicker with each attempt to reconnect.
       setStatus(isRoomMissing ? 'waiting' : 'connecting');
       isRoomMissing = false;
     },

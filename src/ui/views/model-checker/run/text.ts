@@ -1,4 +1,4 @@
-/** The text of the run diagram. */
+/** The text of the model checker's diagram of a run, which shows the servers after each step. */
 import { entryStateText } from '../../../components/log-entry/text.ts';
 import { SERVER_LABELS } from '../../../components/text/server-labels.ts';
 import type { RunDiagramServer } from '../../../store/model-checker/index.ts';

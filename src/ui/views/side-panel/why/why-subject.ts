@@ -9,7 +9,7 @@ import { LATEST_EVENT } from './explanation.ts';
 export interface WhySubject {
   readonly question: string;
   readonly query: ExplanationQuery | typeof LATEST_EVENT;
-  /** Makes the latest key event a new subject after each command, so that it updates immediately during playback. */
+  /** Never read. It makes the subject differ after each user command, so that the answer reloads even during playback. */
   readonly commandCount?: number;
 }
 
@@ -30,8 +30,9 @@ const ROLE_PHRASES = {
 export function whySubjectOf(state: State, messageQuestion: MessageQuestion | null): WhySubject {
   const { explanationQuery, selection, servers } = state;
   const query = explanationQuery ?? whyQueryFor(selection);
-  const latest = state.isStepping ? 'Latest event' : 'Latest key event';
-  if (query === null) return { question: latest, query: LATEST_EVENT, commandCount: state.run?.commands.length ?? 0 };
+  const latestEventTitle = state.isStepping ? 'Latest event' : 'Latest key event';
+  if (query === null)
+    return { question: latestEventTitle, query: LATEST_EVENT, commandCount: state.run?.commands.length ?? 0 };
   if (query.about === 'message' && messageQuestion !== null)
     return { question: messageQuestion.question, query: { about: 'event', event: messageQuestion.event } };
   const server = query.about === 'role' ? servers[query.server] : undefined;

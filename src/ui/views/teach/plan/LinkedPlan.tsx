@@ -14,7 +14,7 @@ import styles from './Panel.module.css';
 /** Shows the lesson plan that a link encodes, without saving it. `fragment` is the part of the URL after "#". */
 export function LinkedPlan({ fragment }: { readonly fragment: string }) {
   const [result] = useAsyncResult(useCallback(() => loadLinkedPlan(fragment), [fragment]));
-  // On a narrow screen, this scrolls past the ready-made plans.
+  // On a narrow screen, focusing this panel scrolls the page past the list of built-in plans above it.
   useEffect(() => {
     if (result) focusPanel();
   }, [result]);

@@ -7,7 +7,7 @@ import styles from './Notice.module.css';
 
 interface Props {
   readonly test: TestResult;
-  /** Null if the test has no run. */
+  /** The analysis of the Raft lines that the test logged, or null if it logged none. */
   readonly report: RunReport | null;
 }
 

@@ -7,7 +7,7 @@ import styles from './PlotRows.module.css';
 const FLAG_HEIGHT = 19;
 const MAX_LABEL_OVERHANG = { left: 20, right: 8 };
 
-/** The labels above the timeline: round times, and a flag for each line quoted by the shown problem (`finding`). */
+/** The labels above the timeline: tick times, and a flag for each log line that the shown problem (`finding`) quotes. */
 export function PlotAxis({ plot, height }: { readonly plot: PlotLayout; readonly height: number }): ReactNode {
   const { ticks, flags, width, finding } = plot;
   const labeledTicks = ticks.filter(

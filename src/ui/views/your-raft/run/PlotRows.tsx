@@ -41,16 +41,17 @@ export function PlotRows({ plot, selectedRpc }: LayerProps & { readonly selected
   );
 }
 
+/** `flags` point to the log lines that the shown problem quotes. */
 function Background({ plot }: LayerProps): ReactNode {
   const { timeline, scale, width, rowHeight, rowCount, ticks, flags, finding, partitionBands } = plot;
   const { xOf } = scale;
   const height = rowCount * rowHeight;
-  const violation =
+  const violationFlag =
     finding?.isProven && flags.find((flag) => flag.observation === finding.evidence.at(-1)?.observation);
   return (
     <>
-      {violation && (
-        <rect className={styles.afterViolation} x={violation.x} width={width - violation.x} height={height} />
+      {violationFlag && (
+        <rect className={styles.afterViolation} x={violationFlag.x} width={width - violationFlag.x} height={height} />
       )}
       {timeline?.leaderless.map(({ from, to }) => (
         <LeaderlessBand key={from} x={xOf(from)} width={xOf(to) - xOf(from)} height={height} />
@@ -77,6 +78,7 @@ export function LeaderlessBand({ x, width, height }: Readonly<Record<'x' | 'widt
   );
 }
 
+/** Draws each server's lifeline (its roles and terms over time), the message arrows, and a tick for each event. */
 function Lifelines({ plot }: LayerProps): ReactNode {
   const { timeline, scale, rowHeight, marks, arrows } = plot;
   function draw({ from, to, role, term, status }: RolePeriod, y: number, key: number): ReactNode {
@@ -88,14 +90,17 @@ function Lifelines({ plot }: LayerProps): ReactNode {
     const bar = { x, width, role: knownRole, term: term ?? 0, barStyle: status === 'up' ? knownRole : 'down' } as const;
     return <Lifeline key={key} bar={bar} y={y} heights={lifelineHeights(rowHeight)} />;
   }
-  const lineTicks = marks.map(({ x, y }) => ({ a: { x, y: y - TICK_HALF_HEIGHT }, b: { x, y: y + TICK_HALF_HEIGHT } }));
+  const eventTicks = marks.map(({ x, y }) => ({
+    a: { x, y: y - TICK_HALF_HEIGHT },
+    b: { x, y: y + TICK_HALF_HEIGHT },
+  }));
   return (
     <>
       <StrokePaths paths={strokePaths(arrows)} classes={timelineStyles} />
       {timeline?.rows.map((periods, row) => (
         <g key={row}>{periods.map((period, i) => draw(period, rowY(row, rowHeight), i))}</g>
       ))}
-      <path className={styles.lineTicks} d={segmentsPath(lineTicks)} />
+      <path className={styles.lineTicks} d={segmentsPath(eventTicks)} />
     </>
   );
 }
