@@ -61,7 +61,7 @@ function listRunsAndTests({ runs, tests }: LogAnalysis): LogPart[] {
 }
 
 function chooseFirstPart(parts: readonly LogPart[], { runs }: LogAnalysis): number {
-  /** A test that builds several clusters has a run for each. This finds the last part of the first test with `verdict`. */
+  /** A test that builds several clusters has a run for each, and ends in the last one. */
   function findLastPartOfFirstTest(verdict: TestResult['verdict']): number {
     const first = parts.find(({ test }) => test?.verdict === verdict)?.test;
     return parts.findLastIndex(({ test }) => test === first);
