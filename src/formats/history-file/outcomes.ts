@@ -20,25 +20,25 @@ const ERROR_MESSAGE = /^err|error|exception|timed? ?out|deadline|refused|not fou
 const MAX_WORD_LENGTH = 30;
 
 /** Normalizes case and punctuation, so that "Timed out", ":timed-out" and "TIMED_OUT" compare equal. */
-const normalize = (datum: FieldValue | undefined): string =>
-  isScalar(datum) && typeof datum !== 'number' && String(datum).length <= MAX_WORD_LENGTH
-    ? String(datum)
+const normalize = (value: FieldValue | undefined): string =>
+  isScalar(value) && typeof value !== 'number' && String(value).length <= MAX_WORD_LENGTH
+    ? String(value)
         .toLowerCase()
         .replace(/[\s_:<>()+-]/g, '')
     : '';
 
-export const outcomeOfWord = (datum: FieldValue | undefined): RecordedOutcome | undefined =>
-  OUTCOMES.get(normalize(datum));
+export const outcomeOfWord = (value: FieldValue | undefined): RecordedOutcome | undefined =>
+  OUTCOMES.get(normalize(value));
 
-const meansNoValue = (datum: FieldValue): boolean => NO_VALUE.test(normalize(datum));
+const meansNoValue = (value: FieldValue): boolean => NO_VALUE.test(normalize(value));
 
 /** Whether the text looks like a request status, such as "error" or "not found", instead of a stored value. */
 export const isStatusWord = (text: string): boolean =>
   outcomeOfWord(text) !== undefined || meansNoValue(text) || ERROR_MESSAGE.test(text);
 
 /** Whether the value is one that programs commonly write into an unused field. */
-export const isPlaceholder = (datum: FieldValue | undefined): boolean =>
-  datum == null || datum === '' || datum === false;
+export const isPlaceholder = (value: FieldValue | undefined): boolean =>
+  value == null || value === '' || value === false;
 
 const SUCCESS_FLAG = /^(is_?)?(ok|success|successful|succeeded|done|acked|completed|committed|applied|swapped)\??$/;
 const FAILURE_FLAG =
@@ -46,22 +46,22 @@ const FAILURE_FLAG =
 const STATUS = /^(status|outcome|(status_?)?code)$/;
 
 /** Returns the outcome that an extra field such as "status" reports, or undefined if it reports none. */
-export function outcomeOfField(name: string, datum: FieldValue): RecordedOutcome | undefined {
-  if (datum === null || datum === '') return undefined;
-  const word = outcomeOfWord(datum);
-  if (SUCCESS_FLAG.test(name)) return word ?? (datum === 0 ? 'failure' : 'success');
+export function outcomeOfField(name: string, value: FieldValue): RecordedOutcome | undefined {
+  if (value === null || value === '') return undefined;
+  const namedOutcome = outcomeOfWord(value);
+  if (SUCCESS_FLAG.test(name)) return namedOutcome ?? (value === 0 ? 'failure' : 'success');
   if (FAILURE_FLAG.test(name)) {
-    const reportsNoError = datum === false || datum === 0 || meansNoValue(datum);
-    return reportsNoError || normalize(datum) === 'ok' ? undefined : 'failure';
+    const reportsNoError = value === false || value === 0 || meansNoValue(value);
+    return reportsNoError || normalize(value) === 'ok' ? undefined : 'failure';
   }
   // A number in "timeout" is the client's time limit.
-  if (name === 'timeout') return datum === true ? 'unknown' : undefined;
-  if (STATUS.test(name) && word === undefined) {
+  if (name === 'timeout') return value === true ? 'unknown' : undefined;
+  if (STATUS.test(name) && namedOutcome === undefined) {
     // 0 is gRPC's code for success, and 2xx is HTTP's.
-    if (datum === 0) return undefined;
-    if (/^2\d\d$/.test(String(datum))) return 'success';
-    return datum === 404 || meansNoValue(datum) ? undefined : 'failure';
+    if (value === 0) return undefined;
+    if (/^2\d\d$/.test(String(value))) return 'success';
+    return value === 404 || meansNoValue(value) ? undefined : 'failure';
   }
   // In any other field, a boolean is not an outcome. In a log level field, neither is "info" or "error".
-  return typeof datum === 'boolean' || /level|severity/.test(name) ? undefined : word;
+  return typeof value === 'boolean' || /level|severity/.test(name) ? undefined : namedOutcome;
 }

@@ -2,8 +2,8 @@
  * Moves the present of a history forward, backward or to any moment, and issues commands at its end.
  *
  * The present, `history.world`, is the state of the simulation (the world) that the user sees, and `history.end` is the
- * latest recorded world. A frozen history simulates no events past its end. An event's marks are bit flags for its
- * categories, such as a role change or a commit.
+ * latest recorded world. A moment is a time and the number of events so far. A frozen history simulates no events past
+ * its end. An event's marks are bit flags for its categories, such as a role change or a commit.
  */
 import { executeCommand } from '../../sim/command-handlers/execution.ts';
 import {
@@ -64,7 +64,7 @@ export function stepEvent(history: History): SimEvent | null {
 /**
  * Executes a command and adds it to the run at the current position. Messages on links that it cuts are dropped
  * immediately, so that a paused page shows the effect. The present must be at the end of the record; otherwise use
- * `issueOnBranch`.
+ * `issueOnBranch`, which starts a new branch of the run.
  */
 export function issueCommand<Name extends CommandName>(
   history: History,

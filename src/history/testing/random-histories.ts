@@ -1,4 +1,4 @@
-/** Recorded runs with random commands. */
+/** Builds recorded runs with random commands for tests. `random(n)` returns an integer from 0 to n, inclusive. */
 import { healAllFaults } from '../../sim/random-runs/liveness.ts';
 import { maybeResumeClock, randomArgs, randomCommand } from '../../sim/random-runs/random-commands.ts';
 import { createRandomSource, oneIn } from '../../sim/random-runs/random-source.ts';
@@ -36,7 +36,7 @@ export function randomCommandHistory(seed: number, commandCount = 60, options: P
   return history;
 }
 
-/** Starting logs. Entries with the same index and term are identical in every log. */
+/** Sets of five starting logs, written as entry terms. Every set satisfies Log Matching. */
 const STARTING_LOGS = [
   [[1], [1], [1], [1], [1]],
   [[1, 2], [1, 2], [1], [1], [1, 3]],
@@ -44,16 +44,15 @@ const STARTING_LOGS = [
 ] as const;
 
 /**
- * Simulates three or five servers with frequent leader changes and few writes, so that many inherited entries stay
- * uncommitted. It covers the automatic clock, the manual clock (where each event must be picked) and one-way cuts, and
- * every fourth seed adds snapshots and extensions. `watch` is called after every step, and `lose` is the data that a
- * disk loses in a restart.
+ * Simulates three or five servers with frequent leader changes and few writes, so that many entries from earlier
+ * terms stay uncommitted. It covers the automatic clock, the manual clock (where each event must be picked) and one-way
+ * cuts, and every fourth seed adds snapshots and protocol options such as PreVote.
  */
 export function simulateLeaderChurn(
   seed: number,
-  watch: (history: History) => void,
+  afterEachStep: (history: History) => void,
   steps = 40,
-  lose: CommandInput<'restart'>['lose'] = 'none',
+  dataLostOnRestart: CommandInput<'restart'>['lose'] = 'none',
 ): void {
   const random = createRandomSource(seed);
   const serverCount = 3 + 2 * (seed % 2);
@@ -77,7 +76,7 @@ export function simulateLeaderChurn(
     const commands: readonly CommandCall[] = [
       ['timeout', { server }],
       ['crash', { server }],
-      ['restart', { server, lose }],
+      ['restart', { server, lose: dataLostOnRestart }],
       ['pause', { server }],
       ['resume', { server }],
       ['cutOneWay', { from: server, to: otherServer < server ? otherServer : otherServer + 1 }],
@@ -95,6 +94,6 @@ export function simulateLeaderChurn(
       const choice = randomChoice(history.world);
       if (choice !== null) issueCommand(history, choice.name, choice.args);
     }
-    watch(history);
+    afterEachStep(history);
   }
 }

@@ -1,6 +1,7 @@
 /**
  * Finds the tests in a test runner's output: their names, their lines, their verdicts and why they failed. A marker is
- * a line with which the runner announces or ends a test, and a verdict is the test's outcome, such as passed.
+ * a line with which the runner announces or ends a test, and a verdict is the test's outcome, such as passed. The
+ * output also has state lines, in which the code under test prints a server's Raft state as `RAFT {...}`.
  */
 import { copyText } from '../copy-text.ts';
 import type { TestResult } from '../observation.ts';
@@ -30,7 +31,7 @@ export interface TestOutput {
 
 /** Reads one file. */
 export interface TestOutputReader {
-  /** `isRaftLine` says that the reader of a format has accepted the line. */
+  /** `isRaftLine` says that the line was recognized as a Raft server's output, such as a state line. */
   readLine(text: string, line: number, isRaftLine: boolean): void;
   finish(): TestOutput;
 }
@@ -46,6 +47,7 @@ interface Test {
   /** The line of the verdict, or else of the announcement. */
   line: number;
   message: FailureMessage | null;
+  /** The report of Go's data race detector. */
   race: FailureMessage | null;
   isParallel: boolean;
   hasRaftLines: boolean;
@@ -71,6 +73,7 @@ export function createTestOutputReader(file: number): TestOutputReader {
   const sections: { readonly firstLine: number; readonly test: Test }[] = [];
   let current = addTest(1);
   let justFailedTest: Test | null = null;
+  /** The failure message that is still collecting the lines that follow it. */
   let openMessage: FailureMessage | null = null;
   let lastText = '';
   let lastTextLine = -Infinity;
@@ -127,8 +130,8 @@ export function createTestOutputReader(file: number): TestOutputReader {
   }
 
   function start(marker: TestMarker, line: number): void {
-    const known = findTest(marker.name);
-    announce(known !== undefined && isRunning(known) ? known : addTest(line), marker, line);
+    const knownTest = findTest(marker.name);
+    announce(knownTest !== undefined && isRunning(knownTest) ? knownTest : addTest(line), marker, line);
     findParent(marker.name!)?.subtests.push(current);
     setVerdict(current, marker.verdict, line);
   }
@@ -147,13 +150,13 @@ export function createTestOutputReader(file: number): TestOutputReader {
       isExitExplained ||= kind === 'end' && runner === 'other' && current.announcement?.kind !== 'start';
       return null;
     }
-    const known = findTest(name);
-    if (known !== undefined && (known.verdict === null || kind === 'verdict')) return known;
+    const knownTest = findTest(name);
+    if (knownTest !== undefined && (knownTest.verdict === null || kind === 'verdict')) return knownTest;
     // Without `-v`, Go names a subtest after its parent, and nothing shows which lines are the subtest's.
     const parent = findParent(name);
     if (parent?.verdict === 'failed') return parent;
     if (kind === 'verdict' || current.announcement?.kind === 'start') return setName(addTest(line), name);
-    // The lab's tester prints "Passed" before Go fails the same test for a data race.
+    // The tester of MIT's 6.5840 labs prints "Passed" before Go fails the same test for a data race.
     const previous = sections.at(-2)?.test;
     const race = previous?.race ?? current.race;
     if (current.name !== null || previous?.announcement?.runner !== 'lab' || previous.verdict !== 'passed' || !race)
@@ -164,7 +167,7 @@ export function createTestOutputReader(file: number): TestOutputReader {
   }
 
   function exit({ kind, verdict }: TestMarker, text: string, line: number): void {
-    // Any program can have an exit status, so only the package's line shows that an unnamed test was running.
+    // Any program can have an exit status, so only Go's summary line for the package shows that an unnamed test ran.
     if (current.name === null && kind === 'exit' && verdict === 'failed') return;
     const hasRecentOutput = line - lastTextLine <= MAX_LINES_BEFORE_EXIT;
     const hasCrashed = verdict === 'failed' && !isExitExplained;
@@ -194,6 +197,7 @@ export function createTestOutputReader(file: number): TestOutputReader {
         if (current.announcement?.kind === 'start' && isRunning(current)) break;
         announce(kind === 'description' && current.name === null ? current : addTest(line), marker, line);
         break;
+      // The runner prints the captured output of a test that has already ended.
       case 'replay':
         switchTo(findTest(name) ?? setName(addTest(line), name!), line);
         setVerdict(current, verdict, line);
@@ -233,8 +237,8 @@ export function createTestOutputReader(file: number): TestOutputReader {
   function toResult(test: Test): TestResult | null {
     const verdict = verdictOf(test, test === current);
     if (test.name === null || verdict === null) return null;
-    const best = test.race !== null && supersedes(test.race, test.message) ? test.race : test.message;
-    const message = verdict === 'failed' ? best : null;
+    const mainMessage = test.race !== null && supersedes(test.race, test.message) ? test.race : test.message;
+    const message = verdict === 'failed' ? mainMessage : null;
     const onlyRepeatsSubtests =
       !test.hasRaftLines &&
       message === null &&

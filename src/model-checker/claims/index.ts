@@ -12,20 +12,20 @@ import { PROPERTY_LIMIT_CLAIMS } from './property-limits.ts';
 
 export { INVARIANT_CLAIMS };
 
-const claims = {
+const nonInvariantClaims = {
   ...ELECTION_CLAIMS,
   ...COMMIT_CLAIMS,
   ...DEPOSED_LEADER_CLAIMS,
   ...FIGURE_7_CLAIMS,
   ...PROPERTY_LIMIT_CLAIMS,
 };
-export const CLAIMS: Readonly<Record<keyof typeof claims, Claim>> = claims;
+export const CLAIMS: Readonly<Record<keyof typeof nonInvariantClaims, Claim>> = nonInvariantClaims;
 
-export type ClaimId = keyof typeof INVARIANT_CLAIMS | keyof typeof claims;
+export type ClaimId = keyof typeof INVARIANT_CLAIMS | keyof typeof nonInvariantClaims;
 
 /** Returns a claim by id. An invariant gets a default cluster, and bounds small enough for an interactive search. */
 export function getClaim(id: ClaimId): Claim {
-  if (id in CLAIMS) return CLAIMS[id as keyof typeof claims];
+  if (id in CLAIMS) return CLAIMS[id as keyof typeof nonInvariantClaims];
   const { statement, isViolatedBy } = INVARIANT_CLAIMS[id as keyof typeof INVARIANT_CLAIMS];
   return {
     statement,

@@ -6,6 +6,7 @@
  * `request` sends a request and delivers it in one step, while `send` leaves it in flight.
  * A state is a row of slots, each with the id of a part: a server, the ghost state (facts about the run's past), the
  * budget, or a message in flight. A step code is an integer that selects one of the steps from a state.
+ * `step.low` and `step.high` are the two halves of the hash of the state after the step.
  */
 import { initialBudget } from './budget.ts';
 import type { ModelChoice, ReplyFate } from './choice.ts';
@@ -36,7 +37,9 @@ export class StateSpace<Ghost> {
   /** The step being visited. The next step overwrites it. */
   readonly step: StepBuilder<Ghost>;
   stepCode: StepCode = 0;
+  /** Messages sent before the start. Each may arrive at any time and any number of times, so no state stores them. */
   private readonly preexistingMessages: readonly MessagePart[];
+  /** By server slot. A server that doesn't participate takes no steps and receives no messages. */
   private readonly participates: readonly boolean[];
   private clusterBefore: ModelCluster<Ghost> | null = null;
   private visit: () => void = () => {};
@@ -84,6 +87,7 @@ export class StateSpace<Ghost> {
     for (let slot = step.firstMessageSlot; slot < state.length; slot++) {
       if (state[slot] === NO_PART) continue;
       const message = parts.partById<MessagePart>(state[slot]!);
+      // Each toggle removes the message from its slot or puts it back. Only a duplicate leaves it in flight.
       step.toggleMessage(slot, message);
       this.visitDelivery(stepCodeOf(StepKind.deliver, slot, 0), message);
       step.toggleMessage(slot, message);
@@ -173,10 +177,10 @@ export class StateSpace<Ghost> {
   /** Visits the steps that deliver the request, and the step that leaves it in flight. */
   private visitRequest(slot: number, index: number, { message, heartbeat }: EnabledRequest): void {
     if (!this.participates[message.receiverSlot]) return;
-    const ghostId = heartbeat === null ? NO_PART : this.step.apply(heartbeat);
+    const previousGhostId = heartbeat === null ? NO_PART : this.step.apply(heartbeat);
     this.visitDelivery(stepCodeOf(StepKind.request, slot, index), message);
     this.visitWithMessageInFlight(stepCodeOf(StepKind.send, slot, index), message);
-    if (heartbeat !== null) this.step.undo(heartbeat, ghostId);
+    if (heartbeat !== null) this.step.undo(heartbeat, previousGhostId);
   }
 
   private visitAction(code: StepCode, action: EnabledStep): void {
@@ -188,11 +192,11 @@ export class StateSpace<Ghost> {
       (action.budgetKind === 'transfers' && this.transfersToDownServer(action.choice))
     )
       return;
-    const ghostId = step.apply(action.transition);
+    const previousGhostId = step.apply(action.transition);
     this.spendBudget(remainingBudgetId);
     this.visitStep(code);
     step.replace(step.budgetSlot, budgetId);
-    step.undo(action.transition, ghostId);
+    step.undo(action.transition, previousGhostId);
   }
 
   /** An action without effect costs nothing, because the same cluster with a smaller budget can't reach anything new. */
@@ -219,7 +223,7 @@ export class StateSpace<Ghost> {
   private visitDelivery(code: StepCode, message: MessagePart): void {
     const arrival = this.deliveryEffectOf(message);
     if (arrival === null) return;
-    const ghostId = this.step.apply(arrival);
+    const previousGhostId = this.step.apply(arrival);
     const { response } = arrival;
     if (response === null) this.visitStep(code);
     else {
@@ -229,16 +233,16 @@ export class StateSpace<Ghost> {
       if (replyMatters || this.model.excludesStep !== undefined) this.visitStep(code + ReplyFateCode.lost);
       this.visitWithMessageInFlight(code + ReplyFateCode.delayed, response);
     }
-    this.step.undo(arrival, ghostId);
+    this.step.undo(arrival, previousGhostId);
   }
 
   /** Visits the step with its reply delivered. Returns whether the reply changed the state. */
   private visitWithReply(code: StepCode, reply: NodeTransition): boolean {
     const { step } = this;
-    const ghostId = step.apply(reply);
+    const previousGhostId = step.apply(reply);
     this.visitStep(code);
-    const replyMatters = reply.afterId !== reply.beforeId || step.after[step.ghostSlot] !== ghostId;
-    step.undo(reply, ghostId);
+    const replyMatters = reply.afterId !== reply.beforeId || step.after[step.ghostSlot] !== previousGhostId;
+    step.undo(reply, previousGhostId);
     return replyMatters;
   }
 
@@ -266,8 +270,8 @@ export class StateSpace<Ghost> {
   }
 
   /**
-   * Visits the step without the obsolete messages from `start` on. They are restored afterward, because they may matter
-   * if the reply has a different fate.
+   * Visits the step without the obsolete messages (those that can never change a server again) in the slots from
+   * `start` on. They are restored afterward, because they may matter if the step's reply has a different fate.
    */
   private visitWithoutObsolete(start: number): void {
     const { step } = this;

@@ -1,4 +1,7 @@
-/** Splits normalized text into the main question and its clauses: "while S1 is down" and "before S2 crashes". */
+/**
+ * Splits the normalized text of a question for the model checker into the main question and its clauses, such as "while
+ * S1 is down" and "before S2 crashes".
+ */
 import type { NamedCondition } from '../../sim/conditions/parse.ts';
 import type { ModelCheckQuery, QueryGoal } from '../types.ts';
 import { matchCondition } from './condition-phrases.ts';
@@ -33,7 +36,10 @@ function matchGoal(normalizedText: string): QueryGoal | null {
   return condition && { kind: 'condition', condition };
 }
 
-/** Only conditions can be excluded. Returns null if no condition means exactly the same as the question. */
+/**
+ * Converts the goal after "before" or "without" to a condition, such as `leaderElected`, because a search can
+ * exclude runs only by a condition. Returns null if no condition means exactly the same as `goal`.
+ */
 function conditionOf(goal: QueryGoal | null): NamedCondition | null {
   switch (goal?.kind) {
     case 'condition':

@@ -10,7 +10,7 @@ import { sentenceOf, TRIGGER_COMMANDS } from './event-sentence.ts';
 
 const NOTABLE_MARKS = KEY_EVENT_MARKS | EventMark.termChange | EventMark.append;
 
-const isTrigger = (outcome: EventOutcome): boolean =>
+const isManualClockCommand = (outcome: EventOutcome): boolean =>
   outcome.what === 'userCommand' && TRIGGER_COMMANDS.has(outcome.name);
 
 /**
@@ -18,7 +18,7 @@ const isTrigger = (outcome: EventOutcome): boolean =>
  * "deliver", so such an event is judged and described by its effect.
  */
 export function notableHeadlineOf(row: EventRow): string | null {
-  const outcomes = row.outcomes.filter((outcome) => !isTrigger(outcome));
+  const outcomes = row.outcomes.filter((outcome) => !isManualClockCommand(outcome));
   const marks = outcomes.length < row.outcomes.length ? row.marks & ~EventMark.userAction : row.marks;
   if ((marks & NOTABLE_MARKS) === 0 || outcomes.length === 0) return null;
   // The reader of an export didn't perform the actions, so "You crash S3" becomes "Action: crash S3".

@@ -1,4 +1,4 @@
-/** The parts of the cluster's state that the narration reads. Any object with these fields will do. */
+/** The parts of the cluster's state that the narration (the text that explains a run) reads, and queries on them. */
 import {
   type Configuration,
   type Index,
@@ -69,9 +69,10 @@ export interface MessageView {
   readonly deliverAt: Micros;
   /** The number of entries in an AppendEntries request, or the index that a successful reply acknowledges. */
   readonly count: number;
+  /** Whether the message will arrive, will be lost, or is held in the network until the user releases it. */
   readonly fate: 'arrive' | 'lose' | 'held';
   /**
-   * The client that sends or receives the message, if `from` or `to` is `CLIENT`. `requestKind` is absent for a write.
+   * The client that sends or receives the message, if one end is a client. `requestKind` is absent for a write.
    */
   readonly client?: number;
   readonly requestKind?: 'read' | 'session';
@@ -99,12 +100,16 @@ export interface MembershipView {
   readonly configurationsInUse: readonly { readonly index: Index; readonly configuration: Configuration }[];
   /** The membership change that the leader has been asked to make and has not finished. */
   readonly change?: ChangeView | null;
-  /** The phase of the change in progress: which configuration decides, and whether the change uses joint consensus. */
+  /**
+   * The phase of the change in progress: whether C_old, C_old,new ('both') or C_new makes decisions, and whether the
+   * change uses joint consensus.
+   */
   readonly step?: { readonly decidingConfiguration: 'old' | 'both' | 'new'; readonly isJoint: boolean } | null;
 }
 interface ChangeView {
   readonly leader: ServerId;
   readonly requestedConfigurations: readonly Configuration[];
+  /** The new servers that are catching up in rounds, and the index that they must reach in the current round. */
   readonly catchUp: {
     readonly servers: readonly ServerId[];
     readonly round: number;
@@ -146,7 +151,7 @@ export interface ClusterView {
   readonly choiceCount?: number | undefined;
   /** How far this state is before the end of the recorded run. It is 0 or absent at the end. */
   readonly timeBeforeEnd?: Micros;
-  /** The branch that is shown, and the number of branches. Absent if the run has only one branch. */
+  /** The branch (an alternative continuation of the run) that is shown. Absent if the run has only one branch. */
   readonly branch?: { readonly number: number; readonly branchCount: number; readonly name: string } | undefined;
 }
 

@@ -42,6 +42,8 @@ export interface Headline {
   readonly isViolation: boolean;
 }
 
+const NOT_ISOLATED = '';
+
 export function headlineOf(view: ClusterView, strings: StateMessages = STATE_TEXT): Headline {
   const overview = overviewOf(view);
   const stateHeadline =
@@ -65,7 +67,7 @@ function manualClockHeadline(view: ClusterView, { term, text }: Headline, string
   const leader = leaderOf(view);
   // If the leader has entries to commit, saying what it needs is more useful than saying that it is the leader.
   const hasWorkingLeader =
-    leader !== undefined && leader.currentTerm === term && whyLeaderIsIsolated(view, leader) === '';
+    leader !== undefined && leader.currentTerm === term && whyLeaderIsIsolated(view, leader) === NOT_ISOLATED;
   const status =
     hasWorkingLeader && leader.lastIndex > leader.commitIndex
       ? commitRequirementText(view, leader, strings)
@@ -84,11 +86,14 @@ function commitRequirementText(view: ClusterView, leader: ServerView, strings: S
     : replicationText(view, leader, strings);
 }
 
-/** Adds the branch that is shown and, when looking at the past, how far the run is recorded. */
+/**
+ * Adds which branch (alternative continuation of the run) is shown and, when the user is looking at the past, how far
+ * the run is recorded.
+ */
 function withBranchAndTimeNotes(view: ClusterView, detail: string, strings: StateMessages): string {
-  const { branch, timeBeforeEnd: timeBehind = 0, clock } = view;
+  const { branch, timeBeforeEnd = 0, clock } = view;
   const prefixed = branch === undefined ? detail : `${strings.branch(branch.number, branch.branchCount)} ${detail}`;
-  return timeBehind > 0 ? `${prefixed} ${strings.recordedUpTo(clock + timeBehind)}` : prefixed;
+  return timeBeforeEnd > 0 ? `${prefixed} ${strings.recordedUpTo(clock + timeBeforeEnd)}` : prefixed;
 }
 
 interface ClusterOverview {
@@ -113,7 +118,7 @@ interface ClusterOverview {
 function overviewOf(view: ClusterView): ClusterOverview {
   const allServers = serversOf(view);
   const upServers = allServers.filter(({ status }) => status === 'up');
-  const byTerm = (role: ServerView['role']) =>
+  const withRoleByTerm = (role: ServerView['role']) =>
     upServers.filter((server) => server.role === role).sort((a, b) => b.currentTerm - a.currentTerm || a.id - b.id);
   const reachableVoters = ({ id }: ServerView) =>
     quorumStatusForServer(view, id, serverReachability(view, id).responding);
@@ -122,9 +127,9 @@ function overviewOf(view: ClusterView): ClusterOverview {
     allServers,
     upServers,
     highestTerm: Math.max(0, ...allServers.map(({ currentTerm }) => currentTerm)),
-    leaders: byTerm('leader'),
-    candidates: byTerm('candidate'),
-    preCandidates: byTerm('preCandidate'),
+    leaders: withRoleByTerm('leader'),
+    candidates: withRoleByTerm('candidate'),
+    preCandidates: withRoleByTerm('preCandidate'),
     reachableVoters,
     reachesQuorum: (server) => hasQuorum(reachableVoters(server)),
     mayStillWin: (candidate) => mayStillWin(view, candidate),
@@ -180,8 +185,8 @@ function noMajorityHeadline(
   const detail =
     leader === undefined ? strings.noServerCanWin : strings.noServerCanWinWithLeader(leader.id, leader.currentTerm);
   // The headline is about no particular server, so show the highest term among the running servers.
-  const newestTerm = Math.max(0, ...upServers.map(({ currentTerm }) => currentTerm));
-  return headline(upServers.length === 0 ? highestTerm : newestTerm, text, detail);
+  const highestRunningTerm = Math.max(0, ...upServers.map(({ currentTerm }) => currentTerm));
+  return headline(upServers.length === 0 ? highestTerm : highestRunningTerm, text, detail);
 }
 
 /** The headline for a candidate whose term is higher than that of any running leader. */
@@ -189,18 +194,20 @@ function electionHeadline(view: ClusterView, overview: ClusterOverview, strings:
   const { candidates, leaders } = overview;
   const term = candidates[0]?.currentTerm ?? 0;
   const contenders = candidates.filter(({ currentTerm }) => currentTerm === term);
-  const viableRivals = contenders.filter((server) => overview.reachesQuorum(server) || overview.mayStillWin(server));
+  const viableCandidates = contenders.filter(
+    (server) => overview.reachesQuorum(server) || overview.mayStillWin(server),
+  );
   const [leader] = leaders;
   if (contenders.length === 0 || (leader !== undefined && leader.currentTerm >= term)) return undefined;
   // A leader with a majority matters more than a candidate that can't reach one.
-  if (viableRivals.length === 0 && leader !== undefined && overview.reachesQuorum(leader)) return undefined;
+  if (viableCandidates.length === 0 && leader !== undefined && overview.reachesQuorum(leader)) return undefined;
 
   // During joint consensus, one total for each candidate would suggest that a single majority decides.
   const tallies = contenders.some(({ id }) => isJoint(configurationKnownTo(view, id).configuration))
     ? strings.jointConsensusNote
     : strings.votesPerCandidate(contenders.map((server) => voteTallyOf(view, server)));
   if (isSplitVote(view, overview, term)) return headline(term, strings.splitVote(term), tallies);
-  const rivals = viableRivals.length > 0 ? viableRivals : contenders;
+  const rivals = viableCandidates.length > 0 ? viableCandidates : contenders;
   const candidate = rivals[0]!;
   const detail = oldLeaderText(view, candidate, leader, strings);
   if (rivals.length > 1)
@@ -212,7 +219,7 @@ function electionHeadline(view: ClusterView, overview: ClusterOverview, strings:
   const candidateText = hasRequestedVotes(candidate)
     ? strings.requestingVotes(candidate.id)
     : strings.startingElection(candidate.id);
-  if (viableRivals.length === 0) return headline(term, candidateText, explainNoMajority(view, candidate, strings));
+  if (viableCandidates.length === 0) return headline(term, candidateText, explainNoMajority(view, candidate, strings));
   const votes = quorumStatusForServer(view, candidate.id, votersFor(candidate));
   const voters = allVotersIn(configurationKnownTo(view, candidate.id).configuration);
   const rejecters = voters.filter((id) => candidate.votes[id] === Vote.denied);
@@ -233,7 +240,7 @@ function electionHeadline(view: ClusterView, overview: ClusterOverview, strings:
   return headline(term, text, detail ?? strings.votesSoFar(candidate.id, votes, voters.includes(candidate.id)));
 }
 
-/** Counts a candidate's rejections. During joint consensus, it counts them in the group that can't reach a majority. */
+/** Counts a candidate's rejections. During joint consensus, only those in a configuration that it can't win count. */
 function rejectionsOf(view: ClusterView, { id }: ServerView, remainingVoters: readonly ServerId[]): QuorumStatus {
   const remaining = quorumStatusForServer(view, id, remainingVoters);
   return { ...remaining, agreedCount: remaining.voterCount - remaining.agreedCount };
@@ -259,13 +266,13 @@ function isSplitVote(
 ): boolean {
   if (new Set(view.membership?.configurationByServer.slice(1)).size > 1) return false;
   if (term !== highestTerm || !votesAreFinal || allServers.some(({ lastTerm }) => lastTerm === term)) return false;
-  const mayVote = (id: ServerId) =>
+  const possibleVotersFor = (id: ServerId) =>
     allServers.filter(
       (s) => s.currentTerm < term || s.votedFor === NOBODY || (s.currentTerm === term && s.votedFor === id),
     );
   return (
     candidates.length > 0 &&
-    allServers.every(({ id }) => !hasQuorum(quorumStatusForServer(view, id, idsOf(mayVote(id)))))
+    allServers.every(({ id }) => !hasQuorum(quorumStatusForServer(view, id, idsOf(possibleVotersFor(id)))))
   );
 }
 
@@ -277,13 +284,13 @@ function explainNoMajority(view: ClusterView, server: ServerView, strings: State
   const reached = quorumStatusForServer(view, server.id, reachable);
   if (!hasQuorum(reached)) return strings.reachesTooFew(server.id, reached, view.serverCount);
   const { id, currentTerm, role, votes } = server;
-  const unheardServers = serversOf(view).filter(
+  const serversWithBlockedReplies = serversOf(view).filter(
     (other) => reachable.includes(other.id) && !responding.includes(other.id),
   );
-  const haveVoted = unheardServers.every(
+  const haveVoted = serversWithBlockedReplies.every(
     (other) => other.votedFor === id && other.currentTerm === currentTerm && votes[other.id] !== Vote.granted,
   );
-  return strings.repliesBlocked(id, idsOf(unheardServers), role === 'candidate' && haveVoted);
+  return strings.repliesBlocked(id, idsOf(serversWithBlockedReplies), role === 'candidate' && haveVoted);
 }
 
 function oldLeaderText(view: ClusterView, rival: ServerView, leader: ServerView | undefined, strings: StateMessages) {
@@ -306,7 +313,7 @@ function leaderHeadline(view: ClusterView, overview: ClusterOverview, strings: S
   const leader = leaderOf(view);
   if (leader === undefined) return undefined;
   const { id, currentTerm } = leader;
-  if (whyLeaderIsIsolated(view, leader) !== '')
+  if (whyLeaderIsIsolated(view, leader) !== NOT_ISOLATED)
     return headline(currentTerm, strings.cannotCommit(id, currentTerm), explainStuckLeader(view, leader, strings));
   const rival = leaders.find((server) => server !== leader);
   const activity =

@@ -88,6 +88,7 @@ export const LINK_HANDLERS: CommandHandlers<typeof LINK_COMMANDS> = {
   },
 };
 
+/** Returns the links to cut or reopen for this partition. Servers that `sides` doesn't list form one more side. */
 function linksToChange(
   world: World,
   sides: readonly (readonly ServerId[])[],

@@ -1,6 +1,6 @@
 /**
- * Returns the servers that can eventually be elected if no client writes. A leader's repairs can make other logs less
- * up to date, which lets more servers win.
+ * Returns the servers that can eventually be elected if no client writes. When a leader repairs a follower's log, it
+ * deletes conflicting entries. That can make the log less up to date, which lets more servers win.
  */
 import { majorityOf } from '../../raft/core/configuration.ts';
 import type { Term } from '../../raft/core/types.ts';
@@ -11,7 +11,7 @@ export function possibleLeaders(servers: readonly ServerLog[]): readonly ServerL
   const leaders: ServerLog[] = [];
   // Check the most up-to-date logs first, because a server with an older log may need votes from servers that those
   // leaders repaired.
-  for (const candidate of servers.toSorted(newestFirst)) {
+  for (const candidate of servers.toSorted(mostUpToDateFirst)) {
     const voters = servers.filter(({ log }) =>
       reachableLogs(log, leaders).some((voterLog) => isUpToDate(candidate.log, voterLog)),
     );
@@ -20,7 +20,7 @@ export function possibleLeaders(servers: readonly ServerLog[]): readonly ServerL
   return leaders;
 }
 
-const newestFirst = ({ log: a }: ServerLog, { log: b }: ServerLog): number =>
+const mostUpToDateFirst = ({ log: a }: ServerLog, { log: b }: ServerLog): number =>
   (b.at(-1) ?? 0) - (a.at(-1) ?? 0) || b.length - a.length;
 
 /**

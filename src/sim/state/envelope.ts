@@ -1,4 +1,4 @@
-/** A message in the network, with its sender, its recipient, and the fate that was drawn when it was sent. */
+/** A message in the network, with its sender, its recipient, and its fate, chosen at random when it was sent. */
 import type { Message } from '../../raft/core/messages.ts';
 import type { Command, Index, ReadMode, RequestId, ServerId, Answer } from '../../raft/core/types.ts';
 import type { ResultRemark } from './state-machine.ts';
@@ -46,8 +46,11 @@ export interface ClientResponse {
   readonly remark?: ResultRemark;
 }
 
-/** Returns the id of the client that sent or receives the message, or 0 for a message between servers. */
-export const clientOfEnvelope = ({ body }: Pick<Envelope, 'body'>): number => ('client' in body ? body.client : 0);
+const NO_CLIENT = 0;
+
+/** Returns the id of the client that sent or receives the message, or `NO_CLIENT` for a message between servers. */
+export const clientOfEnvelope = ({ body }: Pick<Envelope, 'body'>): number =>
+  'client' in body ? body.client : NO_CLIENT;
 
 export interface ServedRequest {
   readonly request: ClientRequest;

@@ -17,22 +17,26 @@ const TIME_TO_ELECT = 10 * SECOND;
 /** The time for a write to reach every state machine, apart from the time to repair the logs. */
 const TIME_TO_APPLY = 2 * SECOND;
 
-/** A leader must last longer than any election timeout. Without commands, a longer check is cheap. */
+/** A leader must last longer than any election timeout. A test without client commands can afford a longer check. */
 const STABLE_TIME = 400 * MS;
 const STABLE_TIME_WITHOUT_COMMANDS = 1200 * MS;
 
-/** A leader may lower nextIndex by one for each heartbeat, and then send one entry for each heartbeat. */
+/**
+ * The time allowed to repair one log entry. A slow leader may lower nextIndex by one for each heartbeat, and then send
+ * one entry for each heartbeat.
+ */
 const TIME_PER_ENTRY = 4 * DEFAULT_SETTINGS.heartbeatInterval;
 
-export function checkProgress(simulation: Simulation, sendsCommands: boolean): void {
+export function checkProgress(simulation: Simulation, sendsClientCommands: boolean): void {
   const { world } = simulation;
   for (const setting of ['loss', 'duplication', 'jitter'] as const)
     simulation.execute('changeSetting', { setting, value: DEFAULT_SETTINGS[setting] });
   const majority = findConnectedMajority(world);
-  if (majority !== undefined && majority.length < world.nodes.length) checkGroup(simulation, majority, sendsCommands);
+  if (majority !== undefined && majority.length < world.nodes.length)
+    checkGroup(simulation, majority, sendsClientCommands);
   simulation.execute('healAll', {});
   for (const { id } of world.nodes) simulation.execute('restart', { server: id, lose: 'none' });
-  checkGroup(simulation, world.nodes, sendsCommands);
+  checkGroup(simulation, world.nodes, sendsClientCommands);
 }
 
 /** Finds running servers that form a majority, have healthy links to each other, and can't hear any other server. */
@@ -48,7 +52,7 @@ function findConnectedMajority(world: World): readonly SimNode[] | undefined {
 }
 
 /** Delayed messages can still depose a leader, so the check starts over with each new leader until its time is up. */
-function checkGroup(simulation: Simulation, group: readonly SimNode[], sendsCommands: boolean): void {
+function checkGroup(simulation: Simulation, group: readonly SimNode[], sendsClientCommands: boolean): void {
   const { world } = simulation;
   const electionDeadline = world.now + TIME_TO_ELECT;
   const names = serverNames(group.map(({ id }) => id));
@@ -61,9 +65,9 @@ function checkGroup(simulation: Simulation, group: readonly SimNode[], sendsComm
     const leader = agreedLeader(group)!;
     const term = termOf(leader);
     const isDeposed = () => agreedLeader(group) !== leader || termOf(leader) !== term;
-    if (simulation.runUntil(world.now + (sendsCommands ? STABLE_TIME : STABLE_TIME_WITHOUT_COMMANDS), isDeposed))
+    if (simulation.runUntil(world.now + (sendsClientCommands ? STABLE_TIME : STABLE_TIME_WITHOUT_COMMANDS), isDeposed))
       continue;
-    if (sendsCommands) checkCommit(simulation, group, leader, isDeposed);
+    if (sendsClientCommands) checkCommit(simulation, group, leader, isDeposed);
     if (!isDeposed()) return;
   }
   const outcome = hasElected ? 'did not keep a leader' : 'did not agree on a leader';
@@ -111,10 +115,10 @@ function agreedLeader(group: readonly SimNode[]): SimNode | undefined {
 }
 
 function describeRole({ servers }: Simulation, node: SimNode): EventEvidence {
-  const { runningTimers, lastPosition } = servers.get(node.id);
+  const { runningTimers, lastPosition: lastEventPosition } = servers.get(node.id);
   const timer = roleOf(node) === 'leader' ? 'heartbeat' : 'election';
   const timerText = runningTimers.has(timer) ? '' : `, and its ${timer} timer is not running`;
-  return [lastPosition, `S${node.id} is a ${roleOf(node)} in term ${termOf(node)}${timerText}.`];
+  return [lastEventPosition, `S${node.id} is a ${roleOf(node)} in term ${termOf(node)}${timerText}.`];
 }
 
 function describeLog({ servers }: Simulation, { id, server, stateMachine }: SimNode): EventEvidence {

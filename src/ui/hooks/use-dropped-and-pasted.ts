@@ -15,7 +15,7 @@ export function useDroppedAndPasted(handlers: Handlers): boolean {
     // The capture phase comes before the app's own listener, which would open a dropped file as a scenario.
     const options = { capture: true, signal: controller.signal };
     const onDragOver = ({ dataTransfer }: DragEvent) => setIsDragging(dataTransfer?.types.includes('Files') === true);
-    // The event also fires between elements, but it has no related target when the pointer leaves the window.
+    // `dragleave` also fires between elements. It lacks a related target only when the pointer leaves the window.
     const onDragLeave = ({ relatedTarget }: DragEvent) =>
       setIsDragging((wasDragging) => wasDragging && !!relatedTarget);
     const onDrop = (event: DragEvent) => {

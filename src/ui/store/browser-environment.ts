@@ -4,9 +4,11 @@ import { afterFirstRender } from './first-render.ts';
 import { takeSimulationWorker } from './prestarted-worker.ts';
 import type { StoreEnvironment } from './environment.ts';
 
-/** Despite its released name, this key records that the welcome was closed. Its value is not JSON. */
+/** Records that the user closed the welcome message. The key keeps its released name, and its value is not JSON. */
 const WELCOME_CLOSED_KEY = 'raftarium.tourOffered';
-const RETURNING_VISITOR_KEYS = [WELCOME_CLOSED_KEY, 'raftarium.progress', 'raftarium.done'];
+const LESSON_PROGRESS_KEY = 'raftarium.progress';
+const FINISHED_SCENARIOS_KEY = 'raftarium.done';
+const RETURNING_VISITOR_KEYS = [WELCOME_CLOSED_KEY, LESSON_PROGRESS_KEY, FINISHED_SCENARIOS_KEY];
 
 export const browserEnvironment: StoreEnvironment = {
   startWorker: takeSimulationWorker,
@@ -24,15 +26,15 @@ export const browserEnvironment: StoreEnvironment = {
   randomSeed: () => crypto.getRandomValues(new Uint32Array(1))[0]!,
   getHash: () => window.location.hash.slice(1),
   onHashChange: (callback) => window.addEventListener('hashchange', callback),
-  setHash(hash, entry) {
+  setHash(hash, historyMode) {
     const { pathname, search } = window.location;
     const url = hash === '' ? pathname + search : `#${hash}`;
     try {
-      if (entry === 'push') window.history.pushState(null, '', url);
+      if (historyMode === 'push') window.history.pushState(null, '', url);
       else window.history.replaceState(null, '', url);
     } catch {
-      // The browser may reject this for a local file, in an iframe, or if it happens too often. Share still has the
-      // right link.
+      // The browser may reject this for a local file, in an iframe, or if it happens too often. The Share button
+      // still gives the right link.
     }
   },
   getPageUrl: () => window.location.href.replace(/[?#].*$/s, ''),
@@ -63,12 +65,12 @@ async function copy(text: string): Promise<boolean> {
     await navigator.clipboard.writeText(text);
     return true;
   } catch {
-    return copySelected(text);
+    return copyWithTextarea(text);
   }
 }
 
 /** The fallback for plain HTTP, as on a classroom network, where the Clipboard API is unavailable. */
-function copySelected(text: string): boolean {
+function copyWithTextarea(text: string): boolean {
   const field = document.createElement('textarea');
   field.value = text;
   document.body.append(field);

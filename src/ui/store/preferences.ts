@@ -8,7 +8,7 @@ type Preferences = Pick<
   State,
   'theme' | 'reducedMotion' | 'characterShortcutsEnabled' | 'announcementLevel' | 'keyEventKinds' | 'historyView'
 >;
-const KEY = 'preferences';
+const STORAGE_KEY = 'preferences';
 
 type StoredField = readonly [storedName: string, isValid: (value: unknown) => boolean];
 
@@ -23,13 +23,13 @@ const STORED_FIELDS: Readonly<Record<keyof Preferences, StoredField>> = {
   ],
   historyView: ['dock', (value) => value === 'timeline' || value === 'spaceTime'],
 };
-/** The stored name of the key event kind 'rejection'. */
+/** In `keyEventKinds` (the kinds of event that count as important), 'rejection' is stored under this released name. */
 const RELEASED_REJECTION_KIND = 'refusal';
 
 const replaceInList = (value: unknown, from: string, to: string): unknown =>
   Array.isArray(value) ? value.map((item) => (item === from ? to : item)) : value;
 
-const NAMES = Object.keys(STORED_FIELDS) as (keyof Preferences)[];
+const PREFERENCE_NAMES = Object.keys(STORED_FIELDS) as (keyof Preferences)[];
 
 /**
  * Loads the stored preferences into the state, and saves every later change. Reduced motion is saved only if it differs
@@ -37,12 +37,14 @@ const NAMES = Object.keys(STORED_FIELDS) as (keyof Preferences)[];
  */
 export function persistPreferences(store: SliceStore<Preferences>, storage: DeviceStorage): void {
   const { reducedMotion: systemReducedMotion } = store.getState();
-  store.setState(storage.load(KEY, readPreferences) ?? {});
+  store.setState(storage.load(STORAGE_KEY, readPreferences) ?? {});
   store.subscribe((state, previousState) => {
-    if (NAMES.every((name) => state[name] === previousState[name])) return;
-    const names = NAMES.filter((name) => name !== 'reducedMotion' || state.reducedMotion !== systemReducedMotion);
+    if (PREFERENCE_NAMES.every((name) => state[name] === previousState[name])) return;
+    const names = PREFERENCE_NAMES.filter(
+      (name) => name !== 'reducedMotion' || state.reducedMotion !== systemReducedMotion,
+    );
     storage.save(
-      KEY,
+      STORAGE_KEY,
       Object.fromEntries(
         names.map((name) => [STORED_FIELDS[name][0], replaceInList(state[name], 'rejection', RELEASED_REJECTION_KIND)]),
       ),
@@ -55,7 +57,7 @@ function readPreferences(value: unknown): Partial<Preferences> | null {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return null;
   const fields = value as Record<string, unknown>;
   return Object.fromEntries(
-    NAMES.flatMap((name) => {
+    PREFERENCE_NAMES.flatMap((name) => {
       const [storedName, isValid] = STORED_FIELDS[name];
       const preference = replaceInList(fields[storedName], RELEASED_REJECTION_KIND, 'rejection');
       return isValid(preference) ? [[name, preference]] : [];

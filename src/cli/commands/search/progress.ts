@@ -38,6 +38,7 @@ export async function searchToEnd(
   if (!startResult.ok) throw new UsageError(startResult.problem);
   const search = runInParallel(startResult.search, {
     cores: jobs,
+    // An `expander` thread computes successor states.
     startThread: () => startThread('expander'),
     wallClock: () => performance.now(),
   });

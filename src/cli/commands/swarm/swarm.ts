@@ -88,18 +88,14 @@ export async function swarmCommand(
   terminal: Terminal,
   startThread: StartThread,
 ): Promise<number> {
-  const {
-    positionals: names,
-    values,
-    flags,
-  } = readOptions(
+  const { positionals, values, flags } = readOptions(
     args,
     ['seeds', 'minutes', 'only', 'servers', 'options', 'unsafe', 'reads', 'retries', 'clocks', 'jobs', 'page'],
     terminal,
     ['no-shrink'],
   );
-  if (names.length > 0)
-    throw new UsageError(`Unexpected argument “${names[0]}”. Run “raftarium swarm --help” to see the options.`);
+  if (positionals.length > 0)
+    throw new UsageError(`Unexpected argument “${positionals[0]}”. Run “raftarium swarm --help” to see the options.`);
   const minutes =
     values['minutes'] === undefined ? Infinity : readNumber('--minutes', values['minutes'], 1, MAX_MINUTES);
   const [firstSeed, lastSeed] =
@@ -130,7 +126,7 @@ export async function swarmCommand(
       for (const line of await describeFailure(outcome, failure, pageUrl, !flags.has('no-shrink'))) terminal.err(line);
     }
     if (failures === MAX_FAILURES || performance.now() - startTime > minutes * MILLISECONDS_PER_MINUTE) break;
-    // A swarm can run for hours, and nobody would see its further failures.
+    // Stop if standard error is closed. Otherwise the command could run for hours, and nobody would see its failures.
     if (terminal.isErrClosed?.() === true && result.seed < lastSeed) {
       if (failures === 0) return EXIT_CODES.closedPipe;
       break;

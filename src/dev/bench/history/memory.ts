@@ -19,7 +19,7 @@ import { CommandTracker, hashKeyframe } from './frame-hash.ts';
 /** The worker's state after a long run. It is built directly, because `openRun` would reject this many commands. */
 export interface LongSession {
   readonly session: SimulationSession;
-  /** The hash of the first keyframe (a frame with the full state) seen at each position. */
+  /** The hash of the first keyframe (a frame with the full state) seen at each position in the run. */
   readonly hashByPosition: ReadonlyMap<string, number>;
   /** Reconstructs the run's commands from the frames. */
   readonly tracker: CommandTracker;
@@ -28,7 +28,7 @@ export interface LongSession {
 /** The simulated time between two frames. */
 const FRAME_INTERVAL = 10 * SECOND;
 const KEYFRAME_COUNT = 400;
-/** A segment is a block of consecutive events. This many fill the cache of recently used ones. */
+/** A segment is a block of consecutive events. Loading this many segments fills the history's segment cache. */
 const SEGMENTS_TO_LOAD = 12;
 /** The run is divided into rounds of 20 seconds, and one in this many rounds has faults. */
 const ROUNDS_PER_FAULTY_ROUND = 30;
@@ -48,6 +48,7 @@ export function simulateHours(servers: number, hours: number): LongSession {
     );
     if (to < nextKeyframeAt) continue;
     nextKeyframeAt += keyframeInterval;
+    // Seeking away and back makes the worker send a keyframe instead of only the changes.
     buildFrame(session, seekSession(session, { kind: 'start' }));
     const frame = buildFrame(session, seekSession(session, { kind: 'end' }));
     hashByPosition.set(tracker.positionOf(frame), hashKeyframe(frame));
@@ -76,7 +77,7 @@ export function checkSeekAccuracy({ session, tracker, hashByPosition }: LongSess
     if (frame.events !== event + 1 || foundEvent?.id !== event || foundEvent.at !== frame.now) missing++;
   }
   for (const [position, hash] of hashByPosition) {
-    // A position starts with the event count and the time.
+    // A position is a string whose first two words are the event count and the time.
     const [events, now] = position.split(' ').map(Number) as [number, number];
     const frame = buildFrame(session, seekSession(session, { kind: 'moment', moment: { events, now } }));
     if (tracker.positionOf(frame) !== position || hashKeyframe(toKeyframe(session, frame)) !== hash) mismatches++;

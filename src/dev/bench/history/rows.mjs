@@ -15,12 +15,12 @@ const megabytes = (bytes) => `${(bytes / 1e6).toFixed(0)} MB`;
  */
 export function navigationRows(results, environmentName) {
   return results.flatMap(({ servers, events, seek, drag, stepBack, find, timeline }) => {
-    const [p50, p95] = servers === 5 ? [1, 5] : [10, 10];
+    const [maxP50, maxP95] = servers === 5 ? [1, 5] : [10, 10];
     /** @param {import('./navigation.ts').LatencyPercentiles} times */
     const withTarget = (times) => ({
       value: formatPercentiles(times),
       target: servers === 5 ? 'p50 <= 1, p95 <= 5' : 'p95 <= 10',
-      isTargetMet: times.p50 <= p50 && times.p95 <= p95,
+      isTargetMet: times.p50 <= maxP50 && times.p95 <= maxP95,
     });
     const prefix = `${servers} servers, ${(events / 1e6).toFixed(1)} M events, ${environmentName}`;
     return [

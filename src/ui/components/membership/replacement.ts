@@ -26,6 +26,7 @@ export function currentReplacement(state: ReplacementState): ServerReplacement |
     isAbandoned: currentStep !== 'done' && unfinishedRequest === null && activePhase === null,
   });
   if (!isMember(request.newServer)) return atStep('catchingUp');
+  // While C_new decides and the old server is still a member, the entry that adds the new server is not yet committed.
   if (isMember(request.oldServer))
     return atStep(activePhase?.decidingConfiguration === 'new' ? 'addingNewServer' : 'removingOldServer');
   return atStep(activePhase === null ? 'done' : 'removingOldServer');
@@ -43,6 +44,7 @@ function findLastReplacementRequest({
   let serverCount = run?.options.servers ?? 0;
   let request: Pick<ServerReplacement, 'oldServer' | 'newServer'> | null = null;
   for (const { at, eventsAtTime: eventsBeforeCommand, name, args } of run?.commands ?? []) {
+    // Stop at the first command that comes after the point of the run that the user is viewing.
     if (at > clock || (at === clock && eventsBeforeCommand >= eventsAtCurrentTime)) break;
     if (name === 'replaceServer') request = { oldServer: Number(args.server), newServer: ++serverCount };
     if (name !== 'addServer' && name !== 'changeMembership') continue;

@@ -4,7 +4,7 @@ import type { AnswerMessageRef } from './answers.ts';
 
 const server = (id: number) => `S${id}`;
 
-const MESSAGES: Readonly<Record<AnswerMessageRef['type'], string>> = {
+const MESSAGE_NAMES: Readonly<Record<AnswerMessageRef['type'], string>> = {
   RequestVote: 'RequestVote',
   RequestVoteResponse: 'RequestVote reply',
   AppendEntries: 'AppendEntries',
@@ -22,7 +22,7 @@ const MESSAGES: Readonly<Record<AnswerMessageRef['type'], string>> = {
 
 export const questionText = {
   options: 'Answers',
-  optionLetter: (option: number) => String.fromCharCode(65 + option),
+  optionLetter: (option: number) => String.fromCharCode('A'.charCodeAt(0) + option),
   yourAnswer: 'Your answer',
   correct: 'Correct',
   incorrect: 'Not quite',
@@ -34,15 +34,16 @@ export const questionText = {
   servers: (ids: readonly number[]) => formatList(ids.map(server), 'and'),
   message: ({ type, from, to }: AnswerMessageRef) =>
     type === 'ClientRequest'
-      ? `${MESSAGES[type]} to ${server(to)}`
+      ? `${MESSAGE_NAMES[type]} to ${server(to)}`
       : type === 'ClientResponse'
-        ? `${MESSAGES[type]} from ${server(from)}`
-        : `${MESSAGES[type]} from ${server(from)} to ${server(to)}`,
+        ? `${MESSAGE_NAMES[type]} from ${server(from)}`
+        : `${MESSAGE_NAMES[type]} from ${server(from)} to ${server(to)}`,
   entry: (id: number, index: number) => `entry ${index} on S${id}`,
   oneOf: (items: readonly string[]) => formatList(items, 'or'),
   amount: (n: number, unit: string) => pluralize(n, unit.replace(/s$/, ''), unit).trim(),
   answerCount: (n: number) => pluralize(n, 'answer', 'answers'),
 
+  // An instructor counts the hands that students raise for each option.
   handsFor: (option: string) => `Hands for ${option}`,
   removeHand: (option: string) => `Remove a hand for ${option}`,
   addHand: (option: string) => `Count a hand for ${option}`,

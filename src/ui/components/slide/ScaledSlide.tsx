@@ -3,7 +3,7 @@ import { type ElementSize, useSize } from '../../hooks/use-size.ts';
 import { SLIDE_SIZE, slideScaleFor } from './layout.ts';
 import styles from './SlideSurface.module.css';
 
-/** Fills its parent with a slide, whatever the parent's shape. `children` receives the size in slide units. */
+/** Fills its parent with a slide, whatever the parent's shape. `children` receives the slide's size before scaling. */
 export function ScaledSlide({ children }: { readonly children: (size: ElementSize) => ReactNode }) {
   const element = useRef<HTMLDivElement>(null);
   const box = useSize(element, SLIDE_SIZE);

@@ -1,4 +1,7 @@
-/** Divides a poll's slide between the picture, the options and the panel for joining. Lengths are slide units. */
+/**
+ * Divides a poll's slide between the picture, the answer options with their result bars, and the panel that tells
+ * students how to join. Lengths are in pixels of a 1280x720 slide.
+ */
 import { max, sum } from 'd3';
 import { MAX_VIEW_HEIGHT, MIN_VIEW_HEIGHT } from '../../geometry/picture/picture-size.ts';
 import type { ElementSize } from '../../hooks/use-size.ts';
@@ -9,7 +12,7 @@ type Paragraphs = readonly (readonly TextRun[])[];
 
 export interface PollContent {
   readonly headline: string;
-  /** The number of parts in the picture, or 0 if the slide has none. */
+  /** The number of views or compared runs in the picture, or 0 if the slide has no picture. */
   readonly partCount: number;
   /** The text that describes the picture. */
   readonly caption: readonly TextRun[];
@@ -23,7 +26,7 @@ export interface PollLayout {
   /** In a narrow window, the columns are above each other and scroll. */
   readonly isStacked: boolean;
   readonly pictureSize: ElementSize;
-  /** Otherwise, the caption goes above the options. */
+  /** If false, the caption goes above the options. */
   readonly isCaptionBelowPicture: boolean;
   readonly textSize: number;
   readonly optionTextSize: number;
@@ -37,7 +40,7 @@ const PADDING = 18;
 const LINE_HEIGHT = 1.2;
 const PARAGRAPH_GAP = 10;
 const LEGEND_HEIGHT = 44;
-const LETTER_WIDTH = 50;
+const OPTION_LETTER_WIDTH = 50;
 const OPTION_PADDING = 9;
 const BARS_HEIGHT = 50;
 
@@ -48,10 +51,12 @@ const MAX_PICTURE_WIDTH = 900;
 /** The picture's share of the width next to the panel. */
 const PICTURE_SHARE = 0.56;
 /** Keeps an option from wrapping if its width is underestimated. */
-const LABEL_WIDTH_RESERVE = 1.08;
+const LABEL_WIDTH_SAFETY_FACTOR = 1.08;
+const LABEL_EXTRA_WIDTH = 12;
+const MEASURE_AS_BOLD = true;
 const MIN_BARS_WIDTH = 180;
 const TEXT_SIZE = 22;
-const MAX_SIZE_NEXT_TO_PICTURE = 26;
+const MAX_TEXT_SIZE_NEXT_TO_PICTURE = 26;
 const TEXT_SIZE_WITHOUT_PICTURE = 28;
 /** Only an instructor's own long question needs the sizes below 22. */
 const OPTION_TEXT_SIZES = [32, 28, 26, 24, 22, 20, 18, 16];
@@ -84,14 +89,17 @@ export function layOutPoll(
     2 * PADDING -
     (isStacked ? 0 : (partCount === 0 ? 2 * PADDING : pictureWidth) + (hasPanel ? PANEL_WIDTH : 0));
   const textAbove = isCaptionBelowPicture ? paragraphs : [caption, ...paragraphs];
-  const sizes = OPTION_TEXT_SIZES.filter((fontSize) => partCount === 0 || fontSize <= MAX_SIZE_NEXT_TO_PICTURE);
-  const attempts = sizes.flatMap((optionTextSize) => {
+  const sizes = OPTION_TEXT_SIZES.filter((fontSize) => partCount === 0 || fontSize <= MAX_TEXT_SIZE_NEXT_TO_PICTURE);
+  const candidateLayouts = sizes.flatMap((optionTextSize) => {
     const textSize = Math.min(partCount === 0 ? TEXT_SIZE_WITHOUT_PICTURE : TEXT_SIZE, optionTextSize);
     const longestLabel =
-      Math.ceil(LABEL_WIDTH_RESERVE * max(options, (text) => slideTextWidth(text, optionTextSize, true))!) + 12;
-    const labelWidth = longestLabel <= width - LETTER_WIDTH - Math.max(MIN_BARS_WIDTH, width / 3) ? longestLabel : null;
+      Math.ceil(
+        LABEL_WIDTH_SAFETY_FACTOR * max(options, (text) => slideTextWidth(text, optionTextSize, MEASURE_AS_BOLD))!,
+      ) + LABEL_EXTRA_WIDTH;
+    const labelWidth =
+      longestLabel <= width - OPTION_LETTER_WIDTH - Math.max(MIN_BARS_WIDTH, width / 3) ? longestLabel : null;
     const labelHeightOf = (text: string) =>
-      labelWidth === null ? heightOf([{ text, isBold: true }], width - LETTER_WIDTH, optionTextSize) : 0;
+      labelWidth === null ? heightOf([{ text, isBold: true }], width - OPTION_LETTER_WIDTH, optionTextSize) : 0;
     const paragraphHeights = textAbove.map((runs) => heightOf(runs, width, textSize));
     const neededHeight =
       sum(paragraphHeights, (textHeight) => (textHeight === 0 ? 0 : textHeight + PARAGRAPH_GAP)) +
@@ -101,11 +109,13 @@ export function layOutPoll(
     return fits || optionTextSize === OPTION_TEXT_SIZES.at(-1) ? [{ textSize, optionTextSize, labelWidth }] : [];
   });
   // Bars are easiest to compare next to their options, which is worth smaller text.
-  const best = attempts.find(({ labelWidth, optionTextSize }) => labelWidth !== null && optionTextSize >= TEXT_SIZE);
+  const layoutWithBarsBeside = candidateLayouts.find(
+    ({ labelWidth, optionTextSize }) => labelWidth !== null && optionTextSize >= TEXT_SIZE,
+  );
   return {
     isStacked,
     pictureSize: { width: pictureWidth, height: Math.floor(pictureHeight) },
     isCaptionBelowPicture,
-    ...(best ?? attempts[0]!),
+    ...(layoutWithBarsBeside ?? candidateLayouts[0]!),
   };
 }

@@ -5,7 +5,8 @@ import { actions, type TimelineData, useStore } from '../../store/index.ts';
 /** Returns the refresh interval in real milliseconds. It is shorter at slow speeds, where each event is visible. */
 export const refreshIntervalAt = (speed: number): number => (speed > 0.5 ? 260 : 120);
 /** The refresh interval for the overview of the whole run, which changes slowly. */
-const WHOLE_RUN_INTERVAL = 700;
+const WHOLE_RUN_INTERVAL_MS = 700;
+const NO_TIMER = 0;
 
 /**
  * Calls `refresh` immediately and after each change, and returns a function that stops it.
@@ -14,18 +15,18 @@ const WHOLE_RUN_INTERVAL = 700;
  * @param subscribe Subscribes to changes, and returns the functions that unsubscribe.
  */
 export function keepRefreshing(
-  refresh: (stopped: () => boolean) => Promise<void>,
+  refresh: (hasStopped: () => boolean) => Promise<void>,
   getInterval: () => number,
   subscribe: (onChange: () => void) => readonly (() => void)[],
 ): () => void {
   let isStopped = false;
   let isRequestPending = false;
   let isStale = false;
-  let timer = 0;
+  let timer = NO_TIMER;
   let lastRequestAt = -Infinity;
 
   const run = async () => {
-    timer = 0;
+    timer = NO_TIMER;
     isRequestPending = true;
     isStale = false;
     lastRequestAt = performance.now();
@@ -36,7 +37,7 @@ export function keepRefreshing(
   // A change during a request triggers another request after that one finishes.
   const schedule = () => {
     if (isRequestPending) isStale = true;
-    if (isRequestPending || timer !== 0) return;
+    if (isRequestPending || timer !== NO_TIMER) return;
     timer = window.setTimeout(() => void run(), Math.max(0, lastRequestAt + getInterval() - performance.now()));
   };
   schedule();
@@ -56,17 +57,17 @@ export function useWholeRunTimeline(maxMessages = 0): TimelineData | null {
   const historyVersion = useStore((state) => state.historyVersion);
   const [timeline, setTimeline] = useState<TimelineData | null>(null);
   useEffect(() => {
-    const refresh = async (stopped: () => boolean) => {
+    const refresh = async (hasStopped: () => boolean) => {
       const { recordedEnd } = useStore.getState();
       const reply = await actions.fetchTimeline(0, Math.max(1, recordedEnd.now), maxMessages);
-      if (!stopped() && reply.tracks.length > 0) setTimeline(reply);
+      if (!hasStopped() && reply.tracks.length > 0) setTimeline(reply);
     };
     const subscribe = (onChange: () => void) => [
       useStore.subscribe(
         ({ recordedEnd }, previousState) => recordedEnd.events !== previousState.recordedEnd.events && onChange(),
       ),
     ];
-    return keepRefreshing(refresh, () => WHOLE_RUN_INTERVAL, subscribe);
+    return keepRefreshing(refresh, () => WHOLE_RUN_INTERVAL_MS, subscribe);
   }, [historyVersion, maxMessages]);
   return timeline;
 }

@@ -6,9 +6,12 @@ export interface ClientPlacement extends Box {
   readonly id: number;
   /** The box that shows the client's name. */
   readonly nameBox: Box;
-  /** How many lines of status text fit. They go below the name, or next to it in a list. */
+  /** How many lines of status text fit. They go below the name, or next to it if the clients are drawn as a list. */
   readonly statusLineCount: 0 | 1 | 2;
-  /** Where the client's messages start and end. Set only in a list, where they could be mistaken for a neighbor's. */
+  /**
+   * Where the client's messages start and end. Set only when the clients are drawn as a list instead of in corners,
+   * because a message could then be mistaken for a neighboring client's.
+   */
   readonly messageAnchor?: Point;
 }
 
@@ -35,7 +38,7 @@ const SIZES: readonly Size[] = [
 /** More clients than this go in a list, because the servers' labels need the other corners. */
 const MAX_CORNER_CLIENTS = 2;
 const MARGIN = 6;
-/** A view that is at least this tall can afford a gap between its clients and the headline. */
+/** A view that is at least this tall can afford a gap between its clients and the headline above it. */
 const MIN_HEIGHT_FOR_TOP_GAP = 340;
 /** The distance to keep from a link, where messages travel. */
 const LINK_CLEARANCE = 10;

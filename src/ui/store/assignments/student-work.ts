@@ -8,6 +8,7 @@ import type { DeviceStorage } from '../storage/device-storage.ts';
 
 /** A quiz uses `choices`, a log puzzle uses `answers`, and a task in the Playground uses `run`. */
 export interface WorkInProgress {
+  /** The student's name. */
   readonly name: string;
   /** The chosen option of each answered question, by the question's position. */
   readonly choices: Readonly<Record<number, number>>;
@@ -50,7 +51,7 @@ export function createStudentWork(storage: DeviceStorage) {
     useWork,
     loadWork,
     updateWork(id: string, getChanges: (work: WorkInProgress) => Partial<WorkInProgress>): void {
-      // Another tab may have answered other questions.
+      // Reload the work first, because the student may have answered other questions in another tab.
       const work = loadWork(id);
       const newWork = { ...work, ...getChanges(work) };
       if (storage.save(`work.${id}`, { ...newWork, run: newWork.run && toStorageValue(newWork.run) }))

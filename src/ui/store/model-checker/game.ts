@@ -15,10 +15,14 @@ export interface GameState {
   /** The easiest first. */
   readonly levels: readonly GameLevel[];
   readonly round: GameRound | null;
-  /** With the rule disabled, the search for a hint from the current step. Otherwise, the search from the start. */
+  /**
+   * The model checker's search for a violation. With the rule disabled, it starts at the current step and provides a
+   * hint. With all rules on, it starts at the beginning of the round.
+   */
   readonly search: ModelCheckState | null;
   /** The best score on this device, by the id of the disabled rule. */
   readonly scores: Readonly<Partial<Record<string, GameScore>>>;
+  /** The latest error message, or '' if there is none. */
   readonly problem: string;
 }
 
@@ -37,7 +41,7 @@ export interface GameScore {
 
 /** How many more steps than the shortest solution the user may take. */
 const EXTRA_STEPS = 2;
-const KEY = 'scores';
+const STORAGE_KEY = 'scores';
 
 export const getStepLimit = ({ shortestStepCount }: GameLevel): number => shortestStepCount + EXTRA_STEPS;
 export const getStepsLeft = ({ level, run }: GameRound): number => getStepLimit(level) - run.steps.length;
@@ -61,7 +65,7 @@ export function createGame(storage: DeviceStorage, startWorker: () => WorkerLike
   let runningSearch: RunningModelCheck | null = null;
   const fail = ({ message }: Error) => setState({ problem: message });
 
-  function searchFor(query: ModelCheckRequest | null): void {
+  function replaceSearch(query: ModelCheckRequest | null): void {
     runningSearch?.release();
     setState({ search: null });
     runningSearch = query && startModelCheck(startWorker, query, (search) => setState({ search }));
@@ -75,17 +79,17 @@ export function createGame(storage: DeviceStorage, startWorker: () => WorkerLike
       ...roundSetup,
       ...(await client.request({ type: 'getGamePosition', ...toRoundQuery(roundSetup), priorSteps: choices })),
     };
-    if (!round.areAllRulesOn) searchFor(null);
+    if (!round.areAllRulesOn) replaceSearch(null);
     setState({ round, problem: '' });
     if (round.violatesProperty) saveScore(round);
   }
-  async function begin(level: GameLevel, areAllRulesOn = false): Promise<void> {
+  async function startRound(level: GameLevel, areAllRulesOn = false): Promise<void> {
     await playChoices({ level, areAllRulesOn, hintsUsed: 0 }, []);
-    if (areAllRulesOn) searchFor(toRoundQuery({ level, areAllRulesOn }));
+    if (areAllRulesOn) replaceSearch(toRoundQuery({ level, areAllRulesOn }));
   }
 
   /** Rereads storage, because another tab may have solved other levels. */
-  const loadScores = (): GameState['scores'] => ({ ...getState().scores, ...storage.load(KEY, readScores) });
+  const loadScores = (): GameState['scores'] => ({ ...getState().scores, ...storage.load(STORAGE_KEY, readScores) });
   function saveScore({ level, run, hintsUsed }: GameRound): void {
     const scores = loadScores();
     const [bestScore, steps] = [scores[level.rule], run.steps.length];
@@ -93,22 +97,23 @@ export function createGame(storage: DeviceStorage, startWorker: () => WorkerLike
       !bestScore || hintsUsed < bestScore.hints || (hintsUsed === bestScore.hints && steps < bestScore.steps);
     if (!isImprovement) return;
     setState({ scores: { ...scores, [level.rule]: { steps, hints: hintsUsed } } });
-    storage.save(KEY, getState().scores);
+    storage.save(STORAGE_KEY, getState().scores);
   }
 
   async function enter(): Promise<void> {
     const [levels, scores] = [await client.request({ type: 'getGameLevels' }), loadScores()];
     setState({ levels, scores, problem: '' });
     const { round } = getState();
-    if (round === null) await begin(levels.find(({ rule }) => scores[rule] === undefined) ?? levels[0]!);
-    else if (round.areAllRulesOn) searchFor(toRoundQuery(round));
+    if (round === null) await startRound(levels.find(({ rule }) => scores[rule] === undefined) ?? levels[0]!);
+    else if (round.areAllRulesOn) replaceSearch(toRoundQuery(round));
   }
 
   return {
     useGame,
     /** Resumes the current round, or starts the first unsolved level. */
     enter: (): Promise<void> => enter().catch(fail),
-    startLevel: (level: GameLevel, areAllRulesOn?: boolean): Promise<void> => begin(level, areAllRulesOn).catch(fail),
+    startLevel: (level: GameLevel, areAllRulesOn?: boolean): Promise<void> =>
+      startRound(level, areAllRulesOn).catch(fail),
     async takeStep(choice: ModelChoice): Promise<void> {
       const { round } = getState();
       if (round && !round.violatesProperty && getStepsLeft(round) > 0)
@@ -122,10 +127,10 @@ export function createGame(storage: DeviceStorage, startWorker: () => WorkerLike
       const { round, search } = getState();
       if (round === null || search !== null) return;
       setState({ round: { ...round, hintsUsed: round.hintsUsed + 1 } });
-      searchFor({ ...toRoundQuery(round, getStepsLeft(round)), priorSteps: choicesOf(round) });
+      replaceSearch({ ...toRoundQuery(round, getStepsLeft(round)), priorSteps: choicesOf(round) });
     },
     leave(): void {
-      searchFor(null);
+      replaceSearch(null);
       client.close();
     },
   };

@@ -11,16 +11,23 @@ import { slidePosition } from './slide-positions.ts';
 import type { PresentationPlace } from './state.ts';
 import { toStorageValue } from '../run/stored-run.ts';
 
+const NO_LESSON_ID = '';
+/** The step id that resumes a lesson where the user stopped. */
+const RESUME_STEP_ID = '';
+const STARTS_PLAYING = false;
+
 const count = v.pipe(v.number(), v.integer(), v.minValue(0));
 
-/** The stored value is a `StoredRun` plus this field. A lesson from the syllabus or a plan needs only this field. */
+/** The stored JSON is a run plus the field `slide`. A lesson from the syllabus or a lesson plan needs no run. */
 const storedSlide = v.object({
   slide: v.object({
-    /** '' for a lesson that was built from a scenario. */
+    /** `NO_LESSON_ID` for a lesson that was built from a scenario. */
     lessonId: v.string(),
     step: count,
     phase: v.fallback(v.picklist(['movingToStep', 'explaining', 'ended']), 'movingToStep'),
+    /** By step, the number of students who raised a hand for each option of the question. */
     handCounts: v.record(v.string(), v.array(count)),
+    /** The lesson plan that is being presented, and the index of its current item. */
     plan: v.optional(v.object({ json: v.unknown(), item: count })),
   }),
 });
@@ -30,7 +37,7 @@ export function serializePlace({ lesson: openLesson, run }: PresentationPlace): 
   if (openLesson === null) return JSON.stringify(runValue);
   const { lesson, isFromScenario, position, handCounts, earlierHandCounts, parentPlan: plan } = openLesson;
   const slide = {
-    lessonId: isFromScenario ? '' : lesson.id,
+    lessonId: isFromScenario ? NO_LESSON_ID : lesson.id,
     step: position.step,
     phase: position.phase,
     handCounts: { ...earlierHandCounts, ...(handCounts.length > 0 && { [position.step]: handCounts }) },
@@ -45,7 +52,10 @@ interface Dependencies {
   readonly lessons: LessonPlayer;
 }
 
-/** Call once the URL's target has opened. `present` starts the presentation, even if the place is unreadable. */
+/**
+ * Call this after the lesson or run in the URL has opened. `present` starts the presentation, and is called even if
+ * `json` is unreadable.
+ */
 export async function restorePlace(
   { store: { getState, setState }, runs, lessons }: Dependencies,
   json: string,
@@ -64,10 +74,10 @@ export async function restorePlace(
     await lessons.whenSettled();
   } else if (slide?.lessonId && slide.lessonId !== getState().lesson?.lesson.id) {
     // If the presenter had left the slide for another page, the URL names that page instead of the lesson.
-    await lessons.openAt(slide.lessonId, '', 'keepHistoryEntry');
+    await lessons.openAt(slide.lessonId, RESUME_STEP_ID, 'keepHistoryEntry');
   } else if (run !== null && !getState().lesson?.isFromScenario) {
     if (getState().lesson !== null) lessons.actions.leaveLesson();
-    await runs.load(run, false);
+    await runs.load(run, STARTS_PLAYING);
   }
   await present();
 

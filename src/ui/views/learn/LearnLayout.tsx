@@ -15,17 +15,18 @@ import styles from './Learn.module.css';
 
 interface Props {
   readonly syllabus: Syllabus;
-  /** Null on the page of saved scenarios. */
+  /** The topic or course whose lessons are shown. Null on the page of saved scenarios. */
   readonly section: LearnSection | null;
 }
 
 const MIN_WIDTH_WITH_SIDEBAR = 900;
+const HAS_SIDEBAR_WITHOUT_WINDOW = true;
 
 /** Puts the list of topics beside the content, or a topic picker above it on a narrow screen. */
 export function LearnLayout({ syllabus, section, children }: Props & { readonly children: ReactNode }) {
-  const hasSidebar = useWindowValue(({ width }) => width >= MIN_WIDTH_WITH_SIDEBAR, true);
+  const hasSidebar = useWindowValue(({ width }) => width >= MIN_WIDTH_WITH_SIDEBAR, HAS_SIDEBAR_WITHOUT_WINDOW);
   const layout = useRef<HTMLDivElement>(null);
-  // Each section starts at its top.
+  // Scroll to the top when the section changes.
   useLayoutEffect(() => {
     layout.current!.closest('main')!.scrollTop = 0;
   }, [section]);

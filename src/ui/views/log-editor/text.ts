@@ -1,3 +1,4 @@
+/** The text of the Log puzzles page, which analyzes logs that the user types in or that a puzzle provides. */
 import type { Electability, EntrySafetyStatus, EntrySafetyRange } from '../../../narration/safety/impossible-logs.ts';
 import { pluralize, formatList, plural } from '../../../narration/index.ts';
 import type { PuzzleLevel } from '../../../sim/log-puzzles/levels.ts';
@@ -76,6 +77,7 @@ export const logEditorText = {
   unreadable: (ids: readonly number[]) =>
     `The ${plural(ids.length, 'log', 'logs')} of ${serverNames(ids)} cannot be read.`,
   impossible: 'Raft can’t produce these logs and current terms.',
+  /** For each way in which logs can be impossible, the name and the statement of the rule that they break. */
   rules: {
     termDecreases: [
       'Terms (§5.1)',

@@ -26,7 +26,8 @@ export function IndexRow({ visible, drawnFirst, originIndex, layout, hasSpareCol
   const { first: firstIndex, last: lastIndex, mergedColumnCount, columnPitch } = visible;
   const labelInterval = Math.ceil((String(lastIndex).length * DIGIT_WIDTH + CELL_GAP) / columnPitch);
   const xOfIndex = (index: number) => (index - originIndex) * columnPitch;
-  // Column 0 is the row header. Entries that have scrolled out of view are merged into column 1.
+  // `cellProps(row, column)` places a cell in the grid for keyboard navigation. Column 0 is the row header. Entries
+  // that have scrolled out of view are merged into column 1.
   const firstColumn = mergedColumnCount > 0 ? 2 : 1;
   return (
     <div role="row" className={styles.indexRow}>

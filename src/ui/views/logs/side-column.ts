@@ -1,6 +1,6 @@
 /**
  * The column to the right of the log entries. After a membership change, it shows the configuration that each server
- * uses. While client responses are checked, it shows a value from each server's state machine.
+ * uses. While client responses are checked for linearizability, it shows a value from each server's state machine.
  */
 import { range } from 'd3';
 import { useMemo } from 'react';
@@ -26,19 +26,22 @@ export interface SideColumn {
 const MIN_WIDTH = { configuration: 4.6, stateMachine: 3.4 };
 const MAX_TEXT_WIDTH = 7;
 const PADDING = 0.6;
+/** Measuring text at this font size gives its width as a multiple of the font size. */
+const UNIT_FONT_SIZE = 1;
+const MEASURE_AS_BOLD = true;
 
 /** Whether to show the state machines. Configurations and the notes about a safety violation take priority. */
 export const selectShowsStateMachines = (state: State): boolean =>
   state.clientVerdict.clientCount > 0 && state.violations.length === 0 && !selectHasMembershipChanged(state);
 
-/** Returns the key to show: the key of a linearizability violation, or otherwise the last key in a manual command. */
+/** Returns the key to show: the key of a linearizability violation, or otherwise the last key that the user chose. */
 const selectShownKey = (state: State): string =>
   selectLinearizabilityConflict(state)?.offendingOperation.key ??
   String(state.run?.commands.findLast(({ args }) => 'key' in args)?.args['key'] ?? 'x');
 
 /**
  * Returns a server's value for the shown key, such as `x=1`, or '' if it is unknown. The worker sends only the first
- * keys of a large store.
+ * keys of a large key-value store.
  */
 export function storedValueText(state: State, id: number): string {
   const server = state.servers[id];
@@ -66,7 +69,7 @@ function configurationCells(membership: State['membership']): SideColumn['cells'
     const voterCount = inUse?.configuration.voters.length ?? 0;
     const name = shortConfiguration(configurationName(membership, i + 1));
     return {
-      text: firstThatFits([name, logsText.voterCount(voterCount)], MAX_TEXT_WIDTH, 1, true),
+      text: firstThatFits([name, logsText.voterCount(voterCount)], MAX_TEXT_WIDTH, UNIT_FONT_SIZE, MEASURE_AS_BOLD),
       isBold: inUse?.index === newestIndex && voterCount > 0,
     };
   });
@@ -81,12 +84,14 @@ export function useSideColumn(fontSize = 13): SideColumn | null {
     const cells = membership
       ? configurationCells(membership)
       : storedValues?.map((value) => ({
-          text: firstThatFits([value, logsText.longValue], MAX_TEXT_WIDTH, 1, true),
+          text: firstThatFits([value, logsText.longValue], MAX_TEXT_WIDTH, UNIT_FONT_SIZE, MEASURE_AS_BOLD),
           isBold: true,
         }));
     if (!cells) return null;
-    // The minimum width already fits the names with subscripts, which the estimate would overstate.
-    const widths = cells.map(({ text }) => (text.startsWith('C_') ? 0 : textWidth(text, 1, true) + PADDING));
+    // The minimum width already fits names such as C_old, whose subscripts `textWidth` would overestimate.
+    const widths = cells.map(({ text }) =>
+      text.startsWith('C_') ? 0 : textWidth(text, UNIT_FONT_SIZE, MEASURE_AS_BOLD) + PADDING,
+    );
     return { kind, cells, width: Math.ceil(fontSize * Math.max(MIN_WIDTH[kind], ...widths)) };
   }, [membership, storedValues, fontSize]);
 }

@@ -11,11 +11,16 @@ export interface PlaybackMenuItem extends MenuItem {
 }
 
 export interface MenuContext {
+  /** Which controls have their own button, and therefore need no menu item. */
   readonly visible: VisibleControls;
   readonly isTimelineOpen: boolean;
   /** Replaces the menu with the list of speeds. */
   readonly openSpeedMenu: () => void;
 }
+
+const NO_SHORTCUT = '';
+const ZOOM_IN = -1;
+const ZOOM_OUT = 1;
 
 export function playbackMenuItems(state: State, context: MenuContext): readonly PlaybackMenuItem[] {
   const { visible, isTimelineOpen, openSpeedMenu } = context;
@@ -26,7 +31,7 @@ export function playbackMenuItems(state: State, context: MenuContext): readonly 
     label: playbackText.chooseSpeed(currentSpeedChoice(state).label),
     onSelect: openSpeedMenu,
   };
-  const timeline = menuItem(isTimelineOpen ? 'hideTimeline' : 'showTimeline', '', () =>
+  const timeline = menuItem(isTimelineOpen ? 'hideTimeline' : 'showTimeline', NO_SHORTCUT, () =>
     actions.setTimelineExpanded(!isTimelineOpen),
   );
   const viewItems = [
@@ -39,14 +44,18 @@ export function playbackMenuItems(state: State, context: MenuContext): readonly 
   ];
   if (selectIsGuided(state)) return viewItems;
   return [
-    ...(isWaitingForChoice && !visible.randomEvent ? [menuItem('randomEvent', '', actions.takeRandomEvent)] : []),
+    ...(isWaitingForChoice && !visible.randomEvent
+      ? [menuItem('randomEvent', NO_SHORTCUT, actions.takeRandomEvent)]
+      : []),
     ...(visible.nextKeyEvent ? [] : [menuItem('nextKeyEvent', 'Shift + →', actions.nextKeyEvent)]),
     ...viewItems,
-    menuItem('quorumTally', '', () => actions.openDialog('quorumTally')),
+    menuItem('quorumTally', NO_SHORTCUT, () => actions.openDialog('quorumTally')),
     ...navigationItems(),
     ...(showsSpaceTime ? [undoItem(state)] : []),
     ...editingItems(state),
-    ...(selectShowsTeacherTools(state) ? [menuItem('assignment', '', () => actions.setPage('assignments'))] : []),
+    ...(selectShowsTeacherTools(state)
+      ? [menuItem('assignment', NO_SHORTCUT, () => actions.setPage('assignments'))]
+      : []),
   ];
 }
 
@@ -58,8 +67,8 @@ export const speedMenuItems = (state: State): readonly PlaybackMenuItem[] =>
   }));
 
 const zoomItems = (): readonly PlaybackMenuItem[] => [
-  menuItem('zoomIn', 'Z', () => zoomTimelineAtPlayhead(-1)),
-  menuItem('zoomOut', 'Shift + Z', () => zoomTimelineAtPlayhead(1)),
+  menuItem('zoomIn', 'Z', () => zoomTimelineAtPlayhead(ZOOM_IN)),
+  menuItem('zoomOut', 'Shift + Z', () => zoomTimelineAtPlayhead(ZOOM_OUT)),
 ];
 
 const navigationItems = (): readonly PlaybackMenuItem[] => [
@@ -68,10 +77,10 @@ const navigationItems = (): readonly PlaybackMenuItem[] => [
   menuItem('previousMessage', 'Alt + Shift + ←', actions.goToPreviousMessageArrival),
   menuItem('runUntil', 'Shift + G', () => actions.openDialog('runUntil')),
   menuItem('goToTime', 'G', () => actions.openDialog('goToTime')),
-  menuItem('keyEvents', '', () => actions.openDialog('keyEvents')),
+  menuItem('keyEvents', NO_SHORTCUT, () => actions.openDialog('keyEvents')),
 ];
 
-/** The space-time diagram replaces the cluster view, which has the Undo button. */
+/** The menu offers Undo while the space-time diagram replaces the cluster view, which has the Undo button. */
 const undoItem = ({ undoLabel }: State): PlaybackMenuItem => ({
   ...menuItem('undo', 'Ctrl + Z', actions.undo),
   label: undoLabel || playbackText.menuItems.undo,
@@ -87,16 +96,16 @@ const editingItems = ({ branches, bookmarks, isManualClock, redoLabel }: State):
   menuItem('notes', 'Q', () => actions.openPanel('notes')),
   menuItem('bookmark', 'B', () => actions.addBookmark()),
   {
-    ...menuItem('bookmarks', '', () => actions.openDialog('bookmarks')),
+    ...menuItem('bookmarks', NO_SHORTCUT, () => actions.openDialog('bookmarks')),
     disabledReason: bookmarks.length === 0 ? playbackText.noBookmarks : '',
   },
   {
-    ...menuItem('branches', '', () => actions.openDialog('branches')),
+    ...menuItem('branches', NO_SHORTCUT, () => actions.openDialog('branches')),
     disabledReason: branches.length < 2 ? playbackText.noBranches : '',
   },
   isManualClock
-    ? menuItem('automaticClock', '', () => void actions.command('setClock', { clock: 'auto' }))
-    : menuItem('manualClock', '', switchToManualClock),
+    ? menuItem('automaticClock', NO_SHORTCUT, () => void actions.command('setClock', { clock: 'auto' }))
+    : menuItem('manualClock', NO_SHORTCUT, switchToManualClock),
 ];
 
 /** Lets the user choose every event from now on, and opens the Events tab, which lists the possible next events. */
@@ -106,5 +115,5 @@ function switchToManualClock(): void {
 }
 
 function menuItem(id: keyof typeof playbackText.menuItems, shortcut: string, onSelect: () => void): PlaybackMenuItem {
-  return { id, label: playbackText.menuItems[id], shortcut: shortcut === '' ? undefined : shortcut, onSelect };
+  return { id, label: playbackText.menuItems[id], shortcut: shortcut === NO_SHORTCUT ? undefined : shortcut, onSelect };
 }

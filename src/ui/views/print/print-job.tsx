@@ -47,6 +47,7 @@ export function prepareBrowserPrint(): () => void {
   return () => window.removeEventListener('beforeprint', onBeforePrint);
 }
 
+/** `opensAt` says whether a link opens a scenario's start, the current moment of the run, or a lesson. */
 const NO_LINK: HandoutLink = { link: '', opensAt: 'start' };
 
 async function linkToStart(): Promise<HandoutLink> {
@@ -88,7 +89,8 @@ function renderHandout(metadata: HandoutMetadata, link: HandoutLink, questionLog
   const container = document.createElement('div');
   container.dataset['handout'] = '';
   container.translate = false;
-  // Shapes use the first patterns in the document, and the app's own are not rendered in print.
+  // The handout goes first because an SVG shape uses the first fill pattern with a given id in the document, and the
+  // app's own copies of `TermPatterns` (a fill for each Raft term) are not rendered in print.
   document.body.prepend(container);
   const root = createRoot(container);
   flushSync(() =>
@@ -127,6 +129,7 @@ const metadataOfLesson = ({ lesson }: OpenLesson): HandoutMetadata => ({ ...less
 
 /** Returns a scenario's metadata from the library if the scenario is listed there, and otherwise from its text. */
 async function metadataOfScenario({ name, text }: OpenScenario): Promise<HandoutMetadata> {
+  // Only a scenario from the library has a name.
   if (name === '') return metadataFromScenarioText(text);
   const library = await actions.fetchLibrary().catch(() => null);
   return library?.cards.find((card) => card.name === name) ?? metadataFromScenarioText(text);

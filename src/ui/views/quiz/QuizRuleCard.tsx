@@ -6,12 +6,12 @@ import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import { quizText } from './text.ts';
 import styles from './Quiz.module.css';
 
-const close = () => actions.openRule('');
+const NO_RULE = '';
+const close = () => actions.openRule(NO_RULE);
 
 /** Summarizes the rule whose name the user clicked in an explanation. */
 export function QuizRuleCard() {
   const id = useStore((state) => state.selectedRule);
-  // `rule.line` is the statement of the rule.
   const rule = ruleText(id);
   // Close any rule that was already open in the side panel, because the user didn't ask for it here.
   useEffect(close, []);

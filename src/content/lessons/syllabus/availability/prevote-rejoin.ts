@@ -1,6 +1,6 @@
 import type { Lesson } from '../../types.ts';
 
-/** At `s5-misses`, S5 is missing a committed write. */
+/** Both runs start at the point labeled `s5-misses`, where S5 is missing a committed write. */
 export const preVoteRejoin: Lesson = {
   id: 'back-with-term-17',
   topic: 'availability',

@@ -6,13 +6,14 @@ import type { Scene, SceneComparison } from '../../../../workers/simulation/scen
 import type { Tone } from '../parts/tones.ts';
 
 export interface Half {
+  /** The data to draw for one moment of this half's run. */
   readonly scene: Scene;
   readonly title: string;
   /** The text is '' if the outcome doesn't tell the runs apart. */
   readonly outcome: { readonly text: string; readonly tone: Tone };
 }
 
-/** Returns the two halves from left to right. The run without a feature is on the left. */
+/** Returns the halves from left to right. If only one run has extra features, such as PreVote, it is on the right. */
 export function halvesOf(first: Scene, { scene: second, outcomes, names }: SceneComparison): readonly Half[] {
   const firstTitle = titleOf(first, second) ?? names?.[0] ?? 'First run';
   const secondTitle = titleOf(second, first) ?? names?.[1] ?? 'Second run';
@@ -20,16 +21,16 @@ export function halvesOf(first: Scene, { scene: second, outcomes, names }: Scene
     { scene: first, title: firstTitle, outcome: outcomeText(first, outcomes[0], second, outcomes[1]) },
     { scene: second, title: secondTitle, outcome: outcomeText(second, outcomes[1], first, outcomes[0]) },
   ];
-  const hasMoreFeatures = extraFeatures(first, second).length > 0 && extraFeatures(second, first).length === 0;
-  return hasMoreFeatures ? halves.toReversed() : halves;
+  const firstHasMoreFeatures = extraFeatures(first, second).length > 0 && extraFeatures(second, first).length === 0;
+  return firstHasMoreFeatures ? halves.toReversed() : halves;
 }
 
 /** Lists the features that `scene` has and `other` lacks. */
 function extraFeatures(scene: Scene, other: Scene): readonly string[] {
-  const [own, others] = [scene, other].map(({ network, disabledRules }) =>
+  const [features, otherFeatures] = [scene, other].map(({ network, disabledRules }) =>
     featuresOf(network.options, network.defaultReadMode, disabledRules),
   );
-  return own!.filter((feature) => !others!.includes(feature));
+  return features!.filter((feature) => !otherFeatures!.includes(feature));
 }
 
 function titleOf(scene: Scene, other: Scene): string | null {
@@ -41,14 +42,14 @@ function titleOf(scene: Scene, other: Scene): string | null {
 const keptLeader = ({ leader, electionCount }: RunOutcome): boolean =>
   leader?.canCommit === true && electionCount === 0;
 
-function outcomeText(scene: Scene, outcome: RunOutcome, otherScene: Scene, other: RunOutcome): Half['outcome'] {
+function outcomeText(scene: Scene, outcome: RunOutcome, otherScene: Scene, otherOutcome: RunOutcome): Half['outcome'] {
   const { stoppedEarlyAt } = outcome;
   if (stoppedEarlyAt !== undefined) return { text: `Simulated only to ${formatClock(stoppedEarlyAt)}`, tone: 'danger' };
   const violation = violationText(scene);
   if (violation !== '') return { text: violation, tone: 'danger' };
   if (violationText(otherScene) !== '') return { text: 'No violation', tone: 'safe' };
   // If both runs have simply kept their leader, the comparison is about something else.
-  if ([outcome, other].every(keptLeader)) return { text: '', tone: 'ink' };
+  if ([outcome, otherOutcome].every(keptLeader)) return { text: '', tone: 'ink' };
   const { leader, electionCount, hasChangedLeader } = outcome;
   if (electionCount > 1) return { text: `${electionCount} leader elections`, tone: 'danger' };
   if (leader === null) return { text: 'No leader', tone: 'danger' };
@@ -56,7 +57,7 @@ function outcomeText(scene: Scene, outcome: RunOutcome, otherScene: Scene, other
   if (electionCount === 0) return { text: `S${leader.server} is still leader`, tone: 'safe' };
   if (!hasChangedLeader) return { text: `S${leader.server} is the leader`, tone: 'safe' };
   // An election is an improvement only if the other run has no working leader.
-  return { text: `S${leader.server} is the new leader`, tone: other.leader?.canCommit ? 'ink' : 'safe' };
+  return { text: `S${leader.server} is the new leader`, tone: otherOutcome.leader?.canCommit ? 'ink' : 'safe' };
 }
 
 function violationText({ violations, linearizability }: Scene): string {

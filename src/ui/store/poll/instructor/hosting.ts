@@ -16,14 +16,17 @@ import { addAnswers, hasAnswer, toBroadcastQuestion } from './rounds.ts';
 import { type PollState, selectRoom } from './state.ts';
 
 export interface PhoneSlide<Encoded> {
+  /** The slide as a string for the phones, or a promise of that string. */
   readonly encoded: Encoded;
   readonly askedQuestion: AskedQuestion | null;
   readonly isRevealed: boolean;
 }
 
-const INSTRUCTOR_KEY = 'instructorKey';
+const INSTRUCTOR_KEY_STORAGE_NAME = 'instructorKey';
 /** An unreachable relay gets this long to come back and tell the phones that the poll has ended. */
 const ENDING_TIMEOUT_MS = 60_000;
+const COUNTED = true;
+const NOT_COUNTED = false;
 
 export function createHosting(
   store: SliceStore<PollState>,
@@ -34,14 +37,14 @@ export function createHosting(
   const { getState, setState } = store;
   let connection: InstructorConnection | null = null;
   let key = '';
-  /** Undefined until this tab presents. The relay keeps the slide from before a reload until then. */
+  /** Undefined until this tab presents a slide. Until then, the relay keeps the slide that it got before a reload. */
   let slide: PhoneSlide<string> | null | undefined;
   let lastSlideNumber = 0;
   let lastBroadcastJson = '';
 
   /** The stored key comes first, because another tab may have entered a newer one. */
   const getKey = (): string =>
-    storage.load(INSTRUCTOR_KEY, (value) => (typeof value === 'string' ? value : null)) ?? key;
+    storage.load(INSTRUCTOR_KEY_STORAGE_NAME, (value) => (typeof value === 'string' ? value : null)) ?? key;
 
   function broadcast(): void {
     const { poll } = getState();
@@ -60,8 +63,8 @@ export function createHosting(
     if (!pollStorage.save(poll)) return;
     const counted = new Set(answers.filter((answer) => hasAnswer(poll, answer)));
     const rejected = answers.filter((answer) => !counted.has(answer));
-    connection?.acknowledge([...counted], true);
-    connection?.acknowledge(rejected, false);
+    connection?.acknowledge([...counted], COUNTED);
+    connection?.acknowledge(rejected, NOT_COUNTED);
   }
 
   function storeRoom(secret: string, code: string, networkUrls: readonly string[]): void {
@@ -73,7 +76,7 @@ export function createHosting(
     const poll = getState().poll ?? { startedAt: environment.now(), changedAt: 0, questions: [] };
     setState({ siteUrls });
     pollStorage.save({ ...poll, room: { secret, code, siteUrl } });
-    storage.save(INSTRUCTOR_KEY, key);
+    storage.save(INSTRUCTOR_KEY_STORAGE_NAME, key);
     environment.setHostTab(true);
   }
 
@@ -99,6 +102,7 @@ export function createHosting(
       secret,
       code,
       onStatus: whileCurrent((status) => {
+        // The status is 'replaced' if another tab has taken over the poll.
         if (status === 'replaced') environment.setHostTab(false);
         setState({ status });
       }),

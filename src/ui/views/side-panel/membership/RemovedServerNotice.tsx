@@ -20,22 +20,22 @@ const labels = {
 
 /** Warns about removed servers that are still running, and offers ways to stop them from disrupting the cluster. */
 export function RemovedServerNotice({ server }: { readonly server?: number }) {
-  const ids = useStore(useShallow(unawareRemovedServers)).filter((id) => server === undefined || id === server);
+  const removedIds = useStore(useShallow(unawareRemovedServers)).filter((id) => server === undefined || id === server);
   const options = useStore((state) => state.network.options);
   const { checkQuorum, stickiness } = options;
   const { runCommand, rejection } = useCommand();
-  const isProtected = preventsDisruptiveServers(options);
-  const enableProtection = async () => {
+  const isDisruptionPrevented = preventsDisruptiveServers(options);
+  const preventDisruption = async () => {
     if (!checkQuorum) await runCommand('setOption', { option: 'checkQuorum', state: 'on' });
     if (!stickiness) await runCommand('setOption', { option: 'stickiness', state: 'on' });
   };
-  return ids.map((id) => (
+  return removedIds.map((id) => (
     <div key={id} className={styles.unaware}>
-      <p ref={scrollFormIntoView}>{isProtected ? labels.isHarmless(id, stickiness) : labels.disrupts(id)}</p>
+      <p ref={scrollFormIntoView}>{isDisruptionPrevented ? labels.isHarmless(id, stickiness) : labels.disrupts(id)}</p>
       <div className={panelStyles.commands}>
         <Button onClick={() => void runCommand('crash', { server: id })}>{labels.shutDown(id)}</Button>
-        {!isProtected && (
-          <Button title={labels.ignoreHelp} onClick={() => void enableProtection()}>
+        {!isDisruptionPrevented && (
+          <Button title={labels.ignoreHelp} onClick={() => void preventDisruption()}>
             {labels.ignore}
           </Button>
         )}

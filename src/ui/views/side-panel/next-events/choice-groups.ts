@@ -1,8 +1,9 @@
-/** Groups the possible next events for display. */
+/** Groups the choices for display. A choice is an event that the user can pick to happen next. */
 import type { NextEventChoice, Selection } from '../../../store/index.ts';
 
 interface Groups {
   readonly messages: readonly NextEventChoice[];
+  /** Disk writes that can complete. */
   readonly writes: readonly NextEventChoice[];
   /** Timers that each get their own row. */
   readonly timers: readonly NextEventChoice[];

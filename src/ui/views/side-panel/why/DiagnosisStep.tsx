@@ -13,10 +13,14 @@ interface Props {
   readonly now: Micros;
 }
 
-/** The last step of a chain, which says why something has not happened and which servers it is waiting for. */
+/**
+ * The last item in the list of causes that answers a "Why?" question. Its diagnosis says why something, such as a
+ * commit, has not happened, and which servers it is waiting for.
+ */
 export function DiagnosisStep({ diagnosis, now }: Props) {
   const { headline, reasons, serverNotes } = diagnosisText(diagnosis, now);
-  // The reasons for an uncommitted entry start by naming the entry and counting its replicas.
+  // The reasons for an uncommitted entry start by naming the entry and counting its replicas. `safety` is set only for
+  // an entry that was in the logs when the run started.
   const headlineRepeatsReason =
     diagnosis.kind === 'notCommitted' && diagnosis.copies < diagnosis.needed && !diagnosis.safety;
   return (

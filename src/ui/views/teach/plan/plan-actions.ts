@@ -1,4 +1,4 @@
-/** What a user can do with any plan, whether it is ready-made, linked or their own. */
+/** What a user can do with any lesson plan, whether it is ready-made, opened from a link, or their own. */
 import type { Plan } from '../../../../formats/plan/types.ts';
 import { actions } from '../../../store/index.ts';
 import { planActions } from '../../../store/plans/index.ts';
@@ -6,7 +6,9 @@ import { planActions } from '../../../store/plans/index.ts';
 /** The panel is the Teach page's middle column, which shows the plan editor, a linked plan or instructor notes. */
 export const PANEL_HEADING_ID = 'teach-panel-heading';
 
-/** Changes the middle column, where '' is the editor. The focus follows, because a narrow screen shows one column. */
+const PLAN_EDITOR_SECTION = '';
+
+/** Shows a section in the panel and moves the keyboard focus there, because a narrow screen shows only one column. */
 export function showPanel(section: string): void {
   actions.setPage('teach', section);
   focusPanel();
@@ -18,7 +20,7 @@ export const focusPanel = (): void =>
 
 export function customizePlan(plan: Plan): void {
   planActions.addCopy(plan);
-  showPanel('');
+  showPanel(PLAN_EDITOR_SECTION);
 }
 
 export async function presentPlan(plan: Plan, firstItem = 0): Promise<void> {
