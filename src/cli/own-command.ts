@@ -6,10 +6,10 @@ import { npxCommand } from '../formats/site-package.ts';
 /** The name of the installed command, which help texts and messages use. */
 const INSTALLED_COMMAND = 'raftarium';
 
-/** Returns the command, which `bin.ts` has stored in the environment. */
+/** Returns the command that starts this program. The launcher, `bin.ts`, stores it in the environment. */
 export const ownCommand = (): string => process.env['RAFTARIUM_COMMAND'] ?? INSTALLED_COMMAND;
 
-/** Returns a line to print after a text that suggests commands, unless they work as they are written. */
+/** Returns a line to print after a text that suggests `raftarium ...`, or no line if that command works as written. */
 export const ownCommandNote = (): string[] =>
   ownCommand() === INSTALLED_COMMAND ? [] : [`In place of “${INSTALLED_COMMAND}”, type: ${ownCommand()}`];
 
@@ -19,7 +19,7 @@ export const ownSiteUrl = (): string | undefined => /\bhttps?:\/\/[^\s"']*\//.ex
 /**
  * Returns the command that starts the package's program.
  * @param program the real path of `package/dist/raftarium.js`
- * @param isRunByNpm npm and npx add folders to the PATH that the user's shell doesn't have
+ * @param isRunByNpm if true, `raftarium` may not work in the user's shell, because npm and npx extend the PATH
  */
 export function commandOfPackage(program: string, isRunByNpm: boolean): string {
   if (!isRunByNpm) return INSTALLED_COMMAND;

@@ -1,8 +1,9 @@
 /**
- * The writes to one key, indexed by the values that they can produce.
+ * The writes to one key, indexed by the values that they can produce, for the linearizability search.
  *
- * An operation is an interval of search positions, which number the calls from the latest to the earliest, so it opens
- * at its return and closes at its call. A condition is the set of values that the key may have at some point.
+ * The search places operations in order while it moves backward in time: position 0 is the latest call, position 1 the
+ * call before that, and so on. An operation's interval of positions therefore opens at its return and closes at its
+ * call. The search tracks a condition, the set of values that the key may have at the current position.
  */
 import { type OperationInterval, IntervalIndex, isAnswered } from './intervals.ts';
 import { addToGroup, firstWhere, getOrCreate } from './collections.ts';
@@ -15,45 +16,45 @@ export class WriteIndex {
   readonly increments: IntervalIndex = new IntervalIndex([]);
   readonly unansweredIncrementCount: number;
   readonly #nonIncrements: IntervalIndex;
-  readonly #initial: RegisterValue;
-  readonly #byValue = new Map<RegisterValue, IntervalIndex[]>();
-  readonly #bySuffix = new Map<string, IntervalIndex>();
+  readonly #initialValue: RegisterValue;
+  readonly #writesByValue = new Map<RegisterValue, IntervalIndex[]>();
+  readonly #appendsBySuffix = new Map<string, IntervalIndex>();
   readonly #suffixLengths = new Set<number>();
   /** The numbers from which a series of increments can start, in ascending order. */
   readonly #incrementBases: readonly number[];
-  readonly #sources = new Map<ValueCondition, readonly IntervalIndex[]>();
+  readonly #sourcesByCondition = new Map<ValueCondition, readonly IntervalIndex[]>();
 
   constructor(intervals: readonly OperationInterval[], initial: RegisterValue) {
     this.all = new IntervalIndex(intervals.filter(({ requestOnly }) => requestOnly.op !== 'get'));
     this.#nonIncrements = new IntervalIndex(this.all.all.filter(({ requestOnly }) => requestOnly.op !== 'increment'));
-    this.#initial = initial;
+    this.#initialValue = initial;
     const byRequest = new Map<RegisterAction, OperationInterval[]>();
     for (const interval of this.all.all) addToGroup(byRequest, interval.requestOnly, interval);
     for (const [request, equalWrites] of byRequest) {
       const group = new IntervalIndex(equalWrites);
       if (request.op === 'increment') this.increments = group;
       else if (request.op === 'append') {
-        this.#bySuffix.set(request.value, group);
+        this.#appendsBySuffix.set(request.value, group);
         this.#suffixLengths.add(request.value.length);
-      } else addToGroup(this.#byValue, valueWritten(request), group);
+      } else addToGroup(this.#writesByValue, valueWritten(request), group);
     }
     this.unansweredIncrementCount = this.increments.all.filter((interval) => !isAnswered(interval)).length;
-    this.#incrementBases = [initial, ...this.#byValue.keys()]
+    this.#incrementBases = [initial, ...this.#writesByValue.keys()]
       .map(Number)
       .filter(Number.isInteger)
       .sort((a, b) => a - b);
   }
 
-  /** Returns the writes that can satisfy a condition that has only listed values, grouped by equal requests. */
+  /** Returns the writes that can produce one of the condition's `listedValues`, grouped by equal requests. */
   sourcesOf(condition: ValueCondition): readonly IntervalIndex[] {
-    return getOrCreate(this.#sources, condition, () => {
+    return getOrCreate(this.#sourcesByCondition, condition, () => {
       const groups = new Set<IntervalIndex>();
       for (const value of condition.listedValues) {
-        for (const group of this.#byValue.get(value) ?? []) groups.add(group);
+        for (const group of this.#writesByValue.get(value) ?? []) groups.add(group);
         if (value === null) continue;
         if (this.increments.all.length > 0 && Number.isInteger(Number(value))) groups.add(this.increments);
         for (const length of this.#suffixLengths) {
-          const group = this.#bySuffix.get(value.slice(value.length - length));
+          const group = this.#appendsBySuffix.get(value.slice(value.length - length));
           if (group !== undefined) groups.add(group);
         }
       }
@@ -65,18 +66,19 @@ export class WriteIndex {
    * Returns false only if the writes from `position` onward, excluding those already placed, cannot satisfy the condition.
    */
   canSatisfy(condition: ValueCondition, position: number, placedIntervals: readonly OperationInterval[]): boolean {
-    if (!hasOnlyListedValues(condition) || holdsForValue(condition, this.#initial)) return true;
+    if (!hasOnlyListedValues(condition) || holdsForValue(condition, this.#initialValue)) return true;
     return this.sourcesOf(condition).some((group) => {
       let remainingWrites = group.all.length - group.countClosedBefore(position);
       for (const { requestOnly } of placedIntervals) if (requestOnly === group.all[0]!.requestOnly) remainingWrites--;
-      if (group !== this.increments || this.#bySuffix.size > 0) return remainingWrites > 0;
+      if (group !== this.increments || this.#appendsBySuffix.size > 0) return remainingWrites > 0;
       return condition.listedValues.some((value) => this.#incrementsTo(Number(value)) <= remainingWrites);
     });
   }
 
   /** Whether increments are the only writes that are open between two positions. */
   hasOnlyIncrementsBetween(from: number, to: number): boolean {
-    return this.#nonIncrements.intervalsOpenBetween(from, to, () => true, 1).length === 0;
+    const limit = 1;
+    return this.#nonIncrements.intervalsOpenBetween(from, to, () => true, limit).length === 0;
   }
 
   /** Returns the fewest increments that reach `number` from a lower initial or written value. */

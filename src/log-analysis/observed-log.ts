@@ -1,13 +1,13 @@
 /**
- * Reads the entries of a Raft log that a log line shows. `ObservedLog` has the terms, and sometimes the commands, of
- * the entries after the snapshot.
+ * Reads a server's Raft log as it was printed in one line of a log file. `ObservedLog` has the terms, and sometimes the
+ * commands, of the entries after the snapshot.
  */
 import type { Index, Term } from '../raft/core/types.ts';
 import type { LogEnd, ObservedLog } from './observation.ts';
 
 export const lastIndexOf = ({ snapshotIndex, length }: ObservedLog): Index => snapshotIndex + length;
 
-/** Returns null if the index is past the end of the log, or if the snapshot hides the term. */
+/** Returns null if the index is past the end of the log, or if the entry was compacted and its term is unknown. */
 export function termIn(log: ObservedLog, index: Index): Term | null {
   if (index === log.snapshotIndex) return index === 0 ? 0 : log.snapshotTerm;
   return index < log.snapshotIndex || index > lastIndexOf(log) ? null : log.terms[index - log.snapshotIndex - 1]!;

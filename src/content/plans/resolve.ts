@@ -35,7 +35,7 @@ export interface ItemStep {
 
 export interface ResolvedPlan {
   readonly items: readonly ResolvedItem[];
-  /** The lessons of the items that can be presented. Each one knows its position. */
+  /** The lessons of the items that can be presented. Each one has its `planPosition` set. */
   readonly lessons: readonly Lesson[];
   readonly time: TeachingTime;
 }
@@ -68,17 +68,17 @@ export async function resolveItem(item: PlanItem, play: ScenarioPlayer): Promise
 }
 
 function describeSteps(lesson: Lesson, skippedSteps: readonly string[]): readonly ItemStep[] {
-  const shown = findShownSteps(lesson, skippedSteps);
+  const isStepShown = findShownSteps(lesson, skippedSteps);
   return lesson.steps.map(({ id, text, slide, question, task }, i) => ({
     id,
-    // A scenario's step has the scenario's title as its headline if its note has no short sentence.
+    // A headline that only repeats the lesson's title doesn't identify the step, so the step's text is used instead.
     title: question
       ? pollQuestionText(question)
       : slide && slide.headline !== lesson.title
         ? slide.headline
         : text || lesson.title,
     kind: question ? 'question' : task ? 'task' : 'statement',
-    isShown: shown[i]!,
+    isShown: isStepShown[i]!,
     needsPreviousStep: needsPreviousStep(lesson, i),
   }));
 }
@@ -86,11 +86,15 @@ function describeSteps(lesson: Lesson, skippedSteps: readonly string[]): readonl
 /** Returns the item with one step shown or skipped. Showing a step also shows the task that it needs. */
 export function withStepShown({ item, steps }: ResolvedItem, stepId: string, isShown: boolean): PlanItem {
   if (item.kind === 'quiz' || item.kind === 'question') return item;
-  const last = steps.findIndex(({ id }) => id === stepId);
-  const first = isShown ? steps.findLastIndex((step, i) => i <= last && !step.needsPreviousStep) : last;
+  const lastChangedIndex = steps.findIndex(({ id }) => id === stepId);
+  const firstChangedIndex = isShown
+    ? steps.findLastIndex((step, i) => i <= lastChangedIndex && !step.needsPreviousStep)
+    : lastChangedIndex;
   const { skippedSteps: previouslySkipped = [], ...wholeItem } = item;
   const skippedSteps = steps
-    .filter(({ id }, i) => (first <= i && i <= last ? !isShown : previouslySkipped.includes(id)))
+    .filter(({ id }, i) =>
+      firstChangedIndex <= i && i <= lastChangedIndex ? !isShown : previouslySkipped.includes(id),
+    )
     .map(({ id }) => id);
   return skippedSteps.length === 0 ? wholeItem : { ...wholeItem, skippedSteps };
 }

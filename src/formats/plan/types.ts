@@ -1,4 +1,7 @@
-/** A lesson plan as data. Its link and its file contain exactly these fields, so their names are fixed. */
+/**
+ * A lesson plan: the lessons, scenarios and questions that an instructor presents in a class. Its link and its file
+ * contain exactly these fields, so their names are fixed.
+ */
 import type { ScenarioAnswer } from '../scenario/types.ts';
 
 export interface Plan {
@@ -17,17 +20,18 @@ export type TrimmableItem = { readonly skippedSteps?: readonly string[] } &
     | { readonly kind: 'lesson' | 'scenario'; readonly id: string }
     /** The contents of a scenario file. */
     | { readonly kind: 'scenarioFile'; readonly text: string }
-    /** A link to a run, from the `#` on. A run without notes has one slide, which shows the linked moment. */
+    /** A link to a run, from the `#` on. A run without notes has one slide, at the time that the link points to. */
     | { readonly kind: 'run'; readonly link: string }
   );
 
 export interface QuizQuestionItem {
   readonly kind: 'quiz';
   readonly id: string;
-  /** Counts from 1. */
+  /** Which version of the quiz question to ask, counting from 1. */
   readonly variant: number;
 }
 
+/** A question that the instructor wrote. */
 export interface OwnQuestionItem {
   readonly kind: 'question';
   readonly text: string;

@@ -1,5 +1,6 @@
 /**
- * Builds the client-related fields of a trace: commands, operations, and a server's state for serving reads.
+ * Builds the client-related fields of a trace (a run exported with one JSON line per event): commands,
+ * operations, and a server's state for serving reads.
  *
  * In a trace line, `way` is the read mode, and `serving` is the server's state for serving reads.
  */

@@ -29,7 +29,7 @@ export interface LmsExport {
 export interface Gradebook {
   readonly lms: ExportFormat;
   readonly sheet: Sheet;
-  /** The assignments. A worksheet has only one. */
+  /** One column for each assignment. A Moodle worksheet has only one. */
   readonly columns: readonly ScoreColumn[];
   readonly feedbackColumn: number | null;
   /** Null unless groups hand in a Moodle assignment, and the heading is in a known language. */
@@ -48,14 +48,16 @@ export interface ScoreColumn {
 export interface GradebookEntry {
   readonly id: string;
   /**
-   * The student's name. Moodle's ids differ for each assignment, so a wrong name reveals another assignment's
-   * worksheet. It is '' for Canvas, whose ids never change.
+   * The student's name. Moodle gives a student a new id for each assignment, so a matching id with a different name
+   * shows that the worksheet is for another assignment. It is '' for Canvas, whose ids never change.
    */
   readonly name: string;
+  /** Whether the LMS doesn't allow this grade to be changed. */
   readonly isLocked: boolean;
   readonly isLate: boolean;
   readonly isDraft: boolean;
   readonly cells: readonly ScannedCell[];
 }
 
+/** A graded submission whose student's LMS id is known. */
 export type IdentifiedRow = GradeRow & { readonly student: NonNullable<GradeRow['student']> };

@@ -1,6 +1,7 @@
 /**
  * Finds each student's submission in a set of files. A submission is usually a link. A packed link contains a whole
- * run, whereas any other link only names a scenario.
+ * run, whereas any other link only names a scenario. Files that were downloaded from a learning management system
+ * (LMS) have names that identify their owner.
  */
 import { PAGE_LIMITS } from '../limits.ts';
 import type { FoundSubmission, SubmittedFile } from '../types.ts';
@@ -16,6 +17,7 @@ const NO_LINK_IN_ROW = 'There is no link to a submission for this name.';
 const GRADEBOOK_WITHOUT_LINKS =
   'This is a gradebook or a grading worksheet without links. Grade the submissions, and choose this file for the export.';
 
+const PASTED_TEXT_PATH = '';
 const MAX_LIST_ROWS = 10_000;
 const MAX_LIST_CELLS = 30 * MAX_LIST_ROWS;
 /** A file or a folder with more submissions than this is assumed to cover several students. */
@@ -28,7 +30,7 @@ const missingSubmission = (name: string, source: string, problem: string): Found
   content: { kind: 'missing', problem },
 });
 
-/** Returns the submissions in the order of their files, within the page's limits. */
+/** Returns the submissions in the order of their files, within the web page's limit on file size. */
 export function findSubmissions(files: readonly SubmittedFile[]): FoundSubmission[] {
   const root = commonFolder(files);
   // The first part of a path is a file or a folder that the instructor chose, so it counts even if it is hidden.
@@ -65,7 +67,10 @@ export function submissionsInDocuments(
   });
 }
 
-/** Tells a student's own archive, such as `kim_1002_55502_hw.zip`, from the instructor's `hw_12_20261005_all.zip`. */
+/**
+ * Distinguishes a student's own archive, such as `kim_1002_55502_hw.zip`, from the instructor's
+ * `hw_12_20261005_all.zip`.
+ */
 function isOneStudentsWork(documents: readonly SubmittedDocument[], rootLength: number): boolean {
   const hasDate = /_20\d\d[01]\d[0-3]\d_/.test(documents[0]?.path.slice(0, rootLength) ?? '');
   const submitted = documents.filter((document) => document.kind === 'json' || linksOf(document).length > 0);
@@ -113,7 +118,7 @@ const linksOf = (document: SubmittedDocument): string[] => linesOf(document).fla
 function isList(document: SubmittedDocument, isOnlyFile: boolean): boolean {
   const { path, kind } = document;
   if (kind !== 'text') return false;
-  if (path === '' || isSpreadsheet(path)) return true;
+  if (path === PASTED_TEXT_PATH || isSpreadsheet(path)) return true;
   if (isOnlyFile && /\.txt$/i.test(path) && !isTooLargeForList(document)) return true;
   return countDistinctLinks(linksOf(document)) > (isOnlyFile ? 1 : USUAL_MAX_ATTEMPTS);
 }
@@ -136,13 +141,16 @@ const isGradebook = (entries: readonly ListEntry[]): boolean =>
   entries.every(({ links }) => links.length === 0) &&
   entries.some(({ name, student }) => student !== undefined || name === 'Points Possible');
 
-/** Returns the runs in one document, for a report without names. A list can have any size, and every row counts. */
+/**
+ * Returns the runs in one document without grouping them by student. Unlike `submissionsInFile`, it has no row limit.
+ */
 export function runsInDocument(document: SubmittedDocument, isOnlyFile: boolean): FoundSubmission[] {
   const { path, text } = document;
   const links = linksOf(document);
-  // Among several files, one that links to both a run and a scenario is probably one student's, and quotes the task.
+  // Among several files, one that links to both a run and a scenario is probably a single student's work, in which
+  // the scenario link is copied from the assignment.
   const mayQuoteTask = !isOnlyFile && links.some(isPackedLink) && !links.every(isPackedLink);
-  // A formatted document repeats a link as the text of its hyperlink.
+  // A repeated link suggests a list only in plain text, because a hyperlink has its URL as both target and text.
   const isPlainText = document.title === undefined && !/\.(docx|odt|rtf|pdf|url)$/i.test(path);
   const hasRepeatedLink = isPlainText && new Set(links).size < links.length;
   if (!isList(document, !mayQuoteTask) && (mayQuoteTask || !hasRepeatedLink))
@@ -175,7 +183,7 @@ const tooManyRows = (path: string): FoundSubmission =>
 function submissionsInList(path: string, entries: readonly ListEntry[]): FoundSubmission[] {
   const seenEntries = new Set<string>();
   return entries.flatMap(({ line, name, student, links }) => {
-    const source = path === '' ? `Line ${line}` : `${path}:${line}`;
+    const source = path === PASTED_TEXT_PATH ? `Line ${line}` : `${path}:${line}`;
     if (links.length === 0) return { ...missingSubmission(name, source, NO_LINK_IN_ROW), student };
     // Rows without an id may belong to different students, even if they have the same name.
     const owner = student?.id ?? (name !== '' || isSpreadsheet(path) ? source : '');

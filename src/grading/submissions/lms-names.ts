@@ -1,8 +1,11 @@
-/** Reads the names that Moodle, Blackboard and Canvas give to the files and folders in a download. */
+/**
+ * Reads the names that a learning management system (LMS: Moodle, Blackboard or Canvas) gives to the files and folders
+ * in a download of submissions.
+ */
 import type { GradeRow, LmsStudent } from '../types.ts';
 
 export interface LmsFileName extends LmsStudent {
-  /** The same for all files of one attempt. */
+  /** A key that is the same for all files that a student handed in together. */
   readonly attempt: string;
   /** Only Moodle gives the full name. */
   readonly name: string;
@@ -16,8 +19,8 @@ const BLACKBOARD = /^(.+?_([^_]+))_attempt_\d{4}(?:-\d\d){5}/;
 const CANVAS_NAME = String.raw`[^_]+(?:_(?!\d+_)[^_]*)*?`;
 const CANVAS_ID = String.raw`_(late_)?([1-9]\d+)_(?:\d{5,}_.+\.\w+|(?:link|text)\.html)$`;
 /**
- * `lastfirst_LATE_4711_81500_file.txt`, or `lastfirst_4711_link.html` or `_text.html` for an entry on the page. A
- * single digit is not a user's id, as in `hw_1_1234567_name.txt`.
+ * `lastfirst_LATE_4711_81500_file.txt`, or `lastfirst_4711_link.html` or `_text.html` for a URL or text that was
+ * entered in Canvas. A single digit is not a user's id, as in `hw_1_1234567_name.txt`.
  */
 const CANVAS = new RegExp(`^(${CANVAS_NAME})${CANVAS_ID}`, 'i');
 /** `team_3_4711_81500_file.txt`, where the name ends with a number. */
@@ -26,7 +29,10 @@ const ID_SEPARATOR = ' or ';
 /** `LATE_anon_Qx7bK_81500_file.txt`. The id belongs to the submission, and its letter case matters. */
 const ANONYMOUS_CANVAS = /^(LATE_)?(anon_[\dA-Za-z]{5})_(?:\d+_.+|(?:link|text)\.html)$/;
 
-/** Such a row may have a group's id. A row from the online text in a worksheet always has a participant's id. */
+/**
+ * Whether the row comes from a file in a Moodle download, in which case its id may be a group's. A row that comes from
+ * Moodle's grading worksheet always has an individual student's id.
+ */
 export const isFromMoodleDownload = ({ source }: GradeRow): boolean => MOODLE.test(source);
 
 /** Returns two ids if the name of a file from Canvas can be read in two ways. */

@@ -1,4 +1,4 @@
-/** Splits a list into rows and cells, whichever delimiter a spreadsheet has chosen. */
+/** Splits a list of students and their submission links into rows and cells, and detects which delimiter it uses. */
 import { countLineBreaks, linksIn } from './links.ts';
 
 export interface TableRow {
@@ -14,17 +14,18 @@ export const DELIMITERS = ['\t', ';', ',', '|'];
 
 /** Returns the rows that are not blank. Text that is not a table has one cell per line. */
 export function readTable(text: string, isSpreadsheet: boolean): readonly TableRow[] {
+  // Excel's optional first line, such as `sep=;`, states the delimiter.
   const [directive, statedDelimiter] = /^"?sep=([\t;,|])"?[\t;,]*(?=\n)/i.exec(text) ?? [];
   if (directive !== undefined) return splitRows(text.slice(directive.length), statedDelimiter!);
   const candidates = DELIMITERS.map((delimiter) => {
     const rows = splitRows(text, delimiter);
-    const splitLinkRows = rows.filter(({ cells, linkColumn }) => cells.length > 1 && linkColumn >= 0);
+    const multiCellRowsWithLink = rows.filter(({ cells, linkColumn }) => cells.length > 1 && linkColumn >= 0);
     // The right delimiter usually leaves each link by itself in its cell.
-    const isolatedLinkCount = splitLinkRows.filter(
+    const isolatedLinkCount = multiCellRowsWithLink.filter(
       ({ cells, linkColumn }) => !/[\s;,]/.test(cells[linkColumn]!),
     ).length;
-    const splitRowCount = isSpreadsheet ? rows.filter(({ cells }) => cells.length > 1).length : 0;
-    return { rows, score: 2 * isolatedLinkCount + splitRowCount };
+    const multiCellRowCount = isSpreadsheet ? rows.filter(({ cells }) => cells.length > 1).length : 0;
+    return { rows, score: 2 * isolatedLinkCount + multiCellRowCount };
   });
   const best = candidates.reduce((a, b) => (b.score > a.score ? b : a));
   return best.score > 0 ? best.rows : splitRows(text, NO_DELIMITER);

@@ -16,5 +16,8 @@ export const isBefore = (a: Moment, b: Moment): boolean =>
 
 export const RUN_START: Moment = { events: 0, now: 0 };
 
-/** The earliest moment at which this many events have happened. Its time is left to whoever seeks to it. */
+/**
+ * The earliest moment at which this many events have happened. `now` is a placeholder: seeking to this moment raises
+ * it to the time of the last of those events.
+ */
 export const afterEvents = (events: number): Moment => ({ events, now: 0 });

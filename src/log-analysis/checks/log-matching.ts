@@ -1,6 +1,7 @@
 /**
- * Checks Log Matching in the Raft logs that the printed lines (observations) show. By induction, it holds if all
- * entries with the same index and term have the same command and follow an entry with the same term.
+ * Checks Log Matching in the Raft logs that servers printed to a log file. Each parsed line is an observation, and a
+ * position is an index into the observations. By induction, the property holds if all entries with the same index and
+ * term have the same command, and their preceding entries agree on the term.
  */
 import type { Index, Term } from '../../raft/core/types.ts';
 import type { ObservedLog, ServerKey } from '../observation.ts';
@@ -36,19 +37,22 @@ function reportMismatch(context: CheckContext, firstPosition: number, position: 
   const second = run.observations[position]!;
   const firstLog = first.log!;
   const log = second.log!;
-  const followsOtherTerm = knownValuesDiffer(termIn(firstLog, index - 1), termIn(log, index - 1));
-  if (!followsOtherTerm && !entriesDiffer(firstLog, log, index)) return false;
+  const previousTermsDiffer = knownValuesDiffer(termIn(firstLog, index - 1), termIn(log, index - 1));
+  if (!previousTermsDiffer && !entriesDiffer(firstLog, log, index)) return false;
   const entry = entryPhrase(log, index);
-  const predicateFor = (shown: ObservedLog): string => `has ${entry} after ${entryPhrase(shown, index - 1)}`;
+  const entryAndPredecessorPhrase = (observedLog: ObservedLog): string =>
+    `has ${entry} after ${entryPhrase(observedLog, index - 1)}`;
   report({
     check: 'logMatching',
     isProven: true,
-    headline: followsOtherTerm ? `Two logs have ${entry} but differ before it` : `Two versions of ${entry}`,
+    headline: previousTermsDiffer ? `Two logs have ${entry} but differ before it` : `Two versions of ${entry}`,
     servers: [...new Set([first.server, second.server])],
     term: termIn(log, index)!,
     evidence: [
-      cite(firstPosition, followsOtherTerm ? predicateFor(firstLog) : `has ${entry}`, ['log']),
-      cite(position, followsOtherTerm ? predicateFor(log) : differencePhrase(log, firstLog, index), ['log']),
+      cite(firstPosition, previousTermsDiffer ? entryAndPredecessorPhrase(firstLog) : `has ${entry}`, ['log']),
+      cite(position, previousTermsDiffer ? entryAndPredecessorPhrase(log) : differencePhrase(log, firstLog, index), [
+        'log',
+      ]),
     ],
   });
   return true;

@@ -26,17 +26,17 @@ export function findRun(world: World, query: ModelCheckQuery, bounds: Partial<Mo
   return result.witness;
 }
 
-/** Replays a found run from time 0, as opening its link would. `watch` is called for each event of the last step. */
+/** Replays a found run from time 0, as opening its link would. */
 export function replayFromStart(
   { run, start, steps }: WitnessRun,
-  watch?: (world: World, event: SimEvent) => void,
+  onLastStepEvent?: (world: World, event: SimEvent) => void,
 ): World {
   const parsed = parseRun(JSON.parse(JSON.stringify(run)));
   if (!parsed.ok) throw new Error(parsed.problem);
   const world = createWorld(parsed.run);
   while (world.events < (steps.at(-1)?.end ?? start).events) {
     const event = processNextEvent(world)!;
-    if (event.id >= (steps.at(-2)?.end ?? start).events) watch?.(world, event);
+    if (event.id >= (steps.at(-2)?.end ?? start).events) onLastStepEvent?.(world, event);
   }
   return world;
 }

@@ -7,8 +7,9 @@ import { acceptResponse, recordMatch } from '../replication/leader.ts';
 import { sendSnapshotChunk, snapshotTransferTo, withSnapshotTransfer } from '../replication/snapshot-chunks.ts';
 
 /**
- * Rule SN-5: sends the next chunk once the previous one is acknowledged, and resumes AppendEntries after the last
- * (LR-4). If a follower has lost chunks in a crash, its `received` count makes the leader resend from that offset.
+ * Sends the next chunk once the previous one is acknowledged, and ignores a reply to any other chunk (rule SN-5). Once
+ * the snapshot is installed, it updates matchIndex (rule LR-4) and resumes AppendEntries. If a follower has lost chunks
+ * in a crash, its `received` count makes the leader resend from that offset.
  */
 export function handleInstallSnapshotResponse(
   context: StepContext,

@@ -1,4 +1,7 @@
-/** Commands that apply to one server: its process, timers, disk and clock. */
+/**
+ * The user's commands that apply to one server: its process, timers, disk and clock. `isOffered` says whether the
+ * server's menu lists the command.
+ */
 import { defineCommand } from './define.ts';
 import { SERVER_PARAM } from './params.ts';
 import { ALL_APPLIED_ENTRIES } from '../util/wildcards.ts';
@@ -164,6 +167,7 @@ export const SERVER_COMMANDS = [
     isOffered: ({ server }) => server?.status === 'up' && server.hasRecentLeaderContact === true,
   }),
   defineCommand({
+    // Unlike a paused server, a stalled server's clock keeps running, as in a long garbage collection pause.
     id: 'stall',
     label: 'Stall',
     subject: 'server',

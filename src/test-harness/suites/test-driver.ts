@@ -42,7 +42,7 @@ export class TestDriver {
     this.#simulation.runUntil(this.#simulation.world.now + milliseconds * MS);
   }
 
-  /** Waits until one of the servers leads in their highest term. Returns the first server if none does. */
+  /** Waits up to a second for a leader in `among` whose term is the highest in `among`. Falls back to `among[0]`. */
   awaitLeader(among: readonly ServerId[] = this.servers): ServerId {
     const { world } = this.#simulation;
     const termOf = (id: ServerId) => nodeOf(world, id).server.persistent.currentTerm;
@@ -126,8 +126,8 @@ export class TestDriver {
   }
 
   /**
-   * Restarts the first server that sends a message after a change without persisting. Random crashes would rarely fall
-   * between that step and the server's next write to disk.
+   * Restarts the first server that sends a message while a change to its persistent state is unsaved. A random crash
+   * would rarely fall between that message and the server's next write to disk.
    */
   restartAfterUnsavedChange(): void {
     const simulation = this.#simulation;

@@ -1,6 +1,6 @@
 /**
  * The model checker worker's API. A worker runs at most one check, and the page cancels it by terminating the worker.
- * Bounds limit what a search may try, and a witness is a run that it found.
+ * A check searches, within given bounds, for a run (the witness) in which the queried situation occurs.
  */
 import type { ClaimId } from '../../model-checker/claims/index.ts';
 import type { Index, DisabledRuleId, RoleName, ServerId, Term } from '../../raft/index.ts';
@@ -19,16 +19,19 @@ import type {
 } from '../../model-checker/types.ts';
 
 /** The state in which a search begins. `disabledRule` applies to this search only. */
-export type ModelCheckStart = { readonly disabledRule?: DisabledRuleId | undefined } & (
-  | { readonly kind: 'moment'; readonly run: Run; readonly moment: Moment }
-  // The default small cluster.
-  | { readonly kind: 'smallCluster' }
-  /** A cluster in which disabling `rule` leads to a violation, unless `keepsRuleEnabled` is set. */
-  | { readonly kind: 'rule'; readonly rule: DisabledRuleId; readonly keepsRuleEnabled?: boolean }
-  | { readonly kind: 'logs'; readonly logs: readonly (readonly Term[])[] }
-  // The cluster that belongs to one of the predefined claims about Raft.
-  | { readonly kind: 'claim'; readonly claim: ClaimId }
-);
+export type ModelCheckStart = { readonly disabledRule?: DisabledRuleId | undefined } &
+  // The state of an existing run at one point in its history.
+  (
+    | { readonly kind: 'moment'; readonly run: Run; readonly moment: Moment }
+    // The default small cluster.
+    | { readonly kind: 'smallCluster' }
+    // A cluster in which disabling `rule` leads to a violation. The rule is off unless `keepsRuleEnabled` is set.
+    | { readonly kind: 'rule'; readonly rule: DisabledRuleId; readonly keepsRuleEnabled?: boolean }
+    // One server for each log, which is given as the terms of its entries.
+    | { readonly kind: 'logs'; readonly logs: readonly (readonly Term[])[] }
+    // The cluster that belongs to one of the predefined claims about Raft.
+    | { readonly kind: 'claim'; readonly claim: ClaimId }
+  );
 
 export interface ModelCheckRequest {
   readonly start: ModelCheckStart;
@@ -46,7 +49,7 @@ export interface ModelCheckerApi {
   }): ModelCheckProposal;
   // Returns the search that shows what goes wrong without the rule, or the reason why no search can.
   getRuleNecessity(params: { readonly rule: DisabledRuleId }): RuleNecessity;
-  /** Starts this worker's check and returns its assumptions. */
+  /** Starts this worker's check and returns its assumptions as text for the user. */
   startCheck(params: ModelCheckRequest): readonly string[];
   /** Continues the check for about `budgetMs` of wall time and returns its progress. Wait for each reply. */
   continueCheck(params: { readonly budgetMs: number }): ModelCheckUpdate;

@@ -55,7 +55,10 @@ export function parseJson(rawText: string): ParsedJson {
   return { ok: true, value: valueOf(tree), locate };
 }
 
-/** A file can use the standard or the former name of a field. If it has both or neither, the path has the standard name. */
+/**
+ * Some fields were renamed, and a file can use either the standard or the former name. Returns the path with the names
+ * that the file uses, or with the standard name where the file has both or neither.
+ */
 function pathAsWritten(tree: Node, path: JsonPath): JsonPath {
   const writtenPath: (string | number)[] = [];
   for (const key of path) {
@@ -79,7 +82,7 @@ const wholeFileProblem = (problem: string): ParsedJson => ({
 /** Returns a problem if the nesting is deep enough to overflow the recursive parser's stack, and otherwise null. */
 function depthProblem(text: string): TextProblem | null {
   let depth = 0;
-  const scanner = createScanner(text, true);
+  const scanner = createScanner(text, /* ignoreTrivia */ true);
   for (scanner.scan(); scanner.getTokenOffset() < text.length; scanner.scan()) {
     const offset = scanner.getTokenOffset();
     const firstCharacter = text[offset]!;
@@ -120,14 +123,14 @@ function syntaxProblem(text: string, { error, offset }: ParseError): TextProblem
  * null.
  */
 function explainCommonMistake(text: string, offset: number): string | null {
-  const [rest = ''] = text.slice(offset).split('\n', 1);
-  if (text.slice(0, offset).trim() === '' && !rest.startsWith('{')) {
-    return `A scenario must start with “{”, but this text starts with “${showValue(rest.trim())}”.`;
+  const [restOfLine = ''] = text.slice(offset).split('\n', 1);
+  if (text.slice(0, offset).trim() === '' && !restOfLine.startsWith('{')) {
+    return `A scenario must start with “{”, but this text starts with “${showValue(restOfLine.trim())}”.`;
   }
-  if (/^[“”„«»‘’]/.test(rest))
-    return `${rest[0]} is a typographic quotation mark. Use straight double quotes (") around names and strings.`;
+  if (/^[“”„«»‘’]/.test(restOfLine))
+    return `${restOfLine[0]} is a typographic quotation mark. Use straight double quotes (") around names and strings.`;
   const [digitsBefore] = /\d+,$/.exec(text.slice(Math.max(0, offset - 20), offset)) ?? [];
-  const [digitsAfter] = /^\d+/.exec(rest) ?? [];
+  const [digitsAfter] = /^\d+/.exec(restOfLine) ?? [];
   if (digitsBefore === undefined || digitsAfter === undefined) return null;
   return `“${digitsBefore}${digitsAfter}” contains a comma. Use a period for decimals, as in 1288.5, and no thousands separator.`;
 }

@@ -4,7 +4,10 @@ import { carriesProposedTerm } from '../../../raft/roles/terms.ts';
 import type { RuleReaders } from '../core/rule-reader.ts';
 import { reportOf, senderFactReader } from '../core/rule-context.ts';
 
-/** For each rule id, functions that read from an event the values (facts) behind the rule's decision. */
+/**
+ * For each rule id, functions that read from an event the values (facts) behind the rule's decision. `before` and
+ * `after` are the server's states around the event, and `envelope` is the message that it received, if any.
+ */
 export const TERM_FACT_READERS: RuleReaders = {
   // A server adopts a higher term.
   'TM-1': {

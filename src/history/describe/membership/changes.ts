@@ -1,7 +1,6 @@
 /**
- * Membership changes (§6, diss. §4): configuration entries, catching up, and servers that are not voters. It refers to
- * rules MC-9 (a removed leader does not count itself, and steps down once its removal is committed), LN-1 (a non-voter
- * starts no election) and JC-2 (C_new follows once C_old,new is committed).
+ * Describes what an event did to the cluster's membership (§6, diss. §4): configuration entries, catching up, and
+ * servers that are not voters. It reads the reports that a server makes whenever it applies a Raft rule.
  */
 import { latestConfigurationIndex, configurationAt, latestConfiguration } from '../../../raft/core/configuration.ts';
 import {
@@ -48,10 +47,11 @@ function describeReport(event: SimEvent, report: RuleReport, before: Server, aft
     return [{ what: 'appendsConfiguration', index, configuration: payload.configuration, step }];
   }
   switch (rule) {
-    case 'MC-4':
-    case 'MC-5':
+    case 'MC-4': // The previous configuration entry must be committed first.
+    case 'MC-5': // An entry from the leader's current term must be committed first.
       return [{ what: 'delaysMembershipChange', rule, index }];
     case 'MC-7': {
+      // New servers catch up before they become voters.
       if (givenUp === 1) {
         return [
           {
@@ -67,9 +67,9 @@ function describeReport(event: SimEvent, report: RuleReport, before: Server, aft
         { what: verdict === 'tookEffect' ? 'finishesCatchUp' : 'beginsCatchUpRound', servers, round, targetIndex },
       ];
     }
-    case 'MC-9':
+    case 'MC-9': // A removed leader steps down once its removal is committed.
       return [{ what: 'stepsDownAfterRemoval', index }];
-    case 'LN-1':
+    case 'LN-1': // A non-voter starts no election.
       return [{ what: 'doesNotCampaign', because: nonVoterReason(event) }];
     default:
       return [];
@@ -104,6 +104,7 @@ function learnedConfigurationOutcomes({ options }: SimEvent, before: Server, aft
   if (sameConfiguration(latestConfiguration(logBefore, options), configuration)) return [];
   const index = latestConfigurationIndex(logAfter);
   const [entryBefore, entryAfter] = [entryAt(logBefore, index), entryAt(logAfter, index)];
+  // A server reverts to an earlier configuration if its latest configuration entry is deleted. Index 0 reports that.
   const isReverted =
     index === 0 || (entryBefore !== undefined && entryAfter !== undefined && sameEntry(entryBefore, entryAfter));
   return [{ what: 'learnsConfiguration', index: isReverted ? 0 : index, configuration }];
@@ -128,7 +129,7 @@ export const MEMBERSHIP_FACT_READERS: RuleReaders = {
         ? undefined
         : { index: previousIndex, commitIndex },
     ),
-    reportedAs: 'JC-2',
+    reportedAs: 'JC-2', // C_new follows once C_old,new is committed.
   },
   // An entry from the leader's current term must be committed first.
   'MC-5': {
@@ -163,15 +164,15 @@ export const MEMBERSHIP_FACT_READERS: RuleReaders = {
   // A server is removed.
   'MC-8': {
     findViolation: (context) => {
-      const report = reportOf(context, 'MC-9');
-      if (report === undefined) return undefined;
-      const { index = 0 } = report.facts;
+      const stepDownReport = reportOf(context, 'MC-9');
+      if (stepDownReport === undefined) return undefined;
+      const { index = 0 } = stepDownReport.facts;
       // A leader that removes itself must remain the leader until that entry is committed.
-      return MEMBERSHIP_CHANGE_RULES.remainsLeaderAfterRemoval(index, commitIndexAt(context, report))
+      return MEMBERSHIP_CHANGE_RULES.remainsLeaderAfterRemoval(index, commitIndexAt(context, stepDownReport))
         ? { index }
         : undefined;
     },
-    reportedAs: 'MC-9',
+    reportedAs: 'MC-9', // A removed leader steps down once its removal is committed.
   },
 };
 
@@ -187,8 +188,8 @@ interface ConfigurationChange {
 }
 
 /**
- * Returns a reader that calls `read` for a configuration entry that a leader has just appended in one of these steps,
- * or in any step if none is given.
+ * Returns a reader that calls `read` for a configuration entry that a leader has just appended in one of `steps`
+ * ('single' for a single-server change, 'joint' for C_old,new), or in any step if none is given.
  */
 function configurationChangeReader(
   read: (change: ConfigurationChange, context: RuleContext) => Facts | undefined,

@@ -125,7 +125,7 @@ function whyUnreachable(world: World, sender: SimNode, node: SimNode): WaitReaso
 /** Pass this as the `index` of `diskWriteWait` to ask about currentTerm and votedFor instead of an entry. */
 export const TERM_AND_VOTE: Index = 0;
 
-/** Reports a pending disk write of the entry at `index`. */
+/** Returns a wait for the pending disk write of the entry at `index`, or null if there is no such write. */
 export function diskWriteWait(world: World, node: SimNode, index: Index): WaitReason<'writing'> | null {
   const { currentTerm, votedFor, log } = node.server.persistent;
   const isOnDisk = (disk: Persistent) =>
@@ -137,7 +137,8 @@ export function diskWriteWait(world: World, node: SimNode, index: Index): WaitRe
 }
 
 /**
- * Returns a wait until the first matching write completes. If none is pending, the write is done and the wait ends now.
+ * Returns a wait until the first matching disk write completes. If none is pending, the write is done and the wait ends
+ * now.
  */
 function waitForWrite(
   { isClockManual, now }: World,
@@ -183,8 +184,7 @@ function passesConsistencyCheck({ server }: SimNode, { body }: Envelope): boolea
 }
 
 /**
- * Reports why the next AppendEntries would fail the consistency check, or null if it would pass. A leader never lowers
- * nextIndex to matchIndex or below.
+ * Reports why the next AppendEntries would fail the consistency check, or null if it would pass.
  */
 function whyRejected(leader: SimNode, node: SimNode): WaitReason | null {
   const { nextIndex, matchIndex } = leaderStateOf(leader)!;
@@ -193,6 +193,7 @@ function whyRejected(leader: SimNode, node: SimNode): WaitReason | null {
   const { log } = leader.server.persistent;
   if (index < log.base.index) return indefiniteWait('needsSnapshotFirst');
   if (index <= lastIndex(followerLog) && logMatchesAt(followerLog, index, termAt(log, index))) return null;
-  // A follower that rejects an entry that it acknowledged earlier has lost it.
+  // A mismatch at or below matchIndex means that the follower has lost an entry that it acknowledged. Retrying won't
+  // help then, because a leader never lowers nextIndex to matchIndex or below.
   return indefiniteWait(index > matchIndex[node.id]! ? 'consistencyCheckFailed' : 'lostAcknowledgedEntries');
 }

@@ -16,16 +16,17 @@ const isServerList = (value: unknown): boolean =>
 export function parseRecordedEvent(line: string): RecordedEvent | null {
   const record = parseRecordingLine(line);
   if (record === null) return null;
+  // `message` and `received` are message numbers. `sides` are the groups of servers in a partition.
   const { time, type, server, text, sides, message, reason, input, output, received } = record;
   if (typeof time !== 'number' || !Number.isFinite(time)) return null;
-  const isValid =
+  const isValidNonStepEvent =
     (type === 'crash' && isServer(server)) ||
     (type === 'network' && typeof text === 'string' && Array.isArray(sides) && sides.every(isServerList)) ||
     (type === 'lost' &&
       isInteger(message, 1, Infinity) &&
       typeof reason === 'string' &&
       Object.hasOwn(LOSS_TEXT, reason));
-  if (isValid) return record as unknown as RecordedEvent;
+  if (isValidNonStepEvent) return record as unknown as RecordedEvent;
   if (type !== 'step' || !isServer(server) || !isInput(input)) return null;
   const step = { time, type, server, input, ...(isInteger(received, 1, Infinity) && { received }) } as const;
   if (output === null) return { ...step, output };
@@ -33,7 +34,7 @@ export function parseRecordedEvent(line: string): RecordedEvent | null {
   return parsed.ok ? { ...step, output: parsed.output } : null;
 }
 
-/** Checks only the fields that the observations use. */
+/** Validates the input of a server's step. It checks only the fields that the log analysis reads. */
 function isInput(input: unknown): input is LockstepInput {
   if (!isRecord(input)) return false;
   const { type, servers, timer, command } = input;

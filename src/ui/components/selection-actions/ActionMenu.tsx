@@ -11,7 +11,7 @@ import { actionText } from './text.ts';
 interface ActionMenuProps {
   readonly target: ActionTarget;
   readonly at: ViewportPoint;
-  /** If set, the menu skips its list of actions and opens at this prompt. */
+  /** If set, the menu skips its list of actions and opens at this prompt, which asks for a choice or an amount. */
   readonly prompt?: PromptEffect | undefined;
   readonly onClose: () => void;
   /** Receives the error message if a command is rejected, and '' if it succeeds. */
@@ -37,7 +37,7 @@ export function ActionMenu({ target, at, prompt: initialPrompt, onClose, showErr
   }
   const choose = (id: string) => {
     const { effect } = prompt.choices.find((choice) => choice.id === id)!;
-    // During a lesson's question, an action that runs no command could still reveal the answer.
+    // Commands are blocked while a lesson waits for an answer. Block all other actions too, as they could reveal it.
     if (areCommandsBlocked) showError(whyCommandsBlocked(useStore.getState()));
     else if (isPrompt(effect)) return setPrompt(effect);
     else void runEffect(effect).then(showError);

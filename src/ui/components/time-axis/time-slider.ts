@@ -21,9 +21,9 @@ export function useSliderPosition(): Pick<TimeSlider, 'clock' | 'end'> {
   return useStore(({ clock, recordedEnd, playing, jumpCount }) => {
     const previous = position.current;
     const end = Math.max(recordedEnd.now, clock);
-    const isRecent =
+    const isThrottled =
       playing && jumpCount === previous.jumpCount && performance.now() - previous.updatedAt < PLAYBACK_INTERVAL_MS;
-    if (!isRecent && (clock !== previous.clock || end !== previous.end))
+    if (!isThrottled && (clock !== previous.clock || end !== previous.end))
       position.current = { clock, end, jumpCount, updatedAt: performance.now() };
     return position.current;
   });

@@ -1,4 +1,4 @@
-/** A flag marks where a server advanced its commitIndex. It is labeled with the new index if there is room. */
+/** On the timeline, a flag marks where a server advanced its commitIndex. It shows the new value if there is room. */
 import type { ServerId } from '../../../raft/core/types.ts';
 
 interface CommitFlag {
@@ -7,8 +7,8 @@ interface CommitFlag {
 }
 
 /**
- * Returns the indexes of the flags that get a label of `labelWidth` pixels. Flags are processed from left to right, so
- * a label never disappears when later flags are added.
+ * Returns the array indexes of the flags that get a label of `labelWidth` pixels. Flags are processed from left to
+ * right, so a label never disappears when later flags are added.
  */
 export function chooseLabeledFlags(flags: readonly CommitFlag[], labelWidth: number): ReadonlySet<number> {
   const nextFreeX = new Map<ServerId, number>();

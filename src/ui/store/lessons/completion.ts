@@ -34,6 +34,7 @@ export function suggestNextLesson<Item extends Pick<Lesson, 'id'>>(
   lessons: readonly Item[],
   progress: LessonProgress,
 ): Item | null {
+  // `progress.lessons` has the most recently used lesson as its last key.
   const latestIndex = Object.keys(progress.lessons)
     .map((id) => lessons.findIndex((lesson) => lesson.id === id))
     .findLast((index) => index >= 0);

@@ -1,4 +1,7 @@
-/** Prepares a lesson plan for presenting. This loads on demand. */
+/**
+ * Starts presenting a lesson plan: an instructor's list of items, each of which is presented as a lesson. This module
+ * loads on demand.
+ */
 import type { ScenarioPlayer } from '../../../content/plans/linked-moment.ts';
 import { resolvePlan } from '../../../content/plans/resolve.ts';
 import { planContentText } from '../../../content/plans/text.ts';

@@ -1,16 +1,16 @@
 /**
  * While a lesson plays the run, playback dwells (lingers) for about a second after each important event, at any speed.
- * For a repeated kind of event, such as a vote, it dwells only once per other server, because the rest is predictable.
- * An event's marks are a bit mask of its kinds.
+ * For a repeated kind of event, such as a vote, it dwells only on the first (cluster size - 1) occurrences, because the
+ * rest are predictable. An event's marks are bit flags for its categories, such as a role change or a commit.
  */
 import { KEY_EVENT_MARKS, EventMark } from '../../../sim/state/types.ts';
 
 /**
  * The events to dwell on. User actions are excluded, because in a run whose events were chosen by hand, every event is
- * one. Appends are included, because many lessons are about replication.
+ * a user action. Appends are included, because many lessons are about replication.
  */
 export const DWELL_MARKS = (KEY_EVENT_MARKS & ~EventMark.userAction) | EventMark.fault | EventMark.append;
-/** In real time. */
+/** The real time for which playback dwells on an event. */
 export const DWELL_MS = 1000;
 /** Gives the user time to look from the button to the cluster before anything happens. */
 const INITIAL_DWELL_MS = 500;
@@ -22,17 +22,17 @@ export function createDwellTimer(now: () => number, duration: () => number) {
   let dwellEndsAt = -Infinity;
   let countByKind = new Map<number, number>();
   return {
-    /** Call when the lesson starts playing toward a new target. */
+    /** Call when the lesson starts playing toward its next stopping point. */
     begin(realTime: number): void {
       dwellEndsAt = realTime + INITIAL_DWELL_MS;
       countByKind = new Map();
     },
-    /** `marks` are the event's `EventMark` flags. If the event decides a question, playback always dwells on it. */
-    recordEvent(marks: number, decidesQuestion: boolean, clusterSize: number): void {
+    /** `marks` are the event's `EventMark` flags. */
+    recordEvent(marks: number, revealsLessonAnswer: boolean, clusterSize: number): void {
       const kind = marks & DWELL_MARKS;
       const occurrences = (countByKind.get(kind) ?? 0) + 1;
       countByKind.set(kind, occurrences);
-      if (decidesQuestion || (kind !== 0 && occurrences <= Math.max(MIN_REPEATS, clusterSize - 1)))
+      if (revealsLessonAnswer || (kind !== 0 && occurrences <= Math.max(MIN_REPEATS, clusterSize - 1)))
         dwellEndsAt = now() + duration();
     },
     /** Returns the remaining dwell time in real milliseconds. */

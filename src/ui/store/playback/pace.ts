@@ -54,7 +54,7 @@ export interface ManualStep {
   readonly eventMarks: number;
   /** The number of events before the first note, or 0 once that note has been reached. */
   readonly eventsBeforeNote: number;
-  /** One of `MANUAL_SPEEDS`. */
+  /** The speed that the user chose. For example, 2 halves the time for each event. */
   readonly speedMultiplier: number;
 }
 
@@ -79,16 +79,16 @@ export function getManualStepDuration({ note, eventMarks, eventsBeforeNote, spee
   return baseDuration(note, eventMarks, eventsBeforeNote) / speedMultiplier;
 }
 
-function baseDuration(note: string, marks: number, eventsBeforeNote: number): number {
+function baseDuration(note: string, eventMarks: number, eventsBeforeNote: number): number {
   if (note !== '') return Math.max(MIN_NOTE_MS, MS_PER_WORD * note.split(/\s+/).length);
   if (eventsBeforeNote > 0) return Math.min(ROUTINE_STEP_MS, MAX_LEAD_IN_MS / eventsBeforeNote);
-  return (marks & IMPORTANT_MARKS) === 0 ? ROUTINE_STEP_MS : IMPORTANT_STEP_MS;
+  return (eventMarks & IMPORTANT_MARKS) === 0 ? ROUTINE_STEP_MS : IMPORTANT_STEP_MS;
 }
 
 /** Returns the Auto speed for the next frame. */
 export function getAutoSpeed(input: AutoSpeedInput): number {
-  const keyMessageSpeed = shortestTransitTime(input, true) / toMicros(MIN_KEY_MESSAGE_FLIGHT_MS);
-  const routineSpeed = shortestTransitTime(input, false) / toMicros(ROUTINE_FLIGHT_MS);
+  const keyMessageSpeed = shortestTransitTime(input, 'key') / toMicros(MIN_KEY_MESSAGE_FLIGHT_MS);
+  const routineSpeed = shortestTransitTime(input, 'routine') / toMicros(ROUTINE_FLIGHT_MS);
   const speedup = Math.min(1 + input.msSinceKeyEvent / QUIET_DOUBLING_MS, MAX_QUIET_SPEEDUP);
   const isNetworkIdle = routineSpeed === Infinity && keyMessageSpeed === Infinity;
   const target = isNetworkIdle
@@ -106,17 +106,18 @@ function waitingSpeed({ timeBetweenEvents, timeToNextEvent }: AutoSpeedInput, sp
   return Math.min(waitSpeed, Math.max(timeToNextEvent / toMicros(SLOW_DOWN_MS), MIN_APPROACH_SPEED) * speedup);
 }
 
-function shortestTransitTime({ messages }: AutoSpeedInput, ofKeyMessages: boolean): Micros {
+function shortestTransitTime({ messages }: AutoSpeedInput, importance: 'key' | 'routine'): Micros {
+  const wantsKeyMessages = importance === 'key';
   let shortest = Infinity;
   for (const message of messages)
-    if (isKeyMessage(message) === ofKeyMessages) shortest = Math.min(shortest, message.deliverAt - message.sentAt);
+    if (isKeyMessage(message) === wantsKeyMessages) shortest = Math.min(shortest, message.deliverAt - message.sentAt);
   return shortest;
 }
 
 /** Eases toward `to` on a logarithmic scale, so 0.1 to 0.01 takes as long as 1 to 0.1. From 0, it jumps to `to`. */
-function ease(from: number, to: number, elapsed: number): number {
+function ease(from: number, to: number, elapsedMs: number): number {
   const start = from === 0 ? to : clamp(from);
-  const fraction = 1 - Math.exp(-elapsed / (to > start ? SPEED_UP_MS : SLOW_DOWN_MS));
+  const fraction = 1 - Math.exp(-elapsedMs / (to > start ? SPEED_UP_MS : SLOW_DOWN_MS));
   return start * Math.pow(to / start, fraction);
 }
 

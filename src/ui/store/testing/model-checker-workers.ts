@@ -7,7 +7,8 @@ export function createFakeModelCheckerWorkers() {
   const workers: FakeWorker<ModelCheckerApi>[] = [];
   function start(): FakeWorker<ModelCheckerApi> {
     const worker = new FakeWorker<ModelCheckerApi>();
-    // Each clock reading advances by a quarter of a search's time slice, so slices are identical on every machine.
+    // A search runs in slices of limited time. This clock advances by a quarter of a slice whenever it is read, so a
+    // slice does the same work on every machine.
     let now = 0;
     const handle = createModelCheckerService({ cores: 1, startThread: start, wallClock: () => (now += 125) });
     worker.serve = (request) => new Promise((resolve) => setImmediate(() => resolve(handle(structuredClone(request)))));

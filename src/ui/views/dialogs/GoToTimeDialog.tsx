@@ -17,8 +17,8 @@ export function GoToTimeDialog({ onClose }: { readonly onClose: () => void }) {
   const [text, setText] = useState(() => formatClock(clock));
   const [problem, setProblem] = useState('');
   const [timePastEnd, setTimePastEnd] = useState<Micros | null>(null);
-  // With the manual clock, the user picks each event and time doesn't pass by itself, so don't offer to run on.
-  const offeredTime = useStore((state) => state.isManualClock) ? null : timePastEnd;
+  // With the manual clock, the user picks each event and time doesn't pass by itself, so don't offer "Run until".
+  const runUntilTime = useStore((state) => state.isManualClock) ? null : timePastEnd;
   const go = () => {
     const requestedTime = parseTypedTime(text);
     if (Number.isNaN(requestedTime)) return setProblem(labels.invalidTime);
@@ -52,14 +52,14 @@ export function GoToTimeDialog({ onClose }: { readonly onClose: () => void }) {
           }}
         />
         <div className={styles.foot}>
-          {offeredTime !== null && (
+          {runUntilTime !== null && (
             <Button
               onClick={() => {
                 onClose();
-                actions.runToTime(offeredTime);
+                actions.runToTime(runUntilTime);
               }}
             >
-              {labels.runUntil(formatClock(offeredTime))}
+              {labels.runUntil(formatClock(runUntilTime))}
             </Button>
           )}
           <Button variant="primary" type="submit">

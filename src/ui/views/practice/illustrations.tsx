@@ -39,7 +39,7 @@ export const GameIllustration = () => (
 type TreePoint = [x: number, y: number];
 
 const TREE_ROOT: TreePoint = [8, 50];
-/** Each path lists the y of a run's state after each step. The last run ends in a violation. */
+/** Each row is one run, and lists the y coordinate of its node after each step. The last run ends in a violation. */
 const TREE_PATHS = [
   [22, 8, 8],
   [22, 29, 29],

@@ -13,7 +13,7 @@ export interface ServerActivity {
   readonly electionTimer: { readonly timeLeft: Micros; readonly timeout: Micros } | null;
   /**
    * The outcomes of the latest events in the scene's time range, newest first, in which the server changed its role,
-   * started an election, handled one of the scene's messages or sent one of its replies.
+   * started an election, handled one of the scene's messages or sent a reply that the scene shows.
    */
   readonly recentOutcomes: readonly (readonly EventOutcome[])[];
 }
@@ -27,7 +27,7 @@ export function serverActivity(
   messages: readonly SceneMessage[],
 ): readonly ServerActivity[] {
   const { nodes, now } = history.world;
-  const timers = timersOf(history.world);
+  const setAtDeadlinePairs = timersOf(history.world);
   const deliveredIds = new Set(messages.filter(({ status }) => status === 'delivered').map(({ id }) => id));
   const replyEventIds = new Set(
     messages.filter(({ type }) => type.endsWith('Response')).map(({ sendEventId }) => sendEventId),
@@ -39,7 +39,7 @@ export function serverActivity(
     (envelope !== null && deliveredIds.has(envelope.id));
   const events = recentEvents.filter(isRelevant);
   return nodes.map(({ id, statusChangedAt }, i) => {
-    const [setAt, deadline] = [timers[2 * i]!, timers[2 * i + 1]!];
+    const [setAt, deadline] = [setAtDeadlinePairs[2 * i]!, setAtDeadlinePairs[2 * i + 1]!];
     return {
       // If the clock is manual, a timer fires only when the user says so, and can be overdue.
       electionTimer: Number.isNaN(deadline)

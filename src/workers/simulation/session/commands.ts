@@ -1,7 +1,7 @@
 /**
- * The requests that change the run: commands, undo, redo, and showing, renaming or removing a branch. A `MoveResult` is
- * a failure, or says which events the next update for the page describes: 'all', or only 'key' events such as
- * elections. A branch is an alternative continuation of a run.
+ * The requests that change the run: commands, undo, redo, and showing, renaming or removing a branch. A branch is an
+ * alternative continuation of a run. The `eventFilter` of a result says which events the next update for the page
+ * describes: 'all', or only 'key' events such as elections.
  */
 import {
   issueOnBranch,
@@ -23,16 +23,16 @@ export const TOO_MANY_BRANCHES = 'This run has the maximum number of branches. R
 /** Runs a command. A command before the end of the recorded run starts a new branch. */
 export function runCommand(
   session: SimulationSession,
-  raw: { readonly name: string; readonly args: CommandArgs },
+  unparsedCommand: { readonly name: string; readonly args: CommandArgs },
 ): MoveResult {
-  const parsed = parseCommand(raw);
+  const parsed = parseCommand(unparsedCommand);
   if (!parsed.ok) return moveFailure('badRequest', parsed.problem);
   const { name, args } = parsed.command;
   const rejection = commandRejection(currentHistory(session).world, name, args);
   if (rejection !== null) return { eventFilter: 'all', rejection };
   const historyBefore = currentHistory(session);
   if (!issueOnBranch(session.branches, name, args).ok) return moveFailure('tooManyBranches', TOO_MANY_BRANCHES);
-  // If the command started a branch, a new history version makes the page discard replies about the old one.
+  // If the command started a branch, a new history version makes the page discard replies about the previous branch.
   if (currentHistory(session) !== historyBefore) bumpHistoryVersion(session);
   return { eventFilter: 'all' };
 }

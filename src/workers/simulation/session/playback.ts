@@ -1,8 +1,7 @@
 /**
- * Moves the current moment of the shown branch: advancing, stepping and seeking. Moving back keeps the recorded future.
- * A `MoveResult` is a failure, or says which events the next update for the page describes: 'all', or only 'key' events
- * such as elections. An event's marks are bit flags for its categories, such as a role change or a commit. The verdict
- * says whether the client history is linearizable.
+ * Moves the current position (moment) in the run: advancing, stepping and seeking. Moving back keeps the later events.
+ * The `eventFilter` of a result says which events the next update for the page describes: 'all', or only 'key' events
+ * such as elections.
  */
 import {
   endMoment,
@@ -32,12 +31,13 @@ export function advanceSession(session: SimulationSession, conditions: StopCondi
   advanceUntilStop(history, conditions);
   // Linearizability is checked once per batch of events, so rewind to the first violation before the page sees later
   // events.
-  const verdict = currentVerdict(session);
-  if (verdict.kind === 'notLinearizable' && verdict.conflict.event >= eventsBefore) {
-    const violation = momentAfter(history, verdict.conflict.event);
+  const linearizability = currentVerdict(session);
+  if (linearizability.kind === 'notLinearizable' && linearizability.conflict.event >= eventsBefore) {
+    const violation = momentAfter(history, linearizability.conflict.event);
     if (violation.events > recordedEventCount) truncateHistory(history, violation);
     else seek(history, violation);
   }
+  // Marks are bit flags for an event's categories, such as a role change or a commit. 0 means none.
   const { stopOnMarks = 0 } = conditions;
   const lastEvent =
     stopOnMarks !== 0 && history.world.events > eventsBefore && eventById(history, history.world.events - 1);
@@ -85,7 +85,7 @@ function momentOfTarget(history: History, to: Exclude<SeekTarget, { kind: 'time'
   }
 }
 
-/** A branch may have been truncated since the moment was saved. */
+/** The run may have been truncated since the moment was saved. */
 const clampToEnd = (moment: Moment, end: Moment): Moment => (moment.events > end.events ? end : moment);
 
 function seekTargetProblem(history: History, to: SeekTarget): string {

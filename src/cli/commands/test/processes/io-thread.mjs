@@ -1,5 +1,6 @@
-// The thread that owns the servers' processes. The simulator is synchronous, so its thread blocks while this one waits
-// for a process. The source is loaded as text, so it can import only Node's own modules.
+// The thread that owns the processes of the Raft servers under test, and exchanges lines of text with them.
+// The simulator is synchronous, so its thread blocks while this one waits for a process.
+// This file's source is loaded as text, so it can import only Node's own modules.
 import { spawn, spawnSync } from 'node:child_process';
 import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
 import { workerData } from 'node:worker_threads';
@@ -12,7 +13,7 @@ import { workerData } from 'node:worker_threads';
  * @property {string} stdout
  * @property {string} stderr
  * @property {boolean} hasLine whether `stdout` contains a whole line
- * @property {ExchangeOutcome | null} end why the process will never answer again
+ * @property {ExchangeOutcome | null} finalOutcome why the process will never answer again
  * @property {Promise<unknown>} closed
  */
 
@@ -31,8 +32,9 @@ let ticks = 0;
 let wakeUp = () => {};
 
 /**
- * Signal handlers cannot run while the simulator's thread is blocked, and SIGKILL has none. So a separate process kills
- * the last list of process groups that it read as soon as its input ends. Windows ends child processes by itself.
+ * Kills the servers if this program dies. A signal handler can't do that: it cannot run while the simulator's thread is
+ * blocked, or on SIGKILL. So this separate shell reads lists of process groups, and kills those in the last list when
+ * its input closes. Windows ends child processes by itself.
  */
 const watchdog = isWindows
   ? null
@@ -71,26 +73,28 @@ async function handle(request) {
  * @returns {Promise<IoReplies['exchange']>}
  */
 async function exchange({ server, line, timeoutMs }) {
-  let running;
+  let serverProcess;
   try {
-    running = processes.get(server) ?? start(server);
+    serverProcess = processes.get(server) ?? start(server);
   } catch (error) {
     // `spawn` throws some errors, and reports the others as events.
     const { code = '' } = /** @type {NodeJS.ErrnoException} */ (error);
     return { outcome: { type: 'cannotStart', code }, stdout: '', stderr: '' };
   }
   const deadline = ticks + timeoutMs / TICK_MS;
-  running.child.stdin.write(`${line}\n`);
-  while (!running.hasLine && running.end === null && ticks <= deadline)
+  serverProcess.child.stdin.write(`${line}\n`);
+  while (!serverProcess.hasLine && serverProcess.finalOutcome === null && ticks <= deadline)
     await new Promise((resolve) => (wakeUp = () => resolve(null)));
   // Standard error is a separate pipe, which may be read later in the same turn of the event loop.
   await nextTurn();
-  const lineEnd = running.stdout.indexOf('\n');
+  const lineEnd = serverProcess.stdout.indexOf('\n');
   /** @type {ExchangeOutcome} */
   const outcome =
-    lineEnd < 0 ? (running.end ?? { type: 'timeout' }) : { type: 'line', line: running.stdout.slice(0, lineEnd) };
-  running.stdout = running.stdout.slice(lineEnd + 1);
-  return { outcome, ...takeOutput(running) };
+    lineEnd < 0
+      ? (serverProcess.finalOutcome ?? { type: 'timeout' })
+      : { type: 'line', line: serverProcess.stdout.slice(0, lineEnd) };
+  serverProcess.stdout = serverProcess.stdout.slice(lineEnd + 1);
+  return { outcome, ...takeOutput(serverProcess) };
 }
 
 /** @param {number} server */
@@ -100,34 +104,35 @@ function start(server) {
   const child = spawn(program, args, { cwd: folder, detached: !isWindows, windowsHide: true });
   const closed = new Promise((resolve) => child.once('close', resolve));
   /** @type {ServerProcess} */
-  const running = { child, stdout: '', stderr: '', hasLine: false, end: null, closed };
-  processes.set(server, running);
+  const serverProcess = { child, stdout: '', stderr: '', hasLine: false, finalOutcome: null, closed };
+  processes.set(server, serverProcess);
   updateWatchdog();
   /** @param {ExchangeOutcome} outcome */
-  const end = (outcome) => {
-    running.end ??= outcome;
+  const markEnded = (outcome) => {
+    serverProcess.finalOutcome ??= outcome;
     wakeUp();
   };
-  child.on('error', (/** @type {NodeJS.ErrnoException} */ { code = '' }) => end({ type: 'cannotStart', code }));
+  child.on('error', (/** @type {NodeJS.ErrnoException} */ { code = '' }) => markEnded({ type: 'cannotStart', code }));
   child.on('exit', async (code, signal) => {
     // The pipes may hold more output, but they stay open if another process inherited them.
     await Promise.race([closed, sleep(EXIT_GRACE_MS)]);
-    end({ type: 'exit', code, signal });
+    markEnded({ type: 'exit', code, signal });
   });
   // A write fails if the process has exited, which the exit event reports.
   child.stdin.on('error', ignore);
   child.stdout.setEncoding('utf8').on('data', (/** @type {string} */ chunk) => {
-    if (running.stdout.length > MAX_STDOUT_LENGTH) return end({ type: 'tooLong', maxLength: MAX_STDOUT_LENGTH });
+    if (serverProcess.stdout.length > MAX_STDOUT_LENGTH)
+      return markEnded({ type: 'tooLong', maxLength: MAX_STDOUT_LENGTH });
     // Skip blank lines.
-    const text = running.stdout === '' ? chunk.trimStart() : chunk;
-    running.stdout += text;
-    running.hasLine ||= text.includes('\n');
+    const text = serverProcess.stdout === '' ? chunk.trimStart() : chunk;
+    serverProcess.stdout += text;
+    serverProcess.hasLine ||= text.includes('\n');
     wakeUp();
   });
   child.stderr.setEncoding('utf8').on('data', (chunk) => {
-    running.stderr = (running.stderr + chunk).slice(-MAX_STDERR_LENGTH);
+    serverProcess.stderr = (serverProcess.stderr + chunk).slice(-MAX_STDERR_LENGTH);
   });
-  return running;
+  return serverProcess;
 }
 
 /**
@@ -135,9 +140,9 @@ function start(server) {
  * @returns {Promise<UnreadOutput>}
  */
 async function stop(server) {
-  const running = processes.get(server);
-  if (running === undefined) return { stdout: '', stderr: '' };
-  const { child, closed } = running;
+  const serverProcess = processes.get(server);
+  if (serverProcess === undefined) return { stdout: '', stderr: '' };
+  const { child, closed } = serverProcess;
   child.stdin.end();
   await Promise.race([closed, sleep(EXIT_GRACE_MS)]);
   killWithDescendants(child);
@@ -145,7 +150,7 @@ async function stop(server) {
   for (const stream of child.stdio) stream?.destroy();
   processes.delete(server);
   updateWatchdog();
-  return takeOutput(running);
+  return takeOutput(serverProcess);
 }
 
 /** @param {import('node:child_process').ChildProcess} child */
@@ -165,11 +170,11 @@ function updateWatchdog() {
 }
 
 /**
- * @param {ServerProcess} running
+ * @param {ServerProcess} serverProcess
  * @returns {UnreadOutput}
  */
-function takeOutput(running) {
-  const { stdout, stderr } = running;
-  Object.assign(running, { stdout: '', stderr: '', hasLine: false });
+function takeOutput(serverProcess) {
+  const { stdout, stderr } = serverProcess;
+  Object.assign(serverProcess, { stdout: '', stderr: '', hasLine: false });
   return { stdout: stdout.trim(), stderr };
 }

@@ -1,4 +1,7 @@
-/** In a table of votes or replicas (a tally), the text that says why a server has not agreed, or qualifies its vote. */
+/**
+ * The text in a server's cell of a tally, which is a table of the servers that have voted for a candidate or stored an
+ * entry. It says why the server has not done so, or what happened to its vote.
+ */
 import type { TallyCell, TallyNote } from '../../../../workers/simulation/scene/tally/types.ts';
 
 export interface CellText {
@@ -6,7 +9,7 @@ export interface CellText {
   readonly lines: readonly string[];
   /** A shorter form, for a cell that has room for a single line. */
   readonly short: string;
-  /** Whether the server may still agree as things are, could agree once a fault is repaired, or has refused. */
+  /** Whether the vote or acknowledgment may still arrive, is prevented by something such as a fault, or was denied. */
   readonly outlook: 'pending' | 'blocked' | 'denied';
 }
 

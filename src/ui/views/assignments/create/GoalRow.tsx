@@ -4,7 +4,10 @@ import layout from '../shared/layout.module.css';
 import styles from './create.module.css';
 import { type Goal, GOAL_KINDS, goalKindOf, type RunFacts, suggestGoal } from './goals.ts';
 
-/** Edits one goal, a condition that a student's run must meet. A new kind or server takes its value from `facts`. */
+/**
+ * Edits one goal, a condition that a student's run must meet. Changing the goal's kind or server resets its value to
+ * the one that the open run has now.
+ */
 export function GoalRow(props: {
   readonly number: number;
   readonly goal: Goal;

@@ -20,7 +20,9 @@ import { useLinkedAssignment } from '../shared/use-links.ts';
 import { HandInDialog } from './HandInDialog.tsx';
 import { useSavedWork } from './use-saved-work.ts';
 
-/** The page that the link for students opens. The link ends in `/run` while a task is open in the Playground. */
+/**
+ * Shows an assignment to a student. The URL ends in `/run` while the student works on it in the simulator (Playground).
+ */
 export function StudentPage(): ReactNode {
   const [link = '', suffix] = useStore((state) => state.pageSection).split('/');
   const parsedLink = useLinkedAssignment(link);
@@ -70,7 +72,7 @@ function Assignment({ assignment, ...rest }: Props<StudentAssignment>): ReactNod
 function StartTask({ assignment, link, opensRun }: Props<RunAssignment>): ReactNode {
   const [problem, setProblem] = useState('');
   const hasStarted = useWork((workById) => Boolean(workById[assignmentId(assignment)]?.run));
-  const isOpen = useStore(({ scenario }) => scenario?.assignment === link);
+  const isOpenInPlayground = useStore(({ scenario }) => scenario?.assignment === link);
   useEffect(() => {
     if (opensRun) void continueTask(assignment, link).then(setProblem);
   }, [opensRun, assignment, link]);
@@ -83,7 +85,7 @@ function StartTask({ assignment, link, opensRun }: Props<RunAssignment>): ReactN
       </p>
       <div className={layout.row}>
         <Button variant="primary" onClick={() => void continueTask(assignment, link).then(setProblem)}>
-          {hasStarted || isOpen ? 'Continue the task' : 'Start the task'}
+          {hasStarted || isOpenInPlayground ? 'Continue the task' : 'Start the task'}
         </Button>
       </div>
       {problem !== '' && <Remark tone="problem">{problem}</Remark>}
@@ -101,7 +103,7 @@ function HandInAnswers({ assignment }: { readonly assignment: Exclude<StudentAss
         : { kind: 'puzzle', answers },
     [assignment, choices, answers],
   );
-  const unanswered =
+  const unansweredNumbers =
     work.kind === 'quiz' ? work.choices.flatMap((choice, i) => (choice === null ? `${i + 1}` : [])) : [];
   return (
     <div className={layout.row}>
@@ -112,9 +114,10 @@ function HandInAnswers({ assignment }: { readonly assignment: Exclude<StudentAss
         <HandInDialog assignment={assignment} work={work} onClose={() => setIsOpen(false)}>
           {assignment.kind === 'puzzle' ? (
             <PuzzleSummary answers={answers} firstIndex={assignment.puzzle.firstIndex} />
-          ) : unanswered.length > 0 ? (
+          ) : unansweredNumbers.length > 0 ? (
             <Remark tone="warning">
-              You haven’t answered {plural(unanswered.length, 'question', 'questions')} {formatList(unanswered, 'and')}.
+              You haven’t answered {plural(unansweredNumbers.length, 'question', 'questions')}{' '}
+              {formatList(unansweredNumbers, 'and')}.
             </Remark>
           ) : (
             <p>You have answered every question.</p>

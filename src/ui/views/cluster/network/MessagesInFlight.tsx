@@ -57,9 +57,10 @@ export const MessagesInFlight = memo(function MessagesInFlight(props: MessagesIn
   const { isManualClock, reducedMotion } = useStoreFields('isManualClock', 'reducedMotion');
   const pausedTime = useStore(selectPausedTime);
   const labeledIds = useMemo(() => chooseLabeledMessages(messages), [messages]);
+  // Messages that don't move line up along their route. If too many do, the oldest are collapsed into a count badge.
   const { routeFractions, collapsedCounts, collapsedIds } = useMemo(() => {
-    const parkedMessages = messages.filter(({ deliverAt }) => reducedMotion || !Number.isFinite(deliverAt));
-    const list = parkedMessages.map((message) => {
+    const stationaryMessages = messages.filter(({ deliverAt }) => reducedMotion || !Number.isFinite(deliverAt));
+    const queuedMessages = stationaryMessages.map((message) => {
       // All clients share the endpoint id 0, so use the negated client id to give each client its own queues.
       const { id, from, to, client = 0 } = message;
       return {
@@ -69,13 +70,13 @@ export const MessagesInFlight = memo(function MessagesInFlight(props: MessagesIn
         routeLength: routeBetween(message, clusterLayout)?.length ?? 0,
       };
     });
-    return layOutQueues(list, selectedMessageId);
+    return layOutQueues(queuedMessages, selectedMessageId);
   }, [messages, clusterLayout, reducedMotion, selectedMessageId]);
   // While paused, place all glyphs and then all labels together, so that none of them covers text.
-  const paused = useMemo(() => {
+  const pausedLayout = useMemo(() => {
     if (pausedTime === null || !showsGlyphs) return null;
     const selectedFirst = sort(byLabelPriority(messages), ({ id }) => id !== selectedMessageId);
-    const list = selectedFirst.flatMap((message) => {
+    const unplacedGlyphs = selectedFirst.flatMap((message) => {
       const { id, from, to, client, sentAt, deliverAt } = message;
       const route = routeBetween(message, clusterLayout);
       // Of the messages that are collapsed into a count, only the one that shows the count takes up space.
@@ -88,18 +89,20 @@ export const MessagesInFlight = memo(function MessagesInFlight(props: MessagesIn
       return [{ id, lane: `${from} ${to} ${client}`, group: labelGroupOf(message), route, routeDistance, labelWidth }];
     });
     const { positions, ring, occupiedBoxes, frame } = clusterLayout;
-    const glyphs = placeStationaryGlyphs(list, [...occupiedBoxes, ...serverIconBoxes(clusterLayout)]);
-    const placed = list.map((item) => {
+    const glyphs = placeStationaryGlyphs(unplacedGlyphs, [...occupiedBoxes, ...serverIconBoxes(clusterLayout)]);
+    const placedGlyphs = unplacedGlyphs.map((item) => {
       const { routeDistance, isSmall } = glyphs.get(item.id)!;
       return { ...item, routeDistance, labelWidth: isSmall ? 0 : item.labelWidth };
     });
-    const labels = placeStationaryLabels(placed, {
+    const labels = placeStationaryLabels(placedGlyphs, {
       serverPositions: positions.slice(1),
       serverClearanceRadius: ring.serverRadius * SERVER_CLEARANCE_RADII,
       occupiedBoxes,
       frame,
     });
-    const fractions = new Map(placed.map(({ id, route, routeDistance }) => [id, routeDistance / (route.length || 1)]));
+    const fractions = new Map(
+      placedGlyphs.map(({ id, route, routeDistance }) => [id, routeDistance / (route.length || 1)]),
+    );
     return { glyphs, labels, fractions };
   }, [
     messages,
@@ -119,7 +122,7 @@ export const MessagesInFlight = memo(function MessagesInFlight(props: MessagesIn
     message,
     isDimmed: isOutsideViewpoint(message.from, viewpointServer),
   });
-  const isSmall = (id: number) => paused?.glyphs.get(id)?.isSmall;
+  const isShrunkToArrowhead = (id: number) => pausedLayout?.glyphs.get(id)?.isSmall;
   const separateMessages = routedMessages.filter(({ id }) => !collapsedIds.has(id));
   // Draw the counts last, so that they are above the other messages.
   const drawOrder = [...separateMessages, ...routedMessages.filter(({ id }) => collapsedIds.has(id))];
@@ -132,7 +135,9 @@ export const MessagesInFlight = memo(function MessagesInFlight(props: MessagesIn
                 key={message.id}
                 {...routeProps(message)}
                 reducedMotion={reducedMotion}
-                arrowDistance={isSmall(message.id) ? paused!.glyphs.get(message.id)!.routeDistance : null}
+                arrowDistance={
+                  isShrunkToArrowhead(message.id) ? pausedLayout!.glyphs.get(message.id)!.routeDistance : null
+                }
                 animator={animator}
               />
             ))
@@ -148,18 +153,20 @@ export const MessagesInFlight = memo(function MessagesInFlight(props: MessagesIn
               <MovingMessage
                 key={id}
                 {...routeProps(message)}
-                collapsedCount={isSmall(id) ? 0 : collapsedIds.has(id) ? (collapsedCounts.get(id) ?? 0) : null}
+                collapsedCount={
+                  isShrunkToArrowhead(id) ? 0 : collapsedIds.has(id) ? (collapsedCounts.get(id) ?? 0) : null
+                }
                 isLabeled={
                   !collapsedIds.has(id) &&
                   !hasSnapshotLabel(message, snapshotLabels) &&
-                  (paused
-                    ? paused.labels.has(id)
+                  (pausedLayout
+                    ? pausedLayout.labels.has(id)
                     : hasRoomForLabels && (labeledIds.has(id) || id === selectedMessageId))
                 }
-                pausedLabel={paused?.labels.get(id) ?? null}
+                pausedLabel={pausedLayout?.labels.get(id) ?? null}
                 isSelected={id === selectedMessageId}
                 isManualClock={isManualClock}
-                fixedFraction={(paused?.fractions ?? routeFractions).get(id) ?? null}
+                fixedFraction={(pausedLayout?.fractions ?? routeFractions).get(id) ?? null}
                 animator={animator}
               />
             );

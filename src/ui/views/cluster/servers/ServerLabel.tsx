@@ -15,7 +15,7 @@ interface LabelProps {
   readonly roleVariants: string;
   /** Alternative texts for the status line, in the same format. */
   readonly statusVariants: string;
-  /** A second status line, shown unless the vote boxes or `diffLabel` need its space. */
+  /** A second status line, shown unless the vote tally or `diffLabel` need its space. */
   readonly secondStatusVariants?: string;
   /** Whether to hide the status lines during a lesson question, because they could give away the answer. */
   readonly hidesStatusInQuestion: boolean;
@@ -27,7 +27,7 @@ interface LabelProps {
   /** The number of snapshot chunks received, out of `totalChunks`. If that is 0, no progress is shown. */
   readonly receivedChunks?: number | undefined;
   readonly totalChunks?: number | undefined;
-  /** How the server differs in the compared branch or the planned configuration, or '' if it doesn't. */
+  /** How the server differs in another run that is being compared, or after a drafted membership change; '' if not. */
   readonly diffLabel: string;
   /** Alternative texts for the first-visit hint, which replaces the status lines. */
   readonly hintVariants?: string;
@@ -38,6 +38,8 @@ interface LabelProps {
 const ROLE_FONT_SIZE = 15;
 const STATUS_FONT_SIZE = 13.5;
 const MIN_FONT_SIZE = 13;
+/** The distance from the top of a line to its text baseline, as a fraction of the line height. */
+const BASELINE_FRACTION = 0.74;
 
 /** Draws one line of a label, given the y of the line's top. */
 type Row = (top: number) => ReactNode;
@@ -67,7 +69,7 @@ function rowsOf(props: LabelProps): readonly Row[] {
   const { secondStatusVariants = '', hintVariants = '', tallyRows = [], isPreVote = false } = props;
   const { receivedChunks = 0, totalChunks = 0 } = props;
   const [roleSize, statusSize] = [ROLE_FONT_SIZE * fontScale, Math.max(MIN_FONT_SIZE, STATUS_FONT_SIZE * fontScale)];
-  const fit = (variants: string, size = statusSize, isBold = false) =>
+  const longestThatFits = (variants: string, size = statusSize, isBold = false) =>
     firstThatFits(variants.split('\n'), slot.right - slot.left, size, isBold);
   // A role, a `diffLabel` or a tally is drawn even if it is wider than the slot, so it may have to move into the view.
   const leftEdgeInView = (width: number) => Math.max(2, Math.min(leftEdgeIn(slot, width), viewWidth - width - 2));
@@ -77,18 +79,21 @@ function rowsOf(props: LabelProps): readonly Row[] {
     const x = leftEdgeIn(slot, 0) + leftEdgeInView(width) - leftEdgeIn(slot, width);
     return [
       (top) => (
-        <text {...attributes} x={x} y={top + 0.74 * LABEL_LINE_HEIGHT * fontScale} fontSize={fontSize}>
+        <text {...attributes} x={x} y={top + BASELINE_FRACTION * LABEL_LINE_HEIGHT * fontScale} fontSize={fontSize}>
           <SubscriptText text={text} inSvg />
         </text>
       ),
     ];
   };
   const statusRow = (variants: string) =>
-    textRow(fit(variants), statusSize, { className: styles.line, 'data-spoiler': hidesStatusInQuestion || undefined });
+    textRow(longestThatFits(variants), statusSize, {
+      className: styles.line,
+      'data-spoiler': hidesStatusInQuestion || undefined,
+    });
 
-  const roleText = fit(roleVariants, roleSize, true) || roleVariants.split('\n').at(-1)!;
+  const roleText = longestThatFits(roleVariants, roleSize, /* isBold */ true) || roleVariants.split('\n').at(-1)!;
   // `data-control` keeps the hint out of exported images.
-  const hint = textRow(fit(hintVariants), statusSize, { className: styles.hint, 'data-control': '' });
+  const hint = textRow(longestThatFits(hintVariants), statusSize, { className: styles.hint, 'data-control': '' });
   const textRows = [
     ...textRow(roleText, roleSize, { className: styles.role }),
     ...(hint.length > 0 ? hint : [...statusRow(statusVariants), ...statusRow(secondStatusVariants)]),
@@ -106,13 +111,15 @@ function rowsOf(props: LabelProps): readonly Row[] {
       <SnapshotChunks receivedChunks={receivedChunks} totalChunks={totalChunks} />
     </g>
   );
-  // These rows replace text from the bottom up. `diffLabel` can even replace the role, which the icon shows too.
+  // The following rows displace text rows from the bottom up. `diffLabel` can even replace the role, because the icon
+  // also shows the role.
   const diffRows = textRow(diffLabel, statusSize, { className: styles.diffLabel });
-  const wantedBoxRows = tallyRows
+  const wantedGraphicRows = tallyRows
     .map((_, i) => (i === 0 ? tallyRow : EMPTY_ROW))
     .concat(totalChunks > 0 ? [chunkRow] : []);
-  const boxRows = slot.lineCount - diffRows.length >= Math.max(2, wantedBoxRows.length) ? wantedBoxRows : [];
-  return [...textRows.slice(0, slot.lineCount - diffRows.length - boxRows.length), ...diffRows, ...boxRows];
+  const graphicRows =
+    slot.lineCount - diffRows.length >= Math.max(2, wantedGraphicRows.length) ? wantedGraphicRows : [];
+  return [...textRows.slice(0, slot.lineCount - diffRows.length - graphicRows.length), ...diffRows, ...graphicRows];
 }
 
 /** Returns the left edge of content of the given width in a slot. With a width of 0, that is the text anchor. */

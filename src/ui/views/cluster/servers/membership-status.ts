@@ -20,11 +20,14 @@ export function membershipLabel({ id, role, nonVoterStatus }: ServerState, { mem
   return [...voters, ...learners].includes(id) ? clusterText.membership.newServer : clusterText.membership.none;
 }
 
-/** Returns alternative texts for a server's membership status, longest first, or [] for an ordinary voter. */
+/**
+ * Returns alternative texts for a server's membership status, longest first, or [] for an ordinary voter. A
+ * `nonVoterStatus` of 'none' means that the server is not a member.
+ */
 export function membershipLine(
   { id, role, nonVoterStatus }: ServerState,
   { membership }: Membership,
-  omitsRoutine = false,
+  omitsInOldAndNew = false,
 ): readonly string[] {
   const { current: configuration, change } = membership;
   if (change?.catchUp?.servers.includes(id)) return clusterText.membership.catchingUp(change.catchUp.round);
@@ -33,7 +36,7 @@ export function membershipLine(
   const { outgoing: oldVoters, voters: newVoters } = configuration;
   if (!isJoint(configuration)) return [];
   if (!oldVoters.includes(id)) return clusterText.membership.onlyInNew;
-  if (newVoters.includes(id)) return omitsRoutine ? [] : clusterText.membership.inOldAndNew;
+  if (newVoters.includes(id)) return omitsInOldAndNew ? [] : clusterText.membership.inOldAndNew;
   return role === 'leader' ? clusterText.membership.leaderWillStepDown : clusterText.membership.onlyInOld;
 }
 
@@ -47,7 +50,7 @@ export function quorumKnownTo(cluster: Membership & Pick<State, 'disabledRules' 
   };
 }
 
-/** Returns a label for each server that the chosen membership change would affect. */
+/** Returns a label for each server that would be affected by the membership change that the user is drafting. */
 export const plannedChangeLabels = (
   currentPlan: PlannedConfiguration,
   draft: PlannedConfiguration,

@@ -20,7 +20,10 @@ import { hintText, describeRound, gameText } from './text.ts';
 import pageStyles from '../model-checker.module.css';
 import styles from './Game.module.css';
 
-/** Shows the level's goal, the run so far, and the steps to choose from. */
+/**
+ * One attempt at a level of the "Break it" game, in which a Raft rule is off and the player picks steps to violate a
+ * safety property. Shows the level's goal, the run so far, and the steps to choose from.
+ */
 export function GameRoundView({ round }: { readonly round: GameRound }) {
   const { levels, search } = useGame();
   const { level, areAllRulesOn, run, violatesProperty } = round;
@@ -34,6 +37,7 @@ export function GameRoundView({ round }: { readonly round: GameRound }) {
     if (toolbar.current!.contains(document.activeElement)) return;
     toolbar.current!.focus({ preventScroll: true });
   }, [run]);
+  // When the attempt ends, bring the heading with the result into view.
   useEffect(() => {
     if (!canContinue) toolbar.current!.parentElement!.firstElementChild!.scrollIntoView({ block: 'nearest' });
   }, [canContinue]);
@@ -58,7 +62,7 @@ export function GameRoundView({ round }: { readonly round: GameRound }) {
       >
         {canContinue && <h3>{gameText.chooseStep(round)}</h3>}
         {violatesProperty && (
-          <Button variant="primary" onClick={() => void game.startLevel(level, true)}>
+          <Button variant="primary" onClick={() => void game.startLevel(level, /* areAllRulesOn */ true)}>
             {gameText.tryWithAllRulesOn}
           </Button>
         )}

@@ -22,7 +22,7 @@ export const MESSAGE_NAMES: Readonly<Record<MessageRecord['type'], string>> = {
 };
 
 /** What each kind of reply says about its request: as a label, and as the action in "Why did S3 …?". */
-const VERDICTS: Readonly<Partial<Record<MessageKind, { readonly label: string; readonly action: string }>>> = {
+const REPLY_OUTCOMES: Readonly<Partial<Record<MessageKind, { readonly label: string; readonly action: string }>>> = {
   voteGranted: { label: 'Vote granted', action: 'grant its vote' },
   voteDenied: { label: 'Vote denied', action: 'reject the request' },
   preVoteGranted: { label: 'Pre-vote granted', action: 'grant its pre-vote' },
@@ -57,11 +57,14 @@ export const routeText = (message: MessageRecord): string =>
 
 /** Returns the outcome of a request that has been answered, and otherwise the message's status. */
 export function statusLabel({ message, reply }: MessageDetail): string {
-  const verdict = reply !== null && reply.id !== message.id ? VERDICTS[reply.kind] : undefined;
-  return verdict?.label ?? STATUS_LABELS[message.status];
+  const outcome = reply !== null && reply.id !== message.id ? REPLY_OUTCOMES[reply.kind] : undefined;
+  return outcome?.label ?? STATUS_LABELS[message.status];
 }
 
-/** Returns text such as "Sent at 0.610 s, delivered at 0.628 s". A lesson's question turns `showsFuture` off. */
+/**
+ * Returns text such as "Sent at 0.610 s, delivered at 0.628 s". Without `showsFuture`, it doesn't say what will
+ * happen to a message in flight, which could give away the answer to a lesson's question.
+ */
 export function timesText(message: MessageRecord, showsFuture: boolean): string {
   const sent = `Sent at ${formatClock(message.sentAt)} s`;
   if (!showsFuture && (message.status === 'inFlight' || message.status === 'willBeLost')) return sent;
@@ -103,10 +106,10 @@ export function questionAboutMessage({
   request,
   reply,
 }: MessageDetail): { readonly question: string; readonly event: number } | null {
-  const verdict = reply && VERDICTS[reply.kind];
+  const outcome = reply && REPLY_OUTCOMES[reply.kind];
   const { endEventId: event } = message;
   if (isLost(message) && event !== NO_EVENT) return { question: 'What happened to this message?', event };
-  if (verdict && request) return { question: `Why did S${request.to} ${verdict.action}?`, event: request.endEventId };
+  if (outcome && request) return { question: `Why did S${request.to} ${outcome.action}?`, event: request.endEventId };
   return event === NO_EVENT
     ? null
     : { question: `What did ${endpointName(message.to, message)} do with this message?`, event };

@@ -3,7 +3,10 @@ import type { Micros } from '../../../../sim/state/types.ts';
 import type { EventRow } from '../../../../history/describe/types.ts';
 import type { FiringsQuery } from '../../../store/index.ts';
 
-/** Finds the events in which a catch-up round (rule MC-7) starts or ends. `limit` covers the longest catch-up. */
+/**
+ * Finds the newest events in which the catch-up rule (MC-7) either took effect or rejected the membership change, which
+ * is whenever a round starts or ends. `limit` is enough events for the longest catch-up.
+ */
 export const CATCH_UP_QUERY: FiringsQuery = { rule: 'MC-7', verdict: 'both', before: Infinity, limit: 20 };
 
 export interface CatchUpRoundSummary {

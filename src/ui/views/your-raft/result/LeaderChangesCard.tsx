@@ -20,20 +20,25 @@ export function LeaderChangesCard({ report }: { readonly report: RunReport }): R
   const changes = useLatestReply(
     useCallback(() => queryLog({ type: 'getLeaderChanges', run, start, count: PAGE_SIZE }), [run, start]),
   );
-  // If the run has a diagnosis of the cluster's health, that card says whether all is well instead.
-  const isSafe = diagnosis === null && !findings.some(({ isProven }) => isProven);
+  // A finding is a proven violation or only a warning. If the report has a diagnosis of the cluster's health, the
+  // diagnosis card gives the overall result, so this card doesn't.
+  const announcesNoViolation = diagnosis === null && !findings.some(({ isProven }) => isProven);
   const wasLeaderless = timeWithoutLeader !== null && timeWithoutLeader > 0;
-  const facts = [
+  const summaryPhrases = [
     total > PAGE_SIZE
       ? `Leaders ${formatCount(start + 1)}–${formatCount(Math.min(total, start + PAGE_SIZE))} of ${formatCount(total)}`
       : `${countLabel(total, 'leader')} elected`,
     wasLeaderless && `At least ${formatLogTime(timeWithoutLeader)} without a leader`,
   ];
   return (
-    <section className={resultStyles.card} data-tone={isSafe ? 'safe' : undefined} aria-label="Leader changes">
+    <section
+      className={resultStyles.card}
+      data-tone={announcesNoViolation ? 'safe' : undefined}
+      aria-label="Leader changes"
+    >
       <div className={resultStyles.banner}>
-        <h2>{isSafe ? 'No violation found in this run' : 'Leader changes'}</h2>
-        <p>{facts.filter(Boolean).join(' · ')}</p>
+        <h2>{announcesNoViolation ? 'No violation found in this run' : 'Leader changes'}</h2>
+        <p>{summaryPhrases.filter(Boolean).join(' · ')}</p>
         <Pager noun="leader changes" start={start} pageSize={PAGE_SIZE} total={total} onChange={setStart} />
       </div>
       <div key={start} className={styles.scroller}>

@@ -11,6 +11,7 @@ interface Props {
   readonly clockNotes: readonly string[];
 }
 
+/** The line number of a note that is not about any one line. */
 const WHOLE_FILE = 0;
 
 /** Opens the remarks about the input, such as skipped lines and corrected clocks. */

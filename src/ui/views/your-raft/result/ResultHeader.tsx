@@ -26,7 +26,10 @@ interface Props {
   readonly part: LogPart;
 }
 
-/** Names the open log file, and lets the user choose a `part` of it (a run, a test or a client history) and a card. */
+/**
+ * Names the open log file. The user can choose a `part` of the file (a run, a test or a client history), and which
+ * card to see: the diagnosis of the cluster's health, the findings (violations and warnings), or the leader changes.
+ */
 export function ResultHeader({ overview, part }: Props): ReactNode {
   const { testCount, failedTestCount } = overview;
   const fileNames = useYourRaft((state) => state.fileNames);
@@ -35,7 +38,7 @@ export function ResultHeader({ overview, part }: Props): ReactNode {
   // The control that opened the log is gone, so screen readers continue from here.
   useEffect(() => heading.current!.focus({ preventScroll: true }), []);
   const lineCount = overview.files.reduce((sum, file) => sum + file.lineCount, 0);
-  const facts = [
+  const summaryPhrases = [
     report && FORMAT_NAMES[report.format],
     overview.parts.length === 1 && part.type === 'run' && (part.test ? testOutcome(part.test) : part.title),
     testCount > 1 &&
@@ -51,7 +54,7 @@ export function ResultHeader({ overview, part }: Props): ReactNode {
           <icons.Document />
           {filesLabel(fileNames)}
         </h1>
-        <p>{facts.filter(Boolean).join(' · ')}</p>
+        <p>{summaryPhrases.filter(Boolean).join(' · ')}</p>
       </div>
       <PartPicker overview={overview} part={part} />
       {report && (report.findings.length > 0 || report.diagnosis) && <CardPicker report={report} />}
@@ -90,7 +93,7 @@ function PartPicker({ overview: { parts, runCount }, part: shownPart }: Props): 
 
 function CardPicker({ report: { findings, diagnosis } }: { readonly report: RunReport }): ReactNode {
   const shownCard = useYourRaft((state) => (state.finding ? 'findings' : state.diagnosis ? 'diagnosis' : 'leaders'));
-  const counts = FINDING_KINDS.map((kind) => {
+  const findingCountLabels = FINDING_KINDS.map((kind) => {
     const count = findings.filter((finding) => kindOfFinding(finding) === kind).length;
     return count > 0 && countLabel(count, kind);
   });
@@ -100,7 +103,7 @@ function CardPicker({ report: { findings, diagnosis } }: { readonly report: RunR
       className={styles.cardPicker}
       choices={[
         ...(diagnosis ? [{ value: 'diagnosis', label: 'Diagnosis' }] : []),
-        ...(findings.length > 0 ? [{ value: 'findings', label: counts.filter(Boolean).join(', ') }] : []),
+        ...(findings.length > 0 ? [{ value: 'findings', label: findingCountLabels.filter(Boolean).join(', ') }] : []),
         { value: 'leaders', label: 'Leader changes' },
       ]}
       value={shownCard}

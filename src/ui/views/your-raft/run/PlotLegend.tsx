@@ -11,7 +11,7 @@ import { LeaderlessBand } from './PlotRows.tsx';
 import { runText } from './text.ts';
 import styles from './TimelinePane.module.css';
 
-const markOfKind = (kind: 'start' | 'stop' | 'crash' | 'other' | 'network') => (
+const eventSymbol = (kind: 'start' | 'stop' | 'crash' | 'other' | 'network') => (
   <MarkShape kind={kind} role={null} term={null} />
 );
 const roleShape = (role: 'follower' | 'candidate' | 'leader') => (
@@ -20,7 +20,13 @@ const roleShape = (role: 'follower' | 'candidate' | 'leader') => (
 
 function messageLine(kind: MessageArrow['kind']): ReactNode {
   const strokes = new StrokeGroups();
-  strokes.add({ kind, term: 1, end: 'arrived' }, strokeStyleOf(kind), { x: -10, y: -7 }, { x: 7, y: 6 }, true);
+  strokes.add(
+    { kind, term: 1, end: 'arrived' },
+    strokeStyleOf(kind),
+    { x: -10, y: -7 },
+    { x: 7, y: 6 },
+    /* arrived */ true,
+  );
   return <StrokePaths paths={strokes.paths()} classes={timelineStyles} />;
 }
 
@@ -29,11 +35,11 @@ const SYMBOLS = {
   follower: roleShape('follower'),
   candidate: roleShape('candidate'),
   leader: roleShape('leader'),
-  start: markOfKind('start'),
-  stop: markOfKind('stop'),
-  crash: markOfKind('crash'),
-  other: markOfKind('other'),
-  network: markOfKind('network'),
+  start: eventSymbol('start'),
+  stop: eventSymbol('stop'),
+  crash: eventSymbol('crash'),
+  other: eventSymbol('other'),
+  network: eventSymbol('network'),
   silence: <path className={plotStyles.unknownRole} d="M-10,0H10" strokeWidth={2} strokeDasharray="2 4" />,
   leaderless: (
     <g transform="translate(0 -10)">
@@ -50,15 +56,15 @@ const SYMBOLS = {
   loss: <LostMessageMarks path={crossesPath([{ x: 0, y: 0 }], 5)} />,
 } as const;
 
-/** Explains the three roles, and those of the other symbols that the run has. */
+/** The legend of a log file's timeline: the three roles, and any other symbols that occur in the run (`features`). */
 export function PlotLegend({ features }: { readonly features: ReadonlySet<RunFeature> }): ReactNode {
-  const optional = (
+  const occurringSymbols = (
     ['start', 'stop', 'crash', 'other', 'silence', 'leaderless', 'network', 'partition', 'loss'] as const
   ).filter((item) => features.has(item));
-  const messages = features.has('messages') ? (['request', 'reply'] as const) : [];
+  const messageSymbols = features.has('messages') ? (['request', 'reply'] as const) : [];
   return (
     <ul className={styles.legend} aria-hidden="true">
-      {(['follower', 'candidate', 'leader', ...optional, ...messages] as const).map((item) => (
+      {(['follower', 'candidate', 'leader', ...occurringSymbols, ...messageSymbols] as const).map((item) => (
         <li key={item}>
           <svg width={16} height={16} viewBox="-10 -10 20 20">
             {SYMBOLS[item]}

@@ -14,7 +14,10 @@ interface Props {
   readonly stepping: Stepping;
 }
 
-/** The buttons that step through a log file's events, and the selected event (`mark`) as a sentence. */
+/**
+ * The buttons that step through a log file's events, and a sentence about the selected event. They can skip routine
+ * events, which change nothing in a server's memory.
+ */
 export function RunControls({ outline: { duration, features }, moment, stepping }: Props): ReactNode {
   const { isPlaying, skipsRoutine, previous, next, select } = stepping;
   const { position, mark, sentence } = moment;

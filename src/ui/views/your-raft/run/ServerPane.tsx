@@ -21,7 +21,7 @@ interface Props {
   readonly onFirstIndexChange: (index: number) => void;
 }
 
-/** A wider name is left out next to the timeline, whose rows already have it. */
+/** In pixels. Wider server names are hidden when this table is beside the timeline, which already shows them. */
 const MAX_REPEATED_NAME_WIDTH = 56;
 const MAX_VOTE_LENGTH = 30;
 const MAX_APPLIED_COMMAND_LENGTH = 10;
@@ -32,7 +32,10 @@ const VIEWS: readonly (readonly [view: ServerView, requiredFeature: RunFeature |
   ['state', null],
 ];
 
-/** What each server has last logged, up to the selected line: its Raft log, what it has applied, or its variables. */
+/**
+ * A table of each server's state as of the selected line of a log file (`moment`): its Raft log, the entries that it
+ * has applied, or its variables. A view is offered only if the file has the data (`features`) that it needs.
+ */
 export function ServerPane({ outline, layout, moment, view, onViewChange, onFirstIndexChange }: Props): ReactNode {
   const { features, serverLabels } = outline;
   const { line } = moment.position;
@@ -130,8 +133,8 @@ function AppliedTable({ headingId, rowHeaders, moment }: TableProps): ReactNode 
 }
 
 function StateTable({ headingId, rowHeaders, moment, features }: TableProps & Pick<RunOutline, 'features'>): ReactNode {
-  const optional = (['vote', 'commitIndex', 'lastIndex'] as const).filter((column) => features.has(column));
-  const columns = ['role', 'term', ...optional] as const;
+  const optionalColumns = (['vote', 'commitIndex', 'lastIndex'] as const).filter((column) => features.has(column));
+  const columns = ['role', 'term', ...optionalColumns] as const;
   return (
     <table aria-labelledby={headingId}>
       <thead>
