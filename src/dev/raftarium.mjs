@@ -11,8 +11,8 @@ import { missingPackages, requireSupportedNode, repositoryRoot } from './setup/i
 requireSupportedNode();
 const cache = `${repositoryRoot}/node_modules/.cache/raftarium`;
 const bundle = `${cache}/main.js`;
-/** The source folders that the CLI is built from. */
-const layers = [
+/** The folders that the CLI is built from. */
+const sourceFolders = [
   'raft',
   'linearizability',
   'sim',
@@ -26,19 +26,19 @@ const layers = [
   'content',
   'workers',
   'cli',
-].map((layer) => `src/${layer}`);
+].map((folder) => `src/${folder}`);
 
 const args = process.argv.slice(2);
 if (asksForServer(args) && args.includes('--classroom')) await serveClassroom(args);
 else {
-  if (newestSourceTime([...layers, 'src/dev/raftarium.mjs']) > modifiedTime(bundle)) await rebuild();
+  if (newestSourceTime([...sourceFolders, 'src/dev/raftarium.mjs']) > modifiedTime(bundle)) await rebuild();
   // The CLI prints this command in its help and its hints.
-  process.env['RAFTARIUM_COMMAND'] = commandOfClone();
+  process.env['RAFTARIUM_COMMAND'] = cliCommandForUser();
   await import(pathToFileURL(bundle).href);
 }
 
 /** Returns the command that runs this CLI from the user's folder. Outside the clone, npm needs `--prefix`. */
-function commandOfClone() {
+function cliCommandForUser() {
   const path = relative(repositoryRoot, process.env['INIT_CWD'] ?? repositoryRoot);
   const isOutside = path.startsWith('..') || isAbsolute(path);
   return `npm ${isOutside ? `--prefix "${repositoryRoot}" ` : ''}run raftarium --`;

@@ -5,7 +5,7 @@ export type ParsedProse =
   | string
   | { readonly kind: 'server'; readonly server: number }
   | { readonly kind: 'term'; readonly term: number }
-  /** A rule with the punctuation around it. A browser would otherwise break the line on either side of a button. */
+  /** A Raft rule, which is drawn as a button. It includes the adjacent punctuation, so that no line breaks there. */
   | (RuleLink & { readonly kind: 'rule'; readonly before: string; readonly after: string })
   /** Text between backticks, such as a command, a log or a variable from Figure 2. */
   | { readonly kind: 'code'; readonly text: string };
@@ -22,15 +22,16 @@ export function parseProse(text: string): readonly ParsedProse[] {
       return {
         ...part,
         kind: 'rule',
-        before: find(OPENING_PUNCTUATION, previous),
-        after: find(CLOSING_PUNCTUATION, next),
+        before: matchInText(OPENING_PUNCTUATION, previous),
+        after: matchInText(CLOSING_PUNCTUATION, next),
       };
-    const rest = previous ? part.replace(CLOSING_PUNCTUATION, '') : part;
-    return parseTokens(next ? rest.replace(OPENING_PUNCTUATION, '') : rest);
+    const withoutClosingPunctuation = previous ? part.replace(CLOSING_PUNCTUATION, '') : part;
+    return parseTokens(next ? withoutClosingPunctuation.replace(OPENING_PUNCTUATION, '') : withoutClosingPunctuation);
   });
 }
 
-const find = (pattern: RegExp, part?: string | RuleLink) => (typeof part === 'string' && pattern.exec(part)?.[0]) || '';
+const matchInText = (pattern: RegExp, part?: string | RuleLink) =>
+  (typeof part === 'string' && pattern.exec(part)?.[0]) || '';
 
 function parseTokens(text: string): readonly ParsedProse[] {
   const parts: ParsedProse[] = [];

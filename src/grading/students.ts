@@ -12,7 +12,7 @@ export const studentKey = ({ student, name }: GradeRow): string =>
 export const isSameStudent = (a: GradeRow, b: GradeRow): boolean =>
   a === b || (a.student !== undefined && studentKey(a) === studentKey(b));
 
-/** Blackboard's id starts with the assignment's title. */
+/** In the Blackboard LMS, an id starts with the assignment's title and an underscore, which are dropped here. */
 export const formatStudentId = ({ lms, id }: LmsStudent): string => (lms === 'blackboard' ? id.split('_').at(-1)! : id);
 
 /** Such as "Participant (2001)". */
@@ -32,6 +32,7 @@ export interface BatchMatches {
   readonly namesakes: ReadonlySet<GradeRow>;
 }
 
+/** Compares a batch of newly graded submissions with the rows that are already in the report. */
 export function matchBatch(earlierRows: readonly GradeRow[], batch: readonly GradeRow[]): BatchMatches {
   const replaced = new Set(matchingRows(earlierRows, batch, replacementKey));
   const namesakes = matchingRows(earlierRows, batch, studentKey).filter((row) => !replaced.has(row) && hasName(row));
@@ -41,12 +42,16 @@ export function matchBatch(earlierRows: readonly GradeRow[], batch: readonly Gra
 /** A row without a name is named after its source, such as a line number, which says nothing about the student. */
 const hasName = ({ name, source }: GradeRow): boolean => name !== source;
 
+/** Identifies a row by its LMS id, or else by its name and its submission, which is normally a link. */
 const replacementKey = (row: GradeRow): string =>
   row.student
     ? studentKey(row)
     : JSON.stringify([hasName(row) && studentKey(row), row.link || [row.source, row.reason]]);
 
-/** A missing or damaged link never replaces a grade. */
+/**
+ * Returns the earlier rows that share a key with a row of the batch. An unreadable submission never matches a graded
+ * one, so that it can't replace the grade.
+ */
 function matchingRows(
   earlierRows: readonly GradeRow[],
   batch: readonly GradeRow[],

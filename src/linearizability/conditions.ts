@@ -1,6 +1,7 @@
 /**
  * Runs the key-value model backward: computes which values a key can have before an action, given the values allowed
  * after it. An action is an operation on the key, such as put or increment, together with its recorded result.
+ * That result is undefined if it is unknown, and a value of null means that the key is missing.
  */
 import { getOrCreate } from './collections.ts';
 import { incremented, MAX_DIGITS, NOT_A_NUMBER, matchesRecordedResult, valueAfter } from './model.ts';
@@ -26,7 +27,10 @@ export const IMPOSSIBLE: ValueCondition = { id: 0, rule: null, listedValues: [] 
 export const ANY_VALUE: ValueCondition = { id: 1, rule: [], listedValues: [] };
 
 const admits = (rule: Rule | null, value: RegisterValue): boolean =>
-  rule !== null && rule.every((actions) => incremented(actions.reduce((v, a) => valueAfter(a, v), value)) === null);
+  rule !== null &&
+  rule.every(
+    (actions) => incremented(actions.reduce((current, action) => valueAfter(action, current), value)) === null,
+  );
 
 export const hasOnlyListedValues = ({ rule }: ValueCondition): boolean => rule === null;
 
@@ -37,9 +41,10 @@ export const holdsForValue = ({ rule, listedValues }: ValueCondition, value: Reg
 export const implies = (a: ValueCondition, b: ValueCondition): boolean =>
   a === b || b === ANY_VALUE || (a.rule === null && a.listedValues.every((value) => holdsForValue(b, value)));
 
+/** Processing this many characters of a value counts as one step of the linearizability search. */
 const CHARACTERS_PER_STEP = 64;
 
-/** Estimates the cost, in steps of the search budget, of computing a precondition for this condition. */
+/** Estimates the cost, in search steps, of computing a precondition for this condition. */
 export function preconditionCost({ rule, listedValues }: ValueCondition): number {
   const size = 1 + listedValues.length + (rule?.reduce((sum, actions) => sum + 1 + actions.length, 0) ?? 0);
   return size * (size + Math.floor((listedValues[0]?.length ?? 0) / CHARACTERS_PER_STEP));
@@ -56,7 +61,7 @@ export function createPrecondition(mayHavePaddedNumbers: boolean): Precondition 
   return (action, after) => {
     const rule = ruleBefore(action, after);
     const listedValues: RegisterValue[] = [];
-    for (const value of specialValues(action, after, mayHavePaddedNumbers)) {
+    for (const value of possibleExceptions(action, after, mayHavePaddedNumbers)) {
       const isAllowed = matchesRecordedResult(action, value) && holdsForValue(after, valueAfter(action, value));
       if (isAllowed !== admits(rule, value) && !listedValues.includes(value)) listedValues.push(value);
     }
@@ -67,7 +72,7 @@ export function createPrecondition(mayHavePaddedNumbers: boolean): Precondition 
   };
 }
 
-/** Returns the rule of the precondition. It is correct for all values except those from `specialValues`. */
+/** Returns the rule of the precondition. It is correct for all values except those from `possibleExceptions`. */
 function ruleBefore(action: RegisterAction, after: ValueCondition): Rule | null {
   const { rule } = after;
   switch (action.op) {
@@ -89,7 +94,7 @@ function ruleBefore(action: RegisterAction, after: ValueCondition): Rule | null 
 }
 
 /** Returns the few values that may be exceptions to the rule, and so must be tested against the model. */
-function specialValues(
+function possibleExceptions(
   action: RegisterAction,
   { rule, listedValues }: ValueCondition,
   mayHavePaddedNumbers: boolean,
@@ -107,16 +112,16 @@ function specialValues(
       return [null, ...listedValues.map((value) => value && value.slice(0, value.length - action.value.length))];
     case 'increment': {
       if (action.result === NOT_A_NUMBER) return listedValues;
-      if (action.result !== undefined) return oneLess(action.result, mayHavePaddedNumbers);
+      if (action.result !== undefined) return spellingsOfPredecessor(action.result, mayHavePaddedNumbers);
       // Incrementing a number gives another incrementable number, unless the result is the largest safe integer.
       const results = rule?.length ? [...listedValues, String(Number.MAX_SAFE_INTEGER)] : listedValues;
-      return [...listedValues, ...results.flatMap((value) => oneLess(value, mayHavePaddedNumbers))];
+      return [...listedValues, ...results.flatMap((value) => spellingsOfPredecessor(value, mayHavePaddedNumbers))];
     }
   }
 }
 
 /** Returns every representation of the number `value - 1`. */
-function oneLess(value: RegisterValue, mayHavePaddedNumbers: boolean): RegisterValue[] {
+function spellingsOfPredecessor(value: RegisterValue, mayHavePaddedNumbers: boolean): RegisterValue[] {
   if (value === null || !Number.isSafeInteger(Number(value))) return [];
   const number = Number(value) - 1;
   const spellings: RegisterValue[] = number === 0 ? ['0', null] : [String(number)];

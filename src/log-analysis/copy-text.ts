@@ -1,2 +1,2 @@
-/** A slice of a text keeps the whole text in memory, and this copy doesn't. */
+/** Copies a string. A substring keeps the whole original string in memory, but a copy of the substring doesn't. */
 export const copyText = (text: string): string => JSON.parse(JSON.stringify(text)) as string;

@@ -1,8 +1,6 @@
 /**
  * The event loop. It advances the clock to the next event, calls the event's handler, and returns what happened as
- * data.
- * The commands that the user issued are replayed between the events. `eventsAtTime` counts the events that come before
- * a command at exactly its time `at`.
+ * data. The commands that the user issued, such as a crash, are replayed between the events.
  */
 import { timeOutRequest, findPendingOperation, retryOperation, startWorkloadOperation } from './clients/client.ts';
 import { clientOf } from './state/clients.ts';
@@ -30,7 +28,7 @@ const TIMER_BY_SCHEDULED_KIND = {
 
 /** Returns the time of the next event or command, or Infinity if there is none. */
 export function nextEventTime(world: World): Micros {
-  const dueTime = nextEntry(world)?.time ?? Infinity;
+  const dueTime = nextQueueEntry(world)?.time ?? Infinity;
   const command = nextCommand(world);
   return command === null ? dueTime : Math.min(dueTime, Math.max(world.now, command.at));
 }
@@ -45,7 +43,7 @@ export function processNextEvent(world: World): SimEvent | null {
  * none.
  */
 export function processNextEventDueBy(world: World, time: Micros): boolean {
-  const entry = nextEntry(world);
+  const entry = nextQueueEntry(world);
   const command = nextCommand(world);
   if (command !== null && (entry === null || isCommandFirst(world, command, entry.time))) {
     if (Math.max(world.now, command.at) > time) return false;
@@ -106,13 +104,13 @@ function dispatchEvent(world: World, { kind, data, envelope }: QueueEntry): Even
 }
 
 /**
- * Processes up to `budget` events that are due by `time`, and returns their number. If none remain, the clock advances
- * to `time`.
+ * Processes up to `maxEvents` events that are due by `time`, and returns their number. If none remain, the clock
+ * advances to `time`.
  */
-export function advanceTo(world: World, time: Micros, budget = Infinity): number {
+export function advanceTo(world: World, time: Micros, maxEvents = Infinity): number {
   let processedCount = 0;
-  while (processedCount < budget && processNextEventDueBy(world, time)) processedCount++;
-  if (processedCount < budget || nextEventTime(world) > time) passTimeTo(world, time);
+  while (processedCount < maxEvents && processNextEventDueBy(world, time)) processedCount++;
+  if (processedCount < maxEvents || nextEventTime(world) > time) passTimeTo(world, time);
   return processedCount;
 }
 
@@ -132,7 +130,10 @@ function nextCommand({ run: { commands }, nextCommandIndex }: World): RunCommand
   return nextCommandIndex === commands.length ? null : commands[nextCommandIndex]!;
 }
 
-/** Whether the command precedes the event at `dueTime`. If their times are equal, `eventsAtTime` decides. */
+/**
+ * Whether the command precedes the event at `dueTime`. If their times are equal, the command waits until `eventsAtTime`
+ * events have happened at that time.
+ */
 function isCommandFirst(
   { now, eventsAtCurrentTime }: World,
   { at, eventsAtTime }: RunCommand,
@@ -143,7 +144,7 @@ function isCommandFirst(
 }
 
 /** Returns the first entry that is a real event, after removing obsolete ones, such as postponed timers. */
-function nextEntry(world: World): QueueEntry | null {
+function nextQueueEntry(world: World): QueueEntry | null {
   for (;;) {
     const entry = world.queue.first;
     if (entry === null || entry.kind === ScheduledKind.message || !dropIfObsolete(world, entry)) return entry;
@@ -163,6 +164,7 @@ function dropIfObsolete(world: World, entry: QueueEntry): boolean {
   return true;
 }
 
+/** An entry is obsolete if its event was canceled or rescheduled. `seq` is the entry's unique number. */
 function isStillDue(world: World, { kind, data, seq }: QueueEntry): boolean {
   switch (kind) {
     case ScheduledKind.electionTimer:

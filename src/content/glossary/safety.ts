@@ -16,8 +16,8 @@ export const safety: GlossarySection = {
         'scenario/figure-8',
         'scenario/forgotten-vote',
         'question/q05',
-        'rule/RV-3',
-        'rule/CM-1',
+        'rule/RV-3', // Election restriction
+        'rule/CM-1', // Commit rule
       ],
     },
     {
@@ -32,7 +32,7 @@ export const safety: GlossarySection = {
         'scenario/random-timeouts',
         'scenario/four-servers',
         'question/q25',
-        'rule/EL-7',
+        'rule/EL-7', // Timing requirement
       ],
     },
     {
@@ -55,7 +55,7 @@ export const safety: GlossarySection = {
         'scenario/figure-7',
         'question/q06',
         'question/q05',
-        'rule/RV-3',
+        'rule/RV-3', // Election restriction
       ],
     },
     {
@@ -64,7 +64,13 @@ export const safety: GlossarySection = {
       definition:
         'Election Safety is the property that at most one leader can be elected in a given term. It holds because each server votes at most once per term and a candidate needs a majority to win.',
       section: '§5.2, diss. §3.4',
-      links: ['lesson/one-leader-per-term', 'scenario/forgotten-vote', 'question/q02', 'rule/RV-2', 'rule/EL-3'],
+      links: [
+        'lesson/one-leader-per-term',
+        'scenario/forgotten-vote',
+        'question/q02',
+        'rule/RV-2', // One vote per term
+        'rule/EL-3', // Majority vote
+      ],
     },
     {
       name: 'Log Matching',
@@ -72,7 +78,12 @@ export const safety: GlossarySection = {
       definition:
         'Log Matching is the property that if two logs contain an entry with the same index and term, the logs are identical up through that entry.',
       section: '§5.3, diss. §3.5',
-      links: ['lesson/figure-7', 'scenario/figure-7', 'question/q08', 'rule/AE-2'],
+      links: [
+        'lesson/figure-7',
+        'scenario/figure-7',
+        'question/q08',
+        'rule/AE-2', // Consistency check
+      ],
     },
     {
       name: 'Leader Completeness',
@@ -80,7 +91,12 @@ export const safety: GlossarySection = {
       definition:
         'Leader Completeness is the property that an entry committed in one term is present in the log of the leader of every later term.',
       section: '§5.4, diss. §3.6',
-      links: ['lesson/the-whole-log', 'lesson/deposed-leader/why-safe', 'question/q24', 'rule/RV-3'],
+      links: [
+        'lesson/the-whole-log',
+        'lesson/deposed-leader/why-safe',
+        'question/q24',
+        'rule/RV-3', // Election restriction
+      ],
     },
     {
       name: 'Entries from previous terms',
@@ -102,8 +118,8 @@ export const safety: GlossarySection = {
         'scenario/figure-8',
         'scenario/figure-8-with-rule',
         'question/q05',
-        'rule/CM-1',
-        'rule/CM-2',
+        'rule/CM-1', // Commit rule
+        'rule/CM-2', // Indirect commit
       ],
     },
     {
@@ -128,8 +144,8 @@ export const safety: GlossarySection = {
         'scenario/forgotten-entry',
         'question/q09',
         'question/q10',
-        'rule/PS-1',
-        'rule/PS-4',
+        'rule/PS-1', // Persistent currentTerm
+        'rule/PS-4', // Volatile state
         'action/diskLatency',
       ],
     },

@@ -26,7 +26,7 @@ const LABELS: Readonly<Record<PicturePartName, string>> = {
 interface PicturePart {
   readonly name: PicturePartName;
   readonly label: string;
-  /** A part draws the focus's messages, clients and fields itself, because no other view is next to it. */
+  /** What the part draws. It keeps all of the slide's messages, clients and fields, because it is shown by itself. */
   readonly focus: Focus;
   /** The half of a split view, counted from 0. */
   readonly half?: number;
@@ -59,7 +59,7 @@ const PARTS_BY_KEYWORDS: readonly (readonly [words: RegExp, part: PicturePartNam
 /** Returns the part that the open question or the headline mentions, and otherwise the first view. */
 export function relevantPartOf(slide: Slide, phase: LessonPhase): PicturePartName {
   const names = picturePartsOf(slide).map(({ name }) => name);
-  // If none of the safety properties in the diagram is being explained, the step is about the argument as a whole.
+  // If the safety argument's diagram marks no row as the current one, the slide is about the diagram as a whole.
   if (slide.focus.argument?.every(({ status }) => status !== 'current')) return 'argument';
   const subject = currentSlideText(slide, phase);
   const match = PARTS_BY_KEYWORDS.find(([words, name]) => names.includes(name) && words.test(subject));
@@ -70,6 +70,6 @@ function currentSlideText({ kind, headline, question }: Slide, phase: LessonPhas
   if (question !== null && kind === 'question') return question.text;
   const observation = question?.observationQuestion;
   if (!observation || phase === 'explaining' || phase === 'ended') return headline;
-  // The student watches the outcome in the part that the follow-up question ("What did you see?") is about.
+  // While the run plays to reveal the answer, show the part that the follow-up question ("What did you see?") is about.
   return [observation, ...observation.answers].map(({ text }) => text).join(' ');
 }

@@ -1,4 +1,7 @@
-/** Reads Raftarium's own format: one record per operation, with its call and return times. */
+/**
+ * Reads a history of client operations in Raftarium's own format: one record per operation, with its call and return
+ * times. A record's `span` is its location in the file, and a numeral is a number that is kept as text.
+ */
 import { NOT_A_NUMBER } from '../../linearizability/model.ts';
 import type { RegisterAction, HistoryOperation, RegisterValue } from '../../linearizability/types.ts';
 import { ExtraFieldChecker, OUTCOME_ADVICE } from './extra-fields.ts';
@@ -51,17 +54,17 @@ export function readOperations(
       key: fields.readText('key'),
       action,
       call,
-      end: returnTime,
+      returnTime,
       span: fields.span,
     };
   });
   extraFieldChecker.finish();
   const timeOf = createTimestampConverter(times);
-  return rows.map(({ client, key, action, call, end, span }) => {
+  return rows.map(({ client, key, action, call, returnTime, span }) => {
     const operation: HistoryOperation =
-      end === null
+      returnTime === null
         ? { client, key, call: timeOf(call), ...action }
-        : { client, key, call: timeOf(call), return: timeOf(end), ...action };
+        : { client, key, call: timeOf(call), return: timeOf(returnTime), ...action };
     return { operation, span };
   });
 }
@@ -127,8 +130,8 @@ function withResult(
     case 'get':
     case 'delete': {
       const value = fields.readRegisterValue('result');
-      const isCount = request.op === 'delete' && (result === 0 || result === 1);
-      if (value !== null && (isCount || isStatusWord(value)) && !mayBeStored(value)) {
+      const looksLikeDeletedCount = request.op === 'delete' && (result === 0 || result === 1);
+      if (value !== null && (looksLikeDeletedCount || isStatusWord(value)) && !mayBeStored(value)) {
         throw fields.createError(
           `“result” is ${formatFieldValue(result)}, but no operation writes that value. The result of a ${request.op} is the key’s value, or null if it had none. ${OUTCOME_ADVICE}`,
         );

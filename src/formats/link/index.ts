@@ -1,6 +1,6 @@
 /**
- * Reads and writes links. The page loads this module on demand, and uses `empty-hash.ts` to check whether there is a
- * link to read.
+ * Reads and writes the URLs that share a run, a lesson or a scenario. The page loads this module on demand, so the
+ * check for whether a URL has anything to read is separate, in `empty-hash.ts`.
  */
 export type * from './types.ts';
 export { readLink } from './reader.ts';

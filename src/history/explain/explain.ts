@@ -48,7 +48,10 @@ export function explain(history: History, query: ExplanationQuery): Explanation 
   };
 }
 
-/** The chain also includes the fault that keeps an entry from being committed, or that left a follower behind. */
+/**
+ * Returns the chain of events that led to `event`. It also includes the fault that keeps an entry from being committed,
+ * or that left a follower behind.
+ */
 function causesOf(history: History, event: SimEvent, diagnosis: Diagnosis | null): readonly CausalLink[] {
   const causes = causalChainOf(history, event);
   const fault = diagnosis && findBlockingFault(history, event, diagnosis);
@@ -100,8 +103,8 @@ function diagnose(history: History, query: ExplanationQuery, event: SimEvent | n
     case 'operation':
       return diagnoseClient(history, operationOf(world, query), event);
     case 'event': {
-      // A deadlock is added to the explanation, because a single failed election does not show that later ones will
-      // fail too.
+      // If no server can win an election, say so, because one failed election does not show that later ones will fail
+      // too. This doesn't apply to the events of a client operation.
       if (event?.operation === null && findElectionDeadlock(world) !== null) return diagnoseElection(world);
       // Only reads are diagnosed here. A pending write has a log entry, which the user can ask about instead.
       const operation = event && operationIn(history, event);
@@ -116,7 +119,7 @@ function diagnose(history: History, query: ExplanationQuery, event: SimEvent | n
   }
 }
 
-/** Diagnoses a stale response in `event`, or otherwise explains why the operation is still pending. */
+/** Diagnoses a stale read if `event` returned one, or otherwise explains why the operation is still pending. */
 function diagnoseClient(
   history: History,
   operation: SimOperation | undefined,

@@ -1,9 +1,9 @@
-/** The engine's types: a model of a cluster without time, the bounds of a search, and its goal. */
+/** The model checker's types: a model of a cluster without time, the bounds of a search, and its goal. */
 import type { Index, Input, Log, Options, Persistent, ReadMode, Server, ServerId, Term } from '../../raft/index.ts';
 import type { ModelChoice, ModelMessage } from './choice.ts';
 import type { HashShape } from './shape.ts';
 
-/** A server together with its environment. Its disk writes complete immediately. */
+/** A server together with its disk and the requests that it has sent. Its disk writes complete immediately. */
 export interface ModelNode {
   readonly server: Server;
   readonly isDown: boolean;
@@ -38,7 +38,7 @@ export interface ModelEvent {
   readonly response: { readonly modelMessage: ModelMessage } | null;
 }
 
-/** One choice, its events, and the cluster before and after it. */
+/** One nondeterministic choice, such as a timeout or a delivery, with its events and the cluster before and after. */
 export interface ModelStep<Ghost = unknown> {
   readonly before: ModelCluster<Ghost>;
   readonly choice: ModelChoice;
@@ -62,8 +62,8 @@ export interface GhostObserver<Ghost> {
    * key.
    */
   nextState(ghost: Ghost, event: ModelEvent): Ghost;
-  /** Adds the ghost state to `shape`. Ghost states with equal shapes are treated as equal. */
-  addToStateHash(shape: HashShape, ghost: Ghost): void;
+  /** Adds the ghost state to the hash of a search state. Ghost states with equal hashes are treated as equal. */
+  addToStateHash(stateHash: HashShape, ghost: Ghost): void;
 }
 
 /** The limits of a search. Actions are counted from the start of the search. */

@@ -13,6 +13,7 @@ import { itemAt } from '../../sim/util/append-only-list.ts';
 import { type SearchTarget, UnsupportedQueryError } from '../search-target.ts';
 
 type Write = Pick<Entry, 'index' | 'term'>;
+const NO_WRITE: Write = { index: 0, term: 0 };
 
 interface ReadProgress {
   /** The last write that completed before the read began. */
@@ -50,10 +51,10 @@ export function staleReadTarget(world: World, readMode: ReadMode): SearchTarget<
     observesClientResponses: true,
     ghostObserver: {
       initialState: { write: lastCompletedWrite(world), readStatus: 'notStarted' },
-      // Null marks an event that cannot change the read's progress.
+      // The cache key for `nextState`, or null for an event that cannot change the read's progress.
       ghostUpdateKey: (event) => (event.input.type === 'read' || responsesIn(event).length > 0 ? event.id : null),
       nextState,
-      addToStateHash: (shape, { write, readStatus }) => addValue(shape, write.index, write.term, readStatus),
+      addToStateHash: (stateHash, { write, readStatus }) => addValue(stateHash, write.index, write.term, readStatus),
     },
     goal: { matchesGhostState: ({ readStatus }) => readStatus === 'stale' },
   };
@@ -74,8 +75,8 @@ function lastCompletedWrite({ clients, ghostState }: World): Write {
   const entries = completedWrites
     .map(({ index }) => itemAt(ghostState!.committedRecords, index - 1)?.entry)
     .filter(writesSearchedKey);
-  return entries.reduce<Write>((latestWrite, entry) => (entry.index > latestWrite.index ? entry : latestWrite), {
-    index: 0,
-    term: 0,
-  });
+  return entries.reduce<Write>(
+    (latestWrite, entry) => (entry.index > latestWrite.index ? entry : latestWrite),
+    NO_WRITE,
+  );
 }

@@ -1,4 +1,7 @@
-/** Carries out a plan from `plan.ts` as model steps, so that the real protocol confirms the plan. */
+/**
+ * Finds a run that produces the given logs. `planLogs` proposes each term's leader, voters and resulting logs, and this
+ * file carries out that plan in the model checker, so that the real protocol confirms it.
+ */
 import { exchangeRpc } from '../claims/claim.ts';
 import { isLeading } from '../engine/predicates.ts';
 import { type ScriptedStep, followScript } from '../engine/scripted-steps.ts';

@@ -21,20 +21,20 @@ export const RUN_UNTIL_TEXT = {
 };
 export type RunUntilMessages = typeof RUN_UNTIL_TEXT;
 
-/** Returns the label of a search in progress: "Run until S3 applies an entry at index 4". */
+/** Returns the label that is shown while the simulation runs: "Run until S3 applies an entry at index 4". */
 export function runUntilText(condition: string, args: CommandArgs, strings: RunUntilMessages = RUN_UNTIL_TEXT): string {
-  return strings.runUntil(sentenceOf(condition, args));
+  return strings.runUntil(describeCondition(condition, args));
 }
 
-/** The notice for a search that reached its time limit. */
+/** The notice for a condition that did not hold within the time limit. */
 export function conditionNotReachedText(
   condition: string,
   args: CommandArgs,
   timeLimit: Micros,
   strings: RunUntilMessages = RUN_UNTIL_TEXT,
 ): string {
-  return strings.notMetWithin(String(timeLimit / (60 * SECOND)), sentenceOf(condition, args));
+  return strings.notMetWithin(String(timeLimit / (60 * SECOND)), describeCondition(condition, args));
 }
 
-const sentenceOf = (condition: string, args: CommandArgs): string =>
+const describeCondition = (condition: string, args: CommandArgs): string =>
   findCondition(condition)?.sentence(args) ?? condition;

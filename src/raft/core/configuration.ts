@@ -1,6 +1,6 @@
 /**
  * Cluster configurations: which servers are members, and which of them form a majority (§6, diss. §4). During joint
- * consensus, `outgoing` is C_old and `voters` is C_new.
+ * consensus, `outgoing` is C_old and `voters` is C_new. A log's `base` is its snapshot, or else index 0.
  */
 import { configurationEntryUpTo, type Entry, type Log, lastConfigurationEntry } from './log.ts';
 import { leaderExtrasOf } from './state.ts';
@@ -14,11 +14,11 @@ export const votersOf = (options: Options): readonly ServerId[] => options.voter
 /** Whether a configuration takes effect when its entry is applied, as in etcd, instead of when it is appended. */
 export const takesEffectAtApply = (options: Options): boolean => options.configurationAtApply === true;
 
-/** Rule EL-3: a strict majority of all voters, including those that are down: 1, 2, 2, 3, 3 for 1 to 5 voters. */
+/** A strict majority of all voters, including those that are down (rule EL-3): 1, 2, 2, 3, 3 for 1 to 5 voters. */
 export const majorityOf = (voters: { readonly length: number }): number => Math.floor(voters.length / 2) + 1;
 
 /**
- * MC-2: returns the configuration that a server uses: the latest one in its log, committed or not. If
+ * Returns the configuration that a server uses: the latest one in its log, committed or not (rule MC-2). If
  * configurations take effect when they are applied, it is the latest one that the server has applied.
  */
 export function configurationOf(server: Server, options: Options): Configuration {
@@ -56,8 +56,8 @@ export const latestConfiguration = (log: Log, options: Options): Configuration =
   configurationFrom(lastConfigurationEntry(log), log, options);
 
 /**
- * SN-1: returns the configuration as of `index`. A new server can have entries that precede every configuration entry.
- * Those entries belong to the initial configuration.
+ * Returns the configuration as of `index`, which a snapshot must record (rule SN-1). A new server can have entries that
+ * precede every configuration entry. Those entries belong to the initial configuration.
  */
 export function configurationAt(log: Log, index: Index, options: Options): Configuration {
   const configuration = configurationFrom(configurationEntryUpTo(log, index), log, options);
@@ -75,7 +75,7 @@ const initialConfiguration = (options: Options): Configuration => ({
   learners: NO_SERVERS,
 });
 
-/** JC-1: returns the groups that each need their own majority: the voters, plus C_old during joint consensus. */
+/** Returns the groups that each need their own majority: the voters, plus C_old during joint consensus (rule JC-1). */
 export const quorumGroupsIn = ({ voters, outgoing }: Configuration): readonly (readonly ServerId[])[] =>
   outgoing.length === 0 ? [voters] : [voters, outgoing];
 
@@ -83,7 +83,7 @@ export const quorumGroupsIn = ({ voters, outgoing }: Configuration): readonly (r
 export const isMajority = (configuration: Configuration, agrees: (server: ServerId) => boolean): boolean =>
   quorumGroupsIn(configuration).every((group) => group.filter(agrees).length >= majorityOf(group));
 
-/** JC-3: returns the voters of both C_old and C_new. */
+/** Returns the voters of both C_old and C_new, which all take part during joint consensus (rule JC-3). */
 export const allVotersIn = ({ voters, outgoing }: Configuration): readonly ServerId[] => union(voters, outgoing);
 
 /** Returns all voters and learners. */
@@ -101,7 +101,10 @@ export const votersAmong = (configuration: Configuration, servers: readonly Serv
 export const countDifferences = (a: readonly ServerId[], b: readonly ServerId[]): number =>
   2 * union(a, b).length - a.length - b.length;
 
-/** LR-3, LN-1: returns the servers that a leader replicates to: all members, plus new servers catching up (MC-7). */
+/**
+ * Returns the servers that a leader replicates to: the voters (rule LR-3), the learners (rule LN-1), and new servers
+ * that are catching up before they join (rule MC-7).
+ */
 export function replicationTargetsOf(server: Server, leader: Leader, options: Options): readonly ServerId[] {
   const members = isInitialVoter(server, options) ? votersOf(options) : membersOf(server, options);
   return union(members, leaderExtrasOf(leader).catchUp?.servers ?? NO_SERVERS);
@@ -113,7 +116,7 @@ export function isReplicationTarget(server: Server, leader: Leader, id: ServerId
   return replicationTargetsOf(server, leader, options).includes(id);
 }
 
-/** Returns a leader's voters and learners. With apply-time configurations, includes those of a pending change. */
+/** Returns a leader's voters and learners. If `takesEffectAtApply`, includes those of a change not yet applied. */
 export function membersOf(server: Server, options: Options): readonly ServerId[] {
   const latestMembers = membersIn(latestConfiguration(server.persistent.log, options));
   return takesEffectAtApply(options)

@@ -13,7 +13,7 @@ import {
   NO_INDEX,
 } from './types.ts';
 
-/** A message between servers. The receiver is in the `send` effect, and the sender is in the `message` input. */
+/** A message between servers. The ids of its sender and receiver are passed alongside it. */
 export type Message =
   | RequestVoteRequest
   | RequestVoteResponse
@@ -33,7 +33,7 @@ export interface RequestVoteRequest {
   readonly candidateId: ServerId;
   readonly lastLogIndex: Index;
   readonly lastLogTerm: Term;
-  /** Rule LT-3: set if TimeoutNow started this election, which exempts the request from leader stickiness. */
+  /** Set if TimeoutNow started this election. Voters then consider it even if they have a leader (rule LT-3). */
   readonly transfer?: true;
 }
 export interface RequestVoteResponse {
@@ -49,26 +49,30 @@ export interface AppendEntriesRequest {
   readonly prevLogTerm: Term;
   readonly entries: readonly Entry[];
   readonly leaderCommit: Index;
-  /** RI-3: the number of the leader's latest heartbeat round. Absent if the leader is not counting rounds. */
+  /**
+   * The number of the leader's latest round of heartbeats. A leader counts rounds to confirm that it is still the
+   * leader before it serves a read (rule RI-3). Absent if it is not counting them.
+   */
   readonly round?: number;
 }
 export interface AppendEntriesResponse {
   readonly type: 'AppendEntriesResponse';
   readonly term: Term;
   readonly success: boolean;
-  /** On success, the last index that the request confirmed to match (AE-7). 0 on rejection. */
+  /** On success, the last index that the request confirmed to match (rule AE-7). 0 on rejection. */
   readonly matchIndex: Index;
-  /** The request's prevLogIndex, which lets the leader recognize a stale rejection (LR-5). */
+  /** The request's prevLogIndex, which lets the leader recognize a stale rejection (rule LR-5). */
   readonly prevLogIndex: Index;
   /**
-   * After a log mismatch, the follower's term at prevLogIndex (LR-6). 0 if its log is too short, and in other replies.
+   * After a log mismatch, the follower's term at prevLogIndex, for fast log backtracking (rule LR-6). 0 if its log is
+   * too short, and in other replies.
    */
   readonly conflictTerm: Term;
-  /** After a log mismatch, the first index of `conflictTerm`, or the follower's last index + 1 (LR-6). Otherwise 0. */
+  /** After a log mismatch, the first index of `conflictTerm`, or the follower's last index + 1. Otherwise 0. */
   readonly conflictIndex: Index;
-  /** Whether the request was rejected for its stale term (AE-1). The leader itself relies only on `term`. */
+  /** Whether the request was rejected for its stale term (rule AE-1). The leader itself relies only on `term`. */
   readonly oldTerm: boolean;
-  /** RI-3: the request's round number, unless the request had none or was from an earlier term. */
+  /** Echoes the request's `round`, unless the request had none or was from an earlier term (rule RI-3). */
   readonly round?: number;
 }
 
@@ -95,11 +99,11 @@ export interface InstallSnapshotResponse {
   readonly received: number;
   /** Whether the follower now covers lastIncludedIndex, because it installed the snapshot or did not need it. */
   readonly installed: boolean;
-  /** Whether the request was rejected for its stale term (SN-4). The leader itself relies only on `term`. */
+  /** Whether the request was rejected for its stale term (rule SN-4). The leader itself relies only on `term`. */
   readonly oldTerm: boolean;
 }
 
-/** PV-1: asks whether the receiver would vote for the sender in `term`, which is the sender's currentTerm + 1. */
+/** Asks whether the receiver would vote for the sender in `term`, the sender's currentTerm + 1 (rule PV-1). */
 export interface PreVoteRequest {
   readonly type: 'PreVoteRequest';
   readonly term: Term;
@@ -109,18 +113,18 @@ export interface PreVoteRequest {
 }
 export interface PreVoteResponse {
   readonly type: 'PreVoteResponse';
-  /** PV-3: the proposed term if the pre-vote is granted, and the voter's currentTerm if it is denied. */
+  /** The proposed term if the pre-vote is granted, and the voter's currentTerm if it is denied (rule PV-3). */
   readonly term: Term;
   readonly voteGranted: boolean;
 }
 
-/** LT-3: tells the target of a leadership transfer to start an election immediately. */
+/** Tells the target of a leadership transfer to start an election immediately (rule LT-3). */
 export interface TimeoutNowRequest {
   readonly type: 'TimeoutNowRequest';
   readonly term: Term;
 }
 
-/** RI-5: a follower asks the leader for the readIndex of a read. */
+/** A follower asks the leader which index it must apply before it serves a client's read (rule RI-5). */
 export interface ReadIndexRequest {
   readonly type: 'ReadIndexRequest';
   readonly term: Term;
@@ -160,7 +164,7 @@ export function appendEntriesSuccess({
   };
 }
 
-/** LR-6: lets the leader skip a whole term after a log mismatch. */
+/** Lets the leader skip a whole term after a log mismatch (fast log backtracking, rule LR-6). */
 export type ConflictHint = Pick<AppendEntriesResponse, 'conflictTerm' | 'conflictIndex'>;
 export const NO_CONFLICT_HINT: ConflictHint = { conflictTerm: NO_TERM, conflictIndex: NO_INDEX };
 
@@ -229,7 +233,7 @@ export function readIndexRequest(term: Term, request: RequestId): ReadIndexReque
   return { type: 'ReadIndexRequest', term, request };
 }
 
-/** RI-3: adds a round number to the message, if there is one. */
+/** Adds the number of a heartbeat round to the message, if there is one (rule RI-3). */
 export function withRound<M extends AppendEntriesRequest | AppendEntriesResponse>(message: M, round?: number): M {
   return round === undefined ? message : { ...message, round };
 }

@@ -8,6 +8,7 @@ export interface DisabledRule {
   readonly referenceNumber: string;
   /** The requirement that is turned off, as a singular noun phrase that can follow "the": "election restriction". */
   readonly requirementName: string;
+  /** The faulty function, and the group of rule functions (such as `requestVote`) in which it replaces the real one. */
   readonly replacement: { [Group in keyof RuleGroups]: ReplacementIn<Group> }[keyof RuleGroups];
 }
 

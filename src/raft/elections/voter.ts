@@ -1,6 +1,7 @@
 /**
- * The receiver of RequestVote (Figure 2, §5.2, §5.4.1). It never checks the configuration (rules RV-6, MC-11). Even a
- * learner votes (LN-2), because it may have been promoted without knowing it.
+ * The receiver of RequestVote (Figure 2, §5.2, §5.4.1). It never checks whether it or the candidate is in the
+ * configuration (rules RV-6, MC-11). Even a learner (a non-voting member) grants votes, because it may have been
+ * promoted without knowing it (rule LN-2). The `report` calls record each decision, so that it can be explained.
  */
 import { changeTermAndVote, sendAfterTermWrite, sendAfterVoteWrite } from '../core/durability.ts';
 import { lastIndex, lastTerm } from '../core/log.ts';
@@ -11,19 +12,22 @@ import { type Index, NOBODY, type ServerId, type Term } from '../core/types.ts';
 import { resetElectionTimer } from '../roles/election-timer.ts';
 import * as report from './reports.ts';
 
-/** The numbers are those of "Receiver implementation" in Figure 2. */
+/**
+ * The numbers are those of "Receiver implementation" in Figure 2. The handlers call these functions through
+ * `activeRules`, which substitutes a faulty version if the user has disabled a rule.
+ */
 export const REQUEST_VOTE_RULES = {
-  /** 1. "Reply false if term < currentTerm" (§5.1, RV-1). */
+  /** 1. "Reply false if term < currentTerm" (§5.1, rule RV-1). */
   isStaleRequest: (term: Term, currentTerm: Term): boolean => term < currentTerm,
 
-  /** 2. "If votedFor is null or candidateId, ..." (§5.2, RV-2). */
+  /** 2. "If votedFor is null or candidateId, ..." (§5.2, rule RV-2). */
   mayVoteFor: (votedFor: ServerId, candidateId: ServerId): boolean => votedFor === NOBODY || votedFor === candidateId,
 
-  /** "... and candidate's log is at least as up-to-date as receiver's log, grant vote" (§5.4.1, RV-3). */
+  /** "... and candidate's log is at least as up-to-date as receiver's log, grant vote" (§5.4.1, rule RV-3). */
   isAtLeastAsUpToDate: (lastLogTerm: Term, lastLogIndex: Index, ownLastTerm: Term, ownLastIndex: Index): boolean =>
     lastLogTerm > ownLastTerm || (lastLogTerm === ownLastTerm && lastLogIndex >= ownLastIndex),
 
-  /** Followers: "granting vote to candidate" resets the election timer, and denying a vote doesn't (§5.2, RV-5). */
+  /** Followers: "granting vote to candidate" resets the election timer, and denying one doesn't (§5.2, rule RV-5). */
   resetsElectionTimer: (isGranted: boolean): boolean => isGranted,
 };
 

@@ -77,7 +77,10 @@ export function simulateCombinedRun(seed: number, options: ClientRunOptions = {}
     onStep?.(world);
   }
   const isCatchUpStuck = isCatchUpPhaseStuck(world, random);
-  const result = clientRunResult(world, isCatchUpStuck ? 'membershipChangeUnfinished' : recover(world, random));
+  const result = clientRunResult(
+    world,
+    isCatchUpStuck ? 'membershipChangeUnfinished' : healAndCheckLiveness(world, random),
+  );
   return { ...result, pausedActivity: pausedActivityIn(result.run, result.events) };
 }
 
@@ -110,8 +113,8 @@ function switchOption(world: World, random: RandomSource, modes: readonly ReadMo
   }
 }
 
-/** Settings that neither leases nor sessions make assumptions about, each with its largest value. */
-const SETTINGS = [
+/** The settings that can change mid-run without making leases or sessions unsafe, each with its largest value. */
+const CHANGEABLE_SETTINGS = [
   ['jitter', 30_000],
   ['loss', 200],
   ['duplication', 200],
@@ -120,7 +123,7 @@ const SETTINGS = [
 ] as const;
 
 function changeSetting(world: World, random: RandomSource): void {
-  const [setting, max] = pickRandom(SETTINGS, random);
+  const [setting, max] = pickRandom(CHANGEABLE_SETTINGS, random);
   executeCommand(world, 'changeSetting', { setting, value: zeroOrRandom(max, random) });
 }
 
@@ -139,7 +142,7 @@ function addSeveralServers(world: World, random: RandomSource, maxServers = MAX_
     executeCommand(world, 'crash', { server: pickRandom(newServers, random) });
 }
 
-/** Commands that could make a server act. The excluded ones would wake the server or break the clients' assumptions. */
+/** Commands that could make a paused server act, except those that end the pause or make its clock drift. */
 const SERVER_COMMANDS = COMMANDS.filter(
   ({ id, subject }) =>
     (subject === 'server' || subject === 'membership') && !['crash', 'restart', 'resume', 'drift'].includes(id),
@@ -163,8 +166,8 @@ function commandPausedServer(world: World, random: RandomSource, mayDisturbClock
 }
 
 /**
- * Stops the faults, keeps the clients writing, and adds servers of which one may be dead. A leader that stays in office
- * must finish or abort the catch-up phase.
+ * Stops the faults, keeps the clients writing, and adds servers of which one may be dead. A leader that keeps its role
+ * must finish or abort the catch-up phase, in which it replicates its log to the new servers before they become voters.
  */
 function isCatchUpPhaseStuck(world: World, random: RandomSource): boolean {
   const { writeRate } = world.settings;
@@ -177,7 +180,8 @@ function isCatchUpPhaseStuck(world: World, random: RandomSource): boolean {
 }
 
 /**
- * Returns a value that identifies the leader's catch-up phase, or null. All rounds of one phase share the same array.
+ * Returns the servers that the leader is catching up, or null. The array stays the same object throughout one catch-up
+ * phase, so it identifies the phase.
  */
 function catchUpPhaseOf(world: World): readonly ServerId[] | null {
   const role = newestLeader(world)?.server.volatile.role;
@@ -185,7 +189,7 @@ function catchUpPhaseOf(world: World): readonly ServerId[] | null {
 }
 
 /** Heals the clients' faults, stops their writes, and checks that the cluster makes progress. */
-function recover(world: World, random: RandomSource): LivenessFailure {
+function healAndCheckLiveness(world: World, random: RandomSource): LivenessFailure {
   healClientFaults(world);
   executeCommand(world, 'changeSetting', { setting: 'writeRate', value: 0 });
   const mayHaveChangedMembership = true;

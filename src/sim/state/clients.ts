@@ -7,16 +7,15 @@ import type { SimOperation } from './operation.ts';
 import { DEFAULT_READ_MODE, type ReadModeId } from '../settings/read-modes.ts';
 import { NOT_QUEUED } from './event-queue.ts';
 
-/** In place of a session id. A real one is a log index, so it is at least 1. */
+/** Stands for a missing session id. A real one is a log index, so it is at least 1. */
 export const NO_SESSION: Index = 0;
-/** In place of the id of an operation. */
 export const NO_OPERATION = 0;
 
 export interface SimClient {
   readonly id: number;
   /** The server that the client believes is the leader; `NOBODY` if it has no guess. */
   presumedLeader: ServerId;
-  /** The counter of the client's random stream. */
+  /** How many random numbers the client has drawn so far. */
   randomDrawCount: number;
   /** The client's session id, or `NO_SESSION`. `sequenceNum` is the last number that it gave a command. */
   clientId: Index;
@@ -27,7 +26,7 @@ export interface SimClient {
   disconnectedServers: readonly ServerId[];
   /** This client's overrides of the global settings. */
   settingOverrides: Partial<Pick<Settings, ClientSettingId>>;
-  /** The sequence number of the queue entry for the client's next automatic operation, or `NOT_QUEUED`. */
+  /** Identifies the event queue's entry for the next operation that the client starts by itself, or is `NOT_QUEUED`. */
   nextWorkloadSeq: number;
   /** The event that started the client's automatic operations. */
   workloadStartEventId: EventId;

@@ -31,14 +31,14 @@ export function describeAllowed(word: unknown, allowedValues: readonly string[])
   if (allowedValues.length <= MAX_LISTED) return formatList(allowedValues, 'or');
   const typedText = typeof word === 'string' ? word.toLowerCase().slice(0, 40) : '';
   const rankedValues = allowedValues
-    .map((candidate) => ({ candidate, distance: distance(typedText, candidate.toLowerCase()) }))
+    .map((candidate) => ({ candidate, distance: suggestionDistance(typedText, candidate.toLowerCase()) }))
     .sort((a, b) => a.distance - b.distance)
     .map(({ candidate }) => candidate);
   return `${rankedValues.slice(0, MAX_SUGGESTIONS).join(', ')} or one of ${allowedValues.length - MAX_SUGGESTIONS} others`;
 }
 
 /** Like `editDistance`, but a candidate that contains the typed text ranks first, however long it is. */
-function distance(typedText: string, candidate: string): number {
+function suggestionDistance(typedText: string, candidate: string): number {
   const isSubstring = typedText.length > 2 && candidate.includes(typedText);
   return isSubstring ? candidate.indexOf(typedText) - candidate.length : editDistance(typedText, candidate);
 }

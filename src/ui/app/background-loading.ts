@@ -12,15 +12,15 @@ import { PageContent } from './pages/OpenPage.tsx';
 
 export function startBackgroundLoading(): void {
   const firstInput = afterFirstInput().then(afterFirstPaint);
-  const settled = afterFirstPaint().then(() => whenState(hasStartupFinished));
+  const startupFinished = afterFirstPaint().then(() => whenState(hasStartupFinished));
 
   void firstInput.then(preloadControls);
   void firstInput.then(loadDeferredSlices).catch(() => undefined);
   void firstInput.then(loadMonospaceLetters).catch(() => undefined);
 
   // The browser's Print command doesn't wait for an import, and using its menu sends no input to the page. So the print
-  // code also loads without input, unless the welcome is open.
-  void Promise.race([firstInput, settled.then(() => whenState((state) => !state.isWelcomeOpen))])
+  // code also loads without input, once the first visit's welcome screen is closed.
+  void Promise.race([firstInput, startupFinished.then(() => whenState((state) => !state.isWelcomeOpen))])
     .then(whenIdle)
     .then(() => import('../views/print/print-job.tsx'))
     .then(({ prepareBrowserPrint }) => prepareBrowserPrint())
@@ -29,7 +29,7 @@ export function startBackgroundLoading(): void {
   // Skip the service worker in development, where files keep changing, and in the single-file build, which needs no
   // cache.
   if (import.meta.env.PROD && !import.meta.env['VITE_SINGLE'])
-    void settled
+    void startupFinished
       .then(whenIdle)
       .then(() => import('./offline.ts'))
       .then(({ registerServiceWorker }) => registerServiceWorker())
@@ -53,5 +53,5 @@ function hasStartupFinished({ playing, servers, isWelcomeOpen }: State): boolean
   return servers.some((server) => server?.role === 'leader' && server.commitIndex >= lastDemoIndex);
 }
 
-/** At first only the clock's characters are loaded, so the side panel would open in a fallback font. */
+/** At startup, the monospace font has only the clock's characters, so the side panel would open in a fallback font. */
 const loadMonospaceLetters = (): Promise<unknown> => document.fonts.load("1em 'Atkinson Hyperlegible Mono'", 'a');

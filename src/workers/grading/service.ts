@@ -11,14 +11,14 @@ import type { RpcCall } from '../rpc/types.ts';
 import type { GradingApi, GradingErrorKind } from './protocol.ts';
 
 export function createGradingService(): RpcCall<GradingApi, GradingErrorKind> {
-  // Preparing a task plays its opening steps, so the latest one is kept for the next submission.
-  let latest: { readonly text: string; readonly task: PreparedTask } | null = null;
+  // Preparing a task simulates the steps that it starts with, so the last prepared task is cached.
+  let cached: { readonly text: string; readonly task: PreparedTask } | null = null;
   function taskOf(text: string): PreparedTask {
-    if (latest?.text === text) return latest.task;
-    const read = readAssignment(text);
-    if (!read.ok) throw new RpcError<GradingErrorKind>('invalidTask', read.problems[0]!.problem);
-    latest = { text, task: prepareTask(read.assignment) };
-    return latest.task;
+    if (cached?.text === text) return cached.task;
+    const parsed = readAssignment(text);
+    if (!parsed.ok) throw new RpcError<GradingErrorKind>('invalidTask', parsed.problems[0]!.problem);
+    cached = { text, task: prepareTask(parsed.assignment) };
+    return cached.task;
   }
 
   return createRpcHandler<GradingApi, GradingErrorKind>({
@@ -28,6 +28,7 @@ export function createGradingService(): RpcCall<GradingApi, GradingErrorKind> {
       const { gradeSubmission } = await import('../../grading/submission-grader.ts');
       return (await gradeSubmission(taskOf(task), submission)).row;
     },
+    // Grades the run only up to `moment`, a point in its simulated time.
     gradeRun: ({ task, run, moment }) => toGrade(taskOf(task), evaluate(taskOf(task), inputAtMoment({ run, moment }))),
     startMeetsGoals({ task }) {
       const prepared = taskOf(task);

@@ -1,7 +1,6 @@
 /**
- * Encodes a shared run's notes and questions as positional arrays. Each step's event count and time are relative to the
- * previous step.
- * A moment is a point in a run: the number of events so far (`events`) and the simulated time (`now`).
+ * Encodes a shared run's story (its notes and questions) as positional arrays. Each step is at a `moment`: a number of
+ * events (`events`) and a simulated time (`now`). Both are stored relative to the previous step.
  */
 import { OWN_STEP } from '../../scenario/deciding-step.ts';
 import type { ScenarioAnswer } from '../../scenario/types.ts';

@@ -1,6 +1,7 @@
 /**
- * Finds the events behind a safety violation: the conflicting event, rule deviations and double votes. An event's marks
- * are bit flags for its categories, such as a role change or a commit.
+ * Finds the events that caused a safety violation: deviations from Raft's rules, double votes, and the earlier event
+ * that it conflicts with, such as the first of two elections in one term. An event's `marks` are bit flags for its
+ * categories, such as a role change or a violation.
  */
 import type { History } from '../../record/history.ts';
 import { toArray } from '../../../sim/util/append-only-list.ts';
@@ -17,10 +18,10 @@ export function findViolationCauses(history: History, event: SimEvent): SimEvent
   if ((event.marks & EventMark.violation) === 0) return [];
   const violations = toArray(history.end.violations).filter((violation) => violation.event === event.id);
   const conflictingEvents = violations.map((violation) => eventOf(history, violation.conflictingEvent));
-  const rootIds = violations.flatMap(({ event: id, conflictingEvent: other }) => [id, other]);
+  const violatingEventIds = violations.flatMap(({ event: id, conflictingEvent: other }) => [id, other]);
   const candidates = [
-    ...findRuleDeviations(history, rootIds),
-    ...violations.flatMap((violation) => doubleVotes(history, violation)),
+    ...findRuleDeviations(history, violatingEventIds),
+    ...violations.flatMap((violation) => findDoubleVotes(history, violation)),
     ...conflictingEvents,
   ];
   const earlierEvents = candidates.filter((other): other is SimEvent => other !== null && other.id < event.id);
@@ -28,10 +29,10 @@ export function findViolationCauses(history: History, event: SimEvent): SimEvent
 }
 
 /** For an Election Safety violation, returns both votes of every server that voted in both elections. */
-function doubleVotes(history: History, { check, event, conflictingEvent: conflictingId }: Violation): SimEvent[] {
+function findDoubleVotes(history: History, { check, event, conflictingEvent: conflictingId }: Violation): SimEvent[] {
   const elections = [eventOf(history, conflictingId), eventOf(history, event)];
   if (check !== 'electionSafety' || elections.includes(null)) return [];
-  const [firstVotes, secondVotes] = elections.map((election) => allVotes(history, election!));
+  const [firstVotes, secondVotes] = elections.map((election) => countedVotes(history, election!));
   return secondVotes!.flatMap((vote) => {
     const other = firstVotes!.find(({ server }) => server === vote.server);
     return other === undefined ? [] : [vote, other];
@@ -39,7 +40,7 @@ function doubleVotes(history: History, { check, event, conflictingEvent: conflic
 }
 
 /** Returns the events of all votes that an election counted, except the winner's own. */
-function allVotes(history: History, election: SimEvent): SimEvent[] {
+function countedVotes(history: History, election: SimEvent): SimEvent[] {
   const { envelope } = election;
   const decidingVote = envelope === null ? null : eventOf(history, voteGrantEvent(history, envelope.sendEventId));
   return [...(decidingVote === null ? [] : [decidingVote]), ...voteEventsOf(history, election)];

@@ -1,6 +1,7 @@
 /**
- * Checks that a server saves its persistent state before others rely on it, and restores it after a restart. A
- * position, including an RPC's `receivedAt` and `repliedAt`, is an index into the run's parsed log lines.
+ * Checks the debug output of a student's Raft implementation: a server must save its persistent state before others
+ * rely on it, and restore it after a restart. A position, including an RPC's `receivedAt` and `repliedAt`, is an index
+ * into the parsed lines of that output.
  */
 import type { Index } from '../../../raft/core/types.ts';
 import { countWhile } from '../../../sim/util/binary-search.ts';
@@ -22,7 +23,7 @@ interface Save {
 /** Returns a server's saves from the last one before `start` up to `end`. */
 type SaveFinder = (server: ServerKey, start: number, end: number) => readonly Save[];
 
-/** A leader may save just after it has unlocked its mutex. */
+/** A leader's save still counts this long after a commit, because it may save just after it unlocks its mutex. */
 const SAVE_DELAY_MS = 20;
 
 export function checkPersistence(context: RpcContext, commits: readonly Commit[]): void {
@@ -36,7 +37,7 @@ export function checkPersistence(context: RpcContext, commits: readonly Commit[]
     return saves.slice(Math.max(0, countBefore(start) - 1), countBefore(end));
   };
   checkRestarts(context, findSaves);
-  // The early parts of a lab don't require persistence yet, so a run without any save is not checked.
+  // The early parts of a Raft course project don't require persistence, so a run without any save is not checked.
   if ([...savesByServer.values()].every((saves) => saves.length === 0)) return;
   for (const rpc of context.rpcs)
     if (rpc.isAccepted === true) checkReply(context, rpc, findSaves(rpc.to, rpc.receivedAt!, rpc.repliedAt!));
@@ -114,6 +115,7 @@ function checkReply(context: RpcContext, rpc: ObservedRpc, saves: readonly Save[
 function checkCommit(context: RpcContext, { leader, holders }: Commit, findSaves: SaveFinder): void {
   const { majority, nameOf, cite, report, timeAt } = context;
   const { server, term = 0, commitIndex = 0, log, position } = leader;
+  // The leader's own copy matters only if exactly a majority has the entry.
   if (holders.length !== majority) return;
   let end = position;
   while (end < context.run.observations.length && timeAt(end) <= timeAt(position) + SAVE_DELAY_MS) end++;
@@ -145,7 +147,7 @@ function checkRestarts(context: RpcContext, findSaves: SaveFinder): void {
       states.before(server, lastStatePositions.get(server)! + 1)!,
       states.after(server, position),
     ];
-    // The first state may already include the effect of a request.
+    // If the first state after the restart was printed while handling an RPC, it may differ from what was restored.
     if (restored === undefined || restored.rpc !== undefined) return;
     const [save] = findSaves(server, position, position);
     const loss =
@@ -196,7 +198,7 @@ function findUnrestoredState(
   if (saved === undefined || term === undefined) return null;
   if (term < saved.term)
     return { field: 'term', lostState: `the term that it had saved`, restoredAs: `in term ${term}` };
-  // A handler that was running during the crash can still save a later state, but then the term or the log is newer.
+  // An RPC handler that was running during the crash may have saved once more, so a newer term or log is not an error.
   if (term > saved.term) return null;
   const [end, savedEnd] = [log && endOf(log), saved.logEnd];
   if (

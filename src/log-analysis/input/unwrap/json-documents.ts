@@ -5,15 +5,15 @@ import { endOfLine, type FileRecord, MAX_RECORD_LENGTH, type RecordSplitter, STA
 export interface JsonDocument {
   /** The number of brackets around each record. */
   readonly recordDepth: number;
-  /** Whether records share a line, so that their own numbers take the place of line numbers. */
+  /** Whether several records share a line. If so, a record's `line` counts records instead of lines. */
   readonly numbersByRecord: boolean;
 }
 
-/** Log lines begin with brackets too, as in `[INFO]`. */
+/** The first line of a JSON object or array. It must not match a log line that begins with a bracket, like `[INFO]`. */
 const DOCUMENT_START = /^[ \t]*(?:\{[ \t]*(?:"|$)|\[[ \t]*(?:[[{]|$))/;
 /** A command or a code fence can come before the document. */
 const MAX_START_LINE = 5;
-const SAMPLE_MESSAGES = 50;
+const MAX_SAMPLED_MESSAGES = 50;
 const MAX_FIELD_NAME_LENGTH = 50;
 const NOT_IN_RECORD = -1;
 const SAMPLE_LENGTH = 2 ** 16;
@@ -33,11 +33,14 @@ function skipString(text: string, opening: number, lineEnd: number): number {
   return lineEnd === text.length ? lineEnd : lineEnd - 1;
 }
 
-/** A record is the innermost item of a list that has a message, or else the whole value. */
+/**
+ * Returns the record depth for each of the first fields that hold a log message. The record is the innermost array item
+ * around the field, or else the whole JSON value.
+ */
 function findDepthsOfRecords(text: string): number[] {
   const depths: number[] = [];
   const openBrackets: string[] = [];
-  for (let i = 0; i < text.length && depths.length < SAMPLE_MESSAGES; i++) {
+  for (let i = 0; i < text.length && depths.length < MAX_SAMPLED_MESSAGES; i++) {
     const character = text[i]!;
     if (character === '{' || character === '[') openBrackets.push(character);
     else if (character === '}' || character === ']') openBrackets.pop();
@@ -46,10 +49,10 @@ function findDepthsOfRecords(text: string): number[] {
       i = skipString(text, start, endOfLine(text, start));
       const role = roleOfField(text.slice(start + 1, Math.min(i, start + MAX_FIELD_NAME_LENGTH)));
       if (role !== 'message' && role !== 'structuredMessage') continue;
-      const isJournalMessage = text.startsWith('"MESSAGE"', start);
-      if (isJournalMessage || /^ ?: ?"/.test(text.slice(i + 1, i + 1 + ' : "'.length)))
+      const isJournaldMessage = text.startsWith('"MESSAGE"', start);
+      if (isJournaldMessage || /^ ?: ?"/.test(text.slice(i + 1, i + 1 + ' : "'.length)))
         depths.push(openBrackets.lastIndexOf('[') + 1);
-      // CloudWatch Logs Insights has a list of fields for each record.
+      // In CloudWatch Logs Insights, the record is the array itself: [{"field": "@message", "value": ...}, ...].
       else if (/"field": ?$/.test(text.slice(Math.max(0, start - '"field": '.length), start)))
         depths.push(openBrackets.lastIndexOf('['));
     }
@@ -57,19 +60,19 @@ function findDepthsOfRecords(text: string): number[] {
   return depths;
 }
 
-export function findJsonDocument(head: string): JsonDocument | null {
+export function findJsonDocument(startOfFile: string): JsonDocument | null {
   let start = 0;
-  for (let line = 1; !DOCUMENT_START.test(head.slice(start, endOfLine(head, start))); line++) {
+  for (let line = 1; !DOCUMENT_START.test(startOfFile.slice(start, endOfLine(startOfFile, start))); line++) {
     if (line === MAX_START_LINE) return null;
-    start = endOfLine(head, start) + 1;
+    start = endOfLine(startOfFile, start) + 1;
   }
-  const sample = head.slice(start, start + SAMPLE_LENGTH);
+  const sample = startOfFile.slice(start, start + SAMPLE_LENGTH);
   const depths = findDepthsOfRecords(sample).sort((a, b) => a - b);
   // The median, so that a few unusual records don't decide.
   const recordDepth = depths[(depths.length - 1) >> 1] ?? -1;
   if (recordDepth < 0 || (recordDepth === 0 && !/^\s*\{[ \t]*\n/.test(sample))) return null;
   const { records } = createJsonSplitter({ recordDepth, numbersByRecord: false })(
-    head.slice(start),
+    startOfFile.slice(start),
     START_OF_FILE,
     false,
   );
@@ -81,18 +84,21 @@ const JSON_LINE = /^[ \t\d,[\]{}-]*(?:"|$|(?:true|false|null|(?<=\d)[.eE][\deE+-
 const LIST_OF_RECORDS = /\[ ?[[{]/;
 
 /** Whether a line is not part of the document, such as a line of a log that follows a truncated export. */
-function isOtherLine(line: string, depth: number, recordDepth: number): boolean {
+function isOutsideDocument(line: string, depth: number, recordDepth: number): boolean {
   if (!(depth === 0 ? DOCUMENT_START : JSON_LINE).test(line)) return true;
   return depth !== recordDepth && line.startsWith('{"') && line.endsWith('}') && !LIST_OF_RECORDS.test(line);
 }
 
-/** The lines that are not part of a document are records too, and so is each line of a record that has no end. */
+/**
+ * Returns a function that splits one chunk of a file into records, and returns the state for the next chunk. A line
+ * outside the JSON document becomes a record too, and so does each line of a record that is never closed.
+ */
 export const createJsonSplitter =
   ({ recordDepth, numbersByRecord }: JsonDocument): RecordSplitter =>
-  (text, { line, depth }, isLast) => {
+  (text, { line, depth }, isLastChunk) => {
     const records: FileRecord[] = [];
     let [recordStart, recordLine] = [NOT_IN_RECORD, line];
-    /** Returns the line after the record. */
+    /** Returns the number of the line after the record. */
     const addIncompleteRecord = (record: string, firstLine: number): number => {
       const parts = record.split('\n');
       parts.forEach((part, i) => records.push({ line: firstLine + i, text: part, isIncomplete: i === 0 }));
@@ -103,7 +109,7 @@ export const createJsonSplitter =
       if (i > lineEnd && code !== LINE_FEED) {
         lineEnd = endOfLine(text, i);
         const lineText = text.slice(i, lineEnd);
-        if (isOtherLine(lineText, depth, recordDepth)) {
+        if (isOutsideDocument(lineText, depth, recordDepth)) {
           if (recordStart !== NOT_IN_RECORD) line = addIncompleteRecord(text.slice(recordStart, i - 1), recordLine);
           recordStart = NOT_IN_RECORD;
           records.push({ line: numbersByRecord ? line++ : line, text: lineText });
@@ -118,7 +124,7 @@ export const createJsonSplitter =
       } else if (code === QUOTE) {
         const opening = i;
         i = skipString(text, opening, lineEnd);
-        if (i === text.length && recordStart === NOT_IN_RECORD && !isLast && i - opening < MAX_RECORD_LENGTH)
+        if (i === text.length && recordStart === NOT_IN_RECORD && !isLastChunk && i - opening < MAX_RECORD_LENGTH)
           return { records, state: { rest: text.slice(opening), line, depth } };
       } else if ((code | BRACE_BIT) === OPENING_BRACE) {
         if (depth++ === recordDepth) [recordStart, recordLine] = [i, line];
@@ -130,11 +136,11 @@ export const createJsonSplitter =
     }
     if (recordStart !== NOT_IN_RECORD) {
       const rest = text.slice(recordStart);
-      if (!isLast && rest.length < MAX_RECORD_LENGTH)
+      if (!isLastChunk && rest.length < MAX_RECORD_LENGTH)
         return { records, state: { rest, line: recordLine, depth: recordDepth } };
       line = addIncompleteRecord(rest, recordLine);
       if (!numbersByRecord) line--;
     }
-    const hasOpenLine = isLast && !numbersByRecord && !text.endsWith('\n');
-    return { records, state: { rest: '', line: hasOpenLine ? line + 1 : line, depth } };
+    const lacksFinalLineFeed = isLastChunk && !numbersByRecord && !text.endsWith('\n');
+    return { records, state: { rest: '', line: lacksFinalLineFeed ? line + 1 : line, depth } };
   };

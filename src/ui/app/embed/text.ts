@@ -1,4 +1,4 @@
-/** The text of an embed. */
+/** The text of the player that other sites embed in their pages. */
 import { formatList } from '../../../narration/index.ts';
 
 const MAX_QUOTED_LENGTH = 40;

@@ -31,6 +31,7 @@ export function SelectionActions() {
   return <ActionRow key={actionText.targetName(selection)} target={selection} />;
 }
 
+/** Says why the selected message is not in flight. Returns '' if it is, or if no message is selected. */
 function describeEndedMessage(message: ReturnType<typeof useEndedMessage>): string {
   if (message === null) return '';
   if (message === 'notSent') return actionText.reasons.notSent;
@@ -45,7 +46,7 @@ function ActionRow({ target }: { readonly target: ActionTarget }) {
   const whyAllDisabled = whyBlocked || whyMessageIsGone;
   const [menu, setMenu] = useState<{ readonly at: ViewportPoint; readonly prompt?: PromptEffect } | null>(null);
   const [error, showError] = useTemporaryText();
-  const [tabStop, setTabStop] = useState(0);
+  const [tabbableIndex, setTabbableIndex] = useState(0);
   const wasPressed = useRef(false);
   // An action can change the selection, which removes the focused button.
   useEffect(() => () => void (wasPressed.current && recoverFocus()), []);
@@ -56,6 +57,7 @@ function ActionRow({ target }: { readonly target: ActionTarget }) {
     endedMessage !== null && endedMessage !== 'notSent'
       ? { kind: 'choice', title: targetName, choices: endedMessageActions(endedMessage) }
       : undefined;
+  /** Runs the effect, or opens a prompt if the effect needs more input. Without an effect, opens the More menu. */
   const press = (button: HTMLElement, disabledReason: string, effect?: SelectionAction['effect']) => {
     wasPressed.current = true;
     showError(disabledReason);
@@ -68,8 +70,8 @@ function ActionRow({ target }: { readonly target: ActionTarget }) {
     ({
       targetName,
       disabledReason,
-      tabIndex: index === tabStop ? 0 : -1,
-      onFocus: () => setTabStop(index),
+      tabIndex: index === tabbableIndex ? 0 : -1,
+      onFocus: () => setTabbableIndex(index),
       onClick: ({ currentTarget }) => press(currentTarget, disabledReason, effect),
     }) satisfies Partial<ActionButtonProps>;
   return (
@@ -92,7 +94,7 @@ function ActionRow({ target }: { readonly target: ActionTarget }) {
             label={actionText.more}
             Icon={icons.Dots}
             aria-haspopup="menu"
-            aria-expanded={menu !== null && tabStop === rowActions.length}
+            aria-expanded={menu !== null && tabbableIndex === rowActions.length}
             {...buttonProps(rowActions.length, endedMessageMenu ? whyBlocked : whyAllDisabled, endedMessageMenu)}
           />
         )}
@@ -146,14 +148,14 @@ function ActionButton(props: ActionButtonProps) {
 }
 
 /** How long an error message is shown, in real milliseconds. */
-const ERROR_DURATION = 6000;
+const ERROR_DURATION_MS = 6000;
 
 /** Holds a text that clears itself after a while. */
 function useTemporaryText(): readonly [string, (text: string) => void] {
   const [text, setText] = useState('');
   useEffect(() => {
     if (text === '') return;
-    const timer = setTimeout(setText, ERROR_DURATION, '');
+    const timer = setTimeout(setText, ERROR_DURATION_MS, '');
     return () => clearTimeout(timer);
   }, [text]);
   return [text, setText];

@@ -1,3 +1,7 @@
+/**
+ * The symbols for messages. Each is drawn in the color of its Raft term (`termFill`, `termLine`), the color of ordinary
+ * text (`ink`) and the background color (`surface`).
+ */
 import { memo } from 'react';
 import { colorTermOfMessage, termColorSlot } from '../term-colors.ts';
 import { InlineGlyph } from './InlineGlyph.tsx';
@@ -75,21 +79,21 @@ function Body(props: { kind: MessageGlyphKind; entryCount: number; unit: number;
     case 'requestVote':
       return (
         <>
-          <path className={`${styles.termFill} ${styles.inkOutline}`} d={diamond(unit)} strokeWidth="1.3" />
+          <path className={`${styles.termFill} ${styles.inkOutline}`} d={diamondPath(unit)} strokeWidth="1.3" />
           <TextOnTermFill text="?" size={fontSize} />
         </>
       );
     case 'voteGranted':
       return (
         <>
-          <path className={`${styles.termFill} ${styles.inkOutline}`} d={diamond(unit)} strokeWidth="1.3" />
+          <path className={`${styles.termFill} ${styles.inkOutline}`} d={diamondPath(unit)} strokeWidth="1.3" />
           <Checkmark unit={unit} />
         </>
       );
     case 'voteDenied':
       return (
         <>
-          <path className={`${styles.surface} ${styles.termLine}`} d={diamond(unit)} strokeWidth="1.5" />
+          <path className={`${styles.surface} ${styles.termLine}`} d={diamondPath(unit)} strokeWidth="1.5" />
           <Cross unit={unit} />
         </>
       );
@@ -98,7 +102,7 @@ function Body(props: { kind: MessageGlyphKind; entryCount: number; unit: number;
         <>
           <rect
             className={`${styles.surface} ${styles.termLine}`}
-            {...box(unit, 0.8 * unit)}
+            {...centeredRect(unit, 0.8 * unit)}
             rx="2"
             strokeWidth="1.5"
           />
@@ -114,7 +118,7 @@ function Body(props: { kind: MessageGlyphKind; entryCount: number; unit: number;
         <>
           <rect
             className={`${styles.termFill} ${styles.inkOutline}`}
-            {...box(Math.max(1.25 * unit, (entryCount > 9 ? 1.1 : 0.8) * fontSize), unit)}
+            {...centeredRect(Math.max(1.25 * unit, (entryCount > 9 ? 1.1 : 0.8) * fontSize), unit)}
             rx="2"
             strokeWidth="1.3"
           />
@@ -145,7 +149,7 @@ function Body(props: { kind: MessageGlyphKind; entryCount: number; unit: number;
         <>
           <path
             className={`${styles.surface} ${styles.termLine}`}
-            d={diamond(unit)}
+            d={diamondPath(unit)}
             strokeWidth="2"
             {...diamondDashes(3)}
           />
@@ -160,13 +164,13 @@ function Body(props: { kind: MessageGlyphKind; entryCount: number; unit: number;
         <>
           <rect
             className={`${styles.termFill} ${styles.inkOutline}`}
-            {...box(1.3 * unit, unit)}
+            {...centeredRect(1.3 * unit, unit)}
             rx={unit}
             strokeWidth="1.3"
           />
           <path
             className={`${styles.noFill} ${styles.strokeOnTermFill}`}
-            d={chevron(-0.55 * unit, unit) + chevron(0.1 * unit, unit)}
+            d={chevronPath(-0.55 * unit, unit) + chevronPath(0.1 * unit, unit)}
             strokeWidth={0.2 * unit}
           />
         </>
@@ -176,7 +180,7 @@ function Body(props: { kind: MessageGlyphKind; entryCount: number; unit: number;
         <>
           <rect
             className={`${styles.surface} ${styles.inkOutline}`}
-            {...box(unit, 0.82 * unit)}
+            {...centeredRect(unit, 0.82 * unit)}
             x={-0.74 * unit}
             y={-1.12 * unit}
             rx="2"
@@ -184,7 +188,7 @@ function Body(props: { kind: MessageGlyphKind; entryCount: number; unit: number;
           />
           <rect
             className={`${styles.termFill} ${styles.inkOutline}`}
-            {...box(unit, 0.82 * unit)}
+            {...centeredRect(unit, 0.82 * unit)}
             x={-1.12 * unit}
             y={-0.6 * unit}
             rx="2"
@@ -204,29 +208,28 @@ function Body(props: { kind: MessageGlyphKind; entryCount: number; unit: number;
     case 'readIndexGranted':
       return (
         <>
-          <path className={`${styles.termFill} ${styles.inkOutline}`} d={hexagon(unit)} strokeWidth="1.3" />
+          <path className={`${styles.termFill} ${styles.inkOutline}`} d={hexagonPath(unit)} strokeWidth="1.3" />
           {kind === 'readIndexRequest' ? <TextOnTermFill text="?" size={fontSize} /> : <Checkmark unit={unit} />}
         </>
       );
     case 'readIndexRejected':
       return (
         <>
-          <path className={`${styles.surface} ${styles.termLine}`} d={hexagon(unit)} strokeWidth="1.5" />
+          <path className={`${styles.surface} ${styles.termLine}`} d={hexagonPath(unit)} strokeWidth="1.5" />
           <Cross unit={unit} />
         </>
       );
     case 'clientRequest':
-      return <path className={styles.inkFill} d={triangle(unit)} />;
+      return <path className={styles.inkFill} d={trianglePath(unit)} />;
     case 'clientAnswer':
       return (
         <>
-          <path className={`${styles.surface} ${styles.ink}`} d={triangle(unit)} strokeWidth="1.5" />
+          <path className={`${styles.surface} ${styles.ink}`} d={trianglePath(unit)} strokeWidth="1.5" />
         </>
       );
   }
 }
 
-// "Ink" is the color of ordinary text, and a "term fill" is a background in the color of the term.
 function TextOnTermFill({ text, size }: { text: string; size: number }) {
   return (
     <text className={styles.textOnTermFill} textAnchor="middle" y={size * 0.36} fontSize={size}>
@@ -262,18 +265,18 @@ function Cross({ unit }: { unit: number }) {
 
 const checkmarkPath = (unit: number): string =>
   `M${-0.48 * unit},${0.02 * unit}l${0.34 * unit},${0.38 * unit}l${0.64 * unit},${-0.78 * unit}`;
-const chevron = (x: number, unit: number): string =>
+const chevronPath = (x: number, unit: number): string =>
   `M${x},${-0.45 * unit}l${0.45 * unit},${0.45 * unit}l${-0.45 * unit},${0.45 * unit}`;
-function diamond(unit: number): string {
+function diamondPath(unit: number): string {
   const halfDiagonal = 1.32 * unit;
   return `M0,${-halfDiagonal}L${halfDiagonal},0 0,${halfDiagonal} ${-halfDiagonal},0Z`;
 }
-const hexagon = (unit: number): string =>
+const hexagonPath = (unit: number): string =>
   `M${-1.3 * unit},0L${-0.7 * unit},${-0.9 * unit}H${0.7 * unit}L${1.3 * unit},0 ${0.7 * unit},${0.9 * unit}H${-0.7 * unit}Z`;
-function triangle(unit: number): string {
+function trianglePath(unit: number): string {
   return `M${-0.9 * unit},${-unit}L${0.95 * unit},0 ${-0.9 * unit},${unit}Z`;
 }
-function box(halfWidth: number, halfHeight: number) {
+function centeredRect(halfWidth: number, halfHeight: number) {
   return { x: -halfWidth, y: -halfHeight, width: 2 * halfWidth, height: 2 * halfHeight };
 }
 function isElectionMessage(kind: MessageGlyphKind): boolean {

@@ -48,7 +48,7 @@ export function createAnnouncer({ store, environment, frames }: Dependencies) {
     // A live region stays silent if its text doesn't change, so add a no-break space to repeat an announcement.
     setState({ announcements: { ...announcements, polite: text === announcements.polite ? `${text}\u00a0` : text } });
   }
-  /** Announces the headline if it has changed since the page opened, or since it was last announced. */
+  /** Announces the page's one-line summary of the cluster if it has changed since it was first seen or announced. */
   function announceHeadline(realTime: number): void {
     const { headline, announcements } = getState();
     const text = `${headline.text}. ${headline.detail}`;
@@ -63,19 +63,19 @@ export function createAnnouncer({ store, environment, frames }: Dependencies) {
     skippedCount = 0;
     announcedEventCount = frame.events;
   }
-  function announceVerdict(verdict: Frame['clientVerdict']): void {
+  function alertIfNewlyNotLinearizable(verdict: Frame['clientVerdict']): void {
     const { announcements, clientVerdict: previousVerdict } = getState();
     if (verdict?.kind !== 'notLinearizable' || previousVerdict.kind === 'notLinearizable') return;
     setState({ announcements: { ...announcements, alert: conflictAlert(verdict.conflict) } });
   }
 
-  frames.onVerdict(announceVerdict);
+  frames.onVerdict(alertIfNewlyNotLinearizable);
   frames.onBeforeFrame((frame) => {
     const realTime = environment.realTime();
     const { announcementLevel, playing, violations, isWelcomeOpen } = getState();
     // A full-state frame follows a jump, such as a seek or an undo, which makes earlier announcements obsolete.
     if (frame.isFullState) setState({ announcements: { polite: '', alert: '' } });
-    announceVerdict(frame.clientVerdict);
+    alertIfNewlyNotLinearizable(frame.clientVerdict);
     const violation = mainViolation(frame.violations ?? []);
     if (violation && violation.check !== mainViolation(violations)?.check) {
       setState({ announcements: { ...getState().announcements, alert: violationAlert(violation) } });
@@ -85,7 +85,8 @@ export function createAnnouncer({ store, environment, frames }: Dependencies) {
         void announcePolitely((texts, state) => texts.jumpAnnouncement(state, frame));
       return clearPending(frame);
     }
-    // Events mention clients and rules, which the welcome hasn't introduced, so announce only the headline.
+    // At the `key` level (important events only), a first-time visitor hears only the headline, because events mention
+    // clients and rules that the welcome screen hasn't introduced.
     if (isWelcomeOpen && playing && announcementLevel === 'key') {
       announceHeadline(realTime);
       return clearPending(frame);

@@ -16,7 +16,7 @@ import type { ViewState } from '../view/state.ts';
 import type { CommentaryState, EventListState } from './state.ts';
 import { NO_EVENT } from '../../../sim/state/types.ts';
 
-/** The number of rows per query, which keeps a reply smaller than a frame. */
+/** The number of rows per query. It keeps a reply smaller than a frame, the worker's regular update of the state. */
 const PAGE_SIZE = 24;
 const MAX_ROWS = 480;
 /** Less than every event count and every `historyVersion`. */
@@ -39,10 +39,10 @@ export type EventList = ReturnType<typeof createEventList>;
 export function createEventList({ store, live, session, frames, player }: Dependencies) {
   const { getState, setState, subscribe } = store;
   let isFrozen = false;
-  let lastRowAt = -Infinity;
-  /** These identify requests for the newest rows. Replies to older requests are ignored. */
+  let lastRowRealTime = -Infinity;
+  /** Requests for the newest rows are numbered, so that replies to all but the last request can be ignored. */
   let lastRequestId = 0;
-  let lastReplyId = 0;
+  let lastAnsweredRequestId = 0;
   let eventCountInLastReply = NOT_FETCHED;
   /** How many events up to the top row match the filter. */
   let shownMatchCount = 0;
@@ -63,12 +63,12 @@ export function createEventList({ store, live, session, frames, player }: Depend
     return currentList.filter === filter && currentList.server === server ? reply.value : null;
   }
 
-  /** Adds at most `maxAdded` rows at the top. The others count as waiting. */
+  /** Adds at most `maxAdded` rows at the top. The other new rows are counted in `pendingRowCount`. */
   async function fetchNewest(maxAdded: number): Promise<void> {
     const requestId = ++lastRequestId;
     const page = await query(Infinity);
     if (requestId !== lastRequestId) return;
-    lastReplyId = requestId;
+    lastAnsweredRequestId = requestId;
     if (page !== null) showNewest(page, maxAdded);
   }
 
@@ -79,19 +79,19 @@ export function createEventList({ store, live, session, frames, player }: Depend
     const { eventList, historyVersion: currentVersion } = getState();
     const { rows: shownRows } = eventList;
     const topRowId = shownRows[0]?.id ?? NO_EVENT;
-    const wentBack = topRowId >= totalCount;
-    const isReset = currentVersion !== versionOfRows || shownRows.length === 0;
+    const hasSeekedBackward = topRowId >= totalCount;
+    const needsReset = currentVersion !== versionOfRows || shownRows.length === 0;
     versionOfRows = currentVersion;
     eventCountInLastReply = totalCount;
     const newRows = newestRows.filter((row) => row.id > topRowId);
     const isContiguous = newRows.length < newestRows.length || newRows.length === matchCount;
     // After a seek backward, a frozen list drops only the rows that are now in the future.
-    const pastRows = isFrozen && wentBack && !isReset ? shownRows.filter(({ id }) => id < totalCount) : [];
+    const pastRows = isFrozen && hasSeekedBackward && !needsReset ? shownRows.filter(({ id }) => id < totalCount) : [];
     if (pastRows.length > 0) {
       shownMatchCount = matchCount;
       return update({ rows: pastRows, matchCount, totalCount, pendingRowCount: 0 });
     }
-    if (isReset || wentBack || (maxAdded >= newRows.length && !isContiguous)) {
+    if (needsReset || hasSeekedBackward || (maxAdded >= newRows.length && !isContiguous)) {
       shownMatchCount = matchCount;
       return update({ rows: newestRows, matchCount, totalCount, pendingRowCount: 0 });
     }
@@ -102,22 +102,27 @@ export function createEventList({ store, live, session, frames, player }: Depend
     update({ rows, matchCount, totalCount, pendingRowCount: Math.max(0, matchCount - shownMatchCount) });
   }
 
-  const isShown = ({ panelOpen, panelTab }: State) => panelOpen && panelTab === 'events';
+  const isListVisible = ({ panelOpen, panelTab }: State) => panelOpen && panelTab === 'events';
   /** Updates the list immediately after a command or a seek, unless the list is frozen. */
   const refresh = (): void => void fetchNewest(isFrozen ? 0 : Infinity);
   subscribe((state, previousState) => {
     const hasJustPaused = previousState.playing && !state.playing;
-    if (hasJustPaused || (isShown(state) && !isShown(previousState))) refresh();
+    if (hasJustPaused || (isListVisible(state) && !isListVisible(previousState))) refresh();
   });
 
   frames.onAfterFrame(() => {
-    if (!live.playing && isShown(getState())) refresh();
+    if (!live.playing && isListVisible(getState())) refresh();
   });
   player.onTick((realTime) => {
     const state = getState();
-    if (realTime - lastRowAt < ROW_INTERVAL_MS || lastRequestId !== lastReplyId || !isShown(state)) return;
+    if (
+      realTime - lastRowRealTime < ROW_INTERVAL_MS ||
+      lastRequestId !== lastAnsweredRequestId ||
+      !isListVisible(state)
+    )
+      return;
     if (state.eventCount <= eventCountInLastReply && state.eventList.pendingRowCount === 0) return;
-    lastRowAt = realTime;
+    lastRowRealTime = realTime;
     void fetchNewest(isFrozen ? 0 : 1);
   });
 

@@ -7,6 +7,7 @@ export interface CommentaryState {
   readonly eventList: EventListState;
   /** The text of the two ARIA live regions. */
   readonly announcements: { readonly polite: string; readonly alert: string };
+  /** The action that the page suggests to a first-time visitor. */
   readonly firstVisitHint: 'crashLeader' | 'none';
 }
 
@@ -20,7 +21,7 @@ export interface EventListState {
   /** The number of events that pass the filter. `totalCount` counts all events. */
   readonly matchCount: number;
   readonly totalCount: number;
-  /** The number of newer rows that are not shown yet, because the list is frozen or rate-limited. */
+  /** The number of newer rows that are not shown yet, because the user is in the list or it is rate-limited. */
   readonly pendingRowCount: number;
 }
 

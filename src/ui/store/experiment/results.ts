@@ -1,4 +1,7 @@
-/** The trials of one setting, and the statistics that can be compared with published results. */
+/**
+ * The timed trials of an experiment, and the statistics that can be compared with those that Raft's authors published.
+ * Each setting, such as an election timeout of 150–155 ms, has its own series of trials.
+ */
 import type { PublishedPoint, ExperimentSetting, Trial } from '../../../content/experiment/index.ts';
 import type { Micros } from '../../../sim/state/types.ts';
 
@@ -50,8 +53,8 @@ export const getTrialTime = ({ elapsed }: Trial, { timeLimit }: ExperimentSettin
 /** A trial that was stopped at the time limit counts with that limit as its time, so the true mean is then higher. */
 export function getMeanTime({ trials, setting, timedOutCount }: TrialSeries): TrialTime | null {
   if (trials.length === 0) return null;
-  const sum = trials.reduce((sum, { elapsed }) => sum + (elapsed ?? setting.timeLimit), 0);
-  return { time: sum / trials.length, isLowerBound: timedOutCount > 0 };
+  const totalTime = trials.reduce((sum, { elapsed }) => sum + (elapsed ?? setting.timeLimit), 0);
+  return { time: totalTime / trials.length, isLowerBound: timedOutCount > 0 };
 }
 
 /** Returns null if no time was published for this quantile. */
@@ -61,15 +64,15 @@ export function getPublishedTime(points: readonly PublishedPoint[], quantile: nu
 
 /** Returns the id of the setting with the shortest median, or '' if any setting has no trials yet. */
 export function findFastestSetting(allSeries: readonly TrialSeries[]): string {
-  return settingWithLowest(allSeries, (series) => timeOf(getTrialAtQuantile(series, 0.5)));
+  return settingWithLowest(allSeries, (series) => durationOrNaN(getTrialAtQuantile(series, 0.5)));
 }
 
 /** Returns the id of the setting with the longest 99th percentile, or '' if any setting has no trials yet. */
 export function findLongestTailSetting(allSeries: readonly TrialSeries[]): string {
-  return settingWithLowest(allSeries, (series) => -timeOf(getTrialAtQuantile(series, 0.99)));
+  return settingWithLowest(allSeries, (series) => -durationOrNaN(getTrialAtQuantile(series, 0.99)));
 }
 
-const timeOf = (trial: Trial | null): number => (trial === null ? NaN : durationOf(trial));
+const durationOrNaN = (trial: Trial | null): number => (trial === null ? NaN : durationOf(trial));
 
 function settingWithLowest(allSeries: readonly TrialSeries[], value: (series: TrialSeries) => number): string {
   if (allSeries.length === 0 || allSeries.some(({ trials }) => trials.length === 0)) return '';

@@ -45,8 +45,11 @@ import { lessonText } from './text.ts';
 
 export type LessonOpenMode = 'initialLoad' | 'pushHistoryEntry' | 'keepHistoryEntry';
 
-type Origin = Pick<OpenLesson, 'isFromScenario' | 'sourceScenario' | 'sourceRun' | 'sharedLinkHash' | 'parentPlan'>;
-const SYLLABUS_ORIGIN: Origin = { isFromScenario: false };
+type LessonOrigin = Pick<
+  OpenLesson,
+  'isFromScenario' | 'sourceScenario' | 'sourceRun' | 'sharedLinkHash' | 'parentPlan'
+>;
+const SYLLABUS_ORIGIN: LessonOrigin = { isFromScenario: false };
 
 type State = ViewState & RunState & LessonState;
 
@@ -77,18 +80,18 @@ export function createLessonPlayer({
   progress,
 }: Dependencies) {
   const { getState, setState, subscribe } = store;
-  const control = createRunControl({ store, player });
+  const runControl = createRunControl({ store, player });
   const stepView = createStepView(store, branchActions);
-  /** Presentations and embeds show a lesson as slides. */
+  /** A presentation, and a player that is embedded in another site, show a lesson as slides. */
   const showsSlides = (): boolean => getState().presenting || getState().embedded;
 
   const driver = createLessonDriver(
-    { store, player, runs, control },
+    { store, player, runs, control: runControl },
     () => dispatch({ kind: 'playbackArrived', skipsObservation: showsSlides() }),
-    releaseRun,
+    closeAndUnlockRun,
   );
 
-  // During a task, resume playback after the user's command to show its effect.
+  // While the student does a step's hands-on task, resume playback after each command to show its effect.
   subscribe((state, previousState) => {
     if (state.lesson?.position.phase !== 'doingTask' || state.run === previousState.run || state.playing) return;
     const lastCommand = state.run?.commands.at(-1);
@@ -104,11 +107,11 @@ export function createLessonPlayer({
     moveTo(openLesson, position, event.kind === 'playbackArrived');
   }
 
-  function moveTo(openLesson: OpenLesson, position: LessonPosition, hasArrived: boolean): void {
+  function moveTo(openLesson: OpenLesson, position: LessonPosition, hasPlaybackArrived: boolean): void {
     setPosition(openLesson, position);
     // Stop waiting for the condition of a skipped task.
-    if (openLesson.position.phase === 'doingTask' && !getState().isConditionMet) void control.waitForCondition(null);
-    void syncRun(hasArrived);
+    if (openLesson.position.phase === 'doingTask' && !getState().isConditionMet) void runControl.waitForCondition(null);
+    void syncRun(hasPlaybackArrived);
   }
 
   function setPosition(openLesson: OpenLesson, position: LessonPosition): void {
@@ -148,7 +151,7 @@ export function createLessonPlayer({
     { completedWhen: { condition: name, args } }: LessonTask,
     position: LessonPosition,
   ): Promise<void> {
-    if ((await control.waitForCondition({ name, args })) && getState().lesson?.position === position)
+    if ((await runControl.waitForCondition({ name, args })) && getState().lesson?.position === position)
       dispatch({ kind: 'taskDone' });
   }
 
@@ -178,16 +181,16 @@ export function createLessonPlayer({
     stepView.restore();
   }
 
-  function releaseRun(): void {
+  function closeAndUnlockRun(): void {
     close();
-    void control.waitForCondition(null);
-    void control.setPlaybackLimit(null);
+    void runControl.waitForCondition(null);
+    void runControl.setPlaybackLimit(null);
   }
 
   async function start(
     lesson: Lesson,
     startAt: number | LessonPosition,
-    origin: Origin,
+    origin: LessonOrigin,
     openMode: LessonOpenMode,
   ): Promise<string> {
     const lessonRuns = await loadLessonRuns(lesson, scenarios);
@@ -205,10 +208,11 @@ export function createLessonPlayer({
     const target = playbackTargetFor(openLesson.lesson, openLesson.position);
     driver.stop();
     const problem = await driver.driveTo(target, openLesson.runs[target.runName]!, ({ storedRun }) => {
+      const playing = false;
       const openResult =
         openMode === 'initialLoad'
-          ? runs.load(storedRun, false)
-          : runs.switchTo(storedRun, { playing: false, addHistoryEntry: openMode === 'pushHistoryEntry' });
+          ? runs.load(storedRun, playing)
+          : runs.switchTo(storedRun, { playing, addHistoryEntry: openMode === 'pushHistoryEntry' });
       // Set the lesson only now, so that the old history entry keeps the old run and the new entry gets the lesson's
       // URL.
       setPosition(openLesson, openLesson.position);
@@ -293,7 +297,8 @@ export function createLessonPlayer({
   function continueLesson(): void {
     const { lesson } = getState();
     const phase = lesson?.position.phase;
-    // Continue skips an animation. In self-study, it only resumes a question's outcome, which the student must watch.
+    // While the run is playing, Continue jumps to the target. Outside slides, however, the student must watch the
+    // playback that reveals a question's answer, so Continue only resumes it.
     if (phase === 'movingToStep' || (phase === 'playingOutcome' && showsSlides()))
       void driveRun((target) => ({ ...target, fromMarker: null, mode: 'jump' }));
     else if (phase === 'playingOutcome' || phase === 'replaying')
@@ -301,7 +306,7 @@ export function createLessonPlayer({
     else dispatch({ kind: 'continue' });
   }
 
-  /** Seeks to and selects the event that proves an answer right or wrong. By default, that is the deciding event. */
+  /** Seeks to and selects the event that proves an answer right or wrong: by default, the last one that was played. */
   function showDecidingEvent(evidence: Evidence): void {
     const { lesson } = getState();
     const step = lesson?.lesson.steps[lesson.position.step];
@@ -341,7 +346,7 @@ export function createLessonPlayer({
     leaveLesson(): void {
       const { lesson } = getState();
       if (lesson === null) return;
-      releaseRun();
+      closeAndUnlockRun();
       notices.dismissAll(({ topic }) => topic === 'playbackControls');
       // Restore the scenario, so that its notes are shown again.
       if (lesson.sourceScenario) setState({ scenario: lesson.sourceScenario });
@@ -367,7 +372,10 @@ export function createLessonPlayer({
   };
 
   /** Moves the open lesson directly to a position. */
-  const jumpTo = (position: LessonPosition): void => moveTo(getState().lesson!, position, false);
+  function jumpTo(position: LessonPosition): void {
+    const hasPlaybackArrived = false;
+    moveTo(getState().lesson!, position, hasPlaybackArrived);
+  }
 
   return {
     actions,

@@ -50,7 +50,7 @@ export function createQuiz({ store, notices, pages, runs, scenarios, progress }:
         misconception,
       });
     },
-    /** Opens the run that proves the item's answer, at the decisive moment and with a caption. */
+    /** Opens the run that proves the item's answer, with a caption, at the point that the item's `marker` names. */
     async openQuizExampleRun(id: string): Promise<void> {
       const { QUIZ, PROOF_CAPTIONS } = await import('../../../content/index.ts');
       const item = QUIZ.find((candidate) => candidate.id === id);
@@ -59,18 +59,18 @@ export function createQuiz({ store, notices, pages, runs, scenarios, progress }:
       const lessonRun = await loadLessonRun(run, scenarios);
       const moment = lessonRun?.momentOf(marker);
       if (lessonRun === null || moment === undefined) return notices.show('problem', lessonText.exampleRunUnavailable);
-      // Open a library scenario with its notes, which give more context.
+      // If the run is a scenario from the library, open it with the scenario's notes, which give more context.
       const storedRun = ('scenario' in run ? await scenarios.loadRun(run.scenario) : null) ?? lessonRun.storedRun;
       const runAtProof = { ...storedRun, at: moment.now, events: moment.events };
       const problem = await runs.switchTo(runAtProof, { playing: false, addHistoryEntry: true });
       if (problem !== '') return notices.show('problem', lessonText.cannotOpen(problem));
-      const event = moment.events - 1;
+      const lastEventId = moment.events - 1;
       const quizCaption = PROOF_CAPTIONS[id]!;
       store.setState({
         page: 'run',
         quizCaption,
         announcements: { ...store.getState().announcements, polite: quizCaption },
-        ...(event >= 0 && { selection: { kind: 'event', event } }),
+        ...(lastEventId >= 0 && { selection: { kind: 'event', event: lastEventId } }),
       });
     },
   };

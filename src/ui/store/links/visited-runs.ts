@@ -1,4 +1,7 @@
-/** The runs that the user has left, by hash, so that Back and Forward restore what a link doesn't contain. */
+/**
+ * Remembers the runs that the user has left, by URL hash, so that the browser's Back and Forward buttons also restore
+ * the state that the URL doesn't contain.
+ */
 import type { LinkViewState } from '../../../formats/link/types.ts';
 import type { StoredRun } from '../run/stored-run.ts';
 import type { LinkTarget } from './link-target.ts';

@@ -1,4 +1,4 @@
-/** Shows short messages to the user. Every other slice reports its problems here. */
+/** Shows short messages to the user. Every other part of the store reports its problems here. */
 import type { SliceStore } from '../slice.ts';
 import type { Notice, NoticeState } from './state.ts';
 

@@ -62,7 +62,7 @@ export function createPresentation(
   }
 
   const actions = {
-    /** Full screen where the browser allows it. A scenario with notes or questions is presented as a lesson. */
+    /** Uses the full screen if the browser allows it. A scenario with notes or questions is presented as a lesson. */
     startPresentation(): void {
       if (getState().presenting) return;
       setState({ ...NOT_PRESENTING, presenting: true });
@@ -71,16 +71,16 @@ export function createPresentation(
     leavePresentation(): void {
       setState(NOT_PRESENTING);
       const { lesson } = getState();
-      // Close a lesson that was built from the scenario, but keep a shared question and the place in a plan.
+      // Close a lesson that was built from the scenario, unless it is a question from a link or part of a lesson plan.
       if (lesson?.isFromScenario && lesson.sharedLinkHash === undefined && !lesson.parentPlan)
         lessonActions.leaveLesson();
     },
-    /** Handles the clicker: goes to the next slide, or to the next key event if no lesson is open. */
+    /** Goes to the next slide. If no lesson is open, goes to the run's next important event. */
     presentNext: (): void => withPresenter((presenter) => presenter.press('next')),
     presentPrevious: (): void => withPresenter((presenter) => presenter.press('previous')),
-    /** Closes the question's round and reveals its answer. */
+    /** Ends the class's voting on the current question, and reveals the answer. */
     presentAnswer: (): void => withPresenter((presenter) => presenter.press('reveal')),
-    /** Leaves the slide for the Playground or the model checker, at the slide's moment. */
+    /** Temporarily leaves the slide for the Playground (`run`) or the model checker, at the same point in the run. */
     startDetour: (page: 'run' | 'modelChecker'): void => withPresenter((presenter) => presenter.startDetour(page)),
     /** Returns to the slide where the detour started. */
     endDetour: (): void => withPresenter((presenter) => presenter.endDetour()),
@@ -99,22 +99,22 @@ export function createPresentation(
     openNotesWindow: (): string => loadedPresenter?.openNotesWindow() ?? storeText.loadFailed,
   };
 
-  // A presentation would hide a page that opens, for example after Back.
+  // If another page opens, for example after the browser's Back button, end the presentation, which would cover it.
   subscribe(({ presenting, page }, previousState) => {
     if (presenting && page !== 'run' && page !== previousState.page) actions.leavePresentation();
   });
 
   /** Call once, at startup: returns to the presentation if the page was reloaded during one. */
   function restore(): void {
-    const savedPlace = browser.takePosition();
-    if (savedPlace === '') return;
+    const savedPosition = browser.takePosition();
+    if (savedPosition === '') return;
     setState({ isRestoringPresentation: true });
     // Wait until the URL's target has opened, because it may be a lesson.
     const unsubscribe = subscribe(({ phase, run }) => {
       if (phase !== 'ready' || run === null) return;
       unsubscribe();
       withPresenter((presenter) =>
-        presenter.restore(savedPlace).finally(() => setState({ isRestoringPresentation: false })),
+        presenter.restore(savedPosition).finally(() => setState({ isRestoringPresentation: false })),
       );
     });
   }

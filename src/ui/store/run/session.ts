@@ -37,7 +37,7 @@ export function createWorkerSession({ store, environment, notices }: Dependencie
 
   /** Resolves with null if the worker is gone. A frame in the reply is shown before this resolves. */
   const request: SimulationCall<null> = async (message) => {
-    // Only the requests that reply with a frame have a viewport.
+    // A request has a `view` field only if its reply is a frame. `advance` is the playback clock's request.
     if ('view' in message && message.type !== 'advance') beforeRunChange.emit();
     const usedConnection = connection;
     const reply = (await usedConnection?.request(message)) ?? null;
@@ -60,12 +60,13 @@ export function createWorkerSession({ store, environment, notices }: Dependencie
       : request({ type: 'restoreRun', branches, ...rest }));
     if (reply?.ok) {
       store.setState({ bookmarks: restoreBookmarks(store.getState(), { branch, bookmarks }), scenario });
-      reportLosses(reply.value, storedRun.at);
+      reportIncompleteRestore(reply.value, storedRun.at);
     }
     return reply?.error?.kind === 'badRun' ? reply.error.message : '';
   }
-  function reportLosses({ now, restoreProblems: branchProblems }: Frame, at: Micros): void {
-    if (now < at) notices.show('info', storeText.openedEarlier(formatClock(now), formatClock(at)));
+  function reportIncompleteRestore({ now, restoreProblems: branchProblems }: Frame, requestedTime: Micros): void {
+    if (now < requestedTime)
+      notices.show('info', storeText.openedEarlier(formatClock(now), formatClock(requestedTime)));
     if (branchProblems.length > 0) notices.show('problem', storeText.branchesLost(branchProblems));
   }
 

@@ -1,4 +1,4 @@
-/** A run together with everything needed to reopen it. */
+/** A run together with everything needed to reopen it, including its branches (its alternative histories). */
 import type { BranchId, Moment } from '../../../history/index.ts';
 import type { Run } from '../../../sim/index.ts';
 import type { Micros } from '../../../sim/state/types.ts';
@@ -12,10 +12,11 @@ export interface StoredRun {
   readonly run: Run;
   /** The simulated time at which the run opens. */
   readonly at: Micros;
-  /** The number of events so far. It is omitted during playback, when it isn't exact. */
+  /** The number of events that have happened when the run opens. It is omitted during playback, when it isn't exact. */
   readonly events?: number;
-  /** An alternative to `events`: the number of events at exactly `at`. */
+  /** An alternative to `events`: how many of the events at exactly the time `at` have already happened. */
   readonly eventsAtTime?: number;
+  /** How far the run has been simulated. This is later than `at` if the user has gone back in time. */
   readonly recordedEnd: Moment;
   readonly branch: BranchId;
   /** All branches, or null if there is only one. The worker validates this value. */
@@ -47,12 +48,12 @@ export const MAX_BOOKMARKS = 100;
 const MAX_NOTE_LENGTH = 120;
 export const trimBookmarkNote = (note: string): string => note.trim().slice(0, MAX_NOTE_LENGTH);
 
-const START = { events: 0, now: 0 };
+const RUN_START = { events: 0, now: 0 };
 /** Wraps a run that hasn't been simulated yet. */
 export const toStoredRun = (run: Run): StoredRun => ({
   run,
   at: 0,
-  recordedEnd: START,
+  recordedEnd: RUN_START,
   branch: FIRST_BRANCH,
   branches: null,
   bookmarks: [],

@@ -5,8 +5,8 @@ import { type State, useStore } from '../../store/index.ts';
 import styles from './Logs.module.css';
 import { logsText } from './text.ts';
 
-/** Returns the last committed entry that is beyond the commitIndex of every running server, or 0 if there is none. */
-function committedAheadOfServers({ servers, logs }: State): number {
+/** Returns the index of the last committed entry beyond every running server's commitIndex, or 0 if there is none. */
+function lastCommitUnknownToServers({ servers, logs }: State): number {
   const maxCommitIndex = Math.max(
     0,
     ...servers.slice(1).map(({ status, commitIndex }) => (status === 'down' ? 0 : commitIndex)),
@@ -14,10 +14,10 @@ function committedAheadOfServers({ servers, logs }: State): number {
   return Math.max(0, ...logs.entries.map(({ index, committed }) => (committed && index > maxCommitIndex ? index : 0)));
 }
 
-/** Selects a note about a commit that no server knows of yet, or else the branch's number, or ''. */
+/** Selects a note about a commit that no server knows of yet, or else which branch of the run is shown, or ''. */
 function selectStatusNote(state: State): string {
   // During playback this note would flash with every write, and during a lesson's question it could be the answer.
-  const committedIndex = !state.playing && selectShowsAnswerSpoilers(state) ? committedAheadOfServers(state) : 0;
+  const committedIndex = !state.playing && selectShowsAnswerSpoilers(state) ? lastCommitUnknownToServers(state) : 0;
   if (committedIndex > 0) return logsText.committedAhead(committedIndex);
   return state.branches.length > 1 ? logsText.branch(state.branch) : '';
 }

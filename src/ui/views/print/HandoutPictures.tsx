@@ -12,7 +12,7 @@ export type PrintedState = Pick<State, 'logs' | 'servers' | 'clock' | 'network' 
 /** In SVG units. When this width is scaled to an A4 page, the smallest text is 11 pt. */
 const WIDTH = 1020;
 const CLUSTER_HEIGHT = 440;
-/** The height of the indexes and the notes around the rows of the logs. */
+/** The height that the log picture needs besides its rows, for the index numbers and the notes. */
 const LOGS_MARGIN = 90;
 const ROW_HEIGHTS = { tall: 68, compact: 33 };
 const MAX_SERVERS_WITH_TALL_ROWS = 7;
@@ -51,6 +51,7 @@ export function PrintedLogs({
  * the browser's menu can't wait for the worker.
  */
 function sceneOf({ clock, logs, network, membership, ...state }: PrintedState, focus: Focus): Scene {
+  // `state.servers` is indexed by server id, which starts at 1.
   const servers = state.servers.slice(1);
   const noChanges = { deletedEntries: [], consistencyChecks: [], failedCheckCount: 0, conflictingApplication: null };
   return {

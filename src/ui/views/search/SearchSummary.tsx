@@ -18,23 +18,23 @@ export function SearchSummary(props: {
       </div>
     );
   if (results === null) return <div role="status" />;
-  const { topic, correctedQuery, isPartialMatch, groups } = results;
+  const { topic: glossaryEntry, correctedQuery, isPartialMatch, groups } = results;
   const hitCount = groups.reduce((sum, { hits }) => sum + hits.length, 0);
   return (
     <div role="status">
       {correctedQuery !== '' && <p className={styles.instead}>{searchText.corrected(query, correctedQuery)}</p>}
       {isPartialMatch && <p className={styles.instead}>{searchText.partialMatch}</p>}
-      {topic && (
+      {glossaryEntry && (
         <div className={styles.topic}>
-          <b>{topic.name}</b>
+          <b>{glossaryEntry.name}</b>
           <p>
-            <SubscriptText text={topic.definition} />
+            <SubscriptText text={glossaryEntry.definition} />
           </p>
-          <p className={styles.section}>{searchText.citation(topic.section)}</p>
+          <p className={styles.section}>{searchText.citation(glossaryEntry.section)}</p>
         </div>
       )}
       {hitCount > 0 && <p className="visually-hidden">{searchText.resultCount(hitCount)}</p>}
-      {hitCount === 0 && !topic && <p className={styles.instead}>{searchText.noResults(query)}</p>}
+      {hitCount === 0 && !glossaryEntry && <p className={styles.instead}>{searchText.noResults(query)}</p>}
     </div>
   );
 }

@@ -8,7 +8,7 @@ const SNAPSHOT_TRANSFER: Focus = {
   messages: [{ type: 'InstallSnapshot', from: 1, to: 3 }],
 };
 
-/** A `part` in an id is a snapshot chunk. */
+// In the step id `in-parts` and the marker `first-part`, a part is a chunk of the snapshot.
 export const catchUpAfterCompaction: Lesson = {
   id: 'entry-3-is-gone',
   topic: 'snapshots',

@@ -1,12 +1,13 @@
 /**
- * Divides the printed state lines of all files into runs, one for each cluster. A file can hold a whole cluster or one
- * server, and one test or many. A marker is a test runner's line, such as `=== RUN`.
+ * Divides the lines in which servers printed their Raft state into runs, one for each cluster. A file can hold a whole
+ * cluster or one server, and one test or many. A marker is a test runner's line, such as `=== RUN`.
  */
 import type { ServerKey } from '../../../observation.ts';
 import type { AddNote, StateLine } from '../state-line.ts';
 import { joinServerFiles } from './server-files.ts';
 import { type LineSource, type RunLines, splitSource } from './split-source.ts';
 
+/** The lines of one file, or of one server if the file is a concatenation of several servers' files. */
 interface Part extends LineSource {
   readonly servers: ReadonlySet<ServerKey>;
 }
@@ -16,8 +17,9 @@ export function findRuns(sources: readonly LineSource[], fileNames: readonly str
     .filter(({ lines }) => lines.length > 0)
     .flatMap(splitConcatenatedFiles)
     .map((source) => ({ ...source, servers: serversOf(source.lines) }));
+  const isOneOfSeveralFiles = false;
   return groupByCluster(parts, fileNames).flatMap((group) =>
-    group.length === 1 ? splitSource(group[0]!, false, addNote) : joinServerFiles(group, addNote),
+    group.length === 1 ? splitSource(group[0]!, isOneOfSeveralFiles, addNote) : joinServerFiles(group, addNote),
   );
 }
 
@@ -52,13 +54,14 @@ function groupByCluster(parts: readonly Part[], fileNames: readonly string[]): P
   const groups = new Map<string | number, Part[]>();
   for (const part of parts) {
     const isServerFile = part.servers.size === 1 && partsPerFile.get(part.file) === 1;
-    const key = isServerFile ? removeServerName(fileNames[part.file]!, part.lines[0]!.server) : part.file;
+    const key = isServerFile ? maskServerName(fileNames[part.file]!, part.lines[0]!.server) : part.file;
     if (!groups.has(key)) groups.set(key, []);
     groups.get(key)!.push(part);
   }
   return [...groups.values()].flatMap((group) => (sharesServers(group) ? group.map((part) => [part]) : [group]));
 }
 
+/** Whether the part has several servers, and none of them votes for a server outside the part. */
 const isWholeCluster = ({ servers, lines }: Part): boolean =>
   servers.size > 1 && lines.every(({ votedFor }) => typeof votedFor !== 'string' || servers.has(votedFor));
 
@@ -67,13 +70,13 @@ function sharesServers(parts: readonly Part[]): boolean {
   return new Set(servers).size < servers.length;
 }
 
-const MAX_NUMBER_LENGTH = 20;
+const MAX_SERVER_NUMBER_DIGITS = 20;
 
-/** Returns the whole file name if it doesn't contain the server's name or number exactly once. */
-function removeServerName(fileName: string, server: ServerKey): string {
+/** Replaces the server's name or number with `*`, as in `test1/server*.log`, if it occurs exactly once in the name. */
+function maskServerName(fileName: string, server: ServerKey): string {
   const name = fileName.toLowerCase();
   const baseStart = Math.max(name.lastIndexOf('/'), name.lastIndexOf('\\')) + 1;
-  const number = /\d+$/.exec(server.slice(-MAX_NUMBER_LENGTH))?.[0];
+  const number = /\d+$/.exec(server.slice(-MAX_SERVER_NUMBER_DIGITS))?.[0];
   const pieces = name.slice(baseStart).split(number === undefined ? server : new RegExp(`(?<!\\d)${number}(?!\\d)`));
   return name.slice(0, baseStart) + (pieces.length === 2 ? pieces.join('*') : name.slice(baseStart));
 }

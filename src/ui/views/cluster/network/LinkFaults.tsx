@@ -7,7 +7,7 @@ import type { ClusterViewLayout } from '../layout/cluster-layout.ts';
 import { type LinkFaultArrow, LINK_FAULT_FONT_SIZE, linkFaultArrows } from './link-fault-arrows.ts';
 import styles from './network.module.css';
 
-/** Places the link faults, and returns a layout in which their labels are marked as occupied. */
+/** Positions an arrow for each faulty link, and returns a layout that reserves the space of the arrows' labels. */
 export function useLinkFaults(
   network: NetworkState,
   baseLayout: ClusterViewLayout,
@@ -28,7 +28,7 @@ interface Props {
   readonly linkFaults: readonly LinkFaultArrow[];
 }
 
-/** Draws each flaky or slow direction as an arrow, and each cut client link as a dashed line. */
+/** Draws each flaky or slow direction of a link as an arrow. A client's cut link (no `text`) is a dashed line. */
 export const LinkFaults = memo(function LinkFaults({ linkFaults }: Props) {
   return linkFaults.map(({ from, to, client, route, text }) => (
     <g

@@ -14,15 +14,16 @@ import { CommonQueries } from './CommonQueries.tsx';
 import { queryFormText } from './text.ts';
 import styles from './Form.module.css';
 
-const RULES = ruleGroups().flatMap(({ rules }) =>
+const DISABLED_RULE_IDS = ruleGroups().flatMap(({ rules }) =>
   rules.flatMap(({ id }) => waysToDisableRule(id).map((disabledRule) => disabledRule.id)),
 );
 const MAX_LOGS_WIDTH = 245;
 /** The width of the server names and the form's padding, which share a narrow window with the logs. */
 const WIDTH_BESIDE_LOGS = 130;
+/** The search starts from a built-in small cluster, instead of the current moment of the user's run. */
 const SMALL_CLUSTER_START = { kind: 'smallCluster' } as const;
 
-/** The form for the starting state, the question and the bounds. Enter starts the search. */
+/** The model checker's form: the starting state, the question and the bounds of the search. Enter starts the search. */
 export function QueryForm({ form, hasSearched }: { readonly form: ModelCheckForm; readonly hasSearched: boolean }) {
   const { start, cluster, disabledRules } = form;
   const logsWidth = Math.min(MAX_LOGS_WIDTH, window.innerWidth - WIDTH_BESIDE_LOGS);
@@ -72,12 +73,12 @@ export function QueryForm({ form, hasSearched }: { readonly form: ModelCheckForm
           <SelectField
             label={queryFormText.disabledRuleLabel}
             value={start.disabledRule ?? ''}
-            onChange={(ruleId) => void queryFormActions.setDisabledRule(RULES.find((id) => id === ruleId))}
+            onChange={(ruleId) => void queryFormActions.setDisabledRule(DISABLED_RULE_IDS.find((id) => id === ruleId))}
           >
             <option value="">
               {start.disabledRule ? queryFormText.enableRule : queryFormText.disableRulePlaceholder}
             </option>
-            <SelectOptions options={RULES.map((id) => [id, ruleName(id)])} />
+            <SelectOptions options={DISABLED_RULE_IDS.map((id) => [id, ruleName(id)])} />
           </SelectField>
         )}
       </div>

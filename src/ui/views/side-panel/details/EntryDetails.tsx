@@ -19,6 +19,8 @@ import { loadExplanation } from '../why/explanation.ts';
 import { sidePanelText } from '../shared/text.ts';
 import { DetailsHeading } from './DetailsHeading.tsx';
 
+const NO_POSITION = -1;
+
 const labels = {
   title: (index: number) => `Entry ${index}`,
   inLogOf: (server: number) => `in S${server}’s log`,
@@ -60,9 +62,12 @@ export function EntryDetails({ server, index, term }: { server: number; index: n
   const hasViolation = useStore((state) => state.violations.length > 0);
   const leader = useStore(leaderOf);
   const matches = (cell: State['logs']['entries'][number] | undefined) => cell?.index === index && cell.term === term;
-  // `logs.rows` holds each server's positions in `logs.entries`, starting at index `logs.first`.
-  const ownPosition = logs.rows[server]?.[index - logs.first] ?? -1;
-  const position = matches(logs.entries[ownPosition]) ? ownPosition : logs.entries.findIndex(matches);
+  // `logs.entries` lists the entries of all logs. `logs.rows[server]` is that server's log from index `logs.first` on,
+  // as positions in that list.
+  const positionFromServerRow = logs.rows[server]?.[index - logs.first] ?? NO_POSITION;
+  const position = matches(logs.entries[positionFromServerRow])
+    ? positionFromServerRow
+    : logs.entries.findIndex(matches);
   const entry = logs.entries[position];
   const holders = serversStoringEntry({ logs, servers, serverCount }, position);
   const isFromInitialLogs = entry?.isCommitStatusUnknown === true && !entry.willBeOverwritten;
@@ -70,10 +75,13 @@ export function EntryDetails({ server, index, term }: { server: number; index: n
   const replicationStatus = diagnosis?.isOnEveryServer ? 'everywhere' : 'majority';
   if (entry === undefined) return <MissingSelection kind="entry" />;
   // A crashed server has lost its commitIndex. The state keeps the old value only so that it can be drawn.
-  const awareOfCommit = holders.filter((id) => servers[id]!.status !== 'down' && servers[id]!.commitIndex >= index);
-  const isWronglyCommitted = !entry.committed && awareOfCommit.length > 0;
-  const compactedOn = holders.filter((id) => servers[id]!.snapshotIndex >= index);
-  const isUnknownToLeader = entry.committed && leader && holders.includes(leader.id) && leader.commitIndex < index;
+  const serversAwareOfCommit = holders.filter(
+    (id) => servers[id]!.status !== 'down' && servers[id]!.commitIndex >= index,
+  );
+  const isWronglyCommitted = !entry.committed && serversAwareOfCommit.length > 0;
+  const compactedHolders = holders.filter((id) => servers[id]!.snapshotIndex >= index);
+  const isCommitUnknownToLeader =
+    entry.committed && leader && holders.includes(leader.id) && leader.commitIndex < index;
   const committedStatus = hasViolation ? 'committedAfterViolation' : 'committed';
   const commitStatus = entry.committed
     ? committedStatus
@@ -85,12 +93,14 @@ export function EntryDetails({ server, index, term }: { server: number; index: n
   return (
     <>
       <DetailsHeading title={labels.title(index)} description={labels.inLogOf(server)} />
-      {showsAnswerSpoilers && !isUnknownToLeader && (
+      {showsAnswerSpoilers && !isCommitUnknownToLeader && (
         <PanelNote>
           {isFromInitialLogs ? labels.safety[diagnosis?.safety ?? 'undecided'] : labels[commitStatus]}
         </PanelNote>
       )}
-      {showsAnswerSpoilers && isUnknownToLeader && <PanelNote>{labels.unknownCommit(leader.id, index)}</PanelNote>}
+      {showsAnswerSpoilers && isCommitUnknownToLeader && (
+        <PanelNote>{labels.unknownCommit(leader.id, index)}</PanelNote>
+      )}
       <FieldList>
         <FieldRow name="term" isVariable>
           <TermValue term={term} />
@@ -100,11 +110,13 @@ export function EntryDetails({ server, index, term }: { server: number; index: n
         </FieldRow>
         {showsAnswerSpoilers && effectOf(entry) && <FieldRow name={labels.effect}>{effectOf(entry)}</FieldRow>}
         <StoredOnField holders={holders} />
-        {compactedOn.length > 0 && <FieldRow name={labels.compacted}>{sidePanelText.servers(compactedOn)}</FieldRow>}
+        {compactedHolders.length > 0 && (
+          <FieldRow name={labels.compacted}>{sidePanelText.servers(compactedHolders)}</FieldRow>
+        )}
         <FieldRow
           name={showsAnswerSpoilers && isWronglyCommitted ? labels.treatedAsCommitted : labels.withinCommitIndex}
         >
-          {sidePanelText.servers(awareOfCommit)}
+          {sidePanelText.servers(serversAwareOfCommit)}
         </FieldRow>
       </FieldList>
       {showsAnswerSpoilers && !entry.committed && <CommitQuorum index={index} term={term} />}
@@ -153,12 +165,15 @@ function CommitQuorum({ index, term }: { index: number; term: number }) {
   );
 }
 
+/** The worker's query must name a server, but it looks for the entry in every server's log. */
+const QUERIED_SERVER = 1;
+
 type NotCommitted = Extract<Explanation['diagnosis'], { kind: 'notCommitted' }>;
 
 /** Asks the worker whether an entry can still be lost, because that also depends on the messages in flight. */
 function useNotCommittedDiagnosis(index: number, term: number, isNeeded: boolean): NotCommitted | null {
   const question = useMemo(
-    () => (isNeeded ? ({ about: 'entry', server: 1, index, term } as const) : null),
+    () => (isNeeded ? ({ about: 'entry', server: QUERIED_SERVER, index, term } as const) : null),
     [index, term, isNeeded],
   );
   const answer = useWorkerQuery(loadExplanation, question);

@@ -46,6 +46,7 @@ export const SettingRow = memo(function SettingRow({ setting, value, effectNote,
   const [problem, setProblem] = useState('');
   const displayedValue = (draggedValue ?? value) / storedPerDisplayed(setting);
   const row = useRef<HTMLDivElement>(null);
+  // Another part of the page can ask to jump to this setting.
   const isRequested = useStore((state) => state.requestedSetting === setting.id);
   useEffect(() => {
     if (!isRequested) return;
@@ -77,7 +78,7 @@ export const SettingRow = memo(function SettingRow({ setting, value, effectNote,
           setting.label,
           setting.min / storedPerDisplayed(setting),
           setting.max / storedPerDisplayed(setting),
-          unitOf(setting),
+          unitSuffixOf(setting),
         );
   };
   return (
@@ -94,14 +95,14 @@ export const SettingRow = memo(function SettingRow({ setting, value, effectNote,
         min={0}
         max={SLIDER_STEPS}
         step={1}
-        valueText={`${displayedValue} ${unitOf(setting)}`}
+        valueText={`${displayedValue} ${unitSuffixOf(setting)}`}
         onChange={(position) => setDraggedValue(valueAfterSliderMove(setting, draggedValue ?? value, position))}
         valueEditor={
           <NumberField
             label={labels.exactValue(setting.label)}
             hidesLabel
             value={displayedValue}
-            unit={unitOf(setting)}
+            unit={unitSuffixOf(setting)}
             onCommit={commitTyped}
           />
         }
@@ -115,14 +116,14 @@ export const SettingRow = memo(function SettingRow({ setting, value, effectNote,
 
 /** The suffix of each unit, and the number of stored units per displayed unit. For example, 1% is stored as 10. */
 const UNITS = {
-  ms: { suffix: 'ms', size: 1000 },
-  perMille: { suffix: '%', size: 10 },
-  perSecond: { suffix: 'per second', size: 1 },
-  count: { suffix: '', size: 1 },
-  entries: { suffix: 'entries', size: 1 },
+  ms: { suffix: 'ms', storedPerDisplayed: 1000 },
+  perMille: { suffix: '%', storedPerDisplayed: 10 },
+  perSecond: { suffix: 'per second', storedPerDisplayed: 1 },
+  count: { suffix: '', storedPerDisplayed: 1 },
+  entries: { suffix: 'entries', storedPerDisplayed: 1 },
 } as const satisfies Record<SettingDefinition['unit'], object>;
-const storedPerDisplayed = ({ unit }: SettingDefinition): number => UNITS[unit].size;
-const unitOf = ({ unit }: SettingDefinition): string => UNITS[unit].suffix;
+const storedPerDisplayed = ({ unit }: SettingDefinition): number => UNITS[unit].storedPerDisplayed;
+const unitSuffixOf = ({ unit }: SettingDefinition): string => UNITS[unit].suffix;
 
 /** Elections count as reliable if this many round trips fit in the minimum election timeout. */
 const MIN_ROUND_TRIPS = 5;

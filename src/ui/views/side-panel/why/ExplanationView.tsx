@@ -10,22 +10,22 @@ import { CausalChain, Consequences } from './CausalChain.tsx';
 import { DiagnosisStep } from './DiagnosisStep.tsx';
 import styles from './why.module.css';
 
-/** The rule that a leader's uncommitted entry is waiting for. */
+/** The rule that an uncommitted entry is waiting for. `commitsByCount` is the id of the bug that disables this rule. */
 const COMMIT_RULE = catalogRuleOf('commitsByCount');
 
 interface Props {
   readonly explanation: Explanation;
   /** The question that is answered. Without it, the heading states what happened. */
   readonly question?: string;
-  /** Whether the event's effects follow the rule. */
+  /** Whether to list the event's effects below the rule. */
   readonly showsEffects?: boolean;
-  /** The step that the user has jumped to, or `NO_EVENT`. */
+  /** The event in the chain that the user has jumped to, or `NO_EVENT`. */
   readonly currentEvent: EventId;
   readonly onJump: (event: EventId) => void;
 }
 
 /**
- * An explanation as a chain of events, followed by the Raft rule that decided. If the question is why something has not
+ * An explanation as a chain of events, followed by the Raft rule that applied. If the question is why something has not
  * happened, the chain ends with a diagnosis of what is preventing it now.
  */
 export function ExplanationView({ explanation, question, showsEffects = true, currentEvent, onJump }: Props) {
