@@ -4,7 +4,8 @@
  */
 import { ANY_SERVER } from '../sim/util/wildcards.ts';
 import { isUpToDate, isLeading } from './engine/predicates.ts';
-import { configurationOf, isMajority } from '../raft/core/configuration.ts';
+import { configurationOf } from '../raft/core/configuration.ts';
+import { isMajority } from '../raft/core/quorum.ts';
 import type { Index, ServerId, Term } from '../raft/index.ts';
 import { formatList } from '../sim/util/english.ts';
 import { isCommitted, type World } from '../sim/index.ts';

@@ -3,7 +3,8 @@
  * exports are in `public-api`.
  */
 export type { RuleId } from './catalog/index.ts';
-export { configurationOf, majorityOf } from './core/configuration.ts';
+export { configurationOf } from './core/configuration.ts';
+export { majorityOf } from './core/quorum.ts';
 export {
   append,
   emptyLog,

@@ -3,7 +3,7 @@
  * is an index into the parsed log lines (observations), a view is what they show about one server at their end, and a
  * tenure is one leader's time in office.
  */
-import { majorityOf } from '../../raft/core/configuration.ts';
+import { majorityOf } from '../../raft/core/quorum.ts';
 import { plural } from '../../sim/util/english.ts';
 import type { ServerKey } from '../observation.ts';
 import { type Labeler, nameServers } from '../timeline/cluster-phrases.ts';

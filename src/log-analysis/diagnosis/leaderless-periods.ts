@@ -2,7 +2,7 @@
  * Describes a server's time without a leader: when it began, and how its campaigns went. A period's `first`, `last` and
  * campaigns are positions of log lines, which each statement cites as its evidence.
  */
-import { majorityOf } from '../../raft/core/configuration.ts';
+import { majorityOf } from '../../raft/core/quorum.ts';
 import { formatTimes, type Labeler, nameServers } from '../timeline/cluster-phrases.ts';
 import { formatSpan } from '../timeline/time-spans.ts';
 import type { OrderedRun } from '../timeline/types.ts';

@@ -1,5 +1,5 @@
 /** The quorums that a decision needs: one row for each group that needs its own majority, as data and as text (§6). */
-import { majorityOf } from '../../raft/core/configuration.ts';
+import { majorityOf } from '../../raft/core/quorum.ts';
 import type { Configuration, ServerId } from '../../raft/core/types.ts';
 import { serverNames } from '../../sim/util/english.ts';
 

@@ -1,6 +1,6 @@
 /**
- * Cluster configurations: which servers are members, and which of them form a majority (§6, diss. §4). During joint
- * consensus, `outgoing` is C_old and `voters` is C_new.
+ * Cluster configurations: which servers are members (§6, diss. §4). During joint consensus, `outgoing` is C_old and
+ * `voters` is C_new.
  */
 import { configurationEntryUpTo, type Entry, type Log, lastConfigurationEntry } from './log.ts';
 import { leaderExtrasOf } from './state.ts';
@@ -13,9 +13,6 @@ export const votersOf = (options: Options): readonly ServerId[] => options.voter
 
 /** Whether a configuration takes effect when its entry is applied, as in etcd, instead of when it is appended. */
 export const takesEffectAtApply = (options: Options): boolean => options.configurationAtApply === true;
-
-/** Rule EL-3: a strict majority of all voters, including those that are down: 1, 2, 2, 3, 3 for 1 to 5 voters. */
-export const majorityOf = (voters: { readonly length: number }): number => Math.floor(voters.length / 2) + 1;
 
 /**
  * MC-2: returns the configuration that a server uses: the latest one in its log, committed or not. If
@@ -74,14 +71,6 @@ const initialConfiguration = (options: Options): Configuration => ({
   outgoing: NO_SERVERS,
   learners: NO_SERVERS,
 });
-
-/** JC-1: returns the groups that each need their own majority: the voters, plus C_old during joint consensus. */
-export const quorumGroupsIn = ({ voters, outgoing }: Configuration): readonly (readonly ServerId[])[] =>
-  outgoing.length === 0 ? [voters] : [voters, outgoing];
-
-/** Whether the servers that agree form a quorum under the correct rules, even if a rule is turned off. */
-export const isMajority = (configuration: Configuration, agrees: (server: ServerId) => boolean): boolean =>
-  quorumGroupsIn(configuration).every((group) => group.filter(agrees).length >= majorityOf(group));
 
 /** JC-3: returns the voters of both C_old and C_new. */
 export const allVotersIn = ({ voters, outgoing }: Configuration): readonly ServerId[] => union(voters, outgoing);

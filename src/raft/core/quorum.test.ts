@@ -1,7 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { majorityOf } from './configuration.ts';
-import { highestMajorityIndex, countQuorum, QUORUM_RULES } from './quorum.ts';
+import { majorityOf, highestMajorityIndex, countQuorum, QUORUM_RULES } from './quorum.ts';
 
 const LEADER_ID = 1;
 /** Counts the voters that store the entry at `index`. `matchIndex` is indexed by server id, so slot 0 is unused. */

@@ -1,8 +1,19 @@
 /** Counts votes and replicas toward a majority (§5.2, §5.3), or toward both majorities in joint consensus (§6). */
-import { configurationOf, majorityOf, quorumGroupsIn } from './configuration.ts';
+import { configurationOf } from './configuration.ts';
 import type { Facts } from './reports.ts';
 import { activeRules } from './rules.ts';
 import type { Configuration, Index, Options, Server, ServerId } from './types.ts';
+
+/** A majority is more than half of all voters, including those that are down: 1, 2, 2, 3, 3 for 1 to 5 voters. */
+export const majorityOf = (voters: { readonly length: number }): number => Math.floor(voters.length / 2) + 1;
+
+/** Returns the groups that each need their own majority: the voters, plus C_old during joint consensus. */
+const quorumGroupsIn = ({ voters, outgoing }: Configuration): QuorumGroups =>
+  outgoing.length === 0 ? [voters] : [voters, outgoing];
+
+/** Whether the servers that agree form a quorum under the correct rules, even if a rule is turned off. */
+export const isMajority = (configuration: Configuration, agrees: (server: ServerId) => boolean): boolean =>
+  quorumGroupsIn(configuration).every((group) => group.filter(agrees).length >= majorityOf(group));
 
 export const QUORUM_RULES = {
   /** Rules EL-3, CM-1: the number of votes or replicas needed is a majority of all voters. */

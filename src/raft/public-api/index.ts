@@ -7,7 +7,7 @@
  */
 export { RULES, type RuleBox, type RuleEntry, type RuleId } from '../catalog/index.ts';
 export { type Serial, serialOf, type Session, type Sessions } from '../clients/sessions.ts';
-export { majorityOf } from '../core/configuration.ts';
+export { majorityOf } from '../core/quorum.ts';
 export {
   append,
   compacted,

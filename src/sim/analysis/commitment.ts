@@ -3,7 +3,7 @@
  * leaders, entries and commits that no server can see. Starting logs are the logs that the user gave the servers before
  * the run.
  */
-import { isMajority } from '../../raft/core/configuration.ts';
+import { isMajority } from '../../raft/core/quorum.ts';
 import { type Entry, entryAt, type Log, sameEntry } from '../../raft/core/log.ts';
 import type { Index, ServerId } from '../../raft/core/types.ts';
 import { findCommit } from '../state/commits.ts';

@@ -5,8 +5,8 @@
  * A hook is the function that a check provides for one kind of change, such as an election.
  */
 import { type Entry, entryAt, lastIndex, type Log, sameEntry, snapshotOf, termAt } from '../../raft/core/log.ts';
-import { highestMajorityIndex } from '../../raft/core/quorum.ts';
-import { configurationOf, majorityOf } from '../../raft/core/configuration.ts';
+import { configurationOf } from '../../raft/core/configuration.ts';
+import { highestMajorityIndex, majorityOf } from '../../raft/core/quorum.ts';
 import type { AppendEntriesResponse } from '../../raft/core/messages.ts';
 import { NO_ITEMS, withItem } from '../../raft/core/short-lists.ts';
 import { type Index, type Server, type ServerId, type Term, NO_TERM, NO_INDEX } from '../../raft/core/types.ts';

@@ -5,9 +5,9 @@ import {
   isVoterIn,
   isJoint,
   latestConfiguration,
-  isMajority,
   membersIn,
 } from '../../raft/core/configuration.ts';
+import { isMajority } from '../../raft/core/quorum.ts';
 import { sameConfiguration } from '../../raft/core/log.ts';
 import type { Configuration, ServerId } from '../../raft/core/types.ts';
 import { currentConfiguration, newestLeader } from '../analysis/configuration.ts';

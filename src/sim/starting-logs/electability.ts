@@ -1,5 +1,5 @@
 /** Which servers can win the next election when all servers are followers, and whose votes they can get. */
-import { majorityOf } from '../../raft/core/configuration.ts';
+import { majorityOf } from '../../raft/core/quorum.ts';
 import type { ServerId, Term } from '../../raft/core/types.ts';
 import { type ServerLog, isUpToDate } from './validity.ts';
 

@@ -2,7 +2,7 @@
  * Returns the servers that can eventually be elected if no client writes. A leader's repairs can make other logs less
  * up to date, which lets more servers win.
  */
-import { majorityOf } from '../../raft/core/configuration.ts';
+import { majorityOf } from '../../raft/core/quorum.ts';
 import type { Term } from '../../raft/core/types.ts';
 import { type ServerLog, isUpToDate } from './validity.ts';
 

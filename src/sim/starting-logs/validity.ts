@@ -3,7 +3,7 @@
  * property in the paper (§5.2 to §5.4). The check is incomplete: it examines one term at a time, so it accepts a few
  * impossible states, such as the logs 1, 2 and 3 at three servers in term 4.
  */
-import { majorityOf } from '../../raft/core/configuration.ts';
+import { majorityOf } from '../../raft/core/quorum.ts';
 import type { Index, ServerId, Term } from '../../raft/core/types.ts';
 import { REQUEST_VOTE_RULES } from '../../raft/elections/voter.ts';
 import type { InitialServer, Run } from '../state/types.ts';

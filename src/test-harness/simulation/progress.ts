@@ -2,7 +2,7 @@
  * The end of every test: the faults stop, and the cluster must make progress. It assumes nothing about the faults, so
  * it stays valid when some of them are removed to shrink a failure.
  */
-import { majorityOf } from '../../raft/core/configuration.ts';
+import { majorityOf } from '../../raft/core/quorum.ts';
 import { DEFAULT_SETTINGS, partitionSides, type SimNode, type World } from '../../sim/index.ts';
 import { readKey } from '../../sim/state/state-machine.ts';
 import { isCut, nodeOf } from '../../sim/state/world.ts';

@@ -4,6 +4,8 @@ import { CLIENT } from '../../sim/state/types.ts';
 /** The `from` or `to` of a message from or to any client. */
 export const CLIENT_ENDPOINT = CLIENT;
 export const NO_SERVER = 0;
+/** Client ids start at 1 too. */
+export const NO_CLIENT = 0;
 
 /** Whether "View as" is on for another server, which can't know the state of server `id`. */
 export const isOutsideViewpoint = (id: number, viewpointServer: number): boolean =>

@@ -1,6 +1,6 @@
 /** Tests that a safety violation is explained by two conflicting decisions and the servers in both quorums. */
 import { expect, test } from 'vitest';
-import { majorityOf } from '../../../raft/core/configuration.ts';
+import { majorityOf } from '../../../raft/core/quorum.ts';
 import { sameConfiguration } from '../../../raft/core/log.ts';
 import type { DisabledRuleId } from '../../../raft/disabled-rules/index.ts';
 import type { Configuration, ServerId } from '../../../raft/core/types.ts';

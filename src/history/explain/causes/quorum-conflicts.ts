@@ -3,7 +3,8 @@
  * decisions conflict, either their quorums were disjoint or a server in both behaved inconsistently. The ghost state is
  * the simulator's global record of all leaders and committed entries.
  */
-import { votersAmong, isMajority } from '../../../raft/core/configuration.ts';
+import { votersAmong } from '../../../raft/core/configuration.ts';
+import { isMajority } from '../../../raft/core/quorum.ts';
 import { type Entry, entryAt, lastIndex, lastTerm, sameEntry, termAt } from '../../../raft/core/log.ts';
 import type { Index, Persistent, ServerId, Term } from '../../../raft/core/types.ts';
 import { REQUEST_VOTE_RULES } from '../../../raft/elections/voter.ts';

@@ -4,7 +4,7 @@
  * (observations).
  */
 import { addToGroup } from '../../../linearizability/collections.ts';
-import { majorityOf } from '../../../raft/core/configuration.ts';
+import { majorityOf } from '../../../raft/core/quorum.ts';
 import type { Index, Term } from '../../../raft/core/types.ts';
 import { pluralize } from '../../../sim/util/english.ts';
 import type { ObservedLog, ServerKey } from '../../observation.ts';

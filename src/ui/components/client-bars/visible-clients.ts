@@ -1,12 +1,12 @@
 /** Chooses the clients that get a row, so that the timeline and the space-time diagram show the same clients. */
 import { useEffect, useMemo } from 'react';
+import { NO_CLIENT } from '../../geometry/server-ids.ts';
 import { chooseVisibleClients } from '../../geometry/timeline/client-bars.ts';
 import type { OperationBar } from '../../../history/client-verdict.ts';
 import { actions, type State, useStore, NO_EVENT } from '../../store/index.ts';
 import { selectShowsAnswerSpoilers } from '../question/lesson-selectors.ts';
 
 const NO_BARS: readonly OperationBar[] = [];
-const NO_CLIENT = 0;
 
 /** Selects the operations that make the history non-linearizable. There are none while a lesson question is open. */
 export const selectConflictingOperations = (state: State): readonly OperationBar[] =>

@@ -6,7 +6,7 @@ import type { EventId } from '../../../sim/state/types.ts';
 import type { MessageField } from '../../../workers/simulation/frame/message-fields.ts';
 import type { EventSequence, SequenceEvent, SequenceMessage } from '../../../workers/simulation/protocol.ts';
 import { fillLines } from '../../geometry/picture/text.ts';
-import { CLIENT_ENDPOINT, NO_SERVER } from '../../geometry/server-ids.ts';
+import { CLIENT_ENDPOINT, NO_CLIENT, NO_SERVER } from '../../geometry/server-ids.ts';
 
 /** By default, Mermaid doesn't draw more characters than this. */
 export const MAX_DIAGRAM_LENGTH = 50_000;
@@ -15,7 +15,6 @@ export const MAX_DIAGRAM_LENGTH = 50_000;
 const REDUNDANT_FIELDS: ReadonlySet<string> = new Set(['candidateId', 'leaderId', 'voteGranted', 'success', 'data']);
 /** Longer lines would push the participants far apart. */
 const MAX_LINE_LENGTH = 36;
-const NO_CLIENT = 0;
 
 const FATE_LABELS: Readonly<Record<SequenceMessage['fate'], string>> = {
   arrived: '',

@@ -5,7 +5,8 @@
  */
 import type { EntryPattern, Focus } from '../../../../formats/focus.ts';
 import { leadersOf, leaderStateOf } from '../../../../history/explain/lookup/leaders.ts';
-import { configurationAt, configurationOf, isMajority } from '../../../../raft/core/configuration.ts';
+import { configurationAt, configurationOf } from '../../../../raft/core/configuration.ts';
+import { isMajority } from '../../../../raft/core/quorum.ts';
 import { type Entry, lastIndex, sameEntry } from '../../../../raft/core/log.ts';
 import type { Configuration } from '../../../../raft/core/types.ts';
 import {
