@@ -45,7 +45,7 @@ export function ItemList(props: {
   }
 
   return (
-    <ol ref={list} className={styles.list} aria-label={planText.items}>
+    <ol ref={list} className={styles.list} data-dragging={drag ? true : undefined} aria-label={planText.items}>
       {plan.items.map((item, index) => {
         const key = rowKeyOf(item);
         const resolved = resolvedItems[index];
