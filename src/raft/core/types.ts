@@ -53,7 +53,7 @@ export interface Writes {
   readonly log: WriteId;
 }
 
-/** A server's single role, with the state that only that role needs. */
+/** A server has a single role at a time (rule RO-3). A role includes the state that only it needs. */
 export type Role = Follower | PreCandidate | Candidate | Leader;
 export interface Follower {
   readonly name: 'follower';
@@ -101,7 +101,7 @@ export interface PendingRequest {
 }
 
 /**
- * The timers of a server. The protocol code only names the timer, and the caller picks the duration.
+ * The timers of a server. The protocol code only names the timer, and the caller picks the duration (rule EL-7).
  *
  * On a leader, the election timer triggers the quorum check and aborts a leadership transfer. A follower
  * sets the minimum election timer on each message from the leader, for PreVote and leader stickiness. A leader sets it

@@ -96,7 +96,8 @@ export function continueMembershipChange(context: StepContext): void {
   const rules = activeRules(MEMBERSHIP_CHANGE_RULES, context.options);
   const latestConfig = latestConfiguration(persistent.log, context.options);
   const changeIndex = latestConfigurationIndex(persistent.log);
-  // A leader that was removed or demoted to learner steps down once that entry (C_new, after joint consensus) commits.
+  // A leader that was removed or demoted to learner (rule LN-3) steps down once that entry commits. After joint
+  // consensus, that entry is C_new (rule JC-5).
   if (!isVoterIn(latestConfig, id) && !rules.remainsLeaderAfterRemoval(changeIndex, commitIndex)) {
     reportTookEffect(context, 'MC-9', { index: changeIndex });
     // If configurations take effect when applied, the followers rely on this server until they learn of the commit.

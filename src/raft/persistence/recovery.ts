@@ -37,7 +37,7 @@ export const bootNewServer = (id: ServerId): Server => bootServer(id, createPers
 /**
  * Only the disk survives a crash. The caller must already have dropped the server's timers, its unfinished writes
  * and the messages that waited for them. The snapshot is restored immediately. The server then relearns commitIndex
- * from the leader and rebuilds the state machine from the log.
+ * from the leader and rebuilds the state machine from the log (rule PS-5).
  */
 export function restart(context: StepContext): void {
   reportVolatileStateLost(context);

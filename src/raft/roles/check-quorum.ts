@@ -18,7 +18,7 @@ export const CHECK_QUORUM_RULES = {
 /** Returns the followers that have replied since the last check. */
 export const recentRespondersOf = (leader: Leader): readonly ServerId[] => leaderExtrasOf(leader).heard;
 
-/** Counts a follower toward the next check, whether its reply is a success or a rejection. */
+/** Counts a follower toward the next check, whether its reply is a success or a rejection (rule CQ-2). */
 export function recordResponse(context: StepContext, leader: Leader, from: ServerId): Leader {
   const responders = recentRespondersOf(leader);
   if (responders.includes(from)) return leader;

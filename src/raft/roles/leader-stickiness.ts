@@ -67,7 +67,7 @@ export function hasRecentLeaderContact({ volatile: { role } }: Server): boolean 
 /**
  * Whether the server ignores a vote request, neither replying nor adopting its term. A request from an earlier
  * term is still rejected normally, so that its sender learns the current term.
- * Ignoring requests also keeps a removed server from disrupting the cluster with its elections.
+ * Ignoring requests also keeps a removed server from disrupting the cluster with its elections (rule MC-12).
  */
 export function ignoresVoteRequest(context: StepContext, message: Message): boolean {
   if (message.type !== 'RequestVoteRequest' && message.type !== 'PreVoteRequest') return false;

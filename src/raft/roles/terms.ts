@@ -1,4 +1,4 @@
-/** Terms (§5.1): the logical clock that every message carries, including rejections. */
+/** Terms (§5.1): the logical clock that every message carries, including rejections (rule TM-2). */
 import { respondUnknown } from '../core/client-responses.ts';
 import { changeTermAndVote } from '../core/durability.ts';
 import type { Message } from '../core/messages.ts';

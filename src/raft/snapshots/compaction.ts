@@ -13,8 +13,8 @@ export const COMPACTION_RULES = {
 };
 
 /**
- * `data` is the state machine as of entry `index`. A single write stores the snapshot and discards the
- * entries, so a crash can't separate the two. A leader may compact entries that followers still need.
+ * `data` is the state machine as of entry `index`. A single write stores the snapshot and discards the entries, so a
+ * crash can't separate the two (rule SN-2). A leader may compact entries that followers still need (rule SN-10).
  */
 export function compact(context: StepContext, index: Index, data: string): void {
   // A run can disable a rule to show why it is needed.
