@@ -2,6 +2,7 @@
  * Records the changes that the timeline needs in order to draw a long run: server states, faults and partitions. A
  * track is one server's role, term and status over time, and a timeline mark is a symbol for a notable event.
  */
+import { LOG_COMPACTION_RULE } from '../../raft/catalog/ids.ts';
 import { sameConfiguration, type Entry, lastConfigurationEntry } from '../../raft/core/log.ts';
 import type { Configuration, Index, RoleName, ServerId, Term, Server } from '../../raft/core/types.ts';
 import { currentConfiguration } from '../../sim/analysis/configuration.ts';
@@ -93,7 +94,6 @@ export interface ConfigurationPoint {
 const MAX_TRACK_POINTS = 300_000;
 const MAX_MARKS = 50_000;
 const NO_ARGS: CommandArgs = {};
-const LOG_COMPACTION_RULE = 'SN-1';
 
 export function createTimelineRecord(world: World): TimelineRecord {
   const tracks = world.nodes.map((node) => createTrack(world, node, NO_EVENT));

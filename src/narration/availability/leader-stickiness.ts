@@ -1,4 +1,5 @@
 /** Text for leader stickiness (§6, diss. §4.2.3). */
+import { LEADER_STICKINESS_RULE } from '../../raft/catalog/ids.ts';
 import { NOBODY } from '../../raft/core/ids.ts';
 import type { ServerId } from '../../raft/core/types.ts';
 import { formatDuration } from '../core/numbers.ts';
@@ -7,14 +8,12 @@ import { disabledRuleNote } from '../core/phrases.ts';
 import { type RuleNarrations, textFromFacts } from '../core/rule-templates.ts';
 import { rejectionSentence, type SentenceWriters, actionSentence } from '../core/sentence.ts';
 
-const STICKINESS_RULE = 'CQ-3';
-
 /** The sentence for each outcome of an event at server `me`. */
 export const STICKINESS_SENTENCES = {
   // `leader` is `NOBODY` if the server knows no leader and is waiting for a possible lease to expire.
   ignoresCandidate: ({ candidate, leader }, me) =>
     rejectionSentence(
-      STICKINESS_RULE,
+      LEADER_STICKINESS_RULE,
       richText`${serverRef(me)} ignores ${serverRef(candidate)}’s RequestVote`,
       leader === NOBODY
         ? richText`${serverRef(me)} must wait before voting, because a leader may still hold a lease that depends on ${serverRef(me)}.`
@@ -62,7 +61,7 @@ export const LEADER_CONTACT_EXPIRED = textFromFacts(['leaderId'], (me, leader) =
 
 /** The text for each rule id, built from the named values (facts) that the rule reported at server `me`. */
 export const STICKINESS_RULE_TEXT: RuleNarrations = {
-  [STICKINESS_RULE]: {
+  [LEADER_STICKINESS_RULE]: {
     whenApplied: LEADER_CONTACT_EXPIRED,
     whenRejected: textFromFacts(
       ['leaderId', 'currentTerm', 'candidateId', 'term'],

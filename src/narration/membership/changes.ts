@@ -2,6 +2,7 @@
  * Text for membership changes (§6, diss. §4). A rule reports the values that it looked at as named facts. The fact `of`
  * is the number of voters.
  */
+import { LATEST_CONFIGURATION_RULE } from '../../raft/catalog/ids.ts';
 import type { MembershipChangeWait } from '../../history/index.ts';
 import { NOBODY } from '../../raft/core/ids.ts';
 import type { Index, ServerId } from '../../raft/core/types.ts';
@@ -14,8 +15,6 @@ import { joinList, type RichText, serverRef, richText, termRef } from '../core/p
 import { configurationName, oldOrNewLabel, disabledRuleNote } from '../core/phrases.ts';
 import { type RuleNarrations, textFromFacts } from '../core/rule-templates.ts';
 import { rejectionSentence, type SentenceWriters, actionSentence } from '../core/sentence.ts';
-
-const LATEST_CONFIGURATION_RULE = 'MC-2';
 
 const namesOf = (ids: readonly ServerId[]): RichText => joinList(ids.map(serverRef), 'and');
 const hasOrHave = (ids: readonly ServerId[]): string => plural(ids.length, 'has', 'have');

@@ -1,20 +1,21 @@
 /** Text for log replication at the leader (§5.3): heartbeats, nextIndex and matchIndex. */
+import {
+  FAST_LOG_BACKTRACKING_RULE,
+  HEARTBEAT_RULE,
+  LOG_BACKTRACKING_RULE,
+  MATCH_INDEX_UPDATE_RULE,
+  REPLICATION_FROM_NEXT_INDEX_RULE,
+} from '../../raft/catalog/ids.ts';
 import type { Index, ServerId } from '../../raft/core/types.ts';
 import { type RichText, serverRef, richText, termRef } from '../core/parts.ts';
 import { entryRangeText } from '../core/phrases.ts';
 import { type RuleNarrations, textFromFacts } from '../core/rule-templates.ts';
 import { type SentenceWriters, actionSentence } from '../core/sentence.ts';
 
-const HEARTBEATS = 'AE-6';
-const REPLICATION_FROM_NEXT_INDEX = 'LR-3';
-const MATCH_INDEX_UPDATE = 'LR-4';
-const LOG_BACKTRACKING = 'LR-5';
-const FAST_LOG_BACKTRACKING = 'LR-6';
-
 /** The sentence in the event list for each action of the leader `me`. */
 export const LEADER_SENTENCES = {
   sendsHeartbeats: ({ term, entryCount, hasNoFollowers: isOnlyServer }, me) => {
-    const rule = entryCount === 0 ? HEARTBEATS : REPLICATION_FROM_NEXT_INDEX;
+    const rule = entryCount === 0 ? HEARTBEAT_RULE : REPLICATION_FROM_NEXT_INDEX_RULE;
     if (isOnlyServer)
       return actionSentence(
         rule,
@@ -35,7 +36,9 @@ export const LEADER_SENTENCES = {
   },
   lowersNextIndex: ({ follower, nextIndex, previousNextIndex: oldNextIndex }, me, { ruleReports }) =>
     actionSentence(
-      ruleReports.some(({ rule }) => rule === FAST_LOG_BACKTRACKING) ? FAST_LOG_BACKTRACKING : LOG_BACKTRACKING,
+      ruleReports.some(({ rule }) => rule === FAST_LOG_BACKTRACKING_RULE)
+        ? FAST_LOG_BACKTRACKING_RULE
+        : LOG_BACKTRACKING_RULE,
       richText`${serverRef(me)} decreases nextIndex for ${serverRef(follower)} to ${nextIndex}`,
       richText`${serverRef(follower)}’s log failed the consistency check at prevLogIndex ${oldNextIndex - 1}.`,
     ),
@@ -48,14 +51,14 @@ const decreaseText = (me: ServerId, follower: ServerId, oldNextIndex: Index, nex
 
 /** The text for each rule id, built from the named values (facts) that the rule reported at server `me`. */
 export const LEADER_RULE_TEXT: RuleNarrations = {
-  [HEARTBEATS]: {
+  [HEARTBEAT_RULE]: {
     whenApplied: textFromFacts(
       ['currentTerm'],
       (me, term) =>
         richText`${serverRef(me)} is the leader of term ${termRef(term)}, so it sends AppendEntries to every follower.`,
     ),
   },
-  [REPLICATION_FROM_NEXT_INDEX]: {
+  [REPLICATION_FROM_NEXT_INDEX_RULE]: {
     whenApplied: [
       ...textFromFacts(
         ['nextIndex', 'to'],
@@ -70,14 +73,14 @@ export const LEADER_RULE_TEXT: RuleNarrations = {
       ),
     ],
   },
-  [MATCH_INDEX_UPDATE]: {
+  [MATCH_INDEX_UPDATE_RULE]: {
     whenApplied: textFromFacts(['follower', 'matchIndex', 'nextIndex'], (_, follower, matchIndex, nextIndex) =>
       matchIndex === 0
         ? richText`${serverRef(follower)} has not acknowledged any entries yet, so its matchIndex is 0 and its nextIndex is ${nextIndex}.`
         : richText`${serverRef(follower)} has acknowledged the log through entry ${matchIndex}, so its matchIndex is ${matchIndex} and its nextIndex is ${nextIndex}.`,
     ),
   },
-  [LOG_BACKTRACKING]: {
+  [LOG_BACKTRACKING_RULE]: {
     whenApplied: textFromFacts(
       ['follower', 'was', 'nextIndex'],
       (me, follower, oldNextIndex, nextIndex) =>
@@ -101,7 +104,7 @@ export const LEADER_RULE_TEXT: RuleNarrations = {
       ...textFromFacts([], () => STALE_RESPONSE),
     ],
   },
-  [FAST_LOG_BACKTRACKING]: {
+  [FAST_LOG_BACKTRACKING_RULE]: {
     whenApplied: textFromFacts(
       ['follower', 'was', 'nextIndex', 'conflictTerm', 'conflictIndex'],
       (me, follower, oldNextIndex, nextIndex, term, index) =>

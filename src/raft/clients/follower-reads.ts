@@ -1,4 +1,5 @@
 /** Follower reads (diss. §6.4): a follower gets a readIndex from the leader, then serves the read itself. */
+import { APPLY_BEFORE_READING_RULE, FOLLOWER_READ_RULE } from '../catalog/ids.ts';
 import { sendAfterTermWrite } from '../core/durability.ts';
 import { readIndexRequest, type ReadIndexRequest, type ReadIndexResponse } from '../core/messages.ts';
 import { reportRejected, reportTookEffect } from '../core/reports.ts';
@@ -6,11 +7,8 @@ import { changeReads, type StepContext } from '../core/step-context.ts';
 import { NO_INDEX, NO_ROUND, NOBODY, type ServerId, type WaitingRead } from '../core/types.ts';
 import { beginReadIndex, enqueueRead, rejectRead, waitingReadsOf } from './read-index.ts';
 
-const APPLY_BEFORE_READING_RULE = 'RI-4';
-const FOLLOWER_READS_RULE = 'RI-5';
-
 export function requestReadIndex(context: StepContext, read: WaitingRead): void {
-  reportTookEffect(context, FOLLOWER_READS_RULE, { leaderId: context.server.volatile.leaderId });
+  reportTookEffect(context, FOLLOWER_READ_RULE, { leaderId: context.server.volatile.leaderId });
   sendRequest(context, read);
   enqueueRead(context, { ...read, waitsFor: 'leader' });
 }
@@ -32,7 +30,7 @@ export function handleReadIndexRequest(
     beginReadIndex(context, read);
     return;
   }
-  reportRejected(context, FOLLOWER_READS_RULE, { term, currentTerm });
+  reportRejected(context, FOLLOWER_READ_RULE, { term, currentTerm });
   rejectRead(context, read);
 }
 

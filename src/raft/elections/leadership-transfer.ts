@@ -1,4 +1,5 @@
 /** Leadership transfer (diss. §3.10), which changes the leader without waiting for an election timeout. */
+import { NO_COMMANDS_DURING_TRANSFER_RULE, TIMEOUT_NOW_RULE, TRANSFER_TIMEOUT_RULE } from '../catalog/ids.ts';
 import { configurationOf, isVoterIn } from '../core/configuration.ts';
 import type { TimeoutNowRequest } from '../core/messages.ts';
 import { reporterOf, reportRejected, reportTookEffect } from '../core/reports.ts';
@@ -11,10 +12,6 @@ import { sendAppendEntries } from '../replication/leader.ts';
 import { isUpToDate, sendTimeoutNowIfTarget } from '../replication/timeout-now.ts';
 import { canCampaign } from '../roles/election-timer.ts';
 import { startElection } from './candidate.ts';
-
-const NO_COMMANDS_DURING_TRANSFER_RULE = 'LT-1';
-const TIMEOUT_NOW_RULE = 'LT-3';
-const TRANSFER_TIMEOUT_RULE = 'LT-4';
 
 export const TRANSFER_RULES = {
   /** A leader accepts commands only while no transfer is in progress. */

@@ -3,6 +3,15 @@
  * effect or rejected something (`verdict`), and the values that decided that (`facts`). Nothing here affects the
  * protocol.
  */
+import {
+  ELECTION_RESTRICTION_RULE,
+  MAJORITY_VOTE_RULE,
+  ONE_VOTE_PER_TERM_RULE,
+  PRE_VOTE_GRANT_RULE,
+  PRE_VOTE_MAJORITY_RULE,
+  STALE_REQUEST_VOTE_RULE,
+  TIMER_RESET_ON_VOTE_RULE,
+} from '../catalog/ids.ts';
 import type { RuleId } from '../catalog/index.ts';
 import { lastIndex, lastTerm } from '../core/log.ts';
 import type { PreVoteRequest, RequestVoteRequest } from '../core/messages.ts';
@@ -11,30 +20,22 @@ import { reporterOf, reportRejected, reportTookEffect, type RuleReport } from '.
 import type { StepContext } from '../core/step-context.ts';
 import type { Term } from '../core/types.ts';
 
-const STALE_REQUEST_VOTE = 'RV-1';
-const ONE_VOTE_PER_TERM = 'RV-2';
-const ELECTION_RESTRICTION = 'RV-3';
-const TIMER_RESET_ON_VOTE = 'RV-5';
-const PRE_VOTE_CONDITIONS = 'PV-2';
-const PRE_VOTE_MAJORITY = 'PV-4';
-const MAJORITY_VOTE = 'EL-3';
-
 // The voter
 
 type PreVoteDenialReason = 'hearsLeader' | 'newerTerm' | 'votedFor';
 export type VoteDenialReason = PreVoteDenialReason | 'logNotUpToDate';
 
 const DENIAL_REASONS: Readonly<Partial<Record<RuleId, VoteDenialReason>>> = {
-  [STALE_REQUEST_VOTE]: 'newerTerm',
-  [ONE_VOTE_PER_TERM]: 'votedFor',
-  [ELECTION_RESTRICTION]: 'logNotUpToDate',
+  [STALE_REQUEST_VOTE_RULE]: 'newerTerm',
+  [ONE_VOTE_PER_TERM_RULE]: 'votedFor',
+  [ELECTION_RESTRICTION_RULE]: 'logNotUpToDate',
 };
 
-export const timerResetByVote = reporterOf(TIMER_RESET_ON_VOTE);
-export const timerResetByPreVote = reporterOf(PRE_VOTE_MAJORITY);
-const timerNotReset = reporterOf(TIMER_RESET_ON_VOTE, 'rejected');
-const voteAvailable = reporterOf(ONE_VOTE_PER_TERM);
-const logUpToDate = reporterOf(ELECTION_RESTRICTION);
+export const timerResetByVote = reporterOf(TIMER_RESET_ON_VOTE_RULE);
+export const timerResetByPreVote = reporterOf(PRE_VOTE_MAJORITY_RULE);
+const timerNotReset = reporterOf(TIMER_RESET_ON_VOTE_RULE, 'rejected');
+const voteAvailable = reporterOf(ONE_VOTE_PER_TERM_RULE);
+const logUpToDate = reporterOf(ELECTION_RESTRICTION_RULE);
 
 export function timerNotResetByVote(context: StepContext): void {
   // A leader is not waiting for an election timeout.
@@ -47,36 +48,36 @@ export function voteGranted(context: StepContext): void {
 }
 
 export function staleRequestVote(context: StepContext, { term }: RequestVoteRequest): void {
-  reportRejected(context, STALE_REQUEST_VOTE, { term, currentTerm: context.server.persistent.currentTerm });
+  reportRejected(context, STALE_REQUEST_VOTE_RULE, { term, currentTerm: context.server.persistent.currentTerm });
 }
 
 export function alreadyVoted(context: StepContext): void {
   const { currentTerm, votedFor } = context.server.persistent;
-  reportRejected(context, ONE_VOTE_PER_TERM, { votedFor, term: currentTerm });
+  reportRejected(context, ONE_VOTE_PER_TERM_RULE, { votedFor, term: currentTerm });
 }
 
 export function logNotUpToDate(context: StepContext, request: RequestVoteRequest | PreVoteRequest): void {
   const { lastLogTerm, lastLogIndex } = request;
   const { log } = context.server.persistent;
   const facts = { lastLogTerm, lastLogIndex, ownLastLogTerm: lastTerm(log), ownLastLogIndex: lastIndex(log) };
-  reportRejected(context, ELECTION_RESTRICTION, facts);
+  reportRejected(context, ELECTION_RESTRICTION_RULE, facts);
 }
 
 export function preVoteGranted(context: StepContext, term: Term): void {
-  reportTookEffect(context, PRE_VOTE_CONDITIONS, { term });
+  reportTookEffect(context, PRE_VOTE_GRANT_RULE, { term });
 }
 
 export function preVoteDenied(context: StepContext, { term }: PreVoteRequest, reason: PreVoteDenialReason): void {
   const { currentTerm, votedFor } = context.server.persistent;
   const { leaderId } = context.server.volatile;
-  if (reason === 'hearsLeader') reportRejected(context, PRE_VOTE_CONDITIONS, { leaderId, term });
-  else reportRejected(context, PRE_VOTE_CONDITIONS, reason === 'votedFor' ? { term, votedFor } : { term, currentTerm });
+  if (reason === 'hearsLeader') reportRejected(context, PRE_VOTE_GRANT_RULE, { leaderId, term });
+  else reportRejected(context, PRE_VOTE_GRANT_RULE, reason === 'votedFor' ? { term, votedFor } : { term, currentTerm });
 }
 
 /** Why a server denied a vote or a pre-vote. Null if the report is about something else. */
 export function voteDenialReasonOf({ rule, verdict, facts }: RuleReport): VoteDenialReason | null {
   if (verdict !== 'rejected') return null;
-  if (rule !== PRE_VOTE_CONDITIONS) return DENIAL_REASONS[rule] ?? null;
+  if (rule !== PRE_VOTE_GRANT_RULE) return DENIAL_REASONS[rule] ?? null;
   // This rule has three reasons, which are told apart by the facts that `preVoteDenied` reports. Exported traces
   // contain those facts, so their names can't change.
   if ('leaderId' in facts) return 'hearsLeader';
@@ -104,10 +105,10 @@ export function electionStarted(context: StepContext): void {
 
 /** Whether a report says that a candidate has a majority. */
 export const isElectionWin = ({ rule, verdict }: RuleReport): boolean =>
-  verdict === 'tookEffect' && rule === MAJORITY_VOTE;
+  verdict === 'tookEffect' && rule === MAJORITY_VOTE_RULE;
 
 export function votesCounted(context: StepContext, quorum: Quorum, count: QuorumCount): void {
-  const rule = context.server.volatile.role.name === 'preCandidate' ? PRE_VOTE_MAJORITY : MAJORITY_VOTE;
+  const rule = context.server.volatile.role.name === 'preCandidate' ? PRE_VOTE_MAJORITY_RULE : MAJORITY_VOTE_RULE;
   const facts = withJointConsensusGroup({ votes: count.agreedCount, needed: count.needed }, quorum, count);
   if (hasQuorum(count)) reportTookEffect(context, rule, facts);
   else reportRejected(context, rule, facts);

@@ -2,6 +2,7 @@
  * Brings new servers up to date in rounds before they become voters (diss. §4.2.1). A voter that is missing most of the
  * log could block commits.
  */
+import { NEW_SERVER_CATCH_UP_RULE } from '../catalog/ids.ts';
 import { membersOf } from '../core/configuration.ts';
 import { lastIndex } from '../core/log.ts';
 import { reportRejected, reportTookEffect, type RuleReport } from '../core/reports.ts';
@@ -12,8 +13,6 @@ import { CLEAR_MIN_ELECTION_TIMER, SET_MIN_ELECTION_TIMER } from '../core/timers
 import { type CatchUp, type Index, type Leader, NO_INDEX, type ServerId } from '../core/types.ts';
 import { sendAppendEntries } from '../replication/leader.ts';
 import { snapshotTransferTo, withoutSnapshotTransfersTo } from '../replication/snapshot-chunks.ts';
-
-const NEW_SERVER_CATCH_UP_RULE = 'MC-7';
 
 export const CATCH_UP_RULES = {
   /** A new server catches up before it becomes a voter. */

@@ -3,6 +3,7 @@
  * that round began. ReadIndex needs a new round after a read arrives, and a lease trusts the last round for a limited
  * time.
  */
+import { LEASE_RENEWAL_RULE } from '../catalog/ids.ts';
 import { countQuorum, hasQuorum, type QuorumCount, quorumOfServer } from '../core/quorum.ts';
 import { reporterOf, reportTookEffect, type RuleReport } from '../core/reports.ts';
 import { activeRules } from '../core/rules.ts';
@@ -22,7 +23,6 @@ export const LEASE_RULES = {
   mayUseLease: (hasStickiness: boolean): boolean => hasStickiness,
 };
 
-const LEASE_RENEWAL_RULE = 'LL-1';
 const NO_LEASE = 0;
 const NO_ROUNDS: HeartbeatRounds = { round: NO_ROUND, answered: [], renewals: [], leaseUntil: NO_LEASE };
 const reportLeaseGivenUp = reporterOf('LT-5'); // A leadership transfer ends the lease.

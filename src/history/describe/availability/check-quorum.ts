@@ -1,12 +1,11 @@
 /** CheckQuorum (diss. §6.2): a leader steps down when no majority has replied for an election timeout. */
+import { CHECK_QUORUM_RULE } from '../../../raft/catalog/ids.ts';
 import { recentRespondersOf } from '../../../raft/roles/check-quorum.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';
 import { groupField, majorityShortfallFacts, quorumGroupOf, type QuorumTally } from '../core/quorum-groups.ts';
 import type { RuleReaders } from '../core/rule-reader.ts';
 import { didRuleTakeEffect, type RuleContext, type FactReader, leaderRoleIn, reportOf } from '../core/rule-context.ts';
 import type { EventOutcome } from '../outcome.ts';
-
-const CHECK_QUORUM_RULE = 'CQ-1';
 
 export function quorumCheckOutcomes(event: SimEvent): EventOutcome[] {
   const report = reportOf(event, CHECK_QUORUM_RULE);

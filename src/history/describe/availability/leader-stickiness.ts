@@ -1,4 +1,5 @@
 /** Leader stickiness (§6, diss. §4.2.3): a server that has a leader ignores candidates. */
+import { LEADER_STICKINESS_RULE } from '../../../raft/catalog/ids.ts';
 import { NOBODY, type ServerId, type Term } from '../../../raft/core/types.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';
 import { type MessageDelivery, rejectionByRules } from '../core/delivery.ts';
@@ -6,12 +7,9 @@ import type { RuleReaders } from '../core/rule-reader.ts';
 import { type FactReader, onRequestVote, reportOf, senderFactReader } from '../core/rule-context.ts';
 import type { EventOutcome } from '../outcome.ts';
 
-/** A server that has recently heard from a leader ignores RequestVote. */
-const STICKINESS_RULE = 'CQ-3';
-
 /** Describes a vote or pre-vote request that the server ignored. Returns null if the server handled the request. */
 export function stickinessOutcomes(delivery: MessageDelivery, candidate: ServerId, term: Term): EventOutcome[] | null {
-  const rejection = rejectionByRules(delivery, STICKINESS_RULE);
+  const rejection = rejectionByRules(delivery, LEADER_STICKINESS_RULE);
   return rejection && [{ what: 'ignoresCandidate', candidate, term, leader: rejection.facts['leaderId'] ?? NOBODY }];
 }
 
@@ -33,12 +31,12 @@ export const readSilentLeaderId: FactReader = ({ before }) => ({ leaderId: befor
 
 /** For each rule id, functions that read from an event the values (facts) behind the rule's decision. */
 export const STICKINESS_FACT_READERS: RuleReaders = {
-  [STICKINESS_RULE]: {
+  [LEADER_STICKINESS_RULE]: {
     tookEffect: readSilentLeaderId,
     rejected: senderFactReader('candidateId'),
     // Stickiness must not apply to a candidate that a leadership transfer started.
     findViolation: onRequestVote(({ candidateId, transfer }, context) =>
-      transfer === true && reportOf(context, STICKINESS_RULE) !== undefined
+      transfer === true && reportOf(context, LEADER_STICKINESS_RULE) !== undefined
         ? { candidateId, leaderId: context.before.volatile.leaderId }
         : undefined,
     ),

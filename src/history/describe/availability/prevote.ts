@@ -1,4 +1,5 @@
 /** Turns PreVote events (dissertation §9.6) into outcomes: records of what the pre-candidate or a voter did. */
+import { PRE_VOTE_GRANT_RULE, PRE_VOTE_MAJORITY_RULE, PRE_VOTE_START_RULE } from '../../../raft/catalog/ids.ts';
 import type { PreVoteRequest, PreVoteResponse } from '../../../raft/core/messages.ts';
 import { REQUEST_VOTE_RULES } from '../../../raft/elections/voter.ts';
 import { voteDenialReasonOf, isVoteRejection } from '../../../raft/elections/reports.ts';
@@ -10,10 +11,6 @@ import { didRuleTakeEffect, onMessage, reportOf, senderFactReader } from '../cor
 import type { EventOutcome } from '../outcome.ts';
 import { readSilentLeaderId } from './leader-stickiness.ts';
 
-const START_PRE_VOTE_RULE = 'PV-1';
-const GRANT_PRE_VOTE_RULE = 'PV-2';
-const COUNT_PRE_VOTES_RULE = 'PV-4';
-
 /** Describes an election timeout that started a pre-vote. Returns null if no pre-vote started. */
 export function preVoteStartOutcomes({
   before,
@@ -23,7 +20,7 @@ export function preVoteStartOutcomes({
   firedRules,
 }: SimEvent): EventOutcome[] | null {
   const previousRole = before!.volatile.role.name;
-  if (previousRole === 'leader' || !firedRules.some(({ rule }) => rule === START_PRE_VOTE_RULE)) return null;
+  if (previousRole === 'leader' || !firedRules.some(({ rule }) => rule === PRE_VOTE_START_RULE)) return null;
   const previousTerm = before!.persistent.currentTerm;
   const term = after!.persistent.currentTerm;
   const preVoteStart: EventOutcome = {
@@ -42,7 +39,7 @@ export function preVoteRequestOutcomes(
   delivery: MessageDelivery,
   { candidateId: candidate, term }: PreVoteRequest,
 ): EventOutcome[] {
-  const rejection = rejectionByRules(delivery, GRANT_PRE_VOTE_RULE) ?? delivery.firedRules.find(isVoteRejection);
+  const rejection = rejectionByRules(delivery, PRE_VOTE_GRANT_RULE) ?? delivery.firedRules.find(isVoteRejection);
   if (rejection === undefined) return [{ what: 'grantsPreVote', candidate, term }];
   return [
     {
@@ -60,7 +57,7 @@ export function preVoteResponseOutcomes(
   delivery: MessageDelivery,
   { voteGranted: granted }: PreVoteResponse,
 ): EventOutcome[] {
-  const countReport = delivery.firedRules.find(({ rule }) => rule === COUNT_PRE_VOTES_RULE);
+  const countReport = delivery.firedRules.find(({ rule }) => rule === PRE_VOTE_MAJORITY_RULE);
   const { role } = delivery.before.volatile;
   if (countReport === undefined || role.name !== 'preCandidate') return ignoredMessageOutcomes(delivery);
   const { votes, needed } = countReport.facts as { votes: number; needed: number };
@@ -97,7 +94,7 @@ export const PREVOTE_FACT_READERS: RuleReaders = {
     findViolation: onMessage('PreVoteRequest', ({ candidateId, term }, context) => {
       const { currentTerm, votedFor } = context.before.persistent;
       const mayVote = term > currentTerm || REQUEST_VOTE_RULES.mayVoteFor(votedFor, candidateId);
-      return didRuleTakeEffect(context, GRANT_PRE_VOTE_RULE) && !mayVote ? { candidateId, votedFor, term } : undefined;
+      return didRuleTakeEffect(context, PRE_VOTE_GRANT_RULE) && !mayVote ? { candidateId, votedFor, term } : undefined;
     }),
     rejectionDependsOn: ({ leaderId, votedFor }) => {
       if (leaderId !== undefined) return 'leaderContact';
@@ -107,8 +104,8 @@ export const PREVOTE_FACT_READERS: RuleReaders = {
   // A granted pre-vote carries the requested term.
   'PV-3': {
     findViolation: onMessage('PreVoteRequest', ({ candidateId, term: askedTerm }, context) => {
-      const { term = askedTerm } = reportOf(context, GRANT_PRE_VOTE_RULE)?.facts ?? {};
-      return didRuleTakeEffect(context, GRANT_PRE_VOTE_RULE) && term !== askedTerm
+      const { term = askedTerm } = reportOf(context, PRE_VOTE_GRANT_RULE)?.facts ?? {};
+      return didRuleTakeEffect(context, PRE_VOTE_GRANT_RULE) && term !== askedTerm
         ? { candidateId, askedTerm, term }
         : undefined;
     }),
@@ -116,7 +113,7 @@ export const PREVOTE_FACT_READERS: RuleReaders = {
   // A majority of pre-votes starts the election.
   'PV-4': {
     findViolation: (context, reportedFacts) => {
-      if (!didRuleTakeEffect(context, COUNT_PRE_VOTES_RULE)) return undefined;
+      if (!didRuleTakeEffect(context, PRE_VOTE_MAJORITY_RULE)) return undefined;
       if (context.envelope?.body.type === 'PreVoteRequest') return { candidateId: context.envelope.from };
       return majorityShortfallFacts(context, reportedFacts, 'votes');
     },

@@ -1,4 +1,10 @@
 /** Describes the events of a leadership transfer (diss. §3.10), at the leader and at the target. */
+import {
+  MEMBERSHIP_CHANGE_REQUEST_RULE,
+  NO_COMMANDS_DURING_TRANSFER_RULE,
+  TIMEOUT_NOW_RULE,
+  TRANSFER_TIMEOUT_RULE,
+} from '../../../raft/catalog/ids.ts';
 import { lastIndex } from '../../../raft/core/log.ts';
 import { NO_INDEX, NOBODY, type Server, type ServerId } from '../../../raft/core/types.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';
@@ -6,11 +12,6 @@ import { ignoredMessageOutcomes, type MessageDelivery, rejectionByRules } from '
 import type { RuleReaders } from '../core/rule-reader.ts';
 import { type RuleContext, leaderRoleIn, reportOf, senderFactReader } from '../core/rule-context.ts';
 import type { EventOutcome } from '../outcome.ts';
-
-const NO_COMMANDS_DURING_TRANSFER_RULE = 'LT-1';
-const TIMEOUT_NOW_RULE = 'LT-3';
-const ABORT_TRANSFER_RULE = 'LT-4';
-const MEMBERSHIP_CHANGE_REQUEST_RULE = 'MC-6';
 
 /** Describes the start of a transfer. If the target is up to date, the leader sends TimeoutNow immediately. */
 export function transferStartOutcomes({ firedRules, command }: SimEvent): EventOutcome[] {
@@ -32,7 +33,7 @@ export const timeoutNowOutcomes = (delivery: MessageDelivery): EventOutcome[] =>
 
 /** Describes a transfer that was aborted because the leader's election timer expired. */
 export function transferTimeoutOutcomes(event: SimEvent): EventOutcome[] {
-  const report = reportOf(event, ABORT_TRANSFER_RULE);
+  const report = reportOf(event, TRANSFER_TIMEOUT_RULE);
   return report === undefined ? [] : [{ what: 'abortsTransfer', to: report.facts['transferee'] ?? NOBODY }];
 }
 

@@ -2,6 +2,7 @@
  * Describes what an event did (its outcomes) to the reads that wait at a server, including the heartbeat rounds of
  * ReadIndex (diss. §6.4).
  */
+import { CONFIRM_LEADERSHIP_RULE, FOLLOWER_READ_RULE, RECORD_READ_INDEX_RULE } from '../../../raft/catalog/ids.ts';
 import { waitingReadsOf, READ_INDEX_RULES } from '../../../raft/clients/read-index.ts';
 import { isLeaseRead } from '../../../raft/clients/reads.ts';
 import { termAt } from '../../../raft/core/log.ts';
@@ -16,9 +17,6 @@ import { didRuleTakeEffect, senderFactReader } from '../core/rule-context.ts';
 import type { EventOutcome } from '../outcome.ts';
 import { leaseOutcomes, noLeaseReasonOf } from './leases.ts';
 
-const RECORD_READ_INDEX_RULE = 'RI-2';
-const CONFIRM_LEADERSHIP_RULE = 'RI-3';
-const FOLLOWER_READ_RULE = 'RI-5';
 const NO_CLIENT = 0;
 
 /**

@@ -4,6 +4,13 @@
  * `serialOf` returns a command's session id and sequence number, or null if it has none. Applying an entry can open a
  * session, expire one, or skip a command.
  */
+import {
+  DUPLICATE_DETECTION_RULE,
+  REJECT_ABANDONED_COMMAND_RULE,
+  REJECT_EXPIRED_SESSION_RULE,
+  SESSION_EXPIRY_RULE,
+  SESSION_REGISTRATION_RULE,
+} from '../../../raft/catalog/ids.ts';
 import { serialOf } from '../../../raft/clients/sessions.ts';
 import { entryAt, type Log } from '../../../raft/core/log.ts';
 import type { Command, Index } from '../../../raft/core/types.ts';
@@ -14,14 +21,6 @@ import type { SimEvent } from '../../../sim/state/types.ts';
 import type { RuleReaders } from '../core/rule-reader.ts';
 import { didRuleTakeEffect, onMessage } from '../core/rule-context.ts';
 import type { EventOutcome } from '../outcome.ts';
-
-const SESSION_REGISTRATION_RULE = 'CL-2';
-const SESSION_EXPIRY_RULE = 'CL-5';
-const DUPLICATE_DETECTION_RULE = 'CL-3';
-/** A command of an expired session is not executed. */
-const EXPIRED_SESSION_RULE = 'CL-4';
-/** A command that its client no longer waits for is not executed. */
-const OLD_COMMAND_RULE = 'CL-7';
 
 /**
  * Relies on `firedRules` having one item, in log order, for each command in the index range that has a sequence number.
@@ -36,7 +35,12 @@ export function sessionOutcomes(
   return firedRules.flatMap(({ rule, verdict, facts: { clientId: session = 0 } }): EventOutcome[] => {
     if (rule === SESSION_REGISTRATION_RULE) return [{ what: 'opensSession', session }];
     if (rule === SESSION_EXPIRY_RULE) return [{ what: 'expiresSession', session }];
-    if (rule !== DUPLICATE_DETECTION_RULE && rule !== EXPIRED_SESSION_RULE && rule !== OLD_COMMAND_RULE) return [];
+    if (
+      rule !== DUPLICATE_DETECTION_RULE &&
+      rule !== REJECT_EXPIRED_SESSION_RULE &&
+      rule !== REJECT_ABANDONED_COMMAND_RULE
+    )
+      return [];
     const { value: nextCommand } = commands.next();
     // For these three rules, 'tookEffect' means that the command was executed.
     if (verdict === 'tookEffect' || nextCommand === undefined) return [];

@@ -2,6 +2,15 @@
  * Describes the events of a leader election (§5.2, §5.4.1) as outcomes: what the candidate or a voter did. It reads the
  * reports that Raft's rules made in the event, whose `facts` are the numbers behind each decision.
  */
+import {
+  ELECTION_RESTRICTION_RULE,
+  ELECTION_RETRY_RULE,
+  ELECTION_START_RULE,
+  MAJORITY_VOTE_RULE,
+  PRE_VOTE_GRANT_RULE,
+  PRE_VOTE_MAJORITY_RULE,
+  PRE_VOTE_START_RULE,
+} from '../../../raft/catalog/ids.ts';
 import type { RuleId } from '../../../raft/catalog/index.ts';
 import { lastIndex, lastTerm } from '../../../raft/core/log.ts';
 import type { RequestVoteRequest, RequestVoteResponse } from '../../../raft/core/messages.ts';
@@ -24,13 +33,6 @@ import {
 } from '../core/rule-context.ts';
 import type { EventOutcome } from '../outcome.ts';
 
-const ELECTION_START_RULE = 'EL-1';
-const ELECTION_RETRY_RULE = 'EL-4';
-const MAJORITY_VOTE_RULE = 'EL-3';
-const ELECTION_RESTRICTION_RULE = 'RV-3';
-const PRE_VOTE_START_RULE = 'PV-1';
-const PRE_VOTE_GRANT_RULE = 'PV-2';
-const PRE_VOTE_MAJORITY_RULE = 'PV-4';
 const CAMPAIGN_START_RULES = [ELECTION_START_RULE, ELECTION_RETRY_RULE, PRE_VOTE_START_RULE] as const;
 
 /** The election timer of a follower or candidate expired. */

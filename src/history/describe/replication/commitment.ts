@@ -2,6 +2,7 @@
  * Describes how an event committed entries (§5.3, §5.4.2) and applied them. The event's `firedRules` report each rule
  * that was evaluated, whether it took effect or was rejected (the verdict), and the values behind that (the facts).
  */
+import { COMMIT_RULE, SNAPSHOT_INSTALLATION_RULE } from '../../../raft/catalog/ids.ts';
 import { type Entry, entryAt, termAt } from '../../../raft/core/log.ts';
 import type { Index, Server } from '../../../raft/core/types.ts';
 import { COMMIT_RULES } from '../../../raft/replication/commitment.ts';
@@ -27,9 +28,6 @@ import {
   reportOf,
 } from '../core/rule-context.ts';
 import type { EventOutcome } from '../outcome.ts';
-
-const COMMIT_RULE = 'CM-1';
-const SNAPSHOT_INSTALLATION_RULE = 'SN-8';
 
 /**
  * Describes an acknowledgment of entry `index`: whether it counts toward commitment, and how many replicas count so

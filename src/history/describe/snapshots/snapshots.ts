@@ -2,6 +2,17 @@
  * Describes what an event did (its outcomes) in log compaction and InstallSnapshot (§7, Figure 13), at the leader and at
  * the follower. An event's `firedRules` report which of Raft's rules took effect and which rejected something.
  */
+import {
+  CHUNK_ORDER_RULE,
+  CONSISTENCY_CHECK_RULE,
+  LEADER_RECOGNITION_RULE,
+  LOG_COMPACTION_RULE,
+  LOG_SUFFIX_RETENTION_RULE,
+  SNAPSHOT_INSTALLATION_RULE,
+  SNAPSHOT_TERM_CHECK_RULE,
+  SNAPSHOT_TRANSFER_RULE,
+  STALE_SNAPSHOT_RULE,
+} from '../../../raft/catalog/ids.ts';
 import type { InstallSnapshotRequest, InstallSnapshotResponse } from '../../../raft/core/messages.ts';
 import type { Facts } from '../../../raft/core/reports.ts';
 import type { Server } from '../../../raft/core/types.ts';
@@ -24,32 +35,21 @@ import type { EventOutcome } from '../outcome.ts';
 import { countsReplica } from '../replication/commitment.ts';
 import { isFromNonMember } from '../replication/leader.ts';
 
-const LOG_COMPACTION = 'SN-1';
-const SNAPSHOT_TRANSFER = 'SN-3';
-const SNAPSHOT_TERM_CHECK = 'SN-4';
-const CHUNK_ORDER = 'SN-5';
-const STALE_SNAPSHOT = 'SN-6';
-const LOG_SUFFIX_RETENTION = 'SN-7';
-const SNAPSHOT_INSTALLATION = 'SN-8';
-const CONSISTENCY_CHECK = 'AE-2';
-/** A candidate yields to the leader of its term, but a leader does not. */
-const LEADER_RECOGNITION = 'RO-2';
-
 /** Describes a log compaction, whether automatic or requested by the user. */
 export function compactionOutcomes({ firedRules }: SimEvent, after: Server): EventOutcome[] {
-  const didCompact = firedRules.some(({ rule, verdict }) => rule === LOG_COMPACTION && verdict === 'tookEffect');
+  const didCompact = firedRules.some(({ rule, verdict }) => rule === LOG_COMPACTION_RULE && verdict === 'tookEffect');
   return didCompact ? [{ what: 'compacts', lastIndex: after.persistent.log.base.index }] : [];
 }
 
 export function snapshotRequestOutcomes(delivery: MessageDelivery, request: InstallSnapshotRequest): EventOutcome[] {
   const { leaderId: leader, lastIncludedIndex: snapshotIndex, term, offset, data } = request;
   const { before, firedRules } = delivery;
-  const rejection = rejectionByRules(delivery, SNAPSHOT_TERM_CHECK);
+  const rejection = rejectionByRules(delivery, SNAPSHOT_TERM_CHECK_RULE);
   if (rejection !== null)
     return [{ what: 'rejectsEntries', leader, isLogMismatch: false, rule: rejection.rule, facts: rejection.facts }];
-  if (rejectionByRules(delivery, LEADER_RECOGNITION) !== null) return ignoredMessageOutcomes(delivery);
+  if (rejectionByRules(delivery, LEADER_RECOGNITION_RULE) !== null) return ignoredMessageOutcomes(delivery);
   const followLeaderOutcomes = newLeaderOutcomes(delivery, leader, term);
-  const skipReport = firedRules.find(({ rule }) => rule === STALE_SNAPSHOT || rule === LOG_SUFFIX_RETENTION);
+  const skipReport = firedRules.find(({ rule }) => rule === STALE_SNAPSHOT_RULE || rule === LOG_SUFFIX_RETENTION_RULE);
   if (skipReport !== undefined)
     return [
       ...followLeaderOutcomes,
@@ -57,18 +57,18 @@ export function snapshotRequestOutcomes(delivery: MessageDelivery, request: Inst
         what: 'needsNoSnapshot',
         leader,
         lastIndex: snapshotIndex,
-        hasLastEntry: skipReport.rule === LOG_SUFFIX_RETENTION,
+        hasLastEntry: skipReport.rule === LOG_SUFFIX_RETENTION_RULE,
         rule: skipReport.rule,
       },
     ];
-  if (firedRules.some(({ rule }) => rule === SNAPSHOT_INSTALLATION)) {
+  if (firedRules.some(({ rule }) => rule === SNAPSHOT_INSTALLATION_RULE)) {
     const removedCount = before.persistent.log.length;
     return [
       ...followLeaderOutcomes,
       { what: 'installsSnapshot', leader, lastIndex: snapshotIndex, removedEntryCount: removedCount },
     ];
   }
-  if (rejectionByRules(delivery, CHUNK_ORDER) !== null)
+  if (rejectionByRules(delivery, CHUNK_ORDER_RULE) !== null)
     return [...followLeaderOutcomes, ...ignoredMessageOutcomes(delivery)];
   // All chunks have the same length except the last, which was handled above as an installation.
   return [
@@ -82,7 +82,7 @@ export function snapshotResponseOutcomes(
   { lastIncludedIndex: snapshotIndex, installed }: InstallSnapshotResponse,
 ): EventOutcome[] {
   const { role } = delivery.after.volatile;
-  if (role.name !== 'leader' || rejectionByRules(delivery, CHUNK_ORDER) !== null || isFromNonMember(delivery))
+  if (role.name !== 'leader' || rejectionByRules(delivery, CHUNK_ORDER_RULE) !== null || isFromNonMember(delivery))
     return ignoredMessageOutcomes(delivery);
   // The leader sends the next chunk, which `sentChunkOutcomes` describes.
   if (!installed) return [];
@@ -93,7 +93,7 @@ export function snapshotResponseOutcomes(
 export function sentChunkOutcomes(event: SimEvent): EventOutcome[] {
   const { before, after, firedRules } = event;
   const leader = after && leaderRoleIn(after);
-  if (before === null || leader === null || firedRules.every(({ rule }) => rule !== SNAPSHOT_TRANSFER)) return [];
+  if (before === null || leader === null || firedRules.every(({ rule }) => rule !== SNAPSHOT_TRANSFER_RULE)) return [];
   return recipientsOf(event, leader).flatMap((to): EventOutcome[] => {
     const transfer = snapshotTransferTo(leader, to);
     if (transfer === undefined) return [];
@@ -140,12 +140,12 @@ export const SNAPSHOT_FACT_READERS: RuleReaders = {
     findViolation: onMessage('InstallSnapshotRequest', ({ lastIncludedIndex }, context) => {
       const { commitIndex } = context.before.volatile;
       const isAccepted =
-        reportOf(context, SNAPSHOT_TERM_CHECK)?.verdict === 'tookEffect' &&
-        reportOf(context, STALE_SNAPSHOT) === undefined;
+        reportOf(context, SNAPSHOT_TERM_CHECK_RULE)?.verdict === 'tookEffect' &&
+        reportOf(context, STALE_SNAPSHOT_RULE) === undefined;
       // If the log contains the snapshot's last entry, the follower keeps its log anyway.
       const isUnnecessary =
         isAccepted &&
-        reportOf(context, LOG_SUFFIX_RETENTION) === undefined &&
+        reportOf(context, LOG_SUFFIX_RETENTION_RULE) === undefined &&
         !INSTALL_SNAPSHOT_RULES.extendsPastCommitIndex(lastIncludedIndex, commitIndex);
       return isUnnecessary ? { lastIncludedIndex, commitIndex } : undefined;
     }),
@@ -155,7 +155,7 @@ export const SNAPSHOT_FACT_READERS: RuleReaders = {
     findViolation: onMessage('InstallSnapshotRequest', ({ lastIncludedIndex, lastIncludedTerm }, context) => {
       const { persistent, volatile } = context.before;
       const hasAllChunks =
-        reportOf(context, CHUNK_ORDER) !== undefined &&
+        reportOf(context, CHUNK_ORDER_RULE) !== undefined &&
         INSTALL_SNAPSHOT_RULES.extendsPastCommitIndex(lastIncludedIndex, volatile.commitIndex);
       return hasAllChunks &&
         INSTALL_SNAPSHOT_RULES.containsLastIncludedEntry(persistent.log, lastIncludedIndex, lastIncludedTerm)
@@ -169,11 +169,11 @@ export const SNAPSHOT_FACT_READERS: RuleReaders = {
       const { log } = context.before.persistent;
       const { prevLogIndex } = request;
       const wronglyRejected =
-        reportOf(context, CONSISTENCY_CHECK)?.verdict === 'rejected' &&
+        reportOf(context, CONSISTENCY_CHECK_RULE)?.verdict === 'rejected' &&
         APPEND_ENTRIES_RULES.containsPrevEntry(log, request);
       return wronglyRejected ? { prevLogIndex, lastIncludedIndex: log.base.index } : undefined;
     }),
-    reportedAs: CONSISTENCY_CHECK,
+    reportedAs: CONSISTENCY_CHECK_RULE,
   },
 };
 
