@@ -9,7 +9,7 @@ import { CSS_MODULES } from './src/dev/build/css-modules.ts';
 import { firstScreen } from './src/dev/build/first-screen.ts';
 import { singleFile } from './src/dev/build/single-file.ts';
 import { sitePackage } from './src/dev/package/plugin.ts';
-import { manual } from './src/dev/manual/plugin.ts';
+import { manualPlugin } from './src/dev/manual/plugin.ts';
 import { fastExports } from './src/dev/testing/fast-exports.ts';
 import { fastImports } from './src/dev/testing/fast-imports.ts';
 import { filesWithFastTests, filesWithSlowTests } from './src/dev/testing/slow-files.ts';
@@ -31,7 +31,7 @@ const oneChunk: BuildEnvironmentOptions['rolldownOptions'] = {
 
 /** `npm run build`: for any static host, under any path. */
 const hostedBuild: UserConfig = {
-  plugins: [checkChunkFiles, contentSecurityPolicy, firstScreen, manual(), serviceWorker(), sitePackage],
+  plugins: [checkChunkFiles, contentSecurityPolicy, firstScreen, manualPlugin(), serviceWorker(), sitePackage],
   css: { modules: CSS_MODULES },
   build: {
     // Inlined assets would be data: URLs, which the Content Security Policy blocks.

@@ -2,7 +2,7 @@
 /** The entry point of the package's `raftarium` command. It runs a command, or serves the web app if there is none. */
 import { dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { commandOfPackage } from './own-command.ts';
+import { commandOfPackage } from './cli-invocation.ts';
 import { asksForServer } from './server/listen-options.mjs';
 
 const program = fileURLToPath(import.meta.url);

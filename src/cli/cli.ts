@@ -5,7 +5,7 @@ import { historyCommand, historyHelp } from './commands/history.ts';
 import { logCommand, logHelp } from './commands/log/log.ts';
 import { EXIT_CODES } from './exit-codes.ts';
 import { UsageError } from './options.ts';
-import { ownCommandNote } from './own-command.ts';
+import { cliInvocationNote } from './cli-invocation.ts';
 import { recordCommand, recordHelp } from './commands/record/record.ts';
 import { runCommand, runHelp } from './commands/run.ts';
 import { searchCommand, searchHelp } from './commands/search/search.ts';
@@ -81,14 +81,14 @@ export async function runCli(args: readonly string[], output: Terminal, startThr
   const command: Command | undefined = isCommand(name) ? COMMANDS[name] : undefined;
   if (wantsHelp || name === undefined) {
     for (const line of (command?.help ?? HELP).split('\n')) terminal.out(line);
-    for (const line of ownCommandNote()) terminal.out(line);
+    for (const line of cliInvocationNote()) terminal.out(line);
     return wantsHelp ? EXIT_CODES.success : EXIT_CODES.invalidInput;
   }
   if (command === undefined) {
     terminal.err(
       `Unknown command “${name}”. The commands are ${formatList(Object.keys(COMMANDS), 'and')}. Run “raftarium --help” for details.`,
     );
-    for (const line of ownCommandNote()) terminal.err(line);
+    for (const line of cliInvocationNote()) terminal.err(line);
     return EXIT_CODES.invalidInput;
   }
   try {
@@ -98,7 +98,7 @@ export async function runCli(args: readonly string[], output: Terminal, startThr
     terminal.progress(''); // Clears the progress line.
     for (const line of error.lines) terminal.err(line);
     const suggestsCommand = error.lines.some((line) => line.includes('“raftarium '));
-    if (suggestsCommand) for (const line of ownCommandNote()) terminal.err(line);
+    if (suggestsCommand) for (const line of cliInvocationNote()) terminal.err(line);
     return EXIT_CODES.invalidInput;
   }
 }

@@ -7,10 +7,10 @@ import { pluralize } from '../sim/util/english.ts';
 import { gradePuzzle, gradeQuiz, PUZZLE_POINTS } from './answers.ts';
 import { inputAtMoment, type InputProblems, type ReplayInput } from './replay/input.ts';
 import { type GradedRun, gradeRun, type GradingOptions, maxRunScore } from './run-task/grade.ts';
-import { type HomeworkTask, prepareRunTask } from './run-task/task.ts';
+import { type PreparedRunTask, prepareRunTask } from './run-task/task.ts';
 import type { Grade } from './types.ts';
 
-export type PreparedTask = HomeworkTask | PuzzleAssignment | QuizAssignment;
+export type PreparedTask = PreparedRunTask | PuzzleAssignment | QuizAssignment;
 
 export const prepareTask = (assignment: Assignment): PreparedTask =>
   assignment.kind === 'run' ? prepareRunTask(assignment) : assignment;

@@ -17,7 +17,7 @@ export interface GradeReport {
   readonly rows: readonly ReportRow[];
   readonly passedCount: number;
   /** Such as "2 of 3 submissions passed. Average score: 1.5 of 2." */
-  readonly total: string;
+  readonly summaryText: string;
   /** Warns that the rows have different maximum scores. It is '' if they don't. */
   readonly versionWarning: string;
 }
@@ -46,16 +46,16 @@ export function createReport(gradedRows: readonly GradeRow[]): GradeReport {
     return { ...row, notes, original: row, isRepeated: submissionCount > 1 };
   });
   const passedCount = rows.filter(({ status }) => status === 'passed').length;
-  return { rows, passedCount, total: summaryOf(rows, passedCount), versionWarning: describeVersions(rows) };
+  return { rows, passedCount, summaryText: summaryOf(rows, passedCount), versionWarning: describeVersions(rows) };
 }
 
 /** The distinct maximum scores, ascending. There can be several if the assignment was edited after some were graded. */
-export const listMaximums = (rows: readonly GradeRow[]): number[] =>
+export const listMaxScores = (rows: readonly GradeRow[]): number[] =>
   [...new Set(rows.filter(isGraded).map(({ maxScore }) => maxScore))].sort((a, b) => a - b);
 
 /** Returns '' if all rows have the same maximum. */
 export function describeVersions(rows: readonly GradeRow[]): string {
-  const maximums = listMaximums(rows).map(String);
+  const maximums = listMaxScores(rows).map(String);
   if (maximums.length < 2) return '';
   return `The rows were graded against different versions of the assignment, with maximums of ${formatList(maximums, 'and')} points. An export for an LMS keeps each student’s percentage. To use only the current version, grade the earlier submissions again, or if the questions have changed, collect new ones from the current link.`;
 }
@@ -79,7 +79,7 @@ function summaryOf(rows: readonly GradeRow[], passedCount: number): string {
 function averageText(gradedRows: readonly GradeRow[]): string {
   const averageOf = (valueOf: (row: GradeRow) => number): number =>
     Number((gradedRows.reduce((sum, row) => sum + valueOf(row), 0) / gradedRows.length).toFixed(2));
-  const maximums = listMaximums(gradedRows);
+  const maximums = listMaxScores(gradedRows);
   return maximums.length === 1
     ? `${averageOf(({ score }) => score)} of ${maximums[0]}`
     : `${averageOf(({ score, maxScore }) => (100 * score) / maxScore)}%`;

@@ -108,7 +108,7 @@ export function findObservedWrites(
   conflict: readonly OperationInterval[],
   budget: StepBudget,
 ): number[] {
-  const { all: allWrites } = register.writes.all;
+  const { intervals: allWrites } = register.writes.allWrites;
   const observedWrites = new Set<number>();
   for (const read of conflict) {
     if (!hasResult(read) || budget.stepsLeft <= 0) continue;

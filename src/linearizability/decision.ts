@@ -75,9 +75,9 @@ function findConflictInPrefix(
   stuckState: OrderSearchState,
   budget: StepBudget,
 ): readonly OperationInterval[] | null {
-  const unreachedCount = enforced.all.length - enforced.countClosedBefore(stuckState.position);
+  const unreachedCount = enforced.intervals.length - enforced.countClosedBefore(stuckState.position);
   for (let count = MIN_PREFIX_LENGTH; count < unreachedCount && budget.stepsLeft > 0; count *= 2) {
-    const prefix = enforced.all.slice(-count);
+    const prefix = enforced.intervals.slice(-count);
     const search = new OrderSearch(register, prefix, budget.subBudget(budget.stepsLeft / 2));
     const outcome = search.run();
     if (outcome === 'possible') continue;
@@ -94,7 +94,7 @@ function findConflictNear(
   stuckState: OrderSearchState,
   budget: StepBudget,
 ): readonly OperationInterval[] | null {
-  for (let radius = 1; radius < enforced.all.length && budget.stepsLeft > 0; radius *= 2) {
+  for (let radius = 1; radius < enforced.intervals.length && budget.stepsLeft > 0; radius *= 2) {
     const suspects = intervalsNear(enforced, stuckState, radius);
     // The search can stop at this position, because all the suspects have closed by then.
     const lastPosition = suspects.reduce((last, { callPosition }) => Math.max(last, callPosition), 0);
@@ -109,7 +109,7 @@ function findConflictNear(
  * those that open next.
  */
 function intervalsNear(enforced: IntervalIndex, stuckState: OrderSearchState, radius: number): OperationInterval[] {
-  const { all } = enforced;
+  const { intervals: all } = enforced;
   const nextToClose = enforced.countClosedBefore(stuckState.position);
   const nearbyIntervals = new Set<OperationInterval>();
   for (

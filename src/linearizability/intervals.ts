@@ -32,12 +32,12 @@ export const precedes = (a: OperationInterval, b: OperationInterval): boolean =>
 
 /** Intervals sorted by `callPosition`, with an index to find those that are open at a position without a full scan. */
 export class IntervalIndex {
-  readonly all: readonly OperationInterval[];
+  readonly intervals: readonly OperationInterval[];
   /** For each interval, the index of the next interval that opens sooner. */
   readonly #nextOpeningSooner: number[];
 
   constructor(all: readonly OperationInterval[]) {
-    this.all = all;
+    this.intervals = all;
     this.#nextOpeningSooner = all.map(() => 0);
     for (let i = all.length - 1; i >= 0; i--) {
       let next = i + 1;
@@ -49,7 +49,7 @@ export class IntervalIndex {
 
   /** Returns the number of intervals that close before `position`. */
   countClosedBefore(position: number): number {
-    return firstWhere(this.all.length, (i) => this.all[i]!.callPosition >= position);
+    return firstWhere(this.intervals.length, (i) => this.intervals[i]!.callPosition >= position);
   }
 
   /** Returns the first `limit` intervals that are open anywhere from `from` to `to` and pass `test`. */
@@ -60,8 +60,8 @@ export class IntervalIndex {
     limit = Infinity,
   ): OperationInterval[] {
     const matches: OperationInterval[] = [];
-    for (let i = this.countClosedBefore(from); i < this.all.length && matches.length < limit;) {
-      const interval = this.all[i]!;
+    for (let i = this.countClosedBefore(from); i < this.intervals.length && matches.length < limit;) {
+      const interval = this.intervals[i]!;
       const isOpen = interval.returnPosition <= to;
       if (isOpen && test(interval)) matches.push(interval);
       i = isOpen ? i + 1 : this.#nextOpeningSooner[i]!;

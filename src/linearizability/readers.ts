@@ -75,7 +75,7 @@ export class ReaderIndex {
     }
     for (const [value, intervals] of incrementsByResult)
       this.#incrementsByResult.set(value, new IntervalIndex(intervals));
-    const increments = register.writes.increments.all;
+    const increments = register.writes.increments.intervals;
     this.#firstUnknownIncrement = increments.findLast(
       (interval) => !enforcedIntervals.has(interval) || !hasResult(interval),
     );

@@ -88,7 +88,9 @@ export class OrderSearch {
     for (let state: OrderSearchState | null = this.furthestState; state !== null; state = state.parent)
       path.push(state);
     const placedIntervals = new Set(path.map(({ placedInterval }) => placedInterval));
-    const unobservedWrites = this.space.enforcedIntervals.all.filter((interval) => !placedIntervals.has(interval));
+    const unobservedWrites = this.space.enforcedIntervals.intervals.filter(
+      (interval) => !placedIntervals.has(interval),
+    );
     const order: OperationInterval[] = [];
     // Insert each unobserved write at the first point after its call where the value does not matter.
     for (const { position, condition, placedInterval } of path) {

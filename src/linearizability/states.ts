@@ -76,9 +76,9 @@ export class OrderSearchSpace {
 
   constructor(register: Register, enforcedIntervals: readonly OperationInterval[], budget: StepBudget) {
     this.enforcedIntervals = new IntervalIndex(enforcedIntervals.toSorted(byCallPosition));
-    this.#enforcedSet = new Set(this.enforcedIntervals.all);
+    this.#enforcedSet = new Set(this.enforcedIntervals.intervals);
     this.#reads = new IntervalIndex(
-      this.enforcedIntervals.all.filter(({ requestWithResult }) => isReadOnly(requestWithResult)),
+      this.enforcedIntervals.intervals.filter(({ requestWithResult }) => isReadOnly(requestWithResult)),
     );
     this.readers = new ReaderIndex(register, this.#enforcedSet, budget);
     this.#register = register;
@@ -101,7 +101,7 @@ export class OrderSearchSpace {
 
   isGoal({ position, condition }: OrderSearchState): boolean {
     return (
-      position > (this.enforcedIntervals.all.at(-1)?.callPosition ?? -1) &&
+      position > (this.enforcedIntervals.intervals.at(-1)?.callPosition ?? -1) &&
       holdsForValue(condition, this.#register.initial)
     );
   }
@@ -175,7 +175,7 @@ export class OrderSearchSpace {
     const { writes } = this.#register;
     const isOptional = (interval: OperationInterval): boolean => !this.isRequired(state, interval);
     if (state.condition === ANY_VALUE) return [];
-    if (!hasOnlyListedValues(state.condition)) return this.#unplacedOpenIntervals(state, writes.all, isOptional);
+    if (!hasOnlyListedValues(state.condition)) return this.#unplacedOpenIntervals(state, writes.allWrites, isOptional);
     return writes
       .sourcesOf(state.condition)
       .flatMap((equalWrites) => this.#unplacedOpenIntervals(state, equalWrites, isOptional, 1));

@@ -12,7 +12,7 @@ import { valueWritten } from './model.ts';
 import type { RegisterAction, RegisterValue } from './types.ts';
 
 export class WriteIndex {
-  readonly all: IntervalIndex;
+  readonly allWrites: IntervalIndex;
   readonly increments: IntervalIndex = new IntervalIndex([]);
   readonly unansweredIncrementCount: number;
   readonly #nonIncrements: IntervalIndex;
@@ -25,11 +25,13 @@ export class WriteIndex {
   readonly #sourcesByCondition = new Map<ValueCondition, readonly IntervalIndex[]>();
 
   constructor(intervals: readonly OperationInterval[], initial: RegisterValue) {
-    this.all = new IntervalIndex(intervals.filter(({ requestOnly }) => requestOnly.op !== 'get'));
-    this.#nonIncrements = new IntervalIndex(this.all.all.filter(({ requestOnly }) => requestOnly.op !== 'increment'));
+    this.allWrites = new IntervalIndex(intervals.filter(({ requestOnly }) => requestOnly.op !== 'get'));
+    this.#nonIncrements = new IntervalIndex(
+      this.allWrites.intervals.filter(({ requestOnly }) => requestOnly.op !== 'increment'),
+    );
     this.#initialValue = initial;
     const byRequest = new Map<RegisterAction, OperationInterval[]>();
-    for (const interval of this.all.all) addToGroup(byRequest, interval.requestOnly, interval);
+    for (const interval of this.allWrites.intervals) addToGroup(byRequest, interval.requestOnly, interval);
     for (const [request, equalWrites] of byRequest) {
       const group = new IntervalIndex(equalWrites);
       if (request.op === 'increment') this.increments = group;
@@ -38,7 +40,7 @@ export class WriteIndex {
         this.#suffixLengths.add(request.value.length);
       } else addToGroup(this.#writesByValue, valueWritten(request), group);
     }
-    this.unansweredIncrementCount = this.increments.all.filter((interval) => !isAnswered(interval)).length;
+    this.unansweredIncrementCount = this.increments.intervals.filter((interval) => !isAnswered(interval)).length;
     this.#incrementBases = [initial, ...this.#writesByValue.keys()]
       .map(Number)
       .filter(Number.isInteger)
@@ -52,7 +54,7 @@ export class WriteIndex {
       for (const value of condition.listedValues) {
         for (const group of this.#writesByValue.get(value) ?? []) groups.add(group);
         if (value === null) continue;
-        if (this.increments.all.length > 0 && Number.isInteger(Number(value))) groups.add(this.increments);
+        if (this.increments.intervals.length > 0 && Number.isInteger(Number(value))) groups.add(this.increments);
         for (const length of this.#suffixLengths) {
           const group = this.#appendsBySuffix.get(value.slice(value.length - length));
           if (group !== undefined) groups.add(group);
@@ -68,8 +70,9 @@ export class WriteIndex {
   canSatisfy(condition: ValueCondition, position: number, placedIntervals: readonly OperationInterval[]): boolean {
     if (!hasOnlyListedValues(condition) || holdsForValue(condition, this.#initialValue)) return true;
     return this.sourcesOf(condition).some((group) => {
-      let remainingWrites = group.all.length - group.countClosedBefore(position);
-      for (const { requestOnly } of placedIntervals) if (requestOnly === group.all[0]!.requestOnly) remainingWrites--;
+      let remainingWrites = group.intervals.length - group.countClosedBefore(position);
+      for (const { requestOnly } of placedIntervals)
+        if (requestOnly === group.intervals[0]!.requestOnly) remainingWrites--;
       if (group !== this.increments || this.#appendsBySuffix.size > 0) return remainingWrites > 0;
       return condition.listedValues.some((value) => this.#incrementsTo(Number(value)) <= remainingWrites);
     });

@@ -11,7 +11,7 @@ import { DAMAGED_GZIP } from './input/gzip.ts';
 import {
   type AnalyzedHistory,
   analyzeHistory,
-  findOtherPart,
+  findHistoryWithMissingWrites,
   isJepsenInvocation,
   readHistoryRecords,
   readJepsenLog,
@@ -264,7 +264,7 @@ async function analyzeHistories(
   return histories.filter((analyzed) => {
     const { file, history } = analyzed;
     for (const [warning, line] of history.warnings) notes.push(noteAt(file, line, warning));
-    const otherPart = findOtherPart(analyzed, histories);
+    const otherPart = findHistoryWithMissingWrites(analyzed, histories);
     if (otherPart === undefined) return true;
     const text = `This client history and ${files[otherPart.file]!.input.name} have different clients, so they may be parts of one history. Join them into one file, or check each file by itself.`;
     notes.push(noteAt(file, WHOLE_FILE, text));

@@ -4,7 +4,7 @@
  * supplies the goal and says what the model must track to recognize it.
  */
 import type { ModelMessage } from './engine/choice.ts';
-import { withoutRounds, withoutRound } from './engine/heartbeat-rounds.ts';
+import { withoutReadsAndRounds, withoutRound } from './engine/heartbeat-rounds.ts';
 import type { RaftModel, ModelNode } from './engine/types.ts';
 import { bootNewServer, type Server } from '../raft/index.ts';
 import { findPendingOperation } from '../sim/clients/client.ts';
@@ -29,7 +29,7 @@ export function modelFromWorld(
     const startingServer = isDown ? { ...server, persistent: diskState } : withWaitingClients(server, world);
     return {
       // The search ignores the reads and heartbeat rounds from before its start.
-      server: withoutRounds(startingServer),
+      server: withoutReadsAndRounds(startingServer),
       isDown,
       outbox: [],
       diskState: diskState === startingServer.persistent ? undefined : diskState,

@@ -3,7 +3,7 @@ import type { RequestListener } from 'node:http';
 import { join } from 'node:path';
 import { errorLine } from '../escape-controls.mjs';
 import { EXIT_CODES } from '../exit-codes.ts';
-import { ownCommand } from '../own-command.ts';
+import { cliInvocation } from '../cli-invocation.ts';
 import { startClassroomServer } from './classroom-server.ts';
 import { type ListenOptions, readInstructorKey, readListenOptions } from './listen-options.mjs';
 import { packageFiles } from './package-archive.ts';
@@ -41,8 +41,8 @@ async function servePage(site: RequestListener, { host, port }: ListenOptions): 
   for (const url of new Set([web.localUrl, ...web.networkUrls()])) console.log(url);
   console.log('\nOpen the URL in a browser. Press Ctrl+C to stop the server.');
   if (host === undefined)
-    console.log(`To allow access from other devices on your network, run: ${ownCommand()} --host`);
-  console.log(`For live polls, run: ${ownCommand()} --classroom`);
+    console.log(`To allow access from other devices on your network, run: ${cliInvocation()} --host`);
+  console.log(`For live polls, run: ${cliInvocation()} --classroom`);
 }
 
 async function serveClassroom(

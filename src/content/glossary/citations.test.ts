@@ -6,7 +6,11 @@ import { GLOSSARY } from './index.ts';
 const STATEMENTS = [
   ...ruleGroups()
     .flatMap(({ rules }) => rules)
-    .map(({ id, section, line, byConstruction }) => ({ name: id, section, text: `${line} ${byConstruction}` })),
+    .map(({ id, section, statement, byConstruction }) => ({
+      name: id,
+      section,
+      text: `${statement} ${byConstruction}`,
+    })),
   ...GLOSSARY.flatMap(({ entries }) => entries).map(({ name, section, definition }) => ({
     name,
     section,

@@ -46,7 +46,7 @@ export function scenarioTraitsOf(text: string, run: Run, shows: ScenarioMetadata
 type Cues<Value> = readonly (readonly [pattern: RegExp, value: Value])[];
 
 // Each pattern below matches the words that call for one view, field or message.
-export const ABOUT_LOGS =
+export const LOG_KEYWORDS =
   /\blogs?\b|\bentr(y|ies)\b|commit|\b(store|append|execute)[sd]?\b|\bappl(y|ies|ied)\b|snapshot/i;
 const ABOUT_LOG_CONTENTS = /\blogs?\b(?! Matching)|\bentr(y|ies)\b/i;
 /** Text about single links needs the cluster view, because the logs and the timeline can draw only a partition. */
@@ -119,7 +119,7 @@ export function addLogsViewIfMentioned(explanation: string, focus: Focus): Focus
 
 /** Prefers a single view, because it gets the whole width. */
 function viewsFor(note: string, text: string, { mainView, changesMembership }: ScenarioTraits): readonly FocusView[] {
-  const isAboutLogs = ABOUT_LOGS.test(text);
+  const isAboutLogs = LOG_KEYWORDS.test(text);
   if (mainView === 'timeline') {
     // The timeline ends at the present, so it can't show that a partition has just begun or ended.
     if (CHANGES_PARTITION.test(note)) return ['cluster'];

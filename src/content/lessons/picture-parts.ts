@@ -3,7 +3,7 @@
  * focus lists the views (cluster, logs and so on) that a picture draws, and the items in them.
  */
 import type { Focus, FocusView } from '../../formats/focus.ts';
-import { ABOUT_LOGS } from './default-focus.ts';
+import { LOG_KEYWORDS } from './default-focus.ts';
 import type { LessonPhase } from './player.ts';
 import type { Slide } from './slides.ts';
 
@@ -52,7 +52,7 @@ export function picturePartsOf({ focus, comparison }: Pick<Slide, 'focus' | 'com
 }
 
 const PARTS_BY_KEYWORDS: readonly (readonly [words: RegExp, part: PicturePartName])[] = [
-  [ABOUT_LOGS, 'logs'],
+  [LOG_KEYWORDS, 'logs'],
   [/\belect|\bvote/i, 'votes'],
 ];
 

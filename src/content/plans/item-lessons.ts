@@ -49,7 +49,7 @@ export async function lessonOfItem(item: PlanItem, play: ScenarioPlayer): Promis
     }
     case 'question': {
       const picture = item.picture === undefined ? NO_PICTURE : await findLinkedMoment(item.picture, play);
-      return 'problem' in picture ? picture : oneStepLesson(planContentText.ownQuestion, picture, item);
+      return 'problem' in picture ? picture : oneStepLesson(planContentText.customQuestion, picture, item);
     }
   }
 }

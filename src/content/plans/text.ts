@@ -5,7 +5,7 @@
 import { shorten } from '../../formats/link/parameters.ts';
 
 export const planContentText = {
-  ownQuestion: 'Question',
+  customQuestion: 'Question',
   quizQuestion: 'Quiz question',
   untitledRun: 'Untitled run',
   unavailableItem: 'Unavailable item',

@@ -8,7 +8,7 @@ import type { MultipleChoiceQuestion } from '../../formats/multiple-choice.ts';
 import type { QuizItem } from './types.ts';
 
 /** A quiz item that is due, with the variant to ask. */
-export interface DueQuizItem {
+export interface QuizItemVariant {
   readonly item: QuizItem;
   /** The index in `item.variants`. */
   readonly variantIndex: number;
@@ -33,14 +33,14 @@ export function dueQuizItems(
   items: readonly QuizItem[],
   lessons: readonly Lesson[],
   history: AnswerHistory,
-): readonly DueQuizItem[] {
+): readonly QuizItemVariant[] {
   const introducedItemIds = new Set(
     lessons.filter(({ id }) => history.done.includes(id)).flatMap(({ quizItemIds }) => quizItemIds),
   );
   return items.flatMap((item) => (introducedItemIds.has(item.id) ? dueVariant(item, history) : []));
 }
 
-function dueVariant(item: QuizItem, { done, answers }: AnswerHistory): readonly DueQuizItem[] {
+function dueVariant(item: QuizItem, { done, answers }: AnswerHistory): readonly QuizItemVariant[] {
   const itemAnswers = answers.filter(({ question }) => lessonOrItemId(question) === item.id);
   if (
     itemAnswers.filter(({ right }) => right).length >=
@@ -48,7 +48,7 @@ function dueVariant(item: QuizItem, { done, answers }: AnswerHistory): readonly 
   )
     return [];
   const variantIndex = itemAnswers.length % item.variants.length;
-  const dueItems: readonly DueQuizItem[] = [{ item, variantIndex, variant: item.variants[variantIndex]! }];
+  const dueItems: readonly QuizItemVariant[] = [{ item, variantIndex, variant: item.variants[variantIndex]! }];
   const lastAnswer = itemAnswers.at(-1);
   if (lastAnswer === undefined) return dueItems;
   const idsAnsweredSince = answers

@@ -25,7 +25,7 @@ export function buildManual(root: string): Map<string, string | Uint8Array> {
   ]);
 }
 
-export function manual(): Plugin {
+export function manualPlugin(): Plugin {
   let root = '';
   return {
     name: 'manual',

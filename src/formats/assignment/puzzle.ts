@@ -19,7 +19,7 @@ interface PuzzleAnalysis {
 }
 
 /** Entries before `firstIndex` are not on the page, so `lastSafeIndex` is 0 if no later entry is safe. */
-export const puzzleKey = ({ electability, safetyRanges }: PuzzleAnalysis, firstIndex: Index): PuzzleAnswers => ({
+export const puzzleAnswerKey = ({ electability, safetyRanges }: PuzzleAnalysis, firstIndex: Index): PuzzleAnswers => ({
   winners: electability.winners,
   lastSafeIndex:
     safetyRanges.findLast(({ status, lastIndex }) => status === 'safe' && lastIndex >= firstIndex)?.lastIndex ?? 0,
@@ -40,5 +40,5 @@ export function solvePuzzle({ servers, firstIndex }: LogPuzzle): PuzzleAnswers |
   if (findLogProblems(logs).length > 0)
     return { problem: 'Raft can’t produce these logs and terms. Enter them on the Log puzzles page to see why.' };
   const electability = electabilityOf(logs, (id) => servers[id - 1]!.isDown);
-  return puzzleKey({ electability, safetyRanges: entrySafetyRanges(logs) }, firstIndex);
+  return puzzleAnswerKey({ electability, safetyRanges: entrySafetyRanges(logs) }, firstIndex);
 }

@@ -1,6 +1,6 @@
 /** Writes a file for a learning management system (LMS) from the grades, without a gradebook to start from. */
 import { pluralize } from '../../sim/util/english.ts';
-import { listMaximums } from '../report.ts';
+import { listMaxScores } from '../report.ts';
 import { isFromMoodleDownload } from '../submissions/lms-names.ts';
 import type { GradeRow } from '../types.ts';
 import { CANVAS_UPLOAD_STEPS, writeCanvasTable } from './canvas.ts';
@@ -29,7 +29,7 @@ export function writeLmsFile(rows: readonly GradeRow[], lms: ExportFormat, title
   const { scores, warnings } = chooseScores(rows, lms);
   const uploadSteps = lms === 'canvas' ? CANVAS_UPLOAD_STEPS : moodleUploadSteps({ delimiter: ',', isUtf8: true });
   if (scores.length === 0) return { bytes: null, summary: 'There are no scores to export.', warnings, uploadSteps };
-  const highestMaximum = listMaximums(scores).at(-1)!;
+  const highestMaximum = listMaxScores(scores).at(-1)!;
   const scaledRows = scores.map((row) => ({
     ...row,
     score: scaleScore(row, highestMaximum),

@@ -22,13 +22,13 @@ import {
   optionValuesOf,
 } from '../../sim/settings/options.ts';
 import { timeText } from '../../sim/util/time.ts';
-import type { HomeworkTask, TaskFailure } from './task.ts';
+import type { PreparedRunTask, TaskFailure } from './task.ts';
 import { standardName } from '../../formats/former-names.ts';
 
 /**
  * Reports each forbidden change once. Assumes that `startDifferences` has checked that the run starts like the task.
  */
-export function forbiddenChanges(history: History, task: HomeworkTask): TaskFailure[] {
+export function forbiddenChanges(history: History, task: PreparedRunTask): TaskFailure[] {
   const taskWorld = task.openingWorld ?? createWorld(task.scenario.initialRun);
   const firstTimeByChange = new Map<string, string>();
   const recordChange = (change: string | null, timeLabel: string): void => {
@@ -53,7 +53,7 @@ export function forbiddenChanges(history: History, task: HomeworkTask): TaskFail
  * Completes the sentence "The run ...", or returns null if the action is allowed. `taskWorld` is the world after
  * the task's opening steps.
  */
-function describeChange({ name, args }: RunCommand, task: HomeworkTask, taskWorld: World): string | null {
+function describeChange({ name, args }: RunCommand, task: PreparedRunTask, taskWorld: World): string | null {
   switch (name) {
     case 'setRule':
       return ruleChange(args['rule'] as DisabledRuleId, String(args['state']), task, taskWorld);
@@ -81,10 +81,10 @@ function describeChange({ name, args }: RunCommand, task: HomeworkTask, taskWorl
 }
 
 /** A task that expects a safety violation (`breaks`) with every rule on can be solved only with an unsafe action. */
-const needsUnsafeAction = ({ scenario }: HomeworkTask, taskWorld: World): boolean =>
+const needsUnsafeAction = ({ scenario }: PreparedRunTask, taskWorld: World): boolean =>
   taskWorld.disabledRules.length === 0 && scenario.expect.some(({ name }) => name === 'breaks');
 
-function ruleChange(rule: DisabledRuleId, state: string, task: HomeworkTask, taskWorld: World): string | null {
+function ruleChange(rule: DisabledRuleId, state: string, task: PreparedRunTask, taskWorld: World): string | null {
   const matchesTask = taskWorld.disabledRules.includes(rule) === (state === 'off');
   const mayChooseRules = !task.definesStart && needsUnsafeAction(task, taskWorld);
   return matchesTask || mayChooseRules ? null : `turns ${state} the ${DISABLED_RULES[rule].requirementName}`;
@@ -92,7 +92,7 @@ function ruleChange(rule: DisabledRuleId, state: string, task: HomeworkTask, tas
 
 function readModeChange(
   readMode: ReadModeId,
-  { fieldsSetByTask }: HomeworkTask,
+  { fieldsSetByTask }: PreparedRunTask,
   { run, clients }: World,
 ): string | null {
   const isFixedByTask = fieldsSetByTask.has('reads') || run.commands.some(({ name }) => name === 'setReadMode');
@@ -104,7 +104,7 @@ function readModeChange(
 /** A student may switch the options that the task's cluster and opening steps don't set. */
 function optionChange(
   optionValues: Partial<OptionValues>,
-  { fieldsSetByTask, scenario }: HomeworkTask,
+  { fieldsSetByTask, scenario }: PreparedRunTask,
   { run, options }: World,
 ): string | null {
   const setsPreset = fieldsSetByTask.has('preset') || run.commands.some(({ name }) => name === 'setPreset');
@@ -124,7 +124,7 @@ function optionChange(
 function settingChange(
   id: string,
   value: number,
-  { fieldsSetByTask }: HomeworkTask,
+  { fieldsSetByTask }: PreparedRunTask,
   { run, settings }: World,
 ): string | null {
   const setting = findSetting(id)!;

@@ -5,7 +5,7 @@ import type { InputProblems, ReplayInput } from '../replay/input.ts';
 import { forbiddenChanges } from './changes.ts';
 import { explainScore } from './reasons.ts';
 import { startDifferences } from './start.ts';
-import { goalNameOf, type HomeworkTask, type TaskFailure, unmetExpectations } from './task.ts';
+import { goalNameOf, type PreparedRunTask, type TaskFailure, unmetExpectations } from './task.ts';
 
 export interface GradingOptions extends Pick<PlayOverrides, 'onProgress'> {
   /** The most events after the task's start. The default is the page's limit. */
@@ -25,10 +25,11 @@ export interface GradedRun extends PlayedInput {
   readonly reasons: readonly string[];
 }
 
-export const maxRunScore = ({ initiallyUnmetGoals }: HomeworkTask): number => Math.max(1, initiallyUnmetGoals.length);
+export const maxRunScore = ({ initiallyUnmetGoals }: PreparedRunTask): number =>
+  Math.max(1, initiallyUnmetGoals.length);
 
 export function gradeRun(
-  task: HomeworkTask,
+  task: PreparedRunTask,
   input: ReplayInput,
   { eventLimit = PAGE_LIMITS.events, onProgress, findStopReason = () => '' }: GradingOptions = {},
 ): GradedRun | InputProblems {

@@ -5,7 +5,7 @@
 import { checkName } from '../../sim/checks/index.ts';
 import { type Violation, violationSentence } from '../../sim/index.ts';
 import { type PlayedInput, unexpectedViolations } from '../replay/playback.ts';
-import { goalNameOf, type HomeworkTask, REQUIRED_STEPS_NOTE, type TaskFailure } from './task.ts';
+import { goalNameOf, type PreparedRunTask, REQUIRED_STEPS_NOTE, type TaskFailure } from './task.ts';
 
 interface GradingResults extends Pick<PlayedInput, 'history' | 'failures'> {
   /** Whether the run's starting state differs from the task's. */
@@ -15,7 +15,7 @@ interface GradingResults extends Pick<PlayedInput, 'history' | 'failures'> {
 }
 
 /** Returns no reason if the run earns full credit. */
-export function explainScore(task: HomeworkTask, results: GradingResults): string[] {
+export function explainScore(task: PreparedRunTask, results: GradingResults): string[] {
   const { history, failures, hasOtherStart, deviations, unmetGoals } = results;
   // The goals say nothing about a run that isn't the task's.
   if (hasOtherStart) return deviations.map(problemOf);

@@ -18,12 +18,12 @@ import {
 } from '../../sim/index.ts';
 import { formatList, pluralize } from '../../sim/util/english.ts';
 import { MS } from '../../sim/util/time.ts';
-import { type HomeworkTask, REQUIRED_STEPS_NOTE, type TaskFailure } from './task.ts';
+import { type PreparedRunTask, REQUIRED_STEPS_NOTE, type TaskFailure } from './task.ts';
 
 const MAX_LISTED_DIFFERENCES = 3;
 
 /** Returns at most one failure. `end` is the simulator's state at the end of the submission. */
-export function startDifferences(end: World, task: HomeworkTask): TaskFailure[] {
+export function startDifferences(end: World, task: PreparedRunTask): TaskFailure[] {
   if (!task.definesStart) return [];
   const differences = clusterDifferences(end.run, task);
   if (differences.length > 0) return [describeDifferentCluster(differences, task)];
@@ -39,7 +39,7 @@ interface Difference extends Setting {
 
 function clusterDifferences(
   run: Run,
-  { scenario: { initialRun }, fieldsSetByTask, openingWorld }: HomeworkTask,
+  { scenario: { initialRun }, fieldsSetByTask, openingWorld }: PreparedRunTask,
 ): Difference[] {
   const commonServerCount = Math.min(initialRun.options.servers, run.options.servers);
   const submittedSettings = settingsOf(run, commonServerCount);
@@ -50,7 +50,7 @@ function clusterDifferences(
     .filter((setting) => setting.submittedValue !== setting.value && (!isSeed(setting) || requiresSameSeed));
 }
 
-function describeDifferentCluster(differences: readonly Difference[], task: HomeworkTask): TaskFailure {
+function describeDifferentCluster(differences: readonly Difference[], task: PreparedRunTask): TaskFailure {
   // A log can be too long to quote.
   const texts = differences
     .slice(0, MAX_LISTED_DIFFERENCES)

@@ -14,7 +14,7 @@ import type { World } from '../../sim/index.ts';
 import { timeText } from '../../sim/util/time.ts';
 import { isRecord } from '../../sim/util/validation.ts';
 
-export interface HomeworkTask extends RunAssignment {
+export interface PreparedRunTask extends RunAssignment {
   /** The fields of `cluster` and `cluster.settings` that the file specifies, by their standard names. */
   readonly fieldsSetByTask: ReadonlySet<string>;
   /** False if the task has no cluster and no opening steps: then a submission may use any cluster. */
@@ -34,7 +34,7 @@ export type TaskFailure = Pick<ScenarioFailure, 'path' | 'problem'>;
 export const goalNameOf = ({ path: [, name] }: TaskFailure): string => String(name);
 
 /** Plays the opening steps, which are the part of the task's scenario that happens before the student acts. */
-export function prepareRunTask(assignment: RunAssignment): HomeworkTask {
+export function prepareRunTask(assignment: RunAssignment): PreparedRunTask {
   const { scenario, text } = assignment;
   const cluster = statedCluster(text);
   const steps = openingSteps(scenario.steps);
@@ -66,7 +66,7 @@ function describeUnmetGoal(history: History, { name, value }: ScenarioExpectatio
 }
 
 /** The task's expectations that do not hold at the end of a submission. */
-export function unmetExpectations(history: History, { scenario, initiallyUnmetGoals }: HomeworkTask): TaskFailure[] {
+export function unmetExpectations(history: History, { scenario, initiallyUnmetGoals }: PreparedRunTask): TaskFailure[] {
   return scenario.expect.flatMap((goal) => {
     const mismatch = mismatchText(history, goal);
     if (mismatch === '') return [];

@@ -7,7 +7,7 @@ import { PAGE_LIMITS } from '../limits.ts';
 import type { FoundSubmission, SubmittedFile } from '../types.ts';
 import { isHiddenOrSystemFile, isSpreadsheet, openFile, type SubmittedDocument } from './documents.ts';
 import { type LinkedLine, linkedLines } from './linked-lines.ts';
-import { countDistinctLinks, distinctLinks, isPackedLink } from './links.ts';
+import { countDistinctLinks, distinctLinks, isEncodedRunLink } from './links.ts';
 import { type ListEntry, readList } from './list.ts';
 import { findLmsFileOwner, type LmsFileOwner } from './lms.ts';
 import { cleanName } from './text.ts';
@@ -149,7 +149,7 @@ export function runsInDocument(document: SubmittedDocument, isOnlyFile: boolean)
   const links = linksOf(document);
   // Among several files, one that links to both a run and a scenario is probably a single student's work, in which
   // the scenario link is copied from the assignment.
-  const mayQuoteTask = !isOnlyFile && links.some(isPackedLink) && !links.every(isPackedLink);
+  const mayQuoteTask = !isOnlyFile && links.some(isEncodedRunLink) && !links.every(isEncodedRunLink);
   // A repeated link suggests a list only in plain text, because a hyperlink has its URL as both target and text.
   const isPlainText = document.title === undefined && !/\.(docx|odt|rtf|pdf|url)$/i.test(path);
   const hasRepeatedLink = isPlainText && new Set(links).size < links.length;

@@ -106,13 +106,13 @@ function readableLink([, hashSign, name, parameters = '']: RegExpExecArray): str
 
 const hasTime = (link: string): boolean => /[?&]at=/i.test(link);
 
-export const isPackedLink = (link: string): boolean => /^#((submission|assignment)\/)?\d/.test(link);
+export const isEncodedRunLink = (link: string): boolean => /^#((submission|assignment)\/)?\d/.test(link);
 
 /** A link with a lower rank is more likely to be the student's work, and less likely to be quoted from the assignment. */
 const RANKS = { run: 0, scenario: 1, assignment: 2 } as const;
 
 function rankOf(link: string): number {
-  if (isPackedLink(link)) return link.startsWith('#assignment/') ? RANKS.assignment : RANKS.run;
+  if (isEncodedRunLink(link)) return link.startsWith('#assignment/') ? RANKS.assignment : RANKS.run;
   return RANKS.scenario;
 }
 
@@ -121,7 +121,7 @@ export function distinctLinks(links: readonly string[]): string[] {
   const uniqueLinks = [...new Set(links)];
   // In sorted order, a link directly precedes any longer link that starts with it.
   const shortenedLinks = new Set(
-    uniqueLinks.toSorted().filter((link, i, sorted) => isPackedLink(link) && sorted[i + 1]?.startsWith(link)),
+    uniqueLinks.toSorted().filter((link, i, sorted) => isEncodedRunLink(link) && sorted[i + 1]?.startsWith(link)),
   );
   const wholeLinks = uniqueLinks.filter((link) => !shortenedLinks.has(link));
   const bestRank = wholeLinks.reduce((rank, link) => Math.min(rank, rankOf(link)), Infinity);

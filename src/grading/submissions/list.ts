@@ -4,7 +4,7 @@
  */
 import { getOrCreate } from '../../linearizability/collections.ts';
 import type { LmsStudent } from '../types.ts';
-import { distinctLinks, isPackedLink, linksIn } from './links.ts';
+import { distinctLinks, isEncodedRunLink, linksIn } from './links.ts';
 import { isAnonymousMoodleName, readParticipantId } from './lms-names.ts';
 import { readTable, type TableRow } from './table.ts';
 import { cleanName } from './text.ts';
@@ -95,9 +95,9 @@ const linksInRow = ({ cells }: TableRow): string[] => cells.flatMap(linksIn);
  * task. A link to a scenario next to just a name is kept.
  */
 function withoutQuotedScenarioLinks(lines: readonly ListEntry[]): readonly ListEntry[] {
-  if (!lines.some(({ links }) => links.some(isPackedLink))) return lines;
+  if (!lines.some(({ links }) => links.some(isEncodedRunLink))) return lines;
   const isSentence = ({ name }: ListEntry): boolean => name.split(' ').length > MAX_NAME_WORDS;
-  return lines.map((line) => (isSentence(line) ? { ...line, links: line.links.filter(isPackedLink) } : line));
+  return lines.map((line) => (isSentence(line) ? { ...line, links: line.links.filter(isEncodedRunLink) } : line));
 }
 
 function isHeader({ cells }: TableRow): boolean {

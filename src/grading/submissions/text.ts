@@ -1,7 +1,7 @@
 /** Turns the bytes and the markup of a submitted file into plain text. */
 import { ASSIGNMENT_LIMITS } from '../../formats/assignment/limits.ts';
 import { detectEncoding } from '../../formats/scenario/file/encoding.ts';
-import { isPackedLink, linksIn } from './links.ts';
+import { isEncodedRunLink, linksIn } from './links.ts';
 
 export const decodeLeniently = (bytes: Uint8Array): string => decodeWithFallback(bytes).text.replaceAll(/\r\n?/g, '\n');
 
@@ -59,7 +59,7 @@ export function stripMarkup(markup: string): string {
     if (/^<\/(w|text):p>/.test(tag)) return '\n';
     if (INLINE_TAG.test(tag)) return lineBreaks;
     const urls = tag.match(/(?<=(?:href|content|target)=["'])[^"'\n]*|(?<=^<)https?:[^\s>]*/gi);
-    return ` ${(urls ?? linksIn(tag).filter(isPackedLink)).join(' ')} ${lineBreaks}`;
+    return ` ${(urls ?? linksIn(tag).filter(isEncodedRunLink)).join(' ')} ${lineBreaks}`;
   });
   return decodeEntities(text);
 }

@@ -87,7 +87,7 @@ interface RemovedBranch {
   /** The removed branch and its descendants. */
   readonly subtree: readonly Branch[];
   /** The branch that was shown, and the redo stack, before the removal. */
-  readonly shown: BranchId;
+  readonly shownBranchId: BranchId;
   readonly redoStack: readonly RedoEntry[];
 }
 

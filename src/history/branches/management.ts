@@ -45,7 +45,10 @@ export function removeBranch(branches: Branches, id: BranchId): boolean {
   const { redoStack } = branches;
   if (subtree.includes(currentBranch)) switchBranch(branches, currentBranch, branchById(branches, branch.parent)!);
   branches.list = branches.list.filter((other) => !subtree.includes(other));
-  branches.removedBranches = [...branches.removedBranches, { branch: id, subtree, shown: currentBranch.id, redoStack }];
+  branches.removedBranches = [
+    ...branches.removedBranches,
+    { branch: id, subtree, shownBranchId: currentBranch.id, redoStack },
+  ];
   branches.redoStack = [];
   return true;
 }

@@ -114,7 +114,8 @@ function undoRemoval(branches: Branches): boolean {
   if (lastRemoval === undefined) return false;
   branches.removedBranches = branches.removedBranches.slice(0, -1);
   branches.list = sortById([...branches.list, ...lastRemoval.subtree]);
-  if (lastRemoval.subtree.some(({ id }) => id === lastRemoval.shown)) branches.shownId = lastRemoval.shown;
+  if (lastRemoval.subtree.some(({ id }) => id === lastRemoval.shownBranchId))
+    branches.shownId = lastRemoval.shownBranchId;
   branches.redoStack = [...lastRemoval.redoStack, { kind: 'removal', branch: lastRemoval.branch }];
   return true;
 }

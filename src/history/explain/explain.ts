@@ -22,7 +22,7 @@ import { effectsOf, messagesStillInFlight } from './causes/effects.ts';
 import { diagnoseMembershipChange, diagnoseConfiguration, diagnoseNonVoter } from './diagnosis/membership.ts';
 import { diagnosePendingOperation } from './diagnosis/pending-operation.ts';
 import { serverResponseOf, operationIn, operationOf } from './lookup/operations.ts';
-import { activeSeparation } from './lookup/faults.ts';
+import { findActiveSeparatingFault } from './lookup/faults.ts';
 import type { CausalStep } from './causes/cause.ts';
 import { originOf } from './causes/origin.ts';
 import { findFaultCausingLag } from './causes/snapshots.ts';
@@ -63,7 +63,7 @@ function findBlockingFault(history: History, event: SimEvent, diagnosis: Diagnos
   if (diagnosis.kind === 'compacted') return findFaultCausingLag(history, event, diagnosis.missing);
   if (diagnosis.kind !== 'notCommitted' || diagnosis.obstacle !== 'cannotReachMajority') return null;
   for (const { server } of diagnosis.missing) {
-    const fault = activeSeparation(history, history.world.events, server, diagnosis.leader);
+    const fault = findActiveSeparatingFault(history, history.world.events, server, diagnosis.leader);
     // A chain ends with the explained event, so a later fault has no place in it.
     if (fault !== null && fault.id < event.id) return { event: fault, linkKind: 'command' };
   }

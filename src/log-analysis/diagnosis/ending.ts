@@ -233,7 +233,7 @@ function describeLastLoss(
     positions.includes(views.get(tenure?.server ?? '')?.exitPosition ?? NO_POSITION),
   );
   return loss && !isExitAlreadyReported
-    ? { cause: causeOf(loss), text: describeReason(run, loss, label), positions: [loss.position] }
+    ? { cause: causeOf(loss), text: describeReason(run, loss, label), positions: [loss.reasonPosition] }
     : false;
 }
 

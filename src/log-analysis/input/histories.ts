@@ -74,7 +74,7 @@ export function analyzeHistory(history: HistoryFile, file: number, initialValue:
  * A history can fail the check only because the writes of other clients are in another file. Returns such a file's
  * history: one that has different clients, and writes the key on which the check failed.
  */
-export function findOtherPart(
+export function findHistoryWithMissingWrites(
   { history, verdict }: AnalyzedHistory,
   histories: readonly AnalyzedHistory[],
 ): AnalyzedHistory | undefined {

@@ -21,12 +21,13 @@ export const inputFromBytes = (name: string, bytes: Uint8Array): LogInput => ({
 export class UnreadableInputError extends Error {}
 
 /** Matches the lines about Raft, and the lines that name, start or stop a server. */
-export const USEFUL_LINES = 'raft|leader|member|peer|node (id|name)|(adding|starting).*server|name = |shut|panic|sync';
+export const USEFUL_LINES_GREP_PATTERN =
+  'raft|leader|member|peer|node (id|name)|(adding|starting).*server|name = |shut|panic|sync';
 
 export function requireSizeWithinLimit(size: number): void {
   if (size <= MAX_INPUT_BYTES) return;
   throw new UnreadableInputError(
-    `The input is larger than the limit of ${MAX_INPUT_BYTES / 1_000_000} MB. Keep only the period that matters, or filter each file with “grep -iE '${USEFUL_LINES}'”, which keeps the servers’ names.`,
+    `The input is larger than the limit of ${MAX_INPUT_BYTES / 1_000_000} MB. Keep only the period that matters, or filter each file with “grep -iE '${USEFUL_LINES_GREP_PATTERN}'”, which keeps the servers’ names.`,
   );
 }
 

@@ -3,7 +3,7 @@ import { LOG_SAMPLES } from '../../content/your-raft/samples.ts';
 import type { LogAnalysis } from '../analysis.ts';
 import { analyzeFiles, analyzeLines } from '../testing/analyze-lines.ts';
 import { expandStateLines } from '../testing/expand-state-lines.ts';
-import { USEFUL_LINES } from './log-input.ts';
+import { USEFUL_LINES_GREP_PATTERN } from './log-input.ts';
 
 const describeRuns = ({ runs }: LogAnalysis): string[] =>
   runs.map(({ run, leaders, checks }) =>
@@ -76,7 +76,7 @@ test.each(LOG_SAMPLES.slice(1))(
     const filter = (text: string): string =>
       text
         .split('\n')
-        .filter((line) => new RegExp(USEFUL_LINES, 'i').test(line))
+        .filter((line) => new RegExp(USEFUL_LINES_GREP_PATTERN, 'i').test(line))
         .join('\n');
     const filtered = Object.fromEntries(Object.entries(files).map(([name, text]) => [name, filter(text)]));
     expect(summarize(await analyzeFiles(filtered))).toEqual(summarize(await analyzeFiles(files)));

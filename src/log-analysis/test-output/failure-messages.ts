@@ -17,7 +17,7 @@ export interface FailureMessage {
   readonly line: number;
   readonly firstLine: string;
   /** The next lines of output, up to `MAX_FOLLOWING_LINES`. */
-  readonly following: string[];
+  readonly followingLines: string[];
 }
 
 export const MAX_FOLLOWING_LINES = 60;
@@ -94,7 +94,8 @@ export function findFailureMessage(fullText: string, line: number): FailureMessa
   if (!mayStartMessage(text)) return null;
   for (const format of FORMATS) {
     const match = format.start.exec(text);
-    if (match !== null) return { format, line, firstLine: fullText.slice(text.indexOf(match[1] ?? '')), following: [] };
+    if (match !== null)
+      return { format, line, firstLine: fullText.slice(text.indexOf(match[1] ?? '')), followingLines: [] };
   }
   return null;
 }
@@ -104,7 +105,7 @@ export const messageFromLastOutput = (text: string, line: number): FailureMessag
   format: { start: /^/, kind: 'fatal', continuation: noLines },
   line,
   firstLine: text,
-  following: [],
+  followingLines: [],
 });
 
 /** Whether `later` explains a failure better than the best message so far. */
@@ -113,8 +114,8 @@ export const supersedes = (later: FailureMessage, best: FailureMessage | null): 
   PRIORITY_BY_KIND[later.format.kind] > PRIORITY_BY_KIND[best.format.kind] ||
   (later.format.kind === best.format.kind && (best.format.kind === 'logged' || best.format.kind === 'exception'));
 
-export const linesOfMessage = ({ format, firstLine, following }: FailureMessage): string[] =>
-  [firstLine, ...format.continuation(following)]
+export const linesOfMessage = ({ format, firstLine, followingLines }: FailureMessage): string[] =>
+  [firstLine, ...format.continuation(followingLines)]
     .slice(0, MAX_MESSAGE_LINES)
     .map((text) => text.trim())
     .map((text) => (text.length > MAX_LINE_LENGTH ? `${text.slice(0, MAX_LINE_LENGTH)}…` : text));

@@ -220,7 +220,7 @@ export function createTestOutputReader(file: number): TestOutputReader {
 
   function readText(text: string, line: number): void {
     if (justFailedTest !== null && !AFTER_VERDICT.test(text)) justFailedTest = null;
-    if (openMessage !== null && openMessage.following.push(text) === MAX_FOLLOWING_LINES) openMessage = null;
+    if (openMessage !== null && openMessage.followingLines.push(text) === MAX_FOLLOWING_LINES) openMessage = null;
     if (text !== '' && justFailedTest === null) {
       lastText = text;
       lastTextLine = line;

@@ -17,7 +17,7 @@ export interface Exchange {
   readonly saves?: boolean;
   readonly reply?: Fields;
   /** The sender's change of state after the reply. */
-  readonly afterward?: Fields;
+  readonly senderChange?: Fields;
 }
 
 export class ScriptedCluster {
@@ -76,7 +76,7 @@ export class ScriptedCluster {
     const heartbeat = { prevLogIndex: 0, prevLogTerm: 0, entries: [], leaderCommit: this.states[from]!['commitIndex'] };
     const rpc = this.send(from, to, method, { ...(isVote ? this.#logEnd(from) : heartbeat), ...exchange.args });
     const reply = exchange.reply ?? (isVote ? { voteGranted: true } : { success: true });
-    return this.handle(to, rpc, { ...exchange, reply }).deliverReply(from, rpc, exchange.afterward);
+    return this.handle(to, rpc, { ...exchange, reply }).deliverReply(from, rpc, exchange.senderChange);
   }
 
   campaign(server: number, term: number): this {

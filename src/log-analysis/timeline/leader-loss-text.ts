@@ -7,12 +7,12 @@ import { describeUnreachable, type Labeler, SLOW_PARTS } from './cluster-phrases
 import { formatSpan } from './time-spans.ts';
 import type { LeaderLoss, OrderedRun } from './types.ts';
 
-export const citedPositionsOf = ({ position, detailPositions, slowReportPositions }: LeaderLoss): number[] =>
-  [...new Set([position, ...detailPositions, ...slowReportPositions])].sort((a, b) => a - b);
+export const citedPositionsOf = ({ reasonPosition, detailPositions, slowReportPositions }: LeaderLoss): number[] =>
+  [...new Set([reasonPosition, ...detailPositions, ...slowReportPositions])].sort((a, b) => a - b);
 
 /** The server whose higher term deposed the leader, if the log names it. */
-export function deposerOf({ observations }: OrderedRun, { position }: LeaderLoss): ServerKey | null {
-  const { event } = observations[position]!;
+export function deposerOf({ observations }: OrderedRun, { reasonPosition }: LeaderLoss): ServerKey | null {
+  const { event } = observations[reasonPosition]!;
   return event?.type === 'higherTerm' ? event.peer : null;
 }
 
@@ -28,7 +28,7 @@ export function describeLoss(run: OrderedRun, loss: LeaderLoss, label: Labeler):
 /** Returns one sentence about the line at `loss.position`. */
 export function describeReason(run: OrderedRun, loss: LeaderLoss, label: Labeler): string {
   const { tenure, next: nextTenure } = loss;
-  const { server, event } = run.observations[loss.position]!;
+  const { server, event } = run.observations[loss.reasonPosition]!;
   const leader = label(tenure.server);
   switch (loss.reason) {
     case 'transfer': {
@@ -65,8 +65,12 @@ export function describeReason(run: OrderedRun, loss: LeaderLoss, label: Labeler
   }
 }
 
-function describeHigherTerm(run: OrderedRun, { tenure, position, campaignCount }: LeaderLoss, label: Labeler): string {
-  const { event } = run.observations[position]!;
+function describeHigherTerm(
+  run: OrderedRun,
+  { tenure, reasonPosition, campaignCount }: LeaderLoss,
+  label: Labeler,
+): string {
+  const { event } = run.observations[reasonPosition]!;
   const leader = label(tenure.server);
   if (event?.type !== 'higherTerm' || event.peer === null)
     return `${leader} stepped down because another server had a higher term.`;
@@ -85,7 +89,7 @@ const MIN_REPORTED_DELAY_MS = 100;
 
 function describeSlowness(
   run: OrderedRun,
-  { tenure, position, slowReportPositions }: LeaderLoss,
+  { tenure, reasonPosition, slowReportPositions }: LeaderLoss,
   label: Labeler,
 ): string[] {
   if (slowReportPositions.length === 0) return [];
@@ -93,7 +97,7 @@ function describeSlowness(
     const { event } = run.observations[index]!;
     return event?.type === 'slow' ? [SLOW_PARTS[event.part]] : [];
   });
-  const delayMs = run.hasClock ? run.times[position]! - run.times[Math.min(...slowReportPositions)]! : 0;
+  const delayMs = run.hasClock ? run.times[reasonPosition]! - run.times[Math.min(...slowReportPositions)]! : 0;
   const when =
     Math.abs(delayMs) < MIN_REPORTED_DELAY_MS
       ? 'at that time'

@@ -6,7 +6,7 @@
 import { getOrCreate } from '../../linearizability/collections.ts';
 import type { ObservedEvent, ServerKey } from '../observation.ts';
 import { isMoreSpecific } from './cluster-phrases.ts';
-import { hasAlias } from './tenures.ts';
+import { isKnownOnlyByAlias } from './tenures.ts';
 import { areWithin } from './time-spans.ts';
 import type { LeaderLoss, OrderedRun, Tenure } from './types.ts';
 
@@ -58,7 +58,7 @@ export function findLoss(run: OrderedRun, tenure: Tenure, next: Tenure | undefin
     next,
     reason,
     observation: lossPosition,
-    position,
+    reasonPosition: position,
     campaignCount: 0,
     detailPositions: NO_POSITIONS,
     slowReportPositions: NO_POSITIONS,
@@ -110,7 +110,7 @@ function isDeposedByNonTarget(transfer: ObservedEvent | undefined, endingEvent: 
 
 /** A partial log may identify one server in several ways, such as by name and by address, without connecting them. */
 const mayBeSameLeader = (run: OrderedRun, tenure: Tenure, next: Tenure): boolean =>
-  hasAlias(run, tenure) !== hasAlias(run, next) ||
+  isKnownOnlyByAlias(run, tenure) !== isKnownOnlyByAlias(run, next) ||
   (next.isInferred && run.servers.some(({ isUnidentified }) => isUnidentified));
 
 function timeoutNamesLeader({ observations }: OrderedRun, timeout: number, { server }: Tenure): boolean {

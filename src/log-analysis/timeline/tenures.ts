@@ -42,7 +42,7 @@ export function formerLeaderIn({ event }: Observation): ServerKey | undefined {
 }
 
 /** Whether the leader is known only by a name that no line connects to an address. */
-export function hasAlias({ observations }: OrderedRun, tenure: Tenure): boolean {
+export function isKnownOnlyByAlias({ observations }: OrderedRun, tenure: Tenure): boolean {
   const { event } = observations[tenure.observation]!;
   return event?.type === 'leaderKnown' && event.isAlias === true;
 }
@@ -157,7 +157,7 @@ class TenureTracker {
    */
   #inferFromFollower(follower: ServerKey, leader: ServerKey, index: number): void {
     const current = this.tenures.at(-1);
-    if (current !== undefined && hasAlias(this.#run, current)) return;
+    if (current !== undefined && isKnownOnlyByAlias(this.#run, current)) return;
     const isNewer = current?.server !== leader && this.#lastNamedLeaders.get(follower) === current?.server;
     if (current === undefined || (isNewer && !this.#serversThatLoggedRole.has(leader)))
       this.#begin({ server: leader, term: null, observation: index, isInferred: true, end: null });

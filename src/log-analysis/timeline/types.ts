@@ -54,7 +54,7 @@ export interface LeaderLoss {
   /** The position at which the tenure ends. */
   readonly observation: number;
   /** The position of the line that shows the reason. */
-  readonly position: number;
+  readonly reasonPosition: number;
   /** For 'higherTerm', the number of elections that the server with that term had started. Otherwise 0. */
   readonly campaignCount: number;
   /** Further lines about the reason, such as failed connections. */

@@ -29,7 +29,7 @@ export const hasAtMostOneReadAndRound = (server: Server): boolean =>
   heartbeatRoundsOf(server).round <= 1 && (server.volatile.reads?.length ?? 0) <= 1;
 
 /** Removes the pending reads and heartbeat rounds that the server had before the search. */
-export function withoutRounds(server: Server): Server {
+export function withoutReadsAndRounds(server: Server): Server {
   const { role } = server.volatile;
   if (role.name !== 'leader') return withReads(server, undefined);
   // `extras` is the leader's state for extensions to Figure 2.

@@ -11,7 +11,7 @@ import {
   SAFETY_COUNTEREXAMPLES,
   writeAndReplicate,
 } from '../../raft/testing/safety-counterexamples.ts';
-import { termsOf } from '../../raft/testing/logs.ts';
+import { logToNotation } from '../../raft/testing/logs.ts';
 import { overridesDisabling } from '../../raft/disabled-rules/overrides.ts';
 import { randomArgs, randomCommand } from '../../sim/random-runs/random-commands.ts';
 import { createRandomSource } from '../../sim/random-runs/random-source.ts';
@@ -185,7 +185,7 @@ function describeClusterEvent(
 /** Serializes a step for comparison. Logs share a growing array of entries, so each log is reduced to its terms. */
 const serializeStep = ({ server, effects }: Pick<Step, 'server' | 'effects'>): string =>
   JSON.stringify([server, effects], (_, value: unknown) =>
-    typeof value === 'object' && value !== null && 'base' in value ? termsOf(value as Log) : value,
+    typeof value === 'object' && value !== null && 'base' in value ? logToNotation(value as Log) : value,
   );
 
 test.each(RUNS)(

@@ -11,7 +11,7 @@ import { lowercaseFirst, plainText, type RichText, serverRef, richText } from '.
 import { fillTemplate } from '../core/rule-templates.ts';
 import type { Sentence, SentenceContext } from '../core/sentence.ts';
 import { NO_RULE } from '../core/sentence.ts';
-import { stepsDownAndRemoves, treatsAsCommitted } from '../replication/follower.ts';
+import { stepsDownAndDeletesHeadline, treatsAsCommittedHeadline } from '../replication/follower.ts';
 import { RULE_TEXT, SENTENCES } from './features.ts';
 
 /** User commands that trigger an event that could also have happened by itself. */
@@ -50,7 +50,10 @@ export function sentenceOf(row: EventRow): Sentence {
   // A leader that sees a higher term steps down, which matters more than anything else it does with the message.
   // If it also deletes entries, the headline mentions both.
   return firstOutcome.what === 'deletesEntries'
-    ? { ...sentence, headline: stepsDownAndRemoves(row.server, firstOutcome.firstIndex, firstOutcome.lastIndex) }
+    ? {
+        ...sentence,
+        headline: stepsDownAndDeletesHeadline(row.server, firstOutcome.firstIndex, firstOutcome.lastIndex),
+      }
     : sentenceOfOutcome(stepDown, row);
 }
 
@@ -94,7 +97,7 @@ function sentenceOfOutcome(outcome: EventOutcome, row: EventRow): Sentence {
     headline:
       // A follower advanced commitIndex, but with a rule off the entries may not be committed.
       outcome.what === 'learnsCommit'
-        ? treatsAsCommitted(subjectServer, outcome.firstIndex, outcome.lastIndex)
+        ? treatsAsCommittedHeadline(subjectServer, outcome.firstIndex, outcome.lastIndex)
         : defaultSentence.headline,
     reason:
       fillTemplate(RULE_TEXT[disabledRule.rule]?.whenDisabled, subjectServer, disabledRule.facts) ??

@@ -477,7 +477,7 @@ describe('the explanation of why there is no leader', () => {
 
   const voteDefaults = { at: Infinity, votedFor: 0, leader: 0 };
   const candidate: Candidacy = {
-    ...{ server: 4, isPreVote: false, term: 5, votes: 2, needed: 3, mayWin: false },
+    ...{ server: 4, isPreVote: false, term: 5, votes: 2, votesNeeded: 3, mayWin: false },
     missing: [
       { ...voteDefaults, server: 1, because: 'votedForAnother', votedFor: 2 },
       { ...voteDefaults, server: 5, because: 'cut' },
@@ -561,7 +561,7 @@ describe('the explanation of why there is no leader', () => {
   test('uses one line for identical reasons when every server is a candidate', () => {
     const serverIds = [1, 2, 3];
     const candidates = serverIds.map((server) => ({
-      ...{ server, isPreVote: false, term: 5, votes: 1, needed: 3, mayWin: false },
+      ...{ server, isPreVote: false, term: 5, votes: 1, votesNeeded: 3, mayWin: false },
       missing: serverIds
         .filter((other) => other !== server)
         .map((other) => ({ ...voteDefaults, server: other, because: 'votedForAnother' as const, votedFor: other })),
@@ -572,7 +572,14 @@ describe('the explanation of why there is no leader', () => {
     ]);
   });
   test('says that a removed candidate does not count its own vote', () => {
-    const removedCandidate = { server: 1, isPreVote: false, term: 3, votes: 0, needed: 1, isNonVoter: true as const };
+    const removedCandidate = {
+      server: 1,
+      isPreVote: false,
+      term: 3,
+      votes: 0,
+      votesNeeded: 1,
+      isNonVoter: true as const,
+    };
     expect(
       diagnosisLines({ ...noLeader, candidates: [{ ...removedCandidate, mayWin: true, missing: [] }] })[0],
     ).toMatch(

@@ -309,7 +309,7 @@ export const EXPLANATION_TEXT = {
   },
   /** Describes candidates that are in the same term and have the same number of votes. */
   candidateVoteCounts: (candidacies: readonly Candidacy[]): RichText => {
-    const { term, votes, needed, group, isNonVoter, isPreVote } = candidacies[0]!;
+    const { term, votes, votesNeeded: needed, group, isNonVoter, isPreVote } = candidacies[0]!;
     const isPlural = candidacies.length > 1;
     const count = votesNeeded(
       { agreedCount: votes, needed, ...(group && { group }) },

@@ -82,7 +82,7 @@ export const CONFLICT_BADGE = '!';
  * Returns the badge of an operation in an imported history that is not linearizable. If several operations conflict,
  * they are numbered, because the text that explains the conflict refers to them by number.
  */
-export const conflictMarker = (number: number, conflictSize: number): string =>
+export const conflictBadgeText = (number: number, conflictSize: number): string =>
   conflictSize === 1 ? CONFLICT_BADGE : String(number);
 
 export const operationTimesText = ({ from, to }: OperationBar): string =>

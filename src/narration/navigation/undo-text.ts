@@ -18,7 +18,7 @@ export function undoText(verb: 'Undo' | 'Redo', undoable: Undoable | null): stri
   if (undoable.kind === 'removal') return `${verb} remove branch ${undoable.branch}`;
   // A replay either repeats the run with a rule or option turned on, or loads a run that the model checker found.
   if (undoable.kind === 'replay')
-    return `${verb} ${undoable.enabledSwitch === null ? 'load model checker run' : `replay with ${whatIfChangeName(undoable.enabledSwitch)}`}`;
+    return `${verb} ${undoable.enabledSwitch === null ? 'load model checker run' : `replay with ${enabledSwitchName(undoable.enabledSwitch)}`}`;
   const { command, message } = undoable;
   const { label, summary, shortSummary } = commandDefinition(command.name);
   // Commands that turn a rule or an option on or off have a `state` argument.
@@ -29,7 +29,7 @@ export function undoText(verb: 'Undo' | 'Redo', undoable: Undoable | null): stri
 }
 
 /** Names the rule, option or read mode that was turned on to replay the same run with it. */
-export const whatIfChangeName = (id: WhatIfSwitch): string =>
+export const enabledSwitchName = (id: WhatIfSwitch): string =>
   isDisabledRuleId(id)
     ? `the ${DISABLED_RULES[id].requirementName}`
     : (isReadModeId(id) ? readModeOf(id) : optionOf(id)).label;

@@ -56,11 +56,11 @@ export const FOLLOWER_SENTENCES = {
 } satisfies Partial<SentenceWriters>;
 
 /** The headline of a deposed leader that deletes entries in the same event. */
-export const stepsDownAndRemoves = (me: ServerId, firstIndex: Index, lastIndex: Index): RichText =>
+export const stepsDownAndDeletesHeadline = (me: ServerId, firstIndex: Index, lastIndex: Index): RichText =>
   richText`${serverRef(me)} steps down and deletes ${entryRangeText(firstIndex, lastIndex)} from its log`;
 
 /** The headline of a follower that advances commitIndex in violation of a rule. */
-export const treatsAsCommitted = (me: ServerId, firstIndex: Index, lastIndex: Index): RichText =>
+export const treatsAsCommittedHeadline = (me: ServerId, firstIndex: Index, lastIndex: Index): RichText =>
   richText`${serverRef(me)} treats ${entryRangeText(firstIndex, lastIndex)} as committed`;
 
 const termMismatchText = (me: ServerId, index: Index, term: Term, ownTerm: Term): RichText =>

@@ -6,14 +6,15 @@ export interface RuleText {
   readonly name: string;
   /** The rule's sources: "§5.3, diss. §3.5" or "etcd". */
   readonly section: string;
-  /** The statement of the rule. */
-  readonly line: string;
+  readonly statement: string;
 }
 
 /** Returns `undefined` for a label in the Events list that is not a rule id, such as `you`, `cut` or `lost`. */
 export function ruleText(rule: string): RuleText | undefined {
-  return rule in RULES ? RULES[rule as RuleId] : undefined;
+  return rule in RULES ? textOf(RULES[rule as RuleId]) : undefined;
 }
+
+const textOf = ({ name, section, line }: RuleEntry): RuleText => ({ name, section, statement: line });
 
 export interface RuleRow extends RuleText {
   readonly id: RuleId;
@@ -48,6 +49,6 @@ export function ruleGroups(): readonly RuleGroup[] {
     title,
     rules: allRules
       .filter(([, rule]) => rule.box === box)
-      .map(([id, { name, section, line, byConstruction = '' }]) => ({ id, name, section, line, byConstruction })),
+      .map(([id, rule]) => ({ id, ...textOf(rule), byConstruction: rule.byConstruction ?? '' })),
   }));
 }

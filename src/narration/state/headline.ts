@@ -14,7 +14,7 @@ import { mayStillWin, unavailableVoters } from './election-prospects.ts';
 import { membershipActivityOf } from './membership-headline.ts';
 import { rivalsBlockedBy, leaderActivityOf } from './leader-activity.ts';
 import { plainText, type RichText, richText } from '../core/parts.ts';
-import { replicationText, unknownCommitText } from './replication-headline.ts';
+import { replicationText, commitUnknownToLeaderText } from './replication-headline.ts';
 import { STATE_TEXT, type StateMessages } from './state-text.ts';
 import {
   isCommittedAt,
@@ -57,7 +57,7 @@ export function headlineOf(view: ClusterView, strings: StateMessages = STATE_TEX
   // The user chooses the next event only at the end of the recorded run. Earlier states get the normal headline.
   const isUsersTurn = view.isManualClock === true && (view.timeBeforeEnd ?? 0) === 0 && !stateHeadline.isViolation;
   const result = isUsersTurn ? manualClockHeadline(view, stateHeadline, strings) : stateHeadline;
-  const detail = result.isViolation ? result.detail : `${unknownCommitText(view)} ${result.detail}`.trim();
+  const detail = result.isViolation ? result.detail : `${commitUnknownToLeaderText(view)} ${result.detail}`.trim();
   return { ...result, detail: withBranchAndTimeNotes(view, detail, strings) };
 }
 

@@ -67,7 +67,7 @@ function pendingChangeActivity(
   // Rule MC-4 waits for the previous change to be committed, and rule MC-5 for an entry from the leader's own term.
   if (waitsFor !== 'MC-4' && waitsFor !== 'MC-5') return undefined;
   return {
-    text: stateMessages.changeWaits,
+    text: stateMessages.membershipChangeWaits,
     detail:
       waitsFor === 'MC-4'
         ? stateMessages.waitsForConfiguration(configurationKnownTo(view, id).index)

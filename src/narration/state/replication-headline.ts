@@ -7,7 +7,7 @@ import { type ClusterView, configurationKnownTo, serversOf, type ServerView } fr
 import { STATE_TEXT, type StateMessages } from './state-text.ts';
 
 /** Names the committed entries that the leader's commitIndex doesn't cover. Returns '' if there are none. */
-export function unknownCommitText(view: StatusView): string {
+export function commitUnknownToLeaderText(view: StatusView): string {
   const leader = leaderOf(view) ?? serversOf(view).find(({ role, status }) => role === 'leader' && status === 'paused');
   if (leader === undefined) return '';
   const first = Math.max(leader.commitIndex + 1, view.logs.first);
@@ -18,7 +18,7 @@ export function unknownCommitText(view: StatusView): string {
 
 /**
  * Says how far the leader's log is replicated, and what the leader needs to commit more. It doesn't count the replicas of
- * a committed entry, which `unknownCommitText` describes.
+ * a committed entry, which `commitUnknownToLeaderText` describes.
  */
 export function replicationText(view: ClusterView, leader: ServerView, strings: StateMessages): RichText {
   const { serverCount } = view;
@@ -36,7 +36,7 @@ export function replicationText(view: ClusterView, leader: ServerView, strings: 
     case 'unknown':
       return strings.uncommitted(lastIndex - commitIndex);
     case 'currentTermEntry':
-      return earlierTermEntryText(progress.earlierTermEntry, strings.needsOwnEntry(id));
+      return earlierTermEntryText(progress.earlierTermEntry, strings.needsEntryFromOwnTerm(id));
     case 'replicas': {
       const { nextToCommit: nextEntry, earlierTermEntry } = progress;
       if (earlierTermEntry !== null)

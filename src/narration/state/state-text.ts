@@ -256,7 +256,7 @@ export const STATE_TEXT = {
     richText`${entryReplicas(entry, clusterSize)}. It will be committed once ${entry.needed} store it.`,
   unknownCommit: (id: ServerId, first: Index, last = first): RichText =>
     richText`${entryRange(first, last)} ${first === last ? 'is' : 'are'} committed, but ${serverRef(id)} doesn’t know it yet`,
-  needsOwnEntry: (leader: ServerId): RichText =>
+  needsEntryFromOwnTerm: (leader: ServerId): RichText =>
     richText`${serverRef(leader)} can’t advance commitIndex until it replicates an entry from its own term.`,
   waitsForOwnTermMajority: (leader: ServerId, nextEntry: EntryReplication): RichText =>
     richText`${serverRef(leader)} can’t advance commitIndex until ${nextEntry.joint ? 'majorities of both store' : 'a majority stores'} entry ${nextEntry.index} from term ${termRef(nextEntry.term)}.`,
@@ -302,7 +302,7 @@ export const STATE_TEXT = {
     richText`${namesOrCount(ids)} ${isOrAre(ids)} catching up before becoming ${plural(ids.length, 'a voter', 'voters')}`,
   catchUpRound: (leader: ServerId, round: number, targetIndex: Index): RichText =>
     richText`In catch-up round ${round}, ${serverRef(leader)} is ${targetIndex === 0 ? 'waiting for the first reply' : `replicating its log up to index ${targetIndex}`}.`,
-  changeWaits: richText`The next membership change can’t start yet`,
+  membershipChangeWaits: richText`The next membership change can’t start yet`,
   waitsForConfiguration: (index: Index): RichText =>
     richText`The leader’s commitIndex must first reach configuration entry ${index}.`,
   waitsForOwnTermEntry: (leader: ServerId): RichText =>

@@ -22,7 +22,7 @@ import {
   termAt,
   truncate,
 } from './log.ts';
-import { logFromNotation, snapshotAt, termsOf } from '../testing/logs.ts';
+import { logFromNotation, snapshotAt, logToNotation } from '../testing/logs.ts';
 
 /** Generates the terms of a valid log: at least 1 and never decreasing. */
 const terms = fc.array(fc.nat(3), { maxLength: 12 }).map((increments) => {
@@ -60,7 +60,7 @@ describe('a compacted log', () => {
   });
 
   test('can be truncated back to the snapshot, but no further', () => {
-    for (const index of [5, 3]) expect(termsOf(truncate(logFromNotation('[5:2] 2 3'), index))).toBe('[5:2]');
+    for (const index of [5, 3]) expect(logToNotation(truncate(logFromNotation('[5:2] 2 3'), index))).toBe('[5:2]');
     expect(snapshotOf(truncate(logFromNotation('[5:2] 2 3'), 5))).toEqual(snapshotAt(5, 2));
   });
 
@@ -102,7 +102,7 @@ describe('a compacted log', () => {
   test('and the original log are unaffected by appends to each other', () => {
     const fullLog = logFromNotation('1 1 2');
     const compactedLog = append(compacted(fullLog, snapshotAt(2, 1)), 4, NOOP);
-    expect([termsOf(append(fullLog, 3, NOOP)), termsOf(compactedLog), termsOf(fullLog)]).toEqual([
+    expect([logToNotation(append(fullLog, 3, NOOP)), logToNotation(compactedLog), logToNotation(fullLog)]).toEqual([
       '1 1 2 3',
       '[2:1] 2 4',
       '1 1 2',
@@ -111,7 +111,7 @@ describe('a compacted log', () => {
 
   test('does not bring back truncated entries from the shared array', () => {
     const truncatedLog = truncate(logFromNotation('1 1 2 2'), 3);
-    expect(termsOf(append(compacted(truncatedLog, snapshotAt(2, 1)), 3, NOOP))).toBe('[2:1] 2 3');
+    expect(logToNotation(append(compacted(truncatedLog, snapshotAt(2, 1)), 3, NOOP))).toBe('[2:1] 2 3');
   });
 });
 
@@ -127,9 +127,9 @@ describe('logs that share an array', () => {
           if (i < termsOfB.length)
             b = appendReceived(b, [{ index: lastIndex(b) + 1, term: termsOfB[i]!, prevTerm: 0, payload: NOOP }], 0);
         }
-        expect(termsOf(log)).toBe(sharedTerms.join(' '));
-        expect(termsOf(a)).toBe([...sharedTerms, ...termsOfA].join(' '));
-        expect(termsOf(b)).toBe([...sharedTerms, ...termsOfB].join(' '));
+        expect(logToNotation(log)).toBe(sharedTerms.join(' '));
+        expect(logToNotation(a)).toBe([...sharedTerms, ...termsOfA].join(' '));
+        expect(logToNotation(b)).toBe([...sharedTerms, ...termsOfB].join(' '));
       }),
     );
   });
@@ -141,8 +141,8 @@ describe('logs that share an array', () => {
         const keptLength = Math.min(cutIndex, logTerms.length);
         let truncatedLog = truncate(log, keptLength);
         for (const term of appendedTerms) truncatedLog = append(truncatedLog, term, NOOP);
-        expect(termsOf(log)).toBe(logTerms.join(' '));
-        expect(termsOf(truncatedLog)).toBe([...logTerms.slice(0, keptLength), ...appendedTerms].join(' '));
+        expect(logToNotation(log)).toBe(logTerms.join(' '));
+        expect(logToNotation(truncatedLog)).toBe([...logTerms.slice(0, keptLength), ...appendedTerms].join(' '));
       }),
     );
   });
@@ -167,7 +167,7 @@ test('a log that appends the same entries again shares the array until it append
   expect(appendReceived(truncatedLog, receivedEntries, 0).entries).toBe(original.entries);
   for (const other of [append(replayedLog, 3, NOOP), append(replayedLog, 2, command('another'))]) {
     expect(other.entries).not.toBe(original.entries);
-    expect(termsOf(original)).toEqual(termsOf(logFromTerms([1, 1, 2, 2])));
+    expect(logToNotation(original)).toEqual(logToNotation(logFromTerms([1, 1, 2, 2])));
     expect(lastIndex(other)).toBe(4);
   }
 });

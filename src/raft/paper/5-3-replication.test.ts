@@ -8,7 +8,7 @@ import { describe, expect, test } from 'vitest';
 import { defaultOptions, entryAt, step } from '../index.ts';
 import { appendEntriesSuccess, appendEntriesRejection } from '../core/messages.ts';
 import { Cluster } from '../testing/cluster.ts';
-import { termsOf } from '../testing/logs.ts';
+import { logToNotation } from '../testing/logs.ts';
 import {
   effectsOf,
   reportedFacts,
@@ -27,7 +27,7 @@ describe('a client’s command', () => {
   test('LR-1: the leader appends the command in its current term and sends it to all followers in parallel', () => {
     const s1 = leader(options, { term: 3, log: '1 2', matchIndex: { 2: 2, 3: 2, 4: 2, 5: 2 } });
     const result = step(s1, { type: 'clientRequest', request: 1, command: { name: 'x' } }, options);
-    expect(termsOf(result.server.persistent.log)).toBe('1 2 3');
+    expect(logToNotation(result.server.persistent.log)).toBe('1 2 3');
     expect(entryAt(result.server.persistent.log, 3)).toEqual({
       index: 3,
       term: 3,
@@ -202,7 +202,7 @@ describe('the consistency check', () => {
       options,
     );
     expect(reportedFacts(result, 'AE-2')).toEqual({ prevLogIndex: 2, prevLogTerm: 1, ownTerm: 2, ownLastIndex: 2 });
-    expect(termsOf(result.server.persistent.log)).toBe('1 2');
+    expect(logToNotation(result.server.persistent.log)).toBe('1 2');
   });
 
   test('AE-2: a prevLogIndex of 0 always passes', () => {
@@ -245,7 +245,7 @@ describe('repairing a follower’s log', () => {
   ])('%s', (_, log, leaderLog, firstIndex, expected, reports) => {
     const s1 = follower({ term: 2, log });
     const result = step(s1, appendEntriesInput({ from: 2, term: 2, leaderLog, firstIndex }), options);
-    expect(termsOf(result.server.persistent.log)).toBe(expected);
+    expect(logToNotation(result.server.persistent.log)).toBe(expected);
     expect(reportedRules(result)).toEqual(reports);
     expect(sentMessagesOf(result)).toMatchObject([{ success: true, matchIndex: leaderLog.split(' ').length }]);
     if (expected === log) expect(result.server.persistent).toBe(s1.persistent);

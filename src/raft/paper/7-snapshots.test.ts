@@ -8,7 +8,7 @@ import { describe, expect, test } from 'vitest';
 import { defaultOptions, type Input, type Server, snapshotOf, step } from '../index.ts';
 import { installSnapshotResponse, appendEntriesRejection } from '../core/messages.ts';
 import { Cluster, type SentMessage } from '../testing/cluster.ts';
-import { logFromNotation, snapshotAt, termsOf } from '../testing/logs.ts';
+import { logFromNotation, snapshotAt, logToNotation } from '../testing/logs.ts';
 import {
   requestVoteInput,
   candidate,
@@ -28,7 +28,7 @@ import {
 
 const options = { ...defaultOptions(3), noop: false };
 const compact = (index: number): Input => ({ type: 'compact', index, data: `all up to ${index}` });
-const log = ({ persistent }: Server) => termsOf(persistent.log);
+const log = ({ persistent }: Server) => logToNotation(persistent.log);
 const isSnapshot = ({ message }: SentMessage) => message.type === 'InstallSnapshotRequest';
 
 describe('taking a snapshot', () => {
@@ -410,6 +410,6 @@ describe('running with a compacted log', () => {
 
   test('the log notation of the test helpers round-trips', () => {
     for (const notation of ['', '1 1 4', '[3:2]', '[3:2] 2 4'])
-      expect(termsOf(logFromNotation(notation))).toBe(notation);
+      expect(logToNotation(logFromNotation(notation))).toBe(notation);
   });
 });

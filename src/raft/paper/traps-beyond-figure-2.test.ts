@@ -8,7 +8,7 @@ import { expect, test } from 'vitest';
 import { configurationOf, defaultOptions, type DisabledRuleId, type Server, serverFromSpec, step } from '../index.ts';
 import { appendEntriesSuccess } from '../core/messages.ts';
 import { Cluster } from '../testing/cluster.ts';
-import { formatTestConfiguration, termsOf } from '../testing/logs.ts';
+import { formatTestConfiguration, logToNotation } from '../testing/logs.ts';
 import {
   preVoteInput,
   candidate,
@@ -39,7 +39,7 @@ test('a snapshot older than lastApplied does not roll back the state machine', (
 test('a snapshot does not delete matching entries after it, which may have been acknowledged', () => {
   const s2 = follower({ id: 2, leaderId: 1, log: '1 1 1 1' });
   const logAfterSnapshot = (testOptions: typeof options) =>
-    termsOf(
+    logToNotation(
       step(s2, installSnapshotInput({ from: 1, term: 1, lastIncludedIndex: 3, lastIncludedTerm: 1 }), testOptions)
         .server.persistent.log,
     );

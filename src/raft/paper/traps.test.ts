@@ -9,7 +9,7 @@ import { describe, expect, test } from 'vitest';
 import { defaultOptions, NOBODY, step } from '../index.ts';
 import { requestVoteResponse, appendEntriesSuccess, appendEntriesRejection } from '../core/messages.ts';
 import { Cluster, type SentMessage } from '../testing/cluster.ts';
-import { termsOf } from '../testing/logs.ts';
+import { logToNotation } from '../testing/logs.ts';
 import {
   replacing,
   votesOf,
@@ -190,9 +190,9 @@ describe('AppendEntries', () => {
     const longRequest = appendEntriesInput({ from: 2, term: 1, leaderLog: '1 1', firstIndex: 1 });
     const run = (testOptions: typeof options) =>
       step(step(follower(), longRequest, testOptions).server, shortRequest, testOptions);
-    expect(termsOf(run(options).server.persistent.log)).toBe('1 1');
+    expect(logToNotation(run(options).server.persistent.log)).toBe('1 1');
     expect(reportedRules(run(options))).toContain('AE-8');
-    expect(termsOf(run(optionsWith(replacementOf('truncatesAlways'))).server.persistent.log)).toBe('1');
+    expect(logToNotation(run(optionsWith(replacementOf('truncatesAlways'))).server.persistent.log)).toBe('1');
   });
 
   test('a follower does not advance commitIndex over entries that the request did not confirm', () => {

@@ -20,7 +20,7 @@ import type {
   Server,
   ServerId,
 } from '../core/types.ts';
-import { logFromNotation, formatTestConfiguration, termsOf } from './logs.ts';
+import { logFromNotation, formatTestConfiguration, logToNotation } from './logs.ts';
 import { SafetyOracle } from './oracles.ts';
 import type { ConfigurationSpec } from '../server-spec.ts';
 
@@ -118,7 +118,7 @@ export class Cluster {
   }
 
   logTerms(id: ServerId): string {
-    return termsOf(this.server(id).persistent.log);
+    return logToNotation(this.server(id).persistent.log);
   }
 
   /** Formats a server's configuration: '1 2 3', '1 2 3 -> 3 4 5' in joint consensus, or '1 2 3 + 4' with a learner. */

@@ -20,7 +20,7 @@ export const snapshotAt = (index: number, term: number): Snapshot => ({
   data: `all up to ${index}`,
 });
 
-export function termsOf({ base, entries, length }: Log): string {
+export function logToNotation({ base, entries, length }: Log): string {
   const terms = entries.slice(0, length).map((entry) => entry.term);
   return (base.index === 0 ? terms : [`[${base.index}:${base.term}]`, ...terms]).join(' ');
 }

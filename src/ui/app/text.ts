@@ -9,7 +9,7 @@ export const appText = {
   loading: LOADING_TEXT,
   stopped: (at: number) => `The simulation stopped at ${formatClock(at)} s. Restart it to continue your run.`,
   restart: 'Restart from here',
-  continueRegion: 'Your last run',
+  continueRegionLabel: 'Your last run',
   continueOffer: (at: number, actionCount: number, noteCount: number) => {
     const contents = [
       ...(actionCount > 0 || noteCount === 0 ? [pluralize(actionCount, 'action', 'actions')] : []),
@@ -38,7 +38,7 @@ export const appText = {
     branches: 'Rename, compare or delete the branches of this run.',
   },
 
-  modes: {
+  keyboardModePrompts: {
     cut: (oneWay: boolean, from: number | null) =>
       from === null
         ? `Cut a link${oneWay ? ' in one direction' : ''}: press two server numbers, or Esc to cancel.`

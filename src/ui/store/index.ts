@@ -4,7 +4,7 @@ import { createSelectorHook } from './selector-hook.ts';
 
 export { whyCommandsBlocked } from './lessons/restrictions.ts';
 export type * from './lessons/state.ts';
-export type { DueQuizItem } from '../../content/quiz/review-schedule.ts';
+export type { QuizItemVariant } from '../../content/quiz/review-schedule.ts';
 export type { LessonCatalog, Syllabus } from './lessons/syllabus.ts';
 export type { Actions } from './app-store.ts';
 export type * from './commentary/state.ts';

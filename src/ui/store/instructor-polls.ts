@@ -8,7 +8,7 @@ import { pollsOf } from './poll/instructor/polls.ts';
 export { askedQuestionOf } from './poll/instructor/asked-question.ts';
 export type { PollResults, PollRoom } from './poll/instructor/record.ts';
 export { formatPollCsv } from './poll/instructor/results-csv.ts';
-export { countRounds, previousAsksAgain, toResults } from './poll/instructor/rounds.ts';
+export { countVotesByRound, previousButtonStartsNewRound, toResults } from './poll/instructor/rounds.ts';
 export * from './poll/instructor/state.ts';
 
 export const { store: usePolls, actions: pollActions } = pollsOf(appStore.storage);

@@ -3,9 +3,9 @@ export const storeText = {
   storageFails: 'Browser storage is unavailable, so this run will be lost when you close the page.',
   storedDataUnreadable: (key: string) =>
     `Some saved data could not be read and was ignored. A copy is in browser storage under “${key}”.`,
-  sizeOutOfRange: (size: number) => `${size} is not a valid cluster size. Choose 1 to 9 servers.`,
+  clusterSizeOutOfRange: (size: number) => `${size} is not a valid cluster size. Choose 1 to 9 servers.`,
   seedOutOfRange: (seed: number) => `${seed} is not a valid seed. Choose a whole number from 0 to 4294967295.`,
-  sizeStartsNewRun:
+  clusterSizeStartsNewRun:
     'Changing the cluster size starts a new run, because it is unsafe to change the configuration without going through the log.',
   runRejected: (problem: string) => `This run cannot be opened. ${problem} Your current run is unchanged.`,
   waitsForAnswer: 'The run is paused until you answer the question.',
@@ -34,7 +34,7 @@ export const storeText = {
   restarted: (time: string, hasAllBranches: boolean) =>
     `The simulation stopped unexpectedly and was restarted at ${time} s. ${hasAllBranches ? 'Your run was restored.' : 'Only the current branch of your run was restored.'}`,
   branchesLost: (problems: readonly string[]) => `Some saved branches could not be restored. ${problems.join(' ')}`,
-  openedEarlier: (openedTime: string, requestedTime: string) =>
+  openedAtEarlierTime: (openedTime: string, requestedTime: string) =>
     `Replaying this run up to ${requestedTime} s would take too long, so it was opened at ${openedTime} s. Press Play to continue from there.`,
   redirected: (original: number, target: number, operation: 'read' | 'write') =>
     `S${original} did not accept the ${operation}, so the client is trying S${target}.`,

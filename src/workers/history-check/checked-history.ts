@@ -59,7 +59,7 @@ function summarize(
     explanation,
     conflictSize: conflict?.operations.length ?? 0,
     failedKey: keys.size > 1 ? failedKey : null,
-    suggestedInitial: conflict !== null && initialValue === null ? suggestInitialValue(file, conflict) : null,
+    suggestedInitialValue: conflict !== null && initialValue === null ? suggestInitialValue(file, conflict) : null,
     warnings: [...file.warnings],
     keys: [...keys],
   };

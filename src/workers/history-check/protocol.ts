@@ -27,7 +27,7 @@ export interface HistoryCheckSummary {
   /** The key on which the check failed or stopped; null if there is none, or if the history has only one key. */
   readonly failedKey: string | null;
   /** An initial value that might resolve the conflict; null if there is none. */
-  readonly suggestedInitial: RegisterValue;
+  readonly suggestedInitialValue: RegisterValue;
   readonly warnings: readonly (readonly [warning: string, line: number])[];
   /** The keys to choose from: the first ones in the file, and the one with the conflict. */
   readonly keys: readonly string[];

@@ -32,9 +32,9 @@ export function summarizeLog(analysis: LogAnalysis): LogOverview {
     testCount: tests.length,
     failedTestCount: tests.filter(({ verdict }) => verdict === 'failed').length,
     parts: parts.map((part) => ({ ...part, test: part.test && shortenTest(part.test) })),
-    firstPart: chooseFirstPart(parts, analysis),
+    initialPartIndex: chooseFirstPart(parts, analysis),
     notes: notes.slice(0, MAX_NOTES),
-    omittedNotes: Math.max(0, notes.length - MAX_NOTES),
+    omittedNoteCount: Math.max(0, notes.length - MAX_NOTES),
     unsupportedSystems: analysis.unsupportedSystems,
   };
 }

@@ -59,9 +59,9 @@ export interface LogOverview {
    */
   readonly parts: readonly LogPart[];
   /** The position of the part that the page opens on. */
-  readonly firstPart: number;
+  readonly initialPartIndex: number;
   readonly notes: readonly InputNote[];
-  readonly omittedNotes: number;
+  readonly omittedNoteCount: number;
   /** The systems whose logs are among the files, but in a format that can't be read. */
   readonly unsupportedSystems: readonly string[];
 }

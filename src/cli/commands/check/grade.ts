@@ -5,7 +5,7 @@ import { type PreparedTask, prepareTask } from '../../../grading/grader.ts';
 import { CLI_LIMITS } from '../../../grading/limits.ts';
 import { formatProblem, parseReplayInput } from '../../../grading/replay/input.ts';
 import { createReport, type GradeReport, STATUS_LABELS } from '../../../grading/report.ts';
-import type { HomeworkTask } from '../../../grading/run-task/task.ts';
+import type { PreparedRunTask } from '../../../grading/run-task/task.ts';
 import { gradeSubmission } from '../../../grading/submission-grader.ts';
 import { NO_LINK_IN_FILE } from '../../../grading/submissions/finder.ts';
 import { studentLabel } from '../../../grading/students.ts';
@@ -90,7 +90,7 @@ async function readTask(name: string, terminal: Terminal): Promise<Assignment> {
 /** Prints one result per run, without names or scores. Scripts rely on this output for plain links to runs. */
 async function checkRuns(
   runs: readonly FoundSubmission[],
-  task: HomeworkTask,
+  task: PreparedRunTask,
   taskName: string,
   terminal: Terminal,
 ): Promise<number> {
@@ -140,7 +140,7 @@ function gradeWithProgress(
   });
 }
 
-function printReport({ rows, total }: GradeReport, terminal: Terminal): void {
+function printReport({ rows, summaryText }: GradeReport, terminal: Terminal): void {
   const nameWidth = rows.reduce((width, row) => Math.max(width, Math.min(studentLabel(row).length, MAX_NAME_WIDTH)), 0);
   for (const row of rows) {
     const { name, score, maxScore, status, reason, notes, source } = row;
@@ -152,5 +152,5 @@ function printReport({ rows, total }: GradeReport, terminal: Terminal): void {
     );
   }
   terminal.out('');
-  terminal.out(total);
+  terminal.out(summaryText);
 }

@@ -10,14 +10,18 @@ import type { Diagnosis } from '../../../log-analysis/diagnosis/types.ts';
 import type { AnalyzedHistory } from '../../../log-analysis/input/histories.ts';
 import type { LinePosition, ServerKey, TestResult } from '../../../log-analysis/observation.ts';
 import { mapLazily, printJson } from './json-printer.ts';
-import { cite, type ReportContext } from './report-context.ts';
+import { formatLinePosition, type ReportContext } from './report-context.ts';
 
 export function printJsonReport({ analysis, pageUrl, print }: ReportContext, error: string | undefined): void {
   const runs = mapLazily([...analysis.runs, ...analysis.histories], (item) =>
     'run' in item ? reportRun(analysis, item, pageUrl) : reportHistory(analysis, item),
   );
   // `cite` formats the position of a log line.
-  const notes = analysis.notes.map((note) => ({ line: cite(analysis, note), text: note.text, count: note.count }));
+  const notes = analysis.notes.map((note) => ({
+    line: formatLinePosition(analysis, note),
+    text: note.text,
+    count: note.count,
+  }));
   const tests = mapLazily(analysis.tests, (test) => reportTest(analysis, test));
   printJson({ runs, tests, notes, error }, print);
 }
@@ -26,7 +30,7 @@ const reportTest = (analysis: LogAnalysis, test: TestResult): object => ({
   name: test.name,
   verdict: test.verdict,
   message: test.message,
-  line: cite(analysis, test),
+  line: formatLinePosition(analysis, test),
 });
 
 /** Rounds a time in milliseconds to three decimals. */
@@ -39,7 +43,9 @@ function reportRun(
 ): object {
   const names = new Map(run.servers.map(({ key, name }) => [key, name]));
   const nameOf = (server: ServerKey): string => names.get(server) ?? server;
-  const citeAll = (lines: readonly LinePosition[]): string[] => [...new Set(lines.map((line) => cite(analysis, line)))];
+  const citeAll = (lines: readonly LinePosition[]): string[] => [
+    ...new Set(lines.map((line) => formatLinePosition(analysis, line))),
+  ];
   const reportFinding = ({ check, evidence, headline, servers, cause, advice, lesson }: Finding): object => ({
     property: check,
     lines: citeAll(evidence),
@@ -71,7 +77,7 @@ function reportRun(
   function* reportVotes(): Generator<object> {
     for (const [term, votes] of leaders.votesByTerm) {
       for (const { voter, candidate, observation } of votes) {
-        const line = cite(analysis, run.observations[observation]!);
+        const line = formatLinePosition(analysis, run.observations[observation]!);
         yield { term, voter: nameOf(voter), candidate: nameOf(candidate), line };
       }
     }
@@ -90,14 +96,17 @@ function reportRun(
       losses: diagnosis.losses.map(reportDiagnosis),
       omittedLosses: diagnosis.omittedLosses,
     },
-    stateProblems: (run.stateProblems ?? []).map((problem) => ({ line: cite(analysis, problem), text: problem.text })),
+    stateProblems: (run.stateProblems ?? []).map((problem) => ({
+      line: formatLinePosition(analysis, problem),
+      text: problem.text,
+    })),
     servers: run.servers.map(({ name }) => name),
     serverIds: run.servers.map(({ key }) => key),
     leaders: mapLazily(leaders.changes, (change) => ({
       term: change.term,
       server: nameOf(change.server),
       serverId: change.server,
-      line: cite(analysis, change),
+      line: formatLinePosition(analysis, change),
       time: run.hasClock ? roundMillis(change.time) : null,
       isReportedByOthers: change.isReportedByOthers,
       cause: { type: change.cause.type, text: change.cause.text, lines: citeAll(change.cause.lines) },
@@ -131,7 +140,9 @@ function reportHistory(analysis: LogAnalysis, { file, history, verdict, initialV
     leaders: [],
     violations: conflicts.map((conflict) => ({
       property,
-      lines: conflict.operations.map((index) => cite(analysis, { file, line: history.spans[index]!.line })),
+      lines: conflict.operations.map((index) =>
+        formatLinePosition(analysis, { file, line: history.spans[index]!.line }),
+      ),
       message: [`Not linearizable: ${describeSize(history)}.`, ...explainConflict(history, conflict)].join(' '),
     })),
     warnings: [],

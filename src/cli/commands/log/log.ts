@@ -6,7 +6,7 @@ import { formatList } from '../../../sim/util/english.ts';
 import { EXIT_CODES } from '../../exit-codes.ts';
 import { DEFAULT_PAGE_URL, readOptions, UsageError } from '../../options.ts';
 import type { Terminal } from '../../terminal.ts';
-import { isEmpty, reportFiles } from './report-files.ts';
+import { isAnalysisEmpty, reportFiles } from './report-files.ts';
 import { countViolatedRuns } from './text-report.ts';
 
 const SNIPPET_LANGUAGES = STATE_LINE_SNIPPETS.map(({ language }) => language);
@@ -71,10 +71,11 @@ async function analyzeAndReport(args: readonly string[], terminal: Terminal): Pr
     pageUrl: values['page'],
     initialValue: values['initial'],
   });
-  const isUnknownFormat = isEmpty(analysis) && !analysis.hasInvalidHistory && analysis.unsupportedSystems.length === 0;
+  const isUnknownFormat =
+    isAnalysisEmpty(analysis) && !analysis.hasInvalidHistory && analysis.unsupportedSystems.length === 0;
   if (isUnknownFormat) for (const line of explainStateLines()) terminal.err(line);
   if (countViolatedRuns(analysis) > 0) return EXIT_CODES.failure;
-  return isEmpty(analysis) || analysis.hasInvalidHistory ? EXIT_CODES.invalidInput : EXIT_CODES.success;
+  return isAnalysisEmpty(analysis) || analysis.hasInvalidHistory ? EXIT_CODES.invalidInput : EXIT_CODES.success;
 }
 
 const explainStateLines = (): string[] => [

@@ -12,5 +12,5 @@ export interface ReportContext {
 }
 
 /** Formats a position as `file:line`, which editors turn into a link. */
-export const cite = ({ files }: LogAnalysis, { file, line }: LinePosition): string =>
+export const formatLinePosition = ({ files }: LogAnalysis, { file, line }: LinePosition): string =>
   line === WHOLE_FILE ? files[file]!.name : `${files[file]!.name}:${line}`;

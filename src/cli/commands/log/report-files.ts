@@ -35,11 +35,11 @@ export async function reportFiles(
   return analysis;
 }
 
-export const isEmpty = ({ runs, histories }: LogAnalysis): boolean => runs.length + histories.length === 0;
+export const isAnalysisEmpty = ({ runs, histories }: LogAnalysis): boolean => runs.length + histories.length === 0;
 
 function findError(analysis: LogAnalysis): string | undefined {
   if (analysis.hasInvalidHistory) return 'A client history could not be checked.';
-  if (!isEmpty(analysis)) return undefined;
+  if (!isAnalysisEmpty(analysis)) return undefined;
   const { unsupportedSystems } = analysis;
   return unsupportedSystems.length > 0
     ? `Logs of ${formatList(unsupportedSystems, 'and')} are not supported. Raftarium reads the logs of etcd, Consul, Nomad and Vault, and of other programs that use etcd’s Raft library or hashicorp/raft.`

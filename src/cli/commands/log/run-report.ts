@@ -12,7 +12,7 @@ import type { OrderedRun } from '../../../log-analysis/timeline/types.ts';
 import { countLabel, formatCount, formatDuration } from '../../../narration/core/numbers.ts';
 import { formatList } from '../../../sim/util/english.ts';
 import { MS } from '../../../sim/util/time.ts';
-import { cite, type ReportContext } from './report-context.ts';
+import { formatLinePosition, type ReportContext } from './report-context.ts';
 
 const MAX_SERVERS = 12;
 const MAX_LEADER_CHANGES = 20;
@@ -99,13 +99,13 @@ function printLeaderChanges(
     const time = run.hasClock ? `, at ${formatTime(run, change.time)}` : '';
     const term = change.term === null ? 'an unknown term' : `term ${change.term}`;
     const source = change.isReportedByOthers ? ', according to another server' : '';
-    const leadership = `  ${label(change.server)} in ${term}${time}${source} (${cite(analysis, change)})`;
+    const leadership = `  ${label(change.server)} in ${term}${time}${source} (${formatLinePosition(analysis, change)})`;
     if (change.cause.type === 'notLogged') {
       print(`${leadership}, cause not logged`);
       continue;
     }
     print(leadership);
-    const causeLines = change.cause.lines.map((line) => cite(analysis, line)).join(', ');
+    const causeLines = change.cause.lines.map((line) => formatLinePosition(analysis, line)).join(', ');
     print(`    ${change.cause.text}${causeLines === '' ? '' : ` (${causeLines})`}`);
   }
 }
@@ -150,7 +150,7 @@ async function printEvidence({ analysis, print }: ReportContext, evidence: reado
   for (const item of evidence) {
     const [line = ''] = await analysis.readLines(item.file, item.line, 1);
     const quote = line.trim();
-    print(`    ${cite(analysis, item)}: ${item.text}`);
+    print(`    ${formatLinePosition(analysis, item)}: ${item.text}`);
     print(`      ${quote.length > MAX_QUOTED_LENGTH ? `${quote.slice(0, MAX_QUOTED_LENGTH)}…` : quote}`);
   }
 }

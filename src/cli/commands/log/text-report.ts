@@ -7,7 +7,7 @@ import type { LogFormat, TestResult } from '../../../log-analysis/observation.ts
 import { countLabel } from '../../../narration/core/numbers.ts';
 import { formatList } from '../../../sim/util/english.ts';
 import { describeVerdict } from '../history.ts';
-import { cite, type ReportContext } from './report-context.ts';
+import { formatLinePosition, type ReportContext } from './report-context.ts';
 import { severityLabelOf, printRun } from './run-report.ts';
 
 const FORMAT_NAMES: Readonly<Record<LogFormat, string>> = {
@@ -89,13 +89,14 @@ async function printFailedTestsFirst(context: ReportContext, failedTests: readon
 }
 
 const headingOfTest = (analysis: LogAnalysis, test: TestResult): string =>
-  `${test.verdict === 'failed' ? 'FAILED' : 'UNFINISHED'}: ${test.name} (${cite(analysis, test)})`;
+  `${test.verdict === 'failed' ? 'FAILED' : 'UNFINISHED'}: ${test.name} (${formatLinePosition(analysis, test)})`;
 
 /** Prints each problem once, because a mistake in the code that prints the servers' state repeats in every test. */
 function printStateProblems({ analysis, print, showsAll }: ReportContext): void {
   const problems = new Map<string, string>();
   for (const problem of analysis.runs.flatMap(({ run }) => run.stateProblems ?? []))
-    if (!problems.has(problem.text)) problems.set(problem.text, `  ${cite(analysis, problem)}: ${problem.text}`);
+    if (!problems.has(problem.text))
+      problems.set(problem.text, `  ${formatLinePosition(analysis, problem)}: ${problem.text}`);
   if (problems.size === 0) return;
   const lines = [...problems.values()].slice(0, showsAll ? Infinity : MAX_STATE_PROBLEMS);
   print('STATE PROBLEM: Part of the servers’ state was not printed correctly, so it was not checked');
@@ -146,7 +147,7 @@ function chooseDetailedRuns(runs: readonly AnalyzedRun[]): AnalyzedRun[] {
 function headingOf(analysis: LogAnalysis, index: number): string {
   const { title, format, observations } = analysis.runs[index]!.run;
   const [first] = observations;
-  const details = `${FORMAT_NAMES[format]}${first === undefined ? '' : `, from ${cite(analysis, first)}`}`;
+  const details = `${FORMAT_NAMES[format]}${first === undefined ? '' : `, from ${formatLinePosition(analysis, first)}`}`;
   return `Run ${index + 1} of ${analysis.runs.length}${title === null ? '' : `, ${title}`} (${details})`;
 }
 
@@ -212,7 +213,7 @@ function concludeChecks(analysis: LogAnalysis, total: number, hasFailures: boole
 export function describeNotes(analysis: LogAnalysis, showsAll: boolean): string[] {
   const lines = analysis.notes.slice(0, showsAll ? Infinity : MAX_NOTES).map((note) => {
     const repeats = note.count > 1 ? ` (and ${countLabel(note.count - 1, 'more line')})` : '';
-    return `${cite(analysis, note)}${repeats}: ${note.text}`;
+    return `${formatLinePosition(analysis, note)}${repeats}: ${note.text}`;
   });
   const hiddenCount = analysis.notes.length - lines.length;
   return hiddenCount === 0 ? lines : [...lines, `Use --all for ${countLabel(hiddenCount, 'more note')}.`];

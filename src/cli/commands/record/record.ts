@@ -11,7 +11,7 @@ import { errorLine } from '../../escape-controls.mjs';
 import { EXIT_CODES } from '../../exit-codes.ts';
 import { resolveUserPath, statUserPath } from '../../input.ts';
 import { DEFAULT_PAGE_URL, readNumber, readOptions, UsageError } from '../../options.ts';
-import { ownCommand, ownSiteUrl } from '../../own-command.ts';
+import { cliInvocation, ownSiteUrl } from '../../cli-invocation.ts';
 import type { Terminal } from '../../terminal.ts';
 import { reportFiles, type ReportOptions } from '../log/report-files.ts';
 import { countViolatedRuns } from '../log/text-report.ts';
@@ -124,7 +124,7 @@ async function explainRecording(name: string, options: ReportOptions, terminal: 
     if (!(error instanceof UnreadableInputError)) throw error;
     throw new UsageError([error.message, 'Choose fewer tests with -run, or turn off your debug output.']);
   }
-  terminal.out(`For the whole report, run: ${ownCommand()} log --all ${name}`);
+  terminal.out(`For the whole report, run: ${cliInvocation()} log --all ${name}`);
   terminal.out(`To step through the recording, drop ${name} on ${options.pageUrl}#your-raft`);
   return countViolatedRuns(analysis) > 0;
 }

@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { errorLine } from '../../escape-controls.mjs';
 import { resolveUserPath, statUserPath } from '../../input.ts';
 import { readChoice, UsageError } from '../../options.ts';
-import { ownCommand } from '../../own-command.ts';
+import { cliInvocation } from '../../cli-invocation.ts';
 import type { Terminal } from '../../terminal.ts';
 import goSource from './starters/raft.go?raw';
 import pythonSource from './starters/raft.py?raw';
@@ -28,7 +28,7 @@ export function writeStarter(language: string, outName: string | undefined, term
   // The shell creates an empty file for “--starter python > raft.py”.
   if ((statUserPath(path)?.size ?? 0) > 0)
     throw new UsageError(`${name} already exists. Use --out to choose another name.`);
-  const testCommand = `${ownCommand()} test -- ${runner} ${name}`;
+  const testCommand = `${cliInvocation()} test -- ${runner} ${name}`;
   try {
     // Put the real test command into the starter's opening comment. In Python, that is a docstring, where a backslash
     // would start an escape sequence.

@@ -7,7 +7,7 @@ import { HOUR, SECOND } from '../../../sim/util/time.ts';
 import { advanceSession, seekSession } from '../../../workers/simulation/session/playback.ts';
 import type { Frame } from '../../../workers/simulation/frame/types.ts';
 import {
-  type MoveResult,
+  type SessionChangeResult,
   buildSessionFrame,
   type SimulationSession,
   createSession,
@@ -100,7 +100,7 @@ export function loadRecentEvents({ session }: LongSession): number {
   return [...history.segmentCache.values()].reduce((sum, { length }) => sum + length, 0);
 }
 
-function buildFrame(session: SimulationSession, result: MoveResult): Frame {
+function buildFrame(session: SimulationSession, result: SessionChangeResult): Frame {
   if ('problem' in result) throw new Error(result.problem.message);
   return buildSessionFrame(session, BENCH_VIEWPORT, result);
 }

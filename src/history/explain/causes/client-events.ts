@@ -16,7 +16,7 @@ import { noLeaseReasonOf } from '../../describe/clients/leases.ts';
 import type { History } from '../../record/history.ts';
 import { type EventId, EventMark, type SimEvent } from '../../../sim/state/types.ts';
 import { ANY_SERVER } from '../../../sim/util/wildcards.ts';
-import { cutThatDropped, lastCommand, activeSeparation } from '../lookup/faults.ts';
+import { cutThatDropped, lastCommand, findActiveSeparatingFault } from '../lookup/faults.ts';
 import {
   type ServerResponse,
   serverResponseOf,
@@ -72,7 +72,7 @@ function readCauses(history: History, response: ServerResponse): PossibleCauses 
   const separation =
     upToDateServer === server
       ? null
-      : activeSeparation(history, (election ?? observation ?? event).id, server, upToDateServer);
+      : findActiveSeparatingFault(history, (election ?? observation ?? event).id, server, upToDateServer);
   const leaseCauses =
     election !== null && event.firedRules.some(isLeaseRead) ? leaseViolationCauses(history, event, election) : [];
   return [
@@ -180,7 +180,9 @@ function timeoutCauses(history: History, { id, cause, operation }: SimEvent): Po
     return [...requestEvents, latestEvent.lossReason === 'cut' ? cutThatDropped(history, latestEvent) : null];
   return [
     ...requestEvents,
-    ...serversAwaitedAfter(history, latestEvent).map((other) => activeSeparation(history, id, targetServer, other)),
+    ...serversAwaitedAfter(history, latestEvent).map((other) =>
+      findActiveSeparatingFault(history, id, targetServer, other),
+    ),
   ];
 }
 

@@ -46,7 +46,17 @@ export function candidacyOf(world: World, node: SimNode): readonly Candidacy[] {
   const mayWin = hasQuorum(quorumStatusAt(world, node, [...grantingVoters, ...possibleVoters]));
   const nonVoterField = isVoterIn(members, node.id) ? {} : { isNonVoter: true as const };
   return [
-    { server: node.id, isPreVote, term, votes, needed, ...(group && { group }), ...nonVoterField, mayWin, missing },
+    {
+      server: node.id,
+      isPreVote,
+      term,
+      votes,
+      votesNeeded: needed,
+      ...(group && { group }),
+      ...nonVoterField,
+      mayWin,
+      missing,
+    },
   ];
 }
 /** The reasons for which the vote will not come unless something changes. */

@@ -84,7 +84,12 @@ export function cutThatDropped(history: History, { id, envelope }: SimEvent): Si
 }
 
 /** Returns the command that kept two servers from communicating just before `before`; null if it had been reversed. */
-export function activeSeparation(history: History, before: EventId, a: ServerId, b: ServerId): SimEvent | null {
+export function findActiveSeparatingFault(
+  history: History,
+  before: EventId,
+  a: ServerId,
+  b: ServerId,
+): SimEvent | null {
   const separation = lastCommand(history, before, (command) => separates(command, a, b) || separates(command, b, a));
   if (separation === null) return null;
   const isStop = stopsServer(separation, separation.server);

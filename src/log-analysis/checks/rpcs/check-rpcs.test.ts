@@ -24,7 +24,7 @@ describe('correct behavior', () => {
       'a commit',
       () =>
         clusterWithEntry()
-          .replicate(0, 1, { afterward: { commitIndex: 1 } })
+          .replicate(0, 1, { senderChange: { commitIndex: 1 } })
           .apply(0, 1),
     ],
     [
@@ -34,7 +34,7 @@ describe('correct behavior', () => {
           .elect(0, 1, [1])
           .set(0, { log: [1] }, false)
           .replicate(0, 1)
-          .replicate(0, 2, { afterward: { commitIndex: 1 } }),
+          .replicate(0, 2, { senderChange: { commitIndex: 1 } }),
     ],
     [
       'a crash that undoes an entry that the leader had not saved',
@@ -121,7 +121,7 @@ describe('bugs', () => {
         new ScriptedCluster()
           .elect(0, 1, [1])
           .set(0, { log: [1] }, false)
-          .replicate(0, 1, { afterward: { commitIndex: 1 } }),
+          .replicate(0, 1, { senderChange: { commitIndex: 1 } }),
     ],
     [
       'restoreAfterRestart: S1 restarted without the log that it had saved',
@@ -141,7 +141,7 @@ describe('bugs', () => {
         new ScriptedCluster(5)
           .elect(0, 1, [1, 2])
           .set(0, { log: [1] })
-          .replicate(0, 1, { afterward: { commitIndex: 1 } }),
+          .replicate(0, 1, { senderChange: { commitIndex: 1 } }),
     ],
     [
       'ignoreOldReplies: S0 became leader in term 2 by counting a vote from term 1',
@@ -221,7 +221,7 @@ describe('bugs', () => {
       .elect(0, 1, [1])
       .elect(1, 2, [2])
       .set(1, { log: [2] })
-      .replicate(1, 2, { afterward: { commitIndex: 1 } });
+      .replicate(1, 2, { senderChange: { commitIndex: 1 } });
     expect(await findingsOf(cluster.replicate(1, 0, { change: { log: [2], commitIndex: 1 } }))).toEqual([
       'adoptHigherTerms: S0 accepted AppendEntries from term 2, but stayed in term 1',
     ]);
@@ -239,7 +239,7 @@ describe('bugs', () => {
   });
 
   test('a violated safety property names the broken rule as its cause, and gives its advice', async () => {
-    const cluster = clusterWithEntry().replicate(0, 1, { saves: false, afterward: { commitIndex: 1 } });
+    const cluster = clusterWithEntry().replicate(0, 1, { saves: false, senderChange: { commitIndex: 1 } });
     const { checks } = await cluster.start(1, { term: 1, votedFor: 0 }).elect(2, 2, [1]).analyze();
     expect(checks.findings[0]).toMatchObject({
       check: 'leaderCompleteness',

@@ -154,7 +154,7 @@ test.each<[string, () => ScriptedCluster]>([
     () =>
       clusterWithEntry()
         .print({ server: 2, event: 'crash' })
-        .replicate(0, 1, { afterward: { commitIndex: 1 } })
+        .replicate(0, 1, { senderChange: { commitIndex: 1 } })
         .set(1, { commitIndex: 1 })
         .apply(0, 1)
         .apply(1, 1)

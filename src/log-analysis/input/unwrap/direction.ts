@@ -6,7 +6,7 @@
 import { findTestMarker } from '../../test-output/markers.ts';
 import { hasFullDate } from '../timestamps.ts';
 import { parseCollectionTime, type WrappedText } from './export-fields.ts';
-import { findOwnTime } from './line-clock.ts';
+import { findPrintedTime } from './line-clock.ts';
 
 /** A state line is a `RAFT {...}` line in which an implementation prints one server's state. */
 const STATE_LINE = /raft[\]:=]{0,2}[ \t]{0,8}\{/i;
@@ -71,7 +71,7 @@ function countSteps(lines: readonly WrappedText[]) {
     if (findTestMarker(text) !== null) latestByWriter.clear();
     const isStateLine = STATE_LINE.test(text);
     steps.hasStateLines ||= isStateLine;
-    const printedTime = findOwnTime(line);
+    const printedTime = findPrintedTime(line);
     const datedAndUndatedTime =
       printedTime !== null && hasFullDate(printedTime) ? [printedTime, null] : [null, printedTime];
     const times = [

@@ -6,7 +6,7 @@ export interface JsonDocument {
   /** The number of brackets around each record. */
   readonly recordDepth: number;
   /** Whether several records share a line. If so, a record's `line` counts records instead of lines. */
-  readonly numbersByRecord: boolean;
+  readonly countsRecordsAsLines: boolean;
 }
 
 /** The first line of a JSON object or array. It must not match a log line that begins with a bracket, like `[INFO]`. */
@@ -71,12 +71,12 @@ export function findJsonDocument(startOfFile: string): JsonDocument | null {
   // The median, so that a few unusual records don't decide.
   const recordDepth = depths[(depths.length - 1) >> 1] ?? -1;
   if (recordDepth < 0 || (recordDepth === 0 && !/^\s*\{[ \t]*\n/.test(sample))) return null;
-  const { records } = createJsonSplitter({ recordDepth, numbersByRecord: false })(
+  const { records } = createJsonSplitter({ recordDepth, countsRecordsAsLines: false })(
     startOfFile.slice(start),
     START_OF_FILE,
     false,
   );
-  return { recordDepth, numbersByRecord: records.some(({ line }, i) => line === records[i - 1]?.line) };
+  return { recordDepth, countsRecordsAsLines: records.some(({ line }, i) => line === records[i - 1]?.line) };
 }
 
 /** How a line of JSON can begin. */
@@ -94,7 +94,7 @@ function isOutsideDocument(line: string, depth: number, recordDepth: number): bo
  * outside the JSON document becomes a record too, and so does each line of a record that is never closed.
  */
 export const createJsonSplitter =
-  ({ recordDepth, numbersByRecord }: JsonDocument): RecordSplitter =>
+  ({ recordDepth, countsRecordsAsLines }: JsonDocument): RecordSplitter =>
   (text, { line, depth }, isLastChunk) => {
     const records: FileRecord[] = [];
     let [recordStart, recordLine] = [NOT_IN_RECORD, line];
@@ -112,15 +112,15 @@ export const createJsonSplitter =
         if (isOutsideDocument(lineText, depth, recordDepth)) {
           if (recordStart !== NOT_IN_RECORD) line = addIncompleteRecord(text.slice(recordStart, i - 1), recordLine);
           recordStart = NOT_IN_RECORD;
-          records.push({ line: numbersByRecord ? line++ : line, text: lineText });
+          records.push({ line: countsRecordsAsLines ? line++ : line, text: lineText });
           i = lineEnd - 1;
           continue;
         }
         const isInIncompleteRecord = depth > recordDepth && recordStart === NOT_IN_RECORD;
-        if (isInIncompleteRecord && !numbersByRecord) records.push({ line, text: lineText });
+        if (isInIncompleteRecord && !countsRecordsAsLines) records.push({ line, text: lineText });
       }
       if (code === LINE_FEED) {
-        if (!numbersByRecord) line++;
+        if (!countsRecordsAsLines) line++;
       } else if (code === QUOTE) {
         const opening = i;
         i = skipString(text, opening, lineEnd);
@@ -130,7 +130,7 @@ export const createJsonSplitter =
         if (depth++ === recordDepth) [recordStart, recordLine] = [i, line];
       } else if ((code | BRACE_BIT) === CLOSING_BRACE && depth > 0 && --depth === recordDepth) {
         if (recordStart !== NOT_IN_RECORD) records.push({ line: recordLine, text: text.slice(recordStart, i + 1) });
-        if (numbersByRecord) line++;
+        if (countsRecordsAsLines) line++;
         recordStart = NOT_IN_RECORD;
       }
     }
@@ -139,8 +139,8 @@ export const createJsonSplitter =
       if (!isLastChunk && rest.length < MAX_RECORD_LENGTH)
         return { records, state: { rest, line: recordLine, depth: recordDepth } };
       line = addIncompleteRecord(rest, recordLine);
-      if (!numbersByRecord) line--;
+      if (!countsRecordsAsLines) line--;
     }
-    const lacksFinalLineFeed = isLastChunk && !numbersByRecord && !text.endsWith('\n');
+    const lacksFinalLineFeed = isLastChunk && !countsRecordsAsLines && !text.endsWith('\n');
     return { records, state: { rest: '', line: lacksFinalLineFeed ? line + 1 : line, depth } };
   };

@@ -49,7 +49,7 @@ export function findLayout(fileStart: string): Layout {
   const document = findJsonDocument(fileStart);
   if (document !== null) {
     const layout = { linePrefixes, split: createJsonSplitter(document), isJsonDocument: true };
-    if (!document.numbersByRecord) return layout;
+    if (!document.countsRecordsAsLines) return layout;
     return { ...layout, note: 'The file has many JSON records on one line, so the line numbers count its records.' };
   }
   const table = findTable(lines);

@@ -21,7 +21,7 @@ const TIME_FIELD =
   /"(?:ts|time|@?timestamp)": ?(?:(\d{10}[\d.]{0,20}|1\.\d+e\+?0?9)|"([^"]{8,40})")|(?:^| )(?:ts|time)="?(\d[^"=]{7,40})/;
 
 /** Returns the time that the program itself printed. */
-export function findOwnTime({ text, collectionTime }: WrappedText): number | null {
+export function findPrintedTime({ text, collectionTime }: WrappedText): number | null {
   const timeAtStart = TIME_AT_LINE_START.test(text) ? findTimestamp(text.slice(0, LINE_START_LENGTH)) : null;
   if (timeAtStart !== null && hasFullDate(timeAtStart)) return timeAtStart;
   const field = TIME_FIELD.exec(text);
@@ -49,7 +49,7 @@ export class LineClock {
   readonly #zoneOffsets = new Map<string, number>();
 
   read(line: WrappedText): number | null {
-    const ownTime = findOwnTime(line);
+    const ownTime = findPrintedTime(line);
     const collectionTime = line.collectionTime === '' ? null : parseCollectionTime(line.collectionTime);
     if (collectionTime === null)
       return ownTime === null ? null : this.#advanceTo(completeTime(ownTime, this.nearbyTime));

@@ -48,7 +48,7 @@ export interface RecordUnwrapper {
 export interface Unwrapping {
   start(onLine: LineHandler): RecordUnwrapper;
   /** The record as it is shown to the user: without an export's fields, but with a line's prefix. */
-  quote(record: FileRecord): string;
+  displayText(record: FileRecord): string;
 }
 
 const mergeLayers = (outer: WrappedText, inner: WrappedText): WrappedText => ({
@@ -129,7 +129,7 @@ export function createUnwrapping({ table, isJsonDocument = false }: Layout): Unw
 
   return {
     start,
-    quote(record) {
+    displayText(record) {
       let text = readExport(record)?.text ?? record.text;
       for (let removedLayers = 0; removedLayers < MAX_LAYERS; removedLayers++) {
         const inner = readOutputRecord(text)?.text ?? readJsonLine(text)?.text ?? text;

@@ -108,7 +108,7 @@ export class UnwrappedFile {
         this.#cachedSlice = { slice, records: (await this.#readSlice(slice)).records };
       for (const record of this.#cachedSlice.records) {
         const offset = record.line - firstLine;
-        if (offset >= 0 && offset < length) lines[offset] ||= this.#unwrapping.quote(record);
+        if (offset >= 0 && offset < length) lines[offset] ||= this.#unwrapping.displayText(record);
       }
     }
     return lines;

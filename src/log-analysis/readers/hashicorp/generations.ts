@@ -72,7 +72,7 @@ function divideIntoLifetimes(server: ServerKey, incarnations: readonly Incarnati
   let hasState = false;
   for (const incarnation of orderIncarnations(incarnations)) {
     let lifetime = lifetimes.at(-1);
-    if (!lifetime || (incarnation.isEmpty && hasState) || incarnation.firstTerm < lowestNextTerm) {
+    if (!lifetime || (incarnation.startedWithoutState && hasState) || incarnation.firstTerm < lowestNextTerm) {
       lifetimes.push((lifetime = { server, incarnations: [], previous: lifetime ?? null, isInNewCluster: false }));
       [lowestNextTermOfPreviousDisk, lowestNextTerm, hasState] = [lowestNextTerm, 0, false];
     }
@@ -82,7 +82,7 @@ function divideIntoLifetimes(server: ServerKey, incarnations: readonly Incarnati
     lowestNextTerm = Math.max(lowestNextTerm, incarnation.lowestNextTerm);
     // A server can restart many times while it waits for its first peers.
     hasState ||=
-      !incarnation.isEmpty ||
+      !incarnation.startedWithoutState ||
       incarnation.isFounder ||
       incarnation.events.some(
         ({ statement }) => !['start', 'stop'].includes(statement.type) && !canOccurWithoutState(statement),
@@ -138,7 +138,7 @@ function orderLifetimes(lifetimesByServer: readonly (readonly DiskLifetime[])[])
   let rebuildTime = Infinity;
   for (const lifetime of lifetimes.toReversed()) {
     if (lifetime.isInNewCluster) rebuildTime = startOf(lifetime);
-    const isNew = lifetime.previous !== null || lifetime.incarnations[0]!.isEmpty;
+    const isNew = lifetime.previous !== null || lifetime.incarnations[0]!.startedWithoutState;
     const waitsForFounder =
       !lifetime.isInNewCluster &&
       isNew &&
@@ -198,8 +198,8 @@ function mayBeRebuiltBetween(a: ElectionFact, b: ElectionFact, rebuildTimes: rea
   const [earlier, later] = a.time <= b.time ? [a, b] : [b, a];
   const nextRebuild =
     rebuildTimes[firstWhere(rebuildTimes.length, (index) => rebuildTimes[index]! > earlier.time)] ?? Infinity;
-  const { isEmpty, isFounder, boot } = later.lifetime.incarnations[0]!;
-  const isNew = isEmpty || (isFounder && boot !== null);
+  const { startedWithoutState, isFounder, boot } = later.lifetime.incarnations[0]!;
+  const isNew = startedWithoutState || (isFounder && boot !== null);
   return nextRebuild <= later.time || startOf(later.lifetime) > earlier.time + (isNew ? 0 : MAX_EXCERPT_DELAY_MS);
 }
 

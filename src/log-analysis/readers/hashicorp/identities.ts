@@ -160,8 +160,8 @@ export function identifyWriters(
     const writerOfOriginal = campaignTimesOf(incarnation)
       .map((time) => writersByCampaign.get(time))
       .find(Boolean);
-    // `followsGap` means that the time jumped back, so the lines may be from another server's file that was appended.
-    if (previous?.source === incarnation.source && !incarnation.followsGap)
+    // `followsTimeJumpBack` means that the time jumped back, so the lines may be from another server's file that was appended.
+    if (previous?.source === incarnation.source && !incarnation.followsTimeJumpBack)
       writers.set(incarnation, writers.get(previous)!);
     else if (writerOfOriginal) writers.set(incarnation, writerOfOriginal);
     else if (keysInSameLog.length === 1) writers.set(incarnation, { key: keysInSameLog[0]!, isIdentified: true });
@@ -180,7 +180,7 @@ export function identifyWriters(
  * Whether the lines mention their supposed writer, `key`, as a peer, and none has the writer's address. In that case,
  * another server wrote some of them.
  */
-export const isOwnPeer = (incarnation: Incarnation, key: ServerKey, directory: Directory): boolean =>
+export const mentionsWriterAsPeer = (incarnation: Incarnation, key: ServerKey, directory: Directory): boolean =>
   [...incarnation.peers].some((peer) => directory.resolve(incarnation, peer) === key) &&
   !incarnation.events.some(({ statement }) => 'address' in statement && statement.address !== null);
 

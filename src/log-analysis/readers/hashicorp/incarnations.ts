@@ -20,7 +20,7 @@ export interface Incarnation {
   /** The first line of the process's start, if the source has one. */
   boot: SourceLine | null;
   /** Whether it started without Raft state. */
-  isEmpty: boolean;
+  startedWithoutState: boolean;
   /** Whether an operator forced its configuration with peers.json. */
   forcesNewCluster: boolean;
   /** Whether it bootstrapped a cluster, or campaigned in a cluster's first election. */
@@ -28,7 +28,7 @@ export interface Incarnation {
   /** Whether its lines were picked out of a log in which servers cannot be told apart by their prefixes. */
   isFromMixedLog: boolean;
   /** Whether the time went back before it, so that it may be from another file that was appended. */
-  readonly followsGap: boolean;
+  readonly followsTimeJumpBack: boolean;
   /** The server's own id, address and name, or null if its lines don't state them. */
   id: string | null;
   address: string | null;
@@ -123,11 +123,11 @@ function createIncarnation(source: Source, isFromMixedLog: boolean, timeWentBack
     source,
     events: [],
     boot: null,
-    isEmpty: false,
+    startedWithoutState: false,
     forcesNewCluster: false,
     isFounder: false,
     isFromMixedLog,
-    followsGap: timeWentBack,
+    followsTimeJumpBack: timeWentBack,
     id: null,
     address: null,
     name: null,
@@ -153,7 +153,7 @@ function addEntry(incarnation: Incarnation, entry: SourceLine): void {
     case 'boot':
       incarnation.id = statement.id ?? incarnation.id;
       incarnation.name = statement.name ?? incarnation.name;
-      incarnation.isEmpty ||= statement.isEmpty === true;
+      incarnation.startedWithoutState ||= statement.isEmpty === true;
       incarnation.forcesNewCluster ||= statement.forcesNewCluster === true;
       return;
     case 'ownId':
@@ -169,7 +169,7 @@ function addEntry(incarnation: Incarnation, entry: SourceLine): void {
       incarnation.addedServers.set(statement.address, statement);
       return;
     case 'bootstrap':
-      incarnation.isFounder = incarnation.isEmpty = true;
+      incarnation.isFounder = incarnation.startedWithoutState = true;
       return;
     case 'usesPreVote':
       return;
@@ -182,7 +182,7 @@ function addEvent(incarnation: Incarnation, entry: SourceLine<RaftEvent>): void 
   const { statement } = entry;
   incarnation.events.push(entry);
   incarnation.address = ownAddressIn(statement) ?? incarnation.address;
-  if ('isEmpty' in statement) incarnation.isEmpty ||= statement.isEmpty;
+  if ('isEmpty' in statement) incarnation.startedWithoutState ||= statement.isEmpty;
   if ('members' in statement) for (const { id, address } of statement.members) incarnation.addressById.set(id, address);
   if ('peer' in statement && statement.peer !== null && statement.type !== 'vote')
     incarnation.peers.add(statement.peer);
@@ -208,8 +208,8 @@ function isTruncated(entries: readonly SourceLine[], index: number, lowestNextTe
 /**
  * Whether the incarnation may have had Raft state. An incarnation that started empty has state only after a campaign.
  */
-const mayHaveHadState = ({ isEmpty, lowestNextTerm, events }: Incarnation): boolean =>
-  lowestNextTerm > 0 || (!isEmpty && events.some(({ statement }) => !canOccurWithoutState(statement)));
+const mayHaveHadState = ({ startedWithoutState, lowestNextTerm, events }: Incarnation): boolean =>
+  lowestNextTerm > 0 || (!startedWithoutState && events.some(({ statement }) => !canOccurWithoutState(statement)));
 
 const isNotFailedVoteRequest = ({ statement }: SourceLine): boolean =>
   statement.type !== 'contactLost' || statement.source !== 'campaign';

@@ -4,7 +4,7 @@
  */
 import { parseObjectIn } from '../../input/json.ts';
 import type { Interner } from '../interner.ts';
-import { MESSAGES, toFields } from './messages.ts';
+import { MESSAGES, toFieldGetter } from './messages.ts';
 import { parseSentence, REQUIRED_ENDINGS, SENTENCE_STARTS } from './sentences.ts';
 import type { ParsedLine } from './statements.ts';
 
@@ -58,7 +58,7 @@ function parseJsonLine(text: string, messageStart: string): ParsedLine | null {
   if (record === null) return null;
   const message = formatJsonValue(record['@message'] ?? record['msg']);
   return (
-    MESSAGES.get(message)?.(toFields((name) => formatJsonValue(record[name]))) ??
+    MESSAGES.get(message)?.(toFieldGetter((name) => formatJsonValue(record[name]))) ??
     (message.includes(messageStart)
       ? parseSentence(messageStart, message.slice(message.indexOf(messageStart) + messageStart.length))
       : null)
@@ -82,7 +82,7 @@ function parseTextLine(text: string, messageStart: string, position: number): Pa
   const parseFields = MESSAGES.get(messageStart);
   // Some programs pass the messages on to a logger that prints `msg="…"` among the fields.
   if (parseFields && prefix.endsWith('msg="') && restOfLine.startsWith('"'))
-    return parseFields(toFields((name) => readTextField(text, name)));
+    return parseFields(toFieldGetter((name) => readTextField(text, name)));
   // Others put the library's whole line in that field.
   const restOfMessage = prefix.includes('msg="')
     ? UNTIL_CLOSING_QUOTE.exec(restOfLine)![0].replaceAll('\\"', '"')
@@ -90,7 +90,7 @@ function parseTextLine(text: string, messageStart: string, position: number): Pa
   const isWholeMessage = restOfMessage === '' || restOfMessage === ':' || restOfMessage.startsWith(': ');
   const parsedLine =
     parseFields && isWholeMessage
-      ? parseFields(toFields((name) => readTextField(restOfMessage, name)))
+      ? parseFields(toFieldGetter((name) => readTextField(restOfMessage, name)))
       : parseSentence(messageStart, restOfMessage);
   const isConsulBanner = parsedLine?.type === 'boot' && !parseFields;
   const looksLikeLogMessage =

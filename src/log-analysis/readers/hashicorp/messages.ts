@@ -6,7 +6,7 @@ import type { Member, ParsedLine } from './statements.ts';
 /** Returns a field's value, or null if it is missing or empty. Some fields have another name in other versions. */
 type FieldGetter = (name: string, otherName?: string) => string | null;
 
-export const toFields =
+export const toFieldGetter =
   (read: (name: string) => string): FieldGetter =>
   (name, otherName) =>
     read(name) || (otherName !== undefined && read(otherName)) || null;

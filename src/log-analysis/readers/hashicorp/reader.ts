@@ -9,7 +9,13 @@ import { createInterner } from '../interner.ts';
 import { PastedSections } from '../pasted-sections.ts';
 import { explainSourceName } from '../source-names.ts';
 import { divideIntoGenerations } from './generations.ts';
-import { createDirectory, findOwnAddress, identifyWriters, isOwnPeer, removeDuplicatePeerNames } from './identities.ts';
+import {
+  createDirectory,
+  findOwnAddress,
+  identifyWriters,
+  mentionsWriterAsPeer,
+  removeDuplicatePeerNames,
+} from './identities.ts';
 import { parseLine } from './line-parser.ts';
 import { findIncarnations, type Incarnation, removeMisplacedLines } from './incarnations.ts';
 import { buildRun } from './observations.ts';
@@ -57,7 +63,7 @@ function readCluster(
   }
   for (const incarnation of incarnations) {
     const { key, isIdentified } = writers.get(incarnation)!;
-    if (isOwnPeer(incarnation, key, directory)) {
+    if (mentionsWriterAsPeer(incarnation, key, directory)) {
       note(
         incarnation,
         'Several servers seem to have written these lines, which don’t name their server. Use one file for each server.',

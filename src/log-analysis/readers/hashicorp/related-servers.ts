@@ -43,7 +43,7 @@ function groupByMentions(incarnations: readonly Incarnation[], fileNames: readon
     // An incarnation without an address continues the previous one in its log, unless the time jumped back (a gap).
     if (
       incarnation.address === null &&
-      !incarnation.followsGap &&
+      !incarnation.followsTimeJumpBack &&
       incarnations[index - 1]?.source === incarnation.source
     )
       parents[rootOf(index)] = rootOf(index - 1);

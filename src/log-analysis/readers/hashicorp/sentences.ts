@@ -2,12 +2,12 @@
  * The messages of hashicorp/raft whose values are inside a sentence instead of named fields: those of versions before
  * 2020, of the gossip library (Serf), and of the banner that Consul prints at startup.
  */
-import { MESSAGES, parseServer, toAddress, toCount, toFields } from './messages.ts';
+import { MESSAGES, parseServer, toAddress, toCount, toFieldGetter } from './messages.ts';
 import type { ParsedLine } from './statements.ts';
 
 /** Parses the values as the fields of the message that later versions print instead. */
 const asMessage = (message: string, fields: Readonly<Record<string, string | undefined>>): ParsedLine | null =>
-  MESSAGES.get(message)!(toFields((name) => fields[name] ?? ''));
+  MESSAGES.get(message)!(toFieldGetter((name) => fields[name] ?? ''));
 
 /** Captures a peer and an error message. */
 const FAILED_RPC = /^(\{[^}]+\}|\S+): (.+)/;

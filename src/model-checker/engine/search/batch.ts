@@ -24,4 +24,4 @@ export interface ExpandedBatch {
   readonly goalStep: number | null;
 }
 
-export const SUCCESSOR_LENGTH = 3;
+export const INTEGERS_PER_SUCCESSOR = 3;

@@ -6,7 +6,7 @@
  */
 import type { StepCode } from '../step-code.ts';
 import { FingerprintSet } from '../storage/fingerprint-set.ts';
-import { type Batch, type ExpandedBatch, SUCCESSOR_LENGTH } from './batch.ts';
+import { type Batch, type ExpandedBatch, INTEGERS_PER_SUCCESSOR } from './batch.ts';
 import type { SearchRoot } from './expander.ts';
 import { SearchTree } from './search-tree.ts';
 
@@ -93,9 +93,10 @@ export class BreadthFirstSearch {
       // Load the next states' slots in `seen` into the processor's cache, so that the lookups don't wait one by one.
       if (prefetchOffset < endOffsets[i]!) {
         const end = endOffsets[Math.min(i + STATES_PER_PREFETCH, endOffsets.length - 1)]!;
-        for (; prefetchOffset < end; prefetchOffset += SUCCESSOR_LENGTH) seen.prefetch(successors[prefetchOffset]!);
+        for (; prefetchOffset < end; prefetchOffset += INTEGERS_PER_SUCCESSOR)
+          seen.prefetch(successors[prefetchOffset]!);
       }
-      for (; offset < endOffsets[i]!; offset += SUCCESSOR_LENGTH)
+      for (; offset < endOffsets[i]!; offset += INTEGERS_PER_SUCCESSOR)
         if (seen.add(successors[offset]!, successors[offset + 1]!)) tree.add(parent, successors[offset + 2]!);
       if (goalStep !== null && i === endOffsets.length - 1)
         this.outcome = { kind: 'found', steps: [...tree.pathTo(parent), goalStep] };

@@ -5,7 +5,7 @@ import { actions, useStore, type State } from '../../store/index.ts';
 import { afterFirstPaint } from '../../components/loading/first-paint.ts';
 import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import { ClusterView } from '../../views/cluster/ClusterView.tsx';
-import { useStepText } from '../../components/headline/use-step-text.ts';
+import { useSteppedEventText } from '../../components/headline/use-stepped-event-text.ts';
 import { Frame, type FrameRegions, LoadingPlaceholder } from '../frame/Frame.tsx';
 import { overrideShortcut, filterShortcuts, type Shortcut } from '../keyboard/shortcuts.ts';
 import { appText } from '../text.ts';
@@ -92,7 +92,7 @@ function EmbedPlayer({ attributes }: { readonly attributes: EmbedAttributes }) {
         main={{ ...regionsByView[view], caption: hasSlides && <EmbedCaption /> }}
         outsideMain={{ playback: <EmbedPlaybackControls onPlay={play} /> }}
         shortcuts={shortcuts}
-        autoDismiss
+        autoDismissesNotices
         data-view={view}
       />
       {/* Client writes and reads are the only actions in an embed that need a dialog. */}
@@ -105,7 +105,7 @@ function EmbedPlayer({ attributes }: { readonly attributes: EmbedAttributes }) {
 function EmbedHeadline() {
   const { term, text, isViolation } = useStore((state) => state.headline);
   const title = useStore(({ scenario }) => scenario?.title ?? '');
-  const stepText = useStepText();
+  const stepText = useSteppedEventText();
   return (
     <header className={styles.headline} data-violation={isViolation || undefined}>
       <TermBullet term={term} size={TERM_BULLET_SIZE} label={`term ${term}`} />

@@ -37,7 +37,11 @@ export function EmbedPlaybackControls({ onPlay }: { readonly onPlay: () => void 
       <IconButton label={embedText.stepBack} onClick={actions.stepBack}>
         <icons.StepBack />
       </IconButton>
-      <IconButton label={isOver ? embedText.noStep : embedText.step} unavailable={isOver} onClick={actions.step}>
+      <IconButton
+        label={isOver ? embedText.stepUnavailable : embedText.step}
+        unavailable={isOver}
+        onClick={actions.step}
+      >
         <icons.StepForward />
       </IconButton>
       <EmbedTimeline />

@@ -50,7 +50,7 @@ export function EmbedSlides({ openLesson }: { readonly openLesson: OpenLesson })
         ),
       }}
       shortcuts={shortcuts}
-      autoDismiss
+      autoDismissesNotices
     />
   );
 }

@@ -51,7 +51,7 @@ export function readEmbedAttributes(search: string): ParsedAttributes {
 
   const span = { from: readSeconds('from'), to: readSeconds('to') };
   const isEmpty = span.to !== null && span.to <= (span.from ?? 0);
-  if (isEmpty) problems.push(embedText.emptySpan);
+  if (isEmpty) problems.push(embedText.invalidTimeRange);
   const attributes: EmbedAttributes = {
     autoplay: !['0', 'false'].includes(params.get('autoplay') ?? 'false'),
     view: readChoice('view', VIEWS),

@@ -13,7 +13,7 @@ export const embedText = {
   step: 'Step forward one event',
   nothingToPlay: 'Play (unavailable: this run has no events yet)',
   endOfRun: 'This is the end of the run. Press Play to watch it again.',
-  noStep: 'Step forward one event (unavailable: this is the end of the run)',
+  stepUnavailable: 'Step forward one event (unavailable: this is the end of the run)',
   timeline: 'Playback position',
   position: (clock: string, end: string) => `${clock} s of ${end} s`,
   open: 'Open',
@@ -29,5 +29,5 @@ export const embedText = {
     `Invalid embed parameter “${name}=${truncate(text)}”: expected ${formatList(allowedValues, 'or')}.`,
   invalidTime: (name: string, text: string) =>
     `Invalid embed parameter “${name}=${truncate(text)}”: expected a time in seconds, such as 1.25.`,
-  emptySpan: 'Invalid embed parameters: “to” must be later than “from”.',
+  invalidTimeRange: 'Invalid embed parameters: “to” must be later than “from”.',
 } as const;

@@ -28,7 +28,7 @@ interface Props extends Omit<HTMLAttributes<HTMLDivElement>, 'children'> {
   /** Defaults to the shortcuts of the normal layout. */
   readonly shortcuts?: readonly Shortcut[];
   /** Dismisses all notices automatically, for layouts that have no room to keep them. */
-  readonly autoDismiss?: boolean;
+  readonly autoDismissesNotices?: boolean;
 }
 
 /** The parts that every layout of the run shares: the headline, the regions, notices and keyboard shortcuts. */
@@ -39,7 +39,7 @@ export function Frame({
   outsideMain = {},
   children,
   shortcuts,
-  autoDismiss = false,
+  autoDismissesNotices = false,
   className,
   ...rest
 }: Props) {
@@ -54,7 +54,7 @@ export function Frame({
         <KeyboardModeLine mode={mode} />
       </main>
       {renderRegions(outsideMain)}
-      <Notices autoDismiss={autoDismiss} />
+      <Notices autoDismiss={autoDismissesNotices} />
     </div>
   );
 }

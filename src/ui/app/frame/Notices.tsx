@@ -14,7 +14,7 @@ export function NoticeBars() {
   if (stopped) return <SimulationStoppedBar />;
   if (!previousRun || presenting) return null;
   return (
-    <section className={styles.bar} data-notice-bar="" aria-label={appText.continueRegion}>
+    <section className={styles.bar} data-notice-bar="" aria-label={appText.continueRegionLabel}>
       <p>{appText.continueOffer(previousRun.at, previousRun.commandCount, previousRun.noteCount ?? 0)}</p>
       <Button variant="primary" onClick={actions.continuePreviousRun}>
         {appText.continueRun}

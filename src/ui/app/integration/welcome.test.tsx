@@ -83,7 +83,7 @@ test('the tour can be finished with the controls that it names', async () => {
   await user.click(button(/^Restart/, lesson()));
   await finishTask();
 
-  await user.click(button(clusterText.writeName));
+  await user.click(button(clusterText.writeAccessibleName));
   await user.click(button(/^Send/, dialog()));
   await expectStep('Done:');
   await user.click(button('Finish', lesson()));

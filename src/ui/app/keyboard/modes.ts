@@ -26,13 +26,13 @@ export function keyboardModePrompt(mode: KeyboardMode): string {
     case 'status':
       return mode.text;
     case 'cut':
-      return appText.modes.cut(mode.oneWay, mode.firstServer);
+      return appText.keyboardModePrompts.cut(mode.oneWay, mode.firstServer);
     case 'partition':
-      return appText.modes.partition(mode.side);
+      return appText.keyboardModePrompts.partition(mode.side);
     case 'transfer':
-      return appText.modes.transfer(mode.server);
+      return appText.keyboardModePrompts.transfer(mode.server);
     case 'delay':
-      return appText.modes.delay(mode.message, mode.digits);
+      return appText.keyboardModePrompts.delay(mode.message, mode.digits);
   }
 }
 
@@ -89,7 +89,7 @@ function pressInTransfer(mode: Extract<KeyboardMode, { kind: 'transfer' }>, to: 
 function finishPartition(side: readonly ServerId[], serverCount: number): KeyResult {
   const otherSide = Array.from({ length: serverCount }, (_, i) => i + 1).filter((id) => !side.includes(id));
   if (side.length === 0 || otherSide.length === 0)
-    return { mode: { kind: 'status', text: appText.modes.needsTwoSides } as const };
+    return { mode: { kind: 'status', text: appText.keyboardModePrompts.needsTwoSides } as const };
   return { mode: { kind: 'none' } as const, command: { name: 'partition', args: { sides: [side, otherSide] } } };
 }
 

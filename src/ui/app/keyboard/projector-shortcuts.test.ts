@@ -1,6 +1,6 @@
 import { describe, expect, test, vi } from 'vitest';
 import { actions, useStore, type State } from '../../store/index.ts';
-import { countRounds, pollActions, selectQuestion, usePolls } from '../../store/instructor-polls.ts';
+import { countVotesByRound, pollActions, selectQuestion, usePolls } from '../../store/instructor-polls.ts';
 import { sampleState } from '../../testing/scene.ts';
 import { loadSampleState } from '../../testing/show-scene.ts';
 import { selectProjectorShowsLogs } from '../../views/projector/logs-visibility.ts';
@@ -58,7 +58,7 @@ describe('counting a show of hands', () => {
     show({ lesson: lessonAtQuestion as unknown as State['lesson'] });
     const options = question.prompt.answers.map(({ text }) => ({ text, isCorrect: false }));
     pollActions.followQuestion({ key: '', title: '', text: '', options }, 'asking');
-    const getCounts = () => countRounds(selectQuestion(usePolls.getState())!);
+    const getCounts = () => countVotesByRound(selectQuestion(usePolls.getState())!);
     // The question has only two answers, so 3 is ignored.
     for (const key of '2213') press(key);
     expect(getCounts()).toEqual([[1, 2]]);

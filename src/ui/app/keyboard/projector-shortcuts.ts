@@ -92,7 +92,7 @@ const pollShortcuts = shortcutsInGroup('presentation', [
   { chords: ['U'], action: 'undoHand', run: pollActions.undoLastHand },
   { chords: ['V'], action: 'typeHands', run: () => pollActions.setTypingHandCounts(true) },
   { chords: ['R'], action: 'askAgain', run: pollActions.askAgain },
-  { chords: ['Enter'], action: 'reveal', run: actions.presentAnswer },
+  { chords: ['Enter'], action: 'reveal', run: actions.revealPresentedAnswer },
 ]);
 
 const liveViewShortcuts = shortcutsInGroup('presentation', [

@@ -88,7 +88,7 @@ const explicitShortcuts: readonly Shortcut[] = [
       action: 'selectServer',
       run: ({ state, chord, enterMode }) => {
         const server = Number(chord);
-        const { noServer, onlyServer } = appText.modes;
+        const { noServer, onlyServer } = appText.keyboardModePrompts;
         if (server <= state.serverCount) actions.select({ kind: 'server', server });
         else
           enterMode({
@@ -132,7 +132,11 @@ const explicitShortcuts: readonly Shortcut[] = [
       commands: ['transfer'],
       run: onSelectedServer((server, { state, enterMode }) => {
         const isLeader = state.servers[server]?.role === 'leader';
-        enterMode(isLeader ? { kind: 'transfer', server } : { kind: 'status', text: appText.modes.notLeader(server) });
+        enterMode(
+          isLeader
+            ? { kind: 'transfer', server }
+            : { kind: 'status', text: appText.keyboardModePrompts.notLeader(server) },
+        );
       }),
     },
   ]),
@@ -291,7 +295,7 @@ async function followCausalLink(
 ): Promise<void> {
   const explanation = await loadExplanation(explanationQuery ?? whyQueryFor(selection) ?? LATEST_EVENT);
   const event = explanation && (to === 'cause' ? previousCause(explanation) : firstEffect(explanation));
-  if (event === null) enterMode({ kind: 'status', text: appText.modes.noCausalLink[to] });
+  if (event === null) enterMode({ kind: 'status', text: appText.keyboardModePrompts.noCausalLink[to] });
   else actions.seekEvent(event);
 }
 
@@ -341,5 +345,5 @@ function selectMessage({ state, enterMode }: ShortcutContext, step: 1 | -1): voi
   const start = selectedIndex < 0 && step < 0 ? 0 : selectedIndex;
   const next = messagesByArrival[(start + step + messagesByArrival.length) % messagesByArrival.length];
   if (next) actions.select({ kind: 'message', message: next.id });
-  else enterMode({ kind: 'status', text: appText.modes.noMessages });
+  else enterMode({ kind: 'status', text: appText.keyboardModePrompts.noMessages });
 }

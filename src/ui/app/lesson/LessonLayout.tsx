@@ -3,7 +3,7 @@ import { ReservedColorTermsContext } from '../../kit/glyphs/use-term-color-slot.
 import { TOUR_ID } from '../../../content/lessons/next-lesson.ts';
 import { plainText, sentenceOf } from '../../../narration/index.ts';
 import { actions, type OpenLesson, useStore } from '../../store/index.ts';
-import { selectShowsAnswerSpoilers, selectLessonPhase } from '../../components/question/lesson-selectors.ts';
+import { selectCanRevealOutcome, selectLessonPhase } from '../../components/question/lesson-selectors.ts';
 import { TourPointer } from '../../components/tour/TourPointer.tsx';
 import { LessonHeadline } from '../../views/lesson-player/LessonHeadline.tsx';
 import { LessonPanel } from '../../views/lesson-player/LessonPanel.tsx';
@@ -50,7 +50,7 @@ export function LessonLayout() {
       // After answering a shared question, the user keeps the normal layout to explore the run.
       data-lesson={phase === 'ended' && isSharedQuestion ? 'reading' : phase}
       // While a question is open, the style sheet hides whatever would reveal the answer.
-      data-undecided={!useStore(selectShowsAnswerSpoilers) || undefined}
+      data-undecided={!useStore(selectCanRevealOutcome) || undefined}
       data-fills-screen={fillsScreen || undefined}
       style={{ '--predict-first': `'${lessonPlayerText.predictFirst}'` } as CSSProperties}
     >

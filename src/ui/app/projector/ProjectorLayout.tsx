@@ -53,7 +53,7 @@ export function ProjectorLayout() {
         className={styles.presentation}
         main={{ fullArea: <ScaledSlide>{(size) => <CurrentSlide size={size} />}</ScaledSlide> }}
         shortcuts={useStore(selectProjectorShortcuts)}
-        autoDismiss
+        autoDismissesNotices
       >
         <ProjectorExplanationPanel />
       </Frame>

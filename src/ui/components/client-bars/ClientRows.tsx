@@ -7,7 +7,7 @@ import type { OperationBar } from '../../../history/client-verdict.ts';
 import type { Micros } from '../../../sim/state/types.ts';
 import { actions, live, useStore } from '../../store/index.ts';
 import { useRovingGrid } from '../../hooks/use-roving-grid.ts';
-import { selectShowsAnswerSpoilers } from '../question/lesson-selectors.ts';
+import { selectCanRevealOutcome } from '../question/lesson-selectors.ts';
 import { ClientShape } from '../../kit/glyphs/index.ts';
 import { SlidingStrip } from '../time-axis/SlidingStrip.tsx';
 import { useTranslateX } from '../time-axis/use-translate-x.ts';
@@ -63,7 +63,7 @@ export const ClientRows = memo(function ClientRows({
   // The operations whose results together violate linearizability.
   const conflictingOperations = useStore(selectConflictingOperations);
   // False while the checker's results could give away the answer to a lesson's question.
-  const showsAnswerSpoilers = useStore(selectShowsAnswerSpoilers);
+  const showsAnswerSpoilers = useStore(selectCanRevealOutcome);
   const selectedClient = useStore(selectSelectedClient);
   const selectedEvent = useStore(({ selection }) => (selection.kind === 'event' ? selection.event : null));
   // The bars are dimmed while "View as" shows only what one server knows.

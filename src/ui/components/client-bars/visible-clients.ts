@@ -4,7 +4,7 @@ import { NO_CLIENT } from '../../geometry/server-ids.ts';
 import { chooseVisibleClients } from '../../geometry/timeline/client-bars.ts';
 import type { OperationBar } from '../../../history/client-verdict.ts';
 import { actions, type State, useStore, NO_EVENT } from '../../store/index.ts';
-import { selectShowsAnswerSpoilers } from '../question/lesson-selectors.ts';
+import { selectCanRevealOutcome } from '../question/lesson-selectors.ts';
 
 const NO_BARS: readonly OperationBar[] = [];
 
@@ -13,7 +13,7 @@ const NO_BARS: readonly OperationBar[] = [];
  * question is open, because they could give away the answer.
  */
 export const selectConflictingOperations = (state: State): readonly OperationBar[] =>
-  state.clientVerdict.kind === 'notLinearizable' && selectShowsAnswerSpoilers(state)
+  state.clientVerdict.kind === 'notLinearizable' && selectCanRevealOutcome(state)
     ? state.clientVerdict.conflict.operations
     : NO_BARS;
 

@@ -4,7 +4,7 @@ import type { LinearizabilityConflict } from '../../../history/client-verdict.ts
 import type { ClientStatus } from '../../../sim/index.ts';
 import type { ClientOperationState, State } from '../../store/index.ts';
 import { withoutDemoWrites } from '../../store/run/demo-run.ts';
-import { selectShowsAnswerSpoilers } from '../question/lesson-selectors.ts';
+import { selectCanRevealOutcome } from '../question/lesson-selectors.ts';
 import { NO_SERVER } from '../../geometry/server-ids.ts';
 
 type OperationStatus = ClientStatus & Partial<Pick<ClientOperationState, 'result' | 'remark' | 'isOpeningSession'>>;
@@ -34,7 +34,7 @@ export const selectClientsAreNumbered = ({ network, clientVerdict }: State): boo
 
 /** Selects the first linearizability violation, or undefined if there is none or a lesson is hiding the answer. */
 export const selectLinearizabilityConflict = (state: State): LinearizabilityConflict | undefined =>
-  state.clientVerdict.kind === 'notLinearizable' && selectShowsAnswerSpoilers(state)
+  state.clientVerdict.kind === 'notLinearizable' && selectCanRevealOutcome(state)
     ? state.clientVerdict.conflict
     : undefined;
 
@@ -68,7 +68,7 @@ export function wrongResponseLine(
  */
 export function selectClientName(state: State, id = 1): string {
   const operation =
-    state.viewpointServer === NO_SERVER && (selectClientsAreNumbered(state) || selectShowsAnswerSpoilers(state))
+    state.viewpointServer === NO_SERVER && (selectClientsAreNumbered(state) || selectCanRevealOutcome(state))
       ? selectLatestOperation(state, id)
       : undefined;
   const name = describeClient(operation, selectClientsAreNumbered(state) ? `C${id}` : 'Client');

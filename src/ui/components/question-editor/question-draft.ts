@@ -50,7 +50,7 @@ export function questionOf(draft: QuestionDraft): EditedQuestion | { readonly pr
     }))
     .filter((answer) => answer.text !== '');
   if (text === '') return { problem: questionEditorText.noQuestion };
-  if (answers.length < 2) return { problem: questionEditorText.fewOptions };
+  if (answers.length < 2) return { problem: questionEditorText.tooFewOptions };
   if (!answers.some(({ right }) => right)) return { problem: questionEditorText.noCorrectOption };
   return { text, answers };
 }

@@ -10,7 +10,7 @@ export const questionEditorText = {
   picture: 'Picture (optional): a link to a moment of a run',
   useCurrentRun: 'Use the current run',
   noQuestion: 'Enter the question.',
-  fewOptions: 'Enter at least two options.',
+  tooFewOptions: 'Enter at least two options.',
   noCorrectOption: 'Mark at least one of the options as correct.',
   saveQuestion: 'Save',
   discard: 'Discard changes',

@@ -19,7 +19,7 @@ const QUESTION_PHASES: ReadonlySet<LessonPhase> = new Set([
   'askingWhatHappened',
   'replaying',
 ]);
-export const selectShowsAnswerSpoilers = ({ lesson }: State): boolean =>
+export const selectCanRevealOutcome = ({ lesson }: State): boolean =>
   lesson?.position.phase === 'movingToStep'
     ? currentLessonStep(lesson).question === undefined
     : !lesson || !QUESTION_PHASES.has(lesson.position.phase);

@@ -2,12 +2,12 @@
 import { CORE_COURSE_ID } from '../../../content/lessons/next-lesson.ts';
 import { coreCourseOf } from '../../../content/lessons/sequences.ts';
 import type { QuizItem } from '../../../content/quiz/types.ts';
-import { actions, type DueQuizItem, type Syllabus } from '../../store/index.ts';
+import { actions, type QuizItemVariant, type Syllabus } from '../../store/index.ts';
 
 export interface QuizSection {
   readonly id: string;
   readonly title: string;
-  readonly questions: readonly DueQuizItem[];
+  readonly questions: readonly QuizItemVariant[];
 }
 
 const OTHER_TOPIC = { id: 'other', title: 'Other' };
@@ -29,9 +29,9 @@ export function coreCourseQuiz(syllabus: Syllabus): QuizSection {
 }
 
 /** Lists each variant as a separate question, ordered so that the variants of one item are far apart. */
-function variantsOf(items: readonly QuizItem[]): readonly DueQuizItem[] {
+function variantsOf(items: readonly QuizItem[]): readonly QuizItemVariant[] {
   const variants = items.flatMap((item) =>
-    item.variants.map((variant, variantIndex): DueQuizItem => ({ item, variantIndex, variant })),
+    item.variants.map((variant, variantIndex): QuizItemVariant => ({ item, variantIndex, variant })),
   );
   return variants.sort((a, b) => a.variantIndex - b.variantIndex);
 }

@@ -20,7 +20,7 @@ interface Props {
 /** The options of a poll, with bars for its last two rounds. The earlier round is hollow, and the later one is solid. */
 export function PollOptions({ choices, rounds, layout: { optionTextSize, labelWidth }, isRevealed, controls }: Props) {
   const shownRounds = rounds
-    .map((counts, i) => ({ counts, total: sum(counts), name: slideText.round(i + 1) }))
+    .map((counts, i) => ({ counts, total: sum(counts), name: slideText.votingRound(i + 1) }))
     .slice(-2);
   const highestShare = max(shownRounds, ({ counts, total }) => max(counts)! / total) ?? 1;
   const isEarlierRound = (i: number) => (shownRounds.length === 2 && i === 0) || undefined;

@@ -77,7 +77,7 @@ test('the header reports a violation only if the picture shows it and no questio
 });
 
 test('a slide states nothing while the run is still playing toward it', () => {
-  const { container } = render(slideView({ isApproaching: true }));
+  const { container } = render(slideView({ isPlayingTowardSlide: true }));
   expect(container.textContent).toBe('ElectionsStep 1 of 2');
 });
 
@@ -91,6 +91,6 @@ test('the header names a disabled rule only if it is off in both halves of a spl
 });
 
 test('the header announces a switch to another run, even while that run is playing toward the slide', () => {
-  render(slideView({ slide: { ...statement!, runNotice: 'A different run' }, isApproaching: true }));
+  render(slideView({ slide: { ...statement!, runNotice: 'A different run' }, isPlayingTowardSlide: true }));
   expect(textOf('header [aria-live]')).toBe('A different run');
 });

@@ -33,9 +33,9 @@ interface Props {
   /** A task for the presenter, which follows the caption in bold. */
   readonly instruction?: string;
   /** The run is still playing toward the slide, so the slide's text would contradict the picture and is left out. */
-  readonly isApproaching?: boolean;
+  readonly isPlayingTowardSlide?: boolean;
   /** The scene still belongs to an earlier slide or moment. */
-  readonly isBusy?: boolean;
+  readonly isSceneOutdated?: boolean;
   /** Appears next to the picture, or below it on a phone. */
   readonly sidePanel?: ReactNode;
   /** Replaces the picture. */
@@ -53,12 +53,12 @@ export function SlideView({
   optionControls,
   poll,
   instruction = '',
-  isApproaching = false,
-  isBusy = false,
+  isPlayingTowardSlide = false,
+  isSceneOutdated = false,
   sidePanel,
   children,
 }: Props) {
-  const choices = isApproaching || scene === null ? [] : choicesOf(slide, scene.servers.length);
+  const choices = isPlayingTowardSlide || scene === null ? [] : choicesOf(slide, scene.servers.length);
   const content = footerContentOf(slide, choices, instruction);
   const footer = layOutFooter(content, size);
   const lessonFooterHeight = useMemo(() => footerHeightOf(lesson, size), [lesson, size]);
@@ -66,7 +66,7 @@ export function SlideView({
   // runs has a different picture anyway, and needs all the height that it can get.
   const footerHeight = content.isSplit ? footer.height : Math.max(footer.height, lessonFooterHeight);
   const hidesAnswerSpoilers = slide.kind === 'question';
-  const isFullyShown = scene !== null && !isBusy && !isApproaching;
+  const isFullyShown = scene !== null && !isSceneOutdated && !isPlayingTowardSlide;
   // The poll layout is also used if the slide has no picture, or if the headline is the question, which a footer would
   // repeat.
   const usesPollLayout =
@@ -82,10 +82,10 @@ export function SlideView({
     >
       <SlideHeader
         {...{ size, controls, status }}
-        headline={isApproaching ? lesson.title : headline}
+        headline={isPlayingTowardSlide ? lesson.title : headline}
         runNotice={slide.runNotice}
         warning={scene === null ? '' : warningOf(scene, hidesAnswerSpoilers)}
-        details={positionTexts(lesson, slide, !isApproaching && headline !== lesson.title)}
+        details={positionTexts(lesson, slide, !isPlayingTowardSlide && headline !== lesson.title)}
         isViolation={scene !== null && !hidesAnswerSpoilers && violatedPropertyIn(scene) !== ''}
       />
       {pollHeadings ? (
@@ -102,7 +102,11 @@ export function SlideView({
               ))}
             {sidePanel}
           </div>
-          <SlideFooter paragraphs={isApproaching ? [] : content.paragraphs} layout={footer} height={footerHeight}>
+          <SlideFooter
+            paragraphs={isPlayingTowardSlide ? [] : content.paragraphs}
+            layout={footer}
+            height={footerHeight}
+          >
             {choices.length > 0 && (
               <SlideOptions
                 choices={choices}
@@ -124,7 +128,7 @@ function positionTexts(
   slide: Slide,
   includesTitle: boolean,
 ): readonly string[] {
-  const part = planPosition && slideText.planPart(planPosition.part, planPosition.total);
+  const part = planPosition && slideText.lessonPlanPart(planPosition.part, planPosition.total);
   const step = part && steps.length === 1 ? '' : slideText.step(slide.step + 1, steps.length);
   const titles = sections.length > 0 ? [`${title} (${sections.join(', ')})`, title] : [title];
   return [...(includesTitle ? titles : []), ''].map((text) => [part, text, step].filter(Boolean).join(' · '));

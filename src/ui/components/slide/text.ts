@@ -2,12 +2,12 @@ import { capitalize } from '../text/as-sentence.ts';
 
 export const slideText = {
   step: (step: number, stepCount: number) => `Step ${step} of ${stepCount}`,
-  planPart: (part: number, total: number) => `Part ${part} of ${total}`,
+  lessonPlanPart: (part: number, total: number) => `Part ${part} of ${total}`,
   linearizability: 'Linearizability',
   violated: (property: string) => `${capitalize(property)} is violated`,
   correctAnswer: (answer: string) => `Correct answer: ${answer}.`,
   commonMistake: (letter: string) => `Most common mistake (${letter}):`,
-  round: (number: number) => ['First round', 'Second round'][number - 1] ?? `Round ${number}`,
+  votingRound: (number: number) => ['First round', 'Second round'][number - 1] ?? `Round ${number}`,
   choose: (letter: string) => `Choose ${letter}`,
   whichAnswer: 'Which answer is correct?',
   logOptionsHint: 'Each number is an entry’s term.',

@@ -39,6 +39,6 @@ test('limits a label’s travel, so that it covers neither the sender nor the re
 test('reports when both sides of the route are blocked', () => {
   const box = (top: number) => ({ left: 150, right: 250, top, bottom: top + 30 });
   const route = createRoute(at(0, 200), at(400, 200), 50);
-  expect(placeMessageLabel(route, 80, [], 40, [box(160)]).isFree).toBe(true);
-  expect(placeMessageLabel(route, 80, [], 40, [box(160), box(215)]).isFree).toBe(false);
+  expect(placeMessageLabel(route, 80, [], 40, [box(160)]).avoidsOverlaps).toBe(true);
+  expect(placeMessageLabel(route, 80, [], 40, [box(160), box(215)]).avoidsOverlaps).toBe(false);
 });

@@ -16,7 +16,7 @@ export interface MessageLabelPlacement extends LabelOffset {
 }
 interface MovingLabelPlacement extends MessageLabelPlacement {
   /** Whether the label avoids all servers and other labels between `minDistance` and `maxDistance`. */
-  readonly isFree: boolean;
+  readonly avoidsOverlaps: boolean;
 }
 
 const LABEL_HEIGHT = 14;
@@ -78,7 +78,7 @@ export function placeMessageLabel(
   const isFree = range(startDistance, endDistance + COLLISION_CHECK_SPACING, COLLISION_CHECK_SPACING).every(
     (routeDistance) => isClearAt(Math.min(routeDistance, endDistance), occupiedBoxes),
   );
-  return { ...offset, minDistance: startDistance, maxDistance: endDistance, isFree };
+  return { ...offset, minDistance: startDistance, maxDistance: endDistance, avoidsOverlaps: isFree };
 }
 
 /** Returns the box of a label of the given width next to a glyph at `p`. */

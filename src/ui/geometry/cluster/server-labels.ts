@@ -55,7 +55,7 @@ interface LabelPlacementInput {
 /** The height of one line of a label, at a font scale of 1. */
 export const LABEL_LINE_HEIGHT = 19;
 /** The share of a slot's unused height that goes above its text, which keeps the text close to the server. */
-export const SPARE_SHARE_ABOVE = { below: 0, beside: 0.5, above: 1 } as const;
+export const UNUSED_HEIGHT_SHARE_ABOVE = { below: 0, beside: 0.5, above: 1 } as const;
 /** The widths to try, in pixels. The smallest fits the role label "Candidate". */
 const SLOT_WIDTHS = [164, 140, 128, 118, 108, 94, 78];
 /** A narrower slot has no room for a status line. */
@@ -122,7 +122,7 @@ export function placeServerLabels(input: LabelPlacementInput): LabelSlot[] {
 /** Returns the line of a slot that is closest to the slot's server. */
 export function closestLineOf({ left, right, top, bottom, side, lineCount }: LabelSlot): Box {
   const height = (bottom - top) / lineCount;
-  const lineTop = top + (bottom - top - height) * SPARE_SHARE_ABOVE[side];
+  const lineTop = top + (bottom - top - height) * UNUSED_HEIGHT_SHARE_ABOVE[side];
   return { left, right, top: lineTop, bottom: lineTop + height };
 }
 

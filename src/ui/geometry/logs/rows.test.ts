@@ -16,7 +16,7 @@ test('keeps every cell tall enough for its text, at any height and cluster size'
   for (let height = 0; height < 900; height += 13)
     for (const serverCount of [1, 3, 5, 9, 15, 51]) {
       const rows = logRows(height, serverCount);
-      expect(rows.cellHeight).toBeGreaterThanOrEqual(rows.isStacked ? 34 : 18);
+      expect(rows.cellHeight).toBeGreaterThanOrEqual(rows.showsCommandBelowTerm ? 34 : 18);
       expect(spaceBelowCells(rows)).toBeGreaterThan(0);
     }
 });

@@ -6,7 +6,7 @@ export interface LogRowLayout {
   readonly cellTop: number;
   readonly cellHeight: number;
   /** Whether a cell is tall enough to show the command below the term. */
-  readonly isStacked: boolean;
+  readonly showsCommandBelowTerm: boolean;
 }
 
 /** All lengths are in pixels. Below the minimum row height, the rows scroll. */
@@ -26,7 +26,12 @@ export function logRows(availableHeight: number, serverCount: number): LogRowLay
   const { cellTop, heightAroundCells, maxCellHeight, isStacked } = ROW_STYLES.find(
     (style) => rowHeight >= style.minRowHeight,
   )!;
-  return { rowHeight, cellTop, cellHeight: Math.min(maxCellHeight, rowHeight - heightAroundCells), isStacked };
+  return {
+    rowHeight,
+    cellTop,
+    cellHeight: Math.min(maxCellHeight, rowHeight - heightAroundCells),
+    showsCommandBelowTerm: isStacked,
+  };
 }
 
 /** Returns the free height below a row's cells, where markers such as nextIndex go. */
@@ -38,5 +43,5 @@ export const centeredRow = (rowHeight: number, cellHeight: number): LogRowLayout
   rowHeight,
   cellTop: (rowHeight - cellHeight) / 2 - 2.5,
   cellHeight,
-  isStacked: false,
+  showsCommandBelowTerm: false,
 });

@@ -5,10 +5,10 @@
 import type { Micros } from '../../../sim/state/types.ts';
 import {
   type AxisScale,
-  leftEdge,
+  timeAtLeftEdge,
   type OriginLimits,
   panOrigin,
-  rightEdge,
+  timeAtRightEdge,
   xOfTime,
   zoomOrigin,
 } from '../time-axis/scale.ts';
@@ -45,7 +45,7 @@ export const diagramScale = (span: Micros, width = 1): AxisScale => ({
 /** The times at the left and right edges. `from` is negative near the start of the run. */
 export function windowRange({ origin, span }: DiagramWindow): { readonly from: Micros; readonly to: Micros } {
   const axis = diagramScale(span);
-  return { from: leftEdge(origin, axis), to: rightEdge(origin, axis) };
+  return { from: timeAtLeftEdge(origin, axis), to: timeAtRightEdge(origin, axis) };
 }
 
 export const panWindow = ({ origin, span }: DiagramWindow, offset: Micros): DiagramWindow => ({

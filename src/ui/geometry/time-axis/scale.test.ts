@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { leftEdge, panOrigin, rightEdge, timeAt, xOfTime, zoomOrigin } from './scale.ts';
+import { timeAtLeftEdge, panOrigin, timeAtRightEdge, timeAt, xOfTime, zoomOrigin } from './scale.ts';
 
 // The origin is the time that is drawn at `originX`. Times are in microseconds, and `scale` is in pixels per
 // microsecond.
@@ -9,7 +9,7 @@ const limits = { min: 0, max: 900_000 };
 
 test('the origin is at originX, and the edges follow from the scale', () => {
   expect(xOfTime(origin, origin, axis)).toBe(600);
-  expect([leftEdge(origin, axis), rightEdge(origin, axis)]).toEqual([440_000, 540_000]);
+  expect([timeAtLeftEdge(origin, axis), timeAtRightEdge(origin, axis)]).toEqual([440_000, 540_000]);
 });
 
 test('timeAt is the inverse of xOfTime', () => {

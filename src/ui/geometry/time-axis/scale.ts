@@ -24,8 +24,8 @@ export const timeAt = (x: number, origin: Micros, { originX, scale }: AxisScale)
 export const xOfTime = (at: Micros, origin: Micros, { originX, scale }: AxisScale): number =>
   originX + (at - origin) * scale;
 
-export const leftEdge = (origin: Micros, axis: AxisScale): Micros => timeAt(0, origin, axis);
-export const rightEdge = (origin: Micros, axis: AxisScale): Micros => timeAt(axis.width, origin, axis);
+export const timeAtLeftEdge = (origin: Micros, axis: AxisScale): Micros => timeAt(0, origin, axis);
+export const timeAtRightEdge = (origin: Micros, axis: AxisScale): Micros => timeAt(axis.width, origin, axis);
 
 export const panOrigin = (origin: Micros, offset: Micros, { min, max }: OriginLimits): Micros =>
   Math.max(min, Math.min(max, origin + offset));

@@ -17,7 +17,7 @@ export interface BranchLane {
    */
   readonly commandX: number | null;
   /** The x of the mark for the first leader that was elected after the fork. */
-  readonly leaderX: number | null;
+  readonly firstLeaderX: number | null;
   readonly endX: number | null;
 }
 
@@ -58,7 +58,7 @@ export function layOutBranchLanes(
       linePath: to <= from ? '' : curvesFromParent ? curvedPath(from, parentY, y, to) : straightPath(from, to, y),
       forkPoint: curvesFromParent && startX <= maxX ? { x: startX, y: parentY } : null,
       commandX: parentY === null ? null : ifVisible(startX + COMMAND_OFFSET),
-      leaderX: firstLeader && ifVisible((firstLeader.at - originTime) * pixelsPerMicrosecond),
+      firstLeaderX: firstLeader && ifVisible((firstLeader.at - originTime) * pixelsPerMicrosecond),
       endX: ifVisible(stopX),
     };
   });

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { leftEdge, panOrigin, rightEdge, xOfTime } from '../time-axis/scale.ts';
+import { timeAtLeftEdge, panOrigin, timeAtRightEdge, xOfTime } from '../time-axis/scale.ts';
 import { DEFAULT_ZOOM_LEVEL, MANUAL_CLOCK_ZOOM_LEVEL } from '../time-axis/zoom-steps.ts';
 import { followedOrigin, timelineLimits, timelineScale, timelineTiling } from './viewport.ts';
 
@@ -44,8 +44,8 @@ describe('the timeline’s viewport', () => {
         (previousOrigin, now, timeAfterPlayhead, zoomLevel) => {
           const scale = timelineScale(zoomLevel, 904);
           const origin = followedOrigin(previousOrigin, { now, end: now + timeAfterPlayhead }, scale);
-          expect(now).toBeGreaterThanOrEqual(leftEdge(origin, scale) - 1);
-          expect(now).toBeLessThanOrEqual(rightEdge(origin, scale));
+          expect(now).toBeGreaterThanOrEqual(timeAtLeftEdge(origin, scale) - 1);
+          expect(now).toBeLessThanOrEqual(timeAtRightEdge(origin, scale));
         },
       ),
     );

@@ -4,7 +4,7 @@
  * playhead's default position, `originX`. A tile is a slice of time that is drawn as a unit.
  */
 import type { Micros } from '../../../sim/state/types.ts';
-import { type AxisScale, leftEdge, type OriginLimits, panOrigin, rightEdge } from '../time-axis/scale.ts';
+import { type AxisScale, timeAtLeftEdge, type OriginLimits, panOrigin, timeAtRightEdge } from '../time-axis/scale.ts';
 import { tilesCovering, type Tiling } from '../time-axis/tiling.ts';
 import { clampZoomLevel, ZOOM_LEVEL_SPANS } from '../time-axis/zoom-steps.ts';
 
@@ -41,7 +41,7 @@ export function timelineScale(zoomLevel: number, width: number, minWidthAfterOri
 
 /** The visible tiles, and one more on the left, because a tile's strokes and labels extend past its right end. */
 export const timelineTiling = (origin: Micros, axis: TimelineScale): Tiling =>
-  tilesCovering(leftEdge(origin, axis) - axis.tileDuration, rightEdge(origin, axis), axis.tileDuration);
+  tilesCovering(timeAtLeftEdge(origin, axis) - axis.tileDuration, timeAtRightEdge(origin, axis), axis.tileDuration);
 
 export const timelineLimits = (end: Micros, { originX, scale }: AxisScale): OriginLimits => ({
   min: Math.min((originX - START_PADDING_PX) / scale, end),
@@ -52,6 +52,6 @@ export const timelineLimits = (end: Micros, { originX, scale }: AxisScale): Orig
 export function followedOrigin(previousOrigin: Micros, { now, end }: RunExtent, axis: AxisScale): Micros {
   const origin = Math.min(previousOrigin, end);
   if (now >= origin) return now;
-  if (now >= leftEdge(origin, axis)) return origin;
+  if (now >= timeAtLeftEdge(origin, axis)) return origin;
   return panOrigin(now, (axis.originX - REENTRY_FRACTION * axis.width) / axis.scale, timelineLimits(end, axis));
 }

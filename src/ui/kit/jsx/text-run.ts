@@ -2,7 +2,7 @@ import { createElement, type ReactElement, type ReactNode } from 'react';
 import { splitAtNames } from './names.ts';
 
 /** An inline element that holds text. It has its own tag name, so that no selector for `span` applies to it. */
-export const TEXT_RUN = 'text-run';
+export const TEXT_WRAPPER_TAG = 'text-run';
 
 /** Draws a name, such as S1 or commitIndex, so that a browser's page translation leaves it as it is. */
 export const noAutoTranslate = (...parts: readonly ReactNode[]): ReactElement =>
@@ -14,7 +14,7 @@ export const noAutoTranslate = (...parts: readonly ReactNode[]): ReactElement =>
  * @param key must change whenever a part changes
  */
 export function sentenceWithKey(key: string, parts: readonly ReactNode[]): ReactElement {
-  return createElement(TEXT_RUN, { key }, ...parts.flatMap(protectNamesFromTranslation));
+  return createElement(TEXT_WRAPPER_TAG, { key }, ...parts.flatMap(protectNamesFromTranslation));
 }
 
 function protectNamesFromTranslation(part: ReactNode): ReactNode[] {

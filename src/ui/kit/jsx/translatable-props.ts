@@ -6,7 +6,7 @@
  */
 import { createElement, type ElementType, Fragment, type ReactElement, type ReactNode } from 'react';
 import { hasNames, hasOnlyNames } from './names.ts';
-import { sentenceWithKey, TEXT_RUN } from './text-run.ts';
+import { sentenceWithKey, TEXT_WRAPPER_TAG } from './text-run.ts';
 
 export interface Props {
   readonly children?: ReactNode;
@@ -66,7 +66,7 @@ function wrapTexts(children: ReactNode, wrap: TextWrapper): ReactNode {
     let end = start;
     for (; end < children.length && (isText(children[end]) || drawsNothing(children[end])); end++)
       text += joinedText(children[end]);
-    wrapped.push(text === '' ? wrapTexts(children[start], wrap) : wrap(text, `${TEXT_RUN} ${start}`));
+    wrapped.push(text === '' ? wrapTexts(children[start], wrap) : wrap(text, `${TEXT_WRAPPER_TAG} ${start}`));
     while (wrapped.length < end) wrapped.push(null);
   }
   return wrapped;
@@ -76,7 +76,7 @@ const hasText = (node: ReactNode): boolean => isText(node) || (Array.isArray(nod
 
 const htmlText: TextWrapper = (text, key) => {
   if (hasNames(text)) return sentenceWithKey(`${key} ${text}`, [text]);
-  return createElement(TEXT_RUN, { key, 'data-whitespace': text.trim() === '' ? '' : undefined }, text);
+  return createElement(TEXT_WRAPPER_TAG, { key, 'data-whitespace': text.trim() === '' ? '' : undefined }, text);
 };
 
 const svgText: TextWrapper = (text, key) =>

@@ -130,7 +130,7 @@ export function createGrading(
   const undoLastChange = (): void =>
     reviseLastChange((saved, { before }) => saveAssignment({ ...saved, grades: before }));
 
-  const removeNamesakes = (): void =>
+  const removeEarlierRowsWithSameName = (): void =>
     reviseLastChange((saved, { after, namesakes }) => {
       const keptRows = after.filter((row) => !namesakes.has(row));
       changeGrades(saved, keptRows, text.removedNamesakes(namesakes.size));
@@ -157,7 +157,7 @@ export function createGrading(
         saved.grades.filter((other) => other !== row),
         text.removed(row),
       ),
-    removeNamesakes,
+    removeEarlierRowsWithSameName,
     undoLastChange,
   };
 }

@@ -18,8 +18,15 @@ const savedAssignments = createSavedAssignments(appStore.storage);
 const studentWork = createStudentWork(appStore.storage);
 
 export const { useSavedAssignments, addAssignment, saveAssignment, removeAssignment } = savedAssignments;
-export const { useGrading, gradeBatch, cancelGrading, clearGrades, removeGrade, removeNamesakes, undoLastChange } =
-  createGrading(savedAssignments, startGradingWorker);
+export const {
+  useGrading,
+  gradeBatch,
+  cancelGrading,
+  clearGrades,
+  removeGrade,
+  removeEarlierRowsWithSameName,
+  undoLastChange,
+} = createGrading(savedAssignments, startGradingWorker);
 export const { loadQuizDraft, saveQuizDraft } = createQuizDraftStorage(appStore.storage);
 export const { useWork, loadWork, updateWork } = studentWork;
 export const { startTask, continueTask, openSubmittedRun, autosaveTask } = createTaskRuns(appStore, studentWork);

@@ -3,7 +3,7 @@ import { LESSONS, tour } from '../../../content/lessons/index.ts';
 import { advanceToPhase, currentLessonPosition } from '../testing/lessons.ts';
 import { findLeader, type TestStore, startTestStore } from '../testing/test-store.ts';
 import { FakeStorage } from '../testing/environment.ts';
-import type { DueQuizItem } from '../../../content/quiz/review-schedule.ts';
+import type { QuizItemVariant } from '../../../content/quiz/review-schedule.ts';
 import { slideAt } from '../../../content/lessons/slides.ts';
 import { findStep } from './lookup.ts';
 import { liveSceneQuery } from './slide-queries.ts';
@@ -157,7 +157,7 @@ describe('quiz questions', () => {
 });
 
 /** Returns the quiz items that are due for a user with this stored progress. */
-async function dueAfter(progress: LessonProgress): Promise<readonly DueQuizItem[]> {
+async function dueAfter(progress: LessonProgress): Promise<readonly QuizItemVariant[]> {
   const store = new FakeStorage();
   store.setItem('raftarium.progress', JSON.stringify(progress));
   const { actions } = await startTestStore((environment) => (environment.localStorage = store));

@@ -1,6 +1,6 @@
 /** The quiz: finds the questions that are due for review, records answers, and opens the runs that prove them. */
 import { gradeOption, optionText } from '../../../formats/multiple-choice.ts';
-import { type DueQuizItem, quizVariantKey, dueQuizItems } from '../../../content/quiz/review-schedule.ts';
+import { type QuizItemVariant, quizVariantKey, dueQuizItems } from '../../../content/quiz/review-schedule.ts';
 import type { CommentaryState } from '../commentary/state.ts';
 import type { Runs } from '../lifecycle/runs.ts';
 import type { LifecycleState } from '../lifecycle/state.ts';
@@ -26,7 +26,7 @@ interface Dependencies {
 export function createQuiz({ store, notices, pages, runs, scenarios, progress }: Dependencies) {
   return {
     /** Returns the quiz items that are due, based on the completed lessons and earlier answers. */
-    async fetchDueQuizItems(): Promise<readonly DueQuizItem[]> {
+    async fetchDueQuizItems(): Promise<readonly QuizItemVariant[]> {
       const { LESSONS, QUIZ } = await import('../../../content/index.ts');
       const { lessons, answers } = store.getState().progress;
       const completedLessons = Object.keys(lessons).filter((id) => lessons[id]!.done);
@@ -35,9 +35,9 @@ export function createQuiz({ store, notices, pages, runs, scenarios, progress }:
     /** Opens the quiz at this item. An item has several versions of its question, and `variantIndex` is zero-based. */
     openQuizItem(item: string, variantIndex: number): void {
       pages.setPage('quiz');
-      store.setState({ quizPreset: { item, variantIndex } });
+      store.setState({ requestedQuizQuestion: { item, variantIndex } });
     },
-    answerQuiz({ item, variantIndex, variant }: DueQuizItem, option: number): void {
+    answerQuiz({ item, variantIndex, variant }: QuizItemVariant, option: number): void {
       const chosenOption = variant.answers[option];
       if (chosenOption === undefined) return;
       const { isCorrect, wrongAnswerFeedback: feedback } = gradeOption(chosenOption);

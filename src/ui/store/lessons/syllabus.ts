@@ -44,7 +44,7 @@ export function createSyllabus({ store, notices, progress }: Dependencies) {
     fetchResultsCsv: (): Promise<string> => Promise.resolve(formatResultsCsv(store.getState().progress.answers)),
     eraseProgress(): void {
       progress.erase();
-      notices.show('info', lessonText.erased);
+      notices.show('info', lessonText.progressDeleted);
     },
   };
 }

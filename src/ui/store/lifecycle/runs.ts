@@ -136,7 +136,7 @@ export function createRuns({
     if (problem !== '') return void notices.show('problem', problem, 'newRun');
     if (prebuiltRun !== null && openedRun === prebuiltRun && seed === run.seed && servers === run.options.servers)
       return switchAndPlayOrReport(prebuiltRun);
-    if (servers !== run.options.servers) notices.show('info', storeText.sizeStartsNewRun);
+    if (servers !== run.options.servers) notices.show('info', storeText.clusterSizeStartsNewRun);
     await switchAndPlayOrReport(toStoredRun(createFreshRun(run, seed, servers, network)));
   }
 
@@ -212,7 +212,7 @@ const VIEW_OF_NEW_RUN = {
 
 function validateNewRun(seed: number, servers: number, currentSize: number): string {
   if (!isIntegerInRange(servers, CLUSTER_SIZE_LIMITS.min, CLUSTER_SIZE_LIMITS.max) && servers !== currentSize)
-    return storeText.sizeOutOfRange(servers);
+    return storeText.clusterSizeOutOfRange(servers);
   return isIntegerInRange(seed, 0, MAX_SEED) ? '' : storeText.seedOutOfRange(seed);
 }
 

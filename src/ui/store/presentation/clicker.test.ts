@@ -4,7 +4,7 @@ import { slidesOf } from '../../../content/lessons/slides.ts';
 import { wrongAnswersTo } from '../../../content/lessons/testing/answers.ts';
 import { pollsOf } from '../poll/instructor/polls.ts';
 import { selectQuestion } from '../poll/instructor/state.ts';
-import { countRounds } from '../poll/instructor/rounds.ts';
+import { countVotesByRound } from '../poll/instructor/rounds.ts';
 import { advanceToPhase, currentLessonPosition, openTestLesson, questionAt, TEST_LESSON } from '../testing/lessons.ts';
 import { presentTestLesson, pressClicker, settle, shownSlide } from '../testing/presentation.ts';
 import { startTestStore, type TestStore } from '../testing/test-store.ts';
@@ -96,7 +96,7 @@ test('the answer follows the outcome directly, and going back keeps the hand cou
 test('after the first round, Previous asks again, and both rounds survive reopening the lesson', async () => {
   const testStore = await presentTestLesson(QUESTION_STEP);
   const { store, actions } = pollsOf(testStore.storage);
-  const getCounts = () => countRounds(selectQuestion(store.getState())!).map((counts) => counts[1]);
+  const getCounts = () => countVotesByRound(selectQuestion(store.getState())!).map((counts) => counts[1]);
   actions.enterHandCount(1, 7);
   await pressClicker(testStore, '><');
   actions.enterHandCount(1, 9);

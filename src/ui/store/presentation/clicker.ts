@@ -7,8 +7,8 @@ import type { LessonState, OpenLesson, OpenPlan } from '../lessons/state.ts';
 import type { Notices } from '../notices/notices.ts';
 import type { TimeSearchActions } from '../playback/time-search.ts';
 import type { Polls } from '../poll/instructor/polls.ts';
-import { countRounds, previousAsksAgain } from '../poll/instructor/rounds.ts';
-import { selectNextClosesRound, selectQuestion } from '../poll/instructor/state.ts';
+import { countVotesByRound, previousButtonStartsNewRound } from '../poll/instructor/rounds.ts';
+import { selectNextButtonClosesRound, selectQuestion } from '../poll/instructor/state.ts';
 import type { SliceStore } from '../slice.ts';
 import type { ViewState } from '../view/state.ts';
 import { isOnLastSlide, lastSlidePosition, previousSlidePosition } from './slide-positions.ts';
@@ -38,7 +38,7 @@ export function createClicker(
     polls.actions.closeRound();
     // Copy the last round's votes to the lesson, whose panel shows them if the presenter now exits the presentation.
     const question = selectQuestion(polls.store.getState());
-    const counts = question && countRounds(question).at(-1);
+    const counts = question && countVotesByRound(question).at(-1);
     counts?.forEach((count, option) => lessons.actions.setHandCount(option, count));
     lessons.actions.revealAnswer();
   }
@@ -67,7 +67,7 @@ export function createClicker(
         case 'doingTask':
           return lessons.actions.skipTask();
         case 'asking':
-          return selectNextClosesRound(polls.store.getState()) ? polls.actions.closeRound() : reveal();
+          return selectNextButtonClosesRound(polls.store.getState()) ? polls.actions.closeRound() : reveal();
         case 'ended':
           return openNextLesson(lesson);
         default:
@@ -79,7 +79,8 @@ export function createClicker(
       const { lesson, embedded } = store.getState();
       if (lesson === null) return search.previousKeyEvent();
       const pollState = polls.store.getState();
-      if (pollState.isAsking && previousAsksAgain(selectQuestion(pollState))) return polls.actions.askAgain();
+      if (pollState.isAsking && previousButtonStartsNewRound(selectQuestion(pollState)))
+        return polls.actions.askAgain();
       const position = previousSlidePosition(lesson);
       if (position !== null) return lessons.jumpTo(position);
       if (lesson.parentPlan) return changePlanLesson(lesson.parentPlan, -1);

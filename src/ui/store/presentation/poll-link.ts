@@ -2,11 +2,11 @@
 import type { LessonState, OpenLesson } from '../lessons/state.ts';
 import { askedQuestionOf } from '../poll/instructor/asked-question.ts';
 import type { Polls } from '../poll/instructor/polls.ts';
-import { countRounds, lastRoundOf, previousAsksAgain, toResults } from '../poll/instructor/rounds.ts';
+import { countVotesByRound, lastRoundOf, previousButtonStartsNewRound, toResults } from '../poll/instructor/rounds.ts';
 import {
   type PollState,
   roundStatusOf,
-  selectNextClosesRound,
+  selectNextButtonClosesRound,
   selectQuestion,
   selectRoom,
 } from '../poll/instructor/state.ts';
@@ -80,9 +80,9 @@ export function pollNotesOf(state: PollState): PollNotes {
     handCounts: question ? lastRoundOf(question).hands : [],
     poll: {
       round: roundStatusOf(question),
-      counts: question ? countRounds(question) : [],
-      closesRound: selectNextClosesRound(state),
-      previousAsksAgain: state.isAsking && previousAsksAgain(question),
+      counts: question ? countVotesByRound(question) : [],
+      closesRound: selectNextButtonClosesRound(state),
+      previousAsksAgain: state.isAsking && previousButtonStartsNewRound(question),
       participantCount: isConnected ? state.participantCount : null,
     },
   };

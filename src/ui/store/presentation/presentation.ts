@@ -79,7 +79,7 @@ export function createPresentation(
     presentNext: (): void => withPresenter((presenter) => presenter.press('next')),
     presentPrevious: (): void => withPresenter((presenter) => presenter.press('previous')),
     /** Ends the class's voting on the current question, and reveals the answer. */
-    presentAnswer: (): void => withPresenter((presenter) => presenter.press('reveal')),
+    revealPresentedAnswer: (): void => withPresenter((presenter) => presenter.press('reveal')),
     /** Temporarily leaves the slide for the Playground (`run`) or the model checker, at the same point in the run. */
     startDetour: (page: 'run' | 'modelChecker'): void => withPresenter((presenter) => presenter.startDetour(page)),
     /** Returns to the slide where the detour started. */

@@ -98,8 +98,8 @@ export function createNotesEditor({ store, notices, session, playback }: Depende
 export function whyQuestionIncomplete({ text, answers }: ScenarioQuestion): string {
   const filledAnswers = answers.filter((answer) => answer.text.trim() !== '');
   if (text.trim() === '') return scenarioText.noQuestion;
-  if (filledAnswers.length < 2) return scenarioText.fewAnswers;
-  return filledAnswers.some(({ right }) => right) ? '' : scenarioText.noneRight;
+  if (filledAnswers.length < 2) return scenarioText.tooFewAnswers;
+  return filledAnswers.some(({ right }) => right) ? '' : scenarioText.noCorrectAnswer;
 }
 
 /** Returns why one of the scenario's questions is incomplete, or '' if all are complete. */

@@ -84,7 +84,7 @@ export function createScenarios({ store, environment, notices, storage, session,
       return;
     const { options, commands } = result.run;
     const faultCount = commands.filter(({ name, args }) => isFault(name, args)).length;
-    const retryButton = { label: scenarioText.another, run: () => void openRandomScenario() };
+    const retryButton = { label: scenarioText.tryAnotherRandom, run: () => void openRandomScenario() };
     notices.show('info', scenarioText.randomSummary(options.servers, faultCount), 'randomScenario', retryButton);
   }
 

@@ -5,13 +5,13 @@ export const scenarioText = {
   randomTitle: (seed: number) => `Random scenario ${seed}`,
   randomSummary: (servers: number, faults: number) =>
     `This random scenario has ${servers} servers and ${faults || 'no'} scheduled ${faults === 1 ? 'fault' : 'faults'}.`,
-  another: 'Try another',
+  tryAnotherRandom: 'Try another',
   defaultTitle: 'My run',
   removed: { note: 'The note was removed.', question: 'The question was removed.' },
   notesOnOtherBranch: 'The notes and questions that you wrote on another branch do not apply to this branch.',
   restore: 'Restore',
   noQuestion: 'Enter the text of the question.',
-  fewAnswers: 'Add at least two answer options.',
-  noneRight: 'Mark one option as correct.',
+  tooFewAnswers: 'Add at least two answer options.',
+  noCorrectAnswer: 'Mark one option as correct.',
   noWorker: 'The simulation has stopped. Restart it and try again.',
 } as const;

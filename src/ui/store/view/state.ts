@@ -26,7 +26,7 @@ export interface ViewState {
   /** The query that the model checker opens with. */
   readonly modelCheckPreset: ModelCheckPreset;
   /** The item and variant that the quiz opens with; null for the items that are due. */
-  readonly quizPreset: { readonly item: string; readonly variantIndex: number } | null;
+  readonly requestedQuizQuestion: { readonly item: string; readonly variantIndex: number } | null;
   /** The whole window shows the projector view. */
   readonly presenting: boolean;
   /** Whether the Teach page or the page for a new assignment has been open since the app loaded. */
@@ -140,7 +140,7 @@ export const initialViewState: ViewState = {
   logPuzzle: null,
   shownModelCheck: null,
   modelCheckPreset: {},
-  quizPreset: null,
+  requestedQuizQuestion: null,
   presenting: false,
   hasVisitedTeach: false,
   embedded: false,

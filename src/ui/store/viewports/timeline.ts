@@ -5,7 +5,7 @@
  */
 import { create } from 'zustand';
 import type { Micros } from '../../../sim/state/types.ts';
-import { leftEdge, panOrigin, timeAt, xOfTime, zoomOrigin } from '../../geometry/time-axis/scale.ts';
+import { timeAtLeftEdge, panOrigin, timeAt, xOfTime, zoomOrigin } from '../../geometry/time-axis/scale.ts';
 import {
   followedOrigin,
   type RunExtent,
@@ -120,4 +120,4 @@ export function getTimeAtX(x: number, timeScale: TimelineScale): Micros {
   return Math.max(0, Math.min(getTimelineRunExtent().end, timeAt(x, origin, timeScale)));
 }
 
-export const getLeftEdgeTime = (timeScale: TimelineScale): Micros => leftEdge(origin, timeScale);
+export const getLeftEdgeTime = (timeScale: TimelineScale): Micros => timeAtLeftEdge(origin, timeScale);

@@ -94,7 +94,7 @@ export function createYourRaftStore(startWorker: () => WorkerLike) {
     if (step.type === 'failed') return fail(logProblems.unreadable(step.problem));
     const { overview } = step;
     if (overview.parts.every(({ type }) => type === 'test')) return fail(logProblems.nothingRecognized(overview));
-    const firstPart = overview.parts[overview.firstPart]!;
+    const firstPart = overview.parts[overview.initialPartIndex]!;
     await showPart(firstPart, { overview, fileNames: overview.files.map(({ name }) => name), progress: null });
   }
 

@@ -8,7 +8,7 @@ import styles from './AssignmentsCard.module.css';
 import { downloadGrades } from './shared/downloads.ts';
 import layout from './shared/layout.module.css';
 import { describeKind } from './shared/text.ts';
-import { useStudentLink } from './shared/use-links.ts';
+import { useStudentLinkHash } from './shared/use-links.ts';
 
 /** The instructor's assignments, as a card on the Teach page. */
 export function AssignmentsCard(): ReactNode {
@@ -39,7 +39,7 @@ export function AssignmentsCard(): ReactNode {
 
 function AssignmentItem({ saved }: { readonly saved: SavedAssignment }): ReactNode {
   const { id, assignment, grades } = saved;
-  const linkFragment = useStudentLink(assignment);
+  const linkFragment = useStudentLinkHash(assignment);
   const passedCount = grades.filter(({ status }) => status === 'passed').length;
   const isGraded = grades.length > 0;
   const result = isGraded

@@ -3,7 +3,7 @@ import { FaultShape, outlinePath } from '../../kit/glyphs/index.ts';
 import { termColorSlot } from '../../kit/term-colors.ts';
 import { type BranchLane, layOutBranchLanes } from '../../geometry/timeline/branch-lanes.ts';
 import { BRANCH_HEIGHT } from '../../geometry/row-layout.ts';
-import { leftEdge, xOfTime } from '../../geometry/time-axis/scale.ts';
+import { timeAtLeftEdge, xOfTime } from '../../geometry/time-axis/scale.ts';
 import type { TimelineScale } from '../../geometry/timeline/viewport.ts';
 import { SlidingStrip } from '../../components/time-axis/SlidingStrip.tsx';
 import { useTranslateX } from '../../components/time-axis/use-translate-x.ts';
@@ -73,7 +73,7 @@ const extendIfCurrent = (currentBranchId: BranchId) => (branch: BranchInfo) =>
 
 /** Marks a branch's fork point, its first command, its first elected leader and its end. */
 function BranchMarkers({ lane, branch, isCurrent }: { lane: BranchLane; branch: BranchInfo; isCurrent: boolean }) {
-  const { y, forkPoint, commandX, leaderX, endX } = lane;
+  const { y, forkPoint, commandX, firstLeaderX, endX } = lane;
   return (
     <g data-shown={isCurrent || undefined}>
       {forkPoint && <path className={styles.fork} d={outlinePath('diamond', 5)} transform={translateTo(forkPoint)} />}
@@ -85,8 +85,8 @@ function BranchMarkers({ lane, branch, isCurrent }: { lane: BranchLane; branch: 
           <FaultShape kind="lost" unit={6} />
         </g>
       )}
-      {leaderX !== null && branch.firstLeader && (
-        <g transform={translateTo({ x: leaderX, y })}>
+      {firstLeaderX !== null && branch.firstLeader && (
+        <g transform={translateTo({ x: firstLeaderX, y })}>
           <path
             data-term={termColorSlot(branch.firstLeader.term)}
             className={styles.crown}
@@ -115,7 +115,7 @@ function useLaneAnimation(axis: TimelineScale) {
   const [originTime, setOriginTime] = useState(0);
   const getOffsets = useCallback(() => {
     const origin = getTimelineOrigin(axis);
-    const nextOriginTime = Math.max(0, Math.floor(leftEdge(origin, axis) / drawnDuration)) * drawnDuration;
+    const nextOriginTime = Math.max(0, Math.floor(timeAtLeftEdge(origin, axis) / drawnDuration)) * drawnDuration;
     if (nextOriginTime !== originTime) setOriginTime(nextOriginTime);
     const { now, end } = getTimelineRunExtent();
     const x = (at: Micros) => Math.round(xOfTime(at, origin, axis));

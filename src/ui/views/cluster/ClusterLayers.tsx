@@ -24,7 +24,7 @@ import { ServerBackdrops, ServerIcons } from './servers/server-layers.tsx';
 import type { SnapshotLabel } from './servers/snapshot-labels.ts';
 import styles from './ClusterView.module.css';
 import type { DisplayedCluster } from './servers/status-lines.ts';
-import { NoReplyText, placeUnanswered, UnansweredRequests } from './servers/UnansweredRequests.tsx';
+import { NoReplyText, placeUnansweredRequests, UnansweredRequests } from './servers/UnansweredRequests.tsx';
 import type { ServerPerspective } from './servers/use-server-perspective.ts';
 
 /** The props that the cluster's drawing and its controls share. */
@@ -81,7 +81,7 @@ export const ClusterLayers = memo(function ClusterLayers(props: ClusterLayersPro
   } = props;
   const { endedMessage, groups, blockedMessages, unansweredRequests, snapshotLabels, linkFaults, perspective } = props;
   const unansweredLayout = useMemo(
-    () => placeUnanswered(unansweredRequests, baseLayout),
+    () => placeUnansweredRequests(unansweredRequests, baseLayout),
     [unansweredRequests, baseLayout],
   );
   const { clusterLayout, endedPlacement } = useMemo(() => {

@@ -235,7 +235,7 @@ export function ClusterView({ initialSize = DEFAULT_SIZE }: { readonly initialSi
         </svg>
       )}
       {!showsAllMessages(serverCount) && selection.kind !== 'server' && (
-        <p className={styles.hint}>{clusterText.selectionOnly}</p>
+        <p className={styles.hint}>{clusterText.selectServerHint}</p>
       )}
       {/* A single server can't know about partitions, so hide these captions when viewing as one. */}
       {perspective.viewpointServer === NO_SERVER && <SideCaptions clusterLayout={clusterLayout} cluster={cluster} />}

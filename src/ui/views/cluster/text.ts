@@ -8,7 +8,7 @@ import type { RoleName } from '../../../raft/core/types.ts';
 
 export const clusterText = {
   cluster: 'Cluster',
-  targets: 'Servers and messages',
+  keyboardTargetsLabel: 'Servers and messages',
   responseFrom: (server: number) => [`response from S${server}`, `from S${server}`],
   noResponseYet: ['no response yet', 'waiting'],
   viewingAs: (id: number) => `Viewing as S${id}`,
@@ -21,13 +21,13 @@ export const clusterText = {
     return [`${clusterText.role[role]}, term ${term}?`, `${clusterText.role[role]}?`];
   },
   /** For screen readers: "S1, leader of term 3, according to S2, last heard 12 ms ago." */
-  believedName: (id: number, role = '', statusLine = '') =>
+  believedAccessibleName: (id: number, role = '', statusLine = '') =>
     `${[`S${id}`, role.charAt(0).toLowerCase() + role.slice(1), statusLine].filter(Boolean).join(', ')}.`,
   lastHeard: (elapsed: string) => [`last heard ${elapsed} ago`, `${elapsed} ago`],
   inFlight: (n: number) => (n === 0 ? 'No messages in flight.' : `${pluralize(n, 'message', 'messages')} in flight.`),
-  pile: (count: number, a: number, b: number) =>
+  oldMessageCount: (count: number, a: number, b: number) =>
     `${pluralize(count, 'old message', 'old messages')} between S${a} and S${b}`,
-  selectionOnly: 'Select a server to see its messages.',
+  selectServerHint: 'Select a server to see its messages.',
 
   role: SERVER_LABELS,
   /** A server's place in the configuration, when it isn't an ordinary voter. */
@@ -153,7 +153,7 @@ export const clusterText = {
   tool: { partition: 'Partition', cut: 'Cut a link', members: 'Membership' },
   done: 'Done',
   write: 'Write',
-  writeName: 'Client write',
+  writeAccessibleName: 'Client write',
   read: 'Read',
   membershipChange: 'Choose voters and learners',
   needsLeader: 'Only a leader can add a server',

@@ -4,7 +4,7 @@ import { useWidth } from '../../hooks/use-size.ts';
 import { BAR_FONT_SIZE } from '../../geometry/timeline/client-bars.ts';
 import { layOutHistory } from '../../geometry/charts/history-chart.ts';
 import { textWidth } from '../../geometry/text-width.ts';
-import { conflictMarker } from '../../../narration/linearizability/operation-text.ts';
+import { conflictBadgeText } from '../../../narration/linearizability/operation-text.ts';
 import type { ExcerptOperation } from '../../store/history-check/index.ts';
 import { historyFileText } from './text.ts';
 import styles from './History.module.css';
@@ -68,7 +68,7 @@ export function HistoryChart({
     return linearizationX === null ? [] : { id, orderNumber, x: linearizationX, y, top: y - barHeight / 2 };
   });
   return (
-    <div ref={scroller} className={styles.chart} role="img" aria-label={historyFileText.chart} tabIndex={0}>
+    <div ref={scroller} className={styles.chart} role="img" aria-label={historyFileText.chartDescription} tabIndex={0}>
       <div className={styles.clients} style={{ width: clientColumnWidth, height }}>
         {rows.map((row) => (
           <div key={row.client} style={{ height: row.height }} title={row.client}>
@@ -88,7 +88,7 @@ export function HistoryChart({
             key={id}
             placedBar={bars.get(id)!}
             tooltip={`${historyFileText.line(sourcePosition)}${source}`}
-            badgeText={conflictMarker(conflictNumber, conflictSize)}
+            badgeText={conflictBadgeText(conflictNumber, conflictSize)}
             hasRing={id === selectedId}
             onClick={() => onSelect(id)}
           />

@@ -101,7 +101,7 @@ function Excerpt({ summary: { verdict, conflictSize }, excerpt: { operations } }
       <HistoryChart {...sharedProps} />
       <div className={styles.legend}>
         <BarLegendItems hasPoints={verdict === 'linearizable'} hasConflict={conflictSize > 0} isSingleRow />
-        <span>{historyFileText.axis}</span>
+        <span>{historyFileText.axisNote}</span>
       </div>
       <HistoryTable {...sharedProps} isLinearized={verdict === 'linearizable'} />
     </>

@@ -1,6 +1,6 @@
 import { type ReactNode, useEffect } from 'react';
 import { useRovingGrid } from '../../hooks/use-roving-grid.ts';
-import { conflictMarker } from '../../../narration/linearizability/operation-text.ts';
+import { conflictBadgeText } from '../../../narration/linearizability/operation-text.ts';
 import type { HistoryOperationsProps } from './HistoryChart.tsx';
 import { historyFileText } from './text.ts';
 import styles from './History.module.css';
@@ -54,7 +54,7 @@ export function HistoryTable(props: HistoryOperationsProps & { readonly isLinear
                   <td>
                     {orderNumber > 0 && orderNumber}
                     {conflictNumber > 0 && (
-                      <b className={styles.badge}>{conflictMarker(conflictNumber, conflictSize)}</b>
+                      <b className={styles.badge}>{conflictBadgeText(conflictNumber, conflictSize)}</b>
                     )}
                   </td>
                 )}

@@ -11,7 +11,7 @@ interface VerdictProps {
   readonly isEmpty: boolean;
   /** The value that keys are assumed to have before their first write, or null for no value. */
   readonly initialValue: string | null;
-  /** Omit this if the history has already been checked with `summary.suggestedInitial`. */
+  /** Omit this if the history has already been checked with `summary.suggestedInitialValue`. */
   readonly onCheckWithInitialValue?: (initial: string) => void;
 }
 
@@ -23,7 +23,7 @@ export function HistoryVerdict({
   initialValue,
   onCheckWithInitialValue,
 }: VerdictProps): ReactNode {
-  const { verdict, sizeText, explanation, conflictSize, suggestedInitial, warnings } = summary;
+  const { verdict, sizeText, explanation, conflictSize, suggestedInitialValue, warnings } = summary;
   const firstSentence = {
     linearizable: isEmpty ? historyFileText.empty : historyFileText.linearizable,
     notLinearizable: historyFileText.conflict(conflictSize),
@@ -44,9 +44,9 @@ export function HistoryVerdict({
             ...(initialValue === null ? [] : [historyFileText.initialValue(initialValue)]),
           ].join(' ')}
         </p>
-        {suggestedInitial !== null && onCheckWithInitialValue && (
-          <Button onClick={() => onCheckWithInitialValue(suggestedInitial)}>
-            {historyFileText.checkWithInitialValue(suggestedInitial)}
+        {suggestedInitialValue !== null && onCheckWithInitialValue && (
+          <Button onClick={() => onCheckWithInitialValue(suggestedInitialValue)}>
+            {historyFileText.checkWithInitialValue(suggestedInitialValue)}
           </Button>
         )}
       </div>

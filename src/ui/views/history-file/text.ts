@@ -30,9 +30,9 @@ export const historyFileText = {
     `Operations ${formatCount(start + 1)}–${formatCount(end)} of ${formatCount(total)}`,
   previous: 'Previous',
   next: 'Next',
-  chart: 'Operations by client over time. The table below lists the same operations.',
+  chartDescription: 'Operations by client over time. The table below lists the same operations.',
   client: (client: string): string => (/^\d+$/.test(client) ? `Client ${client}` : client),
-  axis: 'Time runs left to right, not to scale.',
+  axisNote: 'Time runs left to right, not to scale.',
   tables: { order: 'Operations in linearization order', calls: 'Operations in order of their requests' },
   columns: {
     order: 'Order',

@@ -57,7 +57,7 @@ function usePlaceInSyllabus({ lesson, parentPlan }: OpenLesson): string {
   const { title } = syllabus.topics.find(({ id }) => id === lesson.topic)!;
   const index = mainLessonsOf(syllabus, lesson.topic).findIndex(({ id }) => id === lesson.id);
   const isOptionalReview = index < 0;
-  return isOptionalReview ? lessonPlayerText.placeOfReview(title) : lessonPlayerText.place(title, index + 1);
+  return isOptionalReview ? lessonPlayerText.placeOfReview(title) : lessonPlayerText.placeInTopic(title, index + 1);
 }
 
 /** A button for each step. Only reached steps can be opened, so that skipping ahead cannot reveal an answer. */

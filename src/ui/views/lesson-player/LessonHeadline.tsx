@@ -1,11 +1,11 @@
 import { useShallow } from 'zustand/shallow';
 import { StatusHeadline } from '../../components/headline/StatusHeadline.tsx';
 import { HIDDEN_STATUS_TEXT } from '../../components/headline/text.ts';
-import { selectShowsAnswerSpoilers } from '../../components/question/lesson-selectors.ts';
+import { selectCanRevealOutcome } from '../../components/question/lesson-selectors.ts';
 import { useLayout } from '../../hooks/use-screen.ts';
 import { Button } from '../../kit/controls/index.ts';
 import { actions, useStore } from '../../store/index.ts';
-import { useStepText } from '../../components/headline/use-step-text.ts';
+import { useSteppedEventText } from '../../components/headline/use-stepped-event-text.ts';
 import { lessonHeadline } from './headlines.ts';
 import styles from './LessonHeadline.module.css';
 import { selectRunNotice, selectShownSlide } from './shown-slide.ts';
@@ -23,8 +23,8 @@ export function LessonHeadline() {
   const statusDetail = isPhoneWithPicture && headline.detail === HIDDEN_STATUS_TEXT.reason ? '' : headline.detail;
   // Describing an event could give away the answer to the open question. With two runs in the picture, it would be
   // unclear which run the event belongs to.
-  const mayDescribeEvent = useStore(selectShowsAnswerSpoilers) && !slide?.comparison;
-  const steppedEventText = useStepText();
+  const mayDescribeEvent = useStore(selectCanRevealOutcome) && !slide?.comparison;
+  const steppedEventText = useSteppedEventText();
   const detail = mayDescribeEvent && steppedEventText !== '' ? steppedEventText : statusDetail;
   return (
     <>

@@ -130,7 +130,7 @@ function RuleCard() {
       <div>
         <h3>{`${rule.name} (${rule.section})`}</h3>
         <p>
-          <SubscriptText text={rule.line} />
+          <SubscriptText text={rule.statement} />
         </p>
       </div>
       <IconButton variant="quiet" label={lessonPlayerText.close} onClick={closeRuleCard}>

@@ -3,7 +3,7 @@ import { picturePartsOf, relevantPartOf } from '../../../content/lessons/picture
 import type { LessonPhase } from '../../../content/lessons/player.ts';
 import type { Slide } from '../../../content/lessons/slides.ts';
 import { InteractivePicture } from '../../components/picture/InteractivePicture.tsx';
-import { selectShowsAnswerSpoilers } from '../../components/question/lesson-selectors.ts';
+import { selectCanRevealOutcome } from '../../components/question/lesson-selectors.ts';
 import { useScene } from '../../hooks/use-scene.ts';
 import { useLayout } from '../../hooks/use-screen.ts';
 import { ToggleGroup } from '../../kit/controls/index.ts';
@@ -40,7 +40,7 @@ export function LessonPicture({ slide, phase, onReservedColorTerms }: Props) {
   }, [upToDateScene, onReservedColorTerms]);
   return (
     <div className={styles.picture} data-step-picture="">
-      <InteractivePicture {...fetchedScene} half={half} hidesAnswerSpoilers={!useStore(selectShowsAnswerSpoilers)} />
+      <InteractivePicture {...fetchedScene} half={half} hidesAnswerSpoilers={!useStore(selectCanRevealOutcome)} />
       {parts.length > 1 && (
         <ToggleGroup
           className={styles.parts}

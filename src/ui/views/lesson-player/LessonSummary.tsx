@@ -2,7 +2,7 @@ import { useEffect, useRef, useState } from 'react';
 import { correctExplanation, gradeOption } from '../../../formats/multiple-choice.ts';
 import { Button } from '../../kit/controls/index.ts';
 import { TOUR_ID } from '../../../content/lessons/next-lesson.ts';
-import { actions, type DueQuizItem, useStore } from '../../store/index.ts';
+import { actions, type QuizItemVariant, useStore } from '../../store/index.ts';
 import { useAsyncResult } from '../../components/page/use-async-result.ts';
 import { OptionButtons } from '../../components/question/OptionCards.tsx';
 import { useLessonCatalog } from '../../components/question/use-lesson-catalog.ts';
@@ -82,7 +82,7 @@ export function LessonSummary({ openLesson, children }: LessonPhaseProps) {
  */
 function ReviewQuestions({ lessonQuizIds }: { readonly lessonQuizIds: readonly string[] }) {
   const [dueItems] = useAsyncResult(actions.fetchDueQuizItems);
-  const sortOrder = ({ item }: DueQuizItem) => (lessonQuizIds.includes(item.id) ? 0 : 1);
+  const sortOrder = ({ item }: QuizItemVariant) => (lessonQuizIds.includes(item.id) ? 0 : 1);
   const [index, setIndex] = useState(0);
   const questions = [...(dueItems ?? [])].sort((a, b) => sortOrder(a) - sortOrder(b)).slice(0, MAX_REVIEW_QUESTIONS);
   const currentQuestion = questions[index];
@@ -96,7 +96,7 @@ function ReviewQuestions({ lessonQuizIds }: { readonly lessonQuizIds: readonly s
 }
 
 interface QuestionProps {
-  readonly dueItem: DueQuizItem;
+  readonly dueItem: QuizItemVariant;
   /** Whether to take the focus, because the "Next question" button that had it is gone. */
   readonly takesFocus: boolean;
   /** Advances to the next question. Null for the last question. */

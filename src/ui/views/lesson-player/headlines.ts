@@ -1,10 +1,10 @@
 /** The headline above the cluster in lessons and presentations: a main `text` and a supporting sentence (`detail`). */
 import { HIDDEN_STATUS_TEXT } from '../../components/headline/text.ts';
-import { selectLessonPhase, selectShowsAnswerSpoilers } from '../../components/question/lesson-selectors.ts';
+import { selectLessonPhase, selectCanRevealOutcome } from '../../components/question/lesson-selectors.ts';
 import { TOUR_ID } from '../../../content/lessons/next-lesson.ts';
 import type { LessonPhase } from '../../../content/lessons/player.ts';
 import { headlineOf } from '../../../narration/index.ts';
-import { unknownCommitText } from '../../../narration/state/replication-headline.ts';
+import { commitUnknownToLeaderText } from '../../../narration/state/replication-headline.ts';
 import type { State } from '../../store/index.ts';
 import { isRunAtSlide, selectShownSlide } from './shown-slide.ts';
 
@@ -39,11 +39,11 @@ export function lessonHeadline(state: State): HeadlineText {
   const slide = selectShownSlide(state);
   // This note names the committed entries that the leader's commitIndex doesn't cover yet. On a slide that compares two
   // runs, it would be unclear which run the note is about.
-  const commitNote = selectShowsAnswerSpoilers(state) && !slide?.comparison ? unknownCommitText(state) : '';
+  const commitNote = selectCanRevealOutcome(state) && !slide?.comparison ? commitUnknownToLeaderText(state) : '';
   // The supporting sentence uses terms that the introductory tour has not explained.
   if (state.lesson?.lesson.id === TOUR_ID) return { ...status, detail: commitNote };
   if (slide !== null && SLIDE_PHASES.has(phase) && isRunAtSlide(state, slide)) {
-    const isViolation = status.isViolation && selectShowsAnswerSpoilers(state);
+    const isViolation = status.isViolation && selectCanRevealOutcome(state);
     return {
       term: latestTerm(state),
       text: slide.headline,
@@ -52,7 +52,7 @@ export function lessonHeadline(state: State): HeadlineText {
     };
   }
   // If the slide's picture replaces the cluster view, the supporting sentence would describe things that aren't drawn.
-  if (selectShowsAnswerSpoilers(state)) return state.isPictureShown ? { ...status, detail: commitNote } : status;
+  if (selectCanRevealOutcome(state)) return state.isPictureShown ? { ...status, detail: commitNote } : status;
   if ((phase === 'playingOutcome' || phase === 'replaying') && !status.isViolation) return { ...status, detail: '' };
   const text =
     phase === 'asking' || phase === 'askingWhatHappened' ? HIDDEN_STATUS_TEXT[phase] : HIDDEN_STATUS_TEXT.playing;

@@ -103,7 +103,7 @@ export function PlayingPhase({ openLesson: { position }, step: { question }, chi
     <>
       <p className={styles.text}>
         {isMovingToStep
-          ? lessonPlayerText.approaching
+          ? lessonPlayerText.movingToStepNote
           : phase === 'playingOutcome'
             ? lessonPlayerText.playingOutcome
             : lessonPlayerText.replaying}

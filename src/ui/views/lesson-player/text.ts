@@ -26,7 +26,7 @@ export const lessonPlayerText = {
   /** The label of the switch that chooses which part of a step's picture to show. */
   picturePart: 'Part of the picture',
 
-  place: (topic: string, number: number) => `${topic}, lesson ${number}`,
+  placeInTopic: (topic: string, number: number) => `${topic}, lesson ${number}`,
   placeOfReview: (topic: string) => `${topic}, optional review`,
   placeInPlan: ({ title, position, total }: PlanPosition) => `${title}, lesson ${position} of ${total}`,
   stepCounter: (step: number, total: number) => `Step ${step} of ${total}`,
@@ -43,7 +43,7 @@ export const lessonPlayerText = {
   back: 'Back',
   finish: 'Finish',
 
-  approaching: 'The simulation will run until it reaches the next step.',
+  movingToStepNote: 'The simulation will run until it reaches the next step.',
   skipAhead: 'Skip ahead',
   playingOutcome: 'Your answer has been submitted. Watch what happens.',
   replaying: 'That is not what happened. Watch it again in slow motion.',

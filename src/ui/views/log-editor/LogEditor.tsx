@@ -23,7 +23,7 @@ import {
 } from './draft.ts';
 import { type PastedLogs, pasteLogs } from './paste.ts';
 import type { PuzzleAnswers } from '../../../formats/assignment/types.ts';
-import { EntryKey } from './EntryKey.tsx';
+import { EntryLegend } from './EntryLegend.tsx';
 import { PasteNotice } from './PasteNotice.tsx';
 import { PuzzleLogs } from './PuzzleLogs.tsx';
 import { ServerRow } from './ServerRow.tsx';
@@ -182,7 +182,7 @@ export function LogEditor({ initialState }: { readonly initialState: EditorState
               />
             ))}
           </LogTable>
-          {shownSafetyRanges.length > 0 && <EntryKey />}
+          {shownSafetyRanges.length > 0 && <EntryLegend />}
           <div className={styles.help}>
             <p>{logEditorText.help}</p>
             <NumberField label={logEditorText.firstIndex} value={firstIndex} onCommit={setFirstIndex} />

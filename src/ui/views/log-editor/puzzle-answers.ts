@@ -2,7 +2,7 @@
  * The feedback on a student's attempt at a log puzzle. Given the servers' logs, the puzzle asks which servers can win an
  * election (the winners), and for the last index that no future leader can overwrite (the last safe index).
  */
-import { puzzleKey } from '../../../formats/assignment/puzzle.ts';
+import { puzzleAnswerKey } from '../../../formats/assignment/puzzle.ts';
 import type { PuzzleAnswers } from '../../../formats/assignment/types.ts';
 import type { Index } from '../../../raft/core/types.ts';
 import type { DraftAnalysis } from './draft.ts';
@@ -19,7 +19,7 @@ export function gradeAttempt(
   analysis: NonNullable<DraftAnalysis['result']>,
   firstIndex: Index,
 ): readonly AnswerFeedback[] {
-  const { winners, lastSafeIndex } = puzzleKey(analysis, firstIndex);
+  const { winners, lastSafeIndex } = puzzleAnswerKey(analysis, firstIndex);
   const missedWinners = winners.filter((id) => !attempt.winners.includes(id));
   const falseWinners = attempt.winners.filter((id) => !winners.includes(id));
   return [

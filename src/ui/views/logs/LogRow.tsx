@@ -1,7 +1,7 @@
 import { memo } from 'react';
 import { useShallow } from 'zustand/shallow';
 import { IndexPointer } from '../../components/log-entry/IndexPointer.tsx';
-import { createEntryMarksSelector, selectShowsAnswerSpoilers } from '../../components/question/lesson-selectors.ts';
+import { createEntryMarksSelector, selectCanRevealOutcome } from '../../components/question/lesson-selectors.ts';
 import { selectHasMembershipChanged } from '../../components/quorum/configuration-names.ts';
 import type { LogColumns } from '../../geometry/logs/columns.ts';
 import { CELL_GAP, type LogEntryData, entryAt, JOINT_ENTRY_NAMES } from '../../geometry/logs/cells.ts';
@@ -63,7 +63,7 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
   const entryHighlights = useStore(createEntryMarksSelector(id)).split(',');
   const selectedEntry = useStore((state) => (state.selection.kind === 'entry' ? state.selection : null));
   // False while a lesson question is open, so that the cells don't reveal which entries will be overwritten.
-  const showsAnswerSpoilers = useStore(selectShowsAnswerSpoilers);
+  const showsAnswerSpoilers = useStore(selectCanRevealOutcome);
   const { columnPitch, cellWidth } = layout;
   const isDown = status === 'down';
   const xOfIndex = (index: number) => (index - originIndex) * columnPitch;

@@ -32,7 +32,7 @@ export function LogTable({ inset, glyphSize = 22, sideColumn, children, ...grid 
     '--cell-height': `${rows.cellHeight}px`,
   };
   return (
-    <div className={styles.table} style={style as CSSProperties} data-stacked={rows.isStacked || undefined}>
+    <div className={styles.table} style={style as CSSProperties} data-stacked={rows.showsCommandBelowTerm || undefined}>
       <div aria-hidden="true">
         <div className={styles.titles}>
           <span>{logsText.index}</span>

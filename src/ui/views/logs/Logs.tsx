@@ -62,11 +62,17 @@ export const Logs = memo(function Logs() {
     () => logRows(height - indexRowHeight, serverCount),
     [height, indexRowHeight, serverCount],
   );
-  const { isStacked } = unadjustedRows;
+  const { showsCommandBelowTerm } = unadjustedRows;
   const reservedWidth = notes.size > 0 && !isMinimal ? ROW_NOTE_WIDTH : 0;
   const layout = useMemo(
-    () => logColumns(availableWidth, logWindow, { commands: commandPolicy, isStacked, reservedWidth, hasSnapshot }),
-    [availableWidth, logWindow, commandPolicy, isStacked, reservedWidth, hasSnapshot],
+    () =>
+      logColumns(availableWidth, logWindow, {
+        commands: commandPolicy,
+        isStacked: showsCommandBelowTerm,
+        reservedWidth,
+        hasSnapshot,
+      }),
+    [availableWidth, logWindow, commandPolicy, showsCommandBelowTerm, reservedWidth, hasSnapshot],
   );
   const visible = useVisibleLogs(logWindow, layout);
 
@@ -110,7 +116,7 @@ export const Logs = memo(function Logs() {
             {...{ notes, rows, left, availableWidth }}
             top={indexRowHeight}
             entriesWidth={(visible.last - visible.first + 1 + visible.mergedColumnCount) * layout.columnPitch}
-            hasMarksBelow={leader !== NO_SERVER}
+            hasIndexPointersBelow={leader !== NO_SERVER}
           />
         </LogTable>
       </div>

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { selectShowsAnswerSpoilers } from '../../components/question/lesson-selectors.ts';
+import { selectCanRevealOutcome } from '../../components/question/lesson-selectors.ts';
 import { selectHasMembershipChanged } from '../../components/quorum/configuration-names.ts';
 import { type State, useStore } from '../../store/index.ts';
 import styles from './Logs.module.css';
@@ -17,15 +17,17 @@ function lastCommitUnknownToServers({ servers, logs }: State): number {
 /** Selects a note about a commit that no server knows of yet, or else which branch of the run is shown, or ''. */
 function selectStatusNote(state: State): string {
   // During playback this note would flash with every write, and during a lesson's question it could be the answer.
-  const committedIndex = !state.playing && selectShowsAnswerSpoilers(state) ? lastCommitUnknownToServers(state) : 0;
-  if (committedIndex > 0) return logsText.committedAhead(committedIndex);
+  const committedIndex = !state.playing && selectCanRevealOutcome(state) ? lastCommitUnknownToServers(state) : 0;
+  if (committedIndex > 0) return logsText.committedButUnknownNote(committedIndex);
   return state.branches.length > 1 ? logsText.branch(state.branch) : '';
 }
 
 /** Selects the note that says how to read the logs. */
 function selectReadingHint(state: State): string {
-  if (!selectHasMembershipChanged(state)) return logsText.entryNote;
-  return state.network.options.configurationAtApply ? logsText.usesApplied : logsText.usesLatest;
+  if (!selectHasMembershipChanged(state)) return logsText.entryFormatHint;
+  return state.network.options.configurationAtApply
+    ? logsText.usesAppliedConfiguration
+    : logsText.usesLatestConfiguration;
 }
 
 /** The title of the logs, and a note. The controls for long logs replace the reading hint, but not a status note. */

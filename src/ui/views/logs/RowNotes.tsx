@@ -14,7 +14,7 @@ interface RowNotesProps {
   /** The width that the cells do use, including the gap after the last one. */
   readonly entriesWidth: number;
   /** Whether matchIndex and nextIndex take the space below the cells. */
-  readonly hasMarksBelow: boolean;
+  readonly hasIndexPointersBelow: boolean;
 }
 
 /** In pixels. */
@@ -29,10 +29,18 @@ const OVERHANG = 16;
  * row, the note names its server, because it is between two rows. A note that fits in neither place is left out.
  * Screen readers get the same facts from the grid's row headers and cells.
  */
-export function RowNotes({ notes, rows, top, left, availableWidth, entriesWidth, hasMarksBelow }: RowNotesProps) {
+export function RowNotes({
+  notes,
+  rows,
+  top,
+  left,
+  availableWidth,
+  entriesWidth,
+  hasIndexPointersBelow,
+}: RowNotesProps) {
   const { rowHeight, cellTop, cellHeight } = rows;
   const fitsBeside = (text: string) => entriesWidth + GAP + textWidth(text, FONT_SIZE) <= availableWidth + OVERHANG;
-  const fitsBelow = !hasMarksBelow && spaceBelowCells(rows) > LINE_HEIGHT + GAP;
+  const fitsBelow = !hasIndexPointersBelow && spaceBelowCells(rows) > LINE_HEIGHT + GAP;
   return [...notes].map(([id, { lines: twoLines, tone }]) => {
     const oneLine = twoLines.join(' ');
     const lines = rowHeight >= 2 * LINE_HEIGHT ? twoLines : [oneLine];

@@ -1,7 +1,7 @@
 /** Finds the symbols and cell styles that the logs currently show, so that the legend explains exactly those. */
 import { useShallow } from 'zustand/shallow';
 import { findIncomingSnapshot } from '../../components/incoming-snapshot.ts';
-import { selectShowsAnswerSpoilers } from '../../components/question/lesson-selectors.ts';
+import { selectCanRevealOutcome } from '../../components/question/lesson-selectors.ts';
 import { hasUnsafeCommitIndex } from '../../geometry/logs/cells.ts';
 import type { LogColumns } from '../../geometry/logs/columns.ts';
 import { placeLogPrefix } from '../../geometry/logs/snapshots.ts';
@@ -64,7 +64,7 @@ const selectRowSymbolsInView =
 export function useLegend(source: LegendSource): readonly { readonly item: LegendItem; readonly term: number }[] {
   const { serverIds, visible, layout } = source;
   // False while a lesson hides conclusions, such as which entry will be deleted, that would reveal its answer.
-  const showsAnswerSpoilers = useStore(selectShowsAnswerSpoilers);
+  const showsAnswerSpoilers = useStore(selectCanRevealOutcome);
   const rowSymbolsInView = useStore(useShallow(selectRowSymbolsInView(source)));
   const termByItem = new Map<LegendItem, number>();
   const add = (item: LegendItem, term = 0) => termByItem.set(item, Math.max(term, termByItem.get(item) ?? 0));

@@ -6,7 +6,7 @@ import { range } from 'd3';
 import { useMemo } from 'react';
 import { useShallow } from 'zustand/shallow';
 import { selectLinearizabilityConflict } from '../../components/clients/client-status.ts';
-import { selectShowsAnswerSpoilers } from '../../components/question/lesson-selectors.ts';
+import { selectCanRevealOutcome } from '../../components/question/lesson-selectors.ts';
 import { configurationName, selectHasMembershipChanged } from '../../components/quorum/configuration-names.ts';
 import { shortConfiguration } from '../../geometry/logs/cells.ts';
 import { firstThatFits, textWidth } from '../../geometry/text-width.ts';
@@ -47,7 +47,7 @@ export function storedValueText(state: State, id: number): string {
   const server = state.servers[id];
   if (!server || server.status === 'down' || isOutsideViewpoint(id, state.viewpointServer)) return '';
   // The value could give away the answer to a lesson question.
-  if (!selectShowsAnswerSpoilers(state)) return '';
+  if (!selectCanRevealOutcome(state)) return '';
   const key = selectShownKey(state);
   const pair = server.store.find(([name]) => name === key);
   const hasAllKeys = server.store.length === server.storeSize;

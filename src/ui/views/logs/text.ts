@@ -26,8 +26,8 @@ export const logsText = {
   logs: 'Logs',
   grid: 'Logs of all servers',
   index: 'Index',
-  entryNote: 'Each entry shows its term and command',
-  committedAhead: (index: number) => `Entry ${index} is committed, but no server knows that yet`,
+  entryFormatHint: 'Each entry shows its term and command',
+  committedButUnknownNote: (index: number) => `Entry ${index} is committed, but no server knows that yet`,
   branch: (id: number) => `Branch ${id}`,
   showCommands: 'Show commands',
   hideCommands: 'Hide commands',
@@ -57,8 +57,8 @@ export const logsText = {
   noValue: (key: string) => `no ${key}`,
   stateMachineValue: (text: string) => `Its state machine has ${text}.`,
   usesConfiguration: (members: string) => `Its configuration is ${members}.`,
-  usesLatest: 'Each server uses its latest configuration',
-  usesApplied: 'Each server uses its applied configuration',
+  usesLatestConfiguration: 'Each server uses its latest configuration',
+  usesAppliedConfiguration: 'Each server uses its applied configuration',
   server: (id: number, commitIndex: number, lastApplied: number, status: string) =>
     // A crash loses commitIndex and lastApplied.
     status === 'down'

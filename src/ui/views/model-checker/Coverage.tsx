@@ -33,7 +33,10 @@ export function Coverage({ search: { query, assumptions } }: { readonly search: 
       `Runs that start from ${startText(query.start)}, within these bounds: ${boundsText(query.bounds)}.`,
       ...assumptions,
     ],
-    [modelCheckerText.notCovered]: [modelCheckerText.delivery(query.bounds), modelCheckerText.beyondBounds],
+    [modelCheckerText.notCovered]: [
+      modelCheckerText.uncoveredMessageDelays(query.bounds),
+      modelCheckerText.beyondBounds,
+    ],
   };
   return (
     <div className={styles.coverage}>

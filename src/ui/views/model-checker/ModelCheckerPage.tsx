@@ -69,7 +69,7 @@ function revealResult(resultSection: HTMLElement): void {
 function Content({ output }: { readonly output: ModelCheckOutput }) {
   switch (output.kind) {
     case 'waiting':
-      return <p role="status">{modelCheckerText.waiting}</p>;
+      return <p role="status">{modelCheckerText.loadingClusterState}</p>;
     case 'nothing':
       return <ResultHeading title={modelCheckerText.intro} detail={modelCheckerText.introDetail} />;
     case 'problem':

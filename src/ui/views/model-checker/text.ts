@@ -20,7 +20,7 @@ export const modelCheckerText = {
   suggestions: 'Suggested questions',
   searching: 'Searching. Press Escape to stop.',
   resultLabel: 'Result',
-  waiting: 'Loading the cluster state…',
+  loadingClusterState: 'Loading the cluster state…',
   unsupportedQuestion: 'The model checker cannot answer this question.',
   intro: 'A run shows one possible order of events. The model checker explores all of them.',
   introDetail:
@@ -38,7 +38,7 @@ export const modelCheckerText = {
   covered: 'Covered by this search',
   notCovered: 'Not covered',
   beyondBounds: 'Runs that exceed these bounds, and failures that require a slow disk or a faulty clock.',
-  delivery: ({ messagesInFlight: maxDelayedMessages }: ModelCheckBounds) =>
+  uncoveredMessageDelays: ({ messagesInFlight: maxDelayedMessages }: ModelCheckBounds) =>
     maxDelayedMessages === 0
       ? 'Delayed messages, such as a reply that arrives in a later term.'
       : `Runs in which more than ${pluralize(maxDelayedMessages, 'message is', 'messages are')} delayed at the same time.`,

@@ -70,7 +70,7 @@ interface Props {
 function Notes({ notes, connection, isConnected }: Props) {
   const { title, step, stepCount, text, phase, stepNotes, lessonNotes, nextStepText, nextQuestion, question } = notes;
   const { headline, caption, clock, isScreenBlank, isOnDetour } = notes;
-  const status = isOnDetour ? notesWindowText.detour : notesWindowText.phase[phase];
+  const status = isOnDetour ? notesWindowText.slideNotOnScreen : notesWindowText.phase[phase];
   return (
     <>
       <header className={styles.head}>
@@ -135,7 +135,7 @@ function Notes({ notes, connection, isConnected }: Props) {
           </section>
         </div>
       </div>
-      <nav className={styles.remote} aria-label={notesWindowText.remote}>
+      <nav className={styles.remote} aria-label={notesWindowText.controlsLabel}>
         <Button unavailable={!isConnected} onClick={() => connection.sendCommand('previous')}>
           {phase === 'noLesson'
             ? notesWindowText.previousKeyEvent

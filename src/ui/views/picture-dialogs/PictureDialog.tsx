@@ -2,7 +2,7 @@ import { useEffect } from 'react';
 import type { FocusView } from '../../../formats/focus.ts';
 import type { SceneQuery } from '../../../workers/simulation/scene/types.ts';
 import { FittedPicture } from '../../components/picture/FittedPicture.tsx';
-import { selectShowsAnswerSpoilers } from '../../components/question/lesson-selectors.ts';
+import { selectCanRevealOutcome } from '../../components/question/lesson-selectors.ts';
 import { useScene } from '../../hooks/use-scene.ts';
 import { Button, Dialog, ToggleGroup } from '../../kit/controls/index.ts';
 import { formatClock } from '../../../narration/index.ts';
@@ -37,7 +37,7 @@ export function PictureDialog<View extends FocusView>({
 }: Props<View>) {
   useEffect(() => actions.pause(), []);
   const clock = useStore((state) => state.clock);
-  const showsAnswerSpoilers = useStore(selectShowsAnswerSpoilers);
+  const showsAnswerSpoilers = useStore(selectCanRevealOutcome);
   const pictureData = useScene(query);
   return (
     <Dialog title={title} closeLabel={labels.close} onClose={onClose} className={styles.dialog}>

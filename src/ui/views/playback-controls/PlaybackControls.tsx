@@ -10,7 +10,7 @@ import { playbackText } from './text.ts';
 import { ClockDisplay, NextKeyEventButton, PlayButton, SpeedControl, StepButtons } from './time-controls.tsx';
 import styles from './PlaybackControls.module.css';
 import { PlaybackMenu } from './PlaybackMenu.tsx';
-import { selectIsGuided, selectIsWaitingForChoice, visibleControls } from './visible-controls.ts';
+import { selectLessonControlsRun, selectIsWaitingForChoice, visibleControls } from './visible-controls.ts';
 
 /** The overview shares its code with the timeline, which the first paint doesn't need. */
 const RunOverview = lazyComponent(async () => (await import('./RunOverview.tsx')).RunOverview, afterFirstPaint);
@@ -28,7 +28,7 @@ export function PlaybackControls() {
   const isTimelineOpen = useIsTimelineOpen();
   const isManualClock = useStore((state) => state.isManualClock);
   const isWaitingForChoice = useStore(selectIsWaitingForChoice);
-  const isGuided = useStore(selectIsGuided);
+  const isGuided = useStore(selectLessonControlsRun);
   const searchLabel = useStore((state) => state.timeSearch?.label ?? '');
   const visible = visibleControls({
     width,

@@ -3,7 +3,7 @@ import { timeSliderProps, useSliderDrag, useSliderPosition } from '../../compone
 import { useTranslateX } from '../../components/time-axis/use-translate-x.ts';
 import { useWholeRunTimeline } from '../../components/timeline/refresh.ts';
 import { NO_SERVER } from '../../geometry/server-ids.ts';
-import { leftEdge } from '../../geometry/time-axis/scale.ts';
+import { timeAtLeftEdge } from '../../geometry/time-axis/scale.ts';
 import { overviewSpan } from '../../geometry/timeline/overview.ts';
 import { leaderSegments, segmentAt } from '../../geometry/timeline/role-bars.ts';
 import type { TimelineScale } from '../../geometry/timeline/viewport.ts';
@@ -51,7 +51,9 @@ export const RunOverview = memo(function RunOverview() {
   const framedAxis = frameWidth < MAX_FRAME_FRACTION * plotWidth ? axis : null;
   const getPositions = useCallback(() => {
     const { now, end } = getTimelineRunExtent();
-    const frameStart = framedAxis ? leftEdge(getTimelineOrigin(framedAxis), framedAxis) * pixelsPerMicrosecond : 0;
+    const frameStart = framedAxis
+      ? timeAtLeftEdge(getTimelineOrigin(framedAxis), framedAxis) * pixelsPerMicrosecond
+      : 0;
     return {
       future: Math.round(end * pixelsPerMicrosecond),
       frame: Math.round(Math.max(-START_INSET, Math.min(plotWidth + END_INSET - frameWidth, frameStart))),

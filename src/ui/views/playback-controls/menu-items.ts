@@ -4,7 +4,7 @@ import { actions, selectShowsTeacherTools, type State } from '../../store/index.
 import { zoomTimelineAtPlayhead } from '../../store/viewports/timeline.ts';
 import { currentSpeedChoice, speedChoices } from './speed-choices.ts';
 import { playbackText } from './text.ts';
-import { selectIsGuided, selectIsWaitingForChoice, type VisibleControls } from './visible-controls.ts';
+import { selectLessonControlsRun, selectIsWaitingForChoice, type VisibleControls } from './visible-controls.ts';
 
 export interface PlaybackMenuItem extends MenuItem {
   readonly onSelect: () => void;
@@ -42,7 +42,7 @@ export function playbackMenuItems(state: State, context: MenuContext): readonly 
       ? menuItem('backToCluster', 'E', () => actions.setHistoryView('timeline'))
       : menuItem('spaceTime', 'E', () => actions.setHistoryView('spaceTime')),
   ];
-  if (selectIsGuided(state)) return viewItems;
+  if (selectLessonControlsRun(state)) return viewItems;
   return [
     ...(isWaitingForChoice && !visible.randomEvent
       ? [menuItem('randomEvent', NO_SHORTCUT, actions.takeRandomEvent)]

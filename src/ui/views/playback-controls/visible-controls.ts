@@ -3,12 +3,12 @@ import { selectLessonPhase } from '../../components/question/lesson-selectors.ts
 import type { State } from '../../store/index.ts';
 
 /** Whether a lesson is in control of the run, so that the user can watch but not change it. */
-export const selectIsGuided = (state: State): boolean =>
+export const selectLessonControlsRun = (state: State): boolean =>
   state.lesson !== null && selectLessonPhase(state) !== 'doingTask';
 
 /** Whether the user chooses each event (the manual clock), and has no recorded events left to replay. */
 export const selectIsWaitingForChoice = (state: State): boolean =>
-  state.isManualClock && state.eventCount >= state.recordedEnd.events && !selectIsGuided(state);
+  state.isManualClock && state.eventCount >= state.recordedEnd.events && !selectLessonControlsRun(state);
 
 export interface PlaybackSituation {
   /** The width of the bar, in pixels. */

@@ -1,6 +1,6 @@
 import { Button, icons } from '../../kit/controls/index.ts';
 import { actions, useStore } from '../../store/index.ts';
-import { selectNextClosesRound, usePolls } from '../../store/instructor-polls.ts';
+import { selectNextButtonClosesRound, usePolls } from '../../store/instructor-polls.ts';
 import { isOnLastSlide } from '../../store/presentation/slide-positions.ts';
 import styles from './projector.module.css';
 import { nextButtonActionOf } from './next-action.ts';
@@ -8,7 +8,7 @@ import { projectorText } from './text.ts';
 import { useNextLesson } from './use-next-lesson.ts';
 
 /** Keeps a click from moving the focus, so that Enter still reveals the answer. */
-export const keepFocus = (event: { preventDefault(): void }): void => event.preventDefault();
+export const preventFocusChange = (event: { preventDefault(): void }): void => event.preventDefault();
 
 /** The previous and next buttons, for presenting without a clicker (a presenter's remote control). */
 export function ClickerButtons() {
@@ -19,13 +19,13 @@ export function ClickerButtons() {
     ({ embedded, lesson }) => embedded && lesson !== null && isOnLastSlide(lesson),
   );
   // While a class poll is open, the next button closes the current round of voting.
-  const [label, accessibleName] = projectorText.next[usePolls(selectNextClosesRound) ? 'closeRound' : action];
+  const [label, accessibleName] = projectorText.next[usePolls(selectNextButtonClosesRound) ? 'closeRound' : action];
   return (
     <span className={styles.steps}>
       <Button
         variant="headline"
         aria-label={projectorText.previous}
-        onMouseDown={keepFocus}
+        onMouseDown={preventFocusChange}
         onClick={actions.presentPrevious}
       >
         <icons.ChevronLeft />
@@ -35,7 +35,7 @@ export function ClickerButtons() {
         className={styles.next}
         aria-label={accessibleName}
         unavailable={isEndOfEmbeddedLesson || isEndOfCourse}
-        onMouseDown={keepFocus}
+        onMouseDown={preventFocusChange}
         onClick={actions.presentNext}
       >
         {label}

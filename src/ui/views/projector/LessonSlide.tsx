@@ -59,8 +59,8 @@ export function LessonSlide({ openLesson, taskControls, onShown, ...slideProps }
         {...{ lesson, scene, ...slideProps }}
         slide={isTaskDone && task?.because ? { ...slide, caption: task.because } : slide}
         instruction={task && !isTaskDone ? task.instruction : ''}
-        isApproaching={isMoving && !isJumping}
-        isBusy={phase === 'playingOutcome' || (isOutdated && task === undefined)}
+        isPlayingTowardSlide={isMoving && !isJumping}
+        isSceneOutdated={phase === 'playingOutcome' || (isOutdated && task === undefined)}
         sidePanel={task && taskControls}
       />
     </SelectableTargets>

@@ -4,13 +4,13 @@ import { Button } from '../../kit/controls/index.ts';
 import { actions } from '../../store/index.ts';
 import {
   pollActions,
-  previousAsksAgain,
+  previousButtonStartsNewRound,
   roundStatusOf,
   selectQuestion,
   selectRoom,
   usePolls,
 } from '../../store/instructor-polls.ts';
-import { keepFocus } from './ClickerButtons.tsx';
+import { preventFocusChange } from './ClickerButtons.tsx';
 import styles from './PollPanel.module.css';
 import { projectorText } from './text.ts';
 
@@ -24,7 +24,7 @@ export function PollPanel() {
   const room = usePolls(selectRoom);
   const round = usePolls(useShallow((state) => roundStatusOf(selectQuestion(state))));
   const canAskAgain = usePolls((state) => state.isAsking) && !round.isOpen;
-  const previousButtonAsksAgain = usePolls((state) => previousAsksAgain(selectQuestion(state)));
+  const previousButtonAsksAgain = usePolls((state) => previousButtonStartsNewRound(selectQuestion(state)));
   const isTypingHandCounts = usePolls((state) => state.isTypingHandCounts);
   return (
     <section className={styles.panel} aria-label={text.title}>
@@ -36,7 +36,7 @@ export function PollPanel() {
       </div>
       <div className={styles.action}>
         {canAskAgain && (
-          <Button onMouseDown={keepFocus} onClick={pollActions.askAgain}>
+          <Button onMouseDown={preventFocusChange} onClick={pollActions.askAgain}>
             {text.askAgain}
           </Button>
         )}
@@ -50,7 +50,7 @@ export function PollPanel() {
 export function PollProblem({ problem }: { readonly problem: keyof typeof text.problems }) {
   return (
     <span role="status" className={styles.problem}>
-      <Button variant="headline" onMouseDown={keepFocus} onClick={() => actions.openDialog('qrCode')}>
+      <Button variant="headline" onMouseDown={preventFocusChange} onClick={() => actions.openDialog('qrCode')}>
         {text.problems[problem]}
       </Button>
     </span>

@@ -3,7 +3,7 @@ import type { SlidePoll } from '../../components/slide/PollBody.tsx';
 import type { ElementSize } from '../../hooks/use-size.ts';
 import type { OpenLesson } from '../../store/index.ts';
 import {
-  countRounds,
+  countVotesByRound,
   type PollState,
   roundStatusOf,
   selectQuestion,
@@ -53,7 +53,7 @@ function useSlidePoll({ position }: OpenLesson): SlidePoll | undefined {
   const question = usePolls(selectQuestion);
   const isPhonePoll = usePolls(selectRoom) !== null;
   if (question === undefined) return undefined;
-  const rounds = countRounds(question);
+  const rounds = countVotesByRound(question);
   const { number: roundNumber, isOpen } = roundStatusOf(question);
   const showsResultBars = rounds.length > 0 && (roundNumber > 1 || !isOpen);
   if (!showsResultBars && (!isPhonePoll || position.phase === 'explaining')) return undefined;

@@ -26,7 +26,7 @@ export function HandCountStatus({ showsTotal }: { readonly showsTotal: boolean }
   const canUndo = usePolls((state) => state.countedHands.length > 0);
   const total = usePolls((state) => (showsTotal ? roundStatusOf(selectQuestion(state)).total : 0));
   // The total stays hidden during typing, because it would reveal the first option's count.
-  const message = isTyping ? projectorText.howToType : total > 0 ? questionText.answerCount(total) : '';
+  const message = isTyping ? projectorText.typeCountsHint : total > 0 ? questionText.answerCount(total) : '';
   return (
     <div className={styles.handCount}>
       <b role="status">{message}</b>

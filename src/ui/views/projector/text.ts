@@ -20,7 +20,7 @@ export const projectorText = {
   notes: 'Speaker notes',
   leave: 'Exit presentation',
   typeCounts: 'Type counts',
-  howToType: 'Type each count, then Enter',
+  typeCountsHint: 'Type each count, then Enter',
   undoHand: 'Undo the last hand',
   poll: {
     title: 'Poll',

@@ -10,7 +10,7 @@ import type { QuizSection } from '../../components/question/quiz-topics.ts';
 import { buttonClassName, icons } from '../../kit/controls/index.ts';
 import {
   actions,
-  type DueQuizItem,
+  type QuizItemVariant,
   selectShowsTeacherTools,
   type State,
   type Syllabus,
@@ -41,7 +41,7 @@ import styles from './Quiz.module.css';
 
 interface Content {
   readonly syllabus: Syllabus;
-  readonly due: readonly DueQuizItem[];
+  readonly due: readonly QuizItemVariant[];
 }
 
 async function fetchContent(): Promise<Content> {
@@ -72,9 +72,10 @@ const sectionIdOf = (visits: readonly QuizVisit[]): string => visits.at(-1)?.sec
 
 /** Starts the list of visited questions: the one that a link or the search asks for, or none for the overview. */
 function requestedVisits(sections: readonly QuizSection[], state: State): readonly QuizVisit[] {
-  const { quizPreset, pageSection, progress } = state;
+  const { requestedQuizQuestion, pageSection, progress } = state;
   const position =
-    (quizPreset && positionOfQuestion(sections, quizPreset.item, quizPreset.variantIndex)) ??
+    (requestedQuizQuestion &&
+      positionOfQuestion(sections, requestedQuizQuestion.item, requestedQuizQuestion.variantIndex)) ??
     startingQuestion(sections, pageSection, progress);
   return position ? [{ ...position, submittedOption: null }] : [];
 }
@@ -87,7 +88,7 @@ function initialView({ syllabus, due }: Content): QuizViewState {
   const state = useStore.getState();
   const savedView = getSavedQuizView();
   const requestsOtherSection = ({ visits }: QuizViewState) => !['', sectionIdOf(visits)].includes(state.pageSection);
-  if (savedView && !state.quizPreset && !requestsOtherSection(savedView)) return savedView;
+  if (savedView && !state.requestedQuizQuestion && !requestsOtherSection(savedView)) return savedView;
   return { dueQuestions: due, visits: requestedVisits(quizSections(syllabus, due), state) };
 }
 
@@ -104,7 +105,8 @@ function Questions(content: Content) {
   useEffect(
     () =>
       useStore.subscribe((state, previousState) => {
-        const isNewQuestionRequested = state.quizPreset !== null && state.quizPreset !== previousState.quizPreset;
+        const isNewQuestionRequested =
+          state.requestedQuizQuestion !== null && state.requestedQuizQuestion !== previousState.requestedQuizQuestion;
         if (!isNewQuestionRequested && state.pageSection === previousState.pageSection) return;
         setView((currentView) =>
           !isNewQuestionRequested && state.pageSection === sectionIdOf(currentView.visits)

@@ -7,7 +7,7 @@ import {
   type MultipleChoiceQuestion,
   optionText,
 } from '../../../formats/multiple-choice.ts';
-import type { DueQuizItem } from '../../store/index.ts';
+import type { QuizItemVariant } from '../../store/index.ts';
 import { OptionCards } from '../../components/question/OptionCards.tsx';
 import { MisconceptionNote, AnswerVerdict } from '../../components/question/AnswerVerdict.tsx';
 import { questionText } from '../../components/question/text.ts';
@@ -17,7 +17,7 @@ import { quizText } from './text.ts';
 import styles from './Quiz.module.css';
 
 interface Props {
-  readonly question: DueQuizItem;
+  readonly question: QuizItemVariant;
   readonly positionLabel: string;
   /** The index of the submitted option, or null before submission. */
   readonly submittedOption: number | null;

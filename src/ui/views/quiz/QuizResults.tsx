@@ -1,6 +1,6 @@
 import { useId, useState } from 'react';
 import { Button, icons, moveRovingFocus } from '../../kit/controls/index.ts';
-import { actions, type DueQuizItem, type LessonProgress, useStore } from '../../store/index.ts';
+import { actions, type QuizItemVariant, type LessonProgress, useStore } from '../../store/index.ts';
 import { saveFile } from '../../components/image-export/files.ts';
 import { Prose } from '../../components/text/Prose.tsx';
 import { tallyForQuestion, tallyAnswers } from './sections.ts';
@@ -9,7 +9,7 @@ import styles from './Quiz.module.css';
 
 interface ListProps {
   readonly title: string;
-  readonly questions: readonly DueQuizItem[];
+  readonly questions: readonly QuizItemVariant[];
   /** The index of the current question, or undefined in the overview. */
   readonly currentIndex?: number | undefined;
   readonly progress: LessonProgress;

@@ -20,7 +20,7 @@ export function QuizRuleCard() {
       {rule && (
         <div className={styles.rule}>
           <p>
-            <b>{`${rule.name} (${rule.section}):`}</b> <SubscriptText text={rule.line} />
+            <b>{`${rule.name} (${rule.section}):`}</b> <SubscriptText text={rule.statement} />
           </p>
           <IconButton variant="quiet" label={quizText.closeRule} onClick={close}>
             <icons.Cross />

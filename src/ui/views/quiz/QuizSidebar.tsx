@@ -1,7 +1,7 @@
 import { PageSidebar, SidebarList } from '../../components/page-sidebar/PageSidebar.tsx';
 import { PageLink } from '../../components/page/PageLink.tsx';
 import type { QuizSection } from '../../components/question/quiz-topics.ts';
-import { actions, type DueQuizItem, type LessonProgress } from '../../store/index.ts';
+import { actions, type QuizItemVariant, type LessonProgress } from '../../store/index.ts';
 import { DUE_SECTION_ID, isTopic, OVERVIEW_ID, tallyForQuestion } from './sections.ts';
 import { quizText } from './text.ts';
 import styles from './Quiz.module.css';
@@ -26,7 +26,7 @@ export function QuizSidebar({
   currentSectionId,
   progress,
 }: SectionListProps & { readonly progress: LessonProgress }) {
-  const countAnswered = (questions: readonly DueQuizItem[]) =>
+  const countAnswered = (questions: readonly QuizItemVariant[]) =>
     questions.filter((question) => tallyForQuestion(question, progress).total > 0).length;
   const rows = withOverview(sections);
   const allQuestions = rows.at(-1)!.questions;

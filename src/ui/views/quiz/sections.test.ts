@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Lesson } from '../../../content/lessons/types.ts';
 import type { QuizItem } from '../../../content/quiz/types.ts';
-import type { DueQuizItem, LessonProgress, Syllabus } from '../../store/index.ts';
+import type { QuizItemVariant, LessonProgress, Syllabus } from '../../store/index.ts';
 import {
   firstQuestionOf,
   tallyForQuestion,
@@ -37,7 +37,7 @@ const syllabus: Syllabus = {
 const answer = (question: string, right: boolean) => ({ question, right, given: '', misconception: '', when: '' });
 const progressWith = (...answers: LessonProgress['answers']): LessonProgress => ({ lessons: {}, answers });
 // A question is due when it is time for the user to review it.
-const due = (id: string, variantIndex: number): DueQuizItem => ({
+const due = (id: string, variantIndex: number): QuizItemVariant => ({
   item: item(id),
   variantIndex,
   variant: item(id).variants[variantIndex]!,
@@ -45,7 +45,7 @@ const due = (id: string, variantIndex: number): DueQuizItem => ({
 const sections = quizSections(syllabus, []);
 
 describe('quiz sections', () => {
-  const listSections = (due: readonly DueQuizItem[]) =>
+  const listSections = (due: readonly QuizItemVariant[]) =>
     quizSections(syllabus, due).map(({ id, questions }) => [
       id,
       questions.map(({ variant }) => variant.text).join(', '),

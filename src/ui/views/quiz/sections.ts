@@ -2,7 +2,7 @@
 import { CORE_COURSE_ID } from '../../../content/lessons/next-lesson.ts';
 import { quizVariantKey } from '../../../content/quiz/review-schedule.ts';
 import { coreCourseQuiz, type QuizSection, quizTopics } from '../../components/question/quiz-topics.ts';
-import type { DueQuizItem, GivenAnswer, LessonProgress, Syllabus } from '../../store/index.ts';
+import type { QuizItemVariant, GivenAnswer, LessonProgress, Syllabus } from '../../store/index.ts';
 import { quizText } from './text.ts';
 
 /** A question's section, and its zero-based index in that section. */
@@ -20,7 +20,7 @@ export const OVERVIEW_ID = 'all';
 export const isTopic = ({ id }: QuizSection): boolean => id !== DUE_SECTION_ID && id !== CORE_COURSE_ID;
 
 /** Returns the sections: the questions that are due for review, if any, then the core course, then each topic. */
-export const quizSections = (syllabus: Syllabus, due: readonly DueQuizItem[]): readonly QuizSection[] => [
+export const quizSections = (syllabus: Syllabus, due: readonly QuizItemVariant[]): readonly QuizSection[] => [
   ...(due.length > 0 ? [{ id: DUE_SECTION_ID, title: quizText.due, questions: due }] : []),
   coreCourseQuiz(syllabus),
   ...quizTopics(syllabus),
@@ -32,7 +32,7 @@ export function positionOfQuestion(
   item: string,
   variantIndex: number,
 ): QuizPosition | null {
-  const matches = (question: DueQuizItem) => question.item.id === item && question.variantIndex === variantIndex;
+  const matches = (question: QuizItemVariant) => question.item.id === item && question.variantIndex === variantIndex;
   const section = sections.filter(isTopic).find(({ questions }) => questions.some(matches));
   return section ? { sectionId: section.id, questionIndex: section.questions.findIndex(matches) } : null;
 }
@@ -107,7 +107,7 @@ export interface AnswerTally {
  * "lesson/step" for a question in a lesson.
  */
 const isAnswerTo =
-  ({ item, variantIndex }: DueQuizItem) =>
+  ({ item, variantIndex }: QuizItemVariant) =>
   ({ question }: GivenAnswer): boolean =>
     question === quizVariantKey(item.id, variantIndex);
 
@@ -116,7 +116,7 @@ const tally = (answers: readonly GivenAnswer[]): AnswerTally => ({
   total: answers.length,
 });
 
-export const tallyForQuestion = (question: DueQuizItem, { answers }: LessonProgress): AnswerTally =>
+export const tallyForQuestion = (question: QuizItemVariant, { answers }: LessonProgress): AnswerTally =>
   tally(answers.filter(isAnswerTo(question)));
 
 export function tallyAnswers(

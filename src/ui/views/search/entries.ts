@@ -57,7 +57,7 @@ export const buildSearchEntries = ({
   ...library.cards.map(scenarioEntry),
   ...syllabus.quiz.flatMap(questionEntries),
   ...ruleGroups().flatMap(({ title: groupTitle, rules }) =>
-    rules.map(({ id, line: statement, section }): SearchEntry => {
+    rules.map(({ id, statement, section }): SearchEntry => {
       const open = () => {
         actions.setPage(PLAYGROUND_PAGE);
         actions.openRule(id);

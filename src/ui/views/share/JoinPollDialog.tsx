@@ -7,7 +7,7 @@ import { type PollRoom, selectRoom, usePolls } from '../../store/instructor-poll
 import styles from './JoinPollDialog.module.css';
 import { QrCodeDialog } from './QrCodeDialog.tsx';
 import { shareText } from './text.ts';
-import { useCloseOnClicker } from './use-close-on-clicker.ts';
+import { useCloseOnPresenterRemoteKey } from './use-close-on-presenter-remote-key.ts';
 
 const labels = {
   title: 'Join the poll on your phone',
@@ -30,7 +30,7 @@ interface Props {
 }
 
 function JoinPollDialog({ room, onClose, onShowRun }: Props) {
-  useCloseOnClicker(onClose);
+  useCloseOnPresenterRemoteKey(onClose);
   const canStudentsReachSite = room.siteUrl !== '';
   return (
     <Dialog title={labels.title} closeLabel={shareText.close} onClose={onClose} className={styles.dialog}>

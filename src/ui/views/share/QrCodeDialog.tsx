@@ -8,7 +8,7 @@ import { DownloadFallback } from './ExportSection.tsx';
 import { BaseUrlSection, LinkTargetPicker } from './LinkSection.tsx';
 import { useShareLink } from '../../hooks/use-share-link.ts';
 import { linkTargetsIn, linkTitle, setQrCodeTarget, qrCodeTarget } from './link-targets.ts';
-import { useCloseOnClicker } from './use-close-on-clicker.ts';
+import { useCloseOnPresenterRemoteKey } from './use-close-on-presenter-remote-key.ts';
 import { shareText } from './text.ts';
 import styles from './share.module.css';
 
@@ -71,7 +71,7 @@ export function QrCodeDialog({ onClose }: { readonly onClose: () => void }) {
   const isFileUrl = url.startsWith('file:');
   const isLongUrl = url.length > MAX_TYPABLE_URL_LENGTH;
   const code = useMemo(() => (url === '' || isFileUrl ? null : encodeQrCode(url)), [url, isFileUrl]);
-  useCloseOnClicker(onClose);
+  useCloseOnPresenterRemoteKey(onClose);
   return (
     <Dialog
       title={title || shareText.qrCodeTitle}

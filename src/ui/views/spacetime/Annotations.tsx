@@ -49,7 +49,7 @@ const PLAYHEAD_NOTE_WIDTH = 210;
  * messages and for marked events such as faults, and a ring around the selected event.
  */
 export const Annotations = memo(function Annotations(props: AnnotationsProps) {
-  const { causalChain, ids, layout, compact } = props;
+  const { causalChain, serverIds, layout, compact } = props;
   const fontSize = compact ? 13 : 15;
   const { glyphs, ignoredPoints, placedLabels, occupiedBoxes } = useMemo(
     () => layOutAnnotations(props, fontSize),
@@ -57,7 +57,7 @@ export const Annotations = memo(function Annotations(props: AnnotationsProps) {
   );
   const event = causalChain?.event;
   const ringCenter =
-    event && (ids.includes(event.server) || isClientEvent(event))
+    event && (serverIds.includes(event.server) || isClientEvent(event))
       ? diagramPointOf(props, timelineEventOf(props, event))
       : null;
   return (
@@ -111,7 +111,7 @@ function layOutAnnotations(props: AnnotationsProps, fontSize: number) {
     chainStrokes,
     otherStrokes,
     causalChain,
-    ids,
+    serverIds,
     layout,
     originTime,
     scale,
@@ -129,13 +129,13 @@ function layOutAnnotations(props: AnnotationsProps, fontSize: number) {
     left: (visibleFrom - originTime) * scale + 4,
     right: (visibleTo - originTime) * scale - 4,
     top: -26,
-    bottom: rowHeight * ids.length + 20,
+    bottom: rowHeight * serverIds.length + 20,
   };
-  const clientY = clientLineY(layout, ids.length);
+  const clientY = clientLineY(layout, serverIds.length);
   const inView = ({ a: start, b: end }: PlacedStroke) => end.x > frame.left && start.x < frame.right;
   const pointAt = (server: number, time: Micros): Point => ({
     x: (time - originTime) * scale,
-    y: ids.includes(server) ? diagramRowY(ids.indexOf(server), rowHeight) : Y_ABOVE_ROWS,
+    y: serverIds.includes(server) ? diagramRowY(serverIds.indexOf(server), rowHeight) : Y_ABOVE_ROWS,
   });
   const occupiedBoxes: Box[] = bulletPositions(props).map((point) => boxAround(point, bulletRadius));
   // The requests that their receivers have ignored because of leader stickiness.
@@ -145,16 +145,16 @@ function layOutAnnotations(props: AnnotationsProps, fontSize: number) {
   const ignoredPoints = ignoredRequests.map(({ b }) => b);
   occupiedBoxes.push(...ignoredPoints.map((point) => boxAround(point, bulletRadius * 0.45)));
 
-  const obstacles: Box[] = ids.map((_, i) => ({
+  const obstacles: Box[] = serverIds.map((_, i) => ({
     ...boxAround({ x: 0, y: diagramRowY(i, rowHeight) }, 4),
     left: -Infinity,
     right: nowX,
   }));
   if (firstWriteTime !== null) obstacles.push({ ...frame, top: clientY - 4, bottom: clientY + 22 });
-  if (layout.clients.length > 0) obstacles.push({ ...frame, top: rowHeight * ids.length, bottom: layout.height });
+  if (layout.clients.length > 0) obstacles.push({ ...frame, top: rowHeight * serverIds.length, bottom: layout.height });
   // Reserve space for the circled term numbers at the left edge, the partition labels, and the note next to
   // the playhead (the line at the current time).
-  for (let i = 0; i < ids.length; i++)
+  for (let i = 0; i < serverIds.length; i++)
     occupiedBoxes.push(boxAround({ x: frame.left + 17, y: diagramRowY(i, rowHeight) }, bulletRadius));
   for (const { y } of props.partitionBands)
     occupiedBoxes.push({ left: frame.left, right: frame.left + PARTITION_LABEL_WIDTH, top: y - 24, bottom: y - 4 });
@@ -284,11 +284,11 @@ const serverOfMark = ({ server, args }: TimelineMark): number => {
 };
 
 /** Returns the positions of the small circles (bullets) that mark a new term or a pre-vote. */
-function bulletPositions({ diagram, ids, layout, originTime, scale }: AnnotationsProps): readonly Point[] {
+function bulletPositions({ diagram, serverIds, layout, originTime, scale }: AnnotationsProps): readonly Point[] {
   const rowY = (server: number) =>
-    ids.includes(server) ? diagramRowY(ids.indexOf(server), layout.rowHeight) : undefined;
+    serverIds.includes(server) ? diagramRowY(serverIds.indexOf(server), layout.rowHeight) : undefined;
   const preVotes = placePreVoteMarks(diagram.messages, (at) => (at - originTime) * scale, rowY);
-  const terms = ids.flatMap((id, i) => {
+  const terms = serverIds.flatMap((id, i) => {
     const segments = diagram.lifelines.get(id) ?? [];
     return segments.flatMap((segment, j) =>
       j > 0 && segments[j - 1]!.term !== segment.term && segment.status !== 'down'

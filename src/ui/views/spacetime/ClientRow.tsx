@@ -30,7 +30,7 @@ interface ClientRowProps extends DiagramLayerProps {
  * `viewpointServer` knows.
  */
 export const ClientRow = memo(function ClientRow(props: ClientRowProps) {
-  const { diagram, ids: serverIds, layout, originTime, scale: pixelsPerMicro, viewpointServer, hidesLabels } = props;
+  const { diagram, serverIds, layout, originTime, scale: pixelsPerMicro, viewpointServer, hidesLabels } = props;
   const clientEvents = diagram.events.flatMap(({ event, at, newClientStatus }) =>
     newClientStatus ? [{ event, x: (at - originTime) * pixelsPerMicro, client: newClientStatus }] : [],
   );

@@ -139,7 +139,7 @@ export const RunThumbnail = memo(function RunThumbnail({
         </g>
         <Lifelines
           diagram={diagram}
-          ids={ids}
+          serverIds={ids}
           layout={thumbnailLayout(rowHeight)}
           originTime={0}
           scale={scale}

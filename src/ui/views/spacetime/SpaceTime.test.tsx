@@ -137,7 +137,7 @@ function plot(changes: Partial<SpaceTimePlotProps> = {}): string {
     placedStrokes,
     partitionBands: [{ at: 1104 * MS, until: Infinity, y: 2 * layout.rowHeight }],
     causalChain: null,
-    ids: IDS,
+    serverIds: IDS,
     layout,
     originTime,
     scale,
@@ -303,5 +303,6 @@ test('"Zoom to causes" is enabled only when an event is selected', () => {
 
 test('the view renders before any history has loaded', () => {
   const html = renderToStaticMarkup(<SpaceTime />);
-  for (const text of [spaceTimeText.diagram, spaceTimeText.back, spaceTimeText.wholeRun]) expect(html).toContain(text);
+  for (const text of [spaceTimeText.diagram, spaceTimeText.backToCluster, spaceTimeText.wholeRun])
+    expect(html).toContain(text);
 });

@@ -22,7 +22,7 @@ import styles from './SpaceTime.module.css';
 import { BackToNow, SpaceTimeToolbar } from './SpaceTimeToolbar.tsx';
 import { useDiagramPointer } from './use-diagram-pointer.ts';
 import { useSize } from '../../hooks/use-size.ts';
-import { leftEdge } from '../../geometry/time-axis/scale.ts';
+import { timeAtLeftEdge } from '../../geometry/time-axis/scale.ts';
 import { useCausalChain } from './use-causal-chain.ts';
 import { spaceTimeText } from './text.ts';
 
@@ -78,7 +78,7 @@ export const SpaceTime = memo(function SpaceTime({ isEmbedded = false }: { reado
   const { scale } = axis;
   /** Null while the axis follows the playhead (the current time), which moves between renders. */
   const fixedOrigin = pannedWindow?.origin ?? null;
-  const getLeftEdge = useCallback(() => leftEdge(fixedOrigin ?? live.playhead, axis), [fixedOrigin, axis]);
+  const getLeftEdge = useCallback(() => timeAtLeftEdge(fixedOrigin ?? live.playhead, axis), [fixedOrigin, axis]);
   // The time at x = 0 of the wide drawing that slides behind the visible window.
   const originTime = stripOrigin(diagram.from, tileDuration);
 
@@ -108,11 +108,11 @@ export const SpaceTime = memo(function SpaceTime({ isEmbedded = false }: { reado
 
   /** Finds what is under the pointer: an event, otherwise a message, otherwise a lifeline. */
   const hitTest = ({ x, y }: Point) => {
-    const leftOffset = leftEdge(fixedOrigin ?? currentTime, axis) - originTime;
+    const leftOffset = timeAtLeftEdge(fixedOrigin ?? currentTime, axis) - originTime;
     const point = { x: x + leftOffset * scale, y: y - layout.headerHeight };
     const server = rowIds[Math.min(serverCount, Math.floor(point.y / layout.rowHeight))] ?? NO_ROW;
     const time = originTime + point.x / scale;
-    const { y: rowCenterY } = diagramPointOf({ ids, layout, originTime, scale }, { server, at: time });
+    const { y: rowCenterY } = diagramPointOf({ serverIds: ids, layout, originTime, scale }, { server, at: time });
     const onRow = Math.abs(point.y - rowCenterY) < Math.max(HIT_RADIUS, layout.rowHeight * 0.2);
     const nearbyEvents = diagram.events.filter(
       (dot) => dot.server === server && Math.abs(dot.at - time) * scale < HIT_RADIUS,
@@ -162,7 +162,7 @@ export const SpaceTime = memo(function SpaceTime({ isEmbedded = false }: { reado
           <SpaceTimePlot
             {...{
               diagram,
-              ids,
+              serverIds: ids,
               layout,
               originTime,
               scale,

@@ -10,7 +10,7 @@ import { formatClock } from '../../../narration/index.ts';
 import type { Micros } from '../../../sim/state/types.ts';
 import { live, useStore } from '../../store/index.ts';
 import { showLeftOf, showRightOf } from '../../geometry/time-axis/clipping.ts';
-import { type AxisScale, leftEdge, rightEdge, xOfTime } from '../../geometry/time-axis/scale.ts';
+import { type AxisScale, timeAtLeftEdge, timeAtRightEdge, xOfTime } from '../../geometry/time-axis/scale.ts';
 import { NO_SERVER } from '../../geometry/server-ids.ts';
 import { ClientRow } from './ClientRow.tsx';
 import { type DiagramEvent, diagramPointOf, type AnnotatedLayerProps } from './diagram.ts';
@@ -45,7 +45,7 @@ export const SpaceTimePlot = memo(function SpaceTimePlot(props: SpaceTimePlotPro
     diagram,
     partitionBands,
     causalChain,
-    ids,
+    serverIds,
     layout,
     originTime,
     scale,
@@ -64,7 +64,7 @@ export const SpaceTimePlot = memo(function SpaceTimePlot(props: SpaceTimePlotPro
     [placedStrokes, causalChain, viewpointServer, currentTime],
   );
 
-  const coordinates = { ids, layout, originTime, scale };
+  const coordinates = { serverIds, layout, originTime, scale };
   const layerProps = { ...coordinates, diagram, viewpointServer };
   const annotationProps = {
     ...layerProps,
@@ -76,11 +76,11 @@ export const SpaceTimePlot = memo(function SpaceTimePlot(props: SpaceTimePlotPro
     firstWriteTime,
   };
   // `firstWriteTime` is when the client's row begins, or null if the diagram has no such row.
-  const clientY = firstWriteTime === null ? null : clientLineY(layout, ids.length);
+  const clientY = firstWriteTime === null ? null : clientLineY(layout, serverIds.length);
   const focusRingCenter = focusRing && diagramPointOf(coordinates, focusRing);
   const [visibleFrom, visibleTo] = [
-    leftEdge(fixedOrigin ?? currentTime, axis),
-    rightEdge(fixedOrigin ?? currentTime, axis),
+    timeAtLeftEdge(fixedOrigin ?? currentTime, axis),
+    timeAtRightEdge(fixedOrigin ?? currentTime, axis),
   ];
   // Dim the other messages only if the causal chain (the selection's causes and effects) is in view.
   const isChainVisible = causalChain !== null && isInView(causalChain, chainStrokes, visibleFrom, visibleTo);
@@ -122,7 +122,7 @@ export const SpaceTimePlot = memo(function SpaceTimePlot(props: SpaceTimePlotPro
           from={diagram.from}
           to={drawnTo}
           scale={scale}
-          gridLineLength={rowHeight * ids.length}
+          gridLineLength={rowHeight * serverIds.length}
         />
       </SlidingStrip>
       <div className={styles.clip} ref={pastClip}>
@@ -153,7 +153,7 @@ export const SpaceTimePlot = memo(function SpaceTimePlot(props: SpaceTimePlotPro
       <div ref={playhead} className={styles.line}>
         <Playhead
           layout={layout}
-          ids={ids}
+          serverIds={serverIds}
           clientY={clientY}
           width={width}
           hasRecordedFuture={hasRecordedFuture}
@@ -196,7 +196,7 @@ export const SpaceTimePlot = memo(function SpaceTimePlot(props: SpaceTimePlotPro
       </svg>
       <EdgeTerms
         diagram={diagram}
-        ids={ids}
+        serverIds={serverIds}
         layout={layout}
         leftEdgeTime={visibleFrom}
         scale={scale}
@@ -252,7 +252,7 @@ function PartitionLabels({
   ));
 }
 
-interface PlayheadProps extends Pick<SpaceTimePlotProps, 'layout' | 'ids' | 'compact'> {
+interface PlayheadProps extends Pick<SpaceTimePlotProps, 'layout' | 'serverIds' | 'compact'> {
   readonly width: number;
   readonly clientY: number | null;
   readonly hasRecordedFuture: boolean;
@@ -261,14 +261,14 @@ interface PlayheadProps extends Pick<SpaceTimePlotProps, 'layout' | 'ids' | 'com
 }
 
 /** Draws the playhead, the dotted rows after it, and a note that explains them. */
-function Playhead({ layout, ids, clientY, width, hasRecordedFuture, compact, hasRoomForNote }: PlayheadProps) {
+function Playhead({ layout, serverIds, clientY, width, hasRecordedFuture, compact, hasRoomForNote }: PlayheadProps) {
   const { headerHeight, rowHeight, height } = layout;
   const clock = useStore((state) => formatClock(state.clock));
   const isManualClock = useStore((state) => state.isManualClock);
   const flagWidth = compact ? 44 : Math.max(120, 9 * clock.length + 62);
   return (
     <svg width="1" height={height}>
-      {ids.map((id, i) => (
+      {serverIds.map((id, i) => (
         <path key={id} className={shapeStyles.dotted} d={`M0,${headerHeight + diagramRowY(i, rowHeight)}H${width}`} />
       ))}
       {clientY !== null && <path className={shapeStyles.dotted} d={`M0,${headerHeight + clientY}H${width}`} />}

@@ -22,7 +22,7 @@ export function SpaceTimeToolbar() {
     <>
       <BackToNow />
       <Button aria-pressed={collapsed} onClick={toggleHeartbeatsCollapsed}>
-        {spaceTimeText.collapse}
+        {spaceTimeText.collapseHeartbeats}
       </Button>
       <Button
         unavailable={query === null}
@@ -32,7 +32,7 @@ export function SpaceTimeToolbar() {
         {spaceTimeText.zoomToCauses}
       </Button>
       <Button variant="primary" onClick={() => actions.setHistoryView('timeline')}>
-        {spaceTimeText.back}
+        {spaceTimeText.backToCluster}
       </Button>
     </>
   );

@@ -48,7 +48,7 @@ export interface SpaceTimeData {
 /** The values that map servers and times to positions in the diagram. */
 export interface DiagramCoordinates {
   /** The server ids, in the order of their rows. */
-  readonly ids: readonly number[];
+  readonly serverIds: readonly number[];
   readonly layout: DiagramLayout;
   /** The time at x = 0. */
   readonly originTime: Micros;
@@ -57,14 +57,14 @@ export interface DiagramCoordinates {
 }
 /** Returns the position of an event on its server's or its client's row. */
 export const diagramPointOf = (
-  { ids, layout, originTime, scale }: DiagramCoordinates,
+  { serverIds, layout, originTime, scale }: DiagramCoordinates,
   { server, at, clientId = 0 }: DiagramEvent,
 ): Point => ({
   x: (at - originTime) * scale,
   y:
     server === CLIENT_ROW_ID
-      ? (clientMessageY(layout, ids.length, clientId) ?? ids.length * layout.rowHeight)
-      : diagramRowY(ids.indexOf(server), layout.rowHeight),
+      ? (clientMessageY(layout, serverIds.length, clientId) ?? serverIds.length * layout.rowHeight)
+      : diagramRowY(serverIds.indexOf(server), layout.rowHeight),
 });
 export interface DiagramEvent {
   /** A server id, or `CLIENT_ROW_ID`. */

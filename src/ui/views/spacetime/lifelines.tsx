@@ -35,13 +35,13 @@ interface LifelinesProps extends Omit<DiagramLayerProps, 'layout'> {
 
 /** Draws each server's roles over time. */
 export const Lifelines = memo(function Lifelines(props: LifelinesProps) {
-  const { diagram, ids, layout, originTime, scale, endTime, viewpointServer } = props;
+  const { diagram, serverIds, layout, originTime, scale, endTime, viewpointServer } = props;
   const { from, lifelines } = diagram;
   const { leaderThickness: leader, candidateThickness: candidate, followerThickness: follower } = layout;
   const heights = { leader, candidate, follower, paused: candidate / 2 };
   return (
     <g className={styles.lifelines} transform={`translate(${(from - originTime) * scale} 0)`}>
-      {ids.map((id, i) => (
+      {serverIds.map((id, i) => (
         <g key={id} {...dimOutsideViewpoint(id, viewpointServer)}>
           {layOutRow(lifelines.get(id) ?? [], { from, to: endTime, scale }).bars.map((bar, j) => (
             <Lifeline key={j} bar={bar} y={diagramRowY(i, layout.rowHeight)} heights={heights} />
@@ -55,7 +55,7 @@ export const Lifelines = memo(function Lifelines(props: LifelinesProps) {
 /** Draws the marks on the lifelines: new terms, faults, pre-votes and snapshots. */
 export const LifelineMarks = memo(function LifelineMarks({
   diagram,
-  ids,
+  serverIds,
   layout,
   originTime,
   scale,
@@ -65,7 +65,7 @@ export const LifelineMarks = memo(function LifelineMarks({
   const { bulletRadius, rowHeight } = layout;
   const x = (at: Micros) => (at - originTime) * scale;
   const snapshots = marks.filter(isSnapshot);
-  return ids.map((id, i) => (
+  return serverIds.map((id, i) => (
     <g key={id} {...dimOutsideViewpoint(id, viewpointServer)}>
       <PreVoteMarks
         preVotes={placePreVoteMarks(messages, x, (server) => (server === id ? diagramRowY(i, rowHeight) : undefined))}
@@ -106,14 +106,14 @@ interface CommitsProps extends DiagramLayerProps {
 /** Draws a flag wherever a server advanced its commitIndex, labeled with the index if there is room. */
 export const LifelineCommitFlags = memo(function LifelineCommitFlags({
   diagram,
-  ids,
+  serverIds,
   layout,
   originTime,
   scale,
   viewpointServer,
   occupiedBoxes,
 }: CommitsProps) {
-  const commits = diagram.events.filter((event) => isCommitEvent(event) && ids.includes(event.server));
+  const commits = diagram.events.filter((event) => isCommitEvent(event) && serverIds.includes(event.server));
   const labeledCommits = commits.length <= MAX_LABELED_FLAGS ? commits : [];
   const descriptionByEvent = useEventRows(labeledCommits.map(({ event }) => event));
   // The flag starts at the edge of a leader's bar, so that it stays visible for every role.
@@ -122,7 +122,7 @@ export const LifelineCommitFlags = memo(function LifelineCommitFlags({
   const flags = commits.map(({ event, server, at }) => {
     const description = descriptionByEvent.get(event);
     const index = description ? newCommitIndexOf(description) : 0;
-    const y = diagramRowY(ids.indexOf(server), layout.rowHeight) + baseline;
+    const y = diagramRowY(serverIds.indexOf(server), layout.rowHeight) + baseline;
     return { event, server, x: (at - originTime) * scale, y, text: index > 0 ? spaceTimeText.commit(index) : '' };
   });
   const hasRoomForLabel = chooseUnobstructedFlags(flags, FLAG_FONT_SIZE, occupiedBoxes);
@@ -131,7 +131,7 @@ export const LifelineCommitFlags = memo(function LifelineCommitFlags({
       <g
         key={event}
         className={styles.commit}
-        transform={`translate(${x} ${diagramRowY(ids.indexOf(server), layout.rowHeight)})`}
+        transform={`translate(${x} ${diagramRowY(serverIds.indexOf(server), layout.rowHeight)})`}
         {...dimOutsideViewpoint(server, viewpointServer)}
       >
         <path d={`M0,${top}v${layout.rowHeight * 0.14}`} />
@@ -161,13 +161,13 @@ const EDGE_INSET = 21;
 export const EdgeTerms = memo(function EdgeTerms(
   props: Omit<DiagramLayerProps, 'originTime'> & { readonly leftEdgeTime: Micros },
 ) {
-  const { diagram, ids, layout, leftEdgeTime, scale, viewpointServer } = props;
+  const { diagram, serverIds, layout, leftEdgeTime, scale, viewpointServer } = props;
   const { bulletRadius, headerHeight, height, rowHeight } = layout;
   const minBulletDistance = 2.2 * bulletRadius;
   const edgeTime = leftEdgeTime + EDGE_INSET / scale;
   return (
     <svg className={shapeStyles.fixedLayer} width={EDGE_INSET * 4} height={height}>
-      {ids.map((id, i) => {
+      {serverIds.map((id, i) => {
         const segments = diagram.lifelines.get(id) ?? [];
         const segment = segmentAt(segments, edgeTime);
         const nextSegment = segmentAfter(segments, edgeTime);

@@ -43,10 +43,10 @@ export const MessageStrokes = memo(function MessageStrokes({ strokes, emphasis, 
 export const CausalChainHalo = memo(function CausalChainHalo(
   props: DiagramCoordinates & { chainStrokes: readonly PlacedStroke[]; chain: HighlightedChain | null },
 ) {
-  const { chainStrokes, chain, ids, layout } = props;
+  const { chainStrokes, chain, serverIds, layout } = props;
   const connectedEventIds = new Set(chainStrokes.flatMap(({ message }) => [message.sendEventId, message.endEventId]));
   const isolatedEvents = [...(chain?.events.values() ?? [])].filter(
-    ({ id, server }) => !connectedEventIds.has(id) && ids.includes(server),
+    ({ id, server }) => !connectedEventIds.has(id) && serverIds.includes(server),
   );
   return (
     <>
@@ -78,7 +78,7 @@ const selectServer = (state: State) => (state.selection.kind === 'server' ? stat
 export const ElectionTimerLines = memo(function ElectionTimerLines(
   props: DiagramCoordinates & { readonly chain: HighlightedChain | null; readonly at: Micros },
 ) {
-  const { ids, layout, originTime, scale, chain, at: now } = props;
+  const { serverIds, layout, originTime, scale, chain, at: now } = props;
   const selectedServer = useStore(selectServer) || (chain?.event?.server ?? NO_SERVER);
   const runningTimer = useRunningTimer(selectedServer, now);
   const timers = useMemo(
@@ -89,9 +89,9 @@ export const ElectionTimerLines = memo(function ElectionTimerLines(
     [chain, runningTimer],
   );
   return timers
-    .filter(({ server }) => ids.includes(server))
+    .filter(({ server }) => serverIds.includes(server))
     .map(({ server, setAt, endsAt, expired }) => {
-      const y = diagramRowY(ids.indexOf(server), layout.rowHeight) + layout.rowHeight * 0.3;
+      const y = diagramRowY(serverIds.indexOf(server), layout.rowHeight) + layout.rowHeight * 0.3;
       const [startX, endX] = [(setAt - originTime) * scale, (endsAt - originTime) * scale];
       return (
         <g key={`${server} ${setAt}`} className={styles.timer}>

@@ -45,7 +45,7 @@ function ReadyMadePlan({ lessonPlan }: { readonly lessonPlan: LessonPlan }) {
         <CopyLinkButton fragment={writeReadyMadePlanLink(id).slice(1)} title={title} appearance="text" />
       </div>
       <div className={styles.buttons}>
-        <span>{teachText.planFacts(plan.items.length, minutes)}</span>
+        <span>{teachText.lessonCountAndDuration(plan.items.length, minutes)}</span>
         <Button aria-label={`${teachText.customize} ${title}`} onClick={() => customizePlan(plan)}>
           {teachText.customize}
         </Button>

@@ -36,7 +36,7 @@ export function Teach() {
     <Page className={styles.page} title={teachText.title} onEscape={isTyping}>
       <div className={styles.header}>
         <h1>{teachText.title}</h1>
-        <p>{teachText.sentence}</p>
+        <p>{teachText.intro}</p>
         {hasOpenPlan && (
           <Button variant="primary" onClick={continuePlan}>
             <icons.Play />

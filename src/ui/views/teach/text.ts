@@ -2,7 +2,7 @@ import { pluralize } from '../../../narration/index.ts';
 
 export const teachText = {
   title: 'Teach',
-  sentence: 'Plan a lecture, poll the class, and grade assignments. No account is needed.',
+  intro: 'Plan a lecture, poll the class, and grade assignments. No account is needed.',
   allNotes: 'Notes and handouts',
   guide: 'Instructor guide',
   loading: 'Loading lesson plans…',
@@ -10,7 +10,8 @@ export const teachText = {
 
   plans: 'Ready-made plans',
   plansHint: 'Present a plan as is, or customize a copy. Classes 2 to 4 assume Class 1.',
-  planFacts: (lessons: number, minutes: number) => `${pluralize(lessons, 'lesson', 'lessons')} · ${minutes}\u00a0min`,
+  lessonCountAndDuration: (lessons: number, minutes: number) =>
+    `${pluralize(lessons, 'lesson', 'lessons')} · ${minutes}\u00a0min`,
   notes: 'Notes',
   notesFor: (title: string) => `Notes for ${title}`,
   present: 'Present',

@@ -1,5 +1,5 @@
 import { memo } from 'react';
-import { selectShowsAnswerSpoilers } from '../../components/question/lesson-selectors.ts';
+import { selectCanRevealOutcome } from '../../components/question/lesson-selectors.ts';
 import { timelineText } from '../../components/timeline/text.ts';
 import { timelineRowY } from '../../components/timeline/tile-layers.tsx';
 import { leasesOf } from '../../components/timeline/tiles.ts';
@@ -23,8 +23,8 @@ const LABEL_INSET = 6;
 const MIN_NAME_DISTANCE = 280;
 
 /** Draws each lease as a thick bar on its leader's row, and a band through all rows wherever two leases overlap. */
-export const LeaseBars = memo(function LeaseBars({ tiles, originTime, scale, ids, rowHeight, height }: Props) {
-  const showsAnswerSpoilers = useStore(selectShowsAnswerSpoilers);
+export const LeaseBars = memo(function LeaseBars({ tiles, originTime, scale, serverIds, rowHeight, height }: Props) {
+  const showsAnswerSpoilers = useStore(selectCanRevealOutcome);
   const pausedTime = useStore(selectPausedTime);
   const leases = leasesOf(tiles);
   // A tile is the cached data for one span of time. Bars may extend one tile's length past the last tile,
@@ -38,7 +38,7 @@ export const LeaseBars = memo(function LeaseBars({ tiles, originTime, scale, ids
         <rect key={at} className={styles.overlap} x={x(at)} width={x(until) - x(at)} height={height} />
       ))}
       {leases.map(({ server, term, at, until, event: startEventId }) => {
-        const y = timelineRowY(ids, rowHeight, server);
+        const y = timelineRowY(serverIds, rowHeight, server);
         if (y === undefined) return null;
         const name = timelineText.leaseName(server);
         const overlappedLease = showsAnswerSpoilers

@@ -208,7 +208,7 @@ test('among many closely spaced actions, a crash keeps its label and its guide l
 });
 
 test('commits are drawn as flags below the leader, with the index if there is room', () => {
-  const flagProps = { tiles: [tile], originTime: timeline.from, scale: props.scale, ids: IDS };
+  const flagProps = { tiles: [tile], originTime: timeline.from, scale: props.scale, serverIds: IDS };
   const html = renderToStaticMarkup(<TimelineCommitFlags {...flagProps} rowHeight={39} />);
   expect(html.match(/M[\d.]+,/g)).toHaveLength(3);
   expect(html.match(/<text[^>]*>\d+/g)!.map((text) => text.slice(-1))).toEqual(['5', '7']);
@@ -220,7 +220,7 @@ test('leases are bars on their leaders’ rows, with a band where they overlap, 
   const leases = [lease, { ...lease, server: 4, term: 4, at: 1200 * MS, event: 2 }];
   const tiles = [{ ...tile, timeline: { ...timeline, leases } }];
   const html = renderToStaticMarkup(
-    <LeaseBars tiles={tiles} originTime={timeline.from} scale={0.004} ids={IDS} rowHeight={39} height={195} />,
+    <LeaseBars tiles={tiles} originTime={timeline.from} scale={0.004} serverIds={IDS} rowHeight={39} height={195} />,
   );
   expect(html).toContain('S4’s lease overlaps S1’s');
   expect(html.match(/_overlap_/g)).toHaveLength(1);

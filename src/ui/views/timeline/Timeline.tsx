@@ -5,7 +5,7 @@ import { whenIdle } from '../../components/loading/idle.ts';
 import { Button } from '../../kit/controls/index.ts';
 import { branchListHeight, type RowLayout } from '../../geometry/row-layout.ts';
 import { partitionBandsOf } from '../../geometry/timeline/partition-bands.ts';
-import { leftEdge } from '../../geometry/time-axis/scale.ts';
+import { timeAtLeftEdge } from '../../geometry/time-axis/scale.ts';
 import { clampZoomLevel, heartbeatZoomLevel } from '../../geometry/time-axis/zoom-steps.ts';
 import { type TimelineScale, timelineScale } from '../../geometry/timeline/viewport.ts';
 import { useAutomaticZoomLevel } from '../../components/time-axis/use-automatic-zoom-level.ts';
@@ -166,7 +166,7 @@ function Clients({ layout, axis }: { readonly layout: RowLayout; readonly axis: 
     rowHeight,
     gutterWidth,
   } = layout;
-  const getLeftEdge = useCallback(() => leftEdge(getTimelineOrigin(axis), axis), [axis]);
+  const getLeftEdge = useCallback(() => timeAtLeftEdge(getTimelineOrigin(axis), axis), [axis]);
   if (clientRowCount === 0) return null;
   const placement = { top: headerHeight + visibleRows * rowHeight, gutterWidth, width: axis.width };
   return (

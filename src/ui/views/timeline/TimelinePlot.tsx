@@ -2,7 +2,7 @@ import { memo, useMemo, useReducer } from 'react';
 import { allRowsHeight } from '../../geometry/row-layout.ts';
 import { partitionBandsOf } from '../../geometry/timeline/partition-bands.ts';
 import { edgeTermsAt } from '../../geometry/timeline/edge-terms.ts';
-import { leftEdge, xOfTime } from '../../geometry/time-axis/scale.ts';
+import { timeAtLeftEdge, xOfTime } from '../../geometry/time-axis/scale.ts';
 import type { TimelineScale } from '../../geometry/timeline/viewport.ts';
 import { lazyComponent } from '../../kit/lazy-component.tsx';
 import { TimeTicks } from '../../components/time-axis/TimeTicks.tsx';
@@ -132,7 +132,7 @@ export const TimelinePlot = memo(function TimelinePlot({
         at: getTimeAtX(x, axis),
         y: y - headerHeight,
         tiles: messageTiles,
-        ids: serverIds,
+        serverIds,
         rowHeight,
         scale,
         bookmarks,
@@ -141,7 +141,7 @@ export const TimelinePlot = memo(function TimelinePlot({
   );
 
   const x = (at: Micros) => (at - originTime) * scale;
-  const layerProps = { tiles, originTime, scale, ids: serverIds, rowHeight };
+  const layerProps = { tiles, originTime, scale, serverIds, rowHeight };
   const tileProps = (tile: TimelineTile) => ({ tile, scale, x: x(tile.from), serverIds, rowHeight });
   const pausedTime = useStore(selectPausedTime);
   // When the user views the run as one server, the other rows are dimmed, so don't draw marks on top of them.
@@ -302,7 +302,7 @@ function createOffsetGetter(
   let hasNotified = false;
   return () => {
     const origin = getTimelineOrigin(axis);
-    const left = leftEdge(origin, axis) + EDGE_INSET / scale;
+    const left = timeAtLeftEdge(origin, axis) + EDGE_INSET / scale;
     if (!hasNotified && (left >= edge.until || left < edge.from)) {
       hasNotified = true;
       edge.onLeave();

@@ -21,7 +21,7 @@ export interface TimelineLayerProps {
   /** Pixels per microsecond. */
   readonly scale: number;
   /** The ids of the servers, in the order of their rows. */
-  readonly ids: readonly number[];
+  readonly serverIds: readonly number[];
   readonly rowHeight: number;
 }
 
@@ -35,12 +35,12 @@ export const TimelineCommitFlags = memo(function TimelineCommitFlags({
   tiles,
   originTime,
   scale,
-  ids,
+  serverIds,
   rowHeight,
 }: TimelineLayerProps) {
   const { lines, labels } = useMemo(() => {
     const flags = commitsOf(tiles).flatMap(({ event, server, at, index }) => {
-      const y = timelineRowY(ids, rowHeight, server);
+      const y = timelineRowY(serverIds, rowHeight, server);
       return y === undefined
         ? []
         : [{ event, server, index, x: (at - originTime) * scale, y: y + leaderBarHalfHeight(rowHeight) }];
@@ -52,7 +52,7 @@ export const TimelineCommitFlags = memo(function TimelineCommitFlags({
       lines: segmentsPath(flags.map(({ x, y }) => ({ a: { x, y }, b: { x, y: y + FLAG_HEIGHT } }))),
       labels: flags.filter((_, i) => labeledIndexes.has(i)),
     };
-  }, [tiles, originTime, scale, ids, rowHeight]);
+  }, [tiles, originTime, scale, serverIds, rowHeight]);
   return (
     <g className={styles.commits}>
       <path d={lines} />
@@ -123,7 +123,7 @@ export const ForkLine = memo(function ForkLine(props: { originTime: Micros; scal
 export const CausalChainOverlay = memo(function CausalChainOverlay(
   props: TimelineLayerProps & { readonly chain: readonly EventRow[] },
 ) {
-  const { chain, tiles, originTime, scale, ids, rowHeight } = props;
+  const { chain, tiles, originTime, scale, serverIds, rowHeight } = props;
   const paths = useMemo(() => {
     const events = new Set(chain.map(({ id }) => id));
     // `endEventId` is negative while a message is in flight.
@@ -138,8 +138,8 @@ export const CausalChainOverlay = memo(function CausalChainOverlay(
     );
     // Positions are relative to `originTime`, like everything else on the timeline.
     const range = { from: originTime, to: tiles.at(-1)?.to ?? 0, scale };
-    return layOutTileStrokes(strokes, range, (server) => timelineRowY(ids, rowHeight, server)).paths;
-  }, [chain, tiles, originTime, scale, ids, rowHeight]);
+    return layOutTileStrokes(strokes, range, (server) => timelineRowY(serverIds, rowHeight, server)).paths;
+  }, [chain, tiles, originTime, scale, serverIds, rowHeight]);
   return (
     <>
       {paths.map(({ key, lineStyle, term, linesPath }) => (
@@ -149,7 +149,7 @@ export const CausalChainOverlay = memo(function CausalChainOverlay(
         </g>
       ))}
       {chain.map(({ id, server, at }) => {
-        const y = timelineRowY(ids, rowHeight, server);
+        const y = timelineRowY(serverIds, rowHeight, server);
         return y === undefined ? null : (
           <circle key={id} className={styles.haloPoint} cx={(at - originTime) * scale} cy={y} r="12" />
         );
@@ -160,13 +160,13 @@ export const CausalChainOverlay = memo(function CausalChainOverlay(
 
 /** Draws the selected message as a thick line, so that it stands out among the others. */
 export const SelectedMessageOverlay = memo(function SelectedMessageOverlay(props: TimelineLayerProps) {
-  const { tiles, originTime, scale, ids, rowHeight } = props;
+  const { tiles, originTime, scale, serverIds, rowHeight } = props;
   const selectedId = useStore(({ selection }) => (selection.kind === 'message' ? selection.message : null));
   if (selectedId === null) return null;
   const message = tiles.flatMap(({ timeline }) => timeline.messages).findLast(({ id }) => id === selectedId);
   if (!message) return null;
   const range = { from: originTime, to: tiles.at(-1)?.to ?? 0, scale };
-  const { paths } = layOutTileStrokes([message], range, (server) => timelineRowY(ids, rowHeight, server));
+  const { paths } = layOutTileStrokes([message], range, (server) => timelineRowY(serverIds, rowHeight, server));
   return paths.map(({ key, linesPath }) => <path key={key} className={styles.selectedMessage} d={linesPath} />);
 });
 

@@ -63,14 +63,14 @@ interface TimelineClick extends Omit<TimelineLayerProps, 'originTime'> {
 }
 
 /** Seeks to the bookmark, mark, commit or message that was clicked, or otherwise to the clicked time. */
-export function seekToClicked({ at, y, tiles, ids, rowHeight, scale, bookmarks }: TimelineClick): void {
+export function seekToClicked({ at, y, tiles, serverIds, rowHeight, scale, bookmarks }: TimelineClick): void {
   const distanceTo = (time: Micros) => Math.abs(time - at) * scale;
   const nearest = <T>(items: readonly T[], timeOf: (item: T) => Micros): T | undefined =>
     least(
       items.filter((item) => distanceTo(timeOf(item)) < HIT_RADIUS),
       (item) => distanceTo(timeOf(item)),
     );
-  const server = ids[Math.floor(y / rowHeight)];
+  const server = serverIds[Math.floor(y / rowHeight)];
   const rowMarks = [...headerMarksOf(tiles), ...tiles.flatMap(snapshotsOf)].filter((entry) => entry.server === server);
   const marks = y < 0 ? headerMarksOf(tiles) : rowMarks;
   const mark = nearest(marks, (entry) => entry.at);
@@ -79,7 +79,7 @@ export function seekToClicked({ at, y, tiles, ids, rowHeight, scale, bookmarks }
     return actions.goToBookmark(bookmark.id);
   if (mark) return actions.seekEvent(mark.event);
   // The symbols for commits are in the lower half of a row. A click in the upper half seeks to the time instead.
-  const isInLowerHalf = server !== undefined && y > timelineRowY(ids, rowHeight, server)!;
+  const isInLowerHalf = server !== undefined && y > timelineRowY(serverIds, rowHeight, server)!;
   const commits = isInLowerHalf ? commitsOf(tiles).filter((entry) => entry.server === server) : [];
   const commit = nearest(commits, (entry) => entry.at);
   if (commit) return actions.seekEvent(commit.event);
@@ -88,7 +88,7 @@ export function seekToClicked({ at, y, tiles, ids, rowHeight, scale, bookmarks }
     messages,
     { x: at * scale, y },
     (time) => time * scale,
-    (id) => timelineRowY(ids, rowHeight, id),
+    (id) => timelineRowY(serverIds, rowHeight, id),
     scale,
   );
   if (!hit) return actions.seek(Math.min(at, getTimelineRunExtent().end));

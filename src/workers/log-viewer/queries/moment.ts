@@ -83,7 +83,7 @@ export function momentAt(index: RunIndex, query: MomentQuery): Omit<RunMoment, '
   }
 
   return {
-    mark: selectedLineMark,
+    selectedEvent: selectedLineMark,
     position: { file, line },
     previousKeyEvent: nearestKeyEvent(-1),
     nextKeyEvent: nearestKeyEvent(1),

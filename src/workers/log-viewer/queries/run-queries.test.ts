@@ -126,7 +126,7 @@ describe('a moment', () => {
       ],
       'hashicorp',
     );
-    expect(moment(0).mark.label).toBe('vote from S1');
+    expect(moment(0).selectedEvent.label).toBe('vote from S1');
     expect(moment(1).servers.map((server) => server.vote)).toEqual([null, { candidate: 'S0', term: 2 }, null]);
   });
 
@@ -240,7 +240,7 @@ describe('a recorded lab', () => {
     ]);
     const applied = (observation: number) => moment(observation).servers[1]!.applied.map(({ index }) => index);
     expect([4, 5, 6].map(applied)).toEqual([[2, 4, 3], [], [1]]);
-    expect([3, 4].map((observation) => moment(observation).mark.kind)).toEqual(['progress', 'routine']);
+    expect([3, 4].map((observation) => moment(observation).selectedEvent.kind)).toEqual(['progress', 'routine']);
   });
 
   test('reaches back past hundreds of applies to the last messages', () => {

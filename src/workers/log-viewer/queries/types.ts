@@ -120,7 +120,7 @@ export interface MomentQuery {
 
 /** One observation, and what the log has said about each server up to there. */
 export interface RunMoment {
-  readonly mark: EventMark;
+  readonly selectedEvent: EventMark;
   readonly position: LinePosition;
   readonly sentence: string;
   /** The nearest observations that are not routine, or null if there is none in that direction. */

@@ -26,7 +26,7 @@ import {
   toArray,
   type World,
 } from '../../../sim/index.ts';
-import { clientOperation, newestOperations } from './client-operations.ts';
+import { toClientOperationState, newestOperations } from './client-operations.ts';
 import { selectMessagesInFlight } from './messages-in-flight.ts';
 import { logWindow } from './log-window.ts';
 import { membershipDependencies, membershipState, displayedConfiguration } from './membership-state.ts';
@@ -235,7 +235,7 @@ function newClientOperations(sent: SentState, world: World): Frame['clientOperat
   const operations = newestOperations(world);
   if (sameList(sent.operations, operations)) return null;
   sent.operations = operations;
-  return operations.map((operation) => clientOperation(world, operation));
+  return operations.map((operation) => toClientOperationState(world, operation));
 }
 
 /** Compares by identity: copies of a world share the list, and it is replaced when a rule is turned on or off. */

@@ -37,7 +37,7 @@ export function newestOperations({ clients }: World): readonly SimOperation[] {
 
 const byAge = (a: SimOperation, b: SimOperation): number => a.id - b.id;
 
-export function clientOperation(world: World, operation: SimOperation): ClientOperationState {
+export function toClientOperationState(world: World, operation: SimOperation): ClientOperationState {
   const {
     client,
     id,

@@ -6,7 +6,12 @@ import type { HistoryOptions } from '../../../history/index.ts';
 import { RpcError } from '../../rpc/server.ts';
 import type { Frame, FrameViewport } from '../frame/types.ts';
 import type { SimulationErrorKind } from '../protocol.ts';
-import { buildSessionFrame, type MoveResult, type SimulationSession, type StartDeadline } from '../session/session.ts';
+import {
+  buildSessionFrame,
+  type SessionChangeResult,
+  type SimulationSession,
+  type StartDeadline,
+} from '../session/session.ts';
 
 export interface MethodContext {
   /** Null until a run is opened. */
@@ -36,7 +41,7 @@ export function requireSession({ session }: MethodContext): SimulationSession {
  */
 export function moveMethod<Params extends { readonly view: FrameViewport }>(
   context: MethodContext,
-  move: (session: SimulationSession, params: Params) => MoveResult,
+  move: (session: SimulationSession, params: Params) => SessionChangeResult,
 ): (params: Params) => Frame {
   return (params) => {
     const session = requireSession(context);

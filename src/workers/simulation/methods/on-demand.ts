@@ -32,7 +32,7 @@ import { setPlaybackLimit } from '../session/playback-limit.ts';
 import { setConditionWatch } from '../session/condition-watch.ts';
 import {
   currentHistory,
-  type MoveResult,
+  type SessionChangeResult,
   moveFailure,
   type SimulationSession,
   bumpHistoryVersion,
@@ -43,7 +43,7 @@ import type { SimulationApi, SimulationParams } from '../protocol.ts';
 import { MAX_EVENT_ROWS, MAX_REPLAY_MS, type MethodContext, moveMethod, requireSession } from './context.ts';
 
 /** The frame in the reply lists only the key events, such as role changes, instead of all recent events. */
-const REPORT_KEY_EVENTS: MoveResult = { eventFilter: 'key' };
+const REPORT_KEY_EVENTS: SessionChangeResult = { eventFilter: 'key' };
 
 export function createOnDemandMethods(context: MethodContext) {
   const { startDeadline } = context;
@@ -95,7 +95,7 @@ function runUntilCondition(
   session: SimulationSession,
   params: SimulationParams<'runUntil'>,
   isOutOfTime: () => boolean,
-): MoveResult {
+): SessionChangeResult {
   const parsed = parseCondition({ name: params.name, args: params.args });
   if (!parsed.ok) return moveFailure('badRequest', parsed.problem);
   const { name, args } = parsed.condition;
@@ -108,7 +108,7 @@ function runUntilCondition(
 }
 
 /** Adds a branch that replays the run with the rule, option or read mode `id` turned on. */
-function addWhatIfBranch(session: SimulationSession, id: unknown, isOutOfTime: () => boolean): MoveResult {
+function addWhatIfBranch(session: SimulationSession, id: unknown, isOutOfTime: () => boolean): SessionChangeResult {
   if (!isDisabledRuleId(id) && !isOptionId(id) && !isReadModeId(id)) {
     return moveFailure('badRequest', `“${String(id)}” is not a rule, an option or a read mode.`);
   }
@@ -125,7 +125,10 @@ function addWhatIfBranch(session: SimulationSession, id: unknown, isOutOfTime: (
   return REPORT_KEY_EVENTS;
 }
 
-function addBranch(session: SimulationSession, { name, commands, end }: SimulationParams<'addBranch'>): MoveResult {
+function addBranch(
+  session: SimulationSession,
+  { name, commands, end }: SimulationParams<'addBranch'>,
+): SessionChangeResult {
   const { branches } = session;
   if (!openCounterexample(branches, commands, end)) return moveFailure('tooManyBranches', TOO_MANY_BRANCHES);
   renameBranch(branches, branches.shownId, name);

@@ -9,7 +9,7 @@ import { checkLinearizability } from '../../../history/linearizability-check/ver
 import { NOBODY, type Term } from '../../../raft/core/types.ts';
 import { toArray, type World } from '../../../sim/index.ts';
 import { allTerms } from '../../../sim/state/ghost.ts';
-import { clientOperation, newestOperations } from '../frame/client-operations.ts';
+import { toClientOperationState, newestOperations } from '../frame/client-operations.ts';
 import { createKeyValueSampler } from '../frame/key-value-stores.ts';
 import { logWindow } from '../frame/log-window.ts';
 import { displayedConfiguration, membershipState } from '../frame/membership-state.ts';
@@ -57,7 +57,7 @@ export function buildScene(history: History, query: SceneQuery): Scene {
     timeline: focus.views.includes('timeline') ? sceneTimeline(history, focus, showEventsSince) : null,
     network: networkState(world, UNUSED_REVISION),
     membership: membershipState(world),
-    clientOperations: newestOperations(world).map((operation) => clientOperation(world, operation)),
+    clientOperations: newestOperations(world).map((operation) => toClientOperationState(world, operation)),
     linearizability: world.clients.all.length > 0 ? checkLinearizability(history) : null,
     violations: violationsOf(world),
     disabledRules: world.disabledRules,

@@ -32,7 +32,7 @@ export interface LogDetails {
   /** The number of consistency checks that failed in the scene's time range. */
   readonly failedCheckCount: number;
   /** The entry that this server applied in conflict with another server (State Machine Safety), if any. */
-  readonly conflictingApplication: Application | null;
+  readonly conflictingApplication: AppliedLogEntry | null;
   /** The first keys in the server's snapshot. */
   readonly snapshotStore: KeyValues;
 }
@@ -43,7 +43,7 @@ export interface ConsistencyCheck {
 }
 
 /** An entry that a server applied to its state machine. */
-export interface Application {
+export interface AppliedLogEntry {
   readonly index: Index;
   readonly term: Term;
   /** '' for a no-op, and if the server no longer has the entry. */
@@ -93,7 +93,7 @@ function lastCheckPerIndex(checks: readonly ConsistencyCheck[], { first, last }:
 /** Limits the work in long logs. */
 const MAX_SCANNED_INDEXES = 32;
 
-const applicationOf = (entry: Entry): Application => ({
+const applicationOf = (entry: Entry): AppliedLogEntry => ({
   index: entry.index,
   term: entry.term,
   command: entryText(entry),
@@ -101,7 +101,7 @@ const applicationOf = (entry: Entry): Application => ({
 });
 
 /** Returns what the two servers of the first violation of State Machine Safety applied, by server id. */
-function conflictingApplications({ violations, ghostState, nodes }: World): Partial<Record<number, Application>> {
+function conflictingApplications({ violations, ghostState, nodes }: World): Partial<Record<number, AppliedLogEntry>> {
   const violation = toArray(violations).find(({ check }) => check === 'stateMachineSafety');
   if (violation === undefined || ghostState === null) return {};
   const { index, term } = violation;

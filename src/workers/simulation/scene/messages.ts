@@ -129,7 +129,7 @@ export function sceneMessages(
 }
 
 /** Returns every message since `since` that the focus selects, each with the first pattern that it matches. */
-export function matchingSightings(
+export function messagesMatchingFocus(
   history: History,
   focus: Focus,
   since: Moment,

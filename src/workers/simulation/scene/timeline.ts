@@ -19,7 +19,7 @@ import { finishedOperationsOf } from '../../../sim/linearization/checker-calls.t
 import type { Micros, SimEvent } from '../../../sim/state/types.ts';
 import { countWhile } from '../../../sim/util/binary-search.ts';
 import { networkState } from '../frame/network-state.ts';
-import { matchingSightings, toSceneMessage } from './messages.ts';
+import { messagesMatchingFocus, toSceneMessage } from './messages.ts';
 import { MAX_RECENT_EVENTS, recentEvents } from './recent-events.ts';
 import { sceneLeases, timerPeriodOf } from './timeline-timers.ts';
 import type {
@@ -202,7 +202,7 @@ function concernsServers({ sides, cuts, degradedLinks }: LinkFaults, servers: re
 }
 
 function timedMessages(history: History, focus: Focus, since: Moment): readonly TimedMessage[] {
-  return matchingSightings(history, focus, since)
+  return messagesMatchingFocus(history, focus, since)
     .toSorted(([a], [b]) => a.envelope.id - b.envelope.id)
     .slice(-MAX_MESSAGES)
     .map(([trackedMessage, pattern]) => ({

@@ -16,7 +16,13 @@ import {
 } from '../../../history/index.ts';
 import { type CommandArgs, commandRejection, parseCommand } from '../../../sim/index.ts';
 import type { BranchChange } from '../protocol.ts';
-import { type MoveResult, currentHistory, moveFailure, type SimulationSession, bumpHistoryVersion } from './session.ts';
+import {
+  type SessionChangeResult,
+  currentHistory,
+  moveFailure,
+  type SimulationSession,
+  bumpHistoryVersion,
+} from './session.ts';
 
 export const TOO_MANY_BRANCHES = 'This run has the maximum number of branches. Remove a branch, then try again.';
 
@@ -24,7 +30,7 @@ export const TOO_MANY_BRANCHES = 'This run has the maximum number of branches. R
 export function runCommand(
   session: SimulationSession,
   unparsedCommand: { readonly name: string; readonly args: CommandArgs },
-): MoveResult {
+): SessionChangeResult {
   const parsed = parseCommand(unparsedCommand);
   if (!parsed.ok) return moveFailure('badRequest', parsed.problem);
   const { name, args } = parsed.command;
@@ -37,7 +43,7 @@ export function runCommand(
   return { eventFilter: 'all' };
 }
 
-export function undoCommand(session: SimulationSession): MoveResult {
+export function undoCommand(session: SimulationSession): SessionChangeResult {
   const { branches } = session;
   if (!undo(branches))
     return canUndo(branches) === null
@@ -47,7 +53,7 @@ export function undoCommand(session: SimulationSession): MoveResult {
   return { eventFilter: 'key' };
 }
 
-export function redoCommand(session: SimulationSession): MoveResult {
+export function redoCommand(session: SimulationSession): SessionChangeResult {
   const { branches } = session;
   if (!redo(branches))
     return canRedo(branches) === null
@@ -57,7 +63,7 @@ export function redoCommand(session: SimulationSession): MoveResult {
   return { eventFilter: 'key' };
 }
 
-export function changeBranch(session: SimulationSession, change: BranchChange): MoveResult {
+export function changeBranch(session: SimulationSession, change: BranchChange): SessionChangeResult {
   const { branches } = session;
   const infos = branchInfos(branches);
   if (!infos.some(({ id }) => id === change.branch)) {

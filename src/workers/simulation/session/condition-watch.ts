@@ -11,7 +11,7 @@ import { worldAt } from '../../../history/record/replay.ts';
 import { predicateFor } from '../../../sim/conditions/predicates/index.ts';
 import { processNextEventDueBy } from '../../../sim/event-loop.ts';
 import {
-  type MoveResult,
+  type SessionChangeResult,
   currentHistory,
   moveFailure,
   type SimulationSession,
@@ -20,7 +20,7 @@ import {
 import { afterEvents } from '../../../history/record/moment.ts';
 
 /** Null stops watching. On success, the next update for the page describes only key events, such as elections. */
-export function setConditionWatch(session: SimulationSession, rawCondition: unknown): MoveResult {
+export function setConditionWatch(session: SimulationSession, rawCondition: unknown): SessionChangeResult {
   session.watch = null;
   if (rawCondition === null) return { eventFilter: 'key' };
   const parsed = parseCondition(rawCondition);

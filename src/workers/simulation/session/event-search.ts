@@ -1,7 +1,7 @@
 /**
  * Searches a run for an event, in slices of wall time. The recorded part is searched by its event marks, and beyond
  * that the run is simulated. A successful search stops at the event, and a failed search returns to where it began.
- * Event marks are category bits, such as a role change. A `MoveResult` is a failure, or says which events the next
+ * Event marks are category bits, such as a role change. A `SessionChangeResult` is a failure, or says which events the next
  * update for the page describes: 'all', or only 'key' events such as elections.
  */
 import {
@@ -20,13 +20,13 @@ import {
 import { endsMessage, type EventId, type Micros, nextEventTime, type SimEvent } from '../../../sim/index.ts';
 import type { EventSearchGoal } from '../protocol.ts';
 import {
-  type MoveResult,
+  type SessionChangeResult,
   currentHistory,
   type SimulationSession,
   requestFullState,
   bumpHistoryVersion,
 } from './session.ts';
-import { currentVerdict } from './linearizability-verdict.ts';
+import { currentLinearizability } from './linearizability-verdict.ts';
 
 export interface EventSearchLimits {
   /** The simulated time at which a forward search gives up. */
@@ -41,7 +41,11 @@ const EVENTS_PER_CLOCK_CHECK = 64;
  * Runs one slice. A failed search discards what it simulated. Otherwise, the run's former end would be in the past, and
  * a user command there would start a new branch of the run.
  */
-export function runSearchSlice(session: SimulationSession, isFirstSlice: boolean, slice: () => MoveResult): MoveResult {
+export function runSearchSlice(
+  session: SimulationSession,
+  isFirstSlice: boolean,
+  slice: () => SessionChangeResult,
+): SessionChangeResult {
   const history = currentHistory(session);
   if (isFirstSlice) {
     const { violations } = history.end;
@@ -64,7 +68,7 @@ function returnToSearchStart(session: SimulationSession): void {
   if (history.isFrozen && history.world === history.end) return;
   // If the search ran into a safety or linearizability violation, keep it in view instead of going back.
   if (search?.history !== history || history.end.violations.length > search.violationCount) return;
-  const linearizability = currentVerdict(session);
+  const linearizability = currentLinearizability(session);
   if (linearizability.kind === 'notLinearizable' && linearizability.conflict.event >= search.end.events) return;
   const { events, now } = currentMoment(history);
   const { from, end } = search;
@@ -81,7 +85,7 @@ export function runUntilEvent(
   history: History,
   { giveUpAt, isOutOfTime }: EventSearchLimits,
   isGoal: (event: SimEvent) => boolean,
-): MoveResult {
+): SessionChangeResult {
   do {
     for (let eventCount = 0; eventCount < EVENTS_PER_CLOCK_CHECK; eventCount++) {
       if (nextEventTime(history.world) > giveUpAt)
@@ -99,11 +103,11 @@ export function findEvent(
   goal: EventSearchGoal,
   isBackward: boolean,
   limits: EventSearchLimits,
-): MoveResult {
+): SessionChangeResult {
   return isBackward ? findBefore(session, goal, limits) : findAfter(session, goal, limits);
 }
 
-function findAfter(session: SimulationSession, goal: EventSearchGoal, limits: EventSearchLimits): MoveResult {
+function findAfter(session: SimulationSession, goal: EventSearchGoal, limits: EventSearchLimits): SessionChangeResult {
   const history = currentHistory(session);
   if (goal.kind === 'message') return runUntilEvent(history, limits, endsMessage);
   if (goal.kind === 'time') return runToTime(session, limits);
@@ -123,7 +127,7 @@ function goToEnd(session: SimulationSession): void {
 }
 
 /** Simulates past the end of the recorded run, up to the time `giveUpAt`. */
-function runToTime(session: SimulationSession, { giveUpAt, isOutOfTime }: EventSearchLimits): MoveResult {
+function runToTime(session: SimulationSession, { giveUpAt, isOutOfTime }: EventSearchLimits): SessionChangeResult {
   goToEnd(session);
   const history = currentHistory(session);
   do {
@@ -135,7 +139,11 @@ function runToTime(session: SimulationSession, { giveUpAt, isOutOfTime }: EventS
 }
 
 /** Searches backward. It skips the latest event, so that repeating a search doesn't find the same event again. */
-function findBefore(session: SimulationSession, goal: EventSearchGoal, { isOutOfTime }: EventSearchLimits): MoveResult {
+function findBefore(
+  session: SimulationSession,
+  goal: EventSearchGoal,
+  { isOutOfTime }: EventSearchLimits,
+): SessionChangeResult {
   const history = currentHistory(session);
   const latestEventId = history.world.events - 1;
   if (goal.kind === 'message') return findArrivalBefore(session, latestEventId, isOutOfTime);
@@ -145,7 +153,7 @@ function findBefore(session: SimulationSession, goal: EventSearchGoal, { isOutOf
     : stopAt(session, matchingEvent.id);
 }
 
-function stopAt(session: SimulationSession, event: EventId): MoveResult {
+function stopAt(session: SimulationSession, event: EventId): SessionChangeResult {
   const history = currentHistory(session);
   seek(history, momentAfter(history, event));
   requestFullState(session);
@@ -155,7 +163,11 @@ function stopAt(session: SimulationSession, event: EventId): MoveResult {
 /**
  * Deliveries have no event mark, so this scans every event. That can take long if all servers were down for a while.
  */
-function findArrivalBefore(session: SimulationSession, before: EventId, isOutOfTime: () => boolean): MoveResult {
+function findArrivalBefore(
+  session: SimulationSession,
+  before: EventId,
+  isOutOfTime: () => boolean,
+): SessionChangeResult {
   const history = currentHistory(session);
   let scannedCount = 0;
   for (const event of eventsBackFrom(history, before - 1)) {

@@ -9,7 +9,7 @@ import { deepEqual } from '../../../sim/util/deep-equal.ts';
 import type { Frame } from '../frame/types.ts';
 import type { SimulationSession } from './session.ts';
 
-export function currentVerdict({ branches, checkLinearizability }: SimulationSession): ClientVerdict {
+export function currentLinearizability({ branches, checkLinearizability }: SimulationSession): ClientVerdict {
   const history = shownHistory(branches);
   const clientCount = countClientsToCheck(history);
   return clientCount === 0
@@ -19,7 +19,7 @@ export function currentVerdict({ branches, checkLinearizability }: SimulationSes
 
 /** Returns the verdict and records it as sent, or returns null if the page already has it. */
 export function takeChangedVerdict(session: SimulationSession): Frame['clientVerdict'] {
-  const verdict = currentVerdict(session);
+  const verdict = currentLinearizability(session);
   if (deepEqual(session.sent.verdict, verdict)) return null;
   session.sent.verdict = verdict;
   return verdict;

@@ -11,7 +11,7 @@ import { isBefore, type Moment } from '../../../history/record/moment.ts';
 import { endMoment, currentMoment, seek } from '../../../history/record/navigation.ts';
 import { firstDivergentEvent } from '../../../history/record/divergence.ts';
 import {
-  type MoveResult,
+  type SessionChangeResult,
   type PlaybackLimit,
   currentHistory,
   moveFailure,
@@ -27,7 +27,7 @@ export function setPlaybackLimit(
   session: SimulationSession,
   at: Moment | null,
   isOutOfTime: () => boolean,
-): MoveResult {
+): SessionChangeResult {
   if (at !== null && !isMoment(at)) return moveFailure('badRequest', INVALID_MOMENT);
   const endBefore = endMoment(currentHistory(session));
   session.playbackLimit?.revealAll();

@@ -19,19 +19,25 @@ import {
 } from '../../../history/index.ts';
 import type { EventId } from '../../../sim/index.ts';
 import type { SeekTarget } from '../protocol.ts';
-import { type MoveResult, currentHistory, moveFailure, type SimulationSession, requestFullState } from './session.ts';
+import {
+  type SessionChangeResult,
+  currentHistory,
+  moveFailure,
+  type SimulationSession,
+  requestFullState,
+} from './session.ts';
 import { advanceUntilStop, type StopConditions } from './stop-conditions.ts';
-import { currentVerdict } from './linearizability-verdict.ts';
+import { currentLinearizability } from './linearizability-verdict.ts';
 import { RUN_START } from '../../../history/record/moment.ts';
 
-export function advanceSession(session: SimulationSession, conditions: StopConditions): MoveResult {
+export function advanceSession(session: SimulationSession, conditions: StopConditions): SessionChangeResult {
   const history = currentHistory(session);
   const { events: eventsBefore } = history.world;
   const recordedEventCount = history.end.events;
   advanceUntilStop(history, conditions);
   // Linearizability is checked once per batch of events, so rewind to the first violation before the page sees later
   // events.
-  const linearizability = currentVerdict(session);
+  const linearizability = currentLinearizability(session);
   if (linearizability.kind === 'notLinearizable' && linearizability.conflict.event >= eventsBefore) {
     const violation = momentAfter(history, linearizability.conflict.event);
     if (violation.events > recordedEventCount) truncateHistory(history, violation);
@@ -47,17 +53,17 @@ export function advanceSession(session: SimulationSession, conditions: StopCondi
   };
 }
 
-export function stepSession(session: SimulationSession): MoveResult {
+export function stepSession(session: SimulationSession): SessionChangeResult {
   return stepEvent(currentHistory(session)) === null ? moveFailure('noNextEvent') : { eventFilter: 'all' };
 }
 
-export function stepSessionBack(session: SimulationSession): MoveResult {
+export function stepSessionBack(session: SimulationSession): SessionChangeResult {
   if (!stepBack(currentHistory(session))) return moveFailure('noEarlierEvent');
   requestFullState(session);
   return { eventFilter: 'all' };
 }
 
-export function seekSession(session: SimulationSession, to: SeekTarget): MoveResult {
+export function seekSession(session: SimulationSession, to: SeekTarget): SessionChangeResult {
   const history = currentHistory(session);
   const message = seekTargetProblem(history, to);
   if (message !== '') return moveFailure('badRequest', message);

@@ -59,7 +59,7 @@ interface EventSearchStart {
 }
 
 /** The result of a request that moves through the run or changes it: either data for the next frame, or a failure. */
-export type MoveResult = FrameRequestResult | MoveProblem;
+export type SessionChangeResult = FrameRequestResult | MoveProblem;
 interface MoveProblem {
   readonly problem: { readonly kind: SimulationErrorKind; readonly message: string };
 }

@@ -39,7 +39,7 @@ function pairRuns(files: readonly FileRuns[], addNote: AddNote): RunLines[] {
   // A marker is a line of test output, such as the start of a test. Without one, a split into runs may be wrong.
   if (
     filesWithFewerRuns.length > 0 &&
-    !files.some((runs) => runs.slice(1).some(({ isAfterMarker }) => isAfterMarker))
+    !files.some((runs) => runs.slice(1).some(({ isAfterTestMarker }) => isAfterTestMarker))
   ) {
     if (isOneRun(files)) return [joinRuns(files.flat())];
     if (files.every((runs) => sharesClock(runs, fileWithMostRuns))) {

@@ -22,7 +22,7 @@ export interface RunLines {
 
 export interface SourceRun extends RunLines {
   /** Whether a test marker separates the run from the previous one. */
-  readonly isAfterMarker: boolean;
+  readonly isAfterTestMarker: boolean;
 }
 
 interface OpenRun extends SourceRun, RunProgress {
@@ -48,9 +48,9 @@ const RESTART_NOTE =
 /** Beyond this many servers, a new name is no longer taken as a possible start of a cluster. */
 const MAX_CLUSTER_SIZE = 100;
 
-const openRun = (title: string | null, isAfterMarker: boolean): OpenRun => ({
+const openRun = (title: string | null, isAfterTestMarker: boolean): OpenRun => ({
   title,
-  isAfterMarker,
+  isAfterTestMarker,
   lines: [],
   hasEnded: false,
   hasLeader: false,
@@ -84,15 +84,15 @@ export function splitSource(
   }
 
   /** If `nextLine` is given, the lines of term 0 directly before it count as the first of the next run. */
-  function startRun(title: string | null, isAfterMarker: boolean, nextLine?: StateLine): void {
+  function startRun(title: string | null, isAfterTestMarker: boolean, nextLine?: StateLine): void {
     const staysInOldRun = (line: StateLine): boolean =>
       line.term > 0 || nextLine === undefined || clockWentBack(line, nextLine);
     const movedLines = run.lines.splice(run.lines.findLastIndex(staysInOldRun) + 1);
     if (run.lines.length > 0) {
-      runs.push({ title: run.title, lines: run.lines, isAfterMarker: run.isAfterMarker });
+      runs.push({ title: run.title, lines: run.lines, isAfterTestMarker: run.isAfterTestMarker });
       lateLines.addFinishedRun(run);
     }
-    run = openRun(title, isAfterMarker);
+    run = openRun(title, isAfterTestMarker);
     movedLines.forEach(addLine);
   }
 
@@ -163,7 +163,7 @@ export function splitSource(
       }
       // Skip a late line, which a server of an earlier test printed. One server's file doesn't show which terms the
       // cluster has reached, so in such a file, look for late lines only in a run that follows a marker.
-      if ((!isOneOfSeveralFiles || run.isAfterMarker) && lateLines.isLate(run, position, end)) {
+      if ((!isOneOfSeveralFiles || run.isAfterTestMarker) && lateLines.isLate(run, position, end)) {
         addNote(LATE_LINE_NOTE, line.file, line.line);
         continue;
       }

@@ -19,10 +19,10 @@ const HEAD_POINTS = 5;
  * A delivered message is an arrow that reaches its recipient. A message in flight is its glyph, with dots for the
  * rest of its route. A lost message ends in a cross.
  */
-export function MessageArrow({ message, route, coveredShare }: DrawnMessage) {
+export function MessageArrow({ message, route, traveledFraction }: DrawnMessage) {
   const { id, kind, term, status, entryCount } = message;
   const tone = toneOfMessage(message);
-  const covered = routeUpTo(route, coveredShare);
+  const covered = routeUpTo(route, traveledFraction);
   const tip = covered.at(-1)!;
   const headStart = Math.max(0, covered.length - HEAD_POINTS);
   const direction = Math.atan2(tip.y - covered[headStart]!.y, tip.x - covered[headStart]!.x);
@@ -34,7 +34,7 @@ export function MessageArrow({ message, route, coveredShare }: DrawnMessage) {
     >
       <TermColor term={colorTermOfMessage(kind, term)}>
         <g className={TONE_CLASSES[tone]} data-draws={drawnMessageName(message)}>
-          {coveredShare < 1 && (
+          {traveledFraction < 1 && (
             <path
               className={styles.route}
               d={routePath(route.slice(covered.length - 1))}

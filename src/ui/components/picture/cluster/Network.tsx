@@ -38,15 +38,16 @@ export function Network({ scene, drawing }: { readonly scene: Scene; readonly dr
 
 /** A cut has a cross. If only one direction is cut, an arrow runs into the cross. */
 function FaultyLink({ fault, labelBoxes }: { readonly fault: DrawnLinkFault; readonly labelBoxes: readonly Box[] }) {
-  const { kind, route, mark } = fault;
+  const { kind, route, crossPosition } = fault;
   const [start, end] = [route[0]!, route.at(-1)!];
-  const beforeCross = (gap: number) => pointBetween(mark, start, Math.min(1, gap / (distance(mark, start) || 1)));
-  const pieces = [start, end].flatMap((point) => piecesOutside(point, mark, labelBoxes, LINK_LABEL_GAP));
+  const beforeCross = (gap: number) =>
+    pointBetween(crossPosition, start, Math.min(1, gap / (distance(crossPosition, start) || 1)));
+  const pieces = [start, end].flatMap((point) => piecesOutside(point, crossPosition, labelBoxes, LINK_LABEL_GAP));
   return (
     <>
       <path className={styles.faultyLink} d={segmentsPath(pieces)} />
       {kind === 'oneWayCut' && <Arrow from={beforeCross(48)} to={beforeCross(13)} tone="danger" thickness={3.5} />}
-      {kind !== 'degraded' && <PictureTickOrCross kind="cross" {...mark} size={30} />}
+      {kind !== 'degraded' && <PictureTickOrCross kind="cross" {...crossPosition} size={30} />}
     </>
   );
 }

@@ -117,7 +117,7 @@ describe('network faults', () => {
     expect(partitionBands).not.toEqual([]);
     expect(linkFaults).toEqual([]);
     expect(messages).toMatchObject([{ message: { status: 'lost', lossReason: 'cut' } }]);
-    expect(messages[0]!.coveredShare).toBeLessThan(0.5);
+    expect(messages[0]!.traveledFraction).toBeLessThan(0.5);
   });
 
   test('marks each cut link if no band can separate the sides', () => {

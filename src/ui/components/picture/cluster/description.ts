@@ -4,7 +4,7 @@ import { isServerInFocus } from '../parts/focus.ts';
 import { describeServer } from '../parts/server-text.ts';
 import type { PictureViewProps } from '../types.ts';
 import type { ClusterDrawing } from './drawing.ts';
-import { networkFaults, partitionLines } from './faults.ts';
+import { networkFaults, partitionLabelLines } from './faults.ts';
 import { clientLabelLines, type ClusterLabelLine, serverDetailLines } from './label-lines.ts';
 
 const FAULT_TEXT = {
@@ -29,7 +29,7 @@ export function describeCluster(
       ),
     ),
     ...[...clients.keys()].map((id) => withLines(`Client C${id}`, clientLabelLines(scene, id, hidesAnswerSpoilers))),
-    ...(partitionBands.length > 0 ? [partitionLines(scene.network).join(' ')] : []),
+    ...(partitionBands.length > 0 ? [partitionLabelLines(scene.network).join(' ')] : []),
     ...links.map(({ kind, from, to, label }) => FAULT_TEXT[kind](`S${from}`, `S${to}`, label)),
     ...notes.map((lines) => lines.join(' ')),
     ...scene.messages.map(describeMessage),

@@ -91,7 +91,7 @@ export function drawCluster({ scene, width, height, hidesAnswerSpoilers }: Pictu
   ];
   const symbols = [
     ...[...endpoints.values()].map(({ box }) => box),
-    ...linkFaults.map(({ mark: crossCenter }) => boxAround(crossCenter, { width: 28, height: 28 })),
+    ...linkFaults.map(({ crossPosition: crossCenter }) => boxAround(crossCenter, { width: 28, height: 28 })),
   ];
   const routes = messages.map((drawn) => drawn.route);
   const links = plainLinks(scene, layout, [...scene.messages, ...linkFaults], partitionBands.length > 0);
@@ -109,8 +109,8 @@ export function drawCluster({ scene, width, height, hidesAnswerSpoilers }: Pictu
 }
 
 /** Returns four points around the icon of a message in flight. Labels keep clear of them, and thus of the icon. */
-function glyphOutline({ route, coveredShare }: DrawnMessage): readonly Point[] {
-  const { x, y } = pointOnRoute(route, coveredShare);
+function glyphOutline({ route, traveledFraction }: DrawnMessage): readonly Point[] {
+  const { x, y } = pointOnRoute(route, traveledFraction);
   return cross([-12, 12], [-12, 12], (dx, dy) => ({ x: x + dx, y: y + dy }));
 }
 
@@ -196,7 +196,7 @@ function faultRequests(
   return [
     ...(partitionBands.length > 0 ? [bandRequest] : []),
     ...groups(links, ({ label }) => label).map(([label, group]): LabelRequest => {
-      const routes = group.map(({ route, mark: crossCenter }) =>
+      const routes = group.map(({ route, crossPosition: crossCenter }) =>
         pointsAlong(pointBetween(crossCenter, route[0]!, 0.3), pointBetween(crossCenter, route.at(-1)!, 0.3)),
       );
       return { subject: { kind: 'routes', routes }, lines: [faultLine(label)] };

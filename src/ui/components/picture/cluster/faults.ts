@@ -35,7 +35,7 @@ const MAX_MARKED_LINKS = 12;
 /** A link stops this many radii from a server's center, because it would show through a dimmed server. */
 const LINK_END_RADII = 1.15;
 
-export const partitionLines = ({ sides }: NetworkState): readonly string[] => [
+export const partitionLabelLines = ({ sides }: NetworkState): readonly string[] => [
   'Partition',
   ...sides.map((side) => shortServerSet(side)),
 ];
@@ -52,7 +52,7 @@ export function networkFaults(network: NetworkState, layout: ClusterLayout): Net
   const canMarkLinks = layout.shape !== 'grid' && links.length <= MAX_MARKED_LINKS;
   const hasFaultsWithinSides = links.some(({ from, to }) => !isAcrossPartition([from, to]));
   const notes = [
-    sides.length > 0 && partitionBands.length === 0 ? partitionLines(network) : [],
+    sides.length > 0 && partitionBands.length === 0 ? partitionLabelLines(network) : [],
     hasFaultsWithinSides && !canMarkLinks ? ['Some links are cut, slow or flaky'] : [],
     settings.loss > 0 ? [`Message loss: ${formatPerMille(settings.loss)}`] : [],
   ];

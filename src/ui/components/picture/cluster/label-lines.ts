@@ -138,7 +138,7 @@ export function clientLabelLines(
   client: number,
   hidesAnswerSpoilers: boolean,
 ): readonly ClusterLabelLine[] {
-  const { status, verdict: resultProblem } = clientLabel(scene, client, hidesAnswerSpoilers);
+  const { status, resultProblem } = clientLabel(scene, client, hidesAnswerSpoilers);
   // Next to a client's arrows, its status would repeat them or be mistaken for their label.
   const hasArrows = scene.messages.some((message) => message.client === client);
   const { cutFrom = [] } = scene.network.clients[client - 1] ?? {};

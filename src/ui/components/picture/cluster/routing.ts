@@ -13,13 +13,13 @@ export interface DrawnMessage {
   readonly message: SceneMessage;
   readonly route: Route;
   /** The share of the route that the message has covered. */
-  readonly coveredShare: number;
+  readonly traveledFraction: number;
 }
 
 export interface DrawnLinkFault extends LinkFault {
   readonly route: Route;
   /** Where the cross of a cut goes. */
-  readonly mark: Point;
+  readonly crossPosition: Point;
 }
 
 /** A server or a client. Routes stay out of its `discs`: its symbol, and the circle with its term (the bullet). */
@@ -87,11 +87,11 @@ export function routeLines(
   return {
     messages: messages.map((message) => {
       const route = routes.get(message)!;
-      return { message, route, coveredShare: coveredShare(message, route, partitionBands) };
+      return { message, route, traveledFraction: traveledFraction(message, route, partitionBands) };
     }),
     linkFaults: faults.map((fault) => {
       const route = routes.get(fault)!;
-      return { ...fault, route, mark: clearestPoint(route, [...routes.values()]) };
+      return { ...fault, route, crossPosition: clearestPoint(route, [...routes.values()]) };
     }),
   };
 }
@@ -128,7 +128,7 @@ function routesOf(
 }
 
 /** A lost message stops at the partition, in front of a crashed recipient, or else about halfway. */
-function coveredShare(
+function traveledFraction(
   { status, progress, lossReason }: SceneMessage,
   route: Route,
   partitionBands: readonly PartitionBand[],

@@ -1,5 +1,5 @@
 import type { Index } from '../../../../raft/core/types.ts';
-import type { Application } from '../../../../workers/simulation/scene/log-details.ts';
+import type { AppliedLogEntry } from '../../../../workers/simulation/scene/log-details.ts';
 import { columnLeft, columnRight, hasColumn, type LogColumns } from '../../../geometry/picture/logs/grid.ts';
 import { fittingTextSize, lineWidth } from '../../../geometry/picture/text.ts';
 import { PictureText } from '../parts/PictureText.tsx';
@@ -8,7 +8,7 @@ import styles from './logs.module.css';
 
 interface ConflictTagProps {
   /** The entry that this server applied at an index where another server applied a different one. */
-  readonly application: Application;
+  readonly application: AppliedLogEntry;
   /** The last index of the server's log. */
   readonly lastIndex: Index;
   readonly columns: LogColumns;

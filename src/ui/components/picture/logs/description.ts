@@ -5,7 +5,7 @@
 import { range } from 'd3';
 import { formatList, shortServerSet } from '../../../../narration/index.ts';
 import type { ServerState } from '../../../../workers/simulation/frame/types.ts';
-import type { Application, LogDetails } from '../../../../workers/simulation/scene/log-details.ts';
+import type { AppliedLogEntry, LogDetails } from '../../../../workers/simulation/scene/log-details.ts';
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
 import { commandTexts, entryAt, entryState, type LogEntryData } from '../../../geometry/logs/cells.ts';
 import type { LogColumns } from '../../../geometry/picture/logs/grid.ts';
@@ -40,7 +40,7 @@ export function describeEntry(entry: LogEntryData, omitsCommitStatus: boolean): 
 /** Returns a footer line for each client that the slide is about. */
 export function logClientLines(scene: Scene, hidesAnswerSpoilers: boolean): readonly FooterLine[] {
   return (scene.focus.clients ?? []).map((client) => {
-    const { status, verdict: resultProblem } = clientLabel(scene, client, hidesAnswerSpoilers);
+    const { status, resultProblem } = clientLabel(scene, client, hidesAnswerSpoilers);
     const line = { size: CLIENT_TEXT_SIZE, draws: `client:${client}` };
     if (resultProblem === '') return { ...line, text: `Client C${client}: ${status || 'No request yet'}` };
     const { command, result } = selectLatestOperation(scene, client)!;
@@ -60,7 +60,7 @@ export const partitionText = ({ network }: Scene): string =>
     'and',
   )}`;
 
-export const applicationText = ({ term, command, isConfiguration }: Application): string =>
+export const applicationText = ({ term, command, isConfiguration }: AppliedLogEntry): string =>
   isConfiguration ? `applied configuration ${command}` : `applied ${command || `an entry of term ${term}`}`;
 
 /** Describes a violation of State Machine Safety, or returns '' if there is none. */

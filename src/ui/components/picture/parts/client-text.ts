@@ -8,7 +8,7 @@ export interface ClientLabel {
   /** The client's latest operation and its result, or '' if it has none. */
   readonly status: string;
   /** What is wrong with that result, such as "Stale", or '' if nothing is. */
-  readonly verdict: string;
+  readonly resultProblem: string;
 }
 
 export function clientLabel(scene: Scene, client: number, hidesAnswerSpoilers: boolean): ClientLabel {
@@ -18,7 +18,7 @@ export function clientLabel(scene: Scene, client: number, hidesAnswerSpoilers: b
     linearizability?.kind === 'notLinearizable' && !hidesAnswerSpoilers ? linearizability.conflict : undefined;
   return {
     status: operation ? statusText(operation) : '',
-    verdict: capitalize(wrongResponseLine(conflict, operation)?.[0] ?? ''),
+    resultProblem: capitalize(wrongResponseLine(conflict, operation)?.[0] ?? ''),
   };
 }
 

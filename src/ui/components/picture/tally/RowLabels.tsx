@@ -8,7 +8,7 @@ import {
 } from '../../../geometry/picture/text.ts';
 import { PictureText } from '../parts/PictureText.tsx';
 import { PictureTickOrCross } from '../parts/PictureTickOrCross.tsx';
-import { countText, verdictText } from './description.ts';
+import { countText, majorityText } from './description.ts';
 import type { TallyRow } from './rows.ts';
 
 interface Props {
@@ -76,7 +76,7 @@ function LabelsBeside({ row, layout, top, titles, hidesAnswerSpoilers }: Props) 
       {!hidesAnswerSpoilers && (
         <>
           <PictureTickOrCross kind={hasMajority ? 'tick' : 'cross'} x={x + 12} y={verdictY} />
-          <PictureText x={x + 34} y={verdictY} text={verdictText(row)} size={verdictSize} isBold tone={tone} />
+          <PictureText x={x + 34} y={verdictY} text={majorityText(row)} size={verdictSize} isBold tone={tone} />
         </>
       )}
     </>
@@ -87,7 +87,7 @@ function LabelsAbove({ row, layout: { margin }, top, width, hidesAnswerSpoilers 
   const { title, groupName, detail } = row;
   const y = top - ROW_HEADING_HEIGHT / 2 - 4;
   const bareCount = countText(row, hidesAnswerSpoilers);
-  const count = hidesAnswerSpoilers ? bareCount : `${bareCount}: ${verdictText(row)}`;
+  const count = hidesAnswerSpoilers ? bareCount : `${bareCount}: ${majorityText(row)}`;
   const maxWidth = width - 2 * margin - lineWidth(count, MIN_TEXT_SIZE, BOLD) - 8;
   const titleInGroup = groupName === '' ? title : `${title} in ${groupName}`;
   const variants = detail === '' ? [titleInGroup] : [`${titleInGroup} (${detail})`, titleInGroup];

@@ -15,7 +15,7 @@ export function configurationLabelOf({ membership, servers, tally }: Scene, serv
 export const countText = ({ agreeingServers, members }: TallyRow, hidesAnswerSpoilers: boolean): string =>
   `${hidesAnswerSpoilers ? '?' : agreeingServers.length} of ${members.length}`;
 
-export const verdictText = ({ hasMajority }: TallyRow): string => (hasMajority ? 'majority' : 'no majority');
+export const majorityText = ({ hasMajority }: TallyRow): string => (hasMajority ? 'majority' : 'no majority');
 
 export function describeServers(scene: Scene, showsConfigurations: boolean): string {
   const configurationOf = (id: number): string =>
@@ -36,6 +36,6 @@ export function describeRow(row: TallyRow, hidesAnswerSpoilers: boolean): string
     `The voters are ${serverNames(members)}.`,
     ...notes,
     ...(agreeingNonVoters.length === 0 ? [] : [`Also ${serverNames(agreeingNonVoters)}, outside these voters.`]),
-    ...(hidesAnswerSpoilers ? [] : [`${countText(row, hidesAnswerSpoilers)}, ${verdictText(row)}.`]),
+    ...(hidesAnswerSpoilers ? [] : [`${countText(row, hidesAnswerSpoilers)}, ${majorityText(row)}.`]),
   ].join(' ');
 }

@@ -7,7 +7,7 @@ import { barLabels } from '../../../../narration/linearizability/operation-text.
 import type { Instant, TimedOperation } from '../../../../workers/simulation/scene/timeline-types.ts';
 import type { LabelSpot } from '../../../geometry/picture/timeline/labels.ts';
 import { MIN_TEXT_SIZE } from '../../../geometry/picture/text.ts';
-import { MIN_WIDE_PLOT, type TimelinePlot } from './plot.ts';
+import { WIDE_PLOT_MIN_WIDTH, type TimelinePlot } from './plot.ts';
 import { instantAt } from './scale.ts';
 import type { Box } from '../../../geometry/plane.ts';
 import { Arrow } from '../parts/Arrow.tsx';
@@ -41,7 +41,7 @@ export function clientHeadLayer(
   y: number,
 ): Layer {
   const top = y - clientPitch / 2;
-  const width = right + margin >= MIN_WIDE_PLOT ? 110 : 46;
+  const width = right + margin >= WIDE_PLOT_MIN_WIDTH ? 110 : 46;
   const hasDivider = serverIds.length > 0 || top > clientsTop + 1;
   const dividerPointAt = (x: number) => ({ x, y: top });
   return {

@@ -6,7 +6,7 @@ import type { LinearizabilityConflict } from '../../../../history/client-verdict
 import { barLabels } from '../../../../narration/linearizability/operation-text.ts';
 import type { SceneLease, SceneTimeline } from '../../../../workers/simulation/scene/timeline-types.ts';
 import { lineWidth, MIN_TEXT_SIZE } from '../../../geometry/picture/text.ts';
-import { hasLeasesOrTimers, layOutPlot, MIN_WIDE_PLOT, type TimelinePlot } from './plot.ts';
+import { hasLeasesOrTimers, layOutPlot, WIDE_PLOT_MIN_WIDTH, type TimelinePlot } from './plot.ts';
 import { lastsTooLong, type LeaseOverlap, leaseOverlaps } from '../../../geometry/timeline/lease-overlaps.ts';
 import type { PictureViewProps } from '../types.ts';
 import { labelOffsetOf, operationEnd, type ShownOperation } from './client-layers.tsx';
@@ -38,7 +38,7 @@ export function timelineContent({ scene, width, height, hidesAnswerSpoilers }: P
   const timeline = scene.timeline!;
   const servers = timeline.servers.map(({ server }) => scene.servers[server - 1]!);
   const hasServers = servers.length > 0;
-  const isWide = width >= MIN_WIDE_PLOT;
+  const isWide = width >= WIDE_PLOT_MIN_WIDTH;
 
   const conflict =
     !hidesAnswerSpoilers && linearizability?.kind === 'notLinearizable' ? linearizability.conflict : null;

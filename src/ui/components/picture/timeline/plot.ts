@@ -52,7 +52,7 @@ export interface PlotOptions {
   readonly trailingLabels: readonly { readonly barStart?: Instant; readonly after: Instant; readonly width: number }[];
 }
 
-export const MIN_WIDE_PLOT = 900;
+export const WIDE_PLOT_MIN_WIDTH = 900;
 const MIN_DURATION = 5 * MS;
 const MIN_ROW_HEIGHT_FOR_SYMBOLS = 58;
 const MIN_ROW_HEIGHT_FOR_LARGE_SYMBOLS = 92;
@@ -76,11 +76,11 @@ export function layOutPlot(scene: Scene, timeline: SceneTimeline, options: PlotO
     timeline.linkFaults.some((faults) => partitionBorders(faults, idsWithoutLinkLane).length === 0);
   const rows = rowsFor(needsLinkLane);
 
-  const margin = width >= MIN_WIDE_PLOT ? 36 : 20;
+  const margin = width >= WIDE_PLOT_MIN_WIDTH ? 36 : 20;
   const hasSymbols = rows.axisY !== null && rows.serverYs.length > 0 && rows.serverPitch >= MIN_ROW_HEIGHT_FOR_SYMBOLS;
   const serverRadius = !hasSymbols ? null : rows.serverPitch < MIN_ROW_HEIGHT_FOR_LARGE_SYMBOLS ? 21 : 30;
   const serverHeaderWidth = serverRadius === null ? 50 : serverRadius + 66 + (detailsWidth && detailsWidth + 10);
-  const clientHeaderWidth = allLanes.length === 0 ? 0 : width >= MIN_WIDE_PLOT ? 124 : 50;
+  const clientHeaderWidth = allLanes.length === 0 ? 0 : width >= WIDE_PLOT_MIN_WIDTH ? 124 : 50;
   const left = margin + Math.max(serverHeaderWidth, clientHeaderWidth);
   const right = width - margin;
 
@@ -140,7 +140,7 @@ function showsTime({ focus }: Scene, timeline: SceneTimeline, width: number): bo
   if (hasLeasesOrTimers(timeline)) return true;
   // In a narrow picture, the first few of many timeouts would be on top of each other.
   const isCrowded =
-    width < MIN_WIDE_PLOT && timeline.servers.flatMap(rowSymbols).some(({ kind }) => kind === 'ellipsis');
+    width < WIDE_PLOT_MIN_WIDTH && timeline.servers.flatMap(rowSymbols).some(({ kind }) => kind === 'ellipsis');
   return !focus.messages?.length && !isCrowded;
 }
 

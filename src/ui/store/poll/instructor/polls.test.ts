@@ -5,7 +5,7 @@ import { FakeStorage } from '../../testing/environment.ts';
 import type { InstructorOptions } from '../connection/instructor-connection.ts';
 import { createPolls } from './polls.ts';
 import { formatPollCsv } from './results-csv.ts';
-import { countRounds } from './rounds.ts';
+import { countVotesByRound } from './rounds.ts';
 import { selectQuestion, selectRoom } from './state.ts';
 
 const askedQuestion = {
@@ -49,7 +49,7 @@ function openTab(localStorage = new FakeStorage(), clock = { now: 100_000 }) {
       relay.onAnswers([{ participant, option, round: 'q0r0', version: 1, age: 0, ...changes }]);
       return connection.acknowledge.mock.calls.find(([answers]) => answers.length > 0)?.[1];
     },
-    counts: () => countRounds(selectQuestion(store.getState())!),
+    counts: () => countVotesByRound(selectQuestion(store.getState())!),
   };
 }
 

@@ -3,7 +3,7 @@ import type { LessonPhase } from '../../../../content/lessons/player.ts';
 import type { SliceStore } from '../../slice.ts';
 import type { PollStorage } from './poll-storage.ts';
 import type { AskedQuestion, PollQuestion } from './record.ts';
-import { changeQuestion, closeRound, countRounds, isOpen, lastRoundOf, openRound, setHands } from './rounds.ts';
+import { changeQuestion, closeRound, countVotesByRound, isOpen, lastRoundOf, openRound, setHands } from './rounds.ts';
 import { type PollState, selectQuestion, selectRoom } from './state.ts';
 
 const MAX_HANDS = 999;
@@ -44,7 +44,7 @@ export function createQuestionActions(
       const question = selectQuestion(getState());
       if (isAsking) {
         const canPhonesJoin = selectRoom(getState()) !== null;
-        const shouldOpenRound = question ? countRounds(question).length === 0 : canPhonesJoin;
+        const shouldOpenRound = question ? countVotesByRound(question).length === 0 : canPhonesJoin;
         // A question without answers reopens, so that clicking past it by accident doesn't use up its first round.
         if (shouldOpenRound) updateQuestion((old) => ({ ...openRound(old), wasRevealed: false }));
       } else if (question)

@@ -19,12 +19,12 @@ export const lastRoundOf = ({ rounds }: PollQuestion): Round => rounds.at(-1)!;
 export const isOpen = (question: PollQuestion): boolean => lastRoundOf(question).closedAt === null;
 
 /** Counts the answers from phones, plus the raised hands that the instructor entered for each option. */
-export const totalOf = ({ answers, hands }: Round): number => hands.reduce((sum, n) => sum + n, answers.length);
+export const totalVotesOf = ({ answers, hands }: Round): number => hands.reduce((sum, n) => sum + n, answers.length);
 
 /** Returns the count of each option, for each round that has an answer. */
-export function countRounds({ rounds, options }: PollQuestion): number[][] {
+export function countVotesByRound({ rounds, options }: PollQuestion): number[][] {
   return rounds
-    .filter((round) => totalOf(round) > 0)
+    .filter((round) => totalVotesOf(round) > 0)
     .map(({ answers, hands }) =>
       options.map((_, i) => (hands[i] ?? 0) + answers.filter(([, { option }]) => option === i).length),
     );
@@ -34,8 +34,8 @@ export function countRounds({ rounds, options }: PollQuestion): number[][] {
  * Whether the Previous button of the presenter's remote opens a round instead of leaving the slide. It does so only
  * between the first round and the reveal of the answer, so that the presenter can still go back past every question.
  */
-export const previousAsksAgain = (question: PollQuestion | undefined): boolean =>
-  question !== undefined && !isOpen(question) && !question.wasRevealed && countRounds(question).length <= 1;
+export const previousButtonStartsNewRound = (question: PollQuestion | undefined): boolean =>
+  question !== undefined && !isOpen(question) && !question.wasRevealed && countVotesByRound(question).length <= 1;
 
 /** Changes a question. A question that is new to the poll starts with an open round. */
 export function changeQuestion(
@@ -58,7 +58,7 @@ const changeLastRound = (question: PollQuestion, changes: Partial<Round>): PollQ
 /** A round without answers is reopened instead of replaced, because answers to it may still be on their way. */
 export function openRound(question: PollQuestion): PollQuestion {
   if (isOpen(question)) return question;
-  if (totalOf(lastRoundOf(question)) === 0 || question.rounds.length >= MAX_ROUNDS)
+  if (totalVotesOf(lastRoundOf(question)) === 0 || question.rounds.length >= MAX_ROUNDS)
     return changeLastRound(question, { closedAt: null });
   return { ...question, rounds: [...question.rounds, OPEN_ROUND] };
 }
@@ -122,7 +122,7 @@ export function toResults({ startedAt, room, questions }: Poll): PollResults {
     isShowOfHands: room === null,
     questions: questions.flatMap((question) => {
       const { title, text, options } = question;
-      const rounds = countRounds(question);
+      const rounds = countVotesByRound(question);
       return rounds.length > 0 ? [{ title, text, options, rounds }] : [];
     }),
   };

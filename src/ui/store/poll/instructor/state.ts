@@ -1,7 +1,7 @@
 /** The state of the instructor's polls. A round is one vote on a question, and a room is what phones join. */
 import type { InstructorStatus } from '../connection/instructor-connection.ts';
 import type { AskedQuestion, Poll, PollQuestion, PollResults, PollRoom } from './record.ts';
-import { countRounds, findQuestion, isOpen, totalOf } from './rounds.ts';
+import { countVotesByRound, findQuestion, isOpen, totalVotesOf } from './rounds.ts';
 
 export interface PollState {
   /** The live poll or the show of hands that is going on. */
@@ -33,10 +33,10 @@ export const selectQuestion = ({ poll, askedQuestion }: PollState): PollQuestion
   findQuestion(poll, askedQuestion?.key);
 
 /** Whether the presenter's Next key closes the round. Without phones or counted hands, it reveals the answer. */
-export function selectNextClosesRound(state: PollState): boolean {
+export function selectNextButtonClosesRound(state: PollState): boolean {
   const question = selectQuestion(state);
   if (!state.isAsking || question === undefined || !isOpen(question)) return false;
-  return selectRoom(state) !== null || countRounds(question).length > 0;
+  return selectRoom(state) !== null || countVotesByRound(question).length > 0;
 }
 
 export interface RoundStatus {
@@ -53,7 +53,7 @@ export function roundStatusOf(question: PollQuestion | undefined): RoundStatus {
   const { rounds } = question;
   const index = Math.max(
     0,
-    rounds.findLastIndex((round) => round.closedAt === null || totalOf(round) > 0),
+    rounds.findLastIndex((round) => round.closedAt === null || totalVotesOf(round) > 0),
   );
-  return { number: index + 1, isOpen: isOpen(question), total: totalOf(rounds[index]!) };
+  return { number: index + 1, isOpen: isOpen(question), total: totalVotesOf(rounds[index]!) };
 }

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { IconButton, icons } from '../../../kit/controls/index.ts';
 import layout from '../shared/layout.module.css';
 import styles from './create.module.css';
-import { type Goal, GOAL_KINDS, goalKindOf, type RunFacts, suggestGoal } from './goals.ts';
+import { type Goal, GOAL_KINDS, goalKindOf, type CurrentRunState, suggestGoal } from './goals.ts';
 
 /**
  * Edits one goal, a condition that a student's run must meet. Changing the goal's kind or server resets its value to
@@ -11,7 +11,7 @@ import { type Goal, GOAL_KINDS, goalKindOf, type RunFacts, suggestGoal } from '.
 export function GoalRow(props: {
   readonly number: number;
   readonly goal: Goal;
-  readonly facts: RunFacts;
+  readonly facts: CurrentRunState;
   readonly onChange: (goal: Goal) => void;
   /** Null for a task's only goal. */
   readonly onRemove: (() => void) | null;

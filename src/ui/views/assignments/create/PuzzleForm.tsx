@@ -7,7 +7,7 @@ import { Button, buttonClassName } from '../../../kit/controls/index.ts';
 import { actions, useStore } from '../../../store/index.ts';
 import { createEditorForm, exampleDrafts, toLogPuzzle } from '../../log-editor/draft.ts';
 import { logEditorText } from '../../log-editor/text.ts';
-import type { Header } from '../shared/HeaderFields.tsx';
+import type { AssignmentHeader } from '../shared/HeaderFields.tsx';
 import layout from '../shared/layout.module.css';
 import { Remark } from '../shared/Remark.tsx';
 import { describePuzzleAnswers } from '../shared/text.ts';
@@ -45,7 +45,7 @@ export function PuzzleForm(): ReactNode {
   );
 }
 
-function toAssignment(puzzle: LogPuzzle | null, { title, instructions }: Header): FormResult {
+function toAssignment(puzzle: LogPuzzle | null, { title, instructions }: AssignmentHeader): FormResult {
   if (puzzle === null) return { problem: 'Enter the logs first, or use a figure from the paper.' };
   const answerKey = solvePuzzle(puzzle);
   if ('problem' in answerKey) return answerKey;

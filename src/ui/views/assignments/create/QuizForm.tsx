@@ -5,7 +5,7 @@ import { PageLoadStatus } from '../../../components/page/PageLoadStatus.tsx';
 import { useAsyncResult } from '../../../components/page/use-async-result.ts';
 import { fetchQuizTopics, type QuizSection } from '../../../components/question/quiz-topics.ts';
 import { Prose } from '../../../components/text/Prose.tsx';
-import type { DueQuizItem } from '../../../store/index.ts';
+import type { QuizItemVariant } from '../../../store/index.ts';
 import layout from '../shared/layout.module.css';
 import { QuestionList } from '../shared/QuestionList.tsx';
 import { Remark } from '../shared/Remark.tsx';
@@ -16,7 +16,7 @@ import { useDraft } from './draft.ts';
 
 const DEFAULT_TITLE = 'Raft quiz';
 
-const keyOf = ({ item, variantIndex }: DueQuizItem): string => quizVariantKey(item.id, variantIndex);
+const keyOf = ({ item, variantIndex }: QuizItemVariant): string => quizVariantKey(item.id, variantIndex);
 
 /** Creates an assignment from the instructor's own questions and the built-in ones. */
 export function QuizForm(): ReactNode {

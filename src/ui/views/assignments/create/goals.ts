@@ -5,7 +5,7 @@ import { NO_SERVER } from '../../../geometry/server-ids.ts';
 import { catalog, isEarlyCheck, type State } from '../../../store/index.ts';
 
 /** The open run's current state. `servers` is indexed by server id, so its element 0 is unused. */
-export type RunFacts = Pick<State, 'servers' | 'logs' | 'membership' | 'violations'>;
+export type CurrentRunState = Pick<State, 'servers' | 'logs' | 'membership' | 'violations'>;
 
 export interface Goal {
   readonly kind: keyof typeof GOAL_KINDS;
@@ -18,10 +18,10 @@ export interface GoalKind {
   readonly label: string;
   readonly isPerServer?: true;
   /** Pairs of a value and its label. Without them, the value is typed. */
-  choices?(facts: RunFacts): readonly (readonly [string, string])[];
+  choices?(facts: CurrentRunState): readonly (readonly [string, string])[];
   readonly example?: string;
   /** Returns the value at the run's current time, or '' if there is none. */
-  suggest(facts: RunFacts, server: number): string;
+  suggest(facts: CurrentRunState, server: number): string;
   /** Converts the value for the file. The file's reader validates the result. */
   toValue?(text: string): unknown;
 }
@@ -32,17 +32,17 @@ const SAFETY_PROPERTIES = catalog.checks.filter(({ id }) => !isEarlyCheck(id));
 const IGNORED_SERVER = 1;
 const ROLES = ['follower', 'candidate', 'leader', 'down'];
 
-const violatedProperties = ({ violations }: RunFacts): readonly string[] =>
+const violatedProperties = ({ violations }: CurrentRunState): readonly string[] =>
   SAFETY_PROPERTIES.map(({ id }) => id).filter((id) => violations.some(({ check }) => isCoveredBy(check, id)));
 
-const leaderOf = ({ servers }: RunFacts): number =>
+const leaderOf = ({ servers }: CurrentRunState): number =>
   servers
     .slice(1)
     .filter(({ role, status }) => role === 'leader' && status === 'up')
     .sort((a, b) => b.currentTerm - a.currentTerm)[0]?.id ?? NO_SERVER;
 
 /** Returns terms such as "1 1 2", or '' if the indexes are outside the part of the logs that the page has loaded. */
-const logTermsText = ({ logs }: RunFacts, server: number, from: number, to: number): string =>
+const logTermsText = ({ logs }: CurrentRunState, server: number, from: number, to: number): string =>
   from < logs.first || to > logs.last
     ? ''
     : [...(logs.rows[server]?.slice(from - logs.first, to - logs.first + 1) ?? [])]
@@ -127,7 +127,7 @@ export const GOAL_KINDS = {
 
 export const goalKindOf = ({ kind }: Pick<Goal, 'kind'>): GoalKind => GOAL_KINDS[kind];
 
-export const suggestGoal = (facts: RunFacts, kind: Goal['kind'], server: number): Goal => ({
+export const suggestGoal = (facts: CurrentRunState, kind: Goal['kind'], server: number): Goal => ({
   kind,
   server,
   value: goalKindOf({ kind }).suggest(facts, server),
@@ -137,7 +137,7 @@ export const suggestGoal = (facts: RunFacts, kind: Goal['kind'], server: number)
  * If the student starts from the run's current state (`startsNow`), suggests electing a new leader. If the student
  * starts earlier in the run, suggests reaching the current violations or the current leader.
  */
-export function suggestGoals(facts: RunFacts, startsNow: boolean): readonly Goal[] {
+export function suggestGoals(facts: CurrentRunState, startsNow: boolean): readonly Goal[] {
   // A submission fails if it has a violation that the goals don't list.
   const violations = violatedProperties(facts).map((value): Goal => ({
     kind: 'breaks',

@@ -6,7 +6,7 @@ import { printJson } from '../../../../formats/scenario/file/json-printer.ts';
 import { ConfirmDialog } from '../../../components/confirm-dialog/ConfirmDialog.tsx';
 import { Button, Dialog } from '../../../kit/controls/index.ts';
 import { saveAssignment, type SavedAssignment } from '../../../store/assignments/index.ts';
-import { type Header, HeaderFields } from '../shared/HeaderFields.tsx';
+import { type AssignmentHeader, HeaderFields } from '../shared/HeaderFields.tsx';
 import layout from '../shared/layout.module.css';
 import { QuestionList } from '../shared/QuestionList.tsx';
 import { Remark } from '../shared/Remark.tsx';
@@ -16,7 +16,7 @@ export function EditDialog(props: { readonly saved: SavedAssignment; readonly on
   const { saved, onClose } = props;
   const { title, instructions } = saved.assignment;
   const formId = useId();
-  const [header, setHeader] = useState<Header>({ title, instructions });
+  const [header, setHeader] = useState<AssignmentHeader>({ title, instructions });
   const [edited, setEdited] = useState(saved.assignment);
   const [problem, setProblem] = useState('');
   const [isConfirmingDiscard, setIsConfirmingDiscard] = useState(false);
@@ -89,7 +89,7 @@ export function EditDialog(props: { readonly saved: SavedAssignment; readonly on
   );
 }
 
-function writeWithHeader(assignment: Assignment, header: Header): string {
+function writeWithHeader(assignment: Assignment, header: AssignmentHeader): string {
   if (assignment.kind !== 'run') return writeAssignment({ ...assignment, ...header });
   // A 'run' assignment is a scenario file, so its JSON is edited directly. Writing it from the parsed scenario would
   // change which options the file states, and therefore how submissions are graded.

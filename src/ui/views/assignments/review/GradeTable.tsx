@@ -15,7 +15,7 @@ const STATUS_ICONS = { passed: icons.Check, failed: icons.Cross, unreadable: ico
 /** The students' grades for an assignment, with a summary and exports for learning management systems (LMS). */
 export function GradeTable({ saved }: { readonly saved: SavedAssignment }): ReactNode {
   const id = useId();
-  const { rows, total: summaryText, versionWarning } = useMemo(() => createReport(saved.grades), [saved.grades]);
+  const { rows, summaryText, versionWarning } = useMemo(() => createReport(saved.grades), [saved.grades]);
   const formats = EXPORT_FORMATS.filter((lms) => rows.some(({ student }) => student?.lms === lms));
   const [exportFormat, setExportFormat] = useState<ExportFormat | null>(null);
   const summaryElement = useRef<HTMLParagraphElement>(null);

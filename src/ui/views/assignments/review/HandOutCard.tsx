@@ -8,14 +8,14 @@ import { actions, isLocalUrl, useStore } from '../../../store/index.ts';
 import { downloadTask } from '../shared/downloads.ts';
 import layout from '../shared/layout.module.css';
 import { Remark } from '../shared/Remark.tsx';
-import { useStudentLink } from '../shared/use-links.ts';
+import { useStudentLinkHash } from '../shared/use-links.ts';
 import { EditDialog } from './EditDialog.tsx';
 
 /** The link for students, and the actions on the assignment itself. */
 export function HandOutCard({ saved }: { readonly saved: SavedAssignment }): ReactNode {
   const { assignment } = saved;
   const headingId = useId();
-  const linkFragment = useStudentLink(assignment);
+  const linkFragment = useStudentLinkHash(assignment);
   // The fragment has the form `assignment/<encoded assignment>`.
   const encodedAssignment = linkFragment?.split('/')[1];
   const [isEditing, setIsEditing] = useState(false);

@@ -3,7 +3,7 @@ import { plural } from '../../../../narration/index.ts';
 import { Button } from '../../../kit/controls/index.ts';
 import {
   canUndo,
-  removeNamesakes,
+  removeEarlierRowsWithSameName,
   type SavedAssignment,
   undoLastChange,
   useGrading,
@@ -18,7 +18,9 @@ export function LastChange({ saved: assignment }: { readonly saved: SavedAssignm
     <div className={layout.row}>
       <p role="status">{change.summary}</p>
       {change.namesakes.size > 0 && (
-        <Button onClick={removeNamesakes}>Remove the earlier {plural(change.namesakes.size, 'row', 'rows')}</Button>
+        <Button onClick={removeEarlierRowsWithSameName}>
+          Remove the earlier {plural(change.namesakes.size, 'row', 'rows')}
+        </Button>
       )}
       <Button onClick={undoLastChange}>Undo</Button>
     </div>

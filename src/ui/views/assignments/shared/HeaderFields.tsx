@@ -3,13 +3,13 @@ import { ASSIGNMENT_LIMITS } from '../../../../formats/assignment/limits.ts';
 import type { Assignment } from '../../../../formats/assignment/types.ts';
 import layout from './layout.module.css';
 
-export type Header = Pick<Assignment, 'title' | 'instructions'>;
+export type AssignmentHeader = Pick<Assignment, 'title' | 'instructions'>;
 
 export function HeaderFields(props: {
-  readonly header: Header;
+  readonly header: AssignmentHeader;
   /** The title that is used if the field stays empty. */
   readonly defaultTitle: string;
-  readonly onChange: (changes: Partial<Header>) => void;
+  readonly onChange: (changes: Partial<AssignmentHeader>) => void;
 }): ReactNode {
   const { header, defaultTitle, onChange } = props;
   return (

@@ -4,7 +4,7 @@ import type { Assignment } from '../../../../formats/assignment/types.ts';
 import { useLatestResult } from './use-latest-result.ts';
 
 /** Returns the link with which students open the assignment, from after its `#`, or null while it is being built. */
-export function useStudentLink(assignment: Assignment): string | null {
+export function useStudentLinkHash(assignment: Assignment): string | null {
   const write = useCallback(async () => (await writeAssignmentLink(assignment)).slice(1), [assignment]);
   return useLatestResult(write) ?? null;
 }

@@ -59,7 +59,11 @@ function MainButtons() {
   const isPartitioning = useStore(({ pointerTool }) => pointerTool === 'partition');
   return (
     <>
-      <Button data-tour="write" aria-label={clusterText.writeName} onClick={() => actions.openDialog('write')}>
+      <Button
+        data-tour="write"
+        aria-label={clusterText.writeAccessibleName}
+        onClick={() => actions.openDialog('write')}
+      >
         <icons.Pencil />
         {clusterText.write}
       </Button>

@@ -74,7 +74,13 @@ export function KeyboardTargets(props: KeyboardTargetsProps) {
   };
 
   return (
-    <div ref={group} role="group" aria-label={clusterText.targets} className={styles.targets} onKeyDown={onKeyDown}>
+    <div
+      ref={group}
+      role="group"
+      aria-label={clusterText.keyboardTargetsLabel}
+      className={styles.targets}
+      onKeyDown={onKeyDown}
+    >
       {targets.map(({ target, name, at, width, height }, i) => (
         <TargetButton
           key={keys[i]}
@@ -193,7 +199,7 @@ function useServerAndClientTargets(
       const { roleVariants = [], statusVariants = [] } = beliefs.get(id) ?? {};
       const name = !isOutsideViewpoint(id, viewpointServer)
         ? serverAccessibleName(server, cluster, timerFractions[id - 1] ?? null)
-        : clusterText.believedName(id, roleVariants[0], statusVariants[0]);
+        : clusterText.believedAccessibleName(id, roleVariants[0], statusVariants[0]);
       const size = Math.max(MESSAGE_BUTTON.width, ring.serverRadius * SERVER_BUTTON_RADII);
       const target: ClusterTarget = { kind: 'server', server: id };
       return { target, name, at: positions[id] ?? ORIGIN, width: size, height: size };

@@ -68,7 +68,7 @@ export function MessagePiles({
 }) {
   return piles.map((pile) => {
     const { lowerServerId, higherServerId, count, newestMessageId, at } = pile;
-    const name = clusterText.pile(count, lowerServerId, higherServerId);
+    const name = clusterText.oldMessageCount(count, lowerServerId, higherServerId);
     return (
       <button
         key={`${lowerServerId} ${higherServerId}`}

@@ -61,7 +61,7 @@ export const MovingMessage = memo(function MovingMessage(props: MovingMessagePro
       occupiedBoxes,
     );
     // If the label would overlap other text, show it only when the message is selected.
-    return placement.isFree || isSelected ? placement : null;
+    return placement.avoidsOverlaps || isSelected ? placement : null;
   }, [text, labelWidth, pausedLabel, route, clusterLayout, isSelected]);
 
   const glyph = useRef<SVGSVGElement>(null);

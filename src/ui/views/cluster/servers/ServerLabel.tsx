@@ -1,7 +1,11 @@
 import { memo, type ReactNode } from 'react';
 import { SubscriptText } from '../../../components/text/SubscriptText.tsx';
 import { termColorSlot } from '../../../kit/term-colors.ts';
-import { LABEL_LINE_HEIGHT, type LabelSlot, SPARE_SHARE_ABOVE } from '../../../geometry/cluster/server-labels.ts';
+import {
+  LABEL_LINE_HEIGHT,
+  type LabelSlot,
+  UNUSED_HEIGHT_SHARE_ABOVE,
+} from '../../../geometry/cluster/server-labels.ts';
 import { firstThatFits, textWidth } from '../../../geometry/text-width.ts';
 import styles from './servers.module.css';
 import { chunksWidth } from './snapshot-labels.ts';
@@ -53,7 +57,7 @@ export const ServerLabel = memo(function ServerLabel(props: LabelProps) {
   const rows = rowsOf(props);
   const lineHeight = LABEL_LINE_HEIGHT * fontScale;
   const spareHeight = (slot.lineCount - rows.length) * lineHeight;
-  const top = slot.top + spareHeight * SPARE_SHARE_ABOVE[slot.side];
+  const top = slot.top + spareHeight * UNUSED_HEIGHT_SHARE_ABOVE[slot.side];
   return (
     <g className={styles.label} textAnchor={slot.anchor}>
       {rows.map((row, i) => (

@@ -2,7 +2,7 @@
  * Labels each server with its own state or, when viewing as one server, with what that server believes about it. The
  * `...Variants` props hold alternative wordings of one label, one per line, longest first.
  */
-import { selectShowsAnswerSpoilers } from '../../../components/question/lesson-selectors.ts';
+import { selectCanRevealOutcome } from '../../../components/question/lesson-selectors.ts';
 import { useStore } from '../../../store/index.ts';
 import { NO_SERVER, isOutsideViewpoint } from '../../../geometry/server-ids.ts';
 import type { ClusterViewLayout } from '../layout/cluster-layout.ts';
@@ -43,7 +43,7 @@ export function ServerLabels({
   hintedLeader,
 }: Props) {
   const { labelSlots, fontScale, frame, showsDetails } = clusterLayout;
-  const showsAnswerSpoilers = useStore(selectShowsAnswerSpoilers);
+  const showsAnswerSpoilers = useStore(selectCanRevealOutcome);
   const { viewpointServer, beliefs, diffLabels } = perspective;
   // Only leader leases need the time. Without leases, the constant 0 avoids a render whenever the clock advances.
   const now = useStore(({ clock, network }) => (network.options.leases ? clock : 0));

@@ -93,7 +93,7 @@ const DOT_RADIUS = 6.5;
 const FONT_SIZE = 13.5;
 
 /** Places a dot for each ignored request and one shared label. The returned layout reserves their space. */
-export function placeUnanswered(
+export function placeUnansweredRequests(
   requests: readonly TimelineMessage[],
   clusterLayout: ClusterViewLayout,
 ): UnansweredLayout {

@@ -1,5 +1,5 @@
 import { nextDecision } from '../../../components/quorum/pending-decisions.ts';
-import { selectShowsAnswerSpoilers } from '../../../components/question/lesson-selectors.ts';
+import { selectCanRevealOutcome } from '../../../components/question/lesson-selectors.ts';
 import { DisabledRuleChip } from '../../../components/rules/DisabledRuleChip.tsx';
 import { OptionsChip } from '../../../components/rules/OptionsChip.tsx';
 import { useStoreFields } from '../../../hooks/use-store-fields.ts';
@@ -18,7 +18,7 @@ export function ClusterDetails() {
   const decision = nextDecision(
     useStoreFields('serverCount', 'servers', 'membership', 'network', 'logs', 'disabledRules'),
   );
-  const isQuestionOpen = useStore((state) => state.isScenarioQuestionOpen || !selectShowsAnswerSpoilers(state));
+  const isQuestionOpen = useStore((state) => state.isScenarioQuestionOpen || !selectCanRevealOutcome(state));
   return (
     <>
       <PanelNote size="small">{HINT}</PanelNote>

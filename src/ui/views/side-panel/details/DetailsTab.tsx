@@ -1,5 +1,5 @@
 import { type ReactNode, useEffect, useRef } from 'react';
-import { selectLessonPhase, selectShowsAnswerSpoilers } from '../../../components/question/lesson-selectors.ts';
+import { selectLessonPhase, selectCanRevealOutcome } from '../../../components/question/lesson-selectors.ts';
 import { useStoreFields } from '../../../hooks/use-store-fields.ts';
 import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
 import {
@@ -37,13 +37,13 @@ const EXPLANATIONS_HIDDEN = 'Explanations are hidden until you answer the questi
 export function DetailsTab({ children }: { readonly children?: ReactNode }) {
   const { selection, comparedBranch } = useStoreFields('selection', 'comparedBranch');
   const isInLesson = useStore((state) => state.lesson !== null);
-  const showsAnswerSpoilers = useStore(selectShowsAnswerSpoilers);
+  const showsAnswerSpoilers = useStore(selectCanRevealOutcome);
   const messageDetail = useWorkerQuery(actions.fetchMessage, selection.kind === 'message' ? selection.message : null);
   const isScenarioQuestionOpen = useStore((state) => state.isScenarioQuestionOpen);
   const showsWhy = showsAnswerSpoilers && !isScenarioQuestionOpen;
   const why = useWhy(showsWhy, messageDetail ? questionAboutMessage(messageDetail) : null);
   // Hide the data while the user steps through the explanation below it, which would shift as the data changes height.
-  const showsData = why.pinnedStep === null || !showsWhy;
+  const showsData = why.jumpedToStep === null || !showsWhy;
   const dataRef = useScrollToSelection(selection, messageDetail !== undefined);
   return (
     <TabScrollArea className={styles.scroll} tabIndex={0}>

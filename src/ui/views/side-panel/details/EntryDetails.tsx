@@ -8,7 +8,7 @@ import {
 import { NO_SERVER } from '../../../geometry/server-ids.ts';
 import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
 import { useStoreFields } from '../../../hooks/use-store-fields.ts';
-import { selectShowsAnswerSpoilers } from '../../../components/question/lesson-selectors.ts';
+import { selectCanRevealOutcome } from '../../../components/question/lesson-selectors.ts';
 import { entryAt } from '../../../geometry/logs/cells.ts';
 import { serversStoringEntry, leaderOf, plainText, pluralize } from '../../../../narration/index.ts';
 import { STATE_TEXT } from '../../../../narration/state/state-text.ts';
@@ -58,7 +58,7 @@ export function EntryDetails({ server, index, term }: { server: number; index: n
   const logs = useStore((state) => state.logs);
   const servers = useStore((state) => state.servers);
   const serverCount = useStore((state) => state.serverCount);
-  const showsAnswerSpoilers = useStore(selectShowsAnswerSpoilers);
+  const showsAnswerSpoilers = useStore(selectCanRevealOutcome);
   const hasViolation = useStore((state) => state.violations.length > 0);
   const leader = useStore(leaderOf);
   const matches = (cell: State['logs']['entries'][number] | undefined) => cell?.index === index && cell.term === term;

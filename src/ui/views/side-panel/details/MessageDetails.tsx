@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { FieldGroup, FieldRow, isTermField, TermValue } from '../../../components/fields/fields.tsx';
-import { selectShowsAnswerSpoilers } from '../../../components/question/lesson-selectors.ts';
+import { selectCanRevealOutcome } from '../../../components/question/lesson-selectors.ts';
 import { NO_SERVER } from '../../../geometry/server-ids.ts';
 import { cx } from '../../../kit/controls/index.ts';
 import { MessageGlyph } from '../../../kit/glyphs/index.ts';
@@ -24,7 +24,7 @@ const labels = {
 export function MessageDetails({ detail }: { readonly detail: MessageDetail }) {
   const { message, request, reply } = detail;
   const { id, kind, term, entryCount, type } = message;
-  const showsAnswerSpoilers = useStore(selectShowsAnswerSpoilers);
+  const showsAnswerSpoilers = useStore(selectCanRevealOutcome);
   return (
     <>
       <DetailsHeading

@@ -1,5 +1,5 @@
 import { FieldGroup, FieldRow, TermValue } from '../../../components/fields/fields.tsx';
-import { selectShowsAnswerSpoilers } from '../../../components/question/lesson-selectors.ts';
+import { selectCanRevealOutcome } from '../../../components/question/lesson-selectors.ts';
 import { useStoreFields } from '../../../hooks/use-store-fields.ts';
 import { RoleGlyph } from '../../../kit/glyphs/index.ts';
 import { formatClock, formatDuration, leaderOf, pluralize } from '../../../../narration/index.ts';
@@ -49,7 +49,7 @@ export function ServerDetails({ server }: { readonly server: ServerState }) {
   const serverWithPrevious = { server, previousServer: usePreviousServerState(server) };
   const { id, role, status, currentTerm } = server;
   const isDown = status === 'down';
-  const showsAnswerSpoilers = useStore(selectShowsAnswerSpoilers);
+  const showsAnswerSpoilers = useStore(selectCanRevealOutcome);
   return (
     <>
       <DetailsHeading

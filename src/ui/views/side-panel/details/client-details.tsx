@@ -1,7 +1,7 @@
 import { range } from 'd3';
 import { FieldList, FieldRow } from '../../../components/fields/fields.tsx';
 import { clientStatusLine, selectLatestOperation } from '../../../components/clients/client-status.ts';
-import { selectShowsAnswerSpoilers } from '../../../components/question/lesson-selectors.ts';
+import { selectCanRevealOutcome } from '../../../components/question/lesson-selectors.ts';
 import { Button } from '../../../kit/controls/index.ts';
 import { actions, catalog, useStore } from '../../../store/index.ts';
 import { ClientSettingsLink } from '../clients/ClientSettingsLink.tsx';
@@ -28,7 +28,7 @@ const selectClient = (client: number) => actions.select({ kind: 'client', client
 export function ClientDetails({ id }: { readonly id: number }) {
   const { clients, defaultReadMode } = useStore((state) => state.network);
   const operation = useStore((state) => selectLatestOperation(state, id));
-  const showsAnswerSpoilers = useStore(selectShowsAnswerSpoilers);
+  const showsAnswerSpoilers = useStore(selectCanRevealOutcome);
   return (
     <>
       <DetailsHeading title={sidePanelText.client(id)} description={labels.description} isNamedByTab />

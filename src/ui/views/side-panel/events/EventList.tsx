@@ -161,7 +161,7 @@ const EventLine = memo(function EventLine({ line, selected, isTabStop, onFocus }
               type="button"
               className={styles.rule}
               tabIndex={-1}
-              title={rule.line}
+              title={rule.statement}
               aria-label={openRuleLabel(sentence.rule as RuleId)}
               onFocus={() => onFocus({ eventId: row.id, column: RULE_COLUMN })}
               onClick={() => openRule(row.id, sentence.rule as RuleId)}

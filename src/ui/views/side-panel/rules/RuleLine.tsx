@@ -55,7 +55,7 @@ interface Props {
  * is highlighted if it fired in the current event, and expands to list its firings.
  */
 export function RuleLine({ rule, count, firings, highlightedEvent, isOpen, disabledRules }: Props) {
-  const { id, name, line: statement, byConstruction: whyNeverReported } = rule;
+  const { id, name, statement, byConstruction: whyNeverReported } = rule;
   const firingOutcome = firings.some(({ verdict }) => verdict === 'rejected')
     ? 'rejected'
     : firings.length > 0

@@ -11,7 +11,7 @@ import {
   whyNotLinearizable,
 } from '../../../../narration/linearizability/conflict-reasons.ts';
 import { formatClock } from '../../../../narration/index.ts';
-import { whatIfChangeName } from '../../../../narration/navigation/undo-text.ts';
+import { enabledSwitchName } from '../../../../narration/navigation/undo-text.ts';
 import type {
   LinearizabilityConflict,
   OperationBar,
@@ -27,7 +27,7 @@ const labels = {
   operations: 'Operations that cannot be linearized',
   why: (times: string) => `This operation ran ${times}. Click for an explanation.`,
   goThere: 'Go to this event',
-  replay: (fix: WhatIfSwitch) => `Replay with ${fix === 'sessions' ? fix : whatIfChangeName(fix)}`,
+  replay: (fix: WhatIfSwitch) => `Replay with ${fix === 'sessions' ? fix : enabledSwitchName(fix)}`,
   compareBoth: 'Compare both runs',
   compareReadModes: 'Compare read modes',
 } as const;

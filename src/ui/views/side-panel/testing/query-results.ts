@@ -144,7 +144,7 @@ export const noLeaderExplanation: Explanation = {
     },
     candidates: [
       {
-        ...{ server: 4, isPreVote: false, term: 4, votes: 1, needed: 2, mayWin: true },
+        ...{ server: 4, isPreVote: false, term: 4, votes: 1, votesNeeded: 2, mayWin: true },
         missing: [{ server: 3, because: 'requestInFlight', at: Infinity, votedFor: 0, leader: 0 }],
       },
     ],

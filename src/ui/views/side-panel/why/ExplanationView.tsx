@@ -49,7 +49,7 @@ export function ExplanationView({ explanation, question, showsEffects = true, cu
       </div>
       {waitsForCommitRule ? (
         <RuleCard rule={COMMIT_RULE}>
-          <SubscriptText text={ruleText(COMMIT_RULE)!.line} />
+          <SubscriptText text={ruleText(COMMIT_RULE)!.statement} />
         </RuleCard>
       ) : (
         event && <FiredRuleCards row={event} />

@@ -25,7 +25,7 @@ const labels = {
  * causes, or a diagnosis of why something hasn't happened.
  */
 export function WhySection({ why }: { readonly why: WhyState }) {
-  const { question, query, explanation, isLoading, pinnedStep } = why;
+  const { question, query, explanation, isLoading, jumpedToStep } = why;
   const userQuestion = useStore((state) => state.explanationQuery);
   const isEventSelected = useStore((state) => state.selection.kind === 'event');
   const isPresenting = useStore((state) => state.presenting);
@@ -42,7 +42,7 @@ export function WhySection({ why }: { readonly why: WhyState }) {
     isAboutLatestEvent && !isViolation && !isPresenting && explanation?.diagnosis === null && explanation.event;
   return (
     <div ref={scrollTarget} role="group" aria-label={labels.section} className={styles.why} {...why.readingHandlers}>
-      {pinnedStep !== null && (
+      {jumpedToStep !== null && (
         <div className={styles.aside}>
           {labels.pinned} <LinkButton onClick={why.unpin}>{labels.unpin}</LinkButton>
         </div>
@@ -53,8 +53,8 @@ export function WhySection({ why }: { readonly why: WhyState }) {
         <ExplanationView
           explanation={explanation}
           question={title}
-          showsEffects={(isEventSelected || isPresenting) && pinnedStep === null}
-          currentEvent={pinnedStep ?? NO_EVENT}
+          showsEffects={(isEventSelected || isPresenting) && jumpedToStep === null}
+          currentEvent={jumpedToStep ?? NO_EVENT}
           onJump={why.jumpToStep}
         />
       ) : (

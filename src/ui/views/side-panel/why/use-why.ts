@@ -14,7 +14,7 @@ export interface WhyState extends Answer {
   /** Whether the answer is still that of the previous question. */
   readonly isLoading: boolean;
   /** The step of the explanation that the user has jumped to, or null. */
-  readonly pinnedStep: EventId | null;
+  readonly jumpedToStep: EventId | null;
   readonly jumpToStep: (step: EventId) => void;
   readonly unpin: () => void;
   /** Event handlers for the element that shows the answer, which keep its text still while it is being read. */
@@ -44,7 +44,7 @@ export function useWhy(isEnabled: boolean, messageQuestion: MessageQuestion | nu
   return {
     ...shownAnswer,
     isLoading: explanation === undefined,
-    pinnedStep: pin?.step ?? null,
+    jumpedToStep: pin?.step ?? null,
     jumpToStep(step) {
       actions.seekEvent(step);
       setPin({ answer: shownAnswer, step });

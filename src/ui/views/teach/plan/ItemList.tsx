@@ -52,7 +52,7 @@ export function ItemList(props: {
         const resolved = resolvedItems[index];
         const title = resolved?.title ?? planText.loading;
         const isUnfolded = key === unfoldedKey;
-        const toggleLabel = isEditable ? planText.trim : planText.steps;
+        const toggleLabel = isEditable ? planText.chooseSteps : planText.steps;
         const startPresenting = isPresentable(resolved) ? () => void presentPlan(plan, index) : null;
         const minutesLabel = resolved && isPresentable(resolved) && planText.minutes(resolved.time.minutes);
         const isDropTarget = drag?.to === index && drag.from !== index;

@@ -16,7 +16,7 @@ export function ItemTitle(props: {
 }) {
   const { item, resolved, isEditable, warning } = props;
   const { title = planText.loading, steps = [], problem = '' } = resolved ?? {};
-  const kind = item.kind === 'question' && !isEditable ? planText.sharedQuestion : planText.kinds[item.kind];
+  const kind = item.kind === 'question' && !isEditable ? planText.readOnlyQuestionKind : planText.kinds[item.kind];
   const shownCount = steps.filter(({ isShown }) => isShown).length;
   const href = isPresentable(resolved) ? linkOf(item) : undefined;
   const text = <SubscriptText text={proseToPlainText(title)} />;

@@ -13,7 +13,7 @@ export function MyPlansMenu() {
   const { buttonProps, menu } = useMenu(planText.myPlans, [
     ...[...plans].map(([id, plan]) => {
       const title = plan.title || planText.untitled;
-      const label = id === openId ? planText.openPlan(title) : title;
+      const label = id === openId ? planText.currentPlanLabel(title) : title;
       return { label, content: <b>{label}</b>, run: () => planActions.open(id) };
     }),
     { label: planText.newPlan, run: planActions.openNewPlan },

@@ -11,8 +11,7 @@ export interface Suggestion {
   readonly title: string;
   /** The title of the topic, or '' for a saved scenario. */
   readonly topic: string;
-  /** Further texts to search. */
-  readonly texts: readonly string[];
+  readonly extraSearchTexts: readonly string[];
 }
 
 /** The user's own scenarios come first, then each topic's lessons and scenarios, and then the quiz. */
@@ -24,7 +23,12 @@ export function listSuggestions(
     const lesson = lessons.find(({ quizItemIds }) => quizItemIds.includes(id));
     return topics.find((topic) => topic.id === lesson?.topic)?.title ?? '';
   };
-  const suggest = (item: PlanItem, title: string, topic = '', ...texts: string[]) => ({ item, title, topic, texts });
+  const suggest = (item: PlanItem, title: string, topic = '', ...extraSearchTexts: string[]) => ({
+    item,
+    title,
+    topic,
+    extraSearchTexts,
+  });
   return [
     ...savedScenarios.map(({ name, text }) => suggest({ kind: 'scenarioFile', text }, name)),
     ...topics.flatMap((topic) => [
@@ -52,8 +56,8 @@ export function findSuggestions(suggestions: readonly Suggestion[], query: strin
   const terms = searchTermsOf(query);
   const rankOf = ({ item, title }: Suggestion) => (item.kind === 'quiz' ? 2 : containsAllTerms([title], terms) ? 0 : 1);
   return suggestions
-    .filter(({ item, title, topic, texts }) =>
-      containsAllTerms([title, topic, planText.kinds[item.kind], ...texts], terms),
+    .filter(({ item, title, topic, extraSearchTexts }) =>
+      containsAllTerms([title, topic, planText.kinds[item.kind], ...extraSearchTexts], terms),
     )
     .toSorted((a, b) => rankOf(a) - rankOf(b));
 }

@@ -34,7 +34,7 @@ export function LivePollCard() {
       <h2 id={id} ref={heading} tabIndex={-1}>
         {livePollText.title}
       </h2>
-      <p>{room ? livePollText.running : livePollText.description}</p>
+      <p>{room ? livePollText.runningHint : livePollText.description}</p>
       {room ? <RunningPoll room={room} /> : hasPollServer ? <StartPoll /> : hasPollServer === false && <NoPollServer />}
       {hasStorageProblem && (
         <p role="alert" className={styles.problem}>
@@ -76,7 +76,7 @@ function StartPoll() {
       {status === 'idle' && (
         <p className={styles.available}>
           <icons.Check />
-          {livePollText.available(window.location.host)}
+          {livePollText.pollServerFound(window.location.host)}
         </p>
       )}
       <p role="status" className={isConnecting ? undefined : styles.problem}>

@@ -14,18 +14,18 @@ const MAX_LISTED_LEADER_LOSSES = 3;
 
 interface Props {
   readonly cluster: ClusterDiagnosis;
-  readonly shown: Diagnosis;
+  readonly shownDiagnosis: Diagnosis;
 }
 
 /**
  * Explains a cluster's health from its log files, one diagnosis at a time: first the cluster's state at the end of the
  * files, then why earlier leaders were lost. Each piece of evidence is a logged event, whose number is `observation`.
  */
-export function DiagnosisCard({ cluster, shown }: Props): ReactNode {
+export function DiagnosisCard({ cluster, shownDiagnosis }: Props): ReactNode {
   const { ending, losses, omittedLosses, isHealthy } = cluster;
-  const { headline, text, evidence, advice, scenario } = shown;
+  const { headline, text, evidence, advice, scenario } = shownDiagnosis;
   const diagnoses = [ending, ...losses];
-  const index = diagnoses.indexOf(shown);
+  const index = diagnoses.indexOf(shownDiagnosis);
   return (
     <section className={resultStyles.card} data-tone={isHealthy ? 'safe' : 'warning'} aria-label="Diagnosis">
       <div className={resultStyles.banner}>

@@ -15,10 +15,10 @@ interface Props {
 const WHOLE_FILE = 0;
 
 /** Opens the remarks about the input, such as skipped lines and corrected clocks. */
-export function NotesButton({ overview: { notes, omittedNotes }, clockNotes }: Props): ReactNode {
+export function NotesButton({ overview: { notes, omittedNoteCount }, clockNotes }: Props): ReactNode {
   const fileNames = useYourRaft((state) => state.fileNames);
   const [isOpen, setIsOpen] = useState(false);
-  const count = clockNotes.length + notes.length + omittedNotes;
+  const count = clockNotes.length + notes.length + omittedNoteCount;
   if (count === 0) return null;
   return (
     <>
@@ -38,7 +38,7 @@ export function NotesButton({ overview: { notes, omittedNotes }, clockNotes }: P
                 {note.count > 1 && ` and ${countLabel(note.count - 1, 'other line')}`}: {note.text}
               </li>
             ))}
-            {omittedNotes > 0 && <li>The list leaves out {countLabel(omittedNotes, 'more note')}.</li>}
+            {omittedNoteCount > 0 && <li>The list leaves out {countLabel(omittedNoteCount, 'more note')}.</li>}
           </ul>
         </Dialog>
       )}

@@ -4,7 +4,7 @@ import { countLabel, formatCount } from '../../../../narration/core/numbers.ts';
 import type { LogOverview, LogPart, RunReport } from '../../../../workers/log-viewer/protocol.ts';
 import { Button, icons, ToggleGroup } from '../../../kit/controls/index.ts';
 import { closeLog, useYourRaft, yourRaftActions } from '../../../store/your-raft/index.ts';
-import { TEST_VERDICTS, testOutcome } from '../../../store/your-raft/test-outcome.ts';
+import { TEST_OUTCOME_LABELS, testOutcome } from '../../../store/your-raft/test-outcome.ts';
 import { PrivacyNote } from '../PrivacyNote.tsx';
 import { filesLabel } from '../text.ts';
 import { FINDING_KINDS, kindOfFinding } from './finding-kinds.ts';
@@ -72,7 +72,7 @@ function PartPicker({ overview: { parts, runCount }, part: shownPart }: Props): 
   const labelOf = ({ type, index, title, hasViolation, test }: LogPart): string => {
     // The test's result comes before its title, because a narrow menu cuts off the end.
     const name = { run: `Run ${index + 1} of ${runCount}`, test: 'No run', history: 'Client history' }[type];
-    const outcome = [test && TEST_VERDICTS[test.verdict], hasViolation && 'violation'].filter(Boolean).join(', ');
+    const outcome = [test && TEST_OUTCOME_LABELS[test.verdict], hasViolation && 'violation'].filter(Boolean).join(', ');
     return `${name}${outcome && ` (${outcome})`}${title === null ? '' : `: ${title}`}`;
   };
   return (

@@ -43,7 +43,7 @@ export function ResultView({ overview }: { readonly overview: LogOverview }): Re
         <div key={report.run} className={styles.run} data-inconclusive={isInconclusive || undefined}>
           <RevealTimelineContext value={revealTimeline}>
             {finding && <FindingCard report={report} finding={finding} />}
-            {diagnosis && <DiagnosisCard cluster={report.diagnosis!} shown={diagnosis} />}
+            {diagnosis && <DiagnosisCard cluster={report.diagnosis!} shownDiagnosis={diagnosis} />}
             {!finding && !diagnosis && <LeaderChangesCard report={report} />}
             <VerdictsCard report={report} />
           </RevealTimelineContext>

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import type { TestResult } from '../../../../log-analysis/observation.ts';
 import type { RunReport } from '../../../../workers/log-viewer/protocol.ts';
-import { TEST_VERDICTS } from '../../../store/your-raft/test-outcome.ts';
+import { TEST_OUTCOME_LABELS } from '../../../store/your-raft/test-outcome.ts';
 import { FileLink } from './LineLink.tsx';
 import styles from './Notice.module.css';
 
@@ -18,7 +18,7 @@ export function TestCard({ test, report }: Props): ReactNode {
     <section className={styles.notice} data-failed={verdict === 'failed' || undefined} aria-label="Test">
       <div className={styles.heading}>
         <h2>
-          <span translate="no">{name}</span> {TEST_VERDICTS[verdict]}
+          <span translate="no">{name}</span> {TEST_OUTCOME_LABELS[verdict]}
         </h2>
         {message.length > 0 && <samp>{message.join('\n')}</samp>}
         <FileLink position={test} />

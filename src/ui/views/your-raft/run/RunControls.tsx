@@ -20,7 +20,7 @@ interface Props {
  */
 export function RunControls({ outline: { duration, features }, moment, stepping }: Props): ReactNode {
   const { isPlaying, skipsRoutine, previous, next, select } = stepping;
-  const { position, mark, sentence } = moment;
+  const { position, selectedEvent, sentence } = moment;
   const fileNames = useYourRaft((state) => state.fileNames);
   const lineText = lineLabel(position, fileNames);
   return (
@@ -40,7 +40,9 @@ export function RunControls({ outline: { duration, features }, moment, stepping 
         </Button>
       </div>
       <p className={styles.sentence} aria-live={isPlaying ? 'off' : 'polite'} aria-atomic="true">
-        <b>{duration > 0 ? `${formatLogTime(mark.time)}, ${lineText}` : lineText.replace(/^line /, 'Line ')}:</b>{' '}
+        <b>
+          {duration > 0 ? `${formatLogTime(selectedEvent.time)}, ${lineText}` : lineText.replace(/^line /, 'Line ')}:
+        </b>{' '}
         {sentence}
       </p>
       {features.has('routine') && (

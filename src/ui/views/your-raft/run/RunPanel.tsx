@@ -73,7 +73,7 @@ interface RunAtMomentProps extends RunProps {
 function RunAtMoment({ report, outline, layout, moment, children }: RunAtMomentProps): ReactNode {
   const stepping = useStepping(report.observationCount, moment);
   const { rowHeight, serverPaneWidth } = layout;
-  const rowsBelowSelected = moment.servers.length - 1 - moment.mark.row;
+  const rowsBelowSelected = moment.servers.length - 1 - moment.selectedEvent.row;
   const panes = useRef<HTMLDivElement>(null);
   // Keep the row of the selected event's server in view. `scrollIntoView` would also scroll the page.
   useEffect(() => {

@@ -84,7 +84,7 @@ export function TimelinePane({ report, outline, layout, moment, stepping }: Prop
     rowHeight,
     rowCount: names.length,
     finding,
-    selected: moment.mark,
+    selected: moment.selectedEvent,
   };
   const plot = layOutPlot(timeline?.axis === axis ? timeline : null, plotOptions);
 
@@ -139,8 +139,8 @@ export function TimelinePane({ report, outline, layout, moment, stepping }: Prop
         aria-describedby={helpId}
         aria-valuemin={1}
         aria-valuemax={observationCount}
-        aria-valuenow={moment.mark.observation + 1}
-        aria-valuetext={runText.eventPosition(moment.mark.observation, observationCount)}
+        aria-valuenow={moment.selectedEvent.observation + 1}
+        aria-valuetext={runText.eventPosition(moment.selectedEvent.observation, observationCount)}
         onKeyDown={onKeyDown}
         onDoubleClick={(event) => zoom(1 / ZOOM_STEP ** 2, scale.positionAt(pointer.positionOf(event).x))}
         {...pointer.handlers}

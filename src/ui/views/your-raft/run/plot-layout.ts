@@ -112,7 +112,7 @@ export function layOutPlot(timeline: RunTimeline | null, frame: PlotFrame): Plot
   );
   const flags = (finding?.evidence ?? []).flatMap(({ observation, line }) => {
     const placed = marks.find(({ mark, x }) => mark.observation === observation && x >= 0 && x <= width);
-    const text = runText.flag(line);
+    const text = runText.evidenceLineLabel(line);
     return placed
       ? [{ x: placed.x, y: placed.y, observation, text, width: textWidth(text, LABEL_FONT_SIZE, IS_FLAG_BOLD) + 12 }]
       : [];

@@ -34,7 +34,7 @@ export const runText = {
   partition: (sides: readonly (readonly string[])[]) =>
     `Partition: ${sides.map((side) => `{${side.join(', ')}}`).join(' | ')}`,
   moreServers: (shown: number, total: number) => `Only ${shown} of ${formatCount(total)} servers are drawn.`,
-  flag: (line: number) => `Line ${line}`,
+  evidenceLineLabel: (line: number) => `Line ${line}`,
   legend: {
     ...roles,
     start: 'start',
@@ -58,8 +58,8 @@ export const runText = {
   showLogFile: 'Show log file',
   sourceLine: 'Source line',
   noCommitIndex: 'This log doesn’t say which entries are committed.',
-  commitIndexKey: 'Filled entries are at or below the server’s commitIndex.',
-  appliedKey: 'The underline ends at the last applied index.',
+  commitIndexLegend: 'Filled entries are at or below the server’s commitIndex.',
+  appliedLegend: 'The underline ends at the last applied index.',
 
   view: 'Table contents',
   views: { terms: 'Terms', commands: 'Commands', applied: 'Applied', state: 'State' },

@@ -32,7 +32,7 @@ export function useStepping(observationCount: number, moment: RunMoment): Steppi
   const rpc = moment.rpcs.find(({ id }) => id === chosenRpcId) ?? moment.rpcs[0];
   const previous = skipsRoutine ? moment.previousKeyEvent : selected > 0 ? selected - 1 : null;
   const next = skipsRoutine ? moment.nextKeyEvent : selected < observationCount - 1 ? selected + 1 : null;
-  const isMomentLoaded = moment.mark.observation === selected;
+  const isMomentLoaded = moment.selectedEvent.observation === selected;
   if (isPlaying && isMomentLoaded && next === null) setIsPlaying(false);
 
   useEffect(() => {

@@ -43,7 +43,7 @@ export interface ViewportControl {
 export function useViewport(
   { duration, features }: RunOutline,
   eventCount: number,
-  { mark: selected, messageSpan }: RunMoment,
+  { selectedEvent: selected, messageSpan }: RunMoment,
   problemBounds: readonly EventMark[] = NO_BOUNDS,
 ): ViewportControl {
   // `messageSpan` is how many events, up to the selected one, it takes to include several messages.

@@ -60,8 +60,8 @@ export function EventDetails({
         </code>
         {features.has('logs') && (
           <p>
-            {features.has('commitIndex') ? runText.commitIndexKey : runText.noCommitIndex}
-            {features.has('applies') && ` ${runText.appliedKey}`}
+            {features.has('commitIndex') ? runText.commitIndexLegend : runText.noCommitIndex}
+            {features.has('applies') && ` ${runText.appliedLegend}`}
           </p>
         )}
       </div>

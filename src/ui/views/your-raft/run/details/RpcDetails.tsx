@@ -20,11 +20,7 @@ interface Props {
  * One RPC of the selected event, with its arguments and results. It links to the logged events that send and receive
  * them. `observation` is such an event's position in the run.
  */
-export function RpcDetails({
-  moment: { mark: selectedEvent, rpcs, omittedMessages },
-  rpc,
-  onSelect,
-}: Props): ReactNode {
+export function RpcDetails({ moment: { selectedEvent, rpcs, omittedMessages }, rpc, onSelect }: Props): ReactNode {
   const { id, request, reply } = rpc;
   const eventLink = (sendOrReceipt: MessageEnd, text: string): ReactNode => (
     <button

@@ -9,7 +9,7 @@ const FIELDS = 'input, select, textarea';
 const BUTTONS = 'button, a';
 
 /** During a presentation, closes the dialog on any clicker key, because the presenter may have no keyboard at hand. */
-export function useCloseOnClicker(close: () => void): void {
+export function useCloseOnPresenterRemoteKey(close: () => void): void {
   const presenting = useStore((state) => state.presenting);
   useEffect(() => {
     if (!presenting) return undefined;

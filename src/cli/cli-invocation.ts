@@ -7,14 +7,14 @@ import { npxCommand } from '../formats/site-package.ts';
 const INSTALLED_COMMAND = 'raftarium';
 
 /** Returns the command that starts this program. The launcher, `bin.ts`, stores it in the environment. */
-export const ownCommand = (): string => process.env['RAFTARIUM_COMMAND'] ?? INSTALLED_COMMAND;
+export const cliInvocation = (): string => process.env['RAFTARIUM_COMMAND'] ?? INSTALLED_COMMAND;
 
 /** Returns a line to print after a text that suggests `raftarium ...`, or no line if that command works as written. */
-export const ownCommandNote = (): string[] =>
-  ownCommand() === INSTALLED_COMMAND ? [] : [`In place of “${INSTALLED_COMMAND}”, type: ${ownCommand()}`];
+export const cliInvocationNote = (): string[] =>
+  cliInvocation() === INSTALLED_COMMAND ? [] : [`In place of “${INSTALLED_COMMAND}”, type: ${cliInvocation()}`];
 
 /** Returns the URL of the site from which npx got this program. */
-export const ownSiteUrl = (): string | undefined => /\bhttps?:\/\/[^\s"']*\//.exec(ownCommand())?.[0];
+export const ownSiteUrl = (): string | undefined => /\bhttps?:\/\/[^\s"']*\//.exec(cliInvocation())?.[0];
 
 /**
  * Returns the command that starts the package's program.

@@ -1,13 +1,13 @@
 import { stepText } from '../../../narration/events/step-text.ts';
-import { unknownCommitText } from '../../../narration/state/replication-headline.ts';
+import { commitUnknownToLeaderText } from '../../../narration/state/replication-headline.ts';
 import { useWorkerQuery } from '../../hooks/use-worker-query.ts';
 import { actions, useStore } from '../../store/index.ts';
 
 /** Describes the event that the user stepped to. Returns '' if the user isn't stepping, or after a safety violation. */
-export function useStepText(): string {
+export function useSteppedEventText(): string {
   const isStepping = useStore((state) => state.isStepping && !state.headline.isViolation);
   // Mentions an entry that is committed although its leader doesn't know that yet.
-  const unknownCommit = useStore((state) => (isStepping ? unknownCommitText(state) : ''));
+  const unknownCommit = useStore((state) => (isStepping ? commitUnknownToLeaderText(state) : ''));
   const eventFilter = isStepping ? 'all' : null;
   const latestEvent = useWorkerQuery(actions.fetchLatestEvent, eventFilter);
   return latestEvent ? stepText(latestEvent, unknownCommit) : '';

@@ -1,6 +1,6 @@
 import { mkdirSync, readFileSync } from 'node:fs';
 import { afterAll, afterEach, expect, test, vi } from 'vitest';
-import { commandOfPackage } from './own-command.ts';
+import { commandOfPackage } from './cli-invocation.ts';
 import { callCli, createTempFolder } from './testing/session.ts';
 
 const files = createTempFolder();

@@ -3,7 +3,7 @@ import { logEditorText } from './text.ts';
 import styles from './LogEditor.module.css';
 
 /** The legend for entries that are safe, may be lost ('open') or will be overwritten ('removed'). */
-export const EntryKey = () => (
+export const EntryLegend = () => (
   <ul className={styles.key} aria-hidden="true">
     {(['safe', 'open', 'removed'] as const).map((status) => (
       <li key={status}>
