@@ -45,7 +45,7 @@ test('the report tells students of the same name apart', () => {
 
 test('the report averages percentages if the rows have different maximums', () => {
   expect(createReport([row({ score: 1, maxScore: 2 }), row({ score: 3, maxScore: 3 })])).toMatchObject({
-    total: expect.stringContaining('Average score: 75%.'),
+    summaryText: expect.stringContaining('Average score: 75%.'),
     versionWarning: expect.stringContaining('maximums of 2 and 3 points'),
   });
   expect(createReport([row({}), row({ ...ungraded, maxScore: 0 })]).versionWarning).toBe('');

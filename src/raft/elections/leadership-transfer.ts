@@ -57,7 +57,7 @@ export function rejectsCommandDuringTransfer(context: StepContext, leader: Leade
   return true;
 }
 
-/** Aborts a transfer that timed out or was canceled, so the leader accepts commands again. */
+/** Aborts a transfer that timed out or was canceled, so the leader accepts commands again (rule LT-4). */
 export function abortAnyTransfer(context: StepContext, leader: Leader): Leader {
   const { transferee } = leaderExtrasOf(leader);
   if (transferee === NOBODY) return leader;

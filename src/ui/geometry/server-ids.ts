@@ -1,9 +1,10 @@
 /** Server ids start at 1, so the id 0 can stand for a client or for no server. */
+import { NOBODY } from '../../raft/core/ids.ts';
 import { CLIENT } from '../../sim/state/types.ts';
 
 /** The `from` or `to` of a message from or to any client. */
 export const CLIENT_ENDPOINT = CLIENT;
-export const NO_SERVER = 0;
+export const NO_SERVER = NOBODY;
 /** Client ids start at 1 too. */
 export const NO_CLIENT = 0;
 

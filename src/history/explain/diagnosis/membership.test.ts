@@ -148,5 +148,5 @@ test('MC-10: a removed candidate does not count its own vote', () => {
   issueCommand(history, 'timeout', { server: 1 });
   runFor(history, 1);
   const { candidates } = explain(history, { about: 'leader' }).diagnosis as { candidates?: unknown };
-  expect(candidates).toContainEqual(expect.objectContaining({ server: 1, votes: 0, needed: 2, isNonVoter: true }));
+  expect(candidates).toContainEqual(expect.objectContaining({ server: 1, votes: 0, votesNeeded: 2, isNonVoter: true }));
 });

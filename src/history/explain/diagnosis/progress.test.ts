@@ -512,7 +512,7 @@ describe('the diagnosis of a missing leader', () => {
         isPreVote: false,
         term: 1,
         votes: 1,
-        needed: 2,
+        votesNeeded: 2,
         mayWin: false,
         missing: [
           { server: 2, because: 'votedForAnother', at: Infinity, votedFor: 2, leader: 0 },
@@ -524,7 +524,7 @@ describe('the diagnosis of a missing leader', () => {
         isPreVote: false,
         term: 1,
         votes: 1,
-        needed: 2,
+        votesNeeded: 2,
         mayWin: false,
         missing: [
           { server: 1, because: 'votedForAnother', at: Infinity, votedFor: 1, leader: 0 },

@@ -3,7 +3,8 @@ import type { FocusField } from '../../../formats/focus.ts';
 import { pluralize, serverSet, shortServerSet } from '../../../narration/index.ts';
 import type { KeyValues, ServerState } from '../../../workers/simulation/frame/types.ts';
 import type { Scene } from '../../../workers/simulation/scene/types.ts';
-import { NOBODY, type ServerId } from '../../../raft/core/types.ts';
+import type { ServerId } from '../../../raft/core/types.ts';
+import { NO_SERVER } from '../../geometry/server-ids.ts';
 import { shortConfiguration } from '../../geometry/logs/cells.ts';
 import { pendingReadsTexts } from '../pending-reads.ts';
 import { configurationName } from '../quorum/configuration-names.ts';
@@ -145,7 +146,7 @@ export const SERVER_FIELDS: Readonly<Record<PrintedField, ServerField>> = {
   },
 };
 
-export const votedForText = (votedFor: number): string => (votedFor === NOBODY ? EMPTY_TEXTS.none : `S${votedFor}`);
+export const votedForText = (votedFor: number): string => (votedFor === NO_SERVER ? EMPTY_TEXTS.none : `S${votedFor}`);
 
 function leaderIndexTexts(variable: 'nextIndex' | 'matchIndex'): ServerField['texts'] {
   return (server, { leader }) => {

@@ -2,7 +2,7 @@
 import { formatClock } from '../../../narration/core/numbers.ts';
 import { notableHeadlineOf } from '../../../narration/events/notable-headline.ts';
 import { STATE_TEXT } from '../../../narration/state/state-text.ts';
-import { type EventId, NO_EVENT } from '../../../sim/state/types.ts';
+import type { EventId } from '../../../sim/state/types.ts';
 import type { MessageField } from '../../../workers/simulation/frame/message-fields.ts';
 import type { EventSequence, SequenceEvent, SequenceMessage } from '../../../workers/simulation/protocol.ts';
 import { fillLines } from '../../geometry/picture/text.ts';
@@ -45,7 +45,7 @@ export function mermaidDiagram(sequence: EventSequence, title: string, includesH
   const arrowOf = (message: SequenceMessage) =>
     arrow(
       message,
-      (lastNoteEventIds.get(participantOf(message.from, message.client)) ?? NO_EVENT) > message.sendEventId,
+      (lastNoteEventIds.get(participantOf(message.from, message.client)) ?? -Infinity) > message.sendEventId,
     );
   const lines: string[] = [];
   for (const event of events) {

@@ -1,6 +1,7 @@
 /** Turns each decision (an election, commit or heartbeat round) into a table row per majority that it needs. */
 import { type QuorumRow, quorumRows, shortServerSet } from '../../../../narration/index.ts';
-import { type Configuration, NOBODY, type ServerId } from '../../../../raft/core/types.ts';
+import type { Configuration, ServerId } from '../../../../raft/core/types.ts';
+import { NO_SERVER } from '../../../geometry/server-ids.ts';
 import type { Tally, TallyDecision } from '../../../../workers/simulation/scene/tally/types.ts';
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
 import { NO_CONFIGURATION_TEXT, paperNameOf } from '../../quorum/configuration-names.ts';
@@ -44,10 +45,10 @@ export const hasSeveralConfigurations = ({ tally, membership }: Scene): boolean 
 export const agreeingServersOf = ({ cells }: TallyDecision): readonly ServerId[] =>
   cells.flatMap(({ hasAgreed }, i) => (hasAgreed ? [i + 1] : []));
 
-/** Returns the server that collects the votes or replies, or `NOBODY` if there is none. */
+/** Returns the server that collects the votes or replies, or `NO_SERVER` if there is none. */
 export function candidateOrLeaderOf(decision: TallyDecision): ServerId {
   if ('candidate' in decision) return decision.candidate;
-  return decision.kind === 'replicas' ? (decision.leader?.server ?? NOBODY) : decision.leader;
+  return decision.kind === 'replicas' ? (decision.leader?.server ?? NO_SERVER) : decision.leader;
 }
 
 export const votersName = (voters: readonly ServerId[], change: Tally['change']): string =>
