@@ -13,7 +13,7 @@ import type { Message } from './messages.ts';
 import { reporterOf } from './reports.ts';
 import { activeRules } from './rules.ts';
 import { joinLists } from './short-lists.ts';
-import { createPersistentState, createServerState, isLogDurable, isTermDurable } from './state.ts';
+import { createPersistentState, createServerState } from './state.ts';
 import { emitEffect, type StepContext } from './step-context.ts';
 import {
   type Effect,
@@ -25,6 +25,11 @@ import {
   type WriteId,
   type Writes,
 } from './types.ts';
+
+/** Whether the current values of currentTerm and votedFor are on disk. */
+export const isTermDurable = (writes: Writes): boolean => writes.term <= writes.written;
+
+export const isLogDurable = (writes: Writes): boolean => writes.log <= writes.written;
 
 export const DURABILITY_RULES = {
   /** A message that contains currentTerm (rule PS-1) or a vote (rule RV-4) waits until they are on disk. */

@@ -55,11 +55,6 @@ export function completedWrites(lastWrite: WriteId): Writes {
   return { issued: lastWrite, written: lastWrite, term: lastWrite, log: lastWrite };
 }
 
-/** Whether the current values of currentTerm and votedFor are on disk. */
-export const isTermDurable = (writes: Writes): boolean => writes.term <= writes.written;
-
-export const isLogDurable = (writes: Writes): boolean => writes.log <= writes.written;
-
 /** A follower in basic Raft has no state of its own, so all such followers share this object. */
 export const FOLLOWER: Follower = { name: 'follower' };
 

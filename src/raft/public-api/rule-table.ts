@@ -16,9 +16,8 @@ import {
   type RuleReplacement,
 } from '../core/rules.ts';
 import { DISABLED_RULE_IDS, DISABLED_RULES, type DisabledRuleId } from '../disabled-rules/index.ts';
-import { CANDIDATE_RULES } from '../elections/candidate.ts';
+import { CANDIDATE_RULES, NEW_LEADER_RULES } from '../elections/candidate.ts';
 import { TRANSFER_RULES } from '../elections/leadership-transfer.ts';
-import { NEW_LEADER_RULES } from '../elections/new-leader.ts';
 import { PRE_VOTE_RULES } from '../elections/prevote.ts';
 import { REQUEST_VOTE_RULES } from '../elections/voter.ts';
 import { CATCH_UP_RULES } from '../membership/catch-up.ts';

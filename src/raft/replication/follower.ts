@@ -52,7 +52,8 @@ export const APPEND_ENTRIES_RULES = {
 
   /**
    * 5. "If leaderCommit > commitIndex, set commitIndex = min(leaderCommit, index of last new entry)" (AE-5).
-   * commitIndex never decreases (CM-3). Only a faulty version of this rule uses `_lastLogIndex`.
+   * `Math.max` covers the "if", and also keeps a delayed request from lowering commitIndex (CM-3). Only a faulty version
+   * of this rule uses `_lastLogIndex`.
    */
   newCommitIndex: (commitIndex: Index, leaderCommit: Index, lastNewIndex: Index, _lastLogIndex: Index): Index =>
     Math.max(commitIndex, Math.min(leaderCommit, lastNewIndex)),
@@ -124,7 +125,8 @@ function mergeEntries(context: StepContext, request: AppendEntriesRequest): void
   const conflictIndex = rules.firstConflictIndex(log, request);
   if (conflictIndex !== NO_INDEX) {
     report.entriesDeleted(context, conflictIndex);
-    log = truncate(log, conflictIndex - 1);
+    const lastKeptIndex = conflictIndex - 1;
+    log = truncate(log, lastKeptIndex);
   }
 
   const existingCount = Math.max(0, rules.countEntriesAlreadyInLog(log, request));

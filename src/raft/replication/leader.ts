@@ -198,5 +198,6 @@ function backtrack(context: StepContext, leader: Leader, follower: ServerId, rej
   if (hasConflictHint(rejection)) report.termSkipped(context);
   else report.nextIndexDecremented(context);
   const nextIndex = withServerValue(leader.nextIndex, follower, newNextIndex);
+  // The retry also stores the leader's new state.
   sendAppendEntries(context, withProgress(leader, { nextIndex }), follower);
 }

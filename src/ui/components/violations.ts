@@ -8,7 +8,7 @@ export function showFirstViolation(): void {
   const { violations, clientVerdict } = useStore.getState();
   actions.openPanel('safety');
   const violation = mainViolation(violations);
-  if (violation !== undefined) actions.selectWithinPanel({ kind: 'event', event: violation.event });
+  if (violation !== undefined) actions.selectWithoutSwitchingTab({ kind: 'event', event: violation.event });
   // Seek to just after the conflicting response, because the conflict's bars are visible only around that time.
   // The event count determines the position, and the seek raises `now` to the time of that response.
   else if (clientVerdict.kind === 'notLinearizable')

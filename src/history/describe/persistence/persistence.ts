@@ -2,7 +2,7 @@
 import { lastIndex } from '../../../raft/core/log.ts';
 import type { Facts } from '../../../raft/core/reports.ts';
 import type { Server } from '../../../raft/core/types.ts';
-import { isLogDurable, isTermDurable } from '../../../raft/core/state.ts';
+import { isLogDurable, isTermDurable } from '../../../raft/core/durability.ts';
 import type { RuleReaders } from '../core/rule-reader.ts';
 import { didRuleTakeEffect, type RuleContext, leaderRoleIn } from '../core/rule-context.ts';
 

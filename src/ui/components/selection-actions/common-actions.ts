@@ -52,7 +52,7 @@ export const operationAction = (kind: 'write' | 'read', target: ActionTarget): S
   help: actionText[`${kind}Help`],
   shortcut: findCommand(kind)!.shortcut,
   effect: viewEffect(() => {
-    actions.selectWithinPanel(target);
+    actions.selectWithoutSwitchingTab(target);
     actions.openDialog(kind);
   }),
 });

@@ -38,8 +38,8 @@ export function createView({ getState, setState }: SliceStore<ViewState>) {
     };
   }
 
-  /** Like `select`, but keeps the open tab. For lists in the side panel, which would otherwise disappear. */
-  function selectWithinPanel(selection: Selection): void {
+  /** For lists in the side panel, which would disappear if it switched to the Details tab. */
+  function selectWithoutSwitchingTab(selection: Selection): void {
     // Clear any question that the user asked, so that the "Why?" tab explains the new selection.
     setState({ selection, explanationQuery: null });
     if (selection.kind === 'server') viewportChange.emit();
@@ -55,10 +55,10 @@ export function createView({ getState, setState }: SliceStore<ViewState>) {
     setLogEditorSize: (logEditorSize: number): void => setState({ logEditorSize }),
     /** Selects something and switches the side panel to its details. Selecting a message also pauses the run. */
     select(selection: Selection): void {
-      selectWithinPanel(selection);
+      selectWithoutSwitchingTab(selection);
       if (selection.kind !== 'none') setState({ panelTab: 'details' });
     },
-    selectWithinPanel,
+    selectWithoutSwitchingTab,
     setPointerTool: (pointerTool: PointerTool): void => setState({ pointerTool }),
     openPanel,
     clearRequestedPanelAnchor: (): void => setState({ requestedPanelAnchor: null }),

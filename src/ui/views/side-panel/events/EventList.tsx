@@ -177,7 +177,7 @@ const EventLine = memo(function EventLine({ line, selected, isTabStop, onFocus }
 
 /** Selects the event first, so that the list of rules highlights the rules that it fired. */
 function openRule(event: EventId, rule: RuleId): void {
-  actions.selectWithinPanel({ kind: 'event', event });
+  actions.selectWithoutSwitchingTab({ kind: 'event', event });
   actions.openRule(rule);
 }
 

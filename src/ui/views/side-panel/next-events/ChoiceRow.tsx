@@ -34,7 +34,7 @@ export function ChoiceRow({ choice, message, selected, isTabStop, onAction }: Pr
   // The default command comes first.
   const [primaryAction] = choice.commands;
   const select = () => {
-    if (!selected) actions.selectWithinPanel(selectionForChoice(choice));
+    if (!selected) actions.selectWithoutSwitchingTab(selectionForChoice(choice));
   };
   const onKeyDown = (event: KeyboardEvent) => {
     const action =
@@ -124,7 +124,7 @@ export function TimerChoiceRow({ commandName, choices, selection, onAction }: Ti
               data-row
               className={styles.verb}
               aria-label={choiceAccessibleName(choice, text, text.buttonLabels[0]!)}
-              onFocus={() => actions.selectWithinPanel(selectionForChoice(choice))}
+              onFocus={() => actions.selectWithoutSwitchingTab(selectionForChoice(choice))}
               onClick={() => onAction(choice, action)}
             >
               <TimerRing fractionLeft={choice.subject.fractionRemaining} />

@@ -35,7 +35,7 @@ export function ConflictingDecisions({ conflict }: { readonly conflict: QuorumCo
     // In joint consensus, a decision has one row for C_old and one for C_new.
     quorumRows.map((row, rowIndex): QuorumGridRow => {
       const isMajority = row.agreeingServers.length >= row.quorumSize;
-      const linkProps = { onOpen: () => actions.selectWithinPanel({ kind: 'event', event: decision.event }) };
+      const linkProps = { onOpen: () => actions.selectWithoutSwitchingTab({ kind: 'event', event: decision.event }) };
       return {
         name: rowIndex === 0 && <DecisionName number={i + 1} name={name} />,
         note: labels.group(row),

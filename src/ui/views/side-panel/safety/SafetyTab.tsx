@@ -177,7 +177,7 @@ function EventCard({ event, number }: { event: EventId; number: number }) {
       type="button"
       className={styles.card}
       aria-pressed={isSelected}
-      onClick={() => actions.selectWithinPanel({ kind: 'event', event })}
+      onClick={() => actions.selectWithoutSwitchingTab({ kind: 'event', event })}
     >
       <span className={styles.number}>{number}</span>
       <span className={styles.text}>
