@@ -29,7 +29,7 @@ export function evaluate(
 ): Outcome {
   const work = 'work' in submitted ? submitted.work : submitted;
   if (task.kind === 'quiz' && work.kind === 'quiz') return gradeQuiz(task.questions, work.choices);
-  if (task.kind === 'puzzle' && work.kind === 'puzzle') return gradePuzzle(task.key, work.answers);
+  if (task.kind === 'puzzle' && work.kind === 'puzzle') return gradePuzzle(/* answerKey */ task.key, work.answers);
   if (task.kind !== 'run' || work.kind === 'quiz' || work.kind === 'puzzle')
     return {
       problems: [

@@ -134,7 +134,10 @@ function addRole(add: AddToHash, role: Role): void {
   snapshotTransfers.forEach(({ to, snapshot, offset }) => [to, snapshot.index, offset].forEach(add));
   // The 0 separates the voters from the learners.
   requestedConfigurations.forEach(({ voters, learners }) => [...voters, 0, ...learners].forEach(add));
-  if (catchUp !== null) [catchUp.round, catchUp.upTo, catchUp.progress.reduce((a, b) => a + b)].forEach(add);
+  if (catchUp !== null) {
+    const { round, upTo: lastIndexAtRoundStart, progress: progressByServer } = catchUp;
+    [round, lastIndexAtRoundStart, progressByServer.reduce((a, b) => a + b)].forEach(add);
+  }
   if (heartbeatRounds !== undefined)
     [heartbeatRounds.round, heartbeatRounds.leaseUntil, ...heartbeatRounds.answered].forEach(add);
 }

@@ -16,7 +16,6 @@ export function printJsonReport({ analysis, pageUrl, print }: ReportContext, err
   const runs = mapLazily([...analysis.runs, ...analysis.histories], (item) =>
     'run' in item ? reportRun(analysis, item, pageUrl) : reportHistory(analysis, item),
   );
-  // `cite` formats the position of a log line.
   const notes = analysis.notes.map((note) => ({
     line: formatLinePosition(analysis, note),
     text: note.text,
@@ -38,7 +37,7 @@ const roundMillis = (time: number): number => Math.round(time * 1000) / 1000;
 
 function reportRun(
   analysis: LogAnalysis,
-  { run, checks, leaders, diagnosis, lastState }: AnalyzedRun,
+  { run, checks, leaders, diagnosis, lastState: endOfTestSummary }: AnalyzedRun,
   pageUrl: string,
 ): object {
   const names = new Map(run.servers.map(({ key, name }) => [key, name]));
@@ -86,7 +85,7 @@ function reportRun(
     format: run.format,
     title: run.title,
     test: run.test === undefined ? null : reportTest(analysis, run.test),
-    lastState,
+    lastState: endOfTestSummary,
     diagnosis: diagnosis && {
       status: diagnosis.status,
       isHealthy: diagnosis.isHealthy,

@@ -81,7 +81,8 @@ function messageRow(id: number, { messagesInFlight, serverCount }: ActionContext
 function clientRow(client: number, context: ActionContext): RowAction[] {
   const { network, serverCount } = context;
   const target = { kind: 'client', client } as const;
-  const isIsolated = network.clients[client - 1]?.cutFrom?.length === serverCount;
+  const unreachableServers = network.clients[client - 1]?.cutFrom;
+  const isIsolated = unreachableServers?.length === serverCount;
   return [
     { ...operationAction('write', target), Icon: icons.Pencil },
     { ...operationAction('read', target), Icon: icons.Book },

@@ -50,7 +50,8 @@ function fieldTexts(
   const { storage, texts } = SERVER_FIELDS[field];
   if (server.status === 'down' && storage === 'volatile') return [EMPTY_TEXTS.lost, 'lost'];
   const leader = storage === 'onLeader' ? leaderInFocus(servers, scene) : undefined;
-  const nameVoters = (voters: readonly number[]) => votersName(voters, scene.tally.change);
+  const latestMembershipChange = scene.tally.change;
+  const nameVoters = (voters: readonly number[]) => votersName(voters, latestMembershipChange);
   return texts(server, { membership: scene.membership, leader, nameVoters });
 }
 

@@ -98,12 +98,8 @@ function roleLines(
     const line = followerLine(server, cluster, context);
     const secondLine = ignoredCandidates.length > 0 ? clusterText.ignoring(ignoredCandidates) : logStart;
     if (membershipText.length === 0) return [line, secondLine];
-    return [
-      membershipText,
-      server.nonVoterStatus === 'learner' || server.nonVoterStatus === 'none'
-        ? clusterText.membership.notVoting
-        : secondLine,
-    ];
+    const isLearnerOrNonMember = server.nonVoterStatus === 'learner' || server.nonVoterStatus === 'none';
+    return [membershipText, isLearnerOrNonMember ? clusterText.membership.notVoting : secondLine];
   }
   const { transferee = NO_SERVER } = server;
   if (recentReplyCount === undefined) {
@@ -155,7 +151,7 @@ function leaderLine(
   switch (progress.needs) {
     case 'nothing':
       return server.commitIndex === 0 ? clusterText.nothingCommitted : clusterText.committed(server.commitIndex);
-    case 'unknown':
+    case 'unknown': // The page has not received the leader's newest entries.
       return clusterText.uncommitted(server.lastIndex - server.commitIndex);
     case 'currentTermEntry':
       return clusterText.needsOwnEntry;
