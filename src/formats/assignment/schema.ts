@@ -50,6 +50,7 @@ export const puzzleFileSchema = objectSchema('A log puzzle', {
 
 const optionSchema = objectSchema('An answer', {
   text: singleLineTextSchema('An answer', STORY_LIMITS.answer),
+  // A second, smaller line of the option, which gives the reasoning behind it.
   detail: v.exactOptional(multilineTextSchema('“detail”', STORY_LIMITS.answer)),
   right: v.exactOptional(booleanSchema('“right”')),
   because: v.exactOptional(multilineTextSchema('“because”', STORY_LIMITS.explanation)),

@@ -11,9 +11,9 @@ import type { History } from './history.ts';
 const MAX_ROWS = 1024;
 
 /** Describes an event together with the safety violations that it caused. */
-export function describeRecordedEvent({ end }: History, event: SimEvent): EventRow {
+export function describeRecordedEvent({ end: worldAtEnd }: History, event: SimEvent): EventRow {
   if ((event.marks & EventMark.violation) === 0) return describeEvent(event);
-  const { items, length } = end.violations;
+  const { items, length } = worldAtEnd.violations;
   return describeEvent(
     event,
     items.slice(0, length).filter((violation) => violation.event === event.id),

@@ -10,7 +10,7 @@ import { ALL_APPLIED_ENTRIES, ANY_SERVER } from '../../../sim/util/wildcards.ts'
 /** A command name, followed by the parameters whose values the link stores, in order. */
 export type CommandLayout = readonly [command: CommandName, ...params: readonly string[]];
 
-/** The values of the arguments that a layout omits, by command. */
+/** The values of the arguments that a layout omits, by command. 'usual' is the read mode that is set for all clients. */
 export const OMITTED_ARGS: Readonly<Record<string, Readonly<Record<string, ArgValue>>>> = {
   addServer: { as: 'voter', leader: ANY_SERVER },
   changeMembership: { learners: [], leader: ANY_SERVER },

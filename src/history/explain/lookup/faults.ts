@@ -114,9 +114,9 @@ export function lastCommand(
   before: EventId,
   matches: (command: RunCommand) => boolean,
 ): SimEvent | null {
-  const { end, commandEvents } = history;
+  const { end: worldAtEnd, commandEvents } = history;
   for (let position = countWhile(commandEvents, (id) => id < before) - 1; position >= 0; position--) {
-    const event = matches(end.run.commands[position]!) ? eventOf(history, commandEvents[position]!) : null;
+    const event = matches(worldAtEnd.run.commands[position]!) ? eventOf(history, commandEvents[position]!) : null;
     if (event !== null && event.rejection === null) return event;
   }
   return null;

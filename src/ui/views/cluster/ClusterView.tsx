@@ -105,7 +105,7 @@ export function ClusterView({ initialSize = DEFAULT_SIZE }: { readonly initialSi
   const allMessages = useVisibleMessages(messageDisplayMode);
   const blockedMessages = useBlockedMessages();
   const unansweredRequests = useUnansweredRequests();
-  const endedMessage = useEndedMessage();
+  const endedSelectedMessage = useEndedMessage();
   // The user can view the cluster as one server (`viewpointServer`) believes it to be.
   const perspective = useServerPerspective();
   const [animator] = useState(createClusterAnimator);
@@ -217,7 +217,7 @@ export function ClusterView({ initialSize = DEFAULT_SIZE }: { readonly initialSi
       <ClusterLayers
         {...content}
         allMessagesInFlight={messagesBeforePiling}
-        endedMessage={endedMessage === 'notSent' ? null : endedMessage}
+        endedMessage={endedSelectedMessage === 'notSent' ? null : endedSelectedMessage}
         groups={outlinedGroups}
         disjointLabels={disjointLabels}
         blockedMessages={blockedMessages}

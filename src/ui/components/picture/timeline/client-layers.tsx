@@ -23,8 +23,8 @@ const LABEL_GAP = 12;
 const OPEN_END_LENGTH = 30;
 
 /** Returns the instant of the operation's response, or `now` if it has no end. */
-export const operationEnd = ({ to, event }: TimedOperation, now: Instant): Instant =>
-  to === Infinity ? now : { at: to, event };
+export const operationEnd = ({ to: endTime, event: endEventId }: TimedOperation, now: Instant): Instant =>
+  endTime === Infinity ? now : { at: endTime, event: endEventId };
 
 /** The room that an operation's label needs between the bar and its text. */
 export const labelOffsetOf = ({ outcome }: TimedOperation): number =>

@@ -14,6 +14,7 @@ interface Props {
 /** What the test runner said about a test that failed or did not finish. */
 export function TestCard({ test, report }: Props): ReactNode {
   const { name, verdict, message } = test;
+  const endOfTestSummary = report?.lastState;
   return (
     <section className={styles.notice} data-failed={verdict === 'failed' || undefined} aria-label="Test">
       <div className={styles.heading}>
@@ -24,7 +25,7 @@ export function TestCard({ test, report }: Props): ReactNode {
         <FileLink position={test} />
       </div>
       {report === null && <p>This test has no Raft lines in the log, so there is no run to draw or check.</p>}
-      {report?.lastState && <p>{report.lastState}</p>}
+      {endOfTestSummary && <p>{endOfTestSummary}</p>}
     </section>
   );
 }
