@@ -63,6 +63,7 @@ export const FromInstructor = v.variant('type', [
 ]);
 
 export const ToInstructor = v.variant('type', [
+  /** `networkUrls` are the page's URLs on each network that the relay is connected to. */
   v.object({ type: v.literal('hosting'), code, networkUrls: list(text(300), 100) }),
   v.object({ type: v.literal('participants'), count: wholeNumber }),
   v.object({ type: v.literal('answers'), answers: list(v.object({ participant: id, ...answer }), MAX_BATCH_SIZE) }),

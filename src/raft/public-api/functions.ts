@@ -54,13 +54,17 @@ export function nextConfiguration(
 }
 
 /** Opens a session for the entry at `index`, and evicts the least recently used ones beyond `maxSessions`. */
-export function registerClient(open: sessions.Sessions, index: core.Index, maxSessions: number): SessionStep {
-  return toReleasedSessionStep(sessions.registerClient(open, index, maxSessions));
+export function registerClient(openSessions: sessions.Sessions, index: core.Index, maxSessions: number): SessionStep {
+  return toReleasedSessionStep(sessions.registerClient(openSessions, index, maxSessions));
 }
 
 /** Calls `execute` unless the command's session has expired or already has a response for it. */
-export function executeOnce(open: sessions.Sessions, serial: sessions.Serial, execute: () => string): SessionStep {
-  return toReleasedSessionStep(sessions.executeOnce(open, serial, execute));
+export function executeOnce(
+  openSessions: sessions.Sessions,
+  serial: sessions.Serial,
+  execute: () => string,
+): SessionStep {
+  return toReleasedSessionStep(sessions.executeOnce(openSessions, serial, execute));
 }
 
 const toCoreOptions = (options: Options): core.Options => ({

@@ -60,7 +60,8 @@ export function useWholeRunTimeline(maxMessages = 0): TimelineData | null {
     const refresh = async (hasStopped: () => boolean) => {
       const { recordedEnd } = useStore.getState();
       const reply = await actions.fetchTimeline(0, Math.max(1, recordedEnd.now), maxMessages);
-      if (!hasStopped() && reply.tracks.length > 0) setTimeline(reply);
+      const hasRequestSucceeded = reply.tracks.length > 0;
+      if (!hasStopped() && hasRequestSucceeded) setTimeline(reply);
     };
     const subscribe = (onChange: () => void) => [
       useStore.subscribe(

@@ -20,11 +20,11 @@ interface Props {
 }
 
 const MIN_WIDTH_WITH_SIDEBAR = 900;
-const HAS_SIDEBAR_WITHOUT_WINDOW = true;
+const HAS_SIDEBAR_IN_SERVER_RENDER = true;
 
 /** Puts the list of topics beside the content, or a topic picker above it on a narrow screen. */
 export function LearnLayout({ syllabus, section, children }: Props & { readonly children: ReactNode }) {
-  const hasSidebar = useWindowValue(({ width }) => width >= MIN_WIDTH_WITH_SIDEBAR, HAS_SIDEBAR_WITHOUT_WINDOW);
+  const hasSidebar = useWindowValue(({ width }) => width >= MIN_WIDTH_WITH_SIDEBAR, HAS_SIDEBAR_IN_SERVER_RENDER);
   const layout = useRef<HTMLDivElement>(null);
   // Scroll to the top when the section changes.
   useLayoutEffect(() => {

@@ -23,7 +23,7 @@ export function linkTargetsIn(state: State): readonly LinkStart[] {
   return lesson === null && (isBuiltIn || hasUserCommands) ? QUESTION_TARGETS : QUESTION_FIRST_TARGETS;
 }
 
-/** Returns the title of the lesson or scenario that a link opens, or '' if it has none. */
+/** Returns the title of the lesson or scenario that a link opens, or ''. A 'page' link opens a page such as Learn. */
 export function linkTitle({ lesson, scenario }: State, opensAt: LinkStart): string {
   if (opensAt === 'page') return '';
   return (opensAt === 'lessonStep' ? lesson?.lesson.title : scenario?.title) ?? '';

@@ -73,8 +73,8 @@ function rivalEntriesResult(entryTallies: readonly ReplicaTally[]): Conclusion |
 
 /** States the consequence for a leader that has no replies from a majority. */
 function unconfirmedLeaderResult(tally: AcknowledgmentTally, { servers }: Scene): Conclusion | null {
-  const { leader, hasWaitingRead, hasFailedCheck } = tally;
-  if (hasFailedCheck) return { text: `S${leader} had no majority and stepped down`, tone: 'ink' };
+  const { leader, hasWaitingRead, hasFailedCheck: hasFailedCheckQuorum } = tally;
+  if (hasFailedCheckQuorum) return { text: `S${leader} had no majority and stepped down`, tone: 'ink' };
   if (servers[leader - 1]!.role !== 'leader') return { text: `S${leader} is no longer the leader`, tone: 'ink' };
   return hasWaitingRead ? { text: `S${leader} has no majority, so the read waits`, tone: 'ink' } : null;
 }
