@@ -143,8 +143,8 @@ export function differOnlyInMessageLines(a: TimelineTile, b: TimelineTile): bool
   );
 }
 
-const drawsMarkOnRow = ({ kind, end, ignored }: TimelineMessage): boolean =>
-  kind === 'preVoteRequest' || ignored === true || (end !== 'arrived' && end !== 'inFlight');
+const drawsMarkOnRow = ({ kind, end, ignored: isIgnoredByReceiver }: TimelineMessage): boolean =>
+  kind === 'preVoteRequest' || isIgnoredByReceiver === true || (end !== 'arrived' && end !== 'inFlight');
 
 /** Returns the segments of a server's lifeline (its row of roles and terms over time) within a tile. */
 export const lifelineSegmentsInTile = (tile: TimelineTile, server: number): readonly RoleSegment[] =>
