@@ -16,7 +16,10 @@ export interface GradingOptions extends Pick<PlayOverrides, 'onProgress'> {
 
 export interface GradedRun extends PlayedInput {
   readonly input: ReplayInput;
-  /** Deviations from the task, and its unmet expectations. The submission's own failures are in `failures`. */
+  /**
+   * Deviations from the task, and its unmet expectations. In contrast, `failures` has the submitted scenario's own
+   * failed steps and expectations, and unexpected safety violations.
+   */
   readonly taskFailures: readonly TaskFailure[];
   /** Whether the run starts differently from the task. */
   readonly hasOtherStart: boolean;

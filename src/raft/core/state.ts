@@ -119,9 +119,10 @@ export function mergeExtras(extras: LeaderExtras, changed: Partial<LeaderExtras>
 }
 
 /** Whether the leader is not using any extension beyond Figure 2 right now. */
-export function usesNoExtensions({ heard, transferee, sending, changes, catchUp, rounds }: LeaderExtras): boolean {
+export function usesNoExtensions(extras: LeaderExtras): boolean {
+  const { heard, transferee, sending, changes, catchUp, rounds: heartbeatRounds } = extras;
   const areEmpty = heard.length === 0 && sending.length === 0 && changes.length === 0;
-  return areEmpty && transferee === NOBODY && catchUp === null && rounds === undefined;
+  return areEmpty && transferee === NOBODY && catchUp === null && heartbeatRounds === undefined;
 }
 
 /** Returns a per-server array with one slot changed, or the same array if the slot already has that value. */

@@ -25,7 +25,10 @@ export const SERVER_HANDLERS: CommandHandlers<typeof SERVER_COMMANDS> = {
     check: (world, { server }) =>
       rejectIfUnknownServer(world, server) ??
       (nodeOf(world, server).status === 'down' ? rejectCommand('serverIsDown', { server }) : null),
-    /** Volatile state and unfinished disk writes are lost. `node.server` is kept so that the page can still show it. */
+    /**
+     * Volatile state, unanswered client requests and unfinished disk writes are lost. `node.server` is kept so that the
+     * page can still show it.
+     */
     apply: (world, { server }) => {
       const node = nodeOf(world, server);
       setEventServer(world, node);

@@ -20,8 +20,8 @@ import { embedText } from './text.ts';
 import { SpaceTime } from '../../views/spacetime/SpaceTime.tsx';
 import { OperationDialog } from '../../views/dialogs/OperationDialog.tsx';
 
-const selectView = ({ historyView, singleView }: State): View =>
-  historyView === 'spaceTime' ? 'space-time' : singleView === 'logs' ? 'logs' : 'cluster';
+const selectView = ({ historyView, singleView: viewIfOnlyOneFits }: State): View =>
+  historyView === 'spaceTime' ? 'space-time' : viewIfOnlyOneFits === 'logs' ? 'logs' : 'cluster';
 
 type View = NonNullable<EmbedAttributes['view']>;
 

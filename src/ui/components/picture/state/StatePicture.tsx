@@ -87,14 +87,17 @@ export function StatePicture({ scene, width, height }: PictureViewProps) {
               y={1.3 * serverRadius + 12}
               radius={serverRadius}
             />
-            {rows.map(({ title, field, valueOf }, row) => (
-              <FieldCell
-                key={title}
-                value={valueOf(server)}
-                box={{ ...sides, top: top + row * rowHeight, bottom: top + (row + 1) * rowHeight - CELL_GAP }}
-                draws={`field:${field}:${server.id}`}
-              />
-            ))}
+            {rows.map(({ title, field, valueOf }, row) => {
+              const testId = `field:${field}:${server.id}`;
+              return (
+                <FieldCell
+                  key={title}
+                  value={valueOf(server)}
+                  box={{ ...sides, top: top + row * rowHeight, bottom: top + (row + 1) * rowHeight - CELL_GAP }}
+                  draws={testId}
+                />
+              );
+            })}
           </Dimmed>
         );
       })}

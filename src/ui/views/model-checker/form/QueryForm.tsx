@@ -69,6 +69,7 @@ export function QueryForm({ form, hasSearched }: { readonly form: ModelCheckForm
         <Button variant="primary" type="submit">
           {hasSearched ? queryFormText.searchAgain : queryFormText.search}
         </Button>
+        {/* A 'rule' start is a cluster built to show why one rule is needed, so its rule can't be changed. */}
         {start.kind !== 'rule' && (
           <SelectField
             label={queryFormText.disabledRuleLabel}
