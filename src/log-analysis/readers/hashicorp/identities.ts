@@ -167,6 +167,7 @@ export function identifyWriters(
     else if (keysInSameLog.length === 1) writers.set(incarnation, { key: keysInSameLog[0]!, isIdentified: true });
     else {
       const name = foldersByStem.get(stem)!.size > 1 ? folder + stem : stem;
+      // Line numbers are negative while a newest-first file is read.
       const key =
         previous?.source === incarnation.source ? `${name} from line ${Math.abs(incarnation.events[0]!.line)}` : name;
       writers.set(incarnation, { key, isIdentified: knownKeys.has(key) });

@@ -50,6 +50,7 @@ export const emptyMergedFrame: MergedFrame = {
 export function mergeFrame(previous: MergedFrame, frame: Frame): MergedFrame {
   // A frame with the full state, as after a seek, is merged into an empty frame.
   const baseFrame = frame.isFullState ? emptyMergedFrame : previous;
+  const { canUndo: nextToUndo, canRedo: nextToRedo } = frame;
   return {
     historyVersion: frame.historyVersion,
     now: frame.now,
@@ -79,8 +80,8 @@ export function mergeFrame(previous: MergedFrame, frame: Frame): MergedFrame {
         ? previous.clientVerdict
         : frame.clientVerdict,
     disabledRules: frame.disabledRules ?? previous.disabledRules,
-    undoLabel: undoText('Undo', frame.canUndo),
-    redoLabel: undoText('Redo', frame.canRedo),
+    undoLabel: undoText('Undo', nextToUndo),
+    redoLabel: undoText('Redo', nextToRedo),
   };
 }
 

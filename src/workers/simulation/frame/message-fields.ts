@@ -95,11 +95,12 @@ function typeSpecificFields(body: Envelope['body']): readonly MessageField[] {
     case 'ClientRequest': {
       const { command, readMode = 'log', highestSeenIndex } = body;
       const readModeLabel = command['op'] === 'get' ? readModeOf(readMode).label : undefined;
+      const sessionFields = serialOf(command);
       return definedFields({
         command: clientCommandText(command),
         readMode: readModeLabel,
         seen: highestSeenIndex,
-        ...serialOf(command),
+        ...sessionFields,
       });
     }
     case 'ClientResponse':

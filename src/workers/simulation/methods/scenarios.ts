@@ -26,10 +26,10 @@ export function createScenarioMethods({ historyOptions, startDeadline }: MethodC
       const { result } = runScenarioWithHistory(parsed.scenario, runOptions());
       return { ...readMetadata(parsed.scenario), result, failedExpectations: locateFailure(text, result.failures) };
     },
-    previewScenario({ text, labels }) {
+    previewScenario({ text, labels: candidateStepLabels }) {
       const parsed = readScenario(text);
       if (!parsed.ok) return { problems: parsed.problems };
-      return buildScenarioPreview(runScenarioWithHistory(parsed.scenario, runOptions()), labels);
+      return buildScenarioPreview(runScenarioWithHistory(parsed.scenario, runOptions()), candidateStepLabels);
     },
     createSurpriseRun: ({ seed }) => createSurpriseRun(seed),
   };

@@ -51,6 +51,7 @@ function originalOf(history: History, envelope: Envelope): Envelope {
 
 function toRecord({ world }: History, { envelope, status, endEvent }: TrackedMessage): MessageRecord {
   const { id, body, sentAt, deliverAt, duplicateOf } = envelope;
+  const isAboutToBeLostOnCutLink = status === 'cut';
   return {
     ...summarizeMessage(envelope),
     id,
@@ -61,7 +62,7 @@ function toRecord({ world }: History, { envelope, status, endEvent }: TrackedMes
     fields: messageFields(envelope),
     status,
     sentAt,
-    endAt: endEvent?.at ?? (status === 'cut' ? world.now : deliverAt),
+    endAt: endEvent?.at ?? (isAboutToBeLostOnCutLink ? world.now : deliverAt),
     endEventId: endEvent?.id ?? NO_EVENT,
   };
 }

@@ -59,8 +59,8 @@ interface EventSearchStart {
 }
 
 /** The result of a request that moves through the run or changes it: either data for the next frame, or a failure. */
-export type SessionChangeResult = FrameRequestResult | MoveProblem;
-interface MoveProblem {
+export type SessionChangeResult = FrameRequestResult | SessionChangeFailure;
+interface SessionChangeFailure {
   readonly problem: { readonly kind: SimulationErrorKind; readonly message: string };
 }
 export interface FrameRequestResult {
@@ -137,4 +137,6 @@ export function buildSessionFrame(
   });
 }
 
-export const moveFailure = (kind: SimulationErrorKind, message = ''): MoveProblem => ({ problem: { kind, message } });
+export const moveFailure = (kind: SimulationErrorKind, message = ''): SessionChangeFailure => ({
+  problem: { kind, message },
+});

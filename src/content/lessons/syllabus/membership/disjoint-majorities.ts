@@ -165,6 +165,7 @@ export const disjointMajorities: Lesson = {
         introduces: ['joint consensus'],
         focus: { views: ['votes'], elections: [{ candidate: 4 }] },
         comparison: {
+          // Replays the run with its disabled rule turned back on.
           enabled: 'rule',
           caption: 'S4 uses C_old,new. It gets the same votes, but no majority of C_old.',
         },

@@ -22,28 +22,28 @@ const HEAD_POINTS = 5;
 export function MessageArrow({ message, route, traveledFraction }: DrawnMessage) {
   const { id, kind, term, status, entryCount } = message;
   const tone = toneOfMessage(message);
-  const covered = routeUpTo(route, traveledFraction);
-  const tip = covered.at(-1)!;
-  const headStart = Math.max(0, covered.length - HEAD_POINTS);
-  const direction = Math.atan2(tip.y - covered[headStart]!.y, tip.x - covered[headStart]!.x);
+  const traveledRoute = routeUpTo(route, traveledFraction);
+  const tip = traveledRoute.at(-1)!;
+  const headStart = Math.max(0, traveledRoute.length - HEAD_POINTS);
+  const direction = Math.atan2(tip.y - traveledRoute[headStart]!.y, tip.x - traveledRoute[headStart]!.x);
   return (
     <Target
       target={{ kind: 'message', message: id }}
       label={describeMessage(message)}
-      box={boxAround(pointOnRoute(covered, 0.85), { width: 56, height: 56 })}
+      box={boxAround(pointOnRoute(traveledRoute, 0.85), { width: 56, height: 56 })}
     >
       <TermColor term={colorTermOfMessage(kind, term)}>
         <g className={TONE_CLASSES[tone]} data-draws={drawnMessageName(message)}>
           {traveledFraction < 1 && (
             <path
               className={styles.route}
-              d={routePath(route.slice(covered.length - 1))}
+              d={routePath(route.slice(traveledRoute.length - 1))}
               {...strokeOf('dotted', 3.5)}
             />
           )}
           <path
             className={styles.route}
-            d={routePath(covered.slice(0, headStart + 2))}
+            d={routePath(traveledRoute.slice(0, headStart + 2))}
             {...strokeOf(lineOfMessage({ kind, status: 'delivered' }), 5)}
           />
           {status === 'lost' ? (
@@ -53,7 +53,7 @@ export function MessageArrow({ message, route, traveledFraction }: DrawnMessage)
               <MessageShape {...{ kind, term, entryCount, direction }} unit={14} minFontSize={MIN_TEXT_SIZE} />
             </g>
           ) : (
-            <Arrow from={covered[headStart]!} to={tip} tone={tone} />
+            <Arrow from={traveledRoute[headStart]!} to={tip} tone={tone} />
           )}
         </g>
       </TermColor>
