@@ -34,7 +34,8 @@ export function operationBarsIn(
   clients: readonly number[],
 ): OperationBar[] | null {
   const { world } = history;
-  const finishedOperations = finishedOperationsOf(world, ({ returnedAt }) => returnedAt < from);
+  const isTooEarly = ({ returnedAt }: SimOperation): boolean => returnedAt < from;
+  const finishedOperations = finishedOperationsOf(world, isTooEarly);
   const allOperations = [...finishedOperations, ...world.clients.pendingOperations].filter(
     ({ invokedAt }) => invokedAt <= to,
   );

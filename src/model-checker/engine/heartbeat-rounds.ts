@@ -32,7 +32,7 @@ export const hasAtMostOneReadAndRound = (server: Server): boolean =>
 export function withoutReadsAndRounds(server: Server): Server {
   const { role } = server.volatile;
   if (role.name !== 'leader') return withReads(server, undefined);
-  // `extras` is the leader's state for extensions to Figure 2.
+  // `extras` is the leader's state for extensions to Figure 2. Merging in `{}` swaps empty extras for a shared constant.
   const { rounds: _rounds, ...extras } = role.extras;
   return {
     ...server,

@@ -89,6 +89,7 @@ export function entryCommittedTarget(world: World, query: EntryQuery): SearchTar
     });
   }
   const target: SearchTarget<SafetyGhostState> = {
+    // 'laterCommits' also tracks commits at an index that is already committed.
     ghostObserver: safetyObserver(world, NO_PROPERTIES, ['committedEntries', 'laterCommits']),
     goal: {
       matchesState: ({ ghostState }) =>

@@ -70,11 +70,12 @@ export function createUnwrapping({ table, isJsonDocument = false }: Layout): Unw
 
   /** Returns null unless the file's layout makes the record an export. */
   function readExport({ text, cells }: FileRecord): WrappedText | null {
-    if (cells !== undefined) return exportReader.read(toRowFields(table!, cells), true) ?? withoutWrapping(text);
+    if (cells !== undefined)
+      return exportReader.read(toRowFields(table!, cells), /* isTableRow */ true) ?? withoutWrapping(text);
     if (!isJsonDocument || (text[0] !== '{' && text[0] !== '[')) return null;
     const record = parseJson(text);
     if (record === null) return text.includes('\n') ? withoutWrapping(text) : null;
-    return exportReader.read(record, false) ?? withoutWrapping(stringifyJson(record) ?? text);
+    return exportReader.read(record, /* isTableRow */ false) ?? withoutWrapping(stringifyJson(record) ?? text);
   }
 
   function readJsonLine(text: string): WrappedText | null {
@@ -84,11 +85,12 @@ export function createUnwrapping({ table, isJsonDocument = false }: Layout): Unw
       return typeof value === 'string' ? withoutWrapping(value) : null;
     }
     if (first !== '{' || !mayBeWrappedByCollector(text)) return null;
-    return exportReader.read(parseObjectIn(text), false);
+    return exportReader.read(parseObjectIn(text), /* isTableRow */ false);
   }
 
   function start(onLine: LineHandler): RecordUnwrapper {
-    // Containers can split one line across several records, which this puts back together.
+    // Docker, Kubernetes and `go test -json` wrap a program's output in output records, and can split one line across
+    // several of them. The joiner puts such a line back together.
     const joiner = createOutputJoiner((output, line) => addMessage(output, line, 1, true));
 
     /** A message can have several lines and color codes. */

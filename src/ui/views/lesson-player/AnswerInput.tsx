@@ -167,7 +167,7 @@ function Messages() {
   );
 }
 
-/** A button for each log entry, with one row per server. */
+/** A button for each log entry, with one row per server. The 'unknown' look hides whether it is committed. */
 function Entries() {
   const serverCount = useStore(selectServerCount);
   const logs = useStore((state) => state.logs);

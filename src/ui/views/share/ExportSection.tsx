@@ -40,7 +40,7 @@ export function ExportSection() {
         )}
         <Button onClick={() => actions.openDialog('gifExport')}>{shareText.animation}</Button>
         <Button onClick={() => actions.openDialog('mermaidExport')}>{shareText.sequenceDiagram}</Button>
-        <SlidesButton getSource={openSlidesSource} />
+        <SlidesButton getSource={getSlidesSource} />
         <Button onClick={startSave(loadAndPrintHandout)}>{shareText.handout}</Button>
         <Button onClick={startSave(saveScenario)}>{shareText.scenario}</Button>
         <Button onClick={startSave(saveEventTable)}>{shareText.table}</Button>
@@ -71,7 +71,7 @@ export function DownloadFallback() {
 }
 
 /** Returns the open lesson, or otherwise the run as a scenario with its notes, questions and bookmarks. */
-async function openSlidesSource(): Promise<SlidesSource> {
+async function getSlidesSource(): Promise<SlidesSource> {
   const state = useStore.getState();
   return state.lesson ? { lesson: state.lesson.lesson } : { text: await actions.fetchScenarioText(runTitle(state)) };
 }

@@ -20,6 +20,7 @@ export interface SentState {
    * way.
    */
   readonly serverInputs: (readonly unknown[])[];
+  /** The server whose details panel was open at the last frame, or `NOBODY`. */
   inspectedServer: number;
   networkInputs: readonly unknown[];
   membershipInputs: readonly unknown[];
