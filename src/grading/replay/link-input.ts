@@ -16,8 +16,8 @@ export async function readLinkInput(
   const parsed = await readLink(link);
   switch (parsed.kind) {
     case 'run': {
-      const { title, run, moment, end } = parsed.sharedRun;
-      return { kind: 'run', title, run, end: moment, recordedEnd: end };
+      const { title, run, moment: sharedMoment, end: recordedEnd } = parsed.sharedRun;
+      return { kind: 'run', title, run, end: sharedMoment, recordedEnd };
     }
     case 'scenario': {
       const entry = findLibraryScenario(parsed.name);

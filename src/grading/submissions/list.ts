@@ -1,5 +1,5 @@
 /**
- * Reads a list of names and links: a spreadsheet's export, or lines of text. A packed link contains a whole run,
+ * Reads a list of names and links: a spreadsheet's export, or lines of text. An encoded run link contains a whole run,
  * whereas any other link only names a scenario.
  */
 import { getOrCreate } from '../../linearizability/collections.ts';

@@ -25,9 +25,9 @@ export function describeLoss(run: OrderedRun, loss: LeaderLoss, label: Labeler):
   ].join(' ');
 }
 
-/** Returns one sentence about the line at `loss.position`. */
+/** Returns one sentence about the line at `loss.reasonPosition`. */
 export function describeReason(run: OrderedRun, loss: LeaderLoss, label: Labeler): string {
-  const { tenure, next: nextTenure } = loss;
+  const { tenure, next: nextTenure, observation: lossPosition } = loss;
   const { server, event } = run.observations[loss.reasonPosition]!;
   const leader = label(tenure.server);
   switch (loss.reason) {
@@ -57,7 +57,7 @@ export function describeReason(run: OrderedRun, loss: LeaderLoss, label: Labeler
         ? `${label(server)} stopped hearing from ${label(event.lastLeader)} and timed out.`
         : `${label(server)} heard from no leader and timed out.`;
     case 'notLogged':
-      if (nextTenure === undefined || loss.observation === tenure.end)
+      if (nextTenure === undefined || lossPosition === tenure.end)
         return `${leader} stepped down, and no line from Raft says why.`;
       return nextTenure.server === tenure.server
         ? `${leader} had to be elected again, and no line from Raft says why.`

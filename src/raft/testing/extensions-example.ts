@@ -9,7 +9,7 @@ import {
   step,
 } from '../public-api/index.ts';
 
-const options = { ...defaultOptions(3), snapshotParts: 1 };
+const options = { ...defaultOptions(3), snapshotParts: 1 }; // InstallSnapshot sends a single chunk.
 
 // S1 is the leader. S2 has all three entries, and S3 has only the first.
 const log = [1, 1, 1];

@@ -15,7 +15,7 @@ const TIMER_ODDS = 32;
 
 /** The two draws use separate random streams, so that they are independent. */
 const TIMER_OR_OTHER_STREAM = 0;
-const CANDIDATE_STREAM = 1;
+const CHOICE_INDEX_STREAM = 1;
 
 /**
  * Returns the default command of a random choice, so it never drops a message or crashes a server. Returns null if
@@ -27,8 +27,8 @@ export function randomChoice(world: World): TypedCommand | null {
   const otherChoices = choices.filter(({ subject }) => subject.kind !== 'timer');
   const picksTimer =
     timerChoices.length > 0 && (otherChoices.length === 0 || drawBelow(world, TIMER_OR_OTHER_STREAM, TIMER_ODDS) === 0);
-  const candidates: readonly EnabledChoice[] = picksTimer ? timerChoices : otherChoices;
-  return candidates[drawBelow(world, CANDIDATE_STREAM, candidates.length)]?.commands[0] ?? null;
+  const eligibleChoices: readonly EnabledChoice[] = picksTimer ? timerChoices : otherChoices;
+  return eligibleChoices[drawBelow(world, CHOICE_INDEX_STREAM, eligibleChoices.length)]?.commands[0] ?? null;
 }
 
 /** Returns a random integer from 0 to `limit` - 1. */

@@ -39,18 +39,18 @@ function requestedConfigurations(leader: SimNode | null): readonly Configuration
   return role?.name === 'leader' ? role.extras.changes : [];
 }
 
-/** Returns a subset of `candidates` that can all be unavailable while every configuration in use keeps a majority. */
+/** Returns a subset of `eligibleServers` that can all be unavailable while every configuration in use keeps a majority. */
 export function dispensableServers(
   world: World,
   members: readonly ServerId[],
-  candidates: readonly ServerId[],
+  eligibleServers: readonly ServerId[],
 ): readonly ServerId[] {
   const configurations = members.flatMap((member) => configurationsUsedBy(world, member));
-  return candidates.reduce<readonly ServerId[]>((unavailableServers, id) => {
-    const withCandidate = [...unavailableServers, id];
+  return eligibleServers.reduce<readonly ServerId[]>((unavailableServers, id) => {
+    const withThisServer = [...unavailableServers, id];
     const keepsMajority = (configuration: Configuration) =>
-      isMajority(configuration, (voter) => !withCandidate.includes(voter));
-    return configurations.every(keepsMajority) ? withCandidate : unavailableServers;
+      isMajority(configuration, (voter) => !withThisServer.includes(voter));
+    return configurations.every(keepsMajority) ? withThisServer : unavailableServers;
   }, []);
 }
 

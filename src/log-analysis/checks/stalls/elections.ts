@@ -235,9 +235,10 @@ export function findUnstableLeader(ending: RunEnding): Stall | undefined {
     timeoutDetails.toSorted((a, b) => a.timeSinceContact - b.timeSinceContact)[
       Math.floor(timeoutDetails.length * EXAMPLE_QUANTILE)
     ]!;
+  const timeSinceLastFault = timeSince(0);
   return {
     id: 'unstableLeader',
-    headline: `${timeouts.length} leaders were deposed in the last ${secondsText(timeSince(0))}, although no server crashed and the network did not change`,
+    headline: `${timeouts.length} leaders were deposed in the last ${secondsText(timeSinceLastFault)}, although no server crashed and the network did not change`,
     servers: connectedMajority,
     evidence: [
       cite(

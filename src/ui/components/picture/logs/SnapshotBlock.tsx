@@ -29,7 +29,8 @@ export function SnapshotBlock({ server, store, showsMetadata, box }: SnapshotBlo
   const [width, height] = [box.right - box.left - 4, box.bottom - box.top - 4];
   const { x, y } = boxCenter(box);
   const range = formatEntryRange(snapshotIndex);
-  const content = storeTexts(store, snapshot?.keys ?? 0)[0];
+  const keyCount = snapshot?.keys ?? 0;
+  const content = storeTexts(store, keyCount)[0];
   const firstThatFits = (texts: readonly string[], size: number, { isBold }: { readonly isBold: boolean }) =>
     texts.find((text) => lineWidth(text, size, isBold) <= width - 10);
   const titles = [`Snapshot: ${content}`, 'Snapshot'];

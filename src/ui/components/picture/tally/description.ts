@@ -8,7 +8,8 @@ import { agreeingServersOf, configurationLabel, type TallyRow } from './rows.ts'
 /** Names the configuration that a server uses, or says that the server is a learner in it. */
 export function configurationLabelOf({ membership, servers, tally }: Scene, server: number): string {
   const { configuration } = configurationKnownTo({ membership, serverCount: servers.length }, server);
-  return configuration.learners.includes(server) ? 'learner' : configurationLabel(configuration, tally.change);
+  const { change: membershipChange } = tally;
+  return configuration.learners.includes(server) ? 'learner' : configurationLabel(configuration, membershipChange);
 }
 
 /** `hidesAnswerSpoilers` is set while the count would give away the answer to a lesson's question. */

@@ -21,7 +21,7 @@ import styles from './ResultView.module.css';
 export function ResultView({ overview }: { readonly overview: LogOverview }): ReactNode {
   const part = useYourRaft((state) => state.part!);
   const report = useYourRaft((state) => state.report);
-  const history = useYourRaft((state) => state.history);
+  const historyReport = useYourRaft((state) => state.history);
   const finding = useYourRaft((state) => state.finding);
   const diagnosis = useYourRaft((state) => state.diagnosis);
   const viewedLine = useYourRaft((state) => state.viewedLine);
@@ -50,7 +50,7 @@ export function ResultView({ overview }: { readonly overview: LogOverview }): Re
           <RunPanel ref={runPanel} report={report} />
         </div>
       )}
-      {history && <HistoryCard key={history.history} report={history} />}
+      {historyReport && <HistoryCard key={historyReport.history} report={historyReport} />}
       {viewedLine && <LogFileDialog files={overview.files} position={viewedLine} />}
     </>
   );
