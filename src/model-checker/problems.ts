@@ -30,7 +30,7 @@ const SCRIPT_BOUNDS: ModelCheckBounds = {
 
 /** Builds a run under the manual clock. Messages that the steps in `script` sent but did not deliver stay in flight. */
 export function buildRun(start: InitialCluster, script: readonly ScriptedStep[] = []): Run {
-  const { maxEntries, snapshotParts, ...raftOptions } = initialOptions(start);
+  const { maxEntries: maxEntriesPerRequest, snapshotParts: chunksPerSnapshot, ...raftOptions } = initialOptions(start);
   const { servers, disabledRules, logs } = start;
   const defaults = defaultRun(SEED, servers);
   const initialServers = createInitialCluster(start).servers.map(
@@ -41,9 +41,9 @@ export function buildRun(start: InitialCluster, script: readonly ScriptedStep[] 
   const options = {
     ...defaults.options,
     ...paperOptionsOf(raftOptions),
-    maxEntries,
+    maxEntries: maxEntriesPerRequest,
     ...(disabledRules && { disabledRules }),
-    ...(snapshotParts && { snapshotParts }),
+    ...(chunksPerSnapshot && { snapshotParts: chunksPerSnapshot }),
   };
   const initialRun: Run = { ...defaults, clock: 'manual', options, ...(logs && { initial: initialServers }) };
   if (script.length === 0) return initialRun;

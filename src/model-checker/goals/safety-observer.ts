@@ -57,11 +57,11 @@ const REQUIRED_FIELDS: Readonly<Record<CheckId, readonly GhostField[]>> = {
  * unreliable.
  */
 export function safetyObserver(
-  preparedWorld: World,
+  startWorld: World,
   properties: readonly CheckId[],
   extraFields: readonly GhostField[] = [],
 ): GhostObserver<SafetyGhostState> {
-  const world = createReusableWorld(preparedWorld);
+  const world = createReusableWorld(startWorld);
   const trackedFields = new Set([...extraFields, ...properties.flatMap((property) => REQUIRED_FIELDS[property])]);
   const findViolations = (earlierViolations: readonly CheckId[]) =>
     properties.filter(
@@ -70,16 +70,16 @@ export function safetyObserver(
         toArray(world.violations).some((violation) => violation.check === id && !comparesStateMachines(violation)),
     );
   // Ignore terms that every server has left. Nothing more can happen in them, unless a server forgets its term.
-  const termsOnDisk = preparedWorld.nodes.map(({ durable }) => durable.currentTerm);
-  const oldestRelevantTerm = preparedWorld.hasLostSafetyGuarantees ? 0 : Math.min(...termsOnDisk);
-  const tracksLaterCommits = trackedFields.has('laterCommits') && preparedWorld.hasLostSafetyGuarantees;
+  const termsOnDisk = startWorld.nodes.map(({ durable }) => durable.currentTerm);
+  const oldestRelevantTerm = startWorld.hasLostSafetyGuarantees ? 0 : Math.min(...termsOnDisk);
+  const tracksLaterCommits = trackedFields.has('laterCommits') && startWorld.hasLostSafetyGuarantees;
   // Up to this index, further acknowledgments and commits don't matter to the search.
   const settledIndex = ({ committedRecords }: GhostState): Index => (tracksLaterCommits ? 0 : committedRecords.length);
-  const initialSettledIndex = settledIndex(preparedWorld.ghostState!);
+  const initialSettledIndex = settledIndex(startWorld.ghostState!);
   return {
     initialState: { checkerState: world.ghostState!, violatedProperties: findViolations([]) },
     ghostUpdateKey: (event) =>
-      trackedFields.size + properties.length === 0 ? null : ghostUpdateKey(event, preparedWorld, initialSettledIndex),
+      trackedFields.size + properties.length === 0 ? null : ghostUpdateKey(event, startWorld, initialSettledIndex),
     nextState({ checkerState, violatedProperties }, event) {
       replayEvent(world, checkerState, event, trackedFields.has('appliedEntries'));
       return { checkerState: world.ghostState!, violatedProperties: findViolations(violatedProperties) };

@@ -24,7 +24,7 @@ export interface LogGridProps {
   readonly leader?: number;
   /** Whether to draw the line below applied entries. */
   readonly showsApplied?: boolean;
-  /** Whether notes take the space after the last entry. */
+  /** Whether the space after the last entry is reserved for text about each row. */
   readonly hasNotes?: boolean;
 }
 
