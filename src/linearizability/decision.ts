@@ -31,13 +31,14 @@ export function decideRegister(
   budget: StepBudget,
 ): RegisterDecision {
   const search = new OrderSearch(register, enforcedIntervals, budget);
-  // First try the most common failure: a result that no write can have produced.
-  const { resultWithoutSource } = search.space.readers;
+  // First try the most common failure: a result that no write can have produced. `readers` indexes the operations that
+  // observe a value. The intervals are those of that result and of the operation that rules out older writes.
+  const { resultWithoutSource: sourcelessResultIntervals } = search.space.readers;
   if (
-    resultWithoutSource !== null &&
-    new OrderSearch(register, resultWithoutSource, budget.subBudget(INITIAL_STALL_LIMIT)).run() === 'impossible'
+    sourcelessResultIntervals !== null &&
+    new OrderSearch(register, sourcelessResultIntervals, budget.subBudget(INITIAL_STALL_LIMIT)).run() === 'impossible'
   ) {
-    return { outcome: 'impossible', conflictingIntervals: resultWithoutSource };
+    return { outcome: 'impossible', conflictingIntervals: sourcelessResultIntervals };
   }
   const intervals = search.space.enforcedIntervals;
   let cautiousSearch: OrderSearch | undefined;

@@ -55,7 +55,7 @@ export async function readJepsenLog(file: UnwrappedFile, initialValue: RegisterV
   if (!history.ok) return { ...history, line: fileLines[history.line]! };
   return {
     ...history,
-    spans: history.spans.map((span) => ({ ...span, line: fileLines[span.line]! })),
+    spans: history.spans.map((sourceSpan) => ({ ...sourceSpan, line: fileLines[sourceSpan.line]! })),
     warnings: new Map(Array.from(history.warnings, ([warning, line]) => [warning, fileLines[line]!])),
   };
 }

@@ -18,8 +18,8 @@ import { MAX_NEW_SERVERS } from '../model.ts';
 
 export type ReusableWorld = Omit<World, 'ghostState'> & { ghostState: GhostState | null };
 
-export function createReusableWorld(preparedWorld: World): ReusableWorld {
-  const world = forkWorld(preparedWorld);
+export function createReusableWorld(worldAtSearchStart: World): ReusableWorld {
+  const world = forkWorld(worldAtSearchStart);
   // Adds the servers that a membership change may need. Each copies the network links of S1.
   for (let i = 0; i < MAX_NEW_SERVERS; i++) addServerNode(world, 1);
   return world;
@@ -43,7 +43,7 @@ export function replayEvent(
   world: ReusableWorld,
   ghost: GhostState,
   event: ModelEvent,
-  keepsAppliedEntries = false,
+  keepsFirstApplications = false,
 ): SimEvent {
   const { input, before } = event;
   const { id, volatile } = before.server;
@@ -59,9 +59,9 @@ export function replayEvent(
   // Discards the messages that the previous replay left in flight.
   world.heldMessages = [];
   world.violations = emptyList();
-  world.ghostState = withoutCachedProgress(ghost);
+  world.ghostState = withoutCachedLogComparisons(ghost);
   // `firstApplications` records the first entry that any server applied at each index.
-  if (!keepsAppliedEntries) world.ghostState.firstApplications = emptyList();
+  if (!keepsFirstApplications) world.ghostState.firstApplications = emptyList();
   world.ghostState.durable[id] = node.durable;
 
   const simEvent = beginEvent(world);
@@ -96,7 +96,7 @@ function pendingRequests({ input, before }: ModelEvent): readonly { readonly req
  * Copies the ghost state and resets its progress in comparing logs, because one ghost state is shared by many states
  * with different logs.
  */
-function withoutCachedProgress(ghost: GhostState): GhostState {
+function withoutCachedLogComparisons(ghost: GhostState): GhostState {
   const fork = forkGhost(ghost);
   fork.committedMatchIndex.fill(0);
   for (const { leaders } of fork.activeTerms)

@@ -17,6 +17,7 @@ export interface CheckDefinition {
 // `lastApplied` is present if a leader compacted an entry that it had not applied, `lastAppliedBefore` if a snapshot
 // rolled a state machine back, and `unacknowledged` is 1 if no entry is committed at the index.
 // `isOnlyTreatedAsCommitted` is 1 if a server's commitIndex covered the entry although the entry was not committed.
+// `snapshot` is 1 if the differing state was found in a snapshot.
 const DEFINITIONS: Readonly<Record<CheckId, Omit<CheckDefinition, 'id'>>> = {
   electionSafety: {
     label: 'Election Safety',

@@ -279,6 +279,7 @@ export const sampleState: State = {
     // Maps each server id to an index in `configurationsInUse`. No server has id 0.
     configurationByServer: [-1, 0, 0, 0, 0, 0],
     configurationsInUse: [{ index: 0, configuration: { voters: [1, 2, 3, 4, 5], outgoing: [], learners: [] } }],
+    // No membership change is in progress, so there is no current phase (`step`) either.
     change: null,
     step: null,
   },

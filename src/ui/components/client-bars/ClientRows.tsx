@@ -58,7 +58,8 @@ export const ClientRows = memo(function ClientRows({
   getLeftEdgeTime,
 }: Props) {
   const clients = useVisibleClients(rowCount);
-  // `bars` is null if there are too many operations to draw.
+  // `bars` is null if there are too many operations to draw. A bar's `event` is the one that ended its operation, or
+  // the one that started it while it is pending.
   const { bars, windowStart, currentTime, playing } = useClientBars(clients, getLeftEdgeTime, width / scale);
   // The operations whose results together violate linearizability.
   const conflictingOperations = useStore(selectConflictingOperations);

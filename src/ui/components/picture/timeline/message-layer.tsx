@@ -176,7 +176,7 @@ function labelOf({ serverPitch }: TimelinePlot, group: readonly MessageArrow[]):
     texts: [
       lines,
       [lines.join(', ')],
-      lines.flatMap((line) => wrapText(line, LABEL_WRAP_WIDTH, MIN_TEXT_SIZE, true)),
+      lines.flatMap((line) => wrapText(line, LABEL_WRAP_WIDTH, MIN_TEXT_SIZE, /* isBold */ true)),
       lines.slice(0, 1),
     ],
     // A response is labeled near its client, where there are fewer other messages.
