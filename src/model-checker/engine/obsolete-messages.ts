@@ -32,10 +32,10 @@ const REQUIRED_RULES = requiredRulesIn({ ruleOverrides: NO_OVERRIDES });
 
 /** Returns null if all messages must be kept. */
 export function obsoleteMessageTest(model: RaftModel<unknown>): ObsoleteMessageTest | null {
-  const { options, bounds, nodes, observesDeliveries } = model;
+  const { options, bounds, nodes, observesDeliveries: queryObservesDeliveries } = model;
   if (
     !bounds.messagesInFlight ||
-    observesDeliveries ||
+    queryObservesDeliveries ||
     requiredRulesIn(options).some((rule) => !REQUIRED_RULES.includes(rule))
   )
     return null;

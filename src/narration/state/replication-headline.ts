@@ -33,6 +33,7 @@ export function replicationText(view: ClusterView, leader: ServerView, strings: 
   switch (progress.needs) {
     case 'nothing':
       return followersText(view, leader, strings);
+    // The view doesn't include the leader's newest entries.
     case 'unknown':
       return strings.uncommitted(lastIndex - commitIndex);
     case 'currentTermEntry':

@@ -1,6 +1,7 @@
 /**
  * Assembles the simulation worker's methods, and decides which of them are loaded on demand. A scene is the data behind
  * one picture of a run, and a what-if replay (`replayWith`) repeats the run with a rule or option turned on.
+ * A surprise run has random faults.
  */
 import type { HistoryOptions } from '../../history/index.ts';
 import { createRpcHandler, lazyMethods } from '../rpc/server.ts';

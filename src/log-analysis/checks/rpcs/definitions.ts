@@ -1,7 +1,7 @@
 /**
  * The rules of Figure 2 that can be checked only in a log that shows RPCs, saves and applied entries, as `raftarium
- * record` writes it. `requires` lists what else the log must show, and `causes` lists the rules whose violation can
- * lead to a violation of this one.
+ * record` writes it. `requires` lists what else the log file must show, where 'log' means the servers' Raft logs.
+ * `causes` lists the rules whose violation can lead to a violation of this one.
  */
 import type { LogCheckDefinition, RpcRuleId } from '../types.ts';
 

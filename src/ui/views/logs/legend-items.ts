@@ -14,7 +14,7 @@ import type { VisibleLogs } from './use-visible-logs.ts';
 /** The items that mark how far a log has progressed, as opposed to those that describe its entries. */
 export const PROGRESS_ITEMS = ['commitIndex', 'unsafeCommitIndex', 'lostInCrash', 'applied', 'match', 'next'] as const;
 
-/** The legend's items, in order. */
+/** The legend's items, in order. The first three are an entry's commit status. */
 const LEGEND_ITEMS = [
   ...(['committed', 'uncommitted', 'unknown', 'overwritten', 'missing', 'configuration', 'snapshot'] as const),
   ...(['arriving', 'registerClient', 'duplicate'] as const),

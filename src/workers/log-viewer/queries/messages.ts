@@ -100,7 +100,7 @@ export function messageSpanAt({ run }: RunIndex, observation: number): number {
 export function rpcsAt(index: RunIndex, observation: number): Pick<RunMoment, 'rpcs' | 'omittedMessages'> {
   const { run, labelOf, sends, receipts, counterparts } = index;
   const { event, rpc } = run.observations[observation]!;
-  // A change of state can come some lines after the message that caused it.
+  // A change of state can come some lines after the message that caused it. `rpc.sentAt` is a position, not a time.
   const shownEvent = event ?? (rpc && run.observations[rpc.sentAt]!.event);
   if (shownEvent?.type !== 'messages') return { rpcs: [], omittedMessages: 0 };
   const { received, sent } = shownEvent;

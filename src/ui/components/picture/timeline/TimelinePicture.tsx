@@ -102,7 +102,14 @@ function buildLayers(
   { scene }: PictureViewProps,
   content: TimelineContent,
 ): { readonly layers: readonly Layer[]; readonly labels: readonly TimelineLabel[] } {
-  const { plot, operations, conflict, overlaps: leaseOverlaps, clockLabels, showsStateMachines } = content;
+  const {
+    plot,
+    operations,
+    conflict: linearizabilityConflict,
+    overlaps: leaseOverlaps,
+    clockLabels,
+    showsStateMachines,
+  } = content;
   const { timeline } = plot;
   const rows = plot.serverIds.map((id, i) => ({
     server: scene.servers[id - 1]!,
@@ -135,7 +142,11 @@ function buildLayers(
   const linearizabilityLayers =
     rows.length > 0
       ? []
-      : [conflict ? missedOperationLayer(plot, operations, conflict) : linearizationLayer(plot, operations)];
+      : [
+          linearizabilityConflict
+            ? missedOperationLayer(plot, operations, linearizabilityConflict)
+            : linearizationLayer(plot, operations),
+        ];
 
   const faultLayers = timeline.linkFaults.flatMap((faults) => linkFaultLayers(plot, faults));
   // The latest operation is usually the one that a slide is about.

@@ -131,8 +131,8 @@ function placeLabel(
   marks: readonly IgnoredRequestMark[],
   clusterLayout: ClusterViewLayout,
 ): NoReplyLabel | null {
-  const { compact, frame, positions, ring, occupiedBoxes, links } = clusterLayout;
-  if (compact || ring.mode !== 'ring') return null;
+  const { compact: isNarrowView, frame, positions, ring, occupiedBoxes, links } = clusterLayout;
+  if (isNarrowView || ring.mode !== 'ring') return null;
   const isBold = true;
   const halfWidth = textWidth(clusterText.noReply, FONT_SIZE, isBold) / 2;
   const offset = halfWidth + DOT_RADIUS + 6;
