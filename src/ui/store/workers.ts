@@ -4,7 +4,7 @@ import type { WorkerLike } from '../../workers/rpc/port.ts';
 export const startSimulationWorker = (): WorkerLike =>
   new Worker(new URL('../../workers/simulation/entry.ts', import.meta.url), { type: 'module' });
 
-/** The experiment has its own worker, so that terminating it doesn't affect the simulation. */
+/** An experiment times many random runs. It has its own worker, so terminating it doesn't affect the simulation. */
 export const startExperimentWorker = (): WorkerLike =>
   new Worker(new URL('../../workers/experiment/entry.ts', import.meta.url), { type: 'module' });
 
