@@ -85,7 +85,7 @@ export const CLIENT_SENTENCES = {
         );
     }
   },
-  // `session` is set only if the client's session affected the outcome.
+  // `session` is set only if the client's session, or its failure to open one, affected the outcome.
   clientFinishesWrite: ({ client, command, outcome, result, session }) => {
     const outcomes = {
       done: [

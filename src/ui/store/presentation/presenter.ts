@@ -40,8 +40,9 @@ export function createPresenter(dependencies: PresenterDependencies, browser: Pr
     return result;
   }
 
+  const getFollowedPlanOrTopicId = (): string => getState().progress.plan ?? '';
   const getNextLesson = (lesson: OpenLesson) =>
-    syllabus && findFollowingLesson(lesson, syllabus, getState().progress.plan ?? '').next;
+    syllabus && findFollowingLesson(lesson, syllabus, getFollowedPlanOrTopicId()).next;
 
   async function loadSyllabus(): Promise<void> {
     syllabus ??= await syllabusActions.fetchLessonCatalog();
@@ -56,7 +57,7 @@ export function createPresenter(dependencies: PresenterDependencies, browser: Pr
   /** Goes to the last slide of the lesson from which Next leads to this one. */
   async function openPreviousLesson(currentLesson: OpenLesson): Promise<void> {
     await loadSyllabus();
-    const lesson = syllabus && findPrecedingLesson(syllabus, currentLesson.lesson.id, getState().progress.plan ?? '');
+    const lesson = syllabus && findPrecedingLesson(syllabus, currentLesson.lesson.id, getFollowedPlanOrTopicId());
     const runs = lesson && (await lessons.actions.fetchLessonRuns(lesson));
     if (!lesson || !runs) return;
     const position = lastSlidePosition({ lesson }, lesson.steps.length - 1);

@@ -12,7 +12,7 @@ import { scenarioPanelText } from './text.ts';
 export function AboutScenario({ name }: { readonly name: string }) {
   const card = useLibraryCard(name);
   if (card === undefined) return null;
-  const { goal, misconception, correction, tasks, rules, sections } = card;
+  const { goal, misconception, correction, tasks, rules, sections: paperSections } = card;
   return (
     <details className={styles.about}>
       <summary>{scenarioPanelText.about}</summary>
@@ -32,7 +32,7 @@ export function AboutScenario({ name }: { readonly name: string }) {
         </div>
       )}
       <LabeledText label={scenarioPanelText.rules} text={rules.map(ruleName).join(', ')} />
-      <LabeledText label={scenarioPanelText.sections} text={sections.join(', ')} />
+      <LabeledText label={scenarioPanelText.sections} text={paperSections.join(', ')} />
     </details>
   );
 }

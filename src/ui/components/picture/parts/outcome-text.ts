@@ -47,8 +47,10 @@ export function outcomeLabel(outcome: EventOutcome): string {
       return `Advanced commitIndex to ${outcome.lastIndex}`;
     case 'receivesChunk':
       return `Received chunk ${outcome.chunkNumber}`;
-    case 'needsNoSnapshot':
-      return outcome.hasLastEntry ? 'Kept its log' : 'Ignored the old snapshot';
+    case 'needsNoSnapshot': {
+      const logHasSnapshotsLastEntry = outcome.hasLastEntry;
+      return logHasSnapshotsLastEntry ? 'Kept its log' : 'Ignored the old snapshot';
+    }
     case 'installsSnapshot':
       return 'Installed the snapshot';
     case 'ignores':

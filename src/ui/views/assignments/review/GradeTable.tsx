@@ -69,7 +69,7 @@ export function GradeTable({ saved }: { readonly saved: SavedAssignment }): Reac
 
 function Row({ row, onRemove }: { readonly row: ReportRow; readonly onRemove: () => void }): ReactNode {
   // `isRepeated` means that another row is for the same student.
-  const { name, source, status, score, maxScore, reason, notes, link, isRepeated } = row;
+  const { name, source: fileAndLine, status, score, maxScore, reason, notes, link, isRepeated } = row;
   const Icon = STATUS_ICONS[status];
   return (
     <tr>
@@ -85,7 +85,9 @@ function Row({ row, onRemove }: { readonly row: ReportRow; readonly onRemove: ()
       </td>
       <td>
         {reason} {notes.length > 0 && <b>{notes.join(' ')}</b>}
-        {(status === 'unreadable' || isRepeated) && source !== name && <p className={layout.hint}>{source}</p>}
+        {(status === 'unreadable' || isRepeated) && fileAndLine !== name && (
+          <p className={layout.hint}>{fileAndLine}</p>
+        )}
       </td>
       <td>
         <div className={styles.rowActions}>
@@ -95,7 +97,7 @@ function Row({ row, onRemove }: { readonly row: ReportRow; readonly onRemove: ()
             </a>
           )}
           {isRepeated && (
-            <Button aria-label={`Remove the row of ${studentLabel(row)} from ${source}`} onClick={onRemove}>
+            <Button aria-label={`Remove the row of ${studentLabel(row)} from ${fileAndLine}`} onClick={onRemove}>
               Remove
             </Button>
           )}
