@@ -39,7 +39,7 @@ export function restoreBranches(
       lostIds.push(branch.id);
       continue;
     }
-    const { id, name, parent, fork, commands } = branch;
+    const { id, name, parent, fork, commands, startsWithCommand: wasCreatedByCommand } = branch;
     if (!advanceToMoment(history, branch.end, isOutOfTime)) shortenedIds.push(id);
     if (id !== shownId) dropCaches(history);
     restoredById.set(id, {
@@ -47,7 +47,7 @@ export function restoreBranches(
       name,
       parent,
       fork,
-      firstCommand: branch.startsWithCommand ? commands[0]! : null,
+      firstCommand: wasCreatedByCommand ? commands[0]! : null,
       history,
     });
   }

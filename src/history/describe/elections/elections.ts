@@ -39,12 +39,13 @@ const CAMPAIGN_START_RULES = [ELECTION_START_RULE, ELECTION_RETRY_RULE, PRE_VOTE
 export function electionTimeoutOutcomes({ before, after, at, waitStartedAt: timerSetAt }: SimEvent): EventOutcome[] {
   const term = after!.persistent.currentTerm;
   if (term <= before!.persistent.currentTerm) return [];
+  const wasAlreadyCandidate = before!.volatile.role.name === 'candidate';
   return [
     {
       what: 'startsElection',
       term,
       waited: at - timerSetAt,
-      isRepeat: before!.volatile.role.name === 'candidate',
+      isRepeat: wasAlreadyCandidate,
     },
   ];
 }

@@ -101,7 +101,8 @@ const REJECTIONS = Object.entries(REJECTION_REASONS).flatMap(([reasonText, reaso
 
 /**
  * The parser for each message text. "lost leadership" is absent on purpose: every server prints it when it sees a
- * higher term, whether it led or not.
+ * higher term, whether it led or not. `isEmpty` means that the server has no Raft state, or in a 'logMismatch', no
+ * log entries.
  */
 export const MESSAGES = new Map<string, MessageParser>([
   [

@@ -54,5 +54,6 @@ function describeProgress({
   if (outcome === 'pending') return labels.sentTo(target, attempts);
   const durationText = labels.took(formatDuration(returnedAt - invokedAt));
   if (remark) return `${labels.remark[remark]} ${durationText}`;
-  return readMode && outcome === 'done' ? `${labels.returned(result)} ${durationText}` : durationText;
+  const isRead = Boolean(readMode);
+  return isRead && outcome === 'done' ? `${labels.returned(result)} ${durationText}` : durationText;
 }

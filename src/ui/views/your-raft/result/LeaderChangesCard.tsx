@@ -57,7 +57,7 @@ export function LeaderChangesCard({ report }: { readonly report: RunReport }): R
             </thead>
             <tbody>
               {changes?.map((change) => (
-                <Row key={change.observation} change={change} hasClock={hasClock} />
+                <Row key={change.observation} change={change} showsTime={hasClock} />
               ))}
             </tbody>
           </table>
@@ -68,12 +68,12 @@ export function LeaderChangesCard({ report }: { readonly report: RunReport }): R
   );
 }
 
-function Row({ change, hasClock }: { readonly change: LeaderChangeRow; readonly hasClock: boolean }): ReactNode {
+function Row({ change, showsTime }: { readonly change: LeaderChangeRow; readonly showsTime: boolean }): ReactNode {
   const { time, term, leader, isReportedByOthers, cause, voters, voteCount, observation } = change;
   const isSelected = useYourRaft((state) => state.selectedObservation === observation);
   return (
     <tr data-selected={isSelected}>
-      {hasClock && <td className={styles.time}>{formatLogTime(time)}</td>}
+      {showsTime && <td className={styles.time}>{formatLogTime(time)}</td>}
       <td className={styles.term}>{term === null ? 'Unknown' : <TermBullet term={term} label={`Term ${term}`} />}</td>
       <td className={styles.leader}>
         <span translate="no">
