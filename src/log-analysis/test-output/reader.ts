@@ -146,7 +146,7 @@ export function createTestOutputReader(file: number): TestOutputReader {
   function findEndedTest({ kind, runner, name }: TestMarker, line: number): Test | null {
     if (name === null) {
       if (current.announcement?.runner === runner && isRunning(current)) return current;
-      // After its last test, Go prints PASS or FAIL.
+      // After its last test, Go prints a bare PASS or FAIL, which matches a pattern of the runner 'other'.
       isExitExplained ||= kind === 'end' && runner === 'other' && current.announcement?.kind !== 'start';
       return null;
     }
@@ -192,6 +192,7 @@ export function createTestOutputReader(file: number): TestOutputReader {
       case 'start':
         start(marker, line);
         break;
+      // A test of MIT's 6.5840 labs prints its own description, and the user's code may print a heading before tests.
       case 'description':
       case 'heading':
         if (current.announcement?.kind === 'start' && isRunning(current)) break;

@@ -1,6 +1,7 @@
 /**
  * Explains a leader change from the lines since the previous one. It names a cause only if a line shows it. A position
- * is an index into the parsed log lines (observations), and a tenure is one leader's time in office.
+ * is an index into the parsed log lines (observations), and a `Leadership` is a leader that a line announces. A tenure
+ * is one leader's whole time in office, even if no line announces that leader.
  */
 import { addToGroup, firstWhere } from '../../linearizability/collections.ts';
 import type { Term } from '../../raft/core/types.ts';

@@ -21,7 +21,7 @@ export const isFullApp = ({ embedded, presenting }: ActionContext): boolean => !
 /** Whether an action may open another page or the settings. In a lesson, that would take the student out of it. */
 export const canOpenPages = (context: ActionContext): boolean => isFullApp(context) && context.lesson === null;
 
-/** Wraps a command as an action, which prompts first if `args` doesn't cover all of the command's parameters. */
+/** Wraps a command as an action, which first prompts for the server or number (`amount`) that `args` lacks, if any. */
 export function commandAction(command: CatalogCommand, args: CommandArgs, serverCount: number): SelectionAction {
   const { id, label, shortcut } = command;
   const missingParameter = findMissingParameter(command, args);

@@ -19,7 +19,7 @@ export function describeCluster(
 ): string {
   const withLines = (name: string, lines: readonly ClusterLabelLine[]): string =>
     [name, ...lines.map(({ text }) => text)].join(', ');
-  const { partitionBands, links, notes } = networkFaults(scene.network, layout);
+  const { partitionBands, links, notes: undrawnFaultNotes } = networkFaults(scene.network, layout);
   const sentences = [
     'Cluster',
     ...scene.servers.map((server) =>
@@ -31,7 +31,7 @@ export function describeCluster(
     ...[...clients.keys()].map((id) => withLines(`Client C${id}`, clientLabelLines(scene, id, hidesAnswerSpoilers))),
     ...(partitionBands.length > 0 ? [partitionLabelLines(scene.network).join(' ')] : []),
     ...links.map(({ kind, from, to, label }) => FAULT_TEXT[kind](`S${from}`, `S${to}`, label)),
-    ...notes.map((lines) => lines.join(' ')),
+    ...undrawnFaultNotes.map((lines) => lines.join(' ')),
     ...scene.messages.map(describeMessage),
   ];
   return `${sentences.join('. ')}.`;

@@ -10,6 +10,7 @@ import { PuzzleLogs } from '../../log-editor/PuzzleLogs.tsx';
 import { PuzzleFields } from '../../log-editor/PuzzleQuestions.tsx';
 import styles from './AssignmentContent.module.css';
 
+/** A quiz uses `choices`, and a log puzzle uses `answers`. */
 export type Answers = Pick<WorkInProgress, 'choices' | 'answers'>;
 
 interface Props<Assignment> {
