@@ -30,7 +30,8 @@ export function connectNotesWindow(presentation: string): ReactNode {
 
 /**
  * The speaker's private view: notes, the next step, clocks, poll counts and remote controls. `isOnDetour` means that
- * the presenter has left the slides for another page of the app.
+ * the presenter has left the slides for another page of the app. Without a lesson, the controls jump between the run's
+ * important ("key") events.
  */
 function NotesWindow({ connection }: { readonly connection: NotesConnection }) {
   const { presentationStatus, speakerNotes } = useSyncExternalStore(connection.onChange, connection.getState);

@@ -53,6 +53,7 @@ export function PrintedLogs({
 function sceneOf({ clock, logs, network, membership, ...state }: PrintedState, focus: Focus): Scene {
   // `state.servers` is indexed by server id, which starts at 1.
   const servers = state.servers.slice(1);
+  // `conflictingApplication` is a wrongly applied entry, and `snapshotStore` is the key-value data in a snapshot.
   const noChanges = { deletedEntries: [], consistencyChecks: [], failedCheckCount: 0, conflictingApplication: null };
   return {
     ...{ focus, now: clock, servers, earlierServers: servers, logs, network, membership },

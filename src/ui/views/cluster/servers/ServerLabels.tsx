@@ -51,6 +51,7 @@ export function ServerLabels({
   return cluster.servers.slice(1).map((server) => {
     const { id, role, currentTerm } = server;
     const slot = labelSlots[id]!;
+    // How the server differs in the branch that is being compared, or after a planned membership change.
     const diffLabel = diffLabels.get(id) ?? '';
     const sharedProps = {
       slot,
