@@ -12,13 +12,13 @@ import { slideText } from './text.ts';
 export const choicesOf = ({ question }: Slide, serverCount: number): readonly AnswerOption[] =>
   question === null ? [] : pollChoicesFor(question.prompt, serverCount);
 
-export function footerContentOf(slide: Slide, choices: readonly AnswerOption[], taskInstruction = ''): FooterContent {
+export function footerContentOf(slide: Slide, choices: readonly AnswerOption[], presenterTask = ''): FooterContent {
   const { kind, comparison, question } = slide;
   if (question === null && comparison !== undefined)
     return { paragraphs: [[{ text: slide.caption }], [{ text: comparison.caption }]], options: [], isSplit: true };
   const caption = comparison === undefined ? slide.caption : `${slide.caption} ${comparison.caption}`;
   if (question === null)
-    return { paragraphs: [[{ text: caption }, { text: taskInstruction, isBold: true }]], options: [] };
+    return { paragraphs: [[{ text: caption }, { text: presenterTask, isBold: true }]], options: [] };
   const options = choices.map(optionText);
   const questionSpan = { text: pollQuestionText(question), isBold: true };
   const hint = question.prompt.kind === 'log' ? slideText.logOptionsHint : '';
