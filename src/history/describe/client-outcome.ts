@@ -139,7 +139,7 @@ export type RequestHandlingOutcome =
       readonly rule: SkipRule;
     };
 
-/** Why a leader could not serve a read from its lease. */
+/** Why a leader could not serve a read from its lease. `notConfirmed`: no majority has granted it a lease yet. */
 export type NoLeaseReason =
   | 'leasesOff'
   | 'stickinessOff'

@@ -167,7 +167,8 @@ export function recordMatch(context: StepContext, leader: Leader, follower: Serv
     };
     // Stop sending the follower a snapshot that it no longer needs.
     const extras = withoutObsoleteTransfer(leaderExtrasOf(leader), follower, newMatch);
-    changeRole(context, createLeaderRole(progress, leader.pending, extras));
+    const pendingClientRequests = leader.pending;
+    changeRole(context, createLeaderRole(progress, pendingClientRequests, extras));
   }
   if (newMatch > oldMatch) advanceCommitIndex(context, { oldMatch, newMatch });
   if (isUpToDate(context, newMatch)) sendTimeoutNowIfTarget(context, follower);

@@ -58,7 +58,7 @@ export function useIsTimelineOpen(): boolean {
 const isTimelineOpen = ({ isTimelineExpanded, lesson, isPictureShown }: State, startsOpen: boolean): boolean =>
   isTimelineExpanded ?? (startsOpen && !(lesson !== null && isPictureShown));
 
-/** Whether the user can open the timeline's rows. Presentations always show them, and embeds never do. */
+/** Whether the timeline's rows are hidden but can be expanded. Always false in a presentation or an embed. */
 export function isTimelineCollapsed(): boolean {
   const state = useStore.getState();
   return !state.presenting && !state.embedded && !isTimelineOpen(state, startsWithTimelineOpen(getWindowSize()));

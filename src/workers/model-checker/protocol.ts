@@ -53,6 +53,7 @@ export interface ModelCheckerApi {
   startCheck(params: ModelCheckRequest): readonly string[];
   /** Continues the check for about `budgetMs` of wall time and returns its progress. Wait for each reply. */
   continueCheck(params: { readonly budgetMs: number }): ModelCheckUpdate;
+  /** Lists the changes, such as a new leader, that can happen to a server within two steps of the start state. */
   getNextOutcomes(params: { readonly start: ModelCheckStart }): readonly NextOutcome[];
   playChoices(params: { readonly start: ModelCheckStart; readonly choices: readonly ModelChoice[] }): RunDiagram;
   getGameLevels(): readonly GameLevel[];

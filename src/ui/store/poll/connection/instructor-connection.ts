@@ -87,7 +87,10 @@ export function connectInstructor(options: InstructorOptions) {
     broadcast: ({ slide, question }: PollBroadcast): void => sendLatest({ type: 'broadcast', slide, question }),
     /** Ends the poll for all phones as soon as the relay is reachable. The status then becomes `ended`. */
     end: (): void => sendLatest({ type: 'end' }),
-    /** Call this after storing the answers. `isCounted` is false for answers that were too late or invalid. */
+    /**
+     * Call this after storing the answers. `isCounted` is false for answers that were too late or invalid. A receipt
+     * repeats the answer's `version`, which increases with each answer of a student, and its `age` in milliseconds.
+     */
     acknowledge(answers: readonly PollAnswer[], isCounted: boolean): void {
       if (status !== 'connected') return;
       const allReceipts = answers.map(({ participant, round, version, age }) => ({
