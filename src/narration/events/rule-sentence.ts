@@ -7,8 +7,8 @@ import { RULE_TEXT } from './features.ts';
 
 /**
  * Describes what the rule found and decided in this event: "S3 has 2 of the 3 votes it needs, so it has not won yet."
- * For a disabled rule, it describes the violation. Falls back to the rule's general statement if no values
- * were reported.
+ * For a disabled rule, it describes the violation. Falls back to the rule's general statement (its `line`)
+ * if no values were reported.
  */
 export function ruleSentence({ rule, verdict, facts, isViolated }: DescribedReport, row: EventRow): RichText {
   const situation = isViolated ? 'whenDisabled' : verdict === 'tookEffect' ? 'whenApplied' : 'whenRejected';

@@ -144,7 +144,8 @@ export const preventsDisruptiveServers = ({
 }: Partial<Pick<OptionValues, 'preVote' | 'stickiness'>>): boolean => preVote === true || stickiness === true;
 
 /**
- * Without CheckQuorum, a leader that reaches only a minority keeps the servers that it reaches from electing another.
+ * With PreVote or leader stickiness, a leader that reaches only a minority can block elections, because its followers
+ * reject other candidates. CheckQuorum makes that leader step down.
  */
 export const needsCheckQuorum = (values: OptionValues): boolean =>
   preventsDisruptiveServers(values) && !values.checkQuorum;

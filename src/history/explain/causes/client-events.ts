@@ -65,18 +65,18 @@ function readCauses(history: History, response: ServerResponse): PossibleCauses 
   const eventsOfRead = [arrival, eventOf(history, operation.invokeEventId), writeObservedBy(history, response)];
   const staleRead = explainStaleRead(history, response);
   if (staleRead === null) return eventsOfRead;
-  const { observationEvent: observation, electionEvent: election } = staleRead;
+  const { observationEvent: newerStateSeen, electionEvent: election } = staleRead;
   const { id, server } = event;
   const upToDateServer = election?.server ?? event.after!.volatile.leaderId;
   // The command that kept the two servers from communicating, if it was still in effect.
   const separation =
     upToDateServer === server
       ? null
-      : findActiveSeparatingFault(history, (election ?? observation ?? event).id, server, upToDateServer);
+      : findActiveSeparatingFault(history, (election ?? newerStateSeen ?? event).id, server, upToDateServer);
   const leaseCauses =
     election !== null && event.firedRules.some(isLeaseRead) ? leaseViolationCauses(history, event, election) : [];
   return [
-    observation,
+    newerStateSeen,
     election ?? (upToDateServer === server ? electionWinEvent(history, server, termAfter(event), id) : null),
     separation ??
       findLinkDegradationEvent(history, id, 'slowLink', upToDateServer, server) ??

@@ -25,16 +25,16 @@ export function followUpsFor(search: ModelCheckEntry): readonly SearchFollowUp[]
   });
   const raisedBound = (name: keyof ModelCheckBounds, increment: number) =>
     Math.max(bounds[name], Math.min(bounds[name] + increment, BOUNDS.find((bound) => bound.id === name)!.max));
-  const lowerBoundsActions =
+  const reduceBoundsActions =
     progress.depth > 0 ? [searchAgainWith(modelCheckerText.lowerBounds, { steps: progress.depth })] : [];
   if (phase === 'searching') return [{ label: modelCheckerText.stop, run: () => modelCheckResults.stop(id) }];
   if (phase === 'stopped')
-    return [{ label: modelCheckerText.resume, run: () => modelCheckResults.resume(id) }, ...lowerBoundsActions];
+    return [{ label: modelCheckerText.resume, run: () => modelCheckResults.resume(id) }, ...reduceBoundsActions];
   // A released search has lost its worker, so it can't be resumed.
-  if (phase === 'released') return [searchAgainWith(modelCheckerText.startOver, {}), ...lowerBoundsActions];
+  if (phase === 'released') return [searchAgainWith(modelCheckerText.startOver, {}), ...reduceBoundsActions];
   if (progress.result?.kind === 'found') return [];
   const isImpossibleWithinBounds = progress.result?.kind === 'none';
-  if (!isImpossibleWithinBounds) return lowerBoundsActions;
+  if (!isImpossibleWithinBounds) return reduceBoundsActions;
   const raiseBoundsAction = searchAgainWith(modelCheckerText.raiseBounds, {
     steps: raisedBound('steps', 2),
     term: raisedBound('term', 1),

@@ -19,8 +19,8 @@ interface Props {
  */
 export function DiagnosisStep({ diagnosis, now }: Props) {
   const { headline, reasons, serverNotes } = diagnosisText(diagnosis, now);
-  // The reasons for an uncommitted entry start by naming the entry and counting its replicas. `safety` is set only for
-  // an entry that was in the logs when the run started.
+  // The reasons for an uncommitted entry start by naming the entry and counting its replicas. `safety`, whether a future
+  // leader can overwrite the entry, is set only for an entry that was in the logs when the run started.
   const headlineRepeatsReason =
     diagnosis.kind === 'notCommitted' && diagnosis.copies < diagnosis.needed && !diagnosis.safety;
   return (
