@@ -244,18 +244,18 @@ export class OrderSearchSpace {
   }
 
   /** Whether the condition requires a lower number than was observed earlier, with only increments in between. */
-  #requiresTooLowNumber(state: OrderSearchState, { rule, listedValues }: ValueCondition): boolean {
+  #requiresTooLowNumber(state: OrderSearchState, condition: ValueCondition): boolean {
     const [next] = this.enforcedIntervals.intervalsOpenBetween(
       state.position,
       Infinity,
       (interval) => !isAlreadyPlaced(state, interval),
       1,
     );
-    if (rule !== null || next === undefined) return false;
+    if (!hasOnlyListedValues(condition) || next === undefined) return false;
     if (next.requestWithResult.op !== 'get' && next.requestWithResult.op !== 'increment') return false;
     const observedNumber = Number(next.requestWithResult.result);
     return (
-      listedValues.every((value) => Number(value) < observedNumber) &&
+      condition.listedValues.every((value) => Number(value) < observedNumber) &&
       this.#register.writes.hasOnlyIncrementsBetween(state.position, next.callPosition)
     );
   }

@@ -38,7 +38,8 @@ export function executePlan(
     }
   }
 
-  for (const { term, leader, voters, logs } of planLogs(targetLogs, bounds.term, {
+  const maxTerm = bounds.term;
+  for (const { term, leader, voters, logs } of planLogs(targetLogs, maxTerm, {
     oneEntryPerRequest: options.maxEntries === 1,
   }) ?? []) {
     repeatUntil({ do: 'restart', server: leader }, () => !isLeading(currentServer(leader)));

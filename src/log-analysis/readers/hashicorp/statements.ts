@@ -61,9 +61,12 @@ export type RaftEvent =
     >
   /** A leadership transfer. The stage 'standby' is Vault's step-down, which it may also print without using Raft. */
   | { readonly type: 'transfer'; readonly peer: ServerReference | null; readonly stage: 'start' | 'end' | 'standby' }
+  /** The writer learned a new leader's name through gossip. */
   | { readonly type: 'leaderElected'; readonly name: string }
   | { readonly type: 'configuration'; readonly members: readonly Member[] }
+  /** The writer deleted its entries from `index` on. */
   | { readonly type: 'conflict'; readonly index: Index }
+  /** The writer took a snapshot, up to `index`. */
   | { readonly type: 'snapshot'; readonly index: Index }
   | { readonly type: 'quorumLost' }
   | { readonly type: 'stop' };

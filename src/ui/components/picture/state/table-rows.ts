@@ -44,7 +44,8 @@ type PersistentState = Pick<ServerState, 'currentTerm' | 'votedFor' | 'lastIndex
 function diskRow(scene: Scene, title: string, field: PrintedField, formatValue: (state: PersistentState) => string) {
   const valueOf = (server: ServerState): FieldValue => {
     const [onDisk, inMemory] = [formatValue(server.durable), formatValue(server)];
-    const earlierText = formatValue((scene.earlierServers[server.id - 1] ?? server).durable);
+    const serverAtSceneStart = scene.earlierServers[server.id - 1] ?? server;
+    const earlierText = formatValue(serverAtSceneStart.durable);
     return {
       texts: onDisk === inMemory ? [onDisk] : [`${onDisk} (${inMemory} in memory)`, onDisk],
       isEmpty: false,

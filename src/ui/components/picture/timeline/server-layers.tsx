@@ -1,6 +1,7 @@
 /**
  * Draws a server's row in a timeline picture: its name, its roles and terms, and what it did. Each function returns a
- * layer, which has shapes, labels that are yet to be placed, and boxes that no label may cover.
+ * layer, which has shapes, labels that are yet to be placed, and boxes that no label may cover. The `draws` props
+ * and attributes are only for tests, which use them to find a shape.
  */
 import { greatest } from 'd3';
 import { formatDuration } from '../../../../narration/index.ts';
