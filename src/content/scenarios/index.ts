@@ -100,10 +100,10 @@ export { SCENARIO_FAMILIES } from './families.ts';
 export type { LibraryScenario } from './types.ts';
 
 /**
- * Links use each `name`, so it can't change, and it doesn't always match the name of the file. `number` heads the
- * scenario's expected output in the tests, and related scenarios share one. `group` is the file's folder. `claims` are
- * the ids of the statements about all runs that the model checker verifies, and that the scenario's notes rely on. An
- * empty list means that words such as "always" in the notes refer only to this run.
+ * Links use each `name`, so it can't change, and it doesn't always match the name of the file. `number` is printed at the
+ * top of the scenario's golden transcript in the tests, and related scenarios share one. `group` is the file's folder.
+ * `claims` are the ids of the statements about all runs that the model checker verifies, and that the scenario's notes
+ * rely on. An empty list means that words such as "always" in the notes refer only to this run.
  */
 export const SCENARIO_LIBRARY: readonly LibraryScenario[] = [
   {

@@ -21,6 +21,7 @@ export function SamplePuzzle() {
   const lastSafeRange = safetyRanges.findLast(({ status }) => status === 'safe')!;
   const rows = electability.candidates.map(({ id, voters }): SmallLogRow => {
     const canWin = electability.winners.includes(id);
+    // The logs have no history, so the commit status of every entry is 'unknown'.
     const terms = indexes.map((index) => logs[id - 1]!.log[index - 1]);
     return {
       header: `S${id}`,

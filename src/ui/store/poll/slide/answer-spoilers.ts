@@ -47,6 +47,7 @@ const messageWithoutViolations = <Message extends SceneMessage>(message: Message
 });
 
 function withoutResult(decision: TallyDecision): TallyDecision {
+  // `hasFailedCheck` says that the leader has stepped down because of CheckQuorum.
   if ('hasFailedCheck' in decision) return { ...decision, hasFailedCheck: false };
   if (decision.kind === 'replicas') return { ...decision, status: 'unknown' };
   return decision.status === 'won' ? { ...decision, status: 'open' } : decision;

@@ -124,7 +124,8 @@ export const MessagesInFlight = memo(function MessagesInFlight(props: MessagesIn
   });
   const isShrunkToArrowhead = (id: number) => pausedLayout?.glyphs.get(id)?.isSmall;
   const separateMessages = routedMessages.filter(({ id }) => !collapsedIds.has(id));
-  // Draw the counts last, so that they are above the other messages.
+  // Draw the counts last, so that they are above the other messages. A message with a `collapsedCount` of null has its
+  // own glyph, and one with 0 has neither a glyph nor a count.
   const drawOrder = [...separateMessages, ...routedMessages.filter(({ id }) => collapsedIds.has(id))];
   return (
     <>

@@ -27,7 +27,7 @@ export function membershipLabel({ id, role, nonVoterStatus }: ServerState, { mem
 export function membershipLine(
   { id, role, nonVoterStatus }: ServerState,
   { membership }: Membership,
-  omitsInOldAndNew = false,
+  isEmptyIfInBothConfigurations = false,
 ): readonly string[] {
   const { current: configuration, change } = membership;
   if (change?.catchUp?.servers.includes(id)) return clusterText.membership.catchingUp(change.catchUp.round);
@@ -36,7 +36,7 @@ export function membershipLine(
   const { outgoing: oldVoters, voters: newVoters } = configuration;
   if (!isJoint(configuration)) return [];
   if (!oldVoters.includes(id)) return clusterText.membership.onlyInNew;
-  if (newVoters.includes(id)) return omitsInOldAndNew ? [] : clusterText.membership.inOldAndNew;
+  if (newVoters.includes(id)) return isEmptyIfInBothConfigurations ? [] : clusterText.membership.inOldAndNew;
   return role === 'leader' ? clusterText.membership.leaderWillStepDown : clusterText.membership.onlyInOld;
 }
 
