@@ -87,6 +87,7 @@ const isMessagePattern = objectOf<keyof MessagePattern>({
   fields: listOf(textUpTo(FOCUS_LIMITS.fieldName)),
 });
 
+/** A link can't have `argument`, the outline of Raft's safety argument that only lessons draw. */
 const isFocus = objectOf<Exclude<keyof Focus, 'argument'>>(
   {
     views: (views) => isList(views) && views.length > 0 && isViewList(views) && views[0] !== views[1],

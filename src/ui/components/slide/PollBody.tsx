@@ -51,8 +51,8 @@ export function PollBody({ slide, scene, choices, size, poll, optionControls, he
         </div>
       )}
       <div className={styles.answers} style={{ fontSize: textSize }}>
-        {textAbove.map((runs, i) => (
-          <Paragraph key={i} runs={runs} />
+        {textAbove.map((textRuns, i) => (
+          <Paragraph key={i} runs={textRuns} />
         ))}
         <PollOptions {...{ choices, rounds, layout, isRevealed }} controls={optionControls} />
       </div>

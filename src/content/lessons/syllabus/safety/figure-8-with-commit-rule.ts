@@ -1,6 +1,9 @@
 import type { Lesson } from '../../types.ts';
 
-/** The step `e` is stage (e) of the figure. */
+/**
+ * The step `e` is stage (e) of the figure. A comparison with `enabled: 'rule'` replays the step's run with the commit
+ * rule turned back on.
+ */
 export const figure8WithCommitRule: Lesson = {
   id: 'figure-8-rule',
   topic: 'safety',

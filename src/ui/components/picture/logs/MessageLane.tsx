@@ -24,8 +24,9 @@ export const MIN_LANE_HEIGHT = 40;
 const BADGE_RADIUS = 17;
 
 /**
- * The space between two logs. It shows the entries of an AppendEntries that is on its way, in their columns. Afterward,
- * it shows the result of each consistency check at its prevLogIndex.
+ * The space between two logs. It shows the entries of an AppendEntries that is on its way, in their columns, without
+ * saying whether they are committed (the look `unknown`). Afterward, it shows the result of each consistency check at
+ * its prevLogIndex.
  */
 export function MessageLane({ message, checks, columns, y, height }: MessageLaneProps) {
   if (message.status === 'delivered') {
