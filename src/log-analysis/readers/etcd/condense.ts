@@ -189,9 +189,9 @@ class Condenser {
    * A leadership transfer logs several lines. The Raft library's "starts to transfer leadership" is preferred, because it
    * has the term. The others are kept if the excerpt lacks that line.
    */
-  #interpretTransfer(entry: EtcdEntry, isOver: boolean): EtcdEntry {
+  #interpretTransfer(entry: EtcdEntry, hasTransferSucceeded: boolean): EtcdEntry {
     const previous = this.#lastObservation;
-    const isRepeated = previous?.event?.type === 'transferStarted' && !isOver;
+    const isRepeated = previous?.event?.type === 'transferStarted' && !hasTransferSucceeded;
     if (entry.term === undefined)
       return isRepeated || (this.#role ?? 'leader') !== 'leader' ? withoutObservation(entry) : entry;
     if (isRepeated && previous.term === undefined) this.#dropLastObservation();

@@ -64,7 +64,7 @@ export function LogEditor({ initialState }: { readonly initialState: EditorState
   const { draft, firstIndex } = form;
   const [lastPaste, setLastPaste] = useState<PastedLogs | null>(null);
   const analysis = useMemo(() => analyzeDraft(draft, firstIndex), [draft, firstIndex]);
-  const { logs, problems, notes } = analysis;
+  const { logs, problems, notes: interpretationNotes } = analysis;
   const formElement = useRef<HTMLElement>(null);
   const analysisElement = useRef<HTMLElement>(null);
   /** The number of servers up to the last non-empty log. Later servers also vote, so a notice points them out. */
@@ -176,7 +176,7 @@ export function LogEditor({ initialState }: { readonly initialState: EditorState
                 ranges={shownSafetyRanges}
                 firstIndex={firstIndex}
                 problem={problems.find(({ server }) => server === serverLog.id)}
-                note={notes[i]!}
+                note={interpretationNotes[i]!}
                 onChange={(changes) => changeForm({ ...form, draft: draft.with(i, { ...draft[i]!, ...changes }) })}
                 onPaste={(text, replacesField) => pasteAt(i, text, replacesField)}
               />

@@ -1,6 +1,9 @@
 import type { Lesson } from '../../types.ts';
 
-/** Both runs start at the point labeled `s5-misses`, where S5 is missing a committed write. */
+/**
+ * Both runs start at the point labeled `s5-misses`, where S5 is missing a committed write. A slide's `comparison` shows
+ * a replay of the same run beside it, with the `enabled` option turned on.
+ */
 export const preVoteRejoin: Lesson = {
   id: 'back-with-term-17',
   topic: 'availability',

@@ -26,7 +26,7 @@ export function useClusterLayout(options: ClusterViewLayoutOptions): ClusterView
   const serverCount = useStore((state) => state.serverCount);
   const { cuts, sides } = useStore((state) => state.network);
   const showsClientNumbers = useStore(selectClientsAreNumbered);
-  const showsDetails = useStore(({ presenting, embedded }) => presenting || embedded);
+  const showsDetailedLabels = useStore(({ presenting, embedded }) => presenting || embedded);
   const hasMembershipCard = useStore(({ pointerTool }) => pointerTool === 'members');
   const labeledServers = useStore(useShallow((state) => chooseLabeledServers(state, width, height)));
   const candidates = useStore(useShallow(({ servers }) => labeledServers.filter((id) => isCandidate(servers[id]))));
@@ -34,7 +34,7 @@ export function useClusterLayout(options: ClusterViewLayoutOptions): ClusterView
     () =>
       layOutClusterView({
         ...{ width, height, serverCount, cuts, sides, draggedPositions, labeledServers, candidates, toolbar },
-        ...{ clientCount, showsClientNumbers, showsDetails, hasMembershipCard },
+        ...{ clientCount, showsClientNumbers, showsDetails: showsDetailedLabels, hasMembershipCard },
         groups: groups.map(({ servers }) => servers),
         hasJointTallies: groups.some(({ kind }) => kind === 'old'),
       }),
@@ -50,7 +50,7 @@ export function useClusterLayout(options: ClusterViewLayoutOptions): ClusterView
       toolbar,
       clientCount,
       showsClientNumbers,
-      showsDetails,
+      showsDetailedLabels,
       hasMembershipCard,
       groups,
     ],

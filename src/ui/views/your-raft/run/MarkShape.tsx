@@ -5,7 +5,10 @@ import { FaultShape, RoleShape, termBulletHalfWidth, TermBulletShape } from '../
 import { termColorSlot } from '../../../kit/term-colors.ts';
 import styles from './PlotRows.module.css';
 
-/** An event from the user's log, as it is drawn in the plot. */
+/**
+ * An event from the user's log, as it is drawn in the plot. A 'progress' event changes a server's log, indexes or state
+ * machine, and a 'routine' event changes nothing in memory.
+ */
 type Mark = Pick<EventMark, 'kind' | 'role' | 'term'>;
 
 export const MARK_RADIUS = 10;
