@@ -85,6 +85,7 @@ const SENTENCES: readonly (readonly [
   ['EnableSingleNode disabled, ', /^and no known peers/, () => asMessage('no known peers, aborting election', {})],
   ['Removed ourself, ', /^(shutting|transitioning)/, (verb) => ({ type: 'removed', stops: verb === 'shutting' })],
   ['Failed to commit logs', /^/, () => ({ type: 'storageFailure' })],
+  // This line doesn't show that the follower's log is empty.
   ['Failed to get previous log', /^: /, () => ({ type: 'logMismatch', isEmpty: false })],
   ['Clearing log suffix from ', /^(\d+) to (\d+)/, (from, to) => asMessage('clearing log suffix', { from, to })],
   [
