@@ -65,11 +65,11 @@ export function createAppStore(environment: StoreEnvironment, presentationEnviro
 
   // Playback
   const player = createPlayer({ store, environment, live, view, session, frames, lessonLimits });
-  const search = createTimeSearch({ store, notices, player });
-  const playback = createPlayback({ store, notices, player, search });
+  const runUntilSearch = createTimeSearch({ store, notices, player });
+  const playback = createPlayback({ store, notices, player, search: runUntilSearch });
   // A message is in flight only briefly, so selecting one pauses the run to let the user read it.
   view.onMessageSelect(playback.pause);
-  const seek = createSeek({ store, notices, player, search });
+  const seek = createSeek({ store, notices, player, search: runUntilSearch });
   const pages = createPages({ store, player });
 
   // Text that comments on the run
@@ -101,12 +101,12 @@ export function createAppStore(environment: StoreEnvironment, presentationEnviro
     notices,
     view,
     session,
-    search,
+    search: runUntilSearch,
     eventList,
     hint: firstVisitHint,
     lessonLimits,
   });
-  const branchActions = createBranches({ store, notices, player, search, runs, lessonLimits });
+  const branchActions = createBranches({ store, notices, player, search: runUntilSearch, runs, lessonLimits });
   const bookmarks = createBookmarks({ store, seek, branchActions });
 
   // Scenarios, lessons and sharing
@@ -158,7 +158,7 @@ export function createAppStore(environment: StoreEnvironment, presentationEnviro
       notices,
       storage,
       player,
-      search,
+      search: runUntilSearch,
       pages,
       runSerializer,
       runs,
@@ -175,7 +175,7 @@ export function createAppStore(environment: StoreEnvironment, presentationEnviro
     ...view.actions,
     ...settingsNavigation,
     ...queries,
-    ...search,
+    ...runUntilSearch,
     ...playback,
     ...seek,
     ...pages,

@@ -185,7 +185,7 @@ export function createEventLineReader(): FormatReader {
       case 'end':
         cluster.addEvent(source, { type: 'note', text: 'The test ends.' });
         return null;
-      case 'stateError':
+      case 'stateError': // A server's Raft state could not be read.
         cluster.stateError ??= { file: source.file, line: source.line, text: toText(get('text')) };
         return null;
       default:

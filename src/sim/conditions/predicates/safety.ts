@@ -29,10 +29,8 @@ export const SAFETY_PREDICATES = {
       return false;
     const cacheEntry = checkCache.get(world) ?? { linearization: createLinearizationRecord() };
     checkCache.set(world, cacheEntry);
-    cacheEntry.firstViolationEventId ??= extendLinearization({
-      linearization: cacheEntry.linearization,
-      end: world,
-    })?.operations.at(-1)!.returnEventId;
+    const findConflict = () => extendLinearization({ linearization: cacheEntry.linearization, end: world });
+    cacheEntry.firstViolationEventId ??= findConflict()?.operations.at(-1)!.returnEventId;
     return cacheEntry.firstViolationEventId === eventId;
   },
 } satisfies Partial<ConditionPredicates>;

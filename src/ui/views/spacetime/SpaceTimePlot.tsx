@@ -75,7 +75,7 @@ export const SpaceTimePlot = memo(function SpaceTimePlot(props: SpaceTimePlotPro
     hidesLabels,
     firstWriteTime,
   };
-  // `firstWriteTime` is when the client's row begins, or null if the diagram has no such row.
+  // Null if the diagram has no client row.
   const clientY = firstWriteTime === null ? null : clientLineY(layout, serverIds.length);
   const focusRingCenter = focusRing && diagramPointOf(coordinates, focusRing);
   const [visibleFrom, visibleTo] = [

@@ -170,6 +170,7 @@ function planRowsAndFooter(scene: Scene, options: LayoutOptions, margin: number,
     partitionStartRows?.length && heightOfRows(partitionStartRows) > maxRowsHeight ? null : partitionStartRows;
   // A conflict means that two servers applied different entries at one index. A split view's heading already says so.
   const conflict = hidesAnswerSpoilers || otherScene ? '' : conflictText(scene);
+  // Tests find a line by its `draws` value.
   const texts: readonly FooterLine[] = [
     ...(conflict ? [{ text: conflict, tone: 'danger', size: CONFLICT_TEXT_SIZE } as const] : []),
     ...(omittedCount > 0 ? [{ text: omittedServersText(omittedCount) }] : []),

@@ -12,7 +12,8 @@ interface Props {
   readonly radius: number;
   readonly width: number;
   /**
-   * The number of servers that have replied since the last quorum check. One reply from one voter draws a plain ring.
+   * The number of servers that have replied since the last quorum check. If this and `voterCount` are both 1, the ring
+   * is a plain circle.
    */
   readonly replyCount: number;
   readonly voterCount: number;
