@@ -1,6 +1,6 @@
 /**
- * Finds each student's submission in a set of files. A submission is usually a link. A packed link contains a whole
- * run, whereas any other link only names a scenario. Files that were downloaded from a learning management system
+ * Finds each student's submission in a set of files. A submission is usually a link. An encoded run link contains a
+ * whole run, whereas any other link only names a scenario. Files downloaded from a learning management system
  * (LMS) have names that identify their owner.
  */
 import { PAGE_LIMITS } from '../limits.ts';

@@ -17,21 +17,22 @@ export function printUnreadable(name: string, problems: readonly string[], termi
 /** `taskFailureLines` is null if the run is not checked against a homework task. */
 export function printRunResult(
   name: string,
-  { input, history, failures, notice }: PlayedInput & { readonly input: ReplayInput },
+  { input, history, failures, notice: inputWarning }: PlayedInput & { readonly input: ReplayInput },
   taskFailureLines: readonly string[] | null,
   terminal: Terminal,
 ): number {
   const text = input.kind === 'scenario' ? input.text : '';
   const failureLines = [...failures.map((failure) => formatFailure(name, text, failure)), ...(taskFailureLines ?? [])];
-  const lines = [...failureLines, notice].filter((line) => line !== '').map((line) => `  ${line}`);
+  const lines = [...failureLines, inputWarning].filter((line) => line !== '').map((line) => `  ${line}`);
   if (failureLines.length > 0) {
     for (const line of [`FAILED ${name}`, ...lines]) terminal.err(line);
     return EXIT_CODES.failure;
   }
   const statusText = taskFailureLines !== null || expectsSomething(input) ? 'ok' : 'no expectations in';
-  const clients = checkClients(history.end);
-  const clientVerdict = clients === null ? '' : `, ${VERDICT_LABELS[clients.verdict.kind]}`;
-  const result = `${statusText} ${name} (${history.end.events} events, state hash ${stateHashText(history)}${clientVerdict})`;
+  const { end: finalWorld } = history;
+  const clientCheck = checkClients(finalWorld);
+  const clientVerdict = clientCheck === null ? '' : `, ${VERDICT_LABELS[clientCheck.verdict.kind]}`;
+  const result = `${statusText} ${name} (${finalWorld.events} events, state hash ${stateHashText(history)}${clientVerdict})`;
   for (const line of [result, ...lines]) terminal.out(line);
   return EXIT_CODES.success;
 }

@@ -76,7 +76,8 @@ function isOneRun(files: readonly FileRuns[]): boolean {
       const last = runs[i]!.lines.at(-1)!;
       // A server that rejoins its cluster skips the terms that a new cluster would go through.
       const rejoins = (lines.find(({ term }) => term > 0)?.term ?? 0) >= Math.max(2, last.term);
-      return rejoins || findRestartSign(last, lines[0]!) !== 'clear';
+      const clearlyStartsOver = findRestartSign(last, lines[0]!) === 'clear';
+      return rejoins || !clearlyStartsOver;
     }),
   );
 }

@@ -41,7 +41,7 @@ export function PlotRows({ plot, selectedRpc }: LayerProps & { readonly selected
   );
 }
 
-/** `flags` point to the log lines that the shown problem quotes. */
+/** `flags` point to the log lines that the shown problem quotes. An unproven problem is only a warning. */
 function Background({ plot }: LayerProps): ReactNode {
   const { timeline, scale, width, rowHeight, rowCount, ticks, flags, finding, partitionBands } = plot;
   const { xOf } = scale;
