@@ -20,8 +20,9 @@ linearizable history, add "linearizable": true to the scenario’s expectations.
 
 Arguments:
   <scenario>          A scenario file, a link, or the name of a built-in scenario
-  <submission>        A link, a list of names and links (CSV or text), or a directory or
-                      zip file, such as a download from Moodle, Canvas or Blackboard
+  <submission>        A link, a scenario file, a list of names and links (CSV or text), or
+                      a directory or zip file, such as a download from Moodle, Canvas or
+                      Blackboard
 
   Put links in quotes, because the shell treats # as the start of a comment.
   A scenario stops at the time that its link gives with ?at=.

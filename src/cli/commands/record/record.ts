@@ -45,8 +45,8 @@ Options:
                       (default: ${OUTPUT_FOLDER}/${RECORDING_NAME})
   --all               Don’t shorten the lists in the report
   --no-state          Don’t read the Raft struct. Record only RPCs, faults and applied entries
-  --page <url>        Set the base URL of links to the web app (default: the site that this
-                      program came from, or ${DEFAULT_PAGE_URL})
+  --page <url>        Set the base URL of links to the web app (default: the site from
+                      which npx ran this program, or else ${DEFAULT_PAGE_URL})
   -h, --help          Print help
 
 Examples:
