@@ -1,4 +1,5 @@
 /** Chooses default bounds that are large enough to reach a query's goal, but small enough for a quick search. */
+import { withStandardKeys } from '../formats/former-names.ts';
 import { lastIndex } from '../raft/index.ts';
 import { messagesInFlight, type World } from '../sim/index.ts';
 import { ELECTIONS_ONLY } from './bounds.ts';
@@ -40,15 +41,15 @@ export function defaultBoundsFor(world: World, query: ModelCheckQuery): ModelChe
     case 'logs':
       return boundsForLogs(query.logs);
     case 'expect': {
-      const expectsAny = (...names: string[]) => names.some((name) => name in query.expect);
+      const expectsAny = (...names: string[]) => names.some((name) => name in withStandardKeys(query.expect));
       const snapshots = expectsAny('lastIncludedIndex') ? 1 : defaults.snapshots;
       return {
         ...defaults,
         // `store` is the expectation about the contents of the key-value store.
         writes: expectsAny('store') ? 0 : defaults.writes,
         snapshots,
-        // `changes` bounds membership changes. `goesBy` is the former name of the `configuration` expectation.
-        changes: Number(expectsAny('members', 'goesBy')),
+        // `changes` bounds membership changes.
+        changes: Number(expectsAny('members', 'configuration')),
       };
     }
     case 'condition': {

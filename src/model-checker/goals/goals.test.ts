@@ -177,3 +177,7 @@ test.each(['S3 win if S4 is down', 'S1 vote for S4', 'S4 vote for S1', 'S4 commi
   'rejects the unknown server in “%s”',
   (text) => expect(() => startSearch(FIGURE_8, text)).toThrow('There is no S4'),
 );
+
+test.each(['configuration', 'goesBy'])('an expectation about %s allows a membership change by default', (field) => {
+  expect(isReachable(EMPTY_LOGS, `{"${field}": {"S1": "S1 S2"}}`)).toBe(true);
+});
