@@ -2,13 +2,13 @@
 /** The entry point of the package's `raftarium` command. It runs a command, or serves the web app if there is none. */
 import { dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { commandOfPackage } from './cli-invocation.ts';
-import { asksForServer } from './server/listen-options.mjs';
+import { shellCommandToRunPackage } from './cli-invocation.ts';
+import { asksForWebServer } from './server/listen-options.mjs';
 
 const program = fileURLToPath(import.meta.url);
-process.env['RAFTARIUM_COMMAND'] = commandOfPackage(program, process.env['npm_command'] !== undefined);
+process.env['RAFTARIUM_COMMAND'] = shellCommandToRunPackage(program, process.env['npm_command'] !== undefined);
 const args = process.argv.slice(2);
-if (args.length === 0 || asksForServer(args)) {
+if (args.length === 0 || asksForWebServer(args)) {
   const { serve } = await import('./server/serve.ts');
   await serve(dirname(program), args);
 } else {

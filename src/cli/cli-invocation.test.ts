@@ -1,6 +1,6 @@
 import { mkdirSync, readFileSync } from 'node:fs';
 import { afterAll, afterEach, expect, test, vi } from 'vitest';
-import { commandOfPackage } from './cli-invocation.ts';
+import { shellCommandToRunPackage } from './cli-invocation.ts';
 import { callCli, createTempFolder } from './testing/session.ts';
 
 const files = createTempFolder();
@@ -17,15 +17,19 @@ function install(project: string, dependency: string): string {
 }
 
 test('repeats the URL that npx was given', () =>
-  expect(commandOfPackage(install('_npx/1', PACKAGE_URL), true)).toBe(`npx --allow-remote=root ${PACKAGE_URL}`));
+  expect(shellCommandToRunPackage(install('_npx/1', PACKAGE_URL), true)).toBe(
+    `npx --allow-remote=root ${PACKAGE_URL}`,
+  ));
 
 test('names the program’s file if npm started it in any other way', () => {
-  expect(commandOfPackage(install('my project', PACKAGE_URL), true)).toMatch(/^node ".*my project.*raftarium\.js"$/);
-  expect(commandOfPackage(install('_npx/2', 'file:../a.tgz'), true)).toMatch(/^node .*raftarium\.js"?$/);
+  expect(shellCommandToRunPackage(install('my project', PACKAGE_URL), true)).toMatch(
+    /^node ".*my project.*raftarium\.js"$/,
+  );
+  expect(shellCommandToRunPackage(install('_npx/2', 'file:../a.tgz'), true)).toMatch(/^node .*raftarium\.js"?$/);
 });
 
 test('uses the installed command if the shell started it', () =>
-  expect(commandOfPackage(install('lib', PACKAGE_URL), false)).toBe('raftarium'));
+  expect(shellCommandToRunPackage(install('lib', PACKAGE_URL), false)).toBe('raftarium'));
 
 test.each([['--help'], ['test --help'], ['unknown'], ['test']])(
   'the commands that “%s” suggests come with a note, unless the command is installed',

@@ -21,7 +21,7 @@ export const ownSiteUrl = (): string | undefined => /\bhttps?:\/\/[^\s"']*\//.ex
  * @param program the real path of `package/dist/raftarium.js`
  * @param isRunByNpm if true, `raftarium` may not work in the user's shell, because npm and npx extend the PATH
  */
-export function commandOfPackage(program: string, isRunByNpm: boolean): string {
+export function shellCommandToRunPackage(program: string, isRunByNpm: boolean): string {
   if (!isRunByNpm) return INSTALLED_COMMAND;
   const url = urlGivenToNpx(join(dirname(program), '../../../..'));
   if (url !== undefined) return npxCommand(url);

@@ -22,14 +22,14 @@ interface CheckedHistory {
 }
 
 /** Returns null if no client read or retried, because the five safety properties then imply linearizability. */
-export function checkClients(world: World): CheckedHistory | null {
+export function checkClientLinearizability(world: World): CheckedHistory | null {
   const { operations, checkerOperations } = clientHistory(world);
   if (!operations.some(({ readMode, retries }) => readMode !== null || retries > 0)) return null;
   return { operations, verdict: checkHistory(checkerOperations) };
 }
 
 export function clientLines(world: World): string[] {
-  const checkedHistory = checkClients(world);
+  const checkedHistory = checkClientLinearizability(world);
   if (checkedHistory === null) return [];
   const { operations, verdict } = checkedHistory;
   const readCount = operations.filter(({ readMode }) => readMode !== null).length;

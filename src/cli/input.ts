@@ -41,7 +41,7 @@ export async function readSource(name: string): Promise<ReplayInput> {
  * Like `readSource`, but if a link contains a run, the input extends to the end of the recording. Otherwise it would
  * stop at the point at which the link opens, and a failure may come after that.
  */
-export async function readWholeSource(name: string, terminal: Terminal): Promise<ReplayInput> {
+export async function readSourceToEndOfRecording(name: string, terminal: Terminal): Promise<ReplayInput> {
   const source = await readSource(name);
   if (source.kind !== 'run' || source.end === null || source.recordedEnd === undefined) return source;
   const { end, recordedEnd } = source;

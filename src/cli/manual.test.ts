@@ -16,7 +16,7 @@ import { readLink } from '../formats/link/index.ts';
 import { readEmbedAttributes } from '../ui/app/embed/attributes.ts';
 import { runCli } from './cli.ts';
 import { startFakeThread } from './testing/fake-thread.ts';
-import { asksForServer, readListenOptions } from './server/listen-options.mjs';
+import { asksForWebServer, readListenOptions } from './server/listen-options.mjs';
 import { codeExamples, commandExamples, examplesMarkedAs, splitArguments } from './testing/manual-examples.ts';
 import { createTempFolder, type TempFolder } from './testing/session.ts';
 
@@ -26,7 +26,7 @@ const CHEAPER_COMMANDS: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** These commands serve the app until they are stopped, so only their options are checked. */
-const startsServer = ({ line }: { readonly line: string }): boolean => asksForServer(splitArguments(line));
+const startsServer = ({ line }: { readonly line: string }): boolean => asksForWebServer(splitArguments(line));
 
 /** These commands need an implementation of Raft, so the tests of `test` and `record` run them. */
 const testsImplementation = ({ line }: { readonly line: string }): boolean => /^(?:test|record)\b/.test(line);

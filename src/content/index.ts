@@ -4,4 +4,4 @@
  */
 export { LESSONS } from './lessons/index.ts';
 export { QUIZ } from './quiz/index.ts';
-export { PROOF_CAPTIONS } from './quiz/proof-captions.ts';
+export { DEMONSTRATION_CAPTIONS } from './quiz/demonstration-captions.ts';

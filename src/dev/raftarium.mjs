@@ -3,7 +3,7 @@
 import { mkdirSync, renameSync, rmSync } from 'node:fs';
 import { isAbsolute, relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { asksForServer } from '../cli/server/listen-options.mjs';
+import { asksForWebServer } from '../cli/server/listen-options.mjs';
 import { modifiedTime, newestSourceTime } from './build/source-times.mjs';
 import { serveClassroom } from './classroom.mjs';
 import { missingPackages, requireSupportedNode, repositoryRoot } from './setup/install.mjs';
@@ -29,7 +29,7 @@ const sourceFolders = [
 ].map((folder) => `src/${folder}`);
 
 const args = process.argv.slice(2);
-if (asksForServer(args) && args.includes('--classroom')) await serveClassroom(args);
+if (asksForWebServer(args) && args.includes('--classroom')) await serveClassroom(args);
 else {
   if (newestSourceTime([...sourceFolders, 'src/dev/raftarium.mjs']) > modifiedTime(bundle)) await rebuild();
   // The CLI prints this command in its help and its hints.

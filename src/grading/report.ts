@@ -46,7 +46,12 @@ export function createReport(gradedRows: readonly GradeRow[]): GradeReport {
     return { ...row, notes, original: row, isRepeated: submissionCount > 1 };
   });
   const passedCount = rows.filter(({ status }) => status === 'passed').length;
-  return { rows, passedCount, summaryText: summaryOf(rows, passedCount), versionWarning: describeVersions(rows) };
+  return {
+    rows,
+    passedCount,
+    summaryText: summaryOf(rows, passedCount),
+    versionWarning: mixedAssignmentVersionsWarning(rows),
+  };
 }
 
 /** The distinct maximum scores, ascending. There can be several if the assignment was edited after some were graded. */
@@ -54,7 +59,7 @@ export const listMaxScores = (rows: readonly GradeRow[]): number[] =>
   [...new Set(rows.filter(isGraded).map(({ maxScore }) => maxScore))].sort((a, b) => a - b);
 
 /** Returns '' if all rows have the same maximum. */
-export function describeVersions(rows: readonly GradeRow[]): string {
+export function mixedAssignmentVersionsWarning(rows: readonly GradeRow[]): string {
   const maximums = listMaxScores(rows).map(String);
   if (maximums.length < 2) return '';
   return `The rows were graded against different versions of the assignment, with maximums of ${formatList(maximums, 'and')} points. An export for an LMS keeps each student’s percentage. To use only the current version, grade the earlier submissions again, or if the questions have changed, collect new ones from the current link.`;

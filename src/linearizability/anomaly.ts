@@ -57,7 +57,7 @@ export function anomalyOf(register: Register, conflict: readonly OperationInterv
           call: -Infinity,
         }),
       );
-    if (isStaleValue && missedInterval.requestOnly.op === 'get')
+    if (isStaleValue && missedInterval.actionWithoutResult.op === 'get')
       return { kind: 'backInTime', read, earlierRead: missedInterval.index };
     if (isStaleValue)
       return isReadOnly(missedInterval.requestWithResult)
@@ -82,10 +82,10 @@ function duplicateCandidates(
 ): OperationInterval[] {
   const observedValue =
     failingInterval.requestWithResult.op === 'get' ? (failingInterval.requestWithResult.result ?? '') : '';
-  const couldAffectResult = ({ requestOnly }: OperationInterval): boolean =>
-    requestOnly.op === 'increment' ||
-    (requestOnly.op === 'append' &&
-      observedValue.indexOf(requestOnly.value) !== observedValue.lastIndexOf(requestOnly.value));
+  const couldAffectResult = ({ actionWithoutResult }: OperationInterval): boolean =>
+    actionWithoutResult.op === 'increment' ||
+    (actionWithoutResult.op === 'append' &&
+      observedValue.indexOf(actionWithoutResult.value) !== observedValue.lastIndexOf(actionWithoutResult.value));
   return [...new Set([failingInterval, ...earlierOrConcurrent])]
     .filter(couldAffectResult)
     .slice(0, MAX_DUPLICATE_CANDIDATES);

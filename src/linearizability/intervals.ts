@@ -15,13 +15,14 @@ export interface OperationInterval {
   /** The last position at which the operation can take effect: its own call. */
   readonly callPosition: number;
   /** The action without its result. Equal requests are the same object. */
-  readonly requestOnly: RegisterAction;
-  /** The action with its result, or `requestOnly` itself if the result is unknown. Equal values are the same object. */
+  readonly actionWithoutResult: RegisterAction;
+  /** The action with its result, or `actionWithoutResult` itself if the result is unknown. Equal values are the same object. */
   readonly requestWithResult: RegisterAction;
 }
 
 export const isAnswered = (interval: OperationInterval): boolean => interval.operation.return !== undefined;
-export const hasResult = (interval: OperationInterval): boolean => interval.requestWithResult !== interval.requestOnly;
+export const hasResult = (interval: OperationInterval): boolean =>
+  interval.requestWithResult !== interval.actionWithoutResult;
 
 export const byCallPosition = (a: OperationInterval, b: OperationInterval): number => a.callPosition - b.callPosition;
 /** Compares by return time. Both operations must have returned. */

@@ -67,7 +67,7 @@ export class ReaderIndex {
       const value = knownValueAfter(interval.requestWithResult);
       if (value === undefined) continue;
       this.#knownValues.push({ interval, value, nextDifferentIndex: this.#knownValues.length + 1 });
-      if (interval.requestOnly.op === 'increment') addToGroup(incrementsByResult, value, interval);
+      if (interval.actionWithoutResult.op === 'increment') addToGroup(incrementsByResult, value, interval);
     }
     for (const known of this.#knownValues.toReversed()) {
       const next = this.#knownValues[known.nextDifferentIndex];
@@ -116,12 +116,12 @@ export class ReaderIndex {
         )
           return;
         this.incrementOnlyValues.add(observedValues);
-        observedValues = valuesBefore(unknownIncrement.requestOnly, observedValues);
+        observedValues = valuesBefore(unknownIncrement.actionWithoutResult, observedValues);
       } else {
-        if (sources.length > 1 || source.requestOnly.op !== 'append' || this.#tracedAppends.has(source)) return;
+        if (sources.length > 1 || source.actionWithoutResult.op !== 'append' || this.#tracedAppends.has(source)) return;
         // The result of an append depends on the previous value, so trace that value too.
         this.#tracedAppends.add((interval = source));
-        observedValues = valuesBefore(source.requestOnly, observedValues);
+        observedValues = valuesBefore(source.actionWithoutResult, observedValues);
       }
     }
   }

@@ -35,13 +35,13 @@ export function createRegister(
     const operation = history[index]!;
     const returnTime = operation.return ?? Infinity;
     const parsedRequest = requestOf(operation);
-    const requestOnly = getOrCreate(requestsByKey, requestKey(parsedRequest), () => parsedRequest);
+    const actionWithoutResult = getOrCreate(requestsByKey, requestKey(parsedRequest), () => parsedRequest);
     const result = operation.return === undefined ? undefined : resultOf(operation);
-    let requestWithResult = requestOnly;
+    let requestWithResult = actionWithoutResult;
     if (result !== undefined) {
       const requestsByResult = getOrCreate(
         requestsWithResults,
-        requestOnly,
+        actionWithoutResult,
         () => new Map<RegisterValue | boolean, RegisterAction>(),
       );
       requestWithResult = getOrCreate(requestsByResult, result, () => operation);
@@ -51,13 +51,15 @@ export function createRegister(
       index,
       returnPosition: firstWhere(callPosition, (i) => callTimes[i]! <= returnTime),
       callPosition,
-      requestOnly,
+      actionWithoutResult,
       requestWithResult,
     };
   });
   const mayHavePaddedNumbers =
     isPadded(initial) ||
-    intervals.some(({ requestOnly }) => requestOnly.op === 'append' || isPadded(valueWritten(requestOnly)));
+    intervals.some(
+      ({ actionWithoutResult }) => actionWithoutResult.op === 'append' || isPadded(valueWritten(actionWithoutResult)),
+    );
   return {
     initial,
     intervals,

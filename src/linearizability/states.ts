@@ -148,7 +148,7 @@ export class OrderSearchSpace {
     // If the next interval to close is a get whose result is ignored, every other move can wait.
     if (
       closingInterval === undefined ||
-      (closingInterval.requestOnly.op === 'get' && !this.hasEnforcedResult(closingInterval))
+      (closingInterval.actionWithoutResult.op === 'get' && !this.hasEnforcedResult(closingInterval))
     )
       return [];
     const requiredIntervals = this.#unplacedOpenIntervals(state, this.enforcedIntervals, (interval) =>
@@ -198,7 +198,7 @@ export class OrderSearchSpace {
   }
 
   #actionOf(interval: OperationInterval): RegisterAction {
-    return this.hasEnforcedResult(interval) ? interval.requestWithResult : interval.requestOnly;
+    return this.hasEnforcedResult(interval) ? interval.requestWithResult : interval.actionWithoutResult;
   }
 
   #place(state: OrderSearchState, interval: OperationInterval): OrderSearchState | null {
@@ -222,7 +222,7 @@ export class OrderSearchSpace {
    */
   #isGuess({ position, condition }: OrderSearchState, write: OperationInterval): boolean {
     if (write.returnPosition > 0 || write.callPosition === position) return false;
-    if (write.requestOnly.op === 'increment') return !this.readers.incrementOnlyValues.has(condition);
+    if (write.actionWithoutResult.op === 'increment') return !this.readers.incrementOnlyValues.has(condition);
     return !this.readers.byWrite.get(write)?.some(({ sources }) => sources.length === 1);
   }
 

@@ -25,13 +25,13 @@ export class WriteIndex {
   readonly #sourcesByCondition = new Map<ValueCondition, readonly IntervalIndex[]>();
 
   constructor(intervals: readonly OperationInterval[], initial: RegisterValue) {
-    this.allWrites = new IntervalIndex(intervals.filter(({ requestOnly }) => requestOnly.op !== 'get'));
+    this.allWrites = new IntervalIndex(intervals.filter(({ actionWithoutResult }) => actionWithoutResult.op !== 'get'));
     this.#nonIncrements = new IntervalIndex(
-      this.allWrites.intervals.filter(({ requestOnly }) => requestOnly.op !== 'increment'),
+      this.allWrites.intervals.filter(({ actionWithoutResult }) => actionWithoutResult.op !== 'increment'),
     );
     this.#initialValue = initial;
     const byRequest = new Map<RegisterAction, OperationInterval[]>();
-    for (const interval of this.allWrites.intervals) addToGroup(byRequest, interval.requestOnly, interval);
+    for (const interval of this.allWrites.intervals) addToGroup(byRequest, interval.actionWithoutResult, interval);
     for (const [request, equalWrites] of byRequest) {
       const group = new IntervalIndex(equalWrites);
       if (request.op === 'increment') this.increments = group;
@@ -71,8 +71,8 @@ export class WriteIndex {
     if (!hasOnlyListedValues(condition) || holdsForValue(condition, this.#initialValue)) return true;
     return this.sourcesOf(condition).some((group) => {
       let remainingWrites = group.intervals.length - group.countClosedBefore(position);
-      for (const { requestOnly } of placedIntervals)
-        if (requestOnly === group.intervals[0]!.requestOnly) remainingWrites--;
+      for (const { actionWithoutResult } of placedIntervals)
+        if (actionWithoutResult === group.intervals[0]!.actionWithoutResult) remainingWrites--;
       if (group !== this.increments || this.#appendsBySuffix.size > 0) return remainingWrites > 0;
       return condition.listedValues.some((value) => this.#incrementsTo(Number(value)) <= remainingWrites);
     });

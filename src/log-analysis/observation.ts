@@ -43,7 +43,7 @@ export interface Observation extends LinePosition {
   readonly nextIndex?: readonly Index[] | undefined;
   readonly matchIndex?: readonly Index[] | undefined;
   /** Set if the term, the vote or the log may not be on disk yet, so that a crash can legally undo them. */
-  readonly mayBeUnsaved?: boolean | undefined;
+  readonly mayNotBePersisted?: boolean | undefined;
   readonly event?: ObservedEvent | undefined;
   /** The RPC whose request or reply the server was handling when its state changed. */
   readonly rpc?: ObservedRpc | undefined;
@@ -101,8 +101,8 @@ export type ObservedEvent =
       readonly isAlias?: boolean;
     }
   | ClusterEvent
-  /** `isOver` is set if the line reports a transfer that has succeeded. */
-  | { readonly type: 'transferStarted'; readonly target: ServerKey | null; readonly isOver?: boolean }
+  /** `hasTransferSucceeded` is set if the line reports a transfer that has succeeded. */
+  | { readonly type: 'transferStarted'; readonly target: ServerKey | null; readonly hasTransferSucceeded?: boolean }
   | { readonly type: 'transferReceived'; readonly from: ServerKey | null }
   /** The server deleted conflicting entries from `index` on. */
   | { readonly type: 'conflict'; readonly index: Index }
@@ -242,7 +242,7 @@ export interface ObservedRun {
 }
 
 /** Whether the run is from the ordinary log of a real cluster, which says why things happened but shows little state. */
-export const isClusterLog = ({ format }: ObservedRun): boolean => format === 'etcd' || format === 'hashicorp';
+export const isEtcdOrHashicorpLog = ({ format }: ObservedRun): boolean => format === 'etcd' || format === 'hashicorp';
 
 /** The line number of a note that is about a file as a whole. */
 export const WHOLE_FILE = 0;

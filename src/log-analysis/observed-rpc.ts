@@ -35,7 +35,7 @@ export const entryCountOf = ({ entries = [] }: ObservedRpc): number =>
   entries.reduce((sum, { count }) => sum + count, 0);
 
 /** The index up to which the receiver's log matches the leader's if it accepts the request. */
-export const coveredIndexOf = (rpc: ObservedRpc): Index => (rpc.logIndex ?? 0) + entryCountOf(rpc);
+export const matchIndexIfAccepted = (rpc: ObservedRpc): Index => (rpc.logIndex ?? 0) + entryCountOf(rpc);
 
 /** Returns the term that an AppendEntries gives for an index, from prevLogIndex to its last entry. */
 export function termInRequest({ logIndex, logTerm, entries = [] }: ObservedRpc, index: Index): Term | undefined {

@@ -3,11 +3,11 @@
  * `bounds.ts`, `supported-checks.ts` and `text.ts` can be imported by themselves, which doesn't load the engine.
  */
 export type * from './types.ts';
-export { worldAfterLastCommand } from './replay/manual-world.ts';
-export { problemForLogs } from './log-planner/problem.ts';
+export { worldAfterLastUserAction } from './replay/manual-world.ts';
+export { searchProblemToReachLogs } from './log-planner/problem.ts';
 // Each level of the "Break it" game turns off one rule, and the player looks for a safety violation.
 export { BREAK_IT_LEVELS, getRuleNecessity } from './rule-necessity.ts';
-export { playSteps, listNextOutcomes } from './next-steps.ts';
+export { replayOutcomeSteps, listNextOutcomes } from './next-steps.ts';
 export { defaultBoundsFor } from './default-bounds.ts';
 export { startModelCheck, type ModelCheckOptions, followChosenSteps } from './search.ts';
-export { problemForClaim, SMALL_CLUSTER_PROBLEM, withAllRules } from './problems.ts';
+export { problemForClaim, SMALL_CLUSTER_PROBLEM, withAllRulesEnabled } from './problems.ts';

@@ -1,6 +1,6 @@
 /**
  * Converts the simulator's state (a world) into the model that the model checker's search starts from. The world must
- * come from `prepareWorld`, which removes the features that a search doesn't model, such as time. The search target
+ * come from `simplifyWorldForSearch`, which removes the features that a search doesn't model, such as time. The search target
  * supplies the goal and says what the model must track to recognize it.
  */
 import type { ModelMessage } from './engine/choice.ts';
@@ -15,7 +15,7 @@ import type { ModelCheckBounds } from './types.ts';
 
 /** The number of servers that membership changes may add during a search. */
 export const MAX_NEW_SERVERS = 2;
-export const newServersWithin = ({ changes: maxMembershipChanges }: ModelCheckBounds): number =>
+export const maxNewServersAllowedBy = ({ changes: maxMembershipChanges }: ModelCheckBounds): number =>
   maxMembershipChanges > 0 ? MAX_NEW_SERVERS : 0;
 
 export function modelFromWorld(
@@ -23,7 +23,7 @@ export function modelFromWorld(
   bounds: ModelCheckBounds,
   { goal: _goal, assumptions: _assumptions, extraBounds, ...trackedByModel }: SearchTarget,
 ): RaftModel<unknown> {
-  const newServerCount = newServersWithin(bounds);
+  const newServerCount = maxNewServersAllowedBy(bounds);
   const nodes = world.nodes.map(({ server, status, durable: diskState }): ModelNode => {
     const isDown = status === 'down';
     const startingServer = isDown ? { ...server, persistent: diskState } : withWaitingClients(server, world);

@@ -6,7 +6,7 @@ import type { ModelNode, ModelStep } from './engine/types.ts';
 import { bootServer } from '../raft/index.ts';
 import type { ParseResult, World } from '../sim/index.ts';
 import { ELECTIONS_ONLY } from './bounds.ts';
-import { prepareWorld } from './replay/manual-world.ts';
+import { simplifyWorldForSearch } from './replay/manual-world.ts';
 import { type ServerDifference, serverDifferences } from './replay/server-changes.ts';
 import { sizeProblem } from './limits.ts';
 import { modelFromWorld } from './model.ts';
@@ -42,7 +42,7 @@ function differencesOfNode({ server, isDown }: ModelNode, after: ModelNode): rea
 export function listNextOutcomes(world: World): ParseResult<{ outcomes: readonly NextOutcome[] }> {
   const problem = sizeProblem(world);
   if (problem !== null) return { ok: false, problem };
-  const space = stateSpaceOf(prepareWorld(world).world);
+  const space = stateSpaceOf(simplifyWorldForSearch(world).world);
   const stepsFrom = (state: StateRow) => successors(space, state).filter(({ step }) => step.after !== step.before);
   const outcomes = new Map<string, NextOutcome>();
 
@@ -70,7 +70,7 @@ export function listNextOutcomes(world: World): ParseResult<{ outcomes: readonly
 }
 
 /** Replays the steps of an outcome from `listNextOutcomes` in the simulator. */
-export function playSteps(world: World, choices: readonly ModelChoice[]): WitnessRun {
-  const preparedWorld = prepareWorld(world);
-  return replaySteps(preparedWorld, followWholeScript(stateSpaceOf(preparedWorld.world), choices).run);
+export function replayOutcomeSteps(world: World, choices: readonly ModelChoice[]): WitnessRun {
+  const preparedWorld = simplifyWorldForSearch(world);
+  return replaySteps(preparedWorld, followWholeScript(stateSpaceOf(preparedWorld.world), choices).playedSteps);
 }

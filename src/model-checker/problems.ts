@@ -3,7 +3,7 @@
  * Under the manual clock, nothing happens until the user chooses the next event. A claim is a statement about Raft that
  * a lesson relies on.
  */
-import { paperOptionsOf } from '../sim/settings/options.ts';
+import { pickOnByDefaultOptions } from '../sim/settings/options.ts';
 import { type ClaimId, getClaim } from './claims/index.ts';
 import type { Claim } from './claims/claim.ts';
 import { type ScriptedStep, followWholeScript } from './engine/scripted-steps.ts';
@@ -12,7 +12,7 @@ import { StateSpace } from './engine/state-space.ts';
 import { createInitialCluster, initialOptions, type InitialCluster } from './engine/initial-cluster.ts';
 import { defaultRun, type Run } from '../sim/index.ts';
 import { ELECTIONS_ONLY } from './bounds.ts';
-import { prepareWorld, worldAfterLastCommand } from './replay/manual-world.ts';
+import { simplifyWorldForSearch, worldAfterLastUserAction } from './replay/manual-world.ts';
 import { modelFromWorld } from './model.ts';
 import { replaySteps } from './replay/replay.ts';
 import type { ModelCheckBounds, ModelCheckProblem } from './types.ts';
@@ -40,7 +40,7 @@ export function buildRun(start: InitialCluster, script: readonly ScriptedStep[] 
   );
   const options = {
     ...defaults.options,
-    ...paperOptionsOf(raftOptions),
+    ...pickOnByDefaultOptions(raftOptions),
     maxEntries: maxEntriesPerRequest,
     ...(disabledRules && { disabledRules }),
     ...(chunksPerSnapshot && { snapshotParts: chunksPerSnapshot }),
@@ -49,7 +49,7 @@ export function buildRun(start: InitialCluster, script: readonly ScriptedStep[] 
   if (script.length === 0) return initialRun;
   // Follow the script in the model, starting from the world in which all servers have booted, and then replay it in the
   // simulator. `observesDeliveries` keeps the model from discarding messages whose delivery would change nothing.
-  const preparedWorld = prepareWorld(worldAfterLastCommand(initialRun));
+  const preparedWorld = simplifyWorldForSearch(worldAfterLastUserAction(initialRun));
   const space = new StateSpace(
     modelFromWorld(preparedWorld.world, SCRIPT_BOUNDS, {
       ghostObserver: NO_GHOST_STATE,
@@ -57,9 +57,9 @@ export function buildRun(start: InitialCluster, script: readonly ScriptedStep[] 
       observesDeliveries: true,
     }),
   );
-  const { run, state } = followWholeScript(space, script);
+  const { playedSteps, state } = followWholeScript(space, script);
   const { nodes, messagesInFlight } = space.toCluster(state);
-  return replaySteps(preparedWorld, run, {
+  return replaySteps(preparedWorld, playedSteps, {
     keptMessages: [...messagesInFlight, ...nodes.flatMap(({ outbox }) => outbox)],
     dropsOthers: true,
   }).run;
@@ -93,7 +93,7 @@ export function problemForClaim(id: ClaimId): ModelCheckProblem & Pick<Claim, 's
 }
 
 /** Returns the same problem without any disabled rules. */
-export function withAllRules(problem: ModelCheckProblem): ModelCheckProblem {
+export function withAllRulesEnabled(problem: ModelCheckProblem): ModelCheckProblem {
   const { disabledRules: _disabledRules, ...options } = problem.run.options;
   return { ...problem, run: { ...problem.run, options } };
 }

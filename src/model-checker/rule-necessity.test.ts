@@ -7,7 +7,7 @@ import { DISABLED_RULE_IDS } from '../raft/disabled-rules/index.ts';
 import { findLibraryScenario } from '../content/scenarios/index.ts';
 import { clientHistory } from '../sim/clients/client-history.ts';
 import { advanceTo, checkOf, createWorld, defaultRun, newestLeader, toArray } from '../sim/index.ts';
-import { BREAK_IT_LEVELS, getRuleNecessity, withAllRules, worldAfterLastCommand } from './index.ts';
+import { BREAK_IT_LEVELS, getRuleNecessity, withAllRulesEnabled, worldAfterLastUserAction } from './index.ts';
 import { checkQuery, findRun, replayFromStart } from './testing/queries.ts';
 
 const readFile = (path: string) => readFileSync(new URL(path, import.meta.url), 'utf8');
@@ -23,7 +23,7 @@ test.each(DISABLED_RULE_IDS)('%s: the search or example shows why the rule is ne
     return;
   }
   const { run, query, bounds } = necessity.problem;
-  const witness = findRun(worldAfterLastCommand(run), query, bounds);
+  const witness = findRun(worldAfterLastUserAction(run), query, bounds);
   expect(witness.steps).toHaveLength(necessity.steps);
   const world = replayFromStart(witness);
   if (query.kind === 'staleRead')
@@ -40,8 +40,8 @@ test.each([...BREAK_IT_LEVELS.slice(0, -1), 'readsBeforeCommit', 'switchesDirect
   (rule) => {
     const necessity = getRuleNecessity(rule);
     if (necessity.kind !== 'search') throw new Error('A level needs a search.');
-    const { run, query, bounds } = withAllRules(necessity.problem);
-    expect(checkQuery(worldAfterLastCommand(run), query, bounds).result?.kind).toBe('none');
+    const { run, query, bounds } = withAllRulesEnabled(necessity.problem);
+    expect(checkQuery(worldAfterLastUserAction(run), query, bounds).result?.kind).toBe('none');
   },
 );
 

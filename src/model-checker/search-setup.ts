@@ -23,16 +23,16 @@ export interface SearchModel extends ScriptResult<unknown> {
 export function buildSearchModel(world: World, { query, bounds, takenSteps }: SearchDefinition): SearchModel {
   const target = targetForQuery(world, query, bounds);
   const space = new StateSpace(modelFromWorld(world, bounds, target));
-  const { run, state } = followScript(space, takenSteps);
-  if (run.length < takenSteps.length)
-    throw new UnsupportedQueryError(`Step ${run.length + 1} is not possible within these bounds.`);
-  return { space, goal: target.goal, assumptions: target.assumptions ?? [], run, state };
+  const { playedSteps, state } = followScript(space, takenSteps);
+  if (playedSteps.length < takenSteps.length)
+    throw new UnsupportedQueryError(`Step ${playedSteps.length + 1} is not possible within these bounds.`);
+  return { space, goal: target.goal, assumptions: target.assumptions ?? [], playedSteps, state };
 }
 
 export interface BoundedExpander {
   readonly root: SearchRoot;
   /** The size of all caches so far, including discarded ones. */
-  readonly builtBytes: number;
+  readonly cumulativeCacheBytes: number;
   expand(batch: Batch): ExpandedBatch;
 }
 
@@ -50,7 +50,7 @@ export function createBoundedExpander(
   let discardedBytes = 0;
   return {
     root: expander.root,
-    get builtBytes() {
+    get cumulativeCacheBytes() {
       return discardedBytes + expander.estimatedBytes;
     },
     expand(batch) {

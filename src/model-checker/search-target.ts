@@ -8,12 +8,12 @@ import type { ServerId } from '../raft/index.ts';
 import type { World } from '../sim/index.ts';
 
 /**
- * `ghostObserver` maintains the ghost state, and `distinguishedServers` are the servers that the query refers to by id. Each
+ * `ghostObserver` maintains the ghost state, and `nonInterchangeableServers` are the servers that the query refers to by id. Each
  * `observes...` flag says that the goal can depend on that kind of event. `excludesStep` prunes steps from the search.
  */
 type ModelFields =
   | 'ghostObserver'
-  | 'distinguishedServers'
+  | 'nonInterchangeableServers'
   | 'observesCrashes'
   | 'observesDeliveries'
   | 'observesClientResponses'

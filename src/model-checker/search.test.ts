@@ -31,13 +31,13 @@ import {
   defaultBoundsFor,
   type ModelChoice,
   problemForClaim,
-  problemForLogs,
+  searchProblemToReachLogs,
   startModelCheck,
-  playSteps,
+  replayOutcomeSteps,
   type ModelCheckQuery,
   followChosenSteps,
   listNextOutcomes,
-  worldAfterLastCommand,
+  worldAfterLastUserAction,
 } from './index.ts';
 import { SUPPORTED_CONDITIONS } from './supported-checks.ts';
 import { buildRun } from './problems.ts';
@@ -49,8 +49,8 @@ function runningWorld(preset: PresetId = 'paper', servers = 3): World {
   advanceTo(world, 1_000_000);
   return world;
 }
-// `worldAfterLastCommand` returns the world after a run's last command. Logs are written as the terms of their entries.
-const withLogs = (...logs: string[]) => worldAfterLastCommand(buildRun({ servers: logs.length, logs }));
+// `worldAfterLastUserAction` returns the world after a run's last command. Logs are written as the terms of their entries.
+const withLogs = (...logs: string[]) => worldAfterLastUserAction(buildRun({ servers: logs.length, logs }));
 const logsIn = ({ nodes }: World) =>
   nodes.map(({ durable: { log } }) => log.entries.slice(0, log.length).map(({ term }) => term));
 const resultKindOf = (...args: Parameters<typeof checkQuery>) => checkQuery(...args).result?.kind;
@@ -85,7 +85,7 @@ describe('entries and elections', () => {
   });
 
   test('a committed entry is lost only with a disabled rule', () => {
-    const world = worldAfterLastCommand(
+    const world = worldAfterLastUserAction(
       buildRun({ servers: 3 }, [...campaign(1, { voters: [2] }), ...clientWrite(1), ...replicate(1, { to: [2] })]),
     );
     expect(resultKindOf(world, { kind: 'committedEntryLost' }, { term: 2 })).toBe('none');
@@ -128,7 +128,7 @@ describe('conditions', () => {
     quorumCheckFails: () => runningWorld('etcd'),
     logsAgree: () => withLogs('1', '1', ''),
     waitsForOwnTerm: () => withLogs('1', '', ''),
-    violation: () => worldAfterLastCommand(buildRun({ servers: 3, disabledRules: ['votesTwice'] })),
+    violation: () => worldAfterLastUserAction(buildRun({ servers: 3, disabledRules: ['votesTwice'] })),
   };
 
   test.each(Object.keys(SUPPORTED_CONDITIONS) as ConditionName[])(
@@ -204,8 +204,8 @@ test.each([
   ],
 ])('finds a run that produces the logs %s', (text, isShortest) => {
   const logs = text.split(', ').map((log) => log.split(' ').map(Number));
-  const { run, query, bounds } = problemForLogs(logs);
-  const startResult = startModelCheck(worldAfterLastCommand(run), query, bounds, isShortest ? {} : { maxStates: 1 });
+  const { run, query, bounds } = searchProblemToReachLogs(logs);
+  const startResult = startModelCheck(worldAfterLastUserAction(run), query, bounds, isShortest ? {} : { maxStates: 1 });
   const result = startResult.ok ? startResult.search.advance(Infinity).result : null;
   expect(result?.kind === 'found' && [logsIn(replayFromStart(result.witness)), result.isShortest]).toEqual([
     logs,
@@ -218,12 +218,14 @@ test.each(Object.keys(CLAIMS) as ClaimId[])(
   (id) => {
     const { run, query, bounds, kind } = problemForClaim(id);
     const searchBounds = kind === 'reachable' ? bounds : { ...bounds, steps: 4 };
-    expect(resultKindOf(worldAfterLastCommand(run), query, searchBounds)).toBe(kind === 'reachable' ? 'found' : 'none');
+    expect(resultKindOf(worldAfterLastUserAction(run), query, searchBounds)).toBe(
+      kind === 'reachable' ? 'found' : 'none',
+    );
   },
 );
 
 test('violating State Machine Safety takes a longer run than violating the commit rule', () => {
-  const world = worldAfterLastCommand(
+  const world = worldAfterLastUserAction(
     buildRun({ servers: 3, logs: ['1', '2', ''], disabledRules: ['commitsByCount'] }),
   );
   const violationsInShortestRun = (property: CheckId | 'any') => {
@@ -241,7 +243,7 @@ test('violating State Machine Safety takes a longer run than violating the commi
 });
 
 test('taking the first step of the found run each time reaches the goal in the minimum number of steps', () => {
-  const world = worldAfterLastCommand(buildRun({ servers: 3, disabledRules: ['countsLateVotes'] }));
+  const world = worldAfterLastUserAction(buildRun({ servers: 3, disabledRules: ['countsLateVotes'] }));
   const query: ModelCheckQuery = { kind: 'violatesProperty', property: 'any' };
   const bounds = { ...defaultBoundsFor(world, query), messagesInFlight: 1 };
   const chosenSteps: ModelChoice[] = [{ do: 'timeout', server: 3 }];
@@ -271,11 +273,11 @@ test('next outcomes are grouped by their effect, and can be replayed', () => {
     'S2 becomes the leader of term 2: 2',
   ]);
   const choices = leaderOutcomes[1]!.steps.map(({ choice }) => choice);
-  expect(newestLeader(replayFromStart(playSteps(world, choices)))?.id).toBe(2);
+  expect(newestLeader(replayFromStart(replayOutcomeSteps(world, choices)))?.id).toBe(2);
 });
 
 test('the next outcomes of a crashed leader include restarting, but not stepping down', () => {
-  const world = worldAfterLastCommand(buildRun({ servers: 3 }, campaign(1, { voters: [2] })));
+  const world = worldAfterLastUserAction(buildRun({ servers: 3 }, campaign(1, { voters: [2] })));
   executeCommand(world, 'crash', { server: 1 });
   const outcomeList = listNextOutcomes(world);
   const changesAtS1 = outcomeList.ok

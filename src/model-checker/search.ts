@@ -7,7 +7,7 @@ import { followStepCodes, reachesGoal, successors } from './engine/scripted-step
 import type { ModelStep } from './engine/types.ts';
 import type { ParseResult, World } from '../sim/index.ts';
 import { boundsProblem } from './bounds.ts';
-import { prepareWorld, type PreparedWorld } from './replay/manual-world.ts';
+import { simplifyWorldForSearch, type PreparedWorld } from './replay/manual-world.ts';
 import { requireServer, UnsupportedQueryError } from './search-target.ts';
 import { type BoundedExpander, buildSearchModel, createBoundedExpander, type SearchModel } from './search-setup.ts';
 import { MAX_CACHE_BYTES, MAX_SEARCH_STATES, sizeProblem } from './limits.ts';
@@ -53,7 +53,7 @@ export function startModelCheck(
 ): ParseResult<{ search: ModelCheck }> {
   const setup = setUpSearch(world, query, bounds, takenSteps);
   if (!setup.ok) return setup;
-  const { preparedWorld, definition, space, run: takenRun, state: startState } = setup;
+  const { preparedWorld, definition, space, playedSteps: takenRun, state: startState } = setup;
   const plannedRun = query.kind === 'logs' ? executePlan(space, startState, query.logs, bounds, world.options) : null;
   const createExpander = () => createBoundedExpander(definition, MAX_CACHE_BYTES, preparedWorld.world);
   let expander: BoundedExpander | null = createExpander();
@@ -68,7 +68,7 @@ export function startModelCheck(
       return { kind: 'found', witness: replaySteps(preparedWorld, [...takenRun, ...steps]), isShortest };
     };
     if (outcome.kind === 'found')
-      return found(followStepCodes(space, outcome.steps, startState).run, { isShortest: true });
+      return found(followStepCodes(space, outcome.steps, startState).playedSteps, { isShortest: true });
     return outcome.kind === 'unfinished' && plannedRun !== null ? found(plannedRun, { isShortest: false }) : outcome;
   }
 
@@ -88,7 +88,8 @@ export function startModelCheck(
       search.advance((expander ??= createExpander()), stateCount);
       return currentProgress();
     },
-    benefitsFromThreads: () => (expander?.builtBytes ?? 0) <= MAX_CACHE_BYTES_PER_STATE_FOR_THREADS * search.stateCount,
+    benefitsFromThreads: () =>
+      (expander?.cumulativeCacheBytes ?? 0) <= MAX_CACHE_BYTES_PER_STATE_FOR_THREADS * search.stateCount,
     takeBatch() {
       // Other threads have taken over, and they need the memory of this thread's caches.
       expander = null;
@@ -111,14 +112,18 @@ export function followChosenSteps(
 ): ParseResult<{ walk: ManualWalk }> {
   const setup = setUpSearch(world, query, bounds, choices);
   if (!setup.ok) return setup;
-  const { preparedWorld, space, goal, run, state } = setup;
+  const { preparedWorld, space, goal, playedSteps, state } = setup;
   const nextSteps = successors(space, state)
     .filter(({ step }) => step.after !== step.before || reachesGoal(goal, step))
     .map(({ step }) => describeStep(step, world.options));
-  const witness = replaySteps(preparedWorld, run, { keptMessages: space.toCluster(state).messagesInFlight });
+  const witness = replaySteps(preparedWorld, playedSteps, { keptMessages: space.toCluster(state).messagesInFlight });
   return {
     ok: true,
-    walk: { witness, reachesGoal: run.length > 0 && reachesGoal(goal, run.at(-1)!), possibleSteps: nextSteps },
+    walk: {
+      witness,
+      reachesGoal: playedSteps.length > 0 && reachesGoal(goal, playedSteps.at(-1)!),
+      possibleSteps: nextSteps,
+    },
   };
 }
 
@@ -139,7 +144,7 @@ function setUpSearch(
   try {
     const { downServers = [] } = query;
     for (const server of downServers) requireServer(world, server);
-    const preparedWorld = prepareWorld(world, downServers);
+    const preparedWorld = simplifyWorldForSearch(world, downServers);
     const resolvedQuery = resolveQuery(preparedWorld.world, query);
     const { run, events: eventCount } = preparedWorld.world;
     const definition = { run, eventCount, query: resolvedQuery.query, bounds, takenSteps: choices };

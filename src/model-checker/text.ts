@@ -4,7 +4,7 @@ import { ANY_SERVER } from '../sim/util/wildcards.ts';
 import { getClaim } from './claims/index.ts';
 import type { Index, Term } from '../raft/index.ts';
 import { readModeOf } from '../sim/settings/read-modes.ts';
-import { checkName } from '../sim/checks/index.ts';
+import { nameOfCheck } from '../sim/checks/index.ts';
 import { type ConditionName, findCondition } from '../sim/conditions/index.ts';
 import type { NamedCondition } from '../sim/conditions/parse.ts';
 import { pluralize, plural, serverNames } from '../sim/util/english.ts';
@@ -57,7 +57,7 @@ function goalText(goal: Exclude<QueryGoal, { kind: 'claim' | 'condition' }>): st
     case 'votesFor':
       return `S${goal.server} vote for S${goal.candidate}${inTerm(goal.term)}`;
     case 'violatesProperty':
-      return `${goal.property === 'any' ? 'a safety property' : checkName(goal.property)} be violated`;
+      return `${goal.property === 'any' ? 'a safety property' : nameOfCheck(goal.property)} be violated`;
     case 'staleRead':
       return `a client read a stale value${goal.readMode === undefined ? '' : ` ${readModeOf(goal.readMode).sentencePhrase}`}`;
     case 'expect':
@@ -82,7 +82,7 @@ const DEFINITIONS: Readonly<Partial<Record<QueryGoal['kind'] | ConditionName, st
 };
 
 /** Returns the definition of an ambiguous term that the query uses, or '' if there is none. */
-export const definitionFor = (query: ModelCheckQuery): string =>
+export const terminologyNoteFor = (query: ModelCheckQuery): string =>
   DEFINITIONS[query.kind === 'condition' ? query.condition.name : query.kind] ?? '';
 
 /** Returns text such as "3,141 states". */

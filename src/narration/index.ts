@@ -13,10 +13,10 @@ export { type RuleRow, ruleGroups, type RuleGroup, ruleText, type RuleText } fro
 export { fullCitation, parseCitation, shortCitation } from './rules/citation.ts';
 export { ruleSentence } from './events/rule-sentence.ts';
 export { messageAccessibleName, serverAccessibleName } from './state/accessible-names.ts';
-export { sentenceOf, sentencesOf, spokenSentence } from './events/event-sentence.ts';
+export { sentenceOf, sentencesOf, joinHeadlineAndReason } from './events/event-sentence.ts';
 export type { Sentence, SentenceMark, SentenceRule } from './core/sentence.ts';
 export { headlineOf, type Headline } from './state/headline.ts';
-export { checkName, namedViolationSentence } from '../sim/index.ts';
+export { nameOfCheck, namedViolationSentence } from '../sim/index.ts';
 export { violationAlert, violationHeadline } from './state/violation-alert.ts';
 export { announcementOf } from './events/announcements.ts';
 export { diagnosisText, type DiagnosisText } from './explanations/absence.ts';

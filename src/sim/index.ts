@@ -72,9 +72,9 @@ export { toArray } from './util/append-only-list.ts';
 export { stateHash } from './analysis/state-hash.ts';
 export { messageKind, messageTerm } from './network/message-kind.ts';
 export { parseRun } from './run-parser.ts';
-export { checkName, checkOf, CHECKS, namedViolationSentence, violationSentence } from './checks/index.ts';
+export { nameOfCheck, checkOf, CHECKS, namedViolationSentence, violationSentence } from './checks/index.ts';
 // An early check is stricter than the five safety properties, so it can fail while they all still hold.
-export { isEarlyCheck, mainViolation } from './checks/severity.ts';
+export { isEarlyCheck, mostSevereViolation } from './checks/severity.ts';
 export type { CheckDefinition } from './checks/definitions.ts';
 export {
   type Commitment,
@@ -87,4 +87,4 @@ export {
 export { MANUAL_STEP_TIME, MAX_RUN_TIME } from './util/time.ts';
 export type { ChoiceSubject } from './choices/choices.ts';
 export { randomChoice } from './choices/random-choice.ts';
-export { endsMessage } from './network/message-end.ts';
+export { isMessageArrivalOrLoss } from './network/message-end.ts';

@@ -23,7 +23,7 @@ import {
 } from './settings/settings.ts';
 import { findLogMatchingViolation } from './starting-logs/log-matching.ts';
 import { MAX_RUN_TIME, SECOND } from './util/time.ts';
-import { OPTION_IDS, PAPER_OPTION_IDS, paperOptionsOf } from './settings/options.ts';
+import { OPTION_IDS, PAPER_OPTION_IDS, pickOnByDefaultOptions } from './settings/options.ts';
 import { describeAllowed } from './util/spelling.ts';
 import { type InitialServer, type Run, type RunCommand, type RunOptions, SIMULATOR_VERSION } from './state/types.ts';
 import { isInteger, isRecord, type ParseResult, showValue } from './util/validation.ts';
@@ -88,7 +88,7 @@ function readOptions(raw: unknown): RunOptions {
     throw new Problem('The option “maxEntries” must be a whole number from 1 to 10000.');
   const options: { -readonly [Name in keyof RunOptions]: RunOptions[Name] } = {
     servers,
-    ...paperOptionsOf(raw),
+    ...pickOnByDefaultOptions(raw),
     maxEntries,
     settings: readSettings(raw['settings']),
   };

@@ -11,7 +11,7 @@ import { overridesDisabling } from '../raft/disabled-rules/overrides.ts';
 import { createGhost } from './state/ghost.ts';
 import { checkStartingLogs } from './checks/monitor.ts';
 import { createClients } from './state/clients.ts';
-import { ensureAllWorkloads } from './clients/workload.ts';
+import { createAndScheduleClients } from './clients/workload.ts';
 import { DEFAULT_SETTINGS } from './settings/settings.ts';
 import { createEventDraft } from './state/event-draft.ts';
 import { createApplyCache } from './state/state-machine.ts';
@@ -47,7 +47,7 @@ export function createWorld(run: Run, { extraDisabledRules = [], runsSafetyCheck
     run,
     nextCommandIndex: 0,
     options,
-    externalStep: null,
+    externalRaftStep: null,
     disabledRules,
     hasLostSafetyGuarantees: disabledRules.length > 0,
     isClockManual: run.clock === 'manual',
@@ -72,10 +72,10 @@ export function createWorld(run: Run, { extraDisabledRules = [], runsSafetyCheck
     eventHash: 0,
     // A placeholder until the first event begins.
     currentEvent: createEventDraft(0, 0, FIRST_MESSAGE_ID, options),
-    firstResultIndex: 0,
+    applyResultsStartIndex: 0,
     applyResults: [],
   };
-  ensureAllWorkloads(world, NO_EVENT);
+  createAndScheduleClients(world, NO_EVENT);
   if (world.ghostState !== null) checkStartingLogs(world, world.ghostState);
   return world;
 }

@@ -44,7 +44,7 @@ const TIME_AFTER_FAILURE = 500 * MS;
 export function runScript(cluster: LockstepCluster, suite: Suite, run: Run, { script }: TestCase): Trial {
   return runTrial(cluster, suite, run, { checksProgress: true }, (simulation) => {
     const driver = new TestDriver(simulation);
-    if (suite.restartsServers) driver.restartAfterUnsavedChange();
+    if (suite.restartsServers) driver.restartFirstSenderWithUnsavedState();
     // Waiting 0 ms processes the events that are already due.
     driver.wait(0);
     script(driver);
@@ -157,13 +157,13 @@ function findBrokenRule(events: readonly RecordedEvent[]): RecordedFailure | nul
   return failures.toSorted((a, b) => lastLineOf(a) - lastLineOf(b))[0] ?? null;
 }
 
-function checkClients({ world, stepPositions }: Simulation): void {
+function checkClients({ world, stepPositionByEventId }: Simulation): void {
   const { operations, checkerOperations } = clientHistory(world);
   const verdict = checkHistory(checkerOperations);
   if (verdict.kind !== 'notLinearizable') return;
   const evidence = verdict.conflict.operations.flatMap((i): EventEvidence[] => {
     const { command, responseEventId, contactedServer, result } = operations[i]!;
-    const position = stepPositions.get(responseEventId);
+    const position = stepPositionByEventId.get(responseEventId);
     const text = `S${contactedServer} applies ${clientCommandText(command)}, and the client gets the result “${result}”.`;
     return position === undefined ? [] : [[position, text]];
   });

@@ -12,7 +12,7 @@ import { EXIT_CODES } from '../exit-codes.ts';
 import { optionsFlagHelp } from '../option-help.ts';
 import { LAST_SEED, UsageError, readDuration, readNumber, readOptions, readProtocolOptions } from '../options.ts';
 import { playInput } from '../../grading/replay/playback.ts';
-import { readWholeSource, resolveUserPath } from '../input.ts';
+import { readSourceToEndOfRecording, resolveUserPath } from '../input.ts';
 import { timeText } from '../../sim/util/time.ts';
 import { stateHashText, summaryLines } from '../summary.ts';
 import type { Terminal } from '../terminal.ts';
@@ -59,12 +59,12 @@ export async function runCommand(args: readonly string[], terminal: Terminal): P
   const enabledOptions =
     values['options'] === undefined ? undefined : readProtocolOptions('--options', values['options']);
   const until = values['until'] === undefined ? undefined : readDuration('--until', values['until']);
-  const source = await readWholeSource(name, terminal);
+  const source = await readSourceToEndOfRecording(name, terminal);
   terminal.progress('Running...');
   const showProgress = ({ events, now }: Moment) => {
     terminal.progress(`Running: ${events} events, ${timeText(now)}`);
   };
-  const { history, failures, notice, isPartial } = playInput(source, {
+  const { history, failures, notice, hasStoppedBeforeScenarioEnd } = playInput(source, {
     seed,
     enabledOptions,
     until,
@@ -78,7 +78,9 @@ export async function runCommand(args: readonly string[], terminal: Terminal): P
   if (values['trace'] !== undefined) await writeTrace(history, values['trace'], terminal);
   if (values['history'] !== undefined) saveHistory(history, values['history'], terminal);
   if (source.kind === 'scenario' && failures.length === 0)
-    terminal.out(isPartial ? 'No expectation has failed up to this time.' : 'All expectations passed.');
+    terminal.out(
+      hasStoppedBeforeScenarioEnd ? 'No expectation has failed up to this time.' : 'All expectations passed.',
+    );
   for (const { problem } of failures) terminal.err(`FAILED ${problem}`);
   return failures.length === 0 ? EXIT_CODES.success : EXIT_CODES.failure;
 }

@@ -18,7 +18,7 @@ const MAX_KEY_LENGTH = 200;
  * Whether the arguments are the web server's options instead of a command.
  * @param {readonly string[]} args
  */
-export const asksForServer = (args) =>
+export const asksForWebServer = (args) =>
   /^--(host|port|classroom|trust-proxy)(=|$)/.test(args[0] ?? '') && !args.some((arg) => /^(-h|--help)$/.test(arg));
 
 /**

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { readMetadata, type FileMetadata } from '../../formats/scenario/metadata.ts';
 import { readScenario, runScenarioWithHistory } from '../../formats/scenario/index.ts';
 import { decodeStory, encodeStory } from '../../formats/link/payload/story.ts';
-import { OWN_STEP, withoutStepLabel } from '../../formats/scenario/deciding-step.ts';
+import { OWN_STEP, withoutRevealStepLabel } from '../../formats/scenario/deciding-step.ts';
 import { recordScenario } from '../../formats/scenario/file/recorder.ts';
 import { writeScenario } from '../../formats/scenario/file/writer.ts';
 import { parseValidScenario } from '../../formats/scenario/testing/scenarios.ts';
@@ -107,7 +107,7 @@ test('an answer is revealed with the picture of the step that decides the questi
 test('a question that its own step decides keeps that meaning in a link and in an exported scenario', () => {
   const { result } = runScenarioWithHistory(parseValidScenario(findLibraryScenario('log-replication')!.text));
   const { moment, note, question } = result.story.find((step) => step.question?.until === OWN_STEP)!;
-  const step = { moment, note, question: withoutStepLabel(question) };
+  const step = { moment, note, question: withoutRevealStepLabel(question) };
   expect(decodeStory(encodeStory([step]))).toEqual([{ moment, note, question }]);
   const position = { at: 0, eventsAtTime: 0 };
   const notes = [{ ...position, note, question: step.question }];

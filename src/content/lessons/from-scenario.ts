@@ -45,7 +45,9 @@ export function lessonFromQuestion({ title, run, story }: LinkedQuestion): Lesso
     runs: { asked: { title, run, markers } },
     steps: story.map((step, i) => ({
       ...toLessonStep(step, i, slides[i]!),
-      ...(step.question && { question: { ...toLessonQuestion(step.question, stepMarker(i)), isUngraded: true } }),
+      ...(step.question && {
+        question: { ...toLessonQuestion(step.question, stepMarker(i)), isSolutionWithheld: true },
+      }),
     })),
     quizItemIds: [],
   };

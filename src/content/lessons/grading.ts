@@ -4,7 +4,8 @@ import { type AnswerGrade, gradeOption, type WrongAnswerFeedback } from '../../f
 
 /** Returns null if no answer was submitted, if the answer is a class poll, or if the question is ungraded. */
 export function gradeAnswer({ question }: LessonStep, answer: LessonAnswer | null): AnswerGrade | null {
-  if (question === undefined || question.isUngraded || answer === null || answer.kind === 'classPoll') return null;
+  if (question === undefined || question.isSolutionWithheld || answer === null || answer.kind === 'classPoll')
+    return null;
   const feedback = feedbackFor(question.prompt, answer);
   return feedback === undefined ? null : { isCorrect: feedback === null, wrongAnswerFeedback: feedback };
 }

@@ -85,7 +85,11 @@ export function reduceLesson(lesson: Lesson, position: LessonPosition, event: Le
       return continueLesson(lesson, position);
     case 'submitAnswer':
       if (position.phase !== 'asking') return position;
-      return { ...position, phase: step.question?.isUngraded ? 'ended' : 'playingOutcome', answer: event.answer };
+      return {
+        ...position,
+        phase: step.question?.isSolutionWithheld ? 'ended' : 'playingOutcome',
+        answer: event.answer,
+      };
     case 'answerObservation':
       return answerObservation(step, position, event.option);
     case 'taskDone':

@@ -17,7 +17,7 @@ const lesson = {
 } as unknown as Lesson;
 
 const noticesWithout = (...skippedSteps: readonly string[]): readonly string[] =>
-  slidesOf(trimLesson(lesson, skippedSteps)).map(({ runNotice }) => runNotice);
+  slidesOf(trimLesson(lesson, skippedSteps)).map(({ runChangeNotice }) => runChangeNotice);
 
 test('only the first slide after a switch to another run says so', () => {
   expect(noticesWithout()).toEqual([

@@ -16,7 +16,7 @@ export interface Slide {
   /** The simulated run that the picture shows, as a key of the lesson's `runs`. */
   readonly runName: string;
   /** Says that the previous slide showed another run, or is '' if it showed this one. */
-  readonly runNotice: string;
+  readonly runChangeNotice: string;
   /** The name of the moment in that run that the picture shows. */
   readonly marker: RunMarker;
   /** The picture shows the messages and the timeline from this moment on. */
@@ -55,12 +55,12 @@ function slidesOfStep(lesson: Lesson, step: number): readonly Slide[] {
     question,
     focus: DEFAULT_FOCUS,
     runName,
-    runNotice: step === 0 || continuesRun ? '' : describeRunSwitch(lesson, step),
+    runChangeNotice: step === 0 || continuesRun ? '' : describeRunSwitch(lesson, step),
     marker,
     showEventsSinceMarker: continuesRun ? markerOfStep(lesson, step - 1) : 'start',
     ...content,
   };
-  if (question === null || question.isUngraded) return [slide];
+  if (question === null || question.isSolutionWithheld) return [slide];
   const { playUntilMarker, because, answerSlide } = question;
   const showEventsSinceMarker = content?.showEventsSinceMarker ?? marker;
   return [
@@ -68,7 +68,7 @@ function slidesOfStep(lesson: Lesson, step: number): readonly Slide[] {
     {
       ...slide,
       kind: 'answer',
-      runNotice: '',
+      runChangeNotice: '',
       caption: because,
       marker: playUntilMarker,
       showEventsSinceMarker,

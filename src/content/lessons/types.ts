@@ -163,7 +163,7 @@ export interface LessonQuestion {
    */
   readonly observationQuestion: MultipleChoiceQuestion | null;
   /** The author withheld the solution, so the question ends as soon as it is answered. */
-  readonly isUngraded?: true;
+  readonly isSolutionWithheld?: true;
   /** The explanation of the correct answer. */
   readonly because: string;
   /** The slide that reveals the answer. By default, it keeps the focus of the question's slide. */

@@ -19,11 +19,11 @@ import {
   NO_PICTURE,
   type PicturedMoment,
   type Problem,
-  type ScenarioPlayer,
+  type ScenarioSimulator,
 } from './linked-moment.ts';
 import { planContentText } from './text.ts';
 
-export async function lessonOfItem(item: PlanItem, play: ScenarioPlayer): Promise<Lesson | Problem> {
+export async function lessonOfItem(item: PlanItem, play: ScenarioSimulator): Promise<Lesson | Problem> {
   switch (item.kind) {
     case 'lesson':
       return LESSONS.find(({ id }) => id === item.id) ?? { problem: planContentText.unknown('lesson', item.id) };
@@ -56,7 +56,7 @@ export async function lessonOfItem(item: PlanItem, play: ScenarioPlayer): Promis
 
 async function lessonOfScenario(
   source: LessonRunSource,
-  play: ScenarioPlayer,
+  play: ScenarioSimulator,
   skippedSteps?: readonly string[],
 ): Promise<Lesson | null> {
   const scenario = await play(source);
@@ -75,7 +75,7 @@ async function lessonOfScenario(
 
 async function lessonOfRun(
   link: string,
-  play: ScenarioPlayer,
+  play: ScenarioSimulator,
   skippedSteps?: readonly string[],
 ): Promise<Lesson | Problem> {
   const target = await readLink(link);

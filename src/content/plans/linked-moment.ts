@@ -14,7 +14,7 @@ import type { InlineLessonRun, Lesson, LessonRunSource, RunMarker } from '../les
 import { planContentText } from './text.ts';
 
 /** Simulates a scenario. Resolves with null if it is unknown or invalid. */
-export type ScenarioPlayer = (
+export type ScenarioSimulator = (
   source: LessonRunSource,
 ) => Promise<(ScenarioMetadata & { readonly text: string; readonly result: ScenarioResult }) | null>;
 
@@ -32,7 +32,7 @@ export type Problem = { readonly problem: string };
 const PICTURE_MARKER = 'picture';
 const DEFAULT_SEED = 1;
 
-export async function findLinkedMoment(link: string, play: ScenarioPlayer): Promise<PicturedMoment | Problem> {
+export async function findLinkedMoment(link: string, play: ScenarioSimulator): Promise<PicturedMoment | Problem> {
   const target = await readLink(link);
   switch (target.kind) {
     case 'run': {
@@ -84,7 +84,7 @@ function momentOfRun(source: InlineLessonRun): PicturedMoment {
 async function momentOfScenario(
   name: string,
   position: LinkPosition | null,
-  play: ScenarioPlayer,
+  play: ScenarioSimulator,
 ): Promise<PicturedMoment | Problem> {
   const scenario = await play({ scenario: name });
   if (scenario === null) return { problem: planContentText.unknown('scenario', name) };

@@ -7,8 +7,8 @@ import { readLink } from '../../formats/link/reader.ts';
 import { readPlanLink } from '../../formats/plan/link.ts';
 import type { PlanItem, PlanResult } from '../../formats/plan/types.ts';
 import { LESSON_PLANS } from '../lessons/index.ts';
-import type { Problem, ScenarioPlayer } from './linked-moment.ts';
-import { toPlan } from './ready-made.ts';
+import type { Problem, ScenarioSimulator } from './linked-moment.ts';
+import { toEditablePlan } from './ready-made.ts';
 import { resolveItem } from './resolve.ts';
 import { planContentText } from './text.ts';
 
@@ -22,7 +22,7 @@ export async function loadLinkedPlan(link: string): Promise<PlanResult | null> {
   if (contents === null || !('id' in contents)) return contents;
   const readyMadePlan = LESSON_PLANS.find(({ id }) => id === contents.id);
   return readyMadePlan
-    ? { plan: toPlan(readyMadePlan) }
+    ? { plan: toEditablePlan(readyMadePlan) }
     : { problem: planContentText.unknown('ready-made plan', contents.id) };
 }
 
@@ -32,7 +32,7 @@ export const toItemLink = (link: string): string => `#${cleanUpHash(link)}`;
 /** A link to a plan gives all of its items, and any other link gives one. */
 export async function itemsOfLink(
   link: string,
-  play: ScenarioPlayer,
+  play: ScenarioSimulator,
 ): Promise<{ readonly items: readonly PlanItem[] } | Problem> {
   const linkedPlan = await loadLinkedPlan(link);
   if (linkedPlan !== null) return 'problem' in linkedPlan ? linkedPlan : linkedPlan.plan;

@@ -9,7 +9,7 @@ import { findLesson, LESSON_PLANS, LESSONS } from '../lessons/index.ts';
 import { slidesOf } from '../lessons/slides.ts';
 import type { Lesson } from '../lessons/types.ts';
 import { itemsOfLink, loadLinkedPlan } from './links.ts';
-import { toPlan } from './ready-made.ts';
+import { toEditablePlan } from './ready-made.ts';
 import { resolveItem, resolvePlan, withStepShown } from './resolve.ts';
 import { ANSWERS, createMixedPlan, linkToQuestion } from './testing/mixed-plan.ts';
 import { trimLesson } from './trimming.ts';
@@ -19,9 +19,9 @@ const plan = await createMixedPlan();
 
 test('every ready-made plan skips only existing steps, and fits into its class with time to spare', async () => {
   for (const readyMadePlan of LESSON_PLANS) {
-    const { items, time } = await resolvePlan(toPlan(readyMadePlan), noScenarios);
+    const { items, time } = await resolvePlan(toEditablePlan(readyMadePlan), noScenarios);
     expect(items.map(({ problem }) => problem).join('')).toBe('');
-    const skippedCount = items.flatMap(({ steps }) => steps).filter(({ isShown }) => !isShown).length;
+    const skippedCount = items.flatMap(({ steps }) => steps).filter(({ isIncludedInPlan }) => !isIncludedInPlan).length;
     expect(skippedCount).toBe(Object.values(readyMadePlan.skippedSteps ?? {}).flat().length);
     expect(time.minutes, readyMadePlan.id).toBeLessThan(readyMadePlan.classMinutes || Infinity);
   }
@@ -57,7 +57,10 @@ test('skipping a step changes no other slide', () => {
 
 test('a step about the result of a task is skipped and shown together with the task', async () => {
   const item = await resolveItem({ kind: 'lesson', id: 'heals-itself', skippedSteps: ['your-turn'] }, noScenarios);
-  expect(item.steps.filter(({ isShown }) => !isShown).map(({ id }) => id)).toEqual(['your-turn', 'healed']);
+  expect(item.steps.filter(({ isIncludedInPlan }) => !isIncludedInPlan).map(({ id }) => id)).toEqual([
+    'your-turn',
+    'healed',
+  ]);
   expect(withStepShown(item, 'healed', true)).toEqual({ kind: 'lesson', id: 'heals-itself' });
 });
 
@@ -80,7 +83,7 @@ test('a plan survives its file and its link, even after an email program has cha
 
 test('a ready-made plan has a short link', async () => {
   expect(await loadLinkedPlan('#Plan/One-Class?fbclid=1')).toEqual({
-    plan: toPlan(LESSON_PLANS.find(({ id }) => id === 'one-class')!),
+    plan: toEditablePlan(LESSON_PLANS.find(({ id }) => id === 'one-class')!),
   });
   expect(await loadLinkedPlan('#plan/fifth-class')).toEqual({ problem: expect.stringContaining('“fifth-class”') });
   expect(await loadLinkedPlan('#teach')).toBeNull();

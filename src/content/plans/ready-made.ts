@@ -2,7 +2,7 @@
 import type { Plan } from '../../formats/plan/types.ts';
 import type { LessonPlan } from '../lessons/types.ts';
 
-export const toPlan = ({ title, classMinutes, lessonIds, skippedSteps = {} }: LessonPlan): Plan => ({
+export const toEditablePlan = ({ title, classMinutes, lessonIds, skippedSteps = {} }: LessonPlan): Plan => ({
   title,
   classMinutes,
   items: lessonIds.map((id) => ({ kind: 'lesson', id, ...(skippedSteps[id] && { skippedSteps: skippedSteps[id] }) })),

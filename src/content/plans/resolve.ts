@@ -6,7 +6,7 @@ import type { Plan, PlanItem } from '../../formats/plan/types.ts';
 import { pollQuestionText } from '../lessons/poll-choices.ts';
 import type { Lesson } from '../lessons/types.ts';
 import { lessonOfItem } from './item-lessons.ts';
-import type { ScenarioPlayer } from './linked-moment.ts';
+import type { ScenarioSimulator } from './linked-moment.ts';
 import { planContentText } from './text.ts';
 import { type TeachingTime, teachingTimeOf, totalTime } from './timing.ts';
 import { findShownSteps, needsPreviousStep, trimLesson } from './trimming.ts';
@@ -28,7 +28,7 @@ export interface ItemStep {
   readonly id: string;
   readonly title: string;
   readonly kind: 'statement' | 'question' | 'task';
-  readonly isShown: boolean;
+  readonly isIncludedInPlan: boolean;
   /** The step is about the result of a hands-on task in the previous step, so it is skipped together with that step. */
   readonly needsPreviousStep: boolean;
 }
@@ -41,7 +41,7 @@ export interface ResolvedPlan {
 }
 
 /** Never fails: an unknown or damaged item has a `problem`, and the other items still work. */
-export async function resolvePlan(plan: Plan, play: ScenarioPlayer): Promise<ResolvedPlan> {
+export async function resolvePlan(plan: Plan, play: ScenarioSimulator): Promise<ResolvedPlan> {
   const items = await Promise.all(plan.items.map((item) => resolveItem(item, play)));
   const lessons = items.flatMap(({ lesson }) => lesson ?? []);
   return {
@@ -51,7 +51,7 @@ export async function resolvePlan(plan: Plan, play: ScenarioPlayer): Promise<Res
   };
 }
 
-export async function resolveItem(item: PlanItem, play: ScenarioPlayer): Promise<ResolvedItem> {
+export async function resolveItem(item: PlanItem, play: ScenarioSimulator): Promise<ResolvedItem> {
   const wholeLesson = await lessonOfItem(item, play);
   const unavailable = { item, lesson: null, time: totalTime([]) };
   if ('problem' in wholeLesson) {
@@ -78,7 +78,7 @@ function describeSteps(lesson: Lesson, skippedSteps: readonly string[]): readonl
         ? slide.headline
         : text || lesson.title,
     kind: question ? 'question' : task ? 'task' : 'statement',
-    isShown: isStepShown[i]!,
+    isIncludedInPlan: isStepShown[i]!,
     needsPreviousStep: needsPreviousStep(lesson, i),
   }));
 }

@@ -7,7 +7,7 @@ import slowNetworkTimeoutsScenario from './runs/slow-network-timeouts.json?raw';
 export const elections: readonly QuizItem[] = [
   {
     id: 'q01',
-    proof: { run: { text: countingVotesScenario }, marker: 'third-vote' },
+    demonstration: { run: { text: countingVotesScenario }, marker: 'third-vote' },
     modelCheckerClaims: ['majority-stays-available'],
     variants: [
       {
@@ -62,7 +62,7 @@ export const elections: readonly QuizItem[] = [
   },
   {
     id: 'q02',
-    proof: { run: { scenario: 'split-vote' }, marker: 'nobody-wins' },
+    demonstration: { run: { scenario: 'split-vote' }, marker: 'nobody-wins' },
     modelCheckerClaims: [
       'a-tie-has-no-leader',
       'fifth-vote-breaks-a-tie',
@@ -124,7 +124,7 @@ export const elections: readonly QuizItem[] = [
   },
   {
     id: 'q03',
-    proof: { run: { text: equalTimeoutsScenario }, marker: 'term-4' },
+    demonstration: { run: { text: equalTimeoutsScenario }, marker: 'term-4' },
     modelCheckerClaims: ['one-vote-per-term', 'one-leader-per-term'],
     variants: [
       {
@@ -183,7 +183,7 @@ export const elections: readonly QuizItem[] = [
   },
   {
     id: 'q25',
-    proof: { run: { text: slowNetworkTimeoutsScenario }, marker: 'stays' },
+    demonstration: { run: { text: slowNetworkTimeoutsScenario }, marker: 'stays' },
     modelCheckerClaims: [
       'one-leader-per-term',
       'one-vote-per-term',

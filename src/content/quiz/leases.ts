@@ -4,7 +4,7 @@ import type { QuizItem } from './types.ts';
 export const leases: readonly QuizItem[] = [
   {
     id: 'q16',
-    proof: { run: { scenario: 'lease-without-loyalty' }, marker: 'stale' },
+    demonstration: { run: { scenario: 'lease-without-loyalty' }, marker: 'stale' },
     variants: [
       {
         text: 'A leader serves reads under a lease. All clocks are perfect, but the followers vote exactly as specified in Figure 2, with no extensions. Can a read return stale data?',
@@ -50,7 +50,7 @@ export const leases: readonly QuizItem[] = [
   },
   {
     id: 'q40',
-    proof: { run: { scenario: 'lease-slow-clock' }, marker: 'stale' },
+    demonstration: { run: { scenario: 'lease-slow-clock' }, marker: 'stale' },
     variants: [
       {
         text: 'Which problem with the leader’s clock can cause a lease read to return stale data?',

@@ -5,7 +5,7 @@ import type { QuizItem } from './types.ts';
 export const logMatching: readonly QuizItem[] = [
   {
     id: 'q45',
-    proof: { run: { text: longestLogLoses }, marker: 'loses' },
+    demonstration: { run: { text: longestLogLoses }, marker: 'loses' },
     modelCheckerClaims: ['no-vote-for-outdated-log', 'latest-leader-has-committed-entries'],
     variants: [
       {
@@ -57,7 +57,7 @@ export const logMatching: readonly QuizItem[] = [
   },
   {
     id: 'q46',
-    proof: { run: { text: longestLogLoses }, marker: 'applied' },
+    demonstration: { run: { text: longestLogLoses }, marker: 'applied' },
     modelCheckerClaims: ['same-entry-same-log'],
     variants: [
       {
@@ -109,7 +109,7 @@ export const logMatching: readonly QuizItem[] = [
   },
   {
     id: 'q47',
-    proof: { run: { text: longestLogLoses }, marker: 'rejected' },
+    demonstration: { run: { text: longestLogLoses }, marker: 'rejected' },
     modelCheckerClaims: ['same-entry-same-log', 'one-leader-per-term', 'leaders-only-append'],
     variants: [
       {

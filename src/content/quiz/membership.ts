@@ -1,7 +1,4 @@
-/**
- * Quiz items about membership changes. An item's `proof` is a simulated run that demonstrates the correct answer, and
- * its `marker` names the point in that run to show.
- */
+/** Quiz items about membership changes. A `marker` is the label of the step at which a demonstration run opens. */
 import competingChanges from './runs/competing-changes.json?raw';
 import disjointMajorities from './runs/disjoint-majorities.json?raw';
 import promotedLearner from './runs/promoted-learner.json?raw';
@@ -12,7 +9,7 @@ import threeToNine from './runs/three-to-nine.json?raw';
 export const membership: readonly QuizItem[] = [
   {
     id: 'q31',
-    proof: { run: { text: disjointMajorities }, marker: 'two-leaders' },
+    demonstration: { run: { text: disjointMajorities }, marker: 'two-leaders' },
     variants: [
       {
         text: 'A leader switches its cluster directly from three servers to five with a single configuration entry. Why is this unsafe?',
@@ -62,7 +59,7 @@ export const membership: readonly QuizItem[] = [
   },
   {
     id: 'q20',
-    proof: { run: { text: threeToNine }, marker: 'both' },
+    demonstration: { run: { text: threeToNine }, marker: 'both' },
     variants: [
       {
         text: 'A cluster uses joint consensus to grow from three servers to nine by adding six new servers. While C_old,new is in effect, which servers must store an entry for it to be committed?',
@@ -110,7 +107,7 @@ export const membership: readonly QuizItem[] = [
   },
   {
     id: 'q19',
-    proof: { run: { text: competingChanges }, marker: 's1-leads-again' },
+    demonstration: { run: { text: competingChanges }, marker: 's1-leads-again' },
     isHard: true,
     variants: [
       {
@@ -183,7 +180,7 @@ export const membership: readonly QuizItem[] = [
   },
   {
     id: 'q21',
-    proof: { run: { text: promotedLearner }, marker: 's2-leads' },
+    demonstration: { run: { text: promotedLearner }, marker: 's2-leads' },
     variants: [
       {
         text: 'A learner (a non-voting member) receives a RequestVote RPC. What does the learner do?',
@@ -233,7 +230,7 @@ export const membership: readonly QuizItem[] = [
   },
   {
     id: 'q32',
-    proof: { run: { text: twoVotersOneDown }, marker: 'stuck' },
+    demonstration: { run: { text: twoVotersOneDown }, marker: 'stuck' },
     variants: [
       {
         text: 'All three servers in a cluster are running, and you want to replace one of them with a new server, which will catch up before it becomes a voter. Which order lets the cluster tolerate a crash at every step?',
@@ -283,7 +280,7 @@ export const membership: readonly QuizItem[] = [
   },
   {
     id: 'q23',
-    proof: { run: { scenario: 'remove-leader' }, marker: 'steps-down' },
+    demonstration: { run: { scenario: 'remove-leader' }, marker: 'steps-down' },
     variants: [
       {
         text: 'A leader appends a configuration entry that removes the leader itself from the cluster. When does it step down?',
@@ -333,7 +330,7 @@ export const membership: readonly QuizItem[] = [
   },
   {
     id: 'q33',
-    proof: { run: { scenario: 'removed-server' }, marker: 'asks' },
+    demonstration: { run: { scenario: 'removed-server' }, marker: 'asks' },
     variants: [
       {
         text: 'A leader removes a follower from the cluster and stops sending it AppendEntries. The follower has not received the new configuration and is still running. What does the follower do?',

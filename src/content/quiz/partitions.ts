@@ -1,7 +1,4 @@
-/**
- * Quiz items about network partitions. An item's `proof` is a simulated run that demonstrates the answer, with the label
- * (`marker`) of the point to show. Its `modelCheckerClaims` name the verified statements that its text relies on.
- */
+/** Quiz items about network partitions. A `marker` is the label of the step at which a demonstration run opens. */
 import lateCommit from './runs/late-commit.json?raw';
 import type { QuizItem } from './types.ts';
 import voteForTheLoser from './runs/vote-for-the-loser.json?raw';
@@ -10,7 +7,7 @@ export const partitions: readonly QuizItem[] = [
   {
     id: 'q12',
     isHard: true,
-    proof: { run: { text: lateCommit }, marker: 's1-commits' },
+    demonstration: { run: { text: lateCommit }, marker: 's1-commits' },
     modelCheckerClaims: [
       'a-deposed-leader-can-commit',
       'stale-leader-cannot-commit-new-entries',
@@ -102,7 +99,7 @@ export const partitions: readonly QuizItem[] = [
   },
   {
     id: 'q13',
-    proof: { run: { scenario: 'minority-partition' }, marker: 's3-commits' },
+    demonstration: { run: { scenario: 'minority-partition' }, marker: 's3-commits' },
     modelCheckerClaims: [
       'two-leaders-in-different-terms',
       'one-leader-per-term',
@@ -168,7 +165,7 @@ export const partitions: readonly QuizItem[] = [
   },
   {
     id: 'q24',
-    proof: { run: { text: voteForTheLoser }, marker: 's1-knows' },
+    demonstration: { run: { text: voteForTheLoser }, marker: 's1-knows' },
     modelCheckerClaims: ['voter-can-commit-past-its-candidate'],
     variants: [
       {

@@ -5,7 +5,7 @@ export const persistence: readonly QuizItem[] = [
   {
     id: 'q09',
     isHard: true,
-    proof: { run: { scenario: 'forgotten-vote' }, marker: 'two-leaders' },
+    demonstration: { run: { scenario: 'forgotten-vote' }, marker: 'two-leaders' },
     modelCheckerClaims: ['two-leaders-in-different-terms'],
     variants: [
       {
@@ -95,7 +95,7 @@ export const persistence: readonly QuizItem[] = [
   },
   {
     id: 'q10',
-    proof: { run: { scenario: 'whole-cluster-restart' }, marker: 'committed-again' },
+    demonstration: { run: { scenario: 'whole-cluster-restart' }, marker: 'committed-again' },
     modelCheckerClaims: [
       'restarted-servers-wait-for-a-new-entry',
       'latest-leader-has-committed-entries',
@@ -158,7 +158,7 @@ export const persistence: readonly QuizItem[] = [
   },
   {
     id: 'q22',
-    proof: { run: { scenario: 'four-servers' }, marker: 'no-winner' },
+    demonstration: { run: { scenario: 'four-servers' }, marker: 'no-winner' },
     modelCheckerClaims: ['half-is-not-a-majority'],
     variants: [
       {

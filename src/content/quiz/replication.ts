@@ -6,7 +6,7 @@ export const replication: readonly QuizItem[] = [
   {
     id: 'q04',
     isHard: true,
-    proof: { run: { scenario: 'log-replication' }, marker: 'committed' },
+    demonstration: { run: { scenario: 'log-replication' }, marker: 'committed' },
     modelCheckerClaims: [
       'commits-with-a-majority',
       'commit-needs-only-a-majority',
@@ -85,7 +85,7 @@ export const replication: readonly QuizItem[] = [
   },
   {
     id: 'q14',
-    proof: { run: { text: inheritedWrite }, marker: 'both-committed' },
+    demonstration: { run: { text: inheritedWrite }, marker: 'both-committed' },
     modelCheckerClaims: ['a-write-can-outlive-its-leader', 'uncommitted-write-can-be-overwritten'],
     variants: [
       {

@@ -6,7 +6,7 @@ import type { QuizItem } from './types.ts';
 export const safetyProperties: readonly QuizItem[] = [
   {
     id: 'q48',
-    proof: { run: { text: overlappingVoter }, marker: 'one-vote' },
+    demonstration: { run: { text: overlappingVoter }, marker: 'one-vote' },
     modelCheckerClaims: ['one-leader-per-term', 'one-vote-per-term'],
     variants: [
       {
@@ -58,7 +58,7 @@ export const safetyProperties: readonly QuizItem[] = [
   },
   {
     id: 'q49',
-    proof: { run: { text: longestLogLoses }, marker: 'replaced' },
+    demonstration: { run: { text: longestLogLoses }, marker: 'replaced' },
     modelCheckerClaims: [
       'leaders-only-append',
       'uncommitted-write-can-be-overwritten',
@@ -115,7 +115,7 @@ export const safetyProperties: readonly QuizItem[] = [
   },
   {
     id: 'q50',
-    proof: { run: { text: overlappingVoter }, marker: 'elected' },
+    demonstration: { run: { text: overlappingVoter }, marker: 'elected' },
     modelCheckerClaims: [
       'latest-leader-has-committed-entries',
       'old-leader-can-lack-committed-entry',
@@ -178,7 +178,7 @@ export const safetyProperties: readonly QuizItem[] = [
   {
     id: 'q51',
     isHard: true,
-    proof: { run: { text: overlappingVoter }, marker: 'denied' },
+    demonstration: { run: { text: overlappingVoter }, marker: 'denied' },
     modelCheckerClaims: [
       'latest-leader-has-committed-entries',
       'stale-requests-change-nothing',
@@ -257,7 +257,7 @@ export const safetyProperties: readonly QuizItem[] = [
   },
   {
     id: 'q52',
-    proof: { run: { text: longestLogLoses }, marker: 'applied' },
+    demonstration: { run: { text: longestLogLoses }, marker: 'applied' },
     modelCheckerClaims: [
       'committed-entries-never-conflict',
       'applies-only-committed-entries',

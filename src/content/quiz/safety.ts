@@ -1,7 +1,4 @@
-/**
- * Quiz items about safety. An item's `proof` is a run that demonstrates the answer, at the point that `marker` names.
- * `modelCheckerClaims` are the ids of the verified statements that its text relies on.
- */
+/** Quiz items about safety. A `marker` is the label of the step at which a demonstration run opens. */
 import uncommittedOnFourServersScenario from '../lessons/syllabus/safety/uncommitted-on-four-servers.json?raw';
 import type { QuizItem } from './types.ts';
 
@@ -9,7 +6,7 @@ export const safety: readonly QuizItem[] = [
   {
     id: 'q05',
     isHard: true,
-    proof: { run: { text: uncommittedOnFourServersScenario }, marker: 'overwritten' },
+    demonstration: { run: { text: uncommittedOnFourServersScenario }, marker: 'overwritten' },
     modelCheckerClaims: [
       'entry-on-four-of-five-can-be-lost',
       'current-term-entry-protects-earlier-ones',
@@ -88,7 +85,7 @@ export const safety: readonly QuizItem[] = [
   },
   {
     id: 'q06',
-    proof: { run: { scenario: 'figure-7' }, marker: 'elected' },
+    demonstration: { run: { scenario: 'figure-7' }, marker: 'elected' },
     modelCheckerClaims: [
       'no-vote-for-outdated-log',
       'voter-can-have-extra-entries',
@@ -150,7 +147,7 @@ export const safety: readonly QuizItem[] = [
   },
   {
     id: 'q07',
-    proof: { run: { scenario: 'figure-7' }, marker: 'd-heartbeat' },
+    demonstration: { run: { scenario: 'figure-7' }, marker: 'd-heartbeat' },
     modelCheckerClaims: [
       'follower-can-have-extra-entries',
       'latest-leader-has-committed-entries',
@@ -207,7 +204,7 @@ export const safety: readonly QuizItem[] = [
   },
   {
     id: 'q08',
-    proof: { run: { scenario: 'figure-7' }, marker: 'six-logs' },
+    demonstration: { run: { scenario: 'figure-7' }, marker: 'six-logs' },
     modelCheckerClaims: ['terms-grow-along-a-log', 'same-entry-same-log'],
     variants: [
       {
@@ -259,7 +256,7 @@ export const safety: readonly QuizItem[] = [
   },
   {
     id: 'q11',
-    proof: { run: { scenario: 'figure-7' }, marker: 'f-repaired' },
+    demonstration: { run: { scenario: 'figure-7' }, marker: 'f-repaired' },
     modelCheckerClaims: ['same-entry-same-log', 'removes-only-by-replacing'],
     variants: [
       {

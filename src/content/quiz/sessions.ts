@@ -4,7 +4,7 @@ import type { QuizItem } from './types.ts';
 export const sessions: readonly QuizItem[] = [
   {
     id: 'q38',
-    proof: { run: { scenario: 'retry-with-session' }, marker: 'once' },
+    demonstration: { run: { scenario: 'retry-with-session' }, marker: 'once' },
     variants: [
       {
         text: 'A client with a session sends a command with sequence number 7 and receives no response. How can the client retry safely?',
@@ -49,7 +49,7 @@ export const sessions: readonly QuizItem[] = [
   },
   {
     id: 'q39',
-    proof: { run: { scenario: 'session-expired' }, marker: 'refused' },
+    demonstration: { run: { scenario: 'session-expired' }, marker: 'refused' },
     variants: [
       {
         text: 'A client retries a write and receives an error saying that its session has expired. Was the write executed?',

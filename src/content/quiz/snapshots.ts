@@ -5,7 +5,7 @@ import type { QuizItem } from './types.ts';
 export const snapshots: readonly QuizItem[] = [
   {
     id: 'q28',
-    proof: { run: { scenario: 'own-snapshots' }, marker: 's3-snapshot' },
+    demonstration: { run: { scenario: 'own-snapshots' }, marker: 's3-snapshot' },
     variants: [
       {
         text: 'A follower has 90 entries in its log and has applied the first 70. The leader’s latest snapshot covers entries 1 through 50. What is the last entry that a snapshot taken by the follower can cover?',
@@ -54,7 +54,7 @@ export const snapshots: readonly QuizItem[] = [
   },
   {
     id: 'q29',
-    proof: { run: { scenario: 'install-snapshot' }, marker: 'installed' },
+    demonstration: { run: { scenario: 'install-snapshot' }, marker: 'installed' },
     variants: [
       {
         text: 'A leader has compacted entries 1 through 500 into a snapshot, so its log now starts at entry 501. A follower has just the first 100 entries. What does the leader send to this follower?',
@@ -104,7 +104,7 @@ export const snapshots: readonly QuizItem[] = [
   },
   {
     id: 'q30',
-    proof: { run: { text: snapshotOfAPrefixScenario }, marker: 'kept' },
+    demonstration: { run: { text: snapshotOfAPrefixScenario }, marker: 'kept' },
     variants: [
       {
         text: 'A follower has entries 1 through 20, which match the leader’s log. The follower’s acknowledgment is delayed, so the leader sends it a snapshot that covers entries 1 through 15. What does the follower do with entries 16 through 20?',

@@ -7,7 +7,7 @@ import type { QuizItem } from './types.ts';
 export const systemModel: readonly QuizItem[] = [
   {
     id: 'q41',
-    proof: { run: { text: threeOfSevenDownScenario }, marker: 'committed' },
+    demonstration: { run: { text: threeOfSevenDownScenario }, marker: 'committed' },
     modelCheckerClaims: ['majority-stays-available', 'commits-with-a-majority'],
     variants: [
       {
@@ -65,7 +65,7 @@ export const systemModel: readonly QuizItem[] = [
   },
   {
     id: 'q42',
-    proof: { run: { scenario: 'forgotten-entry' }, marker: 's3-leads' },
+    demonstration: { run: { scenario: 'forgotten-entry' }, marker: 's3-leads' },
     modelCheckerClaims: ['stale-requests-change-nothing', 'committed-entries-never-conflict'],
     variants: [
       {
@@ -124,7 +124,7 @@ export const systemModel: readonly QuizItem[] = [
   },
   {
     id: 'q43',
-    proof: { run: { text: sameCommandsScenario }, marker: 'applied' },
+    demonstration: { run: { text: sameCommandsScenario }, marker: 'applied' },
     modelCheckerClaims: ['committed-entries-never-conflict'],
     variants: [
       {
@@ -175,7 +175,7 @@ export const systemModel: readonly QuizItem[] = [
   },
   {
     id: 'q44',
-    proof: { run: { text: slowNetworkTimeoutsScenario }, marker: 'no-leader' },
+    demonstration: { run: { text: slowNetworkTimeoutsScenario }, marker: 'no-leader' },
     modelCheckerClaims: ['one-leader-per-term', 'committed-entries-never-conflict', 'leaders-only-append'],
     variants: [
       {

@@ -10,7 +10,7 @@ export interface QuizItem {
   /** Most people get a hard item wrong, so it takes three correct answers to finish instead of two. */
   readonly isHard?: true;
   /** A simulated run that demonstrates the correct answer, and the label of the moment in it to show. */
-  readonly proof: { readonly run: LessonRunSource; readonly marker: RunMarker };
+  readonly demonstration: { readonly run: LessonRunSource; readonly marker: RunMarker };
   /** The ids of the statements about all runs that the model checker verifies, and that this item's text relies on. */
   readonly modelCheckerClaims?: readonly ClaimId[];
 }

@@ -1,6 +1,6 @@
 /** Figure 8 violates the commit rule in panel (c), and State Machine Safety only in panel (d). */
 import { describe, expect, test } from 'vitest';
-import { commitmentAt, mainViolation, toArray, violationSentence } from '../../sim/index.ts';
+import { commitmentAt, mostSevereViolation, toArray, violationSentence } from '../../sim/index.ts';
 import { findLibraryScenario } from './index.ts';
 import { runScenarioWithHistory } from '../../formats/scenario/runner/runner.ts';
 import { parseValidScenario } from '../../formats/scenario/testing/scenarios.ts';
@@ -29,7 +29,7 @@ test('at (c), only the commit rule is violated', () => {
 });
 
 test('the election at (d) does not claim that entry 2 was committed', () => {
-  expect(violationSentence(mainViolation(playTo('s5-leads-again').violations)!)).toBe(
+  expect(violationSentence(mostSevereViolation(playTo('s5-leads-again').violations)!)).toBe(
     'S5 has become leader of term 5 without entry 2, which was treated as committed in term 4.',
   );
 });
@@ -63,7 +63,7 @@ test('an entry that is committed after the election of a later leader is reporte
   // The disabled rule `overlapsChanges` lets a leader start a membership change before the previous one is committed.
   const file = { raftarium: 1, title: 'Shrinking', cluster: { servers: 5, unsafe: ['overlapsChanges'] }, steps };
   const { history } = runScenarioWithHistory(parseValidScenario(JSON.stringify(file)));
-  expect(violationSentence(mainViolation(toArray(history.world.violations))!)).toMatch(
+  expect(violationSentence(mostSevereViolation(toArray(history.world.violations))!)).toMatch(
     /^Entry \d is now committed in term 1, but S\d was already elected leader of term 2 without it\.$/,
   );
 });

@@ -6,7 +6,7 @@ import { decodePayload } from '../link/payload/decoder.ts';
 import { encodePayload } from '../link/payload/encoder.ts';
 import { LINK_VERSION, unwrapPayload, wrapPayload, hasNewerVersion } from '../link/payload/envelope.ts';
 import { describeLinkError } from '../link/reader.ts';
-import { plainIntegerSchema } from '../scenario/values/schemas.ts';
+import { unquotedIntegerSchema } from '../scenario/values/schemas.ts';
 import { readAssignment, writeStudentAssignment } from './file.ts';
 import { ASSIGNMENT_LIMITS } from './limits.ts';
 import type { Assignment, StudentAssignment, StudentWork, Submission } from './types.ts';
@@ -49,7 +49,7 @@ export async function readAssignmentLink(
 }
 
 const shortText = (max: number) => v.pipe(v.string(), v.maxLength(max));
-const smallNumber = plainIntegerSchema(0, 1000);
+const smallNumber = unquotedIntegerSchema(0, 1000);
 const shortList = <Item extends v.GenericSchema>(item: Item) =>
   v.pipe(v.array(item), v.maxLength(ASSIGNMENT_LIMITS.questions));
 
@@ -66,7 +66,7 @@ const submissionSchema = v.strictTuple([
   shortText(ASSIGNMENT_LIMITS.title),
   shortText(ASSIGNMENT_LIMITS.studentName),
   // This is the latest time that a Date can hold.
-  plainIntegerSchema(0, 8.64e15),
+  unquotedIntegerSchema(0, 8.64e15),
   workSchema,
 ]);
 type EncodedWork = v.InferOutput<typeof workSchema>;

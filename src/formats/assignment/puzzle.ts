@@ -6,7 +6,7 @@ import type { Index } from '../../raft/core/types.ts';
 import { type Electability, electabilityOf } from '../../sim/starting-logs/electability.ts';
 import { type EntrySafetyRange, entrySafetyRanges } from '../../sim/starting-logs/entry-safety.ts';
 import { parseLogs } from '../../sim/starting-logs/parser/logs.ts';
-import { findLogProblems, withCurrentTerms } from '../../sim/starting-logs/validity.ts';
+import { findLogProblems, withCurrentTermsFilledIn } from '../../sim/starting-logs/validity.ts';
 import type { LogPuzzle } from '../link/types.ts';
 import type { PuzzleAnswers } from './types.ts';
 
@@ -33,7 +33,7 @@ export function solvePuzzle({ servers, firstIndex }: LogPuzzle): PuzzleAnswers |
   );
   const unreadableLog = parsedLogs.find(({ problem }) => problem !== '');
   if (unreadableLog !== undefined) return { problem: unreadableLog.problem };
-  const logs = withCurrentTerms(
+  const logs = withCurrentTermsFilledIn(
     parsedLogs.map(({ log }) => log),
     currentTerms,
   );

@@ -50,7 +50,7 @@ const isEndMarker = ({ wait, action, note, question, expect }: ScenarioStep): bo
 type WrittenCluster = Readonly<Record<string, unknown>>;
 
 /** Returns the file's `cluster` field as the instructor wrote it, without the defaults that parsing fills in. */
-export function statedCluster(text: string): WrittenCluster | undefined {
+export function readClusterAsWritten(text: string): WrittenCluster | undefined {
   const parsed = parseJson(text);
   return parsed.ok ? (parsed.value as { readonly cluster?: WrittenCluster }).cluster : undefined;
 }
@@ -64,7 +64,7 @@ export function writeStudentTask({ title, instructions, scenario, text }: RunAss
     readonly steps: unknown;
     readonly expect: unknown;
   };
-  const cluster = statedCluster(text);
+  const cluster = readClusterAsWritten(text);
   // `raftarium` is the version of the file format.
   return printJson({ raftarium: 1, title, goal: instructions, ...(cluster && { cluster }), steps, expect });
 }

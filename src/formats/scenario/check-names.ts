@@ -8,5 +8,5 @@ import { type CheckId, isEarlyCheck } from '../../sim/index.ts';
  * Whether a violation of `check` matches the name that a scenario file uses. Existing scenario files write
  * `stateMachineSafety` for the early checks too, so that name also matches them.
  */
-export const isCoveredBy = (check: CheckId, nameInFile: unknown): boolean =>
+export const matchesCheckName = (check: CheckId, nameInFile: unknown): boolean =>
   check === nameInFile || (nameInFile === 'stateMachineSafety' && isEarlyCheck(check));

@@ -13,5 +13,5 @@ export const OWN_STEP = '(this step)';
  * If a later labeled step reveals the answer, returns the question with its answer revealed at the end instead. An
  * `until` of '' means the next step with a note or a question, so it needs no label.
  */
-export const withoutStepLabel = (question: ScenarioQuestion | null): ScenarioQuestion | null =>
+export const withoutRevealStepLabel = (question: ScenarioQuestion | null): ScenarioQuestion | null =>
   question === null || question.until === '' || question.until === OWN_STEP ? question : { ...question, until: 'end' };

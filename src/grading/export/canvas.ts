@@ -54,7 +54,7 @@ export function readCanvasGradebook(sheet: Sheet): Gradebook | ExportProblem | n
       name: '',
       isLocked: false,
       isLate: false,
-      isDraft: false,
+      isSubmissionDraft: false,
       cells,
     }));
   return { lms: 'canvas', sheet, columns, feedbackColumn: null, groupColumn: null, entries };

@@ -130,7 +130,7 @@ function fillEntry(
     if (feedbackCell.value !== '') warningIds.push(overwrite ? 'replacedFeedback' : 'keptFeedback');
     if (feedbackCell.value === '' || overwrite) edits.push({ cell: feedbackCell, value: formatFeedback(row.reason) });
   }
-  if (entry.isDraft) warningIds.push('draft');
+  if (entry.isSubmissionDraft) warningIds.push('draft');
   if (entry.isLate || row.student.isLate) warningIds.push('late');
   return { hasScore: true, edits, warningIds };
 }

@@ -92,7 +92,7 @@ export function readMoodleWorksheet(sheet: Sheet): Gradebook | ExportProblem | n
           .join(' '),
       isLocked: /^(no|nein|non)$/i.test(cells[canChangeColumn!]?.value ?? ''),
       isLate: /\blate\b|zu spät/.test(cells[statusColumn!]?.value ?? ''),
-      isDraft: /^(Draft|Entwurf)/.test(cells[statusColumn!]?.value ?? ''),
+      isSubmissionDraft: /^(Draft|Entwurf)/.test(cells[statusColumn!]?.value ?? ''),
       cells,
     };
   });

@@ -2,7 +2,7 @@
  * Chooses the one score that each student gets in a learning management system (LMS), and explains the rows (graded
  * submissions) that have none.
  */
-import { describeVersions, groupRows } from '../report.ts';
+import { mixedAssignmentVersionsWarning, groupRows } from '../report.ts';
 import { isGraded, listStudents, studentKey } from '../students.ts';
 import { isAnonymousCanvasId, possibleIds } from '../submissions/lms-names.ts';
 import type { GradeRow } from '../types.ts';
@@ -41,7 +41,7 @@ export function chooseScores(
     }
   }
   const warnings = [
-    ...[describeVersions(rows)].filter(Boolean),
+    ...[mixedAssignmentVersionsWarning(rows)].filter(Boolean),
     ...warnAbout(
       rows.filter((row) => !hasId(row)),
       `Left out, because they are not from a ${LMS_NAMES[lms]} download and have no ${LMS_NAMES[lms]} ID`,

@@ -55,7 +55,7 @@ export interface GradebookEntry {
   /** Whether the LMS doesn't allow this grade to be changed. */
   readonly isLocked: boolean;
   readonly isLate: boolean;
-  readonly isDraft: boolean;
+  readonly isSubmissionDraft: boolean;
   readonly cells: readonly ScannedCell[];
 }
 

@@ -3,7 +3,7 @@
  * expectations, or a run, which is a seed, settings and timed commands.
  */
 import { impossibleStartWarning } from '../../narration/safety/impossible-logs.ts';
-import { isCoveredBy } from '../../formats/scenario/check-names.ts';
+import { matchesCheckName } from '../../formats/scenario/check-names.ts';
 import { versionNotice } from '../../formats/scenario/file/version.ts';
 import { runScenarioWithHistory, type ScenarioFailure, type Scenario } from '../../formats/scenario/index.ts';
 import type { LinkPosition } from '../../formats/link/types.ts';
@@ -20,7 +20,7 @@ import {
   type Violation,
   violationSentence,
 } from '../../sim/index.ts';
-import { checkName } from '../../sim/checks/index.ts';
+import { nameOfCheck } from '../../sim/checks/index.ts';
 import type { ReplayInput } from './input.ts';
 
 export interface PlayedInput {
@@ -30,7 +30,7 @@ export interface PlayedInput {
   /** A warning about the input, such as a different simulator version. '' if there is none. */
   readonly notice: string;
   /** Whether a link has stopped a scenario before its end, so that its later expectations don't count. */
-  readonly isPartial: boolean;
+  readonly hasStoppedBeforeScenarioEnd: boolean;
 }
 
 export interface PlayOverrides {
@@ -65,7 +65,7 @@ export function playInput(source: ReplayInput, overrides: PlayOverrides = {}): P
       ? playScenario({ ...source.scenario, initialRun: run }, source.position, overrides)
       : playRun(source, run, overrides);
   if (until !== undefined) playUntil(playResult.history, { events: Infinity, now: until }, overrides);
-  const { failures, history, notice, isPartial } = playResult;
+  const { failures, history, notice, hasStoppedBeforeScenarioEnd } = playResult;
   const expectations = task ?? (source.kind === 'scenario' ? source.scenario : undefined);
   const warning = impossibleStartWarning(run);
   return {
@@ -74,7 +74,7 @@ export function playInput(source: ReplayInput, overrides: PlayOverrides = {}): P
     notice: [versionNotice(initialRun.simulatorVersion), warning && `Warning: ${warning}`, notice]
       .filter(Boolean)
       .join(' '),
-    isPartial,
+    hasStoppedBeforeScenarioEnd,
   };
 }
 
@@ -84,7 +84,7 @@ function playScenario(scenario: Scenario, position: LinkPosition | undefined, ov
     scenario,
     maxEvents === undefined ? { isOutOfTime } : { maxEvents, isOutOfTime },
   );
-  const playedToEnd = { history, failures: result.failures, notice: '', isPartial: false };
+  const playedToEnd = { history, failures: result.failures, notice: '', hasStoppedBeforeScenarioEnd: false };
   if (position === undefined) return playedToEnd;
   const { end } = history;
   // With a manual clock, time doesn't pass by itself, so a link to a time after the scenario's end stops at that end.
@@ -97,13 +97,15 @@ function playScenario(scenario: Scenario, position: LinkPosition | undefined, ov
   playToPosition(replay, position, overrides);
   if (until !== undefined) playUntil(replay, { events: Infinity, now: until }, overrides);
   const { events, now } = replay.end;
-  const isPartial = events < end.events || now < end.now;
+  const hasStoppedBeforeScenarioEnd = events < end.events || now < end.now;
   return {
     // Forking drops the commands after the link's position.
     history: forkHistory(replay),
-    failures: result.failures.filter(({ step, event }) => !isPartial || (step > NO_STEP && event < events)),
+    failures: result.failures.filter(
+      ({ step, event }) => !hasStoppedBeforeScenarioEnd || (step > NO_STEP && event < events),
+    ),
     notice: '',
-    isPartial,
+    hasStoppedBeforeScenarioEnd,
   };
 }
 
@@ -121,7 +123,7 @@ function playRun(source: ReplayInput & { kind: 'run' }, run: Run, overrides: Pla
   const history = createHistory(run);
   const now = until ?? (run.commands.at(-1)?.at ?? 0) + DEFAULT_EXTRA_TIME;
   playUntil(history, source.end ?? { events: maxEvents, now }, overrides);
-  return { history, failures: [], notice: '', isPartial: false };
+  return { history, failures: [], notice: '', hasStoppedBeforeScenarioEnd: false };
 }
 
 /** Does nothing if the history is already past `end`. */
@@ -147,7 +149,7 @@ export function unexpectedViolations({ end }: History, scenario: Scenario | unde
   const violations = toArray(end.violations);
   return violations.filter(
     ({ check }, i) =>
-      !expected.some((expectedProperty) => isCoveredBy(check, expectedProperty)) &&
+      !expected.some((expectedProperty) => matchesCheckName(check, expectedProperty)) &&
       violations.findIndex((other) => other.check === check) === i,
   );
 }
@@ -155,6 +157,6 @@ export function unexpectedViolations({ end }: History, scenario: Scenario | unde
 const violationFailure = (violation: Violation): ScenarioFailure => ({
   step: NO_STEP,
   path: [],
-  problem: `Unexpected violation of ${checkName(violation.check)}: ${violationSentence(violation)}`,
+  problem: `Unexpected violation of ${nameOfCheck(violation.check)}: ${violationSentence(violation)}`,
   event: violation.event,
 });

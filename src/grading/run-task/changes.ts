@@ -36,9 +36,9 @@ export function forbiddenChanges(history: History, task: PreparedRunTask): TaskF
   };
   // If the task specifies a cluster or opening steps, `startDifferences` has already compared the disabled rules.
   for (const rule of history.end.run.options.disabledRules ?? []) {
-    if (!task.definesStart) recordChange(ruleChange(rule, 'off', task, taskWorld), 'at the start');
+    if (!task.hasClusterOrOpeningSteps) recordChange(ruleChange(rule, 'off', task, taskWorld), 'at the start');
   }
-  for (const id of history.commandEvents.filter((commandEvent) => commandEvent >= taskWorld.events)) {
+  for (const id of history.commandEventIds.filter((commandEvent) => commandEvent >= taskWorld.events)) {
     const { command, rejection, at } = eventById(history, id)!;
     if (command !== null && rejection === null)
       recordChange(describeChange(command, task, taskWorld), `at ${timeText(at)}`);
@@ -86,7 +86,7 @@ const needsUnsafeAction = ({ scenario }: PreparedRunTask, taskWorld: World): boo
 
 function ruleChange(rule: DisabledRuleId, state: string, task: PreparedRunTask, taskWorld: World): string | null {
   const matchesTask = taskWorld.disabledRules.includes(rule) === (state === 'off');
-  const mayChooseRules = !task.definesStart && needsUnsafeAction(task, taskWorld);
+  const mayChooseRules = !task.hasClusterOrOpeningSteps && needsUnsafeAction(task, taskWorld);
   return matchesTask || mayChooseRules ? null : `turns ${state} the ${DISABLED_RULES[rule].requirementName}`;
 }
 

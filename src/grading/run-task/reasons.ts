@@ -2,7 +2,7 @@
  * Explains the score of a submitted run, starting with what a student or an instructor most needs to know. A deviation
  * is a way in which the run departs from the task, and the opening is the task's own steps before the student acts.
  */
-import { checkName } from '../../sim/checks/index.ts';
+import { nameOfCheck } from '../../sim/checks/index.ts';
 import { type Violation, violationSentence } from '../../sim/index.ts';
 import { type PlayedInput, unexpectedViolations } from '../replay/playback.ts';
 import { goalNameOf, type PreparedRunTask, REQUIRED_STEPS_NOTE, type TaskFailure } from './task.ts';
@@ -37,12 +37,12 @@ export function explainScore(task: PreparedRunTask, results: GradingResults): st
 const problemOf = ({ problem }: TaskFailure): string => problem;
 
 const describeOpeningViolation = ({ check }: Violation): string =>
-  `No submission can pass, because the task’s own steps violate ${checkName(check)}. ${REQUIRED_STEPS_NOTE} If the violation is intended, the task needs a goal that expects it.`;
+  `No submission can pass, because the task’s own steps violate ${nameOfCheck(check)}. ${REQUIRED_STEPS_NOTE} If the violation is intended, the task needs a goal that expects it.`;
 
 const describeViolation = (violation: Violation, isFirstReason: boolean): string =>
   isFirstReason
-    ? `The run violates ${checkName(violation.check)}, so it earns no points. ${violationSentence(violation)}`
-    : `The run also violates ${checkName(violation.check)}.`;
+    ? `The run violates ${nameOfCheck(violation.check)}, so it earns no points. ${violationSentence(violation)}`
+    : `The run also violates ${nameOfCheck(violation.check)}.`;
 
 const describeScenarioFailure = ({ problem }: TaskFailure, i: number): string =>
   i === 0 ? `The submitted scenario fails its own steps or expectations, so it earns no points. ${problem}` : problem;

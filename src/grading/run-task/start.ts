@@ -2,7 +2,7 @@
  * Checks that a student's submitted run starts as its homework task requires: with the task's cluster, and with the
  * task's opening steps, which play before the student acts.
  */
-import { statedCluster } from '../../formats/assignment/run-task.ts';
+import { readClusterAsWritten } from '../../formats/assignment/run-task.ts';
 import { DISABLED_RULE_IDS, DISABLED_RULES } from '../../raft/disabled-rules/index.ts';
 import { NOBODY } from '../../raft/core/types.ts';
 import { findCommand } from '../../sim/commands/index.ts';
@@ -24,7 +24,7 @@ const MAX_LISTED_DIFFERENCES = 3;
 
 /** Returns at most one failure. `end` is the simulator's state at the end of the submission. */
 export function startDifferences(end: World, task: PreparedRunTask): TaskFailure[] {
-  if (!task.definesStart) return [];
+  if (!task.hasClusterOrOpeningSteps) return [];
   const differences = clusterDifferences(end.run, task);
   if (differences.length > 0) return [describeDifferentCluster(differences, task)];
   const difference = task.openingWorld && openingDifference(end, task.openingWorld);
@@ -60,7 +60,7 @@ function describeDifferentCluster(differences: readonly Difference[], task: Prep
   const otherCount = differences.length - texts.length;
   if (otherCount > 0) texts.push(pluralize(otherCount, 'other way', 'other ways'));
   const isFixedOnlyBySteps =
-    statedCluster(task.text) === undefined || (!task.fieldsSetByTask.has('seed') && differences.every(isSeed));
+    readClusterAsWritten(task.text) === undefined || (!task.fieldsSetByTask.has('seed') && differences.every(isSeed));
   const note = isFixedOnlyBySteps ? ` The start is fixed only because the task has steps. ${REQUIRED_STEPS_NOTE}` : '';
   return {
     path: ['cluster', ...differences[0]!.path],

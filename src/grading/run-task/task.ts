@@ -1,6 +1,6 @@
 /** A task that starts from a run: where submissions must start, what they may change, and what must be true at their end. */
 import { goalSentences } from '../../formats/assignment/goals.ts';
-import { openingSteps, statedCluster } from '../../formats/assignment/run-task.ts';
+import { openingSteps, readClusterAsWritten } from '../../formats/assignment/run-task.ts';
 import type { RunAssignment } from '../../formats/assignment/types.ts';
 import { standardName, withStandardKeys } from '../../formats/former-names.ts';
 import { findExpectation } from '../../formats/scenario/expectations/index.ts';
@@ -18,7 +18,7 @@ export interface PreparedRunTask extends RunAssignment {
   /** The fields of `cluster` and `cluster.settings` that the file specifies, by their standard names. */
   readonly fieldsSetByTask: ReadonlySet<string>;
   /** False if the task has no cluster and no opening steps: then a submission may use any cluster. */
-  readonly definesStart: boolean;
+  readonly hasClusterOrOpeningSteps: boolean;
   /**
    * The simulator's state after the opening steps, where the student takes over; null if there are no opening steps.
    */
@@ -36,14 +36,14 @@ export const goalNameOf = ({ path: [, name] }: TaskFailure): string => String(na
 /** Plays the opening steps, which are the part of the task's scenario that happens before the student acts. */
 export function prepareRunTask(assignment: RunAssignment): PreparedRunTask {
   const { scenario, text } = assignment;
-  const cluster = statedCluster(text);
+  const cluster = readClusterAsWritten(text);
   const steps = openingSteps(scenario.steps);
   const { history } = runScenarioWithHistory({ ...scenario, steps, expect: [] });
   const { settings, ...fields } = withStandardKeys(cluster ?? {});
   return {
     ...assignment,
     fieldsSetByTask: new Set(Object.keys({ ...fields, ...(settings as object) }).map((field) => standardName(field))),
-    definesStart: cluster !== undefined || steps.length > 0,
+    hasClusterOrOpeningSteps: cluster !== undefined || steps.length > 0,
     openingWorld: steps.length === 0 ? null : history.end,
     initiallyUnmetGoals: scenario.expect.filter((goal) => mismatchText(history, goal) !== '').map(({ name }) => name),
   };

@@ -50,7 +50,7 @@ export function submissionsInDocuments(
   for (const document of documents) {
     const owner = findLmsFileOwner(document, ownerRootLength);
     const folder = isSpreadsheet(document.path) ? '' : outermostFolder(document.path.slice(rootLength));
-    const key = owner?.attempt ?? (folder || document);
+    const key = owner?.submissionKey ?? (folder || document);
     const group = groups.get(key) ?? { owners: [], documents: [] };
     groups.set(key, group);
     group.documents.push(document);

@@ -6,7 +6,7 @@ import type { GradeRow, LmsStudent } from '../types.ts';
 
 export interface LmsFileName extends LmsStudent {
   /** A key that is the same for all files that a student handed in together. */
-  readonly attempt: string;
+  readonly submissionKey: string;
   /** Only Moodle gives the full name. */
   readonly name: string;
 }
@@ -50,11 +50,12 @@ export const readParticipantId = (cell: string): string | undefined => /^\p{L}\D
 export function readLmsFileName(pathSegment: string): LmsFileName | null {
   const [moodlePrefix, fullName, moodleId] = MOODLE.exec(pathSegment) ?? [];
   if (moodlePrefix !== undefined)
-    return { lms: 'moodle', id: moodleId!, isLate: false, attempt: moodlePrefix, name: fullName! };
+    return { lms: 'moodle', id: moodleId!, isLate: false, submissionKey: moodlePrefix, name: fullName! };
 
   const [attempt, prefix, userName] = BLACKBOARD.exec(pathSegment) ?? [];
   // A user name can have an underscore, so only the whole prefix is sure to tell two students apart.
-  if (attempt !== undefined) return { lms: 'blackboard', id: prefix!, isLate: false, attempt, name: userName! };
+  if (attempt !== undefined)
+    return { lms: 'blackboard', id: prefix!, isLate: false, submissionKey: attempt, name: userName! };
 
   const [, anonymousLate, anonymousId] = ANONYMOUS_CANVAS.exec(pathSegment) ?? [];
   if (anonymousId !== undefined) return canvasFileName('Anonymous', anonymousId, anonymousLate !== undefined);
@@ -78,7 +79,7 @@ const canvasFileName = (name: string, id: string, isLate: boolean): LmsFileName 
   lms: 'canvas',
   id,
   isLate,
-  attempt: `${name} ${id}`,
+  submissionKey: `${name} ${id}`,
   name,
 });
 
@@ -94,7 +95,7 @@ export const lettersOf = (text: string): string =>
     .replaceAll(/[^\p{L}\d]+/gu, '');
 
 /** Identifies the student of a row that was stored without an id, if its source is a file of an LMS's download. */
-export function withStudentFromSource(row: GradeRow): GradeRow {
+export function withStudentFromLmsFileName(row: GradeRow): GradeRow {
   if (row.student !== undefined) return row;
   for (const pathSegment of row.source.replace(/:\d+$/, '').split('/')) {
     const fileName = readLmsFileName(pathSegment);

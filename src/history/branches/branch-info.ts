@@ -2,7 +2,7 @@
 import { endMoment } from '../record/navigation.ts';
 import { eventById } from '../record/replay.ts';
 import { countWhile } from '../../sim/util/binary-search.ts';
-import { messageOfCommand } from '../record/timeline-record.ts';
+import { messageTargetedByCommand } from '../record/timeline-record.ts';
 import type { Branch, Branches } from './branch.ts';
 import type { BranchInfo } from './types.ts';
 
@@ -25,7 +25,8 @@ export function branchInfos(branches: Branches): readonly BranchInfo[] {
 
 function infoOf(branch: Branch): BranchInfo {
   const { id, name, parent, fork, firstCommand, history } = branch;
-  const messageField = firstCommand === null ? {} : messageOfCommand(history.timeline, firstCommand, fork.events);
+  const messageField =
+    firstCommand === null ? {} : messageTargetedByCommand(history.timeline, firstCommand, fork.events);
   return {
     id,
     name,

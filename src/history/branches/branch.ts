@@ -132,7 +132,7 @@ export function divergenceOf(branches: Branches, a: Branch, b: Branch): Moment |
 }
 
 /** Frees the caches and surplus checkpoints of a branch that is no longer shown. Both can be recomputed. */
-export function releaseBranch({ list }: Branches, branch: Branch): void {
+export function freeBranchCaches({ list }: Branches, branch: Branch): void {
   dropCaches(branch.history);
   thinSharedCheckpoints(list.map(({ history }) => history));
 }
@@ -142,7 +142,7 @@ export const sortById = (list: readonly Branch[]): readonly Branch[] => [...list
 /** Adds a branch that forks from the shown branch, and shows it. Like any command, this clears the redo stack. */
 export function openBranch(branches: Branches, fields: Omit<Branch, 'id' | 'name' | 'parent'>): void {
   const currentBranch = shownBranch(branches);
-  releaseBranch(branches, currentBranch);
+  freeBranchCaches(branches, currentBranch);
   const child: Branch = {
     id: branches.nextId++,
     name: '',

@@ -7,8 +7,8 @@ import {
   type Branches,
   branchInfos,
   branchById,
-  canRedo,
-  canUndo,
+  nextToRedo,
+  nextToUndo,
   createBranches,
   createHistory,
   endMoment,
@@ -155,15 +155,15 @@ describe('undo and redo', () => {
     const before = state(branches);
     issueOnBranch(branches, 'write', WRITE);
     const after = state(branches);
-    expect(canUndo(branches)).toMatchObject({ kind: 'command', command: { name: 'write', at: 1000 * MS } });
+    expect(nextToUndo(branches)).toMatchObject({ kind: 'command', command: { name: 'write', at: 1000 * MS } });
     expect(undo(branches)).toBe(true);
     expect([state(branches), branchTree(branches)]).toEqual([before, [[1, 0, '']]]);
     expect(shownHistory(branches).world.run.commands).toEqual([]);
-    expect([canUndo(branches), undo(branches)]).toEqual([null, false]);
-    expect(canRedo(branches)).toMatchObject({ kind: 'command', command: { name: 'write' } });
+    expect([nextToUndo(branches), undo(branches)]).toEqual([null, false]);
+    expect(nextToRedo(branches)).toMatchObject({ kind: 'command', command: { name: 'write' } });
     expect(redo(branches)).toBe(true);
     expect([state(branches), branchTree(branches)]).toEqual([after, [[1, 0, '']]]);
-    expect([canRedo(branches), redo(branches)]).toEqual([null, false]);
+    expect([nextToRedo(branches), redo(branches)]).toEqual([null, false]);
   });
 
   test('undo keeps the events after the command as a branch, and redo merges that branch back', () => {
@@ -240,7 +240,7 @@ describe('undo and redo', () => {
     crash(branches, 1);
     undo(branches);
     crash(branches, 2);
-    expect([canRedo(branches), redo(branches), commandNames(branches)]).toEqual([null, false, ['crash']]);
+    expect([nextToRedo(branches), redo(branches), commandNames(branches)]).toEqual([null, false, ['crash']]);
   });
 
   test(`undo fails at the limit of ${MAX_BRANCHES} branches, and works again after a branch is removed`, () => {
@@ -250,7 +250,7 @@ describe('undo and redo', () => {
       runFor(branches, 10);
       expect(undo(branches)).toBe(i < MAX_BRANCHES);
     }
-    expect([branchInfos(branches).length, canUndo(branches)?.kind]).toEqual([MAX_BRANCHES, 'command']);
+    expect([branchInfos(branches).length, nextToUndo(branches)?.kind]).toEqual([MAX_BRANCHES, 'command']);
     removeBranch(branches, 2);
     branches.removedBranches = [];
     expect([undo(branches), branchInfos(branches).length]).toEqual([true, MAX_BRANCHES]);
@@ -349,10 +349,10 @@ describe('branches', () => {
     const before = [branchTree(branches), state(branches)];
     expect(removeBranch(branches, 2)).toBe(true);
     expect([branches.shownId, branchTree(branches)]).toEqual([1, [[1, 0, '']]]);
-    expect(canUndo(branches)).toEqual({ kind: 'removal', branch: 2 });
+    expect(nextToUndo(branches)).toEqual({ kind: 'removal', branch: 2 });
     undo(branches);
     expect([branchTree(branches), state(branches), branchById(branches, 3)!.name]).toEqual([...before, 'late']);
-    expect(canRedo(branches)).toMatchObject({ kind: 'removal', branch: 2 });
+    expect(nextToRedo(branches)).toMatchObject({ kind: 'removal', branch: 2 });
     redo(branches);
     expect(branchTree(branches)).toEqual([[1, 0, '']]);
     expect(removeBranch(branches, 1)).toBe(false);

@@ -4,7 +4,7 @@ import { MS } from '../../sim/util/time.ts';
 import {
   issueOnBranch,
   advance,
-  canUndo,
+  nextToUndo,
   createBranches,
   createHistory,
   endMoment,
@@ -52,7 +52,7 @@ test('is reverted by a single undo and restored by a single redo', () => {
   const hashBefore = stateHash(shownHistory(branches).world);
   openCounterexample(branches, commands, end);
   seek(shownHistory(branches), endMoment(shownHistory(branches)));
-  expect(canUndo(branches)).toEqual({ kind: 'replay', enabledSwitch: null });
+  expect(nextToUndo(branches)).toEqual({ kind: 'replay', enabledSwitch: null });
   undo(branches);
   expect([branches.list.length, stateHash(shownHistory(branches).world)]).toEqual([1, hashBefore]);
   redo(branches);

@@ -9,5 +9,5 @@ export { type Branches, branchById, createBranches, shownHistory } from './branc
 export { removeBranch, renameBranch, showBranch } from './management.ts';
 export { serializeBranches } from './serialization.ts';
 export { branchInfos } from './branch-info.ts';
-export { canRedo, canUndo, redo, undo, type Undoable } from './undo.ts';
+export { nextToRedo, nextToUndo, redo, undo, type Undoable } from './undo.ts';
 export * from './types.ts';

@@ -5,7 +5,7 @@ import {
   type Branch,
   branchById,
   type Branches,
-  releaseBranch,
+  freeBranchCaches,
   lineageOf,
   divergenceOf,
   shownBranch,
@@ -59,6 +59,6 @@ function switchBranch(branches: Branches, from: Branch, to: Branch): void {
   const divergence = divergenceOf(branches, from, to);
   if (divergence === null || isBefore(divergence, moment)) seekTime(to.history, moment.now);
   else seek(to.history, moment);
-  releaseBranch(branches, from);
+  freeBranchCaches(branches, from);
   branches.shownId = to.id;
 }

@@ -7,7 +7,7 @@ import {
   advance,
   type Branches,
   branchInfos,
-  canUndo,
+  nextToUndo,
   createBranches,
   createHistory,
   endMoment,
@@ -75,7 +75,7 @@ describe('saving and restoring branches', () => {
           showBranch(branches, id);
           seek(shownHistory(branches), endMoment(shownHistory(branches)));
           const { world } = shownHistory(branches);
-          return [currentMoment(shownHistory(branches)), stateHash(world), world.run, canUndo(branches)];
+          return [currentMoment(shownHistory(branches)), stateHash(world), world.run, nextToUndo(branches)];
         });
         expect(b).toEqual(a);
       }

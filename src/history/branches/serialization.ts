@@ -14,7 +14,7 @@ export function serializeBranches({ list, shownId, nextId }: Branches): StoredBr
 
 function serializeBranch({ id, name, parent, fork, firstCommand, history }: Branch): StoredBranch {
   const sharedCommandCount =
-    parent === NO_BRANCH ? 0 : countWhile(history.commandEvents, (event) => event < fork.events);
+    parent === NO_BRANCH ? 0 : countWhile(history.commandEventIds, (event) => event < fork.events);
   const commands = history.end.run.commands.slice(sharedCommandCount);
   return {
     id,

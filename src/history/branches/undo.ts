@@ -8,7 +8,7 @@ import type { History } from '../record/history.ts';
 import { afterEvents, isBefore, type Moment } from '../record/moment.ts';
 import { seek } from '../record/navigation.ts';
 import { eventById, eventsFrom, worldAt } from '../record/replay.ts';
-import { messageOfCommand } from '../record/timeline-record.ts';
+import { messageTargetedByCommand } from '../record/timeline-record.ts';
 import type { EventId, MessageSummary, RunCommand } from '../../sim/state/types.ts';
 import { type Branch, branchById, type Branches, sortById, shownBranch, type RedoEntry } from './branch.ts';
 import { MAX_BRANCHES } from './issue-command.ts';
@@ -23,22 +23,22 @@ export type Undoable =
   | { readonly kind: 'replay'; readonly enabledSwitch: WhatIfSwitch | null };
 type UndoneCommand = Extract<RedoEntry, { kind: 'command' }>;
 
-export function canUndo(branches: Branches): Undoable | null {
+export function nextToUndo(branches: Branches): Undoable | null {
   const lastRemoval = branches.removedBranches.at(-1);
   if (lastRemoval !== undefined) return { kind: 'removal', branch: lastRemoval.branch };
   const replay = undoableReplay(branches);
   if (replay !== null) return { kind: 'replay', enabledSwitch: replay.enabledSwitch };
-  const { world, commandEvents, timeline } = shownBranch(branches).history;
+  const { world, commandEventIds, timeline } = shownBranch(branches).history;
   const command = world.run.commands[world.nextCommandIndex - 1];
   if (command === undefined) return null;
   return {
     kind: 'command',
     command,
-    ...messageOfCommand(timeline, command, commandEvents[world.nextCommandIndex - 1]!),
+    ...messageTargetedByCommand(timeline, command, commandEventIds[world.nextCommandIndex - 1]!),
   };
 }
 
-export function canRedo({ redoStack }: Branches): Undoable | null {
+export function nextToRedo({ redoStack }: Branches): Undoable | null {
   const redoEntry = redoStack.at(-1);
   if (redoEntry?.kind === 'replay') return { kind: 'replay', enabledSwitch: redoEntry.enabledSwitch };
   if (redoEntry?.kind !== 'command') return redoEntry ?? null;
@@ -46,7 +46,7 @@ export function canRedo({ redoStack }: Branches): Undoable | null {
   return {
     kind: 'command',
     command,
-    ...messageOfCommand(undoneBranch.history.timeline, command, undoneBranch.fork.events),
+    ...messageTargetedByCommand(undoneBranch.history.timeline, command, undoneBranch.fork.events),
   };
 }
 
@@ -62,10 +62,10 @@ export function undo(branches: Branches): boolean {
     return true;
   }
   const currentBranch = shownBranch(branches);
-  const { world, commandEvents } = currentBranch.history;
+  const { world, commandEventIds } = currentBranch.history;
   const command = world.run.commands[world.nextCommandIndex - 1];
   if (command === undefined) return false;
-  const id = commandEvents[world.nextCommandIndex - 1]!;
+  const id = commandEventIds[world.nextCommandIndex - 1]!;
   const owningBranch = branchOfEvent(branches, currentBranch, id);
   const afterCommand = momentAfterCommand(owningBranch.history, id);
   const entry = { kind: 'command', command, shown: currentBranch.id, momentAfterCommand: afterCommand } as const;

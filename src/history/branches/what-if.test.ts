@@ -4,8 +4,8 @@ import {
   issueOnBranch,
   advance,
   branchInfos,
-  canRedo,
-  canUndo,
+  nextToRedo,
+  nextToUndo,
   createBranches,
   createHistory,
   endMoment,
@@ -138,8 +138,8 @@ test('replays with an option on, from the start or from where the option was tur
     name: 'setOption',
     args: { option: 'preVote', state: 'on' },
   });
-  // `canUndo` returns what an undo would revert. `enabledSwitch` is the rule or option that the replay turned on.
-  expect(canUndo(branches)).toEqual({ kind: 'replay', enabledSwitch: 'preVote' });
+  // `nextToUndo` returns what an undo would revert. `enabledSwitch` is the rule or option that the replay turned on.
+  expect(nextToUndo(branches)).toEqual({ kind: 'replay', enabledSwitch: 'preVote' });
 
   const laterOffBranches = createBranches(
     isolateAndHeal([
@@ -180,11 +180,11 @@ test.each(['manual', 'auto'] as const)(
     replayWith(branches, 'votesTwice', neverOutOfTime);
     seekTime(shownHistory(branches), 2 * MS);
     const replayedState = snapshot();
-    expect(canUndo(branches)).toEqual({ kind: 'replay', enabledSwitch: 'votesTwice' });
+    expect(nextToUndo(branches)).toEqual({ kind: 'replay', enabledSwitch: 'votesTwice' });
     expect([undo(branches), snapshot()]).toEqual([true, stateBefore]);
-    expect(canRedo(branches)).toEqual({ kind: 'replay', enabledSwitch: 'votesTwice' });
+    expect(nextToRedo(branches)).toEqual({ kind: 'replay', enabledSwitch: 'votesTwice' });
     expect([redo(branches), snapshot()]).toEqual([true, replayedState]);
-    expect(canRedo(branches)).toBe(null);
+    expect(nextToRedo(branches)).toBe(null);
   },
 );
 
@@ -192,9 +192,9 @@ test('undo reverts later commands before the replay itself, and keeps a replay t
   const branches = createBranches(twoLeaders(disabledRulesRun));
   replayWith(branches, 'votesTwice', neverOutOfTime);
   issueOnBranch(branches, 'crash', { server: 2 });
-  expect(canUndo(branches)).toMatchObject({ kind: 'command', command: { name: 'crash' } });
+  expect(nextToUndo(branches)).toMatchObject({ kind: 'command', command: { name: 'crash' } });
   undo(branches);
-  expect(canUndo(branches)).toMatchObject({ kind: 'replay' });
+  expect(nextToUndo(branches)).toMatchObject({ kind: 'replay' });
   seekTime(shownHistory(branches), 2 * MS);
   issueOnBranch(branches, 'crash', { server: 3 });
   issueOnBranch(branches, 'crash', { server: 1 });

@@ -32,7 +32,7 @@ export function replayWith(branches: Branches, id: WhatIfSwitch, isOutOfTime: ()
   const currentBranch = shownBranch(branches);
   const { history } = currentBranch;
   const previousMoment = currentMoment(history);
-  const whatIf = forkWithSwitch(history, id);
+  const whatIf = forkWithFeatureOn(history, id);
   if (whatIf === null) return { ok: false, problem: 'alreadyEnabled' };
   const { fork, firstCommand, history: forkedHistory } = whatIf;
   advanceToMoment(forkedHistory, { events: Infinity, now: endMoment(history).now }, isOutOfTime);
@@ -52,7 +52,7 @@ export function replayWith(branches: Branches, id: WhatIfSwitch, isOutOfTime: ()
 }
 
 /** Returns the what-if history at its fork point, with the later commands pending; null if the switch is always on. */
-export function forkWithSwitch(
+export function forkWithFeatureOn(
   history: History,
   id: WhatIfSwitch,
 ): { fork: Moment; firstCommand: RunCommand | null; history: History } | null {
@@ -76,11 +76,11 @@ export function forkWithSwitch(
  * turned off. Returns null if it is always on.
  */
 function forkPointOf(history: History, id: WhatIfSwitch): Moment | null {
-  const { checkpoints, commandEvents, end } = history;
+  const { checkpoints, commandEventIds, end } = history;
   const initialWorld = checkpoints[0]!;
   // A run begins with one boot event for each server.
   const afterBoot = afterEvents(Math.min(initialWorld.nodes.length, end.events));
-  const switchChanges = commandEvents.flatMap((event, position) => {
+  const switchChanges = commandEventIds.flatMap((event, position) => {
     const command = end.run.commands[position]!;
     const turnsOff = isReadModeId(id)
       ? selectsOtherReadMode(command, id)

@@ -51,7 +51,7 @@ export const RULE_READERS: RuleReaders = {
 
 /** Returns the event's rule reports with their values, named as in Figure 2. Violated rules come first. */
 export function ruleReportsWithFacts(event: SimEvent, outcomes: readonly EventOutcome[]): readonly DescribedReport[] {
-  const { firedRules, before, beforeCompaction, after, envelope, command, writtenIndex, options } = event;
+  const { firedRules, before, beforeCompaction, after, envelope, command, lastIndexOfFinishedWrite, options } = event;
   if (before === null || after === null || firedRules.length === 0) return firedRules;
   const context = {
     before,
@@ -59,7 +59,7 @@ export function ruleReportsWithFacts(event: SimEvent, outcomes: readonly EventOu
     beforeCompaction,
     envelope,
     command,
-    writtenIndex,
+    lastIndexOfFinishedWrite,
     firedRules,
     outcomes,
     options,
@@ -69,7 +69,7 @@ export function ruleReportsWithFacts(event: SimEvent, outcomes: readonly EventOu
     .filter(
       ({ rule }) =>
         !violatedRules.some(
-          (violatedRule) => violatedRule.rule === rule || RULE_READERS[violatedRule.rule]!.reportedAs === rule,
+          (violatedRule) => violatedRule.rule === rule || RULE_READERS[violatedRule.rule]!.reportedUnderRule === rule,
         ),
     )
     .map((report): RuleReport => {

@@ -32,17 +32,19 @@ export function inputOutcomes(event: SimEvent): EventOutcome[] {
     ];
   }
   if (kind === 'boot') return [{ what: 'boots' }];
-  if (finishesWrite(event)) return [{ what: 'writesDisk', lastIndex: event.writtenIndex }];
+  if (finishesWrite(event)) return [{ what: 'writesDisk', lastIndex: event.lastIndexOfFinishedWrite }];
   if (timer !== null) return timerOutcomes(event, timer, before);
   return envelope === null ? [] : messageOutcomes(event, envelope, before, after);
 }
 
 /**
- * Whether a disk write completed, automatically or by command. `writtenIndex`, the last log index on disk after a
+ * Whether a disk write completed, automatically or by command. `lastIndexOfFinishedWrite`, the last log index on disk after a
  * write, is not enough, because it is 0 both for an empty log and for an event without a write.
  */
-function finishesWrite({ kind, writtenIndex, command, rejection }: SimEvent): boolean {
-  return kind === 'written' || writtenIndex > 0 || (command?.name === 'completeWrite' && rejection === null);
+function finishesWrite({ kind, lastIndexOfFinishedWrite, command, rejection }: SimEvent): boolean {
+  return (
+    kind === 'written' || lastIndexOfFinishedWrite > 0 || (command?.name === 'completeWrite' && rejection === null)
+  );
 }
 
 function timerOutcomes(event: SimEvent, timer: TimerKind, before: Server): EventOutcome[] {

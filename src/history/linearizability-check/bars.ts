@@ -82,7 +82,7 @@ function pointsBetween(history: History, firstEvent: EventId, endEvent: EventId)
     const { verdict, calls } = checkTimeRange(world, { from: 0, to: world.now });
     return new Map(verdict.points.flatMap((point, i) => (point === null ? [] : [[calls[i]!.id, point]])));
   }
-  const linearizedCalls = [...linearization.keys.values()].flatMap(({ order }) =>
+  const linearizedCalls = [...linearization.byKey.values()].flatMap(({ order }) =>
     order.slice(
       countLinearizedBefore(order, firstEvent),
       Math.min(countLinearizedBefore(order, endEvent), requiredLength(order, world)),
@@ -115,7 +115,7 @@ export function linearizationTail(history: History): LinearizationTail {
   updateLinearization(history);
   const { world, linearization, linearizabilityConflict } = history;
   const pendingById = new Map(world.clients.pendingOperations.map((operation) => [operation.id, operation]));
-  const orders = [...linearization.keys.values()].map(({ order }) => ({ order, end: requiredLength(order, world) }));
+  const orders = [...linearization.byKey.values()].map(({ order }) => ({ order, end: requiredLength(order, world) }));
   const tailCalls = orders.flatMap(({ order, end }) =>
     order.slice(Math.max(0, end - MAX_LISTED_OPERATIONS - pendingById.size), end),
   );

@@ -9,7 +9,7 @@ import { serialOf } from '../../raft/clients/sessions.ts';
 import { type Command, type Index, NOBODY } from '../../raft/core/types.ts';
 import { allLeaders } from '../../sim/state/ghost.ts';
 import { initialWrites } from '../../sim/clients/client-history.ts';
-import { operationsAheadOf, toServedRead } from '../../sim/clients/stale-reads.ts';
+import { earlierOperationsAtHigherIndex, toServedRead } from '../../sim/clients/stale-reads.ts';
 import type { SimOperation } from '../../sim/state/operation.ts';
 import { entryCreationEvent, eventOf } from '../explain/lookup/events.ts';
 import type { History } from '../record/history.ts';
@@ -41,7 +41,7 @@ export function findStaleReadCause(
     if (isWrite(read) || read.readMode === 'log') continue;
     // Applied entries of the logs that the run started with also count as seen. They are at indexes 1 to this count.
     const initialWriteCount = initialWrites(history.end, read.invokeEventId).length;
-    const newerOperations = operationsAheadOf(history.end, toServedRead(read));
+    const newerOperations = earlierOperationsAtHigherIndex(history.end, toServedRead(read));
     const seenIndex = newerOperations.reduce((highest, { index }) => Math.max(highest, index), initialWriteCount);
     const missedEntry = writesTo(history, operationKey(read), read.index, seenIndex).at(-1)?.entry;
     if (missedEntry === undefined) continue;

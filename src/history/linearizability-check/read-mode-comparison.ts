@@ -4,7 +4,7 @@
  */
 import { checkHistory } from '../../linearizability/check.ts';
 import { SECOND } from '../../sim/util/time.ts';
-import { forkWithSwitch } from '../branches/what-if.ts';
+import { forkWithFeatureOn } from '../branches/what-if.ts';
 import { clientHistory } from '../../sim/clients/client-history.ts';
 import type { SimOperation } from '../../sim/state/operation.ts';
 import { isStale } from '../../sim/clients/stale-reads.ts';
@@ -30,7 +30,7 @@ export function compareReadModes(history: History, isOutOfTime: () => boolean): 
   const outcomes: ReadModeOutcome[] = [];
   for (const readMode of READ_MODE_IDS) {
     // A copy of the history that uses this read mode, or undefined if the history already uses it.
-    const switchedHistory = forkWithSwitch(history, readMode)?.history;
+    const switchedHistory = forkWithFeatureOn(history, readMode)?.history;
     const replay = switchedHistory ?? forkUnchanged(history);
     if (!advanceToMoment(replay, { events: Infinity, now: replayEnd }, isOutOfTime)) return null;
     outcomes.push({ readMode, isShown: switchedHistory === undefined, ...outcomeIn(replay.world, read) });

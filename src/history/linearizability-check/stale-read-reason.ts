@@ -45,7 +45,7 @@ function whyLeaseFailed(history: History, world: World, response: SimEvent): Ano
   while (!renewal.firedRules.some(isLeaseRenewal)) renewal = eventOf(history, renewal.previousAtServer)!;
   const worldAtRenewal = worldAfterEvent(history, renewal);
   const leaseStart = renewal.at - leaseDuration(worldAtRenewal.settings);
-  const commands = history.commandEvents
+  const commands = history.commandEventIds
     .map((event, position) => ({ ...history.end.run.commands[position]!, event }))
     .filter(({ event }) => event < response.id);
   const findLastCommand = (matches: (command: RunCommand) => boolean) =>

@@ -40,7 +40,7 @@ function expectValidLinearization({ end, linearization }: History): void {
   const completedOperations = toArray(end.clients.finishedOperations).filter(
     (operation) => operation.outcome === 'done' && operation.returnEventId < linearization.checkedEventCount,
   );
-  for (const [key, { order }] of linearization.keys) {
+  for (const [key, { order }] of linearization.byKey) {
     const unplacedCalls = new Map(
       completedOperations
         .filter((operation) => operationKey(operation) === key)
@@ -105,9 +105,9 @@ test('a new response does not move earlier operations', () => {
   // Writes x=1 at S1 and reads it there through the log. The numbers are waits in milliseconds.
   const history = scriptedHistory([writeX('1', 1), 60, readX('log', 1), 60]);
   checkLinearizability(history);
-  const orderBefore = [...history.linearization.keys.get('x')!.order];
+  const orderBefore = [...history.linearization.byKey.get('x')!.order];
   checkLinearizability(playScript(history, [writeX('2', 1), 60]));
-  expect(history.linearization.keys.get('x')!.order.map((call) => orderBefore.includes(call))).toEqual([
+  expect(history.linearization.byKey.get('x')!.order.map((call) => orderBefore.includes(call))).toEqual([
     true,
     true,
     false,

@@ -27,14 +27,14 @@ export function checkLinearizability(history: History): LinearizabilityResult {
   updateLinearization(history);
   // `world` is the simulation's state at the present, and `world.events` is the id of its next event.
   const { world, linearizabilityConflict } = history;
-  const { keys } = history.linearization;
+  const { byKey } = history.linearization;
   if (linearizabilityConflict !== null && linearizabilityConflict.event < world.events) {
     return {
       kind: 'notLinearizable',
       conflict: { ...linearizabilityConflict, missedValue: missedValueOf(world, linearizabilityConflict) },
     };
   }
-  for (const [key, { undecidedFrom }] of keys) if (undecidedFrom < world.events) return { kind: 'undecided', key };
+  for (const [key, { undecidedFrom }] of byKey) if (undecidedFrom < world.events) return { kind: 'undecided', key };
   return { kind: 'linearizable' };
 }
 

@@ -38,8 +38,10 @@ const FILTERS = Object.keys(MARKS) as EventFilter[];
 function isAbout({ server, envelope, kind, lossReason, command }: SimEvent, serverId: number): boolean {
   // Server id 0 means that the list is not filtered by server.
   if (serverId === 0 || server === serverId) return true;
-  const endsMessage = lossReason !== null || kind === 'deliver' || command?.name === 'deliver';
-  return server === CLIENT && endsMessage && envelope !== null && [envelope.from, envelope.to].includes(serverId);
+  const isMessageArrivalOrLoss = lossReason !== null || kind === 'deliver' || command?.name === 'deliver';
+  return (
+    server === CLIENT && isMessageArrivalOrLoss && envelope !== null && [envelope.from, envelope.to].includes(serverId)
+  );
 }
 const isListed = (event: SimEvent, filter: EventFilter, server: number) =>
   (filter === 'all' || (event.marks & MARKS[filter]) !== 0) && isAbout(event, server);

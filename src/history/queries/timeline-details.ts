@@ -9,7 +9,7 @@ import { messagesInFlight } from '../../sim/network/network.ts';
 import type { Envelope } from '../../sim/state/envelope.ts';
 import { CLIENT, type EventId, type MessageId, type Micros, NO_EVENT, type SimEvent } from '../../sim/state/types.ts';
 import type { World } from '../../sim/state/world.ts';
-import { endsMessage } from '../../sim/network/message-end.ts';
+import { isMessageArrivalOrLoss } from '../../sim/network/message-end.ts';
 import type { History } from '../record/history.ts';
 import { eventsFrom, worldAtTime } from '../record/replay.ts';
 import { countWhile } from '../../sim/util/binary-search.ts';
@@ -30,7 +30,7 @@ export function messagesBetween(history: History, from: Micros, to: Micros, limi
     if (event.at > to) break;
     lastEventId = event.id;
     const { envelope } = event;
-    if (envelope === null || !endsMessage(event) || event.at < from) continue;
+    if (envelope === null || !isMessageArrivalOrLoss(event) || event.at < from) continue;
     // A message that was queued at a paused server is drawn at its arrival, not when it is handled.
     if (event.kind === 'deliver' && event.at !== envelope.deliverAt) continue;
     if (!messages.has(envelope.id)) messages.set(envelope.id, toTimelineMessage(envelope, event));
@@ -73,7 +73,7 @@ function addMessagesInFlight(
   if (world !== end && inFlight.size > 0) {
     for (const event of eventsFrom(history, nextEventId)) {
       const { envelope } = event;
-      if (envelope === null || !inFlight.has(envelope.id) || !endsMessage(event)) {
+      if (envelope === null || !inFlight.has(envelope.id) || !isMessageArrivalOrLoss(event)) {
         if (++scannedCount > MAX_LOOKAHEAD) break;
         continue;
       }

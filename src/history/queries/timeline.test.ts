@@ -41,8 +41,8 @@ function scanMessages(history: History, { from, to }: Pick<TimelineQuery, 'from'
   const messagesById = new Map<number, string>();
   for (const event of eventsFrom(history, 0)) {
     const { envelope, at, id, kind, lossReason, command } = event;
-    const endsMessage = lossReason !== null || kind === 'deliver' || command?.name === 'deliver';
-    if (envelope === null || !endsMessage) continue;
+    const isMessageArrivalOrLoss = lossReason !== null || kind === 'deliver' || command?.name === 'deliver';
+    if (envelope === null || !isMessageArrivalOrLoss) continue;
     if (at < from || envelope.sentAt > to || messagesById.has(envelope.id)) continue;
     messagesById.set(
       envelope.id,

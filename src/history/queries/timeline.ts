@@ -169,11 +169,11 @@ function trackSegmentsIn(points: readonly TrackSegment[], from: Micros, to: Micr
 }
 
 /** Returns marks for client writes and reads, taken from the run's commands. */
-function clientOperationMarksIn({ end, commandEvents }: History, from: Micros, to: Micros): TimelineMark[] {
+function clientOperationMarksIn({ end, commandEventIds }: History, from: Micros, to: Micros): TimelineMark[] {
   const { commands } = end.run;
   const marks: TimelineMark[] = [];
   let previousPosition = -1;
-  for (const position of sampleEvenly(timeGetterFor(commands), commandEvents.length, from, to, MAX_MARKS)) {
+  for (const position of sampleEvenly(timeGetterFor(commands), commandEventIds.length, from, to, MAX_MARKS)) {
     // A sample stands for several neighboring commands. Use the last client operation among them, if there is one.
     let commandPosition = position;
     while (
@@ -184,7 +184,7 @@ function clientOperationMarksIn({ end, commandEvents }: History, from: Micros, t
       commandPosition--;
     if (commandPosition > previousPosition && isClientCommand(commands[commandPosition]!.name)) {
       const { at, name, args } = commands[commandPosition]!;
-      marks.push({ at, event: commandEvents[commandPosition]!, server: CLIENT, kind: 'client', name, args });
+      marks.push({ at, event: commandEventIds[commandPosition]!, server: CLIENT, kind: 'client', name, args });
     }
     previousPosition = position;
   }

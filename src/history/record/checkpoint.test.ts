@@ -199,7 +199,7 @@ test('a fork continues exactly like a fresh run with the same commands', () => {
     expect(stateHash(fork.world)).toBe(stateHash(freshHistory.world));
     const keyEventsOf = (branch: History) => listEvents(branch, { filter: 'key', server: 2, limit: 1e6 });
     expect(keyEventsOf(fork)).toEqual(keyEventsOf(freshHistory));
-    expect([fork.commandEvents, fork.timeline]).toEqual([freshHistory.commandEvents, freshHistory.timeline]);
+    expect([fork.commandEventIds, fork.timeline]).toEqual([freshHistory.commandEventIds, freshHistory.timeline]);
     // `tallies` holds the cumulative event counts at each segment boundary.
     expect(fork.tallies.map(({ servers }) => servers)).toEqual(freshHistory.tallies.map(({ servers }) => servers));
     // A fork keeps the rule numbers of its source, so only the counts are comparable, not their positions.

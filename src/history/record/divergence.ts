@@ -11,8 +11,8 @@ export function firstDivergentEvent(a: History, b: History): EventId {
   const commonLength = Math.min(commandsA.length, commandsB.length);
   let position = 0;
   while (position < commonLength && isSame(commandsA[position]!, commandsB[position]!)) position++;
-  // `commandEvents` has the event id of each command that has been executed.
-  return Math.min(a.commandEvents[position] ?? Infinity, b.commandEvents[position] ?? Infinity);
+  // `commandEventIds` has the event id of each command that has been executed.
+  return Math.min(a.commandEventIds[position] ?? Infinity, b.commandEventIds[position] ?? Infinity);
 }
 
 /** Branches share command objects unless they were restored from storage, so a value comparison is the fallback. */

@@ -53,7 +53,7 @@ export function forkHistory(history: History, moment: Moment = currentMoment(his
       history.linearizabilityConflict !== null && history.linearizabilityConflict.event < eventCount
         ? history.linearizabilityConflict
         : null,
-    commandEvents: history.commandEvents.slice(0, nextCommandIndex),
+    commandEventIds: history.commandEventIds.slice(0, nextCommandIndex),
   };
 }
 

@@ -44,7 +44,7 @@ export interface History {
   /** The first linearizability violation. The check stops there, because no later response can undo it. */
   linearizabilityConflict: LinearizabilityConflict | null;
   /** The event id of each command that has been executed, in the order of the run's commands. */
-  readonly commandEvents: EventId[];
+  readonly commandEventIds: EventId[];
 }
 
 export type HistoryOptions = WorldOptions;
@@ -71,7 +71,7 @@ export function createHistory(run: Run, options: HistoryOptions = {}): History {
     timeline: createTimelineRecord(world),
     linearization: createLinearizationRecord(),
     linearizabilityConflict: null,
-    commandEvents: [],
+    commandEventIds: [],
   };
   addCheckpoint(history);
   return history;
@@ -79,14 +79,14 @@ export function createHistory(run: Run, options: HistoryOptions = {}): History {
 
 /** Records the event that was just simulated at the end of the history. */
 export function recordEvent(history: History): void {
-  const { end, openSegment, timeline, commandEvents } = history;
+  const { end, openSegment, timeline, commandEventIds } = history;
   const { currentEvent: event } = end;
   // V8 doesn't inline `push` here, because each segment starts as an empty array, which it treats as one of integers.
   openSegment[openSegment.length] = event;
   addToTally(history.openTally, event, history.ruleNumbers);
   if (event.marks !== 0) addToTimeline(timeline, end, event);
   if (end.options.leases === true || event.command !== null) updateLeases(timeline.leases, end);
-  if (event.command !== null) commandEvents.push(event.id);
+  if (event.command !== null) commandEventIds.push(event.id);
   if (openSegment.length === history.segmentSize) closeSegment(history);
   else if ((event.marks & EventMark.apply) !== 0 && isSlowToReplay(event)) addCheckpoint(history);
 }

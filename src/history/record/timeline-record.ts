@@ -197,7 +197,7 @@ function compactedIndex({ before, after, firedRules }: SimEvent): Index {
  * Returns the message that a command acted on, or an empty object. The command must be the first at or after event
  * `from`.
  */
-export function messageOfCommand(
+export function messageTargetedByCommand(
   { marks }: TimelineRecord,
   { args }: RunCommand,
   from: EventId,

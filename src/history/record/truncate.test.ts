@@ -28,9 +28,9 @@ function observe(history: ReturnType<typeof createHistory>) {
     queryTimeline(history, { from: 0, to: now, maxMessages: 1000, maxEvents: 0 }),
     findLastEvent(history, Infinity, KEY_EVENT_MARKS)?.id,
     history.checkpoints.length,
-    // There is one tally of event counts for each segment boundary. `commandEvents` has the event id of each command.
+    // There is one tally of event counts for each segment boundary. `commandEventIds` has the event id of each command.
     history.tallies.length,
-    history.commandEvents,
+    history.commandEventIds,
   ];
 }
 

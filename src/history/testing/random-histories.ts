@@ -1,6 +1,6 @@
 /** Builds recorded runs with random commands for tests. `random(n)` returns an integer from 0 to n, inclusive. */
 import { healAllFaults } from '../../sim/random-runs/liveness.ts';
-import { maybeResumeClock, randomArgs, randomCommand } from '../../sim/random-runs/random-commands.ts';
+import { stepManualClockAndMaybeResume, randomArgs, randomCommand } from '../../sim/random-runs/random-commands.ts';
 import { createRandomSource, oneIn } from '../../sim/random-runs/random-source.ts';
 import { MS } from '../../sim/util/time.ts';
 import { advance, createHistory, type History, issueCommand } from '../index.ts';
@@ -26,7 +26,7 @@ export function randomCommandHistory(seed: number, commandCount = 60, options: P
     advance(history, history.world.now + random(100 * MS));
     const definition = randomCommand(random);
     issueCommand(history, definition.id, randomArgs(history.world, definition, random));
-    maybeResumeClock(history.world, random, (name, args) => {
+    stepManualClockAndMaybeResume(history.world, random, (name, args) => {
       issueCommand(history, name, args);
     });
   }

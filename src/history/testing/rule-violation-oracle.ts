@@ -31,7 +31,7 @@ function inputOf({
   marks,
   timer,
   envelope,
-  writtenIndex,
+  lastIndexOfFinishedWrite,
   after,
 }: SimEvent): Input | null {
   if (rejection !== null || lossReason !== null || (marks & EventMark.queuedWhilePaused) !== 0) return null;
@@ -39,7 +39,8 @@ function inputOf({
   if (command?.name === 'restart') return { type: 'restart' };
   if (timer !== null) return { type: 'timeout', timer };
   // `writes.written` is the sequence number of the completed write.
-  if (writtenIndex > 0) return { type: 'written', write: after!.volatile.writes.written, lastIndex: writtenIndex };
+  if (lastIndexOfFinishedWrite > 0)
+    return { type: 'written', write: after!.volatile.writes.written, lastIndex: lastIndexOfFinishedWrite };
   if (envelope === null) return null;
   const { from, body } = envelope;
   if (body.type === 'ClientRequest') return { type: 'clientRequest', request: body.request, command: body.command };

@@ -28,7 +28,7 @@ function parseLine(text: string): Omit<Observation, 'file' | 'line' | 'time'> {
     votedFor: vote === '-' ? null : vote,
     commitIndex: commitIndex === undefined ? undefined : Number(commitIndex),
     log: terms && { snapshotIndex, snapshotTerm: null, length: terms.length, terms, commands },
-    mayBeUnsaved: text.endsWith('?'),
+    mayNotBePersisted: text.endsWith('?'),
   };
 }
 

@@ -20,7 +20,7 @@ import { checkLeaderAppendOnly } from './leader-append-only.ts';
 import { checkLogMatching } from './log-matching.ts';
 import { checkMinorityCommits } from './minority-commits.ts';
 import { checkOneVotePerTerm } from './one-vote-per-term.ts';
-import { withRecordedFailure } from './recorded-failure.ts';
+import { withSimulatorFailureFirst } from './recorded-failure.ts';
 import { findMissingInformation } from './requirements.ts';
 import { checkRpcs } from './rpcs/check-rpcs.ts';
 import { RPC_RULES } from './rpcs/definitions.ts';
@@ -73,7 +73,7 @@ export function checkRun(run: ObservedRun): CheckResults {
     .map((report) => explain(context, report, reports, forcedRestartPositions));
   // After a safety violation, a stall (a lack of progress) is only one of its consequences.
   const hasSafetyViolation = reports.some((report) => rankOf(report) === RANKS.safetyProperty);
-  const findings = withRecordedFailure(run, [
+  const findings = withSimulatorFailureFirst(run, [
     ...explainedFindings.filter(({ isProven }) => isProven),
     ...(rpcContext === undefined || hasSafetyViolation ? [] : findStalls(rpcContext)),
     ...explainedFindings.filter(({ isProven }) => !isProven),

@@ -12,7 +12,7 @@ export function checkCommittedEntriesRemain({ run, forEachLine, nameOf, cite, re
   // A restart resets commitIndex, so `index` is its highest value, last shown at `position`. `log` is the latest log.
   const committedByServer = new Map<ServerKey, { index: Index; position: number; log: ObservedLog }>();
   forEachLine((observation, position) => {
-    const { server, term = 0, log, mayBeUnsaved } = observation;
+    const { server, term = 0, log, mayNotBePersisted } = observation;
     if (log === undefined) return;
     const committed = committedByServer.get(server);
     const lostIndex = committed === undefined ? Infinity : firstLostIndex(committed.log, log);
@@ -30,7 +30,7 @@ export function checkCommittedEntriesRemain({ run, forEachLine, nameOf, cite, re
         ],
       });
       committedByServer.delete(server);
-    } else if (mayBeUnsaved !== true) {
+    } else if (mayNotBePersisted !== true) {
       const index = committedIndexIn(observation, log);
       if (committed === undefined || index >= committed.index) committedByServer.set(server, { index, position, log });
       else committed.log = log;
@@ -43,7 +43,7 @@ export function checkCommitIndexNeverDecreases(context: CheckContext): void {
   forEachCommitIndexChange(context, (before, after, beforePosition, position) => {
     if (after.commitIndex! > before.commitIndex!) return;
     // Without a record of restarts, only a server that is still leader in the same term is known not to have restarted.
-    if (!showsRestarts && !(isSameLeadership(before, after) && before.mayBeUnsaved !== true)) return;
+    if (!showsRestarts && !(isSameLeadership(before, after) && before.mayNotBePersisted !== true)) return;
     report({
       check: 'commitIndexNeverDecreases',
       // Taken literally, Figure 2 lets a short AppendEntries lower a follower's commitIndex, which is harmless.

@@ -74,11 +74,11 @@ export function createCheckContext(run: ObservedRun, report: (report: Report) =>
   const leaders = new RoleLines(observations);
   const candidates = new RoleLines(observations);
   const savedCandidates = new RoleLines(observations);
-  forEachLine(({ role, term, mayBeUnsaved, log }, position) => {
+  forEachLine(({ role, term, mayNotBePersisted, log }, position) => {
     if (term === undefined) return;
     if (role === 'leader') leaders.add(term, position);
     if (role === 'candidate') candidates.add(term, position);
-    if (role === 'candidate' && log !== undefined && mayBeUnsaved !== true) savedCandidates.add(term, position);
+    if (role === 'candidate' && log !== undefined && mayNotBePersisted !== true) savedCandidates.add(term, position);
   });
 
   const showsRestarts = run.format !== 'stateLines';

@@ -72,8 +72,8 @@ function logEndAtVote({ run, leaders }: CheckContext, vote: Vote): LogEnd | null
   return previousEnd?.index === end.index && previousEnd.term === end.term ? end : null;
 }
 
-const savedLogEndIn = ({ log, mayBeUnsaved }: Observation): LogEnd | null =>
-  log === undefined || mayBeUnsaved === true ? null : endOf(log);
+const savedLogEndIn = ({ log, mayNotBePersisted }: Observation): LogEnd | null =>
+  log === undefined || mayNotBePersisted === true ? null : endOf(log);
 
 const endPhrase = ({ index, term }: LogEnd): string =>
   index === 0 ? 'is empty' : `ends with entry ${index} from term ${term}`;

@@ -21,7 +21,7 @@ interface Phase {
 }
 
 /** Whether a server can have printed both lines while it handled one input. */
-export const isSameUpdate = (earlier: Observation, later: Observation): boolean =>
+export const mayBePrintedForSameInput = (earlier: Observation, later: Observation): boolean =>
   earlier.time === null || later.time === null || Math.abs(later.time - earlier.time) <= MAX_UPDATE_DURATION_MS;
 
 /**
@@ -35,7 +35,7 @@ export function findHalfUpdatedLines({ format, observations }: ObservedRun): Set
 
   /** Records the phase's lines if they are half updated. Returns the server's last line that is not. */
   function endPhase({ previous, first, last, positions }: Phase, next: Observation | null): Observation | null {
-    if (previous === null || positions === null || !isSameUpdate(first, last)) return last;
+    if (previous === null || positions === null || !mayBePrintedForSameInput(first, last)) return last;
     if (!isSteppingDown(previous, first, next) && !(next !== null && isCompletedBy(previous, first, next))) return last;
     for (const position of positions) halfUpdatedPositions.add(position);
     return previous;
@@ -73,7 +73,8 @@ function isSteppingDown(previous: Observation, current: Observation, next: Obser
 
 /** Whether `current` is half updated, and `next` shows the rest of the same update. */
 const isCompletedBy = (previous: Observation, current: Observation, next: Observation): boolean =>
-  isSameUpdate(current, next) && (hasOldVote(previous, current, next) || isLoadingState(previous, current, next));
+  mayBePrintedForSameInput(current, next) &&
+  (hasOldVote(previous, current, next) || isLoadingState(previous, current, next));
 
 /** A server has entered a new term, but has not cleared or replaced its vote yet. */
 function hasOldVote(previous: Observation, current: Observation, next: Observation): boolean {
@@ -102,4 +103,4 @@ const isInstallingSnapshot = (current: Observation, next: Observation): boolean 
   next.log.snapshotIndex === current.commitIndex &&
   next.log.snapshotTerm !== null &&
   next.log.snapshotTerm !== termIn(current.log, current.commitIndex) &&
-  isSameUpdate(current, next);
+  mayBePrintedForSameInput(current, next);

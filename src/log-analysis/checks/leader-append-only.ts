@@ -10,11 +10,11 @@ const NO_LOST_ENTRY = Infinity;
 
 export function checkLeaderAppendOnly({ run, forEachLine, nameOf, cite, report }: CheckContext): void {
   const lastLeaderPositions = new Map<ServerKey, number>();
-  forEachLine(({ server, role, term, log, mayBeUnsaved }, position) => {
+  forEachLine(({ server, role, term, log, mayNotBePersisted }, position) => {
     if (role !== 'leader' || term === undefined || log === undefined) return;
     const earlierPosition = lastLeaderPositions.get(server);
     // A crash can legally undo a log that is not on disk yet, so later lines are not compared with such a log.
-    if (mayBeUnsaved !== true) lastLeaderPositions.set(server, position);
+    if (mayNotBePersisted !== true) lastLeaderPositions.set(server, position);
     if (earlierPosition === undefined) return;
     const earlier = run.observations[earlierPosition]!;
     const lostIndex = earlier.term === term ? firstLostIndex(earlier.log!, log) : NO_LOST_ENTRY;

@@ -12,8 +12,8 @@ import { differencePhrase, entriesDiffer, entryPhrase, firstLostIndex, knownValu
 export function checkLogMatching(context: CheckContext): void {
   const firstPositionsByTerm = new Map<Term, Map<Index, number>>();
   const lastLogs = new Map<ServerKey, ObservedLog>();
-  context.forEachLine(({ server, log, mayBeUnsaved }, position) => {
-    if (log === undefined || mayBeUnsaved === true) return;
+  context.forEachLine(({ server, log, mayNotBePersisted }, position) => {
+    if (log === undefined || mayNotBePersisted === true) return;
     const lastLog = lastLogs.get(server);
     if (log === lastLog) return;
     lastLogs.set(server, log);

@@ -6,7 +6,7 @@ import type { Finding } from './types.ts';
  * `raftarium test` saved also has the failure that the simulator reported, and this function puts that failure first.
  * The simulator knew more than the lines show, so its failure replaces any finding about the same problem.
  */
-export function withRecordedFailure({ failure, observations }: ObservedRun, findings: Finding[]): Finding[] {
+export function withSimulatorFailureFirst({ failure, observations }: ObservedRun, findings: Finding[]): Finding[] {
   if (failure === undefined) return findings;
   const evidence = failure.evidence.map(({ line, text }) => {
     const position = Math.max(

@@ -5,7 +5,7 @@
  */
 import type { LogFormat, ObservedRun } from '../observation.ts';
 import type { Requirement } from './types.ts';
-import { countsFromSnapshot, hasUndeclaredSnapshots } from './undeclared-snapshots.ts';
+import { isCommitIndexRelativeToSnapshot, hasUndeclaredSnapshots } from './undeclared-snapshots.ts';
 
 type MissingInformation = Partial<Record<Requirement, string>>;
 
@@ -34,7 +34,9 @@ export function findMissingInformation(run: ObservedRun): MissingInformation {
     ...(linesShow.commitIndex && !FORMATS_WITHOUT_COMMIT_PROGRESS.includes(format)
       ? {}
       : { commitIndex: 'commitIndex' }),
-    ...(format === 'stateLines' && countsFromSnapshot(observations) ? { commitIndex: 'absolute indexes' } : {}),
+    ...(format === 'stateLines' && isCommitIndexRelativeToSnapshot(observations)
+      ? { commitIndex: 'absolute indexes' }
+      : {}),
     ...findMissingEvents(run),
   };
 }

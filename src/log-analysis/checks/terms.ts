@@ -56,14 +56,14 @@ export function checkTermNeverDecreases(context: CheckContext): void {
   }
 
   const histories = new Map<ServerKey, TermHistory>();
-  forEachLine(({ server, term, time, mayBeUnsaved }, position) => {
+  forEachLine(({ server, term, time, mayNotBePersisted }, position) => {
     if (term === undefined) return;
     if (!histories.has(server))
       histories.set(server, { lastPosition: position, savedPosition: null, firstTermTime: null });
     const history = histories.get(server)!;
     if (term < termAt(history.lastPosition)) reportDecrease(history, position);
     history.lastPosition = position;
-    if (mayBeUnsaved !== true) history.savedPosition = position;
+    if (mayNotBePersisted !== true) history.savedPosition = position;
     if (term > 0) history.firstTermTime ??= time;
   });
 }

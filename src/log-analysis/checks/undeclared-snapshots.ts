@@ -7,7 +7,7 @@ import type { Observation, ObservedLog, ServerKey } from '../observation.ts';
 
 export function hasUndeclaredSnapshots(observations: readonly Observation[]): boolean {
   if (observations.some(({ log }) => log !== undefined && log.snapshotIndex > 0)) return false;
-  if (countsFromSnapshot(observations)) return true;
+  if (isCommitIndexRelativeToSnapshot(observations)) return true;
   const earlierLines = new Map<ServerKey, { log: ObservedLog; commitIndex: number; hasShrunk: boolean }>();
   for (const { server, role, log, commitIndex } of observations) {
     if (log === undefined || commitIndex === undefined) continue;
@@ -29,7 +29,7 @@ export function hasUndeclaredSnapshots(observations: readonly Observation[]): bo
  * removes. It falls by one more if the dummy entry that many implementations keep at position 0 gets a term and then
  * looks like a real entry.
  */
-export function countsFromSnapshot(observations: readonly Observation[]): boolean {
+export function isCommitIndexRelativeToSnapshot(observations: readonly Observation[]): boolean {
   const earlierLines = new Map<ServerKey, { line: Observation; longestLog: ObservedLog }>();
   for (const line of observations) {
     const { server, role, term, log, commitIndex } = line;

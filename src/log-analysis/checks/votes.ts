@@ -29,12 +29,12 @@ export function forEachVote(
 ): void {
   const lastLines = new Map<ServerKey, Observation>();
   forEachLine((observation, position) => {
-    const { server, term, votedFor, mayBeUnsaved, event } = observation;
+    const { server, term, votedFor, mayNotBePersisted, event } = observation;
     if (event?.type === 'vote') {
       if (event.decision !== 'granted' || event.isPreVote) return;
       const { voter, candidate } = event;
       // A vote that another server has received was on disk before it was sent.
-      const isSaved = mayBeUnsaved !== true || voter !== server;
+      const isSaved = mayNotBePersisted !== true || voter !== server;
       visit({
         voter,
         candidate,
@@ -51,7 +51,7 @@ export function forEachVote(
     const previous = lastLines.get(server);
     lastLines.set(server, observation);
     const hasSameVote = previous?.votedFor === votedFor;
-    if (hasSameVote && previous.term === term && previous.mayBeUnsaved === mayBeUnsaved) return;
+    if (hasSameVote && previous.term === term && previous.mayNotBePersisted === mayNotBePersisted) return;
     if (votedFor === null && (hasSameVote || previous?.term !== term)) return;
     // If the log records RPCs, it shows whether the field changed because of a RequestVote.
     const isBookkeeping =
@@ -67,7 +67,7 @@ export function forEachVote(
       term,
       position,
       isLoggedByVoter: true,
-      isSaved: mayBeUnsaved !== true,
+      isSaved: mayNotBePersisted !== true,
       mayOnlyRecordLeader: run.format !== 'etcdTrace' && votedFor !== server && (leaderPosition ?? Infinity) < position,
       previous,
     });

@@ -5,7 +5,7 @@
  */
 import { plural } from '../../sim/util/english.ts';
 import type { CheckResults } from '../checks/types.ts';
-import { isClusterLog, type ServerKey } from '../observation.ts';
+import { isEtcdOrHashicorpLog, type ServerKey } from '../observation.ts';
 import { createServerLabeler } from '../server-label.ts';
 import { formatTimes, nameServers } from '../timeline/cluster-phrases.ts';
 import { createObservationDescriber } from '../timeline/describe.ts';
@@ -24,11 +24,11 @@ export function diagnoseCluster(
   leaders: LeaderSummary,
   checks: CheckResults,
 ): ClusterDiagnosis | null {
-  if (!isClusterLog(run)) return null;
+  if (!isEtcdOrHashicorpLog(run)) return null;
   const label = createServerLabeler(run.servers);
   const describe = createObservationDescriber(run);
   const views = trackServers(run, leaders);
-  const lacksLog = (server: ServerKey): boolean => views.get(server)?.hasLog !== true;
+  const lacksLog = (server: ServerKey): boolean => views.get(server)?.hasLoggedAnyLine !== true;
   const serversWithoutLogs = run.servers.map(({ key }) => key).filter(lacksLog);
   const hasUnidentifiedServer = run.servers.some(({ isUnidentified }) => isUnidentified);
 

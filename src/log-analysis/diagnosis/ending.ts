@@ -42,7 +42,7 @@ export function describeEnding(context: EndingContext): Ending {
   const tenure = leaders.tenures.at(-1);
   const hasAllLogs = context.serversWithoutLogs.length === 0 && !leaders.isFiltered;
   const leader = findLastLeader(run, tenure, views, hasAllLogs);
-  const lastWinPosition = leader?.isElected
+  const lastWinPosition = leader?.isElectionLogged
     ? findElectionEnd(run, leader.position)
     : tenure?.isInferred === false
       ? tenure.observation
@@ -75,7 +75,7 @@ export function describeEnding(context: EndingContext): Ending {
 function findElectionEnd(run: OrderedRun, winPosition: number): number {
   let end = winPosition;
   while (
-    run.hasClock &&
+    run.hasTimestamps &&
     end + 1 < run.observations.length &&
     areWithin(run, winPosition, end + 1, LATE_ELECTION_MESSAGES_MS)
   )
@@ -113,7 +113,7 @@ function describeLeader(
   problems: readonly Problem[],
 ): Ending {
   const { run, label, leaders } = context;
-  const { server, term, position, isElected } = leader;
+  const { server, term, position, isElectionLogged } = leader;
   const [[leaderlessServer], [problem]] = [leaderlessServers, problems];
   const reportingServer = run.observations[position]!.server;
   const previousTenure = leaders.tenures.at(-2);
@@ -152,7 +152,7 @@ function describeLeader(
   return {
     status: 'leader',
     leader: { server, term },
-    isHealthy: showsNoProblem && isElected && leaders.changes.at(-1)!.cause.type !== 'notLogged',
+    isHealthy: showsNoProblem && isElectionLogged && leaders.changes.at(-1)!.cause.type !== 'notLogged',
     draft,
   };
 }
@@ -240,14 +240,14 @@ function describeLastLoss(
 /** The leader's own log would show a step-down, but not a crash. */
 function describeSilentLeader({ leaders, views, label }: EndingContext): string | false {
   const tenure = leaders.tenures.at(-1);
-  const isSilent = tenure?.end === null && views.get(tenure.server)?.hasLog === true;
+  const isSilent = tenure?.end === null && views.get(tenure.server)?.hasLoggedAnyLine === true;
   return (
     isSilent && `${label(tenure.server)} logs no step-down, so it may have crashed, or may still lead other servers.`
   );
 }
 
 function describeUnnamedLeader({ run, views, label }: EndingContext): Statement | false {
-  for (const { server, leaderless, exitPosition, lastLeaderPosition: position } of views.values()) {
+  for (const { server, leaderless, exitPosition, lastPositionWithLeader: position } of views.values()) {
     if (
       position !== null &&
       leaderless === null &&

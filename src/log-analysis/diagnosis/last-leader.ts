@@ -16,7 +16,7 @@ export interface LastLeader {
   /** The line that best shows that this server leads. It is another server's line if the leader's log is missing. */
   readonly position: number;
   /** Whether the log shows its election. */
-  readonly isElected: boolean;
+  readonly isElectionLogged: boolean;
 }
 
 /**
@@ -77,7 +77,7 @@ function confirmTenure(
   }
   return confirmedPosition === NO_POSITION
     ? null
-    : { leader: { server, term, position, isElected: !isElectionUnlogged }, confirmedPosition };
+    : { leader: { server, term, position, isElectionLogged: !isElectionUnlogged }, confirmedPosition };
 }
 
 /** A voter of hashicorp/raft names its leader when it rejects a candidate. */
@@ -94,7 +94,7 @@ function findNamedLeader(
     const hasVoterLostLeaderSince = (views.get(rejectingVoter)!.leaderless?.last ?? NO_POSITION) > position;
     return hasVoterLostLeaderSince
       ? null
-      : { leader: { server, term: null, position, isElected: false }, confirmedPosition: position };
+      : { leader: { server, term: null, position, isElectionLogged: false }, confirmedPosition: position };
   }
   return null;
 }

@@ -22,7 +22,7 @@ export function describeLeaderlessPeriod(
   label: Labeler,
 ): Statement {
   const { first, last, formerLeader, campaignCount, firstCampaign, lastCampaign, mayBeOver } = leaderless;
-  const campaignSpanMs = run.hasClock ? run.times[lastCampaign]! - run.times[firstCampaign]! : 0;
+  const campaignSpanMs = run.hasTimestamps ? run.times[lastCampaign]! - run.times[firstCampaign]! : 0;
   const actions = [
     formerLeader !== undefined && formerLeader !== server && `lost its leader (${label(formerLeader)})`,
     campaignCount > 0 &&

@@ -68,7 +68,7 @@ export function findProblems(context: ProblemContext, views: readonly ServerView
 function isRecent({ run }: ProblemContext, { leaderless }: ServerView, position: number): boolean {
   // `leaderless` is the server's final period without a leader, and `last` is the position of that period's last line.
   const end = leaderless === null || leaderless.mayBeOver ? run.observations.length - 1 : leaderless.last;
-  return !run.hasClock || position >= end || areWithin(run, position, end, MAX_GAP_WHILE_LEADERLESS_MS);
+  return !run.hasTimestamps || position >= end || areWithin(run, position, end, MAX_GAP_WHILE_LEADERLESS_MS);
 }
 
 function describeExits({ run, label }: ProblemContext, views: readonly ServerView[]): Problem[] {
@@ -112,7 +112,8 @@ function describeConnections(context: ProblemContext, view: ServerView, removed:
 function describeRejections(context: ProblemContext, view: ServerView): Problem[] {
   const { label, leader, lastChangePosition } = context;
   // Rejections are normal in an election, so they matter only to a server that may still have no leader.
-  const hasLeader = view.hasLog && (view.leaderless === null || (view.leaderless.mayBeOver && leader !== undefined));
+  const hasLeader =
+    view.hasLoggedAnyLine && (view.leaderless === null || (view.leaderless.mayBeOver && leader !== undefined));
   if (hasLeader || view.server === leader) return [];
   const servers = [view.server];
   const problems: Problem[] = [];

@@ -42,8 +42,8 @@ export function describeLosses(run: OrderedRun, tenures: readonly Tenure[], labe
   tenures.forEach((tenure, position) => {
     const loss = findLoss(run, tenure, tenures[position + 1]);
     if (loss === null) return;
-    // `slowReportPositions` are the positions of log lines that report that the leader was slow.
-    const reason = loss.slowReportPositions.length > 0 ? 'slow' : loss.reason;
+    // `slownessReportPositions` are the positions of log lines that report that the leader was slow.
+    const reason = loss.slownessReportPositions.length > 0 ? 'slow' : loss.reason;
     const server = (reason === 'higherTerm' && loss.campaignCount > 0 ? deposerOf(run, loss) : null) ?? tenure.server;
     const key = `${reason} ${server} ${server === tenure.server}`;
     const group = groups.get(key) ?? { reason, server, count: 0, last: loss };

@@ -40,13 +40,13 @@ export interface Rejection {
 export interface ServerView {
   readonly server: ServerKey;
   /** False if only other servers mention it. */
-  hasLog: boolean;
+  hasLoggedAnyLine: boolean;
   leaderless: LeaderlessPeriod | null;
   /** The line with which the server left the cluster, unless it came back. */
   exitPosition: number | null;
   voters: readonly ServerKey[] | null;
   /** The last line that shows that it has a leader. */
-  lastLeaderPosition: number | null;
+  lastPositionWithLeader: number | null;
   /** By peer: the most specific line about lost contact (`position`), and the last one. */
   readonly unreachable: Map<ServerKey, { readonly position: number; readonly last: number }>;
   /** By voter: the last reply to this server's campaigns, which is null if it was a vote. */
@@ -80,11 +80,11 @@ export function trackServers(run: OrderedRun, leaders: LeaderSummary): ReadonlyM
 
 const createView = (server: ServerKey): ServerView => ({
   server,
-  hasLog: false,
+  hasLoggedAnyLine: false,
   leaderless: null,
   exitPosition: null,
   voters: null,
-  lastLeaderPosition: null,
+  lastPositionWithLeader: null,
   unreachable: new Map(),
   replies: new Map(),
   complaints: new Map(),
@@ -109,7 +109,7 @@ class ServerTracker {
   add(observation: Observation, index: number): void {
     while ((this.#leaders.tenures[this.#begunTenureCount]?.observation ?? Infinity) <= index) this.#beginTenure();
     const view = this.#viewOf(observation.server);
-    view.hasLog = true;
+    view.hasLoggedAnyLine = true;
     const isActive = observation.role !== undefined || observation.event?.type === 'leaderKnown';
     if (view.exitPosition !== null && isActive && !areWithin(this.#run, view.exitPosition, index, LATE_LINES_WINDOW_MS))
       view.exitPosition = null;
@@ -164,7 +164,7 @@ class ServerTracker {
   #addEvent(view: ServerView, observation: Observation, event: ObservedEvent, index: number): void {
     switch (event.type) {
       case 'start':
-        view.exitPosition = view.lastLeaderPosition = null;
+        view.exitPosition = view.lastPositionWithLeader = null;
         view.unreachable.clear();
         view.complaints.clear();
         return;
@@ -179,7 +179,7 @@ class ServerTracker {
         this.#addCampaign(view, index).formerLeader ??= event.lastLeader;
         return;
       case 'leaderKnown':
-        view.lastLeaderPosition = index;
+        view.lastPositionWithLeader = index;
         view.unreachable.delete(event.leader);
         this.views.get(event.leader)?.unreachable.delete(view.server);
         return this.#recordLeader(view, event.leader, index);
@@ -187,7 +187,7 @@ class ServerTracker {
         this.#addCampaign(view, index);
         return;
       case 'leaderHeard':
-        view.lastLeaderPosition = index;
+        view.lastPositionWithLeader = index;
         return this.#endLeaderlessPeriod(view);
       case 'leading':
         return this.#endLeaderlessPeriod(view);
@@ -202,9 +202,9 @@ class ServerTracker {
       case 'noLeader': {
         const isLeader = this.#currentTenure?.server === view.server && (this.#currentTenure.end ?? Infinity) > index;
         const mayBeLate =
-          view.lastLeaderPosition !== null &&
+          view.lastPositionWithLeader !== null &&
           view.leaderless === null &&
-          areWithin(this.#run, view.lastLeaderPosition, index, LATE_LINES_WINDOW_MS);
+          areWithin(this.#run, view.lastPositionWithLeader, index, LATE_LINES_WINDOW_MS);
         if (!isLeader && !mayBeLate) this.#extendLeaderlessPeriod(view, index);
         return;
       }

@@ -1,5 +1,5 @@
 /** Saves memory by keeping one copy of each string that many lines repeat. */
-import { copyText } from '../copy-text.ts';
+import { detachSubstring } from '../copy-text.ts';
 
 export type Interner = (text: string) => string;
 
@@ -8,7 +8,7 @@ export function createInterner(): Interner {
   const copies = new Map<string, string>();
   return (text) => {
     let copy = copies.get(text);
-    if (copy === undefined) copies.set((copy = copyText(text)), copy);
+    if (copy === undefined) copies.set((copy = detachSubstring(text)), copy);
     return copy;
   };
 }

@@ -89,7 +89,7 @@ let lastLine = '';
 let lastMarker: TestMarker | null = null;
 
 /** Several parsers call this for the same line in a row, so the last result is cached. */
-export function findTestMarker(line: string): TestMarker | null {
+export function findTestRunnerMarker(line: string): TestMarker | null {
   if (line !== lastLine) lastMarker = matchMarker(line);
   lastLine = line;
   return lastMarker;

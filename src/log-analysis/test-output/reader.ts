@@ -3,7 +3,7 @@
  * a line with which the runner announces or ends a test, and a verdict is the test's outcome, such as passed. The
  * output also has state lines, in which the code under test prints a server's Raft state as `RAFT {...}`.
  */
-import { copyText } from '../copy-text.ts';
+import { detachSubstring } from '../copy-text.ts';
 import type { TestResult } from '../observation.ts';
 import {
   type FailureMessage,
@@ -13,7 +13,7 @@ import {
   supersedes,
   messageFromLastOutput,
 } from './failure-messages.ts';
-import { findTestMarker, type MarkerVerdict, type TestMarker } from './markers.ts';
+import { findTestRunnerMarker, type MarkerVerdict, type TestMarker } from './markers.ts';
 
 /** The lines from `firstLine` to the next section, which belong to one test or to none. */
 export interface TestSection {
@@ -109,7 +109,7 @@ export function createTestOutputReader(file: number): TestOutputReader {
     name.includes('/') ? findTest(name.slice(0, name.indexOf('/'))) : undefined;
 
   function setName(test: Test, name: string): Test {
-    test.name = copyText(name);
+    test.name = detachSubstring(name);
     testsByName.set(keyOf(test.name), test);
     return test;
   }
@@ -245,14 +245,14 @@ export function createTestOutputReader(file: number): TestOutputReader {
       message === null &&
       test.subtests.some((subtest) => verdictOf(subtest, subtest === current) === verdict);
     if (onlyRepeatsSubtests) return null;
-    const lines = message === null ? [] : linesOfMessage(message).map(copyText);
+    const lines = message === null ? [] : linesOfMessage(message).map(detachSubstring);
     return { name: test.name, verdict, message: lines, file, line: message?.line ?? test.line };
   }
 
   return {
     readLine(text, line, isRaftLine) {
       // Some test runners don't end their line, so a state line can follow the marker.
-      const marker = text.startsWith('RAFT') ? null : findTestMarker(text);
+      const marker = text.startsWith('RAFT') ? null : findTestRunnerMarker(text);
       if (marker !== null) readMarker(marker, text, line);
       else if (!isRaftLine) readText(text, line);
       if (!isRaftLine) return;

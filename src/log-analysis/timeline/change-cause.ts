@@ -108,7 +108,7 @@ export function createChangeExplainer(
     const loss = findLoss(run, tenure, successor);
     if (loss === null) return cause;
     const addsNothing =
-      (loss.reason === 'timeout' || loss.reason === 'notLogged') && loss.slowReportPositions.length === 0;
+      (loss.reason === 'timeout' || loss.reason === 'notLogged') && loss.slownessReportPositions.length === 0;
     if (addsNothing || (loss.reason === 'notLogged' && cause.type === 'timeout')) return cause;
     return toCause(
       run,

@@ -193,7 +193,7 @@ export function alignClocks(local: LocalTimes, causes: Causes): AlignedTimes {
 }
 
 /** For lines whose order is already right: moves a clock forward whenever it would otherwise go back. */
-export function followLineOrder(
+export function timesAdjustedToLineOrder(
   observations: readonly Observation[],
   { clocks, clockOf, times }: LocalTimes,
 ): Float64Array {

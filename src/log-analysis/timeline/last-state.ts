@@ -134,7 +134,7 @@ function measureCommitWaitMs(
   holders: readonly ServerState[],
   index: Index,
 ): number {
-  if (!run.hasClock) return 0;
+  if (!run.hasTimestamps) return 0;
   const waitStartTimes = new Map<ServerKey, number>();
   run.observations.forEach(({ server, term, role, commitIndex, log }, position) => {
     if (log === undefined) return;

@@ -7,8 +7,8 @@ import { describeUnreachable, type Labeler, SLOW_PARTS } from './cluster-phrases
 import { formatSpan } from './time-spans.ts';
 import type { LeaderLoss, OrderedRun } from './types.ts';
 
-export const citedPositionsOf = ({ reasonPosition, detailPositions, slowReportPositions }: LeaderLoss): number[] =>
-  [...new Set([reasonPosition, ...detailPositions, ...slowReportPositions])].sort((a, b) => a - b);
+export const citedPositionsOf = ({ reasonPosition, detailPositions, slownessReportPositions }: LeaderLoss): number[] =>
+  [...new Set([reasonPosition, ...detailPositions, ...slownessReportPositions])].sort((a, b) => a - b);
 
 /** The server whose higher term deposed the leader, if the log names it. */
 export function deposerOf({ observations }: OrderedRun, { reasonPosition }: LeaderLoss): ServerKey | null {
@@ -89,15 +89,15 @@ const MIN_REPORTED_DELAY_MS = 100;
 
 function describeSlowness(
   run: OrderedRun,
-  { tenure, reasonPosition, slowReportPositions }: LeaderLoss,
+  { tenure, reasonPosition, slownessReportPositions }: LeaderLoss,
   label: Labeler,
 ): string[] {
-  if (slowReportPositions.length === 0) return [];
-  const slownessPhrases = slowReportPositions.flatMap((index) => {
+  if (slownessReportPositions.length === 0) return [];
+  const slownessPhrases = slownessReportPositions.flatMap((index) => {
     const { event } = run.observations[index]!;
     return event?.type === 'slow' ? [SLOW_PARTS[event.part]] : [];
   });
-  const delayMs = run.hasClock ? run.times[reasonPosition]! - run.times[Math.min(...slowReportPositions)]! : 0;
+  const delayMs = run.hasTimestamps ? run.times[reasonPosition]! - run.times[Math.min(...slownessReportPositions)]! : 0;
   const when =
     Math.abs(delayMs) < MIN_REPORTED_DELAY_MS
       ? 'at that time'

@@ -36,7 +36,7 @@ interface Clues {
   transfer?: number;
   readonly campaigns: Map<ServerKey, Campaigns>;
   /** The leader's lines about being slow, by the part that was slow. */
-  readonly slowReportPositions: Map<string, number>;
+  readonly slownessReportPositions: Map<string, number>;
   /** The leader's line about each peer that it cannot reach. */
   readonly unreachablePeers: Map<ServerKey, number>;
   /** Among the lines of peers that cannot reach the leader, the one with the most specific error. */
@@ -61,17 +61,17 @@ export function findLoss(run: OrderedRun, tenure: Tenure, next: Tenure | undefin
     reasonPosition: position,
     campaignCount: 0,
     detailPositions: NO_POSITIONS,
-    slowReportPositions: NO_POSITIONS,
+    slownessReportPositions: NO_POSITIONS,
     ...overrides,
   });
 
   const reasonFromEndingEvent = endingEvent && LOSS_REASON_BY_EVENT[endingEvent.type];
   if (reasonFromEndingEvent) return toLoss(reasonFromEndingEvent, lossPosition);
-  const slowReportPositions = [...clues.slowReportPositions.values()];
+  const slownessReportPositions = [...clues.slownessReportPositions.values()];
   if (endingEvent?.type === 'quorumLost')
     return toLoss('quorumLost', lossPosition, {
       detailPositions: [...clues.unreachablePeers.values()],
-      slowReportPositions,
+      slownessReportPositions,
     });
   const winnerCampaigns = next && clues.campaigns.get(next.server);
   // If the next leader timed out after the transfer began, the transfer had failed.
@@ -89,17 +89,17 @@ export function findLoss(run: OrderedRun, tenure: Tenure, next: Tenure | undefin
       return toLoss('higherTerm', lossPosition, {
         campaignCount: campaigns?.count ?? 0,
         detailPositions: campaigns ? [campaigns.first] : NO_POSITIONS,
-        slowReportPositions,
+        slownessReportPositions,
       });
   }
   const timedOutCampaigns =
     winnerCampaigns ?? [...clues.campaigns.values()].findLast(({ first }) => timeoutNamesLeader(run, first, tenure));
   if (timedOutCampaigns === undefined) {
     const isUncertain = lossPosition !== tenure.end && mayBeSameLeader(run, tenure, next!);
-    return isUncertain ? null : toLoss('notLogged', lossPosition, { slowReportPositions });
+    return isUncertain ? null : toLoss('notLogged', lossPosition, { slownessReportPositions });
   }
   const detailPositions = clues.unreachableLeader === undefined ? NO_POSITIONS : [clues.unreachableLeader];
-  return toLoss('timeout', timedOutCampaigns.first, { detailPositions, slowReportPositions });
+  return toLoss('timeout', timedOutCampaigns.first, { detailPositions, slownessReportPositions });
 }
 
 function isDeposedByNonTarget(transfer: ObservedEvent | undefined, endingEvent: ObservedEvent | undefined): boolean {
@@ -121,7 +121,7 @@ function timeoutNamesLeader({ observations }: OrderedRun, timeout: number, { ser
 function collectClues(run: OrderedRun, tenure: Tenure, next: Tenure | undefined, lossPosition: number): Clues {
   const { observations } = run;
   const leader = tenure.server;
-  const clues: Clues = { campaigns: new Map(), slowReportPositions: new Map(), unreachablePeers: new Map() };
+  const clues: Clues = { campaigns: new Map(), slownessReportPositions: new Map(), unreachablePeers: new Map() };
   const isNear = (index: number): boolean => areWithin(run, index, lossPosition, CLUE_DISTANCE_MS);
   // The leader's own log can show the end of its tenure later than the next election.
   const loggedEndPosition =
@@ -156,7 +156,7 @@ function collectClues(run: OrderedRun, tenure: Tenure, next: Tenure | undefined,
       const isBeforeEnd =
         index <= Math.max(lossPosition, loggedEndPosition) &&
         (isNear(index) || areWithin(run, index, loggedEndPosition, CLUE_DISTANCE_MS));
-      if (event.type === 'slow' && isBeforeEnd) clues.slowReportPositions.set(event.part, index);
+      if (event.type === 'slow' && isBeforeEnd) clues.slownessReportPositions.set(event.part, index);
       if (event.type === 'contactRestored' && index < lossPosition) clues.unreachablePeers.delete(event.peer);
       if (
         event.type === 'contactLost' &&

@@ -5,7 +5,7 @@
 import { getOrCreate } from '../../linearizability/collections.ts';
 import type { Term } from '../../raft/core/types.ts';
 import { findHalfUpdatedLines } from '../checks/half-updated-lines.ts';
-import { isClusterLog, type Observation, type ServerKey } from '../observation.ts';
+import { isEtcdOrHashicorpLog, type Observation, type ServerKey } from '../observation.ts';
 import { createChangeExplainer } from './change-cause.ts';
 import { isFiltered } from './filtered-log.ts';
 import { findLeaderlessPeriods } from './leaderless.ts';
@@ -22,7 +22,7 @@ export function summarizeLeaders(run: OrderedRun): LeaderSummary {
   // Lines that a server printed in the middle of a state update can show a role or vote that it never really had.
   const ignoredLines = findHalfUpdatedLines(run);
   const leaderships = findLeaderships(observations, ignoredLines);
-  const tenures = isClusterLog(run) ? findTenures(run, leaderships) : [];
+  const tenures = isEtcdOrHashicorpLog(run) ? findTenures(run, leaderships) : [];
   const explainChange = createChangeExplainer(run, tenures);
   const changes = leaderships.map((leadership, position, all): LeaderChange => {
     const { server, term, observation } = leadership;
@@ -40,10 +40,10 @@ export function summarizeLeaders(run: OrderedRun): LeaderSummary {
     };
   });
   // If `grep` or the log level removed lines about elections, a period may only seem to have no leader.
-  const lacksLines = isClusterLog(run) && isFiltered(run);
+  const lacksLines = isEtcdOrHashicorpLog(run) && isFiltered(run);
   const leaderlessPeriods = lacksLines ? [] : findLeaderlessPeriods(run, changes);
   const timeWithoutLeader =
-    run.hasClock && !lacksLines ? leaderlessPeriods.reduce((sum, { start, end }) => sum + end - start, 0) : null;
+    run.hasTimestamps && !lacksLines ? leaderlessPeriods.reduce((sum, { start, end }) => sum + end - start, 0) : null;
   const votesByTerm = indexVotes(observations, ignoredLines);
   return { changes, votesByTerm, leaderlessPeriods, timeWithoutLeader, tenures, isFiltered: lacksLines };
 }

@@ -8,7 +8,14 @@ import type { Observation, ObservedRun, ServerKey } from '../observation.ts';
 import { lastIndexOf } from '../observed-log.ts';
 import { createServerLabeler } from '../server-label.ts';
 import { type Causes, findCauses, NO_CAUSE } from './causality.ts';
-import { NO_CLOCK, alignClocks, followLineOrder, isCalendarTime, PRINT_JITTER_MS, readLocalTimes } from './clocks.ts';
+import {
+  NO_CLOCK,
+  alignClocks,
+  timesAdjustedToLineOrder,
+  isCalendarTime,
+  PRINT_JITTER_MS,
+  readLocalTimes,
+} from './clocks.ts';
 import { formatSpan } from './time-spans.ts';
 import type { OrderedRun } from './types.ts';
 
@@ -30,7 +37,7 @@ export function orderRun(run: ObservedRun): OrderedRun {
   const localTimes = readLocalTimes(observations);
   const causes = hasOneFileInTimeOrder(run) ? null : findCauses(observations);
   if (causes === null || isWrittenInOrder(observations, causes)) {
-    return withTimes(run, localTimes.clocks.length > 0 ? followLineOrder(observations, localTimes) : null, []);
+    return withTimes(run, localTimes.clocks.length > 0 ? timesAdjustedToLineOrder(observations, localTimes) : null, []);
   }
   const aligned = localTimes.clockOf.includes(NO_CLOCK) ? null : alignClocks(localTimes, causes);
   const { order, times } = mergeServers(observations, aligned?.times ?? new Float64Array(observations.length), causes);
@@ -48,14 +55,14 @@ export function orderRun(run: ObservedRun): OrderedRun {
 function withTimes(run: ObservedRun, clockTimes: Float64Array | null, clockNotes: readonly string[]): OrderedRun {
   if (clockTimes === null) {
     const times = new Float64Array(run.observations.length).map((_, index) => index);
-    return { ...run, times, hasClock: false, wallClockStart: null, clockNotes };
+    return { ...run, times, hasTimestamps: false, wallClockStart: null, clockNotes };
   }
   const first = clockTimes[0]!;
   // If the log itself counts from the run's start, the page shows the same times as the lines.
   const start =
     first >= 0 && !isCalendarTime(first) && first <= Math.max(MAX_STARTUP_MS, clockTimes.at(-1)! - first) ? 0 : first;
   const times = clockTimes.map((time) => time - start);
-  return { ...run, times, hasClock: true, wallClockStart: hasFullDate(start) ? start : null, clockNotes };
+  return { ...run, times, hasTimestamps: true, wallClockStart: hasFullDate(start) ? start : null, clockNotes };
 }
 
 const isOneFileInLineOrder = (observations: readonly Observation[]): boolean =>

@@ -108,7 +108,7 @@ class TenureTracker {
     const endsOwnTenure =
       (role !== undefined && role !== 'leader' && (term ?? Infinity) >= (ownTenure?.term ?? 0)) ||
       (event !== undefined && ENDING_EVENTS.has(event.type)) ||
-      (event?.type === 'transferStarted' && event.isOver === true) ||
+      (event?.type === 'transferStarted' && event.hasTransferSucceeded === true) ||
       formerLeaderIn(observation) === server;
     if (ownTenure !== undefined && endsOwnTenure) ownTenure.end ??= index;
     const current = this.tenures.at(-1);

@@ -9,7 +9,7 @@ import type { LinePosition, ObservedRun, ServerKey } from '../observation.ts';
 export interface OrderedRun extends ObservedRun {
   /** By observation: the milliseconds since the run's start, never decreasing. Without a clock, these are 0, 1, 2 and so on. */
   readonly times: Float64Array;
-  readonly hasClock: boolean;
+  readonly hasTimestamps: boolean;
   /** The Unix time of the run's start in milliseconds, or null if the log has no dates. */
   readonly wallClockStart: number | null;
   /** A sentence for each server whose times were shifted, because its clock disagrees with the others. */
@@ -60,7 +60,7 @@ export interface LeaderLoss {
   /** Further lines about the reason, such as failed connections. */
   readonly detailPositions: readonly number[];
   /** The leader's reports of being slow at that time. */
-  readonly slowReportPositions: readonly number[];
+  readonly slownessReportPositions: readonly number[];
 }
 
 export interface LeaderChangeCause {

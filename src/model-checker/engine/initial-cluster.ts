@@ -10,7 +10,7 @@ import {
   truncate,
 } from '../../raft/index.ts';
 import { overridesDisabling } from '../../raft/disabled-rules/overrides.ts';
-import { paperOptionsOf, type PaperOptionValues } from '../../sim/settings/options.ts';
+import { pickOnByDefaultOptions, type PaperOptionValues } from '../../sim/settings/options.ts';
 import { type CommitGhostState, NO_GHOST_STATE } from './commit-ghost.ts';
 import type { ModelBounds, ModelCluster, RaftModel } from './types.ts';
 
@@ -45,7 +45,7 @@ export function initialOptions({
 }: InitialCluster): Options {
   return {
     ...defaultOptions(servers),
-    ...paperOptionsOf({ ...paperOptions, noop }),
+    ...pickOnByDefaultOptions({ ...paperOptions, noop }),
     maxEntries,
     ...(snapshotParts && { snapshotParts }),
     ruleOverrides: overridesDisabling(disabledRules),
@@ -70,7 +70,7 @@ export function createInitialCluster(start: InitialCluster): ModelCluster<Commit
 }
 
 /** Creates a model without ghost state, which is the record of a run's past that some properties need. */
-export function createPlainModel(start: InitialCluster, bounds: ModelBounds): RaftModel<null> {
+export function createModelWithoutGhostState(start: InitialCluster, bounds: ModelBounds): RaftModel<null> {
   return {
     options: initialOptions(start),
     bounds,

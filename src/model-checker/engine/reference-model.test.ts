@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { type Entry, type Message, NOBODY, type Server } from '../../raft/index.ts';
 import * as reference from './testing/reference-model.ts';
-import { createPlainModel, type InitialCluster } from './initial-cluster.ts';
+import { createModelWithoutGhostState, type InitialCluster } from './initial-cluster.ts';
 import { extendedBounds } from './testing/extended-bounds.ts';
 import { sampleSymmetricDifference, statesOf } from './testing/states.ts';
 import type { ModelCluster } from './types.ts';
@@ -85,7 +85,10 @@ test.each([
 ])('the engine and the reference model reach the same states within %o', (baseBounds) => {
   const bounds = { ...baseBounds, ...extendedBounds(baseBounds) };
   // `observesDeliveries` keeps obsolete messages in flight, as the reference model does.
-  const engineStates = statesOf({ ...createPlainModel(START, bounds), observesDeliveries: true }, packedCluster);
+  const engineStates = statesOf(
+    { ...createModelWithoutGhostState(START, bounds), observesDeliveries: true },
+    packedCluster,
+  );
   const referenceStates = reference.referenceStates(bounds).map(String);
   expect(sampleSymmetricDifference(engineStates, referenceStates)).toEqual([]);
   // Symmetry reduction misses very few duplicates.
@@ -95,7 +98,7 @@ test.each([
 test('the engine and the reference model reach different states when a rule is disabled', () => {
   const bounds = { term: 2, maxLogLength: 1, messagesInFlight: 0 };
   const engineStates = statesOf(
-    createPlainModel({ ...START, disabledRules: ['commitsByCount'] }, bounds),
+    createModelWithoutGhostState({ ...START, disabledRules: ['commitsByCount'] }, bounds),
     packedCluster,
   );
   expect(sampleSymmetricDifference(engineStates, reference.referenceStates(bounds).map(String))).not.toEqual([]);
@@ -106,7 +109,7 @@ test.each([
   { term: 3, maxLogLength: 0, messagesInFlight: 1 },
   { term: 1, maxLogLength: 2, messagesInFlight: 1 },
 ])('dropping obsolete messages loses no server state within %o', (bounds) => {
-  const engineStates = statesOf(createPlainModel(START, bounds), (cluster) =>
+  const engineStates = statesOf(createModelWithoutGhostState(START, bounds), (cluster) =>
     packedCluster({ ...cluster, messagesInFlight: [] }),
   );
   const referenceStates = reference

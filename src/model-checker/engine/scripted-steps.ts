@@ -19,7 +19,7 @@ export type ScriptedStep =
 
 export interface ScriptResult<Ghost> {
   /** The steps taken. The run stops before the first scripted step that is not possible. */
-  readonly run: readonly ModelStep<Ghost>[];
+  readonly playedSteps: readonly ModelStep<Ghost>[];
   readonly state: StateRow;
 }
 
@@ -50,7 +50,7 @@ export function followScript<Ghost>(
     run.push(successor.step);
     state = successor.state;
   }
-  return { run, state };
+  return { playedSteps: run, state };
 }
 
 /**
@@ -69,7 +69,7 @@ export function followStepCodes<Ghost>(
     run.push(successor.step);
     state = successor.state;
   }
-  return { run, state };
+  return { playedSteps: run, state };
 }
 
 /** Like `followScript`, but throws if a step is not possible. Use it for scripts that are written in code. */
@@ -78,7 +78,7 @@ export function followWholeScript<Ghost>(
   script: readonly ScriptedStep[],
 ): ScriptResult<Ghost> {
   const result = followScript(space, script);
-  const { length } = result.run;
+  const { length } = result.playedSteps;
   if (length < script.length) throw new Error(`Step ${length + 1} cannot happen: ${JSON.stringify(script[length])}`);
   return result;
 }

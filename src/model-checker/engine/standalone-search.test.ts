@@ -7,7 +7,7 @@ import { isLeading } from './predicates.ts';
 import type { CommitGhostState } from './commit-ghost.ts';
 import { runStandaloneSearch } from './standalone-search.ts';
 import { StateSpace } from './state-space.ts';
-import { createPlainModel, initialOptions } from './initial-cluster.ts';
+import { createModelWithoutGhostState, initialOptions } from './initial-cluster.ts';
 import { successors } from './scripted-steps.ts';
 import { rowsOf, sampleSymmetricDifference, statesOf } from './testing/states.ts';
 import { runText } from './testing/run-text.ts';
@@ -31,12 +31,15 @@ test('symmetry reduction shrinks the state space of three servers more than five
   );
 });
 
-const plainModel = createPlainModel({ servers: 3, noop: true }, { term: 2, writes: 0, crashes: 0, steps: 7 });
+const plainModel = createModelWithoutGhostState(
+  { servers: 3, noop: true },
+  { term: 2, writes: 0, crashes: 0, steps: 7 },
+);
 const withBounds = (bounds: object) => ({ bounds: { ...plainModel.bounds, ...bounds } });
 const voteRequest = { type: 'RequestVoteRequest', term: 2, candidateId: 3, lastLogIndex: 0, lastLogTerm: 0 } as const;
 
 const variants: [string, Partial<RaftModel<unknown>>][] = [
-  ['a server that the query names', { distinguishedServers: [2] }],
+  ['a server that the query names', { nonInterchangeableServers: [2] }],
   ['a server that does not participate', withBounds({ participants: [2, 3] })],
   ['a message from before the start', { preexistingMessages: [{ from: 3, to: 2, message: voteRequest }] }],
   [
@@ -74,7 +77,7 @@ test.each(variants)('symmetry reduction loses no state with %s', (_, overrides) 
     servers
       .map(({ id, persistent: { currentTerm, votedFor, log }, volatile: { role, commitIndex, reads } }) =>
         [
-          model.distinguishedServers?.includes(id),
+          model.nonInterchangeableServers?.includes(id),
           currentTerm,
           votedFor === id,
           log.length,
@@ -89,14 +92,17 @@ test.each(variants)('symmetry reduction loses no state with %s', (_, overrides) 
   expect(
     sampleSymmetricDifference(
       statesOf(model, summarize),
-      statesOf({ ...model, distinguishedServers: [1, 2, 3] }, summarize),
+      statesOf({ ...model, nonInterchangeableServers: [1, 2, 3] }, summarize),
     ),
   ).toEqual([]);
 });
 
 test('a search gives the same result in slices, and distinguishes reaching the step bound from exhausting all states', () => {
   function createSearch(maxSteps?: number) {
-    const expander = new Expander(new StateSpace(createPlainModel(initialCluster, { term: 2, maxLogLength: 1 })), {});
+    const expander = new Expander(
+      new StateSpace(createModelWithoutGhostState(initialCluster, { term: 2, maxLogLength: 1 })),
+      {},
+    );
     const search = new BreadthFirstSearch(expander.root, { maxSteps });
     return Object.assign(search, { expand: (states: number) => search.advance(expander, states) });
   }

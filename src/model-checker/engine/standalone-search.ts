@@ -34,7 +34,7 @@ export function runStandaloneSearch(query: StandaloneQuery): StandaloneResult {
   const outcome = search.advance(expander);
   return {
     // The search stores steps as compact codes, so they are replayed to get the full run.
-    run: outcome?.kind === 'found' ? followStepCodes(space, outcome.steps).run : null,
+    run: outcome?.kind === 'found' ? followStepCodes(space, outcome.steps).playedSteps : null,
     stateCount: search.stateCount,
   };
 }
@@ -67,7 +67,7 @@ function modelOf(
     nodes,
     messagesInFlight,
     ghostObserver: commitObserver(ghostState),
-    distinguishedServers: dependsOnServerIds ? options.voters : [],
+    nonInterchangeableServers: dependsOnServerIds ? options.voters : [],
     recordsEntryCreators,
     observesDeliveries: (matchesStep ?? matchesEvent) !== undefined,
   };

@@ -14,14 +14,21 @@ import type { ServerId } from '../../raft/index.ts';
  * unchanged.
  */
 export function symmetryClasses(model: RaftModel<unknown>): HashShape {
-  const { options, bounds, nodes, distinguishedServers = [], preexistingMessages = [], newServerCount = 0 } = model;
+  const {
+    options,
+    bounds,
+    nodes,
+    nonInterchangeableServers = [],
+    preexistingMessages = [],
+    newServerCount = 0,
+  } = model;
   const shape = emptyShape();
   addServers(shape, ...options.voters);
   addServers(shape, ...(bounds.participants ?? []));
   // New servers are added in the order of their ids, so they are not interchangeable.
   const futureServers = nodes.slice(nodes.length - newServerCount).map(({ server }) => server.id);
   // Adding a server by itself gives it a unique hash. The distinguished servers are those that the query names.
-  for (const id of [...distinguishedServers, ...futureServers]) addServers(shape, id);
+  for (const id of [...nonInterchangeableServers, ...futureServers]) addServers(shape, id);
   // A server that made a request before the search began is not interchangeable with any other. Servers that got
   // identical requests from it remain interchangeable.
   for (const id of new Set(preexistingMessages.map(requesterOf))) addServers(shape, id);

@@ -102,7 +102,7 @@ export interface RaftModel<Ghost> {
   /** The number of nodes at the end of `nodes` that don't exist until a membership change adds them. */
   readonly newServerCount?: number;
   /** The servers that the query refers to by id. Runs that differ only in the ids of other servers count as one. */
-  readonly distinguishedServers?: readonly ServerId[];
+  readonly nonInterchangeableServers?: readonly ServerId[];
   /** Whether entries record their creator. This is needed if a disabled rule can give a term two leaders. */
   readonly recordsEntryCreators?: boolean;
   /**

@@ -52,7 +52,7 @@ function becomesTrueTarget(preparedWorld: World, condition: NamedCondition): Sea
     ghostObserver: NO_GHOST_STATE,
     goal: goalForCondition(preparedWorld, condition),
     // The search treats servers as interchangeable, except for one that the condition names.
-    distinguishedServers: args['server'] ? [Number(args['server'])] : [],
+    nonInterchangeableServers: args['server'] ? [Number(args['server'])] : [],
     observesCrashes: scope === 'crashes' || scope === 'cluster',
     observesDeliveries: scope === 'messages',
     observesClientResponses: scope === 'clients',
@@ -65,7 +65,10 @@ export function avoidCondition(target: SearchTarget, preparedWorld: World, condi
   return {
     ...target,
     excludesStep: (step) => reachesGoal(avoidedTarget.goal, step) || target.excludesStep?.(step) === true,
-    distinguishedServers: [...(target.distinguishedServers ?? []), ...(avoidedTarget.distinguishedServers ?? [])],
+    nonInterchangeableServers: [
+      ...(target.nonInterchangeableServers ?? []),
+      ...(avoidedTarget.nonInterchangeableServers ?? []),
+    ],
     observesCrashes: Boolean(target.observesCrashes || avoidedTarget.observesCrashes),
     observesClientResponses: Boolean(target.observesClientResponses || avoidedTarget.observesClientResponses),
   };

@@ -31,7 +31,7 @@ export function electionWinTarget(
     events.some((event) => isElection(event) && !isRequestedWin(event));
   return {
     ghostObserver: NO_GHOST_STATE,
-    distinguishedServers: [server],
+    nonInterchangeableServers: [server],
     goal: { matchesEvent: isRequestedWin },
     ...(mustWinNext && { excludesStep: hasOtherWin }),
   };
@@ -42,5 +42,9 @@ export function voteTarget({ server, candidate, term }: VoteQuery): SearchTarget
     const voter = servers[server - 1]?.persistent;
     return voter?.votedFor === candidate && (term === undefined || voter.currentTerm === term);
   };
-  return { ghostObserver: NO_GHOST_STATE, distinguishedServers: [server, candidate], goal: { matchesState: hasVoted } };
+  return {
+    ghostObserver: NO_GHOST_STATE,
+    nonInterchangeableServers: [server, candidate],
+    goal: { matchesState: hasVoted },
+  };
 }

@@ -89,8 +89,8 @@ export function entryCommittedTarget(world: World, query: EntryQuery): SearchTar
     });
   }
   const target: SearchTarget<SafetyGhostState> = {
-    // 'laterCommits' also tracks commits at an index that is already committed.
-    ghostObserver: safetyObserver(world, NO_PROPERTIES, ['committedEntries', 'laterCommits']),
+    // 'commitsAtAlreadyRecordedIndexes' also tracks commits at an index that is already committed.
+    ghostObserver: safetyObserver(world, NO_PROPERTIES, ['committedEntries', 'commitsAtAlreadyRecordedIndexes']),
     goal: {
       matchesState: ({ ghostState }) =>
         commitsAt(ghostState.checkerState, index).some(({ entry }) => isQueriedEntry(entry)),
@@ -121,7 +121,7 @@ export function entryAppliedTarget(world: World, query: EntryQuery): SearchTarge
 function eventTarget({ server }: EntryQuery, matchesEvent: (event: ModelEvent) => boolean): SearchTarget<null> {
   if (server === undefined) return { ghostObserver: NO_GHOST_STATE, goal: { matchesEvent } };
   const goal = { matchesEvent: (event: ModelEvent) => event.after.server.id === server && matchesEvent(event) };
-  return { ghostObserver: NO_GHOST_STATE, distinguishedServers: [server], goal };
+  return { ghostObserver: NO_GHOST_STATE, nonInterchangeableServers: [server], goal };
 }
 
 /** Returns a test for the query's entry. If no server has the entry yet, a leader of its term may still create it. */

@@ -10,7 +10,7 @@ import { findExpectation } from '../../formats/scenario/expectations/index.ts';
 import type { History } from '../../history/index.ts';
 import type { CheckId, World } from '../../sim/index.ts';
 import { stateMachineAt } from '../../sim/state/state-machine.ts';
-import { newServersWithin } from '../model.ts';
+import { maxNewServersAllowedBy } from '../model.ts';
 import type { ModelCheckBounds } from '../types.ts';
 import { type SearchTarget, requireServer, UnsupportedQueryError } from '../search-target.ts';
 import { withServers, createReusableWorld } from './reusable-world.ts';
@@ -40,8 +40,8 @@ export function expectationTarget(
     ...stateExpectations,
     store: Object.keys(stateExpectations['store'] ?? {}),
   });
-  const distinguishedServers = [...expectationsJson.matchAll(/\bS(\d+)/g)].map(([, id]) => Number(id));
-  for (const id of distinguishedServers) requireServer(preparedWorld, id, newServersWithin(bounds));
+  const nonInterchangeableServers = [...expectationsJson.matchAll(/\bS(\d+)/g)].map(([, id]) => Number(id));
+  for (const id of nonInterchangeableServers) requireServer(preparedWorld, id, maxNewServersAllowedBy(bounds));
   const ghostFields: GhostField[] = [];
   if ('leaders' in stateExpectations) ghostFields.push('leaders');
   if ('committed' in stateExpectations) ghostFields.push('committedEntries');
@@ -74,7 +74,7 @@ export function expectationTarget(
   return {
     ghostObserver: safetyObserver(preparedWorld, [...intactProperties, ...propertiesToViolate], ghostFields),
     goal: { matchesState: (cluster) => meetsExpectations(cluster) !== isNegated },
-    distinguishedServers,
+    nonInterchangeableServers,
     observesCrashes: ['role', 'leader', 'members', 'learners'].some((name) => name in stateExpectations),
   };
 }

@@ -9,15 +9,15 @@ import {
   startModelCheck,
   type ModelCheckQuery,
   type ModelCheck,
-  worldAfterLastCommand,
+  worldAfterLastUserAction,
 } from '../index.ts';
 import { parseQuery } from '../parser/query-parser.ts';
 import { buildRun } from '../problems.ts';
 import { checkQuery, findRun, replayFromStart } from '../testing/queries.ts';
 import { queryText } from '../text.ts';
 
-// `worldAfterLastCommand` simulates a run through its last command. Each log is written as the terms of its entries.
-const withLogs = (...logs: string[]): World => worldAfterLastCommand(buildRun({ servers: logs.length, logs }));
+// `worldAfterLastUserAction` simulates a run through its last command. Each log is written as the terms of its entries.
+const withLogs = (...logs: string[]): World => worldAfterLastUserAction(buildRun({ servers: logs.length, logs }));
 const FIGURE_8 = withLogs('1 2', '1 2', '1 3');
 /** S1 can never be elected with its entry 3. */
 const UNELECTABLE_S1 = withLogs('2 3 4', '2 6', '2 6');
@@ -25,7 +25,7 @@ const S3_BEHIND = withLogs('1 1', '1 1', '1');
 const EMPTY_LOGS = withLogs('', '', '');
 // S1 is elected with S2's vote, receives a write and replicates it to S2.
 const withCommittedEntry = (): World =>
-  worldAfterLastCommand(
+  worldAfterLastUserAction(
     buildRun({ servers: 3 }, [...campaign(1, { voters: [2] }), ...clientWrite(1), ...replicate(1, { to: [2] })]),
   );
 
@@ -70,7 +70,7 @@ describe('entries', () => {
 
   test('without the election restriction, a second entry can be committed at an index', () => {
     const script = [...campaign(1, { voters: [2] }), ...clientWrite(1), ...replicate(1, { to: [2] })];
-    const world = worldAfterLastCommand(buildRun({ servers: 3, disabledRules: ['votesForAnyLog'] }, script));
+    const world = worldAfterLastUserAction(buildRun({ servers: 3, disabledRules: ['votesForAnyLog'] }, script));
     expect(isReachable(world, 'entry 1 of term 2 be committed', { steps: 7 })).toBe(true);
   });
 

@@ -11,7 +11,7 @@ import { type NamedCondition, parseCondition } from '../../sim/conditions/parse.
 import { pluralize, serverNames } from '../../sim/util/english.ts';
 import { type CheckId, CHECKS, type World } from '../../sim/index.ts';
 import { whyUnsupported } from '../supported-checks.ts';
-import { newServersWithin } from '../model.ts';
+import { maxNewServersAllowedBy } from '../model.ts';
 import type { ModelCheckBounds, ModelCheckQuery, QueryGoal } from '../types.ts';
 import { type SearchTarget, requireServer, UnsupportedQueryError } from '../search-target.ts';
 import { avoidCondition, conditionTarget } from './conditions.ts';
@@ -48,13 +48,13 @@ function withServersKeptDown(
   downServers: readonly ServerId[],
   bounds: ModelCheckBounds,
 ): SearchTarget {
-  const allServers = Array.from({ length: nodes.length + newServersWithin(bounds) }, (_, i) => i + 1);
+  const allServers = Array.from({ length: nodes.length + maxNewServersAllowedBy(bounds) }, (_, i) => i + 1);
   const participants = (target.extraBounds?.participants ?? allServers).filter((id) => !downServers.includes(id));
   return { ...target, extraBounds: { ...target.extraBounds, participants } };
 }
 
 function targetForGoal(world: World, goal: QueryGoal, bounds: ModelCheckBounds): SearchTarget {
-  if ('server' in goal) requireServer(world, goal.server, newServersWithin(bounds));
+  if ('server' in goal) requireServer(world, goal.server, maxNewServersAllowedBy(bounds));
   switch (goal.kind) {
     case 'entryLost':
       return entryLostTarget(world, goal);
@@ -71,7 +71,7 @@ function targetForGoal(world: World, goal: QueryGoal, bounds: ModelCheckBounds):
     case 'winsElection':
       return electionWinTarget(world, goal);
     case 'votesFor':
-      requireServer(world, goal.candidate, newServersWithin(bounds));
+      requireServer(world, goal.candidate, maxNewServersAllowedBy(bounds));
       return voteTarget(goal);
     case 'violatesProperty':
       return violationTarget(world, goal.property);
@@ -107,7 +107,7 @@ function claimTarget({ options: { voters } }: World, claim: Claim): SearchTarget
   return {
     ghostObserver,
     goal: claim,
-    distinguishedServers: claim.dependsOnServerIds ? voters : [],
+    nonInterchangeableServers: claim.dependsOnServerIds ? voters : [],
     observesDeliveries: true,
     extraBounds: { maxLogLength, participants },
     assumptions,
@@ -129,6 +129,6 @@ function validateCondition(world: World, rawCondition: NamedCondition, bounds: M
   const parsed = parseCondition(rawCondition);
   if (!parsed.ok) throw new UnsupportedQueryError(parsed.problem);
   const { server } = parsed.condition.args;
-  if (server) requireServer(world, Number(server), newServersWithin(bounds));
+  if (server) requireServer(world, Number(server), maxNewServersAllowedBy(bounds));
   return parsed.condition;
 }

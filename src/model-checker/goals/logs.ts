@@ -35,7 +35,7 @@ export function logsTarget(
     // The goal depends only on the current state, so the search tracks nothing about the past (ghost state).
     ghostObserver: NO_GHOST_STATE,
     // Each log belongs to a specific server, so the search must not treat any servers as interchangeable.
-    distinguishedServers: nodes.map(({ id }) => id),
+    nonInterchangeableServers: nodes.map(({ id }) => id),
     goal: { matchesState },
   };
 

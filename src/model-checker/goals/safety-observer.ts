@@ -35,12 +35,17 @@ export interface SafetyGhostState {
  * The parts of the ghost state that a search can track.
  * - `leaders`: the leaders of each term.
  * - `committedEntries`: the committed entries, and the acknowledgments that decide future commits.
- * - `laterCommits`: further commits at indexes that are already committed, which matter only if a rule was turned off
+ * - `commitsAtAlreadyRecordedIndexes`: further commits at indexes that are already committed, which matter only if a rule was turned off
  *   or a disk lost data.
  * - `createdEntries`: every entry ever created.
  * - `appliedEntries`: the first entry applied at each index.
  */
-export type GhostField = 'leaders' | 'committedEntries' | 'laterCommits' | 'createdEntries' | 'appliedEntries';
+export type GhostField =
+  | 'leaders'
+  | 'committedEntries'
+  | 'commitsAtAlreadyRecordedIndexes'
+  | 'createdEntries'
+  | 'appliedEntries';
 
 const REQUIRED_FIELDS: Readonly<Record<CheckId, readonly GhostField[]>> = {
   electionSafety: ['leaders'],
@@ -72,7 +77,7 @@ export function safetyObserver(
   // Ignore terms that every server has left. Nothing more can happen in them, unless a server forgets its term.
   const termsOnDisk = startWorld.nodes.map(({ durable }) => durable.currentTerm);
   const oldestRelevantTerm = startWorld.hasLostSafetyGuarantees ? 0 : Math.min(...termsOnDisk);
-  const tracksLaterCommits = trackedFields.has('laterCommits') && startWorld.hasLostSafetyGuarantees;
+  const tracksLaterCommits = trackedFields.has('commitsAtAlreadyRecordedIndexes') && startWorld.hasLostSafetyGuarantees;
   // Up to this index, further acknowledgments and commits don't matter to the search.
   const settledIndex = ({ committedRecords }: GhostState): Index => (tracksLaterCommits ? 0 : committedRecords.length);
   const initialSettledIndex = settledIndex(startWorld.ghostState!);
@@ -88,7 +93,8 @@ export function safetyObserver(
       addValue(shape, ...violatedProperties);
       if (trackedFields.has('committedEntries')) addShapes(shape, entryListShape(checkerState.committedRecords));
       if (tracksLaterCommits)
-        for (const { records } of checkerState.laterCommits) addShapes(shape, entryListShape(records));
+        for (const { records } of checkerState.commitsAtAlreadyRecordedIndexes)
+          addShapes(shape, entryListShape(records));
       if (trackedFields.has('appliedEntries')) addShapes(shape, entryListShape(checkerState.firstApplications));
       const activeTerms = [...allTerms(checkerState)]
         .filter(({ term }) => term >= oldestRelevantTerm)

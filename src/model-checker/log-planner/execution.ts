@@ -31,7 +31,7 @@ export function executePlan(
   function repeatUntil(scriptedStep: ScriptedStep, isDone: () => boolean): void {
     while (!isDone()) {
       const result = followScript(space, [scriptedStep], state);
-      const [step] = result.run;
+      const [step] = result.playedSteps;
       if (step === undefined || step.after === step.before || run.length >= Math.min(bounds.steps, MAX_STEPS)) return;
       run.push(step);
       state = result.state;

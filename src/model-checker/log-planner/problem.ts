@@ -17,7 +17,7 @@ export function boundsForLogs(logs: readonly PlannedLog[]): ModelCheckBounds {
   };
 }
 
-export function problemForLogs(logs: readonly PlannedLog[]): ModelCheckProblem {
+export function searchProblemToReachLogs(logs: readonly PlannedLog[]): ModelCheckProblem {
   const bounds = boundsForLogs(logs);
   // With one entry per AppendEntries, more logs are reachable but runs are longer. So use that limit only if `planLogs`
   // finds no way to produce the logs without it.

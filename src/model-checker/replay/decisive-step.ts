@@ -9,7 +9,7 @@ import type { SimEvent } from '../../sim/index.ts';
 import type { WitnessRun } from '../types.ts';
 
 /** `steps` lists the server events of each step. */
-export function findDecisiveStep(steps: readonly (readonly SimEvent[])[]): WitnessRun['decisiveEvent'] {
+export function findDecisiveEvent(steps: readonly (readonly SimEvent[])[]): WitnessRun['decisiveEvent'] {
   const events = steps.flatMap((stepEvents, step) =>
     stepEvents.map((event) => ({ step, event, ruleReports: describeEvent(event).firedRules })),
   );

@@ -31,7 +31,7 @@ export interface PreparedWorld {
 }
 
 /** Returns the world after the run's last command, once all servers have booted. */
-export function worldAfterLastCommand(run: Run): World {
+export function worldAfterLastUserAction(run: Run): World {
   const world = createWorld(run);
   while (world.nextCommandIndex < run.commands.length || world.nodes.some(({ hasBooted }) => !hasBooted))
     processNextEvent(world);
@@ -57,7 +57,7 @@ export function applyManualCommand<Name extends CommandName>(
  * Returns a copy of the world without the features that a search doesn't model: time, cut links, pauses, slow disks and
  * sessions. Also crashes `downServers`.
  */
-export function prepareWorld(originalWorld: World, downServers: readonly ServerId[] = []): PreparedWorld {
+export function simplifyWorldForSearch(originalWorld: World, downServers: readonly ServerId[] = []): PreparedWorld {
   const world = forkWorld(originalWorld);
   world.run = { ...world.run, commands: world.run.commands.slice(0, world.nextCommandIndex) };
   const assumptions: string[] = [];

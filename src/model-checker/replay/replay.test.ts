@@ -14,7 +14,7 @@ import { simulateClientRun } from '../../sim/random-runs/client-runs.ts';
 import { CHECKS, createWorld, stateHash, processNextEvent, toArray, type World } from '../../sim/index.ts';
 import { simulateFaultRun } from '../../sim/random-runs/fault-runs.ts';
 import { scaledCaseCount } from '../../dev/testing/cases.ts';
-import { prepareWorld, worldAfterLastCommand } from './manual-world.ts';
+import { simplifyWorldForSearch, worldAfterLastUserAction } from './manual-world.ts';
 import { type SafetyGhostState, safetyObserver } from '../goals/safety-observer.ts';
 import { modelFromWorld } from '../model.ts';
 import { replaySteps } from './replay.ts';
@@ -57,7 +57,7 @@ test.each(Array.from({ length: scaledCaseCount(30) }, (_, i) => i + 1))(
     const random = createRandomSource(seed);
     const world = randomWorld(seed, random);
     const hashBefore = stateHash(world);
-    const preparedWorld = prepareWorld(world);
+    const preparedWorld = simplifyWorldForSearch(world);
     const extraBounds = {
       messagesInFlight: random(2),
       snapshots: random(2),
@@ -89,5 +89,5 @@ test.each(Array.from({ length: scaledCaseCount(30) }, (_, i) => i + 1))(
 test('an entry that a faulty restart skips stays on disk, so a second restart loses no further entry', () => {
   // With `losesTail`, a restarted server does not load the last entry of its log.
   const run = buildRun({ servers: 1, logs: ['1 1 1'], disabledRules: ['losesTail'] }, [...restart(1), ...restart(1)]);
-  expect(worldAfterLastCommand(run).nodes[0]!.server.persistent.log.length).toBe(2);
+  expect(worldAfterLastUserAction(run).nodes[0]!.server.persistent.log.length).toBe(2);
 });

@@ -15,7 +15,7 @@ import { MAX_CLIENTS } from '../../sim/settings/settings.ts';
 import type { Moment } from '../../history/index.ts';
 import { type CommandArgs, forkWorld, nodeOf, type SimEvent, type World } from '../../sim/index.ts';
 import { applyManualCommand, type PreparedWorld } from './manual-world.ts';
-import { findDecisiveStep } from './decisive-step.ts';
+import { findDecisiveEvent } from './decisive-step.ts';
 import { createMessageMap, type MessageMap, type MessageUse } from './message-map.ts';
 import { describeStep } from './step-text.ts';
 import type { WitnessRun, WitnessStep } from '../types.ts';
@@ -61,7 +61,7 @@ export function replaySteps(
       end: momentIn(world),
     };
   });
-  return { run: world.run, setupCommands, start, steps, decisiveEvent: findDecisiveStep(events) };
+  return { run: world.run, setupCommands, start, steps, decisiveEvent: findDecisiveEvent(events) };
 }
 
 /** Returns the world's position in its run: the number of events so far, and the time. */

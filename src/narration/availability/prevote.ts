@@ -12,7 +12,7 @@ import {
   becomesCandidateText,
   quorumProgressText,
 } from '../core/phrases.ts';
-import { LEADER_CONTACT_KINDS, type RuleNarrations, textFromFacts } from '../core/rule-templates.ts';
+import { LEADER_CONTACT_OUTCOMES, type RuleNarrations, textFromFacts } from '../core/rule-templates.ts';
 import { rejectionSentence, type Sentence, type SentenceWriters, actionSentence } from '../core/sentence.ts';
 import { LEADER_CONTACT_EXPIRED, whyNoOtherLeader } from './leader-stickiness.ts';
 
@@ -109,7 +109,7 @@ export const PREVOTE_RULE_TEXT: RuleNarrations = {
           richText`${serverRef(me)} has already voted for ${serverOrItself(me, votedFor)} in term ${termRef(term)}, so it rejects ${serverRef(candidate)}’s PreVote request.`,
       ),
     ],
-    rejectionReason: [
+    rejectionReasonInEventList: [
       ...textFromFacts(['leaderId'], (me, leader) => richText`${whyNoPreVote(me, leader)}.`),
       ...textFromFacts(
         ['term', 'currentTerm'],
@@ -118,7 +118,7 @@ export const PREVOTE_RULE_TEXT: RuleNarrations = {
       ),
       ...ALREADY_VOTED_REASON,
     ],
-    outcomesThatCauseRejection: [...LEADER_CONTACT_KINDS, 'votes', 'adoptsTerm', 'startsElection'],
+    outcomesThatCauseRejection: [...LEADER_CONTACT_OUTCOMES, 'votes', 'adoptsTerm', 'startsElection'],
     whenDisabled: textFromFacts(
       ['candidateId', 'votedFor', 'term'],
       (me, candidate, votedFor, term) =>

@@ -101,7 +101,7 @@ export const TRANSFER_RULE_TEXT: RuleNarrations = {
         ? richText`${serverRef(me)} is not following ${serverRef(leader)} in term ${termRef(term)}, so it ignores ${serverRef(leader)}’s TimeoutNow.`
         : richText`${serverRef(me)} is in term ${termRef(currentTerm)}, so it ignores ${serverRef(leader)}’s TimeoutNow from term ${termRef(term)}.`,
     ),
-    rejectionReason: textFromFacts(
+    rejectionReasonInEventList: textFromFacts(
       [],
       (me) => richText`${serverRef(me)} is not following the server that sent the TimeoutNow.`,
     ),

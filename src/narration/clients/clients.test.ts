@@ -22,7 +22,7 @@ import {
 import type { OptionId } from '../../sim/settings/options.ts';
 import { diagnosisText } from '../explanations/absence.ts';
 import { plainText } from '../core/parts.ts';
-import { sentenceOf, spokenSentence } from '../events/event-sentence.ts';
+import { sentenceOf, joinHeadlineAndReason } from '../events/event-sentence.ts';
 import { explanationTitle, causalChainText } from '../explanations/causal-chain.ts';
 
 const enableOption = (option: OptionId): ScriptStep => ['setOption', { option, state: 'on' }];
@@ -42,7 +42,7 @@ const NEW_LEADER: readonly ScriptStep[] = [
 ];
 
 const eventsOf = (history: History): string[] =>
-  allEvents(history).map((event) => plainText(spokenSentence(sentenceOf(describeEvent(event)))));
+  allEvents(history).map((event) => plainText(joinHeadlineAndReason(sentenceOf(describeEvent(event)))));
 
 function explainToText(history: History, question: ExplanationQuery = { about: 'client', client: 1 }) {
   const explanation = explain(history, question);

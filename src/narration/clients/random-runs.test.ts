@@ -9,7 +9,7 @@ import { allEvents, randomClientHistory } from '../../history/testing/client-run
 import { diagnosisText } from '../explanations/absence.ts';
 import { ruleSentence } from '../events/rule-sentence.ts';
 import { type RichText, plainText } from '../core/parts.ts';
-import { sentencesOf, spokenSentence } from '../events/event-sentence.ts';
+import { sentencesOf, joinHeadlineAndReason } from '../events/event-sentence.ts';
 import { causalChainText } from '../explanations/causal-chain.ts';
 
 const SEEDS = [1, 2, 3, 4, 5, 6, 10, 11, 28];
@@ -37,7 +37,7 @@ describe.each(SEEDS)('the run with seed %i', (seed) => {
       ),
     ).toEqual([]);
     const texts = rows.flatMap((row) => [
-      ...sentencesOf(row).map((sentence) => spokenSentence(sentence)),
+      ...sentencesOf(row).map((sentence) => joinHeadlineAndReason(sentence)),
       ...row.firedRules.map((firing) => ruleSentence(firing, row)),
     ]);
     expect(malformedTextsIn(texts)).toEqual([]);

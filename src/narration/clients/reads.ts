@@ -182,7 +182,7 @@ export const READ_RULE_TEXT: RuleNarrations = {
         ? richText`${serverRef(me)} is not the leader of term ${termRef(term)}, so it rejects ${serverRef(follower)}’s ReadIndex request.`
         : richText`${serverRef(me)} is in term ${termRef(currentTerm)}, so it rejects ${serverRef(follower)}’s ReadIndex request from term ${termRef(term)}.`,
     ),
-    rejectionReason: textFromFacts([], () => OBSOLETE_RESPONSE_REASON),
+    rejectionReasonInEventList: textFromFacts([], () => OBSOLETE_RESPONSE_REASON),
   },
   [RULE_IDS.monotonicReads]: {
     whenRejected: textFromFacts(

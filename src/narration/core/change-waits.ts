@@ -7,7 +7,7 @@ export interface ChangeWaitText {
   /** The text of the "Why?" panel. `wait.index` is the entry that must be committed, or that new servers must reach. */
   readonly explanation: (wait: MembershipChangeWait) => readonly RichText[];
   /** Set if the change has started, which means that its configuration entry is already in the log. */
-  readonly hasStarted?: true;
+  readonly hasChangeStarted?: true;
 }
 
 /** The text for a rule that keeps a change from starting. */

@@ -4,7 +4,7 @@ import { SCENARIO_LIBRARY } from '../../content/scenarios/index.ts';
 import { parseValidScenario } from '../../formats/scenario/testing/scenarios.ts';
 import { describeRecordedEvent, eventsFrom } from '../../history/index.ts';
 import { lowercaseFirst, plainText } from './parts.ts';
-import { sentencesOf, spokenSentence } from '../events/event-sentence.ts';
+import { sentencesOf, joinHeadlineAndReason } from '../events/event-sentence.ts';
 
 test.each([
   ['It has voted.', 'it has voted.'],
@@ -26,7 +26,7 @@ test('server and client names are capitalized in the spoken events of the member
     const { history } = runScenarioWithHistory(parseValidScenario(text));
     return [...eventsFrom(history, 0)].flatMap((event) => sentencesOf(describeRecordedEvent(history, event)));
   });
-  const texts = sentences.map((sentence) => plainText(spokenSentence(sentence)));
+  const texts = sentences.map((sentence) => plainText(joinHeadlineAndReason(sentence)));
   expect(texts.filter((text) => /\b[sc]\d+\b/.test(text))).toEqual([]);
   expect(texts.some((text) => /: S\d+ and S\d+/.test(text))).toBe(true);
 });

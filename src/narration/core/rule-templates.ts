@@ -31,7 +31,7 @@ export interface RuleNarration {
   readonly whenApplied?: readonly RuleTemplate[];
   readonly whenRejected?: readonly RuleTemplate[];
   /** Why the rule rejected a message, as the Events list shows it. May use the extra fact `sender`. */
-  readonly rejectionReason?: readonly RuleTemplate[];
+  readonly rejectionReasonInEventList?: readonly RuleTemplate[];
   /**
    * The kinds of earlier outcome (things that the server did, such as voting) that can explain a rejection, most
    * relevant first.
@@ -48,7 +48,7 @@ export interface RuleNarration {
 export type RuleNarrations = Readonly<Partial<Record<RuleId, RuleNarration>>>;
 
 /** The outcomes that show that a server heard from its leader. */
-export const LEADER_CONTACT_KINDS: readonly EventOutcome['what'][] = [
+export const LEADER_CONTACT_OUTCOMES: readonly EventOutcome['what'][] = [
   'receivesHeartbeat',
   'followsLeader',
   'storesEntries',

@@ -80,7 +80,7 @@ export const TERM_RULE_TEXT: RuleNarrations = {
           ? richText`${serverRef(me)} is in term ${termRef(currentTerm)} and is no longer collecting pre-votes, so it ignores ${serverRef(sender)}’s pre-vote for term ${termRef(term)}.`
           : richText`${serverRef(me)} ignores ${serverRef(sender)}’s reply in term ${termRef(currentTerm)}, because the request is no longer pending.`,
     ),
-    rejectionReason: textFromFacts(['term', 'currentTerm'], (me, term, currentTerm) =>
+    rejectionReasonInEventList: textFromFacts(['term', 'currentTerm'], (me, term, currentTerm) =>
       term < currentTerm
         ? richText`The reply is from term ${termRef(term)}, but ${serverRef(me)} is already in term ${termRef(currentTerm)}.`
         : OBSOLETE_RESPONSE_REASON,
@@ -117,7 +117,7 @@ export const TERM_RULE_TEXT: RuleNarrations = {
       (me, term, leader) =>
         richText`${serverRef(leader)} and ${serverRef(me)} both claim to be the leader of term ${termRef(term)}, so ${serverRef(me)} does not accept ${serverRef(leader)}’s request.`,
     ),
-    rejectionReason: textFromFacts(
+    rejectionReasonInEventList: textFromFacts(
       ['term'],
       (me, term) => richText`${serverRef(me)} is itself the leader of term ${termRef(term)}.`,
     ),

@@ -44,7 +44,7 @@ export const VOTER_RULE_TEXT: RuleNarrations = {
       (me, term, currentTerm, candidate) =>
         richText`${serverRef(me)} is already in term ${termRef(currentTerm)}, so it rejects ${serverRef(candidate)}’s RequestVote for term ${termRef(term)}.`,
     ),
-    rejectionReason: OLD_TERM_REASON,
+    rejectionReasonInEventList: OLD_TERM_REASON,
     outcomesThatCauseRejection: ['adoptsTerm', 'startsElection'],
   },
   // One vote per term
@@ -59,7 +59,7 @@ export const VOTER_RULE_TEXT: RuleNarrations = {
       (me, votedFor, term, candidate) =>
         richText`${serverRef(me)} has already voted for ${serverOrItself(me, votedFor)} in term ${termRef(term)}, so it rejects ${serverRef(candidate)}’s RequestVote.`,
     ),
-    rejectionReason: ALREADY_VOTED_REASON,
+    rejectionReasonInEventList: ALREADY_VOTED_REASON,
     outcomesThatCauseRejection: ['votes', 'startsElection'],
     whenDisabled: textFromFacts(
       ['candidateId', 'votedFor', 'term'],
@@ -82,7 +82,7 @@ export const VOTER_RULE_TEXT: RuleNarrations = {
       (me, candidate, term, index, ownTerm, ownIndex) =>
         richText`${serverRef(candidate)}’s log ${logEndText(index, term)}, but ${serverRef(me)}’s log ${logEndText(ownIndex, ownTerm)}, so ${serverRef(me)} will not vote for ${serverRef(candidate)}.`,
     ),
-    rejectionReason: textFromFacts(
+    rejectionReasonInEventList: textFromFacts(
       ['sender', 'lastLogTerm', 'lastLogIndex', 'ownLastLogTerm', 'ownLastLogIndex'],
       (me, candidate, term, index, ownTerm, ownIndex) =>
         term === ownTerm

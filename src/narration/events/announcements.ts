@@ -2,7 +2,7 @@
 import { EventMark } from '../../sim/state/types.ts';
 import type { EventRow } from '../../history/describe/types.ts';
 import { plainText } from '../core/parts.ts';
-import { sentenceOf, spokenSentence } from './event-sentence.ts';
+import { sentenceOf, joinHeadlineAndReason } from './event-sentence.ts';
 import { STATE_TEXT, type StateMessages } from '../state/state-text.ts';
 
 /** Categories of event, as bit flags in a row's `marks`, from the most to the least worth announcing. */
@@ -34,6 +34,6 @@ export function announcementOf(
   const [topRow] = [...rows].sort((a, b) => priorityRankOf(a) - priorityRankOf(b) || b.id - a.id);
   const otherCount = rows.length - 1 + skippedCount;
   if (topRow === undefined) return skippedCount === 0 ? '' : strings.otherEvents(skippedCount);
-  if (otherCount === 0) return plainText(spokenSentence(sentenceOf(topRow)));
+  if (otherCount === 0) return plainText(joinHeadlineAndReason(sentenceOf(topRow)));
   return `${plainText(sentenceOf(topRow).headline)}. ${strings.otherEvents(otherCount)}`;
 }

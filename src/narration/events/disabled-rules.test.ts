@@ -170,7 +170,7 @@ function describeClusterEvent(
     case 'timeout':
       return describeEvent({ ...event, timer: input.timer });
     case 'written':
-      return describeEvent({ ...event, kind: 'written', writtenIndex: input.lastIndex });
+      return describeEvent({ ...event, kind: 'written', lastIndexOfFinishedWrite: input.lastIndex });
     case 'restart':
       return describeEvent({
         ...event,

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { EventOutcome } from '../../history/describe/outcome.ts';
 import { plainText } from '../core/parts.ts';
-import { sentenceOf, sentencesOf, spokenSentence } from './event-sentence.ts';
+import { sentenceOf, sentencesOf, joinHeadlineAndReason } from './event-sentence.ts';
 import { eventRow } from '../testing/rows.ts';
 
 type EventOutcomeKind = EventOutcome['what'];
@@ -1193,7 +1193,7 @@ describe('the text of an event', () => {
     const outcome = { what: 'countsReplica', from: 2, index: 6, copies: 4, needed: 5 } as const;
     const facts = { index: 6, copies: 4, needed: 5 };
     const sentence = sentenceOf({ ...eventRow([outcome]), firedRules: [{ rule: 'CM-1', verdict: 'rejected', facts }] });
-    expect(plainText(spokenSentence(sentence))).toBe(
+    expect(plainText(joinHeadlineAndReason(sentence))).toBe(
       'S3 cannot advance commitIndex to 6 yet: it counts 4 replicas of entry 6 but needs 5.',
     );
     expect([sentence.rule, sentence.mark]).toEqual(['CM-1', 'hollow']);
@@ -1209,7 +1209,7 @@ describe('the text of an event', () => {
     expect(sentence.rule).toBe('AE-3');
     const command = { what: 'userCommand', name: 'deliver', args: { message: 7 }, rejection: null } as const;
     expect(plainText(sentenceOf(eventRow([command, stepDown])).headline)).toBe('You deliver message m7');
-    expect(plainText(spokenSentence(sentenceOf(eventRow([command, vote]))))).toBe(
+    expect(plainText(joinHeadlineAndReason(sentenceOf(eventRow([command, vote]))))).toBe(
       'You deliver message m7: S3 votes for S4.',
     );
     expect(sentenceOf(eventRow([command, vote])).rule).toBe('RV-3');
@@ -1265,14 +1265,14 @@ describe('the text of an event', () => {
 
 describe('the spoken form', () => {
   const sentences = allCases.map(([outcome]) => sentenceOf(eventRow([outcome])));
-  const spokenTexts = sentences.flatMap((sentence) => plainText(spokenSentence(sentence)).split(/(?<=\.) /));
+  const spokenTexts = sentences.flatMap((sentence) => plainText(joinHeadlineAndReason(sentence)).split(/(?<=\.) /));
   test.each(spokenTexts)('%s', (text) => {
     expect(text).not.toMatch(/!|simply|undefined|NaN|  /);
     expect(text).toMatch(/^[A-Z].*\.$/);
   });
 
   test('uses a pronoun for the headline’s subject if the headline names no other server', () => {
-    const spokenTextOf = (outcome: EventOutcome) => plainText(spokenSentence(sentenceOf(eventRow([outcome]))));
+    const spokenTextOf = (outcome: EventOutcome) => plainText(joinHeadlineAndReason(sentenceOf(eventRow([outcome]))));
     expect(spokenTextOf({ what: 'becomesLeader', term: 4, votes: 3, voterCount: 5 })).toBe(
       'S3 becomes the leader of term 4: it has 3 of 5 votes.',
     );
@@ -1294,7 +1294,7 @@ describe('the spoken form', () => {
         },
       ]),
     );
-    expect(plainText(spokenSentence(rejection))).toBe(
+    expect(plainText(joinHeadlineAndReason(rejection))).toBe(
       'S3 rejects S2’s RequestVote: S3 has already voted for S4 in term 1.',
     );
   });

@@ -15,7 +15,7 @@ import { stepsDownAndDeletesHeadline, treatsAsCommittedHeadline } from '../repli
 import { RULE_TEXT, SENTENCES } from './features.ts';
 
 /** User commands that trigger an event that could also have happened by itself. */
-export const TRIGGER_COMMANDS: ReadonlySet<CommandName> = new Set([
+export const COMMANDS_FORCING_NORMAL_EVENTS: ReadonlySet<CommandName> = new Set([
   'deliver',
   'timeout',
   'heartbeat',
@@ -25,7 +25,10 @@ export const TRIGGER_COMMANDS: ReadonlySet<CommandName> = new Set([
 ]);
 
 /** User commands whose effect depends on the server's state. */
-const COMMANDS_DESCRIBED_BY_EFFECT: ReadonlySet<CommandName> = new Set([...TRIGGER_COMMANDS, 'changeMembership']);
+const COMMANDS_DESCRIBED_BY_EFFECT: ReadonlySet<CommandName> = new Set([
+  ...COMMANDS_FORCING_NORMAL_EVENTS,
+  'changeMembership',
+]);
 
 /** Describes the most relevant outcome of the event. */
 export function sentenceOf(row: EventRow): Sentence {
@@ -62,7 +65,7 @@ export const sentencesOf = (row: EventRow): readonly Sentence[] =>
   row.outcomes.map((outcome) => sentenceOfOutcome(outcome, row));
 
 /** Joins the headline and the reason, with a colon if the result is one sentence with no other colon. */
-export function spokenSentence({ headline, reason }: Sentence): RichText {
+export function joinHeadlineAndReason({ headline, reason }: Sentence): RichText {
   if (reason.length === 0) return richText`${headline}.`;
   const joinedText = richText`${headline}: ${withPronoun(headline, reason) ?? lowercaseFirst(reason)}`;
   const text = plainText(joinedText);
@@ -118,7 +121,7 @@ function normalSentence(
     context: SentenceContext,
   ) => Sentence;
   const rejectionReasonFor: SentenceContext['rejectionReasonFor'] = ({ rule, facts }, sender) =>
-    fillTemplate(RULE_TEXT[rule]?.rejectionReason, subjectServer, { ...facts, sender }) ??
+    fillTemplate(RULE_TEXT[rule]?.rejectionReasonInEventList, subjectServer, { ...facts, sender }) ??
     richText`The protocol does not allow it.`;
   return writeSentence(outcome, subjectServer, {
     ruleReports,

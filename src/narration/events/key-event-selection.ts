@@ -5,7 +5,7 @@
  */
 import type { EventOutcome } from '../../history/describe/outcome.ts';
 import type { EventRow } from '../../history/describe/types.ts';
-import { TRIGGER_COMMANDS } from './event-sentence.ts';
+import { COMMANDS_FORCING_NORMAL_EVENTS } from './event-sentence.ts';
 import { EventMark } from '../../sim/state/types.ts';
 
 export interface KeyEvent {
@@ -26,7 +26,7 @@ const isViolation = hasMark(EventMark.violation);
 const isElectionWin = hasOutcome('becomesLeader');
 const isFault = hasMark(EventMark.fault);
 const isUserAction = ({ outcomes }: EventRow): boolean =>
-  outcomes.some((outcome) => outcome.what === 'userCommand' && !TRIGGER_COMMANDS.has(outcome.name));
+  outcomes.some((outcome) => outcome.what === 'userCommand' && !COMMANDS_FORCING_NORMAL_EVENTS.has(outcome.name));
 
 /** The importance of each kind of event. An event gets the weight of the first row that matches it. */
 const WEIGHT_BY_KIND: readonly (readonly [matches: (row: EventRow) => boolean, weight: number])[] = [

@@ -6,12 +6,12 @@ import type { EventOutcome } from '../../history/describe/outcome.ts';
 import type { EventRow } from '../../history/describe/types.ts';
 import { EventMark, KEY_EVENT_MARKS } from '../../sim/state/types.ts';
 import { plainText } from '../core/parts.ts';
-import { sentenceOf, TRIGGER_COMMANDS } from './event-sentence.ts';
+import { sentenceOf, COMMANDS_FORCING_NORMAL_EVENTS } from './event-sentence.ts';
 
 const NOTABLE_MARKS = KEY_EVENT_MARKS | EventMark.termChange | EventMark.append;
 
 const isManualClockCommand = (outcome: EventOutcome): boolean =>
-  outcome.what === 'userCommand' && TRIGGER_COMMANDS.has(outcome.name);
+  outcome.what === 'userCommand' && COMMANDS_FORCING_NORMAL_EVENTS.has(outcome.name);
 
 /**
  * Returns null for a routine event. When the clock is manual, the user triggers every event with a command such as

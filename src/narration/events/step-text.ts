@@ -1,7 +1,7 @@
 /** The second line of the status headline above the cluster, after the user has stepped to an event. */
 import type { EventRow } from '../../history/describe/types.ts';
 import { plainText } from '../core/parts.ts';
-import { sentenceOf, spokenSentence } from './event-sentence.ts';
+import { sentenceOf, joinHeadlineAndReason } from './event-sentence.ts';
 
 /** A longer text would make the headline on a phone taller, and move the cluster. */
 const MAX_LENGTH = 140;
@@ -12,7 +12,7 @@ const MAX_LENGTH = 140;
  */
 export function stepText(row: EventRow, stateNote: string): string {
   const sentence = sentenceOf(row);
-  const fullText = plainText(spokenSentence(sentence));
+  const fullText = plainText(joinHeadlineAndReason(sentence));
   return stateNote === '' && fullText.length <= MAX_LENGTH
     ? fullText
     : `${plainText(sentence.headline)}. ${stateNote}`.trim();

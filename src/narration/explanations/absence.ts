@@ -183,7 +183,7 @@ function changePending(
   strings: ExplanationMessages,
 ): DiagnosisText {
   return {
-    headline: CHANGE_WAITS[wait.rule].hasStarted ? strings.changeInProgress : strings.changeNotStarted,
+    headline: CHANGE_WAITS[wait.rule].hasChangeStarted ? strings.changeInProgress : strings.changeNotStarted,
     reasons: waitText(wait),
     serverNotes: missingServerNotes(wait, now, strings),
   };

@@ -7,13 +7,13 @@ import type { EventOutcome } from '../../history/describe/outcome.ts';
 import { NOBODY } from '../../raft/core/ids.ts';
 import type { Micros } from '../../sim/state/types.ts';
 import type { EventRow } from '../../history/describe/types.ts';
-import { LEADER_CONTACT_KINDS } from '../core/rule-templates.ts';
+import { LEADER_CONTACT_OUTCOMES } from '../core/rule-templates.ts';
 import { NO_RULE } from '../core/sentence.ts';
 import { RULE_TEXT } from '../events/features.ts';
 import { diagnosisText } from './absence.ts';
 import type { Sentence, SentenceMark, SentenceRule } from '../core/sentence.ts';
 import { type RichText, richText } from '../core/parts.ts';
-import { sentenceOf, sentencesOf, spokenSentence } from '../events/event-sentence.ts';
+import { sentenceOf, sentencesOf, joinHeadlineAndReason } from '../events/event-sentence.ts';
 import { EXPLANATION_TEXT, type ExplanationMessages } from './explanation-text.ts';
 
 export interface CauseSentence {
@@ -77,7 +77,7 @@ export function causeSentence(
   // have no rules, so it gets the full sentence: the headline and the reason.
   const hasNoRules = link.row.firedRules.length === 0 && rule === NO_RULE;
   return {
-    text: link.linkKind === 'explainedEvent' && !hasNoRules ? richText`${headline}.` : spokenSentence(sentence),
+    text: link.linkKind === 'explainedEvent' && !hasNoRules ? richText`${headline}.` : joinHeadlineAndReason(sentence),
     rule,
     mark,
   };
@@ -136,7 +136,7 @@ const CAUSES_BY_OUTCOME: Partial<Record<EventOutcomeKind, readonly EventOutcomeK
   sendsChunk: ['compacts', 'rejectsEntries'],
   receivesChunk: ['sendsChunk'],
   installsSnapshot: ['sendsChunk'],
-  ignoresCandidate: [...LEADER_CONTACT_KINDS, 'honorsLease'],
+  ignoresCandidate: [...LEADER_CONTACT_OUTCOMES, 'honorsLease'],
   losesLeaderContact: ['honorsLease'],
   servesRead: ['repliesToReadIndexRequest', 'queuesRead', 'renewsLease'],
   queuesRead: ['repliesToReadIndexRequest', 'renewsLease'],

@@ -149,15 +149,15 @@ export const CHANGE_WAITS: Readonly<ChangeWaits> = {
   },
   // Joint consensus
   'JC-1': {
-    hasStarted: true,
+    hasChangeStarted: true,
     explanation: ({ index }) => [
       richText`Entry ${index} contains C_old,new, so it needs a majority of both the old and the new configuration. Once that entry is committed, the leader appends C_new.`,
     ],
   },
   // Commit under the new configuration
-  'MC-3': { hasStarted: true, explanation: ({ index }) => [entryIsPending(index)] },
+  'MC-3': { hasChangeStarted: true, explanation: ({ index }) => [entryIsPending(index)] },
   noLeader: {
-    hasStarted: true,
+    hasChangeStarted: true,
     explanation: ({ index }) => [
       richText`Configuration entry ${index} is not committed, and there is no leader to complete the change.`,
     ],
@@ -277,7 +277,7 @@ export const MEMBERSHIP_RULE_TEXT: RuleNarrations = {
       (me, server) =>
         richText`${serverRef(server)} is not a member of the cluster, so ${serverRef(me)} ignores its reply.`,
     ),
-    rejectionReason: textFromFacts(
+    rejectionReasonInEventList: textFromFacts(
       ['sender'],
       (_, sender) => richText`${serverRef(sender)} is not a member of the cluster, so its reply does not count.`,
     ),

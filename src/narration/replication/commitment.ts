@@ -160,7 +160,7 @@ export const COMMITMENT_RULE_TEXT: RuleNarrations = {
       (me, leaderCommit, commitIndex, leader) =>
         richText`${serverRef(leader)} sends leaderCommit ${leaderCommit}, but ${serverRef(me)} keeps its commitIndex at ${commitIndex}, because commitIndex never decreases.`,
     ),
-    rejectionReason: textFromFacts(
+    rejectionReasonInEventList: textFromFacts(
       [],
       (me) => richText`${serverRef(me)} keeps its commitIndex, which is higher than the leaderCommit in the message.`,
     ),

@@ -80,7 +80,7 @@ export const FOLLOWER_RULE_TEXT: RuleNarrations = {
       (me, term, currentTerm, leader) =>
         richText`${serverRef(me)} is already in term ${termRef(currentTerm)}, so it rejects ${serverRef(leader)}’s AppendEntries from term ${termRef(term)} and does not reset its election timer.`,
     ),
-    rejectionReason: OLD_TERM_REASON,
+    rejectionReasonInEventList: OLD_TERM_REASON,
     outcomesThatCauseRejection: ['adoptsTerm', 'startsElection'],
     whenDisabled: textFromFacts(
       ['leaderId', 'term', 'currentTerm'],
@@ -119,7 +119,7 @@ export const FOLLOWER_RULE_TEXT: RuleNarrations = {
           ? richText`${missingEntryText(me, index, term, ownLastIndex)}, and the consistency check fails.`
           : richText`${termMismatchText(me, index, term, ownTerm)}, so the consistency check fails.`,
     ),
-    rejectionReason: textFromFacts(
+    rejectionReasonInEventList: textFromFacts(
       ['prevLogIndex', 'prevLogTerm', 'ownTerm', 'ownLastIndex'],
       (me, index, term, ownTerm, ownLastIndex) =>
         index > ownLastIndex

@@ -93,7 +93,7 @@ export const LEADER_RULE_TEXT: RuleNarrations = {
           ? richText`${serverRef(follower)} rejected the AppendEntries, but its nextIndex is already 1 and cannot decrease.`
           : richText`${serverRef(follower)} rejected the AppendEntries at prevLogIndex ${prevLogIndex}, but it acknowledged that entry earlier, so its nextIndex stays at ${nextIndex}.`,
     ),
-    rejectionReason: [
+    rejectionReasonInEventList: [
       ...textFromFacts(['prevLogIndex', 'nextIndex', 'sender'], (_, prevLogIndex, nextIndex, sender) =>
         prevLogIndex !== nextIndex - 1
           ? STALE_RESPONSE

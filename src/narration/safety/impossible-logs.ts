@@ -17,7 +17,7 @@ export {
   type ServerLog,
   type StartingLogProblem,
   findLogProblems,
-  withCurrentTerms,
+  withCurrentTermsFilledIn,
 } from '../../sim/starting-logs/validity.ts';
 
 export function impossibleLogsText(problem: StartingLogProblem): string {

@@ -99,7 +99,7 @@ export const SNAPSHOT_RULE_TEXT: RuleNarrations = {
       (me, leader, term, currentTerm) =>
         richText`${serverRef(me)} is already in term ${termRef(currentTerm)}, so it rejects ${serverRef(leader)}’s InstallSnapshot from term ${termRef(term)}.`,
     ),
-    rejectionReason: OLD_TERM_REASON,
+    rejectionReasonInEventList: OLD_TERM_REASON,
   },
   // Snapshot chunks
   'SN-5': {
@@ -120,7 +120,7 @@ export const SNAPSHOT_RULE_TEXT: RuleNarrations = {
           richText`${serverRef(follower)} acknowledges the chunk at offset ${offset} in the snapshot of ${coveredEntries(lastIndex)}, but ${serverRef(me)} is no longer waiting for that reply.`,
       ),
     ],
-    rejectionReason: [
+    rejectionReasonInEventList: [
       ...textFromFacts(
         ['received'],
         (me) => richText`The snapshot chunk is not the one that ${serverRef(me)} expects next.`,

@@ -9,7 +9,7 @@ import {
   type MessageView,
   quorumStatusForServer,
   type ServerView,
-  votersFor,
+  serversThatVotedFor,
 } from './cluster-view.ts';
 
 /**
@@ -29,8 +29,10 @@ export function serverAccessibleName(
     nameParts.status[server.isPausedWithClockRunning ? 'stalled' : status],
     status === 'down' ? '' : nameParts.role[role],
     nameParts.term(currentTerm),
-    role === 'candidate' && status !== 'down' ? nameParts.votes(quorumStatusOf(votersFor(server)), 'vote') : '',
-    role === 'preCandidate' ? nameParts.votes(quorumStatusOf(votersFor(server)), 'pre-vote') : '',
+    role === 'candidate' && status !== 'down'
+      ? nameParts.votes(quorumStatusOf(serversThatVotedFor(server)), 'vote')
+      : '',
+    role === 'preCandidate' ? nameParts.votes(quorumStatusOf(serversThatVotedFor(server)), 'pre-vote') : '',
     server.respondedServers ? nameParts.recentContact(quorumStatusOf(server.respondedServers)) : '',
     server.transferee ? nameParts.transferring(server.transferee) : '',
     ...(server.outgoingSnapshots ?? []).map(({ to, chunkNumber, chunkCount }) =>

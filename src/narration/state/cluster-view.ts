@@ -11,7 +11,7 @@ import {
 } from '../../raft/core/types.ts';
 import type { CatchUpBlocker } from '../../raft/membership/catch-up.ts';
 import type { ChangeBlocker } from '../../raft/membership/changes.ts';
-import { type DisabledRuleId, quorumRulesDisabling } from '../../raft/disabled-rules/index.ts';
+import { type DisabledRuleId, quorumRulesWithDisabledRules } from '../../raft/disabled-rules/index.ts';
 import { type QuorumStatus, quorumStatusOf } from '../../sim/analysis/quorum-status.ts';
 import type { ClientVerdict } from '../../history/client-verdict.ts';
 import type { OptionValues } from '../../sim/settings/options.ts';
@@ -137,7 +137,7 @@ export interface ClusterView {
   readonly logs: LogView;
   readonly violations: readonly Violation[];
   /** Whether the clients' history is linearizable. */
-  readonly clientVerdict?: ClientVerdict;
+  readonly linearizabilityVerdict?: ClientVerdict;
   /** The rules that are turned off. If absent, servers follow Raft as published. */
   readonly disabledRules?: readonly DisabledRuleId[];
   /** The simulated time of this state. */
@@ -180,7 +180,7 @@ export const quorumOf = ({
   membership,
   disabledRules = [],
 }: Pick<ClusterView, 'serverCount' | 'membership' | 'disabledRules'>): number =>
-  quorumRulesDisabling(disabledRules).quorumSize((membership?.current ?? allVoters(serverCount)).voters);
+  quorumRulesWithDisabledRules(disabledRules).quorumSize((membership?.current ?? allVoters(serverCount)).voters);
 
 /** Counts `agreeingServers` against the quorum of the configuration that server `id` uses. */
 export const quorumStatusForServer = (
@@ -189,7 +189,7 @@ export const quorumStatusForServer = (
   agreeingServers: readonly ServerId[],
 ): QuorumStatus =>
   quorumStatusOf(
-    quorumRulesDisabling(view.disabledRules ?? []),
+    quorumRulesWithDisabledRules(view.disabledRules ?? []),
     configurationKnownTo(view, id).configuration,
     id,
     agreeingServers,
@@ -200,7 +200,7 @@ export const quorumStatusForCluster = (
   agreeingServers: readonly ServerId[],
 ): QuorumStatus =>
   quorumStatusOf(
-    quorumRulesDisabling(disabledRules),
+    quorumRulesWithDisabledRules(disabledRules),
     membership?.current ?? allVoters(serverCount),
     NOBODY,
     agreeingServers,
@@ -214,7 +214,7 @@ export const isRuleDisabled = (
 export const serversOf = (view: Pick<ClusterView, 'serverCount' | 'servers'>): readonly ServerView[] =>
   view.servers.slice(1, view.serverCount + 1);
 /** Returns the servers that have granted this server a vote or a pre-vote. */
-export const votersFor = ({ votes }: ServerView): readonly ServerId[] =>
+export const serversThatVotedFor = ({ votes }: ServerView): readonly ServerId[] =>
   votes.flatMap((vote, id) => (vote === Vote.granted ? [id] : []));
 
 export const isCut = (view: Pick<ClusterView, 'network'>, from: ServerId, to: ServerId): boolean =>

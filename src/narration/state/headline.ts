@@ -8,7 +8,7 @@ import { NOBODY } from '../../raft/core/ids.ts';
 import { type ServerId, type Term, Vote } from '../../raft/core/types.ts';
 import { hasQuorum } from '../../raft/core/quorum.ts';
 import type { QuorumStatus } from '../../sim/analysis/quorum-status.ts';
-import { checkOf, isEarlyCheck, mainViolation, violationSentence } from '../../sim/index.ts';
+import { checkOf, isEarlyCheck, mostSevereViolation, violationSentence } from '../../sim/index.ts';
 import { conflictHeadline, conflictDetail } from '../linearizability/conflict-headline.ts';
 import { mayStillWin, unavailableVoters } from './election-prospects.ts';
 import { membershipActivityOf } from './membership-headline.ts';
@@ -32,7 +32,7 @@ import {
   type ServerView,
   serversOf,
   sideOf,
-  votersFor,
+  serversThatVotedFor,
 } from './cluster-view.ts';
 
 export interface Headline {
@@ -150,7 +150,7 @@ function violationHeadline(
   { highestTerm }: ClusterOverview,
   strings: StateMessages,
 ): Headline | undefined {
-  const violation = mainViolation(violations);
+  const violation = mostSevereViolation(violations);
   if (violation === undefined) return undefined;
   // An early check is stricter than Figure 3, so it can fail while all five safety properties still hold.
   const name = isEarlyCheck(violation.check) ? checkOf(violation.check).label : undefined;
@@ -163,11 +163,11 @@ function violationHeadline(
 }
 
 function notLinearizableHeadline(
-  { clientVerdict }: ClusterView,
+  { linearizabilityVerdict }: ClusterView,
   { highestTerm }: ClusterOverview,
 ): Headline | undefined {
-  if (clientVerdict?.kind !== 'notLinearizable') return undefined;
-  const { conflict } = clientVerdict;
+  if (linearizabilityVerdict?.kind !== 'notLinearizable') return undefined;
+  const { conflict } = linearizabilityVerdict;
   return { term: highestTerm, text: conflictHeadline(conflict), detail: conflictDetail(conflict), isViolation: true };
 }
 
@@ -220,7 +220,7 @@ function electionHeadline(view: ClusterView, overview: ClusterOverview, strings:
     ? strings.requestingVotes(candidate.id)
     : strings.startingElection(candidate.id);
   if (viableCandidates.length === 0) return headline(term, candidateText, explainNoMajority(view, candidate, strings));
-  const votes = quorumStatusForServer(view, candidate.id, votersFor(candidate));
+  const votes = quorumStatusForServer(view, candidate.id, serversThatVotedFor(candidate));
   const voters = allVotersIn(configurationKnownTo(view, candidate.id).configuration);
   const rejecters = voters.filter((id) => candidate.votes[id] === Vote.denied);
   const remainingVoters = voters.filter((id) => !rejecters.includes(id));
@@ -250,7 +250,7 @@ function rejectionsOf(view: ClusterView, { id }: ServerView, remainingVoters: re
 const hasRequestedVotes = ({ id, votes }: ServerView): boolean => votes[id] === Vote.granted;
 function voteTallyOf(view: ClusterView, server: ServerView) {
   const members = allVotersIn(configurationKnownTo(view, server.id).configuration);
-  const votes = votersFor(server).filter((id) => members.includes(id)).length;
+  const votes = serversThatVotedFor(server).filter((id) => members.includes(id)).length;
   return { id: server.id, votes, isVoter: members.includes(server.id) };
 }
 
@@ -361,7 +361,7 @@ function preVoteHeadline(
   const [preCandidate] = preCandidates;
   if (preCandidate === undefined) return undefined;
   const ids = [...idsOf(preCandidates)].sort((a, b) => a - b);
-  const votes = quorumStatusForServer(view, preCandidate.id, votersFor(preCandidate));
+  const votes = quorumStatusForServer(view, preCandidate.id, serversThatVotedFor(preCandidate));
   const detail =
     ids.length === 1
       ? strings.preVotesSoFar(preCandidate.id, votes, preCandidate.currentTerm + 1)

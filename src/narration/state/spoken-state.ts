@@ -3,14 +3,20 @@ import { NOBODY } from '../../raft/core/ids.ts';
 import { formatList, plural } from '../../sim/util/english.ts';
 import type { ServerId, Term } from '../../raft/core/types.ts';
 import type { QuorumStatus } from '../../sim/analysis/quorum-status.ts';
-import { checkName } from '../../sim/checks/index.ts';
+import { nameOfCheck } from '../../sim/checks/index.ts';
 import { NOT_LINEARIZABLE } from '../linearizability/conflict-headline.ts';
 import { formatClock } from '../core/numbers.ts';
 import { type RichText, plainText, richText } from '../core/parts.ts';
 import { spokenJointCounts } from './joint-consensus-text.ts';
 import { STATE_TEXT } from './state-text.ts';
 import { whyLeaderIsIsolated } from './cluster-status.ts';
-import { quorumStatusForServer, type ClusterView, type ServerView, serversOf, votersFor } from './cluster-view.ts';
+import {
+  quorumStatusForServer,
+  type ClusterView,
+  type ServerView,
+  serversOf,
+  serversThatVotedFor,
+} from './cluster-view.ts';
 
 const voteCountText = (votes: QuorumStatus, noun: 'vote' | 'pre-vote'): string =>
   votes.joint
@@ -68,7 +74,7 @@ export function speakState(view: ClusterView, strings: SpokenMessages = SPOKEN_T
   const [downIds, pausedIds] = [idsOf('down'), idsOf('paused')];
   const { sides, cuts } = view.network;
   const { branch, timeBeforeEnd = 0 } = view;
-  const voteTallyOf = (server: ServerView) => quorumStatusForServer(view, server.id, votersFor(server));
+  const voteTallyOf = (server: ServerView) => quorumStatusForServer(view, server.id, serversThatVotedFor(server));
   const messageCount = view.messagesInFlight.length + view.omittedMessageCount;
 
   return [
@@ -100,7 +106,7 @@ export function speakState(view: ClusterView, strings: SpokenMessages = SPOKEN_T
     strings.inFlight(messageCount),
     view.violations.length === 0
       ? strings.noViolations
-      : strings.violations([...new Set(view.violations.map(({ check }) => checkName(check)))]),
-    ...(view.clientVerdict?.kind === 'notLinearizable' ? [NOT_LINEARIZABLE] : []),
+      : strings.violations([...new Set(view.violations.map(({ check }) => nameOfCheck(check)))]),
+    ...(view.linearizabilityVerdict?.kind === 'notLinearizable' ? [NOT_LINEARIZABLE] : []),
   ].join(' ');
 }

@@ -36,7 +36,7 @@ function activeConfigurationEntry({ persistent: { log }, volatile }: Server, opt
  * A fast path for the common case, called for every message: the server still uses the initial configuration and is a
  * voter in it. `false` only means that the caller has to look up the configuration.
  */
-export function isInitialVoter({ id, persistent }: Server, { voters }: Options): boolean {
+export function isVoterInUnchangedConfiguration({ id, persistent }: Server, { voters }: Options): boolean {
   const { base } = persistent.log;
   if (lastConfigurationEntry(persistent.log) !== null || base.index !== 0 || voters[id - 1] !== id) return false;
   const { lastConfig } = base;
@@ -95,13 +95,13 @@ export const countDifferences = (a: readonly ServerId[], b: readonly ServerId[])
  * that are catching up before they join (rule MC-7).
  */
 export function replicationTargetsOf(server: Server, leader: Leader, options: Options): readonly ServerId[] {
-  const members = isInitialVoter(server, options) ? votersOf(options) : membersOf(server, options);
+  const members = isVoterInUnchangedConfiguration(server, options) ? votersOf(options) : membersOf(server, options);
   return union(members, leaderExtrasOf(leader).catchUp?.servers ?? NO_SERVERS);
 }
 
 /** Whether `id` is among `replicationTargetsOf`. A leader checks this for every reply, hence the fast path. */
 export function isReplicationTarget(server: Server, leader: Leader, id: ServerId, options: Options): boolean {
-  if (isInitialVoter(server, options) && options.voters[id - 1] === id) return true;
+  if (isVoterInUnchangedConfiguration(server, options) && options.voters[id - 1] === id) return true;
   return replicationTargetsOf(server, leader, options).includes(id);
 }
 

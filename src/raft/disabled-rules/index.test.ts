@@ -6,7 +6,7 @@ import {
   DISABLED_RULE_IDS,
   DISABLED_RULES,
   conflictingDisabledRule,
-  quorumRulesDisabling,
+  quorumRulesWithDisabledRules,
 } from './index.ts';
 import { RULES } from '../catalog/index.ts';
 import { activeRules, NO_OVERRIDES } from '../core/rules.ts';
@@ -63,5 +63,7 @@ test('disabled rules are sorted in registry order', () => {
 });
 
 test.each(DISABLED_RULE_IDS)('with %s, the page counts a quorum as the servers do', (id) => {
-  expect(quorumRulesDisabling([id])).toEqual(activeRules(QUORUM_RULES, { ruleOverrides: overridesDisabling([id]) }));
+  expect(quorumRulesWithDisabledRules([id])).toEqual(
+    activeRules(QUORUM_RULES, { ruleOverrides: overridesDisabling([id]) }),
+  );
 });

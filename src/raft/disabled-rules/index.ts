@@ -34,7 +34,7 @@ export const sortDisabledRules = (ids: readonly DisabledRuleId[]): readonly Disa
   DISABLED_RULE_IDS.filter((id) => ids.includes(id));
 
 /** Returns how servers count a quorum while these rules are disabled. */
-export function quorumRulesDisabling(ids: readonly DisabledRuleId[]): QuorumRules {
+export function quorumRulesWithDisabledRules(ids: readonly DisabledRuleId[]): QuorumRules {
   return ids.reduce<QuorumRules>((rules, id) => {
     const { replacement } = DISABLED_RULES[id];
     return replacement.group === 'quorum' ? { ...rules, ...replacement.functions } : rules;

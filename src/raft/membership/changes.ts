@@ -6,7 +6,7 @@
 import {
   countDifferences,
   finalConfiguration,
-  isInitialVoter,
+  isVoterInUnchangedConfiguration,
   isJoint,
   isVoterIn,
   latestConfiguration,
@@ -92,7 +92,8 @@ export function continueMembershipChange(context: StepContext): void {
   const { id, persistent, volatile } = context.server;
   const { role, commitIndex } = volatile;
   if (role.name !== 'leader') return;
-  if (isInitialVoter(context.server, context.options) && leaderExtrasOf(role).changes.length === 0) return;
+  if (isVoterInUnchangedConfiguration(context.server, context.options) && leaderExtrasOf(role).changes.length === 0)
+    return;
   const rules = activeRules(MEMBERSHIP_CHANGE_RULES, context.options);
   const latestConfig = latestConfiguration(persistent.log, context.options);
   const changeIndex = latestConfigurationIndex(persistent.log);

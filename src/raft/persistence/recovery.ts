@@ -14,7 +14,7 @@ import { emitEffect, type StepContext } from '../core/step-context.ts';
 import { NO_WRITE, NOBODY, type Persistent, type Server, type ServerId, type WriteId } from '../core/types.ts';
 import { commitAndApply } from '../replication/commitment.ts';
 import { resetElectionTimer } from '../roles/election-timer.ts';
-import { honorLease } from '../roles/leader-stickiness.ts';
+import { delayVotingForLease } from '../roles/leader-stickiness.ts';
 
 export const RECOVERY_RULES = {
   /** A restarted server recovers all of its persistent state: currentTerm, votedFor and the log. */
@@ -42,7 +42,7 @@ export const bootNewServer = (id: ServerId): Server => bootServer(id, createPers
 export function restart(context: StepContext): void {
   reportVolatileStateLost(context);
   start(context);
-  if (activeRules(RECOVERY_RULES, context.options).delaysVoteAfterRestart()) honorLease(context);
+  if (activeRules(RECOVERY_RULES, context.options).delaysVoteAfterRestart()) delayVotingForLease(context);
 }
 
 /**

@@ -5,7 +5,7 @@
 import {
   configurationAt,
   configurationOf,
-  isInitialVoter,
+  isVoterInUnchangedConfiguration,
   isVoterIn,
   latestConfigurationIndex,
   takesEffectAtApply,
@@ -36,7 +36,7 @@ export function syncElectionTimer(context: StepContext): void {
 }
 
 export function canCampaign(server: Server, options: Options): boolean {
-  if (isInitialVoter(server, options)) return true;
+  if (isVoterInUnchangedConfiguration(server, options)) return true;
   const current = configurationOf(server, options);
   const previous = configurationBeingReplaced(server, options) ?? current;
   return activeRules(ELECTION_TIMER_RULES, options).mayBecomeCandidate(server.id, current, previous);

@@ -35,7 +35,7 @@ export function recordLeaderContact(context: StepContext): void {
  * Acts as if the server had just heard from a leader. After a restart or a term change, a leader's lease may still
  * depend on this server not voting.
  */
-export function honorLease(context: StepContext): void {
+export function delayVotingForLease(context: StepContext): void {
   const { leases, stickiness } = context.options;
   if (leases !== true || stickiness !== true) return;
   reportHonorsLease(context);

@@ -9,7 +9,7 @@ import { changeLeaderId, changeRole, emitEffect, type StepContext } from '../cor
 import { CLEAR_HEARTBEAT_TIMER, CLEAR_MIN_ELECTION_TIMER } from '../core/timers.ts';
 import { NOBODY, type RoleName, type ServerId, type Term } from '../core/types.ts';
 import { resetElectionTimer } from './election-timer.ts';
-import { clearLeaderContact, honorLease } from './leader-stickiness.ts';
+import { clearLeaderContact, delayVotingForLease } from './leader-stickiness.ts';
 
 /** The parameters that start with an underscore matter only if the user disables or replaces one of these rules. */
 export const TERM_RULES = {
@@ -37,7 +37,7 @@ export function updateTerm(context: StepContext, message: Message): void {
   // A late reply can raise a follower's term without its leader knowing. The leader's lease may still depend on this
   // follower, so keep leader stickiness in effect.
   const isFromLeader = 'leaderId' in message;
-  if (isFollowerInContact(volatile.role) && !isFromLeader) honorLease(context);
+  if (isFollowerInContact(volatile.role) && !isFromLeader) delayVotingForLease(context);
 }
 
 /** A pre-vote request and a granted pre-vote carry a term that no server has started. */

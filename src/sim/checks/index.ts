@@ -10,7 +10,7 @@ export function checkOf(id: CheckId): CheckDefinition {
 }
 
 /** The name of a check in the middle of a sentence: "Log Matching", "the commit rule". */
-export function checkName(id: CheckId): string {
+export function nameOfCheck(id: CheckId): string {
   const { label } = checkOf(id);
   // An early check is one of the stricter checks beyond Figure 3. Its label is not a proper name.
   return isEarlyCheck(id) ? `the ${label.toLowerCase()}` : label;

@@ -84,12 +84,12 @@ export function recordAcknowledgment(
  * before entries are compacted or when the configuration may change.
  */
 export function checkServer(world: World, ghostState: GhostState, node: SimNode): void {
-  checkRemainingChanges(world, ghostState, node);
+  checkSafetyAtEndOfEvent(world, ghostState, node);
   ghostState.lastCheckedState = node.server;
 }
 
 /** Like `checkServer`, but for the end of an event, after which the next check starts from the next event's state. */
-export function checkRemainingChanges(world: World, ghostState: GhostState, node: SimNode): void {
+export function checkSafetyAtEndOfEvent(world: World, ghostState: GhostState, node: SimNode): void {
   const before = ghostState.lastCheckedState ?? world.currentEvent.before!;
   ghostState.lastCheckedState = null;
   if (

@@ -191,7 +191,7 @@ describe('the safety checks agree with the naive oracle after every event', { ta
     for (const seed of seeds) {
       const losesDisks = disabledRules.length === 0;
       const world = compareWithOracle(seed, disabledRules, 400, { commonCommands, losesDisks });
-      expect(world.ghostState!.laterCommits).not.toEqual([]);
+      expect(world.ghostState!.commitsAtAlreadyRecordedIndexes).not.toEqual([]);
     }
   });
 

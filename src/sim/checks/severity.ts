@@ -9,5 +9,5 @@ export const bySeverity = (violations: readonly Violation[]): readonly Violation
   violations.toSorted((a, b) => Number(isEarlyCheck(a.check)) - Number(isEarlyCheck(b.check)));
 
 /** The violation that the page reports when it has room for only one. */
-export const mainViolation = (violations: readonly Violation[]): Violation | undefined =>
+export const mostSevereViolation = (violations: readonly Violation[]): Violation | undefined =>
   violations.find(({ check }) => !isEarlyCheck(check)) ?? violations[0];

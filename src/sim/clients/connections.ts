@@ -27,9 +27,9 @@ export function closeRequest(world: World, node: SimNode, request: RequestId, an
   const clientRequest = node.requests.splice(position, 1)[0]!;
   const { client, command } = clientRequest;
   let applyResult = EMPTY_RESULT;
-  // `applyResults` has the results of the entries applied in this event, starting at log index `firstResultIndex`.
+  // `applyResults` has the results of the entries applied in this event, starting at log index `applyResultsStartIndex`.
   if (answer.status === 'applied')
-    applyResult = world.applyResults[answer.index - world.firstResultIndex] ?? EMPTY_RESULT;
+    applyResult = world.applyResults[answer.index - world.applyResultsStartIndex] ?? EMPTY_RESULT;
   if (answer.status === 'read') applyResult = readKey(node.stateMachine, String(command['key']));
   const body: ClientResponse = { type: 'ClientResponse', client, request, answer, result: applyResult.result };
   // A remark marks a duplicate command, an expired session, or a read of a key without a value.

@@ -17,7 +17,7 @@ interface KeyState {
 export interface ServedRead extends KeyState {
   readonly key: string;
   /** The event in which the client started the read. */
-  readonly invokedBy: EventId;
+  readonly invokeEventId: EventId;
 }
 
 export interface ObservedState extends KeyState {
@@ -35,7 +35,7 @@ interface StaleReadOptions {
 const PAGE_UPDATE_LOOKBACK = 200;
 
 /** The operations on the read's key that finished before it began, but at a later log index. In order of completion. */
-export function operationsAheadOf(
+export function earlierOperationsAtHigherIndex(
   { clients: { finishedOperations } }: World,
   read: ServedRead,
   lookback = Infinity,
@@ -43,7 +43,7 @@ export function operationsAheadOf(
   const end = partitionPoint(
     0,
     finishedOperations.length,
-    (i) => finishedOperations.items[i]!.returnEventId < read.invokedBy,
+    (i) => finishedOperations.items[i]!.returnEventId < read.invokeEventId,
   );
   const operationsAhead: SimOperation[] = [];
   for (let i = Math.max(0, end - lookback); i < end; i++) {
@@ -66,7 +66,7 @@ export function findStaleReadEvidence(
   read: ServedRead,
   { lookback, executedAt = ({ index }) => index }: StaleReadOptions,
 ): StaleReadEvidence | null {
-  const missed = operationsAheadOf(world, read, lookback)
+  const missed = earlierOperationsAtHigherIndex(world, read, lookback)
     .filter(revealsValue)
     .map((operation) => ({ operation, index: executedAt(operation), value: revealedValue(operation) }))
     .filter(({ index }) => index > read.index)
@@ -89,7 +89,7 @@ export function isStale(world: World, operation: SimOperation): boolean {
 export function toServedRead(read: SimOperation): ServedRead {
   return {
     key: String(read.command['key']),
-    invokedBy: read.invokeEventId,
+    invokeEventId: read.invokeEventId,
     index: read.index,
     value: revealedValue(read),
   };

@@ -53,17 +53,17 @@ export function scheduleNextOperation(world: World, client: SimClient, intervalS
   );
 }
 
-export function ensureWorkload(world: World, client: SimClient, cause: EventId): void {
+export function rescheduleAutomaticOperations(world: World, client: SimClient, cause: EventId): void {
   // This event becomes the cause of each automatic operation.
   client.workloadStartEventId = cause;
   scheduleNextOperation(world, client, world.now);
 }
 
 /** Creates clients up to the configured number, and reschedules each one at its current rates. */
-export function ensureAllWorkloads(world: World, cause: EventId): void {
+export function createAndScheduleClients(world: World, cause: EventId): void {
   const { all: allClients } = world.clients;
   while (allClients.length < world.settings.clients) allClients.push(createClient(allClients.length + 1));
-  for (const client of allClients) ensureWorkload(world, client, cause);
+  for (const client of allClients) rescheduleAutomaticOperations(world, client, cause);
 }
 
 /** Applies a setting that was changed for all clients, replacing any per-client values. */
@@ -72,14 +72,14 @@ export function applySettingToClients(world: World, id: SettingId): void {
     const { [id as ClientSettingId]: _removed, ...otherOverrides } = client.settingOverrides;
     client.settingOverrides = otherOverrides;
   }
-  if (id === 'clients' || id === 'writeRate' || id === 'readRate') ensureAllWorkloads(world, world.events);
+  if (id === 'clients' || id === 'writeRate' || id === 'readRate') createAndScheduleClients(world, world.events);
 }
 
 /** Returns the client with this id. If it doesn't exist yet, it is created along with all lower-numbered clients. */
 export function ensureClient(world: World, id: number): SimClient {
   if (id > world.settings.clients) {
     world.settings = { ...world.settings, clients: id };
-    ensureAllWorkloads(world, world.events);
+    createAndScheduleClients(world, world.events);
   }
   return clientOf(world.clients, id);
 }

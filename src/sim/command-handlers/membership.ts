@@ -22,21 +22,31 @@ export const MEMBERSHIP_HANDLERS: CommandHandlers<typeof MEMBERSHIP_COMMANDS> = 
     check: (world, { server, leader }) =>
       rejectIfUnknownServer(world, server) ??
       rejectIfNoLeader(world, leader) ??
-      (pendingConfiguration(world, leader).voters.includes(server) ? rejectCommand('alreadyVoter', { server }) : null),
+      (configurationAfterRequestedChanges(world, leader).voters.includes(server)
+        ? rejectCommand('alreadyVoter', { server })
+        : null),
     apply: (world, { server, leader }) => {
-      requestMembershipChanges(world, leader, withMemberStatus(pendingConfiguration(world, leader), server, 'voter'));
+      requestMembershipChanges(
+        world,
+        leader,
+        withMemberStatus(configurationAfterRequestedChanges(world, leader), server, 'voter'),
+      );
     },
   },
   demote: {
     check: (world, { server, leader }) => {
       const problem = rejectIfUnknownServer(world, server) ?? rejectIfNoLeader(world, leader);
       if (problem !== null) return problem;
-      const { voters, learners } = pendingConfiguration(world, leader);
+      const { voters, learners } = configurationAfterRequestedChanges(world, leader);
       if (learners.includes(server)) return rejectCommand('alreadyLearner', { server });
       return voters.length === 1 && voters[0] === server ? rejectCommand('onlyVoter', { server }) : null;
     },
     apply: (world, { server, leader }) => {
-      requestMembershipChanges(world, leader, withMemberStatus(pendingConfiguration(world, leader), server, 'learner'));
+      requestMembershipChanges(
+        world,
+        leader,
+        withMemberStatus(configurationAfterRequestedChanges(world, leader), server, 'learner'),
+      );
     },
   },
   replaceServer: {
@@ -44,11 +54,11 @@ export const MEMBERSHIP_HANDLERS: CommandHandlers<typeof MEMBERSHIP_COMMANDS> = 
       const problem =
         rejectIfUnknownServer(world, server) ?? rejectIfClusterFull(world) ?? rejectIfNoLeader(world, leader);
       if (problem !== null) return problem;
-      const { voters, learners } = pendingConfiguration(world, leader);
+      const { voters, learners } = configurationAfterRequestedChanges(world, leader);
       return voters.includes(server) || learners.includes(server) ? null : rejectCommand('notAMember', { server });
     },
     apply: (world, { server, leader }) => {
-      const plannedMembers = pendingConfiguration(world, leader);
+      const plannedMembers = configurationAfterRequestedChanges(world, leader);
       const memberStatus = plannedMembers.voters.includes(server) ? 'voter' : 'learner';
       const withNewServer = withMemberStatus(
         plannedMembers,
@@ -62,18 +72,22 @@ export const MEMBERSHIP_HANDLERS: CommandHandlers<typeof MEMBERSHIP_COMMANDS> = 
     check: (world, { server, leader }) => {
       const problem = rejectIfUnknownServer(world, server) ?? rejectIfNoLeader(world, leader);
       if (problem !== null) return problem;
-      const { voters, learners } = pendingConfiguration(world, leader);
+      const { voters, learners } = configurationAfterRequestedChanges(world, leader);
       if (!voters.includes(server) && !learners.includes(server)) return rejectCommand('notAMember', { server });
       return voters.length === 1 && voters[0] === server ? rejectCommand('onlyVoter', { server }) : null;
     },
     apply: (world, { server, leader }) => {
-      requestMembershipChanges(world, leader, withMemberStatus(pendingConfiguration(world, leader), server, 'none'));
+      requestMembershipChanges(
+        world,
+        leader,
+        withMemberStatus(configurationAfterRequestedChanges(world, leader), server, 'none'),
+      );
     },
   },
   addServer: {
     check: (world, { leader }) => rejectIfClusterFull(world) ?? rejectIfNoLeader(world, leader),
     apply: (world, { as: memberStatus, leader }) => {
-      const plannedMembers = pendingConfiguration(world, leader);
+      const plannedMembers = configurationAfterRequestedChanges(world, leader);
       const newServerId = addServerNode(world, targetLeader(world, leader));
       requestMembershipChanges(world, leader, withMemberStatus(plannedMembers, newServerId, memberStatus));
     },
@@ -86,7 +100,7 @@ export const MEMBERSHIP_HANDLERS: CommandHandlers<typeof MEMBERSHIP_COMMANDS> = 
       const outOfOrderId = newServersIn(world, voters, learners).find((id, i) => id !== world.nodes.length + 1 + i);
       if (outOfOrderId !== undefined)
         return rejectCommand('notNextServerId', { server: outOfOrderId, next: world.nodes.length + 1 });
-      const plannedMembers = pendingConfiguration(world, leader);
+      const plannedMembers = configurationAfterRequestedChanges(world, leader);
       const isUnchanged =
         countDifferences(plannedMembers.voters, voters) + countDifferences(plannedMembers.learners, learners) === 0;
       return isUnchanged ? rejectCommand('configurationUnchanged') : null;
@@ -118,7 +132,7 @@ const targetLeader = (world: World, leader: ServerId): ServerId =>
   leader === ANY_SERVER ? newestLeader(world)!.id : leader;
 
 /** The configuration after the leader has completed all requested changes. */
-export const pendingConfiguration = (world: World, leader: ServerId): Configuration =>
+export const configurationAfterRequestedChanges = (world: World, leader: ServerId): Configuration =>
   plannedConfiguration(nodeOf(world, targetLeader(world, leader)).server, world.options);
 
 /** Requests one change for each of `configurations`. The leader makes them in order. */

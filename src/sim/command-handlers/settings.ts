@@ -6,7 +6,7 @@ import { NOBODY } from '../../raft/core/types.ts';
 import { conflictingDisabledRule, sortDisabledRules } from '../../raft/disabled-rules/index.ts';
 import { usesLeases, withoutLease } from '../../raft/replication/heartbeat-rounds.ts';
 import { overridesDisabling } from '../../raft/disabled-rules/overrides.ts';
-import { applySettingToClients, ensureClient, ensureWorkload } from '../clients/workload.ts';
+import { applySettingToClients, ensureClient, rescheduleAutomaticOperations } from '../clients/workload.ts';
 import { FIRST_CLIENT } from '../commands/params.ts';
 import { disabledRuleName, type SETTING_COMMANDS } from '../commands/settings.ts';
 import { switchToAutoClock, switchToManualClock } from '../engine/manual-clock.ts';
@@ -53,7 +53,7 @@ export const SETTING_HANDLERS: CommandHandlers<typeof SETTING_COMMANDS> = {
       const client = ensureClient(world, id);
       client.settingOverrides = { ...client.settingOverrides, [settingId]: value };
       const commandEventId = world.events;
-      ensureWorkload(world, client, commandEventId);
+      rescheduleAutomaticOperations(world, client, commandEventId);
     },
   },
   setClock: {

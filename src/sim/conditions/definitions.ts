@@ -4,7 +4,7 @@
  */
 import type { SessionEvent } from '../../raft/clients/sessions.ts';
 import type { ServerId, WaitingRead } from '../../raft/core/types.ts';
-import { checkName, CHECKS } from '../checks/index.ts';
+import { nameOfCheck, CHECKS } from '../checks/index.ts';
 import { type CommandParam, FIRST_CLIENT } from '../commands/params.ts';
 import type { MessageKind } from '../state/types.ts';
 import { ANY_SERVER } from '../util/wildcards.ts';
@@ -292,7 +292,7 @@ export const CONDITIONS = [
       },
     ],
     label: 'a safety property is violated',
-    sentence: ({ property }) => `${property === 'any' ? 'a safety property' : checkName(property)} is violated`,
+    sentence: ({ property }) => `${property === 'any' ? 'a safety property' : nameOfCheck(property)} is violated`,
   }),
   defineCondition({
     id: 'notLinearizable',

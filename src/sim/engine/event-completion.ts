@@ -7,7 +7,7 @@ import type { RuleReport } from '../../raft/core/reports.ts';
 import { lastIndex, lastTerm, termAt, lastConfigurationEntry } from '../../raft/core/log.ts';
 import { NOBODY, type Persistent, type Server, type Volatile } from '../../raft/core/types.ts';
 import { lacksMajority } from '../../raft/replication/reports.ts';
-import { checkRemainingChanges } from '../checks/monitor.ts';
+import { checkSafetyAtEndOfEvent } from '../checks/monitor.ts';
 import { entryAtEvenIfCompacted } from '../analysis/commitment.ts';
 import type { EventDraft } from '../state/event-draft.ts';
 import { GOLDEN_RATIO_MULTIPLIER, mixBits, MURMUR_MULTIPLIER } from '../util/random.ts';
@@ -25,7 +25,7 @@ export function finishEvent(world: World, kind: EventKind): void {
     currentEvent.after = node.server;
     currentEvent.previousAtServer = node.lastEventId;
     node.lastEventId = currentEvent.id;
-    if (world.ghostState !== null) checkRemainingChanges(world, world.ghostState, node);
+    if (world.ghostState !== null) checkSafetyAtEndOfEvent(world, world.ghostState, node);
   }
   currentEvent.marks |= marksOf(world, currentEvent);
   const messageId = currentEvent.envelope === null ? NO_MESSAGE : currentEvent.envelope.id;

@@ -111,5 +111,5 @@ function setEventMessage(world: World, envelope: Envelope): void {
 function setCauseToWrite(world: World, write: DiskWrite): void {
   world.currentEvent.cause = write.issueEventId;
   world.currentEvent.waitStartedAt = write.issuedAt;
-  world.currentEvent.writtenIndex = write.lastIndex;
+  world.currentEvent.lastIndexOfFinishedWrite = write.lastIndex;
 }

@@ -3,7 +3,7 @@
  * change during a run, so a teacher can play to an interesting moment and continue step by step.
  */
 import { startRequestTimer, retryAllNow } from '../clients/client.ts';
-import { ensureAllWorkloads } from '../clients/workload.ts';
+import { createAndScheduleClients } from '../clients/workload.ts';
 import { resumeWrites } from './disk.ts';
 import { holdAllMessages, sendAllHeld } from '../network/network.ts';
 import { NOT_QUEUED, removeWhere, ScheduledKind } from '../state/event-queue.ts';
@@ -57,5 +57,5 @@ export function switchToAutoClock(world: World): void {
   pendingEvents.sort((a, b) => a.at - b.at || a.seq - b.seq).forEach(({ start }) => start());
   for (const operation of world.clients.pendingOperations) startRequestTimer(world, operation);
   // Resume the reads and writes that clients issue automatically.
-  ensureAllWorkloads(world, world.events);
+  createAndScheduleClients(world, world.events);
 }

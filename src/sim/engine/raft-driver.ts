@@ -26,9 +26,9 @@ const MAX_SESSION_REPORTS = 16;
 
 export function stepServer(world: World, node: SimNode, input: Input): void {
   const { server, effects, reports } =
-    world.externalStep === null
+    world.externalRaftStep === null
       ? step(node.server, input, world.options, leaseClock(world, node))
-      : world.externalStep(node, input);
+      : world.externalRaftStep(node, input);
   node.server = server;
   // If the log has a configuration entry, the quorum may change within this event, so check safety after each step.
   if (world.ghostState !== null && lastConfigurationEntry(server.persistent.log) !== null)
@@ -112,7 +112,7 @@ function apply(world: World, node: SimNode, index: Index, entry: Entry): void {
     const application = { entry, stateHash: machine.contentHash, expectedIndex };
     ghostState.uncheckedApplications = withItem(ghostState.uncheckedApplications, application);
   }
-  if (world.applyResults.length === 0) world.firstResultIndex = index;
+  if (world.applyResults.length === 0) world.applyResultsStartIndex = index;
   world.applyResults = withItem(world.applyResults, machine);
   // The reports are limited because a restarted server applies its whole log in one event.
   if (world.applyResults.length <= MAX_SESSION_REPORTS) reportFiredRules(world, machine.firedRules);

@@ -99,8 +99,8 @@ function linearizeResponsesBefore(
   const { linearization } = checkedWorld;
   const extensions: [KeyLinearization, KeyUpdate, Exclude<Extension, OperationConflict>][] = [];
   for (const [key, update] of updatesBefore(checkedWorld, uncheckedOperations, event)) {
-    const record = linearization.keys.get(key) ?? { order: [], unknownOutcomeWrites: [], undecidedFrom: Infinity };
-    linearization.keys.set(key, record);
+    const record = linearization.byKey.get(key) ?? { order: [], unknownOutcomeWrites: [], undecidedFrom: Infinity };
+    linearization.byKey.set(key, record);
     if (record.undecidedFrom < event) continue;
     const extension = extend(record, update, budget);
     if (extension !== 'undecided' && 'operations' in extension) return extension;

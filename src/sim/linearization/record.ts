@@ -7,7 +7,7 @@ import type { EventId } from '../state/types.ts';
 export interface LinearizationRecord {
   /** The number of events whose responses have been checked. */
   checkedEventCount: number;
-  readonly keys: Map<string, KeyLinearization>;
+  readonly byKey: Map<string, KeyLinearization>;
 }
 
 export interface KeyLinearization {
@@ -35,7 +35,7 @@ export interface LinearizedCall extends CheckerCall {
   readonly valueAfter: RegisterValue;
 }
 
-export const createLinearizationRecord = (): LinearizationRecord => ({ checkedEventCount: 0, keys: new Map() });
+export const createLinearizationRecord = (): LinearizationRecord => ({ checkedEventCount: 0, byKey: new Map() });
 
 /**
  * Counts the operations that are linearized before `event`. That prefix is a valid order for the history up to `event`.
@@ -45,7 +45,7 @@ export const countLinearizedBefore = (order: readonly LinearizedCall[], event: E
 
 /** Returns a copy with only what was recorded before the event `id`. */
 export function forkLinearizationRecord(
-  { checkedEventCount, keys }: LinearizationRecord,
+  { checkedEventCount, byKey }: LinearizationRecord,
   id: EventId,
 ): LinearizationRecord {
   const truncateKeyRecord = ({ order, unknownOutcomeWrites, undecidedFrom }: KeyLinearization): KeyLinearization => ({
@@ -55,6 +55,6 @@ export function forkLinearizationRecord(
   });
   return {
     checkedEventCount: Math.min(checkedEventCount, id),
-    keys: new Map([...keys].map(([key, record]) => [key, truncateKeyRecord(record)])),
+    byKey: new Map([...byKey].map(([key, record]) => [key, truncateKeyRecord(record)])),
   };
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { createRandomSource } from '../random-runs/random-source.ts';
 import { serverLogsFrom } from '../starting-logs/testing/server-logs.ts';
-import { findLogProblems, withCurrentTerms } from '../starting-logs/validity.ts';
+import { findLogProblems, withCurrentTermsFilledIn } from '../starting-logs/validity.ts';
 import { toArray } from '../util/append-only-list.ts';
 import { generatePuzzle, planPuzzle } from './generator.ts';
 import { levelOf } from './levels.ts';
@@ -12,7 +12,7 @@ const SEEDS = [1, 2, 3];
 test.each(['easy', 'medium', 'hard'] as const)('%s puzzles have the logs and terms of a simulated run', (level) => {
   const puzzles = SEEDS.map((seed) => {
     const { logs, downServers } = generatePuzzle(level, seed);
-    const servers = withCurrentTerms(logs);
+    const servers = withCurrentTermsFilledIn(logs);
     expect(findLogProblems(servers)).toEqual([]);
     expect(levelOf(servers, downServers)).toBe(level);
 

@@ -5,12 +5,12 @@
 import { entriesFrom } from '../../raft/core/log.ts';
 import type { ServerId, Term } from '../../raft/core/types.ts';
 import { createRandomSource, oneIn, type RandomSource } from '../random-runs/random-source.ts';
-import { withCurrentTerms } from '../starting-logs/validity.ts';
+import { withCurrentTermsFilledIn } from '../starting-logs/validity.ts';
 import { levelOf, type PuzzleLevel } from './levels.ts';
 import { playTerms } from './planned-run.ts';
 import { planFirstTerm, planNextTerm, type TermPlan } from './term-plans.ts';
 
-/** A puzzle stores no currentTerm, because `withCurrentTerms` infers it from the logs. */
+/** A puzzle stores no currentTerm, because `withCurrentTermsFilledIn` infers it from the logs. */
 export interface GeneratedPuzzle {
   readonly logs: readonly (readonly Term[])[];
   readonly downServers: readonly ServerId[];
@@ -44,7 +44,8 @@ export function planPuzzle(
       const downServers = isLastLeaderDown ? [plan.leader] : [];
       if (levelOf(plan.servers, downServers) !== level) continue;
       // The currentTerm that is inferred from the logs must be the real one.
-      if (withCurrentTerms(plan.servers.map(({ log }) => log))[0]!.currentTerm === term) return { plans, downServers };
+      if (withCurrentTermsFilledIn(plan.servers.map(({ log }) => log))[0]!.currentTerm === term)
+        return { plans, downServers };
     }
   }
 }

@@ -172,7 +172,7 @@ function unsortedMessagesInFlight({ queue, heldMessages }: World): Envelope[] {
 }
 
 /** Returns the messages that arrived while the server was paused and that it has not handled yet. */
-export function messagesWaiting({ queue }: World, { id, inbox }: SimNode): Envelope[] {
+export function messagesQueuedWhilePaused({ queue }: World, { id, inbox }: SimNode): Envelope[] {
   const requeuedEntries = queuedEntries(queue)
     .filter(({ kind, data, envelope }) => kind === ScheduledKind.message && data === FROM_INBOX && envelope!.to === id)
     .sort((a, b) => a.seq - b.seq);
@@ -185,7 +185,7 @@ export const pendingMessages = (world: World): readonly Pick<Envelope, 'to' | 'b
     sendsAwaitingDisk.flatMap(({ to, message }) => (message === null ? [] : { to, body: message })),
   ),
   ...messagesInFlight(world),
-  ...world.nodes.flatMap((node) => messagesWaiting(world, node)),
+  ...world.nodes.flatMap((node) => messagesQueuedWhilePaused(world, node)),
 ];
 
 /** Returns the held and scheduled messages sorted by id, including those about to be lost on a cut link. */

@@ -70,7 +70,7 @@ export function simulateClientRun(seed: number, options: ClientRunOptions = {}):
   });
   // Removed servers may keep disrupting the cluster, so responses are not guaranteed after membership changes.
   const livenessFailure = answersReads(world, modes) || changesMembership ? '' : 'readUnanswered';
-  return clientRunResult(world, livenessFailure);
+  return runResultWithLinearizability(world, livenessFailure);
 }
 
 /** Injects one random fault that clients using these read modes must tolerate. */
@@ -93,7 +93,7 @@ export function readAtEveryLeader(world: World, random: RandomSource, modes: rea
 }
 
 /** The result of a finished run, with the linearizability verdict for its clients' history. */
-export function clientRunResult(world: World, livenessFailure: LivenessFailure): ClientRunResult {
+export function runResultWithLinearizability(world: World, livenessFailure: LivenessFailure): ClientRunResult {
   const { operations, checkerOperations } = clientHistory(world);
   const { run, violations, events, now } = world;
   return {

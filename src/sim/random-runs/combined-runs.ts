@@ -15,12 +15,12 @@ import {
   injectFault,
   healClientFaults,
   readAtEveryLeader,
-  clientRunResult,
+  runResultWithLinearizability,
   randomClientRun,
   SAFE_READ_MODES,
 } from './client-runs.ts';
 import type { ReadModeId } from '../settings/read-modes.ts';
-import { pendingConfiguration } from '../command-handlers/membership.ts';
+import { configurationAfterRequestedChanges } from '../command-handlers/membership.ts';
 import {
   advanceTo,
   COMMANDS,
@@ -33,7 +33,7 @@ import {
   type World,
 } from '../index.ts';
 import { OPTION_IDS, PRESETS } from '../settings/options.ts';
-import { awaitReplication, checkLiveness, healAllFaults, type LivenessFailure } from './liveness.ts';
+import { runUntilDoneOrTimeout, checkLiveness, healAllFaults, type LivenessFailure } from './liveness.ts';
 import { type PausedActivity, pausedActivityIn } from './paused-activity.ts';
 import type { InitialServer } from '../state/types.ts';
 import { ANY_SERVER } from '../util/wildcards.ts';
@@ -77,7 +77,7 @@ export function simulateCombinedRun(seed: number, options: ClientRunOptions = {}
     onStep?.(world);
   }
   const isCatchUpStuck = isCatchUpPhaseStuck(world, random);
-  const result = clientRunResult(
+  const result = runResultWithLinearizability(
     world,
     isCatchUpStuck ? 'membershipChangeUnfinished' : healAndCheckLiveness(world, random),
   );
@@ -132,7 +132,7 @@ function addSeveralServers(world: World, random: RandomSource, maxServers = MAX_
   const leader = newestLeader(world);
   const newServers = Array.from({ length: 2 + random(1) }, (_, i) => world.nodes.length + 1 + i);
   if (leader === null || newServers.at(-1)! > maxServers) return;
-  const { voters, learners } = pendingConfiguration(world, leader.id);
+  const { voters, learners } = configurationAfterRequestedChanges(world, leader.id);
   const remainingVoters = voters.filter(() => !oneIn(5, random));
   const { rejection } = executeCommand(world, 'changeMembership', {
     voters: [...remainingVoters, ...newServers],
@@ -176,7 +176,7 @@ function isCatchUpPhaseStuck(world: World, random: RandomSource): boolean {
   advanceTo(world, world.now + SECOND);
   addSeveralServers(world, random, MAX_RANDOM_SERVERS + 3);
   const catchUpBefore = catchUpPhaseOf(world);
-  return catchUpBefore !== null && !awaitReplication(world, () => catchUpPhaseOf(world) !== catchUpBefore);
+  return catchUpBefore !== null && !runUntilDoneOrTimeout(world, () => catchUpPhaseOf(world) !== catchUpBefore);
 }
 
 /**

@@ -26,7 +26,7 @@ import {
   changeMembershipRandomly,
   executeWithRandomArgs,
   FAULT_RUN_COMMANDS,
-  maybeResumeClock,
+  stepManualClockAndMaybeResume,
 } from './random-commands.ts';
 import {
   createRandomSource,
@@ -86,7 +86,7 @@ export function simulateFaultRun(
     advanceTo(world, world.now + random(1 << random(18)));
     if (changesMembers && oneIn(4, random)) changeMembershipRandomly(world, random);
     else executeRandomStep(world, random, commands);
-    maybeResumeClock(world, random, (name, args) => {
+    stepManualClockAndMaybeResume(world, random, (name, args) => {
       executeCommand(world, name, args);
     });
     onStep?.(world);

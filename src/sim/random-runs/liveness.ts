@@ -22,7 +22,12 @@ import { ACCURATE_CLOCK } from '../state/node.ts';
 import { nodeOf } from '../state/world.ts';
 import { SECOND } from '../util/time.ts';
 import { oneIn, type RandomSource } from './random-source.ts';
-import { dispensableServers, hasDisruptiveServer, isMembershipSettled, requiredServers } from './required-servers.ts';
+import {
+  serversNotNeededForMajority,
+  hasDisruptiveServer,
+  isMembershipSettled,
+  requiredServers,
+} from './required-servers.ts';
 import { ANY_SERVER } from '../util/wildcards.ts';
 
 /** The progress that was missing after healing; '' if none was. */
@@ -129,7 +134,11 @@ function finishMembershipChanges(world: World): void {
 function isolateMinority(world: World, random: RandomSource, members: readonly ServerId[]): readonly ServerId[] {
   const startOffset = random(members.length - 1);
   const rotatedMembers = members.map((_, i) => members[(startOffset + i) % members.length]!);
-  const minority = dispensableServers(world, members, rotatedMembers.slice(0, random((members.length - 1) >> 1)));
+  const minority = serversNotNeededForMajority(
+    world,
+    members,
+    rotatedMembers.slice(0, random((members.length - 1) >> 1)),
+  );
   const { preVote, checkQuorum } = world.options;
   const cutsOnlySomeLinks = oneIn(2, random) && preVote === true && checkQuorum === true;
   if (minority.length === 0 || oneIn(2, random)) return members;
@@ -166,11 +175,11 @@ function checkProgress(world: World, connected: readonly ServerId[]): LivenessFa
   const reachableMembers = membersIn(currentConfiguration(world)).filter((id) => connected.includes(id));
   const isUpToDate = (id: ServerId): boolean =>
     nodeOf(world, id).stateMachine.lastApplied === leader.stateMachine.lastApplied;
-  return awaitReplication(world, () => reachableMembers.every(isUpToDate)) ? '' : 'memberNotCaughtUp';
+  return runUntilDoneOrTimeout(world, () => reachableMembers.every(isUpToDate)) ? '' : 'memberNotCaughtUp';
 }
 
 /** Runs until `isDone` holds, and returns false if it still does not when the time or the events are used up. */
-export function awaitReplication(world: World, isDone: () => boolean): boolean {
+export function runUntilDoneOrTimeout(world: World, isDone: () => boolean): boolean {
   const deadline = world.now + TIME_TO_REPLICATE;
   const lastEvent = world.events + MAX_REPLICATION_EVENTS;
   while (world.now < deadline && world.events < lastEvent && !isDone()) advanceTo(world, world.now + SECOND);

@@ -82,7 +82,11 @@ function makeLeadersRemoveEachOther(world: World, random: RandomSource): void {
 }
 
 /** Takes a few steps under the manual clock, then may switch back, because little happens while the clock is manual. */
-export function maybeResumeClock(world: World, random: RandomSource, execute: CommandFunction<void>): void {
+export function stepManualClockAndMaybeResume(
+  world: World,
+  random: RandomSource,
+  execute: CommandFunction<void>,
+): void {
   if (!world.isClockManual) return;
   for (let stepsLeft = random(8); stepsLeft > 0; stepsLeft--) {
     const choice = randomChoice(world);

@@ -40,7 +40,7 @@ function requestedConfigurations(leader: SimNode | null): readonly Configuration
 }
 
 /** Returns a subset of `eligibleServers` that can all be unavailable while every configuration in use keeps a majority. */
-export function dispensableServers(
+export function serversNotNeededForMajority(
   world: World,
   members: readonly ServerId[],
   eligibleServers: readonly ServerId[],

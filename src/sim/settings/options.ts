@@ -114,7 +114,7 @@ export type PaperOptionValues = Pick<OptionValues, PaperOptionId>;
 export type RunOptionValues = PaperOptionValues & Partial<OptionValues>;
 
 /** Returns only the options that are on by default. A missing one counts as on. */
-export const paperOptionsOf = (values: Partial<PaperOptionValues>): PaperOptionValues =>
+export const pickOnByDefaultOptions = (values: Partial<PaperOptionValues>): PaperOptionValues =>
   Object.fromEntries(PAPER_OPTION_IDS.map((id) => [id, values[id] ?? true])) as PaperOptionValues;
 
 type PresetOption = Exclude<(typeof OPTIONS)[number], { readonly group: 'clients' }>;

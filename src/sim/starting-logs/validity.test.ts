@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { runStandaloneSearch } from '../../model-checker/engine/standalone-search.ts';
 import type { ModelCluster } from '../../model-checker/engine/types.ts';
-import { type ServerLog, findLogProblems, withCurrentTerms } from './validity.ts';
+import { type ServerLog, findLogProblems, withCurrentTermsFilledIn } from './validity.ts';
 import { serverLogsFrom, shortLogs } from './testing/server-logs.ts';
 
 // `serverLogsFrom` takes each server's log as the terms of its entries, and optionally each server's currentTerm. An
@@ -41,7 +41,7 @@ test('every log that conflicts with an earlier, valid log is reported', () => {
 
 test('the default current term is one higher only if the logs need it', () => {
   const termFor = (...logs: readonly string[]) =>
-    withCurrentTerms(serverLogsFrom(logs).map(({ log }) => log))[0]!.currentTerm;
+    withCurrentTermsFilledIn(serverLogsFrom(logs).map(({ log }) => log))[0]!.currentTerm;
   expect(termFor('1 2', '1', '1 3')).toBe(3);
   expect(termFor('1 2', '1 2', '1 3')).toBe(4);
   expect(termFor('2 1', '1', '1')).toBe(2);

@@ -68,7 +68,7 @@ export function findLogProblems(servers: readonly ServerLog[]): readonly Startin
  * term if that has fewer problems. For example, three logs whose entries have the terms `1 2`, `1 2` and `1 3`
  * need a leader in term 4 that appended nothing.
  */
-export function withCurrentTerms(
+export function withCurrentTermsFilledIn(
   logs: readonly (readonly Term[])[],
   currentTerms: readonly (Term | null)[] = [],
 ): readonly ServerLog[] {

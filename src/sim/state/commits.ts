@@ -18,7 +18,7 @@ export interface Commits {
    * The entries that became committed when their index already had a record: one of a different entry, or one that was
    * only treated as committed. The array is empty while Raft is safe. It is replaced, never mutated.
    */
-  laterCommits: readonly CommitRange[];
+  commitsAtAlreadyRecordedIndexes: readonly CommitRange[];
 }
 
 export interface CommittedRecord {
@@ -37,9 +37,12 @@ interface CommitRange {
 }
 
 /** Returns the records of the entries that are committed at `index`, oldest first. */
-export function commitsAt({ committedRecords, laterCommits }: Commits, index: Index): readonly CommittedRecord[] {
+export function commitsAt(
+  { committedRecords, commitsAtAlreadyRecordedIndexes }: Commits,
+  index: Index,
+): readonly CommittedRecord[] {
   const records = [itemAt(committedRecords, index - 1)];
-  for (const { firstIndex, records: rangeRecords } of laterCommits)
+  for (const { firstIndex, records: rangeRecords } of commitsAtAlreadyRecordedIndexes)
     if (index >= firstIndex) records.push(itemAt(rangeRecords, index - firstIndex));
   return records
     .filter((record): record is CommittedRecord => record?.isOnlyTreatedAsCommitted === false)
@@ -50,7 +53,7 @@ export function commitsAt({ committedRecords, laterCommits }: Commits, index: In
 export function findCommit(commits: Commits, entry: Entry): CommittedRecord | undefined {
   const first = itemAt(commits.committedRecords, entry.index - 1);
   if (first?.isOnlyTreatedAsCommitted === false && sameEntry(first.entry, entry)) return first;
-  if (commits.laterCommits.length === 0) return undefined;
+  if (commits.commitsAtAlreadyRecordedIndexes.length === 0) return undefined;
   return commitsAt(commits, entry.index).find((record) => sameEntry(record.entry, entry));
 }
 
@@ -63,10 +66,10 @@ export function highestCommittedIndex(commits: Commits): Index {
 
 export function addLaterCommit(commits: Commits, record: CommittedRecord): void {
   const { index } = record.entry;
-  const ranges = [...commits.laterCommits];
+  const ranges = [...commits.commitsAtAlreadyRecordedIndexes];
   const found = ranges.findLastIndex(({ firstIndex, records }) => firstIndex + records.length === index);
   const position = found < 0 ? ranges.length : found;
   const { firstIndex, records } = ranges[position] ?? { firstIndex: index, records: emptyList<CommittedRecord>() };
   ranges[position] = { firstIndex, records: appendItem(records, record) };
-  commits.laterCommits = ranges;
+  commits.commitsAtAlreadyRecordedIndexes = ranges;
 }

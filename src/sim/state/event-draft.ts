@@ -34,7 +34,7 @@ export function createEventDraft(id: number, at: number, firstSentMessageId: num
     lossReason: null,
     operation: null,
     servedRequests: NO_ITEMS,
-    writtenIndex: 0,
+    lastIndexOfFinishedWrite: 0,
     before: null,
     beforeCompaction: null,
     after: null,

@@ -97,7 +97,7 @@ export function createGhost(serverCount: number): GhostState {
     pastTerms: emptyList(),
     highestTerm: 0,
     committedRecords: emptyList(),
-    laterCommits: [],
+    commitsAtAlreadyRecordedIndexes: [],
     firstApplications: emptyList(),
     committedMatchIndex: new Int32Array(serverCount + 1),
     durable: new Array<Persistent | null>(serverCount + 1).fill(null),

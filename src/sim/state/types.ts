@@ -104,7 +104,7 @@ export interface SimEvent {
   /** The client requests that the server responded to in this event. */
   readonly servedRequests: readonly ServedRequest[];
   /** If a disk write finished, the last log index on disk; otherwise 0. */
-  readonly writtenIndex: Index;
+  readonly lastIndexOfFinishedWrite: Index;
   /** The state of `server` before the event; null if no server took part. `after` is its state afterward. */
   readonly before: Server | null;
   /** If the server took a snapshot, its state just before the log was compacted; otherwise null. */

@@ -23,7 +23,7 @@ export interface World {
   nextCommandIndex: number;
   options: Options & Partial<OptionValues>;
   /** Replaces the built-in protocol if the run tests another implementation; otherwise null. */
-  externalStep: ((node: SimNode, input: Input) => Step) | null;
+  externalRaftStep: ((node: SimNode, input: Input) => Step) | null;
   /** The rules that are off, in a canonical order. `options.ruleOverrides` holds their faulty replacements. */
   disabledRules: readonly DisabledRuleId[];
   /** Set forever once a rule has been off or a disk has lost data, because Raft's guarantees then no longer apply. */
@@ -64,7 +64,7 @@ export interface World {
   /** The event in progress. Between two events, it is the one that has just finished. */
   currentEvent: EventDraft;
   /** The log index of the first of `applyResults`, the results of the entries applied in the current event. */
-  firstResultIndex: number;
+  applyResultsStartIndex: number;
   applyResults: readonly ApplyResult[];
 }
 

@@ -109,7 +109,7 @@ export class ExternalServers {
       lastPosition: 0,
       lastVisiblePosition: 0,
     }));
-    world.externalStep = (node, input) => this.#step(node, input);
+    world.externalRaftStep = (node, input) => this.#step(node, input);
   }
 
   get(id: ServerId): ExternalServer {

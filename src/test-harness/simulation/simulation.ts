@@ -12,7 +12,7 @@ import {
   createWorld,
   type EventId,
   executeCommand,
-  mainViolation,
+  mostSevereViolation,
   messagesInFlight,
   type Micros,
   partitionSides,
@@ -39,7 +39,7 @@ export class Simulation {
   /** The commands that had an effect. */
   readonly commands: RunCommand[] = [];
   /** For each of the simulator's events in which a server took a step, the position of that step in `events`. */
-  readonly stepPositions = new Map<EventId, number>();
+  readonly stepPositionByEventId = new Map<EventId, number>();
   /** Called after each event that is not a command. */
   afterEvent: (() => void) | null = null;
   readonly #maxMessages: number;
@@ -79,7 +79,7 @@ export class Simulation {
       if (world.nextCommandIndex > nextCommandIndex) this.#recordCommand();
     }
     const { id, lossReason, envelope, sentMessageCount } = world.currentEvent;
-    if (events[position]?.type === 'step') this.stepPositions.set(id, position);
+    if (events[position]?.type === 'step') this.stepPositionByEventId.set(id, position);
     const lostMessageNumber = lossReason === null ? undefined : messageNumberOf(envelope!);
     if (lostMessageNumber !== undefined)
       events.push({ time: world.now / MS, type: 'lost', message: lostMessageNumber, reason: lossReason! });
@@ -101,8 +101,12 @@ export class Simulation {
   }
 
   #failSafetyCheck(position: number): never {
-    const violation = mainViolation(toArray(this.world.violations))!;
-    throw failedSafetyCheck(violation, position, this.stepPositions.get(violation.conflictingEvent) ?? position);
+    const violation = mostSevereViolation(toArray(this.world.violations))!;
+    throw failedSafetyCheck(
+      violation,
+      position,
+      this.stepPositionByEventId.get(violation.conflictingEvent) ?? position,
+    );
   }
 
   #limitMessages(position: number): void {

@@ -129,7 +129,7 @@ export class TestDriver {
    * Restarts the first server that sends a message while a change to its persistent state is unsaved. A random crash
    * would rarely fall between that message and the server's next write to disk.
    */
-  restartAfterUnsavedChange(): void {
+  restartFirstSenderWithUnsavedState(): void {
     const simulation = this.#simulation;
     simulation.afterEvent = () => {
       const { server, sentMessageCount } = simulation.world.currentEvent;

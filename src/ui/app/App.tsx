@@ -2,7 +2,7 @@ import { Activity, useEffect, useRef } from 'react';
 import { pageText } from '../components/page/text.ts';
 import { useDocumentTitle } from '../hooks/use-document-title.ts';
 import { useIsNarrowWindow } from '../hooks/use-screen.ts';
-import { trackLastFocus, trackFocusSource } from '../kit/controls/index.ts';
+import { trackLastFocus, trackFocusInputDevice } from '../kit/controls/index.ts';
 import { TermPatterns } from '../kit/glyphs/index.ts';
 import { lazyComponent } from '../kit/lazy-component.tsx';
 import { useStore, type State } from '../store/index.ts';
@@ -41,7 +41,7 @@ const selectShowsLesson = ({ lesson, presenting }: State) => lesson !== null && 
 
 export function App() {
   useAppearance();
-  useEffect(trackFocusSource, []);
+  useEffect(trackFocusInputDevice, []);
   return (
     <>
       <TermPatterns />

@@ -5,7 +5,7 @@ import { renderView } from '../testing/render-view.ts';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
 
 /** Renders a view that throws until the returned function is called. */
-function renderCrash(isApp: boolean, changes: Partial<State> = {}, isStorageFull = false): () => void {
+function renderCrash(savesRunOnError: boolean, changes: Partial<State> = {}, isStorageFull = false): () => void {
   vi.spyOn(console, 'error').mockImplementation(() => undefined);
   vi.spyOn(actions, 'saveRun').mockImplementation(() => useStore.setState({ hasStorageProblem: isStorageFull }));
   let isBroken = true;
@@ -14,7 +14,7 @@ function renderCrash(isApp: boolean, changes: Partial<State> = {}, isStorageFull
     return <p>The view</p>;
   }
   renderView(
-    <ErrorBoundary isApp={isApp}>
+    <ErrorBoundary savesRunOnError={savesRunOnError}>
       <View />
     </ErrorBoundary>,
     changes,
@@ -38,7 +38,7 @@ test('if saving fails, says so and offers to continue without a reload', () => {
 test.each([
   ['an embed', true, { embedded: true }],
   ['a page other than the app', false, {}],
-])('says nothing about saving in %s', (_, isApp, changes) => {
-  renderCrash(isApp, changes);
+])('says nothing about saving in %s', (_, savesRunOnError, changes) => {
+  renderCrash(savesRunOnError, changes);
   expect(screen.getByRole('main')).not.toHaveTextContent('saved');
 });

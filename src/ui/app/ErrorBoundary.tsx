@@ -6,7 +6,7 @@ import { appText } from './text.ts';
 
 interface Props {
   /** Whether the children are the app, which saves the user's work unless it is embedded. */
-  readonly isApp?: boolean;
+  readonly savesRunOnError?: boolean;
   readonly children: ReactNode;
 }
 
@@ -19,7 +19,7 @@ export class ErrorBoundary extends Component<Props, { readonly hasError: boolean
   }
 
   override componentDidCatch(): void {
-    if (!this.props.isApp) return;
+    if (!this.props.savesRunOnError) return;
     // Only an attempt to save shows whether storage is full.
     actions.saveRun();
     // Close any open dialog. If it caused the error, trying again would repeat the error.
@@ -28,14 +28,25 @@ export class ErrorBoundary extends Component<Props, { readonly hasError: boolean
 
   override render(): ReactNode {
     if (!this.state.hasError) return this.props.children;
-    return <CrashScreen isApp={this.props.isApp ?? false} onRetry={() => this.setState({ hasError: false })} />;
+    return (
+      <CrashScreen
+        savesRunOnError={this.props.savesRunOnError ?? false}
+        onRetry={() => this.setState({ hasError: false })}
+      />
+    );
   }
 }
 
 /** The stores outlive the views, so trying again keeps the work that a reload would lose. */
-function CrashScreen({ isApp, onRetry }: { readonly isApp: boolean; readonly onRetry: () => void }): ReactNode {
+function CrashScreen({
+  savesRunOnError,
+  onRetry,
+}: {
+  readonly savesRunOnError: boolean;
+  readonly onRetry: () => void;
+}): ReactNode {
   const saveStatus = useStore(({ embedded, hasStorageProblem }) =>
-    !isApp || embedded ? 'none' : hasStorageProblem ? 'unsaved' : 'saved',
+    !savesRunOnError || embedded ? 'none' : hasStorageProblem ? 'unsaved' : 'saved',
   );
   return (
     <main className={styles.broken}>

@@ -45,7 +45,7 @@ function StartingApp() {
   }, []);
   // This boundary is inside `StartingApp`, so that retrying after an error doesn't run the effect above again.
   return (
-    <ErrorBoundary isApp>
+    <ErrorBoundary savesRunOnError>
       <App />
     </ErrorBoundary>
   );

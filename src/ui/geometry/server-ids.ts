@@ -12,5 +12,5 @@ export const NO_CLIENT = 0;
  * Whether the state of server `id` is unknown in "View as" mode, which shows only what `viewpointServer` knows. That is
  * `NO_SERVER` while the mode is off.
  */
-export const isOutsideViewpoint = (id: number, viewpointServer: number): boolean =>
+export const isUnknownInViewAsMode = (id: number, viewpointServer: number): boolean =>
   viewpointServer !== NO_SERVER && viewpointServer !== id;

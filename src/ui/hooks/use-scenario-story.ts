@@ -1,7 +1,7 @@
 import {
   actions,
   type StoryStep,
-  hasLeftScenario,
+  hasDivergedFromScenario,
   isStepOnBranch,
   getCurrentStoryStepIndex,
   countEventsSharedWithScenario,
@@ -18,7 +18,7 @@ const isPastSharedEvents = (state: State) => state.eventCount > countEventsShare
 /** Whether the side panel shows a question of the open scenario. */
 export const selectShowsScenarioQuestion = (state: State): boolean =>
   state.panelTab === 'details' &&
-  !hasLeftScenario(state) &&
+  !hasDivergedFromScenario(state) &&
   Boolean(state.scenario?.story[getCurrentStoryStepIndex(state)]?.question);
 
 /** Selects the scenario's step if its question is unanswered and the run has not moved on, and otherwise null. */
@@ -42,7 +42,7 @@ export interface ScenarioStoryPosition {
 export function useScenarioStory(): ScenarioStoryPosition {
   const steps = useStore((state) => state.scenario?.story ?? NO_STEPS);
   const stepIndex = useStore(getCurrentStoryStepIndex);
-  const isOffScenario = useStore(hasLeftScenario);
+  const isOffScenario = useStore(hasDivergedFromScenario);
   const isWhatIfReplay = useStore(isPastSharedEvents);
   return { steps, stepIndex, step: steps[stepIndex] ?? null, isOffScenario, isWhatIfReplay };
 }

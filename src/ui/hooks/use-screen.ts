@@ -55,8 +55,8 @@ export function useIsTimelineOpen(): boolean {
 }
 
 /** Unless the user has chosen otherwise, the timeline is collapsed while a lesson shows a picture, to give it room. */
-const isTimelineOpen = ({ isTimelineExpanded, lesson, isPictureShown }: State, startsOpen: boolean): boolean =>
-  isTimelineExpanded ?? (startsOpen && !(lesson !== null && isPictureShown));
+const isTimelineOpen = ({ isTimelineExpanded, lesson, isStepPictureShown }: State, startsOpen: boolean): boolean =>
+  isTimelineExpanded ?? (startsOpen && !(lesson !== null && isStepPictureShown));
 
 /** Whether the timeline's rows are hidden but can be expanded. Always false in a presentation or an embed. */
 export function isTimelineCollapsed(): boolean {

@@ -10,7 +10,7 @@ const selectPausedMomentKey = ({ playing, historyVersion, clock, eventCount, eve
   playing ? '' : `${historyVersion} ${clock} ${eventCount} ${eventsAtCurrentTime}`;
 
 /** Pauses playback, so that the shared moment is fixed. Returns a key for it, or '' until playback has stopped. */
-export function usePausedMoment(): string {
+export function usePauseAndMomentKey(): string {
   useEffect(() => actions.pause(), []);
   return useStore(selectPausedMomentKey);
 }
@@ -31,7 +31,7 @@ export function useShareLink(opensAt: LinkStart): ShareLinkState {
     readonly scenario: State['scenario'];
     readonly link: ShareLink | null;
   } | null>(null);
-  const momentKey = usePausedMoment();
+  const momentKey = usePauseAndMomentKey();
   const scenario = useStore((state) => state.scenario);
   const requestKey = `${opensAt} ${rebuildCount} ${momentKey}`;
   useEffect(() => {

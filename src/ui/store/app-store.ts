@@ -21,7 +21,7 @@ import { createNotices } from './notices/notices.ts';
 import { createPages } from './playback/pages.ts';
 import { createPlayback } from './playback/playback.ts';
 import { createPlayer } from './playback/player.ts';
-import { createTimeSearch } from './playback/time-search.ts';
+import { createRunUntilSearch } from './playback/run-until-search.ts';
 import { createSeek } from './playback/seek.ts';
 import { persistPreferences } from './preferences.ts';
 import type { PresentationEnvironment } from './presentation/environment.ts';
@@ -65,7 +65,7 @@ export function createAppStore(environment: StoreEnvironment, presentationEnviro
 
   // Playback
   const player = createPlayer({ store, environment, live, view, session, frames, lessonLimits });
-  const runUntilSearch = createTimeSearch({ store, notices, player });
+  const runUntilSearch = createRunUntilSearch({ store, notices, player });
   const playback = createPlayback({ store, notices, player, search: runUntilSearch });
   // A message is in flight only briefly, so selecting one pauses the run to let the user read it.
   view.onMessageSelect(playback.pause);

@@ -44,7 +44,7 @@ export { MAX_CLIENTS } from '../../sim/settings/settings.ts';
 export {
   isEarlyCheck,
   isFault,
-  mainViolation,
+  mostSevereViolation,
   needsCheckQuorum,
   presetOf,
   preventsDisruptiveServers,

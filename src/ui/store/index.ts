@@ -13,7 +13,7 @@ export type { LiveState } from './run/live.ts';
 export type * from './run/state.ts';
 export type * from './scenarios/state.ts';
 export {
-  hasLeftScenario,
+  hasDivergedFromScenario,
   isStepOnBranch,
   countUserCommands,
   getCurrentStoryStepIndex,
@@ -46,7 +46,7 @@ export {
   type CatalogSafetyCheck,
   type CatalogCommand,
   isEarlyCheck,
-  mainViolation,
+  mostSevereViolation,
   isFault,
   MAX_SERVER_ID,
   MAX_CLIENTS,

@@ -24,7 +24,7 @@ describe('the first ten seconds', () => {
     );
     await advanceUntil(({ firstVisitHint }) => firstVisitHint === 'crashLeader');
     expect(environment.now).toBeGreaterThanOrEqual(8000);
-    actions.dismissHint();
+    actions.dismissFirstVisitHint();
     await environment.advance(2000);
     expect(state().firstVisitHint).toBe('none');
     const secondVisit = await startTestStore((fakeEnvironment) => (fakeEnvironment.localStorage = storage));

@@ -10,6 +10,6 @@ import type { WorkerLike } from '../../workers/rpc/port.ts';
 export const startSimulationWorker = (): WorkerLike => new SimulationWorker();
 export const startExperimentWorker = (): WorkerLike => new ExperimentWorker();
 export const startModelCheckerWorker = (): WorkerLike => new ModelCheckerWorker();
-export const startHistoryWorker = (): WorkerLike => new HistoryWorker();
+export const startHistoryCheckWorker = (): WorkerLike => new HistoryWorker();
 export const startLogViewerWorker = (): WorkerLike => new LogViewerWorker();
 export const startGradingWorker = (): WorkerLike => new GradingWorker();

@@ -11,7 +11,7 @@ export const startExperimentWorker = (): WorkerLike =>
 export const startModelCheckerWorker = (): WorkerLike =>
   new Worker(new URL('../../workers/model-checker/entry.ts', import.meta.url), { type: 'module' });
 
-export const startHistoryWorker = (): WorkerLike =>
+export const startHistoryCheckWorker = (): WorkerLike =>
   new Worker(new URL('../../workers/history-check/entry.ts', import.meta.url), { type: 'module' });
 
 export const startLogViewerWorker = (): WorkerLike =>

@@ -22,7 +22,7 @@ import * as oracle from '../../history/testing/explanation-oracle.ts';
 import { scaledCaseCount } from '../../dev/testing/cases.ts';
 import { expectEqual } from '../../dev/testing/expect-equal.ts';
 import { type PageView, pageViewOf } from '../../workers/simulation/testing/page-view.ts';
-import { serverStatusLines, partitionSideLine } from './cluster/servers/status-lines.ts';
+import { serverStatusLines, describePartitionSide } from './cluster/servers/status-lines.ts';
 
 type DiagnosisOf<Kind extends Diagnosis['kind']> = Extract<Diagnosis, { kind: Kind }>;
 
@@ -80,7 +80,7 @@ function expectReachability(view: PageView, world: World): void {
 function expectSides(view: PageView, world: World): void {
   const { sides } = view.network;
   for (const side of sides.length > 1 ? sides : []) {
-    const text = partitionSideLine(side, view);
+    const text = describePartitionSide(side, view);
     const capableServers = side.filter((id) => {
       const connectedIds = oracle.connectedServers(world, id).map((node) => node.id);
       return oracle.isMajority(oracle.configurationAt(world, world.nodes[id - 1]!), connectedIds);

@@ -1,6 +1,6 @@
 /**
  * The API of the worker that reads log files. The analysis stays in the worker, and every reply has a limited size.
- * `run` and `history` are positions in the lists of runs and client histories, and an observation, which is what one
+ * `run` and `historyIndex` are positions in the lists of runs and client histories, and an observation, which is what one
  * line of a file says about one server, is given by its position in the run. A finding is a suspected or proven safety
  * violation, and its evidence is the lines that show it.
  */
@@ -106,7 +106,7 @@ export interface RunReport extends CheckResults {
   /** In a recording of a simulated test, the first few of the `faultCount` faults that led to the failure. */
   readonly faults: readonly string[];
   readonly faultCount: number;
-  readonly hasClock: boolean;
+  readonly hasTimestamps: boolean;
   /** A sentence for each server whose times were shifted, because its clock disagrees with the others. */
   readonly clockNotes: readonly string[];
   readonly leaderChangeCount: number;
@@ -125,7 +125,7 @@ export interface LeaderChangeRow extends LeaderChange {
 }
 
 export interface HistoryReport {
-  readonly history: number;
+  readonly historyIndex: number;
   readonly file: number;
   readonly summary: HistoryCheckSummary;
   readonly excerpt: HistoryExcerpt;

@@ -11,6 +11,7 @@ import { quoteEvidence } from './source-lines.ts';
 
 const MAX_FAULTS = 100;
 const MAX_LISTED_VOTERS = 5;
+/** Limits the reported cases in which a server's printed state contradicts its RPCs. */
 const MAX_STATE_PROBLEMS = 10;
 
 export async function reportRun(analysis: LogAnalysis, runIndex: number): Promise<RunReport> {
@@ -35,7 +36,7 @@ export async function reportRun(analysis: LogAnalysis, runIndex: number): Promis
     stateProblems: run.stateProblems?.slice(0, MAX_STATE_PROBLEMS) ?? [],
     faults: run.faults?.slice(0, MAX_FAULTS) ?? [],
     faultCount: run.faults?.length ?? 0,
-    hasClock: run.hasClock,
+    hasTimestamps: run.hasTimestamps,
     clockNotes: run.clockNotes,
     leaderChangeCount: leaders.changes.length,
     firstLeaderObservation: leaders.changes[0]?.observation ?? 0,

@@ -37,7 +37,7 @@ export function createLogViewerService(): RpcCall<LogViewerApi> {
     getHistoryReport({ history }) {
       const { file, initialValue } = analysis.histories[history]!;
       const { summary, firstExcerpt } = getCheckedHistory(history);
-      return { history, file, summary, excerpt: firstExcerpt, initialValue };
+      return { historyIndex: history, file, summary, excerpt: firstExcerpt, initialValue };
     },
     getHistoryExcerpt: ({ history, query }) => getCheckedHistory(history).getExcerpt(query),
     getLines: (range) => readSourceLines(analysis, range),

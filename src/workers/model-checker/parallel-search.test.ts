@@ -7,10 +7,10 @@ import {
   type ModelCheckBounds,
   type ModelCheckProblem,
   problemForClaim,
-  problemForLogs,
+  searchProblemToReachLogs,
   SMALL_CLUSTER_PROBLEM,
   startModelCheck,
-  worldAfterLastCommand,
+  worldAfterLastUserAction,
 } from '../../model-checker/index.ts';
 import { parseQuery } from '../../model-checker/parser/query-parser.ts';
 import { advanceTo, createWorld, defaultRun, type World } from '../../sim/index.ts';
@@ -22,7 +22,7 @@ type Problem = Omit<ModelCheckProblem, 'run'> & { world: World };
 const MAX_STATES = 8000;
 
 const fromRun = ({ run, query, bounds }: ModelCheckProblem): Problem => ({
-  world: worldAfterLastCommand(run),
+  world: worldAfterLastUserAction(run),
   query,
   bounds,
 });
@@ -89,7 +89,7 @@ test.each<[string, string, () => Problem]>([
   ['messages in flight', 'none', smallCluster],
   ['a disabled rule', 'found', () => withoutRule('forgetsVote')],
   ['a claim', 'found', () => fromRun(problemForClaim('delayed-votes-elect-a-stale-leader'))],
-  ['given logs', 'found', () => fromRun(problemForLogs([[1, 2], [1, 3], [1]]))],
+  ['given logs', 'found', () => fromRun(searchProblemToReachLogs([[1, 2], [1, 3], [1]]))],
   ['a goal about events', 'found', () => ask('Can S3 win in term 4?')],
   ['excluded steps', 'found', () => ask('Can S3 win in term 4 before S1 crashes?')],
   ['reads', 'unfinished', () => ask('Can a client read a stale value?', { messagesInFlight: 1 })],

@@ -42,7 +42,7 @@ export interface ModelCheckRequest {
 }
 
 export interface ModelCheckerApi {
-  /** Suggests bounds for a query. If `question` is null, it uses the start state's default query. */
+  /** Suggests bounds for a query. If `query` is null, it uses the start state's default query. */
   proposeCheck(params: {
     readonly start: ModelCheckStart;
     readonly question: ModelCheckQuery | null;
@@ -81,10 +81,10 @@ export interface ModelCheckUpdate {
 
 export interface GameLevel {
   readonly rule: DisabledRuleId;
-  readonly property: string;
+  readonly propertyLabel: string;
   /** The number of steps in a shortest run that violates the property. */
   readonly shortestStepCount: number;
-  readonly question: ModelCheckQuery;
+  readonly query: ModelCheckQuery;
   readonly bounds: ModelCheckBounds;
 }
 

@@ -8,7 +8,7 @@ import {
   CLIENT,
   entryAtEvenIfCompacted,
   forkWorld,
-  mainViolation,
+  mostSevereViolation,
   messageTerm,
   namedViolationSentence,
   type SimEvent,
@@ -53,7 +53,7 @@ export function buildRunDiagram(startWorld: World, { run, start, steps, decisive
       clusterAfter: buildDiagramCluster(world),
     };
   });
-  const violation = mainViolation(
+  const violation = mostSevereViolation(
     toArray(world.violations)
       .filter(({ event }) => event >= start.events)
       .reverse(),

@@ -8,7 +8,7 @@ import {
   BREAK_IT_LEVELS,
   getRuleNecessity,
   startModelCheck,
-  playSteps,
+  replayOutcomeSteps,
   followChosenSteps,
   listNextOutcomes,
 } from '../../model-checker/index.ts';
@@ -73,14 +73,14 @@ export function createModelCheckerService(environment: SearchEnvironment): RpcCa
     getNextOutcomes: ({ start }) => unwrap(listNextOutcomes(startStateFor(start).searchWorld)).outcomes,
     playChoices({ start, choices }) {
       const { world, searchWorld } = startStateFor(start);
-      return buildRunDiagram(world, playSteps(searchWorld, choices));
+      return buildRunDiagram(world, replayOutcomeSteps(searchWorld, choices));
     },
     getGameLevels: () =>
       BREAK_IT_LEVELS.flatMap((rule): GameLevel[] => {
         const necessity = getRuleNecessity(rule);
         if (necessity.kind !== 'search') return [];
         const { query, bounds } = necessity.problem;
-        return [{ rule, property: necessity.property, shortestStepCount: necessity.steps, question: query, bounds }];
+        return [{ rule, propertyLabel: necessity.property, shortestStepCount: necessity.steps, query: query, bounds }];
       }),
     // Replays the steps that the player has chosen in the game "Break it", and lists the possible next steps.
     getGamePosition({ start, question, bounds, priorSteps = [] }) {

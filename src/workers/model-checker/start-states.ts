@@ -6,11 +6,11 @@ import { advanceToMoment, createHistory } from '../../history/index.ts';
 import { executeCommand, forkWorld, type World } from '../../sim/index.ts';
 import {
   problemForClaim,
-  problemForLogs,
+  searchProblemToReachLogs,
   getRuleNecessity,
   SMALL_CLUSTER_PROBLEM,
-  withAllRules,
-  worldAfterLastCommand,
+  withAllRulesEnabled,
+  worldAfterLastUserAction,
 } from '../../model-checker/index.ts';
 import type { ModelCheckProblem } from '../../model-checker/types.ts';
 import type { ModelCheckStart } from './protocol.ts';
@@ -36,7 +36,7 @@ function worldOf(start: ModelCheckStart): Omit<StartState, 'searchWorld'> {
   if (start.kind !== 'moment') {
     const problem = problemFor(start);
     // The search starts after the last command of the problem's run.
-    return { world: worldAfterLastCommand(problem.run), problem };
+    return { world: worldAfterLastUserAction(problem.run), problem };
   }
   const { run, moment } = start;
   const history = createHistory(run);
@@ -50,7 +50,7 @@ function problemFor(start: Exclude<ModelCheckStart, { kind: 'moment' }>): ModelC
     case 'smallCluster':
       return SMALL_CLUSTER_PROBLEM;
     case 'logs':
-      return problemForLogs(start.logs);
+      return searchProblemToReachLogs(start.logs);
     case 'claim':
       // A claim is one of the built-in statements about Raft that the model checker can test.
       return problemForClaim(start.claim);
@@ -58,7 +58,7 @@ function problemFor(start: Exclude<ModelCheckStart, { kind: 'moment' }>): ModelC
       const necessity = getRuleNecessity(start.rule);
       // No search can show that this rule is necessary, and `reason` explains why.
       if (necessity.kind !== 'search') throw new Error(necessity.reason);
-      return start.keepsRuleEnabled ? withAllRules(necessity.problem) : necessity.problem;
+      return start.keepsRuleEnabled ? withAllRulesEnabled(necessity.problem) : necessity.problem;
     }
   }
 }

@@ -162,7 +162,7 @@ export interface ClientHistoryApi {
    * Loads the linearizability checker and returns its verdict: whether the history is linearizable. From then on,
    * frames carry the verdict.
    */
-  startLinearizabilityCheck(): Frame['clientVerdict'];
+  startLinearizabilityCheck(): Frame['linearizabilityVerdict'];
   /** `bars` is null if there are too many operations to draw. */
   getOperationBars(params: { readonly range: CheckedTimeRange; readonly clients: readonly number[] }): {
     readonly bars: readonly OperationBar[] | null;

@@ -138,14 +138,14 @@ describe('undo and redo', () => {
     const leader = leaderIn(await advanceTo(SECOND));
     const afterCrash = await command('crash', { server: leader });
     const undoable = crashOf(leader);
-    expect(afterCrash.canUndo).toMatchObject(undoable);
+    expect(afterCrash.nextToUndo).toMatchObject(undoable);
     await advanceTo(2 * SECOND);
     const afterUndo = await client.frame({ type: 'undo', view: TEST_VIEWPORT });
-    expect(afterUndo).toMatchObject({ now: SECOND, canUndo: null, canRedo: undoable });
+    expect(afterUndo).toMatchObject({ now: SECOND, nextToUndo: null, nextToRedo: undoable });
     expect(afterUndo.commands).toMatchObject({ keptCount: 0, added: [] });
     expect(leaderIn(afterUndo)).toBe(leader);
     const afterRedo = await client.frame({ type: 'redo', view: TEST_VIEWPORT });
-    expect(afterRedo).toMatchObject({ now: SECOND, canUndo: undoable, canRedo: null });
+    expect(afterRedo).toMatchObject({ now: SECOND, nextToUndo: undoable, nextToRedo: null });
     expect(afterRedo.servers[leader - 1]).toMatchObject({ status: 'down' });
     expect(afterRedo.events).toBe(afterCrash.events);
   });
@@ -167,7 +167,7 @@ describe('undo and redo', () => {
     await openRun();
     await command('crash', { server: 1 });
     await client.frame({ type: 'undo', view: TEST_VIEWPORT });
-    expect(await command('crash', { server: 2 })).toMatchObject({ canRedo: null });
+    expect(await command('crash', { server: 2 })).toMatchObject({ nextToRedo: null });
     expect(await client.request({ type: 'redo', view: TEST_VIEWPORT })).toMatchObject({
       error: { kind: 'nothingToRedo' },
     });
@@ -180,14 +180,14 @@ describe('undo and redo', () => {
     await command('crash', { server: 2 });
     expect(await client.frame({ type: 'undo', view: TEST_VIEWPORT })).toMatchObject({
       now: SECOND,
-      canUndo: crashOf(1),
+      nextToUndo: crashOf(1),
     });
-    expect(await client.frame({ type: 'undo', view: TEST_VIEWPORT })).toMatchObject({ now: 0, canRedo: crashOf(1) });
+    expect(await client.frame({ type: 'undo', view: TEST_VIEWPORT })).toMatchObject({ now: 0, nextToRedo: crashOf(1) });
     expect(await client.request({ type: 'undo', view: TEST_VIEWPORT })).toMatchObject({
       error: { kind: 'nothingToUndo' },
     });
-    expect(await client.frame({ type: 'redo', view: TEST_VIEWPORT })).toMatchObject({ canRedo: crashOf(2) });
-    expect(await client.frame({ type: 'redo', view: TEST_VIEWPORT })).toMatchObject({ now: SECOND, canRedo: null });
+    expect(await client.frame({ type: 'redo', view: TEST_VIEWPORT })).toMatchObject({ nextToRedo: crashOf(2) });
+    expect(await client.frame({ type: 'redo', view: TEST_VIEWPORT })).toMatchObject({ now: SECOND, nextToRedo: null });
   });
 });
 
@@ -237,7 +237,7 @@ describe('bad input', () => {
       view: TEST_VIEWPORT,
     });
     expect(malformedReply).toMatchObject({ error: { kind: 'badRequest' } });
-    expect((await advanceTo(0)).canUndo).toBeNull();
+    expect((await advanceTo(0)).nextToUndo).toBeNull();
   });
 
   test('replies with an error if no run is open or a method throws', async () => {

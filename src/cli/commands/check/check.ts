@@ -2,7 +2,7 @@
 import type { ReplayInput } from '../../../grading/replay/input.ts';
 import { playInput } from '../../../grading/replay/playback.ts';
 import { EXIT_CODES } from '../../exit-codes.ts';
-import { readWholeSource } from '../../input.ts';
+import { readSourceToEndOfRecording } from '../../input.ts';
 import { readOptions, UsageError } from '../../options.ts';
 import type { Terminal } from '../../terminal.ts';
 import { gradeCommand } from './grade.ts';
@@ -93,7 +93,7 @@ export async function checkCommand(args: readonly string[], terminal: Terminal):
 async function checkScenario(name: string, terminal: Terminal): Promise<number> {
   let input: ReplayInput;
   try {
-    input = await readWholeSource(name, terminal);
+    input = await readSourceToEndOfRecording(name, terminal);
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     return printUnreadable(name, error.lines, terminal);

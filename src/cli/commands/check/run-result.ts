@@ -3,7 +3,7 @@ import { locateFailure } from '../../../formats/scenario/file/failure-location.t
 import type { ReplayInput } from '../../../grading/replay/input.ts';
 import type { PlayedInput } from '../../../grading/replay/playback.ts';
 import type { TaskFailure } from '../../../grading/run-task/task.ts';
-import { checkClients, VERDICT_LABELS } from '../../client-report.ts';
+import { checkClientLinearizability, VERDICT_LABELS } from '../../client-report.ts';
 import { EXIT_CODES } from '../../exit-codes.ts';
 import { stateHashText } from '../../summary.ts';
 import type { Terminal } from '../../terminal.ts';
@@ -30,9 +30,9 @@ export function printRunResult(
   }
   const statusText = taskFailureLines !== null || expectsSomething(input) ? 'ok' : 'no expectations in';
   const { end: finalWorld } = history;
-  const clientCheck = checkClients(finalWorld);
-  const clientVerdict = clientCheck === null ? '' : `, ${VERDICT_LABELS[clientCheck.verdict.kind]}`;
-  const result = `${statusText} ${name} (${finalWorld.events} events, state hash ${stateHashText(history)}${clientVerdict})`;
+  const clientCheck = checkClientLinearizability(finalWorld);
+  const linearizabilityText = clientCheck === null ? '' : `, ${VERDICT_LABELS[clientCheck.verdict.kind]}`;
+  const result = `${statusText} ${name} (${finalWorld.events} events, state hash ${stateHashText(history)}${linearizabilityText})`;
   for (const line of [result, ...lines]) terminal.out(line);
   return EXIT_CODES.success;
 }

@@ -106,7 +106,7 @@ function reportRun(
       server: nameOf(change.server),
       serverId: change.server,
       line: formatLinePosition(analysis, change),
-      time: run.hasClock ? roundMillis(change.time) : null,
+      time: run.hasTimestamps ? roundMillis(change.time) : null,
       isReportedByOthers: change.isReportedByOthers,
       cause: { type: change.cause.type, text: change.cause.text, lines: citeAll(change.cause.lines) },
     })),

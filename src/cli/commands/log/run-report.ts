@@ -96,7 +96,7 @@ function printLeaderChanges(
       : `Leaders (the last ${changes.length} of ${formatCount(leaders.changes.length)}; use --all for the rest):`,
   );
   for (const change of changes) {
-    const time = run.hasClock ? `, at ${formatTime(run, change.time)}` : '';
+    const time = run.hasTimestamps ? `, at ${formatTime(run, change.time)}` : '';
     const term = change.term === null ? 'an unknown term' : `term ${change.term}`;
     const source = change.isReportedByOthers ? ', according to another server' : '';
     const leadership = `  ${label(change.server)} in ${term}${time}${source} (${formatLinePosition(analysis, change)})`;

@@ -3,7 +3,7 @@
  * evidence for that: a search that finds a violation without the rule, or an example.
  */
 import { boundsText } from '../../../model-checker/bounds.ts';
-import { type RuleNecessity, getRuleNecessity, worldAfterLastCommand } from '../../../model-checker/index.ts';
+import { type RuleNecessity, getRuleNecessity, worldAfterLastUserAction } from '../../../model-checker/index.ts';
 import { RULES } from '../../../raft/catalog/index.ts';
 import { DISABLED_RULE_IDS, DISABLED_RULES } from '../../../raft/disabled-rules/index.ts';
 import { type SearchContext, searchToEnd } from './progress.ts';
@@ -49,7 +49,7 @@ export async function* printRuleTables(context: SearchContext): AsyncGenerator<s
     const {
       progress: { result, stateCount },
       seconds,
-    } = await searchToEnd(worldAfterLastCommand(run), query, bounds, context);
+    } = await searchToEnd(worldAfterLastUserAction(run), query, bounds, context);
     // The witness is the sequence of steps that leads to the violation.
     const steps = result?.kind === 'found' ? result.witness.steps.length : 'none found';
     yield row(

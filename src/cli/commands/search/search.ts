@@ -7,15 +7,15 @@ import { BOUNDS } from '../../../model-checker/bounds.ts';
 import {
   type ModelCheckBounds,
   defaultBoundsFor,
-  problemForLogs,
+  searchProblemToReachLogs,
   getRuleNecessity,
   type WitnessRun,
   type ModelCheckQuery,
-  worldAfterLastCommand,
+  worldAfterLastUserAction,
 } from '../../../model-checker/index.ts';
 import { MAX_DEFAULT_THREADS } from '../../../model-checker/limits.ts';
 import { parseQuery } from '../../../model-checker/parser/query-parser.ts';
-import { definitionFor, resultText, queryText, statesText } from '../../../model-checker/text.ts';
+import { terminologyNoteFor, resultText, queryText, statesText } from '../../../model-checker/text.ts';
 import { disabledRuleText } from '../../../narration/rules/disabled-rule-text.ts';
 import { namedViolationSentence, toArray, type World } from '../../../sim/index.ts';
 import { plural } from '../../../sim/util/english.ts';
@@ -193,7 +193,7 @@ async function checkRuleNecessity(name: string, parsedArgs: ParsedArguments, con
   }
   terminal.out(`Starting state: ${necessity.startDescription}.`);
   const { run, query, bounds } = necessity.problem;
-  return runModelCheck(worldAfterLastCommand(run), query, bounds, parsedArgs, context);
+  return runModelCheck(worldAfterLastUserAction(run), query, bounds, parsedArgs, context);
 }
 
 function searchForLogs(text: string, parsedArgs: ParsedArguments, context: SearchContext): number | Promise<number> {
@@ -207,8 +207,8 @@ function searchForLogs(text: string, parsedArgs: ParsedArguments, context: Searc
     return EXIT_CODES.failure;
   }
   // This search starts from empty logs, and its goal is to reach the given ones.
-  const { run, query, bounds } = problemForLogs(logs);
-  return runModelCheck(worldAfterLastCommand(run), query, bounds, parsedArgs, context);
+  const { run, query, bounds } = searchProblemToReachLogs(logs);
+  return runModelCheck(worldAfterLastUserAction(run), query, bounds, parsedArgs, context);
 }
 
 /** Rejects a scenario argument, the options that set a starting state, and `otherOptions`. */
@@ -249,7 +249,7 @@ async function runModelCheck(
   const { result, stateCount } = progress;
   printStartingLogs(world, terminal);
   terminal.out(queryText(query));
-  for (const note of [definitionFor(query), ...notes]) if (note !== '') terminal.out(`  ${note}`);
+  for (const note of [terminologyNoteFor(query), ...notes]) if (note !== '') terminal.out(`  ${note}`);
   terminal.out(resultText(progress, bounds));
   if (result?.kind === 'found') await printWitness(result.witness, query, values['page'] ?? DEFAULT_PAGE_URL, terminal);
   else {
@@ -280,7 +280,7 @@ async function printWitness(
   terminal: Terminal,
 ): Promise<void> {
   steps.forEach(({ description }, i) => terminal.out(`${String(i + 1).padStart(3)}  ${description}.`));
-  const violations = toArray(worldAfterLastCommand(run).violations).filter(({ event }) => event >= start.events);
+  const violations = toArray(worldAfterLastUserAction(run).violations).filter(({ event }) => event >= start.events);
   for (const sentence of new Set(violations.map(namedViolationSentence))) terminal.out(sentence);
   const end = steps.at(-1)?.end ?? start;
   const title = query.kind === 'expect' ? '' : queryText(query);

@@ -7,9 +7,9 @@ import {
   impossibleStartWarning,
   impossibleLogsText,
   findLogProblems,
-  withCurrentTerms,
+  withCurrentTermsFilledIn,
 } from '../../../narration/safety/impossible-logs.ts';
-import { worldAfterLastCommand } from '../../../model-checker/index.ts';
+import { worldAfterLastUserAction } from '../../../model-checker/index.ts';
 import { MAX_SEARCH_SERVERS } from '../../../model-checker/limits.ts';
 import { buildRun } from '../../../model-checker/problems.ts';
 import type { Term } from '../../../raft/index.ts';
@@ -51,7 +51,7 @@ async function worldAtMoment(name: string, at: string | undefined, terminal: Ter
   // If nothing says where to stop, the search starts right after the last command of the run.
   if (source.kind === 'run' && source.end === null && until === undefined) {
     warn(impossibleStartWarning(source.run), terminal);
-    return worldAfterLastCommand(source.run);
+    return worldAfterLastUserAction(source.run);
   }
   const { history, failures, notice } = playInput(source, { until });
   if (notice !== '') terminal.out(notice);
@@ -65,13 +65,15 @@ async function worldAtMoment(name: string, at: string | undefined, terminal: Ter
 
 function worldFromLogs(text: string | undefined, servers: string | undefined, terminal: Terminal): World {
   if (text === undefined)
-    return worldAfterLastCommand(buildRun({ servers: readNumber('--servers', servers ?? '', 1, MAX_SEARCH_SERVERS) }));
+    return worldAfterLastUserAction(
+      buildRun({ servers: readNumber('--servers', servers ?? '', 1, MAX_SEARCH_SERVERS) }),
+    );
   const logs = readLogs(text, terminal);
   const parsed = parseRun(buildRun({ servers: logs.length, logs: logs.map((log) => log.join(' ')) }));
   // The simulator can't start from decreasing terms or a Log Matching violation. Other problems only cause a warning.
   if (!parsed.ok) throw logsError(impossibleReasons(logs));
-  warn(impossibleLogsWarning(withCurrentTerms(logs)), terminal);
-  return worldAfterLastCommand(parsed.run);
+  warn(impossibleLogsWarning(withCurrentTermsFilledIn(logs)), terminal);
+  return worldAfterLastUserAction(parsed.run);
 }
 
 function warn(text: string, terminal: Terminal): void {
@@ -80,4 +82,4 @@ function warn(text: string, terminal: Terminal): void {
 
 /** Returns the reasons why Raft cannot produce these logs with any current terms. Empty if no reason is known. */
 export const impossibleReasons = (logs: readonly (readonly Term[])[]): readonly string[] =>
-  findLogProblems(withCurrentTerms(logs)).map(impossibleLogsText);
+  findLogProblems(withCurrentTermsFilledIn(logs)).map(impossibleLogsText);

@@ -1,6 +1,6 @@
 /** Shrinks a failed random run by replaying it with fewer commands. */
 import { advanceTo, createWorld, executeCommand, type Micros, processNextEvent, type Run } from '../../../sim/index.ts';
-import { clientRunResult } from '../../../sim/random-runs/client-runs.ts';
+import { runResultWithLinearizability } from '../../../sim/random-runs/client-runs.ts';
 import { checkLiveness, healAllFaults, type LivenessFailure } from '../../../sim/random-runs/liveness.ts';
 import { createRandomSource } from '../../../sim/random-runs/random-source.ts';
 import { shrinkRun } from '../../../sim/shrinking/shrink-run.ts';
@@ -56,7 +56,7 @@ const NO_LIVENESS_FAILURE: LivenessFailure = '';
 function replayUntil(run: Run, end: Micros): RandomRun {
   const world = createWorld(run);
   advanceTo(world, end, MAX_REPLAY_EVENTS);
-  return clientRunResult(world, NO_LIVENESS_FAILURE);
+  return runResultWithLinearizability(world, NO_LIVENESS_FAILURE);
 }
 
 /**
@@ -69,5 +69,5 @@ function replayAndRecover(run: Run): RandomRun {
   healAllFaults(world, (name, args) => void executeCommand(world, name, args));
   const mayHaveChangedMembers = true;
   const livenessFailure: LivenessFailure = checkLiveness(world, createRandomSource(run.seed), mayHaveChangedMembers);
-  return clientRunResult(world, livenessFailure);
+  return runResultWithLinearizability(world, livenessFailure);
 }

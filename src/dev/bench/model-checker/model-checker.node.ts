@@ -6,7 +6,7 @@ import { BreadthFirstSearch } from '../../../model-checker/engine/search/breadth
 import { Expander } from '../../../model-checker/engine/search/expander.ts';
 import { referenceStates } from '../../../model-checker/engine/testing/reference-model.ts';
 import { StateSpace } from '../../../model-checker/engine/state-space.ts';
-import { createPlainModel } from '../../../model-checker/engine/initial-cluster.ts';
+import { createModelWithoutGhostState } from '../../../model-checker/engine/initial-cluster.ts';
 import {
   type ModelCheckBounds,
   defaultBoundsFor,
@@ -48,7 +48,10 @@ const fiveServerTiming = timeSearch(() => {
 const bounds = { term: 4, maxLogLength: 2, messagesInFlight: 0 };
 const smallModelTiming = timeSearch(() => {
   // The expander generates the successors of a state. This search only counts states, and checks no property.
-  const expander = new Expander(new StateSpace(createPlainModel({ servers: 3, fastBacktrack: false }, bounds)), {});
+  const expander = new Expander(
+    new StateSpace(createModelWithoutGhostState({ servers: 3, fastBacktrack: false }, bounds)),
+    {},
+  );
   const search = new BreadthFirstSearch(expander.root);
   search.advance(expander);
   return search.stateCount;

@@ -5,7 +5,7 @@
 import * as v from 'valibot';
 import type { History } from '../../../history/index.ts';
 import { checkOf, CHECKS, isEarlyCheck, toArray, type Violation, violationSentence } from '../../../sim/index.ts';
-import { isCoveredBy } from '../check-names.ts';
+import { matchesCheckName } from '../check-names.ts';
 import { listSchema, keywordSchema } from '../values/schemas.ts';
 import { defineExpectation } from './define.ts';
 
@@ -41,7 +41,7 @@ export const breaks = defineExpectation({
     return expected
       .filter(
         (expectedCheck) =>
-          !violatedChecks.some((check) => (isExact ? check === expectedCheck : isCoveredBy(check, expectedCheck))),
+          !violatedChecks.some((check) => (isExact ? check === expectedCheck : matchesCheckName(check, expectedCheck))),
       )
       .map((expectedCheck) => `${checkOf(expectedCheck).label}: expected a violation, got none.`)
       .join(' ');

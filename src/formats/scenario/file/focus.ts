@@ -20,7 +20,7 @@ import {
   listSchema,
   MAX_NUMBER,
   objectSchema,
-  plainIntegerSchema,
+  unquotedIntegerSchema,
   serverId,
   serverName,
   serverSchema,
@@ -67,7 +67,7 @@ const entrySchema = withShorthand(
     server: optional(serverSchema('“server”')),
   }),
   'index',
-  plainIntegerSchema(1, MAX_NUMBER),
+  unquotedIntegerSchema(1, MAX_NUMBER),
 );
 
 const electionSchema = withShorthand(

@@ -6,7 +6,7 @@ import { FOCUS_MESSAGE_TYPES } from '../../focus.ts';
 import type { MessageRef } from '../types.ts';
 import { clientSchema, clientId, clientName } from '../values/clients.ts';
 import {
-  plainIntegerSchema,
+  unquotedIntegerSchema,
   isScalar,
   lenientSchema,
   serverSchema,
@@ -36,7 +36,7 @@ const LENIENT_MESSAGE_ID = /^\s*[Mm]?([1-9]\d{0,8})\s*$/;
 export const messageSchema = lenientSchema(
   v.union([messageIdSchema, messageRefSchema], messageProblem),
   (value) => (isScalar(value) ? String(value).replace(LENIENT_MESSAGE_ID, 'm$1') : value),
-  v.union([v.pipe(v.string(), v.regex(LENIENT_MESSAGE_ID)), plainIntegerSchema(1, 999_999_999)]),
+  v.union([v.pipe(v.string(), v.regex(LENIENT_MESSAGE_ID)), unquotedIntegerSchema(1, 999_999_999)]),
 );
 
 export type FileMessage = v.InferOutput<typeof messageSchema>;

@@ -21,7 +21,7 @@ import { VERBS } from '../verbs/index.ts';
 import { argumentSchemas, type ParameterizedDefinition } from './args.ts';
 import { focusSchema } from './focus.ts';
 import { STORY_LIMITS } from './limits.ts';
-import { logSchema, withLogForCurrentTerm } from '../values/log-terms.ts';
+import { logSchema, normalizeLogUsingCurrentTerm } from '../values/log-terms.ts';
 import { unknownNameMessage } from '../values/suggestions.ts';
 import { expandShorthand, SHORTHAND_PATTERN } from './shorthand.ts';
 import {
@@ -234,7 +234,7 @@ const initialSchema = recordSchema(
       votedFor: optional(v.nullable(serverSchema('“votedFor”'))),
       log: optional(logSchema('A log')),
     }),
-    withLogForCurrentTerm,
+    normalizeLogUsingCurrentTerm,
   ),
   '{ "S1": { "currentTerm": 1 } }',
 );

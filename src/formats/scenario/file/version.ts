@@ -7,7 +7,7 @@ export function versionNotice(version: number): string {
 }
 
 /** Like `versionNotice`, but finds the version in a scenario's text without parsing the text. */
-export function versionNoticeIn(text: string): string {
+export function simulatorVersionWarningFor(text: string): string {
   const [, version] = /"simulatorVersion"\s*:\s*"?(\d+)/.exec(text) ?? [];
   return version === undefined ? '' : versionNotice(Number(version));
 }

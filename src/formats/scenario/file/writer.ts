@@ -21,6 +21,7 @@ export function writeScenario(scenario: Scenario): string {
     title,
     ...nonEmptyFields({ goal, misconception, correction }),
     ...(minutes === 0 ? {} : { minutes }),
+    // The related sections of the paper, such as §5.2.
     ...(sections.length === 0 ? {} : { sections }),
     ...(tasks.length === 0 ? {} : { tasks }),
     ...nonEmptyFields({ teacher: instructorNotes }),

@@ -9,7 +9,7 @@ import { predicateFor } from '../../../sim/conditions/predicates/index.ts';
 import { CHECKS, type CommandArgs, type EventId, type Micros, type SimEvent, type World } from '../../../sim/index.ts';
 import { passTimeTo } from '../../../sim/event-loop.ts';
 import { MS } from '../../../sim/util/time.ts';
-import { isCoveredBy } from '../check-names.ts';
+import { matchesCheckName } from '../check-names.ts';
 import type { StepWait } from '../types.ts';
 import { advanceUntilBooted, advanceTo, type ScenarioRunState } from './run-state.ts';
 
@@ -59,7 +59,7 @@ type UntilWait = Extract<StepWait, { kind: 'until' }>;
  * for the violation of a safety property that the simulator tests with several checks.
  */
 function alternativesOf({ name, args }: NamedCondition): readonly CommandArgs[] {
-  const coveredChecks = name === 'violation' ? CHECKS.filter(({ id }) => isCoveredBy(id, args['property'])) : [];
+  const coveredChecks = name === 'violation' ? CHECKS.filter(({ id }) => matchesCheckName(id, args['property'])) : [];
   return coveredChecks.length > 0 ? coveredChecks.map(({ id }) => ({ property: id })) : [args];
 }
 

@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { MAX_CLIENTS } from '../../../sim/settings/settings.ts';
 import { showValue } from '../../../sim/util/validation.ts';
-import { plainIntegerSchema, isScalar, listSchema, lenientSchema } from './schemas.ts';
+import { unquotedIntegerSchema, isScalar, listSchema, lenientSchema } from './schemas.ts';
 
 /** `name` must have passed `clientSchema`. */
 export const clientId = (name: string): number => Number(name.slice(1));
@@ -18,7 +18,7 @@ export function clientSchema(label: string): v.GenericSchema<string> {
   return lenientSchema(
     v.picklist(NAMES, problem),
     (value) => (isScalar(value) ? String(value).replace(LENIENT_CLIENT_NAME, 'C$1') : value),
-    v.union([v.pipe(v.string(), v.regex(LENIENT_CLIENT_NAME)), plainIntegerSchema(1, MAX_CLIENTS)]),
+    v.union([v.pipe(v.string(), v.regex(LENIENT_CLIENT_NAME)), unquotedIntegerSchema(1, MAX_CLIENTS)]),
   );
 }
 

@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { type ParsedLog, parseLog } from '../../../sim/starting-logs/parser/log.ts';
 import { isRecord, showValue } from '../../../sim/util/validation.ts';
-import { plainIntegerSchema, isScalar, lenientSchema } from './schemas.ts';
+import { unquotedIntegerSchema, isScalar, lenientSchema } from './schemas.ts';
 
 const MAX_CHARACTERS = 8000;
 const MAX_TERM = 9_999_999;
@@ -44,14 +44,14 @@ export function logSchema(label: string) {
   );
   const alternativeForms = [
     v.pipe(v.string(), v.regex(/^[\d\s,;|()[\]{}-]*$/)),
-    plainIntegerSchema(0, 9),
-    v.array(plainIntegerSchema(0, MAX_TERM)),
+    unquotedIntegerSchema(0, 9),
+    v.array(unquotedIntegerSchema(0, MAX_TERM)),
   ];
   return lenientSchema(schema, normalize, v.union(alternativeForms));
 }
 
 /** Normalizes a server's starting log. Its currentTerm decides whether "112" means one term or three. */
-export function withLogForCurrentTerm(server: unknown): unknown {
+export function normalizeLogUsingCurrentTerm(server: unknown): unknown {
   if (!isRecord(server) || typeof server['log'] !== 'string') return server;
   const currentTerm = Number(server['currentTerm']);
   return Number.isInteger(currentTerm) ? { ...server, log: normalize(server['log'], currentTerm) } : server;

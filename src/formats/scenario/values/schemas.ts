@@ -265,14 +265,14 @@ export function serverSchema(label: string) {
   return lenientSchema(
     schema,
     normalize,
-    v.union([v.pipe(v.string(), v.regex(LENIENT_SERVER_NAME)), plainIntegerSchema(1, 51)]),
+    v.union([v.pipe(v.string(), v.regex(LENIENT_SERVER_NAME)), unquotedIntegerSchema(1, 51)]),
   );
 }
 
 export const isScalar = (value: unknown): value is string | number =>
   typeof value === 'string' || typeof value === 'number';
 /** Unlike `integerSchema`, this doesn't accept a number in quotes. */
-export const plainIntegerSchema = (min: number, max: number) =>
+export const unquotedIntegerSchema = (min: number, max: number) =>
   v.pipe(v.number(), v.integer(), v.minValue(min), v.maxValue(max));
 
 /** `name` must have passed `serverSchema`. */

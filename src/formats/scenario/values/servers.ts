@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { MAX_SERVER_ID } from '../../../sim/commands/params.ts';
 import { serverLimitNote } from '../../../sim/commands/parse.ts';
 import { showValue } from '../../../sim/util/validation.ts';
-import { plainIntegerSchema, isScalar, lenientSchema, serverSchema, serverId, serverName } from './schemas.ts';
+import { unquotedIntegerSchema, isScalar, lenientSchema, serverSchema, serverId, serverName } from './schemas.ts';
 
 /** Accepts forms such as "S3 S4 S5", "S3-S5", "{S3,S4,S5}" and [3, "S4-S5"]. */
 export function serverListSchema(label: string) {
@@ -18,7 +18,7 @@ export function serverListSchema(label: string) {
   );
   const alternativeForms = v.union([
     v.pipe(v.string(), v.regex(/^(?:[Ss\d\s,;.{}–-]|and)*$/)),
-    plainIntegerSchema(1, MAX_SERVER_ID),
+    unquotedIntegerSchema(1, MAX_SERVER_ID),
   ]);
   return lenientSchema(schema, (value) => serversIn(value) ?? value, alternativeForms);
 }

@@ -9,7 +9,7 @@ import { type MessageId, messagesInFlight, nodeOf, type World } from '../../../s
 import { preventsDisruptiveServers } from '../../../sim/settings/options.ts';
 import type { StepActionArgs } from '../types.ts';
 import type { VerbContext, VerbParam } from './define.ts';
-import { deliverMessage, finishDiskWrites, runUntilFailure, messagesBetween, whyUnavailable } from './messages.ts';
+import { deliverMessage, finishDiskWrites, forEachUntilFailure, messagesBetween, whyUnavailable } from './messages.ts';
 
 /** `server` is the candidate, and `via` lists the servers that receive its vote requests. */
 export const CANDIDACY_PARAMS: readonly VerbParam[] = [
@@ -31,7 +31,7 @@ export function runCandidacy(
 /** Returns why the listed servers cannot hold the election, or '' if they can. */
 function checkParticipants(context: VerbContext, server: ServerId, voters: readonly ServerId[]): string {
   if (voters.includes(server)) return `S${server} always votes for itself. Remove it from “via”.`;
-  return runUntilFailure([server, ...voters], (id) => whyUnavailable(context.world, id));
+  return forEachUntilFailure([server, ...voters], (id) => whyUnavailable(context.world, id));
 }
 
 /**
@@ -72,7 +72,7 @@ function exchangeVoteMessages(
     if (reply !== undefined) return deliverMessage(context, reply);
     return rejectsCandidates(context.world, voter) ? '' : `No ${rpc} reply from S${voter} reaches S${server}.`;
   };
-  return runUntilFailure(voters, deliverRequest) || runUntilFailure(voters, deliverReply);
+  return forEachUntilFailure(voters, deliverRequest) || forEachUntilFailure(voters, deliverReply);
 }
 
 /** Holds the server's other new messages, which would otherwise arrive by themselves unless the clock is manual. */
@@ -81,7 +81,7 @@ function holdOtherMessages(context: VerbContext, server: ServerId, firstMessageI
   const otherMessages = messagesInFlight(context.world).filter(({ id, from, fate }) => {
     return from === server && id >= firstMessageId && fate !== 'held';
   });
-  return runUntilFailure(otherMessages, ({ id }) => context.issueCommand('hold', { message: id }));
+  return forEachUntilFailure(otherMessages, ({ id }) => context.issueCommand('hold', { message: id }));
 }
 
 /** Whether the server rejects candidates because it recently heard from a leader. */

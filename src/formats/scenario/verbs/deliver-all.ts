@@ -4,7 +4,7 @@
  */
 import { messagesInFlight } from '../../../sim/index.ts';
 import type { ScenarioVerb } from './define.ts';
-import { deliverMessage, finishDiskWrites, runUntilFailure } from './messages.ts';
+import { deliverMessage, finishDiskWrites, forEachUntilFailure } from './messages.ts';
 
 /** A safeguard against endless loops. While no timers expire, a cluster stops sending messages long before this. */
 const MAX_MESSAGES = 5000;
@@ -15,7 +15,7 @@ export const deliverAll: ScenarioVerb = {
   help: 'Delivers all in-flight messages in the order they were sent. Also delivers any resulting messages, until none are left.',
   perform(context) {
     for (let deliveries = 0; deliveries < MAX_MESSAGES; deliveries++) {
-      const writeProblem = runUntilFailure(context.world.nodes, ({ id }) => finishDiskWrites(context, id));
+      const writeProblem = forEachUntilFailure(context.world.nodes, ({ id }) => finishDiskWrites(context, id));
       const [message] = messagesInFlight(context.world);
       if (writeProblem !== '' || message === undefined) return writeProblem;
       const problem = deliverMessage(context, message);

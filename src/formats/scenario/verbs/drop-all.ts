@@ -4,7 +4,7 @@
  */
 import { messagesInFlight } from '../../../sim/index.ts';
 import type { ScenarioVerb } from './define.ts';
-import { runUntilFailure } from './messages.ts';
+import { forEachUntilFailure } from './messages.ts';
 
 export const dropAll: ScenarioVerb = {
   id: 'dropAll',
@@ -12,6 +12,6 @@ export const dropAll: ScenarioVerb = {
   help: 'Drops all of this server’s messages that are still in flight.',
   perform(context, args) {
     const messages = messagesInFlight(context.world).filter(({ from }) => from === args['from']);
-    return runUntilFailure(messages, ({ id }) => context.issueCommand('drop', { message: id }));
+    return forEachUntilFailure(messages, ({ id }) => context.issueCommand('drop', { message: id }));
   },
 };

@@ -56,7 +56,7 @@ export function finishDiskWrites(context: VerbContext, server: ServerId): string
 }
 
 /** Calls `action` on each item until one fails, and returns that failure message, or '' if none fails. */
-export function runUntilFailure<T>(items: readonly T[], action: (item: T) => string): string {
+export function forEachUntilFailure<T>(items: readonly T[], action: (item: T) => string): string {
   for (const item of items) {
     const problem = action(item);
     if (problem !== '') return problem;

@@ -27,12 +27,12 @@ export function leaderContactTimeoutOutcomes({
 }
 
 /** Reads the id of the leader that the server has stopped hearing from. */
-export const readSilentLeaderId: FactReader = ({ before }) => ({ leaderId: before.volatile.leaderId });
+export const readIdOfLeaderNoLongerHeard: FactReader = ({ before }) => ({ leaderId: before.volatile.leaderId });
 
 /** For each rule id, functions that read from an event the values (facts) behind the rule's decision. */
 export const STICKINESS_FACT_READERS: RuleReaders = {
   [LEADER_STICKINESS_RULE]: {
-    tookEffect: readSilentLeaderId,
+    tookEffect: readIdOfLeaderNoLongerHeard,
     rejected: senderFactReader('candidateId'),
     // Stickiness must not apply to a candidate that a leadership transfer started.
     findViolation: onRequestVote(({ candidateId, transfer }, context) =>
@@ -40,6 +40,6 @@ export const STICKINESS_FACT_READERS: RuleReaders = {
         ? { candidateId, leaderId: context.before.volatile.leaderId }
         : undefined,
     ),
-    rejectionDependsOn: () => 'leaderContact',
+    stateThatCausedRejection: () => 'leaderContact',
   },
 };

@@ -9,7 +9,7 @@ import { groupField, majorityShortfallFacts, quorumGroupOf } from '../core/quoru
 import type { RuleReaders } from '../core/rule-reader.ts';
 import { didRuleTakeEffect, onMessage, reportOf, senderFactReader } from '../core/rule-context.ts';
 import type { EventOutcome } from '../outcome.ts';
-import { readSilentLeaderId } from './leader-stickiness.ts';
+import { readIdOfLeaderNoLongerHeard } from './leader-stickiness.ts';
 
 /** Describes an election timeout that started a pre-vote. Returns null if no pre-vote started. */
 export function preVoteStartOutcomes({
@@ -81,7 +81,7 @@ const requestFacts = onMessage('PreVoteRequest', ({ candidateId, term }) => ({ c
 
 /**
  * For each rule id, functions that read from an event the values (facts) behind the rule's decision. `findViolation`
- * returns facts only if the server broke the rule, and `rejectionDependsOn` names the state that caused a rejection.
+ * returns facts only if the server broke the rule, and `stateThatCausedRejection` names the state that caused a rejection.
  */
 export const PREVOTE_FACT_READERS: RuleReaders = {
   // A server requests pre-votes before it starts an election.
@@ -89,14 +89,14 @@ export const PREVOTE_FACT_READERS: RuleReaders = {
   // A server grants a pre-vote only if it could vote and has not heard from a leader recently.
   'PV-2': {
     tookEffect: (context, reportedFacts) =>
-      requestFacts(context, reportedFacts) ?? readSilentLeaderId(context, reportedFacts),
+      requestFacts(context, reportedFacts) ?? readIdOfLeaderNoLongerHeard(context, reportedFacts),
     rejected: senderFactReader('candidateId'),
     findViolation: onMessage('PreVoteRequest', ({ candidateId, term }, context) => {
       const { currentTerm, votedFor } = context.before.persistent;
       const mayVote = term > currentTerm || REQUEST_VOTE_RULES.mayVoteFor(votedFor, candidateId);
       return didRuleTakeEffect(context, PRE_VOTE_GRANT_RULE) && !mayVote ? { candidateId, votedFor, term } : undefined;
     }),
-    rejectionDependsOn: ({ leaderId, votedFor }) => {
+    stateThatCausedRejection: ({ leaderId, votedFor }) => {
       if (leaderId !== undefined) return 'leaderContact';
       return votedFor === undefined ? 'term' : 'vote';
     },

@@ -55,7 +55,7 @@ const targetOf = ({ before, after }: RuleContext): ServerId =>
 /** For each rule id, functions that read from an event the values (facts) behind the rule's decision. */
 export const TRANSFER_FACT_READERS: RuleReaders = {
   // The leader accepts no commands during a transfer.
-  'LT-1': { rejectionDependsOn: () => 'transfer' },
+  'LT-1': { stateThatCausedRejection: () => 'transfer' },
   // The leader first brings the target's log up to date.
   'LT-2': {
     // A removed leader steps down in the same event and loses matchIndex. The target is up to date in that case.
@@ -73,7 +73,7 @@ export const TRANSFER_FACT_READERS: RuleReaders = {
         ? senderFactReader('leaderId')(context, reportedFacts)
         : { transferee: targetOf(context) },
     rejected: senderFactReader('leaderId'),
-    rejectionDependsOn: () => 'role',
+    stateThatCausedRejection: () => 'role',
   },
   // The leader aborts a transfer.
   'LT-4': {

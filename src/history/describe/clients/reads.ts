@@ -125,7 +125,7 @@ export const READ_FACT_READERS: RuleReaders = {
         : { currentTerm };
     },
     // A read that has to wait is explained by the event in which the server won its election.
-    rejectionDependsOn: () => 'election',
+    stateThatCausedRejection: () => 'election',
   },
   // A majority confirms the leader in a new heartbeat round.
   [CONFIRM_LEADERSHIP_RULE]: {

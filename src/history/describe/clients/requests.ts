@@ -21,7 +21,7 @@ export const REQUEST_FACT_READERS: RuleReaders = {
   'LR-1': {
     tookEffect: newestEntryFacts,
     // A rejection is explained by the event that last changed the server's role.
-    rejectionDependsOn: () => 'role',
+    stateThatCausedRejection: () => 'role',
   },
   // The leader responds after it has applied the command.
   'LR-2': {

@@ -22,7 +22,7 @@ export interface RuleContext {
   readonly envelope: Envelope | null;
   readonly command: RunCommand | null;
   /** The last log index on disk if the event completed a disk write; otherwise 0. */
-  readonly writtenIndex: Index;
+  readonly lastIndexOfFinishedWrite: Index;
   readonly firedRules: readonly RuleReport[];
   readonly outcomes: readonly EventOutcome[];
   readonly options: Options;

@@ -17,9 +17,9 @@ export interface RuleReader {
   /**
    * Set if the server reports this rule's decision as another rule's. If this rule is violated, that report is hidden.
    */
-  readonly reportedAs?: RuleId;
+  readonly reportedUnderRule?: RuleId;
   /** The state that made the rule reject. The page explains the rejection by the event that last changed that state. */
-  readonly rejectionDependsOn?: (facts: Facts, before: Persistent) => StateCheckedByRule;
+  readonly stateThatCausedRejection?: (facts: Facts, before: Persistent) => StateCheckedByRule;
 }
 
 export type RuleReaders = Readonly<Partial<Record<RuleId, RuleReader>>>;

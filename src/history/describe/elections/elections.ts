@@ -180,7 +180,7 @@ export const ELECTION_FACT_READERS: RuleReaders = {
   // A RequestVote from an earlier term is rejected.
   'RV-1': {
     rejected: readCandidateId,
-    rejectionDependsOn: () => 'term',
+    stateThatCausedRejection: () => 'term',
   },
   // A server votes at most once per term.
   'RV-2': {
@@ -191,7 +191,7 @@ export const ELECTION_FACT_READERS: RuleReaders = {
       const mayVote = term > currentTerm || REQUEST_VOTE_RULES.mayVoteFor(votedFor, candidateId);
       return didRuleTakeEffect(context, 'RV-2') && !mayVote ? { candidateId, votedFor, term } : undefined;
     }),
-    rejectionDependsOn: () => 'vote',
+    stateThatCausedRejection: () => 'vote',
   },
   // The candidate's log must be at least as up-to-date as the voter's.
   'RV-3': {
@@ -220,7 +220,7 @@ export const ELECTION_FACT_READERS: RuleReaders = {
       if (wasDenied !== upToDate) return undefined;
       return upToDate ? { candidateId } : { candidateId, lastLogTerm, lastLogIndex, ...ownLogFacts };
     },
-    rejectionDependsOn: () => 'lastEntry',
+    stateThatCausedRejection: () => 'lastEntry',
   },
   // The vote is persisted before the reply.
   'RV-4': { tookEffect: onRequestVote(({ candidateId, term }) => ({ candidateId, term })) },

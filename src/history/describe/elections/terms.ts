@@ -40,13 +40,13 @@ export const TERM_FACT_READERS: RuleReaders = {
         ? { term, currentTerm, sender: envelope.from }
         : undefined;
     },
-    rejectionDependsOn: ({ term }, { currentTerm }) => (term === currentTerm ? 'role' : 'term'),
+    stateThatCausedRejection: ({ term }, { currentTerm }) => (term === currentTerm ? 'role' : 'term'),
   },
   // A server starts as a follower.
   'RO-1': { tookEffect: ({ after }) => ({ currentTerm: after.persistent.currentTerm }) },
   // A candidate yields to the leader of its term.
   'RO-2': {
     tookEffect: ({ after }) => ({ term: after.persistent.currentTerm, leaderId: after.volatile.leaderId }),
-    rejectionDependsOn: () => 'election',
+    stateThatCausedRejection: () => 'election',
   },
 };

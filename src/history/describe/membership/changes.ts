@@ -129,7 +129,7 @@ export const MEMBERSHIP_FACT_READERS: RuleReaders = {
         ? undefined
         : { index: previousIndex, commitIndex },
     ),
-    reportedAs: 'JC-2', // C_new follows once C_old,new is committed.
+    reportedUnderRule: 'JC-2', // C_new follows once C_old,new is committed.
   },
   // An entry from the leader's current term must be committed first.
   'MC-5': {
@@ -172,7 +172,7 @@ export const MEMBERSHIP_FACT_READERS: RuleReaders = {
         ? { index }
         : undefined;
     },
-    reportedAs: 'MC-9', // A removed leader steps down once its removal is committed.
+    reportedUnderRule: 'MC-9', // A removed leader steps down once its removal is committed.
   },
 };
 

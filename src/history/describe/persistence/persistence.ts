@@ -70,7 +70,7 @@ function onRestart(read: (before: Server, after: Server) => Facts | undefined) {
  * entries.
  */
 function findUnpersistedReplica(context: RuleContext): Facts | undefined {
-  const { after, writtenIndex: lastIndexOnDisk } = context;
+  const { after, lastIndexOfFinishedWrite: lastIndexOnDisk } = context;
   const { writes } = after.volatile;
   const ownMatchIndex = leaderRoleIn(after)?.matchIndex[after.id] ?? 0;
   const isCountedEarly = didRuleTakeEffect(context, 'PS-3') && !isLogDurable(writes) && ownMatchIndex > lastIndexOnDisk;

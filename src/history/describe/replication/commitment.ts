@@ -33,7 +33,7 @@ import type { EventOutcome } from '../outcome.ts';
  * Describes an acknowledgment of entry `index`: whether it counts toward commitment, and how many replicas count so
  * far.
  */
-export function countsReplica(delivery: MessageDelivery, index: Index): EventOutcome {
+export function replicaCountOutcome(delivery: MessageDelivery, index: Index): EventOutcome {
   const { from, after } = delivery;
   const rejection = rejectionByRules(delivery, COMMIT_RULE)?.facts;
   const group = quorumGroupOf(delivery, rejection?.['index'] === index ? rejection : {}, index);

@@ -77,7 +77,7 @@ export const FOLLOWER_FACT_READERS: RuleReaders = {
       const mustReject = APPEND_ENTRIES_RULES.isStaleRequest(term, currentTerm);
       return mustReject && reportOf(context, 'AE-1') === undefined ? { leaderId, term, currentTerm } : undefined;
     }),
-    rejectionDependsOn: () => 'term',
+    stateThatCausedRejection: () => 'term',
   },
   // The consistency check at prevLogIndex.
   'AE-2': {
@@ -95,7 +95,7 @@ export const FOLLOWER_FACT_READERS: RuleReaders = {
         ? { prevLogIndex, prevLogTerm, ownLastIndex }
         : { prevLogIndex, prevLogTerm, ownTerm: termAt(log, prevLogIndex) };
     }),
-    rejectionDependsOn: () => 'prevEntry',
+    stateThatCausedRejection: () => 'prevEntry',
   },
   // A conflicting entry is deleted, with all that follow it.
   'AE-3': {

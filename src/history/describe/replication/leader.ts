@@ -13,7 +13,7 @@ import { ignoredMessageOutcomes, type MessageDelivery, rejectionByRules } from '
 import type { RuleReaders } from '../core/rule-reader.ts';
 import { type RuleContext, leaderRoleIn, recipientsOf, senderFactReader } from '../core/rule-context.ts';
 import type { EventOutcome } from '../outcome.ts';
-import { countsReplica } from './commitment.ts';
+import { replicaCountOutcome } from './commitment.ts';
 
 export function heartbeatOutcomes({ after, options }: SimEvent): EventOutcome[] {
   const { persistent, volatile, id } = after!;
@@ -41,7 +41,7 @@ export function appendResponseOutcomes(
   if (success)
     return [
       ...timeoutNowSentOutcomes(delivery),
-      countsReplica(delivery, Math.max(matchIndex, roleAfter.matchIndex[from]!)),
+      replicaCountOutcome(delivery, Math.max(matchIndex, roleAfter.matchIndex[from]!)),
     ];
   const nextIndex = roleAfter.nextIndex[from]!;
   if (nextIndex === roleBefore.nextIndex[from]) return ignoredMessageOutcomes(delivery);

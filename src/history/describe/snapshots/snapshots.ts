@@ -32,7 +32,7 @@ import {
   reportOf,
 } from '../core/rule-context.ts';
 import type { EventOutcome } from '../outcome.ts';
-import { countsReplica } from '../replication/commitment.ts';
+import { replicaCountOutcome } from '../replication/commitment.ts';
 import { isFromNonMember } from '../replication/leader.ts';
 
 /** Describes a log compaction, whether automatic or requested by the user. */
@@ -86,7 +86,7 @@ export function snapshotResponseOutcomes(
     return ignoredMessageOutcomes(delivery);
   // The leader sends the next chunk, which `sentChunkOutcomes` describes.
   if (!installed) return [];
-  return [...timeoutNowSentOutcomes(delivery), countsReplica(delivery, snapshotIndex)];
+  return [...timeoutNowSentOutcomes(delivery), replicaCountOutcome(delivery, snapshotIndex)];
 }
 
 /** Describes the snapshot chunks that a leader sends in an event, whatever triggered the sending. */
@@ -127,7 +127,7 @@ export const SNAPSHOT_FACT_READERS: RuleReaders = {
   'SN-4': {
     tookEffect: onMessage('InstallSnapshotRequest', ({ leaderId, term }) => ({ leaderId, term })),
     rejected: onMessage('InstallSnapshotRequest', ({ leaderId }) => ({ leaderId })),
-    rejectionDependsOn: () => 'term',
+    stateThatCausedRejection: () => 'term',
   },
   // Chunks are accepted only in order.
   'SN-5': {
@@ -173,7 +173,7 @@ export const SNAPSHOT_FACT_READERS: RuleReaders = {
         APPEND_ENTRIES_RULES.containsPrevEntry(log, request);
       return wronglyRejected ? { prevLogIndex, lastIncludedIndex: log.base.index } : undefined;
     }),
-    reportedAs: CONSISTENCY_CHECK_RULE,
+    reportedUnderRule: CONSISTENCY_CHECK_RULE,
   },
 };
 

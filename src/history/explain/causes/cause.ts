@@ -33,7 +33,7 @@ const COMPLETING_COMMANDS = ['deliver', 'completeWrite'] as const;
  * `nextEvent` is the following event in the chain, or null if `event` is the one being explained.
  */
 export function causeOf(history: History, event: SimEvent, nextEvent: SimEvent | null): CausalStep | null {
-  const { kind, command, lossReason, timer, writtenIndex, envelope } = event;
+  const { kind, command, lossReason, timer, lastIndexOfFinishedWrite, envelope } = event;
   if (kind === 'boot' || (command !== null && !isCommand(event, ...COMPLETING_COMMANDS))) return null;
   if (lossReason !== null)
     return nextEvent === null ? causeOfLoss(history, event) : causeOfLostHeartbeat(history, event);
@@ -47,7 +47,7 @@ export function causeOf(history: History, event: SimEvent, nextEvent: SimEvent |
   if (timer === 'heartbeat')
     return sendsSnapshot(event, nextEvent) ? null : causeOfHeartbeatRound(history, event, nextEvent);
   // The event completes a disk write.
-  if (kind === 'written' || writtenIndex > 0) return stepToEventId(history, event.cause, 'write');
+  if (kind === 'written' || lastIndexOfFinishedWrite > 0) return stepToEventId(history, event.cause, 'write');
   if (kind === 'client' || envelope?.to === CLIENT) return causeOfClientEvent(history, event, nextEvent);
   const type = envelope?.body.type;
   if (type === 'InstallSnapshotRequest') return causeOfSnapshot(history, event);

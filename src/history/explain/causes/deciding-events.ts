@@ -54,7 +54,7 @@ function causeOfRejection(history: History, event: SimEvent, { rule, facts }: Ru
   const { before, id, server } = event;
   if (before === null) return null;
   const { log, currentTerm, votedFor } = before.persistent;
-  switch (RULE_READERS[rule]?.rejectionDependsOn?.(facts, before.persistent)) {
+  switch (RULE_READERS[rule]?.stateThatCausedRejection?.(facts, before.persistent)) {
     case 'term':
       return lastEventWhere(history, id, EventMark.termChange, server, (other) => termAfter(other) === currentTerm);
     case 'role':
@@ -129,8 +129,8 @@ export function voteEventsOf(history: History, election: SimEvent): SimEvent[] {
  */
 export function voteGrantEvent(history: History, sendEventId: number): number {
   const event = eventOf(history, sendEventId);
-  // A 'written' event is a finished disk write. A command that finishes a write sets `writtenIndex` too.
-  return event !== null && (event.kind === 'written' || event.writtenIndex > 0) ? event.cause : sendEventId;
+  // A 'written' event is a finished disk write. A command that finishes a write sets `lastIndexOfFinishedWrite` too.
+  return event !== null && (event.kind === 'written' || event.lastIndexOfFinishedWrite > 0) ? event.cause : sendEventId;
 }
 
 /** If a leader advanced commitIndex, returns the event that created the newly committed entry. */

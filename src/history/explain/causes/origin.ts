@@ -187,7 +187,7 @@ function bootOf(history: History, server: ServerId): SimEvent | null {
     const boot = eventOf(history, server - 1);
     return isBoot(boot) ? boot : null;
   }
-  for (const [position, commandEvent] of history.commandEvents.entries()) {
+  for (const [position, commandEvent] of history.commandEventIds.entries()) {
     if (!SERVER_ADDING_COMMANDS.has(commands[position]!.name)) continue;
     for (const event of eventsFrom(history, commandEvent)) {
       if (isBoot(event)) return event;

@@ -5,7 +5,7 @@
 import type { Entry } from '../../../raft/core/log.ts';
 import type { Message } from '../../../raft/core/messages.ts';
 import type { Index, Persistent, ServerId, Term } from '../../../raft/core/types.ts';
-import { messagesInFlight, messagesWaiting } from '../../../sim/network/network.ts';
+import { messagesInFlight, messagesQueuedWhilePaused } from '../../../sim/network/network.ts';
 import type { SimNode } from '../../../sim/state/node.ts';
 import { nodeOf, type World } from '../../../sim/state/world.ts';
 import { logMatchesAt } from '../lookup/events.ts';
@@ -45,7 +45,7 @@ function persistentStatesOf({ status, server, durable, pendingWrites }: SimNode)
  */
 function unhandledMessages(world: World): readonly { readonly from: ServerId; readonly body: Message }[] {
   const { nodes } = world;
-  const envelopes = [...messagesInFlight(world), ...nodes.flatMap((node) => messagesWaiting(world, node))];
+  const envelopes = [...messagesInFlight(world), ...nodes.flatMap((node) => messagesQueuedWhilePaused(world, node))];
   return [
     // Skips client messages, which have no term, and messages that the network is going to lose.
     ...envelopes.flatMap(({ from, body, fate }) => (fate === 'lose' || !('term' in body) ? [] : [{ from, body }])),

@@ -22,7 +22,7 @@ import { nodeOf, type World } from '../../../sim/state/world.ts';
 import { missingReplicas } from './progress.ts';
 import { stillHearsLeader } from './missing-votes.ts';
 import { diagnoseMissingReplica } from './missing-acks.ts';
-import { progressOfLeader, leaderStateOf, replicatesTo } from '../lookup/leaders.ts';
+import { commitProgressOfLeader, leaderStateOf, replicatesTo } from '../lookup/leaders.ts';
 import type { Diagnosis, MembershipChangeWait } from '../types.ts';
 import { NO_INDEX, NOBODY } from '../../../raft/core/types.ts';
 
@@ -64,7 +64,7 @@ export function membershipChangeWait(world: World): MembershipChangeWait | null 
   const awaitedEntry = awaitedEntryOf(rule);
   if (awaitedEntry === 'configuration')
     return { ...commonFields, rule, index, missing: missingReplicas(world, leader, index) };
-  const progress = progressOfLeader(world, leader);
+  const progress = commitProgressOfLeader(world, leader);
   const ownTermIndex =
     awaitedEntry === 'ownTerm' && 'nextToCommit' in progress ? progress.nextToCommit.index : NO_INDEX;
   return {

@@ -6,7 +6,7 @@ import { lastIndex, termAt } from '../../../raft/core/log.ts';
 import { heartbeatRoundsOf } from '../../../raft/replication/heartbeat-rounds.ts';
 import type { Index, Persistent, Term } from '../../../raft/core/types.ts';
 import type { Envelope } from '../../../sim/state/envelope.ts';
-import { messagesInFlight, messagesWaiting } from '../../../sim/network/network.ts';
+import { messagesInFlight, messagesQueuedWhilePaused } from '../../../sim/network/network.ts';
 import type { DiskWrite, SimNode } from '../../../sim/state/node.ts';
 import type { Micros } from '../../../sim/state/types.ts';
 import { isCut, type World } from '../../../sim/state/world.ts';
@@ -90,7 +90,12 @@ function whyNoResponse(
 }
 
 /** Explains why `node` has not yet learned from `leader` that entry `index` is committed. */
-export function whyCommitUnknown(world: World, leader: SimNode, node: SimNode, index: Index): MissingReplica {
+export function whyServerHasNotLearnedOfCommit(
+  world: World,
+  leader: SimNode,
+  node: SimNode,
+  index: Index,
+): MissingReplica {
   if (leader.status !== 'up') return { server: leader.id, ...indefiniteWait(leader.status) };
   return { server: node.id, ...whyCommitIndexBehind(world, leader, node, index) };
 }
@@ -163,7 +168,7 @@ export function nextArrivalTime(
   const queuedArrival = to.status === 'paused' ? Infinity : world.now;
   const arrivals = [
     ...inFlight.map((envelope) => ({ envelope, at: envelope.deliverAt })),
-    ...messagesWaiting(world, to).map((envelope) => ({ envelope, at: queuedArrival })),
+    ...messagesQueuedWhilePaused(world, to).map((envelope) => ({ envelope, at: queuedArrival })),
   ];
   const matchingArrivals = arrivals.filter(({ envelope }) => {
     return (from === null || envelope.from === from.id) && envelope.to === to.id && matches(envelope);

@@ -9,16 +9,16 @@ import { noLeaseReasonOf } from '../../describe/clients/leases.ts';
 import type { Envelope } from '../../../sim/state/envelope.ts';
 import type { History } from '../../record/history.ts';
 import { clientCommandText } from '../../../sim/state/command-text.ts';
-import { messagesInFlight, messagesWaiting } from '../../../sim/network/network.ts';
+import { messagesInFlight, messagesQueuedWhilePaused } from '../../../sim/network/network.ts';
 import type { SimNode } from '../../../sim/state/node.ts';
 import { queuedEntries, ScheduledKind } from '../../../sim/state/event-queue.ts';
 import { EventMark, type Micros, type SimEvent } from '../../../sim/state/types.ts';
 import { nodeOf, type World } from '../../../sim/state/world.ts';
 import { missingReplicas } from './progress.ts';
 import { lastCrash } from '../lookup/faults.ts';
-import { whyNoHeartbeatResponse, whyCommitUnknown } from './missing-acks.ts';
+import { whyNoHeartbeatResponse, whyServerHasNotLearnedOfCommit } from './missing-acks.ts';
 import { isAboutRequest } from '../lookup/operations.ts';
-import { leadersOf, progressOfLeader, leaderStateOf } from '../lookup/leaders.ts';
+import { leadersOf, commitProgressOfLeader, leaderStateOf } from '../lookup/leaders.ts';
 import { lastEventWhere } from '../lookup/events.ts';
 import type { OperationWait, PendingOperationDiagnosis } from '../types.ts';
 
@@ -100,7 +100,7 @@ function messageWait(world: World, request: number, type: keyof typeof WAIT_KIND
   const messageInFlight = messagesInFlight(world).find((envelope) => isMatch(envelope) && envelope.fate !== 'lose');
   if (messageInFlight !== undefined) return waitForMessage(messageInFlight, messageInFlight.deliverAt);
   for (const node of world.nodes) {
-    const queuedMessage = messagesWaiting(world, node).find(isMatch);
+    const queuedMessage = messagesQueuedWhilePaused(world, node).find(isMatch);
     if (queuedMessage !== undefined)
       return node.status === 'paused' ? { server: node.id, for: 'resume' } : waitForMessage(queuedMessage, world.now);
     if (node.sendsAwaitingDisk.some(({ message }) => message?.type === type && message.request === request))
@@ -115,7 +115,7 @@ function readWait(world: World, node: SimNode, { waitsFor, request, round, readI
   switch (waitsFor) {
     // A new leader must commit an entry from its own term before it serves reads.
     case 'commit': {
-      const progress = progressOfLeader(world, node);
+      const progress = commitProgressOfLeader(world, node);
       // The index is 0 if the leader has no entry to commit yet.
       const entryIndex = 'nextToCommit' in progress ? progress.nextToCommit.index : 0;
       return {
@@ -135,7 +135,7 @@ function readWait(world: World, node: SimNode, { waitsFor, request, round, readI
     }
     case 'apply': {
       const leader = leadersOf(world).find((candidate) => candidate.server.volatile.commitIndex >= readIndex);
-      const missing = leader === undefined ? [] : [whyCommitUnknown(world, leader, node, readIndex)];
+      const missing = leader === undefined ? [] : [whyServerHasNotLearnedOfCommit(world, leader, node, readIndex)];
       return { server, for: 'apply', indexOrRound: readIndex, leader: leader?.id ?? NOBODY, missing };
     }
     // A follower has asked the leader for a read index.

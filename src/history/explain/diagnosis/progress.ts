@@ -29,7 +29,7 @@ import { reachabilityOf } from '../../../sim/analysis/reachability.ts';
 import { isCut, nodeOf, type World } from '../../../sim/state/world.ts';
 import { entrySafetyOf } from './entry-safety.ts';
 import { isOnEveryServer } from './full-replication.ts';
-import { indefiniteWait, diagnoseMissingReplica, whyCommitUnknown } from './missing-acks.ts';
+import { indefiniteWait, diagnoseMissingReplica, whyServerHasNotLearnedOfCommit } from './missing-acks.ts';
 import { candidacyOf, stillHearsLeader } from './missing-votes.ts';
 import {
   clusterQuorumStatus,
@@ -37,7 +37,7 @@ import {
   whyLeaderIsStuck,
   leaderOf,
   leadersOf,
-  progressOfLeader,
+  commitProgressOfLeader,
   leaderStateOf,
   replicatesTo,
 } from '../lookup/leaders.ts';
@@ -140,7 +140,7 @@ function diagnoseUnknownCommit(history: History, node: SimNode, entry: Entry): D
   }
   if (leader.server.volatile.commitIndex >= index) {
     const obstacle = willInform(world, leader, node, entry) ? '' : 'leaderCannotReachServer';
-    return { ...commonFields, obstacle, missing: [whyCommitUnknown(world, leader, node, index)] };
+    return { ...commonFields, obstacle, missing: [whyServerHasNotLearnedOfCommit(world, leader, node, index)] };
   }
   const ownTermIndex = ownTermEntryIndex(world, leader, index);
   return {
@@ -156,7 +156,7 @@ function willInform(world: World, leader: SimNode, node: SimNode, entry: Entry):
   const { persistent, volatile } = leader.server;
   if (volatile.commitIndex < entry.index || !isInLog(world, persistent.log, entry)) return false;
   return ['requestInFlight', 'awaitsNextHeartbeat', 'consistencyCheckFailed', 'needsSnapshotFirst'].includes(
-    whyCommitUnknown(world, leader, node, entry.index).because,
+    whyServerHasNotLearnedOfCommit(world, leader, node, entry.index).because,
   );
 }
 
@@ -219,7 +219,7 @@ const leaderFields = (leader: SimNode | null) => ({
  * `NO_INDEX` if the leader has no such entry yet, and null if it can count replicas of `index` directly.
  */
 function ownTermEntryIndex(world: World, leader: SimNode, index: Index): Index | null {
-  const progress = progressOfLeader(world, leader);
+  const progress = commitProgressOfLeader(world, leader);
   if (progress.needs === 'currentTermEntry') return NO_INDEX;
   return 'nextToCommit' in progress && progress.nextToCommit.index > index ? progress.nextToCommit.index : null;
 }

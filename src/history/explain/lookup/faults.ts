@@ -114,9 +114,9 @@ export function lastCommand(
   before: EventId,
   matches: (command: RunCommand) => boolean,
 ): SimEvent | null {
-  const { end: worldAtEnd, commandEvents } = history;
-  for (let position = countWhile(commandEvents, (id) => id < before) - 1; position >= 0; position--) {
-    const event = matches(worldAtEnd.run.commands[position]!) ? eventOf(history, commandEvents[position]!) : null;
+  const { end: worldAtEnd, commandEventIds } = history;
+  for (let position = countWhile(commandEventIds, (id) => id < before) - 1; position >= 0; position--) {
+    const event = matches(worldAtEnd.run.commands[position]!) ? eventOf(history, commandEventIds[position]!) : null;
     if (event !== null && event.rejection === null) return event;
   }
   return null;

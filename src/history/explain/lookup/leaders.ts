@@ -61,7 +61,7 @@ export function replicatesTo({ options }: World, leader: SimNode, server: Server
 }
 
 /** Returns what a leader needs before it can commit more entries. */
-export function progressOfLeader(world: World, leader: SimNode): CommitProgress {
+export function commitProgressOfLeader(world: World, leader: SimNode): CommitProgress {
   const { server } = leader;
   const { log, currentTerm } = server.persistent;
   return commitProgressOf({

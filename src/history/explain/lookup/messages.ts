@@ -4,8 +4,8 @@
  * recorded run that the user is viewing.
  */
 import { processNextEventDueBy } from '../../../sim/event-loop.ts';
-import { endsMessage } from '../../../sim/network/message-end.ts';
-import { messageInFlight, messagesWaiting, scheduledMessages } from '../../../sim/network/network.ts';
+import { isMessageArrivalOrLoss } from '../../../sim/network/message-end.ts';
+import { messageInFlight, messagesQueuedWhilePaused, scheduledMessages } from '../../../sim/network/network.ts';
 import type { Envelope } from '../../../sim/state/envelope.ts';
 import {
   type EventId,
@@ -60,7 +60,7 @@ export function trackMessage(history: History, id: MessageId, sendEventId: Event
   const { world } = history;
   const inFlight = messageInFlight(world, id);
   if (inFlight !== null) return { envelope: inFlight, status: STATUS_BY_FATE[inFlight.fate], endEvent: null };
-  const isEnd = (event: SimEvent) => event.envelope?.id === id && endsMessage(event);
+  const isEnd = (event: SimEvent) => event.envelope?.id === id && isMessageArrivalOrLoss(event);
   const arrival = findEndOfWait(history, sendEventId, (earlier) => messageInFlight(earlier, id) !== null, isEnd);
   if (arrival === null) {
     // The loss on a cut link is a separate event, which may be the next one.
@@ -69,7 +69,8 @@ export function trackMessage(history: History, id: MessageId, sendEventId: Event
   }
   if (!isQueued(arrival)) return endedIn(arrival);
   const envelope = arrival.envelope!;
-  const isInInbox = (at: World) => messagesWaiting(at, nodeOf(at, envelope.to)).some((other) => other.id === id);
+  const isInInbox = (at: World) =>
+    messagesQueuedWhilePaused(at, nodeOf(at, envelope.to)).some((other) => other.id === id);
   if (isInInbox(world)) return { envelope, status: 'queued', endEvent: arrival };
   const handlingEvent = findEndOfWait(history, arrival.id, isInInbox, (event) => isEnd(event) && !isQueued(event));
   // A crash empties the inbox of a paused server without an event for each message.
@@ -153,7 +154,7 @@ export function findReply(history: History, handlingEvent: SimEvent): Envelope |
 export function findRequestEvent(history: History, reply: Envelope): SimEvent | null {
   const isCandidate = (event: SimEvent) =>
     event.envelope !== null &&
-    endsMessage(event) &&
+    isMessageArrivalOrLoss(event) &&
     !isQueued(event) &&
     event.lossReason === null &&
     canAnswer(event.envelope, reply.to, reply.body);

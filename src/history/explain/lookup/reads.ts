@@ -72,7 +72,7 @@ export function explainStaleRead(
   if (response.what !== 'servesRead' || read === null) return null;
   const evidence = findStaleReadEvidence(
     history.end,
-    { ...response, invokedBy: read.invokeEventId },
+    { ...response, invokeEventId: read.invokeEventId },
     { executedAt: (operation) => tookEffectAt(history, operation) },
   );
   if (evidence === null) return null;

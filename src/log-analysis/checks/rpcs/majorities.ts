@@ -6,7 +6,7 @@ import type { Term } from '../../../raft/core/types.ts';
 import { formatList, plural, pluralize } from '../../../sim/util/english.ts';
 import type { ServerKey } from '../../observation.ts';
 import { lastIndexOf, termIn } from '../../observed-log.ts';
-import { coveredIndexOf, type ObservedRpc } from '../../observed-rpc.ts';
+import { matchIndexIfAccepted, type ObservedRpc } from '../../observed-rpc.ts';
 import type { ServerState } from '../../server-states.ts';
 import { hasEntry, type RpcContext } from './rpc-context.ts';
 
@@ -39,7 +39,10 @@ export function findCommits(context: RpcContext): Commit[] {
       // If the request doesn't show which entries it covers, assume that the reply acknowledges all of them.
       const showsCoveredIndex =
         rpc.logIndex !== undefined && (rpc.kind !== 'AppendEntries' || rpc.entries !== undefined);
-      acknowledged.set(key, Math.max(acknowledged.get(key) ?? 0, showsCoveredIndex ? coveredIndexOf(rpc) : Infinity));
+      acknowledged.set(
+        key,
+        Math.max(acknowledged.get(key) ?? 0, showsCoveredIndex ? matchIndexIfAccepted(rpc) : Infinity),
+      );
     }
     const holders = run.servers.filter(({ key }) => {
       const serverLog = key === server ? log : states.before(key, position)?.log;

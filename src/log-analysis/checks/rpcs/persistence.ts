@@ -7,7 +7,7 @@ import type { Index } from '../../../raft/core/types.ts';
 import { countWhile } from '../../../sim/util/binary-search.ts';
 import type { ObservedLog, SavedState, ServerKey } from '../../observation.ts';
 import { endOf, lastIndexOf, termIn } from '../../observed-log.ts';
-import { coveredIndexOf, entryCountOf, type ObservedRpc, termInRequest } from '../../observed-rpc.ts';
+import { matchIndexIfAccepted, entryCountOf, type ObservedRpc, termInRequest } from '../../observed-rpc.ts';
 import type { ServerState } from '../../server-states.ts';
 import { entryPhrase, firstLostIndex } from '../log-comparison.ts';
 import type { Evidence } from '../types.ts';
@@ -93,7 +93,7 @@ function checkReply(context: RpcContext, rpc: ObservedRpc, saves: readonly Save[
       advice: 'Call persist() in the RequestVote handler after you set votedFor, and before you reply.',
     });
   } else if (kind === 'AppendEntries' && entryCountOf(rpc) > 0) {
-    const index = coveredIndexOf(rpc);
+    const index = matchIndexIfAccepted(rpc);
     const state = states.find(
       ({ log }) => log !== undefined && index > log.snapshotIndex && hasEntry(log, index, termInRequest(rpc, index)),
     );

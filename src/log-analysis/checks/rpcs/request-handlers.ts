@@ -6,7 +6,7 @@
  * run's parsed log lines. An RPC's `logIndex` and `logTerm` are prevLogIndex and prevLogTerm in AppendEntries.
  */
 import { lastIndexOf, termIn } from '../../observed-log.ts';
-import { coveredIndexOf, entryCountOf, type ObservedRpc, termInRequest } from '../../observed-rpc.ts';
+import { matchIndexIfAccepted, entryCountOf, type ObservedRpc, termInRequest } from '../../observed-rpc.ts';
 import type { ServerState } from '../../server-states.ts';
 import { entriesDiffer, entryPhrase, firstLostIndex } from '../log-comparison.ts';
 import { hasEntry, type RpcContext, statesWhileHandling } from './rpc-context.ts';
@@ -131,11 +131,11 @@ function checkAppend(
   after: ServerState,
 ): void {
   const [oldEnd, end] = [lastIndexOf(before.log!), lastIndexOf(after.log!)];
-  if (end <= Math.max(oldEnd, coveredIndexOf(rpc))) return;
+  if (end <= Math.max(oldEnd, matchIndexIfAccepted(rpc))) return;
   report({
     check: 'appendOnlyNewEntries',
     isProven: true,
-    headline: `${nameOf(rpc.to)} extended its log to index ${end} with a request that ends at index ${coveredIndexOf(rpc)}`,
+    headline: `${nameOf(rpc.to)} extended its log to index ${end} with a request that ends at index ${matchIndexIfAccepted(rpc)}`,
     servers: [rpc.to],
     term: rpc.term!,
     evidence: [citeRequest(rpc), cite(after.position, `extends its log from index ${oldEnd} to index ${end}`, ['log'])],
@@ -161,7 +161,7 @@ function checkTruncation(
       other.isAccepted === true &&
       other.repliedAt! < after.position &&
       other.kind === 'AppendEntries' &&
-      coveredIndexOf(other) >= index,
+      matchIndexIfAccepted(other) >= index,
   );
   report({
     check: 'keepMatchingEntries',
@@ -199,7 +199,7 @@ function checkFollowerCommit(
     isProven: true,
     headline: skipsCheck
       ? `${nameOf(rpc.to)} advanced commitIndex on ${request} although its log doesn’t match at prevLogIndex ${rpc.logIndex}`
-      : `${nameOf(rpc.to)} advanced commitIndex to ${index}, but the request only covers its log up to index ${coveredIndexOf(rpc)}`,
+      : `${nameOf(rpc.to)} advanced commitIndex to ${index}, but the request only covers its log up to index ${matchIndexIfAccepted(rpc)}`,
     servers: [rpc.to],
     term: rpc.term!,
     evidence: [

@@ -4,7 +4,7 @@
  */
 import { formatList } from '../../../sim/util/english.ts';
 import { commandIn, lastIndexOf, termIn } from '../../observed-log.ts';
-import { coveredIndexOf, type ObservedRpc } from '../../observed-rpc.ts';
+import { matchIndexIfAccepted, type ObservedRpc } from '../../observed-rpc.ts';
 import type { ServerState } from '../../server-states.ts';
 import { type RunEnding, MIN_STALL_MS, secondsText, type Stall } from './ending.ts';
 
@@ -28,7 +28,7 @@ function checkLeader(
       rpc.kind === 'AppendEntries' &&
       rpc.isAccepted === true &&
       rpc.returnedAt !== null &&
-      coveredIndexOf(rpc) >= index;
+      matchIndexIfAccepted(rpc) >= index;
     if (isAcknowledgment && timeSince(rpc.returnedAt) >= MIN_STALL_MS && !acknowledgments.has(rpc.to))
       acknowledgments.set(rpc.to, rpc);
   }

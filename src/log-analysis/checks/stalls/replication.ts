@@ -5,7 +5,7 @@
 import { pluralize } from '../../../sim/util/english.ts';
 import type { ServerKey } from '../../observation.ts';
 import { lastIndexOf, termIn } from '../../observed-log.ts';
-import { coveredIndexOf, type ObservedRpc } from '../../observed-rpc.ts';
+import { matchIndexIfAccepted, type ObservedRpc } from '../../observed-rpc.ts';
 import type { ServerState } from '../../server-states.ts';
 import { hasEntry } from '../rpcs/rpc-context.ts';
 import { type RunEnding, type Explanation, MIN_STALL_MS, secondsText, type Stall } from './ending.ts';
@@ -121,7 +121,9 @@ function checkFollower(
   );
   const requestWithEntry = requests.findLast(
     (rpc) =>
-      rpc.repliedAt !== null && coveredIndexOf(rpc) >= index && (rpc.kind !== 'AppendEntries' || rpc.logIndex! < index),
+      rpc.repliedAt !== null &&
+      matchIndexIfAccepted(rpc) >= index &&
+      (rpc.kind !== 'AppendEntries' || rpc.logIndex! < index),
   );
   const last = requestWithEntry ?? requests.at(-1);
   return {

@@ -4,7 +4,7 @@
  * position of each slice is kept, so that any record can be read again without keeping the text in memory.
  */
 import type { InputNote, LogLine } from '../../observation.ts';
-import { copyText } from '../../copy-text.ts';
+import { detachSubstring } from '../../copy-text.ts';
 import { WHOLE_FILE } from '../../observation.ts';
 import { type LogFile, MAX_LINE_BYTES } from '../log-file.ts';
 import { hasFullDate } from '../timestamps.ts';
@@ -128,7 +128,7 @@ export class UnwrappedFile {
       nextOffset >= this.#file.size,
     );
     if (slice === this.#positions.length - 1) {
-      this.#positions.push({ start: nextOffset, state: { ...state, rest: copyText(state.rest) } });
+      this.#positions.push({ start: nextOffset, state: { ...state, rest: detachSubstring(state.rest) } });
       if (isTruncated) this.#addNote(before.line, NOTES.truncated);
       const incomplete = isJsonDocument ? records.find(({ isIncomplete }) => isIncomplete) : undefined;
       if (incomplete !== undefined) this.#addNote(incomplete.line, NOTES.incomplete);

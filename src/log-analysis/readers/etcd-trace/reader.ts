@@ -59,7 +59,7 @@ export function createEtcdTraceReader(fileNames: readonly string[]): FormatReade
       commitIndex: state.commit,
       // The trace's `log` field is the last index of the log.
       lastIndex: event.log,
-      mayBeUnsaved: true,
+      mayNotBePersisted: true,
       peer: msg?.from === server ? msg.to : msg?.from,
       event: voteOrConfiguration,
     };
@@ -99,7 +99,7 @@ const INVALID_EVENT = 'This trace event is incomplete, so it was ignored.';
 
 const createTracedServer = (server: ServerKey): TracedServer => ({
   server,
-  group: '',
+  raftGroupTitle: '',
   entries: [],
   previous: null,
   request: null,

@@ -109,7 +109,7 @@ function isSameClusterDespiteConflict({ a, b, gapMs }: Pair, x: Cluster, y: Clus
 /** Whether the cluster continued while a server started over. If not, the whole cluster was rebuilt. */
 function isLostDisk(earlier: Incarnation, later: Incarnation, before: Cluster, after: Cluster): boolean {
   const restarted = after.members.filter(({ server }) => before.servers.has(server));
-  if (restarted.some(({ followsGap, isRestored }) => followsGap || isRestored)) return false;
+  if (restarted.some(({ followsGap, isRestoredFromBackup }) => followsGap || isRestoredFromBackup)) return false;
   const hasJoined = restarted.every(({ isBootstrap, hasRejoined }) => !isBootstrap || hasRejoined);
   if (hasJoined && Math.min(before.bootstrapCount, after.bootstrapCount) <= 1 && agreeOnElections(before, after))
     return true;

@@ -20,14 +20,22 @@ export function condenseEntries(entries: readonly EtcdEntry[]): EtcdEntry[] {
 }
 
 /** Keeps only the fields that help to identify the server. */
-const withoutObservation = ({ server, file, line, time, peer, name, isOtherProcess }: EtcdEntry): EtcdEntry => ({
+const withoutObservation = ({
   server,
   file,
   line,
   time,
   peer,
   name,
-  isOtherProcess,
+  beginsConcurrentProcess,
+}: EtcdEntry): EtcdEntry => ({
+  server,
+  file,
+  line,
+  time,
+  peer,
+  name,
+  beginsConcurrentProcess,
 });
 
 /** Other threads log these lines at any time, so they can come between the lines of one event. */
@@ -101,7 +109,7 @@ class Condenser {
         // The line is redundant, unless the excerpt begins after the line that started the campaign.
         return this.#role === undefined && previous === undefined ? entry : withoutObservation(entry);
       case 'transferStarted':
-        return this.#interpretTransfer(entry, event.isOver === true);
+        return this.#interpretTransfer(entry, event.hasTransferSucceeded === true);
       case 'configuration':
         if (previous?.event?.type === 'configuration' && (entry.time ?? 0) - (previous.time ?? 0) <= REPLAY_INTERVAL_MS)
           this.#dropLastObservation();

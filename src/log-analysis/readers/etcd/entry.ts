@@ -16,7 +16,7 @@ export interface EtcdEntry extends Observation {
   /** Set if the server closed its connection to `peer` itself. */
   readonly hasClosedConnection?: boolean | undefined;
   /** Set on the first entry of a process that ran at the same time as another one with the same id. */
-  readonly isOtherProcess?: boolean | undefined;
+  readonly beginsConcurrentProcess?: boolean | undefined;
 }
 
 /** The part of an entry that comes from the message of a log line. */
@@ -26,7 +26,7 @@ export type EtcdFacts = Omit<EtcdEntry, 'server' | 'file' | 'line' | 'time'>;
 export interface ServerLog {
   readonly server: ServerKey;
   /** The title of the Raft group, in programs that run many groups with the same server ids. It is empty for etcd. */
-  readonly group: string;
+  readonly raftGroupTitle: string;
   readonly entries: EtcdEntry[];
 }
 

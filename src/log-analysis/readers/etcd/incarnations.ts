@@ -18,7 +18,7 @@ export interface Incarnation {
   /** Whether the server founded a cluster, instead of joining one or continuing from its disk. */
   readonly isBootstrap: boolean;
   /** Whether the server started from a snapshot that an operator restored. */
-  readonly isRestored: boolean;
+  readonly isRestoredFromBackup: boolean;
   /** Whether the lines don't follow from the previous ones, because a restart is missing or two processes share an id. */
   readonly followsGap: boolean;
   /** Whether the server came back to the same cluster that its previous incarnation was in, and not to a rebuilt one. */
@@ -62,7 +62,7 @@ export function splitIncarnations(entries: readonly EtcdEntry[], truncatedLines:
       nextWithTerm++;
     const nextTerm = entries[nextWithTerm]?.term;
     const { term, event, clusterId } = entry;
-    if (entry.isOtherProcess === true) segment = beginSegment(true);
+    if (entry.beginsConcurrentProcess === true) segment = beginSegment(true);
     if (event?.type === 'start') {
       const startTerm = term ?? nextTerm ?? segment.term;
       if (isNewDataDirectory(segment, startTerm, clusterId)) {
@@ -148,7 +148,7 @@ function summarize(segments: readonly Segment[], ordinal: number): Incarnation {
     incarnationCount: segments.length,
     clusterId,
     isBootstrap,
-    isRestored: isBootstrap && firstEntryWithTerm.event?.type === 'start',
+    isRestoredFromBackup: isBootstrap && firstEntryWithTerm.event?.type === 'start',
     followsGap,
     hasRejoined: hasPanicked || (firstLeaderTerm >= previousIncarnationTerm && !hasRepeatedElection),
     span: start <= end ? { start, end } : null,

@@ -19,7 +19,7 @@ describe('lines', () => {
     `2026-01-02T03:04:05.000Z\tINFO\traft\tv3@v3.5.4/raft.go:773\t${sentence}`,
     `Jan 02 04:04:05 node1 k3s[812]: {"level":"info","ts":"2026-01-02T03:04:05Z","msg":"${sentence}"}`,
   ])('reads %s', (line) => {
-    expect(read(line)).toMatchObject([{ server: a, role: 'leader', term: 7, time, mayBeUnsaved: true }]);
+    expect(read(line)).toMatchObject([{ server: a, role: 'leader', term: 7, time, mayNotBePersisted: true }]);
   });
 
   test('reads several records in one line, each with its own time', () => {

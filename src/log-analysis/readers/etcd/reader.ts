@@ -72,7 +72,12 @@ export function createEtcdReader(fileNames: readonly string[]): FormatReader {
     const origin = originOf(state, logLine);
     // Short ids are not unique. For example, Dgraph's "zero" and "alpha" containers both count from 1.
     const key = server.length >= MIN_RANDOM_ID_LENGTH ? server : `${server} ${group} ${origin.name}`;
-    const log = getOrCreate(state.logs, key, () => ({ server, group, entries: [], peers: new Set<ServerKey>() }));
+    const log = getOrCreate(state.logs, key, () => ({
+      server,
+      raftGroupTitle: group,
+      entries: [],
+      peers: new Set<ServerKey>(),
+    }));
     assignLinesWithoutId(origin, log, entry.event?.type === 'start');
     // Many lines only mention a peer, and one mention after each start is enough.
     const { term, event, peer } = entry;
@@ -140,8 +145,8 @@ function createEntry({ server, facts }: RaftSentence, file: number, line: number
   if (event?.type === 'start') return { server, file, line, time, ...facts };
   if (term === undefined) return { server, file, line, time, peer, event };
   // The library logs a change before the application writes it to disk.
-  if (event === undefined) return { server, file, line, time, term, role, mayBeUnsaved: true };
-  return { server, file, line, time, term, role, votedFor, peer, event, mayBeUnsaved: true };
+  if (event === undefined) return { server, file, line, time, term, role, mayNotBePersisted: true };
+  return { server, file, line, time, term, role, votedFor, peer, event, mayNotBePersisted: true };
 }
 
 /**
@@ -183,7 +188,8 @@ function nameUnnamedServers(
     const server = nameLogSource(fileNames[file]!, name).stem;
     const text = hasIds ? 'These lines don’t name their server, so they were skipped.' : explainSourceName(server);
     notes.push({ file, line, text, count: 1 });
-    if (!hasIds) logs.push({ server, group: '', entries: linesWithoutId.map(({ entry }) => ({ server, ...entry })) });
+    if (!hasIds)
+      logs.push({ server, raftGroupTitle: '', entries: linesWithoutId.map(({ entry }) => ({ server, ...entry })) });
   }
   return { logs, notes };
 }

@@ -18,8 +18,8 @@ export function splitIntoRuns(
 ): { runs: ObservedRun[]; notes: InputNote[] } {
   // Some programs run many Raft groups with the same server ids. For etcd, the only group is ''.
   const groups = new Map<string, Map<ServerKey, EtcdEntry[][]>>();
-  for (const { group, server, entries } of logs) {
-    const servers = getOrCreate(groups, group, () => new Map<ServerKey, EtcdEntry[][]>());
+  for (const { raftGroupTitle, server, entries } of logs) {
+    const servers = getOrCreate(groups, raftGroupTitle, () => new Map<ServerKey, EtcdEntry[][]>());
     getOrCreate(servers, server, () => []).push(entries);
   }
   const truncatedLines: LinePosition[] = [];

@@ -38,10 +38,10 @@ export function joinFiles(files: readonly (readonly EtcdEntry[])[]): readonly Et
   const entriesByFile = logFiles.map((logFile) => {
     const newEntries = newestFile === undefined ? logFile.entries : withoutOverlap(logFile, newestFile);
     // If the time goes back although no lines repeat, two processes ran at the same time with the same server id.
-    const isOtherProcess =
+    const beginsConcurrentProcess =
       canCompareTimes && secondOf(newEntries.find(hasTerm)) < secondOf(newestFile?.entries.findLast(hasTerm));
     if (newEntries.some(hasTerm)) newestFile = logFile;
-    return isOtherProcess ? newEntries.with(0, { ...newEntries[0]!, isOtherProcess }) : newEntries;
+    return beginsConcurrentProcess ? newEntries.with(0, { ...newEntries[0]!, beginsConcurrentProcess }) : newEntries;
   });
   return entriesByFile.length === 1 ? entriesByFile[0]! : entriesByFile.flat();
 }

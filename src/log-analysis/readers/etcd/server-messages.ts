@@ -121,7 +121,7 @@ const transfer: MessageParser = (text, intern) => {
   const inText = /from \w+ to ([0-9a-f]{8,16})(?: |$)/.exec(text)?.[1];
   const target = transferTarget(text, intern) ?? (inText === undefined ? null : intern(inText));
   return {
-    facts: { event: { type: 'transferStarted', target, isOver: text.includes('finished') } },
+    facts: { event: { type: 'transferStarted', target, hasTransferSucceeded: text.includes('finished') } },
     isDistinctive: true,
   };
 };

@@ -22,7 +22,10 @@ import type { Mutable } from '../mutable.ts';
 export type LineSource = Pick<Observation, 'file' | 'line' | 'time' | 'server'>;
 
 /** Creates an observation with every property present. Objects of one shape make the safety checks run faster. */
-export const observe = ({ file, line, time, server }: LineSource, event?: ObservedEvent): Mutable<Observation> => ({
+export const createObservation = (
+  { file, line, time, server }: LineSource,
+  event?: ObservedEvent,
+): Mutable<Observation> => ({
   file,
   line,
   time,
@@ -35,7 +38,7 @@ export const observe = ({ file, line, time, server }: LineSource, event?: Observ
   log: undefined,
   nextIndex: undefined,
   matchIndex: undefined,
-  mayBeUnsaved: undefined,
+  mayNotBePersisted: undefined,
   rpc: undefined,
 });
 
@@ -112,10 +115,10 @@ export class ClusterBuilder {
     const progress = this.#progressByServer.get(source.server)!;
     if (event.type === 'save') Object.assign(progress, { saved: event.state, unsaved: [] });
     if (event.type === 'crash' || event.type === 'start') {
-      for (const state of progress.unsaved) if (!isSaved(state, progress.saved)) state.mayBeUnsaved = true;
+      for (const state of progress.unsaved) if (!isSaved(state, progress.saved)) state.mayNotBePersisted = true;
       Object.assign(progress, { isRunning: event.type === 'start', log: undefined, unsaved: [] });
     }
-    this.#add(observe(source, event));
+    this.#add(createObservation(source, event));
   }
 
   setSides(source: LineSource, sides: readonly (readonly ServerKey[])[]): void {
@@ -126,7 +129,7 @@ export class ClusterBuilder {
       groups.length === 0
         ? 'All running servers are connected.'
         : `The network is partitioned into ${formatList(groups, 'and')}.`;
-    this.#observations.push(observe(source, { type: 'network', text, sides: this.#partitionSides }));
+    this.#observations.push(createObservation(source, { type: 'network', text, sides: this.#partitionSides }));
   }
 
   send(
@@ -139,7 +142,7 @@ export class ClusterBuilder {
     const { from, to } = rpc;
     // A request has an even id, and its reply has the next one.
     const request = { id: 2 * this.#calls.length, from, to, type, fields, loss: this.#findLossReason(from, to) };
-    const sentAt = observe(source, { type: 'messages', received: null, sent: [request] });
+    const sentAt = createObservation(source, { type: 'messages', received: null, sent: [request] });
     const call = { rpc, request, stages: { sentAt } };
     this.#calls.push(call);
     this.#callsById.set(rpcId, call);
@@ -152,7 +155,7 @@ export class ClusterBuilder {
     const message = stage === 'receivedAt' ? call?.request : call?.reply;
     if (call === undefined || message?.to !== source.server) return false;
     message.loss = undefined;
-    this.#add((call.stages[stage] = observe(source, { type: 'messages', received: message, sent: [] })));
+    this.#add((call.stages[stage] = createObservation(source, { type: 'messages', received: message, sent: [] })));
     this.#progressByServer.get(source.server)!.arrival = { call, stage };
     return true;
   }
@@ -171,7 +174,7 @@ export class ClusterBuilder {
       loss: this.#findLossReason(to, from),
     };
     const sent = [call.reply];
-    call.stages.repliedAt = observe(source, { type: 'messages', received: null, sent });
+    call.stages.repliedAt = createObservation(source, { type: 'messages', received: null, sent });
     this.#mergeArrivalInto(call, call.stages.repliedAt, sent);
     this.#add(call.stages.repliedAt);
     return true;

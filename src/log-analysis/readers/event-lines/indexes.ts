@@ -9,7 +9,7 @@ import type { Cluster } from './cluster-builder.ts';
  * Converts the indexes in RPCs and server states, in place. Logs and applied entries already count from 1 in every
  * course lab, so they need no conversion, except for a log's snapshot index.
  */
-export function convertIndexes(clusters: readonly Cluster[]): void {
+export function convertToOneBasedIndexes(clusters: readonly Cluster[]): void {
   // If indexes start at 0, the first request with entries has a prevLogIndex of -1. Only the first one counts, because
   // a bug in backtracking can cause a -1 later.
   const firstRpcWithEntries = clusters.flatMap(

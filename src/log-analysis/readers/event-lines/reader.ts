@@ -14,8 +14,8 @@ import { createInterner } from '../interner.ts';
 import { createFieldReader, type Fields, toInteger, toRole, toServerName, toTime } from '../state-lines/fields.ts';
 import { createLogReader } from '../state-lines/printed-log.ts';
 import { PrintedObject, type PrintedValue } from '../state-lines/printed-object.ts';
-import { type Cluster, ClusterBuilder, type LineSource, observe, type RpcId } from './cluster-builder.ts';
-import { convertIndexes } from './indexes.ts';
+import { type Cluster, ClusterBuilder, type LineSource, createObservation, type RpcId } from './cluster-builder.ts';
+import { convertToOneBasedIndexes } from './indexes.ts';
 import { parseLineObject } from './json-line.ts';
 import { fieldText, readReply, readRequest } from './rpc-fields.ts';
 import { removeUntrustedState } from './untrusted-state.ts';
@@ -110,7 +110,7 @@ export function createEventLineReader(): FormatReader {
       const values = Array.isArray(list) && list.length === cluster.servers.length ? list.map(toInteger) : [undefined];
       return values.every((value) => value !== undefined) ? values : undefined;
     };
-    const state = Object.assign(observe(source), {
+    const state = Object.assign(createObservation(source), {
       role: toRole(fields.role),
       term: toInteger(fields.term),
       votedFor: toVote(cluster, fields),
@@ -254,7 +254,7 @@ export function createEventLineReader(): FormatReader {
  */
 function toRuns(allClusters: readonly Cluster[]): ObservedRun[] {
   const clusters = allClusters.filter(({ observations }) => observations.length > 0);
-  convertIndexes(clusters);
+  convertToOneBasedIndexes(clusters);
   const stateProblems = removeUntrustedState(clusters);
   return clusters.map(({ servers, observations, rpcs }) => ({
     format: 'eventLines',

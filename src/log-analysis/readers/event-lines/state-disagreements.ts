@@ -5,7 +5,7 @@
  */
 import type { LinePosition } from '../../observation.ts';
 import { lastIndexOf, termIn } from '../../observed-log.ts';
-import { coveredIndexOf, entryCountOf, type ObservedRpc, termInRequest } from '../../observed-rpc.ts';
+import { matchIndexIfAccepted, entryCountOf, type ObservedRpc, termInRequest } from '../../observed-rpc.ts';
 import { createServerLabeler } from '../../server-label.ts';
 import { type ServerState, ServerStates } from '../../server-states.ts';
 import type { Cluster } from './cluster-builder.ts';
@@ -118,13 +118,13 @@ function compareAppend(rpc: ObservedRpc, states: readonly ServerState[], compare
   const [before, after] = [states[changedStateIndex - 1]?.log, states[changedStateIndex]?.log];
   if (!before || !after || after.snapshotIndex === 0 || lastIndexOf(after) <= lastIndexOf(before)) return;
   const problem = (): string =>
-    `appends entries up to index ${coveredIndexOf(rpc)}, but its log then ends at index ${lastIndexOf(after)}`;
-  compare('compactedLog', lastIndexOf(after) === coveredIndexOf(rpc), problem);
+    `appends entries up to index ${matchIndexIfAccepted(rpc)}, but its log then ends at index ${lastIndexOf(after)}`;
+  compare('compactedLog', lastIndexOf(after) === matchIndexIfAccepted(rpc), problem);
 }
 
 function findLogProblem(rpc: ObservedRpc, { log }: ServerState): string | null {
   if (log === undefined || rpc.logIndex === undefined) return null;
-  const lastSent = coveredIndexOf(rpc);
+  const lastSent = matchIndexIfAccepted(rpc);
   if (lastSent > lastIndexOf(log))
     return `sends AppendEntries up to index ${lastSent}, but its log ends at index ${lastIndexOf(log)}`;
   for (const index of [rpc.logIndex, lastSent].filter((candidate) => candidate > 0)) {

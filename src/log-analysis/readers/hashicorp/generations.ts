@@ -72,13 +72,14 @@ function divideIntoLifetimes(server: ServerKey, incarnations: readonly Incarnati
   let hasState = false;
   for (const incarnation of orderIncarnations(incarnations)) {
     let lifetime = lifetimes.at(-1);
-    if (!lifetime || (incarnation.startedWithoutState && hasState) || incarnation.firstTerm < lowestNextTerm) {
+    if (!lifetime || (incarnation.startedWithoutState && hasState) || incarnation.lowestCampaignTerm < lowestNextTerm) {
       lifetimes.push((lifetime = { server, incarnations: [], previous: lifetime ?? null, isInNewCluster: false }));
       [lowestNextTermOfPreviousDisk, lowestNextTerm, hasState] = [lowestNextTerm, 0, false];
     }
     lifetime.incarnations.push(incarnation);
     lifetime.isInNewCluster ||=
-      lifetime.previous !== null && (incarnation.isFounder || incarnation.firstTerm < lowestNextTermOfPreviousDisk);
+      lifetime.previous !== null &&
+      (incarnation.isFounder || incarnation.lowestCampaignTerm < lowestNextTermOfPreviousDisk);
     lowestNextTerm = Math.max(lowestNextTerm, incarnation.lowestNextTerm);
     // A server can restart many times while it waits for its first peers.
     hasState ||=
@@ -99,7 +100,7 @@ function divideAtRebuilds(lifetime: DiskLifetime, rebuildTimes: readonly number[
   for (const incarnation of lifetime.incarnations) {
     const startsAfter = (rebuildTime: number): boolean =>
       incarnation.start >= rebuildTime ||
-      (incarnation.boot !== null &&
+      (incarnation.firstStartupLine !== null &&
         incarnation.start > rebuildTime - MINUTE_MS &&
         incarnation.end > rebuildTime &&
         !campaignsBefore([incarnation], rebuildTime));
@@ -198,8 +199,8 @@ function mayBeRebuiltBetween(a: ElectionFact, b: ElectionFact, rebuildTimes: rea
   const [earlier, later] = a.time <= b.time ? [a, b] : [b, a];
   const nextRebuild =
     rebuildTimes[firstWhere(rebuildTimes.length, (index) => rebuildTimes[index]! > earlier.time)] ?? Infinity;
-  const { startedWithoutState, isFounder, boot } = later.lifetime.incarnations[0]!;
-  const isNew = startedWithoutState || (isFounder && boot !== null);
+  const { startedWithoutState, isFounder, firstStartupLine } = later.lifetime.incarnations[0]!;
+  const isNew = startedWithoutState || (isFounder && firstStartupLine !== null);
   return nextRebuild <= later.time || startOf(later.lifetime) > earlier.time + (isNew ? 0 : MAX_EXCERPT_DELAY_MS);
 }
 

@@ -62,12 +62,12 @@ export function createDirectory(incarnations: readonly Incarnation[]): Directory
  */
 export function findOwnAddress({
   address,
-  boot,
+  firstStartupLine,
   addedServers,
   firstGossipName,
   isFromMixedLog,
 }: Incarnation): string | null {
-  if (address !== null || boot === null || isFromMixedLog) return address;
+  if (address !== null || firstStartupLine === null || isFromMixedLog) return address;
   const [firstAdded] = addedServers;
   if (firstAdded === undefined) return null;
   const [addedAddress, { name }] = firstAdded;
@@ -97,7 +97,7 @@ function findOwnAddressAsLeader({ events }: Incarnation): string | null {
   );
 }
 
-export const nameSource = ({ source }: Incarnation, fileNames: readonly string[]): SourceName =>
+export const logSourceNameOf = ({ source }: Incarnation, fileNames: readonly string[]): SourceName =>
   nameLogSource(fileNames[source.file] ?? '', source.origin);
 
 export interface Writer {
@@ -126,7 +126,7 @@ export function identifyWriters(
   const foldersByStem = new Map<string, Set<string>>();
   const knownKeys = new Set<ServerKey>();
   for (const incarnation of incarnations) {
-    const { folder, stem } = nameSource(incarnation, fileNames);
+    const { folder, stem } = logSourceNameOf(incarnation, fileNames);
     getOrCreate(foldersByStem, stem, () => new Set<string>()).add(folder);
     for (const reference of [
       ...incarnation.peers,
@@ -154,7 +154,7 @@ export function identifyWriters(
   writers.forEach(addCampaigns);
   incarnations.forEach((incarnation, index) => {
     if (writers.has(incarnation)) return;
-    const { folder, stem } = nameSource(incarnation, fileNames);
+    const { folder, stem } = logSourceNameOf(incarnation, fileNames);
     const keysInSameLog = [...(keysByPath.get(folder + stem) ?? [])];
     const previous = incarnations[index - 1];
     const writerOfOriginal = campaignTimesOf(incarnation)

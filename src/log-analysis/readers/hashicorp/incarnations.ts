@@ -18,7 +18,7 @@ export interface Incarnation {
   readonly source: Source;
   events: SourceLine<RaftEvent>[];
   /** The first line of the process's start, if the source has one. */
-  boot: SourceLine | null;
+  firstStartupLine: SourceLine | null;
   /** Whether it started without Raft state. */
   startedWithoutState: boolean;
   /** Whether an operator forced its configuration with peers.json. */
@@ -40,7 +40,7 @@ export interface Incarnation {
   readonly addedServers: Map<string, { readonly name: string; readonly region: string }>;
   readonly peers: Set<ServerReference>;
   /** The lowest term for which it campaigned. */
-  firstTerm: Term;
+  lowestCampaignTerm: Term;
   /** A later campaign of the same server is for this term or a higher one. */
   lowestNextTerm: Term;
   /** The times of its first and last line in milliseconds, or NaN if the lines have no times. */
@@ -122,7 +122,7 @@ function createIncarnation(source: Source, isFromMixedLog: boolean, timeWentBack
   return {
     source,
     events: [],
-    boot: null,
+    firstStartupLine: null,
     startedWithoutState: false,
     forcesNewCluster: false,
     isFounder: false,
@@ -135,7 +135,7 @@ function createIncarnation(source: Source, isFromMixedLog: boolean, timeWentBack
     addressById: new Map(),
     addedServers: new Map(),
     peers: new Set(),
-    firstTerm: Infinity,
+    lowestCampaignTerm: Infinity,
     lowestNextTerm: 0,
     start: NaN,
     end: NaN,
@@ -148,7 +148,7 @@ function addEntry(incarnation: Incarnation, entry: SourceLine): void {
     if (Number.isNaN(incarnation.start)) incarnation.start = time;
     incarnation.end = time;
   }
-  if (isStart(statement)) incarnation.boot ??= entry;
+  if (isStart(statement)) incarnation.firstStartupLine ??= entry;
   switch (statement.type) {
     case 'boot':
       incarnation.id = statement.id ?? incarnation.id;
@@ -188,7 +188,7 @@ function addEvent(incarnation: Incarnation, entry: SourceLine<RaftEvent>): void 
     incarnation.peers.add(statement.peer);
   const term = campaignTermIn(statement);
   if (term === null) return;
-  incarnation.firstTerm = Math.min(incarnation.firstTerm, term);
+  incarnation.lowestCampaignTerm = Math.min(incarnation.lowestCampaignTerm, term);
   incarnation.lowestNextTerm = Math.max(incarnation.lowestNextTerm, statement.type === 'electionWon' ? term + 1 : term);
   incarnation.isFounder ||= term <= FIRST_ELECTION_TERM;
 }
@@ -239,7 +239,7 @@ function divideIntoIncarnations(
     const hasLostState = showsEmptyState && mayHaveHadState(incarnation);
     if (timeWentBack || hasLowerTerm || hasLostState || (isStart(statement) && incarnation.events.length > 0)) {
       // If the incarnation has only boot lines so far, such as Consul's startup banner, they belong to this process.
-      if (incarnation.events.length > 0 || incarnation.boot === null)
+      if (incarnation.events.length > 0 || incarnation.firstStartupLine === null)
         incarnations.push((incarnation = createIncarnation(source, isFromMixedLog, timeWentBack)));
     }
     addEntry(incarnation, entry);

@@ -204,8 +204,8 @@ export const MESSAGES = new Map<string, MessageParser>([
   ],
   ['shutting down server', always({ type: 'stop' })],
   ['marked as sealed', always({ type: 'stop' })],
-  ['removed ourself, shutting down', always({ type: 'removed', stops: true })],
-  ['removed ourself, transitioning to follower', always({ type: 'removed', stops: false })],
+  ['removed ourself, shutting down', always({ type: 'removed', shutsDown: true })],
+  ['removed ourself, transitioning to follower', always({ type: 'removed', shutsDown: false })],
   [
     'New leader elected',
     (field) => {

@@ -23,7 +23,7 @@ export interface ClusterContext {
   readonly hasOneLog: boolean;
 }
 
-type ObservedFields = Pick<Observation, 'term' | 'role' | 'mayBeUnsaved' | 'event'>;
+type ObservedFields = Pick<Observation, 'term' | 'role' | 'mayNotBePersisted' | 'event'>;
 
 /**
  * Older versions log an election win without its term. A win within this time of the server's latest campaign (attempt
@@ -118,10 +118,13 @@ class ServerObserver {
   }
 
   observeIncarnation(incarnation: Incarnation): void {
-    const { boot, events } = incarnation;
-    if (boot !== null) this.endRole();
-    if (boot !== null && events[0]!.statement.type !== 'start')
-      this.add({ ...boot, time: boot.time ?? events[0]!.time }, { event: startEventOf(incarnation) });
+    const { firstStartupLine, events } = incarnation;
+    if (firstStartupLine !== null) this.endRole();
+    if (firstStartupLine !== null && events[0]!.statement.type !== 'start')
+      this.add(
+        { ...firstStartupLine, time: firstStartupLine.time ?? events[0]!.time },
+        { event: startEventOf(incarnation) },
+      );
     events.forEach((_, index) => this.observeEvent(incarnation, index));
     for (const peer of incarnation.peers) this.run.resolve(incarnation, peer);
   }
@@ -145,12 +148,12 @@ class ServerObserver {
         if (term === null) return this.add(entry, { role: 'candidate' });
         this.campaign = { term, time };
         return (startsWithPreVote(incarnation.events, index) ?? run.context.usesPreVote)
-          ? this.add(entry, { role: 'preCandidate', term: Math.max(0, term - 1), mayBeUnsaved: true })
-          : this.add(entry, { role: 'candidate', term, mayBeUnsaved: true });
+          ? this.add(entry, { role: 'preCandidate', term: Math.max(0, term - 1), mayNotBePersisted: true })
+          : this.add(entry, { role: 'candidate', term, mayNotBePersisted: true });
       }
       case 'preVoteWon':
         this.campaign = { term: statement.term, time };
-        return this.add(entry, { role: 'candidate', term: statement.term, mayBeUnsaved: true });
+        return this.add(entry, { role: 'candidate', term: statement.term, mayNotBePersisted: true });
       case 'vote': {
         const { term } = statement;
         this.campaign = { term, time };
@@ -185,7 +188,9 @@ class ServerObserver {
       }
       case 'transfer': {
         const target = statement.peer === null ? null : run.resolve(incarnation, statement.peer);
-        return this.add(entry, { event: { type: 'transferStarted', target, isOver: statement.stage === 'end' } });
+        return this.add(entry, {
+          event: { type: 'transferStarted', target, hasTransferSucceeded: statement.stage === 'end' },
+        });
       }
       case 'leaderElected':
         return isOutdatedGossip(incarnation.events, index) ? undefined : this.observeGossip(entry, statement.name);
@@ -273,7 +278,7 @@ class ServerObserver {
         return;
       case 'removed':
         this.add(entry, { event: { type: 'removed' } });
-        if (statement.stops) this.add(entry, { event: { type: 'stop' } });
+        if (statement.shutsDown) this.add(entry, { event: { type: 'stop' } });
         return;
       case 'cannotCampaign':
       case 'noLeader':
@@ -286,14 +291,14 @@ class ServerObserver {
     }
   }
 
-  private add({ file, line, time }: SourceLine, { term, role, mayBeUnsaved, event }: ObservedFields): void {
+  private add({ file, line, time }: SourceLine, { term, role, mayNotBePersisted, event }: ObservedFields): void {
     this.expectsGossipAboutItself ||= role === 'leader';
     this.hasLoggedRole ||= role !== undefined;
     if (role === 'leader' || event?.type === 'leading') this.isLeading = true;
     else if (role !== undefined || (event !== undefined && STEP_DOWN_EVENT_TYPES.includes(event.type)))
       this.isLeading = false;
     this.hasLed ||= this.isLeading === true || event?.type === 'quorumLost' || event?.type === 'higherTerm';
-    this.run.observations.push({ file, line, server: this.server, time, term, role, mayBeUnsaved, event });
+    this.run.observations.push({ file, line, server: this.server, time, term, role, mayNotBePersisted, event });
   }
 
   private addLeading(entry: SourceLine): void {

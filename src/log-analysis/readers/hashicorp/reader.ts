@@ -19,7 +19,7 @@ import {
 import { parseLine } from './line-parser.ts';
 import { findIncarnations, type Incarnation, removeMisplacedLines } from './incarnations.ts';
 import { buildRun } from './observations.ts';
-import { groupRelatedIncarnations, separateFolders } from './related-servers.ts';
+import { groupRelatedIncarnations, splitClustersByFolder } from './related-servers.ts';
 import type { Source, ParsedLine } from './statements.ts';
 
 /** A source counts as a hashicorp/raft log only if it has one of these lines. Other programs can print the rest too. */
@@ -133,7 +133,7 @@ export function createHashicorpReader(fileNames: readonly string[]): FormatReade
       const misplacedLines = incarnations.flatMap(removeMisplacedLines);
       const notes = new Map<Source, InputNote>();
       const runs = groupRelatedIncarnations(incarnations, fileNames)
-        .flatMap((related) => separateFolders(related, fileNames))
+        .flatMap((related) => splitClustersByFolder(related, fileNames))
         .flatMap((cluster) => readCluster(cluster, fileNames, usesPreVote, notes))
         .filter(({ observations }) => observations.length > 0);
       const text =

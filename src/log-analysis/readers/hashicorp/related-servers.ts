@@ -3,7 +3,7 @@
  * of one process, and an excerpt is a log too short to show who else is in the cluster.
  */
 import { addToGroup, getOrCreate } from '../../../linearizability/collections.ts';
-import { nameSource } from './identities.ts';
+import { logSourceNameOf } from './identities.ts';
 import type { Incarnation } from './incarnations.ts';
 
 /** An excerpt doesn't belong to a cluster if more time than this lies between their lines. */
@@ -15,7 +15,7 @@ function referencesOf(incarnation: Incarnation, fileNames: readonly string[]): s
   const added = [...addedServers];
   // Nomad also announces the servers of other regions, which are other clusters.
   const isOneRegion = added.every(([, { region }]) => region === added[0]![1].region);
-  const { folder, stem } = nameSource(incarnation, fileNames);
+  const { folder, stem } = logSourceNameOf(incarnation, fileNames);
   return [
     ...[id, address].filter((reference) => reference !== null),
     ...peers,
@@ -95,11 +95,11 @@ export function groupRelatedIncarnations(
 }
 
 /** Separates clusters that ran at the same time with the same addresses, such as in two Kubernetes namespaces. */
-export function separateFolders(incarnations: Incarnation[], fileNames: readonly string[]): Incarnation[][] {
+export function splitClustersByFolder(incarnations: Incarnation[], fileNames: readonly string[]): Incarnation[][] {
   const byFolder = new Map<string, Incarnation[]>();
   const foldersByAddress = new Map<string, Set<string>>();
   for (const incarnation of incarnations) {
-    const { folder } = nameSource(incarnation, fileNames);
+    const { folder } = logSourceNameOf(incarnation, fileNames);
     addToGroup(byFolder, folder, incarnation);
     if (incarnation.address !== null)
       getOrCreate(foldersByAddress, incarnation.address, () => new Set<string>()).add(folder);

@@ -83,7 +83,7 @@ const SENTENCES: readonly (readonly [
   ],
   ['New leader elected, stepping down', /^/, () => asMessage('new leader elected, stepping down', {})],
   ['EnableSingleNode disabled, ', /^and no known peers/, () => asMessage('no known peers, aborting election', {})],
-  ['Removed ourself, ', /^(shutting|transitioning)/, (verb) => ({ type: 'removed', stops: verb === 'shutting' })],
+  ['Removed ourself, ', /^(shutting|transitioning)/, (verb) => ({ type: 'removed', shutsDown: verb === 'shutting' })],
   ['Failed to commit logs', /^/, () => ({ type: 'storageFailure' })],
   // This line doesn't show that the follower's log is empty.
   ['Failed to get previous log', /^: /, () => ({ type: 'logMismatch', isEmpty: false })],

@@ -53,8 +53,8 @@ export type RaftEvent =
   | { readonly type: 'leadership'; readonly isAcquired: boolean }
   /** The writer's log doesn't match a leader's. `isEmpty` means that it has no entries. */
   | { readonly type: 'logMismatch'; readonly isEmpty: boolean }
-  /** The writer left the configuration. `stops` means that it shuts down instead of becoming a follower. */
-  | { readonly type: 'removed'; readonly stops: boolean }
+  /** The writer left the configuration. `shutsDown` means that it shuts down instead of becoming a follower. */
+  | { readonly type: 'removed'; readonly shutsDown: boolean }
   | Extract<
       ClusterEvent,
       { type: 'bootstrapConflict' | 'cannotCampaign' | 'connectionRejected' | 'noLeader' | 'storageFailure' }

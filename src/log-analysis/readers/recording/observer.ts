@@ -33,7 +33,7 @@ export class RecordingObserver {
         this.#addStep(event, { ...position, server: String(event.server) });
         break;
       case 'crash':
-        for (const observation of this.#unsaved.get(event.server) ?? []) observation.mayBeUnsaved = true;
+        for (const observation of this.#unsaved.get(event.server) ?? []) observation.mayNotBePersisted = true;
         this.#unsaved.delete(event.server);
         this.#observations.push({ ...position, server: String(event.server), event: { type: 'crash' } });
         break;

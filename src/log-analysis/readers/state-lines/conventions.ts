@@ -9,7 +9,7 @@ import type { StateLine } from './state-line.ts';
 /**
  * Rewrites each votedFor to the name that the server uses in its own lines, to null (nobody) or to undefined (unknown).
  */
-export function resolveVotes(lines: readonly StateLine[]): void {
+export function normalizeVotedFor(lines: readonly StateLine[]): void {
   const servers = new Set<ServerKey>();
   const candidatesByNameInVotes = new Map<ServerKey, ServerKey>();
   let hasVoteForNobody = false;

@@ -3,7 +3,7 @@
  * server may print a change and crash before it is on disk, so the safety checks must not rely on those lines.
  */
 import type { ServerKey } from '../../observation.ts';
-import { keepsLog, lastLogIndexOf } from './runs/restart-signs.ts';
+import { stillHasLastEntry, lastLogIndexOf } from './runs/restart-signs.ts';
 import type { StateLine } from './state-line.ts';
 
 /** A server that keeps printing for longer than this after a change, in milliseconds or lines, must have persisted it. */
@@ -11,14 +11,14 @@ const MAX_WRITE_TIME_MS = 250;
 const MAX_LOST_LINES = 32;
 const MAX_LOST_LINES_WITHOUT_TIMES = 2;
 
-export function markLostWrites(lines: readonly StateLine[]): void {
+export function markChangesLostInCrash(lines: readonly StateLine[]): void {
   const recentLines = new Map<ServerKey, StateLine[]>();
   for (const line of lines) {
     if (!recentLines.has(line.server)) recentLines.set(line.server, []);
     const recent = recentLines.get(line.server)!;
     const lostLines = looksRestarted(line) ? findLostLines(recent, line) : [];
-    if (lostLines.some(({ mayBeUnsaved }) => mayBeUnsaved !== true)) line.event = { type: 'start' };
-    for (const lost of lostLines) lost.mayBeUnsaved = true;
+    if (lostLines.some(({ mayNotBePersisted }) => mayNotBePersisted !== true)) line.event = { type: 'start' };
+    for (const lost of lostLines) lost.mayNotBePersisted = true;
     recent.length -= lostLines.length;
     if (recent.push(line) > MAX_LOST_LINES) recent.shift();
   }
@@ -50,7 +50,7 @@ function findLostLines(recent: readonly StateLine[], restart: StateLine): readon
 }
 
 const keepsVoteAndLog = (earlier: StateLine, later: StateLine): boolean =>
-  earlier.votedFor === later.votedFor && keepsLog(earlier, later);
+  earlier.votedFor === later.votedFor && stillHasLastEntry(earlier, later);
 
 const hasSamePersistentState = (a: StateLine, b: StateLine): boolean =>
   a.term === b.term && lastLogIndexOf(a) === lastLogIndexOf(b) && keepsVoteAndLog(a, b);

@@ -5,11 +5,11 @@
  */
 import { findTimestamp } from '../../input/timestamps.ts';
 import type { FormatReader, InputNote, LogLine, ObservedLog, ObservedRun, ServerKey } from '../../observation.ts';
-import { findTestMarker, type TestMarker } from '../../test-output/markers.ts';
+import { findTestRunnerMarker, type TestMarker } from '../../test-output/markers.ts';
 import { createInterner } from '../interner.ts';
-import { clampIndexes, commitsLastIndex, resolveVotes, shiftIndexes } from './conventions.ts';
+import { clampIndexes, commitsLastIndex, normalizeVotedFor, shiftIndexes } from './conventions.ts';
 import { createFieldReader, type Fields, toInteger, toRole, toServerName, toTime } from './fields.ts';
-import { markLostWrites } from './lost-writes.ts';
+import { markChangesLostInCrash } from './lost-writes.ts';
 import { createLogReader } from './printed-log.ts';
 import { parsePrintedObject, type PrintedValue } from './printed-object.ts';
 import { findRuns } from './runs/find-runs.ts';
@@ -121,7 +121,7 @@ export function createStateLineReader(fileNames: readonly string[]): FormatReade
         ? { file, line, server, time, term: Math.max(0, term), role }
         : { file, line, server, time, term: Math.max(0, term), role, votedFor, commitIndex, log };
     if (lastApplied !== undefined) state.lastApplied = lastApplied;
-    if (fields.persisted === false || fields.persisted === 'false') state.mayBeUnsaved = true;
+    if (fields.persisted === false || fields.persisted === 'false') state.mayNotBePersisted = true;
     sources.at(-1)!.lines.push(state);
     return null;
   }
@@ -152,8 +152,8 @@ export function createStateLineReader(fileNames: readonly string[]): FormatReade
   }
 
   function toObservedRun({ title, lines }: RunLines): ObservedRun {
-    resolveVotes(lines);
-    markLostWrites(lines);
+    normalizeVotedFor(lines);
+    markChangesLostInCrash(lines);
     const keys = new Set<ServerKey>();
     for (const { server, votedFor } of lines) keys.add(server).add(votedFor ?? server);
     const servers = [...keys].map((key) => ({ key, name: serverNames.get(key)! }));
@@ -167,7 +167,7 @@ export function createStateLineReader(fileNames: readonly string[]): FormatReade
       if (file !== currentFile) parallelTests.clear();
       currentFile = file;
       // Some test runners don't end their line, so a state line can follow the marker.
-      const marker = text.startsWith('RAFT') ? null : findTestMarker(text);
+      const marker = text.startsWith('RAFT') ? null : findTestRunnerMarker(text);
       if (marker !== null) addMarker(marker, file);
       return readStates(text, logLine, 0);
     },

@@ -2,7 +2,7 @@
  * Evaluates the conditions about messages, crashes and partitions. A condition is something that a run can wait for.
  * Each predicate says whether an event made its condition true.
  */
-import { endsMessage } from '../../network/message-end.ts';
+import { isMessageArrivalOrLoss } from '../../network/message-end.ts';
 import { messageKind } from '../../network/message-kind.ts';
 import { partitionSides } from '../../network/network.ts';
 import { executes, isEventAtServer } from './event-tests.ts';
@@ -18,7 +18,9 @@ export const NETWORK_PREDICATES = {
       return false;
     const arrivedKind = messageKind(envelope);
     // In a condition, `appendEntriesRejected` also covers a rejection for a stale term.
-    return endsMessage(event) && (arrivedKind === 'oldTerm' ? 'appendEntriesRejected' : arrivedKind) === kind;
+    return (
+      isMessageArrivalOrLoss(event) && (arrivedKind === 'oldTerm' ? 'appendEntriesRejected' : arrivedKind) === kind
+    );
   },
   serverCrashes: (_, event, { server }) => executes(event, 'crash') && isEventAtServer(event, server),
   serverRestarts: (_, event, { server }) => executes(event, 'restart') && isEventAtServer(event, server),

@@ -47,7 +47,7 @@ export function splitLabel(row: string): LabeledRow {
 /**
  * Returns a note that the label has no effect if it says more than a server number, as in "S1 (term 3)". Otherwise ''.
  */
-export function labelNote({ label, server }: LabeledRow): string {
+export function ignoredLabelNote({ label, server }: LabeledRow): string {
   const isPlain = label === '' || (server !== null && !/\(\p{L}|term/iu.test(label));
   return isPlain ? '' : `“${showValue(label)}” is treated as a label and has no effect on the server’s state.`;
 }

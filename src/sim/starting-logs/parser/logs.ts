@@ -1,6 +1,6 @@
 /** Parses the logs of a whole cluster, one text for each server, as the page and `--logs` take them. */
 import type { Index, Term } from '../../../raft/core/types.ts';
-import { labelNote, splitLabel } from './label.ts';
+import { ignoredLabelNote, splitLabel } from './label.ts';
 import { type ParsedLog, parseLog } from './log.ts';
 import { normalizeLogText } from './normalization.ts';
 
@@ -33,7 +33,7 @@ export function parseLogs(
     }
     const context = { name, maxTerm: MAX_TYPED_TERM, maxEntries, firstIndex, highestPlausibleTerm };
     const parsed = parseLog(row.text, context);
-    return { ...parsed, note: parsed.note || labelNote(row) };
+    return { ...parsed, note: parsed.note || ignoredLabelNote(row) };
   };
   // The text "13" is one entry of term 13 if some log has a two-digit term, as "9 12" does. Otherwise it is two entries.
   const hasTwoDigitTerms = texts.some((text, i) => parse(text, i, EACH_DIGIT_IS_A_TERM).log.some((term) => term > 9));

@@ -2,7 +2,7 @@
 import type { Index, ServerId } from '../../../raft/core/types.ts';
 import { serverLimitNote } from '../../commands/parse.ts';
 import { type ParseResult, showValue } from '../../util/validation.ts';
-import { type LabeledRow, labelNote, splitLabel } from './label.ts';
+import { type LabeledRow, ignoredLabelNote, splitLabel } from './label.ts';
 import { normalizeLogText } from './normalization.ts';
 import { contentLines, type TextLine, splitLine } from './rows.ts';
 
@@ -183,7 +183,7 @@ function placeRows(rows: readonly LabeledRow[], firstServer: ServerId, notes: st
     const lowestServer = sortedRows[0]!.server!;
     const gapPosition = sortedRows.findIndex(({ server }, i) => server !== lowestServer + i);
     if (gapPosition >= 0) throw new TableError(missingRowText(lowestServer + gapPosition));
-    notes.push(...sortedRows.map(labelNote).filter((note) => note !== ''));
+    notes.push(...sortedRows.map(ignoredLabelNote).filter((note) => note !== ''));
     return { rows: sortedRows.map(({ text }) => text), firstServer: lowestServer };
   }
   const assignments = rows.flatMap(({ label, server }, i) =>

@@ -20,14 +20,14 @@ import { embedText } from './text.ts';
 import { SpaceTime } from '../../views/spacetime/SpaceTime.tsx';
 import { OperationDialog } from '../../views/dialogs/OperationDialog.tsx';
 
-const selectView = ({ historyView, singleView: viewIfOnlyOneFits }: State): View =>
+const selectView = ({ historyView, viewIfOnlyOneFits }: State): View =>
   historyView === 'spaceTime' ? 'space-time' : viewIfOnlyOneFits === 'logs' ? 'logs' : 'cluster';
 
 type View = NonNullable<EmbedAttributes['view']>;
 
 function showView(view: View): void {
   actions.setHistoryView(view === 'space-time' ? 'spaceTime' : 'timeline');
-  actions.setSingleView(view === 'logs' ? 'logs' : 'cluster');
+  actions.setViewIfOnlyOneFits(view === 'logs' ? 'logs' : 'cluster');
 }
 
 const regionsByView: Readonly<Record<View, FrameRegions>> = {
@@ -57,7 +57,7 @@ export function EmbedLayout() {
     // By the first paint, the URL's hash has set a view and a time. The embed's query parameters then override them.
     void afterFirstPaint().then(async () => {
       const isSharedQuestion = useStore.getState().lesson?.sharedLinkHash !== undefined;
-      if (isSharedQuestion && needsPlayer(attributes, window.innerHeight)) await actions.leaveLessonAtStep();
+      if (isSharedQuestion && needsPlayer(attributes, window.innerHeight)) await actions.leaveLessonOnceStepIsReached();
       const state = useStore.getState();
       if (state.lesson === null && startsAsSlides(attributes, state, window.innerHeight))
         await actions.openScenarioAsLesson();

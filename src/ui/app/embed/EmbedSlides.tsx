@@ -59,7 +59,7 @@ export function EmbedSlides({ openLesson }: { readonly openLesson: OpenLesson })
 function readerControlsOf(openLesson: OpenLesson): OptionControls | undefined {
   const { position, handCounts } = openLesson;
   // The author of an ungraded question withheld the correct answer, so there is nothing to reveal.
-  if (currentLessonStep(openLesson).question?.isUngraded) return undefined;
+  if (currentLessonStep(openLesson).question?.isSolutionWithheld) return undefined;
   if (position.phase !== 'asking') return { chosenOption: handCounts.indexOf(1) };
   const onChoose = (chosenOption: number) => {
     handCounts.forEach((_, option) => actions.setHandCount(option, option === chosenOption ? 1 : 0));

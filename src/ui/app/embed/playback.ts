@@ -36,7 +36,7 @@ export function toggleEmbedPlayback({ from, to }: TimeRange): void {
 function goTo(at: Micros): Promise<void> {
   const { recordedEnd, isManualClock } = useStore.getState();
   const target = isManualClock ? Math.min(at, recordedEnd.now) : at;
-  const hasArrived = ({ clock, timeSearch }: State) => timeSearch === null && clock === target;
+  const hasArrived = ({ clock, runUntilSearch }: State) => runUntilSearch === null && clock === target;
   if (target <= recordedEnd.now) actions.seek(target);
   else actions.runToTime(target);
   if (hasArrived(useStore.getState())) return Promise.resolve();

@@ -9,7 +9,7 @@ import type { EmbedAttributes } from './attributes.ts';
 /** A shorter frame has no room for a picture between a slide's headline and its caption. */
 const MIN_FRAME_HEIGHT = 340;
 
-type ScenarioState = Pick<State, 'scenario' | 'run' | 'clock' | 'eventCount' | 'historyView' | 'singleView'>;
+type ScenarioState = Pick<State, 'scenario' | 'run' | 'clock' | 'eventCount' | 'historyView' | 'viewIfOnlyOneFits'>;
 
 /** Whether the embed needs the player, because of autoplay, a time range, a view or a short frame. */
 export const needsPlayer = ({ autoplay, from, to, view }: EmbedAttributes, frameHeight: number): boolean =>
@@ -17,9 +17,10 @@ export const needsPlayer = ({ autoplay, from, to, view }: EmbedAttributes, frame
 
 /** A scenario with notes starts as slides, unless it needs the player or its link starts between two notes. */
 export function startsAsSlides(attributes: EmbedAttributes, state: ScenarioState, frameHeight: number): boolean {
-  const { scenario, clock, eventCount, historyView, singleView } = state;
+  const { scenario, clock, eventCount, historyView, viewIfOnlyOneFits } = state;
   const story = scenario?.story ?? [];
-  const asksForPlayer = needsPlayer(attributes, frameHeight) || historyView !== 'timeline' || singleView !== 'cluster';
+  const asksForPlayer =
+    needsPlayer(attributes, frameHeight) || historyView !== 'timeline' || viewIfOnlyOneFits !== 'cluster';
   const isAtStartOrStoryStep = clock === 0 || story.some(({ moment }) => moment.events === eventCount);
   return story.length > 0 && !asksForPlayer && isAtStartOrStoryStep && isScenarioUnchanged(state);
 }

@@ -79,7 +79,7 @@ export function useTimelineSize(screen: ScreenClass): { readonly height: number;
   // `serverCount` is 0 until the run has loaded, so assume the default of five servers.
   const serverCount = useStore((state) => state.serverCount || 5);
   const branchCount = useStore((state) => state.branches.length);
-  const clientCount = useStore((state) => state.clientVerdict.clientCount);
+  const clientCount = useStore((state) => state.linearizabilityVerdict.clientCount);
   const rows = rowLayout(serverCount, screen, useTimelineHeight(), clientCount);
   const height = branchListHeight(branchCount, screen) + rows.height;
   const style = { '--timeline-height': `${height}px`, '--rows': rows.visibleRowCount, '--servers': serverCount };

@@ -54,7 +54,7 @@ export function PlaygroundFrame({
 }: Props) {
   const windowSize = useWindowSize();
   const layout = layoutOf(windowSize);
-  const { historyView, singleView } = useStoreFields('historyView', 'singleView');
+  const { historyView, viewIfOnlyOneFits } = useStoreFields('historyView', 'viewIfOnlyOneFits');
   const isLoading = useStore((state) => state.phase === 'loading');
   const hasQuestion = useStore(selectShowsScenarioQuestion);
   const taskBarHeight = useStore(({ scenario }) => (scenario?.assignment ? TASK_BAR_HEIGHT : 0));
@@ -72,14 +72,14 @@ export function PlaygroundFrame({
   const occupiedHeight = (showsTimeline ? timeline.height : 0) + (isSheet ? sheetHeight : 0) + taskBarHeight;
   const hidesLogs = showsSpaceTime || Boolean(picture) || (layout === 'phone' && panelKind === 'welcome');
   const logsPlacement = hidesLogs ? 'hidden' : logsPlacementOf(windowSize, occupiedHeight);
-  // With 'instead', there is room for either the cluster or the logs, and `singleView` says which one is shown.
+  // With 'instead', there is room for either the cluster or the logs, and `viewIfOnlyOneFits` says which one is shown.
   const canSwitchView = logsPlacement === 'instead' && !isCoveredBySheet;
 
   function chooseViews(): FrameRegions {
     if (isLoading) return {};
     if (showsSpaceTime) return { primary: <SpaceTime /> };
     if (picture) return { primary: picture };
-    if (logsPlacement === 'instead' && singleView === 'logs') return { primary: <Logs /> };
+    if (logsPlacement === 'instead' && viewIfOnlyOneFits === 'logs') return { primary: <Logs /> };
     return {
       primary: <DeferredClusterView />,
       logs: (logsPlacement === 'beside' || logsPlacement === 'below') && <Logs />,
@@ -95,7 +95,7 @@ export function PlaygroundFrame({
         headline: (
           <>
             {headline}
-            {canSwitchView && <ViewSwitch showsLogs={singleView === 'logs'} />}
+            {canSwitchView && <ViewSwitch showsLogs={viewIfOnlyOneFits === 'logs'} />}
           </>
         ),
         ...chooseViews(),
@@ -132,7 +132,7 @@ function ViewSwitch({ showsLogs }: { readonly showsLogs: boolean }) {
     <Button
       className={styles.viewSwitch}
       aria-label={showsLogs ? frameText.showCluster : frameText.showLogs}
-      onClick={() => actions.setSingleView(showsLogs ? 'cluster' : 'logs')}
+      onClick={() => actions.setViewIfOnlyOneFits(showsLogs ? 'cluster' : 'logs')}
     >
       {showsLogs ? frameText.cluster : frameText.logs}
     </Button>

@@ -113,10 +113,10 @@ test('shares the open page, and opens the model checker without its previous que
   expect(useStore.getState()).toMatchObject({ page: 'practice', dialog: 'share' });
   act(() => {
     actions.openDialog('search');
-    useStore.setState({ modelCheckPreset: { question: 'next' } });
+    useStore.setState({ initialModelCheck: { question: 'next' } });
   });
   await fill(field(), 'model checker');
   await user.click(group('Pages').getByRole('option', { name: /^Model\s*checker/ }));
   expect(useStore.getState().page).toBe('modelChecker');
-  expect(useStore.getState().modelCheckPreset).toEqual({});
+  expect(useStore.getState().initialModelCheck).toEqual({});
 });

@@ -7,7 +7,7 @@ import { pollActions } from '../../store/instructor-polls.ts';
 import { selectPresenterControlsRun, toggleProjectorLogs } from '../../views/projector/logs-visibility.ts';
 import { shortcuts, shortcutsInGroup, filterShortcuts, type Shortcut } from './shortcuts.ts';
 import { clickerShortcuts, slideArrowShortcuts, slideSpaceShortcut } from './slide-shortcuts.ts';
-import { expectSecondWindow } from '../../views/projector/screen.ts';
+import { ignoreUpcomingFullScreenExit } from '../../views/projector/screen.ts';
 
 const labels = { usePlayground: 'To change the run, press Shift + P to open the Playground.' } as const;
 
@@ -17,9 +17,9 @@ const hasNothingToClose = ({
   pointerRing,
   isSpotlightOn,
   selection,
-  timeSearch,
+  runUntilSearch,
 }: State): boolean =>
-  !isProjectorExplanationOpen && pointerRing === null && !isSpotlightOn && !timeSearch && selection.kind === 'none';
+  !isProjectorExplanationOpen && pointerRing === null && !isSpotlightOn && !runUntilSearch && selection.kind === 'none';
 
 /** Closes the topmost layer, such as the blank screen, a dialog or the selection, or else exits the presentation. */
 export function closeTopLayer(): void {
@@ -31,14 +31,14 @@ export function closeTopLayer(): void {
     isSpotlightOn,
     pointerTool,
     selection,
-    timeSearch,
+    runUntilSearch,
   } = useStore.getState();
   if (isScreenBlank) actions.setScreenBlank(false);
   else if (dialog !== 'none') actions.openDialog('none');
   else if (isProjectorExplanationOpen) actions.setProjectorExplanationOpen(false);
   else if (pointerRing !== null) actions.setPointerRing(null);
   else if (isSpotlightOn) actions.setSpotlight(false);
-  else if (timeSearch) actions.cancelTimeSearch();
+  else if (runUntilSearch) actions.cancelRunUntilSearch();
   else if (pointerTool !== 'select') actions.setPointerTool('select');
   else if (selection.kind !== 'none') actions.select({ kind: 'none' });
   else actions.leavePresentation();
@@ -46,7 +46,7 @@ export function closeTopLayer(): void {
 
 /** Opens the speaker notes window, or shows a notice that explains why it can't be opened. */
 export function openNotesWindow(): void {
-  expectSecondWindow();
+  ignoreUpcomingFullScreenExit();
   const problem = actions.openNotesWindow();
   if (problem !== '') actions.showNotice(problem);
 }

@@ -5,7 +5,7 @@ import type { MessageId } from '../../../sim/state/types.ts';
 import { MS } from '../../../sim/util/time.ts';
 import { actions, catalog, type CatalogCommand, type State, NO_BRANCH } from '../../store/index.ts';
 import { zoomTimelineAtPlayhead } from '../../store/viewports/timeline.ts';
-import { previousCause, firstEffect, loadExplanation, LATEST_EVENT } from '../../views/side-panel/why/explanation.ts';
+import { directCause, firstEffect, loadExplanation, LATEST_EVENT } from '../../views/side-panel/why/explanation.ts';
 import { isTimelineCollapsed } from '../../hooks/use-screen.ts';
 import { whyQueryFor } from '../../components/why-query.ts';
 import type { KeyChord } from './chord.ts';
@@ -130,7 +130,7 @@ const explicitShortcuts: readonly Shortcut[] = [
       action: 'transfer',
       requiredSelection: 'server',
       commands: ['transfer'],
-      run: onSelectedServer((server, { state, enterMode }) => {
+      run: withSelectedServer((server, { state, enterMode }) => {
         const isLeader = state.servers[server]?.role === 'leader';
         enterMode(
           isLeader
@@ -146,7 +146,7 @@ const explicitShortcuts: readonly Shortcut[] = [
       action: 'delay',
       requiredSelection: 'message',
       commands: ['delay'],
-      run: onSelectedMessage((message, { enterMode }) => enterMode({ kind: 'delay', message, digits: '' })),
+      run: withSelectedMessage((message, { enterMode }) => enterMode({ kind: 'delay', message, digits: '' })),
     },
   ]),
   ...shortcutsInGroup('network', [
@@ -257,11 +257,11 @@ function shortcutsForCommand({ id, label, shortcut, subject, params }: CatalogCo
   if (!requiredParam && subject === 'network')
     return shortcutsInGroup('network', [{ ...entry, run: ({ command }) => command(id, {}) }]);
   if (requiredParam?.type === 'server') {
-    const run = onSelectedServer((server, { command }) => command(id, { [requiredParam.name]: server }));
+    const run = withSelectedServer((server, { command }) => command(id, { [requiredParam.name]: server }));
     return shortcutsInGroup('servers', [{ ...entry, requiredSelection: 'server', run }]);
   }
   if (requiredParam?.type === 'message') {
-    const run = onSelectedMessage((message, { command }) => command(id, { [requiredParam.name]: message }));
+    const run = withSelectedMessage((message, { command }) => command(id, { [requiredParam.name]: message }));
     return shortcutsInGroup('messages', [{ ...entry, requiredSelection: 'message', run }]);
   }
   return [];
@@ -294,13 +294,13 @@ async function followCausalLink(
   to: 'cause' | 'effect',
 ): Promise<void> {
   const explanation = await loadExplanation(explanationQuery ?? whyQueryFor(selection) ?? LATEST_EVENT);
-  const event = explanation && (to === 'cause' ? previousCause(explanation) : firstEffect(explanation));
+  const event = explanation && (to === 'cause' ? directCause(explanation) : firstEffect(explanation));
   if (event === null) enterMode({ kind: 'status', text: appText.keyboardModePrompts.noCausalLink[to] });
   else actions.seekEvent(event);
 }
 
 function cancelOrDeselect({ state }: ShortcutContext): void {
-  if (state.timeSearch) actions.cancelTimeSearch();
+  if (state.runUntilSearch) actions.cancelRunUntilSearch();
   else if (state.pointerTool !== 'select') actions.setPointerTool('select');
   else if (state.selection.kind !== 'none') actions.select({ kind: 'none' });
   else if (state.viewpointServer !== NO_SERVER) actions.setViewpointServer(NO_SERVER);
@@ -317,20 +317,20 @@ function toggleStatus(
   apply: 'crash' | 'pause',
   revert: 'restart' | 'resume',
 ): Pick<Shortcut, 'requiredSelection' | 'commands' | 'run'> {
-  const run = onSelectedServer((server, { state, command }) =>
+  const run = withSelectedServer((server, { state, command }) =>
     command(state.servers[server]?.status === status ? revert : apply, { server }),
   );
   return { requiredSelection: 'server', commands: [apply, revert], run };
 }
 
-export function onSelectedServer(handler: (server: ServerId, context: ShortcutContext) => void): Shortcut['run'] {
+export function withSelectedServer(handler: (server: ServerId, context: ShortcutContext) => void): Shortcut['run'] {
   return (context) => {
     const { selection } = context.state;
     if (selection.kind === 'server') handler(selection.server, context);
   };
 }
 
-export function onSelectedMessage(handler: (message: MessageId, context: ShortcutContext) => void): Shortcut['run'] {
+export function withSelectedMessage(handler: (message: MessageId, context: ShortcutContext) => void): Shortcut['run'] {
   return (context) => {
     const { selection } = context.state;
     if (selection.kind === 'message') handler(selection.message, context);

@@ -27,10 +27,10 @@ export function LessonLayout() {
   }, []);
   const phase = useStore(selectLessonPhase);
   const isSharedQuestion = useStore(({ lesson }) => lesson?.sharedLinkHash !== undefined);
-  const slide = useStore((state) => (state.isPictureShown ? selectShownSlide(state) : null));
+  const slide = useStore((state) => (state.isStepPictureShown ? selectShownSlide(state) : null));
   // On a phone, a lesson hides the app's navigation, except in the tour and while "Full cluster" is chosen.
   const fillsScreen = useStore(
-    (state) => state.lesson?.lesson.id !== TOUR_ID && (state.isPictureShown || selectShownSlide(state) === null),
+    (state) => state.lesson?.lesson.id !== TOUR_ID && (state.isStepPictureShown || selectShownSlide(state) === null),
   );
   // The picture reports which terms it has given colors to, so that the text shows those terms in the same colors.
   const [reservedColorTerms, setReservedColorTerms] = useState(NO_TERMS);

@@ -33,7 +33,7 @@ export function PageContent({ page }: { readonly page: OtherPage }) {
   // Pages read the current run and use its worker, so they wait for it.
   const isLoading = useStore((state) => state.phase === 'loading');
   // This count increases whenever a link replaces a page's contents. As a key, it makes the page start over.
-  const pageLinkCount = useStore((state) => state.pageLinkCount);
+  const pageContentsVersion = useStore((state) => state.pageContentsVersion);
   const Page = pages[page];
-  return !isLoading && <Page key={pageLinkCount} />;
+  return !isLoading && <Page key={pageContentsVersion} />;
 }

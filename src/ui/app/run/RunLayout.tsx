@@ -1,7 +1,7 @@
 import { useLayoutEffect } from 'react';
 import { selectStepWithOpenQuestion } from '../../hooks/use-scenario-story.ts';
 import { lazyComponent } from '../../kit/lazy-component.tsx';
-import { getCurrentStoryStepIndex, hasLeftScenario, type State, useStore } from '../../store/index.ts';
+import { getCurrentStoryStepIndex, hasDivergedFromScenario, type State, useStore } from '../../store/index.ts';
 import { RunHeadline } from '../../views/headline/RunHeadline.tsx';
 import { applyStoredPanelWidth } from '../../views/side-panel/panel-width.ts';
 import { PlaybackControls } from '../../views/playback-controls/PlaybackControls.tsx';
@@ -15,7 +15,7 @@ const ScenarioPicture = lazyComponent(
 
 /** A scenario's story is its list of notes and questions. Their pictures apply only while the run follows the scenario. */
 const selectShowsPicture = (state: State): boolean =>
-  state.isPictureShown && getCurrentStoryStepIndex(state) >= 0 && !hasLeftScenario(state);
+  state.isStepPictureShown && getCurrentStoryStepIndex(state) >= 0 && !hasDivergedFromScenario(state);
 
 /** The Playground: the run, its side panel and its controls. A scenario's note may show a picture of the run. */
 export function RunLayout() {

@@ -94,7 +94,7 @@ describe('glossary terms', () => {
     ['membership change', 'Membership change', 'lesson/members-in-two-minutes'],
     ['joint consensus', 'Joint consensus', 'lesson/both-must-agree'],
   ])('%s finds the term %s and %s', (query, topic, expectedResultId) => {
-    expect(find(query).topic?.name).toBe(topic);
+    expect(find(query).glossaryTopic?.name).toBe(topic);
     expect(topResultIds(query)).toContain(expectedResultId);
   });
 
@@ -104,9 +104,9 @@ describe('glossary terms', () => {
     ['Zab', '§10, diss. §11.1'],
     ['Viewstamped Replication', '§10, diss. §11.1'],
   ])('%s, which is not simulated, cites %s', (query, section) => {
-    const { topic } = find(query);
-    expect(topic?.section).toBe(section);
-    expect(topic?.definition).toContain('Raftarium does not simulate');
+    const { glossaryTopic } = find(query);
+    expect(glossaryTopic?.section).toBe(section);
+    expect(glossaryTopic?.definition).toContain('Raftarium does not simulate');
   });
 
   test('every name and alias leads to exactly one term', () => {
@@ -115,7 +115,7 @@ describe('glossary terms', () => {
     // The term doesn't depend on the entries, and ranking them for every name would be slow.
     const findTerm = createSearch([], GLOSSARY);
     expect(
-      TOPICS.filter((topic) => [topic.name, ...topic.aliases].some((name) => findTerm(name).topic !== topic)),
+      TOPICS.filter((topic) => [topic.name, ...topic.aliases].some((name) => findTerm(name).glossaryTopic !== topic)),
     ).toEqual([]);
   });
 
@@ -136,8 +136,8 @@ test.each([
   ['snapshots', 'snapshot'],
   ['prevote', 'pre-vote'],
 ])('%s has the same results as %s', (query, equivalentQuery) => {
-  expect(find(query).topic).toBe(find(equivalentQuery).topic);
-  expect(find(query).topic).not.toBeNull();
+  expect(find(query).glossaryTopic).toBe(find(equivalentQuery).glossaryTopic);
+  expect(find(query).glossaryTopic).not.toBeNull();
   expect(topResultIds(query)).toEqual(topResultIds(equivalentQuery));
 });
 

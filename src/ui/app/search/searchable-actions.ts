@@ -8,7 +8,7 @@ import type { SearchableAction } from '../../views/search/entries.ts';
 import { triggerShortcut } from '../keyboard/use-keyboard.ts';
 import { formatChord } from '../keyboard/shortcut-rows.ts';
 import { shortcutText } from '../keyboard/shortcut-text.ts';
-import { type Shortcut, shortcuts, onSelectedMessage, onSelectedServer } from '../keyboard/shortcuts.ts';
+import { type Shortcut, shortcuts, withSelectedMessage, withSelectedServer } from '../keyboard/shortcuts.ts';
 import { appText } from '../text.ts';
 
 /** Shortcuts that make sense only as key presses, and the search itself. */
@@ -34,7 +34,7 @@ const PANEL_SHORTCUTS: readonly Shortcut['action'][] = [
 const COVERED_ELSEWHERE: readonly CatalogCommand['id'][] = ['changeSetting', 'setOption', 'healOneWay'];
 
 const openDialog = (dialog: State['dialog']) => () => actions.openDialog(dialog);
-const openModelChecker = (preset: State['modelCheckPreset']) => () => actions.openModelChecker(preset);
+const openModelChecker = (preset: State['initialModelCheck']) => () => actions.openModelChecker(preset);
 
 /** Returns each available action once. `isMac` decides whether shortcuts show the Command key or Ctrl. */
 export function searchableActions(isMac: boolean): readonly SearchableAction[] {
@@ -48,7 +48,8 @@ export function searchableActions(isMac: boolean): readonly SearchableAction[] {
       help: shortcutText.groups[group],
       shortcutKey: formatChord(chords[0]!, isMac),
     };
-    if (actionName === 'share') return [{ id: actionName, ...details, staysOnPage: true, run: openDialog('share') }];
+    if (actionName === 'share')
+      return [{ id: actionName, ...details, runsWithoutOpeningPlayground: true, run: openDialog('share') }];
     return [{ id: actionName, ...details, run: () => triggerShortcut(shortcut) }];
   });
   const commandActions = catalog.commands.flatMap((command): readonly SearchableAction[] => {
@@ -154,11 +155,11 @@ const otherActions: readonly SearchableAction[] = [
 function handlerFor({ id, subject, params }: CatalogCommand, hasPanel: boolean): (() => void) | null {
   // Run the command directly, because its shortcut is a toggle that could restart or resume the server instead.
   if (subject === 'server') {
-    const run = onSelectedServer((server, { command }) => command(id, { server }));
+    const run = withSelectedServer((server, { command }) => command(id, { server }));
     return () => triggerShortcut({ requiredSelection: 'server', run });
   }
   if (subject === 'message' && params.length === 1) {
-    const run = onSelectedMessage((message, { command }) => command(id, { message }));
+    const run = withSelectedMessage((message, { command }) => command(id, { message }));
     return () => triggerShortcut({ requiredSelection: 'message', run });
   }
   if (subject === 'clock')

@@ -12,19 +12,21 @@ const ITEMS = [
 
 /** The legend for the bars of client operations. Screen readers skip it, because each bar's name says the same. */
 export function BarLegend() {
-  return <BarLegendItems hasPoints hasConflict={useStore(selectConflictingOperations).length > 0} isSingleRow />;
+  return (
+    <BarLegendItems hasLinearizationPoints hasConflict={useStore(selectConflictingOperations).length > 0} isSingleRow />
+  );
 }
 
 interface LegendProps {
-  readonly hasPoints: boolean;
+  readonly hasLinearizationPoints: boolean;
   readonly hasConflict: boolean;
   /** Whether to lay out the items in one wrapping row instead of two columns. */
   readonly isSingleRow: boolean;
 }
 
 /** The legend itself. Use it directly for bars that don't come from the open run. */
-export function BarLegendItems({ hasPoints, hasConflict, isSingleRow }: LegendProps): ReactNode {
-  const isShown = { done: true, point: hasPoints, unknown: true, conflict: hasConflict };
+export function BarLegendItems({ hasLinearizationPoints, hasConflict, isSingleRow }: LegendProps): ReactNode {
+  const isShown = { done: true, point: hasLinearizationPoints, unknown: true, conflict: hasConflict };
   return (
     <div className={styles.legend} data-in-row={isSingleRow || undefined} aria-hidden="true">
       {ITEMS.filter(([item]) => isShown[item]).map(([item, text]) => (

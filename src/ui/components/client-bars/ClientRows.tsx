@@ -11,7 +11,7 @@ import { selectCanRevealOutcome } from '../question/lesson-selectors.ts';
 import { ClientShape } from '../../kit/glyphs/index.ts';
 import { SlidingStrip } from '../time-axis/SlidingStrip.tsx';
 import { useTranslateX } from '../time-axis/use-translate-x.ts';
-import { showLeftOf } from '../../geometry/time-axis/clipping.ts';
+import { offsetsToShowLeftOf } from '../../geometry/time-axis/clipping.ts';
 import { BarShape } from './BarShape.tsx';
 import { selectSelectedClient, selectConflictingOperations, useVisibleClients } from './visible-clients.ts';
 import { useClientBars } from './use-client-bars.ts';
@@ -107,7 +107,11 @@ export const ClientRows = memo(function ClientRows({
     const clipX = !playing
       ? width
       : Math.max(0, Math.min(width, Math.round((live.playhead - leftEdgeTime) * scale) + 1));
-    const [playheadClip, barStrip] = showLeftOf(clipX, Math.round((windowStart - leftEdgeTime) * scale), width);
+    const [playheadClip, barStrip] = offsetsToShowLeftOf(
+      clipX,
+      Math.round((windowStart - leftEdgeTime) * scale),
+      width,
+    );
     return { playheadClip, barStrip };
   }, [getLeftEdgeTime, playing, windowStart, scale, width]);
   const { playheadClip, barStrip } = useTranslateX(SLIDING_LAYERS, getLayerOffsets);

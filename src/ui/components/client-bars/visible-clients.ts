@@ -13,8 +13,8 @@ const NO_BARS: readonly OperationBar[] = [];
  * question is open, because they could give away the answer.
  */
 export const selectConflictingOperations = (state: State): readonly OperationBar[] =>
-  state.clientVerdict.kind === 'notLinearizable' && selectCanRevealOutcome(state)
-    ? state.clientVerdict.conflict.operations
+  state.linearizabilityVerdict.kind === 'notLinearizable' && selectCanRevealOutcome(state)
+    ? state.linearizabilityVerdict.conflict.operations
     : NO_BARS;
 
 export const selectSelectedClient = ({ selection }: State): number =>
@@ -24,7 +24,7 @@ export const selectSelectedClient = ({ selection }: State): number =>
 const selectConflictEvent = (state: State): number => selectConflictingOperations(state).at(-1)?.event ?? NO_EVENT;
 
 export function useVisibleClients(rowCount: number): readonly number[] {
-  const clientCount = useStore((state) => state.clientVerdict.clientCount);
+  const clientCount = useStore((state) => state.linearizabilityVerdict.clientCount);
   const selectedClient = useStore(selectSelectedClient);
   const conflictingOperations = useStore(selectConflictingOperations);
   const conflictEvent = useStore(selectConflictEvent);

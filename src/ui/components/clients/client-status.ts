@@ -28,14 +28,14 @@ export function selectLatestOperation(
 }
 
 /** Whether clients are called C1, C2 and so on. A single client that only writes, without a session, is "Client". */
-export const selectClientsAreNumbered = ({ network, clientVerdict }: State): boolean =>
-  // `clientVerdict` is the linearizability checker's result. Its client count is 0 unless the history is checked.
-  clientVerdict.clientCount > 0 || network.clients.length > 1 || network.options.sessions;
+export const selectClientsAreNumbered = ({ network, linearizabilityVerdict }: State): boolean =>
+  // `linearizabilityVerdict` is the linearizability checker's result. Its client count is 0 unless the history is checked.
+  linearizabilityVerdict.clientCount > 0 || network.clients.length > 1 || network.options.sessions;
 
 /** Selects the first linearizability violation, or undefined if there is none or a lesson is hiding the answer. */
 export const selectLinearizabilityConflict = (state: State): LinearizabilityConflict | undefined =>
-  state.clientVerdict.kind === 'notLinearizable' && selectCanRevealOutcome(state)
-    ? state.clientVerdict.conflict
+  state.linearizabilityVerdict.kind === 'notLinearizable' && selectCanRevealOutcome(state)
+    ? state.linearizabilityVerdict.conflict
     : undefined;
 
 /**
@@ -66,7 +66,7 @@ export function wrongResponseLine(
  * Selects the client's accessible name, which reveals no more than the screen does. While a lesson question is open, it
  * omits an unnumbered client's status, which could give away the answer.
  */
-export function selectClientName(state: State, id = 1): string {
+export function selectClientAccessibleName(state: State, id = 1): string {
   const operation =
     state.viewpointServer === NO_SERVER && (selectClientsAreNumbered(state) || selectCanRevealOutcome(state))
       ? selectLatestOperation(state, id)

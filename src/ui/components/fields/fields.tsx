@@ -11,7 +11,7 @@ export const FieldList = ({ children }: { children: ReactNode }) => <dl>{childre
 interface FieldProps {
   readonly name: string;
   /** Whether the name is a variable of the protocol, such as commitIndex, which is set in a monospace font. */
-  readonly isVariable?: boolean;
+  readonly isProtocolVariable?: boolean;
   /** Whether the last event changed the value. */
   readonly changed?: boolean;
   readonly className?: string | undefined;
@@ -21,9 +21,9 @@ interface FieldProps {
 /** A value with more characters than this is a phrase, which is not set in bold. */
 const MAX_BOLD_LENGTH = 24;
 
-export const FieldRow = ({ name, isVariable = false, changed = false, className, children }: FieldProps) => (
+export const FieldRow = ({ name, isProtocolVariable = false, changed = false, className, children }: FieldProps) => (
   <div className={cx(styles.field, className)} data-changed={changed || undefined}>
-    <dt className={cx(isVariable && styles.variable)} translate={isVariable ? 'no' : undefined}>
+    <dt className={cx(isProtocolVariable && styles.variable)} translate={isProtocolVariable ? 'no' : undefined}>
       {name}
     </dt>
     <dd className={cx(typeof children === 'string' && children.length > MAX_BOLD_LENGTH && styles.phrase)}>
@@ -43,17 +43,24 @@ interface FieldGroupProps {
   /** A short status at the end of the title's line. */
   readonly status?: ReactNode;
   /** Whether a short panel hides the title, because the fields are clear without it. */
-  readonly isTitleOptional?: boolean;
+  readonly hidesTitleInShortPanel?: boolean;
   readonly className?: string | undefined;
   /** `FieldRow` elements. */
   readonly children?: ReactNode;
 }
 
 /** A list of fields under a small title, such as "Persistent state" or "Arguments". */
-export function FieldGroup({ title, help, status, isTitleOptional = false, className, children }: FieldGroupProps) {
+export function FieldGroup({
+  title,
+  help,
+  status,
+  hidesTitleInShortPanel = false,
+  className,
+  children,
+}: FieldGroupProps) {
   return (
     <section className={className}>
-      <div className={cx(styles.groupTitle, isTitleOptional && styles.optionalTitle)}>
+      <div className={cx(styles.groupTitle, hidesTitleInShortPanel && styles.optionalTitle)}>
         <h3 title={help}>{title}</h3>
         {status && <p>{status}</p>}
       </div>

@@ -93,7 +93,7 @@ export const SERVER_FIELDS: Readonly<Record<PrintedField, ServerField>> = {
   stateMachine: {
     title: 'State machine',
     storage: 'volatile',
-    texts: ({ store, storeSize }) => storeTexts(store, storeSize),
+    texts: ({ store, storeSize }) => keyValueTextsLongestFirst(store, storeSize),
     inDetails: 'custom',
     inLogsPicture: 'column',
     inClusterPicture: 'always',
@@ -170,7 +170,7 @@ export const logLengthText = (lastIndex: number): string =>
   lastIndex === 0 ? EMPTY_TEXTS.empty : pluralize(lastIndex, 'entry', 'entries');
 
 /** Lists a key-value store. `size` is its number of keys, of which `store` may have only the first ones. */
-export function storeTexts(store: KeyValues, size: number): string[] {
+export function keyValueTextsLongestFirst(store: KeyValues, size: number): string[] {
   if (size === 0) return [EMPTY_TEXTS.empty];
   const pairs = store.map((pair) => pair.join('='));
   const lists = pairs.map((_, omitted) => {
@@ -182,7 +182,7 @@ export function storeTexts(store: KeyValues, size: number): string[] {
 
 /** Lists all keys and values of the state machine, or counts the keys if the list doesn't fit. */
 export function stateMachineText({ store, storeSize }: ServerState, fits: (text: string) => boolean): string {
-  const texts = storeTexts(store, storeSize);
+  const texts = keyValueTextsLongestFirst(store, storeSize);
   return store.length === storeSize && fits(texts[0]!) ? texts[0]! : texts.at(-1)!;
 }
 

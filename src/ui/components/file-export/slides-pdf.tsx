@@ -5,7 +5,7 @@ import type { Lesson, LessonRunSource } from '../../../content/lessons/types.ts'
 import { planContentText } from '../../../content/plans/text.ts';
 import type { Plan } from '../../../formats/plan/types.ts';
 import { actions } from '../../store/index.ts';
-import { stillSceneQuery } from '../../store/lessons/slide-queries.ts';
+import { sceneQueryAtSlideMarker } from '../../store/lessons/slide-queries.ts';
 import { saveFile, slugify } from '../image-export/files.ts';
 import { SlideView } from '../slide/SlideView.tsx';
 import { createPdfDocument } from './pdf-document.ts';
@@ -25,7 +25,7 @@ export async function saveSlidesPdf(source: SlidesSource, { signal, reportProgre
     const runs = await actions.fetchLessonRuns(lesson);
     for (const slide of slidesOf(lesson)) {
       // A scene is the simulated state that the slide's picture shows.
-      const scene = runs && (await actions.fetchScene(stillSceneQuery(slide, runs)));
+      const scene = runs && (await actions.fetchScene(sceneQueryAtSlideMarker(slide, runs)));
       if (scene === null) throw new ExportProblem(fileExportText.simulationFailed);
       await pdf.addPage(paintSlide(<SlideView {...{ lesson, slide, scene }} />));
       signal.throwIfAborted();
@@ -43,13 +43,13 @@ async function fetchLessons(source: SlidesSource): Promise<{ title: string; less
     return { title: lesson.title, lessons: [lesson] };
   }
   const { resolvePlan } = await import('../../../content/plans/resolve.ts');
-  const { lessons } = await resolvePlan(source.plan, actions.fetchPlayedScenario);
+  const { lessons } = await resolvePlan(source.plan, actions.simulateScenarioWithoutOpening);
   if (lessons.length === 0) throw new ExportProblem(planContentText.nothingToPresent);
   return { title: source.plan.title, lessons };
 }
 
 async function fetchScenarioLesson(source: LessonRunSource): Promise<Lesson> {
-  const scenario = await actions.fetchPlayedScenario(source);
+  const scenario = await actions.simulateScenarioWithoutOpening(source);
   if (scenario === null) throw new ExportProblem(fileExportText.simulationFailed);
   const lesson = lessonFromScenario(scenario, scenario.text, scenario.result);
   if (lesson === null) throw new ExportProblem(fileExportText.noSlides);

@@ -1,5 +1,5 @@
 /** Converts the page's HTML text to SVG `text` elements, one for each part of a rendered line that has one style. */
-import { applyTextStyle, createSvgElement, type ExportContext, fixTextWidth, measureText, toHexColor } from './svg.ts';
+import { applyTextStyle, createSvgElement, type ExportContext, pinTextWidth, measureText, toHexColor } from './svg.ts';
 
 interface Line {
   text: string;
@@ -30,7 +30,7 @@ export function writeText(node: Text, style: CSSStyleDeclaration, parent: SVGEle
     element.removeAttribute('text-anchor');
     element.setAttribute('fill', toHexColor(style.color));
     element.textContent = line.text.trimEnd();
-    fixTextWidth(element, line.right - line.left);
+    pinTextWidth(element, line.right - line.left);
     pieces.set(element, { line, spaceWidth });
     parent.append(element);
   }
@@ -49,7 +49,7 @@ export function joinTextPieces(parent: SVGElement): void {
     if (separator === null) continue;
     previous.textContent += separator + element.textContent;
     first.line.right = second.line.right;
-    fixTextWidth(previous, first.line.right - first.line.left);
+    pinTextWidth(previous, first.line.right - first.line.left);
     element.remove();
   }
 }

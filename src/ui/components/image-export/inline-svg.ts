@@ -1,8 +1,8 @@
 /** Copies the page's inline SVG into an exported image, with its computed styles and the patterns that it uses. */
-import { convertStrokeToPlainUnits } from './strokes.ts';
+import { convertDashesToUserUnits } from './strokes.ts';
 import {
   applyStyle,
-  fixTextWidth,
+  pinTextWidth,
   type SvgStyle,
   createSvgElement,
   DEFAULT_SVG_STYLE,
@@ -48,7 +48,7 @@ function copy(element: SVGElement, parent: SVGElement, inheritedStyle: SvgStyle,
   if (style.display === 'none' || style.visibility === 'hidden' || style.opacity === '0') return;
   const clone = shallowClone(element);
   const childStyle = applyStyle(clone, style, inheritedStyle);
-  convertStrokeToPlainUnits(element, style, clone);
+  convertDashesToUserUnits(element, style, clone);
   copyDefinitions([childStyle['fill'], childStyle['stroke'], style.clipPath], context);
   if (element instanceof SVGTextElement) copyText(element, clone);
   else copyChildren(element, clone, childStyle, context);
@@ -98,7 +98,7 @@ function copyText(original: SVGTextContentElement, parent: SVGElement): void {
   }
   parent.normalize();
   if (parent.childElementCount === 0 && (original instanceof SVGTextElement || parent.hasAttributes()))
-    fixTextWidth(parent, original.getComputedTextLength());
+    pinTextWidth(parent, original.getComputedTextLength());
 }
 
 const isEmpty = (element: SVGElement): boolean =>

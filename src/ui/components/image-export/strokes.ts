@@ -1,7 +1,7 @@
 /** Rewrites a stroke's dashes in plain units, because only browsers support `pathLength`. */
 import { roundCoordinate } from './svg.ts';
 
-export function convertStrokeToPlainUnits(element: SVGElement, style: CSSStyleDeclaration, clone: SVGElement): void {
+export function convertDashesToUserUnits(element: SVGElement, style: CSSStyleDeclaration, clone: SVGElement): void {
   if (!(element instanceof SVGGeometryElement)) return;
   clone.removeAttribute('pathLength');
   const declaredPathLength = element.pathLength.baseVal;

@@ -81,7 +81,7 @@ export function applyTextStyle(element: SVGElement, style: CSSStyleDeclaration):
 }
 
 /** Fixes the width of a text, so that it still fits in programs that ignore the embedded font. */
-export function fixTextWidth(text: SVGElement, width: number): void {
+export function pinTextWidth(text: SVGElement, width: number): void {
   if (width <= 0) return;
   text.setAttribute('textLength', String(roundCoordinate(width)));
   text.setAttribute('lengthAdjust', 'spacingAndGlyphs');

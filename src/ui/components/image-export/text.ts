@@ -1,7 +1,7 @@
 /** Measures, wraps and draws the text that an exported image adds to the views: its caption and its footer. */
 import { fillLines } from '../../geometry/picture/text.ts';
 import { splitAtSubscripts } from '../text/SubscriptText.tsx';
-import { createSvgElement, fixTextWidth, measureText } from './svg.ts';
+import { createSvgElement, pinTextWidth, measureText } from './svg.ts';
 
 export interface Font {
   readonly size: number;
@@ -61,7 +61,7 @@ export function createTextLine(
   const pieces = splitAtSubscripts(text);
   if (pieces.length === 1) {
     element.textContent = text;
-    fixTextWidth(element, lineWidth(text, font));
+    pinTextWidth(element, lineWidth(text, font));
     return element;
   }
   // The offsets use `dy`, because not every viewer supports `baseline-shift`.

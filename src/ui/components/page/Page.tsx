@@ -48,7 +48,7 @@ export function Page({ title, header, className, onEscape, children }: Props) {
 
 function PageHeader({ title, sentence, parent, controls }: PageHeaderContent & { readonly title: string }) {
   const parentName = useStore(({ lesson }) =>
-    parent === 'run' && lesson !== null ? pageText.openLesson : parent && pageText.names[parent],
+    parent === 'run' && lesson !== null ? pageText.playgroundNameDuringLesson : parent && pageText.names[parent],
   );
   return (
     <div className={styles.header}>

@@ -11,7 +11,7 @@ export const pageText = {
     savedScenarios: 'Saved scenarios',
   },
   /** The Playground's name while it shows a lesson. */
-  openLesson: 'Lesson',
+  playgroundNameDuringLesson: 'Lesson',
   backTo: (pageName: string) => `Back to ${pageName}`,
   retry: 'Try again',
 } as const;

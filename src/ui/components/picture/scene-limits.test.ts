@@ -4,7 +4,7 @@ import { runScenarioWithHistory } from '../../../formats/scenario/index.ts';
 import { MANUAL_CLUSTER, parseValidScenario, runSteps } from '../../../formats/scenario/testing/scenarios.ts';
 import { toArray } from '../../../sim/index.ts';
 import { buildScene } from '../../../workers/simulation/scene/builder.ts';
-import { followBranch } from '../../../workers/simulation/scene/comparison.ts';
+import { simulateBranchForComparison } from '../../../workers/simulation/scene/comparison.ts';
 import { outcomeOf } from '../../../workers/simulation/scene/outcome.ts';
 import { describePicture, sceneAfterSteps } from './testing/scenario-scenes.ts';
 
@@ -40,7 +40,7 @@ test('a timeline can be drawn after the tracks have dropped its time range', () 
 test('a compared branch reports how far it got before the time limit', { tags: ['slow'] }, () => {
   const { history } = runSteps({ servers: 5 }, [{ after: 300_000 }]);
   const branch = runSteps({ servers: 5 }, [{ after: 1 }]).history;
-  const second = followBranch({ history, showEventsSince: START }, branch, () => true);
+  const second = simulateBranchForComparison({ history, showEventsSince: START }, branch, () => true);
   expect(outcomeOf(second).stoppedEarlyAt).toBeLessThan(history.world.now);
 });
 

@@ -13,7 +13,10 @@ interface VoterChange {
 }
 
 /** In a joint configuration, `outgoing` holds the old voters. In any other configuration, it is empty. */
-export const changeOf = (joint: Configuration): VoterChange => ({ oldVoters: joint.outgoing, newVoters: joint.voters });
+export const voterChangeOf = (joint: Configuration): VoterChange => ({
+  oldVoters: joint.outgoing,
+  newVoters: joint.voters,
+});
 
 /** The paper's name for a configuration that is joint or is one side of `change`. Any other configuration has none. */
 export function paperNameOf(
@@ -34,7 +37,7 @@ export function configurationName(membership: Membership, id: number): string {
   if (ownConfiguration === undefined) return '';
   if (ownConfiguration.voters.length === 0) return NO_CONFIGURATION_TEXT;
   const joint = findJointConfiguration(membership);
-  return paperNameOf(ownConfiguration, joint && changeOf(joint)) ?? serverSet(ownConfiguration.voters);
+  return paperNameOf(ownConfiguration, joint && voterChangeOf(joint)) ?? serverSet(ownConfiguration.voters);
 }
 
 /** Finds a joint configuration that a current member uses. A removed server may keep one forever, so it is ignored. */

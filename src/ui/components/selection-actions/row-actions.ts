@@ -74,7 +74,7 @@ function messageRow(id: number, { messagesInFlight, serverCount }: ActionContext
   return MESSAGE_COMMANDS.map(([name, Icon]) => ({
     ...commandAction(findCommand(name)!, { message: id }, serverCount),
     Icon,
-    disabledReason: message && !isOfferedForMessage(name, message) ? reasons.held : '',
+    disabledReason: message && !isOfferedForMessage(name, message) ? reasons.releaseHeldMessageFirst : '',
   }));
 }
 

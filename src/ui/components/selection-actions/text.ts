@@ -64,7 +64,7 @@ export const actionText = {
     onlyServer: 'The cluster has no other servers.',
     leaderStartsNoElection: 'A leader doesn’t start elections.',
     notRunning: (server: number, status: 'down' | 'paused') => `S${server} is ${status}.`,
-    held: 'This message is held. Release it first.',
+    releaseHeldMessageFirst: 'This message is held. Release it first.',
     notSent: 'This message hasn’t been sent yet.',
     delivered: 'This message was delivered. Step back to change it.',
     lost: 'This message was lost. Step back to change it.',

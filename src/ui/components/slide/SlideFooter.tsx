@@ -14,13 +14,18 @@ interface Props {
 /**
  * The caption and the question below a slide's picture. A paragraph consists of runs: pieces of text with one style.
  */
-export function SlideFooter({ paragraphs, layout: { fontSize, hasColumns, isTight }, height, children }: Props) {
+export function SlideFooter({
+  paragraphs,
+  layout: { fontSize, hasColumns, hasReducedPadding },
+  height,
+  children,
+}: Props) {
   return (
     <div
       className={styles.footer}
       style={{ fontSize, minHeight: height }}
       data-slide-footer=""
-      data-tight={isTight || undefined}
+      data-tight={hasReducedPadding || undefined}
     >
       <div className={hasColumns ? styles.columns : styles.paragraphs}>
         {paragraphs.map((runs, i) => (

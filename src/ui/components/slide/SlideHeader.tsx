@@ -9,11 +9,11 @@ interface Props {
   readonly size: ElementSize;
   readonly headline: string;
   /** A tag at the start of the second line, which says that the slide shows a different run than the previous one. */
-  readonly runNotice?: string;
+  readonly runChangeNotice?: string;
   /** The bold start of the second line's text, such as a violated property. */
   readonly warning?: string;
   /** The rest of the second line, longest variant first. The first that fits is shown. */
-  readonly details: readonly string[];
+  readonly detailsLongestFirst: readonly string[];
   readonly isViolation: boolean;
   readonly controls?: ReactNode;
   /** Appears at the end of the second line. */
@@ -47,9 +47,9 @@ export function headerHeightOf(headline: string, size: ElementSize): number {
 export function SlideHeader({
   size,
   headline,
-  runNotice = '',
+  runChangeNotice = '',
   warning = '',
-  details,
+  detailsLongestFirst,
   isViolation,
   controls,
   status,
@@ -57,13 +57,17 @@ export function SlideHeader({
   const form = slideFormOf(size);
   const isNarrow = form === 'narrow';
   const width = size.width - 2 * MARGIN[form] - (controls && !isNarrow ? CONTROLS_WIDTH : 0);
-  const noticeWidth = runNotice === '' ? 0 : RUN_NOTICE_FRAME_WIDTH + slideTextWidth(runNotice, MIN_TEXT_SIZE, IS_BOLD);
+  const noticeWidth =
+    runChangeNotice === '' ? 0 : RUN_NOTICE_FRAME_WIDTH + slideTextWidth(runChangeNotice, MIN_TEXT_SIZE, IS_BOLD);
   const detailWidth =
     width -
     noticeWidth -
     (status ? STATUS_WIDTH : 0) -
     slideTextWidth(warning && warning + SEPARATOR, MIN_TEXT_SIZE, IS_BOLD);
-  const detail = details.find((text) => slideTextWidth(text, MIN_TEXT_SIZE) <= detailWidth) ?? details.at(-1) ?? '';
+  const detail =
+    detailsLongestFirst.find((text) => slideTextWidth(text, MIN_TEXT_SIZE) <= detailWidth) ??
+    detailsLongestFirst.at(-1) ??
+    '';
   const hasLongDetail = !isNarrow && slideTextWidth(detail, MIN_TEXT_SIZE) > detailWidth;
   const fontSize =
     HEADLINE_SIZES[form].find(
@@ -83,7 +87,7 @@ export function SlideHeader({
         </h1>
         <div className={styles.secondLine}>
           <b className={styles.runNotice} aria-live="polite">
-            {runNotice}
+            {runChangeNotice}
           </b>
           <p>
             {warning !== '' && <b>{warning}</b>}

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import type { AnswerOption } from '../../../formats/multiple-choice.ts';
 import { questionText } from '../question/text.ts';
 import { TickOrCross } from '../question/TickOrCross.tsx';
-import { isListOfTerms, type OptionsLayout } from './layout.ts';
+import { isRaftLogNotation, type OptionsLayout } from './layout.ts';
 import styles from './SlideFooter.module.css';
 import { SlideText } from './SlideText.tsx';
 import { slideText } from './text.ts';
@@ -67,7 +67,7 @@ export function SlideOptions({ choices, layout: { fontSize, widths, height }, is
 
 export function OptionLabel({ choice: { text, detail } }: { readonly choice: AnswerOption }) {
   return (
-    <span className={styles.label} data-log={isListOfTerms(text) || undefined}>
+    <span className={styles.label} data-log={isRaftLogNotation(text) || undefined}>
       {detail ? (
         <>
           <b>

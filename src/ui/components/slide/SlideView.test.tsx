@@ -91,6 +91,6 @@ test('the header names a disabled rule only if it is off in both halves of a spl
 });
 
 test('the header announces a switch to another run, even while that run is playing toward the slide', () => {
-  render(slideView({ slide: { ...statement!, runNotice: 'A different run' }, isPlayingTowardSlide: true }));
+  render(slideView({ slide: { ...statement!, runChangeNotice: 'A different run' }, isPlayingTowardSlide: true }));
   expect(textOf('header [aria-live]')).toBe('A different run');
 });

@@ -83,9 +83,9 @@ export function SlideView({
       <SlideHeader
         {...{ size, controls, status }}
         headline={isPlayingTowardSlide ? lesson.title : headline}
-        runNotice={slide.runNotice}
+        runChangeNotice={slide.runChangeNotice}
         warning={scene === null ? '' : warningOf(scene, hidesAnswerSpoilers)}
-        details={positionTexts(lesson, slide, !isPlayingTowardSlide && headline !== lesson.title)}
+        detailsLongestFirst={positionTexts(lesson, slide, !isPlayingTowardSlide && headline !== lesson.title)}
         isViolation={scene !== null && !hidesAnswerSpoilers && violatedPropertyIn(scene) !== ''}
       />
       {pollHeadings ? (

@@ -75,7 +75,7 @@ export interface FooterLayout {
   readonly fontSize: number;
   readonly options: OptionsLayout;
   /** Whether the footer gives up some of its bottom padding, so that the picture keeps its size. */
-  readonly isTight: boolean;
+  readonly hasReducedPadding: boolean;
   readonly height: number;
 }
 
@@ -121,7 +121,7 @@ export function layOutFooter({ paragraphs, options, isSplit = false }: FooterCon
       hasColumns,
       fontSize,
       options: optionsLayout,
-      isTight,
+      hasReducedPadding: isTight,
       height: Math.ceil(height) - (isTight ? REMOVABLE_PADDING : 0),
     };
   };
@@ -135,12 +135,12 @@ export function layOutFooter({ paragraphs, options, isSplit = false }: FooterCon
 }
 
 /** Whether an option is a log such as "1 1 2". Its spaces are widened, so that it doesn't read as one number. */
-export const isListOfTerms = (text: string): boolean => /^\d+( \d+)+$/.test(text);
+export const isRaftLogNotation = (text: string): boolean => /^\d+( \d+)+$/.test(text);
 
 /** Puts the options in one row with as few lines as possible, or below each other if that takes too many. */
 function layOutOptions(texts: readonly string[], width: number, maxFontSize: number, form: SlideForm): OptionsLayout {
   // To measure a list of terms, a period stands in for the extra space that is drawn after each term.
-  const options = texts.map((text) => (isListOfTerms(text) ? text.replaceAll(' ', '. ') : text));
+  const options = texts.map((text) => (isRaftLogNotation(text) ? text.replaceAll(' ', '. ') : text));
   const heightOf = (lineCount: number, fontSize: number) =>
     Math.max(MIN_OPTION_HEIGHT, OPTION_FRAME_HEIGHT + lineCount * fontSize * OPTION_LINE_HEIGHT);
   const smallSize = Math.min(maxFontSize, MIN_TEXT_SIZE);

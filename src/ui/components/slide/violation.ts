@@ -3,11 +3,11 @@
  * shows, and its `focus` lists what the slide's picture draws.
  */
 import type { FocusView } from '../../../formats/focus.ts';
-import { checkName } from '../../../narration/index.ts';
+import { nameOfCheck } from '../../../narration/index.ts';
 import { disabledRulesSummary } from '../../../narration/rules/disabled-rules.ts';
 import type { Violation } from '../../../sim/state/types.ts';
 import type { Scene } from '../../../workers/simulation/scene/types.ts';
-import { mainViolation } from '../../store/catalog.ts';
+import { mostSevereViolation } from '../../store/catalog.ts';
 import { slideText } from './text.ts';
 
 const VIEWS_OF_ENTRIES: ReadonlySet<FocusView> = new Set(['logs', 'replicas', 'state']);
@@ -20,8 +20,8 @@ export function violatedPropertyIn({ focus, violations, linearizability, compari
   const isDrawn = ({ check }: Violation) =>
     check === 'electionSafety' || focus.views.some((view) => VIEWS_OF_ENTRIES.has(view));
   // A slide is about the latest events, so a later violation takes precedence.
-  const violation = mainViolation(violations.filter(isDrawn).toReversed());
-  if (violation !== undefined) return checkName(violation.check);
+  const violation = mostSevereViolation(violations.filter(isDrawn).toReversed());
+  if (violation !== undefined) return nameOfCheck(violation.check);
   const drawsConflict =
     linearizability?.kind === 'notLinearizable' &&
     focus.clients?.includes(linearizability.conflict.offendingOperation.client);

@@ -1,21 +1,21 @@
 import { memo, type ReactNode } from 'react';
 import { TermBullet } from '../../kit/glyphs/index.ts';
-import { sentenceWithKey } from '../../kit/jsx/text-run.ts';
+import { renderTranslationSafeSentence } from '../../kit/jsx/text-run.ts';
 import type { RichText } from '../../../narration/index.ts';
 import { subscriptedParts } from './SubscriptText.tsx';
 
 /** Renders a sentence that describes an event. Term numbers can be drawn in colored circles, called bullets. */
 export const NarrationText = memo(function NarrationText({
   parts,
-  showsTermBullets = false,
+  showsTermsInCircles = false,
 }: {
   parts: RichText;
-  showsTermBullets?: boolean;
+  showsTermsInCircles?: boolean;
 }) {
   const drawPart = (part: RichText[number]): ReactNode => {
     if (typeof part === 'string') return subscriptedParts(part);
     if ('server' in part) return `S${part.server}`;
-    return showsTermBullets ? <TermBullet term={part.term} size={20} label={String(part.term)} /> : part.term;
+    return showsTermsInCircles ? <TermBullet term={part.term} size={20} label={String(part.term)} /> : part.term;
   };
-  return sentenceWithKey(JSON.stringify([parts, showsTermBullets]), parts.flatMap(drawPart));
+  return renderTranslationSafeSentence(JSON.stringify([parts, showsTermsInCircles]), parts.flatMap(drawPart));
 });

@@ -1,6 +1,6 @@
 import { memo, type ReactNode } from 'react';
 import { TermBullet } from '../../kit/glyphs/index.ts';
-import { sentenceWithKey } from '../../kit/jsx/text-run.ts';
+import { renderTranslationSafeSentence } from '../../kit/jsx/text-run.ts';
 import { type ParsedProse, parseProse } from '../../../formats/prose-parser.ts';
 import type { RuleLink } from '../../../formats/rule-links.ts';
 import { actions } from '../../store/index.ts';
@@ -17,7 +17,7 @@ export const Prose = memo(function Prose({
   readonly isInsideControl?: boolean;
 }) {
   const parts = parseProse(text).flatMap((part) => drawPart(part, isInsideControl));
-  return sentenceWithKey(text, parts);
+  return renderTranslationSafeSentence(text, parts);
 });
 
 function drawPart(part: ParsedProse, isInsideControl: boolean): ReactNode {

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { sentenceWithKey, noAutoTranslate } from '../../kit/jsx/text-run.ts';
+import { renderTranslationSafeSentence, noAutoTranslate } from '../../kit/jsx/text-run.ts';
 import styles from './SubscriptText.module.css';
 
 interface SubscriptTextProps {
@@ -29,7 +29,7 @@ export const subscriptedParts = (text: string): ReactNode[] =>
 /** Draws text, with real subscripts in the paper's configuration names C_old, C_old,new and C_new. */
 export function SubscriptText({ text, inSvg = false }: SubscriptTextProps): ReactNode {
   // `text` is also the React key, so a changed sentence is replaced whole. Page translation breaks partial updates.
-  if (!inSvg) return sentenceWithKey(text, subscriptedParts(text));
+  if (!inSvg) return renderTranslationSafeSentence(text, subscriptedParts(text));
   return splitAtSubscripts(text).map((piece, i) => (
     <tspan key={i} dy={svgShiftOf(i) || undefined}>
       {piece}

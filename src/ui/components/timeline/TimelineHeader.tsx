@@ -14,7 +14,7 @@ import { actionName, configurationText, serversText } from '../../../narration/i
 import type { Configuration } from '../../../raft/core/types.ts';
 import type { Micros } from '../../../sim/state/types.ts';
 import { type Bookmark, isFault, type State, type TimelineMark, useStore } from '../../store/index.ts';
-import { changeOf, paperNameOf } from '../quorum/configuration-names.ts';
+import { voterChangeOf, paperNameOf } from '../quorum/configuration-names.ts';
 import { SubscriptText } from '../text/SubscriptText.tsx';
 import {
   isSnapshot,
@@ -219,7 +219,7 @@ const isPlainCommand = ({ kind, name, args }: TimelineMark): boolean =>
 /** Returns the paper's name for a configuration during a joint consensus change, and otherwise lists its members. */
 export function configurationLabel(configuration: Configuration, previous: Configuration | undefined): string {
   // C_old follows C_old,new if the joint entry was overwritten.
-  const change = previous && previous.outgoing.length > 0 ? changeOf(previous) : undefined;
+  const change = previous && previous.outgoing.length > 0 ? voterChangeOf(previous) : undefined;
   return paperNameOf(configuration, change) ?? timelineText.configuration(configurationText(configuration));
 }
 
@@ -282,13 +282,13 @@ function MarkShape({ mark, term, glyphSize }: { mark: TimelineMark; term: number
     case 'client':
       return <MessageShape kind="clientRequest" term={term} unit={5} />;
     case 'violation':
-      return <FaultShape kind="command" unit={8} />;
+      return <FaultShape kind="command" halfHeight={8} />;
     case 'snapshot':
       return <MessageShape kind="snapshot" term={term} unit={5.5} />;
     case 'command':
       return (
         <g className={mark.kind === 'command' && isFault(mark.name, mark.args) ? undefined : styles.userCommand}>
-          <FaultShape kind={glyphOf(mark.name)} unit={glyphSize} />
+          <FaultShape kind={glyphOf(mark.name)} halfHeight={glyphSize} />
         </g>
       );
   }

@@ -6,7 +6,7 @@ import { RoleGlyph } from '../../kit/glyphs/index.ts';
 import { type RowLayout, rowLayout, type ScreenClass, chooseVisibleRows } from '../../geometry/row-layout.ts';
 import { actions, type State, useStore } from '../../store/index.ts';
 import { useTimelineHeight } from '../../hooks/use-screen.ts';
-import { isOutsideViewpoint } from '../../geometry/server-ids.ts';
+import { isUnknownInViewAsMode } from '../../geometry/server-ids.ts';
 import { timelineText } from './text.ts';
 import styles from './Timeline.module.css';
 
@@ -37,7 +37,7 @@ export function useServerRows(screen: ScreenClass): ServerRows {
   const serverCount = useStore((state) => state.serverCount);
   const pinnedIdList = useStore(selectPinnedIds);
   const firstRow = useStore((state) => state.firstServerRow);
-  const clientCount = useStore((state) => state.clientVerdict.clientCount);
+  const clientCount = useStore((state) => state.linearizabilityVerdict.clientCount);
   const availableHeight = useTimelineHeight();
   return useMemo(() => {
     const layout = rowLayout(serverCount || DEFAULT_SERVER_COUNT, screen, availableHeight, clientCount);
@@ -83,7 +83,7 @@ const selectRowHeader = (id: number) => (state: State) => {
     partitionSideLetter: letterOfSide(side),
     selected: selection.kind === 'server' && selection.server === id,
     // The "View as" mode shows only what `viewpointServer` knows.
-    isRoleUnknown: isOutsideViewpoint(id, viewpointServer),
+    isRoleUnknown: isUnknownInViewAsMode(id, viewpointServer),
   };
 };
 

@@ -95,7 +95,11 @@ interface FaultMarkProps {
 }
 
 export const FaultMark = ({ kind, radius, glyphSize }: FaultMarkProps): ReactNode =>
-  kind === 'crash' ? <FaultShape kind="circledCross" unit={radius - 1} /> : <FaultShape kind={kind} unit={glyphSize} />;
+  kind === 'crash' ? (
+    <FaultShape kind="circledCross" halfHeight={radius - 1} />
+  ) : (
+    <FaultShape kind={kind} halfHeight={glyphSize} />
+  );
 
 /** Draws messages with one path per style and term. The caller's style sheet, `classes`, sets the line widths. */
 export function StrokePaths({ paths, classes }: { paths: readonly StrokePath[]; classes: CSSModuleClasses }) {

@@ -6,7 +6,7 @@ import { bisectLeft, cumsum, range } from 'd3';
 import type { Box, Point } from '../plane.ts';
 
 export const MAX_LABELED_SERVERS = 9;
-export const MAX_RING_SERVERS = 25;
+export const MAX_SERVERS_IN_RING_LAYOUT = 25;
 
 /** The maximum ratio of the ellipse's width to its height. */
 export const MAX_RING_ASPECT = 1.9;
@@ -43,7 +43,7 @@ export interface RingLayout {
 export function layOutRing(serverCount: number, frame: Box): RingLayout {
   const width = frame.right - frame.left;
   const height = frame.bottom - frame.top;
-  if (serverCount > MAX_RING_SERVERS) return layOutGrid(serverCount, { ...frame, top: frame.top + GRID_TOP });
+  if (serverCount > MAX_SERVERS_IN_RING_LAYOUT) return layOutGrid(serverCount, { ...frame, top: frame.top + GRID_TOP });
   const serverRadius = chooseServerRadius(serverCount, width, height);
   const mode = serverCount > MAX_LABELED_SERVERS ? 'denseRing' : 'ring';
   const clearance = serverRadius * (mode === 'ring' ? SERVER_CLEARANCE_RADII : DENSE_CLEARANCE_RADII);

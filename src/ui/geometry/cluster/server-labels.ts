@@ -120,7 +120,7 @@ export function placeServerLabels(input: LabelPlacementInput): LabelSlot[] {
 }
 
 /** Returns the line of a slot that is closest to the slot's server. */
-export function closestLineOf({ left, right, top, bottom, side, lineCount }: LabelSlot): Box {
+export function labelLineClosestToServer({ left, right, top, bottom, side, lineCount }: LabelSlot): Box {
   const height = (bottom - top) / lineCount;
   const lineTop = top + (bottom - top - height) * UNUSED_HEIGHT_SHARE_ABOVE[side];
   return { left, right, top: lineTop, bottom: lineTop + height };

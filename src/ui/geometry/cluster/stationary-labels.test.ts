@@ -5,7 +5,7 @@ import { type StationaryMessage, placeStationaryLabels } from './stationary-labe
 const route = createRoute({ x: 0, y: 200 }, { x: 400, y: 200 }, 50);
 // The messages of a group share one label. `routeDistance` is the position along the route, in pixels.
 const stationaryMessage = (id: number, changes: Partial<StationaryMessage> = {}): StationaryMessage => ({
-  ...{ id, group: `${id}`, route, routeDistance: 150, labelWidth: 80 },
+  ...{ id, sharedLabelGroup: `${id}`, route, routeDistance: 150, labelWidth: 80 },
   ...changes,
 });
 const frame = { left: 0, top: 0, right: 400, bottom: 400 };
@@ -29,8 +29,8 @@ test('omits a label if every position is blocked', () =>
   ).toBe(0));
 
 test('labels another message of the group if the first has no room', () => {
-  const first = stationaryMessage(1, { group: 'a', routeDistance: 10 });
-  const second = stationaryMessage(2, { group: 'a', routeDistance: 290 });
+  const first = stationaryMessage(1, { sharedLabelGroup: 'a', routeDistance: 10 });
+  const second = stationaryMessage(2, { sharedLabelGroup: 'a', routeDistance: 290 });
   const serverPositions = [{ x: 60, y: 200 }];
   expect([
     ...placeStationaryLabels([first, second], { ...noObstacles, serverPositions, serverClearanceRadius: 60 }).keys(),

@@ -7,7 +7,7 @@ import { messageLabelBox, messageLabelCandidates, type MessageLabelPlacement } f
 export interface StationaryMessage {
   readonly id: number;
   /** Only one message in each group gets a label. */
-  readonly group: string;
+  readonly sharedLabelGroup: string;
   readonly route: MessageRoute;
   /** The glyph's distance along its route, in pixels. */
   readonly routeDistance: number;
@@ -47,13 +47,13 @@ export function placeStationaryLabels(
 
   const placements = new Map<number, MessageLabelPlacement>();
   const labeledGroups = new Set<string>();
-  for (const [i, { id, group, routeDistance, labelWidth }] of messages.entries()) {
-    if (labelWidth === 0 || placements.size >= MAX_LABELS || labeledGroups.has(group)) continue;
+  for (const [i, { id, sharedLabelGroup, routeDistance, labelWidth }] of messages.entries()) {
+    if (labelWidth === 0 || placements.size >= MAX_LABELS || labeledGroups.has(sharedLabelGroup)) continue;
     const spot = Object.values(messageLabelCandidates).find((spot) =>
       isFree(messageLabelBox(glyphCenters[i]!, spot, labelWidth)),
     );
     if (!spot) continue;
-    labeledGroups.add(group);
+    labeledGroups.add(sharedLabelGroup);
     occupiedBoxes.push(messageLabelBox(glyphCenters[i]!, spot, labelWidth));
     // A label follows its glyph between `minDistance` and `maxDistance`, so equal values pin it to one point.
     placements.set(id, { ...spot, minDistance: routeDistance, maxDistance: routeDistance });

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { commandTexts, entryAt, hasUnsafeCommitIndex, type LogWindowData } from './cells.ts';
+import { commandTextsLongestFirst, entryAt, hasUnsafeCommitIndex, type LogWindowData } from './cells.ts';
 import { visibleIndexRange } from './table.ts';
 
 /** Builds a log window from one string of terms per server. Entries up to index `lastCommittedIndex` are committed. */
@@ -45,14 +45,14 @@ test.each([
   ['{S1, S2, S3}, learner S4', '{S1–3}+'],
   ['{S1–11, S13}', '{S1–11, S13}'],
 ])('shortens the configuration "%s" to "%s"', (command, text) =>
-  expect(commandTexts({ command, kind: 'configuration' })).toEqual([command, text, 'config']),
+  expect(commandTextsLongestFirst({ command, kind: 'configuration' })).toEqual([command, text, 'config']),
 );
 
 test.each([
   ['joint', '{S1, S2, S3} and {S3, S4, S5}', 'C_old,new'],
   ['new', '{S3, S4, S5}', 'C_new'],
 ] as const)('labels the %s entry of a change by joint consensus with its name', (jointPhase, command, text) =>
-  expect(commandTexts({ command, kind: 'configuration', jointPhase })[0]).toBe(text),
+  expect(commandTextsLongestFirst({ command, kind: 'configuration', jointPhase })[0]).toBe(text),
 );
 
 test('finds an entry by server and index, but only within the window', () => {

@@ -59,7 +59,12 @@ export const shortConfiguration = (text: string): string =>
  * Returns the ways to write an entry's command, longest first. A write such as "x=1" shortens to "set x", and a
  * duplicate has an asterisk.
  */
-export function commandTexts({ command, kind, jointPhase, duplicateOfIndex }: EntryContent): readonly string[] {
+export function commandTextsLongestFirst({
+  command,
+  kind,
+  jointPhase,
+  duplicateOfIndex,
+}: EntryContent): readonly string[] {
   if (jointPhase) return [JOINT_ENTRY_NAMES[jointPhase], jointPhase === 'joint' ? 'joint' : 'config'];
   if (kind === 'configuration') return [command, shortConfiguration(command), 'config'];
   if (command === '') return ['no-op', 'noop'];

@@ -3,7 +3,13 @@
  */
 import type { Index } from '../../../raft/core/types.ts';
 import { textWidth } from '../text-width.ts';
-import { CELL_GAP, commandTexts, type LogColumnLayout, type LogEntryData, type LogWindowData } from './cells.ts';
+import {
+  CELL_GAP,
+  commandTextsLongestFirst,
+  type LogColumnLayout,
+  type LogEntryData,
+  type LogWindowData,
+} from './cells.ts';
 
 export interface LogColumns extends LogColumnLayout {
   /** Whether cells show only the term, without the command. */
@@ -79,16 +85,19 @@ export function logColumns(availableWidth: number, window: LogWindowData, option
     columnPitch: cellWidth + CELL_GAP,
     cellWidth,
     termsOnly,
-    commandOf: (entry) => (termsOnly ? '' : (commandTexts(entry).find((text) => widthFor(text) <= cellWidth) ?? '')),
+    commandOf: (entry) =>
+      termsOnly ? '' : (commandTextsLongestFirst(entry).find((text) => widthFor(text) <= cellWidth) ?? ''),
   };
 }
 
 /**
- * The text that a cell makes room for. `commandTexts` lists the longest form first. Configurations and the `register`
+ * The text that a cell makes room for. `commandTextsLongestFirst` lists the longest form first. Configurations and the `register`
  * command, which opens a client session, are rare, so only their second form must fit.
  */
 const requiredText = (entry: LogEntryData): string =>
-  commandTexts(entry)[entry.command === 'register' || (entry.kind === 'configuration' && !entry.jointPhase) ? 1 : 0]!;
+  commandTextsLongestFirst(entry)[
+    entry.command === 'register' || (entry.kind === 'configuration' && !entry.jointPhase) ? 1 : 0
+  ]!;
 
 const countFittingColumns = (availableWidth: number, width: number): number =>
   Math.max(1, Math.floor((availableWidth + CELL_GAP) / (width + CELL_GAP)));

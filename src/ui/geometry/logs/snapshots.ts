@@ -8,7 +8,7 @@ import { type LogColumnRange, visibleIndexRange } from './table.ts';
 
 export interface VisibleColumns extends LogColumnRange {
   /** The number of columns before `first` that are merged into one block for all earlier entries. It is usually 0. */
-  readonly mergedColumnCount: number;
+  readonly earlierEntriesColumnCount: number;
   /** The distance from one cell to the next, in pixels. */
   readonly columnPitch: number;
 }
@@ -30,10 +30,15 @@ export function visibleColumnsWithSnapshots(
     visibleRange.first === 1 ||
     snapshotIndexes.every((lastIndex) => lastIndex === 0 || widthOf(lastIndex) >= labelWidth)
   )
-    return { ...visibleRange, mergedColumnCount: 0, columnPitch };
+    return { ...visibleRange, earlierEntriesColumnCount: 0, columnPitch };
   // Reserve whole columns, so that the remaining entries don't move.
-  const mergedColumnCount = Math.min(Math.ceil((labelWidth + CELL_GAP) / columnPitch), columnCount - 1);
-  return { ...visibleRange, first: visibleRange.first + mergedColumnCount, mergedColumnCount, columnPitch };
+  const earlierEntriesColumnCount = Math.min(Math.ceil((labelWidth + CELL_GAP) / columnPitch), columnCount - 1);
+  return {
+    ...visibleRange,
+    first: visibleRange.first + earlierEntriesColumnCount,
+    earlierEntriesColumnCount,
+    columnPitch,
+  };
 }
 
 /**
@@ -41,12 +46,12 @@ export function visibleColumnsWithSnapshots(
  * if they are out of view.
  */
 export function placeLogPrefix(
-  { first, last, mergedColumnCount, columnPitch }: VisibleColumns,
+  { first, last, earlierEntriesColumnCount, columnPitch }: VisibleColumns,
   lastIndex: Index,
   originIndex: Index,
 ): { readonly left: number; readonly width: number } | null {
-  const from = first - mergedColumnCount;
-  const to = mergedColumnCount > 0 ? Math.max(first - 1, Math.min(lastIndex, last)) : Math.min(lastIndex, last);
+  const from = first - earlierEntriesColumnCount;
+  const to = earlierEntriesColumnCount > 0 ? Math.max(first - 1, Math.min(lastIndex, last)) : Math.min(lastIndex, last);
   return to < from
     ? null
     : { left: (from - originIndex) * columnPitch, width: (to - from + 1) * columnPitch - CELL_GAP };

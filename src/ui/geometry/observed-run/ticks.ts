@@ -18,11 +18,11 @@ const CLOCK_STEPS = [
 
 /** Returns the smallest round duration of at least `minimum` milliseconds. */
 export function durationStep(minimum: number): number {
-  if (minimum <= 5 * SECOND) return countStep(minimum);
-  return CLOCK_STEPS.find((step) => step >= minimum) ?? countStep(minimum / DAY) * DAY;
+  if (minimum <= 5 * SECOND) return integerStep(minimum);
+  return CLOCK_STEPS.find((step) => step >= minimum) ?? integerStep(minimum / DAY) * DAY;
 }
 
-export const countStep = (minimum: number): number => Math.max(1, niceStep(minimum));
+export const integerStep = (minimum: number): number => Math.max(1, niceStep(minimum));
 
 /** Returns multiples of a round step that are far enough apart for their labels. */
 export function axisTicks(

@@ -32,8 +32,8 @@ const place = (messages: readonly TimelineMessage[], changes: Partial<StrokePlac
     rowY: (server) => (server <= 3 ? (server - 0.5) * 100 : undefined),
     blockedMessageEndY: () => 97,
     collapsesHeartbeats: false,
-    tickHalfHeight: 10,
-    nextDeliveryAt: null,
+    heartbeatTickHalfHeight: 10,
+    earliestHeldDeliveryAt: null,
     ...changes,
   });
 
@@ -56,7 +56,7 @@ test('gives a held message a line of finite length', () => {
 });
 
 test('ends a held message at the earliest time at which the user can deliver it', () => {
-  const [placed] = place([stroke({ end: 'inFlight', endAt: Infinity })], { nextDeliveryAt: 40_000 }).strokes;
+  const [placed] = place([stroke({ end: 'inFlight', endAt: Infinity })], { earliestHeldDeliveryAt: 40_000 }).strokes;
   expect(placed!.b).toEqual({ x: 400, y: 150 });
 });
 

@@ -42,9 +42,9 @@ export interface StrokePlacementInput {
   /** Whether the user has chosen to collapse heartbeats and their replies. */
   readonly collapsesHeartbeats: boolean;
   /** Half the height of a heartbeat tick. */
-  readonly tickHalfHeight: number;
+  readonly heartbeatTickHalfHeight: number;
   /** The earliest time at which the user could deliver a held message, or null if no message is held. */
-  readonly nextDeliveryAt: Micros | null;
+  readonly earliestHeldDeliveryAt: Micros | null;
 }
 
 const CROSS_ARM_LENGTH = 4;
@@ -58,8 +58,8 @@ export function placeStrokes({
   rowY,
   blockedMessageEndY,
   collapsesHeartbeats,
-  tickHalfHeight,
-  nextDeliveryAt,
+  heartbeatTickHalfHeight,
+  earliestHeldDeliveryAt,
 }: StrokePlacementInput): PlacedStrokes {
   const heartbeatsAreCrowded = areHeartbeatsCrowded(messages, scale);
   const placed: PlacedStroke[] = [];
@@ -76,7 +76,10 @@ export function placeStrokes({
     const lossCause = message.end !== 'arrived' && message.end !== 'inFlight' ? message.end : null;
     const x1 = Number.isFinite(message.endAt)
       ? (message.endAt - originTime) * scale
-      : Math.max(x0 + MIN_HELD_MESSAGE_WIDTH, nextDeliveryAt === null ? 0 : (nextDeliveryAt - originTime) * scale);
+      : Math.max(
+          x0 + MIN_HELD_MESSAGE_WIDTH,
+          earliestHeldDeliveryAt === null ? 0 : (earliestHeldDeliveryAt - originTime) * scale,
+        );
     const y = lossCause ? lostMessageEndY(lossCause, y0, y1, blockedMessageEndY(y0, y1, message.sentAt)) : y1;
     placed.push({
       message,
@@ -86,7 +89,7 @@ export function placeStrokes({
     });
   }
   const x = (at: Micros) => (at - originTime) * scale;
-  return { strokes: placed, heartbeatRounds: collapseHeartbeats(heartbeats, x, rowY, tickHalfHeight) };
+  return { strokes: placed, heartbeatRounds: collapseHeartbeats(heartbeats, x, rowY, heartbeatTickHalfHeight) };
 }
 
 /** Merges the messages into one path per style and term. */

@@ -8,8 +8,8 @@
 export type ClipOffsets = readonly [clip: number, strip: number];
 
 /** Shows the part of a strip to the left of `edge`. `stripX` is the position of the strip in the plot. */
-export const showLeftOf = (edge: number, stripX: number, plotWidth: number): ClipOffsets =>
-  showRightOf(edge - plotWidth, stripX);
+export const offsetsToShowLeftOf = (edge: number, stripX: number, plotWidth: number): ClipOffsets =>
+  offsetsToShowRightOf(edge - plotWidth, stripX);
 
 /** Shows the part of a strip to the right of `edge`. */
-export const showRightOf = (edge: number, stripX: number): ClipOffsets => [edge, stripX - edge];
+export const offsetsToShowRightOf = (edge: number, stripX: number): ClipOffsets => [edge, stripX - edge];

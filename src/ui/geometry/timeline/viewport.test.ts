@@ -2,36 +2,39 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { timeAtLeftEdge, panOrigin, timeAtRightEdge, xOfTime } from '../time-axis/scale.ts';
 import { DEFAULT_ZOOM_LEVEL, MANUAL_CLOCK_ZOOM_LEVEL } from '../time-axis/zoom-steps.ts';
-import { followedOrigin, timelineLimits, timelineScale, timelineTiling } from './viewport.ts';
+import { originKeepingPlayheadInView, timelineLimits, timelineScale, timelineTiling } from './viewport.ts';
 
 // The timeline is 904 px wide, and is drawn in tiles of equal width. Its origin is the time that is drawn at `originX`.
-// `followedOrigin` returns the next origin, given the previous one and the playhead.
+// `originKeepingPlayheadInView` returns the next origin, given the previous one and the playhead.
 const axis = timelineScale(DEFAULT_ZOOM_LEVEL, 904);
 const second = 1_000_000;
 
 describe('the timeline’s viewport', () => {
   test('moves forward with the playhead', () => {
-    expect(followedOrigin(5 * second, { now: 6 * second, end: 6 * second }, axis)).toBe(6 * second);
+    expect(originKeepingPlayheadInView(5 * second, { now: 6 * second, end: 6 * second }, axis)).toBe(6 * second);
     expect(xOfTime(6 * second, 6 * second, axis)).toBe(axis.originX);
   });
 
   test('stays in place while the playhead moves within it', () => {
     const now = 5 * second - 100_000;
-    expect(followedOrigin(5 * second, { now, end: 5 * second }, axis)).toBe(5 * second);
+    expect(originKeepingPlayheadInView(5 * second, { now, end: 5 * second }, axis)).toBe(5 * second);
   });
 
   test('jumps to a playhead that has left it, with room on both sides', () => {
-    const origin = followedOrigin(9 * second, { now: 2 * second, end: 9 * second }, axis);
+    const origin = originKeepingPlayheadInView(9 * second, { now: 2 * second, end: 9 * second }, axis);
     const x = xOfTime(2 * second, origin, axis);
     expect(x).toBeGreaterThan(200);
     expect(x).toBeLessThan(400);
   });
 
   test('shows the start of the run when the playhead returns there', () =>
-    expect(xOfTime(0, followedOrigin(9 * second, { now: 0, end: 9 * second }, axis), axis)).toBeCloseTo(16, 6));
+    expect(xOfTime(0, originKeepingPlayheadInView(9 * second, { now: 0, end: 9 * second }, axis), axis)).toBeCloseTo(
+      16,
+      6,
+    ));
 
   test('moves back when an undo shortens the run', () =>
-    expect(followedOrigin(9 * second, { now: 8.9 * second, end: 8.9 * second }, axis)).toBe(8.9 * second));
+    expect(originKeepingPlayheadInView(9 * second, { now: 8.9 * second, end: 8.9 * second }, axis)).toBe(8.9 * second));
 
   test('always contains the playhead while following it', () => {
     const times = fc.integer({ min: 0, max: 100 * second });
@@ -43,7 +46,7 @@ describe('the timeline’s viewport', () => {
         fc.integer({ min: 0, max: 15 }),
         (previousOrigin, now, timeAfterPlayhead, zoomLevel) => {
           const scale = timelineScale(zoomLevel, 904);
-          const origin = followedOrigin(previousOrigin, { now, end: now + timeAfterPlayhead }, scale);
+          const origin = originKeepingPlayheadInView(previousOrigin, { now, end: now + timeAfterPlayhead }, scale);
           expect(now).toBeGreaterThanOrEqual(timeAtLeftEdge(origin, scale) - 1);
           expect(now).toBeLessThanOrEqual(timeAtRightEdge(origin, scale));
         },

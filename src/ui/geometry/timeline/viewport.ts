@@ -49,7 +49,7 @@ export const timelineLimits = (end: Micros, { originX, scale }: AxisScale): Orig
 });
 
 /** Returns the origin that keeps the playhead (the current time) in view. The axis moves only when it has to. */
-export function followedOrigin(previousOrigin: Micros, { now, end }: RunExtent, axis: AxisScale): Micros {
+export function originKeepingPlayheadInView(previousOrigin: Micros, { now, end }: RunExtent, axis: AxisScale): Micros {
   const origin = Math.min(previousOrigin, end);
   if (now >= origin) return now;
   if (now >= timeAtLeftEdge(origin, axis)) return origin;

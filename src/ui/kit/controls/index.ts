@@ -5,7 +5,7 @@ export { recoverFocus, trackLastFocus } from '../focus/focus-recovery.ts';
 export { NumberForm } from './NumberForm.tsx';
 export * as icons from './icons.tsx';
 export { NumberField } from './NumberField.tsx';
-export { wasFocusedWithoutKeyboard, focusAsIfClicked, trackFocusSource } from '../focus/focus-source.ts';
+export { wasFocusedWithoutKeyboard, focusAsIfClicked, trackFocusInputDevice } from '../focus/focus-source.ts';
 export { moveRovingFocus } from '../focus/roving-focus.ts';
 export { Slider } from './Slider.tsx';
 export { Tabs, tabPanelProps, type TabItem } from './Tabs.tsx';

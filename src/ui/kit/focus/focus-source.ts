@@ -8,7 +8,7 @@ const NAVIGATION_KEYS = /^(Tab|Arrow.*|Home|End)$/;
 const FOCUSABLE = 'button, a, input, summary, [tabindex]';
 
 /** Starts tracking how elements get the focus, and returns a function that stops it. */
-export function trackFocusSource(): () => void {
+export function trackFocusInputDevice(): () => void {
   /** The kind of user input that is currently moving the focus, if any. */
   let source: 'pointer' | 'key' | 'nothing' = 'nothing';
   const onPointerDown = ({ target }: PointerEvent) => {

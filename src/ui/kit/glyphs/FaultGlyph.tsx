@@ -21,51 +21,58 @@ export type FaultGlyphKind =
 interface ShapeProps {
   readonly kind: FaultGlyphKind;
   /** Half the symbol's height. */
-  readonly unit: number;
+  readonly halfHeight: number;
 }
 
 /** Draws the symbol for a fault, centered on (0, 0). */
-export const FaultShape = memo(function FaultShape({ kind, unit }: ShapeProps) {
+export const FaultShape = memo(function FaultShape({ kind, halfHeight }: ShapeProps) {
   switch (kind) {
     case 'crash':
     case 'cut':
     case 'partition':
     case 'lost':
-      return <Cross armLength={0.8 * unit} width={0.36 * unit} />;
+      return <Cross armLength={0.8 * halfHeight} width={0.36 * halfHeight} />;
     case 'restart':
-      return <path className={styles.inkFill} d={`M0,${-0.9 * unit}L${0.95 * unit},${0.8 * unit}H${-0.95 * unit}Z`} />;
+      return (
+        <path
+          className={styles.inkFill}
+          d={`M0,${-0.9 * halfHeight}L${0.95 * halfHeight},${0.8 * halfHeight}H${-0.95 * halfHeight}Z`}
+        />
+      );
     case 'pause':
       return (
         <path
           className={styles.danger}
-          d={`M${-0.42 * unit},${-0.85 * unit}v${1.7 * unit}M${0.42 * unit},${-0.85 * unit}v${1.7 * unit}`}
-          strokeWidth={0.4 * unit}
+          d={`M${-0.42 * halfHeight},${-0.85 * halfHeight}v${1.7 * halfHeight}M${0.42 * halfHeight},${-0.85 * halfHeight}v${1.7 * halfHeight}`}
+          strokeWidth={0.4 * halfHeight}
         />
       );
     case 'resume':
       return (
         <path
           className={styles.inkFill}
-          d={`M${-0.7 * unit},${-0.9 * unit}L${0.9 * unit},0 ${-0.7 * unit},${0.9 * unit}Z`}
+          d={`M${-0.7 * halfHeight},${-0.9 * halfHeight}L${0.9 * halfHeight},0 ${-0.7 * halfHeight},${0.9 * halfHeight}Z`}
         />
       );
     case 'heal':
       return (
         <path
           className={`${styles.noFill} ${styles.ink}`}
-          d={`M${-0.8 * unit},${0.05 * unit}l${0.52 * unit},${0.6 * unit}L${0.85 * unit},${-0.7 * unit}`}
-          strokeWidth={0.36 * unit}
+          d={`M${-0.8 * halfHeight},${0.05 * halfHeight}l${0.52 * halfHeight},${0.6 * halfHeight}L${0.85 * halfHeight},${-0.7 * halfHeight}`}
+          strokeWidth={0.36 * halfHeight}
         />
       );
     case 'circledCross':
       return (
         <>
-          <circle className={`${styles.surface} ${styles.danger}`} r={unit} strokeWidth="2.2" />
-          <Cross armLength={0.384 * unit} width={2.6} />
+          <circle className={`${styles.surface} ${styles.danger}`} r={halfHeight} strokeWidth="2.2" />
+          <Cross armLength={0.384 * halfHeight} width={2.6} />
         </>
       );
     case 'command':
-      return <path className={styles.dangerFill} d={`M0,${-unit}L${unit},0 0,${unit} ${-unit},0Z`} />;
+      return (
+        <path className={styles.dangerFill} d={`M0,${-halfHeight}L${halfHeight},0 0,${halfHeight} ${-halfHeight},0Z`} />
+      );
   }
 });
 
@@ -84,7 +91,7 @@ export const FaultGlyph = memo(function FaultGlyph(props: { kind: FaultGlyphKind
   const { kind, size = 16, label } = props;
   return (
     <InlineGlyph size={size} label={label} halfWidth={10}>
-      <FaultShape kind={kind} unit={8.5} />
+      <FaultShape kind={kind} halfHeight={8.5} />
     </InlineGlyph>
   );
 });

@@ -13,7 +13,7 @@ export const noAutoTranslate = (...parts: readonly ReactNode[]): ReactElement =>
  * must never update them. The sentence is replaced as a whole instead.
  * @param key must change whenever a part changes
  */
-export function sentenceWithKey(key: string, parts: readonly ReactNode[]): ReactElement {
+export function renderTranslationSafeSentence(key: string, parts: readonly ReactNode[]): ReactElement {
   return createElement(TEXT_WRAPPER_TAG, { key }, ...parts.flatMap(protectNamesFromTranslation));
 }
 

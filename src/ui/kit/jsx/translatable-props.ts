@@ -6,7 +6,7 @@
  */
 import { createElement, type ElementType, Fragment, type ReactElement, type ReactNode } from 'react';
 import { hasNames, hasOnlyNames } from './names.ts';
-import { sentenceWithKey, TEXT_WRAPPER_TAG } from './text-run.ts';
+import { renderTranslationSafeSentence, TEXT_WRAPPER_TAG } from './text-run.ts';
 
 export interface Props {
   readonly children?: ReactNode;
@@ -34,7 +34,7 @@ export function translatableProps(type: ElementType, props: Props): Props {
   if (CODE_TAGS.has(type) || (holdsPlainText && text !== undefined && hasOnlyNames(text)))
     return { translate: 'no', ...props, children: wrapped };
   const protectsNames = text !== undefined && !holdsPlainText && props.translate !== 'no' && hasNames(text);
-  return withChildren(props, protectsNames ? sentenceWithKey(text, [text]) : wrapped);
+  return withChildren(props, protectsNames ? renderTranslationSafeSentence(text, [text]) : wrapped);
 }
 
 const withChildren = (props: Props, children: ReactNode): Props =>
@@ -75,7 +75,7 @@ function wrapTexts(children: ReactNode, wrap: TextWrapper): ReactNode {
 const hasText = (node: ReactNode): boolean => isText(node) || (Array.isArray(node) && node.some(hasText));
 
 const htmlText: TextWrapper = (text, key) => {
-  if (hasNames(text)) return sentenceWithKey(`${key} ${text}`, [text]);
+  if (hasNames(text)) return renderTranslationSafeSentence(`${key} ${text}`, [text]);
   return createElement(TEXT_WRAPPER_TAG, { key, 'data-whitespace': text.trim() === '' ? '' : undefined }, text);
 };
 

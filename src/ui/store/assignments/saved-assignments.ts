@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { create } from 'zustand';
 import { readAssignment, writeAssignment } from '../../../formats/assignment/file.ts';
 import type { Assignment } from '../../../formats/assignment/types.ts';
-import { withStudentFromSource } from '../../../grading/submissions/lms-names.ts';
+import { withStudentFromLmsFileName } from '../../../grading/submissions/lms-names.ts';
 import type { GradeRow } from '../../../grading/types.ts';
 import { isRecord } from '../../../sim/util/validation.ts';
 import type { DeviceStorage } from '../storage/device-storage.ts';
@@ -104,6 +104,6 @@ function readStoredAssignment(id: string, stored: unknown): SavedAssignment | nu
   if (!/^[0-9a-z]{1,10}$/.test(id) || !v.is(storedSchema, stored)) return null;
   const parsed = readAssignment(stored.task);
   return parsed.ok
-    ? { id, assignment: parsed.assignment, grades: stored.grades.map(withStudentFromSource), isStored: true }
+    ? { id, assignment: parsed.assignment, grades: stored.grades.map(withStudentFromLmsFileName), isStored: true }
     : null;
 }

@@ -40,7 +40,7 @@ export function createTaskRuns(
     showOnceOpen(runs.switchTo(storedRun, { playing: false, addHistoryEntry: true }));
 
   async function startTask({ title, text }: RunAssignment, link: string): Promise<string> {
-    const played = await actions.fetchPlayedScenario({ text });
+    const played = await actions.simulateScenarioWithoutOpening({ text });
     if (played === null) return 'The start of the task could not be simulated. Reload the page and try again.';
     const { run, end } = played.result;
     const scenario = { ...scenarioWithoutNotes(title), commands: run.commands, assignment: link };

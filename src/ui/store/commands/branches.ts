@@ -6,7 +6,7 @@ import type { BranchChange, PlayOrEditRequest } from '../../../workers/simulatio
 import type { Runs } from '../lifecycle/runs.ts';
 import type { Notices } from '../notices/notices.ts';
 import type { Player } from '../playback/player.ts';
-import type { TimeSearchActions } from '../playback/time-search.ts';
+import type { TimeSearchActions } from '../playback/run-until-search.ts';
 import type { LessonLimits } from '../run/lesson-limits.ts';
 import type { RunState } from '../run/state.ts';
 import type { SliceStore } from '../slice.ts';
@@ -17,7 +17,7 @@ interface Dependencies {
   readonly store: SliceStore<ViewState & RunState>;
   readonly notices: Notices;
   readonly player: Pick<Player, 'pauseAndRequest'>;
-  readonly search: Pick<TimeSearchActions, 'cancelTimeSearch'>;
+  readonly search: Pick<TimeSearchActions, 'cancelRunUntilSearch'>;
   readonly runs: Pick<Runs, 'undoNewRun' | 'hasOnlyDemoWrites'>;
   readonly lessonLimits: Pick<LessonLimits, 'whyCommandsBlocked' | 'whyUndoBlocked'>;
 }
@@ -37,7 +37,7 @@ export function createBranches({ store, notices, player, search, runs, lessonLim
 
   /** Pauses the run and sends the request. Resolves with false if the worker rejects it. */
   async function changeMomentOrBranch(request: PlayOrEditRequest): Promise<boolean> {
-    search.cancelTimeSearch();
+    search.cancelRunUntilSearch();
     const reply = await player.pauseAndRequest(request);
     if (!reply?.error) return true;
     if (reply.error.message !== '') notices.show('problem', reply.error.message, 'playbackControls');

@@ -6,7 +6,7 @@ import type { EventList } from '../commentary/event-list.ts';
 import type { FirstVisitHintActions } from '../commentary/first-visit-hint.ts';
 import type { LifecycleState } from '../lifecycle/state.ts';
 import type { Notices } from '../notices/notices.ts';
-import type { TimeSearchActions } from '../playback/time-search.ts';
+import type { TimeSearchActions } from '../playback/run-until-search.ts';
 import type { LessonLimits } from '../run/lesson-limits.ts';
 import type { WorkerSession } from '../run/session.ts';
 import type { RunState } from '../run/state.ts';
@@ -24,7 +24,7 @@ interface Dependencies {
   readonly notices: Notices;
   readonly view: ViewSlice;
   readonly session: Pick<WorkerSession, 'request'>;
-  readonly search: Pick<TimeSearchActions, 'cancelTimeSearch'>;
+  readonly search: Pick<TimeSearchActions, 'cancelRunUntilSearch'>;
   readonly eventList: Pick<EventList, 'refresh'>;
   readonly hint: FirstVisitHintActions;
   readonly lessonLimits: Pick<LessonLimits, 'whyCommandsBlocked'>;
@@ -43,8 +43,8 @@ export function createCommands({ store, notices, view, session, search, eventLis
     if (!reply?.ok) return reply?.error.message ?? storeText.workerStopped;
     if (reply.value.rejection !== null) return describeRejection(reply.value.rejection);
     if (name === 'write' || name === 'read') reportRedirect(store, notices, reply.value.clientOperations ?? []);
-    search.cancelTimeSearch();
-    hint.dismissHint();
+    search.cancelRunUntilSearch();
+    hint.dismissFirstVisitHint();
     eventList.refresh();
     // Deselect the previously latest event, so that the "Why?" panel explains the command instead.
     if (isLatestEventSelected) setState({ selection: { kind: 'none' } });

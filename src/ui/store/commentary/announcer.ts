@@ -5,7 +5,7 @@
 import type { EventRow } from '../../../history/describe/types.ts';
 import { violationAlert } from '../../../narration/index.ts';
 import { conflictAlert } from '../../../narration/linearizability/conflict-headline.ts';
-import { mainViolation } from '../../../sim/index.ts';
+import { mostSevereViolation } from '../../../sim/index.ts';
 import type { Frame } from '../../../workers/simulation/frame/types.ts';
 import type { StoreEnvironment } from '../environment.ts';
 import type { FramePublisher } from '../run/frames.ts';
@@ -63,8 +63,8 @@ export function createAnnouncer({ store, environment, frames }: Dependencies) {
     skippedCount = 0;
     announcedEventCount = frame.events;
   }
-  function alertIfNewlyNotLinearizable(verdict: Frame['clientVerdict']): void {
-    const { announcements, clientVerdict: previousVerdict } = getState();
+  function alertIfNewlyNotLinearizable(verdict: Frame['linearizabilityVerdict']): void {
+    const { announcements, linearizabilityVerdict: previousVerdict } = getState();
     if (verdict?.kind !== 'notLinearizable' || previousVerdict.kind === 'notLinearizable') return;
     setState({ announcements: { ...announcements, alert: conflictAlert(verdict.conflict) } });
   }
@@ -75,9 +75,9 @@ export function createAnnouncer({ store, environment, frames }: Dependencies) {
     const { announcementLevel, playing, violations, isWelcomeOpen } = getState();
     // A full-state frame follows a jump, such as a seek or an undo, which makes earlier announcements obsolete.
     if (frame.isFullState) setState({ announcements: { polite: '', alert: '' } });
-    alertIfNewlyNotLinearizable(frame.clientVerdict);
-    const violation = mainViolation(frame.violations ?? []);
-    if (violation && violation.check !== mainViolation(violations)?.check) {
+    alertIfNewlyNotLinearizable(frame.linearizabilityVerdict);
+    const violation = mostSevereViolation(frame.violations ?? []);
+    if (violation && violation.check !== mostSevereViolation(violations)?.check) {
       setState({ announcements: { ...getState().announcements, alert: violationAlert(violation) } });
     }
     if (frame.isFullState) {

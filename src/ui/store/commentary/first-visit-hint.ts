@@ -36,7 +36,7 @@ export function createFirstVisitHint({ store, storage, player }: Dependencies) {
   });
 
   return {
-    dismissHint(): void {
+    dismissFirstVisitHint(): void {
       if (isDismissed()) return;
       dismissed = true;
       storage.save(STORAGE_KEY, true);

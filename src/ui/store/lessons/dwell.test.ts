@@ -18,7 +18,7 @@ interface ShownEvent {
 /** The playback from one button press until the lesson waits for the user again. */
 interface Segment {
   readonly name: string;
-  readonly decidesQuestion: boolean;
+  readonly lastEventRevealsAnswer: boolean;
   readonly from: number;
   readonly to: number;
   readonly shownEvents: readonly ShownEvent[];
@@ -60,7 +60,13 @@ async function playLesson(lesson: Lesson, reducedMotion: boolean): Promise<reado
     await playUntilWaiting(testStore);
     const name = `${lesson.id}/${lesson.steps[step]!.id}`;
     if (shownEvents.length > 0)
-      segments.push({ name, decidesQuestion: phase === 'asking', from: startTime, to: environment.now, shownEvents });
+      segments.push({
+        name,
+        lastEventRevealsAnswer: phase === 'asking',
+        from: startTime,
+        to: environment.now,
+        shownEvents,
+      });
   }
 }
 
@@ -77,13 +83,15 @@ async function playUntilWaiting({ state, environment }: TestStore): Promise<void
  * Returns how long each important event was on screen: the first two of each kind, and the one that decides a question.
  * An event's kind is a set of bit flags, and `DWELL_MARKS` masks the important ones.
  */
-function dwellTimesOf({ shownEvents, to, decidesQuestion }: Segment): readonly number[] {
+function dwellTimesOf({ shownEvents, to, lastEventRevealsAnswer }: Segment): readonly number[] {
   const countByKind = new Map<number, number>();
   return shownEvents.flatMap(({ at, marks: eventFlags }, i) => {
     const kind = eventFlags & DWELL_MARKS;
     countByKind.set(kind, (countByKind.get(kind) ?? 0) + 1);
     const isNew = kind !== 0 && countByKind.get(kind)! <= 2;
-    return isNew || (decidesQuestion && i === shownEvents.length - 1) ? [(shownEvents[i + 1]?.at ?? to) - at] : [];
+    return isNew || (lastEventRevealsAnswer && i === shownEvents.length - 1)
+      ? [(shownEvents[i + 1]?.at ?? to) - at]
+      : [];
   });
 }
 
@@ -94,7 +102,7 @@ describe.each([false, true])('reduced motion: %s', (reducedMotion) => {
     '%s shows each important event long enough',
     async (_, lesson) => {
       const segments = await playLesson(lesson, reducedMotion);
-      expect(segments.some(({ decidesQuestion }) => decidesQuestion)).toBe(true);
+      expect(segments.some(({ lastEventRevealsAnswer }) => lastEventRevealsAnswer)).toBe(true);
       for (const segment of segments) {
         expect(
           segment.shownEvents[0]!.at - segment.from,

@@ -332,7 +332,7 @@ export function createLessonPlayer({
      * follows continues if it contains the lesson.
      */
     async openLesson(id: string, options: { stepId?: string | undefined; sequenceId?: string } = {}): Promise<void> {
-      progress.setPlan(options.sequenceId ?? (await fetchContinuingSequenceId(id)));
+      progress.setFollowedSequence(options.sequenceId ?? (await fetchContinuingSequenceId(id)));
       const problem = await openAt(id, options.stepId ?? '', 'pushHistoryEntry');
       if (problem !== '') notices.show('problem', problem);
     },
@@ -353,7 +353,7 @@ export function createLessonPlayer({
       if (lesson.sourceRun) restoreRun(lesson.sourceRun);
     },
     /** Closes the lesson once its run has reached the current step. */
-    leaveLessonAtStep: (): Promise<void> => driver.whenSettled().then(() => actions.leaveLesson()),
+    leaveLessonOnceStepIsReached: (): Promise<void> => driver.whenSettled().then(() => actions.leaveLesson()),
     continueLesson,
     goToPreviousLessonStep(): void {
       const { lesson } = getState();

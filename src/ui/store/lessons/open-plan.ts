@@ -2,7 +2,7 @@
  * Starts presenting a lesson plan: an instructor's list of items, each of which is presented as a lesson. This module
  * loads on demand.
  */
-import type { ScenarioPlayer } from '../../../content/plans/linked-moment.ts';
+import type { ScenarioSimulator } from '../../../content/plans/linked-moment.ts';
 import { resolvePlan } from '../../../content/plans/resolve.ts';
 import { planContentText } from '../../../content/plans/text.ts';
 import type { Plan } from '../../../formats/plan/types.ts';
@@ -11,7 +11,7 @@ import type { LessonPlayer } from './lesson-player.ts';
 
 interface Dependencies {
   readonly notices: Pick<Notices, 'show'>;
-  readonly play: ScenarioPlayer;
+  readonly play: ScenarioSimulator;
   readonly openPlanLesson: LessonPlayer['openPlanLesson'];
 }
 

@@ -21,7 +21,7 @@ const answer = (question: string) => ({ question, right: true, given: 'S1', misc
 test('progress from two tabs is merged without loss', () => {
   const store = new FakeStorage();
   const [firstTab, secondTab] = [openTab(store), openTab(store)];
-  firstTab.progress.setPlan('plan');
+  firstTab.progress.setFollowedSequence('plan');
   // The arguments are the lesson, the step, and whether the lesson is complete.
   firstTab.progress.recordStep('first', 'end', true);
   firstTab.progress.recordAnswer(answer('a'));

@@ -50,7 +50,7 @@ export function createProgressTracker({ store, storage }: Dependencies) {
         return { ...progress, lessons: { ...otherEntries, [lesson]: { step, done } } };
       }),
     /** Sets the id of the lesson plan or topic that the user is following. Pass '' to clear it. */
-    setPlan: (plan: string): void =>
+    setFollowedSequence: (plan: string): void =>
       update((progress) => {
         const { plan: previousPlan = '', ...rest } = progress;
         if (previousPlan === plan) return progress;

@@ -52,20 +52,20 @@ export function createQuiz({ store, notices, pages, runs, scenarios, progress }:
     },
     /** Opens the run that proves the item's answer, with a caption, at the point that the item's `marker` names. */
     async openQuizExampleRun(id: string): Promise<void> {
-      const { QUIZ, PROOF_CAPTIONS } = await import('../../../content/index.ts');
+      const { QUIZ, DEMONSTRATION_CAPTIONS } = await import('../../../content/index.ts');
       const item = QUIZ.find((candidate) => candidate.id === id);
       if (item === undefined) return notices.show('problem', lessonText.unknownQuizItem(id));
-      const { run, marker } = item.proof;
+      const { run, marker } = item.demonstration;
       const lessonRun = await loadLessonRun(run, scenarios);
       const moment = lessonRun?.momentOf(marker);
       if (lessonRun === null || moment === undefined) return notices.show('problem', lessonText.exampleRunUnavailable);
       // If the run is a scenario from the library, open it with the scenario's notes, which give more context.
       const storedRun = ('scenario' in run ? await scenarios.loadRun(run.scenario) : null) ?? lessonRun.storedRun;
-      const runAtProof = { ...storedRun, at: moment.now, events: moment.events };
-      const problem = await runs.switchTo(runAtProof, { playing: false, addHistoryEntry: true });
+      const demonstrationRun = { ...storedRun, at: moment.now, events: moment.events };
+      const problem = await runs.switchTo(demonstrationRun, { playing: false, addHistoryEntry: true });
       if (problem !== '') return notices.show('problem', lessonText.cannotOpen(problem));
       const lastEventId = moment.events - 1;
-      const quizCaption = PROOF_CAPTIONS[id]!;
+      const quizCaption = DEMONSTRATION_CAPTIONS[id]!;
       store.setState({
         page: 'run',
         quizCaption,

@@ -35,5 +35,5 @@ export const createLessonLimits = (getState: () => State): LessonLimits => ({
   whyCommandsBlocked: () => whyCommandsBlocked(getState()),
   whyUndoBlocked: () => whyUndoBlocked(getState()),
   whyPlaybackLimited: () => whyPlaybackLimited(getState()),
-  getPresentedScenario: () => getState().lesson?.sourceScenario,
+  getSourceScenarioOfLesson: () => getState().lesson?.sourceScenario,
 });

@@ -61,7 +61,7 @@ export function createRunControl({ store, player }: Dependencies) {
       cancelPlay();
       if (hasArrived(getState(), moment)) return true;
       const { historyVersion } = getState();
-      const guidance = { stopAt: moment, isSlow: mode === 'slowReplay', decidesQuestion: mode !== 'play' };
+      const guidance = { stopAt: moment, isSlow: mode === 'slowReplay', lastEventRevealsAnswer: mode !== 'play' };
       player.play(guidance);
       const arrived = await waitFor(
         // Wait for the pause too, so that the user sees the event that reveals the answer before it is explained.

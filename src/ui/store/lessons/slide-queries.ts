@@ -34,7 +34,7 @@ function comparisonQuery(comparison: SlideComparison, runs: LoadedLessonRuns): C
 }
 
 /** Returns a query for the slide's own marker, whichever run is open. */
-export function stillSceneQuery(slide: Slide, runs: LoadedLessonRuns): SceneQuery {
+export function sceneQueryAtSlideMarker(slide: Slide, runs: LoadedLessonRuns): SceneQuery {
   const { storedRun, momentOf } = runs[slide.runName]!;
   return { ...liveSceneQuery(slide, runs), source: { run: storedRun.run, moment: momentOf(slide.marker)! } };
 }

@@ -9,20 +9,20 @@ export function createStepView(
   { getState, setState }: SliceStore<ViewState>,
   branchActions: Pick<BranchActions, 'compareWithBranch'>,
 ) {
-  let userViews: Pick<ViewState, 'historyView' | 'singleView' | 'isPictureShown'> | null = null;
+  let userViews: Pick<ViewState, 'historyView' | 'viewIfOnlyOneFits' | 'isStepPictureShown'> | null = null;
   return {
     /** Also clears the selection and ends any branch comparison, because both belong to the previous step. */
     show(lesson: Lesson, step: number): void {
-      const { historyView, singleView, isPictureShown, comparedBranch } = getState();
-      userViews ??= { historyView, singleView, isPictureShown };
+      const { historyView, viewIfOnlyOneFits, isStepPictureShown, comparedBranch } = getState();
+      userViews ??= { historyView, viewIfOnlyOneFits, isStepPictureShown };
       const { slide, task } = lesson.steps[step]!;
       // `focus.views` lists the views that the slide's picture shows.
       const isAboutLogs = task === undefined && slide?.focus.views[0] === 'logs';
       setState({
         historyView: 'timeline',
-        singleView: isAboutLogs ? 'logs' : 'cluster',
+        viewIfOnlyOneFits: isAboutLogs ? 'logs' : 'cluster',
         // A task needs the interactive views instead of the slide's picture, so that the student can act.
-        isPictureShown: slide !== undefined && task === undefined,
+        isStepPictureShown: slide !== undefined && task === undefined,
         selection: { kind: 'none' },
       });
       if (comparedBranch !== NO_BRANCH) branchActions.compareWithBranch(NO_BRANCH);

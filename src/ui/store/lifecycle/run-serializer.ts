@@ -13,7 +13,7 @@ import type { SliceStore } from '../slice.ts';
 interface Dependencies {
   readonly store: SliceStore<RunState>;
   readonly session: Pick<WorkerSession, 'request'>;
-  readonly lessonLimits: Pick<LessonLimits, 'getPresentedScenario'>;
+  readonly lessonLimits: Pick<LessonLimits, 'getSourceScenarioOfLesson'>;
 }
 
 export type RunSerializer = ReturnType<typeof createRunSerializer>;
@@ -40,7 +40,8 @@ export function createRunSerializer({ store, session, lessonLimits }: Dependenci
 
   return {
     /** Null when there is no run yet. */
-    getCurrent: (): StoredRun | null => storedRun(getState(), exportedBranches, lessonLimits.getPresentedScenario()),
+    getCurrent: (): StoredRun | null =>
+      storedRun(getState(), exportedBranches, lessonLimits.getSourceScenarioOfLesson()),
     hasAllBranches,
     /** Returns all branches, fetching them if necessary, or null if there is only one. */
     async fetchBranches(): Promise<StoredBranches | null> {

@@ -122,14 +122,14 @@ async function resolvePageLink({ page, section, logPuzzle, modelCheck }: PageLin
   // Teachers assign the core course's link to students, who take the course on the Learn page.
   if (page === 'teach' && CORE_COURSE_LINK.test(section))
     return { ...target, page: 'learn', section: CORE_COURSE_ID, contents: null };
-  if (logPuzzle) return { ...target, contents: { logPuzzle, logEditorSize: logPuzzle.servers.length } };
+  if (logPuzzle) return { ...target, contents: { logPuzzle, logEditorServerCount: logPuzzle.servers.length } };
   if (page !== 'modelChecker') return { ...target, contents: null };
-  if (!modelCheck) return { ...target, contents: { modelCheckPreset: {}, shownModelCheck: null } };
+  if (!modelCheck) return { ...target, contents: { initialModelCheck: {}, shownModelCheck: null } };
   const result = (await import('./model-check-link.ts')).readPreset(modelCheck);
   if (!result.ok) return { kind: 'problem', problem: linkText.cannotOpen(result.problem) };
   const version = modelCheck.startInRun?.run.simulatorVersion ?? SIMULATOR_VERSION;
   const warning = version === SIMULATOR_VERSION ? '' : linkText.otherVersion(version, SIMULATOR_VERSION);
-  return { ...target, contents: { modelCheckPreset: result.preset, shownModelCheck: result.preset }, warning };
+  return { ...target, contents: { initialModelCheck: result.preset, shownModelCheck: result.preset }, warning };
 }
 
 /** A story that ends with a question without a marked correct answer asks the link's recipient. Returns that question. */

@@ -134,8 +134,8 @@ async function linkToPage(state: State, page: LinkedPage): Promise<string> {
     return writeLogPuzzleLink(logPuzzle);
   }
   if (page === 'modelChecker' && shownModelCheck?.start) {
-    const { writePresetLink } = await import('./model-check-link.ts');
-    return writePresetLink(shownModelCheck);
+    const { writeModelCheckPresetLink } = await import('./model-check-link.ts');
+    return writeModelCheckPresetLink(shownModelCheck);
   }
   return writePageLink(page, pageSection);
 }

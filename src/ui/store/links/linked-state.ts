@@ -19,7 +19,7 @@ export const FIELDS_AFFECTING_URL = [
   'branch',
   'branches',
   'historyView',
-  'singleView',
+  'viewIfOnlyOneFits',
   'panelTab',
   'settingsSection',
   'selection',

@@ -4,7 +4,7 @@ import { packValue } from '../../../formats/link/pages/packed-value.ts';
 import { DISABLED_RULE_IDS } from '../../../raft/disabled-rules/index.ts';
 import { defaultRun } from '../../../sim/index.ts';
 import type { ModelCheckPreset } from '../view/state.ts';
-import { readPreset, writePresetLink } from './model-check-link.ts';
+import { readPreset, writeModelCheckPresetLink } from './model-check-link.ts';
 
 /** Returns the link's query, or the error message. */
 async function open(hash: string): Promise<ModelCheckPreset | string> {
@@ -33,7 +33,7 @@ test.each<ModelCheckPreset>([
   },
   { start, question: { kind: 'expect', expect: { leader: 'S2' }, isNegated: true }, bounds: {} },
 ])('a link restores the start state, the question and the bounds (case %#)', async (preset) => {
-  expect(await open(await writePresetLink(preset))).toEqual(preset);
+  expect(await open(await writeModelCheckPresetLink(preset))).toEqual(preset);
 });
 
 test.each([
@@ -55,7 +55,7 @@ test.each([
 });
 
 test('rejects a truncated link and an invalid run', async () => {
-  expect(await open((await writePresetLink({ start })).slice(0, -5))).toContain('truncated or corrupted');
+  expect(await open((await writeModelCheckPresetLink({ start })).slice(0, -5))).toContain('truncated or corrupted');
   const hash = `#model-checker?query=${await packValue([{ start: { kind: 'moment' } }, '{}'])}`;
   expect(await open(hash)).toContain('does not contain a valid run');
 });

@@ -28,7 +28,7 @@ const FIELDS_BY_START: Readonly<Record<Exclude<ModelCheckStart['kind'], 'moment'
   claim: { claim: isClaimId },
 };
 
-export function writePresetLink(preset: ModelCheckPreset): Promise<string> {
+export function writeModelCheckPresetLink(preset: ModelCheckPreset): Promise<string> {
   if (preset.start?.kind !== 'moment') return writeModelCheckLink({ query: preset, startInRun: null });
   const { run, moment, ...start } = preset.start;
   return writeModelCheckLink({ query: { ...preset, start }, startInRun: { run, moment } });

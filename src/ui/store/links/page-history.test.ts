@@ -110,7 +110,7 @@ test('a log puzzle and a model checker query are kept in the URL, are shared, an
   await environment.advance(600);
   await eventually(() => expect(environment.hash).toBe(hash.slice(1)));
   const { state } = await openLink(environment.hash);
-  await eventually(() => expect(state()).toMatchObject({ page: 'modelChecker', modelCheckPreset: query }));
+  await eventually(() => expect(state()).toMatchObject({ page: 'modelChecker', initialModelCheck: query }));
 });
 
 const reload = ({ environment: previous }: TestStore) => {
@@ -183,9 +183,9 @@ test('Back works immediately after leaving a playing run that has no new command
 test('Back to a log puzzle restores its number of servers', async () => {
   const { actions, state, environment } = await openLink('log-puzzles?logs=1.2');
   actions.setPage('run');
-  actions.setLogEditorSize(3);
+  actions.setLogEditorServerCount(3);
   environment.goBack();
-  await eventually(() => expect(state()).toMatchObject({ page: 'logEditor', logEditorSize: 1 }));
+  await eventually(() => expect(state()).toMatchObject({ page: 'logEditor', logEditorServerCount: 1 }));
 });
 
 test('Back to a page ends a presentation', async () => {

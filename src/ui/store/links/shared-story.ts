@@ -1,12 +1,12 @@
 /** Prepares a story (a scenario's notes and questions) for a link, with its answers or for the recipient to answer. */
 import { stepMarker } from '../../../content/lessons/step-marker.ts';
 import type { SharedRun, SharedStep } from '../../../formats/link/types.ts';
-import { withoutStepLabel } from '../../../formats/scenario/deciding-step.ts';
+import { withoutRevealStepLabel } from '../../../formats/scenario/deciding-step.ts';
 import type { StoryStep } from '../../../formats/scenario/index.ts';
 import { slideFieldsOf } from '../../../formats/scenario/slide-fields.ts';
 import type { LessonState, OpenLesson } from '../lessons/state.ts';
 import type { RunState } from '../run/state.ts';
-import { hasLeftScenario, getCurrentStoryStepIndex, getBranchStory } from '../run/story.ts';
+import { hasDivergedFromScenario, getCurrentStoryStepIndex, getScenarioStepsOnBranch } from '../run/story.ts';
 import { toCompleteQuestion } from '../scenarios/notes-editor.ts';
 
 type State = RunState & LessonState;
@@ -15,7 +15,7 @@ type State = RunState & LessonState;
 export function getSharedStory(state: State): Pick<SharedRun, 'story'> {
   const { scenario } = state;
   if (scenario !== null && scenario.name !== '') return { story: scenario.name };
-  const steps = getBranchStory(state)
+  const steps = getScenarioStepsOnBranch(state)
     .map(toSharedStep)
     .filter(({ note, question }) => note !== '' || question !== null);
   return steps.length === 0 ? {} : { story: steps };
@@ -27,7 +27,7 @@ function toSharedStep(step: StoryStep): SharedStep {
     moment,
     note,
     // A link has no step labels, so a question that plays until a labeled step plays until the end instead.
-    question: withoutStepLabel(toCompleteQuestion(question)),
+    question: withoutRevealStepLabel(toCompleteQuestion(question)),
     ...slideFieldsOf(step),
   };
 }
@@ -41,7 +41,7 @@ export function getStoryUpToQuestion(state: State): readonly SharedStep[] | null
   const stepIndex = getCurrentStoryStepIndex(state);
   const steps = state.scenario?.story.slice(0, stepIndex + 1) ?? [];
   const question = toCompleteQuestion(steps.at(-1)?.question ?? null);
-  if (question === null || hasLeftScenario(state)) return null;
+  if (question === null || hasDivergedFromScenario(state)) return null;
   const earlierNotes = steps.slice(0, -1).filter((step) => step.note !== '');
   return [
     ...earlierNotes.map((step) => ({ ...toSharedStep(step), question: null })),

@@ -63,7 +63,7 @@ describe('a link', () => {
     const { id } = findLeader(state())!;
     await actions.command('crash', { server: id });
     actions.runToTime(state().clock + 700_000);
-    await eventually(() => expect(state().timeSearch).toBeNull());
+    await eventually(() => expect(state().runUntilSearch).toBeNull());
     await actions.command('partition', {
       sides: [
         [1, 2],

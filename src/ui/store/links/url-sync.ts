@@ -299,7 +299,7 @@ export function createUrlSync({
   async function openPage(target: Extract<LinkTarget, { kind: 'page' }>, isFirstLink: boolean): Promise<void> {
     const { page, section, contents, warning } = target;
     followUrl(() => {
-      if (contents) setState({ ...contents, pageLinkCount: getState().pageLinkCount + 1 });
+      if (contents) setState({ ...contents, pageContentsVersion: getState().pageContentsVersion + 1 });
       pages.setPage(page, section);
     });
     notices.dismissAll(({ topic }) => topic === 'link');

@@ -13,14 +13,14 @@ const TABS: readonly PanelDestination[] = ['why', 'events', 'safety', 'settings'
 
 export function toViewParams({
   historyView,
-  singleView,
+  viewIfOnlyOneFits,
   panelTab,
   settingsSection,
   selection,
   viewpointServer,
   selectedRule,
 }: ViewState): LinkViewState {
-  const view = historyView === 'spaceTime' ? 'space-time' : singleView === 'logs' ? 'logs' : undefined;
+  const view = historyView === 'spaceTime' ? 'space-time' : viewIfOnlyOneFits === 'logs' ? 'logs' : undefined;
   const selectionParam = selectionText(selection);
   return {
     ...(view && { view }),
@@ -36,7 +36,7 @@ export function fromViewParams(params: LinkViewState, state: RunState): Partial<
   const { view, tab, selection = '', viewAsServer = NO_SERVER, rule = '' } = params;
   return {
     historyView: view === 'space-time' ? 'spaceTime' : 'timeline',
-    singleView: view === 'logs' ? 'logs' : 'cluster',
+    viewIfOnlyOneFits: view === 'logs' ? 'logs' : 'cluster',
     ...PANEL_DESTINATIONS[TABS.find((candidateTab) => candidateTab === tab) ?? 'details'],
     selection: readSelection(selection, state) ?? { kind: 'none' },
     viewpointServer: viewAsServer <= state.serverCount ? viewAsServer : NO_SERVER,

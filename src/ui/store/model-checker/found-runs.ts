@@ -43,7 +43,7 @@ interface Dependencies {
   readonly runs: Pick<Runs, 'switchToPrebuiltRun'>;
   readonly actions: Pick<
     Actions,
-    'getShareBaseUrl' | 'play' | 'startPresentation' | 'select' | 'setPage' | 'setSingleView'
+    'getShareBaseUrl' | 'play' | 'startPresentation' | 'select' | 'setPage' | 'setViewIfOnlyOneFits'
   >;
 }
 
@@ -87,7 +87,7 @@ export function createFoundRuns({ store, player, runs, actions }: Dependencies) 
 
   function showRun(): void {
     actions.select({ kind: 'none' });
-    actions.setSingleView('cluster');
+    actions.setViewIfOnlyOneFits('cluster');
     actions.setPage('run');
   }
 

@@ -47,13 +47,13 @@ export const getStepLimit = ({ shortestStepCount }: GameLevel): number => shorte
 export const getStepsLeft = ({ level, run }: GameRound): number => getStepLimit(level) - run.steps.length;
 const choicesOf = ({ run }: GameRound): readonly ModelChoice[] => run.steps.map(({ choice }) => choice);
 
-export function toRoundQuery(
+export function toGameRoundRequest(
   { level, areAllRulesOn }: Pick<GameRound, 'level' | 'areAllRulesOn'>,
   steps: number = getStepLimit(level),
 ): ModelCheckRequest {
   return {
     start: { kind: 'rule', rule: level.rule, keepsRuleEnabled: areAllRulesOn },
-    question: level.question,
+    question: level.query,
     bounds: { ...level.bounds, steps },
   };
 }
@@ -77,7 +77,7 @@ export function createGame(storage: DeviceStorage, startWorker: () => WorkerLike
   ): Promise<void> {
     const round = {
       ...roundSetup,
-      ...(await client.request({ type: 'getGamePosition', ...toRoundQuery(roundSetup), priorSteps: choices })),
+      ...(await client.request({ type: 'getGamePosition', ...toGameRoundRequest(roundSetup), priorSteps: choices })),
     };
     if (!round.areAllRulesOn) replaceSearch(null);
     setState({ round, problem: '' });
@@ -85,7 +85,7 @@ export function createGame(storage: DeviceStorage, startWorker: () => WorkerLike
   }
   async function startRound(level: GameLevel, areAllRulesOn = false): Promise<void> {
     await playChoices({ level, areAllRulesOn, hintsUsed: 0 }, []);
-    if (areAllRulesOn) replaceSearch(toRoundQuery({ level, areAllRulesOn }));
+    if (areAllRulesOn) replaceSearch(toGameRoundRequest({ level, areAllRulesOn }));
   }
 
   /** Rereads storage, because another tab may have solved other levels. */
@@ -105,7 +105,7 @@ export function createGame(storage: DeviceStorage, startWorker: () => WorkerLike
     setState({ levels, scores, problem: '' });
     const { round } = getState();
     if (round === null) await startRound(levels.find(({ rule }) => scores[rule] === undefined) ?? levels[0]!);
-    else if (round.areAllRulesOn) replaceSearch(toRoundQuery(round));
+    else if (round.areAllRulesOn) replaceSearch(toGameRoundRequest(round));
   }
 
   return {
@@ -127,7 +127,7 @@ export function createGame(storage: DeviceStorage, startWorker: () => WorkerLike
       const { round, search } = getState();
       if (round === null || search !== null) return;
       setState({ round: { ...round, hintsUsed: round.hintsUsed + 1 } });
-      replaceSearch({ ...toRoundQuery(round, getStepsLeft(round)), priorSteps: choicesOf(round) });
+      replaceSearch({ ...toGameRoundRequest(round, getStepsLeft(round)), priorSteps: choicesOf(round) });
     },
     leave(): void {
       replaceSearch(null);

@@ -10,10 +10,10 @@ import { createModelCheckResults } from './results.ts';
 export type * from '../../../model-checker/types.ts';
 export type * from '../../../workers/model-checker/protocol.ts';
 export { deepEqual } from '../deep-equal.ts';
-export type { ModelCheckEntry } from './results.ts';
-export { type ModelCheckForm, toModelCheckQuery, type ModelCheckOutput } from './query-form.ts';
+export type { RecentModelCheck } from './results.ts';
+export { type ModelCheckForm, toModelCheckRequest, type ModelCheckOutput } from './query-form.ts';
 export type { TitledFoundRun } from './found-runs.ts';
-export { getStepLimit, toRoundQuery, type GameRound, type GameScore, getStepsLeft } from './game.ts';
+export { getStepLimit, toGameRoundRequest, type GameRound, type GameScore, getStepsLeft } from './game.ts';
 export type { ModelCheckState } from './search.ts';
 
 export const modelCheckResults = createModelCheckResults(startModelCheckerWorker);

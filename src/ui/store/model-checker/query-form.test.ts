@@ -2,7 +2,7 @@ import { expect, test, vi } from 'vitest';
 import { startTestStore } from '../testing/test-store.ts';
 import { createFakeModelCheckerWorkers } from '../testing/model-checker-workers.ts';
 import { createModelCheckResults } from './results.ts';
-import { createQueryForm, toModelCheckQuery } from './query-form.ts';
+import { createQueryForm, toModelCheckRequest } from './query-form.ts';
 import { createModelCheckerClient } from './client.ts';
 import { createFoundRuns } from './found-runs.ts';
 import { eventually } from '../testing/eventually.ts';
@@ -89,7 +89,7 @@ test('bounds that the user has set are kept when the question changes', async ()
   await queryForm.applyPreset({});
   queryForm.setBounds({ steps: 3 });
   await queryForm.setQuestion({ kind: 'staleRead' });
-  const { bounds } = toModelCheckQuery(queryForm.useQueryForm.getState().form!);
+  const { bounds } = toModelCheckRequest(queryForm.useQueryForm.getState().form!);
   expect(bounds.steps).toBe(3);
   expect(bounds.reads).toBeGreaterThan(0);
 });

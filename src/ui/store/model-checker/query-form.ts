@@ -16,7 +16,7 @@ import type { SharingActions } from '../sharing/sharing.ts';
 import type { SliceStore } from '../slice.ts';
 import type { ModelCheckPreset, ViewState } from '../view/state.ts';
 import type { ModelCheckerClient } from './client.ts';
-import type { ModelCheckEntry, ModelCheckResults } from './results.ts';
+import type { RecentModelCheck, ModelCheckResults } from './results.ts';
 
 export interface QueryFormState {
   /** Null until the worker has analyzed the start state. */
@@ -55,7 +55,7 @@ interface OutcomePath {
   readonly run: RunDiagram;
 }
 
-export const toModelCheckQuery = ({ start, question, bounds, customBounds }: ModelCheckForm): ModelCheckRequest => ({
+export const toModelCheckRequest = ({ start, question, bounds, customBounds }: ModelCheckForm): ModelCheckRequest => ({
   start,
   question,
   bounds: { ...bounds, ...customBounds },
@@ -116,7 +116,7 @@ export function createQueryForm(
     actions.setShownModelCheck({ start, question, bounds: customBounds });
     show({ kind: 'searchResult', id });
   }
-  const search = (form: ModelCheckForm) => showSearch(form, results.search(toModelCheckQuery(form)));
+  const search = (form: ModelCheckForm) => showSearch(form, results.search(toModelCheckRequest(form)));
   async function listNextOutcomes({ start }: ModelCheckForm): Promise<void> {
     show({ kind: 'waiting' });
     const outcomes = await client.request({ type: 'getNextOutcomes', start });
@@ -172,7 +172,7 @@ export function createQueryForm(
       changeForm({ customBounds: { ...getState().form?.customBounds, ...bounds } }),
     search: (): Promise<void> => withForm(search),
     /** Restores an earlier search in the form and shows its result. With `bounds`, searches again with those. */
-    restoreSearch: ({ id, query }: ModelCheckEntry, bounds?: ModelCheckBounds): Promise<void> =>
+    restoreSearch: ({ id, query }: RecentModelCheck, bounds?: ModelCheckBounds): Promise<void> =>
       enqueue(async () => {
         const form = await fillForm(query.start, query.question);
         const customBounds = Object.entries(bounds ?? query.bounds).filter(
@@ -193,7 +193,7 @@ export function createQueryForm(
       client.close();
       return enqueue(() => {
         client.close();
-        results.releaseAll();
+        results.releaseSearchWorkers();
         setState(useQueryForm.getInitialState());
       });
     },

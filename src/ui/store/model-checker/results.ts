@@ -5,7 +5,7 @@ import type { WorkerLike } from '../../../workers/rpc/port.ts';
 import { deepEqual } from '../deep-equal.ts';
 import { type RunningModelCheck, type ModelCheckState, startModelCheck } from './search.ts';
 
-export interface ModelCheckEntry extends ModelCheckState {
+export interface RecentModelCheck extends ModelCheckState {
   readonly id: number;
 }
 
@@ -17,13 +17,13 @@ export type ModelCheckResults = ReturnType<typeof createModelCheckResults>;
 
 export function createModelCheckResults(startWorker: () => WorkerLike) {
   const useModelCheckResults = create(() => ({
-    searches: [] as readonly ModelCheckEntry[],
+    searches: [] as readonly RecentModelCheck[],
   }));
   /** Oldest first. A stopped search keeps its worker, so that it can be resumed. */
   const searchesWithWorker = new Map<number, RunningModelCheck>();
   let lastId = 0;
 
-  function upsert(entry: ModelCheckEntry): void {
+  function upsert(entry: RecentModelCheck): void {
     if (entry.phase !== 'searching' && entry.phase !== 'stopped') searchesWithWorker.delete(entry.id);
     useModelCheckResults.setState(({ searches }) => ({
       searches: [entry, ...searches.filter(({ id }) => id !== entry.id)].sort((a, b) => b.id - a.id),
@@ -56,7 +56,7 @@ export function createModelCheckResults(startWorker: () => WorkerLike) {
       for (const search of searchesWithWorker.values()) search.stop();
       return wasSearching;
     },
-    releaseAll(): void {
+    releaseSearchWorkers(): void {
       for (const search of searchesWithWorker.values()) search.release();
     },
   };

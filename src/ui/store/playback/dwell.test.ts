@@ -12,9 +12,9 @@ function setUp() {
   );
   dwell.begin(realTime);
   /** Records an event, and returns how many real milliseconds playback lingers on it. */
-  const dwellTimeOf = (eventFlags: number, decidesQuestion = false): number => {
+  const dwellTimeOf = (eventFlags: number, lastEventRevealsAnswer = false): number => {
     realTime += 10_000;
-    dwell.recordEvent(eventFlags, decidesQuestion, SERVERS);
+    dwell.recordEvent(eventFlags, lastEventRevealsAnswer, SERVERS);
     return dwell.getRemainingMs(realTime);
   };
   return { dwell, dwellTimeOf, begin: () => dwell.begin(realTime) };

@@ -133,7 +133,7 @@ describe('Auto speed', () => {
 });
 
 describe('playback with the manual clock', () => {
-  const step: ManualStep = { note: '', eventMarks: 0, eventsBeforeNote: 0, speedMultiplier: 1 };
+  const step: ManualStep = { note: '', eventMarks: 0, eventsBeforeFirstNote: 0, speedMultiplier: 1 };
   const noteWithWords = (n: number) => Array.from({ length: n }, () => 'word').join(' ');
 
   test('shows a note long enough to read it, whatever its length', () => {
@@ -156,9 +156,10 @@ describe('playback with the manual clock', () => {
   });
 
   test('reaches the first note within 2.5 seconds, however many events precede it', () => {
-    for (const eventsBeforeNote of [1, 10, 60, 150]) {
+    for (const eventsBeforeFirstNote of [1, 10, 60, 150]) {
       const realTime =
-        eventsBeforeNote * getManualStepDuration({ ...step, eventsBeforeNote, eventMarks: EventMark.roleChange });
+        eventsBeforeFirstNote *
+        getManualStepDuration({ ...step, eventsBeforeFirstNote, eventMarks: EventMark.roleChange });
       expect(realTime).toBeLessThanOrEqual(2500 + 1e-6);
     }
   });
@@ -166,7 +167,7 @@ describe('playback with the manual clock', () => {
   test('divides every duration by the speed multiplier', () => {
     for (const changes of [
       { note: noteWithWords(20) },
-      { eventsBeforeNote: 40 },
+      { eventsBeforeFirstNote: 40 },
       { eventMarks: EventMark.roleChange },
       {},
     ])

@@ -53,7 +53,7 @@ export interface ManualStep {
   /** The kinds of the event, such as a vote or a commit, as a bit mask of `EventMark` flags; 0 for none. */
   readonly eventMarks: number;
   /** The number of events before the first note, or 0 once that note has been reached. */
-  readonly eventsBeforeNote: number;
+  readonly eventsBeforeFirstNote: number;
   /** The speed that the user chose. For example, 2 halves the time for each event. */
   readonly speedMultiplier: number;
 }
@@ -75,13 +75,18 @@ const IMPORTANT_MARKS =
   EventMark.violation;
 
 /** Returns how many real milliseconds an event stays on screen with the manual clock. */
-export function getManualStepDuration({ note, eventMarks, eventsBeforeNote, speedMultiplier }: ManualStep): number {
-  return baseDuration(note, eventMarks, eventsBeforeNote) / speedMultiplier;
+export function getManualStepDuration({
+  note,
+  eventMarks,
+  eventsBeforeFirstNote,
+  speedMultiplier,
+}: ManualStep): number {
+  return baseDuration(note, eventMarks, eventsBeforeFirstNote) / speedMultiplier;
 }
 
-function baseDuration(note: string, eventMarks: number, eventsBeforeNote: number): number {
+function baseDuration(note: string, eventMarks: number, eventsBeforeFirstNote: number): number {
   if (note !== '') return Math.max(MIN_NOTE_MS, MS_PER_WORD * note.split(/\s+/).length);
-  if (eventsBeforeNote > 0) return Math.min(ROUTINE_STEP_MS, MAX_LEAD_IN_MS / eventsBeforeNote);
+  if (eventsBeforeFirstNote > 0) return Math.min(ROUTINE_STEP_MS, MAX_LEAD_IN_MS / eventsBeforeFirstNote);
   return (eventMarks & IMPORTANT_MARKS) === 0 ? ROUTINE_STEP_MS : IMPORTANT_STEP_MS;
 }
 

@@ -43,7 +43,7 @@ export function createPages({ store, player }: Dependencies) {
   return {
     setPage,
     /** Records the section that a page chose by itself, so that Back, a reload and Share lead to the same one. */
-    setDefaultSection: (pageSection: string): void => store.setState({ pageSection, isDefaultSection: true }),
+    recordPageSectionInUrl: (pageSection: string): void => store.setState({ pageSection, isDefaultSection: true }),
     /** Records the logs on the log puzzle page, for its URL. */
     setLogPuzzle: (logPuzzle: ViewState['logPuzzle']): void => store.setState({ logPuzzle }),
     /** Records the query whose result the model checker shows, for its URL. */
@@ -51,7 +51,7 @@ export function createPages({ store, player }: Dependencies) {
     /** Opens the model checker's page. */
     openModelChecker(preset: ModelCheckPreset = {}): void {
       // A new object makes an open page run the same query again.
-      store.setState({ modelCheckPreset: { ...preset }, shownModelCheck: null });
+      store.setState({ initialModelCheck: { ...preset }, shownModelCheck: null });
       setPage('modelChecker');
     },
   };

@@ -192,7 +192,7 @@ describe('searching', () => {
     await flushPromises();
     const stopEventCounts: number[] = [];
     store.subscribe((currentState, previousState) => {
-      if (currentState.timeSearch === null && previousState.timeSearch !== null)
+      if (currentState.runUntilSearch === null && previousState.runUntilSearch !== null)
         stopEventCounts.push(currentState.eventCount);
     });
     for (const navigate of [actions.nextKeyEvent, actions.nextKeyEvent, actions.previousKeyEvent]) {
@@ -223,7 +223,7 @@ describe('searching', () => {
     const testStore = await startPaused((fakeEnvironment) => (fakeEnvironment.hash = 'cluster?seed=1&servers=3'));
     const { state, actions, store } = testStore;
     const labels: string[] = [];
-    store.subscribe(({ timeSearch }) => timeSearch && labels.push(timeSearch.label));
+    store.subscribe(({ runUntilSearch }) => runUntilSearch && labels.push(runUntilSearch.label));
     actions.goToStart();
     await flushPromises();
     actions.runUntil('leaderElected', {});
@@ -264,7 +264,7 @@ describe('searching', () => {
     let slices = 0;
     environment.worker.serve = (request) => {
       if (request.type !== 'findEvent') return serve(request);
-      if (++slices === 3) actions.cancelTimeSearch();
+      if (++slices === 3) actions.cancelRunUntilSearch();
       return serve({ ...request, budgetMs: 0 });
     };
     const { clock } = state();
@@ -273,7 +273,7 @@ describe('searching', () => {
     await flushPromises();
     await flushPromises();
     expect(slices).toBe(3);
-    expect(state()).toMatchObject({ timeSearch: null, playing: false });
+    expect(state()).toMatchObject({ runUntilSearch: null, playing: false });
     expect(state().clock).toBeGreaterThan(clock);
     expect(state().notices).toEqual([]);
   });
@@ -285,7 +285,13 @@ describe('searching', () => {
     actions.nextKeyEvent();
     await flushPromises();
     expect(state().notices.at(-1)!.text).toMatch(/^No key events occur in the next 60 s/);
-    expect(state()).toMatchObject({ timeSearch: null, clock, eventCount, recordedEnd, selection: { kind: 'none' } });
+    expect(state()).toMatchObject({
+      runUntilSearch: null,
+      clock,
+      eventCount,
+      recordedEnd,
+      selection: { kind: 'none' },
+    });
     expect(await actions.command('crash', { server: 1 })).toBe('');
     expect(state()).toMatchObject({ branch: 1, clock });
     expect(state().branches).toHaveLength(1);
@@ -300,7 +306,7 @@ describe('searching', () => {
     actions.goToStart();
     await flushPromises();
     actions.runToTime(to);
-    await eventually(() => expect(state()).toMatchObject({ clock: to, timeSearch: null, playing: false }));
+    await eventually(() => expect(state()).toMatchObject({ clock: to, runUntilSearch: null, playing: false }));
     expect(state().recordedEnd).toMatchObject({ now: to, events: state().eventCount });
   });
 
@@ -308,9 +314,9 @@ describe('searching', () => {
     const { state, actions, environment } = await startPaused();
     environment.worker.serve = null;
     actions.runUntil('leaderElected', {});
-    await eventually(() => expect(state().timeSearch).not.toBeNull());
+    await eventually(() => expect(state().runUntilSearch).not.toBeNull());
     actions[action]();
-    expect(state().timeSearch).toBeNull();
+    expect(state().runUntilSearch).toBeNull();
   });
 });
 

@@ -3,7 +3,7 @@ import type { Notices } from '../notices/notices.ts';
 import type { RunState } from '../run/state.ts';
 import type { SliceStore } from '../slice.ts';
 import type { Player } from './player.ts';
-import type { TimeSearchActions } from './time-search.ts';
+import type { TimeSearchActions } from './run-until-search.ts';
 import { MANUAL_SPEEDS, type PlaybackState, SPEEDS } from './state.ts';
 
 /** A speed that differs from one of the `SPEEDS` by less than this fraction counts as equal to it. */
@@ -15,7 +15,7 @@ interface Dependencies {
   readonly store: SliceStore<State>;
   readonly notices: Notices;
   readonly player: Player;
-  readonly search: Pick<TimeSearchActions, 'cancelTimeSearch'>;
+  readonly search: Pick<TimeSearchActions, 'cancelRunUntilSearch'>;
 }
 
 export type PlaybackActions = ReturnType<typeof createPlayback>;
@@ -24,13 +24,13 @@ export function createPlayback({ store, notices, player, search }: Dependencies)
   const { getState, setState } = store;
 
   function play(): void {
-    search.cancelTimeSearch();
+    search.cancelRunUntilSearch();
     const reason = player.whyCannotAdvance();
     if (reason !== '') notices.show('info', reason, 'playbackControls');
     else player.play();
   }
   function pause(): void {
-    search.cancelTimeSearch();
+    search.cancelRunUntilSearch();
     player.pause();
   }
   const setSpeed = (speed: number) => player.setSpeedMode({ kind: 'fixed', speed });

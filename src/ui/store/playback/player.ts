@@ -30,7 +30,7 @@ export interface GuidedPlayback {
   readonly stopAt: Moment;
   readonly isSlow: boolean;
   /** Whether the event at `stopAt` reveals the answer to the lesson's question. */
-  readonly decidesQuestion: boolean;
+  readonly lastEventRevealsAnswer: boolean;
 }
 
 /** The real time that the worker may spend on one frame, so that it replies before the next animation frame. */
@@ -196,7 +196,7 @@ export function createPlayer({ store, environment, live, view, session, frames, 
     return getManualStepDuration({
       note: [note, question?.text ?? ''].join(' ').trim(),
       eventMarks: newEventRows.reduce((combinedMarks, row) => combinedMarks | row.marks, 0),
-      eventsBeforeNote: storyStepIndex < 0 ? (story[0]?.moment.events ?? 0) : 0,
+      eventsBeforeFirstNote: storyStepIndex < 0 ? (story[0]?.moment.events ?? 0) : 0,
       speedMultiplier: state.manualSpeed * stepSpeedFactor(),
     });
   }
@@ -215,10 +215,11 @@ export function createPlayer({ store, environment, live, view, session, frames, 
       waitForNextEventStartedAt = frame.now;
     }
     if (isReplyToClock && guidedPlayback !== null && frame.events > previousEventCount) {
-      const decidesQuestion = guidedPlayback.decidesQuestion && frame.events >= guidedPlayback.stopAt.events;
+      const lastEventRevealsAnswer =
+        guidedPlayback.lastEventRevealsAnswer && frame.events >= guidedPlayback.stopAt.events;
       // `stoppedOnMarks` has the `EventMark` flags of the event that ended the frame early, or 0.
-      if (decidesQuestion || frame.stoppedOnMarks !== 0)
-        dwell.recordEvent(frame.stoppedOnMarks, decidesQuestion, store.getState().serverCount);
+      if (lastEventRevealsAnswer || frame.stoppedOnMarks !== 0)
+        dwell.recordEvent(frame.stoppedOnMarks, lastEventRevealsAnswer, store.getState().serverCount);
     }
     previousEventCount = frame.events;
     previousFrameTime = frame.now;

@@ -13,7 +13,7 @@ import { storeText } from '../text.ts';
 import type { ViewState } from '../view/state.ts';
 import type { Player } from './player.ts';
 import type { PlaybackState } from './state.ts';
-import type { TimeSearchActions } from './time-search.ts';
+import type { TimeSearchActions } from './run-until-search.ts';
 
 type State = ViewState & RunState & PlaybackState;
 
@@ -24,7 +24,7 @@ interface Dependencies {
   readonly store: SliceStore<State>;
   readonly notices: Notices;
   readonly player: Pick<Player, 'pauseAndRequest' | 'advanceTo' | 'whyCannotAdvance'>;
-  readonly search: Pick<TimeSearchActions, 'cancelTimeSearch'>;
+  readonly search: Pick<TimeSearchActions, 'cancelRunUntilSearch'>;
 }
 
 export type SeekActions = ReturnType<typeof createSeek>;
@@ -44,7 +44,7 @@ export function createSeek({ store, notices, player, search }: Dependencies) {
   });
 
   async function seek(to: SeekTarget): Promise<void> {
-    search.cancelTimeSearch();
+    search.cancelRunUntilSearch();
     queuedTarget = to;
     if (activeTarget !== null) return;
     while (queuedTarget !== null) {
@@ -56,7 +56,7 @@ export function createSeek({ store, notices, player, search }: Dependencies) {
   }
 
   async function stepOneEvent(type: 'step' | 'stepBack'): Promise<void> {
-    search.cancelTimeSearch();
+    search.cancelRunUntilSearch();
     pendingStepCount++;
     setState({ isStepping: true });
     const reply = await player.pauseAndRequest({ type });
@@ -82,7 +82,7 @@ export function createSeek({ store, notices, player, search }: Dependencies) {
       const { recordedEnd, playbackLimit } = getState();
       const to = Math.max(0, Math.round(pendingTime() + offset));
       if (to <= recordedEnd.now) return void seek({ kind: 'time', at: to });
-      search.cancelTimeSearch();
+      search.cancelRunUntilSearch();
       const cannotAdvanceReason = player.whyCannotAdvance();
       if (cannotAdvanceReason !== '') notices.show('info', cannotAdvanceReason, 'playbackControls');
       // Simulate past the recorded end, unless an open lesson limits how far the user can go.

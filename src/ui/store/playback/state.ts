@@ -9,7 +9,7 @@ export interface PlaybackState {
   readonly isTooSlow: boolean;
   /** The kinds of events that count as key events, which are the ones that "Next key event" stops at. */
   readonly keyEventKinds: readonly KeyEventKind[];
-  readonly timeSearch: TimeSearch | null;
+  readonly runUntilSearch: TimeSearch | null;
   /** Whether the user reached the current moment by stepping one event forward or back. */
   readonly isStepping: boolean;
 }
@@ -47,6 +47,6 @@ export const initialPlaybackState: PlaybackState = {
   manualSpeed: 1,
   isTooSlow: false,
   keyEventKinds: ['role', 'vote', 'rejection', 'commit', 'client', 'fault', 'violation'],
-  timeSearch: null,
+  runUntilSearch: null,
   isStepping: false,
 };

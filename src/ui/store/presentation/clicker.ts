@@ -5,7 +5,7 @@
 import type { LessonPlayer } from '../lessons/lesson-player.ts';
 import type { LessonState, OpenLesson, OpenPlan } from '../lessons/state.ts';
 import type { Notices } from '../notices/notices.ts';
-import type { TimeSearchActions } from '../playback/time-search.ts';
+import type { TimeSearchActions } from '../playback/run-until-search.ts';
 import type { Polls } from '../poll/instructor/polls.ts';
 import { countVotesByRound, previousButtonStartsNewRound } from '../poll/instructor/rounds.ts';
 import { selectNextButtonClosesRound, selectQuestion } from '../poll/instructor/state.ts';
@@ -79,7 +79,7 @@ export function createClicker(
       const { lesson, embedded } = store.getState();
       if (lesson === null) return search.previousKeyEvent();
       const pollState = polls.store.getState();
-      if (pollState.isAsking && previousButtonStartsNewRound(selectQuestion(pollState)))
+      if (pollState.isAnswerStillHidden && previousButtonStartsNewRound(selectQuestion(pollState)))
         return polls.actions.askAgain();
       const position = previousSlidePosition(lesson);
       if (position !== null) return lessons.jumpTo(position);

@@ -82,7 +82,7 @@ export function pollNotesOf(state: PollState): PollNotes {
       round: roundStatusOf(question),
       counts: question ? countVotesByRound(question) : [],
       closesRound: selectNextButtonClosesRound(state),
-      previousAsksAgain: state.isAsking && previousButtonStartsNewRound(question),
+      previousAsksAgain: state.isAnswerStillHidden && previousButtonStartsNewRound(question),
       participantCount: isConnected ? state.participantCount : null,
     },
   };

@@ -8,7 +8,7 @@ import type { Runs } from '../lifecycle/runs.ts';
 import type { Notices } from '../notices/notices.ts';
 import type { PageActions } from '../playback/pages.ts';
 import type { Player } from '../playback/player.ts';
-import type { TimeSearchActions } from '../playback/time-search.ts';
+import type { TimeSearchActions } from '../playback/run-until-search.ts';
 import type { RunState } from '../run/state.ts';
 import type { SliceStore } from '../slice.ts';
 import type { DeviceStorage } from '../storage/device-storage.ts';
@@ -91,7 +91,7 @@ export function createPresentation(
     setSpotlight: (isSpotlightOn: boolean): void => setState({ isSpotlightOn }),
     setProjectorExplanationOpen: (isProjectorExplanationOpen: boolean): void =>
       setState({ isProjectorExplanationOpen }),
-    setProjectorLogs: (projectorLogsOverride: boolean): void => setState({ projectorLogsOverride }),
+    setProjectorShowsLogs: (projectorLogsOverride: boolean): void => setState({ projectorLogsOverride }),
     /**
      * Returns '' on success, and otherwise the reason why the window can't be opened. Browsers open a window only
      * during the user's gesture, so this can't wait for the code to load.

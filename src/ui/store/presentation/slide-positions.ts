@@ -10,7 +10,7 @@ export function lastSlidePosition(
 ): LessonPosition {
   const position = startLesson(lesson, step);
   const { question } = lesson.steps[position.step]!;
-  if (question === undefined || question.isUngraded) return position;
+  if (question === undefined || question.isSolutionWithheld) return position;
   // Restore the class's votes (a show of hands) if this question was asked before.
   const voteCounts = earlierHandCounts?.[position.step] ?? [];
   return { ...position, phase: 'explaining', answer: { kind: 'classPoll', voteCounts } };

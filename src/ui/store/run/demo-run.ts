@@ -16,11 +16,11 @@ const write = (key: string, value: string) => ({ target: CLIENT_CHOOSES_SERVER, 
 export const DEMO_WRITES = [write('x', '1'), write('y', '2'), write('x', '3'), write('y', '4')] as const;
 
 /** The times of the writes that are already committed when the run opens. */
-export const EARLY_WRITE_TIMES = [260 * MS, 340 * MS];
+export const ALREADY_COMMITTED_WRITE_TIMES = [260 * MS, 340 * MS];
 const OPENING_TIME = 430 * MS;
 
 export function createDemoRun(): StoredRun {
-  const commands = EARLY_WRITE_TIMES.map(
+  const commands = ALREADY_COMMITTED_WRITE_TIMES.map(
     (at, i) => ({ name: 'write', args: DEMO_WRITES[i]!, at, eventsAtTime: 0 }) as const,
   );
   return {
@@ -49,6 +49,6 @@ function isDemoWrite({ name, args, at }: RunCommand, position: number): boolean 
     name === 'write' &&
     args['key'] === demoWrite?.key &&
     args['value'] === demoWrite?.value &&
-    at === (EARLY_WRITE_TIMES[position] ?? at)
+    at === (ALREADY_COMMITTED_WRITE_TIMES[position] ?? at)
   );
 }

@@ -60,7 +60,7 @@ export function createFramePublisher({ store, environment, live, notices, sessio
     beforeFrame.emit(frame, isReplyToClock);
     mergeAndPublishIfDue(frame, realTime);
     afterFrame.emit(frame);
-    if (frame.clientVerdict?.kind === 'checking') void fetchVerdict();
+    if (frame.linearizabilityVerdict?.kind === 'checking') void fetchVerdict();
   });
 
   /** Makes the worker load the linearizability checker. Later verdicts arrive with the frames. */
@@ -69,7 +69,7 @@ export function createFramePublisher({ store, environment, live, notices, sessio
     if (reply?.error) notices.show('problem', storeText.linearizabilityCheckFailed);
     if (!reply?.value) return;
     verdictArrival.emit(reply.value);
-    mergedFrame = { ...mergedFrame, clientVerdict: reply.value };
+    mergedFrame = { ...mergedFrame, linearizabilityVerdict: reply.value };
     publish(environment.realTime());
   }
 
@@ -86,7 +86,7 @@ export function createFramePublisher({ store, environment, live, notices, sessio
     if (frame.isFullState) jumpCount++;
     const hasNewVerdict =
       mergedFrame.violations !== publishedFrame?.violations ||
-      mergedFrame.clientVerdict !== publishedFrame.clientVerdict;
+      mergedFrame.linearizabilityVerdict !== publishedFrame.linearizabilityVerdict;
     if (frame.isFullState || !live.playing || hasNewVerdict) publish(realTime);
     // Publish as soon as the worker's reply arrives, so that React renders in the idle time between animation frames.
     else if (isDue(realTime)) publish(realTime, { delaysHeadline: true });

@@ -16,5 +16,5 @@ export interface LessonLimits {
    * Returns the original scenario, if one is being presented as a lesson. Saving uses the original, because the copy
    * that the lesson runs lacks the scenario's notes and questions.
    */
-  getPresentedScenario(): OpenScenario | undefined;
+  getSourceScenarioOfLesson(): OpenScenario | undefined;
 }

@@ -50,7 +50,7 @@ export const emptyMergedFrame: MergedFrame = {
 export function mergeFrame(previous: MergedFrame, frame: Frame): MergedFrame {
   // A frame with the full state, as after a seek, is merged into an empty frame.
   const baseFrame = frame.isFullState ? emptyMergedFrame : previous;
-  const { canUndo: nextToUndo, canRedo: nextToRedo } = frame;
+  const { nextToUndo, nextToRedo } = frame;
   return {
     historyVersion: frame.historyVersion,
     now: frame.now,
@@ -63,7 +63,7 @@ export function mergeFrame(previous: MergedFrame, frame: Frame): MergedFrame {
       previous.playbackLimit && frame.playbackLimit && sameMoment(previous.playbackLimit, frame.playbackLimit)
         ? previous.playbackLimit
         : frame.playbackLimit,
-    isConditionMet: frame.conditionMet,
+    isConditionMet: frame.isWatchedConditionMet,
     branch: frame.branch,
     branches: frame.branches ?? previous.branches,
     run: mergeRun(previous.run, frame),
@@ -75,10 +75,10 @@ export function mergeFrame(previous: MergedFrame, frame: Frame): MergedFrame {
     logs: frame.logs ?? baseFrame.logs,
     clientOperations: frame.clientOperations ?? baseFrame.clientOperations,
     violations: frame.violations ?? baseFrame.violations,
-    clientVerdict:
-      frame.clientVerdict === null || deepEqual(frame.clientVerdict, previous.clientVerdict)
-        ? previous.clientVerdict
-        : frame.clientVerdict,
+    linearizabilityVerdict:
+      frame.linearizabilityVerdict === null || deepEqual(frame.linearizabilityVerdict, previous.linearizabilityVerdict)
+        ? previous.linearizabilityVerdict
+        : frame.linearizabilityVerdict,
     disabledRules: frame.disabledRules ?? previous.disabledRules,
     undoLabel: undoText('Undo', nextToUndo),
     redoLabel: undoText('Redo', nextToRedo),

@@ -45,7 +45,7 @@ export interface RunState {
   readonly clientOperations: readonly ClientOperationState[];
   readonly violations: readonly Violation[];
   /** Whether the client history up to the current moment is linearizable. */
-  readonly clientVerdict: ClientVerdict;
+  readonly linearizabilityVerdict: ClientVerdict;
   /** Empty for correct Raft. */
   readonly disabledRules: readonly DisabledRuleId[];
   /** The number of events up to the current moment. */
@@ -138,7 +138,7 @@ export const initialRunState: RunState = {
   logs: { revision: 0, first: 1, last: 0, longestLogLength: 0, entries: [], rows: [] },
   clientOperations: [],
   violations: [],
-  clientVerdict: { kind: 'unchecked', clientCount: 0 },
+  linearizabilityVerdict: { kind: 'unchecked', clientCount: 0 },
   disabledRules: [],
   eventCount: 0,
   playbackLimit: null,

@@ -6,7 +6,7 @@ import { defaultRun, type RunCommand } from '../../../sim/index.ts';
 import { initialState, type State } from '../state.ts';
 import {
   getRootBranch,
-  hasLeftScenario,
+  hasDivergedFromScenario,
   isStepOnBranch,
   countUserCommands,
   findDivergence,
@@ -81,7 +81,7 @@ describe('the story of a scenario', () => {
     const onBranch = stateAt(6, 50, replayedCommands, { branches, branch: 2 });
     expect(getCurrentStoryStepIndex(onBranch)).toBe(1);
     expect(story.map((storyStep) => isStepOnBranch(onBranch, storyStep))).toEqual([true, true, true, true]);
-    expect(hasLeftScenario(stateAt(11, 95, replayedCommands, { branches, branch: 2 }))).toBe(false);
+    expect(hasDivergedFromScenario(stateAt(11, 95, replayedCommands, { branches, branch: 2 }))).toBe(false);
   });
 
   test('stops applying at the user’s first command', () => {
@@ -91,9 +91,9 @@ describe('the story of a scenario', () => {
       stateAt(events, clock, userCommands, { branches, branch: 2, eventsAtCurrentTime });
     expect(story.map((storyStep) => isStepOnBranch(onBranch(20, 200), storyStep))).toEqual([true, true, false, false]);
     expect([
-      hasLeftScenario(onBranch(5, 60)),
-      hasLeftScenario(onBranch(6, 60, 1)),
-      hasLeftScenario(onBranch(20, 200)),
+      hasDivergedFromScenario(onBranch(5, 60)),
+      hasDivergedFromScenario(onBranch(6, 60, 1)),
+      hasDivergedFromScenario(onBranch(20, 200)),
     ]).toEqual([false, true, true]);
     expect(getCurrentStoryStepIndex(onBranch(20, 200))).toBe(1);
   });
@@ -107,14 +107,14 @@ describe('the story of a scenario', () => {
       false,
     ]);
     expect([
-      hasLeftScenario(stateAt(5, 80, withoutSecondCrash)),
-      hasLeftScenario(stateAt(5, 85, withoutSecondCrash)),
+      hasDivergedFromScenario(stateAt(5, 80, withoutSecondCrash)),
+      hasDivergedFromScenario(stateAt(5, 85, withoutSecondCrash)),
     ]).toEqual([false, true]);
   });
 
   test('is unaffected by a command after its last step', () => {
     const withExtraCommand = stateAt(20, 200, [...scenarioCommands, crash(150, 3)]);
-    expect([hasLeftScenario(withExtraCommand), getCurrentStoryStepIndex(withExtraCommand)]).toEqual([false, 3]);
+    expect([hasDivergedFromScenario(withExtraCommand), getCurrentStoryStepIndex(withExtraCommand)]).toEqual([false, 3]);
   });
 
   test('diverges from a branch at the first command that differs', () => {

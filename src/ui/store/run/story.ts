@@ -64,7 +64,9 @@ export const isScenarioUnchanged = (state: Pick<RunState, 'scenario' | 'run'>): 
   state.scenario?.commands.length === state.run?.commands.length && getDivergence(state) === NO_DIVERGENCE;
 
 /** Returns the steps that are in the recorded part of the current branch, with the same event numbers. */
-export function getBranchStory(state: BranchState & Pick<RunState, 'run' | 'recordedEnd'>): readonly StoryStep[] {
+export function getScenarioStepsOnBranch(
+  state: BranchState & Pick<RunState, 'run' | 'recordedEnd'>,
+): readonly StoryStep[] {
   const maxEvents = Math.min(state.recordedEnd.events, countEventsSharedWithScenario(state));
   return (state.scenario?.story ?? []).filter((step) => step.moment.events <= maxEvents && isStepOnBranch(state, step));
 }
@@ -129,7 +131,7 @@ export function findNextQuestionMoment(state: PositionState): Moment | null {
 }
 
 /** Whether the run has diverged before the story's end, through a user command or a missing scenario command. */
-export function hasLeftScenario(state: PositionState & Pick<RunState, 'eventsAtCurrentTime'>): boolean {
+export function hasDivergedFromScenario(state: PositionState & Pick<RunState, 'eventsAtCurrentTime'>): boolean {
   const { scenario, clock, eventsAtCurrentTime } = state;
   if (scenario === null) return false;
   const { inScenario, inBranch } = getDivergence(state);

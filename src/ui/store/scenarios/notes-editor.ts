@@ -9,7 +9,7 @@ import type { Notices } from '../notices/notices.ts';
 import type { PlaybackActions } from '../playback/playback.ts';
 import type { WorkerSession } from '../run/session.ts';
 import type { OpenScenario, RunState } from '../run/state.ts';
-import { getBranchStory } from '../run/story.ts';
+import { getScenarioStepsOnBranch } from '../run/story.ts';
 import type { SliceStore } from '../slice.ts';
 import { scenarioText } from './text.ts';
 
@@ -35,7 +35,7 @@ export function createNotesEditor({ store, notices, session, playback }: Depende
   function editStory(change: (story: readonly StoryStep[]) => readonly StoryStep[], title?: string): void {
     const state = getState();
     if (state.run === null) return;
-    const branchStory = getBranchStory(state);
+    const branchStory = getScenarioStepsOnBranch(state);
     const story = change(branchStory)
       .toSorted((a, b) => a.moment.events - b.moment.events)
       .map((step, index) => ({ ...step, index }));

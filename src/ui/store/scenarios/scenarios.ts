@@ -3,7 +3,7 @@
  * simulates them.
  */
 import type { ScenarioResult, TextProblem } from '../../../formats/scenario/index.ts';
-import { withoutStepLabel } from '../../../formats/scenario/deciding-step.ts';
+import { withoutRevealStepLabel } from '../../../formats/scenario/deciding-step.ts';
 import { slideFieldsOf } from '../../../formats/scenario/slide-fields.ts';
 import type { ScenarioPreview, PlayedScenario } from '../../../workers/simulation/protocol.ts';
 import { isFault } from '../catalog.ts';
@@ -14,7 +14,7 @@ import type { LessonLimits } from '../run/lesson-limits.ts';
 import type { WorkerSession } from '../run/session.ts';
 import type { RunState } from '../run/state.ts';
 import type { StoredRun } from '../run/stored-run.ts';
-import { isScenarioUnchanged, getBranchStory } from '../run/story.ts';
+import { isScenarioUnchanged, getScenarioStepsOnBranch } from '../run/story.ts';
 import type { SliceStore } from '../slice.ts';
 import type { DeviceStorage } from '../storage/device-storage.ts';
 import type { ViewState } from '../view/state.ts';
@@ -92,7 +92,7 @@ export function createScenarios({ store, environment, notices, storage, session,
     /** Returns the list of built-in scenarios, which is downloaded when the library is first opened. */
     fetchLibrary: loadLibrary,
     /** Simulates a scenario without opening it. Resolves with null if it is invalid or the simulation has stopped. */
-    fetchPlayedScenario: load,
+    simulateScenarioWithoutOpening: load,
     /** Returns the state of a scenario at one of the steps with these labels, or null on failure. */
     async fetchPreview(source: Source, labels: readonly string[]): Promise<ScenarioPreview | null> {
       const text = await textOf(source);
@@ -129,10 +129,10 @@ export function createScenarios({ store, environment, notices, storage, session,
       )
         return scenario.text;
       const notes = [
-        ...getBranchStory(state).map((step) => ({
+        ...getScenarioStepsOnBranch(state).map((step) => ({
           moment: step.moment,
           note: step.note,
-          question: withoutStepLabel(toCompleteQuestion(step.question)),
+          question: withoutRevealStepLabel(toCompleteQuestion(step.question)),
           ...slideFieldsOf(step),
         })),
         ...bookmarksWithNotes.map(({ moment, note }) => ({ moment, note, question: null })),

@@ -1,6 +1,6 @@
 /** Exports all events as CSV (RFC 4180). */
 import type { EventRow } from '../../../history/index.ts';
-import { plainText, sentencesOf, spokenSentence } from '../../../narration/index.ts';
+import { plainText, sentencesOf, joinHeadlineAndReason } from '../../../narration/index.ts';
 import { CLIENT } from '../../../sim/index.ts';
 import { NO_MESSAGE } from '../../../sim/state/types.ts';
 import { SECOND } from '../../../sim/util/time.ts';
@@ -32,5 +32,5 @@ function cellsOf(row: EventRow): (string | number)[] {
 
 const describeRow = (row: EventRow): string =>
   sentencesOf(row)
-    .map((sentence) => plainText(spokenSentence(sentence)))
+    .map((sentence) => plainText(joinHeadlineAndReason(sentence)))
     .join(' ');

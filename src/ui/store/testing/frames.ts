@@ -11,7 +11,7 @@ export function makeFrame(changes: Partial<Frame> = {}): Frame {
     end: { events: changes.events ?? 0, now: changes.now ?? 0 },
     // The point in the run beyond which a lesson doesn't allow playback.
     playbackLimit: null,
-    conditionMet: false,
+    isWatchedConditionMet: false,
     isFullState: false,
     historyVersion: 1,
     branch: 1,
@@ -30,7 +30,7 @@ export function makeFrame(changes: Partial<Frame> = {}): Frame {
     logs: null,
     clientOperations: null,
     violations: null,
-    clientVerdict: null,
+    linearizabilityVerdict: null,
     disabledRules: null,
     hasNewViolation: false,
     recentEvents: [],
@@ -38,8 +38,8 @@ export function makeFrame(changes: Partial<Frame> = {}): Frame {
     // The kinds of the event that ended the frame early, as a bit mask of `EventMark` flags.
     stoppedOnMarks: 0,
     rejection: null,
-    canUndo: null,
-    canRedo: null,
+    nextToUndo: null,
+    nextToRedo: null,
     ...changes,
   };
 }

@@ -18,13 +18,13 @@ export interface ViewState {
   /** Whether the page chose `pageSection` by itself, because it was opened without one. */
   readonly isDefaultSection: boolean;
   /** Increases whenever a link replaces the contents of a page, so that the page starts over with them. */
-  readonly pageLinkCount: number;
+  readonly pageContentsVersion: number;
   /** The logs on the log puzzle page, which appear in its URL; null until there are any. */
   readonly logPuzzle: LogPuzzle | null;
   /** The query whose result the model checker shows, which appears in its URL; null for none. */
   readonly shownModelCheck: ModelCheckPreset | null;
   /** The query that the model checker opens with. */
-  readonly modelCheckPreset: ModelCheckPreset;
+  readonly initialModelCheck: ModelCheckPreset;
   /** The item and variant that the quiz opens with; null for the items that are due. */
   readonly requestedQuizQuestion: { readonly item: string; readonly variantIndex: number } | null;
   /** The whole window shows the projector view. */
@@ -34,7 +34,7 @@ export interface ViewState {
   /** Whether the app is embedded in another page. */
   readonly embedded: boolean;
   /** The number of servers in the log editor: the size that was last chosen there or for a new run. */
-  readonly logEditorSize: number;
+  readonly logEditorServerCount: number;
   readonly selection: Selection;
   readonly pointerTool: PointerTool;
   /** The server whose knowledge "View as" shows, or `NO_SERVER`. */
@@ -70,9 +70,9 @@ export interface ViewState {
   /** An explicit question for the Why? section, such as "Why is there no leader?"; null to explain the selection. */
   readonly explanationQuery: ExplanationQuery | null;
   /** The view that is shown where there is no room for both, as in an embed or on a small phone. */
-  readonly singleView: 'cluster' | 'logs';
+  readonly viewIfOnlyOneFits: 'cluster' | 'logs';
   /** Whether the picture of a lesson's or scenario's current step, if any, replaces the cluster and the logs. */
-  readonly isPictureShown: boolean;
+  readonly isStepPictureShown: boolean;
   readonly theme: 'system' | 'light' | 'dark';
   readonly reducedMotion: boolean;
   /** Whether shortcuts that consist of a single character key are enabled. */
@@ -136,15 +136,15 @@ export const initialViewState: ViewState = {
   page: 'run',
   pageSection: '',
   isDefaultSection: false,
-  pageLinkCount: 0,
+  pageContentsVersion: 0,
   logPuzzle: null,
   shownModelCheck: null,
-  modelCheckPreset: {},
+  initialModelCheck: {},
   requestedQuizQuestion: null,
   presenting: false,
   hasVisitedTeach: false,
   embedded: false,
-  logEditorSize: 5,
+  logEditorServerCount: 5,
   selection: { kind: 'none' },
   pointerTool: 'select',
   viewpointServer: NO_SERVER,
@@ -162,8 +162,8 @@ export const initialViewState: ViewState = {
   requestedPanelAnchor: null,
   requestedSetting: null,
   explanationQuery: null,
-  singleView: 'cluster',
-  isPictureShown: false,
+  viewIfOnlyOneFits: 'cluster',
+  isStepPictureShown: false,
   theme: 'system',
   reducedMotion: false,
   characterShortcutsEnabled: true,

@@ -52,7 +52,7 @@ export function createView({ getState, setState }: SliceStore<ViewState>) {
   }
 
   const actions = {
-    setLogEditorSize: (logEditorSize: number): void => setState({ logEditorSize }),
+    setLogEditorServerCount: (logEditorServerCount: number): void => setState({ logEditorServerCount }),
     /** Selects something and switches the side panel to its details. Selecting a message also pauses the run. */
     select(selection: Selection): void {
       selectWithoutSwitchingTab(selection);
@@ -86,8 +86,8 @@ export function createView({ getState, setState }: SliceStore<ViewState>) {
       setState({ explanationQuery });
       if (explanationQuery !== null) openPanel('why');
     },
-    setSingleView: (singleView: ViewState['singleView']): void => setState({ singleView }),
-    setPictureShown: (isPictureShown: boolean): void => setState({ isPictureShown }),
+    setViewIfOnlyOneFits: (viewIfOnlyOneFits: ViewState['viewIfOnlyOneFits']): void => setState({ viewIfOnlyOneFits }),
+    setPictureShown: (isStepPictureShown: boolean): void => setState({ isStepPictureShown }),
     setTheme: (theme: ViewState['theme']): void => setState({ theme }),
     setReducedMotion: (reducedMotion: boolean): void => setState({ reducedMotion }),
     setCharacterShortcutsEnabled: (characterShortcutsEnabled: boolean): void => setState({ characterShortcutsEnabled }),

@@ -7,7 +7,7 @@ import { create } from 'zustand';
 import type { Micros } from '../../../sim/state/types.ts';
 import { timeAtLeftEdge, panOrigin, timeAt, xOfTime, zoomOrigin } from '../../geometry/time-axis/scale.ts';
 import {
-  followedOrigin,
+  originKeepingPlayheadInView,
   type RunExtent,
   timelineLimits,
   type TimelineScale,
@@ -57,7 +57,7 @@ export function getTimelineOrigin(timeScale: TimelineScale): Micros {
     origin = Math.min(origin, extent.end);
     // The playhead has come back into view, so follow it again.
     if (isPlayheadInView(extent.now, timeScale)) useTimelineViewport.setState({ isScrolledAway: false });
-  } else origin = followedOrigin(origin, extent, timeScale);
+  } else origin = originKeepingPlayheadInView(origin, extent, timeScale);
   return origin;
 }
 

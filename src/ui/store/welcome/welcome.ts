@@ -3,7 +3,7 @@ import { isEmptyHash } from '../../../formats/link/empty-hash.ts';
 import type { StoreEnvironment } from '../environment.ts';
 import type { LifecycleState } from '../lifecycle/state.ts';
 import type { Player } from '../playback/player.ts';
-import { DEMO_WRITES, EARLY_WRITE_TIMES, withoutDemoWrites } from '../run/demo-run.ts';
+import { DEMO_WRITES, ALREADY_COMMITTED_WRITE_TIMES, withoutDemoWrites } from '../run/demo-run.ts';
 import type { WorkerSession } from '../run/session.ts';
 import type { RunState } from '../run/state.ts';
 import type { SliceStore } from '../slice.ts';
@@ -72,7 +72,7 @@ export function createWelcome({ store, environment, view, session, player }: Dep
       const { embedded, presenting, previousRun } = getState();
       const isPlainVisit = !embedded && !presenting && previousRun === null && isEmptyHash(environment.getHash());
       if (isPlainVisit && environment.isFirstVisit())
-        setState({ isWelcomeOpen: true, demoWriteCount: EARLY_WRITE_TIMES.length });
+        setState({ isWelcomeOpen: true, demoWriteCount: ALREADY_COMMITTED_WRITE_TIMES.length });
     },
   };
 }

@@ -137,8 +137,9 @@ export function createYourRaftStore(startWorker: () => WorkerLike) {
 
   async function showHistoryExcerpt(query: ExcerptQuery): Promise<void> {
     const history = getState().history!;
-    const excerpt = (await queryLog({ type: 'getHistoryExcerpt', history: history.history, query }))?.value;
-    if (excerpt && getState().history?.history === history.history) setState({ history: { ...history, excerpt } });
+    const excerpt = (await queryLog({ type: 'getHistoryExcerpt', history: history.historyIndex, query }))?.value;
+    if (excerpt && getState().history?.historyIndex === history.historyIndex)
+      setState({ history: { ...history, excerpt } });
   }
 
   return {

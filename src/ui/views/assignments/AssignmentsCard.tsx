@@ -7,7 +7,7 @@ import { type SavedAssignment, useSavedAssignments } from '../../store/assignmen
 import styles from './AssignmentsCard.module.css';
 import { downloadGrades } from './shared/downloads.ts';
 import layout from './shared/layout.module.css';
-import { describeKind } from './shared/text.ts';
+import { describeKindOrQuestionCount } from './shared/text.ts';
 import { useStudentLinkHash } from './shared/use-links.ts';
 
 /** The instructor's assignments, as a card on the Teach page. */
@@ -49,7 +49,7 @@ function AssignmentItem({ saved }: { readonly saved: SavedAssignment }): ReactNo
     <li className={styles.item}>
       <h3>{assignment.title}</h3>
       <p className={layout.hint}>
-        {describeKind(assignment)} · {result}
+        {describeKindOrQuestionCount(assignment)} · {result}
       </p>
       {isGraded && (
         <div className={styles.bar}>

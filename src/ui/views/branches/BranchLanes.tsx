@@ -11,7 +11,7 @@ import type { Micros } from '../../../sim/state/types.ts';
 import { type BranchId, type BranchInfo, isFault } from '../../store/index.ts';
 import { getTimelineOrigin, getTimelineRunExtent } from '../../store/viewports/timeline.ts';
 import { timelineText } from '../../components/timeline/text.ts';
-import { showLeftOf } from '../../geometry/time-axis/clipping.ts';
+import { offsetsToShowLeftOf } from '../../geometry/time-axis/clipping.ts';
 import styles from './Branches.module.css';
 
 interface Props {
@@ -82,7 +82,7 @@ function BranchMarkers({ lane, branch, isCurrent }: { lane: BranchLane; branch: 
           className={isFault(branch.firstCommand.name, branch.firstCommand.args) ? undefined : styles.neutral}
           transform={translateTo({ x: commandX, y })}
         >
-          <FaultShape kind="lost" unit={6} />
+          <FaultShape kind="lost" halfHeight={6} />
         </g>
       )}
       {firstLeaderX !== null && branch.firstLeader && (
@@ -119,7 +119,7 @@ function useLaneAnimation(axis: TimelineScale) {
     if (nextOriginTime !== originTime) setOriginTime(nextOriginTime);
     const { now, end } = getTimelineRunExtent();
     const x = (at: Micros) => Math.round(xOfTime(at, origin, axis));
-    const [recordedClip, recordedStrip] = showLeftOf(Math.min(x(end), axis.width), x(originTime), axis.width);
+    const [recordedClip, recordedStrip] = offsetsToShowLeftOf(Math.min(x(end), axis.width), x(originTime), axis.width);
     return { strip: x(originTime), recordedClip, recordedStrip, playhead: x(now) };
   }, [axis, originTime, drawnDuration]);
   return { ...useTranslateX(MOVING_ELEMENTS, getOffsets), originTime };

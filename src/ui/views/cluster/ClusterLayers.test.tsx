@@ -127,7 +127,7 @@ describe('servers', () => {
 
 describe('protocol extensions', () => {
   const withWideTimerRings = (...ids: readonly number[]) => ({
-    clusterLayout: { ...layOutClusterView(input), wideRingServers: ids },
+    clusterLayout: { ...layOutClusterView(input), serversWithWideTimerRing: ids },
   });
 
   test('draws pre-votes as dashed boxes, with a check mark if granted and a cross if denied', () => {

@@ -135,7 +135,7 @@ export const ClusterLayers = memo(function ClusterLayers(props: ClusterLayersPro
             {...serverLayerProps}
             snapshotLabels={snapshotLabels}
             ignoredRequests={unansweredLayout.marks}
-            allowsHint={showsGlyphs}
+            allowsCrashLeaderHint={showsGlyphs}
           />
           {props.disjointLabels && <DisjointMajorityLabels {...props.disjointLabels} />}
         </svg>

@@ -16,7 +16,7 @@ import { lazyComponent } from '../../kit/lazy-component.tsx';
 import { actions, useStore, type State } from '../../store/index.ts';
 import { NO_SERVER } from '../../geometry/server-ids.ts';
 import { selectPausedTime } from '../../components/paused-time.ts';
-import { MAX_RING_SERVERS } from '../../geometry/cluster/ring.ts';
+import { MAX_SERVERS_IN_RING_LAYOUT } from '../../geometry/cluster/ring.ts';
 import { toolbarFormFor, type ToolbarForm } from './layout/cluster-layout.ts';
 import { isClientMessage } from './layout/message-routes.ts';
 import { useClusterLayout } from './layout/use-cluster-layout.ts';
@@ -74,7 +74,7 @@ const NO_GROUPS: readonly never[] = [];
 const NO_MOVED_SERVERS: ReadonlyMap<number, Point> = new Map();
 
 /** In a cluster that is too large to be drawn as a ring, only the selected server's messages are drawn. */
-const showsAllMessages = (serverCount: number): boolean => serverCount <= MAX_RING_SERVERS;
+const showsAllMessages = (serverCount: number): boolean => serverCount <= MAX_SERVERS_IN_RING_LAYOUT;
 
 /** An embed that is narrower than this many pixels has no room for tools. */
 const MIN_EMBED_WIDTH_FOR_TOOLS = 500;

@@ -17,11 +17,11 @@ export function LessonMarks({ clusterLayout, messages, animator }: ClusterViewCo
   const highlightedServers = useStore(selectHighlightedFocus)?.servers ?? [];
   const pickedAnswer = useStore(selectPickedAnswer);
   // `ring` is the circle on which the servers are arranged.
-  const { positions, ring, wideRingServers } = clusterLayout;
+  const { positions, ring, serversWithWideTimerRing } = clusterLayout;
   const serverMark = (markKind: MarkKind, id: number) => {
     const { x, y } = positions[id] ?? ring.center;
     // Large enough to clear the background circle that hides the links near a server.
-    const scale = timerRingRadius(wideRingServers.includes(id)) + MARK_MARGINS[markKind];
+    const scale = timerRingRadius(serversWithWideTimerRing.includes(id)) + MARK_MARGINS[markKind];
     return (
       <circle key={`${markKind} ${id}`} className={styles[markKind]} cx={x} cy={y} r={ring.serverRadius * scale} />
     );

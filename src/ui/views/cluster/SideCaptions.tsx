@@ -4,7 +4,7 @@ import { quorumStatusForCluster } from '../../../narration/state/cluster-view.ts
 import { CAPTION_SIZE, sideLetter } from './layout/cluster-layout.ts';
 import type { ClusterViewContent } from './ClusterLayers.tsx';
 import styles from './ClusterView.module.css';
-import { partitionSideLine } from './servers/status-lines.ts';
+import { describePartitionSide } from './servers/status-lines.ts';
 import { clusterText } from './text.ts';
 
 /**
@@ -15,7 +15,7 @@ export const SideCaptions = memo(function SideCaptions(props: Pick<ClusterViewCo
   const { clusterLayout, cluster } = props;
   const { serverCount, membership, network, servers } = cluster;
   return network.sides.map((side, i) => {
-    const box = clusterLayout.sideCaptions[i];
+    const box = clusterLayout.partitionSideCaptions[i];
     const running = side.filter((id) => servers[id]?.status === 'up');
     const { agreedCount, needed, voterCount } = quorumStatusForCluster({ serverCount, membership }, running);
     const hasQuorum = agreedCount >= needed;
@@ -37,7 +37,7 @@ export const SideCaptions = memo(function SideCaptions(props: Pick<ClusterViewCo
       >
         <b>{title}</b>
         <span data-spoiler="" className={hasRoomForSentence ? undefined : 'visually-hidden'}>
-          {partitionSideLine(side, cluster)}
+          {describePartitionSide(side, cluster)}
         </span>
       </div>
     );

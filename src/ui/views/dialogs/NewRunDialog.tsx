@@ -26,7 +26,7 @@ export function NewRunDialog({ onClose }: { readonly onClose: () => void }) {
   /** The cluster size chosen here also applies to the editor in which the user sets the servers' initial logs. */
   const applySizeAnd = (action: () => void) =>
     closeAnd(() => {
-      actions.setLogEditorSize(Number(servers));
+      actions.setLogEditorServerCount(Number(servers));
       action();
     });
   const start = () => {

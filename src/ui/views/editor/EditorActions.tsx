@@ -1,7 +1,7 @@
 import { useId, useState, type FormEvent } from 'react';
 import { Button } from '../../kit/controls/index.ts';
 import { actions, type TextProblem } from '../../store/index.ts';
-import { versionNoticeIn } from '../../../formats/scenario/file/version.ts';
+import { simulatorVersionWarningFor } from '../../../formats/scenario/file/version.ts';
 import { saveFile, slugify } from '../../components/image-export/files.ts';
 import { type JumpToPosition, ProblemList, problemsTone } from './CodeEditor.tsx';
 import { titleInSource } from './template.ts';
@@ -22,7 +22,7 @@ export function EditorActions({ text, isValid, onSave, onStatus, onJump }: Props
   const [typedName, setTypedName] = useState<string | null>(null);
   const id = useId();
   const title = titleInSource(text);
-  const versionNotice = versionNoticeIn(text);
+  const versionNotice = simulatorVersionWarningFor(text);
   const name = typedName ?? title;
 
   const open = async () => {

@@ -39,7 +39,7 @@ export function Experiment() {
         <section className={styles.about}>
           <h2>{experimentText.limitations}</h2>
           <p>{experimentText.limitationsText}</p>
-          <p>{experimentText.limitationsWrites}</p>
+          <p>{experimentText.limitationsDiskWrites}</p>
         </section>
       </div>
       <ProgressAnnouncement />

@@ -92,7 +92,7 @@ export const experimentText = {
   limitationsText:
     'The simulation does not model queuing, process pauses or network congestion. Each message takes 0.3–0.6 ms, each disk write takes 5–10 ms, ' +
     'and a candidate sends its RequestVote RPCs within 6 ms of timing out. These values were fitted to the paper’s results, so agreement with the paper does not show that they are realistic.',
-  limitationsWrites:
+  limitationsDiskWrites:
     'In this experiment, a candidate sends RequestVote while it is still writing its term and vote to disk. This behavior reproduces the paper’s results more closely. Elsewhere in Raftarium, a candidate waits for that write to finish first.',
 
   opened: (label: string, seed: number) =>

@@ -31,7 +31,7 @@ test('selecting a mark shows its definition and an example, until Escape closes 
 });
 
 test('every example in the legend exists', () => {
-  const examples = LEGEND_GROUPS.flatMap(({ marks }) => marks.flatMap(({ example }) => example ?? []));
+  const examples = LEGEND_GROUPS.flatMap(({ marks }) => marks.flatMap(({ exampleLink }) => exampleLink ?? []));
   expect(examples.filter((link) => !isExistingExample(link))).toEqual([]);
 });
 

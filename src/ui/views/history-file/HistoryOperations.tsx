@@ -100,7 +100,11 @@ function Excerpt({ summary: { verdict, conflictSize }, excerpt: { operations } }
     <>
       <HistoryChart {...sharedProps} />
       <div className={styles.legend}>
-        <BarLegendItems hasPoints={verdict === 'linearizable'} hasConflict={conflictSize > 0} isSingleRow />
+        <BarLegendItems
+          hasLinearizationPoints={verdict === 'linearizable'}
+          hasConflict={conflictSize > 0}
+          isSingleRow
+        />
         <span>{historyFileText.axisNote}</span>
       </div>
       <HistoryTable {...sharedProps} isLinearized={verdict === 'linearizable'} />

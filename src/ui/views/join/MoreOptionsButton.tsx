@@ -26,7 +26,7 @@ export function MoreOptionsButton({ optionList, footer }: Props) {
   return (
     hasHiddenOptions && (
       <Button onClick={() => scrollBy(0, measureHiddenHeight() + BOTTOM_MARGIN)}>
-        {joinText.moreOptions}
+        {joinText.scrollToMoreOptions}
         <icons.ChevronDown />
       </Button>
     )

@@ -1,7 +1,7 @@
 import type { Ref } from 'react';
 import type { BroadcastQuestion } from '../../../formats/poll/types.ts';
 import { questionText } from '../../components/question/text.ts';
-import { isListOfTerms } from '../../components/slide/layout.ts';
+import { isRaftLogNotation } from '../../components/slide/layout.ts';
 import { SlideText } from '../../components/slide/SlideText.tsx';
 import { icons } from '../../kit/controls/index.ts';
 import type { PhoneSlide } from '../../store/poll/slide/encoding.ts';
@@ -37,7 +37,7 @@ export function PhoneOptions({ ref, options, question, chosenOptions, onChoose }
               onClick={() => onChoose(i)}
             >
               <span className={styles.letter}>{questionText.optionLetter(i)}</span>{' '}
-              <span className={styles.label} data-log={isListOfTerms(text) || undefined}>
+              <span className={styles.label} data-log={isRaftLogNotation(text) || undefined}>
                 <SlideText text={text} />{' '}
                 {detail !== '' && (
                   <small>

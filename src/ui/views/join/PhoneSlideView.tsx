@@ -1,6 +1,6 @@
 import { type Ref, useEffect } from 'react';
 import { questionText } from '../../components/question/text.ts';
-import { isListOfTerms } from '../../components/slide/layout.ts';
+import { isRaftLogNotation } from '../../components/slide/layout.ts';
 import { SlideText } from '../../components/slide/SlideText.tsx';
 import { slideText } from '../../components/slide/text.ts';
 import { asSentence } from '../../components/text/as-sentence.ts';
@@ -70,7 +70,7 @@ export function PhoneSlideView({ slide, question, answers, optionList, onChoose 
             <SlideText text={prompt} />
           </h2>
         )}
-        {options.some((option) => isListOfTerms(option.text)) && (
+        {options.some((option) => isRaftLogNotation(option.text)) && (
           <p className={styles.context}>{slideText.logOptionsHint}</p>
         )}
         {options.length > 0 && (slide !== 'damaged' || question !== null) && (

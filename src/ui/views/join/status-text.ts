@@ -12,7 +12,7 @@ const { optionLetter } = questionText;
 export function mainStatusText({ slide, question, answers }: StudentState, isOnline: boolean): string {
   // The slide is 'damaged' if it could not be decoded.
   if (slide !== 'damaged' && slide?.kind === 'question' && slide.options.length === 0) return joinText.answerInClass;
-  if (question === null) return joinText.following;
+  if (question === null) return joinText.pageFollowsSlides;
   const { rounds, isOpen, correctOptions } = question;
   const isAnswerRevealed = correctOptions !== null;
   if (isAnswerRevealed) {

@@ -35,10 +35,10 @@ export const joinText = {
   /** `rounds` are the zero-based indexes of the rounds in which the student chose an option. */
   yourAnswerIn: (rounds: readonly number[]) =>
     `Your ${formatList(rounds.map(ordinal), 'and')} ${rounds.length > 1 ? 'answers' : 'answer'}`,
-  moreOptions: 'Answers',
+  scrollToMoreOptions: 'Answers',
   whyWrong: (letter: string) => `Why ${letter} is wrong:`,
 
-  following: 'This page follows the slides.',
+  pageFollowsSlides: 'This page follows the slides.',
   answerInClass: 'This question has no options. Answer it in class.',
   notOpen: 'This question isn’t open for answers.',
   choose: 'Choose an answer.',

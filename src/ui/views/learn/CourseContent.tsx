@@ -33,7 +33,7 @@ export function CourseContent({ content }: { readonly content: CatalogContent })
                 key={lesson.id}
                 {...{ content, lesson }}
                 sequenceId={id}
-                subtitle={learnText.lessonFacts(start + i + 1, lesson.minutes)}
+                subtitle={learnText.lessonNumberAndDuration(start + i + 1, lesson.minutes)}
                 isSuggested={lesson === suggestedLesson}
               />
             ))}

@@ -19,7 +19,7 @@ export function Learn() {
   const section = useStore((state) => (content && !showsSaved ? sectionToShow(content, state) : null));
   const isSectionInUrl = useStore((state) => state.pageSection === section?.id);
   useEffect(() => {
-    if (section && !isSectionInUrl) actions.setDefaultSection(section.id);
+    if (section && !isSectionInUrl) actions.recordPageSectionInUrl(section.id);
   }, [section, isSectionInUrl]);
   const topic = content?.syllabus.topics.find(({ id }) => id === section?.id);
   return (

@@ -41,14 +41,19 @@ export function TopicContent({ topic, content }: { readonly topic: SyllabusTopic
       >
         <ol className={styles.cards}>
           {lessons.map((lesson, i) =>
-            cardOf(lesson, learnText.lessonFacts(i + 1, lesson.minutes, coreCourse.lessons.includes(lesson))),
+            cardOf(
+              lesson,
+              learnText.lessonNumberAndDuration(i + 1, lesson.minutes, coreCourse.lessons.includes(lesson)),
+            ),
           )}
         </ol>
       </Section>
       {reviews.length > 0 && (
         <Section title={learnText.reviews} hint={learnText.reviewsHint}>
           <ul className={styles.cards}>
-            {reviews.map((review) => cardOf(review, learnText.reviewFacts(titleOf(review.reviewOf), review.minutes)))}
+            {reviews.map((review) =>
+              cardOf(review, learnText.reviewTitleAndDuration(titleOf(review.reviewOf), review.minutes)),
+            )}
           </ul>
         </Section>
       )}

@@ -27,7 +27,7 @@ export const learnText = {
   lessons: 'Guided lessons',
   lessonsHint: 'Predict what happens next, then see why.',
   doneCount: (done: number, total: number) => `${done} of ${total} done`,
-  lessonFacts: (number: number, minutes: number, isAlsoInCourse = false) =>
+  lessonNumberAndDuration: (number: number, minutes: number, isAlsoInCourse = false) =>
     `Lesson ${number} · ${minutes} min${isAlsoInCourse ? ' · Also in the core course' : ''}`,
   step: (step: number, total: number) => `Step ${step} of ${total}`,
   start: 'Start',
@@ -36,7 +36,7 @@ export const learnText = {
 
   reviews: 'Optional reviews',
   reviewsHint: 'Practice an idea again in another run. Reviews don’t count toward your progress.',
-  reviewFacts: (title: string, minutes: number) => `Review of “${title}” · ${minutes}\u00a0min`,
+  reviewTitleAndDuration: (title: string, minutes: number) => `Review of “${title}” · ${minutes}\u00a0min`,
 
   scenarioCount,
   scenariosOf: (count: number, title: string) => `${scenarioCount(count)} for ${title}`,

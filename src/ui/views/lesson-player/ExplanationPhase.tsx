@@ -117,11 +117,11 @@ function DecidingEvent({ eventId }: { readonly eventId: number }) {
   return (
     <section ref={section} className={styles.proof} aria-live="polite" aria-label={lessonPlayerText.eventDetails}>
       <p>
-        <time>{formatClock(row.at)} s</time> <NarrationText parts={headline} showsTermBullets />
+        <time>{formatClock(row.at)} s</time> <NarrationText parts={headline} showsTermsInCircles />
       </p>
       {reason.length > 0 && (
         <p>
-          <NarrationText parts={reason} showsTermBullets />
+          <NarrationText parts={reason} showsTermsInCircles />
         </p>
       )}
       {row.firedRules.length > 0 && <FiredRuleCards row={row} />}

@@ -10,7 +10,13 @@ import { requestPanelFocus } from './pending-focus.ts';
 import { lessonPlayerText } from './text.ts';
 
 /** The top of the lesson panel: the lesson's title, its progress, and the buttons to present or leave it. */
-export function LessonHeader({ openLesson, note }: { readonly openLesson: OpenLesson; readonly note: string }) {
+export function LessonHeader({
+  openLesson,
+  scrollHint,
+}: {
+  readonly openLesson: OpenLesson;
+  readonly scrollHint: string;
+}) {
   const { lesson, position, isFromScenario } = openLesson;
   const hasSeveralSteps = lesson.steps.length > 1;
   const placeInSyllabus = usePlaceInSyllabus(openLesson);
@@ -23,7 +29,7 @@ export function LessonHeader({ openLesson, note }: { readonly openLesson: OpenLe
         <p>
           {placeInSyllabus !== '' && <span className={styles.place}>{placeInSyllabus} · </span>}
           {hasSeveralSteps && <span>{lessonPlayerText.stepCounter(position.step + 1, lesson.steps.length)}</span>}
-          {note !== '' && <b> · {note}</b>}
+          {scrollHint !== '' && <b> · {scrollHint}</b>}
         </p>
       </div>
       <IconButton

@@ -8,18 +8,18 @@ import { actions, useStore } from '../../store/index.ts';
 import { useSteppedEventText } from '../../components/headline/use-stepped-event-text.ts';
 import { lessonHeadline } from './headlines.ts';
 import styles from './LessonHeadline.module.css';
-import { selectRunNotice, selectShownSlide } from './shown-slide.ts';
+import { selectRunChangeNotice, selectShownSlide } from './shown-slide.ts';
 import { lessonPlayerText } from './text.ts';
 
 /** The headline during a lesson, and the button that switches between the step's picture and the full cluster. */
 export function LessonHeadline() {
   const slide = useStore(selectShownSlide);
-  const isPictureShown = useStore((state) => state.isPictureShown);
+  const isStepPictureShown = useStore((state) => state.isStepPictureShown);
   const headline = useStore(useShallow(lessonHeadline));
   // A phone shows the runs of a comparison one at a time, so it omits the notice that they are side by side. It also
   // has no room to say why the cluster's status is hidden.
-  const isPhoneWithPicture = useLayout() === 'phone' && isPictureShown;
-  const runNotice = useStore((state) => (isPhoneWithPicture && slide?.comparison ? '' : selectRunNotice(state)));
+  const isPhoneWithPicture = useLayout() === 'phone' && isStepPictureShown;
+  const runNotice = useStore((state) => (isPhoneWithPicture && slide?.comparison ? '' : selectRunChangeNotice(state)));
   const statusDetail = isPhoneWithPicture && headline.detail === HIDDEN_STATUS_TEXT.reason ? '' : headline.detail;
   // Describing an event could give away the answer to the open question. With two runs in the picture, it would be
   // unclear which run the event belongs to.
@@ -33,8 +33,8 @@ export function LessonHeadline() {
         {runNotice}
       </p>
       {slide !== null && (
-        <Button className={styles.pictureSwitch} onClick={() => actions.setPictureShown(!isPictureShown)}>
-          {isPictureShown ? lessonPlayerText.showCluster : lessonPlayerText.showPicture}
+        <Button className={styles.pictureSwitch} onClick={() => actions.setPictureShown(!isStepPictureShown)}>
+          {isStepPictureShown ? lessonPlayerText.showCluster : lessonPlayerText.showPicture}
         </Button>
       )}
     </>

@@ -72,10 +72,10 @@ function OpenLessonPanel({ openLesson }: { readonly openLesson: OpenLesson }) {
   const step = currentLessonStep(openLesson);
   // The step's claims (statements that the model checker verifies) would reveal the answer, so they follow the question.
   const showsClaims = phase === 'explaining' || (phase === 'reading' && !step.question);
-  const Phase = phase === 'ended' && step.question?.isUngraded ? AnsweredPhase : PHASES[phase];
+  const Phase = phase === 'ended' && step.question?.isSolutionWithheld ? AnsweredPhase : PHASES[phase];
   return (
     <aside className={styles.panel} aria-label={lessonPlayerText.panel} onClickCapture={requestFocusOnNavigation}>
-      <LessonHeader openLesson={openLesson} note={isPhone && isScrolled ? lessonPlayerText.textAbove : ''} />
+      <LessonHeader openLesson={openLesson} scrollHint={isPhone && isScrolled ? lessonPlayerText.textAbove : ''} />
       <div
         ref={scroller}
         className={styles.scroller}
@@ -104,10 +104,10 @@ function OpenLessonPanel({ openLesson }: { readonly openLesson: OpenLesson }) {
 /** Returns the panel's heading. An ungraded question from a shared link has its own headings. */
 function headingText(openLesson: OpenLesson): string {
   const { phase } = openLesson.position;
-  const isUngraded = currentLessonStep(openLesson).question?.isUngraded;
-  return isUngraded && phase === 'asking'
+  const isSolutionWithheld = currentLessonStep(openLesson).question?.isSolutionWithheld;
+  return isSolutionWithheld && phase === 'asking'
     ? lessonPlayerText.question
-    : isUngraded && phase === 'ended'
+    : isSolutionWithheld && phase === 'ended'
       ? lessonPlayerText.submitted
       : lessonPlayerText.phaseHeadings[phase];
 }
@@ -197,7 +197,7 @@ export function lessonAnnouncement(openLesson: OpenLesson): string {
         : `${questionText.incorrect}. ${yourAnswer} ${correctAnswer} ${feedbackText(mistake)} ${question.because}`;
     }
     case 'ended':
-      if (question?.isUngraded)
+      if (question?.isSolutionWithheld)
         return `${heading} ${lessonPlayerText.noCorrectAnswer} ${lessonPlayerText.continueRunHint}`;
       return `${heading} ${lessonPlayerText.goal} ${lesson.goal}`;
   }

@@ -52,7 +52,7 @@ export function lessonHeadline(state: State): HeadlineText {
     };
   }
   // If the slide's picture replaces the cluster view, the supporting sentence would describe things that aren't drawn.
-  if (selectCanRevealOutcome(state)) return state.isPictureShown ? { ...status, detail: commitNote } : status;
+  if (selectCanRevealOutcome(state)) return state.isStepPictureShown ? { ...status, detail: commitNote } : status;
   if ((phase === 'playingOutcome' || phase === 'replaying') && !status.isViolation) return { ...status, detail: '' };
   const text =
     phase === 'asking' || phase === 'askingWhatHappened' ? HIDDEN_STATUS_TEXT[phase] : HIDDEN_STATUS_TEXT.playing;

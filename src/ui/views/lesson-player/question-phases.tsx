@@ -25,22 +25,24 @@ export function QuestionPhase({
 }: LessonPhaseProps) {
   const [showsHint, setShowsHint] = useState(false);
   if (!question) return null;
-  const { text: questionText, prompt, hint, isUngraded = false } = question;
+  const { text: questionText, prompt, hint, isSolutionWithheld = false } = question;
   return (
     <>
       <p className={styles.text}>
         <Prose text={text} />
       </p>
       <Prompt text={questionText}>
-        <AnswerInput prompt={prompt} usesLetterLabels={isUngraded} />
+        <AnswerInput prompt={prompt} usesLetterLabels={isSolutionWithheld} />
       </Prompt>
       {showsHint && hint !== undefined && (
         <p ref={scrollIntoView} className={styles.hint} role="status">
           <b>{lessonPlayerText.hint}</b> <Prose text={hint} />
         </p>
       )}
-      <p className={styles.note}>{isUngraded ? lessonPlayerText.answerIsPrivate : lessonPlayerText.notGraded}</p>
-      {!isUngraded && <ShowOfHands prompt={prompt} />}
+      <p className={styles.note}>
+        {isSolutionWithheld ? lessonPlayerText.answerIsPrivate : lessonPlayerText.bestGuessNote}
+      </p>
+      {!isSolutionWithheld && <ShowOfHands prompt={prompt} />}
       {children}
       <StepFooter hidesBackButton={position.step === 0}>
         <Button

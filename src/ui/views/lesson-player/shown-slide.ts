@@ -20,8 +20,8 @@ export function selectShownSlide({ lesson }: State): Slide | null {
 }
 
 /** Returns a sentence if the step has switched to another run, and otherwise ''. */
-export function selectRunNotice({ lesson }: State): string {
-  const runNotice = lesson === null ? '' : slideAt(lesson.lesson, lesson.position).runNotice;
+export function selectRunChangeNotice({ lesson }: State): string {
+  const runNotice = lesson === null ? '' : slideAt(lesson.lesson, lesson.position).runChangeNotice;
   return runNotice && `${runNotice}.`;
 }
 

@@ -59,7 +59,7 @@ export const lessonPlayerText = {
   pages: { experiment: 'Open the experiment' },
   showHint: 'Show hint',
   hint: 'Hint:',
-  notGraded: 'This question is not graded. Submit your best guess, and the simulation will show you what happens.',
+  bestGuessNote: 'This question is not graded. Submit your best guess, and the simulation will show you what happens.',
   predictFirst: 'Predict first',
 
   // Instructions and labels for each kind of answer: servers, a message, an entry, a log or a number.

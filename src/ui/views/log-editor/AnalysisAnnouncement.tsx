@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import type { DraftAnalysis } from './draft.ts';
-import { analysisLines, logEditorText } from './text.ts';
+import { safetyRangesToList, logEditorText } from './text.ts';
 
 const ANNOUNCE_DEBOUNCE_MS = 1000;
 
@@ -8,7 +8,7 @@ const ANNOUNCE_DEBOUNCE_MS = 1000;
 export function analysisSummary({ result, problems }: DraftAnalysis): string {
   if (result === null) return problems.map(({ text }) => text).join(' ');
   const { electability, safetyRanges } = result;
-  const safetyLines = analysisLines(safetyRanges).map(
+  const safetyLines = safetyRangesToList(safetyRanges).map(
     (range) => `${logEditorText.safetyStatus[range.status]}: ${logEditorText.describeRange(range)}`,
   );
   return [

@@ -10,7 +10,7 @@ import type { PuzzleAnswers } from '../../../formats/assignment/types.ts';
 import { gradeAttempt } from './puzzle-answers.ts';
 import { PuzzleQuestions } from './PuzzleQuestions.tsx';
 import { voteRejectionText } from './vote-rejections.ts';
-import { analysisLines, logEditorText } from './text.ts';
+import { safetyRangesToList, logEditorText } from './text.ts';
 import styles from './LogAnalysis.module.css';
 
 /**
@@ -185,7 +185,7 @@ function EntrySafetyList({ ranges }: { readonly ranges: readonly EntrySafetyRang
   return (
     <>
       <ul className={styles.safetyList}>
-        {analysisLines(ranges).map((range) => (
+        {safetyRangesToList(ranges).map((range) => (
           <li key={`${range.firstIndex} ${range.holders.join(' ')}`}>
             <span aria-hidden="true">
               <DraftCell term={range.term} status={range.status} />

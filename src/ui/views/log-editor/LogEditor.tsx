@@ -58,7 +58,7 @@ export function LogEditor({ initialState }: { readonly initialState: EditorState
   useEffect(() => saveEditorState({ form, hidesAnswers }), [form, hidesAnswers]);
   useEffect(() => {
     actions.setLogPuzzle(toLogPuzzle(form));
-    actions.setLogEditorSize(form.draft.length);
+    actions.setLogEditorServerCount(form.draft.length);
   }, [form]);
   // `draft` has the text that the user typed for each server's log.
   const { draft, firstIndex } = form;

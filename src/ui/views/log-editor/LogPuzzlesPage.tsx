@@ -11,9 +11,9 @@ export function LogPuzzlesPage(): ReactNode {
 
 function LoadedEditor({ isForTyping }: { readonly isForTyping: boolean }): ReactNode {
   const [initialState, setInitialState] = useState<EditorState | null>(() => {
-    const { logPuzzle, logEditorSize } = useStore.getState();
-    if (isForTyping) return loadTypingState(logPuzzle, logEditorSize);
-    return logPuzzle && loadEditorState(logPuzzle, logEditorSize);
+    const { logPuzzle, logEditorServerCount } = useStore.getState();
+    if (isForTyping) return loadTypingState(logPuzzle, logEditorServerCount);
+    return logPuzzle && loadEditorState(logPuzzle, logEditorServerCount);
   });
   useEffect(() => {
     if (initialState === null) void fetchFirstPuzzle().then(setInitialState);
@@ -24,6 +24,6 @@ function LoadedEditor({ isForTyping }: { readonly isForTyping: boolean }): React
 /** The user can still type logs if the generator fails to load. */
 async function fetchFirstPuzzle(): Promise<EditorState> {
   const puzzle = await actions.fetchRandomPuzzle('easy').catch(() => null);
-  if (puzzle === null) return createEmptyState(useStore.getState().logEditorSize);
+  if (puzzle === null) return createEmptyState(useStore.getState().logEditorServerCount);
   return { form: createPuzzleForm(puzzle), hidesAnswers: true };
 }

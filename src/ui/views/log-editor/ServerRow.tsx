@@ -44,7 +44,7 @@ export function ServerRow({ row, serverLog, ranges, firstIndex, problem, note, o
   /** The first click on a prefilled example log selects it, so that typing replaces it. A second places the caret. */
   const wasClicked = useRef(false);
   const selectExampleOnFirstClick = ({ currentTarget: field }: MouseEvent<HTMLInputElement>) => {
-    if (row.isExample && !wasClicked.current && field.selectionStart === field.selectionEnd) field.select();
+    if (row.isUneditedExample && !wasClicked.current && field.selectionStart === field.selectionEnd) field.select();
     wasClicked.current = true;
   };
   return (
@@ -65,10 +65,10 @@ export function ServerRow({ row, serverLog, ranges, firstIndex, problem, note, o
         spellCheck={false}
         onFocus={({ currentTarget }) => {
           wasClicked.current = false;
-          if (row.isExample) currentTarget.select();
+          if (row.isUneditedExample) currentTarget.select();
         }}
         onClick={selectExampleOnFirstClick}
-        onChange={(event) => onChange({ text: event.currentTarget.value, isExample: false })}
+        onChange={(event) => onChange({ text: event.currentTarget.value, isUneditedExample: false })}
         onPaste={paste}
       />
       <span className={styles.cells} aria-hidden="true">

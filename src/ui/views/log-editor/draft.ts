@@ -15,7 +15,7 @@ import {
   impossibleLogsText,
   findLogProblems,
   type EntrySafetyRange,
-  withCurrentTerms,
+  withCurrentTermsFilledIn,
 } from '../../../narration/safety/impossible-logs.ts';
 import { parseLogs } from '../../../narration/log-text.ts';
 import { deepEqual } from '../../store/deep-equal.ts';
@@ -24,7 +24,7 @@ export interface DraftRow {
   /** The server's log, as typed. */
   readonly text: string;
   /** Whether the log comes from a figure in the paper or from a generated puzzle, and the user hasn't edited it. */
-  readonly isExample: boolean;
+  readonly isUneditedExample: boolean;
   /**
    * The server's current term. Null selects the default: the lowest term, starting from the latest entry's, in which
    * the logs are possible.
@@ -39,9 +39,14 @@ export type LogsDraft = readonly DraftRow[];
 /** The same limits as for a new run. */
 export const CLUSTER_SIZES = { min: 1, max: 9 };
 
-export const createDraftRow = (text: string): DraftRow => ({ text, isExample: false, term: null, isDown: false });
+export const createDraftRow = (text: string): DraftRow => ({
+  text,
+  isUneditedExample: false,
+  term: null,
+  isDown: false,
+});
 const createExampleDraft = (logs: readonly string[]): LogsDraft =>
-  logs.map((text) => ({ ...createDraftRow(text), isExample: true }));
+  logs.map((text) => ({ ...createDraftRow(text), isUneditedExample: true }));
 
 const FIGURE_7 = [
   '1 1 1 4 4 5 5 6 6 6',
@@ -111,7 +116,7 @@ export function analyzeDraft(draft: LogsDraft, firstIndex: Index = 1): DraftAnal
     draft.map(({ text }) => text),
     { maxEntries: MAX_PUZZLE_ENTRIES, firstIndex, currentTerms },
   );
-  const logs = withCurrentTerms(
+  const logs = withCurrentTermsFilledIn(
     parsedLogs.map(({ log }) => log),
     currentTerms,
   );
@@ -168,7 +173,7 @@ export const createEmptyState = (serverCount: number): EditorState => ({
   hidesAnswers: false,
 });
 
-const isUnedited = ({ draft }: LogEditorForm): boolean => draft.every(({ isExample }) => isExample);
+const isUnedited = ({ draft }: LogEditorForm): boolean => draft.every(({ isUneditedExample }) => isUneditedExample);
 
 /** Returns the state for a user who came to type logs: the logs that were typed or linked before, or else empty ones. */
 export function loadTypingState(puzzle: LogPuzzle | null, serverCount: number): EditorState {
@@ -186,6 +191,6 @@ export function loadEditorState(puzzle: LogPuzzle, serverCount: number): EditorS
   if (exampleForm) return { form: exampleForm, hidesAnswers: true };
   if (showsPuzzle(savedState.form))
     return isUnedited(savedState.form) ? savedState : { ...savedState, form: resizeForm(savedState.form, serverCount) };
-  const draft = puzzle.servers.map((server) => ({ ...server, isExample: false }));
+  const draft = puzzle.servers.map((server) => ({ ...server, isUneditedExample: false }));
   return { form: { ...createEditorForm(draft), firstIndex: puzzle.firstIndex }, hidesAnswers: true };
 }

@@ -70,7 +70,7 @@ function applyTable(form: LogEditorForm, table: ParsedLogTable): PastedLogs {
   const { draft, removedRows } = resizeForm(form, Math.max(form.draft.length, lastServer));
   const pastedRows = draft.map((row, i) => {
     const text = rows[i + 1 - firstServer];
-    return text === undefined ? row : { ...row, text: normalizeLogText(text), isExample: false };
+    return text === undefined ? row : { ...row, text: normalizeLogText(text), isUneditedExample: false };
   });
   return { form: { draft: pastedRows, removedRows, firstIndex }, problem: '', notes, alternative: null };
 }

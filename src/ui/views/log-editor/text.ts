@@ -194,7 +194,7 @@ export const logEditorText = {
 } as const;
 
 /** Returns one range per line of the analysis. The safe entries are a prefix of one log, so they share a line. */
-export function analysisLines(ranges: readonly EntrySafetyRange[]): readonly EntrySafetyRange[] {
+export function safetyRangesToList(ranges: readonly EntrySafetyRange[]): readonly EntrySafetyRange[] {
   const withStatus = (status: EntrySafetyStatus) => ranges.filter((range) => range.status === status);
   const [firstSafeRange, lastSafeRange] = [withStatus('safe')[0], withStatus('safe').at(-1)];
   return [

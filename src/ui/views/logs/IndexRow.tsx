@@ -14,43 +14,50 @@ interface IndexRowProps extends Pick<RovingGrid, 'cellProps'> {
   readonly originIndex: number;
   readonly layout: LogColumnLayout;
   /** Whether to number the empty column after the last entry. */
-  readonly hasSpareColumn: boolean;
+  readonly numbersColumnAfterLastEntry: boolean;
 }
 
 /** The width of one digit, in pixels. */
 const DIGIT_WIDTH = 9;
 
 /** The log indexes above the columns. If the numbers are wider than the columns, only every nth one is visible. */
-export function IndexRow({ visible, drawnFirst, originIndex, layout, hasSpareColumn, cellProps }: IndexRowProps) {
+export function IndexRow({
+  visible,
+  drawnFirst,
+  originIndex,
+  layout,
+  numbersColumnAfterLastEntry,
+  cellProps,
+}: IndexRowProps) {
   const { cellWidth } = layout;
-  const { first: firstIndex, last: lastIndex, mergedColumnCount, columnPitch } = visible;
+  const { first: firstIndex, last: lastIndex, earlierEntriesColumnCount, columnPitch } = visible;
   const labelInterval = Math.ceil((String(lastIndex).length * DIGIT_WIDTH + CELL_GAP) / columnPitch);
   const xOfIndex = (index: number) => (index - originIndex) * columnPitch;
   // `cellProps(row, column)` places a cell in the grid for keyboard navigation. Column 0 is the row header. Entries
   // that have scrolled out of view are merged into column 1.
-  const firstColumn = mergedColumnCount > 0 ? 2 : 1;
+  const firstColumn = earlierEntriesColumnCount > 0 ? 2 : 1;
   return (
     <div role="row" className={styles.indexRow}>
       <span
         role="columnheader"
         className={styles.hiddenHead}
-        style={{ left: xOfIndex(firstIndex - mergedColumnCount) }}
+        style={{ left: xOfIndex(firstIndex - earlierEntriesColumnCount) }}
         {...cellProps(0, 0)}
       >
         <span className="visually-hidden">{logsText.index}</span>
       </span>
-      {mergedColumnCount > 0 && (
+      {earlierEntriesColumnCount > 0 && (
         <span
           role="columnheader"
           className={styles.index}
           style={{
-            left: xOfIndex(firstIndex - mergedColumnCount),
-            width: mergedColumnCount * columnPitch - CELL_GAP,
+            left: xOfIndex(firstIndex - earlierEntriesColumnCount),
+            width: earlierEntriesColumnCount * columnPitch - CELL_GAP,
           }}
           aria-label={formatEntryRange(firstIndex - 1)}
           {...cellProps(0, 1)}
         >
-          {logsText.mergedColumns}
+          {logsText.earlierEntriesColumnHeader}
         </span>
       )}
       {columnIndexes({ first: drawnFirst, last: lastIndex }).map((index) => (
@@ -65,7 +72,7 @@ export function IndexRow({ visible, drawnFirst, originIndex, layout, hasSpareCol
           {index % labelInterval === 0 ? index : <span className="visually-hidden">{index}</span>}
         </span>
       ))}
-      {hasSpareColumn && (
+      {numbersColumnAfterLastEntry && (
         <span className={styles.index} style={{ left: xOfIndex(lastIndex + 1), width: cellWidth }} aria-hidden="true">
           {lastIndex + 1}
         </span>

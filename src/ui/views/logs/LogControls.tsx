@@ -16,11 +16,11 @@ interface LogControlsProps {
 /** The buttons for long logs: they show or hide the entries' commands, and scroll through the entries. */
 export function LogControls({ visible, layout, isMinimal, onShowCommands }: LogControlsProps) {
   const { columnCount, termsOnly } = layout;
-  // `mergedColumnCount` columns at the left are taken by one block that stands for all earlier entries.
-  const { last: lastVisibleIndex, mergedColumnCount, logWindow } = visible;
+  // `earlierEntriesColumnCount` columns at the left are taken by one block that stands for all earlier entries.
+  const { last: lastVisibleIndex, earlierEntriesColumnCount, logWindow } = visible;
   const isScrollable = logWindow.longestLogLength > columnCount;
   const isAtEnd = lastVisibleIndex >= logWindow.longestLogLength;
-  const pageSize = Math.max(1, columnCount - mergedColumnCount - 1);
+  const pageSize = Math.max(1, columnCount - earlierEntriesColumnCount - 1);
   return (
     <span className={styles.controls}>
       {!isMinimal && (

@@ -48,10 +48,10 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
     showsApplied = true,
     hasNotes = false,
   } = props;
-  const { logWindow, first, last, mergedColumnCount, snapshotIndexes } = visible;
+  const { logWindow, first, last, earlierEntriesColumnCount, snapshotIndexes } = visible;
   const { columnCount, columnPitch } = layout;
   /** Entries that have scrolled out of view are merged into one cell at the start of the row. */
-  const mergedCellCount = mergedColumnCount > 0 ? 1 : 0;
+  const mergedCellCount = earlierEntriesColumnCount > 0 ? 1 : 0;
   const cellCount = Math.max(0, last - first + 1) + mergedCellCount;
   const view = useRef<HTMLDivElement>(null);
   const scrollHandlers = useLogScroll(view, columnPitch, columnCount);
@@ -85,10 +85,10 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
 
   const originIndex = Math.floor(first / REBASE_INTERVAL) * REBASE_INTERVAL + 1;
   // Keep drawing the column that is sliding out of view, unless it would slide under the merged entries.
-  const drawnFirst = mergedColumnCount > 0 ? first : Math.max(logWindow.first, first - 1);
-  const viewStart = (first - mergedColumnCount - originIndex) * columnPitch - LEFT_MARGIN;
+  const drawnFirst = earlierEntriesColumnCount > 0 ? first : Math.max(logWindow.first, first - 1);
+  const viewStart = (first - earlierEntriesColumnCount - originIndex) * columnPitch - LEFT_MARGIN;
   const rowProps = { visible, drawnFirst, originIndex, layout, rows, leader, showsApplied };
-  const hasSpareColumn = last < columnCount && !hasNotes;
+  const numbersColumnAfterLastEntry = last < columnCount && !hasNotes;
   const viewWidth = availableWidth + LEFT_MARGIN + RIGHT_MARGIN;
   return (
     <div
@@ -117,7 +117,10 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
           if (clickedCell) selectCell(clickedCell);
         }}
       >
-        <IndexRow {...{ visible, drawnFirst, originIndex, layout, cellProps }} hasSpareColumn={hasSpareColumn} />
+        <IndexRow
+          {...{ visible, drawnFirst, originIndex, layout, cellProps }}
+          numbersColumnAfterLastEntry={numbersColumnAfterLastEntry}
+        />
         {serverIds.map((id, i) => (
           <LogRow
             key={id}
@@ -137,14 +140,14 @@ function lastIndexAfterKey(
   key: string,
   at: RovingCell,
   cellCount: number,
-  { last, mergedColumnCount }: VisibleLogs,
+  { last, earlierEntriesColumnCount }: VisibleLogs,
   columnCount: number,
 ): number | null {
   const lastIndexByKey: Readonly<Record<string, number | null>> = {
     ArrowLeft: at.column === 1 && last > columnCount ? last - 1 : null,
     ArrowRight: at.column === cellCount ? last + 1 : null,
-    PageUp: last - columnCount + mergedColumnCount,
-    PageDown: last + columnCount - mergedColumnCount,
+    PageUp: last - columnCount + earlierEntriesColumnCount,
+    PageDown: last + columnCount - earlierEntriesColumnCount,
     Home: 0,
     End: Infinity,
   };

@@ -9,7 +9,7 @@ import { configurationText, configurationKnownTo } from '../../../narration/inde
 import { type State, useStore } from '../../store/index.ts';
 import { logOfServer, logRowCells } from '../../geometry/logs/table.ts';
 import { type LogRowLayout, spaceBelowCells } from '../../geometry/logs/rows.ts';
-import { isOutsideViewpoint } from '../../geometry/server-ids.ts';
+import { isUnknownInViewAsMode } from '../../geometry/server-ids.ts';
 import { EntryCell, CoveredCell, MissingCell } from './cells.tsx';
 import styles from './LogTable.module.css';
 import { diskStatusLines, selectShowsDiskStatus } from './row-notes.ts';
@@ -50,12 +50,12 @@ const selectDiskStatus = (id: number) => (state: State) => {
   const server = state.servers[id];
   return server && server.status !== 'down' && selectShowsDiskStatus(state) ? diskStatusLines(server).join(' ') : '';
 };
-const selectIsOutsideViewpoint = (id: number) => (state: State) => isOutsideViewpoint(id, state.viewpointServer);
+const selectIsOutsideViewpoint = (id: number) => (state: State) => isUnknownInViewAsMode(id, state.viewpointServer);
 
 /** One server's log: its entries, its commitIndex and the entries that it has applied. */
 export const LogRow = memo(function LogRow(props: LogRowProps) {
   const { visible, id, rowNumber, tabStopColumn, drawnFirst, originIndex, layout, rows, leader } = props;
-  const { logWindow, first, last, mergedColumnCount, snapshotIndexes } = visible;
+  const { logWindow, first, last, earlierEntriesColumnCount, snapshotIndexes } = visible;
   const progress = useLogProgress(id, logWindow);
   const { commitIndex, lastApplied, status, isCommitUnsafe, isShown: showsCommitAndApplied } = progress;
   const [matchIndex, nextIndex] = useStore(useShallow(selectMatchAndNextIndex(leader, id)));
@@ -77,7 +77,7 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
   // A pointer that has to overlap its cell moves to the corner, away from the text.
   const pointerOffset = spaceBelowCells(rows) >= POINTER_HEIGHT ? cellWidth / 2 : cellWidth - 5;
   // Without a spare column, the pointer to the next entry goes in the margin.
-  const lastPointerX = xOfIndex(first - mergedColumnCount + layout.columnCount) + 1;
+  const lastPointerX = xOfIndex(first - earlierEntriesColumnCount + layout.columnCount) + 1;
   const tabIndexFor = (column: number) => (tabStopColumn === column ? 0 : -1);
 
   return (
@@ -87,7 +87,7 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
         className={styles.hiddenHead}
         data-cell={`${rowNumber}:0`}
         tabIndex={tabIndexFor(0)}
-        style={{ left: xOfIndex(first - mergedColumnCount) }}
+        style={{ left: xOfIndex(first - earlierEntriesColumnCount) }}
       >
         <RowName id={id} progress={progress} snapshotIndex={snapshotIndex} />
       </span>
@@ -99,7 +99,7 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
       />
       {cells.map(({ index, state, entry }) => {
         // Column 0 is the row header. If earlier entries are merged into one block, that block is column 1.
-        const column = index - first + (mergedColumnCount > 0 ? 2 : 1);
+        const column = index - first + (earlierEntriesColumnCount > 0 ? 2 : 1);
         const cellProps = {
           left: xOfIndex(index),
           width: cellWidth,
@@ -200,7 +200,7 @@ function RowName({ id, progress, snapshotIndex }: RowNameProps) {
 /** Describes an entry's content for screen readers. */
 const spokenContent = ({ kind, command, duplicateOfIndex, jointPhase }: LogEntryData): string =>
   kind === 'configuration'
-    ? logsText.members(jointPhase ? `${JOINT_ENTRY_NAMES[jointPhase]}: ${command}` : command)
+    ? logsText.describeConfigurationEntry(jointPhase ? `${JOINT_ENTRY_NAMES[jointPhase]}: ${command}` : command)
     : duplicateOfIndex === undefined
       ? command
       : logsText.duplicateOf(duplicateOfIndex);

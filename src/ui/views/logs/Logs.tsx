@@ -115,7 +115,7 @@ export const Logs = memo(function Logs() {
           <RowNotes
             {...{ notes, rows, left, availableWidth }}
             top={indexRowHeight}
-            entriesWidth={(visible.last - visible.first + 1 + visible.mergedColumnCount) * layout.columnPitch}
+            entriesWidth={(visible.last - visible.first + 1 + visible.earlierEntriesColumnCount) * layout.columnPitch}
             hasIndexPointersBelow={leader !== NO_SERVER}
           />
         </LogTable>

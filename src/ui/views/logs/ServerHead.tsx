@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { useShallow } from 'zustand/shallow';
 import { RoleGlyph } from '../../kit/glyphs/index.ts';
 import { actions, type State, useStore } from '../../store/index.ts';
-import { isOutsideViewpoint } from '../../geometry/server-ids.ts';
+import { isUnknownInViewAsMode } from '../../geometry/server-ids.ts';
 import styles from './LogTable.module.css';
 
 const selectServerSummary = (id: number) => (state: State) => {
@@ -15,7 +15,7 @@ const selectServerSummary = (id: number) => (state: State) => {
     membership: server?.nonVoterStatus,
     isSelected: selection.kind === 'server' && selection.server === id,
     // The "View as" mode shows only what `viewpointServer` knows.
-    isRoleUnknown: isOutsideViewpoint(id, viewpointServer),
+    isRoleUnknown: isUnknownInViewAsMode(id, viewpointServer),
   };
 };
 

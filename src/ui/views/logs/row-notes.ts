@@ -3,7 +3,7 @@ import { useMemo } from 'react';
 import { hasUnsafeCommitIndex } from '../../geometry/logs/cells.ts';
 import { useWorkerQuery } from '../../hooks/use-worker-query.ts';
 import { actions, type LogWindow, type ServerState, type State, useStore } from '../../store/index.ts';
-import { isOutsideViewpoint } from '../../geometry/server-ids.ts';
+import { isUnknownInViewAsMode } from '../../geometry/server-ids.ts';
 import { logsText } from './text.ts';
 
 export interface RowNote {
@@ -51,7 +51,7 @@ function useComparedServers(): readonly number[] {
 function noteOf(state: State, server: ServerState, logWindow: LogWindow, isCompared: boolean): RowNote | null {
   const { id, status, lastIndex, lastTerm, commitIndex, lastApplied } = server;
   // While the user views the run as one server sees it, the other servers get no notes.
-  if (isOutsideViewpoint(id, state.viewpointServer)) return null;
+  if (isUnknownInViewAsMode(id, state.viewpointServer)) return null;
   if (isCompared) return { lines: logsText.notes.lastEntry(lastIndex, lastTerm), tone: 'selection' };
   if (status === 'down') return lastIndex > 0 ? { lines: logsText.notes.down } : null;
   if (state.violations.length > 0) {

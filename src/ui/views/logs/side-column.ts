@@ -11,7 +11,7 @@ import { configurationName, selectHasMembershipChanged } from '../../components/
 import { shortConfiguration } from '../../geometry/logs/cells.ts';
 import { firstThatFits, textWidth } from '../../geometry/text-width.ts';
 import { type State, useStore } from '../../store/index.ts';
-import { isOutsideViewpoint } from '../../geometry/server-ids.ts';
+import { isUnknownInViewAsMode } from '../../geometry/server-ids.ts';
 import { logsText } from './text.ts';
 
 export interface SideColumn {
@@ -32,7 +32,7 @@ const MEASURE_AS_BOLD = true;
 
 /** Whether to show the state machines. Configurations and the notes about a safety violation take priority. */
 export const selectShowsStateMachines = (state: State): boolean =>
-  state.clientVerdict.clientCount > 0 && state.violations.length === 0 && !selectHasMembershipChanged(state);
+  state.linearizabilityVerdict.clientCount > 0 && state.violations.length === 0 && !selectHasMembershipChanged(state);
 
 /** Returns the key to show: the key of a linearizability violation, or otherwise the last key that the user chose. */
 const selectShownKey = (state: State): string =>
@@ -45,7 +45,7 @@ const selectShownKey = (state: State): string =>
  */
 export function storedValueText(state: State, id: number): string {
   const server = state.servers[id];
-  if (!server || server.status === 'down' || isOutsideViewpoint(id, state.viewpointServer)) return '';
+  if (!server || server.status === 'down' || isUnknownInViewAsMode(id, state.viewpointServer)) return '';
   // The value could give away the answer to a lesson question.
   if (!selectCanRevealOutcome(state)) return '';
   const key = selectShownKey(state);

@@ -48,8 +48,8 @@ export function LogPrefix({
   height,
   ...cell
 }: LogPrefixProps) {
-  // `mergedColumnCount` columns at the left are taken by one block that stands for the entries before the visible ones.
-  const { first: firstVisibleIndex, mergedColumnCount } = visible;
+  // `earlierEntriesColumnCount` columns at the left are taken by one block that stands for the entries before the visible ones.
+  const { first: firstVisibleIndex, earlierEntriesColumnCount } = visible;
   const { lastIndex, lastApplied, status } = progress;
   const block = snapshotIndex > 0 ? placeLogPrefix(visible, snapshotIndex, originIndex) : null;
   // The block is hidden from screen readers, which read the transparent cells on top of it instead.
@@ -63,7 +63,7 @@ export function LogPrefix({
       />
     </span>
   );
-  if (mergedColumnCount === 0) return snapshot;
+  if (earlierEntriesColumnCount === 0) return snapshot;
   const lastHiddenIndex = Math.min(firstVisibleIndex - 1, lastIndex);
   const bounds = placeLogPrefix(visible, firstVisibleIndex - 1, originIndex)!;
   const isApplied = showsApplied && lastHiddenIndex > 0 && lastApplied >= lastHiddenIndex;

@@ -49,7 +49,7 @@ export const logsText = {
   earlier: 'Earlier entries',
   later: 'Later entries',
   newest: 'Newest',
-  members: (configurationEntry: string) => `configuration ${configurationEntry}`,
+  describeConfigurationEntry: (configurationEntry: string) => `configuration ${configurationEntry}`,
   duplicateOf: (index: number) => `duplicate of entry ${index}, not executed`,
   sideColumns: { configuration: 'Config', stateMachine: 'State' },
   longValue: 'long value',
@@ -71,7 +71,7 @@ export const logsText = {
   inSnapshot: (lastIndex: number) => `${entriesUpTo(lastIndex)}, in a snapshot.`,
   compactedEntry: (index: number, id: number, lastIndex: number) =>
     `Entry ${index} on S${id}, in a snapshot of ${entriesUpTo(lastIndex).toLowerCase()}.`,
-  mergedColumns: '…',
+  earlierEntriesColumnHeader: '…',
   earlierEntries: (lastIndex: number, id: number) => `${entriesUpTo(lastIndex)} on S${id}, scrolled out of view.`,
   noEarlierEntries: (id: number) => `S${id} has no earlier entries.`,
   incomingSnapshot: ({ lastIncludedIndex: lastIndex, receivedChunks, totalChunks }: IncomingSnapshot) =>

@@ -20,7 +20,7 @@ import styles from './model-checker.module.css';
 
 /** The model checker's page: a form for the question and its bounds, next to the result. */
 export function ModelCheckerPage() {
-  const preset = useStore((state) => state.modelCheckPreset);
+  const preset = useStore((state) => state.initialModelCheck);
   useEffect(() => {
     void queryFormActions.applyPreset(preset);
     return () => void queryFormActions.leave();

@@ -20,7 +20,7 @@ export function NextSteps({ start, outcomes, selectedPath }: Extract<ModelCheckO
       >
         {selectedPath && <RunActions start={start} run={selectedPath.run} title={selectedPath.outcome.change} />}
       </ResultHeading>
-      {selectedPath && <RunPicture run={selectedPath.run} isUnfinished />}
+      {selectedPath && <RunPicture run={selectedPath.run} mayHaveMoreSteps />}
       <div className={styles.groups}>
         {groups(outcomes, ({ category }) => category).map(([category, categoryOutcomes]) => (
           <div key={category} role="group" aria-label={modelCheckerText.topics[category]}>

@@ -1,7 +1,7 @@
 import { Button } from '../../kit/controls/index.ts';
 import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import { boundsText } from '../../../model-checker/bounds.ts';
-import { type ModelCheckEntry, queryFormActions, useModelCheckResults } from '../../store/model-checker/index.ts';
+import { type RecentModelCheck, queryFormActions, useModelCheckResults } from '../../store/model-checker/index.ts';
 import { DepthProgress } from './Coverage.tsx';
 import { followUpsFor } from './follow-ups.ts';
 import { describeOutcome, requestText, startText, modelCheckerText } from './text.ts';
@@ -30,7 +30,7 @@ export function PreviousSearches({ currentSearchId }: { readonly currentSearchId
   );
 }
 
-function Card({ search }: { readonly search: ModelCheckEntry }) {
+function Card({ search }: { readonly search: RecentModelCheck }) {
   const { query } = search;
   const { kind, title } = describeOutcome(search);
   const [followUp] = followUpsFor(search);

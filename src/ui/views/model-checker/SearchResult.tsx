@@ -1,10 +1,10 @@
 import { Button } from '../../kit/controls/index.ts';
 import { boundsText } from '../../../model-checker/bounds.ts';
 import {
-  type ModelCheckEntry,
+  type RecentModelCheck,
   queryFormActions,
   deepEqual,
-  toModelCheckQuery,
+  toModelCheckRequest,
   useModelCheckResults,
   useQueryForm,
 } from '../../store/model-checker/index.ts';
@@ -16,7 +16,7 @@ import { RunPicture } from './run/RunPicture.tsx';
 import { countsText, describeOutcome, requestText, modelCheckerText } from './text.ts';
 import styles from './model-checker.module.css';
 
-const useSearch = (id: number | null): ModelCheckEntry | undefined =>
+const useSearch = (id: number | null): RecentModelCheck | undefined =>
   useModelCheckResults(({ searches }) => searches.find((search) => search.id === id));
 
 /** Shows the progress of a model checker search while it runs, and then its result. */
@@ -43,7 +43,7 @@ export function SearchResult({ id }: { readonly id: number }) {
           </div>
         )}
       </ResultHeading>
-      {form && !deepEqual(toModelCheckQuery(form), query) && (
+      {form && !deepEqual(toModelCheckRequest(form), query) && (
         <p className={styles.outdated}>{modelCheckerText.outdated}</p>
       )}
       {foundRun && (

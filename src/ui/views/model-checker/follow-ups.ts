@@ -4,7 +4,7 @@
  */
 import { BOUNDS } from '../../../model-checker/bounds.ts';
 import {
-  type ModelCheckEntry,
+  type RecentModelCheck,
   modelCheckResults,
   queryFormActions,
   type ModelCheckBounds,
@@ -16,7 +16,7 @@ export interface SearchFollowUp {
   readonly run: () => void;
 }
 
-export function followUpsFor(search: ModelCheckEntry): readonly SearchFollowUp[] {
+export function followUpsFor(search: RecentModelCheck): readonly SearchFollowUp[] {
   const { id, phase, progress, query } = search;
   const { bounds } = query;
   const searchAgainWith = (label: string, changes: Partial<ModelCheckBounds>): SearchFollowUp => ({

@@ -1,7 +1,7 @@
 /** The text of the model checker page. A "no" always states what was checked, and never says "impossible". */
 import { pluralize, formatClock, formatCount } from '../../../narration/index.ts';
 import { disabledRuleText } from '../../../narration/rules/disabled-rule-text.ts';
-import { definitionFor, queryText, statesText } from '../../../model-checker/text.ts';
+import { terminologyNoteFor, queryText, statesText } from '../../../model-checker/text.ts';
 import type { DisabledRuleId } from '../../../raft/disabled-rules/index.ts';
 import type {
   ModelCheckBounds,
@@ -133,7 +133,7 @@ export function describeOutcome({ phase, progress, query, problem, foundRun }: M
             : `Yes. ${run} takes ${stepCountText(length)}.`,
         detail:
           foundRun?.violationText ||
-          (result.isShortest ? definitionFor(query.question) : 'There may be a shorter run.'),
+          (result.isShortest ? terminologyNoteFor(query.question) : 'There may be a shorter run.'),
       };
     }
   }

@@ -6,7 +6,7 @@ import { loadSampleState } from '../../testing/show-scene.ts';
 import { speedMenuItems, playbackMenuItems } from './menu-items.ts';
 import { playbackText } from './text.ts';
 import { PlaybackControls } from './PlaybackControls.tsx';
-import { selectIsWaitingForChoice, visibleControls } from './visible-controls.ts';
+import { selectIsWaitingForEventChoice, visibleControls } from './visible-controls.ts';
 
 const buttonNames = () =>
   screen.getAllByRole('button').map((button) => button.getAttribute('aria-label') ?? button.textContent);
@@ -56,8 +56,8 @@ describe('the menu', () => {
     const visible = visibleControls({
       width,
       isWelcomeOpen: false,
-      isGuided: false,
-      isWaitingForChoice: selectIsWaitingForChoice(state),
+      isRunControlledByLesson: false,
+      isWaitingForChoice: selectIsWaitingForEventChoice(state),
       showsSpaceTime: state.historyView === 'spaceTime',
     });
     return playbackMenuItems(state, { visible, isTimelineOpen: false, openSpeedMenu: () => undefined });

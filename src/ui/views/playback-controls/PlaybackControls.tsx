@@ -10,7 +10,7 @@ import { playbackText } from './text.ts';
 import { ClockDisplay, NextKeyEventButton, PlayButton, SpeedControl, StepButtons } from './time-controls.tsx';
 import styles from './PlaybackControls.module.css';
 import { PlaybackMenu } from './PlaybackMenu.tsx';
-import { selectLessonControlsRun, selectIsWaitingForChoice, visibleControls } from './visible-controls.ts';
+import { selectIsRunControlledByLesson, selectIsWaitingForEventChoice, visibleControls } from './visible-controls.ts';
 
 /** The overview shares its code with the timeline, which the first paint doesn't need. */
 const RunOverview = lazyComponent(async () => (await import('./RunOverview.tsx')).RunOverview, afterFirstPaint);
@@ -20,22 +20,22 @@ const DEFAULT_SIZE = { width: 996, height: 60 };
 
 /**
  * The playback controls: play, step, the clock, the speed, an overview of the run, and the timeline's controls. With
- * the manual clock, the user chooses each event. `isGuided` means that a lesson controls the run.
+ * the manual clock, the user chooses each event. `isRunControlledByLesson` means that a lesson controls the run.
  */
 export function PlaybackControls() {
   const element = useRef<HTMLElement>(null);
   const { width } = useSize(element, DEFAULT_SIZE);
   const isTimelineOpen = useIsTimelineOpen();
   const isManualClock = useStore((state) => state.isManualClock);
-  const isWaitingForChoice = useStore(selectIsWaitingForChoice);
-  const isGuided = useStore(selectLessonControlsRun);
-  const searchLabel = useStore((state) => state.timeSearch?.label ?? '');
+  const isWaitingForChoice = useStore(selectIsWaitingForEventChoice);
+  const isRunControlledByLesson = useStore(selectIsRunControlledByLesson);
+  const searchLabel = useStore((state) => state.runUntilSearch?.label ?? '');
   const visible = visibleControls({
     width,
     isWelcomeOpen: useStore((state) => state.isWelcomeOpen),
     showsSpaceTime: useStore((state) => state.historyView === 'spaceTime'),
     isWaitingForChoice,
-    isGuided,
+    isRunControlledByLesson,
   });
   return (
     <section
@@ -47,7 +47,7 @@ export function PlaybackControls() {
       data-density={visible.density}
     >
       {!isWaitingForChoice && <PlayButton />}
-      {isManualClock && !isGuided && <NextEventButton isPrimary={isWaitingForChoice} />}
+      {isManualClock && !isRunControlledByLesson && <NextEventButton isPrimary={isWaitingForChoice} />}
       {visible.randomEvent && <RandomEventButton />}
       <StepButtons />
       {visible.nextKeyEvent && <NextKeyEventButton />}
@@ -76,16 +76,16 @@ function TimelineButton({ isOpen }: { readonly isOpen: boolean }) {
 }
 
 const selectSearchedDuration = (state: State) =>
-  state.timeSearch ? Math.max(0, state.clock - state.timeSearch.startedAt) : 0;
+  state.runUntilSearch ? Math.max(0, state.clock - state.runUntilSearch.startedAt) : 0;
 
 /** Shows the progress of a running search for an event, with a button to cancel it. */
 function Searching({ label }: { readonly label: string }) {
   return (
     <>
       <span className={styles.searching} role="status">
-        <b>{label}</b> <span aria-hidden="true">{playbackText.searched(useStore(selectSearchedDuration))}</span>
+        <b>{label}</b> <span aria-hidden="true">{playbackText.searchedDuration(useStore(selectSearchedDuration))}</span>
       </span>
-      <Button onClick={actions.cancelTimeSearch}>{playbackText.cancel}</Button>
+      <Button onClick={actions.cancelRunUntilSearch}>{playbackText.cancel}</Button>
     </>
   );
 }

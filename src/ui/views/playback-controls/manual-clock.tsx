@@ -28,7 +28,7 @@ export function NextEventButton({ isPrimary }: { readonly isPrimary: boolean }) 
           ? playbackText.choose
           : choice === undefined || choice.subject.kind === 'message'
             ? playbackText.deliver
-            : playbackText.commandAt(label, choice.subject.server)}
+            : playbackText.commandOnServer(label, choice.subject.server)}
       </span>
     </Button>
   );

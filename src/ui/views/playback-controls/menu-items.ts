@@ -4,7 +4,11 @@ import { actions, selectShowsTeacherTools, type State } from '../../store/index.
 import { zoomTimelineAtPlayhead } from '../../store/viewports/timeline.ts';
 import { currentSpeedChoice, speedChoices } from './speed-choices.ts';
 import { playbackText } from './text.ts';
-import { selectLessonControlsRun, selectIsWaitingForChoice, type VisibleControls } from './visible-controls.ts';
+import {
+  selectIsRunControlledByLesson,
+  selectIsWaitingForEventChoice,
+  type VisibleControls,
+} from './visible-controls.ts';
 
 export interface PlaybackMenuItem extends MenuItem {
   readonly onSelect: () => void;
@@ -24,7 +28,7 @@ const ZOOM_OUT = 1;
 
 export function playbackMenuItems(state: State, context: MenuContext): readonly PlaybackMenuItem[] {
   const { visible, isTimelineOpen, openSpeedMenu } = context;
-  const isWaitingForChoice = selectIsWaitingForChoice(state);
+  const isWaitingForChoice = selectIsWaitingForEventChoice(state);
   const showsSpaceTime = state.historyView === 'spaceTime';
   const speed = {
     id: 'speed',
@@ -42,7 +46,7 @@ export function playbackMenuItems(state: State, context: MenuContext): readonly 
       ? menuItem('backToCluster', 'E', () => actions.setHistoryView('timeline'))
       : menuItem('spaceTime', 'E', () => actions.setHistoryView('spaceTime')),
   ];
-  if (selectLessonControlsRun(state)) return viewItems;
+  if (selectIsRunControlledByLesson(state)) return viewItems;
   return [
     ...(isWaitingForChoice && !visible.randomEvent
       ? [menuItem('randomEvent', NO_SHORTCUT, actions.takeRandomEvent)]

@@ -24,10 +24,10 @@ export const playbackText = {
 
   choose: 'Choose what happens next',
   deliver: 'Deliver selected message',
-  commandAt: (label: string, server: number) => `${label}: S${server}`,
+  commandOnServer: (label: string, server: number) => `${label}: S${server}`,
   clock: 'Clock',
   clocks: { auto: 'Automatic', manual: 'Manual' },
-  searched: (span: number) => `${formatDuration(span)} searched`,
+  searchedDuration: (span: number) => `${formatDuration(span)} searched`,
   cancel: 'Cancel',
 
   menu: 'More playback actions',

@@ -8,11 +8,11 @@ import { InlineSelect } from './InlineSelect.tsx';
 import { currentSpeedChoice, speedChoices } from './speed-choices.ts';
 import { playbackText } from './text.ts';
 import styles from './PlaybackControls.module.css';
-import { selectLessonControlsRun } from './visible-controls.ts';
+import { selectIsRunControlledByLesson } from './visible-controls.ts';
 
 /** Whether playback has reached the moment at which the lesson pauses it. */
 const selectIsAtLessonStop = (state: State) =>
-  selectLessonControlsRun(state) &&
+  selectIsRunControlledByLesson(state) &&
   !state.playing &&
   state.playbackLimit !== null &&
   state.eventCount >= state.playbackLimit.events;

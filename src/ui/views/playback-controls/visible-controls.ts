@@ -3,18 +3,18 @@ import { selectLessonPhase } from '../../components/question/lesson-selectors.ts
 import type { State } from '../../store/index.ts';
 
 /** Whether a lesson is in control of the run, so that the user can watch but not change it. */
-export const selectLessonControlsRun = (state: State): boolean =>
+export const selectIsRunControlledByLesson = (state: State): boolean =>
   state.lesson !== null && selectLessonPhase(state) !== 'doingTask';
 
 /** Whether the user chooses each event (the manual clock), and has no recorded events left to replay. */
-export const selectIsWaitingForChoice = (state: State): boolean =>
-  state.isManualClock && state.eventCount >= state.recordedEnd.events && !selectLessonControlsRun(state);
+export const selectIsWaitingForEventChoice = (state: State): boolean =>
+  state.isManualClock && state.eventCount >= state.recordedEnd.events && !selectIsRunControlledByLesson(state);
 
 export interface PlaybackSituation {
   /** The width of the bar, in pixels. */
   readonly width: number;
   readonly isWelcomeOpen: boolean;
-  readonly isGuided: boolean;
+  readonly isRunControlledByLesson: boolean;
   readonly isWaitingForChoice: boolean;
   /** Whether the space-time diagram is open. */
   readonly showsSpaceTime: boolean;
@@ -38,12 +38,12 @@ const MIN_MEDIUM_WIDTH = 680;
 const MIN_WIDTH_FOR_TIMELINE_BUTTON = 520;
 
 export function visibleControls(situation: PlaybackSituation): VisibleControls {
-  const { width, isWelcomeOpen, isGuided, isWaitingForChoice, showsSpaceTime } = situation;
+  const { width, isWelcomeOpen, isRunControlledByLesson, isWaitingForChoice, showsSpaceTime } = situation;
   const density = width >= MIN_FULL_WIDTH ? 'full' : width >= MIN_MEDIUM_WIDTH ? 'medium' : 'compact';
   const isCompact = density === 'compact';
   return {
     density,
-    nextKeyEvent: !isCompact && !isWaitingForChoice && !isWelcomeOpen && !isGuided,
+    nextKeyEvent: !isCompact && !isWaitingForChoice && !isWelcomeOpen && !isRunControlledByLesson,
     randomEvent: isWaitingForChoice && density === 'full',
     speed: !isCompact && !isWaitingForChoice,
     clockSwitch: isWaitingForChoice && width >= MIN_WIDTH_FOR_CLOCK_SWITCH,

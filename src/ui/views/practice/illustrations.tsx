@@ -69,7 +69,7 @@ export const ModelCheckerIllustration = () => (
     )}
     <circle className={styles.root} cx={TREE_ROOT[0]} cy={TREE_ROOT[1]} r="4.8" />
     <g transform={`translate(${TREE_PATHS.at(-1)!.at(-1)!.join(' ')})`}>
-      <FaultShape kind="circledCross" unit={9} />
+      <FaultShape kind="circledCross" halfHeight={9} />
     </g>
   </svg>
 );

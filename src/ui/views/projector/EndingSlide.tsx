@@ -24,13 +24,13 @@ export function EndingSlide({ openLesson, size, controls }: Props) {
   const subtitlesWithPosition = planPosition
     ? [`${lesson.title} (${ending.inPlan(planPosition.position, planPosition.total)})`]
     : [];
-  const headline = finishedPlan ? ending.planEnd : isFromScenario ? ending.scenarioEnd : ending.end;
+  const headline = finishedPlan ? ending.planEnd : isFromScenario ? ending.scenarioEnd : ending.lessonEnd;
   return (
     <SlideSurface size={size}>
       <SlideHeader
         {...{ size, controls, headline }}
         // The header shows the first of these variants that fits.
-        details={finishedPlan ? [finishedPlan.title, ''] : [...subtitlesWithPosition, lesson.title]}
+        detailsLongestFirst={finishedPlan ? [finishedPlan.title, ''] : [...subtitlesWithPosition, lesson.title]}
         isViolation={false}
       />
       <section className={styles.ending} aria-label={headline} role="status">

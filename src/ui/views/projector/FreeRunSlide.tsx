@@ -25,7 +25,7 @@ export function FreeRunSlide({ size, controls, children }: Props) {
         {...{ size, controls, isViolation }}
         headline={text}
         warning={disabledRulesWarning}
-        details={disabledRulesWarning === '' ? [detail] : [detail, '']}
+        detailsLongestFirst={disabledRulesWarning === '' ? [detail] : [detail, '']}
       />
       {children}
     </SlideSurface>

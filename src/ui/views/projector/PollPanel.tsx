@@ -23,7 +23,7 @@ const { poll: text } = projectorText;
 export function PollPanel() {
   const room = usePolls(selectRoom);
   const round = usePolls(useShallow((state) => roundStatusOf(selectQuestion(state))));
-  const canAskAgain = usePolls((state) => state.isAsking) && !round.isOpen;
+  const canAskAgain = usePolls((state) => state.isAnswerStillHidden) && !round.isOpen;
   const previousButtonAsksAgain = usePolls((state) => previousButtonStartsNewRound(selectQuestion(state)));
   const isTypingHandCounts = usePolls((state) => state.isTypingHandCounts);
   return (

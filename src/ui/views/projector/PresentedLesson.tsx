@@ -28,7 +28,9 @@ const panel = <PollPanel />;
 export function PresentedLesson({ openLesson, ...slideProps }: Props) {
   const poll = useSlidePoll(openLesson);
   const problem = usePolls(selectProblem);
-  const countsHands = usePolls((state) => state.isTypingHandCounts || (state.isAsking && selectRoom(state) === null));
+  const countsHands = usePolls(
+    (state) => state.isTypingHandCounts || (state.isAnswerStillHidden && selectRoom(state) === null),
+  );
   const status = countsHands ? <HandCountStatus showsTotal={!poll} /> : problem && <PollProblem problem={problem} />;
   return (
     <LessonSlide
@@ -41,7 +43,7 @@ export function PresentedLesson({ openLesson, ...slideProps }: Props) {
 
 function selectProblem(state: PollState) {
   if (selectRoom(state) === null) return null;
-  if (state.status === 'connected') return state.isUnsaved ? 'unsaved' : null;
+  if (state.status === 'connected') return state.hasUnstoredResults ? 'unsaved' : null;
   return state.status === 'connecting' ? 'connecting' : 'disconnected';
 }
 

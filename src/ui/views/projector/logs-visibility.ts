@@ -7,7 +7,7 @@ export const selectPresenterControlsRun = ({ lesson }: State): boolean =>
   lesson === null || (lesson.position.phase !== 'ended' && currentLessonStep(lesson).task !== undefined);
 
 /** By default, the logs appear once they have entries, unless the run has clients, whose rows need the space. */
-const showsLogsByDefault = ({ logs, clientVerdict: { clientCount } }: State): boolean =>
+const showsLogsByDefault = ({ logs, linearizabilityVerdict: { clientCount } }: State): boolean =>
   logs.longestLogLength > 0 && clientCount === 0;
 
 /** The presenter's choice overrides the default. The logs fit next to the timeline, but not the space-time diagram. */
@@ -16,6 +16,6 @@ export const selectProjectorShowsLogs = (state: State): boolean =>
 
 export function toggleProjectorLogs(): void {
   const showsLogs = !selectProjectorShowsLogs(useStore.getState());
-  actions.setProjectorLogs(showsLogs);
+  actions.setProjectorShowsLogs(showsLogs);
   if (showsLogs) actions.setHistoryView('timeline');
 }

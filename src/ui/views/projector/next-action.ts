@@ -14,7 +14,7 @@ export function nextButtonActionOf(openLesson: OpenLesson | null): NextAction {
     case 'doingTask':
       return 'skipTask';
     case 'asking':
-      return lesson.steps[position.step]!.question?.isUngraded ? 'nextSlide' : 'reveal';
+      return lesson.steps[position.step]!.question?.isSolutionWithheld ? 'nextSlide' : 'reveal';
     case 'ended':
       return openLesson.isFromScenario ? 'nextSlide' : 'nextLesson';
     default:

@@ -12,7 +12,7 @@ const WINDOW_OPENING_MS = 3000;
 let windowOpeningUntil = 0;
 
 /** Call this before opening a second window. Browsers then exit full screen, which must not end the presentation. */
-export function expectSecondWindow(): void {
+export function ignoreUpcomingFullScreenExit(): void {
   windowOpeningUntil = performance.now() + WINDOW_OPENING_MS;
 }
 

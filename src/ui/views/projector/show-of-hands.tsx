@@ -14,7 +14,7 @@ export function useHandControls(): OptionControls {
   const isTyping = usePolls((state) => state.isTypingHandCounts);
   // A click on an option counts one hand, except in a live poll (a room that students join by phone), where the
   // presenter may click only to point.
-  const countsClicks = usePolls((state) => state.isAsking && selectRoom(state) === null);
+  const countsClicks = usePolls((state) => state.isAnswerStillHidden && selectRoom(state) === null);
   if (isTyping) return { renderCountField: (option) => <HandCountField option={option} /> };
   return countsClicks ? { onCountHand: pollActions.countHand } : {};
 }
@@ -22,8 +22,8 @@ export function useHandControls(): OptionControls {
 /** The total of the counted hands, unless the poll's panel shows it, and the buttons that correct it. */
 export function HandCountStatus({ showsTotal }: { readonly showsTotal: boolean }) {
   const isTyping = usePolls((state) => state.isTypingHandCounts);
-  // `countedHands` lists the hands in order, for undo. It is cleared when the presenter leaves the question.
-  const canUndo = usePolls((state) => state.countedHands.length > 0);
+  // `optionIndexByCountedHand` lists the hands in order, for undo. It is cleared when the presenter leaves the question.
+  const canUndo = usePolls((state) => state.optionIndexByCountedHand.length > 0);
   const total = usePolls((state) => (showsTotal ? roundStatusOf(selectQuestion(state)).total : 0));
   // The total stays hidden during typing, because it would reveal the first option's count.
   const message = isTyping ? projectorText.typeCountsHint : total > 0 ? questionText.answerCount(total) : '';

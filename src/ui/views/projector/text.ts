@@ -38,7 +38,7 @@ export const projectorText = {
   why: 'Why?',
   closeWhy: 'Close explanation',
   ending: {
-    end: 'Lesson complete',
+    lessonEnd: 'Lesson complete',
     next: (title: string) => `Next: ${title}`,
     open: 'Start lesson',
     keyboardHint: 'You can also press Page Down.',

@@ -13,9 +13,9 @@ const withPhoneHeadline = (slide: Slide, lessonTitle: string): Slide =>
     ? { ...slide, headline: pollQuestionText(slide.question) }
     : slide;
 
-/** `runNotice` says that the slide shows another run than the last one. A phone has no slide header to put it in. */
+/** `runChangeNotice` says that the slide shows another run than the last one. A phone has no slide header to put it in. */
 const withRunNoticeInCaption = (slide: Slide): Slide =>
-  slide.runNotice === '' ? slide : { ...slide, caption: `${slide.runNotice}. ${slide.caption}` };
+  slide.runChangeNotice === '' ? slide : { ...slide, caption: `${slide.runChangeNotice}. ${slide.caption}` };
 
 /**
  * Returns a function that sends a slide and its scene (the data for its picture) to students' phones. Returns undefined

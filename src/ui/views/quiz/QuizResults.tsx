@@ -83,7 +83,7 @@ export function QuizResults(props: { readonly quizItemIds: readonly string[]; re
   return (
     <section className={styles.results} aria-labelledby="results">
       <h2 id="results">{quizText.results}</h2>
-      <p>{quizText.answered(quiz.correctCount, quiz.total)}</p>
+      <p>{quizText.quizScore(quiz.correctCount, quiz.total)}</p>
       <p>{quizText.predictions(lessons.correctCount, lessons.total)}</p>
       <p className={styles.small}>{hasStorageProblem ? quizText.storageProblem : quizText.storageNote}</p>
       {!isEmpty && (

@@ -19,7 +19,7 @@ const item = (id: string): QuizItem => ({
     { text: `${id} one`, answers: [] },
     { text: `${id} two`, answers: [] },
   ],
-  proof: { run: { text: '' }, marker: 'end' },
+  demonstration: { run: { text: '' }, marker: 'end' },
 });
 const lesson = (id: string, topic: Lesson['topic'], quizItemIds: readonly string[]) =>
   ({ id, topic, quizItemIds }) as Lesson;

@@ -44,7 +44,7 @@ export const quizText = {
     total === 0
       ? 'You have not made any predictions in lessons yet.'
       : `Lesson predictions: ${correctCount} of ${total} correct.`,
-  answered: (correctCount: number, total: number) =>
+  quizScore: (correctCount: number, total: number) =>
     total === 0
       ? 'You have not answered any quiz questions yet.'
       : `Quiz questions: ${correctCount} of ${total} correct.`,

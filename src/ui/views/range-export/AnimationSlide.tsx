@@ -22,7 +22,7 @@ export function AnimationSlide(props: { readonly title: string; readonly headlin
         size={SLIDE_SIZE}
         headline={headline || title}
         warning={isViolation ? slideText.violated(violatedProperty) : disabledRulesSummary(scene.disabledRules)}
-        details={headline === '' ? [time] : [`${title} · ${time}`, time]}
+        detailsLongestFirst={headline === '' ? [time] : [`${title} · ${time}`, time]}
         isViolation={isViolation}
       />
       <Picture

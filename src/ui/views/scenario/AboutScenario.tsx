@@ -32,7 +32,7 @@ export function AboutScenario({ name }: { readonly name: string }) {
         </div>
       )}
       <LabeledText label={scenarioPanelText.rules} text={rules.map(ruleName).join(', ')} />
-      <LabeledText label={scenarioPanelText.sections} text={paperSections.join(', ')} />
+      <LabeledText label={scenarioPanelText.paperSections} text={paperSections.join(', ')} />
     </details>
   );
 }

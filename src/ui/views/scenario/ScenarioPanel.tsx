@@ -95,12 +95,12 @@ function StepContent({ step, steps, isOffScenario, isWhatIfReplay }: ScenarioSto
 
 /** Switches between the step's own illustration (its picture) and the usual cluster and log views. */
 function PictureSwitch() {
-  const isPictureShown = useStore((state) => state.isPictureShown);
+  const isStepPictureShown = useStore((state) => state.isStepPictureShown);
   return (
     <label className={styles.pictureSwitch}>
       <input
         type="checkbox"
-        checked={isPictureShown}
+        checked={isStepPictureShown}
         onChange={({ currentTarget }) => actions.setPictureShown(currentTarget.checked)}
       />
       {scenarioPanelText.showPicture}

@@ -25,5 +25,5 @@ export const scenarioPanelText = {
   goal: 'Goal:',
   tasks: 'Things to try:',
   rules: 'Rules:',
-  sections: 'Read more:',
+  paperSections: 'Read more:',
 } as const;

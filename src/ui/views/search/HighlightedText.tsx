@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { sentenceWithKey } from '../../kit/jsx/text-run.ts';
+import { renderTranslationSafeSentence } from '../../kit/jsx/text-run.ts';
 import { CONFIGURATION_SUBSCRIPT, subscriptedParts } from '../../components/text/SubscriptText.tsx';
 import { splitAtMatches } from '../../components/text/text-search.ts';
 import styles from './SearchDialog.module.css';
@@ -16,7 +16,7 @@ export function HighlightedText({ text, terms }: HighlightProps): ReactNode {
     .split(CONFIGURATION_SUBSCRIPT)
     .flatMap((piece, i) => (i % 2 === 1 ? subscriptedParts(`C_${piece}`) : withHighlightedMatches(piece, terms)));
   const reactKey = [text, ...terms].join('\n');
-  return sentenceWithKey(reactKey, parts);
+  return renderTranslationSafeSentence(reactKey, parts);
 }
 
 const withHighlightedMatches = (text: string, terms: readonly string[]): ReactNode[] =>

@@ -129,7 +129,7 @@ export function SearchDialog({
           <SearchOptions
             id={listId}
             groups={groups}
-            terms={results?.terms ?? []}
+            wordsToHighlight={results?.wordsToHighlight ?? []}
             activeOption={activeOption}
             idOf={idOf}
             onChoose={choose}

@@ -32,11 +32,11 @@ export const optionsForScenarios = (hits: readonly SearchHit[]): readonly Search
 
 /** Builds the list from at most `maxRows` results, or from all results of `expandedKind` if that is set. */
 export function optionsForResults(
-  { groups, topic, suggestions }: SearchResults,
+  { groups, glossaryTopic, suggestions }: SearchResults,
   maxRows: number,
   expandedKind: SearchEntryKind | null,
 ): readonly SearchOptionGroup[] {
-  if (groups.length === 0 && !topic)
+  if (groups.length === 0 && !glossaryTopic)
     return [
       {
         title: searchText.suggestions,
@@ -62,7 +62,7 @@ export function optionsForResults(
 interface Props {
   readonly id: string;
   readonly groups: readonly SearchOptionGroup[];
-  readonly terms: readonly string[];
+  readonly wordsToHighlight: readonly string[];
   readonly activeOption: SearchOption | undefined;
   readonly idOf: (choice: SearchOption) => string;
   readonly onChoose: (choice: SearchOption) => void;
@@ -81,7 +81,7 @@ export function SearchOptions({ id, groups, ...groupProps }: Props) {
 
 function Group({
   group,
-  terms,
+  wordsToHighlight,
   activeOption,
   idOf,
   onChoose,
@@ -98,7 +98,7 @@ function Group({
       onClick={() => onChoose(choice)}
     >
       {choice.kind === 'hit' ? (
-        <Hit hit={choice.hit} terms={terms} />
+        <Hit hit={choice.hit} terms={wordsToHighlight} />
       ) : choice.kind === 'word' ? (
         choice.word
       ) : (
@@ -122,7 +122,7 @@ function Group({
 
 /** A result's title, and the line that shows why it matched. */
 function Hit({
-  hit: { entry, excerpt, topic },
+  hit: { entry, excerpt, glossaryTopicName },
   terms,
 }: {
   readonly hit: SearchHit;
@@ -137,7 +137,7 @@ function Hit({
         {entry.secondaryText !== '' && <span>{entry.secondaryText}</span>}
       </span>
       <span className={styles.why}>
-        {topic !== '' && <b>{excerpt === '' ? topic : `${topic}: `}</b>}
+        {glossaryTopicName !== '' && <b>{excerpt === '' ? glossaryTopicName : `${glossaryTopicName}: `}</b>}
         <HighlightedText text={excerpt} terms={terms} />
       </span>
     </>

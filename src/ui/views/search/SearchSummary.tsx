@@ -18,7 +18,7 @@ export function SearchSummary(props: {
       </div>
     );
   if (results === null) return <div role="status" />;
-  const { topic: glossaryEntry, correctedQuery, isPartialMatch, groups } = results;
+  const { glossaryTopic: glossaryEntry, correctedQuery, isPartialMatch, groups } = results;
   const hitCount = groups.reduce((sum, { hits }) => sum + hits.length, 0);
   return (
     <div role="status">

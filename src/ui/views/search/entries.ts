@@ -34,7 +34,7 @@ export interface SearchableAction {
   /** The shortcut key as displayed, or '' if there is none. */
   readonly shortcutKey: string;
   /** Whether the action applies to the open page. Other actions open the Playground first. */
-  readonly staysOnPage?: boolean;
+  readonly runsWithoutOpeningPlayground?: boolean;
   readonly run: () => void;
 }
 
@@ -73,9 +73,9 @@ export const buildSearchEntries = ({
       };
     }),
   ),
-  ...searchableActions.map(({ id, title, help, shortcutKey, staysOnPage, run }): SearchEntry => {
+  ...searchableActions.map(({ id, title, help, shortcutKey, runsWithoutOpeningPlayground, run }): SearchEntry => {
     const open = () => {
-      if (!staysOnPage) actions.setPage(PLAYGROUND_PAGE);
+      if (!runsWithoutOpeningPlayground) actions.setPage(PLAYGROUND_PAGE);
       run();
     };
     return {

@@ -57,7 +57,7 @@ test('ignores quotes and punctuation around words', () =>
 
 test('does not match on stop words', () => {
   expect(find('pizza with the cheese')).toMatchObject({ groups: [], suggestions: [], isPartialMatch: false });
-  expect(find('pizza and snapshots').topic?.name).toBe('Snapshot');
+  expect(find('pizza and snapshots').glossaryTopic?.name).toBe('Snapshot');
 });
 
 test('a rule names its group as the list of rules does', () => {

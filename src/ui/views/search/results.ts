@@ -19,7 +19,7 @@ export interface SearchHit {
   /** The sentence that matches the query, or otherwise the entry's description. */
   readonly excerpt: string;
   /** The name of the query's glossary topic, if neither the title nor the excerpt has a query term. Otherwise ''. */
-  readonly topic: string;
+  readonly glossaryTopicName: string;
 }
 
 export interface SearchResultGroup {
@@ -34,8 +34,8 @@ export interface SearchResults {
   /** Whether no entry contains all the terms, so that the results are only the closest matches. */
   readonly isPartialMatch: boolean;
   /** The terms to highlight. */
-  readonly terms: readonly string[];
-  readonly topic: GlossaryEntry | null;
+  readonly wordsToHighlight: readonly string[];
+  readonly glossaryTopic: GlossaryEntry | null;
   readonly groups: readonly SearchResultGroup[];
   /** Similar terms to suggest when there are no results. */
   readonly suggestions: readonly string[];
@@ -99,7 +99,7 @@ export function createSearch(entries: readonly SearchEntry[], sections: readonly
       const hits = entriesOfKind.map(({ entry }): SearchHit => {
         const excerpt = excerptOf(entry, usesKeywords ? [keywords] : phrasings);
         const showsTerm = highlightedTerms.some((term) => containsAllTerms([entry.title, excerpt], [term]));
-        return { entry, excerpt, topic: showsTerm || !topic ? '' : topic.name };
+        return { entry, excerpt, glossaryTopicName: showsTerm || !topic ? '' : topic.name };
       });
       return { kind, hits: moveRepeatsToEnd(hits), rank: entriesOfKind[0]?.rank ?? Infinity };
     });
@@ -108,8 +108,8 @@ export function createSearch(entries: readonly SearchEntry[], sections: readonly
     return {
       correctedQuery,
       isPartialMatch: usesKeywords && nonEmptyGroups.length > 0,
-      terms: highlightedTerms,
-      topic,
+      wordsToHighlight: highlightedTerms,
+      glossaryTopic: topic,
       groups: nonEmptyGroups,
       suggestions,
       server,

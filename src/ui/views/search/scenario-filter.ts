@@ -29,6 +29,7 @@ export function filterScenarios(
   results: SearchResults | null,
 ): readonly SearchHit[] {
   const entries = cards.filter((card) => passesFilter(card, filter)).map(scenarioEntry);
-  if (results === null) return entries.map((entry) => ({ entry, excerpt: entry.texts[0] ?? '', topic: '' }));
+  if (results === null)
+    return entries.map((entry) => ({ entry, excerpt: entry.texts[0] ?? '', glossaryTopicName: '' }));
   return results.groups.flatMap(({ hits }) => hits).filter(({ entry }) => entries.some(({ id }) => id === entry.id));
 }

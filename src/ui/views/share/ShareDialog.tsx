@@ -6,7 +6,7 @@ import { QrCodeSection } from './QrCodeDialog.tsx';
 import { EmbedSection } from './EmbedSection.tsx';
 import { ExportSection } from './ExportSection.tsx';
 import { BaseUrlSection, LinkSection, LinkTargetPicker } from './LinkSection.tsx';
-import { useShareLink, usePausedMoment } from '../../hooks/use-share-link.ts';
+import { useShareLink, usePauseAndMomentKey } from '../../hooks/use-share-link.ts';
 import { linkTargetsIn, linkTitle } from './link-targets.ts';
 import { shareText } from './text.ts';
 import styles from './share.module.css';
@@ -76,7 +76,7 @@ export function ShareDialog({ onClose }: { readonly onClose: () => void }) {
 /** Returns the hash of the simulation's state, by which two devices can compare runs, or '' until it is known. */
 function useStateHash(): string {
   const [stateHash, setStateHash] = useState('');
-  const pausedMomentKey = usePausedMoment();
+  const pausedMomentKey = usePauseAndMomentKey();
   useEffect(() => {
     if (pausedMomentKey === '') return;
     let isCurrent = true;

@@ -23,7 +23,7 @@ const SAFETY_ICON_PATHS = {
 
 function selectSafetyStatus(state: State): keyof typeof SAFETY_ICON_PATHS {
   if (selectHasViolation(state)) return 'violated';
-  return state.clientVerdict.kind === 'undecided' ? 'undecided' : 'holds';
+  return state.linearizabilityVerdict.kind === 'undecided' ? 'undecided' : 'holds';
 }
 
 /** Returns the name of the selected server or client, or '' if something else is selected. */

@@ -26,7 +26,7 @@ import {
   voteEvent,
 } from './testing/query-results.ts';
 import { whyQueryFor } from '../../components/why-query.ts';
-import { previousCause, firstEffect } from './why/explanation.ts';
+import { directCause, firstEffect } from './why/explanation.ts';
 import { ExplanationView } from './why/ExplanationView.tsx';
 
 const text = (view: ReactElement, changes: Partial<State> = {}) => textOf(renderView(view, changes));
@@ -84,8 +84,8 @@ describe('an explanation', () => {
     expect(whyQueryFor({ kind: 'none' })).toBeNull();
   });
   test('finds the previous cause and the first effect', () => {
-    expect([previousCause(voteExplanation), firstEffect(voteExplanation)]).toEqual([133, 144]);
-    expect([previousCause(noLeaderExplanation), firstEffect(noLeaderExplanation)]).toEqual([null, null]);
+    expect([directCause(voteExplanation), firstEffect(voteExplanation)]).toEqual([133, 144]);
+    expect([directCause(noLeaderExplanation), firstEffect(noLeaderExplanation)]).toEqual([null, null]);
   });
 });
 

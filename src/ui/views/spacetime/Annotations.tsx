@@ -121,7 +121,7 @@ function layOutAnnotations(props: AnnotationsProps, fontSize: number) {
     viewpointServer,
     compact,
     hidesLabels,
-    firstWriteTime,
+    clientRowStartTime,
   } = props;
   const { glyphHalfHeight: glyphSize, bulletRadius, rowHeight } = layout;
   const nowX = (currentTime - originTime) * scale;
@@ -150,7 +150,7 @@ function layOutAnnotations(props: AnnotationsProps, fontSize: number) {
     left: -Infinity,
     right: nowX,
   }));
-  if (firstWriteTime !== null) obstacles.push({ ...frame, top: clientY - 4, bottom: clientY + 22 });
+  if (clientRowStartTime !== null) obstacles.push({ ...frame, top: clientY - 4, bottom: clientY + 22 });
   if (layout.clients.length > 0) obstacles.push({ ...frame, top: rowHeight * serverIds.length, bottom: layout.height });
   // Reserve space for the circled term numbers at the left edge, the partition labels, and the note next to
   // the playhead (the line at the current time).

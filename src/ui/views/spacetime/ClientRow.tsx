@@ -1,5 +1,5 @@
 import { memo } from 'react';
-import { clientStatusLine, selectClientName } from '../../components/clients/client-status.ts';
+import { clientStatusLine, selectClientAccessibleName } from '../../components/clients/client-status.ts';
 import { clientLineY, type DiagramLayout } from '../../geometry/spacetime/rows.ts';
 import { firstThatFits } from '../../geometry/text-width.ts';
 import type { Micros } from '../../../sim/state/types.ts';
@@ -13,8 +13,8 @@ import styles from './SpaceTime.module.css';
  * Selects the time of the first write on this branch. It is null if there is no write, or if the client history is
  * checked for linearizability, in which case each operation is drawn as a bar instead of in this row.
  */
-export const selectFirstWriteTime = ({ run, clientVerdict }: State): Micros | null =>
-  clientVerdict.clientCount > 0 ? null : (run?.commands.find(({ name }) => name === 'write')?.at ?? null);
+export const selectFirstWriteTime = ({ run, linearizabilityVerdict }: State): Micros | null =>
+  linearizabilityVerdict.clientCount > 0 ? null : (run?.commands.find(({ name }) => name === 'write')?.at ?? null);
 
 const FONT_SIZE = 13.5;
 /** The minimum space between one label and the next event, in pixels. */
@@ -56,7 +56,7 @@ export const ClientRow = memo(function ClientRow(props: ClientRowProps) {
 
 /** The client's label to the left of its row. */
 export function ClientRowLabel({ layout }: { readonly layout: DiagramLayout }) {
-  const name = useStore(selectClientName);
+  const name = useStore(selectClientAccessibleName);
   const selected = useStore((state) => state.selection.kind === 'client');
   const { gutterWidth: gutter, clientRowHeight, rowHeight } = layout;
   // The label has its own SVG, with no server rows above it.

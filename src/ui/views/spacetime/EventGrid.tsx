@@ -4,7 +4,7 @@ import { RoleShape } from '../../kit/glyphs/index.ts';
 import { termColorSlot } from '../../kit/term-colors.ts';
 import { isKeyEvent } from '../../geometry/spacetime/event-marks.ts';
 import { CLIENT_ROW_ID, type DiagramLayout, MAX_COMPACT_GUTTER_WIDTH } from '../../geometry/spacetime/rows.ts';
-import { plainText, sentenceOf, spokenSentence } from '../../../narration/index.ts';
+import { plainText, sentenceOf, joinHeadlineAndReason } from '../../../narration/index.ts';
 import { actions, type TimelineEvent, type Selection, useStore } from '../../store/index.ts';
 import { type RovingCell, useSparseRovingGrid } from '../../hooks/use-roving-grid.ts';
 import { useRowHeader } from '../../components/timeline/server-rows.tsx';
@@ -77,7 +77,7 @@ export const EventGrid = memo(function EventGrid({ diagram, ids, layout, showsSi
   const accessibleNameOf = (timelineEvent: TimelineEvent): string => {
     const description = descriptionsByEventId.get(timelineEvent.event);
     return description
-      ? spaceTimeText.describedEvent(plainText(spokenSentence(sentenceOf(description))), description.at)
+      ? spaceTimeText.describedEvent(plainText(joinHeadlineAndReason(sentenceOf(description))), description.at)
       : spaceTimeText.event(timelineEvent.event, timelineEvent.server, timelineEvent.at);
   };
   return (

@@ -124,8 +124,8 @@ export const RunThumbnail = memo(function RunThumbnail({
   const { partitionBands, placedStrokes } = useStrokePlacement({
     ...placement,
     collapsesHeartbeats: false,
-    tickHalfHeight: rowHeight * 0.3,
-    nextDeliveryAt: null,
+    heartbeatTickHalfHeight: rowHeight * 0.3,
+    earliestHeldDeliveryAt: null,
   });
   return (
     <svg width={width} height={rowHeight * ids.length + 2 * verticalPadding} aria-hidden="true">

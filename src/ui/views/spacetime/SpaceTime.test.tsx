@@ -129,8 +129,8 @@ function plot(changes: Partial<SpaceTimePlotProps> = {}): string {
     rowY: (server) => (server - 0.5) * layout.rowHeight,
     blockedMessageEndY: (a, b) => (a + b) / 2,
     collapsesHeartbeats: false,
-    tickHalfHeight: 10,
-    nextDeliveryAt: null,
+    heartbeatTickHalfHeight: 10,
+    earliestHeldDeliveryAt: null,
   });
   const props: SpaceTimePlotProps = {
     diagram,
@@ -149,7 +149,7 @@ function plot(changes: Partial<SpaceTimePlotProps> = {}): string {
     hidesLabels: false,
     compact: false,
     focusRing: null,
-    firstWriteTime: null,
+    clientRowStartTime: null,
   };
   return renderToStaticMarkup(<SpaceTimePlot {...props} {...changes} />);
 }
@@ -248,9 +248,9 @@ describe("the client's row", () => {
   ]);
 
   test('labels each event with what the client knows, and shortens labels that do not fit', () => {
-    const html = plot({ diagram: diagramWithWrite, firstWriteTime: 1252 * MS });
+    const html = plot({ diagram: diagramWithWrite, clientRowStartTime: 1252 * MS });
     for (const text of ['sent x=8 to S2', 'redirected to S2', 'unknown: x=8']) expect(html).toContain(`>${text}<`);
-    expect(plot({ diagram: diagramWithWrite, firstWriteTime: 1252 * MS, scale: 0.007 })).toContain('>to S2<');
+    expect(plot({ diagram: diagramWithWrite, clientRowStartTime: 1252 * MS, scale: 0.007 })).toContain('>to S2<');
     expect(plot()).not.toContain('data-state');
   });
 

@@ -58,10 +58,12 @@ export const SpaceTime = memo(function SpaceTime({ isEmbedded = false }: { reado
   const isManualClock = useStore((state) => state.isManualClock);
   const compact = isEmbedded || totalWidth < COMPACT_WIDTH;
   const ids = useMemo(() => range(1, serverCount + 1), [serverCount]);
-  const firstWriteTime = useStore(selectFirstWriteTime);
-  const hasClient = firstWriteTime !== null;
+  const clientRowStartTime = useStore(selectFirstWriteTime);
+  const hasClient = clientRowStartTime !== null;
   const rowIds = useMemo(() => (hasClient ? [...ids, CLIENT_ROW_ID] : ids), [ids, hasClient]);
-  const clients = useVisibleClients(useStore((state) => clientRowCount(height, state.clientVerdict.clientCount)));
+  const clients = useVisibleClients(
+    useStore((state) => clientRowCount(height, state.linearizabilityVerdict.clientCount)),
+  );
   const layout = useMemo(
     () => diagramLayout(serverCount, height - 8, compact, clients),
     [serverCount, height, compact, clients],
@@ -98,8 +100,8 @@ export const SpaceTime = memo(function SpaceTime({ isEmbedded = false }: { reado
     originTime,
     scale,
     collapsesHeartbeats,
-    tickHalfHeight: rowHeight * 0.2,
-    nextDeliveryAt: nextStepTime,
+    heartbeatTickHalfHeight: rowHeight * 0.2,
+    earliestHeldDeliveryAt: nextStepTime,
   });
   const sides = useStore((state) => state.network.sides);
   // Letters name the sides of the current partition if no hatched band between the rows shows it.
@@ -172,7 +174,7 @@ export const SpaceTime = memo(function SpaceTime({ isEmbedded = false }: { reado
               currentTime,
               compact,
               hidesLabels: isEmbedded,
-              firstWriteTime,
+              clientRowStartTime,
             }}
             placedStrokes={placedStrokes}
             axis={axis}

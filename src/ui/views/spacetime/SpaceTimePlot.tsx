@@ -9,7 +9,7 @@ import type { TimelinePartitionBand } from '../../geometry/timeline/partition-ba
 import { formatClock } from '../../../narration/index.ts';
 import type { Micros } from '../../../sim/state/types.ts';
 import { live, useStore } from '../../store/index.ts';
-import { showLeftOf, showRightOf } from '../../geometry/time-axis/clipping.ts';
+import { offsetsToShowLeftOf, offsetsToShowRightOf } from '../../geometry/time-axis/clipping.ts';
 import { type AxisScale, timeAtLeftEdge, timeAtRightEdge, xOfTime } from '../../geometry/time-axis/scale.ts';
 import { NO_SERVER } from '../../geometry/server-ids.ts';
 import { ClientRow } from './ClientRow.tsx';
@@ -53,7 +53,7 @@ export const SpaceTimePlot = memo(function SpaceTimePlot(props: SpaceTimePlotPro
     viewpointServer,
     compact,
     hidesLabels,
-    firstWriteTime,
+    clientRowStartTime,
   } = props;
   const { headerHeight, rowHeight } = layout;
   const { tickStrip, pastClip, pastStrip, futureClip, futureStrip, unclippedStrip, playhead } = useStrips(props);
@@ -73,10 +73,10 @@ export const SpaceTimePlot = memo(function SpaceTimePlot(props: SpaceTimePlotPro
     currentTime,
     compact,
     hidesLabels,
-    firstWriteTime,
+    clientRowStartTime,
   };
   // Null if the diagram has no client row.
-  const clientY = firstWriteTime === null ? null : clientLineY(layout, serverIds.length);
+  const clientY = clientRowStartTime === null ? null : clientLineY(layout, serverIds.length);
   const focusRingCenter = focusRing && diagramPointOf(coordinates, focusRing);
   const [visibleFrom, visibleTo] = [
     timeAtLeftEdge(fixedOrigin ?? currentTime, axis),
@@ -130,10 +130,10 @@ export const SpaceTimePlot = memo(function SpaceTimePlot(props: SpaceTimePlotPro
           {partitionLayer}
           {strokeLayers(false)}
           <Lifelines {...layerProps} endTime={drawnTo} />
-          {firstWriteTime !== null && (
+          {clientRowStartTime !== null && (
             <path
               className={styles.clientLifeline}
-              d={`M${(firstWriteTime - originTime) * scale},${clientY}H${(drawnTo - originTime) * scale}`}
+              d={`M${(clientRowStartTime - originTime) * scale},${clientY}H${(drawnTo - originTime) * scale}`}
             />
           )}
           <HeartbeatRounds rounds={placedStrokes.heartbeatRounds} bracketOffset={layout.leaderThickness / 2 + 2} />
@@ -223,8 +223,8 @@ function useStrips({ originTime, axis, fixedOrigin }: SpaceTimePlotProps) {
     const baseX = Math.round(xOfTime(originTime, fixedOrigin ?? now, axis));
     const playhead = Math.round((now - originTime) * axis.scale) + baseX;
     const clipX = Math.max(0, Math.min(axis.width, playhead));
-    const [pastClip, pastStrip] = showLeftOf(clipX, baseX, axis.width);
-    const [futureClip, futureStrip] = showRightOf(clipX, baseX);
+    const [pastClip, pastStrip] = offsetsToShowLeftOf(clipX, baseX, axis.width);
+    const [futureClip, futureStrip] = offsetsToShowRightOf(clipX, baseX);
     return { tickStrip: baseX, pastClip, pastStrip, futureClip, futureStrip, unclippedStrip: baseX, playhead };
   }, [originTime, axis, fixedOrigin]);
   return useTranslateX(STRIPS, getOffsets);
@@ -244,7 +244,7 @@ function PartitionLabels({
   readonly bands: readonly TimelinePartitionBand[];
   readonly x: (band: TimelinePartitionBand) => number;
 }) {
-  const hasClients = useStore((state) => state.clientVerdict.clientCount > 0);
+  const hasClients = useStore((state) => state.linearizabilityVerdict.clientCount > 0);
   return bands.map((band) => (
     <text key={`${band.at} ${band.y}`} className={styles.partitionLabel} x={x(band) + 14} y={band.y - 9}>
       {hasClients ? spaceTimeText.partitionWithClients : spaceTimeText.partition}

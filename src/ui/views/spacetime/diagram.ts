@@ -87,7 +87,7 @@ export interface AnnotatedLayerProps extends DiagramLayerProps {
   readonly currentTime: Micros;
   readonly compact: boolean;
   /** The time from which the single client has a row, or null if it has none. */
-  readonly firstWriteTime: Micros | null;
+  readonly clientRowStartTime: Micros | null;
   /** Whether to omit all labels except those of the selection, as when the app is embedded in another page. */
   readonly hidesLabels: boolean;
 }
@@ -204,8 +204,8 @@ export function useStrokePlacement({
   originTime,
   scale,
   collapsesHeartbeats,
-  tickHalfHeight,
-  nextDeliveryAt,
+  heartbeatTickHalfHeight,
+  earliestHeldDeliveryAt,
 }: StrokePlacementOptions) {
   const bands = useMemo(() => partitionBandsOf(diagram.partitions, ids, rowHeight), [diagram, ids, rowHeight]);
   const placedStrokes = useMemo(() => {
@@ -218,9 +218,20 @@ export function useStrokePlacement({
       rowY,
       blockedMessageEndY: createBlockedMessageEndY(bands, rowHeight),
       collapsesHeartbeats,
-      tickHalfHeight,
-      nextDeliveryAt,
+      heartbeatTickHalfHeight,
+      earliestHeldDeliveryAt,
     });
-  }, [diagram, ids, rowHeight, clientY, bands, originTime, scale, collapsesHeartbeats, tickHalfHeight, nextDeliveryAt]);
+  }, [
+    diagram,
+    ids,
+    rowHeight,
+    clientY,
+    bands,
+    originTime,
+    scale,
+    collapsesHeartbeats,
+    heartbeatTickHalfHeight,
+    earliestHeldDeliveryAt,
+  ]);
   return { partitionBands: bands, placedStrokes };
 }

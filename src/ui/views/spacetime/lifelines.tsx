@@ -11,7 +11,7 @@ import type { Micros } from '../../../sim/state/types.ts';
 import type { EventRow } from '../../../history/describe/types.ts';
 import { PreVoteMarks, Lifeline, CompactionMarks, RowMarks } from '../../components/timeline/shapes.tsx';
 import { isSnapshot } from '../../components/timeline/tiles.ts';
-import { isOutsideViewpoint } from '../../geometry/server-ids.ts';
+import { isUnknownInViewAsMode } from '../../geometry/server-ids.ts';
 import type { DiagramLayerProps } from './diagram.ts';
 import shapeStyles from '../../components/timeline/shapes.module.css';
 import styles from './SpaceTime.module.css';
@@ -20,7 +20,7 @@ import { spaceTimeText } from './text.ts';
 
 /** When the user views the run as one server (`viewpointServer`), the other servers' rows are dimmed. */
 const dimOutsideViewpoint = (id: number, viewpointServer: number) => ({
-  'data-outside-viewpoint': isOutsideViewpoint(id, viewpointServer) || undefined,
+  'data-outside-viewpoint': isUnknownInViewAsMode(id, viewpointServer) || undefined,
 });
 
 export type LifelineLayout = Pick<
@@ -137,7 +137,7 @@ export const LifelineCommitFlags = memo(function LifelineCommitFlags({
         <path d={`M0,${top}v${layout.rowHeight * 0.14}`} />
         {hasRoomForLabel[i] &&
           layout.rowHeight >= MIN_ROW_HEIGHT_FOR_LABELS &&
-          !isOutsideViewpoint(server, viewpointServer) && (
+          !isUnknownInViewAsMode(server, viewpointServer) && (
             <text x={FLAG_GAP} y={baseline}>
               {text}
             </text>

@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import type { LessonPlan } from '../../../content/lessons/types.ts';
-import { toPlan } from '../../../content/plans/ready-made.ts';
+import { toEditablePlan } from '../../../content/plans/ready-made.ts';
 import { Button, icons } from '../../kit/controls/index.ts';
 import { actions, useStore } from '../../store/index.ts';
 import { suggestNextLesson } from '../../store/lessons/completion.ts';
@@ -15,7 +15,7 @@ import styles from './plan/PlanFooter.module.css';
 export function ReadyMadePlanFooter(props: { readonly list: MaterialList; readonly lessonPlan: LessonPlan }) {
   const { list, lessonPlan } = props;
   const { id, lessonIds } = lessonPlan;
-  const plan = useMemo(() => toPlan(lessonPlan), [lessonPlan]);
+  const plan = useMemo(() => toEditablePlan(lessonPlan), [lessonPlan]);
   const itemDurations = useResolvedItems(plan).flatMap((resolved) => resolved?.time ?? []);
   const lessons = lessonIds.map((lessonId) => ({ id: lessonId }));
   const nextLessonIndex = useStore(({ progress }) => lessonIds.indexOf(suggestNextLesson(lessons, progress)?.id ?? ''));

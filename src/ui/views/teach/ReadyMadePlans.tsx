@@ -1,13 +1,13 @@
 import { sum } from 'd3';
 import { useId, useMemo } from 'react';
 import type { LessonPlan } from '../../../content/lessons/types.ts';
-import { toPlan } from '../../../content/plans/ready-made.ts';
+import { toEditablePlan } from '../../../content/plans/ready-made.ts';
 import { writeReadyMadePlanLink } from '../../../formats/plan/link.ts';
 import { PageLink } from '../../components/page/PageLink.tsx';
 import { CopyLinkButton } from '../../components/sharing/CopyLinkButton.tsx';
 import { Button } from '../../kit/controls/index.ts';
 import { useResolvedItems } from './plan/items.ts';
-import { customizePlan, focusPanel, presentPlan } from './plan/plan-actions.ts';
+import { customizePlan, focusMiddleColumn, presentPlan } from './plan/plan-actions.ts';
 import { teachText } from './text.ts';
 import styles from './Teach.module.css';
 
@@ -28,7 +28,7 @@ export function ReadyMadePlans({ plans }: { readonly plans: readonly LessonPlan[
 
 function ReadyMadePlan({ lessonPlan }: { readonly lessonPlan: LessonPlan }) {
   const { id, title, summary } = lessonPlan;
-  const plan = useMemo(() => toPlan(lessonPlan), [lessonPlan]);
+  const plan = useMemo(() => toEditablePlan(lessonPlan), [lessonPlan]);
   const resolvedItems = useResolvedItems(plan);
   const isForSelfStudy = lessonPlan.classMinutes === 0;
   // `lesson.minutes` is how long an item takes to study alone, and `time.minutes` is how long it takes to teach.
@@ -36,7 +36,7 @@ function ReadyMadePlan({ lessonPlan }: { readonly lessonPlan: LessonPlan }) {
   return (
     <li>
       <h3>
-        <PageLink page="teach" section={id} aria-label={teachText.notesFor(title)} onClick={focusPanel}>
+        <PageLink page="teach" section={id} aria-label={teachText.notesFor(title)} onClick={focusMiddleColumn}>
           {title}
         </PageLink>
       </h3>

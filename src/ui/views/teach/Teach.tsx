@@ -12,7 +12,7 @@ import { CurrentRunCard } from './CurrentRunCard.tsx';
 import { InstructorNotes } from './InstructorNotes.tsx';
 import { materialListsOf } from './materials.ts';
 import { LinkedPlan } from './plan/LinkedPlan.tsx';
-import { focusPanel } from './plan/plan-actions.ts';
+import { focusMiddleColumn } from './plan/plan-actions.ts';
 import { PlanEditor } from './plan/PlanEditor.tsx';
 import { LivePollCard } from './poll/LivePollCard.tsx';
 import { ReadyMadePlans } from './ReadyMadePlans.tsx';
@@ -44,7 +44,7 @@ export function Teach() {
           </Button>
         )}
         {content && (
-          <PageLink page="teach" section={content.syllabus.topics[0]!.id} onClick={focusPanel}>
+          <PageLink page="teach" section={content.syllabus.topics[0]!.id} onClick={focusMiddleColumn}>
             {teachText.allNotes}
           </PageLink>
         )}

@@ -1,6 +1,6 @@
 /** Gives lessons and scenarios one form, a "material", so that the Teach page can list, open and present both. */
 import type { Lesson, LessonPlan } from '../../../content/lessons/types.ts';
-import { toPlan } from '../../../content/plans/ready-made.ts';
+import { toEditablePlan } from '../../../content/plans/ready-made.ts';
 import { teachingTimeOf } from '../../../content/plans/timing.ts';
 import { trimLesson } from '../../../content/plans/trimming.ts';
 import { actions, type LibraryCard, useStore } from '../../store/index.ts';
@@ -90,7 +90,7 @@ function lessonMaterial(lesson: Lesson, plan?: LessonPlan): TeachingMaterial {
 const scenarioMaterial = (card: LibraryCard): TeachingMaterial => ({
   ...card,
   fragment: card.name,
-  subtitle: teachText.scenarioFacts(card.servers),
+  subtitle: teachText.scenarioSubtitle(card.servers),
   activities: { title: teachText.thingsToTry, items: card.tasks },
   references: [...card.sections, ...card.rules.map(ruleName)],
   slidesSource: { scenario: card.name },
@@ -106,7 +106,7 @@ async function tryToOpen(material: TeachingMaterial): Promise<boolean> {
 
 export async function presentMaterial(material: TeachingMaterial): Promise<void> {
   const { placeInPlan } = material;
-  if (placeInPlan) await presentPlan(toPlan(placeInPlan.plan), placeInPlan.index);
+  if (placeInPlan) await presentPlan(toEditablePlan(placeInPlan.plan), placeInPlan.index);
   else if (await tryToOpen(material)) actions.startPresentation();
 }
 

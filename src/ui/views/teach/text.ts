@@ -20,7 +20,7 @@ export const teachText = {
   instructorNotes: 'Instructor notes',
   picker: 'Plans and topics',
   topics: 'Lessons and scenarios by topic',
-  scenarioFacts: (servers: number) => `Scenario · ${pluralize(servers, 'server', 'servers')}`,
+  scenarioSubtitle: (servers: number) => `Scenario · ${pluralize(servers, 'server', 'servers')}`,
   minutes: (minutes: number) => `${minutes} min`,
   goal: 'Goal',
   misconception: 'Common misconception',

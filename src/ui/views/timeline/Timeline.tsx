@@ -188,7 +188,7 @@ function useSelectedRing(
 ) {
   const selection = useStore((state) => state.selection);
   const eventRows = useStore((state) => state.eventList.rows);
-  const hasClientBars = useStore((state) => state.clientVerdict.clientCount > 0);
+  const hasClientBars = useStore((state) => state.linearizabilityVerdict.clientCount > 0);
   return useMemo((): HighlightRing | null => {
     if (selection.kind !== 'event') return null;
     const row = eventRows.find(({ id }) => id === selection.event);

@@ -32,7 +32,7 @@ import {
   lifelineSegmentsOf,
   type TimelineTile,
 } from '../../components/timeline/tiles.ts';
-import { showLeftOf, showRightOf } from '../../geometry/time-axis/clipping.ts';
+import { offsetsToShowLeftOf, offsetsToShowRightOf } from '../../geometry/time-axis/clipping.ts';
 import { NO_SERVER } from '../../geometry/server-ids.ts';
 import { selectPausedTime } from '../../components/paused-time.ts';
 import {
@@ -312,9 +312,9 @@ function createOffsetGetter(
     const nowX = Math.round(xOfTime(now, origin, axis));
     // Clip the recorded history at its end, or just outside the plot.
     const endX = Math.min(width + 1, end === now ? nowX : Math.round(xOfTime(end, origin, axis)));
-    const [recordedClip, recordedStrip] = showLeftOf(endX, baseX, width);
-    const [pendingClip, pendingStrip] = showRightOf(endX, baseX);
-    const [latestMarksClip, latestMarksStrip] = showRightOf(nowX - LATEST_MARKS_RANGE.before, baseX);
+    const [recordedClip, recordedStrip] = offsetsToShowLeftOf(endX, baseX, width);
+    const [pendingClip, pendingStrip] = offsetsToShowRightOf(endX, baseX);
+    const [latestMarksClip, latestMarksStrip] = offsetsToShowRightOf(nowX - LATEST_MARKS_RANGE.before, baseX);
     // Move the dimming overlay out of view if the playhead is at the end of the run.
     const dimOverlay = endX > nowX ? nowX : width + 1;
     return {

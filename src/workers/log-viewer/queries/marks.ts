@@ -3,14 +3,14 @@
  * of a log file says about one server, and is referred to by its position in the run.
  */
 import type { ServerKey } from '../../../log-analysis/observation.ts';
-import { changeAt, type RunIndex } from './run-index.ts';
+import { lastChangeUpTo, type RunIndex } from './run-index.ts';
 import { type EventMark, MARK_KINDS } from './types.ts';
 
 export function markOf(index: RunIndex, observation: number): EventMark {
   const { run, tracks, rowOf, importanceRanks } = index;
   const row = rowOf(run.observations[observation]!.server);
   const roleChanges = tracks[row]!.roles;
-  const { role, term } = changeAt(roleChanges, observation)!;
+  const { role, term } = lastChangeUpTo(roleChanges, observation)!;
   // `MARK_KINDS` is sorted by importance, so an observation's rank is also the position of its kind.
   const kind = MARK_KINDS[importanceRanks[observation]!]!;
   return { observation, row, time: run.times[observation]!, kind, role, term, label: voteLabel(index, observation) };
@@ -26,6 +26,6 @@ function voteLabel({ run, tracks, rowOf, labelOf }: RunIndex, observation: numbe
     if (event.voter !== server) return `${isGranted ? 'vote from' : 'rejected by'} ${labelOf(event.voter)}`;
     return isGranted ? votesFor(event.candidate) : `rejects ${labelOf(event.candidate)}`;
   }
-  const vote = changeAt(tracks[rowOf(server)]!.votes, observation);
+  const vote = lastChangeUpTo(tracks[rowOf(server)]!.votes, observation);
   return vote?.observation === observation && vote.candidate !== null ? votesFor(vote.candidate) : '';
 }

@@ -5,7 +5,7 @@
 import type { ObservedMessage } from '../../../log-analysis/observation.ts';
 import { shorten } from '../display-text.ts';
 import { isReply } from './network-index.ts';
-import { changeAt, type RunIndex } from './run-index.ts';
+import { lastChangeUpTo, type RunIndex } from './run-index.ts';
 import type { MessageArrow, MessageDetail, MessageEnd, RpcDetail, RunMoment } from './types.ts';
 
 const MAX_ARROWS = 600;
@@ -50,8 +50,10 @@ export function arrowsBetween(
   const { run, tracks, rowOf, sends, receipts, partitions } = index;
   const arrows: MessageArrow[] = [];
   function lossReason(send: number, fromRow: number, toRow: number): MessageArrow['end'] {
-    if (changeAt(tracks[toRow]!.roles, send)!.status === 'down') return 'down';
-    const isCut = changeAt(partitions, send)?.sides.some((side) => side.includes(fromRow) !== side.includes(toRow));
+    if (lastChangeUpTo(tracks[toRow]!.roles, send)!.status === 'down') return 'down';
+    const isCut = lastChangeUpTo(partitions, send)?.sides.some(
+      (side) => side.includes(fromRow) !== side.includes(toRow),
+    );
     return isCut ? 'cut' : 'loss';
   }
   function add(message: ObservedMessage, receipt: number | undefined): void {
@@ -62,7 +64,7 @@ export function arrowsBetween(
     arrows.push({
       rpc: rpcIdOf(index, message),
       kind: kindOf(message),
-      term: changeAt(tracks[fromRow]!.roles, send)!.term ?? 0,
+      term: lastChangeUpTo(tracks[fromRow]!.roles, send)!.term ?? 0,
       end: isLost ? lossReason(send, fromRow, toRow) : receipt === undefined ? 'inFlight' : 'arrived',
       fromRow,
       toRow,

@@ -10,7 +10,7 @@ import { countWhile, partitionPoint } from '../../../sim/util/binary-search.ts';
 import { shorten } from '../display-text.ts';
 import { markOf } from './marks.ts';
 import { messageSpanAt, rpcsAt } from './messages.ts';
-import { changeAt, ROUTINE_RANK, type RunIndex, type ServerTrack } from './run-index.ts';
+import { lastChangeUpTo, ROUTINE_RANK, type RunIndex, type ServerTrack } from './run-index.ts';
 import {
   type AppliedEntry,
   type LeaderMoment,
@@ -58,8 +58,8 @@ export function momentAt(index: RunIndex, query: MomentQuery): Omit<RunMoment, '
   const firstIndex = Math.max(1, Math.min(wantedIndex, lastIndex - entryCount + 1));
 
   function serverMoment(track: ServerTrack, row: number): ServerMoment {
-    const { role, term, status } = changeAt(track.roles, observation)!;
-    const vote = changeAt(track.votes, observation);
+    const { role, term, status } = lastChangeUpTo(track.roles, observation)!;
+    const vote = lastChangeUpTo(track.votes, observation);
     const log = logs[row];
     const isVoteCurrent = vote && (term === null ? vote.candidate !== null : vote.term === term);
     return {
@@ -89,7 +89,7 @@ export function momentAt(index: RunIndex, query: MomentQuery): Omit<RunMoment, '
     nextKeyEvent: nearestKeyEvent(1),
     servers: tracks.map(serverMoment),
     leaders: leadersAt(tracks, observation, selectedLineMark.row),
-    sides: changeAt(index.partitions, observation)?.sides ?? [],
+    sides: lastChangeUpTo(index.partitions, observation)?.sides ?? [],
     firstIndex,
     lastIndex,
     ...rpcsAt(index, observation),
@@ -110,10 +110,10 @@ function lastApplied({ run }: RunIndex, { appliesAndStarts }: ServerTrack, obser
 
 /** Returns the leader with the highest term, and also the server in `selectedRow` if it is another leader. */
 function leadersAt(tracks: readonly ServerTrack[], observation: number, selectedRow: number): LeaderMoment[] {
-  const termOf = ({ row }: LeaderMoment) => changeAt(tracks[row]!.roles, observation)!.term ?? 0;
+  const termOf = ({ row }: LeaderMoment) => lastChangeUpTo(tracks[row]!.roles, observation)!.term ?? 0;
   const leaders = tracks.flatMap(({ leaderStates }, row) => {
-    const state = changeAt(leaderStates, observation)?.state;
-    return state ? [{ row, state, previousState: changeAt(leaderStates, observation - 1)?.state ?? null }] : [];
+    const state = lastChangeUpTo(leaderStates, observation)?.state;
+    return state ? [{ row, state, previousState: lastChangeUpTo(leaderStates, observation - 1)?.state ?? null }] : [];
   });
   return leaders.sort((a, b) => termOf(b) - termOf(a)).filter(({ row }, i) => i === 0 || row === selectedRow);
 }

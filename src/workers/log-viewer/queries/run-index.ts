@@ -54,7 +54,7 @@ const MAX_LABEL_LENGTH = 200;
 const BEFORE_FIRST_LINE: RoleChange = { observation: 0, role: null, term: null, status: 'silent' };
 
 /** Returns the last change up to and including an observation. */
-export const changeAt = <Change extends { readonly observation: number }>(
+export const lastChangeUpTo = <Change extends { readonly observation: number }>(
   changes: readonly Change[],
   observation: number,
 ): Change | undefined => changes[countWhile(changes, (change) => change.observation <= observation) - 1];

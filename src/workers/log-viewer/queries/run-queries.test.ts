@@ -18,7 +18,7 @@ function open(lines: readonly Line[], format: LogFormat = 'stateLines', rpcs: re
       observations,
       rpcs,
       times: Float64Array.from(observations, ({ time }) => time),
-      hasClock: true,
+      hasTimestamps: true,
       wallClockStart: null,
       clockNotes: [],
     },

@@ -28,7 +28,7 @@ export function createRunQueries(getRun: (runNumber: number) => AnalyzedRun): Rp
     getRunOutline(params) {
       const { run, labelOf, maxTerm, maxIndex, features } = openRun(params.run).index;
       const serverLabels = run.servers.slice(0, MAX_ROWS).map(({ key }) => labelOf(key));
-      const duration = run.hasClock ? (run.times.at(-1) ?? 0) : 0;
+      const duration = run.hasTimestamps ? (run.times.at(-1) ?? 0) : 0;
       const leaderless = getRun(params.run).leaders.leaderlessPeriods.length > 0 ? (['leaderless'] as const) : [];
       return { serverLabels, duration, maxTerm, maxIndex, features: new Set([...features, ...leaderless]) };
     },

@@ -32,7 +32,7 @@ import { logWindow } from './log-window.ts';
 import { membershipDependencies, membershipState, displayedConfiguration } from './membership-state.ts';
 import { networkDependencies, networkState } from './network-state.ts';
 import type { Frame, FrameViewport } from './types.ts';
-import { persistentStateOf, serverState, inspectedSnapshot } from './server-state.ts';
+import { persistentStateOf, serverState, snapshotDetailsOf } from './server-state.ts';
 import { readsAndSessionsState, sessionsAt } from './reads-and-sessions.ts';
 import { createKeyValueSampler } from './key-value-stores.ts';
 import { takeChangedNodes, sameList, type SentState } from './sent-state.ts';
@@ -48,10 +48,10 @@ interface FrameContext {
   readonly stoppedOnMarks: number;
   readonly rejection: CommandRejection | null;
   readonly search: Frame['search'];
-  readonly conditionMet: boolean;
-  readonly clientVerdict: Frame['clientVerdict'];
-  readonly canUndo: Undoable | null;
-  readonly canRedo: Undoable | null;
+  readonly isWatchedConditionMet: boolean;
+  readonly linearizabilityVerdict: Frame['linearizabilityVerdict'];
+  readonly nextToUndo: Undoable | null;
+  readonly nextToRedo: Undoable | null;
 }
 
 /** Builds the next frame, and updates `sent` to record that the page has its contents. */
@@ -69,8 +69,8 @@ export function buildFrame(
   // Each changed part of the frame is stamped with this number. The `new...` functions return only what has changed.
   const revision = ++sent.revision;
   const isNewConflict =
-    passedFields.clientVerdict?.kind === 'notLinearizable' &&
-    passedFields.clientVerdict.conflict.event >= sent.eventCount;
+    passedFields.linearizabilityVerdict?.kind === 'notLinearizable' &&
+    passedFields.linearizabilityVerdict.conflict.event >= sent.eventCount;
   const hasNewViolation = (isNewConflict || world.violations.length > sent.violationCount) && !needsFullState;
   return {
     ...passedFields,
@@ -174,7 +174,7 @@ function newServers(
       ...serverState(node, world.options, configuration, revision, sampleStore(node)),
       ...readsAndSessionsState(world, node),
     };
-    return node.id === inspectedServer ? { ...state, ...inspectedSnapshot(node), ...sessionsAt(world, node) } : state;
+    return node.id === inspectedServer ? { ...state, ...snapshotDetailsOf(node), ...sessionsAt(world, node) } : state;
   });
 }
 
@@ -223,7 +223,11 @@ function newLogs(sent: SentState, world: World, view: FrameViewport, revision: n
   const logs: (Log | undefined)[] = [undefined, ...world.nodes.map((node) => persistentStateOf(node).log)];
   // An entry can become committed or reach a majority of disks without a change to any in-memory log.
   const { ghostState, violations } = world;
-  const commitmentState = [ghostState?.committedRecords.length, ghostState?.laterCommits, violations.length > 0];
+  const commitmentState = [
+    ghostState?.committedRecords.length,
+    ghostState?.commitsAtAlreadyRecordedIndexes,
+    violations.length > 0,
+  ];
   const durableState = [...world.nodes.map(({ durable }) => durable.log), ...commitmentState];
   const dependencies = [...logs, ...durableState, view.logEnd, view.logColumns];
   if (sameList(sent.logInputs, dependencies)) return null;

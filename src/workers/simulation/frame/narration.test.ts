@@ -1,7 +1,7 @@
 /** @module-tag slow */
 import { describe, expect, test } from 'vitest';
 import { plainText } from '../../../narration/core/parts.ts';
-import { sentencesOf, spokenSentence } from '../../../narration/events/event-sentence.ts';
+import { sentencesOf, joinHeadlineAndReason } from '../../../narration/events/event-sentence.ts';
 import { leaderOf } from '../../../narration/state/cluster-status.ts';
 import { headlineOf } from '../../../narration/state/headline.ts';
 import { describeEvent } from '../../../history/index.ts';
@@ -125,7 +125,7 @@ test('every event of a run with random faults has a well-formed sentence', () =>
     const event = random(8) === 0 ? executeCommand(world, ...randomCommand(random)) : processNextEvent(world);
     if (event === null) continue;
     for (const sentence of sentencesOf(describeEvent(event))) {
-      const text = plainText(spokenSentence(sentence));
+      const text = plainText(joinHeadlineAndReason(sentence));
       distinctTexts.add(text.replace(/\d+/g, '#'));
       expect(text).not.toMatch(/undefined|NaN|S0|!|Infinity/);
     }

@@ -110,7 +110,7 @@ function snapshotTransferState({ to, snapshot, offset, size: chunkSize }: Snapsh
 }
 
 /** Returns the details of a server's snapshot. They are too large to send for any but the inspected server. */
-export function inspectedSnapshot(node: SimNode): Pick<ServerState, 'snapshot'> {
+export function snapshotDetailsOf(node: SimNode): Pick<ServerState, 'snapshot'> {
   const snapshot = snapshotOf(persistentStateOf(node).log);
   if (snapshot === null) return {};
   return {

@@ -64,7 +64,7 @@ export interface Frame {
   /**
    * Whether the condition in the page's `watchCondition` request, such as that a leader is elected, has become true.
    */
-  readonly conditionMet: boolean;
+  readonly isWatchedConditionMet: boolean;
   /**
    * Whether the frame has the whole state, as after opening, seeking, stepping back, undo, redo or switching branches.
    */
@@ -107,7 +107,7 @@ export interface Frame {
   readonly clientOperations: readonly ClientOperationState[] | null;
   readonly violations: readonly Violation[] | null;
   /** Whether the client history so far is linearizable. Null if unchanged. */
-  readonly clientVerdict: ClientVerdict | null;
+  readonly linearizabilityVerdict: ClientVerdict | null;
   /** Null if unchanged. */
   readonly disabledRules: readonly DisabledRuleId[] | null;
   /**
@@ -130,8 +130,8 @@ export interface Frame {
   /** Why the request's command was rejected, or null if it wasn't. */
   readonly rejection: CommandRejection | null;
   /** The actions that Undo and Redo would apply to, or null if there are none. */
-  readonly canUndo: Undoable | null;
-  readonly canRedo: Undoable | null;
+  readonly nextToUndo: Undoable | null;
+  readonly nextToRedo: Undoable | null;
 }
 
 export interface ServerState extends ReadsAndSessionsState {

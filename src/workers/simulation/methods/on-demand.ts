@@ -33,7 +33,7 @@ import { setConditionWatch } from '../session/condition-watch.ts';
 import {
   currentHistory,
   type SessionChangeResult,
-  moveFailure,
+  sessionChangeFailure,
   type SimulationSession,
   bumpHistoryVersion,
   withoutPlaybackLimit,
@@ -56,7 +56,7 @@ export function createOnDemandMethods(context: MethodContext) {
     takeRandomChoice: moveMethod(context, (session) => {
       const choice = randomChoice(currentHistory(session).world);
       return choice === null
-        ? moveFailure('noNextEvent')
+        ? sessionChangeFailure('noNextEvent')
         : withoutPlaybackLimit(session, () => runCommand(session, choice));
     }),
     replayWith: moveMethod(context, (session, { switchId }) =>
@@ -97,7 +97,7 @@ function runUntilCondition(
   isOutOfTime: () => boolean,
 ): SessionChangeResult {
   const parsed = parseCondition({ name: params.name, args: params.args });
-  if (!parsed.ok) return moveFailure('badRequest', parsed.problem);
+  if (!parsed.ok) return sessionChangeFailure('badRequest', parsed.problem);
   const { name, args } = parsed.condition;
   const isConditionMet = predicateFor(name);
   const history = currentHistory(session);
@@ -110,16 +110,16 @@ function runUntilCondition(
 /** Adds a branch that replays the run with the rule, option or read mode `id` turned on. */
 function addWhatIfBranch(session: SimulationSession, id: unknown, isOutOfTime: () => boolean): SessionChangeResult {
   if (!isDisabledRuleId(id) && !isOptionId(id) && !isReadModeId(id)) {
-    return moveFailure('badRequest', `“${String(id)}” is not a rule, an option or a read mode.`);
+    return sessionChangeFailure('badRequest', `“${String(id)}” is not a rule, an option or a read mode.`);
   }
   const replayResult = replayWith(session.branches, id, isOutOfTime);
   if (!replayResult.ok) {
     return replayResult.problem === 'alreadyEnabled'
-      ? moveFailure(
+      ? sessionChangeFailure(
           'badRequest',
           'That rule or option is already on for the whole run, so a replay would change nothing.',
         )
-      : moveFailure('tooManyBranches', TOO_MANY_BRANCHES);
+      : sessionChangeFailure('tooManyBranches', TOO_MANY_BRANCHES);
   }
   bumpHistoryVersion(session);
   return REPORT_KEY_EVENTS;
@@ -130,7 +130,7 @@ function addBranch(
   { name, commands, end }: SimulationParams<'addBranch'>,
 ): SessionChangeResult {
   const { branches } = session;
-  if (!openCounterexample(branches, commands, end)) return moveFailure('tooManyBranches', TOO_MANY_BRANCHES);
+  if (!openCounterexample(branches, commands, end)) return sessionChangeFailure('tooManyBranches', TOO_MANY_BRANCHES);
   renameBranch(branches, branches.shownId, name);
   bumpHistoryVersion(session);
   return REPORT_KEY_EVENTS;

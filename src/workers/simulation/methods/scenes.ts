@@ -7,7 +7,12 @@ import type { Run } from '../../../sim/index.ts';
 import type { RpcMethods } from '../../rpc/server.ts';
 import type { SceneApi } from '../protocol.ts';
 import { buildScene } from '../scene/builder.ts';
-import { type ComparedRun, type ComparisonQuery, followBranch, replayWithFeature } from '../scene/comparison.ts';
+import {
+  type ComparedRun,
+  type ComparisonQuery,
+  simulateBranchForComparison,
+  replayWithFeature,
+} from '../scene/comparison.ts';
 import { outcomeOf } from '../scene/outcome.ts';
 import { currentHistory } from '../session/session.ts';
 import { openHistoryAt } from '../session/stop-conditions.ts';
@@ -24,7 +29,9 @@ export function createSceneMethods(context: MethodContext): RpcMethods<SceneApi>
     if ('run' in query)
       return { history: replayToMoment(query.run, query.moment), showEventsSince: query.showEventsSince };
     const branch = branchById(requireSession(context).branches, query.branch);
-    return branch === undefined ? null : followBranch(first, branch.history, context.startDeadline(MAX_REPLAY_MS));
+    return branch === undefined
+      ? null
+      : simulateBranchForComparison(first, branch.history, context.startDeadline(MAX_REPLAY_MS));
   }
 
   return {

@@ -15,7 +15,7 @@ import { logWindow } from '../frame/log-window.ts';
 import { displayedConfiguration, membershipState } from '../frame/membership-state.ts';
 import { networkState } from '../frame/network-state.ts';
 import { readsAndSessionsState, sessionsAt } from '../frame/reads-and-sessions.ts';
-import { inspectedSnapshot, persistentStateOf, serverState } from '../frame/server-state.ts';
+import { snapshotDetailsOf, persistentStateOf, serverState } from '../frame/server-state.ts';
 import type { LogWindow, ServerState } from '../frame/types.ts';
 import { logDetails } from './log-details.ts';
 import { sceneMessages } from './messages.ts';
@@ -82,7 +82,7 @@ function serverStates(world: World): readonly ServerState[] {
   return world.nodes.map((node) => ({
     ...serverState(node, world.options, configuration, UNUSED_REVISION, sampleKeyValues(node)),
     ...readsAndSessionsState(world, node),
-    ...inspectedSnapshot(node),
+    ...snapshotDetailsOf(node),
     ...sessionsAt(world, node),
   }));
 }

@@ -3,7 +3,7 @@
  * two runs side by side. The present is the point of the recorded run that the user is viewing. If the clock is manual,
  * the user picks each event, so there are no random delays.
  */
-import { forkWithSwitch } from '../../../history/branches/what-if.ts';
+import { forkWithFeatureOn } from '../../../history/branches/what-if.ts';
 import {
   type BranchId,
   advanceToMoment,
@@ -53,12 +53,16 @@ export function replayWithFeature(
 ): ComparedRun | null {
   const { world } = first.history;
   const featureId = feature === 'rule' ? world.disabledRules[0] : feature;
-  const replay = featureId && forkWithSwitch(first.history, featureId)?.history;
+  const replay = featureId && forkWithFeatureOn(first.history, featureId)?.history;
   return replay ? stopAtSameEvent(first, replay, isOutOfTime) : null;
 }
 
 /** Follows a copy of another branch, which may not have been simulated as far as the first run. */
-export function followBranch(first: ComparedRun, branch: History, isOutOfTime: () => boolean): ComparedRun {
+export function simulateBranchForComparison(
+  first: ComparedRun,
+  branch: History,
+  isOutOfTime: () => boolean,
+): ComparedRun {
   const copy = forkHistory(branch, endMoment(branch));
   // Keep the branch's remaining commands, and whether it may be simulated past its recorded end (`isFrozen`).
   copy.end.run = branch.end.run;

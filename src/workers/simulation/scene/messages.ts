@@ -15,7 +15,7 @@ import type { Command, Index, ServerId, Term } from '../../../raft/core/types.ts
 import { entryText } from '../../../sim/index.ts';
 import { messageKind, messageTerm, summarizeMessage } from '../../../sim/network/message-kind.ts';
 import { handlesOrLosesMessage } from '../../../sim/network/message-end.ts';
-import { messagesInFlight, messagesWaiting, scheduledMessages } from '../../../sim/network/network.ts';
+import { messagesInFlight, messagesQueuedWhilePaused, scheduledMessages } from '../../../sim/network/network.ts';
 import { clientOfEnvelope, type Envelope } from '../../../sim/state/envelope.ts';
 import {
   CLIENT,
@@ -147,7 +147,7 @@ const lastActivity = ({ envelope, endEvent }: Sighting): number => endEvent?.id 
 
 function pendingSightings({ world }: History): readonly Sighting[] {
   const inFlight = new Set(messagesInFlight(world));
-  const queued = new Set(world.nodes.flatMap((node) => messagesWaiting(world, node)));
+  const queued = new Set(world.nodes.flatMap((node) => messagesQueuedWhilePaused(world, node)));
   // A message that is scheduled, but neither in flight nor queued, was sent on a cut link.
   return [...new Set([...scheduledMessages(world), ...queued])].map((envelope) => ({
     envelope,

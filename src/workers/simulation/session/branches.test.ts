@@ -73,14 +73,14 @@ describe('branches', () => {
     await openRun({ ...defaultRun(1, 3), clock: 'manual' });
     await command('timeout', { server: 1 });
     expect(await command('deliver', { message: 1 })).toMatchObject({
-      canUndo: { message: { kind: 'requestVote', from: 1 } },
+      nextToUndo: { message: { kind: 'requestVote', from: 1 } },
     });
     const afterWrite = await command('write', { op: 'set', key: 'x', value: '1', target: 1 });
-    expect(afterWrite.canUndo).not.toHaveProperty('message');
+    expect(afterWrite.nextToUndo).not.toHaveProperty('message');
     await client.frame({ type: 'stepBack', view: TEST_VIEWPORT });
     await client.frame({ type: 'stepBack', view: TEST_VIEWPORT });
     const afterDrop = await command('drop', { message: 2 });
-    expect(afterDrop.canUndo).toMatchObject({
+    expect(afterDrop.nextToUndo).toMatchObject({
       command: { name: 'drop' },
       message: { kind: 'requestVote', from: 1, to: 3 },
     });
@@ -90,18 +90,18 @@ describe('branches', () => {
     expect(afterDrop.branches![1]!.message).toEqual({ kind: 'requestVote', from: 1, to: 3 });
     const afterUndo = await client.frame({ type: 'undo', view: TEST_VIEWPORT });
     expect(afterUndo).toMatchObject({
-      canRedo: { command: { name: 'drop' }, message: { kind: 'requestVote', from: 1, to: 3 } },
-      canUndo: { command: { name: 'timeout' } },
+      nextToRedo: { command: { name: 'drop' }, message: { kind: 'requestVote', from: 1, to: 3 } },
+      nextToUndo: { command: { name: 'timeout' } },
     });
   });
 
   test('undo restores a removed branch', async () => {
     const { fork } = await openForkedRun();
     const afterRemoval = await change({ op: 'remove', branch: 2 });
-    expect(afterRemoval).toMatchObject({ branch: 1, canUndo: { kind: 'removal', branch: 2 } });
+    expect(afterRemoval).toMatchObject({ branch: 1, nextToUndo: { kind: 'removal', branch: 2 } });
     expect(afterRemoval.branches).toHaveLength(1);
     const restoredFrame = await client.frame({ type: 'undo', view: TEST_VIEWPORT });
-    expect(restoredFrame).toMatchObject({ branch: 2, events: fork.events, canRedo: { kind: 'removal', branch: 2 } });
+    expect(restoredFrame).toMatchObject({ branch: 2, events: fork.events, nextToRedo: { kind: 'removal', branch: 2 } });
     expect(restoredFrame.branches).toHaveLength(2);
   });
 
@@ -111,11 +111,11 @@ describe('branches', () => {
     expect(afterUndo).toMatchObject({
       branch: 1,
       now: SECOND,
-      canRedo: { command: { name: 'crash', args: { server: 2 } } },
+      nextToRedo: { command: { name: 'crash', args: { server: 2 } } },
       end: main.end,
     });
     const afterRedo = await client.frame({ type: 'redo', view: TEST_VIEWPORT });
-    expect(afterRedo).toMatchObject({ branch: 2, now: SECOND, events: fork.events, canRedo: null });
+    expect(afterRedo).toMatchObject({ branch: 2, now: SECOND, events: fork.events, nextToRedo: null });
     expect(statusIn(afterRedo, 2)).toBe('down');
   });
 

@@ -6,8 +6,8 @@
 import {
   issueOnBranch,
   branchInfos,
-  canRedo,
-  canUndo,
+  nextToRedo,
+  nextToUndo,
   redo,
   removeBranch,
   renameBranch,
@@ -19,7 +19,7 @@ import type { BranchChange } from '../protocol.ts';
 import {
   type SessionChangeResult,
   currentHistory,
-  moveFailure,
+  sessionChangeFailure,
   type SimulationSession,
   bumpHistoryVersion,
 } from './session.ts';
@@ -32,12 +32,13 @@ export function runCommand(
   unparsedCommand: { readonly name: string; readonly args: CommandArgs },
 ): SessionChangeResult {
   const parsed = parseCommand(unparsedCommand);
-  if (!parsed.ok) return moveFailure('badRequest', parsed.problem);
+  if (!parsed.ok) return sessionChangeFailure('badRequest', parsed.problem);
   const { name, args } = parsed.command;
   const rejection = commandRejection(currentHistory(session).world, name, args);
   if (rejection !== null) return { eventFilter: 'all', rejection };
   const historyBefore = currentHistory(session);
-  if (!issueOnBranch(session.branches, name, args).ok) return moveFailure('tooManyBranches', TOO_MANY_BRANCHES);
+  if (!issueOnBranch(session.branches, name, args).ok)
+    return sessionChangeFailure('tooManyBranches', TOO_MANY_BRANCHES);
   // If the command started a branch, a new history version makes the page discard replies about the previous branch.
   if (currentHistory(session) !== historyBefore) bumpHistoryVersion(session);
   return { eventFilter: 'all' };
@@ -46,9 +47,9 @@ export function runCommand(
 export function undoCommand(session: SimulationSession): SessionChangeResult {
   const { branches } = session;
   if (!undo(branches))
-    return canUndo(branches) === null
-      ? moveFailure('nothingToUndo')
-      : moveFailure('tooManyBranches', TOO_MANY_BRANCHES);
+    return nextToUndo(branches) === null
+      ? sessionChangeFailure('nothingToUndo')
+      : sessionChangeFailure('tooManyBranches', TOO_MANY_BRANCHES);
   bumpHistoryVersion(session);
   return { eventFilter: 'key' };
 }
@@ -56,9 +57,9 @@ export function undoCommand(session: SimulationSession): SessionChangeResult {
 export function redoCommand(session: SimulationSession): SessionChangeResult {
   const { branches } = session;
   if (!redo(branches))
-    return canRedo(branches) === null
-      ? moveFailure('nothingToRedo')
-      : moveFailure('tooManyBranches', TOO_MANY_BRANCHES);
+    return nextToRedo(branches) === null
+      ? sessionChangeFailure('nothingToRedo')
+      : sessionChangeFailure('tooManyBranches', TOO_MANY_BRANCHES);
   bumpHistoryVersion(session);
   return { eventFilter: 'key' };
 }
@@ -68,7 +69,7 @@ export function changeBranch(session: SimulationSession, change: BranchChange): 
   const infos = branchInfos(branches);
   if (!infos.some(({ id }) => id === change.branch)) {
     const ids = infos.map(({ id }) => id).join(', ');
-    return moveFailure('badRequest', `There is no branch ${change.branch}. Available branches: ${ids}.`);
+    return sessionChangeFailure('badRequest', `There is no branch ${change.branch}. Available branches: ${ids}.`);
   }
   const historyBefore = currentHistory(session);
   switch (change.op) {
@@ -80,7 +81,10 @@ export function changeBranch(session: SimulationSession, change: BranchChange): 
       break;
     case 'remove':
       if (!removeBranch(branches, change.branch))
-        return moveFailure('badRequest', infos.length === 1 ? CANNOT_REMOVE_ONLY_BRANCH : CANNOT_REMOVE_ROOT_BRANCH);
+        return sessionChangeFailure(
+          'badRequest',
+          infos.length === 1 ? CANNOT_REMOVE_ONLY_BRANCH : CANNOT_REMOVE_ROOT_BRANCH,
+        );
   }
   if (currentHistory(session) !== historyBefore) bumpHistoryVersion(session);
   return { eventFilter: 'key' };

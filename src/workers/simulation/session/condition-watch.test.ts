@@ -25,11 +25,11 @@ beforeEach(async () => {
 test('a condition is reported in the frame of the command that meets it, and in all later frames', async () => {
   await command('crash', { server: 3 });
   // Server 0 means any server.
-  expect(await watch('serverCrashes', { server: 0 })).toMatchObject({ conditionMet: false });
-  expect(await advanceTo(1.1 * SECOND)).toMatchObject({ conditionMet: false });
-  expect(await command('crash', { server: 2 })).toMatchObject({ conditionMet: true });
-  expect(await advanceTo(2 * SECOND)).toMatchObject({ conditionMet: true });
-  expect(await watch('serverCrashes', { server: 0 })).toMatchObject({ conditionMet: false });
+  expect(await watch('serverCrashes', { server: 0 })).toMatchObject({ isWatchedConditionMet: false });
+  expect(await advanceTo(1.1 * SECOND)).toMatchObject({ isWatchedConditionMet: false });
+  expect(await command('crash', { server: 2 })).toMatchObject({ isWatchedConditionMet: true });
+  expect(await advanceTo(2 * SECOND)).toMatchObject({ isWatchedConditionMet: true });
+  expect(await watch('serverCrashes', { server: 0 })).toMatchObject({ isWatchedConditionMet: false });
 });
 
 test('a condition can become true during playback', async () => {
@@ -40,19 +40,19 @@ test('a condition can become true during playback', async () => {
   });
   // Bit 1 is `EventMark.roleChange`: the newest role change is the election of the current leader.
   const { server } = keyEvents.rows.find(({ marks }) => (marks & 1) !== 0)!;
-  expect(await command('crash', { server })).toMatchObject({ conditionMet: false });
-  expect(await advanceTo(3 * SECOND)).toMatchObject({ conditionMet: true });
+  expect(await command('crash', { server })).toMatchObject({ isWatchedConditionMet: false });
+  expect(await advanceTo(3 * SECOND)).toMatchObject({ isWatchedConditionMet: true });
 });
 
 test('a new command in the past meets a condition, but replaying an earlier command does not', async () => {
   await command('crash', { server: 3 });
   await advanceTo(2 * SECOND);
   await watch('serverCrashes');
-  expect(await seek(SECOND / 2)).toMatchObject({ conditionMet: false });
-  expect(await advanceTo(1.5 * SECOND)).toMatchObject({ conditionMet: false });
+  expect(await seek(SECOND / 2)).toMatchObject({ isWatchedConditionMet: false });
+  expect(await advanceTo(1.5 * SECOND)).toMatchObject({ isWatchedConditionMet: false });
   await seek(SECOND / 2);
-  expect(await command('restart', { server: 3 })).toMatchObject({ conditionMet: false });
-  expect(await command('crash', { server: 4 })).toMatchObject({ conditionMet: true, branch: 2 });
+  expect(await command('restart', { server: 3 })).toMatchObject({ isWatchedConditionMet: false });
+  expect(await command('crash', { server: 4 })).toMatchObject({ isWatchedConditionMet: true, branch: 2 });
 });
 
 test('a condition can be met by a command that forks from a branch with a playback limit', async () => {
@@ -60,7 +60,9 @@ test('a condition can be met by a command that forks from a branch with a playba
   // `setPlaybackLimit` sets the moment past which a lesson allows no playback.
   await client.frame({ type: 'setPlaybackLimit', at: { events, now }, view: TEST_VIEWPORT });
   await watch('clientWrites');
-  expect(await command('write', { op: 'set', key: 'x', value: '1', target: 0 })).toMatchObject({ conditionMet: true });
+  expect(await command('write', { op: 'set', key: 'x', value: '1', target: 0 })).toMatchObject({
+    isWatchedConditionMet: true,
+  });
 });
 
 test('an unknown condition is rejected, and nothing is reported without a condition', async () => {
@@ -71,7 +73,7 @@ test('an unknown condition is rejected, and nothing is reported without a condit
     view: TEST_VIEWPORT,
   });
   expect(reply).toMatchObject({ error: { message: expect.stringMatching(/Unknown condition “peace”/) } });
-  expect(await command('crash', { server: 3 })).toMatchObject({ conditionMet: false });
+  expect(await command('crash', { server: 3 })).toMatchObject({ isWatchedConditionMet: false });
   await client.frame({ type: 'watchCondition', condition: null, view: TEST_VIEWPORT });
-  expect(await command('crash', { server: 4 })).toMatchObject({ conditionMet: false });
+  expect(await command('crash', { server: 4 })).toMatchObject({ isWatchedConditionMet: false });
 });

@@ -13,7 +13,7 @@ import { processNextEventDueBy } from '../../../sim/event-loop.ts';
 import {
   type SessionChangeResult,
   currentHistory,
-  moveFailure,
+  sessionChangeFailure,
   type SimulationSession,
   type ConditionWatch,
 } from './session.ts';
@@ -24,7 +24,7 @@ export function setConditionWatch(session: SimulationSession, rawCondition: unkn
   session.watch = null;
   if (rawCondition === null) return { eventFilter: 'key' };
   const parsed = parseCondition(rawCondition);
-  if (!parsed.ok) return moveFailure('badRequest', parsed.problem);
+  if (!parsed.ok) return sessionChangeFailure('badRequest', parsed.problem);
   const { name, args } = parsed.condition;
   const holds = predicateFor(name);
   session.watch = createWatch(currentHistory(session), (world, event) => holds(world, event, args));
@@ -36,14 +36,14 @@ type EventPredicate = (world: History['world'], event: History['world']['current
 /** Watches from the current moment on. For a branch that forks earlier, it watches from the fork. */
 function createWatch(watchedHistory: History, isMet: EventPredicate): ConditionWatch {
   const startHistory = forkHistory(watchedHistory);
-  let conditionMet = false;
+  let isWatchedConditionMet = false;
   /** The history that was last checked. `world` is its state after the last checked event. */
   let checkedHistory: History | null = null;
   let world = startHistory.world;
 
   return {
-    conditionMet(history) {
-      if (conditionMet) return true;
+    isWatchedConditionMet(history) {
+      if (isWatchedConditionMet) return true;
       // Start over if the branch has changed, or if it was truncated to before the last checked event.
       if (checkedHistory !== history || history.end.events < world.events) {
         const firstEvent = Math.min(startHistory.world.events, firstDivergentEvent(history, startHistory));
@@ -52,9 +52,9 @@ function createWatch(watchedHistory: History, isMet: EventPredicate): ConditionW
       }
       // The replay needs the commands that were added to the run since the last check.
       world.run = history.end.run;
-      while (!conditionMet && world.events < history.world.events && processNextEventDueBy(world, Infinity))
-        conditionMet = isMet(world, world.currentEvent);
-      return conditionMet;
+      while (!isWatchedConditionMet && world.events < history.world.events && processNextEventDueBy(world, Infinity))
+        isWatchedConditionMet = isMet(world, world.currentEvent);
+      return isWatchedConditionMet;
     },
   };
 }

@@ -17,7 +17,7 @@ import {
   stepEvent,
   truncateHistory,
 } from '../../../history/index.ts';
-import { endsMessage, type EventId, type Micros, nextEventTime, type SimEvent } from '../../../sim/index.ts';
+import { isMessageArrivalOrLoss, type EventId, type Micros, nextEventTime, type SimEvent } from '../../../sim/index.ts';
 import type { EventSearchGoal } from '../protocol.ts';
 import {
   type SessionChangeResult,
@@ -109,7 +109,7 @@ export function findEvent(
 
 function findAfter(session: SimulationSession, goal: EventSearchGoal, limits: EventSearchLimits): SessionChangeResult {
   const history = currentHistory(session);
-  if (goal.kind === 'message') return runUntilEvent(history, limits, endsMessage);
+  if (goal.kind === 'message') return runUntilEvent(history, limits, isMessageArrivalOrLoss);
   if (goal.kind === 'time') return runToTime(session, limits);
   const { marks } = goal;
   const matchingEvent = findNextEvent(history, history.world.events, marks);
@@ -171,7 +171,7 @@ function findArrivalBefore(
   const history = currentHistory(session);
   let scannedCount = 0;
   for (const event of eventsBackFrom(history, before - 1)) {
-    if (endsMessage(event)) return stopAt(session, event.id);
+    if (isMessageArrivalOrLoss(event)) return stopAt(session, event.id);
     if (++scannedCount % EVENTS_PER_CLOCK_CHECK === 0 && isOutOfTime()) {
       seek(history, momentAfter(history, event.id));
       requestFullState(session);

@@ -15,7 +15,7 @@ const END_TIME = 2_000_000;
 async function openClientAt(at: number): Promise<TestClient> {
   const client = openTestClient();
   onTestFinished(client.close);
-  expect((await client.frame({ type: 'openRun', run: staleReadHistory.end.run, at })).clientVerdict).toEqual({
+  expect((await client.frame({ type: 'openRun', run: staleReadHistory.end.run, at })).linearizabilityVerdict).toEqual({
     kind: 'checking',
     clientCount: 2,
   });
@@ -31,23 +31,23 @@ test('playback stops at the first non-linearizable response each time it passes 
     ...violationMoment,
     end: violationMoment,
     hasNewViolation: true,
-    clientVerdict: { kind: 'notLinearizable' },
+    linearizabilityVerdict: { kind: 'notLinearizable' },
   });
-  expect(await play(client)).toMatchObject({ now: END_TIME, hasNewViolation: false, clientVerdict: null });
+  expect(await play(client)).toMatchObject({ now: END_TIME, hasNewViolation: false, linearizabilityVerdict: null });
   const earlierFrame = await client.frame({
     type: 'seek',
     to: { kind: 'moment', moment: momentBeforeViolation },
     view,
   });
-  expect(earlierFrame.clientVerdict?.kind).toBe('linearizable');
+  expect(earlierFrame.linearizabilityVerdict?.kind).toBe('linearizable');
   expect(await play(client)).toMatchObject({ ...violationMoment, end: { now: END_TIME }, hasNewViolation: true });
 });
 
 test('a held branch does not reveal a violation after the hold', async () => {
   const client = await openClientAt(END_TIME);
-  expect((await client.frame({ type: 'setPlaybackLimit', at: momentBeforeViolation, view })).clientVerdict?.kind).toBe(
-    'linearizable',
-  );
+  expect(
+    (await client.frame({ type: 'setPlaybackLimit', at: momentBeforeViolation, view })).linearizabilityVerdict?.kind,
+  ).toBe('linearizable');
   const pendingOperations = [{ op: 'get', outcome: 'pending', value: null }];
   expect(await client.value({ type: 'getLinearizationTail' })).toMatchObject({
     length: 2,
@@ -66,7 +66,7 @@ test('a held branch does not reveal a violation after the hold', async () => {
 
 test('a replay with ReadIndex has its own verdict and a different client result', async () => {
   const client = await openClientAt(violationMoment.now);
-  expect((await client.frame({ type: 'replayWith', switchId: 'readIndex', view })).clientVerdict?.kind).toBe(
+  expect((await client.frame({ type: 'replayWith', switchId: 'readIndex', view })).linearizabilityVerdict?.kind).toBe(
     'linearizable',
   );
   const comparison = await client.value({ type: 'compareBranches', otherBranch: 1 });
@@ -74,7 +74,7 @@ test('a replay with ReadIndex has its own verdict and a different client result'
     a: 'C1 get x: pending',
     b: 'C1 get x: 1',
   });
-  expect((await client.frame({ type: 'undo', view })).clientVerdict?.kind).toBe('notLinearizable');
+  expect((await client.frame({ type: 'undo', view })).linearizabilityVerdict?.kind).toBe('notLinearizable');
 });
 
 test('a failed search keeps a violation that it has passed', async () => {
@@ -91,12 +91,12 @@ test('a failed search keeps a violation that it has passed', async () => {
   });
   expect(frame).toMatchObject({
     search: { found: false, isFinished: true },
-    clientVerdict: { kind: 'notLinearizable' },
+    linearizabilityVerdict: { kind: 'notLinearizable' },
   });
 });
 
 test('a run with a single writing client stays unchecked even after the checker has loaded', async () => {
   const client = await openClientAt(0);
   const frame = await client.frame({ type: 'openRun', run: scriptedHistory([writeX('1', 1)]).end.run, at: END_TIME });
-  expect(frame.clientVerdict).toEqual({ kind: 'unchecked', clientCount: 0 });
+  expect(frame.linearizabilityVerdict).toEqual({ kind: 'unchecked', clientCount: 0 });
 });

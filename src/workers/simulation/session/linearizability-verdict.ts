@@ -18,7 +18,7 @@ export function currentLinearizability({ branches, checkLinearizability }: Simul
 }
 
 /** Returns the verdict and records it as sent, or returns null if the page already has it. */
-export function takeChangedVerdict(session: SimulationSession): Frame['clientVerdict'] {
+export function takeChangedVerdict(session: SimulationSession): Frame['linearizabilityVerdict'] {
   const verdict = currentLinearizability(session);
   if (deepEqual(session.sent.verdict, verdict)) return null;
   session.sent.verdict = verdict;

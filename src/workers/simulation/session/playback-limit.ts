@@ -14,7 +14,7 @@ import {
   type SessionChangeResult,
   type PlaybackLimit,
   currentHistory,
-  moveFailure,
+  sessionChangeFailure,
   type SimulationSession,
   bumpHistoryVersion,
 } from './session.ts';
@@ -28,7 +28,7 @@ export function setPlaybackLimit(
   at: Moment | null,
   isOutOfTime: () => boolean,
 ): SessionChangeResult {
-  if (at !== null && !isMoment(at)) return moveFailure('badRequest', INVALID_MOMENT);
+  if (at !== null && !isMoment(at)) return sessionChangeFailure('badRequest', INVALID_MOMENT);
   const endBefore = endMoment(currentHistory(session));
   session.playbackLimit?.revealAll();
   session.playbackLimit = null;

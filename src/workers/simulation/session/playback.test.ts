@@ -32,7 +32,7 @@ const getEventRow = async (event: number) => {
 
 /** Returns the state in a full-state frame, without the revision numbers. */
 function stateIn(frame: Frame) {
-  const { now, events, eventsAtCurrentTime, nextEventAt, messages, timers, clientOperations, violations, canUndo } =
+  const { now, events, eventsAtCurrentTime, nextEventAt, messages, timers, clientOperations, violations, nextToUndo } =
     frame;
   const servers = frame.servers.map((server) => ({ ...server, revision: 0 }));
   return {
@@ -44,7 +44,7 @@ function stateIn(frame: Frame) {
     timers,
     clients: clientOperations,
     violations,
-    canUndo,
+    nextToUndo,
     servers,
   };
 }

@@ -22,7 +22,7 @@ import type { SeekTarget } from '../protocol.ts';
 import {
   type SessionChangeResult,
   currentHistory,
-  moveFailure,
+  sessionChangeFailure,
   type SimulationSession,
   requestFullState,
 } from './session.ts';
@@ -54,11 +54,11 @@ export function advanceSession(session: SimulationSession, conditions: StopCondi
 }
 
 export function stepSession(session: SimulationSession): SessionChangeResult {
-  return stepEvent(currentHistory(session)) === null ? moveFailure('noNextEvent') : { eventFilter: 'all' };
+  return stepEvent(currentHistory(session)) === null ? sessionChangeFailure('noNextEvent') : { eventFilter: 'all' };
 }
 
 export function stepSessionBack(session: SimulationSession): SessionChangeResult {
-  if (!stepBack(currentHistory(session))) return moveFailure('noEarlierEvent');
+  if (!stepBack(currentHistory(session))) return sessionChangeFailure('noEarlierEvent');
   requestFullState(session);
   return { eventFilter: 'all' };
 }
@@ -66,7 +66,7 @@ export function stepSessionBack(session: SimulationSession): SessionChangeResult
 export function seekSession(session: SimulationSession, to: SeekTarget): SessionChangeResult {
   const history = currentHistory(session);
   const message = seekTargetProblem(history, to);
-  if (message !== '') return moveFailure('badRequest', message);
+  if (message !== '') return sessionChangeFailure('badRequest', message);
   const previousMoment = currentMoment(history);
   if (to.kind === 'time') seekTime(history, to.at);
   else seek(history, momentOfTarget(history, to));

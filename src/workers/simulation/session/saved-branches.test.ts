@@ -43,7 +43,7 @@ describe('a worker that restores exported branches', () => {
   test('shows the same moment of the same branch, and restores the other branches to their full length', async () => {
     const { shown, branches } = await exportForkedRun();
     const frame = await restore(shown, JSON.parse(JSON.stringify(branches)));
-    const { now, events, eventsAtCurrentTime, nextEventAt, end, branch, canUndo } = shown;
+    const { now, events, eventsAtCurrentTime, nextEventAt, end, branch, nextToUndo } = shown;
     expect(frame).toMatchObject({
       now,
       events,
@@ -51,7 +51,7 @@ describe('a worker that restores exported branches', () => {
       nextEventAt,
       end,
       branch,
-      canUndo,
+      nextToUndo,
       restoreProblems: [],
       isFullState: true,
     });

@@ -6,8 +6,8 @@ import type { LinearizabilityResult } from '../../../history/client-verdict.ts';
 import {
   type Branches,
   branchInfos,
-  canRedo,
-  canUndo,
+  nextToRedo,
+  nextToUndo,
   type EventFilter,
   type History,
   type Moment,
@@ -47,7 +47,7 @@ export interface PlaybackLimit {
 /** A condition that the page is waiting for. It is implemented in `condition-watch.ts`, which is loaded on demand. */
 export interface ConditionWatch {
   /** Whether the condition has become true at any event up to the current moment. */
-  conditionMet(history: History): boolean;
+  isWatchedConditionMet(history: History): boolean;
 }
 
 /** Where a search began, and how far the branch was recorded at that time. */
@@ -130,13 +130,13 @@ export function buildSessionFrame(
     stoppedOnMarks: stoppedOnMarks ?? 0,
     rejection: rejection ?? null,
     search: search ?? null,
-    conditionMet: watch?.conditionMet(history) ?? false,
-    clientVerdict: takeChangedVerdict(session),
-    canUndo: canUndo(branches),
-    canRedo: canRedo(branches),
+    isWatchedConditionMet: watch?.isWatchedConditionMet(history) ?? false,
+    linearizabilityVerdict: takeChangedVerdict(session),
+    nextToUndo: nextToUndo(branches),
+    nextToRedo: nextToRedo(branches),
   });
 }
 
-export const moveFailure = (kind: SimulationErrorKind, message = ''): SessionChangeFailure => ({
+export const sessionChangeFailure = (kind: SimulationErrorKind, message = ''): SessionChangeFailure => ({
   problem: { kind, message },
 });

@@ -5,7 +5,13 @@
 import { endOf } from '../../../observed-log.ts';
 import type { ServerKey } from '../../../observation.ts';
 import type { StateLine } from '../state-line.ts';
-import { findRestartSign, isEarlyState, keepsLog, lastLogIndexOf, MAX_LOOKAHEAD } from './restart-signs.ts';
+import {
+  findRestartSign,
+  mayBeFromClusterStartup,
+  stillHasLastEntry,
+  lastLogIndexOf,
+  MAX_LOOKAHEAD,
+} from './restart-signs.ts';
 
 /** How far a run has come, according to its lines so far. */
 export interface RunProgress {
@@ -31,10 +37,10 @@ interface OldServer {
 const MAX_OLD_SERVERS = 20;
 
 /** Whether a server that is left over from a finished test could print `later` directly after `earlier`. */
-export const followsDirectly = (earlier: StateLine, later: StateLine): boolean =>
+export const mayBeNextStateOfOldServer = (earlier: StateLine, later: StateLine): boolean =>
   (later.term === earlier.term || later.term === earlier.term + 1) &&
   (later.role !== 'leader' || (earlier.role !== 'follower' && later.term === earlier.term)) &&
-  keepsLog(earlier, later) &&
+  stillHasLastEntry(earlier, later) &&
   findRestartSign(earlier, later) === null;
 
 export function createLateLineFilter(lines: readonly StateLine[]): LateLineFilter {
@@ -51,9 +57,9 @@ export function createLateLineFilter(lines: readonly StateLine[]): LateLineFilte
     for (let i = position + 1; i < Math.min(end, position + MAX_LOOKAHEAD); i++) {
       const next = lines[i]!;
       if (next.server !== lateLine.server) continue;
-      if (followsDirectly(lateLine, next)) lateLine = next;
+      if (mayBeNextStateOfOldServer(lateLine, next)) lateLine = next;
       else if (findRestartSign(lateLine, next) === null) return false;
-      else if (lastLineInRun === undefined) return next.term === 0 || (skipsTerm && isEarlyState(next));
+      else if (lastLineInRun === undefined) return next.term === 0 || (skipsTerm && mayBeFromClusterStartup(next));
       else return next.term > 0 && findRestartSign(lastLineInRun, next) === null;
     }
     return false;
@@ -70,14 +76,14 @@ export function createLateLineFilter(lines: readonly StateLine[]): LateLineFilte
     isLate({ lastLines, highestTerm, highestIndex }, position, end) {
       const line = lines[position]!;
       if (line.term <= highestTerm && lastLogIndexOf(line) <= highestIndex) return false;
-      const oldServer = oldServers.get(line.server)?.find(({ lastLine }) => followsDirectly(lastLine, line));
+      const oldServer = oldServers.get(line.server)?.find(({ lastLine }) => mayBeNextStateOfOldServer(lastLine, line));
       if (oldServer === undefined) return false;
       const lastLineInRun = lastLines.get(line.server);
       const skipsTerm = line.term > highestTerm + 1;
       if (
         lastLineInRun !== undefined &&
         !skipsTerm &&
-        (followsDirectly(lastLineInRun, line) || line.role === 'candidate')
+        (mayBeNextStateOfOldServer(lastLineInRun, line) || line.role === 'candidate')
       ) {
         // A new entry or a new term is normal progress, but not both at the same time.
         if (line.term === lastLineInRun.term || lastLogIndexOf(line) <= highestIndex) return false;

@@ -11,8 +11,8 @@ import {
   clockWentBack,
   findRestartSign,
   isBeforeDiskIsRead,
-  isEarlyState,
-  keepsLog,
+  mayBeFromClusterStartup,
+  stillHasLastEntry,
   MAX_LOOKAHEAD,
 } from './restart-signs.ts';
 
@@ -106,11 +106,11 @@ function behaviorWithoutRestartSign(
   if (isFromOldStart && first.term === 0 && line.role === 'candidate' && !hasClockRestarted) return 'continues';
   if (
     lineBeforeStart.term === 0 ||
-    !keepsLog(lineBeforeStart, line) ||
+    !stillHasLastEntry(lineBeforeStart, line) ||
     (hasClockRestarted && clockWentBack(lineBeforeStart, line))
   )
     return 'unclear';
   const keepsClock = hasClockRestarted && !clockWentBack(lineBeforeFirst, line);
   const keepsLeading = line.role === 'leader' && line.term === lineBeforeStart.term;
-  return keepsClock || keepsLeading || !isEarlyState(line) ? 'continues' : 'unclear';
+  return keepsClock || keepsLeading || !mayBeFromClusterStartup(line) ? 'continues' : 'unclear';
 }

@@ -3,7 +3,7 @@
  * uses the same server names, as when a log holds several tests.
  */
 import { commandIn, lastIndexOf, termIn } from '../../../observed-log.ts';
-import { isSameUpdate } from '../../../checks/half-updated-lines.ts';
+import { mayBePrintedForSameInput } from '../../../checks/half-updated-lines.ts';
 import type { StateLine } from '../state-line.ts';
 
 /** How many lines to search for a server's next line. */
@@ -16,14 +16,14 @@ const MAX_LOADING_LINES = 4;
 export const lastLogIndexOf = ({ log }: StateLine): number => (log === undefined ? 0 : lastIndexOf(log));
 
 /** Whether the line could be one of the first of a cluster. */
-export const isEarlyState = (line: StateLine): boolean =>
+export const mayBeFromClusterStartup = (line: StateLine): boolean =>
   line.term <= 1 && lastLogIndexOf(line) === 0 && (line.commitIndex ?? 0) === 0;
 
 export const clockWentBack = (earlier: StateLine, later: StateLine): boolean =>
   earlier.time !== null && later.time !== null && later.time < earlier.time;
 
 /** Whether the later log still has the last entry of the earlier one, as far as the lines show. */
-export function keepsLog(earlier: StateLine, later: StateLine): boolean {
+export function stillHasLastEntry(earlier: StateLine, later: StateLine): boolean {
   if (earlier.log === undefined || later.log === undefined) return true;
   const end = lastIndexOf(earlier.log);
   if (end <= later.log.snapshotIndex) return true;
@@ -43,15 +43,20 @@ export function findRestartSign(earlier: StateLine, later: StateLine): 'clear' |
   // A server that has forgotten only its term still has entries or a vote, which a new server can't have.
   // Some implementations print a votedFor of 0 for "no vote".
   const keepsVote = typeof later.votedFor === 'string' && later.votedFor !== '0' && later.votedFor === earlier.votedFor;
-  if (later.term === 0 && earlier.term > 0 && (keepsVote || (lastLogIndexOf(later) > 0 && keepsLog(earlier, later))))
+  if (
+    later.term === 0 &&
+    earlier.term > 0 &&
+    (keepsVote || (lastLogIndexOf(later) > 0 && stillHasLastEntry(earlier, later)))
+  )
     return null;
   const termFell = later.term < earlier.term;
-  const isLogKept = keepsLog(earlier, later);
+  const isLogKept = stillHasLastEntry(earlier, later);
   if (clockWentBack(earlier, later)) {
     const clockFellByHalf = later.time! < earlier.time! / 2;
-    if (termFell || ((clockFellByHalf || isEarlyState(later)) && !mayBeFromDisk(earlier, later))) return 'clear';
+    if (termFell || ((clockFellByHalf || mayBeFromClusterStartup(later)) && !mayBeFromDisk(earlier, later)))
+      return 'clear';
   }
-  if (earlier.mayBeUnsaved === true) return null;
+  if (earlier.mayNotBePersisted === true) return null;
   if (termFell) {
     if (isLogKept && lastLogIndexOf(earlier) > 0 && lastLogIndexOf(later) > 0 && later.term > 1) return null;
     return later.term === 0 || !isLogKept || (later.term === 1 && later.role !== 'follower') ? 'clear' : 'likely';
@@ -60,14 +65,15 @@ export function findRestartSign(earlier: StateLine, later: StateLine): 'clear' |
   if (isLogGone && later.term === 1 && campaignsAgain(earlier, later)) return 'clear';
   if (isLogGone && (later.term === 1 || later.term > earlier.term)) return 'likely';
   if (later.term !== 1 || earlier.term !== 1) return null;
-  const votesForItself = earlier.role === 'candidate' && later.role === 'candidate' && isSameUpdate(earlier, later);
+  const votesForItself =
+    earlier.role === 'candidate' && later.role === 'candidate' && mayBePrintedForSameInput(earlier, later);
   const changedVote = typeof earlier.votedFor === 'string' && later.votedFor !== earlier.votedFor && !votesForItself;
   return changedVote || !isLogKept || campaignsAgain(earlier, later) ? 'sameTerm' : null;
 }
 
 /** Whether a restarted server, whose clock starts again from 0, could print the later line. */
 function mayBeFromDisk(earlier: StateLine, later: StateLine): boolean {
-  if (later.term === 0 || !keepsLog(earlier, later)) return false;
+  if (later.term === 0 || !stillHasLastEntry(earlier, later)) return false;
   if (later.term > earlier.term) return later.term > 1;
   return (
     later.role !== 'candidate' && later.role !== 'leader' && (later.term > 1 || later.votedFor === earlier.votedFor)
@@ -88,18 +94,18 @@ const changesOnlyRole = (earlier: StateLine, later: StateLine): boolean =>
   earlier.role === 'follower' &&
   later.votedFor !== undefined &&
   later.votedFor === earlier.votedFor &&
-  (later.votedFor !== later.server || isSameUpdate(earlier, later));
+  (later.votedFor !== later.server || mayBePrintedForSameInput(earlier, later));
 
 /** Whether the line at `position` shows the initial values of a restarted server that has not read its disk yet. */
 export function isBeforeDiskIsRead(earlier: StateLine, lines: readonly StateLine[], position: number): boolean {
   const line = lines[position]!;
-  if (line.term > 0 || isEarlyState(earlier)) return false;
+  if (line.term > 0 || mayBeFromClusterStartup(earlier)) return false;
   const end = Math.min(lines.length, position + (line.time === null ? MAX_LOADING_LINES : MAX_LOOKAHEAD));
   for (let i = position + 1; i < end; i++) {
     const next = lines[i]!;
     if (next.server !== line.server) continue;
     const isImmediate = (next.time ?? 0) - (line.time ?? 0) <= MAX_LOADING_TIME_MS;
-    return isImmediate && next.term === earlier.term && next.role === 'follower' && keepsLog(earlier, next);
+    return isImmediate && next.term === earlier.term && next.role === 'follower' && stillHasLastEntry(earlier, next);
   }
   return false;
 }

@@ -4,9 +4,15 @@
  */
 import type { TestMarker } from '../../../test-output/markers.ts';
 import type { AddNote, StateLine } from '../state-line.ts';
-import { createLateLineFilter, followsDirectly, type RunProgress } from './late-lines.ts';
+import { createLateLineFilter, mayBeNextStateOfOldServer, type RunProgress } from './late-lines.ts';
 import { startsNewCluster } from './new-cluster.ts';
-import { clockWentBack, findRestartSign, isBeforeDiskIsRead, isEarlyState, lastLogIndexOf } from './restart-signs.ts';
+import {
+  clockWentBack,
+  findRestartSign,
+  isBeforeDiskIsRead,
+  mayBeFromClusterStartup,
+  lastLogIndexOf,
+} from './restart-signs.ts';
 
 export interface LineSource {
   readonly file: number;
@@ -76,7 +82,7 @@ export function splitSource(
 
   function addLine(line: StateLine): void {
     run.lines.push(line);
-    const lastStateOnDisk = line.mayBeUnsaved === true ? run.lastLines.get(line.server) : undefined;
+    const lastStateOnDisk = line.mayNotBePersisted === true ? run.lastLines.get(line.server) : undefined;
     run.lastLines.set(line.server, lastStateOnDisk === undefined ? line : { ...lastStateOnDisk, time: line.time });
     run.hasLeader ||= line.role === 'leader';
     run.highestTerm = Math.max(run.highestTerm, line.term);
@@ -138,7 +144,7 @@ export function splitSource(
       const mayBeNewCluster =
         scope === 'none' &&
         run.hasLeader &&
-        isEarlyState(line) &&
+        mayBeFromClusterStartup(line) &&
         line.term < run.highestTerm &&
         run.lastLines.size < MAX_CLUSTER_SIZE;
       return mayBeNewCluster && startsNewCluster(run.lastLines, lines, position, end);
@@ -159,7 +165,7 @@ export function splitSource(
       const line = lines[position]!;
       if (run.hasEnded) {
         const earlier = run.lastLines.get(line.server);
-        if (earlier === undefined || line.term === 0 || !followsDirectly(earlier, line)) startRun(null, true);
+        if (earlier === undefined || line.term === 0 || !mayBeNextStateOfOldServer(earlier, line)) startRun(null, true);
       }
       // Skip a late line, which a server of an earlier test printed. One server's file doesn't show which terms the
       // cluster has reached, so in such a file, look for late lines only in a run that follows a marker.

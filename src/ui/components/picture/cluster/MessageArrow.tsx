@@ -3,7 +3,7 @@ import { MIN_TEXT_SIZE } from '../../../geometry/picture/text.ts';
 import { boxAround } from '../../../geometry/plane.ts';
 import { MessageShape } from '../../../kit/glyphs/index.ts';
 import { colorTermOfMessage } from '../../../kit/term-colors.ts';
-import { Arrow, lineOfMessage, strokeOf } from '../parts/Arrow.tsx';
+import { Arrow, lineStyleOfMessage, strokeOf } from '../parts/Arrow.tsx';
 import { describeMessage, drawnMessageName } from '../parts/message-text.ts';
 import { Target } from '../parts/Target.tsx';
 import { TermColor } from '../parts/TermColor.tsx';
@@ -44,7 +44,7 @@ export function MessageArrow({ message, route, traveledFraction }: DrawnMessage)
           <path
             className={styles.route}
             d={routePath(traveledRoute.slice(0, headStart + 2))}
-            {...strokeOf(lineOfMessage({ kind, status: 'delivered' }), 5)}
+            {...strokeOf(lineStyleOfMessage({ kind, status: 'delivered' }), 5)}
           />
           {status === 'lost' ? (
             <PictureTickOrCross kind="cross" {...tip} size={30} />

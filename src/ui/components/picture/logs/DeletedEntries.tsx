@@ -1,5 +1,5 @@
 import type { LogCell } from '../../../../sim/analysis/log-cell.ts';
-import { commandTexts } from '../../../geometry/logs/cells.ts';
+import { commandTextsLongestFirst } from '../../../geometry/logs/cells.ts';
 import { cellBox, columnLeft, columnRight, type LogColumns } from '../../../geometry/picture/logs/grid.ts';
 import { lineWidth, MIN_TEXT_SIZE } from '../../../geometry/picture/text.ts';
 import { PictureText } from '../parts/PictureText.tsx';
@@ -32,7 +32,7 @@ export function DeletedEntries({ entries, label, columns, showsCommands, top, he
         <PictureEntry
           key={entry.index}
           term={entry.term}
-          commands={showsCommands ? commandTexts(entry) : []}
+          commands={showsCommands ? commandTextsLongestFirst(entry) : []}
           look="deleted"
           box={cellBox(columns, entry.index, y, height)}
         />

@@ -1,7 +1,7 @@
 import type { ServerId } from '../../../../raft/core/types.ts';
 import type { SceneMessage } from '../../../../workers/simulation/scene/messages.ts';
 import { colorTermOfMessage } from '../../../kit/term-colors.ts';
-import { Arrow, lineOfMessage, strokeOf } from '../parts/Arrow.tsx';
+import { Arrow, lineStyleOfMessage, strokeOf } from '../parts/Arrow.tsx';
 import { describeMessage, drawnMessageName } from '../parts/message-text.ts';
 import { Target } from '../parts/Target.tsx';
 import { TermColor } from '../parts/TermColor.tsx';
@@ -57,7 +57,7 @@ export function MessageArrows({ messages, left, rowYs }: MessageArrowsProps) {
     ] as const;
     const [from, to] = toY === undefined ? [ends[1], ends[0]] : ends;
     const isLost = message.status === 'lost';
-    const [tone, line] = [toneOfMessage(message), lineOfMessage(message)];
+    const [tone, line] = [toneOfMessage(message), lineStyleOfMessage(message)];
     return (
       <Target
         key={message.id}

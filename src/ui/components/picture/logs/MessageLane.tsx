@@ -1,6 +1,6 @@
 import type { SceneMessage } from '../../../../workers/simulation/scene/messages.ts';
 import type { ConsistencyCheck } from '../../../../workers/simulation/scene/log-details.ts';
-import { commandTexts } from '../../../geometry/logs/cells.ts';
+import { commandTextsLongestFirst } from '../../../geometry/logs/cells.ts';
 import { cellBox, columnCenter, columnLeft, hasColumn, type LogColumns } from '../../../geometry/picture/logs/grid.ts';
 import { lineWidth, MIN_TEXT_SIZE } from '../../../geometry/picture/text.ts';
 import { Arrow } from '../parts/Arrow.tsx';
@@ -67,7 +67,7 @@ export function MessageLane({ message, checks, columns, y, height }: MessageLane
         <PictureEntry
           key={index}
           term={term}
-          commands={commandTexts({ command: text, kind })}
+          commands={commandTextsLongestFirst({ command: text, kind })}
           isConfiguration={kind === 'configuration'}
           look="unknown"
           box={cellBox(columns, index, y, Math.min(46, height - 8))}

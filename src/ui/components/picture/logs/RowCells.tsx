@@ -3,7 +3,7 @@ import type { Index } from '../../../../raft/core/types.ts';
 import type { LogCell } from '../../../../sim/analysis/log-cell.ts';
 import type { ServerState } from '../../../../workers/simulation/frame/types.ts';
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
-import { commandTexts, entryAt, entryState, type LogEntryData } from '../../../geometry/logs/cells.ts';
+import { commandTextsLongestFirst, entryAt, entryState, type LogEntryData } from '../../../geometry/logs/cells.ts';
 import { cellBox, type LogColumns, MIN_WIDTH_FOR_TWO_ENTRIES } from '../../../geometry/picture/logs/grid.ts';
 import { type Box, insetBox } from '../../../geometry/plane.ts';
 import type { EntryLook } from '../../../kit/glyphs/EntryGlyph.tsx';
@@ -48,7 +48,7 @@ export function RowCells(props: RowCellsProps) {
     const isConfiguration = entry.kind === 'configuration';
     const commands =
       showsCommands || isConfiguration
-        ? commandTexts(hidesAnswerSpoilers ? { ...entry, duplicateOfIndex: undefined } : entry)
+        ? commandTextsLongestFirst(hidesAnswerSpoilers ? { ...entry, duplicateOfIndex: undefined } : entry)
         : [];
     return <PictureEntry term={entry.term} {...{ commands, look, isConfiguration, box }} />;
   };

@@ -3,7 +3,7 @@ import type { LogDetails } from '../../../../workers/simulation/scene/log-detail
 import { formatEntryRange } from '../../../../narration/index.ts';
 import { lineWidth, MIN_TEXT_SIZE } from '../../../geometry/picture/text.ts';
 import { type Box, boxAround, boxCenter } from '../../../geometry/plane.ts';
-import { storeTexts } from '../../fields/server-fields.ts';
+import { keyValueTextsLongestFirst } from '../../fields/server-fields.ts';
 import { PictureText } from '../parts/PictureText.tsx';
 import { entryRangeText } from '../parts/entry-range-text.ts';
 import styles from './logs.module.css';
@@ -30,7 +30,7 @@ export function SnapshotBlock({ server, store, showsMetadata, box }: SnapshotBlo
   const { x, y } = boxCenter(box);
   const range = formatEntryRange(snapshotIndex);
   const keyCount = snapshot?.keys ?? 0;
-  const content = storeTexts(store, keyCount)[0];
+  const content = keyValueTextsLongestFirst(store, keyCount)[0];
   const firstThatFits = (texts: readonly string[], size: number, { isBold }: { readonly isBold: boolean }) =>
     texts.find((text) => lineWidth(text, size, isBold) <= width - 10);
   const titles = [`Snapshot: ${content}`, 'Snapshot'];

@@ -7,7 +7,7 @@ import { formatList, shortServerSet } from '../../../../narration/index.ts';
 import type { ServerState } from '../../../../workers/simulation/frame/types.ts';
 import type { AppliedLogEntry, LogDetails } from '../../../../workers/simulation/scene/log-details.ts';
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
-import { commandTexts, entryAt, entryState, type LogEntryData } from '../../../geometry/logs/cells.ts';
+import { commandTextsLongestFirst, entryAt, entryState, type LogEntryData } from '../../../geometry/logs/cells.ts';
 import type { LogColumns } from '../../../geometry/picture/logs/grid.ts';
 import { selectLatestOperation } from '../../clients/client-status.ts';
 import { ENTRY_LABELS } from '../../log-entry/text.ts';
@@ -34,11 +34,11 @@ const CLIENT_TEXT_SIZE = 28;
 export function describeEntry(entry: LogEntryData, omitsCommitStatus: boolean): string {
   const state = entryState(entry);
   const status = omitsCommitStatus || state === 'unknown' ? '' : `, ${ENTRY_LABELS[state].toLowerCase()}`;
-  return `entry ${entry.index}, term ${entry.term}, ${commandTexts({ ...entry, duplicateOfIndex: undefined })[0]}${status}`;
+  return `entry ${entry.index}, term ${entry.term}, ${commandTextsLongestFirst({ ...entry, duplicateOfIndex: undefined })[0]}${status}`;
 }
 
 /** Returns a footer line for each client that the slide is about. */
-export function logClientLines(scene: Scene, hidesAnswerSpoilers: boolean): readonly FooterLine[] {
+export function clientFooterLines(scene: Scene, hidesAnswerSpoilers: boolean): readonly FooterLine[] {
   return (scene.focus.clients ?? []).map((client) => {
     const { status, resultProblem } = clientLabel(scene, client, hidesAnswerSpoilers);
     const line = { size: CLIENT_TEXT_SIZE, draws: `client:${client}` };
@@ -124,6 +124,6 @@ export function describeLogs(
     ...partition,
     ...(conflict ? [`${conflict}.`] : []),
     ...messages,
-    ...logClientLines(scene, hidesAnswerSpoilers).map(({ text }) => `${text}.`),
+    ...clientFooterLines(scene, hidesAnswerSpoilers).map(({ text }) => `${text}.`),
   ].join(' ');
 }

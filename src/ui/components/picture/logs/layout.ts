@@ -5,7 +5,7 @@
 import { sum } from 'd3';
 import type { ServerState } from '../../../../workers/simulation/frame/types.ts';
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
-import { commandTexts } from '../../../geometry/logs/cells.ts';
+import { commandTextsLongestFirst } from '../../../geometry/logs/cells.ts';
 import { fitsCommand } from '../../../geometry/picture/logs/entry-texts.ts';
 import {
   cellBox,
@@ -26,7 +26,7 @@ import { SERVER_FIELDS } from '../../fields/server-fields.ts';
 import { printedFields } from '../state/field-values.ts';
 import { chooseTableServers, omittedServersText } from '../state/shown-servers.ts';
 import { type ColumnLayout, hasDeletedEntries, layOutColumns } from './column-layout.ts';
-import { logClientLines, conflictText, deletionLines, type FooterLine, partitionText } from './description.ts';
+import { clientFooterLines, conflictText, deletionLines, type FooterLine, partitionText } from './description.ts';
 import { messageSummaries } from './message-notes.ts';
 import { pointerShapeOf, type RowPointer, rowPointers } from './row-pointers.ts';
 
@@ -175,7 +175,7 @@ function planRowsAndFooter(scene: Scene, options: LayoutOptions, margin: number,
     ...(conflict ? [{ text: conflict, tone: 'danger', size: CONFLICT_TEXT_SIZE } as const] : []),
     ...(omittedCount > 0 ? [{ text: omittedServersText(omittedCount) }] : []),
     ...(partitionRows === null ? [{ text: partitionText(scene), draws: 'partition' }] : []),
-    ...logClientLines(scene, hidesAnswerSpoilers),
+    ...clientFooterLines(scene, hidesAnswerSpoilers),
     ...(isNarrow ? [...(hasDeletionText ? deletionLines(scene, servers) : []), ...messageSummaries(scene)] : []),
   ];
   const maxWidth = width - 2 * margin;
@@ -198,7 +198,9 @@ function hasRoomForCommands({ logs, servers }: Scene, columns: LogColumns, { cel
   if (columns.cellWidth >= MIN_WIDTH_FOR_COMMANDS) return true;
   if (servers.length > MAX_SERVERS_ALWAYS_SHOWN) return false;
   const box = cellBox(columns, columns.first, 0, cellHeight);
-  return logs.entries.every((entry) => entry.kind !== 'command' || fitsCommand(entry.term, commandTexts(entry), box));
+  return logs.entries.every(
+    (entry) => entry.kind !== 'command' || fitsCommand(entry.term, commandTextsLongestFirst(entry), box),
+  );
 }
 
 /** Keeps as many of the texts as fit completely. */

@@ -16,7 +16,7 @@ interface ArrowProps {
 type LineStyle = 'solid' | 'dashed' | 'dotted';
 
 /** As in the cluster view, a reply's line is dashed, and a message in flight is dotted. */
-export const lineOfMessage = ({ kind, status }: Pick<SceneMessage, 'kind' | 'status'>): LineStyle =>
+export const lineStyleOfMessage = ({ kind, status }: Pick<SceneMessage, 'kind' | 'status'>): LineStyle =>
   status === 'inFlight' ? 'dotted' : isReplyKind(kind) ? 'dashed' : 'solid';
 
 /** Returns the stroke attributes of a line. */

@@ -5,7 +5,7 @@ import { fittingTextSize, lineHeightOf, lineWidth, wrapText } from '../../../geo
 import { Description } from '../parts/Description.tsx';
 import { PictureText } from '../parts/PictureText.tsx';
 import { TargetContext } from '../parts/Target.tsx';
-import { commonSpacing } from '../timeline/plot.ts';
+import { chooseCommonEventSpacing } from '../timeline/plot.ts';
 import type { PictureViewProps } from '../types.ts';
 import { type Half, halvesOf } from './halves.ts';
 import { OtherHalfContext } from './other-half.ts';
@@ -39,7 +39,7 @@ export function SplitPicture({ scene, comparison, width, height, hidesAnswerSpoi
   const reservedColorTerms = [...new Set([...scene.reservedColorTerms, ...comparison.scene.reservedColorTerms])].sort(
     (a, b) => a - b,
   );
-  const focus = { ...scene.focus, spacing: commonSpacing([scene, comparison.scene], box.width) };
+  const focus = { ...scene.focus, spacing: chooseCommonEventSpacing([scene, comparison.scene], box.width) };
   const heading = layOutHeading(halves, box.width - 2 * MARGIN);
   return (
     // This makes nothing in the picture clickable, because the app can select objects only in the one run that is open.

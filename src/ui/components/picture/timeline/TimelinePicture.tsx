@@ -28,7 +28,7 @@ export function TimelinePicture(props: PictureViewProps) {
   const top = Math.max(0, (plot.axisY ?? 0) - (plot.axisEnd === null ? 8 : 0));
   const placedLabels = placeTimelineLabels(
     labels,
-    { boxes: boxesOf(layers), lines: layers.flatMap(({ lines = [] }) => lines) },
+    { boxes: boxesOf(layers), linesToAvoid: layers.flatMap(({ linesToAvoid = [] }) => linesToAvoid) },
     { left: plot.left - 4, right: width - 8, top, bottom: plot.bottom + 4 },
   );
   const violationTexts = [
@@ -93,7 +93,9 @@ function withoutRepeats(labels: readonly TimelineLabel[]): readonly TimelineLabe
   if (labels.length <= MAX_REPEATED_LABELS) return labels;
   const byPosition = labels.toSorted((a, b) => a.spots[0]!.x - b.spots[0]!.x);
   return labels.filter(
-    (label) => label.topic === undefined || byPosition.find(({ topic }) => topic === label.topic) === label,
+    (label) =>
+      label.deduplicationKey === undefined ||
+      byPosition.find(({ deduplicationKey }) => deduplicationKey === label.deduplicationKey) === label,
   );
 }
 

@@ -56,7 +56,7 @@ export function axisLayer(plot: TimelinePlot, nowLineBottom: number): Layer {
       (!showsNow || Math.abs(tick.x - nowLabelX) > lineWidth(tick.text + NOW_LABEL, MIN_TEXT_SIZE) / 2 + 12),
   );
   return {
-    lines: showsNow
+    linesToAvoid: showsNow
       ? [
           [
             { x: nowX, y: axisY },

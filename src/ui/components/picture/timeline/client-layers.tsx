@@ -45,7 +45,7 @@ export function clientHeadLayer(
   const hasDivider = serverIds.length > 0 || top > clientsTop + 1;
   const dividerPointAt = (x: number) => ({ x, y: top });
   return {
-    lines: hasDivider ? [[dividerPointAt(margin), dividerPointAt(right)]] : [],
+    linesToAvoid: hasDivider ? [[dividerPointAt(margin), dividerPointAt(right)]] : [],
     shapes: (
       <>
         {hasDivider && <path className={styles.rule} d={`M${margin},${top}H${right}`} />}
@@ -185,7 +185,7 @@ export function missedOperationLayer(
     { x: x - LABEL_GAP, y, anchor: 'end', verticalAnchor: 'top' },
   ]);
   return {
-    lines: [
+    linesToAvoid: [
       [
         { x, y: top },
         { x, y: bottom },

@@ -9,7 +9,7 @@ export interface TimelineLabel extends TimelineLabelRequest {
   /** The term whose color the tones `term` and `onTerm` use. */
   readonly term?: Term;
   /** Labels with the same topic explain the same kind of symbol, so one of them can stand for all. */
-  readonly topic?: string;
+  readonly deduplicationKey?: string;
 }
 
 /**

@@ -71,7 +71,7 @@ function spotInside(box: Box): LabelSpot {
     anchor: 'start',
     verticalAnchor: 'middle',
     inside,
-    hidesLines: true,
+    isOnOpaqueShape: true,
   };
 }
 
@@ -188,7 +188,7 @@ export function overlapLayer(plot: TimelinePlot, { at, until }: LeaseOverlap, is
   const isNarrow = lineWidth(LEASE_OVERLAP_LABEL, size, isBold) > right - left + 16;
   const spots = [...(isNarrow ? [spotLeftOfOverlap] : []), ...spotsInBand(left, right, top, clientsTop)];
   return {
-    lines: [
+    linesToAvoid: [
       [
         { x: left, y: top + 40 },
         { x: left, y: clientsTop },

@@ -6,7 +6,7 @@ import { CLIENT_ENDPOINT } from '../../../geometry/server-ids.ts';
 import { partitionBorders, type TimelinePlot } from './plot.ts';
 import { type Box, boxAround, insetBox, type Point, pointBetween } from '../../../geometry/plane.ts';
 import { colorTermOfMessage } from '../../../kit/term-colors.ts';
-import { Arrow, lineOfMessage, strokeOf } from '../parts/Arrow.tsx';
+import { Arrow, lineStyleOfMessage, strokeOf } from '../parts/Arrow.tsx';
 import { describeMessage, messageLines, drawnMessageName } from '../parts/message-text.ts';
 import { Target } from '../parts/Target.tsx';
 import { TermColor } from '../parts/TermColor.tsx';
@@ -54,7 +54,7 @@ export function messageLayer(plot: TimelinePlot, obstacles: readonly Box[]): Lay
   const arrows = plot.timeline.messages.flatMap((message) => arrowOf(plot, message, obstacles) ?? []);
   const { thickness, crossSize } = ARROW_SIZES[arrows.length > MAX_THICK_ARROWS ? 'dense' : 'normal'];
   return {
-    lines: arrows.map(({ from, to }) => [from, to]),
+    linesToAvoid: arrows.map(({ from, to }) => [from, to]),
     boxes: arrows.map(({ to }) => boxAround(to, ARROWHEAD_SIZE)),
     labels: groupArrows(arrows).map((group) => labelOf(plot, group)),
     shapes: arrows.map(({ message, from, to }) => {
@@ -73,7 +73,7 @@ export function messageLayer(plot: TimelinePlot, obstacles: readonly Box[]): Lay
                 <path
                   className={styles.lostMessage}
                   d={`M${from.x},${from.y}L${to.x},${to.y}`}
-                  {...strokeOf(lineOfMessage(message), 2.5)}
+                  {...strokeOf(lineStyleOfMessage(message), 2.5)}
                 />
               ) : (
                 <Arrow
@@ -81,7 +81,7 @@ export function messageLayer(plot: TimelinePlot, obstacles: readonly Box[]): Lay
                   to={to}
                   tone={toneOfMessage(message)}
                   thickness={thickness}
-                  line={lineOfMessage(message)}
+                  line={lineStyleOfMessage(message)}
                 />
               )}
               {isLost && <PictureTickOrCross kind="cross" {...to} size={crossSize} />}

@@ -145,7 +145,7 @@ function showsTime({ focus }: Scene, timeline: SceneTimeline, width: number): bo
 }
 
 /** Chooses whether timelines that are compared all space their events in proportion to time, or only by their order. */
-export function commonSpacing(scenes: readonly Scene[], width: number): 'time' | 'events' {
+export function chooseCommonEventSpacing(scenes: readonly Scene[], width: number): 'time' | 'events' {
   const scenesWithTimeAxis = scenes.filter(
     (scene) => scene.timeline !== null && showsTime(scene, scene.timeline, width),
   );

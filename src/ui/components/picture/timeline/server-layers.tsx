@@ -181,7 +181,7 @@ export function symbolLayer(plot: TimelinePlot, history: ServerHistory, y: numbe
       size: MIN_TEXT_SIZE,
       isBold: false,
       tone: 'ink',
-      ...(ELECTION_LABELS.test(texts[0]!) && { topic: texts[0]! }),
+      ...(ELECTION_LABELS.test(texts[0]!) && { deduplicationKey: texts[0]! }),
     };
   };
   // With leases, the label says whether the pause also stops the clock, because a stopped clock extends a lease.
@@ -321,7 +321,7 @@ function SymbolShape({ kind, term, radius }: RowSymbol & { readonly radius: numb
       return (
         <>
           <circle className={kind === 'crash' ? styles.faultRing : styles.dot} r={17} />
-          <FaultShape kind={kind} unit={10} />
+          <FaultShape kind={kind} halfHeight={10} />
         </>
       );
   }

@@ -5,7 +5,7 @@ import { findLibraryScenario } from '../../../../content/scenarios/index.ts';
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
 import { createSimulationService } from '../../../../workers/simulation/service.ts';
 import { loadLessonRuns } from '../../../store/lessons/lesson-runs.ts';
-import { stillSceneQuery } from '../../../store/lessons/slide-queries.ts';
+import { sceneQueryAtSlideMarker } from '../../../store/lessons/slide-queries.ts';
 
 /** A clock that stands still, so that no request runs out of time. */
 const frozenWallClock = () => 0;
@@ -19,5 +19,5 @@ export async function loadRun(source: LessonRunSource) {
 
 export async function createSceneLoader(lesson: Lesson): Promise<(slide: Slide) => Promise<Scene>> {
   const runs = (await loadLessonRuns(lesson, { load: loadRun }))!;
-  return async (slide) => (await callWorker({ type: 'getScene', query: stillSceneQuery(slide, runs) })).value!;
+  return async (slide) => (await callWorker({ type: 'getScene', query: sceneQueryAtSlideMarker(slide, runs) })).value!;
 }

@@ -6,7 +6,7 @@ const spotAt = (y: number): LabelSpot => ({ x: 0, y, anchor: 'start', verticalAn
 const request: TimelineLabelRequest = { texts: [['Elected']], spots: [spotAt(0), spotAt(50)], size: 22, isBold: false };
 
 test('each label takes its first free spot, and a label without one is left out', () => {
-  const placed = placeTimelineLabels([request, request, request], { boxes: [], lines: [] }, BOUNDS);
+  const placed = placeTimelineLabels([request, request, request], { boxes: [], linesToAvoid: [] }, BOUNDS);
   expect(placed.map(({ spot }) => spot.y)).toEqual([0, 50]);
 });
 
@@ -15,7 +15,7 @@ test('a label covers a line only if it has no other spot', () => {
     { x: 0, y: 10 },
     { x: 300, y: 10 },
   ] as const;
-  const placed = placeTimelineLabels([request, request], { boxes: [], lines: [line] }, BOUNDS);
+  const placed = placeTimelineLabels([request, request], { boxes: [], linesToAvoid: [line] }, BOUNDS);
   expect(placed.map(({ spot, coversLine }) => [spot.y, coversLine])).toEqual([
     [50, false],
     [0, true],
@@ -24,5 +24,7 @@ test('a label covers a line only if it has no other spot', () => {
 
 test('a shorter text is used if the longer one does not fit', () => {
   const texts = [['S3 has won the election in term 2 with three votes'], ['Elected']];
-  expect(placeTimelineLabels([{ ...request, texts }], { boxes: [], lines: [] }, BOUNDS)[0]!.lines).toEqual(['Elected']);
+  expect(placeTimelineLabels([{ ...request, texts }], { boxes: [], linesToAvoid: [] }, BOUNDS)[0]!.lines).toEqual([
+    'Elected',
+  ]);
 });

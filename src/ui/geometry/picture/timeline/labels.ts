@@ -18,7 +18,7 @@ export interface LabelSpot extends Point {
   /** The shape that the label is written on. The label must fit inside it. */
   readonly inside?: Box;
   /** Set if that shape hides the picture's lines, so that the label can't collide with them. */
-  readonly hidesLines?: boolean;
+  readonly isOnOpaqueShape?: boolean;
 }
 
 export interface TimelineLabelRequest {
@@ -43,7 +43,7 @@ export interface Obstacles {
   /** No label covers these. */
   readonly boxes: readonly Box[];
   /** A label covers one of these only if it fits nowhere else. */
-  readonly lines: readonly (readonly [Point, Point])[];
+  readonly linesToAvoid: readonly (readonly [Point, Point])[];
 }
 
 /** The share of a label's width or height that lies before its anchor point. */
@@ -75,7 +75,8 @@ export function placeTimelineLabels<Request extends TimelineLabelRequest>(
         .map((label) => ({
           ...label,
           coversLine:
-            !label.spot.hidesLines && obstacles.lines.some(([a, b]) => segmentIntersectsBox(a, b, label.box, 2)),
+            !label.spot.isOnOpaqueShape &&
+            obstacles.linesToAvoid.some(([a, b]) => segmentIntersectsBox(a, b, label.box, 2)),
         })),
     );
     const best = candidates.find(({ coversLine }) => !coversLine) ?? candidates[0];

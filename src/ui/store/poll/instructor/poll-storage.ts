@@ -23,7 +23,7 @@ export function createPollStorage(
   function write(key: string, value: unknown): boolean {
     const isSaved = storage.save(key, value);
     unsavedKeys[isSaved ? 'delete' : 'add'](key);
-    setState({ isUnsaved: unsavedKeys.size > 0 });
+    setState({ hasUnstoredResults: unsavedKeys.size > 0 });
     return isSaved;
   }
 
@@ -62,7 +62,7 @@ export function createPollStorage(
       if (poll === null) return;
       const results = toResults(poll);
       unsavedKeys.delete(POLL_KEY);
-      setState({ poll: null, isUnsaved: unsavedKeys.size > 0 });
+      setState({ poll: null, hasUnstoredResults: unsavedKeys.size > 0 });
       endedPollStartTimes.add(poll.startedAt);
       if (results.questions.length === 0) removeEndedPoll();
       else writeResults([...resultsExcept(poll.startedAt), results]);

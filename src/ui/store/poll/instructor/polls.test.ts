@@ -88,8 +88,8 @@ test('an answer that cannot be stored is shown, but not acknowledged until it is
   vi.spyOn(tab.localStorage, 'setItem').mockImplementationOnce(() => {
     throw new Error('full');
   });
-  expect([tab.answer('a', 1), tab.state().isUnsaved, tab.counts()]).toEqual([undefined, true, [[0, 1]]]);
-  expect([tab.answer('a', 1), tab.state().isUnsaved]).toEqual([true, false]);
+  expect([tab.answer('a', 1), tab.state().hasUnstoredResults, tab.counts()]).toEqual([undefined, true, [[0, 1]]]);
+  expect([tab.answer('a', 1), tab.state().hasUnstoredResults]).toEqual([true, false]);
 });
 
 test('a poll that ends while storage is full stays stored only until its results can be stored', () => {

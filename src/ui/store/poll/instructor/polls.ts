@@ -19,14 +19,14 @@ export function createPolls(storage: DeviceStorage, environment: PollEnvironment
   const store = create<PollState>()(() => ({
     poll: null,
     pastResults: [],
-    isUnsaved: false,
+    hasUnstoredResults: false,
     status: 'idle',
     participantCount: 0,
     siteUrls: [],
     askedQuestion: null,
-    isAsking: false,
+    isAnswerStillHidden: false,
     isTypingHandCounts: false,
-    countedHands: [],
+    optionIndexByCountedHand: [],
   }));
   const pollStorage = createPollStorage(store, storage, environment.now);
   const hosting = createHosting(store, storage, pollStorage, environment);

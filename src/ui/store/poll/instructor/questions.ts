@@ -7,7 +7,7 @@ import { changeQuestion, closeRound, countVotesByRound, isOpen, lastRoundOf, ope
 import { type PollState, selectQuestion, selectRoom } from './state.ts';
 
 const MAX_HANDS = 999;
-const NOT_COUNTING = { countedHands: [], isTypingHandCounts: false } as const;
+const NOT_COUNTING = { optionIndexByCountedHand: [], isTypingHandCounts: false } as const;
 
 export function createQuestionActions(
   { getState, setState }: SliceStore<PollState>,
@@ -29,18 +29,18 @@ export function createQuestionActions(
     return (question && lastRoundOf(question).hands[option]) ?? 0;
   }
 
-  function changeHands(option: number, count: number, countedHands: readonly number[]): void {
-    const { askedQuestion, isAsking } = getState();
-    if (!isAsking || askedQuestion?.options[option] === undefined || count > MAX_HANDS) return;
+  function changeHands(option: number, count: number, optionIndexByCountedHand: readonly number[]): void {
+    const { askedQuestion, isAnswerStillHidden } = getState();
+    if (!isAnswerStillHidden || askedQuestion?.options[option] === undefined || count > MAX_HANDS) return;
     updateQuestion((question) => setHands(question, option, count));
-    setState({ countedHands });
+    setState({ optionIndexByCountedHand });
   }
 
   return {
     /** Call whenever the presentation moves. Leaving a question keeps its round open; showing its answer closes it. */
     followQuestion(askedQuestion: AskedQuestion | null, phase: LessonPhase | undefined): void {
       const isAsking = askedQuestion !== null && phase === 'asking';
-      setState({ askedQuestion, isAsking, ...NOT_COUNTING });
+      setState({ askedQuestion, isAnswerStillHidden: isAsking, ...NOT_COUNTING });
       const question = selectQuestion(getState());
       if (isAsking) {
         const canPhonesJoin = selectRoom(getState()) !== null;
@@ -56,23 +56,24 @@ export function createQuestionActions(
     /** Opens another round, if the current one is closed. */
     askAgain(): void {
       const question = selectQuestion(getState());
-      if (!getState().isAsking || question === undefined || isOpen(question)) return;
+      if (!getState().isAnswerStillHidden || question === undefined || isOpen(question)) return;
       updateQuestion(openRound);
       setState(NOT_COUNTING);
     },
     countHand: (option: number): void =>
-      changeHands(option, getHands(option) + 1, [...getState().countedHands, option]),
+      changeHands(option, getHands(option) + 1, [...getState().optionIndexByCountedHand, option]),
     undoLastHand(): void {
-      const { countedHands } = getState();
-      const option = countedHands.at(-1);
+      const { optionIndexByCountedHand } = getState();
+      const option = optionIndexByCountedHand.at(-1);
       if (option !== undefined && getHands(option) > 0)
-        changeHands(option, getHands(option) - 1, countedHands.slice(0, -1));
+        changeHands(option, getHands(option) - 1, optionIndexByCountedHand.slice(0, -1));
     },
-    /** Sets the number of hands for an option. `countedHands` gets one item per hand, so each can be undone. */
+    /** Sets the number of hands for an option. `optionIndexByCountedHand` gets one item per hand, so each can be undone. */
     enterHandCount(option: number, count: number): void {
-      const otherHands = getState().countedHands.filter((countedOption) => countedOption !== option);
+      const otherHands = getState().optionIndexByCountedHand.filter((countedOption) => countedOption !== option);
       changeHands(option, count, [...otherHands, ...Array<number>(count).fill(option)]);
     },
-    setTypingHandCounts: (isTyping: boolean): void => setState({ isTypingHandCounts: isTyping && getState().isAsking }),
+    setTypingHandCounts: (isTyping: boolean): void =>
+      setState({ isTypingHandCounts: isTyping && getState().isAnswerStillHidden }),
   };
 }

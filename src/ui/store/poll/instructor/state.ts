@@ -9,7 +9,7 @@ export interface PollState {
   /** The ended polls, oldest first. */
   readonly pastResults: readonly PollResults[];
   /** Storage is blocked or full, so the latest changes exist only in this tab. */
-  readonly isUnsaved: boolean;
+  readonly hasUnstoredResults: boolean;
   /** `idle` means that this tab has not tried to connect. */
   readonly status: InstructorStatus | 'idle';
   /** The number of connected students. */
@@ -19,11 +19,11 @@ export interface PollState {
   /** The question on the projector, including while its answer is shown. */
   readonly askedQuestion: AskedQuestion | null;
   /** Whether that question is still being asked, because its answer has not been revealed. */
-  readonly isAsking: boolean;
+  readonly isAnswerStillHidden: boolean;
   /** Whether the presenter is typing the hand counts, instead of clicking once for each hand. */
   readonly isTypingHandCounts: boolean;
   /** The index of the option that each raised hand chose in the current round, in the order counted. */
-  readonly countedHands: readonly number[];
+  readonly optionIndexByCountedHand: readonly number[];
 }
 
 export const selectRoom = ({ poll }: PollState): PollRoom | null => poll?.room ?? null;
@@ -35,7 +35,7 @@ export const selectQuestion = ({ poll, askedQuestion }: PollState): PollQuestion
 /** Whether the presenter's Next key closes the round. Without phones or counted hands, it reveals the answer. */
 export function selectNextButtonClosesRound(state: PollState): boolean {
   const question = selectQuestion(state);
-  if (!state.isAsking || question === undefined || !isOpen(question)) return false;
+  if (!state.isAnswerStillHidden || question === undefined || !isOpen(question)) return false;
   return selectRoom(state) !== null || countVotesByRound(question).length > 0;
 }
 

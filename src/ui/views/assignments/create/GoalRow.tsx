@@ -11,12 +11,12 @@ import { type Goal, GOAL_KINDS, goalKindOf, type CurrentRunState, suggestGoal } 
 export function GoalRow(props: {
   readonly number: number;
   readonly goal: Goal;
-  readonly facts: CurrentRunState;
+  readonly currentRunState: CurrentRunState;
   readonly onChange: (goal: Goal) => void;
   /** Null for a task's only goal. */
   readonly onRemove: (() => void) | null;
 }): ReactNode {
-  const { number, goal, facts, onChange, onRemove } = props;
+  const { number, goal, currentRunState, onChange, onRemove } = props;
   const kind = goalKindOf(goal);
   const valueProps = {
     className: layout.control,
@@ -31,7 +31,9 @@ export function GoalRow(props: {
         className={layout.control}
         aria-label={`Goal ${number}`}
         value={goal.kind}
-        onChange={({ currentTarget }) => onChange(suggestGoal(facts, currentTarget.value as Goal['kind'], goal.server))}
+        onChange={({ currentTarget }) =>
+          onChange(suggestGoal(currentRunState, currentTarget.value as Goal['kind'], goal.server))
+        }
       >
         {renderOptions(Object.entries(GOAL_KINDS).map(([id, { label }]) => [id, label]))}
       </select>
@@ -40,14 +42,16 @@ export function GoalRow(props: {
           className={layout.control}
           aria-label={`Server of goal ${number}`}
           value={goal.server}
-          onChange={({ currentTarget }) => onChange(suggestGoal(facts, goal.kind, Number(currentTarget.value)))}
+          onChange={({ currentTarget }) =>
+            onChange(suggestGoal(currentRunState, goal.kind, Number(currentTarget.value)))
+          }
         >
-          {renderOptions(facts.servers.slice(1).map(({ id }) => [String(id), `S${id}`]))}
+          {renderOptions(currentRunState.servers.slice(1).map(({ id }) => [String(id), `S${id}`]))}
         </select>
       )}
       <div className={styles.value}>
         {kind.choices ? (
-          <select {...valueProps}>{renderOptions(kind.choices(facts))}</select>
+          <select {...valueProps}>{renderOptions(kind.choices(currentRunState))}</select>
         ) : (
           <input {...valueProps} placeholder={`For example: ${kind.example}`} maxLength={500} spellCheck={false} />
         )}

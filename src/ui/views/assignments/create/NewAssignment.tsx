@@ -36,7 +36,12 @@ export function NewAssignment({ kind }: { readonly kind: Assignment['kind'] }): 
       <div className={layout.columns}>
         <div className={cx(layout.stack, layout.wide)}>
           <div className={layout.row}>
-            <ToggleGroup label="Kind of assignment" choices={KINDS} value={kind} onChange={actions.setDefaultSection} />
+            <ToggleGroup
+              label="Kind of assignment"
+              choices={KINDS}
+              value={kind}
+              onChange={actions.recordPageSectionInUrl}
+            />
             <FileChooser label="Open task.json" accept=".json,application/json" onChoose={openFile} />
           </div>
           {fileProblem !== '' && <Remark tone="problem">{fileProblem}</Remark>}

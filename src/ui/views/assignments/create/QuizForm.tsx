@@ -9,7 +9,7 @@ import type { QuizItemVariant } from '../../../store/index.ts';
 import layout from '../shared/layout.module.css';
 import { QuestionList } from '../shared/QuestionList.tsx';
 import { Remark } from '../shared/Remark.tsx';
-import { describeKind } from '../shared/text.ts';
+import { describeKindOrQuestionCount } from '../shared/text.ts';
 import { AssignmentForm, toFormResult } from './AssignmentForm.tsx';
 import styles from './create.module.css';
 import { useDraft } from './draft.ts';
@@ -40,7 +40,9 @@ export function QuizForm(): ReactNode {
     questions.length === 0
       ? { problem: 'Write or choose at least one question.' }
       : toFormResult(readAssignment(writeAssignment(quiz)));
-  const remarks = <Remark tone="success">The quiz has {describeKind(quiz)}. Each is worth one point.</Remark>;
+  const remarks = (
+    <Remark tone="success">The quiz has {describeKindOrQuestionCount(quiz)}. Each is worth one point.</Remark>
+  );
   return (
     <AssignmentForm defaultTitle={DEFAULT_TITLE} result={result} remarks={remarks}>
       <h2>Your own questions</h2>

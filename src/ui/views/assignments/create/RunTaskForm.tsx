@@ -112,7 +112,7 @@ export function RunTaskForm(): ReactNode {
               key={i}
               number={i + 1}
               goal={goal}
-              facts={clusterState}
+              currentRunState={clusterState}
               onChange={(newGoal) => setGoals(goals.with(i, newGoal))}
               onRemove={goals.length > 1 ? () => setGoals(goals.toSpliced(i, 1)) : null}
             />

@@ -1,5 +1,5 @@
 /** The goals that a student's run can be asked to meet, their current values, and their form in a task's file. */
-import { isCoveredBy } from '../../../../formats/scenario/check-names.ts';
+import { matchesCheckName } from '../../../../formats/scenario/check-names.ts';
 import type { ScenarioExpectation } from '../../../../formats/scenario/types.ts';
 import { NO_SERVER } from '../../../geometry/server-ids.ts';
 import { catalog, isEarlyCheck, type State } from '../../../store/index.ts';
@@ -33,7 +33,7 @@ const IGNORED_SERVER = 1;
 const ROLES = ['follower', 'candidate', 'leader', 'down'];
 
 const violatedProperties = ({ violations }: CurrentRunState): readonly string[] =>
-  SAFETY_PROPERTIES.map(({ id }) => id).filter((id) => violations.some(({ check }) => isCoveredBy(check, id)));
+  SAFETY_PROPERTIES.map(({ id }) => id).filter((id) => violations.some(({ check }) => matchesCheckName(check, id)));
 
 const leaderOf = ({ servers }: CurrentRunState): number =>
   servers

@@ -3,7 +3,7 @@ import { Page } from '../../../components/page/Page.tsx';
 import type { SavedAssignment } from '../../../store/assignments/index.ts';
 import layout from '../shared/layout.module.css';
 import { Remark } from '../shared/Remark.tsx';
-import { describeKind } from '../shared/text.ts';
+import { describeKindOrQuestionCount } from '../shared/text.ts';
 import { GradeTable } from './GradeTable.tsx';
 import { HandOutCard } from './HandOutCard.tsx';
 import { SubmissionsCard } from './SubmissionsCard.tsx';
@@ -11,7 +11,7 @@ import { SubmissionsCard } from './SubmissionsCard.tsx';
 /** A saved assignment: its link for students, and the grading of its submissions. */
 export function AssignmentReview({ saved }: { readonly saved: SavedAssignment }): ReactNode {
   const { assignment, grades, isStored } = saved;
-  const sentence = `${describeKind(assignment)} · ${isStored ? 'Saved in this browser' : 'Not saved'}`;
+  const sentence = `${describeKindOrQuestionCount(assignment)} · ${isStored ? 'Saved in this browser' : 'Not saved'}`;
   return (
     <Page title={assignment.title} header={{ sentence, parent: 'teach' }} className={layout.page}>
       <div className={layout.columns}>

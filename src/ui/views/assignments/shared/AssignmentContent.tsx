@@ -50,7 +50,7 @@ function Goals({ task }: { readonly task: RunAssignment }): ReactNode {
 
 function Puzzle({ assignment, work, onChange }: Props<Extract<StudentAssignment, { kind: 'puzzle' }>>): ReactNode {
   const { puzzle } = assignment;
-  const draft = puzzle.servers.map((server) => ({ ...server, isExample: false }));
+  const draft = puzzle.servers.map((server) => ({ ...server, isUneditedExample: false }));
   // `result` is always set, because an assignment file whose logs can't be analyzed is rejected when it is parsed.
   const { logs, result } = analyzeDraft(draft, puzzle.firstIndex);
   return (

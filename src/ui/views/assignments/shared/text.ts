@@ -2,7 +2,7 @@ import type { PuzzleAnswers, StudentAssignment } from '../../../../formats/assig
 import { pluralize } from '../../../../narration/index.ts';
 import { logEditorText, serverNames } from '../../log-editor/text.ts';
 
-export const describeKind = (assignment: StudentAssignment): string =>
+export const describeKindOrQuestionCount = (assignment: StudentAssignment): string =>
   assignment.kind === 'quiz'
     ? pluralize(assignment.questions.length, 'question', 'questions')
     : { run: 'Task', puzzle: 'Log puzzle' }[assignment.kind];

@@ -15,7 +15,7 @@ import { AssignmentContent } from '../shared/AssignmentContent.tsx';
 import layout from '../shared/layout.module.css';
 import { ProblemPage } from '../shared/ProblemPage.tsx';
 import { Remark } from '../shared/Remark.tsx';
-import { describeKind, describePuzzleAnswers } from '../shared/text.ts';
+import { describeKindOrQuestionCount, describePuzzleAnswers } from '../shared/text.ts';
 import { useLinkedAssignment } from '../shared/use-links.ts';
 import { HandInDialog } from './HandInDialog.tsx';
 import { useSavedWork } from './use-saved-work.ts';
@@ -48,7 +48,7 @@ function Assignment({ assignment, ...rest }: Props<StudentAssignment>): ReactNod
   const storageNote = useStore((state) => state.hasStorageProblem)
     ? 'This browser’s storage is full or blocked, so hand in your work before you close this page.'
     : 'Your work is saved in this browser.';
-  const sentence = `Assignment · ${describeKind(assignment)} · ${storageNote}`;
+  const sentence = `Assignment · ${describeKindOrQuestionCount(assignment)} · ${storageNote}`;
   return (
     <Page title={assignment.title} header={{ sentence }} className={layout.page}>
       <div className={layout.column}>

@@ -3,7 +3,7 @@ import { goalSentences } from '../../../../formats/assignment/goals.ts';
 import type { RunAssignment } from '../../../../formats/assignment/types.ts';
 import { formatClock } from '../../../../narration/core/numbers.ts';
 import { PageLink } from '../../../components/page/PageLink.tsx';
-import { usePausedMoment } from '../../../hooks/use-share-link.ts';
+import { usePauseAndMomentKey } from '../../../hooks/use-share-link.ts';
 import { useStoreFields } from '../../../hooks/use-store-fields.ts';
 import { Button, buttonClassName, Dialog } from '../../../kit/controls/index.ts';
 import { autosaveTask, gradingClient, startTask } from '../../../store/assignments/index.ts';
@@ -87,7 +87,7 @@ function StartOverDialog(props: {
 /** Grades the run as the instructor will, up to the paused moment, and tells the student whether it meets the goals. */
 function HandInRunDialog({ task, onClose }: { readonly task: RunAssignment; readonly onClose: () => void }): ReactNode {
   useSavedWork(task);
-  const isPaused = usePausedMoment() !== '';
+  const isPaused = usePauseAndMomentKey() !== '';
   const { run, clock, eventCount } = useStoreFields('run', 'clock', 'eventCount');
   const work = useMemo(() => {
     if (!isPaused || run === null) return null;

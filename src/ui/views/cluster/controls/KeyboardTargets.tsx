@@ -1,14 +1,14 @@
 import { range, sort } from 'd3';
 import { type KeyboardEvent, memo, useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { useShallow } from 'zustand/shallow';
-import { selectClientName } from '../../../components/clients/client-status.ts';
+import { selectClientAccessibleName } from '../../../components/clients/client-status.ts';
 import { focusAsIfClicked } from '../../../kit/controls/index.ts';
 import { nextInDirection } from '../../../geometry/cluster/hit-testing.ts';
 import { pointBetween, boxCenter, type Point } from '../../../geometry/plane.ts';
 import { timerFractionLeft } from '../../../geometry/cluster/routes.ts';
 import { messageAccessibleName, serverAccessibleName } from '../../../../narration/index.ts';
 import { live, type ServerState, useStore } from '../../../store/index.ts';
-import { NO_SERVER, isOutsideViewpoint } from '../../../geometry/server-ids.ts';
+import { NO_SERVER, isUnknownInViewAsMode } from '../../../geometry/server-ids.ts';
 import { selectPausedTime } from '../../../components/paused-time.ts';
 import { liveTimerOf } from '../../../components/live-timer.ts';
 import type { ClusterViewContent } from '../ClusterLayers.tsx';
@@ -187,7 +187,7 @@ function useServerAndClientTargets(
 ): readonly NamedTarget[] {
   const timerFractions = useTimerFractions(pausedTime, cluster.servers);
   const clientNames = useStore(
-    useShallow((state) => clusterLayout.clients.map(({ id }) => selectClientName(state, id))),
+    useShallow((state) => clusterLayout.clients.map(({ id }) => selectClientAccessibleName(state, id))),
   );
   return useMemo(() => {
     const { positions, ring, clients } = clusterLayout;
@@ -197,7 +197,7 @@ function useServerAndClientTargets(
       const { id } = server;
       // The variants are alternative wordings of the believed role and status.
       const { roleVariants = [], statusVariants = [] } = beliefs.get(id) ?? {};
-      const name = !isOutsideViewpoint(id, viewpointServer)
+      const name = !isUnknownInViewAsMode(id, viewpointServer)
         ? serverAccessibleName(server, cluster, timerFractions[id - 1] ?? null)
         : clusterText.believedAccessibleName(id, roleVariants[0], statusVariants[0]);
       const size = Math.max(MESSAGE_BUTTON.width, ring.serverRadius * SERVER_BUTTON_RADII);

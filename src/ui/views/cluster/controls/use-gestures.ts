@@ -75,7 +75,7 @@ export function useGestures(input: GestureInput) {
     });
   };
   const applyToolTo = (target: ClusterTarget | null) => {
-    actions.dismissHint();
+    actions.dismissFirstVisitHint();
     if (pointerTool === 'members' && target?.kind === 'server') input.onToggleMember(target.server);
     else if (pointerTool === 'cut' && target?.kind === 'link') void cutAll([target]).then(input.showError);
     else actions.select(target ?? { kind: 'none' });
@@ -212,7 +212,7 @@ export function useGestures(input: GestureInput) {
       const hit =
         (isRightClick ? null : keyboardButtonTarget(event)) ?? targetsUnder(pointerPositionIn(event), event)[0] ?? null;
       if (!hit || ignoreClick.current) return;
-      actions.dismissHint();
+      actions.dismissFirstVisitHint();
       actions.select(hit);
       input.onMenu(hit, { x: event.clientX, y: event.clientY });
     },

@@ -66,17 +66,17 @@ describe.each(Object.entries(viewSizes))('on %s', (name, viewSize) => {
   test('no caption is on the wrong side of a partition’s band', () => {
     for (const minority of MINORITIES) {
       const network = partition(minority);
-      const { sideCaptions, partitionBand, positions } = layOutClusterView({
+      const { partitionSideCaptions, partitionBand, positions } = layOutClusterView({
         ...viewSize,
         ...HEALTHY,
         ...network,
         clientCount: 1,
       });
       if (name === 'a laptop' || name === 'a desktop')
-        expect([partitionBand, ...sideCaptions], `${minority}`).not.toContain(null);
+        expect([partitionBand, ...partitionSideCaptions], `${minority}`).not.toContain(null);
       // A flat ring has no room for a band around a server at the bottom.
       if (!partitionBand) continue;
-      for (const [i, box] of sideCaptions.entries())
+      for (const [i, box] of partitionSideCaptions.entries())
         if (box) expect(isOnSideOf(positions[network.sides[i]![0]!]!, box, partitionBand)).toBe(true);
     }
   });
@@ -103,14 +103,14 @@ test('the client keeps its position when the network is partitioned or a server 
 });
 
 test('on a phone, the client shrinks to its name so that both sides have a caption', () => {
-  const { clients, sideCaptions } = layOutClusterView({
+  const { clients, partitionSideCaptions } = layOutClusterView({
     ...viewSizes['a phone'],
     ...HEALTHY,
     ...partition([1, 2]),
     clientCount: 1,
   });
   expect(clients).toMatchObject([{ statusLineCount: 0 }]);
-  expect(sideCaptions).not.toContain(null);
+  expect(partitionSideCaptions).not.toContain(null);
 });
 
 test('on a phone, a candidate has room for its tally', () => {

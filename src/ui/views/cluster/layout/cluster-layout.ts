@@ -11,7 +11,11 @@ import {
 } from '../../../geometry/cluster/client-placement.ts';
 import { layOutClientList } from '../../../geometry/cluster/client-list.ts';
 import { outlineCenterline } from '../../../geometry/cluster/group-outlines.ts';
-import { closestLineOf, placeServerLabels, type LabelSlot } from '../../../geometry/cluster/server-labels.ts';
+import {
+  labelLineClosestToServer,
+  placeServerLabels,
+  type LabelSlot,
+} from '../../../geometry/cluster/server-labels.ts';
 import {
   PARTITION_BAND_WIDTH,
   type PartitionBand,
@@ -42,7 +46,7 @@ export interface ClusterViewLayoutInput {
   /** The server groups to outline. */
   readonly groups?: readonly (readonly number[])[];
   /** Whether the groups are C_old and C_new, which each get a count of their agreeing servers. */
-  readonly hasJointTallies?: boolean;
+  readonly showsJointConsensusCounts?: boolean;
   readonly clientCount?: number;
   /** Whether clients are shown as C1, C2 and so on, with room for their status, even if there is only one. */
   readonly showsClientNumbers?: boolean;
@@ -77,7 +81,7 @@ export interface ClusterViewLayout {
   /** The center of each server, indexed by id. Index 0 is unused. */
   readonly positions: readonly Point[];
   /** The servers that need a wider timer ring: candidates, and leaders that have a timer. */
-  readonly wideRingServers: readonly number[];
+  readonly serversWithWideTimerRing: readonly number[];
   /** The space for each server's label, indexed by id. */
   readonly labelSlots: readonly LabelSlot[];
   /** A single unnumbered client is omitted if there is no room for it. */
@@ -91,7 +95,7 @@ export interface ClusterViewLayout {
   /** The space for the Heal button on the band, or null if there is none. */
   readonly bandHealButton: Box | null;
   /** The caption of each side of a partition, or null if it has no room. */
-  readonly sideCaptions: readonly (Box | null)[];
+  readonly partitionSideCaptions: readonly (Box | null)[];
   /** The space for the tallies of C_old and C_new, in the upper right corner. Null outside joint consensus. */
   readonly jointTallies: Box | null;
   readonly links: readonly LinkShape[];
@@ -129,9 +133,9 @@ const ROUTE_GAP = 0.24;
 
 /** Returns the distance in pixels from a server's center to the ends of its message routes. */
 export const serverClearance = (
-  { ring, wideRingServers }: Pick<ClusterViewLayout, 'ring' | 'wideRingServers'>,
+  { ring, serversWithWideTimerRing }: Pick<ClusterViewLayout, 'ring' | 'serversWithWideTimerRing'>,
   id: number,
-): number => ring.serverRadius * (timerRingRadius(wideRingServers.includes(id)) + ROUTE_GAP);
+): number => ring.serverRadius * (timerRingRadius(serversWithWideTimerRing.includes(id)) + ROUTE_GAP);
 
 const BADGE_SIZE = 20;
 
@@ -160,8 +164,9 @@ export const toolbarFormFor = (width: number, height: number): ToolbarForm =>
 /** Lays out the cluster view. A single unnumbered client shrinks to its name if a caption needs its corner. */
 export function layOutClusterView(input: ClusterViewLayoutInput): ClusterViewLayout {
   const layout = layOutWithClients(input, 'withStatus');
-  const countCaptions = ({ sideCaptions }: ClusterViewLayout) => sideCaptions.filter((box) => box !== null).length;
-  const hasAllCaptions = countCaptions(layout) === layout.sideCaptions.length;
+  const countCaptions = ({ partitionSideCaptions }: ClusterViewLayout) =>
+    partitionSideCaptions.filter((box) => box !== null).length;
+  const hasAllCaptions = countCaptions(layout) === layout.partitionSideCaptions.length;
   if (hasAllCaptions || layout.clients.length !== 1 || input.showsClientNumbers) return layout;
   const tighterLayout = layOutWithClients(input, 'nameOnly');
   return countCaptions(tighterLayout) > countCaptions(layout) ? tighterLayout : layout;
@@ -173,7 +178,7 @@ function layOutWithClients(input: ClusterViewLayoutInput, singleClientForm: Clie
   const frame: Box = { left: 0, top: 0, right: width, bottom: height };
   const compact = isCompactWidth(width);
   const { toolBoxes, freeArea } = layOutTools(input, frame);
-  const jointTallies = input.hasJointTallies
+  const jointTallies = input.showsJointConsensusCounts
     ? { ...frame, left: width - JOINT_TALLIES_SIZE.width, bottom: JOINT_TALLIES_SIZE.height }
     : null;
   const reservedBoxes = jointTallies ? [...toolBoxes, jointTallies] : toolBoxes;
@@ -201,12 +206,12 @@ function layOutWithClients(input: ClusterViewLayoutInput, singleClientForm: Clie
   return {
     ...drawing,
     showsDetails,
-    wideRingServers: [],
+    serversWithWideTimerRing: [],
     labelSlots,
     occupiedBoxes,
     toolBoxes,
     bandHealButton,
-    sideCaptions: captions,
+    partitionSideCaptions: captions,
     jointTallies,
     links:
       serverCount > MAX_LINKED_SERVERS
@@ -285,7 +290,7 @@ function layOutText(input: ClusterViewLayoutInput, drawing: Drawing, obstacles: 
   if (!captions.includes(null)) return { labelSlots, captions };
   const priorityCaptions = layOutCaptions(input, drawing, [
     ...obstacles,
-    ...filledSlots(labelSlots).map(closestLineOf),
+    ...filledSlots(labelSlots).map(labelLineClosestToServer),
   ]);
   const obstaclesWithCaptions = [...obstacles, ...priorityCaptions.filter((box) => box !== null)];
   return { labelSlots: layOutLabels(input, drawing, obstaclesWithCaptions), captions: priorityCaptions };

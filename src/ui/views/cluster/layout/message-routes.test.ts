@@ -73,7 +73,7 @@ test('a client’s route to a server on the minority side crosses no label or ca
     ...partition,
   });
   const segments = routeSegments(routeBetween({ ...DELIVERED_MESSAGE, from: 0, to: 1 }, clusterLayout)!);
-  const texts = [...clusterLayout.labelSlots, ...clusterLayout.sideCaptions];
+  const texts = [...clusterLayout.labelSlots, ...clusterLayout.partitionSideCaptions];
   expect(texts.filter((box) => segments.some(({ a, b }) => segmentIntersectsBox(a, b, box!)))).toEqual([]);
 });
 

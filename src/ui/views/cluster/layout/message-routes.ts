@@ -76,7 +76,7 @@ function cachedDetour(
 }
 
 function detourTo(server: number, client: ClientPlacement, clusterLayout: ClusterViewLayout): MessageRoute | null {
-  const { positions, ring, labelSlots, sideCaptions, clients, toolBoxes, frame } = clusterLayout;
+  const { positions, ring, labelSlots, partitionSideCaptions, clients, toolBoxes, frame } = clusterLayout;
   // The grid layout has no space between its servers.
   if (ring.mode === 'grid') return null;
   const [center, to] = [client.messageAnchor ?? boxCenter(client.nameBox), positions[server]!];
@@ -89,7 +89,7 @@ function detourTo(server: number, client: ClientPlacement, clusterLayout: Cluste
     obstacles: [
       ...toolBoxes,
       ...labelSlots.filter(({ lineCount }) => lineCount > 0),
-      ...sideCaptions.filter((box) => box !== null),
+      ...partitionSideCaptions.filter((box) => box !== null),
       ...clients.filter((other) => other !== client).map(({ nameBox }) => nameBox),
     ],
     frame,

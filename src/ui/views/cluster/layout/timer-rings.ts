@@ -2,7 +2,7 @@
 import { timerFractionLeft } from '../../../geometry/cluster/routes.ts';
 import { live } from '../../../store/index.ts';
 import { liveTimerOf } from '../../../components/live-timer.ts';
-import { MAX_RING_SERVERS } from '../../../geometry/cluster/ring.ts';
+import { MAX_SERVERS_IN_RING_LAYOUT } from '../../../geometry/cluster/ring.ts';
 
 /** A timer ring has two arcs: one for all of the remaining time, and a thicker one that warns of the final fifth. */
 type Arc = 'remaining' | 'warning';
@@ -30,7 +30,7 @@ const MAX_PLAYBACK_SPEEDS = { smallCluster: 20, largeCluster: 0.5 };
 
 /** The highest playback speed at which rings are drawn, since they only flicker above it. It is lower for large clusters. */
 const maxSpeed = (ringCount: number): number =>
-  ringCount > MAX_RING_SERVERS ? MAX_PLAYBACK_SPEEDS.largeCluster : MAX_PLAYBACK_SPEEDS.smallCluster;
+  ringCount > MAX_SERVERS_IN_RING_LAYOUT ? MAX_PLAYBACK_SPEEDS.largeCluster : MAX_PLAYBACK_SPEEDS.smallCluster;
 const MIN_VISIBLE_CHANGE_PERCENT = 0.3;
 const WARNING_PERCENT = 20;
 

@@ -36,7 +36,7 @@ export function useClusterLayout(options: ClusterViewLayoutOptions): ClusterView
         ...{ width, height, serverCount, cuts, sides, draggedPositions, labeledServers, candidates, toolbar },
         ...{ clientCount, showsClientNumbers, showsDetails: showsDetailedLabels, hasMembershipCard },
         groups: groups.map(({ servers }) => servers),
-        hasJointTallies: groups.some(({ kind }) => kind === 'old'),
+        showsJointConsensusCounts: groups.some(({ kind }) => kind === 'old'),
       }),
     [
       width,

@@ -8,7 +8,7 @@ import {
 import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
 import { votersAmong, type QuorumRow, quorumRows } from '../../../../narration/index.ts';
 import { serversStoringEntryAt } from '../../../../narration/state/cluster-status.ts';
-import { actions, type Explanation, mainViolation, type State, useStore } from '../../../store/index.ts';
+import { actions, type Explanation, mostSevereViolation, type State, useStore } from '../../../store/index.ts';
 import type { DisplayedCluster } from '../servers/status-lines.ts';
 
 export interface ServerGroup {
@@ -20,7 +20,7 @@ export interface ServerGroup {
 /** The decisions (elections or commits) behind a safety violation, with the servers that agreed to each. */
 type QuorumConflict = Explanation['quorumConflicts'][number];
 
-const selectViolationEvent = ({ violations }: State): number | null => mainViolation(violations)?.event ?? null;
+const selectViolationEvent = ({ violations }: State): number | null => mostSevereViolation(violations)?.event ?? null;
 const fetchConflict = async (event: number): Promise<QuorumConflict | null> =>
   (await actions.fetchExplanation({ about: 'event', event }))?.quorumConflicts[0] ?? null;
 

@@ -62,12 +62,15 @@ export function placeEndedMessage(
     : placeBesideReceiver(wholeRoute, clusterLayout);
   const route = createRoute(wholeRoute.from, at, NO_END_CLEARANCE);
   const labelWidth = textWidth(inFlightMessageLabel(message), MESSAGE_LABEL_SIZE, IS_LABEL_BOLD);
-  const label = placeStationaryLabels([{ id: message.id, group: '', route, routeDistance: route.length, labelWidth }], {
-    serverPositions: positions.slice(1),
-    serverClearanceRadius: ring.serverRadius * SERVER_CLEARANCE_RADII,
-    occupiedBoxes,
-    frame,
-  }).get(message.id);
+  const label = placeStationaryLabels(
+    [{ id: message.id, sharedLabelGroup: '', route, routeDistance: route.length, labelWidth }],
+    {
+      serverPositions: positions.slice(1),
+      serverClearanceRadius: ring.serverRadius * SERVER_CLEARANCE_RADII,
+      occupiedBoxes,
+      frame,
+    },
+  ).get(message.id);
   const glyphBox = boxAround(at, SELECTION_RING_SIZE);
   const boxes = label ? [glyphBox, messageLabelBox(at, label, labelWidth)] : [glyphBox];
   return { message, isLost: !wasDelivered(message), route, at, label, boxes };
@@ -85,7 +88,7 @@ export function EndedMessage({ message, isLost, route, at, label }: EndedMessage
         <MessageShape kind={kind} term={term} entryCount={entryCount} unit={MESSAGE_GLYPH_HALF_HEIGHT} />
         {isLost && (
           <g transform={`translate(${badgeOffset} ${-badgeOffset})`}>
-            <FaultShape kind="circledCross" unit={7.5} />
+            <FaultShape kind="circledCross" halfHeight={7.5} />
           </g>
         )}
         {label && (

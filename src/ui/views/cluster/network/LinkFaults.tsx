@@ -51,7 +51,7 @@ export const LinkFaultLabels = memo(function LinkFaultLabels({ linkFaults }: Pro
           {text}
         </text>
       ) : (
-        <FaultShape kind="circledCross" unit={8} />
+        <FaultShape kind="circledCross" halfHeight={8} />
       )}
     </g>
   ));

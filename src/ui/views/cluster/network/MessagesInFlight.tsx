@@ -10,7 +10,7 @@ import { textWidth } from '../../../geometry/text-width.ts';
 import { placeStationaryGlyphs } from '../../../geometry/cluster/stationary-glyphs.ts';
 import { placeStationaryLabels } from '../../../geometry/cluster/stationary-labels.ts';
 import { type MessageInFlight, useStore } from '../../../store/index.ts';
-import { isOutsideViewpoint } from '../../../geometry/server-ids.ts';
+import { isUnknownInViewAsMode } from '../../../geometry/server-ids.ts';
 import { selectPausedTime } from '../../../components/paused-time.ts';
 import { serverIconBoxes, type ClusterViewLayout } from '../layout/cluster-layout.ts';
 import type { ClusterAnimator } from '../layout/animator.ts';
@@ -86,7 +86,16 @@ export const MessagesInFlight = memo(function MessagesInFlight(props: MessagesIn
         !hasRoomForLabels || collapsedIds.has(id) || hasSnapshotLabel(message, snapshotLabels)
           ? 0
           : textWidth(inFlightMessageLabel(message), MESSAGE_LABEL_SIZE, true);
-      return [{ id, lane: `${from} ${to} ${client}`, group: labelGroupOf(message), route, routeDistance, labelWidth }];
+      return [
+        {
+          id,
+          lane: `${from} ${to} ${client}`,
+          sharedLabelGroup: labelGroupOf(message),
+          route,
+          routeDistance,
+          labelWidth,
+        },
+      ];
     });
     const { positions, ring, occupiedBoxes, frame } = clusterLayout;
     const glyphs = placeStationaryGlyphs(unplacedGlyphs, [...occupiedBoxes, ...serverIconBoxes(clusterLayout)]);
@@ -120,7 +129,7 @@ export const MessagesInFlight = memo(function MessagesInFlight(props: MessagesIn
   const routeProps = (message: MessageInFlight) => ({
     clusterLayout,
     message,
-    isDimmed: isOutsideViewpoint(message.from, viewpointServer),
+    isDimmed: isUnknownInViewAsMode(message.from, viewpointServer),
   });
   const isShrunkToArrowhead = (id: number) => pausedLayout?.glyphs.get(id)?.isSmall;
   const separateMessages = routedMessages.filter(({ id }) => !collapsedIds.has(id));

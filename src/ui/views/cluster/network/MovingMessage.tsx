@@ -116,7 +116,7 @@ function HeldIcon() {
   return (
     <g transform={`translate(0 ${-MESSAGE_GLYPH_HALF_HEIGHT * 2.1})`}>
       <circle className={styles.glyphBackground} r="8" />
-      <FaultShape kind="pause" unit={6} />
+      <FaultShape kind="pause" halfHeight={6} />
     </g>
   );
 }

@@ -73,7 +73,7 @@ export const NetworkLinks = memo(function NetworkLinks({ clusterLayout, selected
       {partitionBand && <Hatching band={partitionBand} />}
       {cuts.map(({ from, to, stopSign }) => (
         <g key={linkKey(from, to)} transform={`translate(${stopSign!.x} ${stopSign!.y})`}>
-          <FaultShape kind="circledCross" unit={hasManyCuts ? 7.2 : STOP_SIGN_RADIUS} />
+          <FaultShape kind="circledCross" halfHeight={hasManyCuts ? 7.2 : STOP_SIGN_RADIUS} />
         </g>
       ))}
     </g>
@@ -102,7 +102,7 @@ function OneWayCut({ link, clusterLayout }: { link: LinkShape; clusterLayout: Cl
       >
         <path className={styles.cut} d={`M0,0H${stubLength}`} />
         <g transform={`translate(${stubLength + STOP_SIGN_RADIUS} 0) rotate(${-toDegrees(blockedRoute.angle)})`}>
-          <FaultShape kind="circledCross" unit={STOP_SIGN_RADIUS} />
+          <FaultShape kind="circledCross" halfHeight={STOP_SIGN_RADIUS} />
         </g>
       </g>
     </>
@@ -176,7 +176,7 @@ export const BlockedMessages = memo(function BlockedMessages({ blocked, clusterL
       <g key={key} data-term={termColorSlot(term)} fill="none">
         <path className={styles.blocked} d={segmentsPath([{ a: start, b: end }])} />
         <g transform={`translate(${end.x} ${end.y})`}>
-          <FaultShape kind="circledCross" unit={STOP_SIGN_RADIUS} />
+          <FaultShape kind="circledCross" halfHeight={STOP_SIGN_RADIUS} />
         </g>
       </g>
     );
@@ -232,7 +232,7 @@ export const LostMessages = memo(function LostMessages({ clusterLayout, messages
       transform={`translate(${at.x} ${at.y})`}
       onAnimationEnd={() => setLosses((currentLosses) => currentLosses.filter((loss) => loss.id !== id))}
     >
-      <FaultShape kind="lost" unit={10} />
+      <FaultShape kind="lost" halfHeight={10} />
     </g>
   ));
 });

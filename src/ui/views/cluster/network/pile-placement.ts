@@ -8,7 +8,12 @@ import { distance, distanceToBox, insetBox, pointBetween, type Box, type Point }
 import { layOutQueues } from '../../../geometry/cluster/message-queues.ts';
 import { SERVER_CLEARANCE_RADII } from '../../../geometry/cluster/ring.ts';
 import { pointOnRoute } from '../../../geometry/cluster/routes.ts';
-import { hasLeftScenario, type MessageInFlight, getCurrentStoryStepIndex, type State } from '../../../store/index.ts';
+import {
+  hasDivergedFromScenario,
+  type MessageInFlight,
+  getCurrentStoryStepIndex,
+  type State,
+} from '../../../store/index.ts';
 import type { ClusterViewLayout } from '../layout/cluster-layout.ts';
 import { routeBetween, isClientMessage } from '../layout/message-routes.ts';
 
@@ -31,7 +36,7 @@ const BEFORE_RUN = -1;
  * steps with notes). Returns `BEFORE_RUN` if the user isn't following a scenario.
  */
 export function selectOldMessageCutoff(state: State): number {
-  if (state.scenario === null || hasLeftScenario(state)) return BEFORE_RUN;
+  if (state.scenario === null || hasDivergedFromScenario(state)) return BEFORE_RUN;
   return state.scenario.story[getCurrentStoryStepIndex(state) - 1]?.moment.now ?? BEFORE_RUN;
 }
 

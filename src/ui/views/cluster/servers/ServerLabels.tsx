@@ -4,7 +4,7 @@
  */
 import { selectCanRevealOutcome } from '../../../components/question/lesson-selectors.ts';
 import { useStore } from '../../../store/index.ts';
-import { NO_SERVER, isOutsideViewpoint } from '../../../geometry/server-ids.ts';
+import { NO_SERVER, isUnknownInViewAsMode } from '../../../geometry/server-ids.ts';
 import type { ClusterViewLayout } from '../layout/cluster-layout.ts';
 import { ServerLabel } from './ServerLabel.tsx';
 import type { SnapshotLabel } from './snapshot-labels.ts';
@@ -61,7 +61,7 @@ export function ServerLabels({
       diffLabel,
       viewWidth: frame.right,
     };
-    if (isOutsideViewpoint(id, viewpointServer)) {
+    if (isUnknownInViewAsMode(id, viewpointServer)) {
       const { roleVariants = [''], statusVariants = [] } = beliefs.get(id) ?? {};
       return (
         <ServerLabel

@@ -2,7 +2,7 @@ import { range } from 'd3';
 import { memo, useMemo } from 'react';
 import { termColorSlot } from '../../../kit/term-colors.ts';
 import type { Selection } from '../../../store/index.ts';
-import { isOutsideViewpoint } from '../../../geometry/server-ids.ts';
+import { isUnknownInViewAsMode } from '../../../geometry/server-ids.ts';
 import type { ClusterViewLayout } from '../layout/cluster-layout.ts';
 import styles from './notes.module.css';
 import {
@@ -51,7 +51,7 @@ export function SnapshotTransfers({ snapshotLabels, cluster, viewpointServer }: 
     const { chunkNumber = totalChunks, receivedChunks = totalChunks } =
       snapshotInFlightTo(cluster.servers[to]!, cluster) ?? {};
     const { currentTerm } = cluster.servers[from]!;
-    const isDimmed = isOutsideViewpoint(from, viewpointServer);
+    const isDimmed = isUnknownInViewAsMode(from, viewpointServer);
     return (
       <SnapshotTransfer
         key={`${from} ${to}`}

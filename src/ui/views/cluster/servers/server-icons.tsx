@@ -221,7 +221,7 @@ export function useTimerRingLayout(
     () =>
       wideServerIds === ''
         ? clusterLayout
-        : { ...clusterLayout, wideRingServers: wideServerIds.split(' ').map(Number) },
+        : { ...clusterLayout, serversWithWideTimerRing: wideServerIds.split(' ').map(Number) },
     [clusterLayout, wideServerIds],
   );
 }

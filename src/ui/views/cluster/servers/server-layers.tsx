@@ -3,7 +3,7 @@ import { memo } from 'react';
 import type { RoleName } from '../../../../raft/core/types.ts';
 import { useStoreFields } from '../../../hooks/use-store-fields.ts';
 import type { Selection, ServerState } from '../../../store/index.ts';
-import { isOutsideViewpoint, NO_SERVER } from '../../../geometry/server-ids.ts';
+import { isUnknownInViewAsMode, NO_SERVER } from '../../../geometry/server-ids.ts';
 import type { ClusterAnimator } from '../layout/animator.ts';
 import type { ClusterViewLayout } from '../layout/cluster-layout.ts';
 import { LeaseBar } from './LeaseBar.tsx';
@@ -31,12 +31,12 @@ const shapeProps = (server: ServerState, { clusterLayout, roles, perspective }: 
   id: server.id,
   ...clusterLayout.positions[server.id]!,
   radius: clusterLayout.ring.serverRadius,
-  hasWideTimerRing: clusterLayout.wideRingServers.includes(server.id),
+  hasWideTimerRing: clusterLayout.serversWithWideTimerRing.includes(server.id),
   role: roles[server.id]!,
   status: server.status,
   term: server.currentTerm,
   membership: server.nonVoterStatus,
-  isDimmed: isOutsideViewpoint(server.id, perspective.viewpointServer),
+  isDimmed: isUnknownInViewAsMode(server.id, perspective.viewpointServer),
 });
 
 interface ServerBackdropsProps extends LayerProps {
@@ -89,12 +89,13 @@ interface ServerIconsProps extends LayerProps {
   readonly snapshotLabels: readonly SnapshotLabel[];
   readonly ignoredRequests: readonly IgnoredRequestMark[];
   /** Whether playback is slow enough for the hint that invites a new user to crash the leader. */
-  readonly allowsHint: boolean;
+  readonly allowsCrashLeaderHint: boolean;
 }
 
 /** Draws the servers with their labels and badges. */
 export const ServerIcons = memo(function ServerIcons(props: ServerIconsProps) {
-  const { clusterLayout, cluster, perspective, replyCounts, snapshotLabels, ignoredRequests, allowsHint } = props;
+  const { clusterLayout, cluster, perspective, replyCounts, snapshotLabels, ignoredRequests, allowsCrashLeaderHint } =
+    props;
   const { playing, firstVisitHint, lesson, presenting } = useStoreFields(
     'playing',
     'firstVisitHint',
@@ -103,7 +104,7 @@ export const ServerIcons = memo(function ServerIcons(props: ServerIconsProps) {
   );
   const { ring, positions, sideLetters } = clusterLayout;
   const servers = cluster.servers.slice(1);
-  const showsHint = firstVisitHint === 'crashLeader' && allowsHint && lesson === null && !presenting;
+  const showsHint = firstVisitHint === 'crashLeader' && allowsCrashLeaderHint && lesson === null && !presenting;
   const hintedLeader = showsHint ? servers.find(({ role, status }) => role === 'leader' && status === 'up') : undefined;
   return (
     <>
@@ -114,7 +115,7 @@ export const ServerIcons = memo(function ServerIcons(props: ServerIconsProps) {
         ({ id, lease, status, currentTerm }) =>
           lease &&
           status === 'up' &&
-          !isOutsideViewpoint(id, perspective.viewpointServer) && (
+          !isUnknownInViewAsMode(id, perspective.viewpointServer) && (
             <LeaseBar key={id} {...lease} term={currentTerm} at={positions[id]!} radius={ring.serverRadius} />
           ),
       )}

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { sampleState, makeServer, sampleServers } from '../../../testing/scene.ts';
 import type { ServerState } from '../../../store/index.ts';
-import { serverStatusLines, snapshotInFlightTo, type DisplayedCluster, partitionSideLine } from './status-lines.ts';
+import { serverStatusLines, snapshotInFlightTo, type DisplayedCluster, describePartitionSide } from './status-lines.ts';
 
 // In `sampleState`, a partition separates S1, the leader of term 3, and S2 from the rest. S4 is a candidate in term 4.
 const { network, logs } = sampleState;
@@ -72,7 +72,7 @@ test('a leader with a majority can still commit while the minority side has a hi
     ],
   });
   expect(line(3, withLeader)).toBe('commitIndex 5');
-  expect(partitionSideLine([3, 4, 5], withLeader)).toBe('S3 is the leader and can commit');
+  expect(describePartitionSide([3, 4, 5], withLeader)).toBe('S3 is the leader and can commit');
 });
 
 test('a follower whose leader crashed has lost contact with it', () => {
@@ -155,8 +155,8 @@ test('half of the servers can elect a leader if the majority rule is disabled', 
   const fourServers = sampleServers.slice(0, 5).map((server): ServerState => ({ ...server, role: 'follower' }));
   const crossCuts = [1, 2].flatMap((a) => [3, 4].map((b) => [a, b] as const));
   const evenlySplitCluster = cluster({ servers: fourServers, serverCount: 4, network: withCuts(crossCuts) });
-  expect(partitionSideLine([3, 4], evenlySplitCluster)).toBe('cannot elect a leader');
-  expect(partitionSideLine([3, 4], { ...evenlySplitCluster, disabledRules: ['halfIsEnough'] })).toBe(
+  expect(describePartitionSide([3, 4], evenlySplitCluster)).toBe('cannot elect a leader');
+  expect(describePartitionSide([3, 4], { ...evenlySplitCluster, disabledRules: ['halfIsEnough'] })).toBe(
     'can elect a leader and commit',
   );
   const withCandidate = {
@@ -182,27 +182,29 @@ describe('a side of a partition uses the configurations of its own servers', () 
   };
 
   test('a leader with a majority of its own configuration can commit', () => {
-    expect(partitionSideLine([1, 2], cluster({ membership }))).toBe('S1 is the leader and can commit');
+    expect(describePartitionSide([1, 2], cluster({ membership }))).toBe('S1 is the leader and can commit');
   });
   test('a follower with such a majority can be elected', () => {
     const followers = sampleServers.with(1, makeServer(1)).with(2, makeServer(2));
-    expect(partitionSideLine([1, 2], cluster({ membership, servers: followers }))).toBe(
+    expect(describePartitionSide([1, 2], cluster({ membership, servers: followers }))).toBe(
       'can elect a leader and commit',
     );
   });
 });
 
 test('each side of a partition shows whether it can elect a leader and commit', () => {
-  expect(partitionSideLine([1, 2], cluster())).toBe('S1 is still a leader but cannot commit new entries');
-  expect(partitionSideLine([3, 4, 5], cluster())).toBe('can elect a leader and commit');
+  expect(describePartitionSide([1, 2], cluster())).toBe('S1 is still a leader but cannot commit new entries');
+  expect(describePartitionSide([3, 4, 5], cluster())).toBe('can elect a leader and commit');
   const withCrashedServer = cluster({
     servers: sampleServers.map((server, id) => (id === 3 ? makeServer(3, { status: 'down' }) : server)),
   });
-  expect(partitionSideLine([3, 4, 5], withCrashedServer)).toBe('needs 1 more running server');
+  expect(describePartitionSide([3, 4, 5], withCrashedServer)).toBe('needs 1 more running server');
   const cutsWithinSide = [...cluster().network.cuts, [3, 4], [4, 5], [5, 3]] as const;
-  expect(partitionSideLine([3, 4, 5], cluster({ network: withCuts(cutsWithinSide) }))).toBe('cannot elect a leader');
+  expect(describePartitionSide([3, 4, 5], cluster({ network: withCuts(cutsWithinSide) }))).toBe(
+    'cannot elect a leader',
+  );
   const withLeader = cluster({
     servers: sampleServers.map((server, id) => (id === 4 ? makeServer(4, { role: 'leader', currentTerm: 4 }) : server)),
   });
-  expect(partitionSideLine([3, 4, 5], withLeader)).toBe('S4 is the leader and can commit');
+  expect(describePartitionSide([3, 4, 5], withLeader)).toBe('S4 is the leader and can commit');
 });

@@ -227,7 +227,7 @@ function highestTerm({ servers }: DisplayedCluster): number {
 }
 
 /** Describes whether one side of a partition can elect a leader and commit. */
-export function partitionSideLine(side: readonly number[], cluster: DisplayedCluster): string {
+export function describePartitionSide(side: readonly number[], cluster: DisplayedCluster): string {
   const runningServers = side.map((id) => cluster.servers[id]!).filter(({ status }) => status === 'up');
   const leader = runningServers
     .filter(({ role }) => role === 'leader')

@@ -63,13 +63,13 @@ function Group({ group: { title, summary, marks }, selectedMark, onSelect }: Gro
 
 const scrollIntoView = (element: HTMLElement | null): void => element?.scrollIntoView({ block: 'nearest' });
 
-const Definition = ({ mark: { name, definition, example } }: { readonly mark: LegendMark }) => (
+const Definition = ({ mark: { name, definition, exampleLink } }: { readonly mark: LegendMark }) => (
   <div ref={scrollIntoView} className={styles.definition} role="note" aria-label={name}>
     <p>
       <b>{name}.</b> <SubscriptText text={definition} />
     </p>
-    {example && (
-      <a className={helpStyles.link} href={`#${example}`}>
+    {exampleLink && (
+      <a className={helpStyles.link} href={`#${exampleLink}`}>
         <icons.Play />
         {helpText.seeExample}
       </a>

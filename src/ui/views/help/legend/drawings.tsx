@@ -96,7 +96,7 @@ interface PlacedFaultProps {
 
 export const PlacedFault = ({ kind, x = 0, y = 0 }: PlacedFaultProps) => (
   <g transform={`translate(${x} ${y})`}>
-    <FaultShape kind={kind} unit={FAULT_HALF_HEIGHT} />
+    <FaultShape kind={kind} halfHeight={FAULT_HALF_HEIGHT} />
   </g>
 );
 

@@ -14,48 +14,48 @@ export const logMarks: LegendGroup = {
       drawing: <EntryDrawing look="committed" term={1} />,
       definition:
         'The leader that created the entry has replicated it on a majority, or a later entry in the same log is committed (§5.3). A server may not know this yet: its commitIndex shows what it knows.',
-      example: 'log-replication',
+      exampleLink: 'log-replication',
     },
     {
       name: ENTRY_LABELS.uncommitted,
       drawing: <EntryDrawing look="uncommitted" term={1} />,
       definition:
         'The entry may be committed later, or a later leader may overwrite it. That can happen even if a majority stores the entry, when its own leader did not replicate it on a majority (§5.4.2, Figure 8).',
-      example: 'figure-8-with-rule',
+      exampleLink: 'figure-8-with-rule',
     },
     {
       name: ENTRY_LABELS.unknown,
       drawing: <EntryDrawing look="unknown" term={1} />,
       definition:
         'The view doesn’t say whether the entry is committed. Logs alone don’t record that, so this is the look of starting logs, puzzles and logs that you type in.',
-      example: 'figure-7',
+      exampleLink: 'figure-7',
     },
     {
       name: ENTRY_LABELS.overwritten,
       drawing: <EntryDrawing look="uncommitted" term={1} willBeOverwritten />,
       definition:
         'The entry conflicts with a committed entry, so it can never be committed. The server deletes it when the conflicting entries arrive from the leader (§5.3).',
-      example: 'minority-partition',
+      exampleLink: 'minority-partition',
     },
     {
       name: 'Missing',
       drawing: <EntryDrawing look="missing" />,
       definition: 'This server has no entry at this index, but another server does.',
-      example: 'slow-follower',
+      exampleLink: 'slow-follower',
     },
     {
       name: 'commitIndex',
       drawing: <EntryDrawing look="committed" term={1} marker="commitIndex" />,
       definition:
         'The bar follows the highest entry that this server knows to be committed. Followers learn the leader’s commitIndex from AppendEntries (Figure 2).',
-      example: 'log-replication',
+      exampleLink: 'log-replication',
     },
     {
       name: 'Applied',
       drawing: <EntryDrawing look="committed" term={1} marker="applied" />,
       definition:
         'The line runs under the entries that this server has applied to its state machine. It ends at lastApplied (Figure 2).',
-      example: 'log-replication',
+      exampleLink: 'log-replication',
     },
     {
       name: 'matchIndex, nextIndex',
@@ -67,21 +67,21 @@ export const logMarks: LegendGroup = {
       ),
       definition:
         'Select a leader to see these marks under each follower’s log. The filled triangle is matchIndex, the highest entry known to be replicated there. The hollow triangle is nextIndex, the next entry to send (§5.3).',
-      example: 'figure-7',
+      exampleLink: 'figure-7',
     },
     {
       name: 'Configuration entry',
       drawing: <EntryDrawing look="committed" term={1} isConfiguration />,
       definition:
         'The entry changes the set of servers in the cluster, such as {S1, S2, S3}, or {S1–3} for short. In joint consensus, it is called C_old,new or C_new. By default, each server uses the latest configuration in its log, even before the entry is committed (§6).',
-      example: 'one-by-one',
+      exampleLink: 'one-by-one',
     },
     {
       name: 'Snapshot',
       drawing: <EntryDrawing look="snapshot" command="1–8" />,
       definition:
         'The server has replaced these entries with a snapshot of its state machine, which is called log compaction (§7).',
-      example: 'own-snapshots',
+      exampleLink: 'own-snapshots',
     },
   ],
 };

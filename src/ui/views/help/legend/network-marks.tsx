@@ -17,7 +17,7 @@ export const networkMarks: LegendGroup = {
         </LinkDrawing>
       ),
       definition: 'Two servers can exchange messages in both directions. Each message takes a random time to arrive.',
-      example: 'normal-election',
+      exampleLink: 'normal-election',
     },
     {
       name: 'Slow or lossy',
@@ -39,7 +39,7 @@ export const networkMarks: LegendGroup = {
         </LinkDrawing>
       ),
       definition: 'Every message between these two servers is lost. Their other links still work.',
-      example: 'few-links',
+      exampleLink: 'few-links',
     },
     {
       name: 'One-way cut',
@@ -51,7 +51,7 @@ export const networkMarks: LegendGroup = {
         </LinkDrawing>
       ),
       definition: 'Messages arrive in the direction of the arrow, and are lost in the other direction.',
-      example: 'deaf-leader',
+      exampleLink: 'deaf-leader',
     },
     {
       name: 'Partition',
@@ -62,7 +62,7 @@ export const networkMarks: LegendGroup = {
       ),
       definition:
         'No message crosses the partition. Only a side that has a majority of the voters can elect a leader and commit new entries.',
-      example: 'minority-partition',
+      exampleLink: 'minority-partition',
     },
     {
       name: 'Lost message',
@@ -74,7 +74,7 @@ export const networkMarks: LegendGroup = {
       ),
       definition:
         'The network lost the message, you dropped it, or its receiver was down. The sender is not told about the loss.',
-      example: 'lesson/heals-itself/lost-messages',
+      exampleLink: 'lesson/heals-itself/lost-messages',
     },
     {
       name: 'Duplicate',
@@ -90,7 +90,7 @@ export const networkMarks: LegendGroup = {
       ),
       definition:
         'The network delivers two copies of one message. Raft’s RPCs are idempotent, so the second copy does no harm (§5.5).',
-      example: 'late-snapshot',
+      exampleLink: 'late-snapshot',
     },
     {
       name: 'Client',
@@ -101,20 +101,20 @@ export const networkMarks: LegendGroup = {
       ),
       definition:
         'A client sends reads and writes to the cluster. If it reaches a follower, the follower redirects it to the leader that it knows (§8).',
-      example: 'stale-read',
+      exampleLink: 'stale-read',
     },
     {
       name: 'Client request',
       drawing: <MessageDrawing kind="clientRequest" />,
       definition: 'A client sends a write, a read or a request for a new session to a server (§8).',
-      example: 'retry-with-session',
+      exampleLink: 'retry-with-session',
     },
     {
       name: 'Response',
       drawing: <MessageDrawing kind="clientAnswer" />,
       definition:
         'A server responds to a client with a result, a redirect or an error. The leader returns the result of a write after it has applied the entry (§5.3).',
-      example: 'log-replication',
+      exampleLink: 'log-replication',
     },
   ],
 };

@@ -23,7 +23,7 @@ export const otherMarks: LegendGroup = {
       drawing: <ServerDrawing membership="none" />,
       definition:
         'The server is not in the configuration, because it has been removed or has not been added yet. It does not count toward any majority (§6).',
-      example: 'removed-server',
+      exampleLink: 'removed-server',
     },
     {
       name: 'CheckQuorum',
@@ -36,7 +36,7 @@ export const otherMarks: LegendGroup = {
       ),
       definition:
         'The leader’s ring has a solid arc for itself and for each voter that has replied since the last check. The leader steps down if the arcs don’t reach the bar, which marks a majority (dissertation §6.2).',
-      example: 'isolated-leader-steps-down',
+      exampleLink: 'isolated-leader-steps-down',
     },
     {
       name: 'Leader lease',
@@ -47,7 +47,7 @@ export const otherMarks: LegendGroup = {
       ),
       definition:
         'The bar under the leader’s name shows the time left on its lease, during which it serves reads without contacting the other servers (dissertation §6.4.1).',
-      example: 'lease-read',
+      exampleLink: 'lease-read',
     },
     {
       name: 'Disk write',
@@ -64,7 +64,7 @@ export const otherMarks: LegendGroup = {
       drawing: <MessageDrawing kind="preVoteGranted" />,
       definition:
         'A check mark means that the sender would vote for the pre-candidate, and a cross means that it would not. Granting a pre-vote changes neither currentTerm nor votedFor (dissertation §9.6).',
-      example: 'back-with-prevote',
+      exampleLink: 'back-with-prevote',
     },
     {
       name: 'Ignored request',
@@ -77,20 +77,20 @@ export const otherMarks: LegendGroup = {
       ),
       definition:
         'With leader stickiness, a server ignores RequestVote if it heard from a leader within the minimum election timeout (§6).',
-      example: 'removed-server-ignored',
+      exampleLink: 'removed-server-ignored',
     },
     {
       name: 'ReadIndex',
       drawing: <MessageDrawing kind="readIndexRequest" />,
       definition:
         'A follower asks the leader how far it must apply its log before it serves a read. The reply has a check mark, or a cross if the request was rejected (dissertation §6.4).',
-      example: 'follower-read',
+      exampleLink: 'follower-read',
     },
     {
       name: 'Chunk received',
       drawing: <MessageDrawing kind="snapshotChunkReply" />,
       definition: 'A follower acknowledges a chunk of an InstallSnapshot, and waits for the next chunk (§7).',
-      example: 'install-snapshot',
+      exampleLink: 'install-snapshot',
     },
     {
       name: 'Client operation',
@@ -102,7 +102,7 @@ export const otherMarks: LegendGroup = {
       ),
       definition:
         'In the timeline, the bar runs from a client’s request to its response. The vertical line is a linearization point, at which the operation appears to take effect. A dashed bar has an unknown outcome (§8).',
-      example: 'stale-read',
+      exampleLink: 'stale-read',
     },
     {
       name: 'Before the crash',
@@ -114,7 +114,7 @@ export const otherMarks: LegendGroup = {
       ),
       definition:
         'In the log of a server that is down, a hollow bar and a hollow line show the commitIndex and lastApplied that it had before the crash. Both are volatile, so the server has lost them (Figure 2).',
-      example: 'whole-cluster-restart',
+      exampleLink: 'whole-cluster-restart',
     },
     {
       name: 'Snapshot arriving',
@@ -125,7 +125,7 @@ export const otherMarks: LegendGroup = {
         </Drawing>
       ),
       definition: 'The bar in a follower’s log shows how much of the leader’s snapshot the follower has received (§7).',
-      example: 'install-snapshot',
+      exampleLink: 'install-snapshot',
     },
     {
       name: 'Heartbeat rounds',
@@ -137,7 +137,7 @@ export const otherMarks: LegendGroup = {
       ),
       definition:
         'When the timeline is zoomed out, each round of heartbeats is a small tick on the leader’s row. Many rounds in a row become a bracket with their count.',
-      example: 'deaf-leader',
+      exampleLink: 'deaf-leader',
     },
   ],
 };

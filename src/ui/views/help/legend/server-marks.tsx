@@ -40,49 +40,49 @@ export const serverMarks: LegendGroup = {
       drawing: <ServerDrawing timerRadius={23} />,
       definition:
         'A follower responds to requests from leaders and candidates. If its election timer expires, it starts an election. The number in the small circle is the server’s currentTerm (§5.1).',
-      example: 'normal-election',
+      exampleLink: 'normal-election',
     },
     {
       name: 'Pre-candidate',
       drawing: <ServerDrawing role="preCandidate" radius={17} timerRadius={26} />,
       definition:
         'With PreVote, a server whose election timer expires first asks whether a majority would vote for it. It does not increment its term until they agree (dissertation §9.6).',
-      example: 'back-with-prevote',
+      exampleLink: 'back-with-prevote',
     },
     {
       name: 'Candidate',
       drawing: <ServerDrawing role="candidate" radius={17} timerRadius={26} />,
       definition:
         'A candidate has started a new term, voted for itself and sent RequestVote to the other servers. It becomes leader if a majority votes for it (§5.2).',
-      example: 'normal-election',
+      exampleLink: 'normal-election',
     },
     {
       name: 'Leader',
       drawing: <ServerDrawing role="leader" />,
       definition:
         'The leader appends client commands to its log and replicates them to the followers. Each term has at most one leader, but a stale leader of an earlier term may still be running (§5.2).',
-      example: 'log-replication',
+      exampleLink: 'log-replication',
     },
     {
       name: 'Learner',
       drawing: <ServerDrawing membership="learner" />,
       definition:
         'A learner is etcd’s term for a non-voting member (dissertation §4.2.1). It receives log entries but does not count toward any majority and starts no elections.',
-      example: 'learner',
+      exampleLink: 'learner',
     },
     {
       name: 'Paused, stalled',
       drawing: <ServerDrawing status="paused" />,
       definition:
         'A paused or stalled server keeps its state but does nothing until it resumes, like a suspended virtual machine or a process in a long garbage collection.',
-      example: 'lease-paused',
+      exampleLink: 'lease-paused',
     },
     {
       name: 'Down',
       drawing: <ServerDrawing status="down" />,
       definition:
         'The server has crashed. Its currentTerm, votedFor and log stay on disk. Its volatile state, such as commitIndex, is lost (Figure 2).',
-      example: 'whole-cluster-restart',
+      exampleLink: 'whole-cluster-restart',
     },
     {
       name: 'Terms',
@@ -95,21 +95,21 @@ export const serverMarks: LegendGroup = {
       ),
       definition:
         'A term is a numbered period that begins with an election and has at most one leader (§5.1). Each term has the same color in every view. The colors repeat after eight terms.',
-      example: 'split-vote',
+      exampleLink: 'split-vote',
     },
     {
       name: 'Votes received',
       drawing: voteTally,
       definition:
         'A candidate has one box for each voter, which is filled for a granted vote and crossed out for a denied vote. The candidate wins when the filled boxes reach the bar, which marks a majority.',
-      example: 'split-vote',
+      exampleLink: 'split-vote',
     },
     {
       name: 'Joint consensus',
       drawing: configurationOutlines,
       definition:
         'The outlines surround the old and the new configuration. During joint consensus, elections and commits need separate majorities of both C_old and C_new (§6).',
-      example: 'figure-11',
+      exampleLink: 'figure-11',
     },
   ],
 };

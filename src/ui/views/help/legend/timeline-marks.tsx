@@ -17,7 +17,7 @@ export const timelineMarks: LegendGroup = {
         </Drawing>
       ),
       definition: 'The server is a follower during this time. The color shows its currentTerm.',
-      example: 'normal-election',
+      exampleLink: 'normal-election',
     },
     {
       name: 'Candidate',
@@ -27,7 +27,7 @@ export const timelineMarks: LegendGroup = {
         </Drawing>
       ),
       definition: 'The server is a candidate during this time. The bar is hollow for a pre-candidate.',
-      example: 'split-vote',
+      exampleLink: 'split-vote',
     },
     {
       name: 'Leader',
@@ -38,7 +38,7 @@ export const timelineMarks: LegendGroup = {
       ),
       definition:
         'The server acts as leader during this time. Two bars of different terms overlap until the stale leader learns about the newer term.',
-      example: 'leader-isolated',
+      exampleLink: 'leader-isolated',
     },
     {
       name: 'Down',
@@ -49,7 +49,7 @@ export const timelineMarks: LegendGroup = {
         </Drawing>
       ),
       definition: 'The server crashes at the cross, and stays down until it restarts.',
-      example: 'leader-crash-entry-lost',
+      exampleLink: 'leader-crash-entry-lost',
     },
     {
       name: 'New term',
@@ -62,7 +62,7 @@ export const timelineMarks: LegendGroup = {
       ),
       definition:
         'The server’s currentTerm increases, because it starts an election or receives a message with a higher term (§5.1).',
-      example: 'split-vote',
+      exampleLink: 'split-vote',
     },
     {
       name: 'Request, reply',
@@ -74,7 +74,7 @@ export const timelineMarks: LegendGroup = {
       ),
       definition:
         'A line runs from the row and time at which a message is sent to the row and time at which it arrives. Requests are solid, and replies are dashed.',
-      example: 'log-replication',
+      exampleLink: 'log-replication',
     },
     {
       name: 'Now',
@@ -87,7 +87,7 @@ export const timelineMarks: LegendGroup = {
         </Drawing>
       ),
       definition: 'The playhead marks the time that the cluster and the logs show. Drag it to go back or forward.',
-      example: 'normal-election',
+      exampleLink: 'normal-election',
     },
     {
       name: 'Restart',
@@ -99,7 +99,7 @@ export const timelineMarks: LegendGroup = {
         </Drawing>
       ),
       definition: 'The server restarts as a follower, with the state that it had stored on disk.',
-      example: 'whole-cluster-restart',
+      exampleLink: 'whole-cluster-restart',
     },
     {
       name: 'Paused',
@@ -111,7 +111,7 @@ export const timelineMarks: LegendGroup = {
         </Drawing>
       ),
       definition: 'The server is paused or stalled between these two marks.',
-      example: 'lease-paused',
+      exampleLink: 'lease-paused',
     },
     {
       name: 'Lease',
@@ -123,7 +123,7 @@ export const timelineMarks: LegendGroup = {
       ),
       definition:
         'The leader’s own clock says that its lease is valid. A red band marks a time in which two leases overlap, so that a lease read can be stale (dissertation §6.4.1).',
-      example: 'lease-slow-clock',
+      exampleLink: 'lease-slow-clock',
     },
     {
       name: 'Your action',
@@ -133,7 +133,7 @@ export const timelineMarks: LegendGroup = {
         </Drawing>
       ),
       definition: 'You or the scenario acted at this time, for example by dropping a message or changing a setting.',
-      example: 'split-vote',
+      exampleLink: 'split-vote',
     },
   ],
 };

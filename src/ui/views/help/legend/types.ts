@@ -6,7 +6,7 @@ export interface LegendMark {
   readonly drawing: ReactNode;
   readonly definition: string;
   /** The link, without "#", to a scenario or a lesson step that shows the mark. */
-  readonly example?: string;
+  readonly exampleLink?: string;
 }
 
 export interface LegendGroup {

@@ -1,5 +1,5 @@
 import { buildCondition, parameterOptions } from '../../../components/commands/condition-parameters.ts';
-import { checkName } from '../../../../narration/index.ts';
+import { nameOfCheck } from '../../../../narration/index.ts';
 import { OFFERED_CONDITIONS } from '../../../../narration/navigation/run-until.ts';
 import { whyUnsupported } from '../../../../model-checker/supported-checks.ts';
 import { parseJson } from '../../../../formats/scenario/file/json-parser.ts';
@@ -21,7 +21,7 @@ const GOALS_BY_GROUP_LABEL: Readonly<Record<string, readonly { readonly label: s
     [queryFormText.properties]: [
       { label: queryFormText.anyProperty, goal: { kind: 'violatesProperty', property: 'any' } },
       ...catalog.checks.map(({ id }) => ({
-        label: queryFormText.violated(checkName(id)),
+        label: queryFormText.violated(nameOfCheck(id)),
         goal: { kind: 'violatesProperty', property: id } as const,
       })),
     ],

@@ -4,7 +4,7 @@ import { SubscriptText } from '../../../components/text/SubscriptText.tsx';
 import { ruleGroups } from '../../../../narration/index.ts';
 import { waysToDisableRule } from '../../../../narration/rules/disabled-rule-text.ts';
 import { disabledRulesSummary } from '../../../../narration/rules/disabled-rules.ts';
-import { queryFormActions, type ModelCheckForm, toModelCheckQuery } from '../../../store/model-checker/index.ts';
+import { queryFormActions, type ModelCheckForm, toModelCheckRequest } from '../../../store/model-checker/index.ts';
 import { ClusterLogs, ClusterServers } from '../run/cluster-state.tsx';
 import { runLogColumns } from '../run/layout.ts';
 import { ruleName, startText } from '../text.ts';
@@ -63,7 +63,7 @@ export function QueryForm({ form, hasSearched }: { readonly form: ModelCheckForm
           )}
         </div>
         <CommonQueries form={form} />
-        <BoundsFields bounds={toModelCheckQuery(form).bounds} />
+        <BoundsFields bounds={toModelCheckRequest(form).bounds} />
       </div>
       <div className={styles.foot}>
         <Button variant="primary" type="submit">

@@ -4,7 +4,7 @@ import {
   getStepLimit,
   game,
   deepEqual,
-  toRoundQuery,
+  toGameRoundRequest,
   type GameRound,
   type ModelCheckState,
   type DescribedStep,
@@ -45,12 +45,12 @@ export function GameRoundView({ round }: { readonly round: GameRound }) {
     <section className={pageStyles.main} aria-label={gameText.round}>
       <ResultHeading overline={gameText.levelOverline(levelNumber, round)} {...heading}>
         {violatesProperty && (
-          <RunActions start={toRoundQuery(round).start} run={run} title={gameText.solution(round)} />
+          <RunActions start={toGameRoundRequest(round).start} run={run} title={gameText.solution(round)} />
         )}
       </ResultHeading>
       <RunPicture
         run={run}
-        isUnfinished={!violatesProperty}
+        mayHaveMoreSteps={!violatesProperty}
         gameLayout={{ slotCount: getStepLimit(level), par: level.shortestStepCount }}
       />
       <div

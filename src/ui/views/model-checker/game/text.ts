@@ -3,12 +3,12 @@
  * As in golf, "par" is the target: the number of steps in the shortest solution.
  */
 import { boundsText } from '../../../../model-checker/bounds.ts';
-import { checkName, pluralize } from '../../../../narration/index.ts';
+import { nameOfCheck, pluralize } from '../../../../narration/index.ts';
 import { disabledRuleText } from '../../../../narration/rules/disabled-rule-text.ts';
 import {
   getStepLimit,
   type GameLevel,
-  toRoundQuery,
+  toGameRoundRequest,
   type GameRound,
   type GameScore,
   type ModelCheckState,
@@ -19,8 +19,8 @@ import { describeOutcome, ruleName, stepCountText } from '../text.ts';
 
 const hintCountSuffix = (hints: number): string => (hints === 0 ? '' : `, ${pluralize(hints, 'hint', 'hints')}`);
 
-const targetPropertyName = ({ question, property }: GameLevel): string =>
-  question.kind === 'violatesProperty' && question.property !== 'any' ? checkName(question.property) : property;
+const targetPropertyName = ({ query: question, propertyLabel }: GameLevel): string =>
+  question.kind === 'violatesProperty' && question.property !== 'any' ? nameOfCheck(question.property) : propertyLabel;
 
 export const gameText = {
   title: 'Break it',
@@ -34,11 +34,11 @@ export const gameText = {
   levelOverline: (number: number, { level, areAllRulesOn }: GameRound) =>
     `Level ${number} · ${areAllRulesOn ? 'All rules are on' : `The ${ruleName(level.rule)} is turned off`}`,
   solution: ({ level, run }: GameRound) =>
-    `Break it: ${level.property} violated in ${stepCountText(run.steps.length)} without the ${disabledRuleText(level.rule).requirementName}`,
+    `Break it: ${level.propertyLabel} violated in ${stepCountText(run.steps.length)} without the ${disabledRuleText(level.rule).requirementName}`,
   chooseStep: (round: GameRound) => `Choose step ${round.run.steps.length + 1} of at most ${getStepLimit(round.level)}`,
   stepsAtServer: (server: number) => `Steps at S${server}`,
   noStepsAtServer: 'No step within the bounds affects this server right now.',
-  bounds: (round: GameRound) => `Bounds: ${boundsText(toRoundQuery(round).bounds)}.`,
+  bounds: (round: GameRound) => `Bounds: ${boundsText(toGameRoundRequest(round).bounds)}.`,
   hint: 'Hint',
   undo: 'Undo',
   startOver: 'Start over',
@@ -63,7 +63,7 @@ export function describeRound(round: GameRound): { readonly title: string; reado
       title: `You did not break ${targetPropertyName(level)}.`,
       detail: 'The limits of this level don’t allow any more steps. Undo some steps, or start over.',
     };
-  const statement = catalog.checks.find((check) => check.label === level.property)?.statement;
+  const statement = catalog.checks.find((check) => check.label === level.propertyLabel)?.statement;
   const guarantee = statement === undefined ? '' : `Raft’s guarantee: ${statement} `;
   return areAllRulesOn
     ? {

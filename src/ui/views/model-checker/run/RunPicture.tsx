@@ -17,7 +17,7 @@ const NARROW_WIDTH_BESIDE_LOGS = 110;
 interface RunPictureProps {
   readonly run: RunDiagram;
   /** Whether more steps may follow, in which case none is marked as the key step, which explains the result. */
-  readonly isUnfinished?: boolean;
+  readonly mayHaveMoreSteps?: boolean;
   /**
    * For the "Break it" game, in which the user picks the steps. Reserves a fixed number of slots on one line, so that
    * the layout doesn't shift when a step is added. `par` is the number of steps in the shortest solution.
@@ -29,15 +29,15 @@ interface RunPictureProps {
  * Draws a run step by step, wrapping onto several lines if needed. Each line ends with the logs after its last step, or
  * after the selected step.
  */
-export function RunPicture({ run, isUnfinished = false, gameLayout }: RunPictureProps) {
+export function RunPicture({ run, mayHaveMoreSteps = false, gameLayout }: RunPictureProps) {
   const { clusterBefore: initialCluster, steps } = run;
   const [selection, setSelection] = useState<{ readonly run: RunDiagram; readonly step: number } | null>(null);
   const selectedStep = selection?.run === run ? selection.step : null;
   const selectStep = (step: number) => setSelection({ run, step });
-  const keyStep = isUnfinished ? null : run.decisiveEvent;
+  const keyStep = mayHaveMoreSteps ? null : run.decisiveEvent;
   // This is -1 if the run has no steps.
   const explainedStep =
-    selectedStep ?? keyStep?.stepIndex ?? (isUnfinished || steps.length === 0 ? steps.length - 1 : 0);
+    selectedStep ?? keyStep?.stepIndex ?? (mayHaveMoreSteps || steps.length === 0 ? steps.length - 1 : 0);
   const clusters = [initialCluster, ...steps.map(({ clusterAfter }) => clusterAfter)];
   const serverCount = clusters.at(-1)!.servers.length;
 
@@ -90,7 +90,7 @@ export function RunPicture({ run, isUnfinished = false, gameLayout }: RunPicture
       className={styles.run}
       style={{ '--rows': serverCount, '--places': slotsPerLine } as CSSProperties}
       // A finished run that fits on one line is drawn taller.
-      data-roomy={(slotsPerLine === slotCount && !gameLayout && !isUnfinished) || undefined}
+      data-roomy={(slotsPerLine === slotCount && !gameLayout && !mayHaveMoreSteps) || undefined}
       role="group"
       aria-label={runPictureText.steps}
     >

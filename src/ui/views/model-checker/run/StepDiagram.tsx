@@ -135,6 +135,6 @@ const translationTo = ({ x, y }: Point): string => `translate(${x} ${y})`;
 
 const LooseEndMark = ({ at, isLost }: LooseEnd) => (
   <g transform={translationTo(at)}>
-    {isLost ? <FaultShape kind="lost" unit={6} /> : <circle className={styles.delayed} r={4.5} />}
+    {isLost ? <FaultShape kind="lost" halfHeight={6} /> : <circle className={styles.delayed} r={4.5} />}
   </g>
 );

@@ -29,7 +29,7 @@ export function StepReason({ step, number, keyStep }: ReasonProps) {
         {runPictureText.step(number, keyStep !== null)}: {step.description}
         {mainFiring && ` · ${ruleText(mainFiring.firing.rule)!.name} (${ruleText(mainFiring.firing.rule)!.section})`}
       </b>{' '}
-      {mainFiring && <NarrationText parts={ruleSentence(mainFiring.firing, mainFiring.row)} showsTermBullets />}
+      {mainFiring && <NarrationText parts={ruleSentence(mainFiring.firing, mainFiring.row)} showsTermsInCircles />}
     </p>
   );
 }

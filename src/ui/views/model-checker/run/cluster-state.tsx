@@ -1,6 +1,6 @@
 import type { CSSProperties } from 'react';
 import { RoleGlyph, TermBullet } from '../../../kit/glyphs/index.ts';
-import { commandTexts, type LogEntryData } from '../../../geometry/logs/cells.ts';
+import { commandTextsLongestFirst, type LogEntryData } from '../../../geometry/logs/cells.ts';
 import { firstThatFits } from '../../../geometry/text-width.ts';
 import type { RunDiagramCluster } from '../../../store/model-checker/index.ts';
 import { EntryBox } from '../../../components/log-entry/EntryBox.tsx';
@@ -39,7 +39,7 @@ export function ClusterLogs(props: { readonly cluster: RunDiagramCluster; readon
   const commandOf = (entry: LogEntryData) =>
     hasCommands
       ? firstThatFits(
-          commandTexts(entry),
+          commandTextsLongestFirst(entry),
           columnSpacing - ENTRY_PADDING - DIGIT_WIDTH * String(entry.term).length,
           FONT_SIZE,
         )

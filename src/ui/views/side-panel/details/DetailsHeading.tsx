@@ -10,13 +10,13 @@ interface Props {
   /** A short description that follows the title on the same line, such as "Leader of term 1". */
   readonly description?: string;
   /** Whether the tab's label names the selection too, so that a panel with little height can hide this heading. */
-  readonly isNamedByTab?: boolean;
+  readonly isRepeatedInTabLabel?: boolean;
 }
 
 /** Names the selection, with a button that clears it. */
-export function DetailsHeading({ glyph, title, description, isNamedByTab = false }: Props) {
+export function DetailsHeading({ glyph, title, description, isRepeatedInTabLabel = false }: Props) {
   return (
-    <header className={cx(styles.heading, isNamedByTab && styles.namedByTab)}>
+    <header className={cx(styles.heading, isRepeatedInTabLabel && styles.namedByTab)}>
       {glyph}
       <h2>
         {title} {description && <span className={styles.description}>{description}</span>}

@@ -43,7 +43,7 @@ export function DetailsTab({ children }: { readonly children?: ReactNode }) {
   const showsWhy = showsAnswerSpoilers && !isScenarioQuestionOpen;
   const why = useWhy(showsWhy, messageDetail ? questionAboutMessage(messageDetail) : null);
   // Hide the data while the user steps through the explanation below it, which would shift as the data changes height.
-  const showsData = why.jumpedToStep === null || !showsWhy;
+  const showsData = why.pinnedStepEventId === null || !showsWhy;
   const dataRef = useScrollToSelection(selection, messageDetail !== undefined);
   return (
     <TabScrollArea className={styles.scroll} tabIndex={0}>

@@ -102,10 +102,10 @@ export function EntryDetails({ server, index, term }: { server: number; index: n
         <PanelNote>{labels.unknownCommit(leader.id, index)}</PanelNote>
       )}
       <FieldList>
-        <FieldRow name="term" isVariable>
+        <FieldRow name="term" isProtocolVariable>
           <TermValue term={term} />
         </FieldRow>
-        <FieldRow name={entry.kind === 'configuration' ? 'configuration' : 'command'} isVariable>
+        <FieldRow name={entry.kind === 'configuration' ? 'configuration' : 'command'} isProtocolVariable>
           {entry.kind === 'noop' ? labels.noop : entry.command}
         </FieldRow>
         {showsAnswerSpoilers && effectOf(entry) && <FieldRow name={labels.effect}>{effectOf(entry)}</FieldRow>}

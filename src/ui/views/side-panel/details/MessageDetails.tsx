@@ -49,7 +49,7 @@ export function MessageDetails({ detail }: { readonly detail: MessageDetail }) {
         </>
       ) : (
         <>
-          <FieldGroup className={styles.messageFields} title={labels.arguments} isTitleOptional>
+          <FieldGroup className={styles.messageFields} title={labels.arguments} hidesTitleInShortPanel>
             {fieldRows(message)}
           </FieldGroup>
           {/* TimeoutNow is the only request without a reply. */}
@@ -74,7 +74,7 @@ const isShort = (name: string, value: FieldValue): boolean =>
 
 const fieldRows = ({ fields }: MessageRecord): ReactNode =>
   fields.map(([name, value]) => (
-    <FieldRow key={name} name={name} isVariable className={cx(!isShort(name, value) && styles.longField)}>
+    <FieldRow key={name} name={name} isProtocolVariable className={cx(!isShort(name, value) && styles.longField)}>
       {fieldValue(name, value)}
     </FieldRow>
   ));

@@ -145,13 +145,13 @@ function Disk({ server }: Props) {
       </PanelNote>
       {!isAllOnDisk && (
         <FieldList>
-          <FieldRow name="currentTerm" isVariable>
+          <FieldRow name="currentTerm" isProtocolVariable>
             {durable.currentTerm}
           </FieldRow>
-          <FieldRow name="votedFor" isVariable>
+          <FieldRow name="votedFor" isProtocolVariable>
             {sidePanelText.serverOrNone(durable.votedFor)}
           </FieldRow>
-          <FieldRow name="log[]" isVariable>
+          <FieldRow name="log[]" isProtocolVariable>
             {labels.logTo(durable.lastIndex)}
           </FieldRow>
         </FieldList>

@@ -56,13 +56,13 @@ export function ServerDetails({ server }: { readonly server: ServerState }) {
         glyph={<RoleGlyph role={role} status={status} term={currentTerm} size={26} />}
         title={sidePanelText.server(id)}
         description={describeRole(server)}
-        isNamedByTab
+        isRepeatedInTabLabel
       />
       <FieldColumns>
-        <FieldGroup title={labels.persistent} help={labels.persistentHelp} isTitleOptional>
+        <FieldGroup title={labels.persistent} help={labels.persistentHelp} hidesTitleInShortPanel>
           <FieldRow
             name="currentTerm"
-            isVariable
+            isProtocolVariable
             changed={currentTerm !== serverWithPrevious.previousServer.currentTerm}
           >
             <TermValue term={currentTerm} />
@@ -98,7 +98,7 @@ function VolatileState({
       title={isDown ? labels.volatileLost : labels.volatile}
       help={labels.volatileHelp}
       className={isDown ? styles.lost : undefined}
-      isTitleOptional
+      hidesTitleInShortPanel
     >
       <VariableRows storage="volatile" {...serverWithPrevious} />
       {showsStateMachine && (
@@ -128,7 +128,12 @@ interface VariableProps extends ServerWithPrevious {
 }
 
 const Variable = ({ server, previousServer, name, getValue, className }: VariableProps) => (
-  <FieldRow name={name} isVariable className={className} changed={getValue(server) !== getValue(previousServer)}>
+  <FieldRow
+    name={name}
+    isProtocolVariable
+    className={className}
+    changed={getValue(server) !== getValue(previousServer)}
+  >
     {getValue(server)}
   </FieldRow>
 );
@@ -171,10 +176,10 @@ function FollowerState(serverWithPrevious: ServerWithPrevious) {
       </FieldGroup>
       {leader && nextIndex > 0 && (
         <FieldGroup title={labels.atLeader(leader.id)}>
-          <FieldRow name={`nextIndex[S${id}]`} isVariable>
+          <FieldRow name={`nextIndex[S${id}]`} isProtocolVariable>
             {nextIndex}
           </FieldRow>
-          <FieldRow name={`matchIndex[S${id}]`} isVariable>
+          <FieldRow name={`matchIndex[S${id}]`} isProtocolVariable>
             {leader.matchIndex[id]}
           </FieldRow>
         </FieldGroup>

@@ -31,7 +31,7 @@ export function ClientDetails({ id }: { readonly id: number }) {
   const showsAnswerSpoilers = useStore(selectCanRevealOutcome);
   return (
     <>
-      <DetailsHeading title={sidePanelText.client(id)} description={labels.description} isNamedByTab />
+      <DetailsHeading title={sidePanelText.client(id)} description={labels.description} isRepeatedInTabLabel />
       <FieldList>
         {/* `clientStatusLine` returns several wordings of the status, the longest first. */}
         {showsAnswerSpoilers && (

@@ -26,10 +26,10 @@ export function KnowledgeList({ knowledge }: { knowledge: ServerKnowledge }) {
         {knowledge.others.map((lastContact) => (
           <li key={lastContact.server}>
             {lastContact.event === NO_EVENT ? (
-              <NarrationText parts={lastHeardText(lastContact, clock)} showsTermBullets />
+              <NarrationText parts={lastHeardText(lastContact, clock)} showsTermsInCircles />
             ) : (
               <TextButton title={labels.goTo} onClick={() => actions.seekEvent(lastContact.event)}>
-                <NarrationText parts={lastHeardText(lastContact, clock)} showsTermBullets />
+                <NarrationText parts={lastHeardText(lastContact, clock)} showsTermsInCircles />
               </TextButton>
             )}
           </li>

@@ -29,10 +29,10 @@ export function StoredSnapshotSection({ server: { snapshotIndex, snapshot } }: P
     snapshot && (
       <PanelSection title={labels.title} note={labels.note}>
         <FieldList>
-          <FieldRow name="lastIncludedIndex" isVariable>
+          <FieldRow name="lastIncludedIndex" isProtocolVariable>
             {snapshotIndex}
           </FieldRow>
-          <FieldRow name="lastIncludedTerm" isVariable>
+          <FieldRow name="lastIncludedTerm" isProtocolVariable>
             {snapshot.term}
           </FieldRow>
           <FieldRow name={labels.members}>{configurationText(snapshot.configuration)}</FieldRow>

@@ -118,7 +118,7 @@ export function RuleLine({ rule, count, firings, highlightedEvent, isOpen, disab
               <b className={styles.token}>{sidePanelText.server(highlightedEvent.server)}</b>
             )}
             {labels.firedAt(formatClock(highlightedEvent.at))}
-            <NarrationText parts={ruleSentence(firing, highlightedEvent)} showsTermBullets />
+            <NarrationText parts={ruleSentence(firing, highlightedEvent)} showsTermsInCircles />
           </p>
         ))}
       {isOpen && <RuleFirings rule={rule} hasRejections={rejectedCount > 0} />}

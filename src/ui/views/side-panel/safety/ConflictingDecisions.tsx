@@ -54,7 +54,7 @@ export function ConflictingDecisions({ conflict }: { readonly conflict: QuorumCo
     <section className={styles.conflict}>
       <SelectionTitle
         title={title}
-        subtitle={<NarrationText parts={violationHeadline(conflict.violation)} showsTermBullets />}
+        subtitle={<NarrationText parts={violationHeadline(conflict.violation)} showsTermsInCircles />}
       />
       <QuorumGrid label={labels.grid} rows={rows} {...(decisions.length > 1 && { overlapRow: overlapRow(conflict) })} />
       {sharedServers.length > 0 && (

@@ -25,7 +25,7 @@ const labels = {
 
 /** Shows whether the client history up to the current time is linearizable. */
 export function LinearizabilitySection() {
-  const verdict = useStore((state) => state.clientVerdict);
+  const verdict = useStore((state) => state.linearizabilityVerdict);
   if (verdict.kind === 'unchecked') return null;
   return (
     <div className={styles.history} onClick={moveFocusToTab}>

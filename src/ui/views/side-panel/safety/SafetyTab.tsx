@@ -21,7 +21,7 @@ import {
   actions,
   catalog,
   isEarlyCheck,
-  mainViolation,
+  mostSevereViolation,
   useStore,
   type BranchInfo,
   NO_EVENT,
@@ -104,7 +104,7 @@ export function SafetyTab() {
 }
 
 function LinearizabilityListItem() {
-  const kind = useStore((state) => state.clientVerdict.kind);
+  const kind = useStore((state) => state.linearizabilityVerdict.kind);
   if (kind === 'unchecked') return null;
   const { holds, text } = LINEARIZABILITY_STATUS[kind];
   return (
@@ -125,7 +125,10 @@ function AllPropertiesHoldNote() {
 /** Shows one violation at a time, with a button that goes to the next. */
 function ViolationPager({ violations, children }: { violations: readonly Violation[]; children: ReactNode }) {
   const [chosenIndex, setChosenIndex] = useState<number | null>(null);
-  const shownIndex = Math.min(chosenIndex ?? violations.indexOf(mainViolation(violations)!), violations.length - 1);
+  const shownIndex = Math.min(
+    chosenIndex ?? violations.indexOf(mostSevereViolation(violations)!),
+    violations.length - 1,
+  );
   return (
     <>
       <ViolationDetails violation={violations[shownIndex]!} />
@@ -184,7 +187,7 @@ function EventCard({ event, number }: { event: EventId; number: number }) {
         <b>{sentence ? <NarrationText parts={sentence.headline} /> : labels.event(formatCount(event + 1))}</b>
         {sentence && sentence.reason.length > 0 && (
           <span>
-            <NarrationText parts={sentence.reason} showsTermBullets />
+            <NarrationText parts={sentence.reason} showsTermsInCircles />
           </span>
         )}
       </span>

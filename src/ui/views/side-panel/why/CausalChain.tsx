@@ -35,13 +35,13 @@ interface ChainProps {
   readonly currentEvent: EventId;
   readonly onJump: (event: EventId) => void;
   /** Whether each step shows only its headline, without its explanation. Set it if the last item gives the reasons. */
-  readonly isBrief?: boolean;
+  readonly showsOnlyHeadlines?: boolean;
   /** A list item that ends the chain after the explained event. */
   readonly children?: ReactNode;
 }
 
 /** Lists the causes of an event in order, ending with the event itself. */
-export function CausalChain({ causes, currentEvent, onJump, isBrief = false, children }: ChainProps) {
+export function CausalChain({ causes, currentEvent, onJump, showsOnlyHeadlines = false, children }: ChainProps) {
   const [isExpanded, setIsExpanded] = useState(false);
   // Never collapse the chain of a client request, because its key step, such as a partition or a lost response, is in the middle.
   const hiddenCount =
@@ -60,7 +60,7 @@ export function CausalChain({ causes, currentEvent, onJump, isBrief = false, chi
             </li>
           ) : null;
         const { mark: iconShape } = steps[i]!;
-        const text = isBrief ? [...sentenceOf(link.row).headline, '.'] : steps[i]!.text;
+        const text = showsOnlyHeadlines ? [...sentenceOf(link.row).headline, '.'] : steps[i]!.text;
         return (
           <Step
             key={link.row.id}

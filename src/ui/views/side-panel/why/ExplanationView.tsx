@@ -40,7 +40,7 @@ export function ExplanationView({ explanation, question, showsEffects = true, cu
         </h3>
         <CausalChain
           causes={causes}
-          isBrief={diagnosis?.kind === 'notCommitted'}
+          showsOnlyHeadlines={diagnosis?.kind === 'notCommitted'}
           currentEvent={currentEvent}
           onJump={onJump}
         >

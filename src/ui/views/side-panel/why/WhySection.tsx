@@ -25,7 +25,7 @@ const labels = {
  * causes, or a diagnosis of why something hasn't happened.
  */
 export function WhySection({ why }: { readonly why: WhyState }) {
-  const { question, query, explanation, isLoading, jumpedToStep } = why;
+  const { question, query, explanation, isLoading, pinnedStepEventId } = why;
   const userQuestion = useStore((state) => state.explanationQuery);
   const isEventSelected = useStore((state) => state.selection.kind === 'event');
   const isPresenting = useStore((state) => state.presenting);
@@ -41,8 +41,14 @@ export function WhySection({ why }: { readonly why: WhyState }) {
   const eventToSummarize =
     isAboutLatestEvent && !isViolation && !isPresenting && explanation?.diagnosis === null && explanation.event;
   return (
-    <div ref={scrollTarget} role="group" aria-label={labels.section} className={styles.why} {...why.readingHandlers}>
-      {jumpedToStep !== null && (
+    <div
+      ref={scrollTarget}
+      role="group"
+      aria-label={labels.section}
+      className={styles.why}
+      {...why.freezeWhileReadingHandlers}
+    >
+      {pinnedStepEventId !== null && (
         <div className={styles.aside}>
           {labels.pinned} <LinkButton onClick={why.unpin}>{labels.unpin}</LinkButton>
         </div>
@@ -53,8 +59,8 @@ export function WhySection({ why }: { readonly why: WhyState }) {
         <ExplanationView
           explanation={explanation}
           question={title}
-          showsEffects={(isEventSelected || isPresenting) && jumpedToStep === null}
-          currentEvent={jumpedToStep ?? NO_EVENT}
+          showsEffects={(isEventSelected || isPresenting) && pinnedStepEventId === null}
+          currentEvent={pinnedStepEventId ?? NO_EVENT}
           onJump={why.jumpToStep}
         />
       ) : (

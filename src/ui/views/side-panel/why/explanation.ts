@@ -11,7 +11,7 @@ export async function loadExplanation(query: ExplanationQuery | typeof LATEST_EV
 }
 
 /** Returns the direct cause of the explained event, or null if it has none. `causes` ends with the event itself. */
-export const previousCause = ({ causes }: Explanation): EventId | null => causes.at(-2)?.row.id ?? null;
+export const directCause = ({ causes }: Explanation): EventId | null => causes.at(-2)?.row.id ?? null;
 
 /** Returns the first effect of the explained event, or null if it has none yet. */
 export const firstEffect = ({ effects }: Explanation): EventId | null => effects[0]?.id ?? null;

@@ -14,11 +14,11 @@ export interface WhyState extends Answer {
   /** Whether the answer is still that of the previous question. */
   readonly isLoading: boolean;
   /** The step of the explanation that the user has jumped to, or null. */
-  readonly jumpedToStep: EventId | null;
+  readonly pinnedStepEventId: EventId | null;
   readonly jumpToStep: (step: EventId) => void;
   readonly unpin: () => void;
   /** Event handlers for the element that shows the answer, which keep its text still while it is being read. */
-  readonly readingHandlers: DOMAttributes<HTMLElement>;
+  readonly freezeWhileReadingHandlers: DOMAttributes<HTMLElement>;
 }
 
 const loadAnswer = ({ query }: WhySubject) => loadExplanation(query);
@@ -44,13 +44,13 @@ export function useWhy(isEnabled: boolean, messageQuestion: MessageQuestion | nu
   return {
     ...shownAnswer,
     isLoading: explanation === undefined,
-    jumpedToStep: pin?.step ?? null,
+    pinnedStepEventId: pin?.step ?? null,
     jumpToStep(step) {
       actions.seekEvent(step);
       setPin({ answer: shownAnswer, step });
     },
     unpin: () => setPin(null),
-    readingHandlers: handlers,
+    freezeWhileReadingHandlers: handlers,
   };
 }
 

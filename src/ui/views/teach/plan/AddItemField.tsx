@@ -50,7 +50,7 @@ export function AddItemField(props: {
   }
 
   async function addLink(link: string): Promise<void> {
-    const result = await itemsOfLink(link, actions.fetchPlayedScenario);
+    const result = await itemsOfLink(link, actions.simulateScenarioWithoutOpening);
     if ('problem' in result) setProblem(result.problem);
     else add(result.items, planText.addedItems(result.items.length));
   }

@@ -27,12 +27,17 @@ export function ItemSteps(props: {
   };
   return (
     <ul ref={list} className={styles.steps} aria-label={planText.stepsOf(resolved.title)}>
-      {resolved.steps.map(({ id, title, kind, isShown }) => (
+      {resolved.steps.map(({ id, title, kind, isIncludedInPlan }) => (
         <li key={id}>
           <label>
-            <input type="checkbox" checked={isShown} disabled={!isEditable} onChange={() => setShown(id, !isShown)} />
+            <input
+              type="checkbox"
+              checked={isIncludedInPlan}
+              disabled={!isEditable}
+              onChange={() => setShown(id, !isIncludedInPlan)}
+            />
             <span>
-              <span data-skipped={!isShown || undefined}>
+              <span data-skipped={!isIncludedInPlan || undefined}>
                 <SubscriptText text={proseToPlainText(title)} />
               </span>{' '}
               {kind !== 'statement' && <span className={styles.badge}>{planText.stepKinds[kind]}</span>}

@@ -17,7 +17,7 @@ export function ItemTitle(props: {
   const { item, resolved, isEditable, warning } = props;
   const { title = planText.loading, steps = [], problem = '' } = resolved ?? {};
   const kind = item.kind === 'question' && !isEditable ? planText.readOnlyQuestionKind : planText.kinds[item.kind];
-  const shownCount = steps.filter(({ isShown }) => isShown).length;
+  const shownCount = steps.filter(({ isIncludedInPlan }) => isIncludedInPlan).length;
   const href = isPresentable(resolved) ? linkOf(item) : undefined;
   const text = <SubscriptText text={proseToPlainText(title)} />;
   return (

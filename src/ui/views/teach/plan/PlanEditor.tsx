@@ -6,7 +6,7 @@ import { AddItemField } from './AddItemField.tsx';
 import { EditorHeader } from './EditorHeader.tsx';
 import { useResolvedItems } from './items.ts';
 import { ItemList } from './ItemList.tsx';
-import { focusPanel } from './plan-actions.ts';
+import { focusMiddleColumn } from './plan-actions.ts';
 import { PlanFooter } from './PlanFooter.tsx';
 import { QuestionDialog, type QuestionTarget } from './QuestionDialog.tsx';
 import { planText } from './text.ts';
@@ -65,7 +65,7 @@ function LatestMessage() {
   const message = usePlans((state) => state.message);
   const undo = () => {
     message?.undo?.();
-    focusPanel();
+    focusMiddleColumn();
   };
   return (
     <div className={message?.isProblem || message?.undo ? styles.message : 'visually-hidden'}>

@@ -32,7 +32,7 @@ export function QuestionDialog({ target, onClose }: { readonly target: QuestionT
   async function save(question: EditedQuestion, pictureLink: string): Promise<string> {
     const picture = pictureLink === '' ? null : toItemLink(pictureLink);
     if (picture !== null) {
-      const moment = await findLinkedMoment(picture, actions.fetchPlayedScenario);
+      const moment = await findLinkedMoment(picture, actions.simulateScenarioWithoutOpening);
       if ('problem' in moment) return planText.badPicture(moment.problem);
     }
     const item: OwnQuestionItem = { kind: 'question', ...question, ...(picture !== null && { picture }) };

@@ -33,7 +33,7 @@ export function updateItem(previousItem: PlanItem, item: PlanItem): string {
 const resolutions = new WeakMap<PlanItem, Promise<ResolvedItem>>();
 
 function resolveOnce(item: PlanItem): Promise<ResolvedItem> {
-  if (!resolutions.has(item)) resolutions.set(item, resolveItem(item, actions.fetchPlayedScenario));
+  if (!resolutions.has(item)) resolutions.set(item, resolveItem(item, actions.simulateScenarioWithoutOpening));
   return resolutions.get(item)!;
 }
 

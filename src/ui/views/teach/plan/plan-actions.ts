@@ -11,11 +11,11 @@ const PLAN_EDITOR_SECTION = '';
 /** Shows a section in the panel and moves the keyboard focus there, because a narrow screen shows only one column. */
 export function showPanel(section: string): void {
   actions.setPage('teach', section);
-  focusPanel();
+  focusMiddleColumn();
 }
 
 /** Waits for the next frame, because the column may be about to change. */
-export const focusPanel = (): void =>
+export const focusMiddleColumn = (): void =>
   void requestAnimationFrame(() => document.getElementById(PANEL_HEADING_ID)?.focus());
 
 export function customizePlan(plan: Plan): void {

@@ -18,7 +18,7 @@ import { livePollText } from './text.ts';
 export function LivePollCard() {
   const id = useId();
   const room = usePolls(selectRoom);
-  const hasStorageProblem = usePolls((state) => state.isUnsaved);
+  const hasStorageProblem = usePolls((state) => state.hasUnstoredResults);
   const [hasPollServer] = useAsyncResult(hasRelay);
   const heading = useRef<HTMLHeadingElement>(null);
   const wasRunning = useRef(room !== null);

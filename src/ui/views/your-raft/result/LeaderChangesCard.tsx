@@ -15,7 +15,7 @@ const PAGE_SIZE = 100;
 
 /** Each leader in a log file, with the cause of the change. `observation` is the number of the logged event. */
 export function LeaderChangesCard({ report }: { readonly report: RunReport }): ReactNode {
-  const { run, findings, diagnosis, hasClock, leaderChangeCount: total, timeWithoutLeader } = report;
+  const { run, findings, diagnosis, hasTimestamps, leaderChangeCount: total, timeWithoutLeader } = report;
   const [start, setStart] = useState(0);
   const changes = useLatestReply(
     useCallback(() => queryLog({ type: 'getLeaderChanges', run, start, count: PAGE_SIZE }), [run, start]),
@@ -48,7 +48,7 @@ export function LeaderChangesCard({ report }: { readonly report: RunReport }): R
           <table>
             <thead>
               <tr>
-                {hasClock && <th scope="col">Time</th>}
+                {hasTimestamps && <th scope="col">Time</th>}
                 <th scope="col">Term</th>
                 <th scope="col">Leader</th>
                 <th scope="col">Logged cause</th>
@@ -57,7 +57,7 @@ export function LeaderChangesCard({ report }: { readonly report: RunReport }): R
             </thead>
             <tbody>
               {changes?.map((change) => (
-                <Row key={change.observation} change={change} showsTime={hasClock} />
+                <Row key={change.observation} change={change} showsTime={hasTimestamps} />
               ))}
             </tbody>
           </table>

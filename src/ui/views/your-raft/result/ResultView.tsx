@@ -50,7 +50,7 @@ export function ResultView({ overview }: { readonly overview: LogOverview }): Re
           <RunPanel ref={runPanel} report={report} />
         </div>
       )}
-      {historyReport && <HistoryCard key={historyReport.history} report={historyReport} />}
+      {historyReport && <HistoryCard key={historyReport.historyIndex} report={historyReport} />}
       {viewedLine && <LogFileDialog files={overview.files} position={viewedLine} />}
     </>
   );

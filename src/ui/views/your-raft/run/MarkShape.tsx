@@ -67,7 +67,7 @@ export function MarkShape(mark: Mark): ReactNode {
     case 'stop':
       return <rect className={styles.stop} x={-6} y={-6} width={12} height={12} />;
     case 'network':
-      return <FaultShape kind="command" unit={7} />;
+      return <FaultShape kind="command" halfHeight={7} />;
     case 'vote':
       return <circle className={styles.vote} data-term={colorSlot} r={DOT_RADIUS} />;
     case 'other':

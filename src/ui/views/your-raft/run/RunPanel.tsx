@@ -40,14 +40,14 @@ function RunWithOutline({ report, outline }: RunProps): ReactNode {
   const [view, setView] = useState<ServerView>(outline.features.has('logs') ? 'terms' : 'state');
   const windowHeight = useWindowValue(({ height }) => height, DEFAULT_WINDOW_HEIGHT);
   const layout = panelLayout(outline, view, windowHeight, useIsNarrowWindow());
-  const { entryCount } = layout;
+  const { maxVisibleEntries } = layout;
   /** The first log index to show, if the user has paged through the logs. It lasts until another event is selected. */
   const [logPage, setLogPage] = useState<{ observation: number; firstIndex: number } | null>(null);
   const firstIndex = logPage?.observation === observation ? logPage.firstIndex : null;
   const moment = useLatestReply(
     useCallback(
-      () => queryLog({ type: 'getRunMoment', run, observation, entryCount, firstIndex }),
-      [run, observation, entryCount, firstIndex],
+      () => queryLog({ type: 'getRunMoment', run, observation, entryCount: maxVisibleEntries, firstIndex }),
+      [run, observation, maxVisibleEntries, firstIndex],
     ),
   );
   return (

@@ -80,7 +80,7 @@ export function ServerPane({ outline, layout, moment, view, onViewChange, onFirs
         ) : (
           <LogsTable
             {...{ headingId, serverNames, moment, onFirstIndexChange }}
-            entryCount={layout.entryCount}
+            entryCount={layout.maxVisibleEntries}
             showsCommands={view === 'commands'}
           />
         )}

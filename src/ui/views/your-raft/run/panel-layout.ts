@@ -10,7 +10,7 @@ export interface PanelLayout {
   readonly nameWidth: number;
   readonly serverPaneWidth: number;
   /** The number of log entries that fit in the pane. */
-  readonly entryCount: number;
+  readonly maxVisibleEntries: number;
 }
 
 const MAX_NAME_WIDTH = { wide: 150, narrow: 76 };
@@ -61,7 +61,7 @@ export function panelLayout(
     names,
     nameWidth,
     serverPaneWidth: SERVER_PANE_WIDTH[hasIndexColumns ? 'withIndexColumns' : 'withoutIndexColumns'],
-    entryCount: Math.max(1, Math.floor(ENTRIES_WIDTH[screen] / cellWidth + ROUNDING_TOLERANCE)),
+    maxVisibleEntries: Math.max(1, Math.floor(ENTRIES_WIDTH[screen] / cellWidth + ROUNDING_TOLERANCE)),
   };
 }
 

@@ -12,7 +12,7 @@ import type {
   RunTimeline,
 } from '../../../../workers/log-viewer/queries/types.ts';
 import { dropOverlappingSpans, type Span, spreadFlags } from '../../../geometry/observed-run/spans.ts';
-import { axisTicks, countStep, durationStep, LABEL_FONT_SIZE } from '../../../geometry/observed-run/ticks.ts';
+import { axisTicks, integerStep, durationStep, LABEL_FONT_SIZE } from '../../../geometry/observed-run/ticks.ts';
 import type { PlotScale, Viewport } from '../../../geometry/observed-run/viewport.ts';
 import { type Box, distance, type Point } from '../../../geometry/plane.ts';
 import { type LabelPosition, placeDiagramLabels } from '../../../geometry/spacetime/labels.ts';
@@ -145,7 +145,7 @@ function placeTicks({ axis, viewport, scale, width }: PlotFrame): PlotLayout['ti
   const ticks =
     axis === 'time'
       ? axisTicks(shifted, scale.pixelsPerUnit, durationStep, formatLogTime)
-      : axisTicks(shifted, scale.pixelsPerUnit, countStep, runText.eventNumber);
+      : axisTicks(shifted, scale.pixelsPerUnit, integerStep, runText.eventNumber);
   return ticks
     .map(({ position, label }) => {
       const x = scale.xOf(position - offset);

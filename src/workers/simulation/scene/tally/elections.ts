@@ -11,7 +11,7 @@ import { NOBODY, type ServerId, type Term, Vote } from '../../../../raft/core/ty
 import { isElectionWin, voteDenialReasonOf } from '../../../../raft/elections/reports.ts';
 import { isIgnoredVoteRequest } from '../../../../raft/roles/leader-stickiness.ts';
 import { quorumDecisionIn } from '../../../../sim/analysis/quorum-decisions.ts';
-import { messagesWaiting, scheduledMessages } from '../../../../sim/network/network.ts';
+import { messagesQueuedWhilePaused, scheduledMessages } from '../../../../sim/network/network.ts';
 import { EventMark, type SimEvent } from '../../../../sim/state/types.ts';
 import { nodeOf, type World } from '../../../../sim/state/world.ts';
 import { obstacleBetween } from './obstacles.ts';
@@ -108,7 +108,7 @@ function tallyOf(history: History, campaign: Campaign): ElectionTally {
 function mayStillArrive(world: World, voter: ServerId, candidate: ServerId): boolean {
   const { status, sendsAwaitingDisk } = nodeOf(world, voter);
   if (status !== 'down' && sendsAwaitingDisk.length > 0) return true;
-  return [...scheduledMessages(world), ...messagesWaiting(world, nodeOf(world, candidate))].some(
+  return [...scheduledMessages(world), ...messagesQueuedWhilePaused(world, nodeOf(world, candidate))].some(
     ({ from, to, body }) => from === voter && to === candidate && 'voteGranted' in body,
   );
 }

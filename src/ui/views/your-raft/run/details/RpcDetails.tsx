@@ -80,7 +80,7 @@ const fieldRows = ({ fields }: MessageDetail): ReactNode =>
     <FieldRow
       key={i}
       name={name}
-      isVariable
+      isProtocolVariable
       className={name.length + value.length > MAX_CHARACTERS_IN_ONE_COLUMN ? styles.longField : undefined}
     >
       {isTermField(name) && /^\d{1,6}$/.test(value) ? (

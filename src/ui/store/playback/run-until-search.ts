@@ -38,25 +38,25 @@ interface Dependencies {
   readonly player: Pick<Player, 'pauseAndRequest' | 'whyCannotAdvance'>;
 }
 
-export type TimeSearchActions = ReturnType<typeof createTimeSearch>;
+export type TimeSearchActions = ReturnType<typeof createRunUntilSearch>;
 
-export function createTimeSearch({ store, notices, player }: Dependencies) {
+export function createRunUntilSearch({ store, notices, player }: Dependencies) {
   const { getState, setState } = store;
-  let timeSearch: TimeSearch | null = null;
+  let runUntilSearch: TimeSearch | null = null;
 
   /** Resolves with whether the goal was met, or with null if the search was canceled or failed. */
   async function find(label: string, request: SearchRequest, range: Micros): Promise<boolean | null> {
     const { clock, recordedEnd } = getState();
     const thisSearch: TimeSearch = { label, startedAt: clock };
-    timeSearch = thisSearch;
-    setState({ timeSearch });
+    runUntilSearch = thisSearch;
+    setState({ runUntilSearch });
     const giveUpAt = Math.max(clock, recordedEnd.now) + range;
     let isGoalMet: boolean | null = null;
     let isFirstSlice = true;
-    while (timeSearch === thisSearch && isGoalMet === null) {
+    while (runUntilSearch === thisSearch && isGoalMet === null) {
       const reply = await player.pauseAndRequest({ ...request, isFirstSlice, giveUpAt, budgetMs: SLICE_MS });
       isFirstSlice = false;
-      if (timeSearch !== thisSearch) return null;
+      if (runUntilSearch !== thisSearch) return null;
       if (reply?.error && reply.error.message !== '') {
         notices.show('problem', reply.error.message, 'playbackControls');
       }
@@ -64,13 +64,13 @@ export function createTimeSearch({ store, notices, player }: Dependencies) {
       if (result === null) break;
       if (result.found || result.isFinished) isGoalMet = result.found;
     }
-    if (timeSearch === thisSearch) cancelTimeSearch();
+    if (runUntilSearch === thisSearch) cancelRunUntilSearch();
     return isGoalMet;
   }
-  function cancelTimeSearch(): void {
-    if (timeSearch === null) return;
-    timeSearch = null;
-    setState({ timeSearch });
+  function cancelRunUntilSearch(): void {
+    if (runUntilSearch === null) return;
+    runUntilSearch = null;
+    setState({ runUntilSearch });
   }
 
   /** Selects the event that was found. A selected server, message or entry stays unless `replacesAnySelection`. */
@@ -112,7 +112,7 @@ export function createTimeSearch({ store, notices, player }: Dependencies) {
       void findEvent({ kind: 'message' }, 1, storeText.searchingForMessage, storeText.noMessageAhead),
     goToPreviousMessageArrival: (): void =>
       void findEvent({ kind: 'message' }, -1, storeText.searchingForMessage, storeText.noMessageBefore),
-    /** Advances until the named condition is met. The `timeSearch` state is set in the meantime. */
+    /** Advances until the named condition is met. The `runUntilSearch` state is set in the meantime. */
     async runUntil(condition: string, rawArgs: CommandArgs): Promise<void> {
       // This import is fast, because the "Run until" dialog has already loaded the module.
       const { conditionNotReachedText, parseCondition, runUntilText } =
@@ -129,7 +129,7 @@ export function createTimeSearch({ store, notices, player }: Dependencies) {
           'playbackControls',
         );
     },
-    /** Advances to a time that has not been simulated yet. The `timeSearch` state is set in the meantime. */
+    /** Advances to a time that has not been simulated yet. The `runUntilSearch` state is set in the meantime. */
     runToTime(at: Micros): void {
       const { clock, recordedEnd, isManualClock } = getState();
       if (isManualClock) notices.show('info', storeText.manualClockIdle, 'playbackControls');
@@ -140,7 +140,7 @@ export function createTimeSearch({ store, notices, player }: Dependencies) {
           at - Math.max(clock, recordedEnd.now),
         ).then((isGoalMet) => isGoalMet === false && notices.show('info', whyNotFound(''), 'playbackControls'));
     },
-    cancelTimeSearch,
+    cancelRunUntilSearch,
     setKeyEventKinds: (keyEventKinds: readonly KeyEventKind[]): void => setState({ keyEventKinds }),
   };
 }

@@ -2,7 +2,7 @@
  * After answering a quiz item, a student can open a simulated run that demonstrates the correct answer. These captions,
  * by quiz item id, say what to look at in that run.
  */
-export const PROOF_CAPTIONS: Readonly<Record<string, string>> = {
+export const DEMONSTRATION_CAPTIONS: Readonly<Record<string, string>> = {
   q01: 'S4 becomes leader with three of five votes, before the last two votes arrive.',
   q02: 'Each candidate has two of four votes, and every server has voted in term 1.',
   q03: 'With equal timeouts, all four running servers become candidates together in every term.',
