@@ -69,6 +69,12 @@ test('a question’s name has no tag for Moodle to strip', () => {
   expect(readBack([{ text: 'Is i<n?', answers }]).parsed[0]!.title).toBe('Is i&lt;n?');
 });
 
+test('a question’s name is shortened only if it has more than 80 characters', () => {
+  const answers = [{ text: 'Yes', right: true }, { text: 'No' }];
+  const { parsed } = readBack([80, 81].map((length) => ({ text: 'x'.repeat(length), answers })));
+  expect(parsed.map(({ title }) => title)).toEqual(['x'.repeat(80), `${'x'.repeat(80)}…`]);
+});
+
 test('joins lines, cleans up category names, and leaves out a question without a correct option', () => {
   const { category, parsed } = readBack(
     [

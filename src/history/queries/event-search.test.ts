@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { defaultRun, EventMark, KEY_EVENT_MARKS } from '../../sim/index.ts';
 import { describeEvent } from '../describe/event-row.ts';
-import { advance, createHistory, issueCommand } from '../index.ts';
-import { findNextEvent } from './event-search.ts';
+import { advance, createHistory, issueCommand, stepEvent } from '../index.ts';
+import { findLastEvent, findNextEvent } from './event-search.ts';
 
 test('the key events of a change by joint consensus include the leader’s C_old,new and C_new', () => {
   const history = createHistory(defaultRun(7, 3));
@@ -18,4 +18,11 @@ test('the key events of a change by joint consensus include the leader’s C_old
   ]);
   // The followers' copies of the two entries are not key events.
   expect(nextChange(final.id + 1)).toBeNull();
+});
+
+test('a backward search finds the first event of a segment', () => {
+  const history = createHistory(defaultRun(7, 3));
+  while (history.world.events < history.segmentSize) stepEvent(history);
+  issueCommand(history, 'crash', { server: 1 });
+  expect(findLastEvent(history, Infinity, EventMark.fault)?.id).toBe(history.segmentSize);
 });

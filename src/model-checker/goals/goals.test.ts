@@ -6,9 +6,11 @@ import { executeCommand, newestLeader, toArray, type World } from '../../sim/ind
 import {
   type ModelCheckBounds,
   defaultBoundsFor,
+  followChosenSteps,
   startModelCheck,
   type ModelCheckQuery,
   type ModelCheck,
+  searchProblemToReachLogs,
   worldAfterLastUserAction,
 } from '../index.ts';
 import { parseQuery } from '../parser/query-parser.ts';
@@ -16,7 +18,7 @@ import { buildRun } from '../problems.ts';
 import { checkQuery, findRun, replayFromStart } from '../testing/queries.ts';
 import { queryText } from '../text.ts';
 
-// `worldAfterLastUserAction` simulates a run through its last command. Each log is written as the terms of its entries.
+// Each log is written as the terms of its entries.
 const withLogs = (...logs: string[]): World => worldAfterLastUserAction(buildRun({ servers: logs.length, logs }));
 const FIGURE_8 = withLogs('1 2', '1 2', '1 3');
 /** S1 can never be elected with its entry 3. */
@@ -180,4 +182,17 @@ test.each(['S3 win if S4 is down', 'S1 vote for S4', 'S4 vote for S1', 'S4 commi
 
 test.each(['configuration', 'goesBy'])('an expectation about %s allows a membership change by default', (field) => {
   expect(isReachable(EMPTY_LOGS, `{"${field}": {"S1": "S1 S2"}}`)).toBe(true);
+});
+
+test.each([
+  ['skipped if the bound has no spare write', 1, false],
+  ['possible if the bound has a spare write', 2, true],
+])('a write that the goal’s logs do not need is %s', (_, writes, isPossible) => {
+  // A single server becomes leader as soon as it times out, so its write would be in term 1.
+  const { run, query, bounds } = searchProblemToReachLogs([[2]]);
+  const result = followChosenSteps(worldAfterLastUserAction(run), query, { ...bounds, writes }, [
+    { do: 'timeout', server: 1 },
+  ]);
+  if (!result.ok) throw new Error(result.problem);
+  expect(result.walk.possibleSteps.some(({ choice }) => choice.do === 'write')).toBe(isPossible);
 });

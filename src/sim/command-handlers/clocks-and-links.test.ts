@@ -9,6 +9,7 @@ import {
   toArray,
   type World,
 } from '../index.ts';
+import { isCut } from '../state/world.ts';
 import { followerOf, leaderOf, runWith, settledWorld } from '../testing/fixtures.ts';
 import { MS } from '../util/time.ts';
 
@@ -38,6 +39,16 @@ test('a flaky or slow link drops or delays messages in one direction until it is
   ]);
   executeCommand(world, 'healLink', { a: from, b: to });
   expect([measureLink(from), world.degradedLinks]).toEqual([[0, 5], []]);
+});
+
+test.each([
+  [1, 2],
+  [2, 1],
+])('healing the link between S1 and S2 ends a one-way partition from S%i to S%i', (from, to) => {
+  const world = settledWorld(runWith({}, 2));
+  executeCommand(world, 'cutOneWay', { from, to });
+  executeCommand(world, 'healLink', { a: 1, b: 2 });
+  expect(isCut(world, from, to)).toBe(false);
 });
 
 test('a clock at half speed doubles the duration of timers, including running ones', () => {

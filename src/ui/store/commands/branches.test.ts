@@ -129,6 +129,16 @@ describe('bookmarks', () => {
     expect(state().bookmarks).toEqual([]);
   });
 
+  test('keep distinct ids after one is removed', async () => {
+    const { state, actions } = await startTestStore();
+    actions.addBookmark('first');
+    actions.addBookmark('second');
+    actions.removeBookmark(1);
+    actions.addBookmark('third');
+    actions.removeBookmark(2);
+    expect(state().bookmarks).toMatchObject([{ note: 'third' }]);
+  });
+
   test('are restored after a reload, together with the run and its branches', async () => {
     const storage = new FakeStorage();
     const firstVisit = await startWithTwoBranches((environmentToSetUp) => (environmentToSetUp.localStorage = storage));

@@ -49,3 +49,9 @@ test.each([
   const entries = pageViewOf(world).logs.entries.filter(({ kind }) => kind === 'configuration');
   expect(entries.map(({ jointPhase }) => jointPhase)).toEqual(phases);
 });
+
+test('has only the requested number of columns, counted from the end of the longest log', () => {
+  const initial = [1, 2, 3].map((id) => ({ id, currentTerm: 1, votedFor: 0, log: [1, 1, 1, 1, 1] }));
+  const world = createWorld({ ...defaultRun(1, 3), clock: 'manual', initial });
+  expect(pageViewOf(world, 3).logs).toMatchObject({ first: 3, last: 5 });
+});
