@@ -14,7 +14,7 @@ export function addToGroup<K, V>(map: Map<K, V[]>, key: K, value: V): void {
 }
 
 /** Binary search: returns the first index that passes `test`, or `length`. `test` must never go from true to false. */
-export function firstWhere(length: number, test: (index: number) => boolean): number {
+export function binarySearchFirst(length: number, test: (index: number) => boolean): number {
   let low = 0;
   for (let high = length; low < high;) {
     const middle = (low + high) >>> 1;

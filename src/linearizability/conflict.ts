@@ -5,7 +5,7 @@
  */
 import { hasResult, type OperationInterval, byReturn, precedes } from './intervals.ts';
 import type { StepBudget } from './budget.ts';
-import { firstWhere } from './collections.ts';
+import { binarySearchFirst } from './collections.ts';
 import { decideRegister } from './decision.ts';
 import { isReadOnly } from './model.ts';
 import type { Register } from './register.ts';
@@ -44,7 +44,7 @@ export function shortestFailingPrefix(
   budget: StepBudget,
 ): OperationInterval[] {
   const sortedSuspects = suspects.toSorted(byReturn);
-  const last = firstWhere(
+  const last = binarySearchFirst(
     sortedSuspects.length - 1,
     (i) => trySearch(register, sortedSuspects.slice(0, i + 1), budget) === 'impossible',
   );

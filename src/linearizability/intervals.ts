@@ -3,7 +3,7 @@
  * each position is the call of one operation: position 0 is the latest call. An interval therefore opens at its
  * operation's return and closes at its call.
  */
-import { firstWhere } from './collections.ts';
+import { binarySearchFirst } from './collections.ts';
 import type { RegisterAction, HistoryOperation } from './types.ts';
 
 export interface OperationInterval {
@@ -50,7 +50,7 @@ export class IntervalIndex {
 
   /** Returns the number of intervals that close before `position`. */
   countClosedBefore(position: number): number {
-    return firstWhere(this.intervals.length, (i) => this.intervals[i]!.callPosition >= position);
+    return binarySearchFirst(this.intervals.length, (i) => this.intervals[i]!.callPosition >= position);
   }
 
   /** Returns the first `limit` intervals that are open anywhere from `from` to `to` and pass `test`. */

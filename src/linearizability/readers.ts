@@ -7,7 +7,7 @@
  */
 import { hasResult, type OperationInterval, IntervalIndex, precedes } from './intervals.ts';
 import type { StepBudget } from './budget.ts';
-import { addToGroup, firstWhere } from './collections.ts';
+import { addToGroup, binarySearchFirst } from './collections.ts';
 import { hasOnlyListedValues, ANY_VALUE, type ValueCondition, holdsForValue, preconditionCost } from './conditions.ts';
 import { knownValueAfter } from './model.ts';
 import type { Register } from './register.ts';
@@ -164,7 +164,7 @@ export class ReaderIndex {
   #lastOtherValue(interval: OperationInterval, observedValues: ValueCondition): OperationInterval | null {
     const known = this.#knownValues;
     for (
-      let i = firstWhere(known.length, (k) => known[k]!.interval.callPosition > interval.callPosition);
+      let i = binarySearchFirst(known.length, (k) => known[k]!.interval.callPosition > interval.callPosition);
       i < known.length;
     ) {
       const other = known[i]!;

@@ -5,7 +5,7 @@
  * answered if its operation received a response.
  */
 import { type OperationInterval, isAnswered } from './intervals.ts';
-import { firstWhere, getOrCreate } from './collections.ts';
+import { binarySearchFirst, getOrCreate } from './collections.ts';
 import { createPrecondition, type Precondition } from './conditions.ts';
 import { requestOf, resultOf, valueWritten } from './model.ts';
 import type { RegisterAction, HistoryOperation, RegisterValue } from './types.ts';
@@ -49,7 +49,7 @@ export function createRegister(
     return {
       operation,
       index,
-      returnPosition: firstWhere(callPosition, (i) => callTimes[i]! <= returnTime),
+      returnPosition: binarySearchFirst(callPosition, (i) => callTimes[i]! <= returnTime),
       callPosition,
       actionWithoutResult,
       requestWithResult,

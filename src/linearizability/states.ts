@@ -8,7 +8,7 @@
  */
 import { hasResult, type OperationInterval, IntervalIndex, byCallPosition } from './intervals.ts';
 import type { StepBudget } from './budget.ts';
-import { firstWhere } from './collections.ts';
+import { binarySearchFirst } from './collections.ts';
 import {
   hasOnlyListedValues,
   ANY_VALUE,
@@ -58,7 +58,7 @@ const ASSUMPTION_PENALTIES = {
 export const isAlreadyPlaced = ({ placedOpenIntervals }: OrderSearchState, interval: OperationInterval): boolean =>
   placedOpenIntervals[insertionIndex(placedOpenIntervals, interval)] === interval;
 const insertionIndex = (intervals: readonly OperationInterval[], { callPosition }: OperationInterval): number =>
-  firstWhere(intervals.length, (i) => intervals[i]!.callPosition >= callPosition);
+  binarySearchFirst(intervals.length, (i) => intervals[i]!.callPosition >= callPosition);
 
 /**
  * The search space for one key. Enforced operations must take effect and return their recorded results. All other

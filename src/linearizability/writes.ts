@@ -6,7 +6,7 @@
  * call. The search tracks a condition, the set of values that the key may have at the current position.
  */
 import { type OperationInterval, IntervalIndex, isAnswered } from './intervals.ts';
-import { addToGroup, firstWhere, getOrCreate } from './collections.ts';
+import { addToGroup, binarySearchFirst, getOrCreate } from './collections.ts';
 import { hasOnlyListedValues, type ValueCondition, holdsForValue } from './conditions.ts';
 import { valueWritten } from './model.ts';
 import type { RegisterAction, RegisterValue } from './types.ts';
@@ -86,7 +86,7 @@ export class WriteIndex {
 
   /** Returns the fewest increments that reach `number` from a lower initial or written value. */
   #incrementsTo(number: number): number {
-    const firstHigherIndex = firstWhere(this.#incrementBases.length, (i) => this.#incrementBases[i]! >= number);
+    const firstHigherIndex = binarySearchFirst(this.#incrementBases.length, (i) => this.#incrementBases[i]! >= number);
     return number - (this.#incrementBases[firstHigherIndex - 1] ?? -Infinity);
   }
 }

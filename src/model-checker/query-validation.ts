@@ -6,7 +6,7 @@ import { MAX_SERVER_ID } from '../sim/commands/params.ts';
 import { parseCondition } from '../sim/conditions/parse.ts';
 import { CHECKS } from '../sim/checks/index.ts';
 import { isReadModeId } from '../sim/settings/read-modes.ts';
-import { isInteger, isRecord, type ParseResult, showValue } from '../sim/util/validation.ts';
+import { isInteger, isRecord, type ParseResult, valueForErrorMessage } from '../sim/util/validation.ts';
 import { BOUNDS, boundsProblem, ELECTIONS_ONLY } from './bounds.ts';
 import { CLAIMS, INVARIANT_CLAIMS } from './claims/index.ts';
 import { MAX_SEARCH_SERVERS } from './limits.ts';
@@ -80,10 +80,10 @@ export function variantProblem(
   if (!isRecord(raw)) return `${subject} is missing.`;
   const { kind, ...values } = raw;
   if (typeof kind !== 'string' || !Object.hasOwn(fieldsByKind, kind))
-    return `${subject} is of an unknown kind, “${showValue(kind)}”.`;
+    return `${subject} is of an unknown kind, “${valueForErrorMessage(kind)}”.`;
   const fields = { ...fieldsByKind[kind], ...commonFields };
   const unknownName = Object.keys(values).find((name) => !Object.hasOwn(fields, name));
-  if (unknownName !== undefined) return `${subject} has an unknown field, “${showValue(unknownName)}”.`;
+  if (unknownName !== undefined) return `${subject} has an unknown field, “${valueForErrorMessage(unknownName)}”.`;
   const invalidName = Object.keys(fields).find((name) => !fields[name]!(values[name]));
   return invalidName === undefined ? null : `${subject} has a missing or invalid “${invalidName}”.`;
 }

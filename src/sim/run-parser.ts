@@ -26,7 +26,7 @@ import { MAX_RUN_TIME, SECOND } from './util/time.ts';
 import { OPTION_IDS, PAPER_OPTION_IDS, pickOnByDefaultOptions } from './settings/options.ts';
 import { describeAllowed } from './util/spelling.ts';
 import { type InitialServer, type Run, type RunCommand, type RunOptions, SIMULATOR_VERSION } from './state/types.ts';
-import { isInteger, isRecord, type ParseResult, showValue } from './util/validation.ts';
+import { isInteger, isRecord, type ParseResult, valueForErrorMessage } from './util/validation.ts';
 
 /** More than a person would issue. A longer run would not fit in the page's memory. */
 const MAX_COMMANDS = 100_000;
@@ -68,7 +68,7 @@ function readRun(raw: unknown): Run {
   if (!isInteger(seed, 0, 0xffff_ffff)) throw new Problem('The seed must be a whole number from 0 to 4294967295.');
   // With the manual clock, only the events that the user chooses happen.
   if (clock !== 'auto' && clock !== 'manual')
-    throw new Problem(`The clock must be auto or manual, not “${showValue(clock)}”.`);
+    throw new Problem(`The clock must be auto or manual, not “${valueForErrorMessage(clock)}”.`);
   const options = readOptions(raw['options']);
   const commands = readCommands(raw['commands']);
   const run = { simulatorVersion, seed, options, clock, commands } as const;
@@ -80,7 +80,9 @@ function readOptions(raw: unknown): RunOptions {
   if (!isRecord(raw)) throw new Problem('The run’s options must be an object.');
   const { servers, maxEntries } = raw;
   if (!isInteger(servers, 1, MAX_SERVER_ID))
-    throw new Problem(`The number of servers must be from 1 to ${MAX_SERVER_ID}, not “${showValue(servers)}”.`);
+    throw new Problem(
+      `The number of servers must be from 1 to ${MAX_SERVER_ID}, not “${valueForErrorMessage(servers)}”.`,
+    );
   for (const name of PAPER_OPTION_IDS) {
     if (typeof raw[name] !== 'boolean') throw new Problem(`The option “${name}” must be true or false.`);
   }
@@ -107,7 +109,7 @@ function readOptions(raw: unknown): RunOptions {
   const readMode = raw['readMode'] ?? DEFAULT_READ_MODE;
   if (!isReadModeId(readMode))
     throw new Problem(
-      `The option “reads” must be ${describeAllowed(readMode, READ_MODE_IDS)}, not “${showValue(readMode)}”.`,
+      `The option “reads” must be ${describeAllowed(readMode, READ_MODE_IDS)}, not “${valueForErrorMessage(readMode)}”.`,
     );
   if (readMode !== DEFAULT_READ_MODE) options.readMode = readMode;
   const disabledRules = readDisabledRules(raw['disabledRules'] ?? []);
@@ -119,7 +121,7 @@ function readDisabledRules(raw: unknown): readonly DisabledRuleId[] {
   const ids = raw.map((id: unknown) => {
     if (isDisabledRuleId(id)) return id;
     throw new Problem(
-      `The option “unsafe” lists an unknown rule, “${showValue(id)}”. Expected ${describeAllowed(id, DISABLED_RULE_IDS)}.`,
+      `The option “unsafe” lists an unknown rule, “${valueForErrorMessage(id)}”. Expected ${describeAllowed(id, DISABLED_RULE_IDS)}.`,
     );
   });
   for (const id of ids) {
@@ -182,7 +184,7 @@ function readInitialServers(raw: unknown, servers: number): InitialServer[] {
     const { id, currentTerm, votedFor, log } = item;
     if (!isInteger(id, 1, servers))
       throw new Problem(
-        `The run has an initial state for S${showValue(id)}, but server numbers must be from 1 to ${servers}.`,
+        `The run has an initial state for S${valueForErrorMessage(id)}, but server numbers must be from 1 to ${servers}.`,
       );
     if (seenIds.has(id)) throw new Problem(`S${id} has more than one initial state.`);
     seenIds.add(id);

@@ -7,6 +7,9 @@ import type { Experiment } from './types.ts';
 
 export type * from './types.ts';
 
-export const randomTimeouts = { id: 'random-timeouts', settings: TIMEOUT_RANGES } as const satisfies Experiment;
+export const RANDOM_TIMEOUTS_EXPERIMENT = {
+  id: 'random-timeouts',
+  settings: TIMEOUT_RANGES,
+} as const satisfies Experiment;
 
-export const EXPERIMENTS: readonly Experiment[] = [randomTimeouts];
+export const EXPERIMENTS: readonly Experiment[] = [RANDOM_TIMEOUTS_EXPERIMENT];

@@ -40,7 +40,7 @@ export function lessonFromQuestion({ title, run, story }: LinkedQuestion): Lesso
     goal: '',
     misconception: '',
     minutes: 0,
-    sections: [],
+    paperSections: [],
     instructorNotes: '',
     runs: { asked: { title, run, markers } },
     steps: story.map((step, i) => ({
@@ -109,7 +109,7 @@ export function lessonFromScenario(
     goal,
     misconception,
     minutes,
-    sections,
+    paperSections: sections,
     instructorNotes,
     runs: { scenario: { text } },
     steps,

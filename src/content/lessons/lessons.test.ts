@@ -62,10 +62,10 @@ describe.each(ALL_LESSONS.map((lesson) => [lesson.id, lesson] as const))('%s', (
       expect(lesson.minutes).toBeGreaterThanOrEqual(2);
       expect(lesson.minutes).toBeLessThanOrEqual(8);
       expect(lesson.misconception).not.toBe('');
-      expect(lesson.sections.length).toBeGreaterThan(0);
+      expect(lesson.paperSections.length).toBeGreaterThan(0);
       // The paper's sections go first, because a section listed after a "diss." one would look like part of the
       // dissertation.
-      expect(lesson.sections.join()).not.toMatch(/diss.*,(§|Figure)/);
+      expect(lesson.paperSections.join()).not.toMatch(/diss.*,(§|Figure)/);
       expect(lesson.steps.some(({ question, task }) => question !== undefined || task !== undefined)).toBe(true);
     }
     for (const text of [lesson.title, lesson.goal, lesson.instructorNotes]) expect(text.trim()).not.toBe('');

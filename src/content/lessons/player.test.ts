@@ -25,7 +25,7 @@ const lessonOf = (...steps: readonly Omit<LessonStep, 'id' | 'text'>[]): Lesson 
   goal: '',
   misconception: '',
   minutes: 3,
-  sections: [],
+  paperSections: [],
   instructorNotes: '',
   runs: { one: { text: '' }, two: { text: '' } },
   steps: steps.map((step, i) => ({ ...step, id: `s${i}`, text: '' })),

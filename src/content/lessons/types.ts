@@ -47,7 +47,7 @@ export interface Lesson {
   /** The id of the lesson that this one mostly repeats, which makes this one an optional review. */
   readonly reviewOf?: string;
   /** The related sections of the paper and the dissertation, such as "§5.2". */
-  readonly sections: readonly string[];
+  readonly paperSections: readonly string[];
   readonly instructorNotes: string;
   /** The lesson's runs, by names that are local to the lesson. The lesson starts in the first run. */
   readonly runs: Readonly<Record<string, LessonRunSource | InlineLessonRun>>;

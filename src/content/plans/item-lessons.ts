@@ -108,7 +108,7 @@ function oneStepLesson(title: string, picture: PicturedMoment, question?: Multip
     goal: '',
     misconception: '',
     minutes: 0,
-    sections: [],
+    paperSections: [],
     instructorNotes: '',
     runs: { picture: source },
     steps: [

@@ -38,7 +38,7 @@ import leasePaused from './leases/lease-paused.json?raw';
 import leaseRead from './leases/lease-read.json?raw';
 import leaseRestartedVoter from './leases/lease-restarted-voter.json?raw';
 import leaseSlowClock from './leases/lease-slow-clock.json?raw';
-import leaseStalled from './leases/lease-stalled.json?raw';
+import leaseOfStalledProcess from './leases/lease-stalled.json?raw';
 import leaseWithoutStickiness from './leases/lease-without-stickiness.json?raw';
 import figure7FastBacktracking from './logs/figure-7-fast-backtracking.json?raw';
 import figure7 from './logs/figure-7.json?raw';
@@ -376,7 +376,7 @@ export const SCENARIO_LIBRARY: readonly LibraryScenario[] = [
   { name: 'lease-slow-clock', number: 14, group: 'leases', text: leaseSlowClock },
   { name: 'lease-fast-voters', number: 14, group: 'leases', text: leaseFastVoters },
   { name: 'lease-paused', number: 14, group: 'leases', text: leasePaused },
-  { name: 'lease-stalled', number: 14, group: 'leases', text: leaseStalled },
+  { name: 'lease-stalled', number: 14, group: 'leases', text: leaseOfStalledProcess },
   { name: 'lease-without-loyalty', number: 14, group: 'leases', text: leaseWithoutStickiness },
   { name: 'lease-restarted-voter', number: 14, group: 'leases', text: leaseRestartedVoter },
 ];

@@ -116,25 +116,26 @@ function positionsByIndex(items: readonly number[], size: number): Uint32Array {
 }
 
 /** Shortens a long value from the front, because values built by appends differ only at the end. */
-function showValue(value: RegisterValue): string {
+function valueForErrorMessage(value: RegisterValue): string {
   if (value === null) return 'no value';
   const text = value.length > MAX_VALUE_LENGTH ? `…${value.slice(1 - MAX_VALUE_LENGTH)}` : value;
   return /^[\p{L}\p{N}_.…/-]+$/u.test(text) ? text : JSON.stringify(text);
 }
 
 function labelOf(operation: HistoryOperation): string {
-  const subject = operation.key === SINGLE_REGISTER_KEY ? operation.op : `${operation.op} ${showValue(operation.key)}`;
+  const subject =
+    operation.key === SINGLE_REGISTER_KEY ? operation.op : `${operation.op} ${valueForErrorMessage(operation.key)}`;
   const separator = operation.key === SINGLE_REGISTER_KEY ? ' ' : ' = ';
   switch (operation.op) {
     case 'put':
-      return `${subject}${separator}${showValue(operation.value)}`;
+      return `${subject}${separator}${valueForErrorMessage(operation.value)}`;
     case 'append':
-      return `${subject}${separator.replace('=', '+=')}${showValue(operation.value)}`;
+      return `${subject}${separator.replace('=', '+=')}${valueForErrorMessage(operation.value)}`;
     case 'cas': {
-      const request = `${subject} from ${showValue(operation.from)} to ${showValue(operation.to)}`;
+      const request = `${subject} from ${valueForErrorMessage(operation.from)} to ${valueForErrorMessage(operation.to)}`;
       return operation.result === undefined ? request : `${request}: ${operation.result}`;
     }
     default:
-      return operation.result === undefined ? subject : `${subject}: ${showValue(operation.result)}`;
+      return operation.result === undefined ? subject : `${subject}: ${valueForErrorMessage(operation.result)}`;
   }
 }

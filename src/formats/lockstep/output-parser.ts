@@ -5,7 +5,7 @@
  */
 import type { ServerId } from '../../raft/core/types.ts';
 import { formatList } from '../../sim/util/english.ts';
-import { isInteger, isRecord, type ParseResult, showValue } from '../../sim/util/validation.ts';
+import { isInteger, isRecord, type ParseResult, valueForErrorMessage } from '../../sim/util/validation.ts';
 import { shorten } from '../link/parameters.ts';
 import { unknownNameMessage } from '../scenario/values/suggestions.ts';
 import type { JsonValue, LockstepMessage, LockstepOutput, LockstepState } from './protocol.ts';
@@ -147,6 +147,6 @@ function readChoice<Choice extends string>(value: unknown, path: string, choices
 
 function invalidField(path: string, value: unknown, expected: string): InvalidOutput {
   if (value === undefined) return new InvalidOutput(`“${path}” is missing. It must be ${expected}.`);
-  const shownValue = typeof value === 'string' ? JSON.stringify(shorten(value)) : showValue(value);
+  const shownValue = typeof value === 'string' ? JSON.stringify(shorten(value)) : valueForErrorMessage(value);
   return new InvalidOutput(`“${path}” must be ${expected}, not ${shownValue}.`);
 }

@@ -14,7 +14,7 @@ import { LEASE_FACT_READERS } from './clients/leases.ts';
 import { READ_FACT_READERS } from './clients/reads.ts';
 import { REQUEST_FACT_READERS } from './clients/requests.ts';
 import { SESSION_FACT_READERS } from './clients/sessions.ts';
-import type { RuleReaders } from './core/rule-reader.ts';
+import type { RuleReportReaders } from './core/rule-reader.ts';
 import { type RuleContext, reportOf } from './core/rule-context.ts';
 import { ELECTION_FACT_READERS } from './elections/elections.ts';
 import { TERM_FACT_READERS } from './elections/terms.ts';
@@ -29,7 +29,7 @@ import { SNAPSHOT_FACT_READERS } from './snapshots/snapshots.ts';
 import type { DescribedReport } from './types.ts';
 
 /** The readers of all rules, by rule id. The order of the keys is the order in which violated rules are listed. */
-export const RULE_READERS: RuleReaders = {
+export const RULE_READERS: RuleReportReaders = {
   ...PERSISTENCE_FACT_READERS,
   ...TERM_FACT_READERS,
   ...ELECTION_FACT_READERS,

@@ -6,10 +6,10 @@
 import { majorityOf } from '../../raft/core/quorum.ts';
 import { plural } from '../../sim/util/english.ts';
 import type { ServerKey } from '../observation.ts';
-import { type Labeler, nameServers } from '../timeline/cluster-phrases.ts';
+import { type ServerNamer, nameServers } from '../timeline/cluster-phrases.ts';
 import { describeReason } from '../timeline/leader-loss-text.ts';
 import { findLoss } from '../timeline/leader-losses.ts';
-import { areWithin } from '../timeline/time-spans.ts';
+import { areLinesWithinMs } from '../timeline/time-spans.ts';
 import type { LeaderSummary, OrderedRun } from '../timeline/types.ts';
 import type { CauseId } from './advice.ts';
 import { findLastLeader, type LastLeader } from './last-leader.ts';
@@ -23,7 +23,7 @@ export interface EndingContext {
   readonly run: OrderedRun;
   readonly leaders: LeaderSummary;
   readonly views: ReadonlyMap<ServerKey, ServerView>;
-  readonly label: Labeler;
+  readonly label: ServerNamer;
   readonly serversWithoutLogs: readonly ServerKey[];
 }
 
@@ -77,7 +77,7 @@ function findElectionEnd(run: OrderedRun, winPosition: number): number {
   while (
     run.hasTimestamps &&
     end + 1 < run.observations.length &&
-    areWithin(run, winPosition, end + 1, LATE_ELECTION_MESSAGES_MS)
+    areLinesWithinMs(run, winPosition, end + 1, LATE_ELECTION_MESSAGES_MS)
   )
     end++;
   return end;
@@ -103,7 +103,7 @@ function toDraft(
 const serversOf = (leaderlessServers: readonly LeaderlessServer[]): ServerKey[] =>
   leaderlessServers.map(({ server }) => server);
 
-const leaderlessText = (leaderlessServers: readonly LeaderlessServer[], label: Labeler): string =>
+const leaderlessText = (leaderlessServers: readonly LeaderlessServer[], label: ServerNamer): string =>
   `${nameServers(serversOf(leaderlessServers), label)} ${plural(leaderlessServers.length, 'has', 'have')} no leader`;
 
 function describeLeader(

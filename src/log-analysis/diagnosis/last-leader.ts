@@ -4,7 +4,7 @@
  */
 import type { Term } from '../../raft/core/types.ts';
 import type { ServerKey } from '../observation.ts';
-import { areWithin } from '../timeline/time-spans.ts';
+import { areLinesWithinMs } from '../timeline/time-spans.ts';
 import type { OrderedRun, Tenure } from '../timeline/types.ts';
 import { MAX_GAP_WHILE_LEADERLESS_MS, type ServerView } from './server-views.ts';
 
@@ -41,7 +41,7 @@ export function findLastLeader(
     return (
       leftClusterPosition === null &&
       (leaderless.first > confirmedPosition ||
-        !areWithin(run, confirmedPosition, leaderless.last, MAX_GAP_WHILE_LEADERLESS_MS))
+        !areLinesWithinMs(run, confirmedPosition, leaderless.last, MAX_GAP_WHILE_LEADERLESS_MS))
     );
   });
   return isContradicted ? null : leader;

@@ -3,7 +3,7 @@
  * campaigns are positions of log lines, which each statement cites as its evidence.
  */
 import { majorityOf } from '../../raft/core/quorum.ts';
-import { formatTimes, type Labeler, nameServers } from '../timeline/cluster-phrases.ts';
+import { formatTimes, type ServerNamer, nameServers } from '../timeline/cluster-phrases.ts';
 import { formatSpan } from '../timeline/time-spans.ts';
 import type { OrderedRun } from '../timeline/types.ts';
 import type { Problem } from './problems.ts';
@@ -19,7 +19,7 @@ const formatDate = (time: number): string => `${new Date(time).toISOString().sli
 export function describeLeaderlessPeriod(
   run: OrderedRun,
   { server, leaderless }: LeaderlessServer,
-  label: Labeler,
+  label: ServerNamer,
 ): Statement {
   const { first, last, formerLeader, campaignCount, firstCampaign, lastCampaign, mayBeOver } = leaderless;
   const campaignSpanMs = run.hasTimestamps ? run.times[lastCampaign]! - run.times[firstCampaign]! : 0;
@@ -43,7 +43,7 @@ export function describeVotes(
   { server, leaderless, voters, replies }: LeaderlessServer,
   problems: readonly Problem[],
   logsReplies: boolean,
-  label: Labeler,
+  label: ServerNamer,
 ): string[] {
   if (leaderless.campaignCount === 0) return [];
   const sentences: string[] = [];

@@ -9,11 +9,11 @@ import {
   CAMPAIGN_OBSTACLES,
   describeUnreachable,
   explainRejection,
-  type Labeler,
+  type ServerNamer,
   nameServers,
   SLOW_PARTS,
 } from '../timeline/cluster-phrases.ts';
-import { areWithin } from '../timeline/time-spans.ts';
+import { areLinesWithinMs } from '../timeline/time-spans.ts';
 import type { OrderedRun } from '../timeline/types.ts';
 import { PROBLEM_ORDER, type ProblemId } from './advice.ts';
 import { MAX_GAP_WHILE_LEADERLESS_MS, type ServerView } from './server-views.ts';
@@ -28,7 +28,7 @@ export interface Problem extends Statement {
 
 export interface ProblemContext {
   readonly run: OrderedRun;
-  readonly label: Labeler;
+  readonly label: ServerNamer;
   readonly views: ReadonlyMap<ServerKey, ServerView>;
   readonly leader: ServerKey | undefined;
   /** Rejections and slowness up to this observation belong to an election or a leadership that has ended. */
@@ -68,7 +68,7 @@ export function findProblems(context: ProblemContext, views: readonly ServerView
 function isRecent({ run }: ProblemContext, { leaderless }: ServerView, position: number): boolean {
   // `leaderless` is the server's final period without a leader, and `last` is the position of that period's last line.
   const end = leaderless === null || leaderless.mayBeOver ? run.observations.length - 1 : leaderless.last;
-  return !run.hasTimestamps || position >= end || areWithin(run, position, end, MAX_GAP_WHILE_LEADERLESS_MS);
+  return !run.hasTimestamps || position >= end || areLinesWithinMs(run, position, end, MAX_GAP_WHILE_LEADERLESS_MS);
 }
 
 function describeExits({ run, label }: ProblemContext, views: readonly ServerView[]): Problem[] {

@@ -3,7 +3,7 @@
  * loss is why it ended, and a draft is a diagnosis whose log lines are not quoted yet.
  */
 import type { ServerKey } from '../observation.ts';
-import { formatTimes, type Labeler } from '../timeline/cluster-phrases.ts';
+import { formatTimes, type ServerNamer } from '../timeline/cluster-phrases.ts';
 import { deposerOf, describeLoss, citedPositionsOf } from '../timeline/leader-loss-text.ts';
 import { findLoss } from '../timeline/leader-losses.ts';
 import type { LeaderLoss, OrderedRun, Tenure } from '../timeline/types.ts';
@@ -37,7 +37,7 @@ interface LossGroup {
   last: LeaderLoss;
 }
 
-export function describeLosses(run: OrderedRun, tenures: readonly Tenure[], label: Labeler): DiagnosisDraft[] {
+export function describeLosses(run: OrderedRun, tenures: readonly Tenure[], label: ServerNamer): DiagnosisDraft[] {
   const groups = new Map<string, LossGroup>();
   tenures.forEach((tenure, position) => {
     const loss = findLoss(run, tenure, tenures[position + 1]);
@@ -54,7 +54,11 @@ export function describeLosses(run: OrderedRun, tenures: readonly Tenure[], labe
   return Array.from(groups.values(), (group) => describeGroup(run, group, label));
 }
 
-function describeGroup(run: OrderedRun, { reason, server, count, last }: LossGroup, label: Labeler): DiagnosisDraft {
+function describeGroup(
+  run: OrderedRun,
+  { reason, server, count, last }: LossGroup,
+  label: ServerNamer,
+): DiagnosisDraft {
   const [cause, circumstance] = REASONS[reason];
   const { tenure, next: nextTenure } = last;
   const countOrTerm = count > 1 ? ` ${formatTimes(count)}` : tenure.term === null ? '' : ` in term ${tenure.term}`;
@@ -70,7 +74,10 @@ function describeGroup(run: OrderedRun, { reason, server, count, last }: LossGro
   return { cause, headline, text, servers: [server], count, positions: citedPositionsOf(last), serversWorthReading };
 }
 
-export function describeMissedHeartbeats({ server, missedHeartbeats }: ServerView, label: Labeler): DiagnosisDraft[] {
+export function describeMissedHeartbeats(
+  { server, missedHeartbeats }: ServerView,
+  label: ServerNamer,
+): DiagnosisDraft[] {
   if (missedHeartbeats === null) return [];
   const { count, leader, positions } = missedHeartbeats;
   const headline = `${label(server)} stopped hearing from its leader${count > 1 ? ` ${formatTimes(count)}` : ''}`;

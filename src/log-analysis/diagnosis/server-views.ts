@@ -9,7 +9,7 @@ import type { Observation, ObservedEvent, RejectionReason, ServerKey, VoteEvent 
 import { MIN_RANDOM_ID_LENGTH } from '../readers/etcd/raft-sentences.ts';
 import { isMoreSpecific } from '../timeline/cluster-phrases.ts';
 import { formerLeaderIn } from '../timeline/tenures.ts';
-import { areWithin } from '../timeline/time-spans.ts';
+import { areLinesWithinMs } from '../timeline/time-spans.ts';
 import type { LeaderSummary, OrderedRun, Tenure } from '../timeline/types.ts';
 
 /**
@@ -111,7 +111,11 @@ class ServerTracker {
     const view = this.#viewOf(observation.server);
     view.hasLoggedAnyLine = true;
     const isActive = observation.role !== undefined || observation.event?.type === 'leaderKnown';
-    if (view.exitPosition !== null && isActive && !areWithin(this.#run, view.exitPosition, index, LATE_LINES_WINDOW_MS))
+    if (
+      view.exitPosition !== null &&
+      isActive &&
+      !areLinesWithinMs(this.#run, view.exitPosition, index, LATE_LINES_WINDOW_MS)
+    )
       view.exitPosition = null;
     if (observation.role !== undefined) this.#addRole(view, observation, index);
     if (observation.event !== undefined) this.#addEvent(view, observation, observation.event, index);
@@ -204,7 +208,7 @@ class ServerTracker {
         const mayBeLate =
           view.lastPositionWithLeader !== null &&
           view.leaderless === null &&
-          areWithin(this.#run, view.lastPositionWithLeader, index, LATE_LINES_WINDOW_MS);
+          areLinesWithinMs(this.#run, view.lastPositionWithLeader, index, LATE_LINES_WINDOW_MS);
         if (!isLeader && !mayBeLate) this.#extendLeaderlessPeriod(view, index);
         return;
       }
@@ -226,7 +230,7 @@ class ServerTracker {
         const earlierPosition = view.unreachable.get(event.peer)?.position;
         const isOutdated =
           event.error !== undefined &&
-          !areWithin(this.#run, earlierPosition ?? index, index, MAX_GAP_WHILE_LEADERLESS_MS);
+          !areLinesWithinMs(this.#run, earlierPosition ?? index, index, MAX_GAP_WHILE_LEADERLESS_MS);
         const keepsEarlierLine = !isOutdated && !isMoreSpecific(this.#run, index, earlierPosition);
         view.unreachable.set(event.peer, { position: keepsEarlierLine ? earlierPosition! : index, last: index });
         return;
@@ -284,7 +288,10 @@ class ServerTracker {
   }
 
   #extendLeaderlessPeriod(view: ServerView, index: number): LeaderlessPeriod {
-    if (view.leaderless === null || !areWithin(this.#run, view.leaderless.last, index, MAX_GAP_WHILE_LEADERLESS_MS)) {
+    if (
+      view.leaderless === null ||
+      !areLinesWithinMs(this.#run, view.leaderless.last, index, MAX_GAP_WHILE_LEADERLESS_MS)
+    ) {
       const tenure = this.#currentTenure;
       view.leaderless = {
         first: index,

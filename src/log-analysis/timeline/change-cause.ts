@@ -3,7 +3,7 @@
  * is an index into the parsed log lines (observations), and a `Leadership` is a leader that a line announces. A tenure
  * is one leader's whole time in office, even if no line announces that leader.
  */
-import { addToGroup, firstWhere } from '../../linearizability/collections.ts';
+import { addToGroup, binarySearchFirst } from '../../linearizability/collections.ts';
 import type { Term } from '../../raft/core/types.ts';
 import type { LogFormat, ObservedEvent, ObservedRun, ServerKey } from '../observation.ts';
 import { createServerLabeler } from '../server-label.ts';
@@ -101,7 +101,8 @@ export function createChangeExplainer(
   /** A timeout is often only the consequence of whatever ended the previous tenure. */
   function refineCause(cause: LeaderChangeCause, next: Leadership): LeaderChangeCause {
     // Two tenures can start at one line if it names both a former leader and the next one. This finds the later tenure.
-    const tenureIndex = firstWhere(tenures.length, (index) => tenures[index]!.observation > next.observation) - 1;
+    const tenureIndex =
+      binarySearchFirst(tenures.length, (index) => tenures[index]!.observation > next.observation) - 1;
     const [tenure, successor] = [tenures[tenureIndex - 1], tenures[tenureIndex]];
     const isCauseUnclear = cause.type === 'timeout' || cause.type === 'notLogged';
     if (!isCauseUnclear || !tenure || successor?.observation !== next.observation) return cause;
@@ -119,7 +120,7 @@ export function createChangeExplainer(
   }
   return (previous, next) => {
     const starts = forcedStarts.get(next.server) ?? [];
-    const start = starts[firstWhere(starts.length, (index) => starts[index]! > next.observation) - 1];
+    const start = starts[binarySearchFirst(starts.length, (index) => starts[index]! > next.observation) - 1];
     // If several servers were restarted with a forced configuration, another of them may have won since this restart.
     // The restart still explains this win if its term is not higher than the other server's.
     const isTermNotHigher = (next.term ?? Infinity) <= (previous?.term ?? -1);

@@ -7,7 +7,7 @@ import { formatList, plural } from '../../sim/util/english.ts';
 import type { ConnectionError, ObservedEvent, ObservedRun, RejectionReason, ServerKey } from '../observation.ts';
 
 /** Returns the name to display for a server. */
-export type Labeler = (server: ServerKey) => string;
+export type ServerNamer = (server: ServerKey) => string;
 
 type EventOf<Type> = Extract<ObservedEvent, { type: Type }>;
 
@@ -53,7 +53,7 @@ export const formatTimes = (count: number): string => ['once', 'twice'][count - 
 const MAX_NAMED_SERVERS = 4;
 
 /** "a and b", or "a, b, c and 5 more servers" */
-export function nameServers(servers: readonly ServerKey[], label: Labeler): string {
+export function nameServers(servers: readonly ServerKey[], label: ServerNamer): string {
   if (servers.length <= MAX_NAMED_SERVERS) return formatList(servers.map(label), 'and');
   const named = servers.slice(0, MAX_NAMED_SERVERS - 1).map(label);
   return formatList([...named, `${servers.length - named.length} more servers`], 'and');
@@ -80,7 +80,7 @@ export interface UnreachablePeers {
 export function describeUnreachable(
   { observations }: ObservedRun,
   positions: readonly number[],
-  label: Labeler,
+  label: ServerNamer,
 ): (UnreachablePeers & { readonly text: string })[] {
   const groups = new Map<ConnectionError | undefined, UnreachablePeers>();
   for (const position of positions) {

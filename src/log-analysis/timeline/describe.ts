@@ -7,7 +7,7 @@ import {
   CAMPAIGN_OBSTACLES,
   CONNECTION_ERRORS,
   explainRejection,
-  type Labeler,
+  type ServerNamer,
   SLOW_PARTS,
 } from './cluster-phrases.ts';
 
@@ -76,7 +76,7 @@ function describeState({ role, term }: Observation): string {
   return term === undefined ? 'is running' : `is in term ${term}`;
 }
 
-function describeRoleChange(current: Observation, previousValueOf: FieldLookup, label: Labeler): string[] {
+function describeRoleChange(current: Observation, previousValueOf: FieldLookup, label: ServerNamer): string[] {
   const { server, role, term, votedFor } = current;
   const [oldRole, oldTerm] = [previousValueOf('role'), previousValueOf('term')];
   const isNewTerm = term !== undefined && oldTerm !== undefined && term !== oldTerm;
@@ -122,7 +122,7 @@ function describeLogChange({ log, commitIndex }: Observation, previousValueOf: F
   return changes;
 }
 
-function describeVote({ voter, candidate, term, decision, isPreVote }: VoteEvent, label: Labeler): string {
+function describeVote({ voter, candidate, term, decision, isPreVote }: VoteEvent, label: ServerNamer): string {
   if (decision !== 'granted') {
     const request = isPreVote ? 'PreVote' : 'RequestVote';
     return `${label(voter)} ${decision === 'rejected' ? 'rejects' : 'ignores'} ${request} from ${label(candidate)}.`;
@@ -133,7 +133,7 @@ function describeVote({ voter, candidate, term, decision, isPreVote }: VoteEvent
     : `${label(voter)} votes for ${target} in term ${term}.`;
 }
 
-function describeSentMessages(sent: readonly ObservedMessage[], label: Labeler): string[] {
+function describeSentMessages(sent: readonly ObservedMessage[], label: ServerNamer): string[] {
   return [...new Set(sent.map(({ type }) => type))].map((type) => {
     const targets = [...new Set(sent.filter((message) => message.type === type).map(({ to }) => to))];
     return `sends ${type} to ${targets.length > 2 ? pluralize(targets.length, 'server', 'servers') : formatList(targets.map(label), 'and')}`;
@@ -143,7 +143,7 @@ function describeSentMessages(sent: readonly ObservedMessage[], label: Labeler):
 function describeEvent(
   event: Exclude<ObservedEvent, { type: 'note' | 'network' | 'blocked' | 'vote' | 'rejection' | 'messages' }>,
   { server, term }: Observation,
-  label: Labeler,
+  label: ServerNamer,
 ): string {
   const formatServerSet = (servers: readonly ServerKey[]): string => `{${servers.map(label).join(', ')}}`;
   switch (event.type) {

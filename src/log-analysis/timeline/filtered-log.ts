@@ -1,6 +1,6 @@
 /** Detects a cluster's log from which `grep` or the log level has removed lines about elections. */
 import type { ServerKey } from '../observation.ts';
-import { areWithin } from './time-spans.ts';
+import { areLinesWithinMs } from './time-spans.ts';
 import type { OrderedRun } from './types.ts';
 
 /**
@@ -34,7 +34,7 @@ export function isFiltered(run: OrderedRun): boolean {
     }
   });
   for (const index of pendingTimeoutIndexes.values())
-    if (!areWithin(run, index, observations.length - 1, CAMPAIGN_DELAY_MS)) missingCampaigns++;
+    if (!areLinesWithinMs(run, index, observations.length - 1, CAMPAIGN_DELAY_MS)) missingCampaigns++;
   // hashicorp/raft logs timeouts at level WARN and roles at level INFO, so a log without INFO lines has no roles.
   const hasOnlyWarnings = run.format === 'hashicorp' && timeouts > 0 && lastRoles.size === 0;
   return missingCampaigns > campaigns || hasOnlyWarnings || (timeouts === 0 && repeatedCampaigns > 1);

@@ -3,7 +3,7 @@
  * lines (observations), and a tenure is one leader's time in office.
  */
 import type { ServerKey } from '../observation.ts';
-import { describeUnreachable, type Labeler, SLOW_PARTS } from './cluster-phrases.ts';
+import { describeUnreachable, type ServerNamer, SLOW_PARTS } from './cluster-phrases.ts';
 import { formatSpan } from './time-spans.ts';
 import type { LeaderLoss, OrderedRun } from './types.ts';
 
@@ -16,7 +16,7 @@ export function deposerOf({ observations }: OrderedRun, { reasonPosition }: Lead
   return event?.type === 'higherTerm' ? event.peer : null;
 }
 
-export function describeLoss(run: OrderedRun, loss: LeaderLoss, label: Labeler): string {
+export function describeLoss(run: OrderedRun, loss: LeaderLoss, label: ServerNamer): string {
   const connectionFailures = loss.reason === 'higherTerm' ? [] : describeUnreachable(run, loss.detailPositions, label);
   return [
     describeReason(run, loss, label),
@@ -26,7 +26,7 @@ export function describeLoss(run: OrderedRun, loss: LeaderLoss, label: Labeler):
 }
 
 /** Returns one sentence about the line at `loss.reasonPosition`. */
-export function describeReason(run: OrderedRun, loss: LeaderLoss, label: Labeler): string {
+export function describeReason(run: OrderedRun, loss: LeaderLoss, label: ServerNamer): string {
   const { tenure, next: nextTenure, observation: lossPosition } = loss;
   const { server, event } = run.observations[loss.reasonPosition]!;
   const leader = label(tenure.server);
@@ -68,7 +68,7 @@ export function describeReason(run: OrderedRun, loss: LeaderLoss, label: Labeler
 function describeHigherTerm(
   run: OrderedRun,
   { tenure, reasonPosition, campaignCount }: LeaderLoss,
-  label: Labeler,
+  label: ServerNamer,
 ): string {
   const { event } = run.observations[reasonPosition]!;
   const leader = label(tenure.server);
@@ -90,7 +90,7 @@ const MIN_REPORTED_DELAY_MS = 100;
 function describeSlowness(
   run: OrderedRun,
   { tenure, reasonPosition, slownessReportPositions }: LeaderLoss,
-  label: Labeler,
+  label: ServerNamer,
 ): string[] {
   if (slownessReportPositions.length === 0) return [];
   const slownessPhrases = slownessReportPositions.flatMap((index) => {

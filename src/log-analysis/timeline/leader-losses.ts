@@ -7,7 +7,7 @@ import { getOrCreate } from '../../linearizability/collections.ts';
 import type { ObservedEvent, ServerKey } from '../observation.ts';
 import { isMoreSpecific } from './cluster-phrases.ts';
 import { isKnownOnlyByAlias } from './tenures.ts';
-import { areWithin } from './time-spans.ts';
+import { areLinesWithinMs } from './time-spans.ts';
 import type { LeaderLoss, OrderedRun, Tenure } from './types.ts';
 
 /** A line further than this many milliseconds from a loss doesn't explain it. Vault's election timeout is up to 10 seconds. */
@@ -122,7 +122,7 @@ function collectClues(run: OrderedRun, tenure: Tenure, next: Tenure | undefined,
   const { observations } = run;
   const leader = tenure.server;
   const clues: Clues = { campaigns: new Map(), slownessReportPositions: new Map(), unreachablePeers: new Map() };
-  const isNear = (index: number): boolean => areWithin(run, index, lossPosition, CLUE_DISTANCE_MS);
+  const isNear = (index: number): boolean => areLinesWithinMs(run, index, lossPosition, CLUE_DISTANCE_MS);
   // The leader's own log can show the end of its tenure later than the next election.
   const loggedEndPosition =
     tenure.end !== null && observations[tenure.end]!.event?.type !== 'start' ? tenure.end : lossPosition;
@@ -155,7 +155,7 @@ function collectClues(run: OrderedRun, tenure: Tenure, next: Tenure | undefined,
       // A leader that was frozen reports it only when it continues.
       const isBeforeEnd =
         index <= Math.max(lossPosition, loggedEndPosition) &&
-        (isNear(index) || areWithin(run, index, loggedEndPosition, CLUE_DISTANCE_MS));
+        (isNear(index) || areLinesWithinMs(run, index, loggedEndPosition, CLUE_DISTANCE_MS));
       if (event.type === 'slow' && isBeforeEnd) clues.slownessReportPositions.set(event.part, index);
       if (event.type === 'contactRestored' && index < lossPosition) clues.unreachablePeers.delete(event.peer);
       if (

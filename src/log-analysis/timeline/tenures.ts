@@ -6,7 +6,7 @@
 import type { Term } from '../../raft/core/types.ts';
 import type { Observation, ObservedEvent, ServerKey } from '../observation.ts';
 import type { Mutable } from '../readers/mutable.ts';
-import { areWithin } from './time-spans.ts';
+import { areLinesWithinMs } from './time-spans.ts';
 import type { Leadership, OrderedRun, Tenure } from './types.ts';
 
 type OpenTenure = Mutable<Tenure>;
@@ -140,13 +140,16 @@ class TenureTracker {
 
   #inferFromLeader(server: ServerKey, index: number, isStillLeading: boolean): void {
     const end = this.#latestTenures.get(server)?.end;
-    if (end === null || (end !== undefined && !isStillLeading && areWithin(this.#run, end, index, STEP_DOWN_TIME_MS)))
+    if (
+      end === null ||
+      (end !== undefined && !isStillLeading && areLinesWithinMs(this.#run, end, index, STEP_DOWN_TIME_MS))
+    )
       return;
     const higherTermPosition = this.#higherTermPositions.get(server) ?? index;
     const isDeposed =
       higherTermPosition < index &&
       !isStillLeading &&
-      areWithin(this.#run, higherTermPosition, index, STEP_DOWN_TIME_MS);
+      areLinesWithinMs(this.#run, higherTermPosition, index, STEP_DOWN_TIME_MS);
     const observation = isDeposed ? higherTermPosition : index;
     this.#begin({ server, term: null, observation, isInferred: true, end: isDeposed ? higherTermPosition : null });
   }

@@ -9,7 +9,12 @@ const MAX_NEARBY_LINE_DISTANCE = 20;
 const [MINUTE, HOUR] = [60, 3600];
 
 /** Whether the log lines at indexes `a` and `b` are at most `milliseconds` apart, in either order. */
-export const areWithin = ({ hasTimestamps, times }: OrderedRun, a: number, b: number, milliseconds: number): boolean =>
+export const areLinesWithinMs = (
+  { hasTimestamps, times }: OrderedRun,
+  a: number,
+  b: number,
+  milliseconds: number,
+): boolean =>
   hasTimestamps ? Math.abs(times[a]! - times[b]!) <= milliseconds : Math.abs(a - b) <= MAX_NEARBY_LINE_DISTANCE;
 
 /** "1.4 seconds", "24 seconds", "7 minutes" or "2 hours" */

@@ -2,7 +2,7 @@
  * Finds the votes of each term. It keeps only their positions among the parsed log lines (observations), because a
  * large log can have millions.
  */
-import { firstWhere } from '../../linearizability/collections.ts';
+import { binarySearchFirst } from '../../linearizability/collections.ts';
 import type { Term } from '../../raft/core/types.ts';
 import type { Observation, ServerKey } from '../observation.ts';
 import type { GrantedVote, VotesByTerm } from './types.ts';
@@ -32,7 +32,8 @@ export function indexVotes(observations: readonly Observation[], ignoredPosition
     ),
   );
   const termAt = (index: number): Term => termOfVote(observations[positions[index]!]!);
-  const firstIndexAfterTerm = (term: Term): number => firstWhere(positions.length, (index) => termAt(index) > term);
+  const firstIndexAfterTerm = (term: Term): number =>
+    binarySearchFirst(positions.length, (index) => termAt(index) > term);
 
   function get(term: Term): GrantedVote[] {
     // Both the voter and the candidate may have logged a vote.

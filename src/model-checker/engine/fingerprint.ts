@@ -4,7 +4,7 @@
  * the states are equal up to renaming servers. Tied servers keep their order, so a few symmetric states get different
  * fingerprints. That costs time but never skips a state.
  */
-import { type HashShape, mixHigh, mixLow } from './shape.ts';
+import { type HashesByServer, mixHigh, mixLow } from './shape.ts';
 import { doubled } from './storage/integer-list.ts';
 
 /**
@@ -25,7 +25,7 @@ export class Fingerprints {
   private cache: Int32Array = new Int32Array(INITIAL_PART_CAPACITY * CACHED_ORDERS * CACHE_ENTRY_LENGTH);
   private partCount = 1;
   private readonly serverCount: number;
-  private readonly symmetryClasses: HashShape;
+  private readonly symmetryClasses: HashesByServer;
   private readonly sortKeys: Int32Array;
   /** For each server, how many of the servers with lower ids are sorted before it. */
   private readonly ranks: Int32Array;
@@ -34,7 +34,7 @@ export class Fingerprints {
   private orderNumber = 0;
 
   /** Two servers are interchangeable only if they have the same hash in `symmetryClasses`. */
-  constructor(servers: number, symmetryClasses: HashShape) {
+  constructor(servers: number, symmetryClasses: HashesByServer) {
     this.serverCount = servers;
     this.symmetryClasses = symmetryClasses;
     this.hashes = new Int32Array(INITIAL_PART_CAPACITY * 2 * servers);
@@ -47,7 +47,7 @@ export class Fingerprints {
    * Assigns a number to a part of a state, such as a server or a message. `shape` is a list of hashes of the part,
    * each in two 32-bit halves: first one that is independent of server ids, and then one for each server.
    */
-  register(shape: HashShape): number {
+  register(shape: HashesByServer): number {
     const { symmetryClasses: classes } = this;
     const width = 2 * this.serverCount;
     const start = this.partCount * width;

@@ -18,7 +18,7 @@ import { Fingerprints } from './fingerprint.ts';
 import { createStateReducer } from './state-reduction.ts';
 import { stepNode } from './node-step.ts';
 import { HEARTBEAT, hasAtMostOneReadAndRound } from './heartbeat-rounds.ts';
-import { emptyShape, shapeHash, shapeKey, addValue, type HashShape } from './shape.ts';
+import { emptyShape, shapeHash, shapeKey, addValue, type HashesByServer } from './shape.ts';
 import { IdTable, MISSING } from './storage/id-table.ts';
 import type { ExactHash } from './storage/recent-hashes.ts';
 import { symmetryClasses } from './symmetry.ts';
@@ -293,7 +293,7 @@ export class StateParts<Ghost> {
     return createServerState(id, createPersistentState(currentTerm, votedFor, this.logs.get(key)!), volatile);
   }
 
-  private intern<Kind extends Part<Ghost>>(shape: HashShape, createPart: (id: number) => Kind): Kind {
+  private intern<Kind extends Part<Ghost>>(shape: HashesByServer, createPart: (id: number) => Kind): Kind {
     const key = shapeKey(shape);
     let part = this.byKey.get(key);
     if (part === undefined) {

@@ -4,7 +4,7 @@
  * for all other data.
  */
 import { messageShape } from './value-shapes.ts';
-import { emptyShape, addShapes, addServers, addValue, type HashShape } from './shape.ts';
+import { emptyShape, addShapes, addServers, addValue, type HashesByServer } from './shape.ts';
 import type { ModelMessage } from './choice.ts';
 import type { RaftModel } from './types.ts';
 import type { ServerId } from '../../raft/index.ts';
@@ -13,7 +13,7 @@ import type { ServerId } from '../../raft/index.ts';
  * Returns one hash for each server. Two servers have the same hash only if swapping their ids leaves the model
  * unchanged.
  */
-export function symmetryClasses(model: RaftModel<unknown>): HashShape {
+export function symmetryClasses(model: RaftModel<unknown>): HashesByServer {
   const {
     options,
     bounds,
@@ -38,7 +38,7 @@ export function symmetryClasses(model: RaftModel<unknown>): HashShape {
 
 const requesterOf = ({ from, to, message }: ModelMessage): ServerId => (message.type.endsWith('Response') ? to : from);
 
-function shapeWithRequester(modelMessage: ModelMessage): HashShape {
+function shapeWithRequester(modelMessage: ModelMessage): HashesByServer {
   const shape = emptyShape();
   addValue(shape, requesterOf(modelMessage), JSON.stringify(modelMessage.message));
   addShapes(shape, messageShape(modelMessage));

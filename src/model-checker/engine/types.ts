@@ -1,7 +1,7 @@
 /** The model checker's types: a model of a cluster without time, the bounds of a search, and its goal. */
 import type { Index, Input, Log, Options, Persistent, ReadMode, Server, ServerId, Term } from '../../raft/index.ts';
 import type { ModelChoice, ModelMessage } from './choice.ts';
-import type { HashShape } from './shape.ts';
+import type { HashesByServer } from './shape.ts';
 
 /** A server together with its disk and the requests that it has sent. Its disk writes complete immediately. */
 export interface ModelNode {
@@ -63,7 +63,7 @@ export interface GhostObserver<Ghost> {
    */
   nextState(ghost: Ghost, event: ModelEvent): Ghost;
   /** Adds the ghost state to the hash of a search state. Ghost states with equal hashes are treated as equal. */
-  addToStateHash(stateHash: HashShape, ghost: Ghost): void;
+  addToStateHash(stateHash: HashesByServer, ghost: Ghost): void;
 }
 
 /** The limits of a search. Actions are counted from the start of the search. */

@@ -7,11 +7,19 @@ import { NOBODY } from '../../raft/core/types.ts';
 import type { Configuration, Entry, LeaderExtras, Log, Role, SnapshotTransfer } from '../../raft/index.ts';
 import { isFollowerInContact, partialSnapshotOf } from '../../raft/core/state.ts';
 import type { ModelMessage } from './choice.ts';
-import { emptyShape, addShapes, addServers, addValue, addPerServer, type HashShape, memoizeShape } from './shape.ts';
+import {
+  emptyShape,
+  addShapes,
+  addServers,
+  addValue,
+  addPerServer,
+  type HashesByServer,
+  memoizeShape,
+} from './shape.ts';
 import type { ModelNode } from './types.ts';
 
 export function addConfigurationShape(
-  shape: HashShape,
+  shape: HashesByServer,
   { voters, outgoing: oldVoters, learners }: Configuration,
 ): void {
   for (const group of [voters, oldVoters, learners]) addServers(shape, ...group);
@@ -34,7 +42,7 @@ export const logShape = memoizeShape<Log>((shape, { base, entries, length, chang
   for (let i = 0; i < length; i++) addShapes(shape, entryShape(entries[i]!));
 });
 
-function addLogBaseShape(shape: HashShape, base: Log['base']): void {
+function addLogBaseShape(shape: HashesByServer, base: Log['base']): void {
   addValue(shape, base.index, base.term, 'data' in base && base.data);
   if (base.lastConfig !== undefined) addConfigurationShape(shape, base.lastConfig);
 }
@@ -50,7 +58,12 @@ export const messageShape = memoizeShape<ModelMessage>((shape, { from, to, messa
   if ('lastConfig' in message) addConfigurationShape(shape, message.lastConfig);
 });
 
-export function nodeShape({ server: { id, persistent, volatile }, isDown, diskState, outbox }: ModelNode): HashShape {
+export function nodeShape({
+  server: { id, persistent, volatile },
+  isDown,
+  diskState,
+  outbox,
+}: ModelNode): HashesByServer {
   const shape = emptyShape();
   addValue(shape, isDown, volatile.commitIndex, volatile.lastApplied);
   for (const server of [id, volatile.leaderId]) addServers(shape, server);
@@ -68,7 +81,7 @@ export function nodeShape({ server: { id, persistent, volatile }, isDown, diskSt
   return shape;
 }
 
-function addRoleShape(shape: HashShape, role: Role): void {
+function addRoleShape(shape: HashesByServer, role: Role): void {
   addValue(shape, role.name);
   if (role.name === 'follower')
     addValue(shape, isFollowerInContact(role), ...Object.values(partialSnapshotOf(role) ?? {}));
@@ -81,7 +94,7 @@ function addRoleShape(shape: HashShape, role: Role): void {
 }
 
 function addLeaderExtrasShape(
-  shape: HashShape,
+  shape: HashesByServer,
   {
     heard: repliedSinceQuorumCheck,
     transferee,

@@ -14,7 +14,7 @@ import {
   addServers,
   addValue,
   addPerServer,
-  type HashShape,
+  type HashesByServer,
   memoizeShape,
 } from '../engine/shape.ts';
 import type { ModelEvent, GhostObserver } from '../engine/types.ts';
@@ -170,7 +170,7 @@ const entryListShape = memoizeShape<
 
 /** Committed entries never change in the ghost state, so only the entries after them can distinguish two leaders. */
 function addUncommittedShape(
-  shape: HashShape,
+  shape: HashesByServer,
   { log, ackedIndex: acknowledgedIndexes, configuration }: LeaderRecord,
   committedCount: Index,
 ): void {

@@ -8,7 +8,7 @@ import { pluralize } from '../../sim/util/english.ts';
 import { type RichText, serverRef, richText } from '../core/parts.ts';
 import { inConfiguration, oldOrNewLabel, disabledRuleNote } from '../core/phrases.ts';
 import { type RuleNarrations, textFromFacts } from '../core/rule-templates.ts';
-import { rejectionSentence, type SentenceWriters, actionSentence } from '../core/sentence.ts';
+import { rejectionSentence, type OutcomeSentenceWriters, actionSentence } from '../core/sentence.ts';
 
 export const CHECK_QUORUM_SENTENCES = {
   checksQuorum: (check, me) =>
@@ -23,7 +23,7 @@ export const CHECK_QUORUM_SENTENCES = {
       richText`${serverRef(me)} fails its quorum check and steps down`,
       richText`${describeContact(me, check)}, but a majority requires ${check.needed}.`,
     ),
-} satisfies Partial<SentenceWriters>;
+} satisfies Partial<OutcomeSentenceWriters>;
 
 const INCLUDING_ITSELF = ', including itself';
 const EXCLUDING_ITSELF = ', not counting itself';

@@ -6,7 +6,7 @@ import { formatDuration } from '../core/numbers.ts';
 import { type RichText, serverRef, richText, termRef } from '../core/parts.ts';
 import { disabledRuleNote } from '../core/phrases.ts';
 import { type RuleNarrations, textFromFacts } from '../core/rule-templates.ts';
-import { rejectionSentence, type SentenceWriters, actionSentence } from '../core/sentence.ts';
+import { rejectionSentence, type OutcomeSentenceWriters, actionSentence } from '../core/sentence.ts';
 
 /** The sentence for each outcome of an event at server `me`. */
 export const STICKINESS_SENTENCES = {
@@ -36,7 +36,7 @@ export const STICKINESS_SENTENCES = {
             ? minimumTimeoutExpired(me)
             : richText`${serverRef(me)} has not heard from ${serverRef(leader)} for ${formatDuration(waitTime)}.`,
         ),
-} satisfies Partial<SentenceWriters>;
+} satisfies Partial<OutcomeSentenceWriters>;
 
 const minimumTimeoutExpired = (me: ServerId): RichText =>
   richText`${serverRef(me)}’s waiting period (the minimum election timeout) has ended.`;

@@ -13,7 +13,7 @@ import {
   quorumProgressText,
 } from '../core/phrases.ts';
 import { LEADER_CONTACT_OUTCOMES, type RuleNarrations, textFromFacts } from '../core/rule-templates.ts';
-import { rejectionSentence, type Sentence, type SentenceWriters, actionSentence } from '../core/sentence.ts';
+import { rejectionSentence, type Sentence, type OutcomeSentenceWriters, actionSentence } from '../core/sentence.ts';
 import { LEADER_CONTACT_EXPIRED, whyNoOtherLeader } from './leader-stickiness.ts';
 
 /** The sentence for each outcome of an event at server `me`: the id of the rule behind it, what happened, and why. */
@@ -60,7 +60,7 @@ export const PREVOTE_SENTENCES = {
         ? richText`${serverRef(me)} ${isGranted ? 'has' : 'currently has'} ${quorumProgressText(votes, votesNeeded, 'pre-vote')}${inConfiguration(configurationLabel)}.`
         : richText`${serverRef(me)} has ${configurationLabel === undefined ? quorumProgressText(votes, votesNeeded, 'pre-vote') : 'a majority of pre-votes in both configurations'}, so it starts an election.`,
     ),
-} satisfies Partial<SentenceWriters>;
+} satisfies Partial<OutcomeSentenceWriters>;
 
 export const electionAfterPreVote = (me: ServerId, term: Term): Sentence =>
   actionSentence(

@@ -6,7 +6,7 @@ import type { ChangeDelayText } from '../core/change-waits.ts';
 import { type RichText, serverRef, richText, termRef } from '../core/parts.ts';
 import { becomesCandidateText } from '../core/phrases.ts';
 import { type RuleNarrations, textFromFacts } from '../core/rule-templates.ts';
-import { rejectionSentence, type Sentence, type SentenceWriters, actionSentence } from '../core/sentence.ts';
+import { rejectionSentence, type Sentence, type OutcomeSentenceWriters, actionSentence } from '../core/sentence.ts';
 
 /** The headline and the reason for each stage of a transfer at the leader `me`. */
 export const TRANSFER_SENTENCES = {
@@ -28,7 +28,7 @@ export const TRANSFER_SENTENCES = {
       richText`${serverRef(me)} aborts the leadership transfer`,
       transferTimeoutText(me, target),
     ),
-} satisfies Partial<SentenceWriters>;
+} satisfies Partial<OutcomeSentenceWriters>;
 
 const transferTimeoutText = (me: ServerId, target: ServerId): RichText =>
   richText`${serverRef(target)} did not take over in time, so ${serverRef(me)} accepts client commands again.`;

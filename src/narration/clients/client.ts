@@ -7,7 +7,7 @@ import { pluralize } from '../../sim/util/english.ts';
 import { formatDuration } from '../core/numbers.ts';
 import { serverRef, richText } from '../core/parts.ts';
 import { commandName } from '../core/phrases.ts';
-import { NO_RULE, rejectionSentence, type SentenceWriters, actionSentence } from '../core/sentence.ts';
+import { NO_RULE, rejectionSentence, type OutcomeSentenceWriters, actionSentence } from '../core/sentence.ts';
 
 /** Describes a value that was read: "x is 2". */
 export const valueText = (key: string, value: string | null): string =>
@@ -123,4 +123,4 @@ export const CLIENT_SENTENCES = {
       richText`C${client} gives up on reading ${key}`,
       richText`The client did not get a value after ${pluralize(attempts, 'attempt', 'attempts')}.`,
     ),
-} satisfies Partial<SentenceWriters>;
+} satisfies Partial<OutcomeSentenceWriters>;

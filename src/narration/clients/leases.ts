@@ -3,7 +3,7 @@ import { formatClock } from '../core/numbers.ts';
 import { serverRef, richText, termRef } from '../core/parts.ts';
 import { disabledRuleNote } from '../core/phrases.ts';
 import { type RuleNarrations, textFromFacts } from '../core/rule-templates.ts';
-import { type SentenceWriters, actionSentence } from '../core/sentence.ts';
+import { type OutcomeSentenceWriters, actionSentence } from '../core/sentence.ts';
 import { noLeaseText } from './no-lease.ts';
 
 const clockText = (at: number): string => `${formatClock(at)} s`;
@@ -21,7 +21,7 @@ export const LEASE_SENTENCES = {
       richText`${serverRef(me)} will not vote until the minimum election timeout has passed`,
       richText`A leader may still hold a lease that depends on ${serverRef(me)}.`,
     ),
-} satisfies Partial<SentenceWriters>;
+} satisfies Partial<OutcomeSentenceWriters>;
 
 const NO_LEASE_YET = 0;
 const FALLBACK_TEXT = 'The read falls back to ReadIndex.';

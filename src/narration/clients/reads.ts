@@ -5,7 +5,7 @@ import { plural, pluralize } from '../../sim/util/english.ts';
 import { type RichText, serverRef, richText, termRef } from '../core/parts.ts';
 import { clientRedirectText, OBSOLETE_RESPONSE_REASON, disabledRuleNote, serverOrItself } from '../core/phrases.ts';
 import { type RuleNarrations, textFromFacts } from '../core/rule-templates.ts';
-import { NO_RULE, rejectionSentence, type SentenceWriters, actionSentence } from '../core/sentence.ts';
+import { NO_RULE, rejectionSentence, type OutcomeSentenceWriters, actionSentence } from '../core/sentence.ts';
 import { valueText } from './client.ts';
 import { noLeaseText } from './no-lease.ts';
 import { notLeaderReasonText } from './requests.ts';
@@ -115,7 +115,7 @@ export const READ_SENTENCES = {
           richText`${serverRef(me)} sends readIndex ${readIndex} to ${serverRef(follower)}`,
           leadershipConfirmedText(me),
         ),
-} satisfies Partial<SentenceWriters>;
+} satisfies Partial<OutcomeSentenceWriters>;
 
 /** The text for each rule id, built from the named values (facts) that the rule reported at server `me`. */
 export const READ_RULE_TEXT: RuleNarrations = {

@@ -5,7 +5,7 @@ import { rejectionDuringTransfer } from '../availability/transfer.ts';
 import { type RichText, serverRef, richText, termRef } from '../core/parts.ts';
 import { commandName, clientRedirectText } from '../core/phrases.ts';
 import { type RuleNarrations, textFromFacts } from '../core/rule-templates.ts';
-import { rejectionSentence, type SentenceWriters, actionSentence } from '../core/sentence.ts';
+import { rejectionSentence, type OutcomeSentenceWriters, actionSentence } from '../core/sentence.ts';
 
 export const notLeaderReasonText = (me: ServerId, leader: ServerId): RichText =>
   leader === NOBODY
@@ -53,7 +53,7 @@ export const REQUEST_SENTENCES = {
       richText`${serverRef(me)} ${reason}.`,
     );
   },
-} satisfies Partial<SentenceWriters>;
+} satisfies Partial<OutcomeSentenceWriters>;
 
 /** The text for each rule id, built from the named values (facts) that the rule reported at server `me`. */
 export const REQUEST_RULE_TEXT: RuleNarrations = {

@@ -3,7 +3,7 @@ import { pluralize } from '../../sim/util/english.ts';
 import { serverRef, richText } from '../core/parts.ts';
 import { commandName, disabledRuleNote } from '../core/phrases.ts';
 import { type RuleNarrations, textFromFacts } from '../core/rule-templates.ts';
-import { rejectionSentence, type SentenceWriters, actionSentence } from '../core/sentence.ts';
+import { rejectionSentence, type OutcomeSentenceWriters, actionSentence } from '../core/sentence.ts';
 
 export const SESSION_SENTENCES = {
   opensSession: ({ session }, me) =>
@@ -31,7 +31,7 @@ export const SESSION_SENTENCES = {
       [reasons[rule]],
     );
   },
-} satisfies Partial<SentenceWriters>;
+} satisfies Partial<OutcomeSentenceWriters>;
 
 const SESSION_FACTS = ['clientId', 'sequenceNum'] as const;
 

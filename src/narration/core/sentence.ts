@@ -53,7 +53,7 @@ export interface SentenceContext {
 }
 
 /** One function for each kind of outcome; `server` is where it happened. Headlines are in the present tense. */
-export type SentenceWriters = {
+export type OutcomeSentenceWriters = {
   readonly [What in EventOutcome['what']]: (
     outcome: EventOutcome & { readonly what: What },
     server: ServerId,

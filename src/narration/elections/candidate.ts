@@ -16,7 +16,7 @@ import {
   quorumProgressText,
 } from '../core/phrases.ts';
 import { type RuleNarrations, textFromFacts } from '../core/rule-templates.ts';
-import { rejectionSentence, type SentenceWriters, actionSentence } from '../core/sentence.ts';
+import { rejectionSentence, type OutcomeSentenceWriters, actionSentence } from '../core/sentence.ts';
 
 /** For each kind of event outcome at server `me`, a sentence made of the rule's id, a headline and a reason. */
 export const CANDIDATE_SENTENCES = {
@@ -75,7 +75,7 @@ export const CANDIDATE_SENTENCES = {
           ? richText`The cluster has only one voter, so one vote is a majority.`
           : richText`${serverRef(me)} has ${votes} of ${voterCount} votes.`,
     ),
-} satisfies Partial<SentenceWriters>;
+} satisfies Partial<OutcomeSentenceWriters>;
 
 /**
  * The text for each rule id, built from the named values (facts) that the rule reported at server `me`. The fact

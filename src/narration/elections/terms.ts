@@ -3,7 +3,7 @@ import type { DescribedReport } from '../../history/describe/types.ts';
 import { serverRef, richText, termRef } from '../core/parts.ts';
 import { OBSOLETE_RESPONSE_REASON, disabledRuleNote } from '../core/phrases.ts';
 import { type RuleNarrations, textFromFacts } from '../core/rule-templates.ts';
-import { rejectionSentence, type SentenceWriters, actionSentence } from '../core/sentence.ts';
+import { rejectionSentence, type OutcomeSentenceWriters, actionSentence } from '../core/sentence.ts';
 
 const RULE_IDS = {
   termUpdate: 'TM-1',
@@ -51,7 +51,7 @@ export const TERM_SENTENCES = {
       rejectionReasonFor(ignoredMessage, ignoredMessage.from),
     );
   },
-} satisfies Partial<SentenceWriters>;
+} satisfies Partial<OutcomeSentenceWriters>;
 
 /** Whether a rule's report says that the server adopted a message's higher term. */
 const isTermAdoption = ({ rule, verdict, isViolated }: DescribedReport): boolean =>

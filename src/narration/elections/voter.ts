@@ -8,7 +8,7 @@ import {
   serverOrItself,
 } from '../core/phrases.ts';
 import { type RuleNarrations, textFromFacts } from '../core/rule-templates.ts';
-import { rejectionSentence, type SentenceWriters, actionSentence } from '../core/sentence.ts';
+import { rejectionSentence, type OutcomeSentenceWriters, actionSentence } from '../core/sentence.ts';
 
 /** The headline and the reason for each outcome of a RequestVote at the voter `me`. */
 export const VOTER_SENTENCES = {
@@ -31,7 +31,7 @@ export const VOTER_SENTENCES = {
       richText`${serverRef(me)} rejects ${serverRef(rejection.candidate)}’s RequestVote`,
       rejectionReasonFor(rejection, rejection.candidate),
     ),
-} satisfies Partial<SentenceWriters>;
+} satisfies Partial<OutcomeSentenceWriters>;
 
 const LOG_END_FACTS = ['candidateId', 'lastLogTerm', 'lastLogIndex', 'ownLastLogTerm', 'ownLastLogIndex'] as const;
 

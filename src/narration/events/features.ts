@@ -12,7 +12,7 @@ import { READ_RULE_TEXT, READ_SENTENCES } from '../clients/reads.ts';
 import { REQUEST_RULE_TEXT, REQUEST_SENTENCES } from '../clients/requests.ts';
 import { SESSION_RULE_TEXT, SESSION_SENTENCES } from '../clients/sessions.ts';
 import type { RuleNarrations } from '../core/rule-templates.ts';
-import type { SentenceWriters } from '../core/sentence.ts';
+import type { OutcomeSentenceWriters } from '../core/sentence.ts';
 import { CANDIDATE_RULE_TEXT, CANDIDATE_SENTENCES } from '../elections/candidate.ts';
 import { TERM_RULE_TEXT, TERM_SENTENCES } from '../elections/terms.ts';
 import { VOTER_RULE_TEXT, VOTER_SENTENCES } from '../elections/voter.ts';
@@ -25,7 +25,7 @@ import { SNAPSHOT_RULE_TEXT, SNAPSHOT_SENTENCES } from '../snapshots/snapshots.t
 import { SIMULATION_SENTENCES } from './simulation.ts';
 
 /** Does not compile until every kind of outcome has a sentence. */
-export const SENTENCES: SentenceWriters = {
+export const SENTENCES: OutcomeSentenceWriters = {
   ...PERSISTENCE_SENTENCES,
   ...TERM_SENTENCES,
   ...VOTER_SENTENCES,

@@ -15,7 +15,13 @@ import {
 } from '../../sim/index.ts';
 import { CLIENT, type LossReason, type MessageKind } from '../../sim/state/types.ts';
 import { type RichText, serverRef, richText, type TextPart } from '../core/parts.ts';
-import { NO_RULE, type Sentence, type SentenceRule, type SentenceWriters, actionSentence } from '../core/sentence.ts';
+import {
+  NO_RULE,
+  type Sentence,
+  type SentenceRule,
+  type OutcomeSentenceWriters,
+  actionSentence,
+} from '../core/sentence.ts';
 import { violationText } from '../safety/violation-text.ts';
 import { commandConsequence } from './command-consequences.ts';
 
@@ -42,7 +48,7 @@ export const SIMULATION_SENTENCES = {
     rule: NO_RULE,
     mark: 'fault',
   }),
-} satisfies Partial<SentenceWriters>;
+} satisfies Partial<OutcomeSentenceWriters>;
 
 function describeCommand(command: EventOutcomeOf<'userCommand'>): Sentence {
   const { name, args, rejection, message } = command;

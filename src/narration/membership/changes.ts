@@ -14,7 +14,7 @@ import type { ChangeBlockerText, ChangeDelayText, ChangeWaitText } from '../core
 import { joinList, type RichText, serverRef, richText, termRef } from '../core/parts.ts';
 import { configurationName, oldOrNewLabel, disabledRuleNote } from '../core/phrases.ts';
 import { type RuleNarrations, textFromFacts } from '../core/rule-templates.ts';
-import { rejectionSentence, type SentenceWriters, actionSentence } from '../core/sentence.ts';
+import { rejectionSentence, type OutcomeSentenceWriters, actionSentence } from '../core/sentence.ts';
 
 const namesOf = (ids: readonly ServerId[]): RichText => joinList(ids.map(serverRef), 'and');
 const hasOrHave = (ids: readonly ServerId[]): string => plural(ids.length, 'has', 'have');
@@ -104,7 +104,7 @@ export const MEMBERSHIP_SENTENCES = {
     };
     return rejectionSentence('LN-1', richText`${serverRef(me)} does not start an election`, reasons[cause]);
   },
-} satisfies Partial<SentenceWriters>;
+} satisfies Partial<OutcomeSentenceWriters>;
 
 type ChangeWaits = Record<ChangeBlocker, ChangeDelayText> &
   Record<CatchUpBlocker, ChangeBlockerText> &

@@ -5,7 +5,7 @@ import type { Index } from '../../raft/core/types.ts';
 import { type RichText, serverRef, richText, termRef } from '../core/parts.ts';
 import { disabledRuleNote, serverOrItself } from '../core/phrases.ts';
 import { type RuleNarrations, textFromFacts } from '../core/rule-templates.ts';
-import { type SentenceWriters, actionSentence } from '../core/sentence.ts';
+import { type OutcomeSentenceWriters, actionSentence } from '../core/sentence.ts';
 
 export const PERSISTENCE_SENTENCES = {
   writesDisk: ({ lastIndex }, me) =>
@@ -16,7 +16,7 @@ export const PERSISTENCE_SENTENCES = {
         ? richText`The term and vote that ${serverRef(me)} wrote will now survive a crash.`
         : richText`${serverRef(me)}’s term, its vote, and its log entries through index ${lastIndex} will now survive a crash.`,
     ),
-} satisfies Partial<SentenceWriters>;
+} satisfies Partial<OutcomeSentenceWriters>;
 
 /** Whether a follower's acknowledgment waits for its disk in this event. */
 export const acknowledgesAfterWrite = (row: EventRow): boolean => reportsDurability(row, 'lastLogIndex');

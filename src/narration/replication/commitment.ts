@@ -11,7 +11,7 @@ import {
   disabledRuleNote,
 } from '../core/phrases.ts';
 import { type RuleNarrations, textFromFacts } from '../core/rule-templates.ts';
-import { rejectionSentence, type SentenceWriters, actionSentence } from '../core/sentence.ts';
+import { rejectionSentence, type OutcomeSentenceWriters, actionSentence } from '../core/sentence.ts';
 
 const replicaCountText = (me: ServerId, copies: number, index: Index): RichText =>
   richText`${serverRef(me)} counts ${pluralize(copies, 'replica', 'replicas')} of entry ${index}`;
@@ -80,7 +80,7 @@ export const COMMITMENT_SENTENCES = {
       richText`${serverRef(me)}’s commitIndex has reached entry ${index}.`,
     );
   },
-} satisfies Partial<SentenceWriters>;
+} satisfies Partial<OutcomeSentenceWriters>;
 
 const advanceText = (me: ServerId, from: Index, to: Index, term: Term): RichText =>
   richText`Entry ${to} is from the current term (term ${termRef(term)}), so ${serverRef(me)} advances commitIndex to ${to}${from === to ? '' : richText`, which covers ${entryRangeText(from, to)}`}.`;

@@ -5,7 +5,7 @@ import { plural } from '../../sim/util/english.ts';
 import { type RichText, serverRef, richText, termRef } from '../core/parts.ts';
 import { entryRangeText, OLD_TERM_REASON, disabledRuleNote } from '../core/phrases.ts';
 import { type RuleNarrations, textFromFacts } from '../core/rule-templates.ts';
-import { rejectionSentence, type SentenceWriters, actionSentence } from '../core/sentence.ts';
+import { rejectionSentence, type OutcomeSentenceWriters, actionSentence } from '../core/sentence.ts';
 
 const NOTHING_TO_CHECK = richText`The consistency check always passes when prevLogIndex is 0.`;
 
@@ -53,7 +53,7 @@ export const FOLLOWER_SENTENCES = {
       richText`${serverRef(me)} learns that ${entryRangeText(firstIndex, lastIndex)} ${plural(lastIndex - firstIndex + 1, 'is', 'are')} committed`,
       richText`${serverRef(me)} advances commitIndex to ${lastIndex} based on the leaderCommit in ${serverRef(leader)}’s AppendEntries.`,
     ),
-} satisfies Partial<SentenceWriters>;
+} satisfies Partial<OutcomeSentenceWriters>;
 
 /** The headline of a deposed leader that deletes entries in the same event. */
 export const stepsDownAndDeletesHeadline = (me: ServerId, firstIndex: Index, lastIndex: Index): RichText =>

@@ -10,7 +10,7 @@ import type { Index, ServerId } from '../../raft/core/types.ts';
 import { type RichText, serverRef, richText, termRef } from '../core/parts.ts';
 import { entryRangeText } from '../core/phrases.ts';
 import { type RuleNarrations, textFromFacts } from '../core/rule-templates.ts';
-import { type SentenceWriters, actionSentence } from '../core/sentence.ts';
+import { type OutcomeSentenceWriters, actionSentence } from '../core/sentence.ts';
 
 /** The sentence in the event list for each action of the leader `me`. */
 export const LEADER_SENTENCES = {
@@ -42,7 +42,7 @@ export const LEADER_SENTENCES = {
       richText`${serverRef(me)} decreases nextIndex for ${serverRef(follower)} to ${nextIndex}`,
       richText`${serverRef(follower)}’s log failed the consistency check at prevLogIndex ${oldNextIndex - 1}.`,
     ),
-} satisfies Partial<SentenceWriters>;
+} satisfies Partial<OutcomeSentenceWriters>;
 
 const STALE_RESPONSE = richText`The message is a rejection of an older AppendEntries, so it does not change nextIndex.`;
 

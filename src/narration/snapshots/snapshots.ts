@@ -3,7 +3,7 @@ import type { Index } from '../../raft/core/types.ts';
 import { type RichText, serverRef, richText, termRef } from '../core/parts.ts';
 import { entryRangeText, OLD_TERM_REASON, disabledRuleNote } from '../core/phrases.ts';
 import { type RuleNarrations, textFromFacts } from '../core/rule-templates.ts';
-import { rejectionSentence, type SentenceWriters, actionSentence } from '../core/sentence.ts';
+import { rejectionSentence, type OutcomeSentenceWriters, actionSentence } from '../core/sentence.ts';
 
 const coveredEntries = (lastIndex: Index): RichText => entryRangeText(1, lastIndex);
 
@@ -52,7 +52,7 @@ export const SNAPSHOT_SENTENCES = {
         ? richText`${serverRef(me)} already has entry ${lastIndex}, the last entry in the snapshot, so it keeps its log.`
         : richText`${serverRef(me)}’s commitIndex already covers entry ${lastIndex}, the last entry in the snapshot.`,
     ),
-} satisfies Partial<SentenceWriters>;
+} satisfies Partial<OutcomeSentenceWriters>;
 
 /** The text for each rule id, built from the named values (facts) that the rule reported at server `me`. */
 export const SNAPSHOT_RULE_TEXT: RuleNarrations = {

@@ -141,7 +141,7 @@ export interface ClusterView {
   /** The rules that are turned off. If absent, servers follow Raft as published. */
   readonly disabledRules?: readonly DisabledRuleId[];
   /** The simulated time of this state. */
-  readonly clock: Micros;
+  readonly currentTime: Micros;
   readonly playing: boolean;
   /**
    * With the manual clock, the user picks each event, and `choiceCount` is the number of events that can happen next,

@@ -20,7 +20,7 @@ export function mayStillWin(view: ClusterView, { id, currentTerm, votes }: Serve
   // Assume that it can win if `view` omits some messages in flight, if votes from other terms count, or if a paused
   // server has just resumed and is about to process its queued messages.
   const hasResumed = serversOf(view).some(
-    ({ status, statusChangedAt }) => status === 'up' && statusChangedAt === view.clock,
+    ({ status, statusChangedAt }) => status === 'up' && statusChangedAt === view.currentTime,
   );
   if (view.omittedMessageCount > 0 || hasResumed || isRuleDisabled(view, 'countsLateVotes')) return true;
   const isInFlight = (kind: MessageKind, from: ServerId, to: ServerId) =>

@@ -91,9 +91,9 @@ function commitRequirementText(view: ClusterView, leader: ServerView, strings: S
  * the run is recorded.
  */
 function withBranchAndTimeNotes(view: ClusterView, detail: string, strings: StateMessages): string {
-  const { branch, timeBeforeEnd = 0, clock } = view;
+  const { branch, timeBeforeEnd = 0, currentTime } = view;
   const prefixed = branch === undefined ? detail : `${strings.branch(branch.number, branch.branchCount)} ${detail}`;
-  return timeBeforeEnd > 0 ? `${prefixed} ${strings.recordedUpTo(clock + timeBeforeEnd)}` : prefixed;
+  return timeBeforeEnd > 0 ? `${prefixed} ${strings.recordedUpTo(currentTime + timeBeforeEnd)}` : prefixed;
 }
 
 interface ClusterOverview {
@@ -299,7 +299,7 @@ function oldLeaderText(view: ClusterView, rival: ServerView, leader: ServerView 
   const isAcrossPartition = sideOf(view, leader.id) !== sideOf(view, rival.id);
   const { id, currentTerm, pendingReads, lease } = leader;
   if (pendingReads !== undefined) return strings.oldLeaderWithReads(id, currentTerm, pendingReads);
-  if (lease !== undefined && lease.endsAt > view.clock) return strings.oldLeaderWithLease(id, currentTerm);
+  if (lease !== undefined && lease.endsAt > view.currentTime) return strings.oldLeaderWithLease(id, currentTerm);
   const reach = quorumStatusForServer(view, id, serverReachability(view, id).responding);
   if (isAcrossPartition && !hasQuorum(reach))
     return strings.oldLeaderWithoutMajority(id, currentTerm, reach, view.serverCount);

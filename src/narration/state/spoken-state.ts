@@ -78,9 +78,9 @@ export function speakState(view: ClusterView, strings: SpokenMessages = SPOKEN_T
   const messageCount = view.messagesInFlight.length + view.omittedMessageCount;
 
   return [
-    strings.time(formatClock(view.clock), view.playing),
+    strings.time(formatClock(view.currentTime), view.playing),
     ...(branch === undefined ? [] : [strings.branch(branch.number, branch.name)]),
-    ...(timeBeforeEnd > 0 ? [strings.recordedUpTo(formatClock(view.clock + timeBeforeEnd))] : []),
+    ...(timeBeforeEnd > 0 ? [strings.recordedUpTo(formatClock(view.currentTime + timeBeforeEnd))] : []),
     ...(view.isManualClock === true ? [strings.manualClock] : []),
     strings.highestTerm(highestTerm),
     ...candidates.map((server) => strings.candidate(server.id, voteTallyOf(server))),

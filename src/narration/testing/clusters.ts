@@ -68,7 +68,7 @@ export function cluster(
     omittedMessageCount: 0,
     network: { cuts: [], sides: [] },
     violations: [],
-    clock: 1_288_000,
+    currentTime: 1_288_000,
     playing: false,
     ...overrides,
     // The servers and the log rows are indexed by server id, so position 0 is a placeholder.

@@ -44,7 +44,7 @@ export function quorumIn(configuration: Configuration, self: ServerId, rules: Qu
   return { groups: rules.quorumGroups(configuration), self, rules };
 }
 
-/** Returns the quorum of the configuration that the server uses: the latest one in its log. */
+/** Returns the quorum of the configuration that the server uses, which is normally the latest one in its log. */
 export function quorumOfServer(server: Server, options: Options): Quorum {
   return quorumIn(configurationOf(server, options), server.id, activeRules(QUORUM_RULES, options));
 }

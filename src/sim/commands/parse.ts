@@ -2,7 +2,7 @@
 import { MAX_CLIENTS } from '../settings/settings.ts';
 import { formatList } from '../util/english.ts';
 import { describeAllowed } from '../util/spelling.ts';
-import { isInteger, isRecord, type ParseResult, showValue } from '../util/validation.ts';
+import { isInteger, isRecord, type ParseResult, valueForErrorMessage } from '../util/validation.ts';
 import { COMMANDS, findCommand, type NamedCommand } from './index.ts';
 import {
   type ArgValue,
@@ -23,7 +23,7 @@ export function parseCommand(raw: unknown): ParseResult<{ command: NamedCommand 
       name,
       COMMANDS.map(({ id }) => id),
     );
-    return { ok: false, problem: `Unknown command “${showValue(name)}”. Expected ${allowedNames}.` };
+    return { ok: false, problem: `Unknown command “${valueForErrorMessage(name)}”. Expected ${allowedNames}.` };
   }
   const parsed = parseArgs(definition, definition.label, args ?? {});
   return parsed.ok ? { ok: true, command: { name: definition.id, args: parsed.args } } : parsed;
@@ -54,7 +54,7 @@ export function parseArgs(
   if (unknownName !== undefined)
     return {
       ok: false,
-      problem: `${errorPrefix}: unknown argument “${showValue(unknownName)}”. ${expectedArgs(definition)}`,
+      problem: `${errorPrefix}: unknown argument “${valueForErrorMessage(unknownName)}”. ${expectedArgs(definition)}`,
     };
   const problem = definition.validateArgs?.(args) ?? null;
   return problem === null ? { ok: true, args } : { ok: false, problem };
@@ -102,7 +102,7 @@ function valueProblem(param: CommandParam, value: unknown): string | null {
       return `${param.label} must be a whole number from ${param.min} to ${param.max}.`;
     case 'choice':
       if (typeof value === 'string' && param.choices.includes(value)) return null;
-      return `${param.label} must be ${describeAllowed(value, param.choices)}, not “${showValue(value)}”.`;
+      return `${param.label} must be ${describeAllowed(value, param.choices)}, not “${valueForErrorMessage(value)}”.`;
     case 'text':
       return textProblem(param, value);
     case 'servers':

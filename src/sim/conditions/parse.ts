@@ -5,7 +5,7 @@
 import type { CommandArgs } from '../commands/params.ts';
 import { parseArgs } from '../commands/parse.ts';
 import { describeAllowed } from '../util/spelling.ts';
-import { isRecord, type ParseResult, showValue } from '../util/validation.ts';
+import { isRecord, type ParseResult, valueForErrorMessage } from '../util/validation.ts';
 import { findCondition, CONDITIONS, type ConditionName } from './index.ts';
 
 export interface NamedCondition {
@@ -23,7 +23,7 @@ export function parseCondition(raw: unknown): ParseResult<{ condition: NamedCond
       name,
       CONDITIONS.map(({ id }) => id),
     );
-    return { ok: false, problem: `Unknown condition “${showValue(name)}”. Expected ${allowedNames}.` };
+    return { ok: false, problem: `Unknown condition “${valueForErrorMessage(name)}”. Expected ${allowedNames}.` };
   }
   const parsed = parseArgs(definition, `Run until ${definition.label}`, args ?? {});
   return parsed.ok ? { ok: true, condition: { name: definition.id, args: parsed.args } } : parsed;

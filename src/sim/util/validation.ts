@@ -12,7 +12,7 @@ export function isInteger(value: unknown, min: number, max: number): value is nu
 }
 
 /** Any value as short text for an error message. */
-export function showValue(value: unknown): string {
+export function valueForErrorMessage(value: unknown): string {
   if (typeof value === 'object' && value !== null) return Array.isArray(value) ? 'a list' : 'an object';
   const text = String(value);
   return text.length > 24 ? `${text.slice(0, 23)}…` : text;

@@ -38,7 +38,7 @@ import { recordAcknowledgment } from '../../sim/checks/monitor.ts';
 import type { Envelope, SimNode, World } from '../../sim/index.ts';
 import { findTermRecord } from '../../sim/state/ghost.ts';
 import { MS } from '../../sim/util/time.ts';
-import { showValue } from '../../sim/util/validation.ts';
+import { valueForErrorMessage } from '../../sim/util/validation.ts';
 import { CommandTable } from './command-table.ts';
 import { failedCheck } from './failures.ts';
 import {
@@ -204,7 +204,7 @@ export class ExternalServers {
         throw failedCheck('validState', `S${id} has a command that no client sent in this run`, [
           [
             position,
-            `S${id}’s entry ${log.length + 1} has the command “${showValue(text)}”. Store commands unchanged, use null for a no-op entry, and reset the log on start.`,
+            `S${id}’s entry ${log.length + 1} has the command “${valueForErrorMessage(text)}”. Store commands unchanged, use null for a no-op entry, and reset the log on start.`,
           ],
         ]);
       log = append(log, term, command === null ? NOOP : { kind: 'command', command });
@@ -270,7 +270,7 @@ export class ExternalServers {
       if (command !== state.log[index - 1]!.command)
         throw wrongEntry(
           'applies the wrong command',
-          `with “${showValue(command)}” instead of the log’s “${state.log[index - 1]!.command}”`,
+          `with “${valueForErrorMessage(command)}” instead of the log’s “${state.log[index - 1]!.command}”`,
         );
       while (lastApplied < index) {
         const entry = entryAt(after.persistent.log, ++lastApplied)!;

@@ -74,7 +74,7 @@ function Workspace() {
   useFocusOnPlayButton();
   const page = useStore((state) => state.page);
   const isPhone = useIsNarrowWindow();
-  const isOnDetour = useStore((state) => state.detour !== null);
+  const isOnDetour = useStore((state) => state.placeToReturnTo !== null);
   const assignmentLink = useStore((state) => state.scenario?.assignment);
   return (
     <div className={styles.workspace} data-page={page}>
@@ -123,7 +123,7 @@ function skipToPlaybackControls(event: { preventDefault(): void }): void {
 function useFocusOnPlayButton(): void {
   useEffect(() => trackLastFocus(findFirstControl), []);
   const isPausedAtStart = useStore(
-    (state) => state.phase === 'ready' && state.reducedMotion && (state.clock === 0 || state.isWelcomeOpen),
+    (state) => state.phase === 'ready' && state.reducedMotion && (state.currentTime === 0 || state.isWelcomeOpen),
   );
   useEffect(() => {
     if (isPausedAtStart && document.activeElement === document.body) focusPlay();

@@ -28,7 +28,7 @@ type Check = (testStore: TestStore, text: string, release: Release) => void | Pr
 const CHECKS: Readonly<Record<string, Check>> = {
   async run({ actions, state }, _, { shown: { digest, clock, events } }) {
     actions.continuePreviousRun();
-    await eventually(() => expect(state()).toMatchObject({ clock, eventCount: events }));
+    await eventually(() => expect(state()).toMatchObject({ currentTime: clock, eventCount: events }));
     expect(await actions.fetchStateHash()).toBe(digest);
     expect(state().branches.map(({ name }) => name)).toEqual(['', 'With a cut link']);
     expect(state().bookmarks.map(({ note }) => note)).toEqual(['After the crash', 'After the cut']);

@@ -21,8 +21,8 @@ interface Reply {
 }
 
 /** Identifies the run's current position. A query with its own run (`source`) depends only on the worker's `phase`. */
-function positionKeyOf(query: SceneQuery, { phase, historyVersion, eventCount, clock, playing }: State): string {
-  return query.source === undefined ? `${phase} ${historyVersion} ${eventCount} ${clock} ${playing}` : phase;
+function positionKeyOf(query: SceneQuery, { phase, historyVersion, eventCount, currentTime, playing }: State): string {
+  return query.source === undefined ? `${phase} ${historyVersion} ${eventCount} ${currentTime} ${playing}` : phase;
 }
 
 /** @param query Keep its identity stable while it is unchanged. Null keeps the previous scene. */

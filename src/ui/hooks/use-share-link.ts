@@ -6,8 +6,8 @@ import { actions, type LinkStart, type ShareLink, type State, useStore } from '.
  * Selects a string that identifies the point at which the run is paused, or '' during playback. It can still change just
  * after pausing, until the worker's last update arrives.
  */
-const selectPausedMomentKey = ({ playing, historyVersion, clock, eventCount, eventsAtCurrentTime }: State) =>
-  playing ? '' : `${historyVersion} ${clock} ${eventCount} ${eventsAtCurrentTime}`;
+const selectPausedMomentKey = ({ playing, historyVersion, currentTime, eventCount, eventsAtCurrentTime }: State) =>
+  playing ? '' : `${historyVersion} ${currentTime} ${eventCount} ${eventsAtCurrentTime}`;
 
 /** Pauses playback, so that the shared moment is fixed. Returns a key for it, or '' until playback has stopped. */
 export function usePauseAndMomentKey(): string {

@@ -2,7 +2,7 @@ import { useRef } from 'react';
 import { type State, useStore } from '../store/index.ts';
 
 /**
- * Selects fields of the store by name, as in `useStoreFields('servers', 'clock')`. The component renders again when
+ * Selects fields of the store by name, as in `useStoreFields('servers', 'currentTime')`. The component renders again when
  * any of them changes.
  */
 export function useStoreFields<Name extends keyof State>(...names: readonly Name[]): Pick<State, Name> {

@@ -9,7 +9,7 @@ import { createFirstVisitHint } from './commentary/first-visit-hint.ts';
 import { createDeferredSliceLoader } from './deferred-actions.ts';
 import type { StoreEnvironment } from './environment.ts';
 import { createProgressTracker } from './lessons/progress.ts';
-import { createLessonLimits } from './lessons/restrictions.ts';
+import { createLessonRestrictions } from './lessons/restrictions.ts';
 import { createAutosave } from './lifecycle/autosave.ts';
 import { createCrashRecovery } from './lifecycle/crash-recovery.ts';
 import { createPreviousRun } from './lifecycle/previous-run.ts';
@@ -44,7 +44,7 @@ export type Actions = AppStore['actions'];
 
 export function createAppStore(environment: StoreEnvironment, presentationEnvironment?: PresentationEnvironment) {
   const store = create<State>()(() => ({ ...initialState }));
-  const lessonLimits = createLessonLimits(store.getState);
+  const lessonRestrictions = createLessonRestrictions(store.getState);
 
   // Notices, storage and view
   const notices = createNotices(store);
@@ -64,7 +64,7 @@ export function createAppStore(environment: StoreEnvironment, presentationEnviro
   expireNoticesOnJump(store, notices);
 
   // Playback
-  const player = createPlayer({ store, environment, live, view, session, frames, lessonLimits });
+  const player = createPlayer({ store, environment, live, view, session, frames, lessonRestrictions });
   const runUntilSearch = createRunUntilSearch({ store, notices, player });
   const playback = createPlayback({ store, notices, player, search: runUntilSearch });
   // A message is in flight only briefly, so selecting one pauses the run to let the user read it.
@@ -78,7 +78,7 @@ export function createAppStore(environment: StoreEnvironment, presentationEnviro
   const firstVisitHint = createFirstVisitHint({ store, storage, player });
 
   // Lifecycle
-  const runSerializer = createRunSerializer({ store, session, lessonLimits });
+  const runSerializer = createRunSerializer({ store, session, lessonRestrictions });
   const previousRun = createPreviousRun({ store, environment, storage });
   const runs = createRuns({
     store,
@@ -89,7 +89,7 @@ export function createAppStore(environment: StoreEnvironment, presentationEnviro
     player,
     runSerializer,
     previousRun,
-    lessonLimits,
+    lessonRestrictions,
   });
   const autosave = createAutosave({ store, environment, player, runSerializer, previousRun, runs });
   const crashRecovery = createCrashRecovery({ store, live, notices, session, player, runSerializer });
@@ -104,9 +104,9 @@ export function createAppStore(environment: StoreEnvironment, presentationEnviro
     search: runUntilSearch,
     eventList,
     hint: firstVisitHint,
-    lessonLimits,
+    lessonRestrictions,
   });
-  const branchActions = createBranches({ store, notices, player, search: runUntilSearch, runs, lessonLimits });
+  const branchActions = createBranches({ store, notices, player, search: runUntilSearch, runs, lessonRestrictions });
   const bookmarks = createBookmarks({ store, seek, branchActions });
 
   // Scenarios, lessons and sharing
@@ -115,7 +115,7 @@ export function createAppStore(environment: StoreEnvironment, presentationEnviro
   const deferredSlices = createDeferredSliceLoader({
     store,
     environment,
-    lessonLimits,
+    lessonRestrictions,
     notices,
     storage,
     session,

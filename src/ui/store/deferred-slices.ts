@@ -18,7 +18,7 @@ import type { PageActions } from './playback/pages.ts';
 import type { PlaybackActions } from './playback/playback.ts';
 import type { Player } from './playback/player.ts';
 import type { SeekActions } from './playback/seek.ts';
-import type { LessonLimits } from './run/lesson-limits.ts';
+import type { LessonRestrictions } from './run/lesson-restrictions.ts';
 import type { QueryActions } from './run/queries.ts';
 import type { WorkerSession } from './run/session.ts';
 import { createPuzzles } from './scenarios/puzzles.ts';
@@ -40,7 +40,7 @@ type DeferrableAction = (...args: never[]) => Promise<unknown> | void;
 export interface DeferredSliceDependencies {
   readonly store: StoreApi<State>;
   readonly environment: StoreEnvironment;
-  readonly lessonLimits: LessonLimits;
+  readonly lessonRestrictions: LessonRestrictions;
   readonly notices: Notices;
   readonly storage: DeviceStorage;
   readonly session: WorkerSession;

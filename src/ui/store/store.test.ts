@@ -37,12 +37,14 @@ describe('the first ten seconds', () => {
       (fakeEnvironment) => (fakeEnvironment.reducedMotion = true),
     );
     await environment.advance(1000);
-    expect(state()).toMatchObject({ phase: 'ready', playing: false, clock: 0 });
+    expect(state()).toMatchObject({ phase: 'ready', playing: false, currentTime: 0 });
     let changes = 0;
-    store.subscribe((currentState, previousState) => (changes += Number(currentState.clock !== previousState.clock)));
+    store.subscribe(
+      (currentState, previousState) => (changes += Number(currentState.currentTime !== previousState.currentTime)),
+    );
     actions.play();
     await environment.advance(5000);
-    expect(state().clock).toBeGreaterThan(0);
+    expect(state().currentTime).toBeGreaterThan(0);
     expect(changes).toBeLessThanOrEqual(11);
   });
 });
@@ -52,22 +54,22 @@ describe('playback speed', () => {
     const { store, actions, environment, advanceUntil } = await startTestStore();
     await advanceUntil((currentState) => findLeader(currentState) !== null);
     actions.setSpeed(100);
-    const changes = { servers: 0, messagesInFlight: 0, logs: 0, clock: 0 };
+    const changes = { servers: 0, messagesInFlight: 0, logs: 0, currentTime: 0 };
     store.subscribe((currentState, previousState) => {
-      for (const key of ['servers', 'messagesInFlight', 'logs', 'clock'] as const)
+      for (const key of ['servers', 'messagesInFlight', 'logs', 'currentTime'] as const)
         changes[key] += Number(currentState[key] !== previousState[key]);
     });
     await environment.advance(2000);
     for (const count of Object.values(changes)) expect(count).toBeLessThanOrEqual(26);
-    expect(changes.clock).toBeGreaterThan(10);
+    expect(changes.currentTime).toBeGreaterThan(10);
   });
 
   test('a fixed speed is honored, faster and slower move between the steps, and Auto can be restored', async () => {
     const { state, actions, environment } = await startTestStore();
     actions.setSpeed(1);
-    const clockBefore = state().clock;
+    const clockBefore = state().currentTime;
     await environment.advance(1000);
-    expect((state().clock - clockBefore) / 1_000_000).toBeCloseTo(1, 0);
+    expect((state().currentTime - clockBefore) / 1_000_000).toBeCloseTo(1, 0);
     actions.increaseSpeed();
     expect(state().speedMode).toEqual({ kind: 'fixed', speed: 2 });
     actions.decreaseSpeed();
@@ -87,9 +89,11 @@ describe('playback speed', () => {
     const serve = environment.worker.serve!;
     environment.worker.serve = (request) => {
       // The worker reaches a tenth of what it is asked for.
-      const { clock } = state();
+      const { currentTime } = state();
       return serve(
-        request.type === 'advance' ? { ...request, to: Math.floor(clock + (request.to - clock) / 10) } : request,
+        request.type === 'advance'
+          ? { ...request, to: Math.floor(currentTime + (request.to - currentTime) / 10) }
+          : request,
       );
     };
     await environment.advance(3000);
@@ -117,13 +121,13 @@ describe('commands', () => {
     const { at } = state().run!.commands[0]!;
     actions.undo();
     await flushPromises();
-    expect(state()).toMatchObject({ playing: false, clock: at, undoLabel: '', redoLabel: `Redo crash S${id}` });
+    expect(state()).toMatchObject({ playing: false, currentTime: at, undoLabel: '', redoLabel: `Redo crash S${id}` });
     expect(state().servers[id]).toMatchObject({ status: 'up', role: 'leader' });
     expect(state().run!.commands).toHaveLength(0);
     actions.redo();
     await flushPromises();
     expect(state().servers[id]).toMatchObject({ status: 'down' });
-    expect(state()).toMatchObject({ redoLabel: '', clock: at });
+    expect(state()).toMatchObject({ redoLabel: '', currentTime: at });
   });
 
   test('selecting a server fetches its snapshot details, even while paused', async () => {
@@ -180,7 +184,7 @@ describe('runs', () => {
     const { state, actions, environment } = await startTestStore();
     await environment.advance(3000);
     const { seed } = state().run!;
-    const { clock } = state();
+    const { currentTime } = state();
     actions.newRun({ servers: 3 });
     await flushPromises();
     expect(state()).toMatchObject({ serverCount: 3, playing: true });
@@ -195,7 +199,7 @@ describe('runs', () => {
     expect(state().undoLabel).toBe('Undo new run');
     actions.undo();
     await flushPromises();
-    expect(state()).toMatchObject({ serverCount: 5, playing: false, clock });
+    expect(state()).toMatchObject({ serverCount: 5, playing: false, currentTime });
     expect(state().run!.seed).toBe(seed);
   });
 
@@ -226,7 +230,7 @@ describe('runs', () => {
     await flushPromises();
     expect(state().run!.seed).toBe(4242);
     expect(state().run!.seed).not.toBe(seed);
-    expect(state().clock).toBe(0);
+    expect(state().currentTime).toBe(0);
     expect(options.settings.latency).not.toBe(20_000);
   });
 

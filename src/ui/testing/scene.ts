@@ -302,7 +302,7 @@ export const sampleState: State = {
   historyView: 'timeline',
   selectedRule: '',
   explanationQuery: null,
-  clock: SAMPLE_TIME,
+  currentTime: SAMPLE_TIME,
   playing: false,
   speedMode: { kind: 'fixed', speed: 0.05 },
   speed: 0.05,

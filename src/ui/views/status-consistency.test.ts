@@ -246,7 +246,7 @@ function expectVotes(diagnosis: DiagnosisOf<'noLeader'>, view: PageView, world: 
 /** Checks that the headline and the Why? section agree on whether any candidate can win. */
 function expectWinnableAgrees(view: PageView, diagnosis: DiagnosisOf<'noLeader'>): void {
   // A server that has just resumed may be about to process a vote, so the headline makes no such claim at time 0.
-  if (view.clock === 0) return;
+  if (view.currentTime === 0) return;
   const { text, detail: subtitle } = headlineOf({ ...view, isManualClock: false });
   // The Why? section's explanation of why there is no leader.
   const whyText = diagnosisText(diagnosis, 0).reasons.map(plainText).join(' ');

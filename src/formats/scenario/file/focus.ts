@@ -1,7 +1,7 @@
 /** Validates, reads and writes the `focus` field of a scenario step, which chooses what the step's picture shows. */
 import * as v from 'valibot';
 import { CLIENT } from '../../../sim/index.ts';
-import { isRecord, showValue } from '../../../sim/util/validation.ts';
+import { isRecord, valueForErrorMessage } from '../../../sim/util/validation.ts';
 import {
   type Focus,
   FOCUS_FIELDS,
@@ -42,7 +42,7 @@ function endpointSchema(field: string) {
   const label = `${field}, unless it is "client",`;
   return v.union(
     [serverSchema(label), v.literal('client')],
-    ({ input }) => `${label} must be a server such as "S3", not “${showValue(input)}”.`,
+    ({ input }) => `${label} must be a server such as "S3", not “${valueForErrorMessage(input)}”.`,
   );
 }
 

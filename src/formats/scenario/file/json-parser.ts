@@ -7,7 +7,7 @@ import {
   parseTree,
   printParseErrorCode,
 } from 'jsonc-parser';
-import { showValue } from '../../../sim/util/validation.ts';
+import { valueForErrorMessage } from '../../../sim/util/validation.ts';
 import { formerName, standardName } from '../../former-names.ts';
 import { toPlainText } from '../values/plain-text.ts';
 import type { TextProblem } from './problem.ts';
@@ -125,7 +125,7 @@ function syntaxProblem(text: string, { error, offset }: ParseError): TextProblem
 function explainCommonMistake(text: string, offset: number): string | null {
   const [restOfLine = ''] = text.slice(offset).split('\n', 1);
   if (text.slice(0, offset).trim() === '' && !restOfLine.startsWith('{')) {
-    return `A scenario must start with “{”, but this text starts with “${showValue(restOfLine.trim())}”.`;
+    return `A scenario must start with “{”, but this text starts with “${valueForErrorMessage(restOfLine.trim())}”.`;
   }
   if (/^[“”„«»‘’]/.test(restOfLine))
     return `${restOfLine[0]} is a typographic quotation mark. Use straight double quotes (") around names and strings.`;
@@ -151,7 +151,7 @@ function findDuplicateKeys(text: string, tree: Node): TextProblem[] {
       const [key, value] = node.type === 'object' ? child.children! : [undefined, child];
       const childPath = [...path, key === undefined ? i : String(key.value)];
       if (key !== undefined && seenKeys.has(key.value)) {
-        const problem = `“${showValue(key.value)}” appears twice in this object. Remove one of the two.`;
+        const problem = `“${valueForErrorMessage(key.value)}” appears twice in this object. Remove one of the two.`;
         duplicates.push({ ...positionAt(text, key.offset), path: formatJsonPath(childPath), problem });
       }
       seenKeys.add(key?.value);

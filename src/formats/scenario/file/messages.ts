@@ -1,7 +1,7 @@
 /** Reads and writes references to messages in scenario files: an id, or a type with a sender and a receiver. */
 import * as v from 'valibot';
 import { CLIENT, type MessageId } from '../../../sim/index.ts';
-import { showValue } from '../../../sim/util/validation.ts';
+import { valueForErrorMessage } from '../../../sim/util/validation.ts';
 import { FOCUS_MESSAGE_TYPES } from '../../focus.ts';
 import type { MessageRef } from '../types.ts';
 import { clientSchema, clientId, clientName } from '../values/clients.ts';
@@ -18,7 +18,7 @@ import {
 
 export const MESSAGE_FORMAT_HINT = `an id such as "m7", or a description such as { "type": "RequestVote", "from": "S1", "to": "S3" }`;
 const messageProblem = ({ input }: { readonly input: unknown }): string =>
-  `A message must be ${MESSAGE_FORMAT_HINT}, not “${showValue(input)}”. The message types are ${FOCUS_MESSAGE_TYPES.join(', ')}.`;
+  `A message must be ${MESSAGE_FORMAT_HINT}, not “${valueForErrorMessage(input)}”. The message types are ${FOCUS_MESSAGE_TYPES.join(', ')}.`;
 
 /** A sender or receiver. A bare number means a server. */
 const endpointSchema = v.union(

@@ -12,7 +12,7 @@ import { DEFAULT_READ_MODE, optionsRequiredBy, READ_MODE_IDS } from '../../../si
 import { CONDITIONS } from '../../../sim/conditions/index.ts';
 import { COMMANDS, OPTIONS, PRESETS, type SettingDefinition, SETTINGS } from '../../../sim/index.ts';
 import { formatList } from '../../../sim/util/english.ts';
-import { showValue } from '../../../sim/util/validation.ts';
+import { valueForErrorMessage } from '../../../sim/util/validation.ts';
 import { standardName } from '../../former-names.ts';
 import { EXPECTATIONS } from '../expectations/index.ts';
 import type { ExpectationDefinition } from '../expectations/define.ts';
@@ -82,7 +82,7 @@ function variantSchema(
   kinds: readonly v.GenericSchema[],
 ): v.GenericSchema {
   const problem = ({ expected, input }: v.VariantIssue): string => {
-    if (expected === 'Object') return `${label} must be an object in braces, not “${showValue(input)}”.`;
+    if (expected === 'Object') return `${label} must be an object in braces, not “${valueForErrorMessage(input)}”.`;
     if (input === undefined) return `${label} requires the field “${key}”.`;
     return unknownNameMessage(`“${key}” cannot be`, input, names.map(standardName));
   };
@@ -350,7 +350,7 @@ export const fileSchema = v.pipe(
 
 function versionProblem({ input }: { readonly input: unknown }): string {
   if (typeof input === 'number' && input > 1) {
-    return `This file uses format version ${showValue(input)}, but this version of Raftarium reads only version 1. Reload the page or update Raftarium.`;
+    return `This file uses format version ${valueForErrorMessage(input)}, but this version of Raftarium reads only version 1. Reload the page or update Raftarium.`;
   }
-  return `The file format version (“raftarium”) must be 1, not “${showValue(input)}”.`;
+  return `The file format version (“raftarium”) must be 1, not “${valueForErrorMessage(input)}”.`;
 }

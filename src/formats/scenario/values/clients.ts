@@ -1,7 +1,7 @@
 /** Schemas for client names in scenario files. */
 import * as v from 'valibot';
 import { MAX_CLIENTS } from '../../../sim/settings/settings.ts';
-import { showValue } from '../../../sim/util/validation.ts';
+import { valueForErrorMessage } from '../../../sim/util/validation.ts';
 import { unquotedIntegerSchema, isScalar, listSchema, lenientSchema } from './schemas.ts';
 
 /** `name` must have passed `clientSchema`. */
@@ -14,7 +14,7 @@ const LENIENT_CLIENT_NAME = /^\s*[Cc]?\s*([1-9]\d?)\s*$/;
 /** Accepts "C2", and also "c2", "C 2" and 2. */
 export function clientSchema(label: string): v.GenericSchema<string> {
   const problem = ({ input }: { input: unknown }): string =>
-    `${label} must be a client from "C1" to "${clientName(MAX_CLIENTS)}", not “${showValue(input)}”.`;
+    `${label} must be a client from "C1" to "${clientName(MAX_CLIENTS)}", not “${valueForErrorMessage(input)}”.`;
   return lenientSchema(
     v.picklist(NAMES, problem),
     (value) => (isScalar(value) ? String(value).replace(LENIENT_CLIENT_NAME, 'C$1') : value),

@@ -1,7 +1,7 @@
 /** A log in a scenario file: the terms of its entries from index 1 on, in any form that `parseLog` accepts, or as a list. */
 import * as v from 'valibot';
 import { type ParsedLog, parseLog } from '../../../sim/starting-logs/parser/log.ts';
-import { isRecord, showValue } from '../../../sim/util/validation.ts';
+import { isRecord, valueForErrorMessage } from '../../../sim/util/validation.ts';
 import { unquotedIntegerSchema, isScalar, lenientSchema } from './schemas.ts';
 
 const MAX_CHARACTERS = 8000;
@@ -33,7 +33,7 @@ function normalize(value: unknown, currentTerm?: number): unknown {
 export function logSchema(label: string) {
   const problem = ({ input }: { input: unknown }) => {
     const cause = typeof input === 'string' ? parseText(input).problem.replace(/^the /, 'The ') : '';
-    return `${label} must list the term of each entry, starting at index 1. Expected a list such as "1 1 4", not “${showValue(input)}”. ${cause}`.trim();
+    return `${label} must list the term of each entry, starting at index 1. Expected a list such as "1 1 4", not “${valueForErrorMessage(input)}”. ${cause}`.trim();
   };
   const tooLongMessage = ({ input }: { input: string }) =>
     `${label} can have at most ${MAX_CHARACTERS} characters, but it has ${input.length}.`;

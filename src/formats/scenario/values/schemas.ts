@@ -8,7 +8,7 @@ import * as v from 'valibot';
 import { serverLimitNote } from '../../../sim/commands/parse.ts';
 import { MAX_RUN_TIME } from '../../../sim/util/time.ts';
 import type { Micros } from '../../../sim/index.ts';
-import { isRecord, showValue } from '../../../sim/util/validation.ts';
+import { isRecord, valueForErrorMessage } from '../../../sim/util/validation.ts';
 import { formerName, alternateName, standardName } from '../../former-names.ts';
 import { unknownNameMessage } from './suggestions.ts';
 import { codePointLabel } from './plain-text.ts';
@@ -54,7 +54,7 @@ export function numberSchema<Schema extends v.GenericSchema>(schema: Schema): Sc
 
 export function millisecondsSchema(label: string, min: number, max: number) {
   const problem = ({ input }: { input: unknown }) =>
-    `${label} must be a number of milliseconds from ${min} to ${max}, such as 20 or 1288.5, not “${showValue(input)}”.`;
+    `${label} must be a number of milliseconds from ${min} to ${max}, such as 20 or 1288.5, not “${valueForErrorMessage(input)}”.`;
   return numberSchema(
     v.pipe(
       v.number(problem),
@@ -70,7 +70,7 @@ export function millisecondsSchema(label: string, min: number, max: number) {
 
 export function integerSchema(label: string, min: number, max: number) {
   const problem = ({ input }: { input: unknown }) =>
-    `${label} must be a whole number from ${min} to ${max}, not “${showValue(input)}”.`;
+    `${label} must be a whole number from ${min} to ${max}, not “${valueForErrorMessage(input)}”.`;
   return numberSchema(
     v.pipe(v.number(problem), v.integer(problem), v.minValue(min, problem), v.maxValue(max, problem)),
   );
@@ -109,7 +109,7 @@ const CONTROL_CHARACTER = /(?!\n)[\p{Cc}\p{Cs}]/u;
 
 export function multilineTextSchema(label: string, max: number) {
   const schema = v.pipe(
-    v.string(({ input }) => `${label} must be text in double quotes, not “${showValue(input)}”.`),
+    v.string(({ input }) => `${label} must be text in double quotes, not “${valueForErrorMessage(input)}”.`),
     v.maxLength(max, ({ input }) => `${label} can have at most ${max} characters, but it has ${input.length}.`),
     v.check(
       (text) => !CONTROL_CHARACTER.test(text),
@@ -131,7 +131,7 @@ export function singleLineTextSchema(label: string, max: number) {
 }
 
 export function booleanSchema(label: string) {
-  const schema = v.boolean(({ input }) => `${label} must be true or false, not “${showValue(input)}”.`);
+  const schema = v.boolean(({ input }) => `${label} must be true or false, not “${valueForErrorMessage(input)}”.`);
   const normalize = (value: unknown) => (isTrue(value) ? true : isFalse(value) ? false : value);
   return lenientSchema(schema, normalize, v.picklist(['true', 'false', 'on', 'off']));
 }
@@ -150,7 +150,9 @@ export function onOffSchema(label: string) {
 
 /** Accepts a string, or an integer without quotes. */
 export function textSchema(label: string) {
-  const schema = v.string(({ input }) => `${label} must be text in double quotes, not “${showValue(input)}”.`);
+  const schema = v.string(
+    ({ input }) => `${label} must be text in double quotes, not “${valueForErrorMessage(input)}”.`,
+  );
   const normalize = (value: unknown) => (Number.isSafeInteger(value) ? String(value) : value);
   return lenientSchema(schema, normalize, v.pipe(v.number(), v.integer()));
 }
@@ -167,7 +169,7 @@ export function listSchema<Item extends v.GenericSchema>(label: string, item: It
 /** Accepts a step label, such as "third-vote". */
 export function labelSchema(label: string) {
   const problem = ({ input }: { input: unknown }) =>
-    `${label} must be lowercase words or numbers joined by hyphens, such as "third-vote", not “${showValue(input)}”.`;
+    `${label} must be lowercase words or numbers joined by hyphens, such as "third-vote", not “${valueForErrorMessage(input)}”.`;
   return v.pipe(v.string(problem), v.maxLength(60, problem), v.regex(/^[a-z0-9]+(-[a-z0-9]+)*$/, problem));
 }
 
@@ -187,7 +189,7 @@ export function objectSchema<const Entries extends v.ObjectEntries>(label: strin
         : `“${formerName(duplicateKey)}” is the former name of “${standardName(duplicateKey)}”. Use only one of them.`;
     }
     if (received === 'undefined') return `${label} requires the field “${standardName(expected.slice(1, -1))}”.`;
-    return `${label} must be an object in braces, not “${showValue(input)}”.`;
+    return `${label} must be an object in braces, not “${valueForErrorMessage(input)}”.`;
   });
   if (renamedKeys.length === 0) return rejectingArrays(schema);
   const normalize = (value: unknown) => (isRecord(value) ? renameAlternateKeys(value, renamedKeys) : value);
@@ -234,7 +236,7 @@ export function recordSchema<Key extends v.GenericSchema<string, string>, Value 
   const schema = v.record(
     key,
     value,
-    ({ input }) => `${label} must be an object in braces${exampleText}, not “${showValue(input)}”.`,
+    ({ input }) => `${label} must be an object in braces${exampleText}, not “${valueForErrorMessage(input)}”.`,
   );
   const hasUniqueKeys = (input: unknown) => {
     const names = Object.keys(input ?? {}).map((name) => v.safeParse(key, name).output);
@@ -259,7 +261,7 @@ const LENIENT_SERVER_NAME = /^\s*[Ss]?\s*([1-9]\d?)\s*$/;
 /** Accepts "S1", and also "s1", "S 1" and 1. */
 export function serverSchema(label: string) {
   const problem = ({ input }: { input: unknown }) =>
-    `${label} must be a server such as "S3", not “${showValue(input)}”.${serverLimitNote(input)}`;
+    `${label} must be a server such as "S3", not “${valueForErrorMessage(input)}”.${serverLimitNote(input)}`;
   const schema = v.pipe(v.string(problem), v.regex(SERVER_NAME, problem));
   const normalize = (value: unknown) => (isScalar(value) ? String(value).replace(LENIENT_SERVER_NAME, 'S$1') : value);
   return lenientSchema(

@@ -2,13 +2,13 @@
 import * as v from 'valibot';
 import { MAX_SERVER_ID } from '../../../sim/commands/params.ts';
 import { serverLimitNote } from '../../../sim/commands/parse.ts';
-import { showValue } from '../../../sim/util/validation.ts';
+import { valueForErrorMessage } from '../../../sim/util/validation.ts';
 import { unquotedIntegerSchema, isScalar, lenientSchema, serverSchema, serverId, serverName } from './schemas.ts';
 
 /** Accepts forms such as "S3 S4 S5", "S3-S5", "{S3,S4,S5}" and [3, "S4-S5"]. */
 export function serverListSchema(label: string) {
   const problem = ({ input }: { input: unknown }) =>
-    `${label} must be a list of servers such as "S1 S2 S3" or "S1-S3", not “${showValue(input)}”.${serverLimitNote(input)}`;
+    `${label} must be a list of servers such as "S1 S2 S3" or "S1-S3", not “${valueForErrorMessage(input)}”.${serverLimitNote(input)}`;
   const schema = v.pipe(
     v.array(serverSchema(label), problem),
     v.maxLength(
@@ -26,7 +26,7 @@ export function serverListSchema(label: string) {
 /** A configuration: "S1 S2 S3", or "S1 S2 S3 -> S3 S4 S5" during joint consensus. */
 export function configurationSchema(label: string) {
   const problem = ({ input }: { input: unknown }) =>
-    `${label} must be a list of servers such as "S1 S2 S3", or a joint configuration such as "S1 S2 S3 -> S3 S4 S5", not “${showValue(input)}”.${serverLimitNote(input)}`;
+    `${label} must be a list of servers such as "S1 S2 S3", or a joint configuration such as "S1 S2 S3 -> S3 S4 S5", not “${valueForErrorMessage(input)}”.${serverLimitNote(input)}`;
   const normalize = (value: unknown) => {
     const groups = typeof value === 'string' ? value.split(/->|→/) : [value];
     const serverLists = groups.map(serversIn);

@@ -1,6 +1,6 @@
 /** Builds error messages for unknown names, with spelling suggestions. */
 import { describeAllowed, editDistance } from '../../../sim/util/spelling.ts';
-import { showValue } from '../../../sim/util/validation.ts';
+import { valueForErrorMessage } from '../../../sim/util/validation.ts';
 import { codePointLabel } from './plain-text.ts';
 
 export { editDistance };
@@ -13,7 +13,7 @@ export function unknownNameMessage(prefix: string, word: unknown, knownNames: re
   const suggestion = typeof word === 'string' ? closestMatch(word, knownNames) : undefined;
   const hint =
     suggestion === undefined ? '.' : `${invisibleCharacterNote(String(word))}. Did you mean “${suggestion}”?`;
-  return `${prefix} “${showValue(word)}”${hint} Expected ${describeAllowed(word, knownNames)}.`;
+  return `${prefix} “${valueForErrorMessage(word)}”${hint} Expected ${describeAllowed(word, knownNames)}.`;
 }
 
 /** Points out an invisible character, which text copied from a web page or a chat often contains. */

@@ -3,7 +3,7 @@ import { CHECK_QUORUM_RULE } from '../../../raft/catalog/ids.ts';
 import { recentRespondersOf } from '../../../raft/roles/check-quorum.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';
 import { groupField, majorityShortfallFacts, quorumGroupOf, type QuorumTally } from '../core/quorum-groups.ts';
-import type { RuleReaders } from '../core/rule-reader.ts';
+import type { RuleReportReaders } from '../core/rule-reader.ts';
 import { didRuleTakeEffect, type RuleContext, type FactReader, leaderRoleIn, reportOf } from '../core/rule-context.ts';
 import type { EventOutcome } from '../outcome.ts';
 
@@ -40,7 +40,7 @@ const leaderNotCounted: FactReader = (context, reportedFacts) =>
   quorumGroupOf(context, reportedFacts).countedServers.includes(context.before.id) ? undefined : { without: 1 };
 
 /** For each rule id, functions that read from an event the values (facts) behind the rule's decision. */
-export const CHECK_QUORUM_FACT_READERS: RuleReaders = {
+export const CHECK_QUORUM_FACT_READERS: RuleReportReaders = {
   // A leader steps down without responses from a majority.
   'CQ-1': {
     tookEffect: leaderNotCounted,

@@ -3,7 +3,7 @@ import { LEADER_STICKINESS_RULE } from '../../../raft/catalog/ids.ts';
 import { NOBODY, type ServerId, type Term } from '../../../raft/core/types.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';
 import { type MessageDelivery, rejectionByRules } from '../core/delivery.ts';
-import type { RuleReaders } from '../core/rule-reader.ts';
+import type { RuleReportReaders } from '../core/rule-reader.ts';
 import { type FactReader, onRequestVote, reportOf, senderFactReader } from '../core/rule-context.ts';
 import type { EventOutcome } from '../outcome.ts';
 
@@ -30,7 +30,7 @@ export function leaderContactTimeoutOutcomes({
 export const readIdOfLeaderNoLongerHeard: FactReader = ({ before }) => ({ leaderId: before.volatile.leaderId });
 
 /** For each rule id, functions that read from an event the values (facts) behind the rule's decision. */
-export const STICKINESS_FACT_READERS: RuleReaders = {
+export const STICKINESS_FACT_READERS: RuleReportReaders = {
   [LEADER_STICKINESS_RULE]: {
     tookEffect: readIdOfLeaderNoLongerHeard,
     rejected: senderFactReader('candidateId'),

@@ -6,7 +6,7 @@ import { voteDenialReasonOf, isVoteRejection } from '../../../raft/elections/rep
 import type { SimEvent } from '../../../sim/state/types.ts';
 import { ignoredMessageOutcomes, type MessageDelivery, rejectionByRules } from '../core/delivery.ts';
 import { groupField, majorityShortfallFacts, quorumGroupOf } from '../core/quorum-groups.ts';
-import type { RuleReaders } from '../core/rule-reader.ts';
+import type { RuleReportReaders } from '../core/rule-reader.ts';
 import { didRuleTakeEffect, onMessage, reportOf, senderFactReader } from '../core/rule-context.ts';
 import type { EventOutcome } from '../outcome.ts';
 import { readIdOfLeaderNoLongerHeard } from './leader-stickiness.ts';
@@ -83,7 +83,7 @@ const requestFacts = onMessage('PreVoteRequest', ({ candidateId, term }) => ({ c
  * For each rule id, functions that read from an event the values (facts) behind the rule's decision. `findViolation`
  * returns facts only if the server broke the rule, and `stateThatCausedRejection` names the state that caused a rejection.
  */
-export const PREVOTE_FACT_READERS: RuleReaders = {
+export const PREVOTE_FACT_READERS: RuleReportReaders = {
   // A server requests pre-votes before it starts an election.
   'PV-1': { tookEffect: ({ before }) => ({ term: before.persistent.currentTerm + 1 }) },
   // A server grants a pre-vote only if it could vote and has not heard from a leader recently.

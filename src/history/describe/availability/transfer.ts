@@ -9,7 +9,7 @@ import { lastIndex } from '../../../raft/core/log.ts';
 import { NO_INDEX, NOBODY, type Server, type ServerId } from '../../../raft/core/types.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';
 import { ignoredMessageOutcomes, type MessageDelivery, rejectionByRules } from '../core/delivery.ts';
-import type { RuleReaders } from '../core/rule-reader.ts';
+import type { RuleReportReaders } from '../core/rule-reader.ts';
 import { type RuleContext, leaderRoleIn, reportOf, senderFactReader } from '../core/rule-context.ts';
 import type { EventOutcome } from '../outcome.ts';
 
@@ -53,7 +53,7 @@ const targetOf = ({ before, after }: RuleContext): ServerId =>
   (leaderRoleIn(after) ?? leaderRoleIn(before))?.extras.transferee ?? NOBODY;
 
 /** For each rule id, functions that read from an event the values (facts) behind the rule's decision. */
-export const TRANSFER_FACT_READERS: RuleReaders = {
+export const TRANSFER_FACT_READERS: RuleReportReaders = {
   // The leader accepts no commands during a transfer.
   'LT-1': { stateThatCausedRejection: () => 'transfer' },
   // The leader first brings the target's log up to date.

@@ -8,7 +8,7 @@ import { hasSentTimeoutNow, LEASE_RULES } from '../../../raft/replication/heartb
 import { RECOVERY_RULES } from '../../../raft/persistence/recovery.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';
 import type { NoLeaseReason } from '../client-outcome.ts';
-import type { RuleReaders } from '../core/rule-reader.ts';
+import type { RuleReportReaders } from '../core/rule-reader.ts';
 import { didRuleTakeEffect } from '../core/rule-context.ts';
 import type { EventOutcome } from '../outcome.ts';
 
@@ -34,7 +34,7 @@ export function noLeaseReasonOf({ firedRules, after }: SimEvent): NoLeaseReason 
 export const startsHonoringLease = (event: SimEvent): boolean => didRuleTakeEffect(event, 'LL-2');
 
 /** For each rule id, functions that read from an event the facts behind the rule's decision. */
-export const LEASE_FACT_READERS: RuleReaders = {
+export const LEASE_FACT_READERS: RuleReportReaders = {
   // Responses from a majority renew the lease.
   'LL-1': { rejected: ({ after }) => (hasSentTimeoutNow(after) ? { sentTimeoutNow: 1 } : undefined) },
   // A lease needs leader stickiness, even after a restart.

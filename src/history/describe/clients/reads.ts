@@ -12,7 +12,7 @@ import { countRoundAcks } from '../../../raft/replication/heartbeat-rounds.ts';
 import { clientOfEnvelope } from '../../../sim/state/envelope.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';
 import type { MessageDelivery } from '../core/delivery.ts';
-import type { RuleReaders } from '../core/rule-reader.ts';
+import type { RuleReportReaders } from '../core/rule-reader.ts';
 import { didRuleTakeEffect, senderFactReader } from '../core/rule-context.ts';
 import type { EventOutcome } from '../outcome.ts';
 import { leaseOutcomes, noLeaseReasonOf } from './leases.ts';
@@ -113,7 +113,7 @@ function readIndexRequestIn({ envelope }: SimEvent): WaitingRead[] {
 }
 
 /** For each rule id, functions that read from an event the values (facts) behind the rule's decision. */
-export const READ_FACT_READERS: RuleReaders = {
+export const READ_FACT_READERS: RuleReportReaders = {
   // A read waits for a commit in the leader's term.
   'RI-1': {
     findViolation: (context) => {

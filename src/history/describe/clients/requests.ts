@@ -3,7 +3,7 @@ import { lastIndex, lastTerm } from '../../../raft/core/log.ts';
 import type { ClientRequest } from '../../../sim/state/envelope.ts';
 import { clientCommandText } from '../../../sim/state/command-text.ts';
 import type { MessageDelivery } from '../core/delivery.ts';
-import type { RuleReaders } from '../core/rule-reader.ts';
+import type { RuleReportReaders } from '../core/rule-reader.ts';
 import { leaderRoleIn, newestEntryFacts } from '../core/rule-context.ts';
 import type { EventOutcome } from '../outcome.ts';
 
@@ -16,7 +16,7 @@ export function clientRequestOutcomes(delivery: MessageDelivery, { client, comma
 }
 
 /** For each rule id, functions that read from an event the values (facts) behind the rule's decision. */
-export const REQUEST_FACT_READERS: RuleReaders = {
+export const REQUEST_FACT_READERS: RuleReportReaders = {
   // The leader appends a client's command.
   'LR-1': {
     tookEffect: newestEntryFacts,

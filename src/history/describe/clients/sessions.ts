@@ -18,7 +18,7 @@ import { CLIENT_REQUEST_RULES } from '../../../raft/clients/requests.ts';
 import { activeRules } from '../../../raft/core/rules.ts';
 import { clientCommandText } from '../../../sim/state/command-text.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';
-import type { RuleReaders } from '../core/rule-reader.ts';
+import type { RuleReportReaders } from '../core/rule-reader.ts';
 import { didRuleTakeEffect, onMessage } from '../core/rule-context.ts';
 import type { EventOutcome } from '../outcome.ts';
 
@@ -69,7 +69,7 @@ export function* numberedCommands(
 }
 
 /** For each rule id, functions that read from an event the values (facts) behind the rule's decision. */
-export const SESSION_FACT_READERS: RuleReaders = {
+export const SESSION_FACT_READERS: RuleReportReaders = {
   // A duplicate command is not executed again.
   'CL-3': {
     // The rule is violated if the leader appended the command (rule LR-1) without its session id and sequence number.

@@ -7,7 +7,7 @@ import type { Facts } from '../../../raft/core/reports.ts';
 import type { Persistent } from '../../../raft/core/types.ts';
 import type { FactReader } from './rule-context.ts';
 
-export interface RuleReader {
+export interface RuleReportReader {
   /** Recovers the facts that the server omitted when it reported that the rule took effect. */
   readonly tookEffect?: FactReader;
   /** Recovers the facts that the server omitted when it reported that the rule rejected something. */
@@ -22,7 +22,7 @@ export interface RuleReader {
   readonly stateThatCausedRejection?: (facts: Facts, before: Persistent) => StateCheckedByRule;
 }
 
-export type RuleReaders = Readonly<Partial<Record<RuleId, RuleReader>>>;
+export type RuleReportReaders = Readonly<Partial<Record<RuleId, RuleReportReader>>>;
 
 /**
  * The part of a server's state that a rule checked. `prevEntry` is the entry at prevLogIndex, `election` is the server's

@@ -22,7 +22,7 @@ import { REQUEST_VOTE_RULES } from '../../../raft/elections/voter.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';
 import { ignoredMessageOutcomes, type MessageDelivery, rejectionByRules } from '../core/delivery.ts';
 import { groupField, majorityShortfallFacts, quorumGroupOf, type QuorumTally } from '../core/quorum-groups.ts';
-import type { RuleReaders } from '../core/rule-reader.ts';
+import type { RuleReportReaders } from '../core/rule-reader.ts';
 import {
   didRuleTakeEffect,
   type RuleContext,
@@ -176,7 +176,7 @@ const readCandidateId = senderFactReader('candidateId');
  * For each rule id, functions that read from an event the facts behind the rule's decision. `findViolation` returns
  * facts only if the server broke the rule.
  */
-export const ELECTION_FACT_READERS: RuleReaders = {
+export const ELECTION_FACT_READERS: RuleReportReaders = {
   // A RequestVote from an earlier term is rejected.
   'RV-1': {
     rejected: readCandidateId,

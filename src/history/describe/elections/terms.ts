@@ -1,14 +1,14 @@
 /** Terms and roles (§5.1): adopting a higher term, dropping stale responses, and yielding to a leader. */
 import { isIgnoredVoteRequest } from '../../../raft/roles/leader-stickiness.ts';
 import { carriesProposedTerm } from '../../../raft/roles/terms.ts';
-import type { RuleReaders } from '../core/rule-reader.ts';
+import type { RuleReportReaders } from '../core/rule-reader.ts';
 import { reportOf, senderFactReader } from '../core/rule-context.ts';
 
 /**
  * For each rule id, functions that read from an event the values (facts) behind the rule's decision. `before` and
  * `after` are the server's states around the event, and `envelope` is the message that it received, if any.
  */
-export const TERM_FACT_READERS: RuleReaders = {
+export const TERM_FACT_READERS: RuleReportReaders = {
   // A server adopts a higher term.
   'TM-1': {
     tookEffect: ({ before, envelope }) => {

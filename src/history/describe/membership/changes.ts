@@ -24,7 +24,7 @@ import { advancesCommitIndex } from '../../../raft/replication/reports.ts';
 import { memberStatusIn } from '../../../sim/analysis/configuration.ts';
 import { configurationUsedFor } from '../../../sim/analysis/quorum-decisions.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';
-import type { RuleReaders } from '../core/rule-reader.ts';
+import type { RuleReportReaders } from '../core/rule-reader.ts';
 import { type RuleContext, type FactReader, leaderRoleIn, reportOf } from '../core/rule-context.ts';
 import type { EventOutcome } from '../outcome.ts';
 
@@ -111,7 +111,7 @@ function learnedConfigurationOutcomes({ options }: SimEvent, before: Server, aft
 }
 
 /** For each rule id, functions that read from an event the values (facts) behind the rule's decision. */
-export const MEMBERSHIP_FACT_READERS: RuleReaders = {
+export const MEMBERSHIP_FACT_READERS: RuleReportReaders = {
   // A single-server change adds or removes one voter.
   'MC-1': {
     findViolation: configurationChangeReader(

@@ -15,13 +15,13 @@ import { activeRules } from '../../../raft/core/rules.ts';
 import type { ServerId } from '../../../raft/core/types.ts';
 import { configurationUsedFor } from '../../../sim/analysis/quorum-decisions.ts';
 import { responseTally } from '../availability/check-quorum.ts';
-import type { RuleReaders } from '../core/rule-reader.ts';
+import type { RuleReportReaders } from '../core/rule-reader.ts';
 import type { RuleContext } from '../core/rule-context.ts';
 import { voteTally } from '../elections/elections.ts';
 import { replicaTally } from '../replication/commitment.ts';
 
 /** For each rule id, functions that read from an event the values (facts) behind the rule's decision. */
-export const JOINT_QUORUM_FACT_READERS: RuleReaders = {
+export const JOINT_QUORUM_FACT_READERS: RuleReportReaders = {
   // Joint consensus needs separate majorities of C_old and C_new.
   'JC-1': {
     // With a disabled rule, servers merge C_old and C_new into one group (rule JC-1), or count only C_new (rule JC-3).

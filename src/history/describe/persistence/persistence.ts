@@ -3,7 +3,7 @@ import { lastIndex } from '../../../raft/core/log.ts';
 import type { Facts } from '../../../raft/core/reports.ts';
 import type { Server } from '../../../raft/core/types.ts';
 import { isLogDurable, isTermDurable } from '../../../raft/core/durability.ts';
-import type { RuleReaders } from '../core/rule-reader.ts';
+import type { RuleReportReaders } from '../core/rule-reader.ts';
 import { didRuleTakeEffect, type RuleContext, leaderRoleIn } from '../core/rule-context.ts';
 
 const findEntriesLostInRestart = onRestart(({ persistent, volatile }, after) => {
@@ -17,7 +17,7 @@ const findEntriesLostInRestart = onRestart(({ persistent, volatile }, after) => 
  * For each rule id, functions that read from an event the values (facts) behind the rule's decision. `before` and
  * `after` are the server's states around the event.
  */
-export const PERSISTENCE_FACT_READERS: RuleReaders = {
+export const PERSISTENCE_FACT_READERS: RuleReportReaders = {
   // currentTerm is on disk before the server replies.
   'PS-1': {
     tookEffect: ({ after }) => ({ currentTerm: after.persistent.currentTerm }),

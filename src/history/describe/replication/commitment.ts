@@ -18,7 +18,7 @@ import {
   quorumGroupOf,
   type QuorumTally,
 } from '../core/quorum-groups.ts';
-import type { RuleReaders } from '../core/rule-reader.ts';
+import type { RuleReportReaders } from '../core/rule-reader.ts';
 import {
   didRuleTakeEffect,
   type RuleContext,
@@ -134,7 +134,7 @@ export function replicaTally(context: RuleContext): QuorumTally | null {
  * For each rule id, functions that read from an event the values (facts) behind the rule's decision. In the facts,
  * `from` and `to` are the first and last index of the entries that were committed or applied.
  */
-export const COMMITMENT_FACT_READERS: RuleReaders = {
+export const COMMITMENT_FACT_READERS: RuleReportReaders = {
   // The leader advances commitIndex to an entry of its term that a majority stores.
   'CM-1': {
     tookEffect: (context, { to = 0 }) => ({

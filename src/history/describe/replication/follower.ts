@@ -9,7 +9,7 @@ import { isLogMismatch } from '../../../raft/replication/reports.ts';
 import { canCampaign } from '../../../raft/roles/election-timer.ts';
 import { APPEND_ENTRIES_RULES } from '../../../raft/replication/follower.ts';
 import { newLeaderOutcomes, ignoredMessageOutcomes, type MessageDelivery, rejectionByRules } from '../core/delivery.ts';
-import type { RuleReaders } from '../core/rule-reader.ts';
+import type { RuleReportReaders } from '../core/rule-reader.ts';
 import { didRuleTakeEffect, type RuleContext, onAppendEntries, reportOf } from '../core/rule-context.ts';
 import type { EventOutcome } from '../outcome.ts';
 
@@ -68,7 +68,7 @@ function logChangeOutcomes({ before, after }: MessageDelivery, leader: ServerId)
  * For each rule id, functions that read from an event the values (facts) behind the rule's decision. `findViolation`
  * returns facts only if the server broke the rule.
  */
-export const FOLLOWER_FACT_READERS: RuleReaders = {
+export const FOLLOWER_FACT_READERS: RuleReportReaders = {
   // An AppendEntries from an earlier term is rejected.
   'AE-1': {
     rejected: onAppendEntries(({ leaderId }) => ({ leaderId })),

@@ -10,7 +10,7 @@ import type { Envelope } from '../../../sim/state/envelope.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';
 import { timeoutNowSentOutcomes } from '../availability/transfer.ts';
 import { ignoredMessageOutcomes, type MessageDelivery, rejectionByRules } from '../core/delivery.ts';
-import type { RuleReaders } from '../core/rule-reader.ts';
+import type { RuleReportReaders } from '../core/rule-reader.ts';
 import { type RuleContext, leaderRoleIn, recipientsOf, senderFactReader } from '../core/rule-context.ts';
 import type { EventOutcome } from '../outcome.ts';
 import { replicaCountOutcome } from './commitment.ts';
@@ -52,7 +52,7 @@ export function appendResponseOutcomes(
 export const isFromNonMember = (delivery: MessageDelivery): boolean => rejectionByRules(delivery, 'MC-8') !== null;
 
 /** For each rule id, functions that read from an event the values (facts) behind the rule's decision. */
-export const LEADER_FACT_READERS: RuleReaders = {
+export const LEADER_FACT_READERS: RuleReportReaders = {
   // The leader sends heartbeats.
   'AE-6': { tookEffect: ({ after }) => ({ currentTerm: after.persistent.currentTerm }) },
   // The leader sends entries from nextIndex on.

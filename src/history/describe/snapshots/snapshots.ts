@@ -22,7 +22,7 @@ import { INSTALL_SNAPSHOT_RULES } from '../../../raft/snapshots/follower.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';
 import { timeoutNowSentOutcomes } from '../availability/transfer.ts';
 import { newLeaderOutcomes, ignoredMessageOutcomes, type MessageDelivery, rejectionByRules } from '../core/delivery.ts';
-import type { RuleReaders } from '../core/rule-reader.ts';
+import type { RuleReportReaders } from '../core/rule-reader.ts';
 import {
   type RuleContext,
   leaderRoleIn,
@@ -120,7 +120,7 @@ export function sentChunkOutcomes(event: SimEvent): EventOutcome[] {
  * For each rule id, functions that read from an event the values (facts) behind the rule's decision. `findViolation`
  * returns facts only if the server acted against the rule, which it can do while the rule is disabled.
  */
-export const SNAPSHOT_FACT_READERS: RuleReaders = {
+export const SNAPSHOT_FACT_READERS: RuleReportReaders = {
   // The leader sends a snapshot if it has compacted the entry at nextIndex.
   'SN-3': { tookEffect: chunkFacts },
   // An InstallSnapshot from an earlier term is rejected.

@@ -89,7 +89,7 @@ export function parseCollectionTime(collectionTime: string): number | null {
   return Date.parse(`${month} ${day}, ${year} UTC`) + (findTimestamp(time) ?? NaN) || null;
 }
 
-export interface ExportReader {
+export interface LogServiceExportReader {
   /**
    * Returns null if the record has no message. In a row of a table such as a CSV file, a column like "host" always
    * describes the source, and is never taken for a field that the program logged.
@@ -98,7 +98,7 @@ export interface ExportReader {
   findSource(labels: Fields): Pick<WrappedText, 'source' | 'stream'>;
 }
 
-export function createExportReader(): ExportReader {
+export function createExportReader(): LogServiceExportReader {
   const root: FieldPath = { name: '', role: undefined, depth: 0, children: new Map() };
   let pathCount = 0;
 

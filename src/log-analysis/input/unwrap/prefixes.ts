@@ -3,7 +3,7 @@
  * time, the source (such as a host or a pod) and the stream within that source (such as a container).
  */
 import { findTestRunnerMarker } from '../../test-output/markers.ts';
-import type { ExportReader, WrappedText } from './export-fields.ts';
+import type { LogServiceExportReader, WrappedText } from './export-fields.ts';
 
 const LEVELS = 'trace|debug|info|notice|warn|warning|error|err|fatal|panic|critical|stdout|stderr';
 export const LEVEL_NAME = new RegExp(String.raw`^\[?(?:${LEVELS})\]?:?$`, 'i');
@@ -99,7 +99,7 @@ const MAX_WORDS_IN_NAME = 3;
 /** Returns the line without its first prefix, or null if it has none. */
 export type PrefixReader = (text: string) => WrappedText | null;
 
-export function createPrefixReader(exportReader: ExportReader): PrefixReader {
+export function createPrefixReader(logServiceExportReader: LogServiceExportReader): PrefixReader {
   /** The prefixes that were seen before a program's line. They also count before other text, such as a banner. */
   const sourcesByPrefix = new Map<string, string>();
 
@@ -143,7 +143,7 @@ export function createPrefixReader(exportReader: ExportReader): PrefixReader {
     return {
       text: text.slice(match[0].length),
       collectionTime: '',
-      ...exportReader.findSource(Object.fromEntries(labels)),
+      ...logServiceExportReader.findSource(Object.fromEntries(labels)),
     };
   }
 

@@ -65,17 +65,19 @@ const cleanUp = (text: string): string => removeTerminalCodes(text).trimEnd();
 const toOneLine = (text: string): string => text.replace(/\s+/g, (space) => (space.includes('\n') ? ' ' : space));
 
 export function createUnwrapping({ table, isJsonDocument = false }: Layout): Unwrapping {
-  const exportReader = createExportReader();
-  const readPrefix = createPrefixReader(exportReader);
+  const logServiceExportReader = createExportReader();
+  const readPrefix = createPrefixReader(logServiceExportReader);
 
   /** Returns null unless the file's layout makes the record an export. */
   function readExport({ text, cells }: FileRecord): WrappedText | null {
     if (cells !== undefined)
-      return exportReader.read(toRowFields(table!, cells), /* isTableRow */ true) ?? withoutWrapping(text);
+      return logServiceExportReader.read(toRowFields(table!, cells), /* isTableRow */ true) ?? withoutWrapping(text);
     if (!isJsonDocument || (text[0] !== '{' && text[0] !== '[')) return null;
     const record = parseJson(text);
     if (record === null) return text.includes('\n') ? withoutWrapping(text) : null;
-    return exportReader.read(record, /* isTableRow */ false) ?? withoutWrapping(stringifyJson(record) ?? text);
+    return (
+      logServiceExportReader.read(record, /* isTableRow */ false) ?? withoutWrapping(stringifyJson(record) ?? text)
+    );
   }
 
   function readJsonLine(text: string): WrappedText | null {
@@ -85,7 +87,7 @@ export function createUnwrapping({ table, isJsonDocument = false }: Layout): Unw
       return typeof value === 'string' ? withoutWrapping(value) : null;
     }
     if (first !== '{' || !mayBeWrappedByCollector(text)) return null;
-    return exportReader.read(parseObjectIn(text), /* isTableRow */ false);
+    return logServiceExportReader.read(parseObjectIn(text), /* isTableRow */ false);
   }
 
   function start(onLine: LineHandler): RecordUnwrapper {

@@ -3,7 +3,7 @@
  * The hashicorp/raft library logs no cluster id, so this uses starts without Raft state (empty starts), terms that
  * begin again, server ids and times. If the evidence is unclear, it assumes a new generation.
  */
-import { firstWhere } from '../../../linearizability/collections.ts';
+import { binarySearchFirst } from '../../../linearizability/collections.ts';
 import type { Term } from '../../../raft/core/types.ts';
 import type { ServerKey } from '../../observation.ts';
 import { isUuid } from './identities.ts';
@@ -198,7 +198,7 @@ function mayBeRebuiltBetween(a: ElectionFact, b: ElectionFact, rebuildTimes: rea
     return false;
   const [earlier, later] = a.time <= b.time ? [a, b] : [b, a];
   const nextRebuild =
-    rebuildTimes[firstWhere(rebuildTimes.length, (index) => rebuildTimes[index]! > earlier.time)] ?? Infinity;
+    rebuildTimes[binarySearchFirst(rebuildTimes.length, (index) => rebuildTimes[index]! > earlier.time)] ?? Infinity;
   const { startedWithoutState, isFounder, firstStartupLine } = later.lifetime.incarnations[0]!;
   const isNew = startedWithoutState || (isFounder && firstStartupLine !== null);
   return nextRebuild <= later.time || startOf(later.lifetime) > earlier.time + (isNew ? 0 : MAX_EXCERPT_DELAY_MS);

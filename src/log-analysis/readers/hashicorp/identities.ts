@@ -57,7 +57,7 @@ export function createDirectory(incarnations: readonly Incarnation[]): Directory
 }
 
 /**
- * Logs in JSON format don't have the writer's address. But after a start (`boot`), the first server that the writer
+ * Logs in JSON format don't have the writer's address. But after a start, the first server that the writer
  * logs as added, and as joining the gossip pool, is the writer itself. A mixed log interleaves several servers' lines.
  */
 export function findOwnAddress({

@@ -1,6 +1,6 @@
 /** Recognizes the label at the start of a table row, such as "S1:", "Server 1", "(a)" or "leader". */
 import type { ServerId } from '../../../raft/core/types.ts';
-import { showValue } from '../../util/validation.ts';
+import { valueForErrorMessage } from '../../util/validation.ts';
 
 export interface LabeledRow {
   /** The label as typed, without its colon; '' if the row has no label. */
@@ -49,5 +49,7 @@ export function splitLabel(row: string): LabeledRow {
  */
 export function ignoredLabelNote({ label, server }: LabeledRow): string {
   const isPlain = label === '' || (server !== null && !/\(\p{L}|term/iu.test(label));
-  return isPlain ? '' : `“${showValue(label)}” is treated as a label and has no effect on the server’s state.`;
+  return isPlain
+    ? ''
+    : `“${valueForErrorMessage(label)}” is treated as a label and has no effect on the server’s state.`;
 }

@@ -1,6 +1,6 @@
 /** Parses one log, written as the terms of its entries. Every place that accepts a typed log uses this parser. */
 import type { Index, Term } from '../../../raft/core/types.ts';
-import { showValue } from '../../util/validation.ts';
+import { valueForErrorMessage } from '../../util/validation.ts';
 import { normalizeLogText } from './normalization.ts';
 
 export interface LogContext {
@@ -44,7 +44,7 @@ export function parseLog(text: string, context: LogContext): ParsedLog {
   const [entry, cell] = [`${name}’s entry ${firstIndex + invalidPosition}`, cells[invalidPosition]!];
   const problem = PLACEHOLDER_PATTERN.test(cell)
     ? `${entry} is missing, but a log can’t have gaps.`
-    : `${entry}, “${showValue(cell)}”, is not a valid term. Terms are whole numbers from 1 to ${maxTerm}.`;
+    : `${entry}, “${valueForErrorMessage(cell)}”, is not a valid term. Terms are whole numbers from 1 to ${maxTerm}.`;
   return { log, problem, note: '' };
 }
 

@@ -1,7 +1,7 @@
 /** Parses the layout of a table of logs: its rows, their labels and its index row. `parseLogs` reads the terms. */
 import type { Index, ServerId } from '../../../raft/core/types.ts';
 import { serverLimitNote } from '../../commands/parse.ts';
-import { type ParseResult, showValue } from '../../util/validation.ts';
+import { type ParseResult, valueForErrorMessage } from '../../util/validation.ts';
 import { type LabeledRow, ignoredLabelNote, splitLabel } from './label.ts';
 import { normalizeLogText } from './normalization.ts';
 import { contentLines, type TextLine, splitLine } from './rows.ts';
@@ -90,7 +90,7 @@ function withoutHeadings(lines: readonly TextLine[], notes: string[]): readonly 
         `Line ${number} has more than two column headings. Keep only the columns with the server labels and the logs.`,
       );
     }
-    notes.push(`Line ${number}, “${showValue(text)}”, is read as a heading.`);
+    notes.push(`Line ${number}, “${valueForErrorMessage(text)}”, is read as a heading.`);
   }
   return lines.slice(start);
 }
@@ -172,7 +172,7 @@ function placeRows(rows: readonly LabeledRow[], firstServer: ServerId, notes: st
   const duplicateRow = rows.find(({ label }, i) => /\d/.test(label) && keys.indexOf(keys[i]!) < i);
   if (duplicateRow !== undefined) {
     throw new TableError(
-      `Two rows have the label “${showValue(duplicateRow.label)}”. Give each row its own label, such as “S1:”.`,
+      `Two rows have the label “${valueForErrorMessage(duplicateRow.label)}”. Give each row its own label, such as “S1:”.`,
     );
   }
   if (rows.every(({ server }) => server !== null && server > 0)) {
@@ -187,7 +187,7 @@ function placeRows(rows: readonly LabeledRow[], firstServer: ServerId, notes: st
     return { rows: sortedRows.map(({ text }) => text), firstServer: lowestServer };
   }
   const assignments = rows.flatMap(({ label, server }, i) =>
-    label === '' || server === firstServer + i ? [] : [`“${showValue(label)}” is S${firstServer + i}`],
+    label === '' || server === firstServer + i ? [] : [`“${valueForErrorMessage(label)}” is S${firstServer + i}`],
   );
   if (assignments.length > 0) notes.push(`Rows are assigned to servers in order: ${assignments.join(', ')}.`);
   return { rows: rows.map(({ text }) => text), firstServer };

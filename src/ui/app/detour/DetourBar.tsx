@@ -22,7 +22,7 @@ const PLAYGROUND_RETURN_SHORTCUTS = [...RETURN_SHORTCUTS, { chords: ['PageDown',
 
 /** Shown during a detour, when the presenter has left a slide for another page. Its button returns to the slide. */
 export function DetourBar() {
-  const lesson = useStore(({ detour }) => detour?.lesson);
+  const lesson = useStore(({ placeToReturnTo }) => placeToReturnTo?.lesson);
   const isInPlayground = useStore(({ page }) => page === 'run');
   usePageShortcuts(isInPlayground ? PLAYGROUND_RETURN_SHORTCUTS : RETURN_SHORTCUTS, /* capture */ true);
   useWakeLock();

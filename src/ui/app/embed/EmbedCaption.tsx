@@ -13,7 +13,7 @@ import { embedText } from './text.ts';
 export function EmbedCaption() {
   const story = useStore(({ scenario }) => scenario?.story) ?? [];
   const currentStep = useStore(getCurrentStoryStepIndex);
-  const isOnDetour = useStore(({ detour }) => detour !== null);
+  const isOnDetour = useStore(({ placeToReturnTo }) => placeToReturnTo !== null);
   return (
     <section className={styles.caption} aria-label={embedText.notes}>
       {/* All notes share one grid cell, so the cluster doesn't move when the note changes. */}

@@ -16,7 +16,7 @@ import { embedText } from './text.ts';
 /** The playback controls and timeline of a run that is embedded in another page, with a link to the full app. */
 export function EmbedPlaybackControls({ onPlay }: { readonly onPlay: () => void }) {
   const playing = useStore((state) => state.playing);
-  const clock = `${formatClock(useStore((state) => state.clock))} s`;
+  const clock = `${formatClock(useStore((state) => state.currentTime))} s`;
   const isOver = useStore(isPlaybackOver);
   const isEmpty = useStore(isRunEmpty);
   const playLabel = playing ? embedText.pause : embedText.play;
@@ -64,8 +64,8 @@ const MAX_ROW_HEIGHT = 11;
 /** The timeline's shortest span in microseconds, if the user chose each event. An event then takes 1 ms. */
 const MIN_MANUAL_CLOCK_SPAN = 12_000;
 
-const selectSpan = ({ recordedEnd, clock, isManualClock }: State) =>
-  overviewSpan(Math.max(recordedEnd.now, clock), isManualClock ? MIN_MANUAL_CLOCK_SPAN : undefined);
+const selectSpan = ({ recordedEnd, currentTime, isManualClock }: State) =>
+  overviewSpan(Math.max(recordedEnd.now, currentTime), isManualClock ? MIN_MANUAL_CLOCK_SPAN : undefined);
 
 /** A thumbnail of the whole run that also serves as the time slider. */
 function EmbedTimeline() {
@@ -74,18 +74,18 @@ function EmbedTimeline() {
   const serverCount = useStore((state) => state.serverCount);
   const span = useStore(selectSpan);
   // The minimum of 1 keeps the slider's range from being empty.
-  const end = useStore((state) => Math.max(state.recordedEnd.now, state.clock, 1));
-  const clock = useStore((state) => state.clock);
+  const end = useStore((state) => Math.max(state.recordedEnd.now, state.currentTime, 1));
+  const currentTime = useStore((state) => state.currentTime);
   const serverIds = useMemo(() => range(1, serverCount + 1), [serverCount]);
   const rowHeight = Math.min(MAX_ROW_HEIGHT, (height - 2 * VERTICAL_PADDING) / Math.max(1, serverCount));
   const pixelsPerMicrosecond = width / span;
   const playheadRef = usePlayhead(pixelsPerMicrosecond);
-  const positionText = embedText.position(formatClock(clock), formatClock(end));
+  const positionText = embedText.position(formatClock(currentTime), formatClock(end));
   return (
     <div
       ref={element}
       className={styles.timeline}
-      {...timeSliderProps({ label: embedText.timeline, clock, end, positionText })}
+      {...timeSliderProps({ label: embedText.timeline, currentTime, end, positionText })}
       {...useDrag(pixelsPerMicrosecond)}
     >
       {rowHeight > 0 && (

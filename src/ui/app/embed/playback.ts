@@ -11,9 +11,9 @@ export function startEmbedPlayback({ from, to, autoplay }: EmbedAttributes): () 
   void (from === null ? Promise.resolve() : goTo(from)).then(() => {
     if (autoplay && !useStore.getState().reducedMotion) toggleEmbedPlayback({ from, to });
   });
-  return useStore.subscribe(({ playing, clock, lesson }) => {
+  return useStore.subscribe(({ playing, currentTime, lesson }) => {
     // The clock updates only about ten times a second, so playback overshoots `to` and has to seek back.
-    if (to !== null && playing && clock >= to && lesson === null) actions.seek(to);
+    if (to !== null && playing && currentTime >= to && lesson === null) actions.seek(to);
   });
 }
 
@@ -26,9 +26,9 @@ export const isRunEmpty = (state: State): boolean => isPlaybackOver(state) && st
 /** Plays or pauses. At the end of the time range or the run, playback restarts from the beginning. */
 export function toggleEmbedPlayback({ from, to }: TimeRange): void {
   const state = useStore.getState();
-  const { playing, clock, recordedEnd } = state;
+  const { playing, currentTime, recordedEnd } = state;
   if (isRunEmpty(state)) return;
-  if (playing || (!isPlaybackOver(state) && (to === null || clock < to))) return actions.togglePlay();
+  if (playing || (!isPlaybackOver(state) && (to === null || currentTime < to))) return actions.togglePlay();
   void goTo(from !== null && from < recordedEnd.now ? from : 0).then(actions.play);
 }
 
@@ -36,7 +36,7 @@ export function toggleEmbedPlayback({ from, to }: TimeRange): void {
 function goTo(at: Micros): Promise<void> {
   const { recordedEnd, isManualClock } = useStore.getState();
   const target = isManualClock ? Math.min(at, recordedEnd.now) : at;
-  const hasArrived = ({ clock, runUntilSearch }: State) => runUntilSearch === null && clock === target;
+  const hasArrived = ({ currentTime, runUntilSearch }: State) => runUntilSearch === null && currentTime === target;
   if (target <= recordedEnd.now) actions.seek(target);
   else actions.runToTime(target);
   if (hasArrived(useStore.getState())) return Promise.resolve();

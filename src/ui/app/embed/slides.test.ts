@@ -9,7 +9,7 @@ const scenario = { name: '', title: 'A', text: '', commands: run.commands, story
 const state = {
   scenario,
   run,
-  clock: 0,
+  currentTime: 0,
   eventCount: 5,
   historyView: 'timeline',
   viewIfOnlyOneFits: 'cluster',
@@ -20,7 +20,7 @@ const showsSlides = (query: string, changes: Partial<Parameters<typeof startsAsS
 
 test('a scenario with notes starts as slides, at its start or at a note', () => {
   expect(showsSlides('&theme=dark')).toBe(true);
-  expect(showsSlides('', { clock: 50, eventCount: 9 })).toBe(true);
+  expect(showsSlides('', { currentTime: 50, eventCount: 9 })).toBe(true);
 });
 
 test.each(['&autoplay', '&from=1', '&to=1', '&view=cluster'])('%s keeps the player', (query) =>
@@ -29,7 +29,7 @@ test.each(['&autoplay', '&from=1', '&to=1', '&view=cluster'])('%s keeps the play
 
 test('the player stays without notes, between notes, for a view in the link, and in a short frame', () => {
   expect(showsSlides('', { scenario: { ...scenario, story: [] } })).toBe(false);
-  expect(showsSlides('', { clock: 20, eventCount: 7 })).toBe(false);
+  expect(showsSlides('', { currentTime: 20, eventCount: 7 })).toBe(false);
   expect(showsSlides('', { viewIfOnlyOneFits: 'logs' })).toBe(false);
   expect(showsSlides('', {}, 240)).toBe(false);
 });

@@ -9,7 +9,10 @@ import type { EmbedAttributes } from './attributes.ts';
 /** A shorter frame has no room for a picture between a slide's headline and its caption. */
 const MIN_FRAME_HEIGHT = 340;
 
-type ScenarioState = Pick<State, 'scenario' | 'run' | 'clock' | 'eventCount' | 'historyView' | 'viewIfOnlyOneFits'>;
+type ScenarioState = Pick<
+  State,
+  'scenario' | 'run' | 'currentTime' | 'eventCount' | 'historyView' | 'viewIfOnlyOneFits'
+>;
 
 /** Whether the embed needs the player, because of autoplay, a time range, a view or a short frame. */
 export const needsPlayer = ({ autoplay, from, to, view }: EmbedAttributes, frameHeight: number): boolean =>
@@ -17,21 +20,21 @@ export const needsPlayer = ({ autoplay, from, to, view }: EmbedAttributes, frame
 
 /** A scenario with notes starts as slides, unless it needs the player or its link starts between two notes. */
 export function startsAsSlides(attributes: EmbedAttributes, state: ScenarioState, frameHeight: number): boolean {
-  const { scenario, clock, eventCount, historyView, viewIfOnlyOneFits } = state;
+  const { scenario, currentTime, eventCount, historyView, viewIfOnlyOneFits } = state;
   const story = scenario?.story ?? [];
   const asksForPlayer =
     needsPlayer(attributes, frameHeight) || historyView !== 'timeline' || viewIfOnlyOneFits !== 'cluster';
-  const isAtStartOrStoryStep = clock === 0 || story.some(({ moment }) => moment.events === eventCount);
+  const isAtStartOrStoryStep = currentTime === 0 || story.some(({ moment }) => moment.events === eventCount);
   return story.length > 0 && !asksForPlayer && isAtStartOrStoryStep && isScenarioUnchanged(state);
 }
 
 /** `detour` is set while the reader has left the slides, and holds the place to return to. */
-export const selectHasSlides = ({ detour, scenario }: State): boolean =>
-  detour !== null || (scenario?.story.length ?? 0) > 0;
+export const selectHasSlides = ({ placeToReturnTo, scenario }: State): boolean =>
+  placeToReturnTo !== null || (scenario?.story.length ?? 0) > 0;
 
 /** Returns to the slide that the reader left, or opens the slides at the current note. */
 export function showSlides(): void {
   const state = useStore.getState();
-  if (state.detour !== null) actions.endDetour();
+  if (state.placeToReturnTo !== null) actions.endDetour();
   else if (selectHasSlides(state)) void actions.openScenarioAsLesson();
 }

@@ -27,7 +27,7 @@ export function NoticeBars() {
 function SimulationStoppedBar() {
   return (
     <section className={styles.bar} data-notice-bar="" role="alert">
-      <p>{appText.stopped(useStore((state) => state.clock))}</p>
+      <p>{appText.stopped(useStore((state) => state.currentTime))}</p>
       <Button variant="primary" onClick={actions.restartWorker}>
         {appText.restart}
       </Button>

@@ -17,7 +17,7 @@ interface FetchedBars {
 const NO_BARS: FetchedBars = { bars: [], windowStart: 0, currentTime: 0, playing: false };
 const isSamePlaybackState = (a: State, b: State): boolean =>
   a.eventCount === b.eventCount &&
-  a.clock === b.clock &&
+  a.currentTime === b.currentTime &&
   a.historyVersion === b.historyVersion &&
   a.playing === b.playing;
 
@@ -37,7 +37,7 @@ export function useClientBars(
     const refresh = async (isStopped: () => boolean): Promise<void> => {
       const windowStart = getWindowStart();
       const reply = await actions.fetchOperationBars({ from: windowStart, to: windowStart + windowDuration }, clients);
-      const { clock: currentTime, playing } = useStore.getState();
+      const { currentTime, playing } = useStore.getState();
       if (reply !== null && !isStopped()) setFetchedBars({ bars: reply.bars, windowStart, currentTime, playing });
     };
     return keepRefreshing(refresh, refreshInterval, (onChange) => [

@@ -10,9 +10,9 @@ const makeScenario = (name: string, title: string): OpenScenario => ({
   text: '',
 });
 const stateWith = (scenario: OpenScenario | null) =>
-  ({ scenario, serverCount: 5, clock: 1_288_400, run: { seed: 7 } }) as Pick<
+  ({ scenario, serverCount: 5, currentTime: 1_288_400, run: { seed: 7 } }) as Pick<
     State,
-    'scenario' | 'run' | 'serverCount' | 'clock'
+    'scenario' | 'run' | 'serverCount' | 'currentTime'
   >;
 
 test('names the file after a library scenario', () => {

@@ -66,12 +66,12 @@ export function saveFile(file: Blob, name: string): void {
  * simulated time. The name is valid on every file system.
  */
 export function exportFileName(
-  state: Pick<State, 'scenario' | 'run' | 'serverCount' | 'clock'>,
+  state: Pick<State, 'scenario' | 'run' | 'serverCount' | 'currentTime'>,
   extension: string,
   scope: ExportScope = 'all',
 ): string {
   const viewSuffix = scope === 'all' ? '' : `-${slugify(scope)}`;
-  return `raftarium-${runName(state)}${viewSuffix}-${formatClock(state.clock)}s.${extension}`;
+  return `raftarium-${runName(state)}${viewSuffix}-${formatClock(state.currentTime)}s.${extension}`;
 }
 
 /** Returns a file name such as 'raftarium-figure-8-0.000-0.112s.gif'. */

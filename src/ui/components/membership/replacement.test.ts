@@ -29,7 +29,7 @@ function stateWith(
     servers: [undefined!, ...servers],
     run: runWithReplacement,
     membership,
-    clock: 200,
+    currentTime: 200,
     eventsAtCurrentTime: 0,
     ...changes,
   };
@@ -68,9 +68,9 @@ test('reports a replacement as abandoned if the current leader is not working on
 });
 
 test('reports no replacement before its command has run, or after another membership command', () => {
-  expect(currentReplacement(stateWith({}, { clock: 99 }))).toBeNull();
-  expect(currentReplacement(stateWith({}, { clock: 100, eventsAtCurrentTime: 1 }))).toBeNull();
-  expect(currentReplacement(stateWith({}, { clock: 100, eventsAtCurrentTime: 2 }))).not.toBeNull();
+  expect(currentReplacement(stateWith({}, { currentTime: 99 }))).toBeNull();
+  expect(currentReplacement(stateWith({}, { currentTime: 100, eventsAtCurrentTime: 1 }))).toBeNull();
+  expect(currentReplacement(stateWith({}, { currentTime: 100, eventsAtCurrentTime: 2 }))).not.toBeNull();
   const replacementAfter = (...commands: readonly ReturnType<typeof command>[]) =>
     currentReplacement(
       stateWith({}, { run: { ...sampleState.run!, options: { ...sampleState.run!.options, servers: 3 }, commands } }),

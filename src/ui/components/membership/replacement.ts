@@ -11,7 +11,7 @@ export interface ServerReplacement {
 /** The current step: the new server catches up, then it joins, and then the old server is removed. */
 export type ReplacementStep = 'catchingUp' | 'addingNewServer' | 'removingOldServer' | 'done';
 
-type ReplacementState = Pick<State, 'run' | 'clock' | 'eventsAtCurrentTime' | 'servers' | 'membership'>;
+type ReplacementState = Pick<State, 'run' | 'currentTime' | 'eventsAtCurrentTime' | 'servers' | 'membership'>;
 
 /** Returns null if no replacement has been requested, or if another membership change has been requested since. */
 export function currentReplacement(state: ReplacementState): ServerReplacement | null {
@@ -38,14 +38,14 @@ export function currentReplacement(state: ReplacementState): ServerReplacement |
  */
 function findLastReplacementRequest({
   run,
-  clock,
+  currentTime,
   eventsAtCurrentTime,
 }: ReplacementState): Pick<ServerReplacement, 'oldServer' | 'newServer'> | null {
   let serverCount = run?.options.servers ?? 0;
   let request: Pick<ServerReplacement, 'oldServer' | 'newServer'> | null = null;
   for (const { at, eventsAtTime: eventsBeforeCommand, name, args } of run?.commands ?? []) {
     // Stop at the first command that comes after the point of the run that the user is viewing.
-    if (at > clock || (at === clock && eventsBeforeCommand >= eventsAtCurrentTime)) break;
+    if (at > currentTime || (at === currentTime && eventsBeforeCommand >= eventsAtCurrentTime)) break;
     if (name === 'replaceServer') request = { oldServer: Number(args.server), newServer: ++serverCount };
     if (name !== 'addServer' && name !== 'changeMembership') continue;
     request = null;

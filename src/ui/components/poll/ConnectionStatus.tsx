@@ -1,6 +1,6 @@
 import { useEffect, useId, useRef } from 'react';
 import { Button, icons } from '../../kit/controls/index.ts';
-import { pollActions, selectRoom, usePolls } from '../../store/instructor-polls.ts';
+import { pollActions, selectPollRoom, usePolls } from '../../store/instructor-polls.ts';
 import styles from './poll.module.css';
 import { pollText } from './text.ts';
 
@@ -8,7 +8,7 @@ import { pollText } from './text.ts';
 export function ConnectionStatus() {
   const status = usePolls((state) => state.status);
   const participantCount = usePolls((state) => state.participantCount);
-  const hasSiteUrl = usePolls((state) => selectRoom(state)?.siteUrl !== '');
+  const hasSiteUrl = usePolls((state) => selectPollRoom(state)?.siteUrl !== '');
   // This tab either has not connected to the running poll ('idle') or has lost it to another tab ('replaced').
   const isInOtherTab = status === 'idle' || status === 'replaced';
   return (

@@ -124,12 +124,12 @@ export function SlideView({
 
 /** Says where in the lesson and its plan the slide is, longest variant first. */
 function positionTexts(
-  { title, sections, steps, planPosition }: Lesson,
+  { title, paperSections, steps, planPosition }: Lesson,
   slide: Slide,
   includesTitle: boolean,
 ): readonly string[] {
   const part = planPosition && slideText.lessonPlanPart(planPosition.part, planPosition.total);
   const step = part && steps.length === 1 ? '' : slideText.step(slide.step + 1, steps.length);
-  const titles = sections.length > 0 ? [`${title} (${sections.join(', ')})`, title] : [title];
+  const titles = paperSections.length > 0 ? [`${title} (${paperSections.join(', ')})`, title] : [title];
   return [...(includesTitle ? titles : []), ''].map((text) => [part, text, step].filter(Boolean).join(' · '));
 }

@@ -6,7 +6,7 @@ import { MS } from '../../geometry/time-axis/units.ts';
 
 export interface TimeSlider {
   readonly label: string;
-  readonly clock: Micros;
+  readonly currentTime: Micros;
   readonly end: Micros;
   /** The current position as text, for screen readers. */
   readonly positionText: string;
@@ -16,15 +16,15 @@ export interface TimeSlider {
 const PLAYBACK_INTERVAL_MS = 1000;
 
 /** Returns the slider's values. Only screen readers present them, so they change slowly during playback. */
-export function useSliderPosition(): Pick<TimeSlider, 'clock' | 'end'> {
-  const position = useRef({ clock: NaN, end: NaN, jumpCount: NaN, updatedAt: -Infinity });
-  return useStore(({ clock, recordedEnd, playing, jumpCount }) => {
+export function useSliderPosition(): Pick<TimeSlider, 'currentTime' | 'end'> {
+  const position = useRef({ currentTime: NaN, end: NaN, jumpCount: NaN, updatedAt: -Infinity });
+  return useStore(({ currentTime, recordedEnd, playing, jumpCount }) => {
     const previous = position.current;
-    const end = Math.max(recordedEnd.now, clock);
+    const end = Math.max(recordedEnd.now, currentTime);
     const isThrottled =
       playing && jumpCount === previous.jumpCount && performance.now() - previous.updatedAt < PLAYBACK_INTERVAL_MS;
-    if (!isThrottled && (clock !== previous.clock || end !== previous.end))
-      position.current = { clock, end, jumpCount, updatedAt: performance.now() };
+    if (!isThrottled && (currentTime !== previous.currentTime || end !== previous.end))
+      position.current = { currentTime, end, jumpCount, updatedAt: performance.now() };
     return position.current;
   });
 }
@@ -36,7 +36,7 @@ const MIN_STEP: Micros = MS;
  * Returns the slider's ARIA attributes and key handler. Left and Right step by one event, Up and Down by 1% of the run,
  * and Page Up and Page Down by 10%.
  */
-export function timeSliderProps({ label, clock, end, positionText }: TimeSlider) {
+export function timeSliderProps({ label, currentTime, end, positionText }: TimeSlider) {
   const step = Math.max(MIN_STEP, end / 100);
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return;
@@ -61,7 +61,7 @@ export function timeSliderProps({ label, clock, end, positionText }: TimeSlider)
     'aria-label': label,
     'aria-valuemin': 0,
     'aria-valuemax': Math.round(end / MS),
-    'aria-valuenow': Math.round(clock / MS),
+    'aria-valuenow': Math.round(currentTime / MS),
     'aria-valuetext': positionText,
     onKeyDown,
   } as const;

@@ -5,7 +5,7 @@ import { createTransformTrack } from '../../kit/transform-track.ts';
 import { useTimelineViewport } from '../../store/viewports/timeline.ts';
 
 /** A change to one of these fields moves the drawing while playback is paused. */
-const POSITION_FIELDS = ['clock', 'playing', 'historyVersion', 'recordedEnd'] as const;
+const POSITION_FIELDS = ['currentTime', 'playing', 'historyVersion', 'recordedEnd'] as const;
 
 /**
  * Moves elements horizontally with transforms, without rendering. `getPositions` returns the current x of each element,

@@ -133,9 +133,9 @@ const SMALL_MARK_RADIUS = 3.5;
  */
 const selectLabelsShownUntil =
   (marks: readonly { readonly labelShownAt: number }[]) =>
-  ({ playing, clock }: State): number =>
+  ({ playing, currentTime }: State): number =>
     playing
-      ? Math.max(-Infinity, ...marks.map(({ labelShownAt }) => labelShownAt).filter((at) => at <= clock))
+      ? Math.max(-Infinity, ...marks.map(({ labelShownAt }) => labelShownAt).filter((at) => at <= currentTime))
       : Infinity;
 
 interface MarksProps extends Pick<Props, 'tiles' | 'scale' | 'originTime' | 'height'> {

@@ -8,7 +8,7 @@ import { FIRST_BRANCH, type StoredRun } from '../run/stored-run.ts';
 import type { StudentWorkStore } from './student-work.ts';
 
 const SAVE_DELAY_MS = 300;
-const FIELDS_THAT_TRIGGER_SAVE = ['run', 'branches', 'bookmarks', 'clock', 'eventCount'] as const;
+const FIELDS_THAT_TRIGGER_SAVE = ['run', 'branches', 'bookmarks', 'currentTime', 'eventCount'] as const;
 
 const scenarioWithoutNotes = (title: string): OpenScenario => ({ name: '', title, story: [], commands: [], text: '' });
 

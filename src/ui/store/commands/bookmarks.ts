@@ -21,12 +21,12 @@ export function createBookmarks({ store, seek, branchActions }: Dependencies) {
 
   return {
     addBookmark(note = ''): void {
-      const { branch, eventCount, clock, bookmarks } = getState();
+      const { branch, eventCount, currentTime, bookmarks } = getState();
       const id = Math.max(0, ...bookmarks.map((bookmark) => bookmark.id)) + 1;
       const newBookmark: Bookmark = {
         id,
         branch,
-        moment: { events: eventCount, now: clock },
+        moment: { events: eventCount, now: currentTime },
         note: trimBookmarkNote(note),
       };
       setState({ bookmarks: [...bookmarks, newBookmark].slice(-MAX_BOOKMARKS) });

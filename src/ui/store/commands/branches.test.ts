@@ -27,13 +27,13 @@ async function startWithTwoBranches(prepare: Parameters<typeof startTestStore>[0
 describe('branches', () => {
   test('a command in the past creates and announces a branch, and the old branch can be shown again', async () => {
     const { state, actions } = await startWithTwoBranches();
-    expect(state()).toMatchObject({ branch: 2, clock: SECOND, undoLabel: 'Undo crash S2' });
+    expect(state()).toMatchObject({ branch: 2, currentTime: SECOND, undoLabel: 'Undo crash S2' });
     await eventually(() => expect(state().announcements.polite).toMatch(/Started a new branch at 1\.000 s\..*crash/));
     expect(state().branches.map(({ id }) => id)).toEqual([1, 2]);
     expect(state().run!.commands).toHaveLength(1);
     actions.showBranch(1);
     await flushPromises();
-    expect(state()).toMatchObject({ branch: 1, clock: SECOND, playing: false });
+    expect(state()).toMatchObject({ branch: 1, currentTime: SECOND, playing: false });
     expect(state().servers[2]!.status).toBe('up');
     expect(state().run!.commands).toHaveLength(0);
     expect(state().recordedEnd.now).toBeGreaterThan(2 * SECOND);
@@ -43,10 +43,10 @@ describe('branches', () => {
     const { state, actions } = await startWithTwoBranches();
     actions.undo();
     await flushPromises();
-    expect(state()).toMatchObject({ branch: 1, clock: SECOND, redoLabel: 'Redo crash S2' });
+    expect(state()).toMatchObject({ branch: 1, currentTime: SECOND, redoLabel: 'Redo crash S2' });
     actions.redo();
     await flushPromises();
-    expect(state()).toMatchObject({ branch: 2, clock: SECOND, redoLabel: '' });
+    expect(state()).toMatchObject({ branch: 2, currentTime: SECOND, redoLabel: '' });
   });
 
   test('a branch can be renamed, removed, and restored with undo', async () => {
@@ -118,11 +118,11 @@ describe('bookmarks', () => {
     ]);
     actions.goToBookmark(1);
     await flushPromises();
-    expect(state()).toMatchObject({ branch: 2, clock: SECOND });
+    expect(state()).toMatchObject({ branch: 2, currentTime: SECOND });
     actions.renameBookmark(2, 'later');
     actions.goToBookmark(2);
     await flushPromises();
-    expect(state()).toMatchObject({ branch: 1, clock: 2 * SECOND });
+    expect(state()).toMatchObject({ branch: 1, currentTime: 2 * SECOND });
     actions.removeBookmark(2);
     actions.removeBranch(2);
     await flushPromises();
@@ -153,7 +153,8 @@ describe('bookmarks', () => {
     await flushPromises();
     firstVisit.actions.addBookmark('here');
     firstVisit.environment.closePage();
-    const { recordedEnd, eventCount, clock, eventsAtCurrentTime, branches, bookmarks, undoLabel } = firstVisit.state();
+    const { recordedEnd, eventCount, currentTime, eventsAtCurrentTime, branches, bookmarks, undoLabel } =
+      firstVisit.state();
 
     const testStore = await startTestStore((environmentToSetUp) => (environmentToSetUp.localStorage = storage));
     const { state, actions } = testStore;
@@ -161,7 +162,7 @@ describe('bookmarks', () => {
     await waitForBranches(testStore, 2);
     const currentBranch = branches.find(({ id }) => id === 2)!;
     expect(state()).toMatchObject({
-      clock,
+      currentTime,
       eventCount,
       eventsAtCurrentTime,
       recordedEnd,
@@ -178,7 +179,7 @@ describe('bookmarks', () => {
     expect(state()).toMatchObject({ bookmarks: [], branches: [{ id: 1 }] });
     actions.undo();
     await waitForBranches(testStore, 2);
-    expect(state()).toMatchObject({ clock, branch: 2, bookmarks });
+    expect(state()).toMatchObject({ currentTime, branch: 2, bookmarks });
   });
 
   test('from the old storage format, which had no branches, are moved to the first branch', async () => {
@@ -194,7 +195,7 @@ describe('bookmarks', () => {
     await flushPromises();
     expect(state()).toMatchObject({
       branch: 1,
-      clock: SECOND,
+      currentTime: SECOND,
       recordedEnd: { now: 2 * SECOND },
       undoLabel: 'Undo crash S2',
     });
@@ -213,7 +214,7 @@ describe('bookmarks', () => {
       (environmentToSetUp) => (environmentToSetUp.localStorage = storage),
     );
     actions.continuePreviousRun();
-    await eventually(() => expect(state().clock).toBe(SECOND));
+    await eventually(() => expect(state().currentTime).toBe(SECOND));
     expect(state()).toMatchObject({ branch: 1, bookmarks: [{ branch: 1, note: 'here' }] });
     expect(state().servers[2]!.status).toBe('down');
     expect(state().notices).toMatchObject([{ severity: 'problem' }]);
@@ -231,7 +232,7 @@ describe('bookmarks', () => {
       (environmentToSetUp) => (environmentToSetUp.localStorage = storage),
     );
     actions.continuePreviousRun();
-    await eventually(() => expect(state().clock).toBe(SECOND));
+    await eventually(() => expect(state().currentTime).toBe(SECOND));
     expect(state()).toMatchObject({ phase: 'ready', bookmarks: [] });
   });
 });
@@ -244,12 +245,12 @@ test('a worker crash preserves all branches, the bookmarks and the current posit
   actions.seekEvent(180);
   await flushPromises();
   actions.addBookmark('kept');
-  const { recordedEnd, clock, eventCount, branches } = state();
+  const { recordedEnd, currentTime, eventCount, branches } = state();
   // `historyVersion` changes whenever a run or branch is loaded.
   const { historyVersion } = state();
   environment.worker.crash();
   await eventually(() => expect(state().historyVersion).not.toBe(historyVersion));
-  expect(state()).toMatchObject({ phase: 'ready', clock, eventCount, recordedEnd, branch: 2 });
+  expect(state()).toMatchObject({ phase: 'ready', currentTime, eventCount, recordedEnd, branch: 2 });
   expect(state().servers[2]!.status).toBe('down');
   expect(state().bookmarks).toMatchObject([{ branch: 2, note: 'kept' }]);
   expect(state().branches.map(({ id, fork }) => [id, fork])).toEqual(branches.map(({ id, fork }) => [id, fork]));

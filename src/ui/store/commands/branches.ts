@@ -7,7 +7,7 @@ import type { Runs } from '../lifecycle/runs.ts';
 import type { Notices } from '../notices/notices.ts';
 import type { Player } from '../playback/player.ts';
 import type { TimeSearchActions } from '../playback/run-until-search.ts';
-import type { LessonLimits } from '../run/lesson-limits.ts';
+import type { LessonRestrictions } from '../run/lesson-restrictions.ts';
 import type { RunState } from '../run/state.ts';
 import type { SliceStore } from '../slice.ts';
 import type { ViewState } from '../view/state.ts';
@@ -19,12 +19,12 @@ interface Dependencies {
   readonly player: Pick<Player, 'pauseAndRequest'>;
   readonly search: Pick<TimeSearchActions, 'cancelRunUntilSearch'>;
   readonly runs: Pick<Runs, 'undoNewRun' | 'hasOnlyDemoWrites'>;
-  readonly lessonLimits: Pick<LessonLimits, 'whyCommandsBlocked' | 'whyUndoBlocked'>;
+  readonly lessonRestrictions: Pick<LessonRestrictions, 'whyCommandsBlocked' | 'whyUndoBlocked'>;
 }
 
 export type BranchActions = ReturnType<typeof createBranches>;
 
-export function createBranches({ store, notices, player, search, runs, lessonLimits }: Dependencies) {
+export function createBranches({ store, notices, player, search, runs, lessonRestrictions }: Dependencies) {
   const { getState, setState, subscribe } = store;
 
   subscribe(({ branches, branch, comparedBranch }, previousState) => {
@@ -74,7 +74,7 @@ export function createBranches({ store, notices, player, search, runs, lessonLim
      * Undoes the last command, or else the switch to a new run. The writes of the first visit's demo can't be undone.
      */
     undo(): void {
-      if (showIfRejected(lessonLimits.whyUndoBlocked()) || runs.undoNewRun() || runs.hasOnlyDemoWrites()) return;
+      if (showIfRejected(lessonRestrictions.whyUndoBlocked()) || runs.undoNewRun() || runs.hasOnlyDemoWrites()) return;
       void changeMomentOrBranch({ type: 'undo' });
     },
     redo: (): void => void changeMomentOrBranch({ type: 'redo' }),
@@ -90,7 +90,7 @@ export function createBranches({ store, notices, player, search, runs, lessonLim
     /** Replays the run on a new branch with one rule, option or read mode changed, and optionally compares the two. */
     async startWhatIfReplay(whatIfChange: WhatIfSwitch, { compare = false } = {}): Promise<void> {
       const { branch } = getState();
-      if (showIfRejected(lessonLimits.whyCommandsBlocked())) return;
+      if (showIfRejected(lessonRestrictions.whyCommandsBlocked())) return;
       if ((await changeMomentOrBranch({ type: 'replayWith', switchId: whatIfChange })) && compare)
         compareWithBranch(branch);
     },
@@ -99,7 +99,7 @@ export function createBranches({ store, notices, player, search, runs, lessonLim
       { id: event, message }: Pick<EventRow, 'id' | 'message'>,
       rule: DisabledRuleId,
     ): Promise<void> {
-      if (showIfRejected(lessonLimits.whyCommandsBlocked())) return;
+      if (showIfRejected(lessonRestrictions.whyCommandsBlocked())) return;
       if (!(await changeMomentOrBranch({ type: 'seek', to: { kind: 'before', event } }))) return;
       if (!(await changeMomentOrBranch({ type: 'runCommand', name: 'setRule', args: { rule, state: 'off' } }))) return;
       await changeMomentOrBranch({ type: 'runCommand', name: 'deliver', args: { message } });
@@ -107,6 +107,8 @@ export function createBranches({ store, notices, player, search, runs, lessonLim
     },
     /** Runs one of the possible next events, chosen at random. */
     takeRandomEvent: (): void =>
-      void (showIfRejected(lessonLimits.whyCommandsBlocked()) || changeMomentOrBranch({ type: 'takeRandomChoice' })),
+      void (
+        showIfRejected(lessonRestrictions.whyCommandsBlocked()) || changeMomentOrBranch({ type: 'takeRandomChoice' })
+      ),
   };
 }

@@ -7,7 +7,7 @@ import type { FirstVisitHintActions } from '../commentary/first-visit-hint.ts';
 import type { LifecycleState } from '../lifecycle/state.ts';
 import type { Notices } from '../notices/notices.ts';
 import type { TimeSearchActions } from '../playback/run-until-search.ts';
-import type { LessonLimits } from '../run/lesson-limits.ts';
+import type { LessonRestrictions } from '../run/lesson-restrictions.ts';
 import type { WorkerSession } from '../run/session.ts';
 import type { RunState } from '../run/state.ts';
 import type { SliceStore } from '../slice.ts';
@@ -27,15 +27,24 @@ interface Dependencies {
   readonly search: Pick<TimeSearchActions, 'cancelRunUntilSearch'>;
   readonly eventList: Pick<EventList, 'refresh'>;
   readonly hint: FirstVisitHintActions;
-  readonly lessonLimits: Pick<LessonLimits, 'whyCommandsBlocked'>;
+  readonly lessonRestrictions: Pick<LessonRestrictions, 'whyCommandsBlocked'>;
 }
 
-export function createCommands({ store, notices, view, session, search, eventList, hint, lessonLimits }: Dependencies) {
+export function createCommands({
+  store,
+  notices,
+  view,
+  session,
+  search,
+  eventList,
+  hint,
+  lessonRestrictions,
+}: Dependencies) {
   const { getState, setState } = store;
 
   /** Runs a command at the current time. Resolves with '', or with the reason for the rejection. */
   async function command(name: CommandName, args: CommandArgs): Promise<string> {
-    const rejection = lessonLimits.whyCommandsBlocked();
+    const rejection = lessonRestrictions.whyCommandsBlocked();
     if (rejection !== '') return rejection;
     const { selection, eventCount, serverCount } = getState();
     const isLatestEventSelected = selection.kind === 'event' && selection.event === eventCount - 1;

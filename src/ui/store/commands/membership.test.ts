@@ -11,7 +11,7 @@ async function startWithAddedServer(prepare: Parameters<typeof startTestStore>[0
   const { actions, environment, advanceUntil, state } = testStore;
   actions.setSpeed(1);
   actions.play();
-  await advanceUntil((currentState) => currentState.clock >= SECOND && findLeader(currentState) !== null);
+  await advanceUntil((currentState) => currentState.currentTime >= SECOND && findLeader(currentState) !== null);
   expect(await actions.command('addServer', {})).toBe('');
   await advanceUntil(({ membership }) => membership.current.voters.includes(6));
   await environment.advance(200);
@@ -94,7 +94,7 @@ describe('an added server', () => {
     );
     actions.continuePreviousRun();
     await advanceUntil(({ serverCount }) => serverCount === 6);
-    expect(state()).toMatchObject({ serverCount: 6, clock: firstVisit.state().clock });
+    expect(state()).toMatchObject({ serverCount: 6, currentTime: firstVisit.state().currentTime });
     expect(state().membership).toEqual(firstVisit.state().membership);
     actions.restartWithNewSeed();
     await advanceUntil(({ serverCount }) => serverCount === 5);

@@ -10,7 +10,7 @@ const lesson = (id: string): Lesson => ({
   goal: '',
   misconception: '',
   minutes: 3,
-  sections: [],
+  paperSections: [],
   instructorNotes: '',
   runs: {},
   steps: ['a', 'b', 'c'].map((step) => ({ id: step, text: '' })),

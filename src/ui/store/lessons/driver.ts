@@ -113,9 +113,9 @@ export function createLessonDriver(
     isCurrent: () => boolean,
     onPlay: () => void,
   ): Promise<boolean> {
-    const { eventCount, clock } = getState();
-    if (isAtMoment({ eventCount, clock }, moment)) return true;
-    const isAhead = isBefore({ events: eventCount, now: clock }, moment);
+    const { eventCount, currentTime } = getState();
+    if (isAtMoment({ eventCount, currentTime }, moment)) return true;
+    const isAhead = isBefore({ events: eventCount, now: currentTime }, moment);
     if (mode !== 'jump' && isAhead) {
       onPlay();
       if (await control.playTo(moment, mode)) return true;

@@ -95,7 +95,7 @@ export function createLessonPlayer({
   subscribe((state, previousState) => {
     if (state.lesson?.position.phase !== 'doingTask' || state.run === previousState.run || state.playing) return;
     const lastCommand = state.run?.commands.at(-1);
-    if (lastCommand?.at === state.clock && !isManualClockIdle(state) && !state.reducedMotion) player.play();
+    if (lastCommand?.at === state.currentTime && !isManualClockIdle(state) && !state.reducedMotion) player.play();
   });
 
   function dispatch(event: LessonEvent): void {
@@ -265,11 +265,11 @@ export function createLessonPlayer({
 
   /** Restores the run from before the lesson, at the lesson's current moment if both runs have the same commands. */
   function restoreRun(runToRestore: StoredRun): void {
-    const { run, clock, eventCount } = getState();
+    const { run, currentTime, eventCount } = getState();
     const { recordedEnd } = runToRestore;
     const position =
       eventCount <= recordedEnd.events
-        ? { at: clock, events: eventCount }
+        ? { at: currentTime, events: eventCount }
         : { at: recordedEnd.now, events: recordedEnd.events };
     const stored = deepEqual(runToRestore.run.commands, run?.commands)
       ? { ...runToRestore, ...position }

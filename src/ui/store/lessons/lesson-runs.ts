@@ -71,5 +71,7 @@ export function containsLessonRun({ storedRun }: LoadedLessonRun, { run }: Pick<
 }
 
 /** Whether the run has exactly the moment's events and has reached its time. */
-export const isAtMoment = ({ eventCount, clock }: Pick<RunState, 'eventCount' | 'clock'>, moment: Moment): boolean =>
-  eventCount === moment.events && clock >= moment.now;
+export const isAtMoment = (
+  { eventCount, currentTime }: Pick<RunState, 'eventCount' | 'currentTime'>,
+  moment: Moment,
+): boolean => eventCount === moment.events && currentTime >= moment.now;

@@ -1,6 +1,6 @@
 /** What the user may not do while a lesson is open. Each `why…Blocked` returns the reason, or '' if it is allowed. */
 import type { LessonPhase } from '../../../content/lessons/player.ts';
-import type { LessonLimits } from '../run/lesson-limits.ts';
+import type { LessonRestrictions } from '../run/lesson-restrictions.ts';
 import type { RunState } from '../run/state.ts';
 import { countUserCommands } from '../run/story.ts';
 import { storeText } from '../text.ts';
@@ -30,7 +30,7 @@ const whyPlaybackLimited = ({ lesson }: State): string =>
     ? storeText.waitsForAnswer
     : storeText.waitsForLesson;
 
-export const createLessonLimits = (getState: () => State): LessonLimits => ({
+export const createLessonRestrictions = (getState: () => State): LessonRestrictions => ({
   isLessonOpen: () => getState().lesson !== null,
   whyCommandsBlocked: () => whyCommandsBlocked(getState()),
   whyUndoBlocked: () => whyUndoBlocked(getState()),

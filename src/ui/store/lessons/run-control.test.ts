@@ -28,7 +28,7 @@ async function startWithRecordedRun(clock: 'auto' | 'manual' = 'auto') {
   const { recordedEnd } = state();
   const momentAfter = async (event: number): Promise<Moment> => {
     await request({ type: 'seek', to: { kind: 'after', event }, view: VIEW });
-    const { eventCount, clock: now } = state();
+    const { eventCount, currentTime: now } = state();
     return { events: eventCount, now };
   };
   const midpoint = await momentAfter(Math.floor(recordedEnd.events / 2));
@@ -41,7 +41,7 @@ async function startWithRecordedRun(clock: 'auto' | 'manual' = 'auto') {
     nearEnd,
     recordedEnd,
     control: createRunControl(testStore),
-    position: (): Moment => ({ events: state().eventCount, now: state().clock }),
+    position: (): Moment => ({ events: state().eventCount, now: state().currentTime }),
     /** Plays until the run pauses, and returns the real time that took, in milliseconds. */
     playUntilPaused: async (): Promise<number> => {
       const startTime = environment.now;

@@ -92,4 +92,5 @@ export function createRunControl({ store, player }: Dependencies) {
 }
 
 /** A position past the moment also counts, because the user may have stepped beyond it. */
-const hasArrived = ({ eventCount, clock }: RunState, moment: Moment): boolean => hasReached(moment, eventCount, clock);
+const hasArrived = ({ eventCount, currentTime }: RunState, moment: Moment): boolean =>
+  hasReached(moment, eventCount, currentTime);

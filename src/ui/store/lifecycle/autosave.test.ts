@@ -24,18 +24,18 @@ describe('saving and restoring', () => {
     await firstVisit.actions.command('crash', { server: 2 });
     await firstVisit.environment.advance(1000);
     firstVisit.environment.closePage();
-    const { clock } = firstVisit.state();
+    const { currentTime } = firstVisit.state();
 
     const { state, actions, environment } = await startTestStore(
       (fakeEnvironment) => (fakeEnvironment.localStorage = storage),
     );
-    expect(state().previousRun).toEqual({ at: clock, commandCount: 1 });
+    expect(state().previousRun).toEqual({ at: currentTime, commandCount: 1 });
     // Only watching the default run must not overwrite the saved run.
     await environment.advance(5000);
     environment.closePage();
     actions.continuePreviousRun();
     await flushPromises();
-    expect(state()).toMatchObject({ playing: false, clock, previousRun: null });
+    expect(state()).toMatchObject({ playing: false, currentTime, previousRun: null });
     expect(state().run!.commands).toHaveLength(1);
     expect(state().servers[2]).toMatchObject({ status: 'down' });
   });
@@ -67,7 +67,7 @@ describe('saving and restoring', () => {
     expect(state().notices[0]!.text).toContain('manual');
 
     expect(await actions.command('timeout', { server: 1 })).toBe('');
-    expect(state()).toMatchObject({ clock: 1000, messagesInFlight: [{ fate: 'held' }, { fate: 'held' }] });
+    expect(state()).toMatchObject({ currentTime: 1000, messagesInFlight: [{ fate: 'held' }, { fate: 'held' }] });
     expect(await actions.command('deliver', { message: state().messagesInFlight[0]!.id })).toBe('');
     expect(state().run!.commands.map(({ at, name }) => [at, name])).toEqual([
       [1000, 'timeout'],
@@ -153,13 +153,13 @@ describe('a crashed worker', () => {
     await environment.advance(4000);
     await actions.command('crash', { server: 3 });
     await environment.advance(500);
-    const { clock } = state();
+    const { currentTime } = state();
     environment.worker.crash();
     await flushPromises();
     expect(environment.workers).toHaveLength(2);
     expect(state().phase).toBe('ready');
     expect(state().notices.at(-1)!.text).toContain('was restarted');
-    expect(Math.abs(state().clock - clock)).toBeLessThan(20_000);
+    expect(Math.abs(state().currentTime - currentTime)).toBeLessThan(20_000);
     expect(state().servers[3]).toMatchObject({ status: 'down' });
 
     environment.worker.crash();
@@ -178,7 +178,7 @@ describe('a crashed worker', () => {
     expect(state().run!.commands).toHaveLength(1);
     actions.play();
     await environment.advance(500);
-    expect(state().clock).toBeGreaterThan(clock);
+    expect(state().currentTime).toBeGreaterThan(currentTime);
   });
 
   test('is also replaced if it throws an exception', async () => {

@@ -4,7 +4,7 @@
  * are fetched from the simulation worker whenever they change.
  */
 import type { StoredBranches } from '../../../history/index.ts';
-import type { LessonLimits } from '../run/lesson-limits.ts';
+import type { LessonRestrictions } from '../run/lesson-restrictions.ts';
 import type { WorkerSession } from '../run/session.ts';
 import type { RunState } from '../run/state.ts';
 import type { StoredRun } from '../run/stored-run.ts';
@@ -13,12 +13,12 @@ import type { SliceStore } from '../slice.ts';
 interface Dependencies {
   readonly store: SliceStore<RunState>;
   readonly session: Pick<WorkerSession, 'request'>;
-  readonly lessonLimits: Pick<LessonLimits, 'getSourceScenarioOfLesson'>;
+  readonly lessonRestrictions: Pick<LessonRestrictions, 'getSourceScenarioOfLesson'>;
 }
 
 export type RunSerializer = ReturnType<typeof createRunSerializer>;
 
-export function createRunSerializer({ store, session, lessonLimits }: Dependencies) {
+export function createRunSerializer({ store, session, lessonRestrictions }: Dependencies) {
   const { getState, subscribe } = store;
   let exportedBranches: StoredBranches | null = null;
 
@@ -41,7 +41,7 @@ export function createRunSerializer({ store, session, lessonLimits }: Dependenci
   return {
     /** Null when there is no run yet. */
     getCurrent: (): StoredRun | null =>
-      storedRun(getState(), exportedBranches, lessonLimits.getSourceScenarioOfLesson()),
+      storedRun(getState(), exportedBranches, lessonRestrictions.getSourceScenarioOfLesson()),
     hasAllBranches,
     /** Returns all branches, fetching them if necessary, or null if there is only one. */
     async fetchBranches(): Promise<StoredBranches | null> {
@@ -56,10 +56,10 @@ function storedRun(
   exportedBranches: StoredBranches | null,
   scenario = state.scenario,
 ): StoredRun | null {
-  const { run, clock, eventCount, playing, recordedEnd, branch, bookmarks } = state;
+  const { run, currentTime, eventCount, playing, recordedEnd, branch, bookmarks } = state;
   if (run === null) return null;
   // The event count isn't exact during playback, so it is left out.
-  const position = playing ? { at: clock } : { at: clock, events: eventCount };
+  const position = playing ? { at: currentTime } : { at: currentTime, events: eventCount };
   return {
     run,
     ...position,

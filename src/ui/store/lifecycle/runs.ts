@@ -7,7 +7,7 @@ import type { Notices } from '../notices/notices.ts';
 import type { Player } from '../playback/player.ts';
 import { areAllDemoWrites } from '../run/demo-run.ts';
 import type { FramePublisher } from '../run/frames.ts';
-import type { LessonLimits } from '../run/lesson-limits.ts';
+import type { LessonRestrictions } from '../run/lesson-restrictions.ts';
 import { isManualClockIdle } from '../run/position.ts';
 import type { WorkerSession } from '../run/session.ts';
 import type { RunState } from '../run/state.ts';
@@ -45,7 +45,7 @@ interface Dependencies {
   readonly player: Pick<Player, 'play' | 'pause'>;
   readonly runSerializer: Pick<RunSerializer, 'getCurrent'>;
   readonly previousRun: PreviousRun;
-  readonly lessonLimits: Pick<LessonLimits, 'isLessonOpen'>;
+  readonly lessonRestrictions: Pick<LessonRestrictions, 'isLessonOpen'>;
 }
 
 export type Runs = ReturnType<typeof createRuns>;
@@ -60,7 +60,7 @@ export function createRuns({
   player,
   runSerializer,
   previousRun,
-  lessonLimits,
+  lessonRestrictions,
 }: Dependencies) {
   const { getState, setState } = store;
   let runBeforeSwitch: StoredRun | null = null;
@@ -147,7 +147,7 @@ export function createRuns({
     const commandLabel = areAllDemoWrites(run?.commands ?? [], getState().demoWriteCount) ? '' : lastCommandLabel;
     const canReturn =
       runBeforeSwitch !== null &&
-      !lessonLimits.isLessonOpen() &&
+      !lessonRestrictions.isLessonOpen() &&
       run?.commands.length === openedRun?.run.commands.length;
     const undoLabel =
       canReturn && (commandLabel === '' || openedRun === prebuiltRun) ? storeText.undoNewRun : commandLabel;

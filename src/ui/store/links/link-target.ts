@@ -41,7 +41,7 @@ export type LinkTarget =
       /** The view state from the link; null to keep the current view. */
       readonly viewState: LinkViewState | null;
       /** Returns the notice to show once the run is open, or '' for none. */
-      readonly getNotice: (position: Pick<RunState, 'clock' | 'eventsAtCurrentTime'>) => string;
+      readonly getNotice: (position: Pick<RunState, 'currentTime' | 'eventsAtCurrentTime'>) => string;
       /** The part of the notice that must be shown even if the page is embedded in another site. */
       readonly warning: string;
     };
@@ -81,8 +81,8 @@ export function createLinkResolver({ environment, previousRun, scenarios, lesson
     };
     const isOtherVersion = simulatorVersion !== SIMULATOR_VERSION;
     const warning = isOtherVersion ? linkText.otherVersion(simulatorVersion, SIMULATOR_VERSION) : '';
-    const getNotice = ({ clock }: Pick<RunState, 'clock'>) =>
-      `${linkText.shared(title, run.commands.length, clock)} ${warning}`.trimEnd();
+    const getNotice = ({ currentTime }: Pick<RunState, 'currentTime'>) =>
+      `${linkText.shared(title, run.commands.length, currentTime)} ${warning}`.trimEnd();
     return { kind: 'run', storedRun, viewState, getNotice, warning };
   }
 
@@ -183,12 +183,15 @@ async function resolveScenarioLink(
   const positionedRun: StoredRun = isPastEnd
     ? { ...runWithoutEventCount, at: end, events: storedRun.recordedEnd.events }
     : { ...runWithoutEventCount, ...linkPosition };
-  const getNotice = ({ clock, eventsAtCurrentTime }: Pick<RunState, 'clock' | 'eventsAtCurrentTime'>): string => {
-    if (isPastEnd) return linkText.beyondEnd(title, clock, linkPosition.at);
-    const hasFewerEvents = clock === linkPosition.at && eventsAtCurrentTime < linkPosition.eventsAtTime;
+  const getNotice = ({
+    currentTime,
+    eventsAtCurrentTime,
+  }: Pick<RunState, 'currentTime' | 'eventsAtCurrentTime'>): string => {
+    if (isPastEnd) return linkText.beyondEnd(title, currentTime, linkPosition.at);
+    const hasFewerEvents = currentTime === linkPosition.at && eventsAtCurrentTime < linkPosition.eventsAtTime;
     return hasFewerEvents
-      ? linkText.fewerEvents(title, clock, eventsAtCurrentTime, linkPosition.eventsAtTime)
-      : linkText.scenario(title, clock);
+      ? linkText.fewerEvents(title, currentTime, eventsAtCurrentTime, linkPosition.eventsAtTime)
+      : linkText.scenario(title, currentTime);
   };
   return { kind: 'run', storedRun: positionedRun, viewState, getNotice, warning: '' };
 }

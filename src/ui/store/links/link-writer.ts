@@ -68,12 +68,12 @@ export function createRunHashWriter({ queries, scenarios }: Dependencies): RunHa
   }
 
   async function linkToCurrentMoment(state: State, branches: StoredBranches | null): Promise<string> {
-    const { run, scenario, eventCount, clock, eventsAtCurrentTime } = state;
+    const { run, scenario, eventCount, currentTime, eventsAtCurrentTime } = state;
     const viewState = toViewParams(state);
-    if (clock === 0 && eventCount <= startOf(run!).events) return linkToStart(state, branches, viewState);
+    if (currentTime === 0 && eventCount <= startOf(run!).events) return linkToStart(state, branches, viewState);
     if (await isUnmodifiedLibraryScenario(state))
-      return writeScenarioLink(scenario!.name, { at: clock, eventsAtTime: eventsAtCurrentTime }, viewState);
-    return linkToWholeRun(state, { branches, viewState, moment: { events: eventCount, now: clock } });
+      return writeScenarioLink(scenario!.name, { at: currentTime, eventsAtTime: eventsAtCurrentTime }, viewState);
+    return linkToWholeRun(state, { branches, viewState, moment: { events: eventCount, now: currentTime } });
   }
 
   async function linkToStart(state: State, branches: StoredBranches | null, viewState: LinkViewState): Promise<string> {

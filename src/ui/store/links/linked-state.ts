@@ -15,7 +15,7 @@ export const FIELDS_AFFECTING_URL = [
   'run',
   'scenario',
   'eventCount',
-  'clock',
+  'currentTime',
   'branch',
   'branches',
   'historyView',

@@ -51,14 +51,14 @@ export function getStoryUpToQuestion(state: State): readonly SharedStep[] | null
 
 /** A scenario is presented by turning its story into a lesson, in which story step `i` has the id `stepMarker(i)`. */
 function getLessonQuestion(
-  { eventCount, clock }: State,
+  { eventCount, currentTime }: State,
   { isFromScenario, sourceScenario, lesson, position }: OpenLesson,
 ): readonly SharedStep[] | null {
   const { id, text: note, question } = lesson.steps[position.step]!;
   if (!isFromScenario || position.phase !== 'asking' || question?.prompt.kind !== 'choice') return null;
   return [
     {
-      moment: { events: eventCount, now: clock },
+      moment: { events: eventCount, now: currentTime },
       note,
       question: withoutSolution(question.text, question.prompt.answers),
       ...slideFieldsOf(sourceScenario?.story.find((_, i) => stepMarker(i) === id) ?? {}),

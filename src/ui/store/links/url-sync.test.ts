@@ -19,7 +19,7 @@ async function pausedWithLeader(prepare: Parameters<typeof startTestStore>[0] = 
 /** Returns everything that a user could see, for comparing two stores. */
 const visibleState = async ({ state, actions }: TestStore) => {
   const {
-    clock,
+    currentTime,
     eventCount,
     eventsAtCurrentTime,
     servers,
@@ -42,7 +42,7 @@ const visibleState = async ({ state, actions }: TestStore) => {
     leader: firstLeader,
   }));
   const fields = {
-    clock,
+    currentTime,
     events: eventCount,
     eventsAtCurrentTime,
     messages: messagesInFlight,
@@ -62,7 +62,7 @@ describe('a link', () => {
     const { actions, state } = sender;
     const { id } = findLeader(state())!;
     await actions.command('crash', { server: id });
-    actions.runToTime(state().clock + 700_000);
+    actions.runToTime(state().currentTime + 700_000);
     await eventually(() => expect(state().runUntilSearch).toBeNull());
     await actions.command('partition', {
       sides: [
@@ -72,7 +72,7 @@ describe('a link', () => {
     });
     const crashTime = state().run!.commands[0]!.at;
     actions.seek(crashTime + 100_000);
-    await eventually(() => expect(state().clock).toBe(crashTime + 100_000));
+    await eventually(() => expect(state().currentTime).toBe(crashTime + 100_000));
     await actions.command('restart', { server: id });
     await eventually(() => expect(state().branches).toHaveLength(2));
     actions.step();
@@ -96,11 +96,11 @@ describe('a link', () => {
     await actions.command('crash', { server: 1 });
     const { recordedEnd } = state();
     const storeAtStart = await openLink((await actions.fetchLink('start'))!.hash);
-    expect(storeAtStart.state()).toMatchObject({ clock: 0, eventCount: 5, recordedEnd, playing: false });
+    expect(storeAtStart.state()).toMatchObject({ currentTime: 0, eventCount: 5, recordedEnd, playing: false });
     const blankLink = (await actions.fetchLink('withoutCommands'))!;
     expect(blankLink).toMatchObject({ hash: '#cluster?seed=1&servers=5', commandCount: 0 });
     const blankStore = await openLink(blankLink.hash);
-    expect(blankStore.state()).toMatchObject({ playing: false, clock: 0, run: { commands: [] } });
+    expect(blankStore.state()).toMatchObject({ playing: false, currentTime: 0, run: { commands: [] } });
   });
 
   test('preserves changed options and compacted logs', async () => {
@@ -178,7 +178,7 @@ describe('the URL', () => {
     await eventually(() => expect(environment.hash).not.toBe(previousHash));
     expect(environment.historyEntries).toEqual([]);
     const receiver = await openLink(environment.hash);
-    expect(receiver.state().clock).toBe(state().clock);
+    expect(receiver.state().currentTime).toBe(state().currentTime);
   });
 
   test('stays empty if the user has done nothing', async () => {
@@ -191,7 +191,7 @@ describe('the URL', () => {
 
   test('gets a history entry for each run, so Back and Forward switch between runs', async () => {
     const { environment, actions, state } = await pausedWithLeader();
-    const { clock, run } = state();
+    const { currentTime, run } = state();
     actions.newRun({ seed: 7, servers: 3 });
     await eventually(() => expect(environment.historyEntries).toHaveLength(1));
     expect(environment.hash).toBe('cluster?seed=7&servers=3');
@@ -199,7 +199,7 @@ describe('the URL', () => {
     expect(previousEntry).toMatch(/^1/);
     environment.goBack();
     await eventually(() => expect(state().serverCount).toBe(5));
-    expect(state()).toMatchObject({ clock, run: run!, playing: false });
+    expect(state()).toMatchObject({ currentTime, run: run!, playing: false });
     environment.navigateToHash('cluster?seed=7&servers=3');
     await eventually(() => expect(state().serverCount).toBe(3));
   });
@@ -234,7 +234,12 @@ describe('the URL', () => {
       fakeEnvironment.localStorage = store;
       fakeEnvironment.hash = environment.hash;
     });
-    expect(secondVisit.state()).toMatchObject({ clock: state().clock, previousRun: null, notices: [], playing: false });
+    expect(secondVisit.state()).toMatchObject({
+      currentTime: state().currentTime,
+      previousRun: null,
+      notices: [],
+      playing: false,
+    });
     expect(secondVisit.state().bookmarks).toMatchObject([{ note: 'here' }]);
   });
 
@@ -313,7 +318,7 @@ describe('an invalid link', () => {
     await environment.advance(1000);
     await eventually(() => expect(environment.hash).toMatch(/^1/));
     // `historyVersion` would change if a run were loaded.
-    const [{ historyVersion, clock, selection, historyView }, address] = [state(), environment.hash];
+    const [{ historyVersion, currentTime, selection, historyView }, address] = [state(), environment.hash];
     environment.navigateToHash(BROKEN_HASH);
     await eventually(() => expect(problems(testStore)).toHaveLength(1));
     await environment.advance(2000);
@@ -321,7 +326,7 @@ describe('an invalid link', () => {
     environment.goBack();
     await environment.advance(2000);
     expect(environment.hash).toBe(address);
-    expect(state()).toMatchObject({ historyVersion, clock, selection, historyView });
+    expect(state()).toMatchObject({ historyVersion, currentTime, selection, historyView });
   });
 });
 
@@ -401,8 +406,8 @@ test.each([
 describe('a time in a scenario link', () => {
   test.each(['1.288.2', '99999'])('that is past the end, at=%s, opens at the end with a notice', async (at) => {
     const { state } = await openLink(`figure-8?at=${at}`);
-    const { clock, recordedEnd, eventCount, notices } = state();
-    expect({ events: eventCount, now: clock }).toEqual(recordedEnd);
+    const { currentTime, recordedEnd, eventCount, notices } = state();
+    expect({ events: eventCount, now: currentTime }).toEqual(recordedEnd);
     expect(notices).toHaveLength(1);
     expect(notices[0]!.text).toMatch(
       /paused at its end \(0\.\d+ s\), because the time in the link \((1\.288|99999) s\) is past the end\.$/,
@@ -411,8 +416,8 @@ describe('a time in a scenario link', () => {
 
   test('with too high an event number opens after the last event at that time, with a notice', async () => {
     const { state } = await openLink('figure-8?at=0.05.900');
-    const { clock, eventsAtCurrentTime, notices } = state();
-    expect(clock).toBe(50_000);
+    const { currentTime, eventsAtCurrentTime, notices } = state();
+    expect(currentTime).toBe(50_000);
     expect(eventsAtCurrentTime).toBeLessThan(900);
     expect(notices[0]!.text).toMatch(
       /paused at 0\.05 s\. The link points to event 900, but (no|only \d+) events? occur/,
@@ -421,7 +426,7 @@ describe('a time in a scenario link', () => {
 
   test('can be past the last step if the scenario uses the automatic clock', async () => {
     const { state } = await openLink('normal-election?at=4.5');
-    expect(state().clock).toBe(4_500_000);
+    expect(state().currentTime).toBe(4_500_000);
     expect(state().notices[0]!.text).toMatch(/paused at 4\.5 s\.$/);
   });
 });

@@ -93,11 +93,11 @@ export function createQueryForm(
     await actions.fetchStateHash();
     const state = store.getState();
     if (whyCommandsBlocked(state) !== '') throw new Error(whyCommandsBlocked(state));
-    const { run, eventCount, clock } = state;
+    const { run, eventCount, currentTime } = state;
     // Without an open run, start from the model checker's built-in small cluster.
     return run === null
       ? { kind: 'smallCluster' }
-      : { kind: 'moment', run, moment: { events: eventCount, now: clock } };
+      : { kind: 'moment', run, moment: { events: eventCount, now: currentTime } };
   }
   async function fillForm(
     start: ModelCheckStart,

@@ -66,7 +66,7 @@ describe('seeking', () => {
     for (const at of [2, 1.5, 1, 0.5]) actions.seek(at * SECOND);
     await flushPromises();
     expect(requestsOfType(testStore, 'seek')).toMatchObject([{ to: { at: 2 * SECOND } }, { to: { at: SECOND / 2 } }]);
-    expect(state()).toMatchObject({ clock: SECOND / 2, playing: false });
+    expect(state()).toMatchObject({ currentTime: SECOND / 2, playing: false });
     expect(live.playhead).toBe(SECOND / 2);
   });
 
@@ -77,14 +77,14 @@ describe('seeking', () => {
     actions.play();
     actions.seek(SECOND);
     await flushPromises();
-    expect(state()).toMatchObject({ playing: false, clock: SECOND, recordedEnd });
+    expect(state()).toMatchObject({ playing: false, currentTime: SECOND, recordedEnd });
     expect(state().eventCount).toBeLessThan(eventCount);
     actions.play();
     await environment.advance(1000);
-    expect(state().clock).toBeLessThan(recordedEnd.now);
+    expect(state().currentTime).toBeLessThan(recordedEnd.now);
     expect(state().recordedEnd).toEqual(recordedEnd);
     await environment.advance(2000);
-    expect(state().clock).toBeGreaterThan(recordedEnd.now);
+    expect(state().currentTime).toBeGreaterThan(recordedEnd.now);
   });
 
   test('Play during a pending seek continues from the seek’s target', async () => {
@@ -92,8 +92,8 @@ describe('seeking', () => {
     actions.seek(SECOND);
     actions.play();
     await environment.advance(200);
-    expect(state().clock).toBeGreaterThan(SECOND);
-    expect(state().clock).toBeLessThan(1.5 * SECOND);
+    expect(state().currentTime).toBeGreaterThan(SECOND);
+    expect(state().currentTime).toBeLessThan(1.5 * SECOND);
   });
 
   test('goes to the start or the end, and nudges in either direction and past the end', async () => {
@@ -101,20 +101,20 @@ describe('seeking', () => {
     const { recordedEnd } = state();
     actions.goToStart();
     await flushPromises();
-    expect(state()).toMatchObject({ clock: 0, eventCount: 0 });
+    expect(state()).toMatchObject({ currentTime: 0, eventCount: 0 });
     actions.seekBy(-5000);
     await flushPromises();
-    expect(state().clock).toBe(0);
+    expect(state().currentTime).toBe(0);
     actions.seekBy(7000);
     actions.seekBy(7000);
     await flushPromises();
-    expect(state().clock).toBe(14_000);
+    expect(state().currentTime).toBe(14_000);
     actions.goToEnd();
     await flushPromises();
-    expect(state()).toMatchObject({ clock: recordedEnd.now, eventCount: recordedEnd.events });
+    expect(state()).toMatchObject({ currentTime: recordedEnd.now, eventCount: recordedEnd.events });
     actions.seekBy(100_000);
     await flushPromises();
-    expect(state()).toMatchObject({ clock: recordedEnd.now + 100_000, playing: false });
+    expect(state()).toMatchObject({ currentTime: recordedEnd.now + 100_000, playing: false });
   });
 
   test('goes to just after or just before an event, and selects the event', async () => {
@@ -158,7 +158,7 @@ describe('single steps', () => {
     const { state, actions } = await startPaused();
     actions.seekEvent(60);
     await flushPromises();
-    const { servers, messagesInFlight, clock } = state();
+    const { servers, messagesInFlight, currentTime } = state();
     actions.stepBack();
     await flushPromises();
     expect(state()).toMatchObject({ eventCount: 60, selection: { kind: 'event', event: 59 } });
@@ -167,7 +167,12 @@ describe('single steps', () => {
     expect(state().announcements.polite).toMatch(/^Moved back to /);
     actions.step();
     await flushPromises();
-    expect(state()).toMatchObject({ eventCount: 61, clock, selection: { kind: 'event', event: 60 }, messagesInFlight });
+    expect(state()).toMatchObject({
+      eventCount: 61,
+      currentTime,
+      selection: { kind: 'event', event: 60 },
+      messagesInFlight,
+    });
     const withoutRevisions = (serverStates: typeof servers) =>
       serverStates.slice(1).map((server) => ({ ...server, revision: 0 }));
     expect(withoutRevisions(state().servers)).toEqual(withoutRevisions(servers));
@@ -267,37 +272,37 @@ describe('searching', () => {
       if (++slices === 3) actions.cancelRunUntilSearch();
       return serve({ ...request, budgetMs: 0 });
     };
-    const { clock } = state();
+    const { currentTime } = state();
     actions.setKeyEventKinds(['violation']);
     actions.nextKeyEvent();
     await flushPromises();
     await flushPromises();
     expect(slices).toBe(3);
     expect(state()).toMatchObject({ runUntilSearch: null, playing: false });
-    expect(state().clock).toBeGreaterThan(clock);
+    expect(state().currentTime).toBeGreaterThan(currentTime);
     expect(state().notices).toEqual([]);
   });
 
   test('a failed search shows a notice and changes nothing, so the next command creates no branch', async () => {
     const { state, actions, environment } = await startPaused();
-    const { clock, eventCount, recordedEnd } = state();
+    const { currentTime, eventCount, recordedEnd } = state();
     actions.setKeyEventKinds(['violation']);
     actions.nextKeyEvent();
     await flushPromises();
     expect(state().notices.at(-1)!.text).toMatch(/^No key events occur in the next 60 s/);
     expect(state()).toMatchObject({
       runUntilSearch: null,
-      clock,
+      currentTime,
       eventCount,
       recordedEnd,
       selection: { kind: 'none' },
     });
     expect(await actions.command('crash', { server: 1 })).toBe('');
-    expect(state()).toMatchObject({ branch: 1, clock });
+    expect(state()).toMatchObject({ branch: 1, currentTime });
     expect(state().branches).toHaveLength(1);
     actions.play();
     await environment.advance(500);
-    expect(state().clock).toBeGreaterThan(clock);
+    expect(state().currentTime).toBeGreaterThan(currentTime);
   });
 
   test('runs to a time past the recorded end, even when starting from the past', async () => {
@@ -306,7 +311,7 @@ describe('searching', () => {
     actions.goToStart();
     await flushPromises();
     actions.runToTime(to);
-    await eventually(() => expect(state()).toMatchObject({ clock: to, runUntilSearch: null, playing: false }));
+    await eventually(() => expect(state()).toMatchObject({ currentTime: to, runUntilSearch: null, playing: false }));
     expect(state().recordedEnd).toMatchObject({ now: to, events: state().eventCount });
   });
 
@@ -336,13 +341,13 @@ describe('the manual clock', () => {
     expect(state().isManualClock).toBe(false);
     actions.play();
     await environment.advance(200);
-    expect(state().clock).toBeGreaterThan(SECOND);
+    expect(state().currentTime).toBeGreaterThan(SECOND);
     const { recordedEnd } = state();
     await environment.advance(4000);
     expect(state()).toMatchObject({
       playing: false,
       isManualClock: true,
-      clock: recordedEnd.now,
+      currentTime: recordedEnd.now,
       eventCount: recordedEnd.events,
     });
   });

@@ -9,7 +9,7 @@ import type { Frame } from '../../../workers/simulation/frame/types.ts';
 import type { SimulationReply, PlayOrEditRequest } from '../../../workers/simulation/protocol.ts';
 import type { StoreEnvironment } from '../environment.ts';
 import type { FramePublisher } from '../run/frames.ts';
-import type { LessonLimits } from '../run/lesson-limits.ts';
+import type { LessonRestrictions } from '../run/lesson-restrictions.ts';
 import type { WritableLiveState } from '../run/live.ts';
 import { hasReached, isAtPlaybackLimit, isManualClockIdle } from '../run/position.ts';
 import type { WorkerSession } from '../run/session.ts';
@@ -56,12 +56,12 @@ interface Dependencies {
   readonly view: Pick<ViewSlice, 'getViewport' | 'onViewportChange'>;
   readonly session: Pick<WorkerSession, 'request' | 'onBeforeRunChange'>;
   readonly frames: FramePublisher;
-  readonly lessonLimits: Pick<LessonLimits, 'whyPlaybackLimited'>;
+  readonly lessonRestrictions: Pick<LessonRestrictions, 'whyPlaybackLimited'>;
 }
 
 export type Player = ReturnType<typeof createPlayer>;
 
-export function createPlayer({ store, environment, live, view, session, frames, lessonLimits }: Dependencies) {
+export function createPlayer({ store, environment, live, view, session, frames, lessonRestrictions }: Dependencies) {
   const speedometer = createSpeedometer();
   const tick = createSliceEvent<[number]>();
   const getViewport = () => view.getViewport(store.getState().serverCount);
@@ -157,7 +157,7 @@ export function createPlayer({ store, environment, live, view, session, frames, 
       branch,
       branches,
       eventCount: previousEventCount,
-      clock: previousFrameTime,
+      currentTime: previousFrameTime,
     });
   }
 
@@ -189,7 +189,7 @@ export function createPlayer({ store, environment, live, view, session, frames, 
   function manualStepDuration({ events: eventCount, now, recentEvents: newEventRows }: Frame): number {
     const state = store.getState();
     const story = state.scenario?.story ?? [];
-    const storyStepIndex = getCurrentStoryStepIndex({ ...state, eventCount, clock: now });
+    const storyStepIndex = getCurrentStoryStepIndex({ ...state, eventCount, currentTime: now });
     const { note = '', question = null } =
       (storyStepIndex === previousStoryStepIndex ? undefined : story[storyStepIndex]) ?? {};
     previousStoryStepIndex = storyStepIndex;
@@ -274,7 +274,7 @@ export function createPlayer({ store, environment, live, view, session, frames, 
     /** Why time can't advance from the current moment; '' if it can. */
     whyCannotAdvance(): string {
       const state = store.getState();
-      if (isAtPlaybackLimit(state)) return lessonLimits.whyPlaybackLimited();
+      if (isAtPlaybackLimit(state)) return lessonRestrictions.whyPlaybackLimited();
       return isManualClockIdle(state) ? storeText.manualClockIdle : '';
     },
     /** Fires on each animation frame while playing. */

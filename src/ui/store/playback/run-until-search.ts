@@ -46,11 +46,11 @@ export function createRunUntilSearch({ store, notices, player }: Dependencies) {
 
   /** Resolves with whether the goal was met, or with null if the search was canceled or failed. */
   async function find(label: string, request: SearchRequest, range: Micros): Promise<boolean | null> {
-    const { clock, recordedEnd } = getState();
-    const thisSearch: TimeSearch = { label, startedAt: clock };
+    const { currentTime, recordedEnd } = getState();
+    const thisSearch: TimeSearch = { label, startedAt: currentTime };
     runUntilSearch = thisSearch;
     setState({ runUntilSearch });
-    const giveUpAt = Math.max(clock, recordedEnd.now) + range;
+    const giveUpAt = Math.max(currentTime, recordedEnd.now) + range;
     let isGoalMet: boolean | null = null;
     let isFirstSlice = true;
     while (runUntilSearch === thisSearch && isGoalMet === null) {
@@ -131,13 +131,13 @@ export function createRunUntilSearch({ store, notices, player }: Dependencies) {
     },
     /** Advances to a time that has not been simulated yet. The `runUntilSearch` state is set in the meantime. */
     runToTime(at: Micros): void {
-      const { clock, recordedEnd, isManualClock } = getState();
+      const { currentTime, recordedEnd, isManualClock } = getState();
       if (isManualClock) notices.show('info', storeText.manualClockIdle, 'playbackControls');
       else
         void find(
           storeText.runningUntil(formatClock(at)),
           { type: 'findEvent', goal: { kind: 'time' }, direction: 1 },
-          at - Math.max(clock, recordedEnd.now),
+          at - Math.max(currentTime, recordedEnd.now),
         ).then((isGoalMet) => isGoalMet === false && notices.show('info', whyNotFound(''), 'playbackControls'));
     },
     cancelRunUntilSearch,

@@ -18,7 +18,7 @@ import type { TimeSearchActions } from './run-until-search.ts';
 type State = ViewState & RunState & PlaybackState;
 
 /** A change to any of these fields means that playback has started, stopped or moved to another position. */
-const MOVING_FIELDS = ['playing', 'clock', 'eventCount', 'historyVersion'] as const;
+const MOVING_FIELDS = ['playing', 'currentTime', 'eventCount', 'historyVersion'] as const;
 
 interface Dependencies {
   readonly store: SliceStore<State>;
@@ -70,7 +70,7 @@ export function createSeek({ store, notices, player, search }: Dependencies) {
   /** Returns the time that will be shown once the pending seeks have finished. */
   function pendingTime(): number {
     const target = queuedTarget ?? activeTarget;
-    return target?.kind === 'time' ? target.at : getState().clock;
+    return target?.kind === 'time' ? target.at : getState().currentTime;
   }
 
   return {

@@ -33,17 +33,17 @@ export function createDetour({ store, notices, player, runSerializer, runs, less
   return {
     start(): void {
       player.pause();
-      setState({ ...NOT_PRESENTING, detour: { lesson: getState().lesson, run: runSerializer.getCurrent() } });
+      setState({ ...NOT_PRESENTING, placeToReturnTo: { lesson: getState().lesson, run: runSerializer.getCurrent() } });
       lessons.actions.leaveLesson();
     },
     async end(): Promise<void> {
-      const { detour, embedded } = getState();
-      if (detour === null) return;
-      const { lesson, run } = detour;
+      const { placeToReturnTo, embedded } = getState();
+      if (placeToReturnTo === null) return;
+      const { lesson, run } = placeToReturnTo;
       const pendingProblem = lesson
         ? reopen(lesson)
         : run && runs.switchTo(run, { playing: false, addHistoryEntry: false });
-      setState({ detour: null, presenting: !embedded, dialog: 'none' });
+      setState({ placeToReturnTo: null, presenting: !embedded, dialog: 'none' });
       const problem = await pendingProblem;
       if (problem) notices.show('problem', problem);
     },

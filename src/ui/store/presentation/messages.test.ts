@@ -9,7 +9,7 @@ import { createProjectorConnection } from './projector-connection.ts';
 
 const baseState: State = {
   ...initialState,
-  clock: 1_288_000,
+  currentTime: 1_288_000,
   headline: { term: 4, text: 'S4 asks for votes', detail: 'S1 still leads term 3.', isViolation: false },
 };
 const talkTimer = { startedAt: null, earlierTotalMs: 0 };
@@ -20,7 +20,7 @@ const lesson: Lesson = {
   goal: '',
   misconception: '',
   minutes: 3,
-  sections: [],
+  paperSections: [],
   instructorNotes: 'Ask twice.',
   runs: {},
   steps: [

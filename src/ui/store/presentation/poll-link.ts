@@ -8,7 +8,7 @@ import {
   roundStatusOf,
   selectNextButtonClosesRound,
   selectQuestion,
-  selectRoom,
+  selectPollRoom,
 } from '../poll/instructor/state.ts';
 import type { RunState } from '../run/state.ts';
 import type { SliceStore } from '../slice.ts';
@@ -37,7 +37,7 @@ export function syncPollsWithPresentation(store: SliceStore<State>, polls: Polls
   }
 
   store.subscribe((state, previousState) => {
-    const { presenting, lesson, detour } = state;
+    const { presenting, lesson, placeToReturnTo } = state;
     const hasStartedOrStopped = presenting !== previousState.presenting;
     if (presenting && hasStartedOrStopped) takeOverPoll();
     if (hasStartedOrStopped || (presenting && lesson?.position !== previousState.lesson?.position)) syncQuestion();
@@ -45,22 +45,23 @@ export function syncPollsWithPresentation(store: SliceStore<State>, polls: Polls
     // While the presenter is away from the slide (a detour), the phones keep it, so that students can still answer.
     const showsNoSlide = presenting
       ? lesson?.position.phase === 'ended' || (lesson === null && !hasStartedOrStopped)
-      : !detour;
-    const hasPresenterMoved = hasStartedOrStopped || detour !== previousState.detour || lesson !== previousState.lesson;
+      : !placeToReturnTo;
+    const hasPresenterMoved =
+      hasStartedOrStopped || placeToReturnTo !== previousState.placeToReturnTo || lesson !== previousState.lesson;
     if (showsNoSlide && hasPresenterMoved) void actions.showOnPhones(null);
   });
   // Another tab can start or end a poll during the presentation.
   polls.store.subscribe((state, previousState) => {
-    if (selectRoom(state)?.secret !== selectRoom(previousState)?.secret) syncQuestion();
+    if (selectPollRoom(state)?.secret !== selectPollRoom(previousState)?.secret) syncQuestion();
   });
 
   return {
     takeOverPoll,
     /** Call when the user starts a presentation, but not when a reload returns to one. */
     begin(): void {
-      const { presenting, lesson, detour } = store.getState();
+      const { presenting, lesson, placeToReturnTo } = store.getState();
       if (!presenting) return;
-      if (detour === null && (lesson === null || lesson.runs !== lastPresentedRuns)) actions.endShowOfHands();
+      if (placeToReturnTo === null && (lesson === null || lesson.runs !== lastPresentedRuns)) actions.endShowOfHands();
       takeOverPoll();
       const { poll } = polls.store.getState();
       if (poll?.room && toResults(poll).questions.length === 0 && poll.room.secret !== secretOfAnnouncedPoll) {
@@ -75,7 +76,7 @@ export function syncPollsWithPresentation(store: SliceStore<State>, polls: Polls
 /** Describes the current question's rounds for the speaker notes, which also show the counts of an open round. */
 export function pollNotesOf(state: PollState): PollNotes {
   const question = selectQuestion(state);
-  const isConnected = selectRoom(state) !== null && state.status === 'connected';
+  const isConnected = selectPollRoom(state) !== null && state.status === 'connected';
   return {
     handCounts: question ? lastRoundOf(question).hands : [],
     poll: {

@@ -85,7 +85,7 @@ export function createPresentation(
     /** Returns to the slide where the detour started. */
     endDetour: (): void => withPresenter((presenter) => presenter.endDetour()),
     /** Ends the presentation without returning to its slide. */
-    discardDetour: (): void => setState({ detour: null }),
+    discardDetour: (): void => setState({ placeToReturnTo: null }),
     setScreenBlank: (isScreenBlank: boolean): void => setState({ isScreenBlank }),
     setPointerRing: (pointerRing: PresentationState['pointerRing']): void => setState({ pointerRing }),
     setSpotlight: (isSpotlightOn: boolean): void => setState({ isSpotlightOn }),

@@ -74,8 +74,9 @@ export function createPresenter(dependencies: PresenterDependencies, browser: Pr
     return (lesson && getNextLesson(lesson)?.title) ?? '';
   }
 
-  const isOnDetour = (): boolean => getState().detour !== null && !getState().presenting;
-  const isTalkInProgress = (): boolean => !getState().embedded && (getState().presenting || getState().detour !== null);
+  const isOnDetour = (): boolean => getState().placeToReturnTo !== null && !getState().presenting;
+  const isTalkInProgress = (): boolean =>
+    !getState().embedded && (getState().presenting || getState().placeToReturnTo !== null);
 
   function press(button: keyof Clicker): void {
     pollSync.takeOverPoll();
@@ -130,17 +131,20 @@ export function createPresenter(dependencies: PresenterDependencies, browser: Pr
   }
 
   store.subscribe((state, previousState) => {
-    if (state.presenting !== previousState.presenting || state.detour !== previousState.detour) updateConnection();
+    if (state.presenting !== previousState.presenting || state.placeToReturnTo !== previousState.placeToReturnTo)
+      updateConnection();
     // A lesson plan exits to the Teach page, where it was started. Its slide stays open, so that the talk can go on.
-    const hasExited = previousState.presenting && !state.presenting && state.detour === null;
+    const hasExited = previousState.presenting && !state.presenting && state.placeToReturnTo === null;
     if (hasExited && state.lesson?.parentPlan && state.page === 'run') setState({ page: 'teach' });
   });
   polls.store.subscribe(() => connection?.refresh());
   browser.onShow(updateConnection);
   browser.onHide(() => {
-    const { lesson, detour: detourPlace } = getState();
+    const { lesson, placeToReturnTo } = getState();
     if (isTalkInProgress())
-      browser.savePosition(serializePlace(isOnDetour() ? detourPlace! : { lesson, run: runSerializer.getCurrent() }));
+      browser.savePosition(
+        serializePlace(isOnDetour() ? placeToReturnTo! : { lesson, run: runSerializer.getCurrent() }),
+      );
     disconnect();
   });
 
@@ -150,7 +154,7 @@ export function createPresenter(dependencies: PresenterDependencies, browser: Pr
     updateConnection();
     if (lesson === null) return scenario?.story.length ? lessons.actions.openScenarioAsLesson() : undefined;
     // Presenting a lesson from the syllabus or from a plan ends any detour: the talk won't return to the earlier slide.
-    if (!lesson.isFromScenario || lesson.parentPlan) setState({ detour: null });
+    if (!lesson.isFromScenario || lesson.parentPlan) setState({ placeToReturnTo: null });
     const { step, phase } = lesson.position;
     // These phases occur only when a student takes the lesson alone, so a presentation skips to the step's last slide.
     if (phase === 'askingWhatHappened' || phase === 'replaying') lessons.jumpTo(lastSlidePosition(lesson, step));

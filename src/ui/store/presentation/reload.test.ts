@@ -32,8 +32,8 @@ test('a reload returns to the same moment of a run, and does nothing outside a p
   expect((await reload(testStore)).state().presenting).toBe(false);
   testStore.actions.startPresentation();
   await settle();
-  const { clock } = testStore.state();
-  expect((await reload(testStore)).state()).toMatchObject({ presenting: true, playing: false, clock });
+  const { currentTime } = testStore.state();
+  expect((await reload(testStore)).state()).toMatchObject({ presenting: true, playing: false, currentTime });
 });
 
 test('the presentation resumes even if the saved place is unreadable', async () => {

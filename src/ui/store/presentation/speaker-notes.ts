@@ -30,9 +30,9 @@ type StepNotes = Pick<
 
 /** `nextLessonTitle` is '' if there is no next lesson. */
 export function buildSpeakerNotes(state: State, talkTimer: TalkTimer, nextLessonTitle: string): SpeakerNotes {
-  const { headline, clock, isScreenBlank, theme, detour } = state;
-  const isOnDetour = detour !== null && !state.presenting;
-  const { lesson } = isOnDetour ? detour : state;
+  const { headline, currentTime, isScreenBlank, theme, placeToReturnTo } = state;
+  const isOnDetour = placeToReturnTo !== null && !state.presenting;
+  const { lesson } = isOnDetour ? placeToReturnTo : state;
   const slide = lesson === null || isOnDetour ? null : slideAt(lesson.lesson, lesson.position);
   return {
     ...(lesson ? notesOfLesson(lesson, state.serverCount, nextLessonTitle) : notesOfScenario(state)),
@@ -41,7 +41,7 @@ export function buildSpeakerNotes(state: State, talkTimer: TalkTimer, nextLesson
     isOnDetour,
     headline: slide?.headline ?? headline.text,
     caption: slide?.caption ?? headline.detail,
-    clock: `${formatClock(clock)} s`,
+    clock: `${formatClock(currentTime)} s`,
     isScreenBlank,
     theme,
     talkTimer,

@@ -17,7 +17,7 @@ export interface PresentationState {
   /** Whether everything except the selection is dimmed. */
   readonly isSpotlightOn: boolean;
   /** While the presenter visits the Playground or another page, the place to return to; otherwise null. */
-  readonly detour: PresentationPlace | null;
+  readonly placeToReturnTo: PresentationPlace | null;
   readonly notesWindowOpen: boolean;
   /** The "Why?" explanation covers the projector view. */
   readonly isProjectorExplanationOpen: boolean;
@@ -30,7 +30,7 @@ export const initialPresentationState: PresentationState = {
   isScreenBlank: false,
   pointerRing: null,
   isSpotlightOn: false,
-  detour: null,
+  placeToReturnTo: null,
   notesWindowOpen: false,
   isProjectorExplanationOpen: false,
   projectorLogsOverride: null,

@@ -6,13 +6,13 @@ import type { RunState } from './state.ts';
 type ClusterState = Omit<RunState, 'phase' | 'headline' | 'bookmarks' | 'scenario'>;
 
 export function toClusterView(state: ClusterState): ClusterView {
-  const { branch, branches, recordedEnd, clock } = state;
+  const { branch, branches, recordedEnd, currentTime } = state;
   const index = branches.findIndex(({ id }) => id === branch);
   const currentBranch = branches[index];
   return {
     ...state,
     choiceCount: countChoices(state),
-    timeBeforeEnd: Math.max(0, recordedEnd.now - clock),
+    timeBeforeEnd: Math.max(0, recordedEnd.now - currentTime),
     branch:
       currentBranch && branches.length > 1
         ? { number: branch, branchCount: branches.length, name: branchName(currentBranch) }

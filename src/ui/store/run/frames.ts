@@ -109,7 +109,7 @@ export function createFramePublisher({ store, environment, live, notices, sessio
       network: mergedFrame.network ?? state.network,
       logs: mergedFrame.logs ?? state.logs,
       // While paused the frame's own time is exact; while playing the playhead may be ahead of it.
-      clock: live.playing ? Math.floor(live.playhead) : mergedFrame.now,
+      currentTime: live.playing ? Math.floor(live.playhead) : mergedFrame.now,
       speed: live.reportedSpeed,
     };
     const headline = reuseIfEqual(state.headline, headlineOf(toClusterView({ ...changes, playing: state.playing })));

@@ -20,7 +20,7 @@ export interface MergedFrame extends Omit<
   RunState,
   | 'phase'
   | 'jumpCount'
-  | 'clock'
+  | 'currentTime'
   | 'playing'
   | 'speed'
   | 'headline'

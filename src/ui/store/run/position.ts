@@ -11,12 +11,12 @@ export const hasReached = (moment: Moment | null | undefined, events: number, no
   moment != null && events >= moment.events && now >= moment.now;
 
 /** Whether the run has reached the moment past which a lesson allows no playback. */
-export const isAtPlaybackLimit = ({ playbackLimit, eventCount, clock }: RunState): boolean =>
-  hasReached(playbackLimit, eventCount, clock);
+export const isAtPlaybackLimit = ({ playbackLimit, eventCount, currentTime }: RunState): boolean =>
+  hasReached(playbackLimit, eventCount, currentTime);
 
 /** Whether the clock is manual and every recorded event has been played, so that nothing more happens by itself. */
-export function isManualClockIdle({ isManualClock, eventCount, recordedEnd, run, clock }: RunState): boolean {
-  return isManualClock && eventCount >= recordedEnd.events && (run?.commands.at(-1)?.at ?? 0) <= clock;
+export function isManualClockIdle({ isManualClock, eventCount, recordedEnd, run, currentTime }: RunState): boolean {
+  return isManualClock && eventCount >= recordedEnd.events && (run?.commands.at(-1)?.at ?? 0) <= currentTime;
 }
 
 /** Whether the clock is manual after the run's last command. */

@@ -28,7 +28,7 @@ export interface RunState {
   /** Increases with every jump to another moment, branch or run. */
   readonly jumpCount: number;
   /** Simulated time of the current frame: updated a few times a second while playing, and exact while paused. */
-  readonly clock: Micros;
+  readonly currentTime: Micros;
   readonly playing: boolean;
   /** The actual ratio of simulated to real time, also at Auto speed and when the machine can't keep up. */
   readonly speed: number;
@@ -56,7 +56,7 @@ export interface RunState {
   readonly isConditionMet: boolean;
   /** How far this branch has been simulated. It is past the current moment after a seek backward. */
   readonly recordedEnd: Moment;
-  /** The number of events that have happened at exactly `clock`. It is exact only while paused. */
+  /** The number of events that have happened at exactly `currentTime`. It is exact only while paused. */
   readonly eventsAtCurrentTime: number;
   /** Whether the clock is manual, so that the user chooses each event. */
   readonly isManualClock: boolean;
@@ -108,7 +108,7 @@ export const initialRunState: RunState = {
   run: null,
   historyVersion: 0,
   jumpCount: 0,
-  clock: 0,
+  currentTime: 0,
   playing: false,
   speed: 0,
   headline: { term: 0, text: '', detail: '', isViolation: false },

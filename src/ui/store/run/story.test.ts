@@ -42,9 +42,14 @@ const story = [step(0, 0, 0), step(2, 5, 50), step(3, 5, 80), step(4, 9, 90)];
 const scenarioCommands = [crash(40, 1), crash(85, 2)];
 
 /** Returns the state at a moment of a branch that has these commands. */
-function stateAt(eventCount: number, clock: number, commands = scenarioCommands, changes: Partial<State> = {}): State {
+function stateAt(
+  eventCount: number,
+  currentTime: number,
+  commands = scenarioCommands,
+  changes: Partial<State> = {},
+): State {
   const scenario = { name: '', title: '', text: '', story, commands: scenarioCommands };
-  return { ...initialState, scenario, run: { ...defaultRun(1), commands }, eventCount, clock, ...changes };
+  return { ...initialState, scenario, run: { ...defaultRun(1), commands }, eventCount, currentTime, ...changes };
 }
 
 describe('the current step', () => {
@@ -87,8 +92,8 @@ describe('the story of a scenario', () => {
   test('stops applying at the user’s first command', () => {
     const userCommands = [crash(40, 1), crash(60, 3)];
     const branches = [branch(1, 0, 0), branch(2, 1, 5)];
-    const onBranch = (events: number, clock: number, eventsAtCurrentTime = 0) =>
-      stateAt(events, clock, userCommands, { branches, branch: 2, eventsAtCurrentTime });
+    const onBranch = (events: number, currentTime: number, eventsAtCurrentTime = 0) =>
+      stateAt(events, currentTime, userCommands, { branches, branch: 2, eventsAtCurrentTime });
     expect(story.map((storyStep) => isStepOnBranch(onBranch(20, 200), storyStep))).toEqual([true, true, false, false]);
     expect([
       hasDivergedFromScenario(onBranch(5, 60)),

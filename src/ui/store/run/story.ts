@@ -105,25 +105,25 @@ export function getScenarioBranch({ scenario, branches, branch }: BranchState): 
 export const countEventsSharedWithScenario = (state: BranchState): number =>
   countSharedEvents(state.branches, state.branch, getScenarioBranch(state));
 
-type PositionState = BranchState & Pick<RunState, 'run' | 'eventCount' | 'clock'>;
+type PositionState = BranchState & Pick<RunState, 'run' | 'eventCount' | 'currentTime'>;
 
 /** Returns the index of the current step, or -1 if there is none. */
 export function getCurrentStoryStepIndex(state: PositionState): number {
-  const { scenario, eventCount, clock } = state;
+  const { scenario, eventCount, currentTime } = state;
   if (scenario === null) return -1;
   const divergence = getDivergence(state);
   // After a fork, event numbers can differ because a rule change is an event too, so compare only times there.
   const maxEvents = eventCount <= countEventsSharedWithScenario(state) ? eventCount : Infinity;
   return scenario.story.findLastIndex(
-    (step) => step.moment.events <= maxEvents && step.moment.now <= clock && isBeforeDivergence(step, divergence),
+    (step) => step.moment.events <= maxEvents && step.moment.now <= currentTime && isBeforeDivergence(step, divergence),
   );
 }
 
 /** Returns the moment of the first question on this branch that the run has not reached, or null if there is none. */
 export function findNextQuestionMoment(state: PositionState): Moment | null {
-  const { scenario, eventCount, clock } = state;
+  const { scenario, eventCount, currentTime } = state;
   const step = scenario?.story.find(
-    ({ question, moment }) => question !== null && !hasReached(moment, eventCount, clock),
+    ({ question, moment }) => question !== null && !hasReached(moment, eventCount, currentTime),
   );
   const isOnBranch =
     step !== undefined && isStepOnBranch(state, step) && step.moment.events <= countEventsSharedWithScenario(state);
@@ -132,14 +132,14 @@ export function findNextQuestionMoment(state: PositionState): Moment | null {
 
 /** Whether the run has diverged before the story's end, through a user command or a missing scenario command. */
 export function hasDivergedFromScenario(state: PositionState & Pick<RunState, 'eventsAtCurrentTime'>): boolean {
-  const { scenario, clock, eventsAtCurrentTime } = state;
+  const { scenario, currentTime, eventsAtCurrentTime } = state;
   if (scenario === null) return false;
   const { inScenario, inBranch } = getDivergence(state);
   // At the current time, the command has run if more events have happened at that time than come before the command.
   const hasRunUserCommand =
     inBranch !== undefined &&
-    (inBranch.at < clock || (inBranch.at === clock && inBranch.eventsAtTime < eventsAtCurrentTime));
-  const hasMissedScenarioCommand = inScenario !== undefined && inScenario.at <= clock;
+    (inBranch.at < currentTime || (inBranch.at === currentTime && inBranch.eventsAtTime < eventsAtCurrentTime));
+  const hasMissedScenarioCommand = inScenario !== undefined && inScenario.at <= currentTime;
   return (
     (hasRunUserCommand || hasMissedScenarioCommand) &&
     scenario.story.some((step) => !isBeforeDivergence(step, { inScenario, inBranch }))

@@ -8,7 +8,7 @@ import { toCompleteQuestion, whyQuestionIncomplete } from './notes-editor.ts';
 test('notes and questions are sorted by time, and a removed one can be restored', async () => {
   const { actions, state, advanceUntil } = await startTestStore();
   const storySummary = () => state().scenario!.story.map(({ note, question }) => [note, question !== null]);
-  const startMoment = { events: state().eventCount, now: state().clock };
+  const startMoment = { events: state().eventCount, now: state().currentTime };
   actions.step();
   await advanceUntil(({ eventCount }) => eventCount > startMoment.events);
   await actions.addStoryStep('question');

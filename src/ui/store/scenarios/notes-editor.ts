@@ -73,11 +73,11 @@ export function createNotesEditor({ store, notices, session, playback }: Depende
     /** Adds a note or a question at the current moment. An existing step at that moment keeps its content. */
     async addStoryStep(kind: 'note' | 'question'): Promise<void> {
       await pauseAndWait();
-      const { eventCount, clock } = getState();
+      const { eventCount, currentTime } = getState();
       const question = kind === 'question' ? EMPTY_QUESTION : null;
       editStory((story) => {
         const existingStep = story.find(({ moment }) => moment.events === eventCount);
-        const newStep = { index: 0, moment: { events: eventCount, now: clock }, note: '', question };
+        const newStep = { index: 0, moment: { events: eventCount, now: currentTime }, note: '', question };
         if (existingStep === undefined) return [...story, newStep];
         return story.map((step) => (step === existingStep ? { ...step, question: step.question ?? question } : step));
       });

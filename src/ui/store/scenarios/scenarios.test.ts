@@ -25,7 +25,7 @@ describe('a library scenario', () => {
     await environment.advance(3000);
     const { run } = state();
     await actions.openScenario('figure-8', { playing: false });
-    expect(state()).toMatchObject({ page: 'run', clock: 0, playing: false, scenario: { name: 'figure-8' } });
+    expect(state()).toMatchObject({ page: 'run', currentTime: 0, playing: false, scenario: { name: 'figure-8' } });
     expect(state().scenario!.story.length).toBeGreaterThan(0);
     expect(state().recordedEnd.events).toBeGreaterThan(state().eventCount);
     await eventually(() => expect(environment.hash).toBe('figure-8'));
@@ -52,7 +52,7 @@ describe('a library scenario', () => {
     expect(realTime / (recordedEnd.events - eventCount)).toBeGreaterThan(200);
     expect(realTime / (recordedEnd.events - eventCount)).toBeLessThan(1300);
     await flushPromises();
-    expect(state()).toMatchObject({ playing: false, clock: recordedEnd.now, completedScenarios: ['figure-8'] });
+    expect(state()).toMatchObject({ playing: false, currentTime: recordedEnd.now, completedScenarios: ['figure-8'] });
     const secondVisit = await startTestStore((fakeEnvironment) => (fakeEnvironment.localStorage = storage));
     await secondVisit.actions.fetchLibrary();
     expect(secondVisit.state().completedScenarios).toEqual(['figure-8']);
@@ -62,13 +62,13 @@ describe('a library scenario', () => {
     const { actions, state, environment } = await startTestStore();
     await actions.openScenario('figure-8', { playing: false });
     actions.seek(12_000);
-    await eventually(() => expect(state().clock).toBe(12_000));
+    await eventually(() => expect(state().currentTime).toBe(12_000));
     await environment.advance(600);
     await eventually(() => expect(environment.hash).toMatch(/^figure-8\?at=0\.012\.\d+$/));
     const receiver = await startTestStore((fakeEnvironment) => (fakeEnvironment.hash = environment.hash));
-    const { clock, eventCount, eventsAtCurrentTime } = state();
+    const { currentTime, eventCount, eventsAtCurrentTime } = state();
     expect(receiver.state()).toMatchObject({
-      clock,
+      currentTime,
       eventCount,
       eventsAtCurrentTime,
       scenario: { name: 'figure-8' },
@@ -130,7 +130,7 @@ describe('scenario text', () => {
     const [digest, { recordedEnd }] = [await actions.fetchStateHash(), state()];
     const text = await actions.fetchScenarioText('By hand');
     expect(await actions.openScenarioText(text)).toEqual([]);
-    expect(state()).toMatchObject({ recordedEnd, clock: 0, scenario: { title: 'By hand', name: '', text } });
+    expect(state()).toMatchObject({ recordedEnd, currentTime: 0, scenario: { title: 'By hand', name: '', text } });
     expect(state().scenario!.story).toMatchObject([{ note: 'the end', moment: recordedEnd }]);
     actions.goToEnd();
     await eventually(() => expect(state().eventCount).toBe(recordedEnd.events));

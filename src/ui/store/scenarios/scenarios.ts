@@ -10,7 +10,7 @@ import { isFault } from '../catalog.ts';
 import type { StoreEnvironment } from '../environment.ts';
 import type { Runs } from '../lifecycle/runs.ts';
 import type { Notices } from '../notices/notices.ts';
-import type { LessonLimits } from '../run/lesson-limits.ts';
+import type { LessonRestrictions } from '../run/lesson-restrictions.ts';
 import type { WorkerSession } from '../run/session.ts';
 import type { RunState } from '../run/state.ts';
 import type { StoredRun } from '../run/stored-run.ts';
@@ -37,7 +37,7 @@ interface Dependencies {
   readonly storage: DeviceStorage;
   readonly session: Pick<WorkerSession, 'request' | 'connect'>;
   readonly runs: Pick<Runs, 'switchTo'>;
-  readonly lessonLimits: Pick<LessonLimits, 'isLessonOpen'>;
+  readonly lessonRestrictions: Pick<LessonRestrictions, 'isLessonOpen'>;
 }
 
 /** Resolves with null if the library has no scenario with the given name. */
@@ -46,7 +46,15 @@ const textOf = async (source: Source): Promise<string | null> =>
 
 export type Scenarios = ReturnType<typeof createScenarios>;
 
-export function createScenarios({ store, environment, notices, storage, session, runs, lessonLimits }: Dependencies) {
+export function createScenarios({
+  store,
+  environment,
+  notices,
+  storage,
+  session,
+  runs,
+  lessonRestrictions,
+}: Dependencies) {
   const runner = createScenarioRunner(session);
   trackCompletion({ store, storage }, runner.getCached);
 
@@ -124,7 +132,7 @@ export function createScenarios({ store, environment, notices, storage, session,
         scenario?.text &&
         scenario.title === title &&
         bookmarksWithNotes.length === 0 &&
-        !lessonLimits.isLessonOpen() &&
+        !lessonRestrictions.isLessonOpen() &&
         isScenarioUnchanged(state)
       )
         return scenario.text;

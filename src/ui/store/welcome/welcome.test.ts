@@ -76,5 +76,5 @@ test('an embed has no welcome', async () => {
     environment.hasVisited = false;
     environment.isEmbedded = true;
   });
-  expect(state()).toMatchObject({ isWelcomeOpen: false, clock: 0 });
+  expect(state()).toMatchObject({ isWelcomeOpen: false, currentTime: 0 });
 });

@@ -17,6 +17,6 @@ test('does not render when only the clock advances during playback', () => {
     { playing: true, speed: 0.01, network },
   );
   onRender.mockClear();
-  act(() => useStore.setState({ clock: sampleState.clock + 1000, speed: 0.02 }));
+  act(() => useStore.setState({ currentTime: sampleState.currentTime + 1000, speed: 0.02 }));
   expect(onRender).not.toHaveBeenCalled();
 });

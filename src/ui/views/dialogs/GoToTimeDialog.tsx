@@ -13,8 +13,8 @@ const labels = dialogText.goTo;
 /** Seeks to a time that the user enters, or offers to run until that time if it has not been simulated yet. */
 export function GoToTimeDialog({ onClose }: { readonly onClose: () => void }) {
   const endTime = useStore((state) => state.recordedEnd.now);
-  const clock = useStore((state) => state.clock);
-  const [text, setText] = useState(() => formatClock(clock));
+  const currentTime = useStore((state) => state.currentTime);
+  const [text, setText] = useState(() => formatClock(currentTime));
   const [problem, setProblem] = useState('');
   const [timePastEnd, setTimePastEnd] = useState<Micros | null>(null);
   // With the manual clock, the user picks each event and time doesn't pass by itself, so don't offer "Run until".

@@ -33,8 +33,8 @@ const DEFAULT_DURATION_MICROS = 300_000;
 /** Checks whether the responses within a time range are linearizable. */
 export function IntervalCheckDialog({ onClose }: { readonly onClose: () => void }) {
   const [texts, setTexts] = useState<TimeRangeTexts>(() => {
-    const { clock } = useStore.getState();
-    return { from: formatClock(Math.max(0, clock - DEFAULT_DURATION_MICROS)), to: formatClock(clock) };
+    const { currentTime } = useStore.getState();
+    return { from: formatClock(Math.max(0, currentTime - DEFAULT_DURATION_MICROS)), to: formatClock(currentTime) };
   });
   const [problems, setProblems] = useState<Partial<TimeRangeTexts>>({});
   const [lastCheck, setLastCheck] = useState<{
@@ -44,8 +44,8 @@ export function IntervalCheckDialog({ onClose }: { readonly onClose: () => void 
   } | null>(null);
   const check = async (event: FormEvent) => {
     event.preventDefault();
-    const { clock } = useStore.getState();
-    const { range, problems: errors } = parseTimeRange(texts, clock, labels.inFuture(clock));
+    const { currentTime } = useStore.getState();
+    const { range, problems: errors } = parseTimeRange(texts, currentTime, labels.inFuture(currentTime));
     setProblems(errors);
     setLastCheck(null);
     if (range !== null) setLastCheck({ range, result: await actions.fetchLinearizabilityResult(range) });

@@ -14,7 +14,7 @@ export function PerspectiveHeadline({
 }) {
   const knowledge = useWorkerQuery(actions.fetchServerKnowledge, viewpointServer);
   const self = useStore(({ servers }) => servers[viewpointServer]);
-  const clock = useStore(({ clock }) => clock);
+  const currentTime = useStore(({ currentTime }) => currentTime);
   if (!self || !knowledge) return placeholder;
-  return <StatusHeadline {...perspectiveHeadline(self, knowledge.others, clock)} />;
+  return <StatusHeadline {...perspectiveHeadline(self, knowledge.others, currentTime)} />;
 }

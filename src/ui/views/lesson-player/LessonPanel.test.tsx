@@ -14,7 +14,7 @@ const lesson: Lesson = {
   goal: 'Tell who wins.',
   misconception: 'the fastest wins.',
   minutes: 3,
-  sections: ['§5.2'],
+  paperSections: ['§5.2'],
   instructorNotes: '',
   runs: { main: { scenario: 'election' } },
   steps: [

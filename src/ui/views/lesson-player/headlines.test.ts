@@ -12,7 +12,7 @@ const lesson: Lesson = {
   goal: '',
   misconception: '',
   minutes: 3,
-  sections: [],
+  paperSections: [],
   instructorNotes: '',
   runs: { main: { scenario: 'minority-partition' } },
   steps: [
@@ -49,7 +49,7 @@ function stateAt(step: number, phase: LessonPhase | null, hasViolation = false):
     isManualClock: true,
     branches: [],
     branch: 1,
-    recordedEnd: { now: view.clock + 9000, events: 9 },
+    recordedEnd: { now: view.currentTime + 9000, events: 9 },
     lesson:
       phase === null
         ? null

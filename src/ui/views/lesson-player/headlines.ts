@@ -17,10 +17,10 @@ const SLIDE_PHASES: ReadonlySet<LessonPhase | null> = new Set(['reading', 'askin
  * the events were chosen by hand (the manual clock).
  */
 export function runStatusHeadline(state: State): HeadlineText {
-  const { lesson, branch, branches, isManualClock, recordedEnd, clock } = state;
+  const { lesson, branch, branches, isManualClock, recordedEnd, currentTime } = state;
   return headlineOf({
     ...state,
-    isManualClock: isManualClock && lesson === null && recordedEnd.now <= clock,
+    isManualClock: isManualClock && lesson === null && recordedEnd.now <= currentTime,
     choiceCount: undefined,
     // 0 omits the note about how far the recording continues.
     timeBeforeEnd: 0,

@@ -36,14 +36,14 @@ export function PictureDialog<View extends FocusView>({
   onClose,
 }: Props<View>) {
   useEffect(() => actions.pause(), []);
-  const clock = useStore((state) => state.clock);
+  const currentTime = useStore((state) => state.currentTime);
   const showsAnswerSpoilers = useStore(selectCanRevealOutcome);
   const pictureData = useScene(query);
   return (
     <Dialog title={title} closeLabel={labels.close} onClose={onClose} className={styles.dialog}>
       <div className={styles.controls}>
         <ToggleGroup label={labels.view} choices={views} value={view} onChange={onViewChange} />
-        <output>{labels.time(formatClock(clock))}</output>
+        <output>{labels.time(formatClock(currentTime))}</output>
         <Button onClick={() => actions.previousKeyEvent()}>{labels.previous}</Button>
         <Button onClick={() => actions.nextKeyEvent()}>{labels.next}</Button>
       </div>

@@ -76,7 +76,7 @@ function TimelineButton({ isOpen }: { readonly isOpen: boolean }) {
 }
 
 const selectSearchedDuration = (state: State) =>
-  state.runUntilSearch ? Math.max(0, state.clock - state.runUntilSearch.startedAt) : 0;
+  state.runUntilSearch ? Math.max(0, state.currentTime - state.runUntilSearch.startedAt) : 0;
 
 /** Shows the progress of a running search for an event, with a button to cancel it. */
 function Searching({ label }: { readonly label: string }) {

@@ -32,8 +32,8 @@ const MANUAL_CLOCK_SPAN = 12_000;
 /** `future` covers the time after the recorded run. `line` and `playhead` both mark the current time. */
 const MOVING_PARTS = ['future', 'frame', 'line', 'playhead'] as const;
 
-const selectSpan = ({ recordedEnd, clock, isManualClock }: State) =>
-  overviewSpan(Math.max(recordedEnd.now, clock), isManualClock ? MANUAL_CLOCK_SPAN : undefined);
+const selectSpan = ({ recordedEnd, currentTime, isManualClock }: State) =>
+  overviewSpan(Math.max(recordedEnd.now, currentTime), isManualClock ? MANUAL_CLOCK_SPAN : undefined);
 
 /**
  * An overview of the whole run, which is also the page's time slider. It shows leaders, elections, faults, violations
@@ -86,11 +86,16 @@ export const RunOverview = memo(function RunOverview() {
 
 /** Returns the slider's props, including text that names the leader at the current time. */
 function useSlider(timeline: TimelineData | null) {
-  const { clock, end } = useSliderPosition();
+  const { currentTime, end } = useSliderPosition();
   const leaders = useMemo(() => (timeline ? leaderSegments(timeline.tracks) : []), [timeline]);
-  const leadership = segmentAt(leaders, clock);
-  const positionText = playbackText.sliderPosition(clock, end, leadership?.server ?? NO_SERVER, leadership?.term ?? 0);
-  return timeSliderProps({ label: playbackText.time, clock, end, positionText });
+  const leadership = segmentAt(leaders, currentTime);
+  const positionText = playbackText.sliderPosition(
+    currentTime,
+    end,
+    leadership?.server ?? NO_SERVER,
+    leadership?.term ?? 0,
+  );
+  return timeSliderProps({ label: playbackText.time, currentTime, end, positionText });
 }
 
 /** A drag that starts inside the frame pans the timeline. Any other drag seeks. */

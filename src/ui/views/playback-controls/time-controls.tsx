@@ -61,7 +61,7 @@ export const NextKeyEventButton = () => (
 );
 
 export function ClockDisplay() {
-  const text = useStore((state) => `${formatClock(state.clock)} s`);
+  const text = useStore((state) => `${formatClock(state.currentTime)} s`);
   // CSS sizes the clock by a hidden copy of the text with all digits 0, so that changing digits don't affect the layout.
   return (
     <span className={styles.clock} data-zeros={text.replace(/\d/g, '0')}>

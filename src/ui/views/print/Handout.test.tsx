@@ -83,7 +83,7 @@ function expectAnswersOnlyInKey(steps: readonly HandoutStep[], metadata: Handout
 
 describe('students get the questions, and only the answer key has the answers', () => {
   test.each(LESSONS.map((lesson) => [lesson.id, lesson] as const))('lesson %s', (_, lesson) =>
-    expectAnswersOnlyInKey(handoutStepsOfLesson(lesson), { ...lesson, correction: '' }),
+    expectAnswersOnlyInKey(handoutStepsOfLesson(lesson), { ...lesson, sections: lesson.paperSections, correction: '' }),
   );
 
   const scenariosWithQuestions = SCENARIO_LIBRARY.filter(({ text }) => text.includes('"ask"'));

@@ -7,7 +7,10 @@ import type { State } from '../../store/index.ts';
 import { handoutText } from './text.ts';
 
 /** The parts of the state that the pictures of a handout need. */
-export type PrintedState = Pick<State, 'logs' | 'servers' | 'clock' | 'network' | 'membership' | 'run' | 'serverCount'>;
+export type PrintedState = Pick<
+  State,
+  'logs' | 'servers' | 'currentTime' | 'network' | 'membership' | 'run' | 'serverCount'
+>;
 
 /** In SVG units. When this width is scaled to an A4 page, the smallest text is 11 pt. */
 const WIDTH = 1020;
@@ -29,7 +32,7 @@ export function PrintedLogs({
   readonly state: PrintedState;
   readonly hidesAnswerSpoilers: boolean;
 }) {
-  const { logs, serverCount, clock } = state;
+  const { logs, serverCount, currentTime } = state;
   if (logs.longestLogLength === 0) return null;
   const entries = hidesAnswerSpoilers
     ? logs.entries.map((entry) => ({ ...entry, committed: false, isCommitStatusUnknown: true as const }))
@@ -40,7 +43,7 @@ export function PrintedLogs({
     LOGS_MARGIN + serverCount * (serverCount <= MAX_SERVERS_WITH_TALL_ROWS ? ROW_HEIGHTS.tall : ROW_HEIGHTS.compact);
   return (
     <figure>
-      <figcaption>{handoutText.logs(formatClock(clock))}</figcaption>
+      <figcaption>{handoutText.logs(formatClock(currentTime))}</figcaption>
       <Picture {...{ scene, height, hidesAnswerSpoilers }} width={WIDTH} />
     </figure>
   );
@@ -50,13 +53,13 @@ export function PrintedLogs({
  * Returns the data for a picture of the views in `focus`. It has the state but no recent events, because printing from
  * the browser's menu can't wait for the worker.
  */
-function sceneOf({ clock, logs, network, membership, ...state }: PrintedState, focus: Focus): Scene {
+function sceneOf({ currentTime, logs, network, membership, ...state }: PrintedState, focus: Focus): Scene {
   // `state.servers` is indexed by server id, which starts at 1.
   const servers = state.servers.slice(1);
   // `conflictingApplication` is a wrongly applied entry, and `snapshotStore` is the key-value data in a snapshot.
   const noChanges = { deletedEntries: [], consistencyChecks: [], failedCheckCount: 0, conflictingApplication: null };
   return {
-    ...{ focus, now: clock, servers, earlierServers: servers, logs, network, membership },
+    ...{ focus, now: currentTime, servers, earlierServers: servers, logs, network, membership },
     logDetails: servers.map(() => ({ ...noChanges, snapshotStore: [] })),
     activity: servers.map(() => ({ electionTimer: null, recentOutcomes: [] })),
     messages: [],

@@ -83,7 +83,7 @@ let removeHandout: (() => void) | null = null;
 function renderHandout(metadata: HandoutMetadata, link: HandoutLink, questionLogs: PrintedState | null): void {
   removeHandout?.();
   const state = useStore.getState();
-  const { scenario, lesson, serverCount, clock, headline } = state;
+  const { scenario, lesson, serverCount, currentTime, headline } = state;
   const steps = stepsIn(state);
   const hasQuestions = steps.some(({ question }) => question !== null);
   const container = document.createElement('div');
@@ -102,7 +102,7 @@ function renderHandout(metadata: HandoutMetadata, link: HandoutLink, questionLog
           metadata={metadata}
           title={(lesson?.lesson ?? scenario)?.title || handoutText.cluster(serverCount)}
           steps={steps}
-          headline={handoutText.figureCaption(formatClock(clock), headline.text)}
+          headline={handoutText.figureCaption(formatClock(currentTime), headline.text)}
           cluster={state}
           diagram={hasQuestions ? null : drawExportImage('spaceTime', { usesTermPatterns: true, caption: null })}
           logs={hasQuestions ? questionLogs : state}
@@ -120,12 +120,16 @@ function renderHandout(metadata: HandoutMetadata, link: HandoutLink, questionLog
   window.addEventListener('afterprint', onAfterPrint);
 }
 
-function stepsIn({ lesson, scenario, run, clock }: State): readonly HandoutStep[] {
+function stepsIn({ lesson, scenario, run, currentTime }: State): readonly HandoutStep[] {
   if (lesson) return handoutStepsOfLesson(lesson.lesson);
-  return handoutStepsOfScenario(scenario?.story ?? (run ? handoutStepsOfRun(run, clock) : []));
+  return handoutStepsOfScenario(scenario?.story ?? (run ? handoutStepsOfRun(run, currentTime) : []));
 }
 
-const metadataOfLesson = ({ lesson }: OpenLesson): HandoutMetadata => ({ ...lesson, correction: '' });
+const metadataOfLesson = ({ lesson }: OpenLesson): HandoutMetadata => ({
+  ...lesson,
+  sections: lesson.paperSections,
+  correction: '',
+});
 
 /** Returns a scenario's metadata from the library if the scenario is listed there, and otherwise from its text. */
 async function metadataOfScenario({ name, text }: OpenScenario): Promise<HandoutMetadata> {

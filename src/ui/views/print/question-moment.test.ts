@@ -21,7 +21,7 @@ const scenario: OpenScenario = {
 
 test("finds the time of a scenario's first question, regardless of the current time", () => {
   expect(firstQuestionMoment({ ...sampleState, scenario })).toEqual(questionMoment);
-  expect(firstQuestionMoment({ ...sampleState, scenario, eventCount: 3, clock: 0 })).toEqual(questionMoment);
+  expect(firstQuestionMoment({ ...sampleState, scenario, eventCount: 3, currentTime: 0 })).toEqual(questionMoment);
   expect(firstQuestionMoment(sampleState)).toBeNull();
 });
 

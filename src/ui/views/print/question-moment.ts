@@ -33,8 +33,10 @@ function isFirstQuestionAhead({ lesson, position: { step, phase } }: OpenLesson)
   );
 }
 
-export const isAtMoment = ({ eventCount, clock }: Pick<State, 'eventCount' | 'clock'>, moment: Moment): boolean =>
-  eventCount === moment.events && clock === moment.now;
+export const isAtMoment = (
+  { eventCount, currentTime }: Pick<State, 'eventCount' | 'currentTime'>,
+  moment: Moment,
+): boolean => eventCount === moment.events && currentTime === moment.now;
 
 /** Seeks to `moment`, captures the state, and seeks back. Returns null if the seek fails. */
 export async function fetchLogsAt(moment: Moment): Promise<PrintedState | null> {
@@ -42,7 +44,7 @@ export async function fetchLogsAt(moment: Moment): Promise<PrintedState | null> 
   if (isAtMoment(originalState, moment)) return originalState;
   await goTo(moment);
   const stateAtMoment = useStore.getState();
-  await goTo({ events: originalState.eventCount, now: originalState.clock });
+  await goTo({ events: originalState.eventCount, now: originalState.currentTime });
   if (originalState.playing) actions.play();
   return isAtMoment(stateAtMoment, moment) ? stateAtMoment : null;
 }

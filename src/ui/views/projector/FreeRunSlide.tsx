@@ -18,7 +18,7 @@ interface Props {
 export function FreeRunSlide({ size, controls, children }: Props) {
   const { text, detail, isViolation } = useStore(useShallow(runStatusHeadline));
   const disabledRulesWarning = useStore((state) => (isViolation ? '' : disabledRulesSummary(state.disabledRules)));
-  // The header shows the first of `details` that fits, so '' drops the detail if the warning leaves no room for it.
+  // The header shows the first of `detailsLongestFirst` that fits, so '' drops the detail if the warning leaves no room for it.
   return (
     <SlideSurface size={size}>
       <SlideHeader

@@ -7,7 +7,7 @@ import {
   previousButtonStartsNewRound,
   roundStatusOf,
   selectQuestion,
-  selectRoom,
+  selectPollRoom,
   usePolls,
 } from '../../store/instructor-polls.ts';
 import { preventFocusChange } from './ClickerButtons.tsx';
@@ -21,7 +21,7 @@ const { poll: text } = projectorText;
  * of voting, and a button that starts another round.
  */
 export function PollPanel() {
-  const room = usePolls(selectRoom);
+  const room = usePolls(selectPollRoom);
   const round = usePolls(useShallow((state) => roundStatusOf(selectQuestion(state))));
   const canAskAgain = usePolls((state) => state.isAnswerStillHidden) && !round.isOpen;
   const previousButtonAsksAgain = usePolls((state) => previousButtonStartsNewRound(selectQuestion(state)));

@@ -7,7 +7,7 @@ import {
   type PollState,
   roundStatusOf,
   selectQuestion,
-  selectRoom,
+  selectPollRoom,
   usePolls,
 } from '../../store/instructor-polls.ts';
 import { LessonSlide } from './LessonSlide.tsx';
@@ -29,7 +29,7 @@ export function PresentedLesson({ openLesson, ...slideProps }: Props) {
   const poll = useSlidePoll(openLesson);
   const problem = usePolls(selectProblem);
   const countsHands = usePolls(
-    (state) => state.isTypingHandCounts || (state.isAnswerStillHidden && selectRoom(state) === null),
+    (state) => state.isTypingHandCounts || (state.isAnswerStillHidden && selectPollRoom(state) === null),
   );
   const status = countsHands ? <HandCountStatus showsTotal={!poll} /> : problem && <PollProblem problem={problem} />;
   return (
@@ -42,7 +42,7 @@ export function PresentedLesson({ openLesson, ...slideProps }: Props) {
 }
 
 function selectProblem(state: PollState) {
-  if (selectRoom(state) === null) return null;
+  if (selectPollRoom(state) === null) return null;
   if (state.status === 'connected') return state.hasUnstoredResults ? 'unsaved' : null;
   return state.status === 'connecting' ? 'connecting' : 'disconnected';
 }
@@ -53,7 +53,7 @@ function selectProblem(state: PollState) {
  */
 function useSlidePoll({ position }: OpenLesson): SlidePoll | undefined {
   const question = usePolls(selectQuestion);
-  const isPhonePoll = usePolls(selectRoom) !== null;
+  const isPhonePoll = usePolls(selectPollRoom) !== null;
   if (question === undefined) return undefined;
   const rounds = countVotesByRound(question);
   const { number: roundNumber, isOpen } = roundStatusOf(question);

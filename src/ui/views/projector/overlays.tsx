@@ -10,7 +10,7 @@ import { projectorText } from './text.ts';
 export function ProjectorClock() {
   return (
     <p className={styles.clock} translate="no">
-      {useStore(({ clock }) => `${formatClock(clock)} s`)}
+      {useStore(({ currentTime }) => `${formatClock(currentTime)} s`)}
     </p>
   );
 }

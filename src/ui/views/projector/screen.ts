@@ -66,7 +66,7 @@ export function useFullScreen(onEnd: () => void): void {
       window.removeEventListener('keydown', restore);
       window.removeEventListener('pointerdown', restore);
       // A detour (a visit to another page during the presentation) stays in full screen, to hide the desktop.
-      if (useStore.getState().detour === null) exitFullScreen();
+      if (useStore.getState().placeToReturnTo === null) exitFullScreen();
     };
   }, [onEnd]);
 }

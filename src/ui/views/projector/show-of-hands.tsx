@@ -4,7 +4,7 @@ import { questionText } from '../../components/question/text.ts';
 import type { OptionControls } from '../../components/slide/SlideOptions.tsx';
 import { Button, IconButton, icons } from '../../kit/controls/index.ts';
 import { actions } from '../../store/index.ts';
-import { pollActions, roundStatusOf, selectQuestion, selectRoom, usePolls } from '../../store/instructor-polls.ts';
+import { pollActions, roundStatusOf, selectQuestion, selectPollRoom, usePolls } from '../../store/instructor-polls.ts';
 import styles from './projector.module.css';
 import { projectorText } from './text.ts';
 
@@ -14,7 +14,7 @@ export function useHandControls(): OptionControls {
   const isTyping = usePolls((state) => state.isTypingHandCounts);
   // A click on an option counts one hand, except in a live poll (a room that students join by phone), where the
   // presenter may click only to point.
-  const countsClicks = usePolls((state) => state.isAnswerStillHidden && selectRoom(state) === null);
+  const countsClicks = usePolls((state) => state.isAnswerStillHidden && selectPollRoom(state) === null);
   if (isTyping) return { renderCountField: (option) => <HandCountField option={option} /> };
   return countsClicks ? { onCountHand: pollActions.countHand } : {};
 }

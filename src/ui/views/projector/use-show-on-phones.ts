@@ -4,7 +4,7 @@ import type { Slide } from '../../../content/lessons/slides.ts';
 import type { Scene } from '../../../workers/simulation/scene/types.ts';
 import { choicesOf } from '../../components/slide/footer-content.ts';
 import type { OpenLesson } from '../../store/index.ts';
-import { askedQuestionOf, pollActions, selectRoom, usePolls } from '../../store/instructor-polls.ts';
+import { askedQuestionOf, pollActions, selectPollRoom, usePolls } from '../../store/instructor-polls.ts';
 import { encodeSlide } from '../../store/poll/slide/encoding.ts';
 
 /** A slide without a headline of its own uses the lesson's title. On a phone, the question replaces that title. */
@@ -26,7 +26,7 @@ export function useShowOnPhones({
   position,
   runs,
 }: OpenLesson): ((slide: Slide, scene: Scene) => void) | undefined {
-  const pollSecret = usePolls((state) => selectRoom(state)?.secret);
+  const pollSecret = usePolls((state) => selectPollRoom(state)?.secret);
   return useMemo(() => {
     if (pollSecret === undefined) return undefined;
     return (slide, scene) =>

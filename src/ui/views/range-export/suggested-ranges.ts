@@ -26,17 +26,17 @@ function durationsUpTo(longest: Micros): readonly Micros[] {
  * Returns ever shorter ranges that end at the current time, except at the start of a run, where they begin there. `end`
  * is the end of the recorded run.
  */
-export const rangesAtClock = (clock: Micros, end: Micros): readonly TimeRange[] =>
-  clock > 0
-    ? durationsUpTo(clock).map((duration) => ({ from: Math.max(0, clock - duration), to: clock }))
+export const rangesAtCurrentTime = (currentTime: Micros, end: Micros): readonly TimeRange[] =>
+  currentTime > 0
+    ? durationsUpTo(currentTime).map((duration) => ({ from: Math.max(0, currentTime - duration), to: currentTime }))
     : durationsUpTo(end).map((duration) => ({ from: 0, to: Math.min(end, duration) }));
 
 /** Returns ever shorter ranges that end soon after a past key event, or start shortly before a future one. */
-const rangesAtKeyEvent = (at: Micros, clock: Micros, end: Micros): readonly TimeRange[] =>
+const rangesAtKeyEvent = (at: Micros, currentTime: Micros, end: Micros): readonly TimeRange[] =>
   durationsUpTo(end).map((duration) => {
     const margin = MARGIN_FRACTION * duration;
-    const from = Math.max(0, at <= clock ? at + margin - duration : at - margin);
-    return { from, to: Math.min(end, at <= clock ? at + margin : from + duration) };
+    const from = Math.max(0, at <= currentTime ? at + margin - duration : at - margin);
+    return { from, to: Math.min(end, at <= currentTime ? at + margin : from + duration) };
   });
 
 /**
@@ -44,7 +44,7 @@ const rangesAtKeyEvent = (at: Micros, clock: Micros, end: Micros): readonly Time
  * key event is better. That range is beyond `end` if nothing has happened yet, as at the start of some lessons.
  */
 export async function suggestRange(
-  clock: Micros,
+  currentTime: Micros,
   end: Micros,
   fits: FitsExport,
   fetchRangeData: Actions['fetchRangeData'],
@@ -59,13 +59,13 @@ export async function suggestRange(
     return null;
   }
 
-  const currentRanges = rangesAtClock(clock, end);
+  const currentRanges = rangesAtCurrentTime(currentTime, end);
   const current = await findFirstExportable(currentRanges);
   if (current?.hasKeyEvent) return current.range;
   const keyEventAt = (await fetchRangeData({ type: 'getNearestKeyEvent' }))?.at ?? null;
   const nearest =
     keyEventAt === null
       ? null
-      : await findFirstExportable(rangesAtKeyEvent(keyEventAt, clock, keyEventAt > end ? Infinity : end));
+      : await findFirstExportable(rangesAtKeyEvent(keyEventAt, currentTime, keyEventAt > end ? Infinity : end));
   return (nearest ?? current)?.range ?? currentRanges.at(-1)!;
 }

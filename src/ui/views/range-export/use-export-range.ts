@@ -6,7 +6,7 @@ import { fileExportText } from '../../components/file-export/text.ts';
 import { ExportProblem } from '../../components/file-export/use-export-job.ts';
 import { actions, useStore } from '../../store/index.ts';
 import { parseTimeRange, type TimeRangeTexts } from '../dialogs/TimeRangeFields.tsx';
-import { type FitsExport, rangesAtClock, suggestRange } from './suggested-ranges.ts';
+import { type FitsExport, rangesAtCurrentTime, suggestRange } from './suggested-ranges.ts';
 import { rangeExportText } from './text.ts';
 
 const fitsAlways: FitsExport = () => true;
@@ -16,18 +16,18 @@ const fitsAlways: FitsExport = () => true;
  * whether events are within the export format's limits, and must be the same function on every render.
  */
 export function useExportRange(fitsFormat: FitsExport = fitsAlways) {
-  const [{ clock, recordedEnd }] = useState(useStore.getState);
+  const [{ currentTime, recordedEnd }] = useState(useStore.getState);
   const [texts, setTexts] = useState<TimeRangeTexts | null>(null);
   const [suggestedEnd, setSuggestedEnd] = useState(0);
   useEffect(() => {
-    void suggestRange(clock, recordedEnd.now, fitsFormat, actions.fetchRangeData).then((suggested) => {
+    void suggestRange(currentTime, recordedEnd.now, fitsFormat, actions.fetchRangeData).then((suggested) => {
       setSuggestedEnd(suggested.to);
       // Whatever the user has typed in the meantime takes precedence.
       setTexts((typed) => typed ?? textsOf(suggested));
     });
-  }, [clock, recordedEnd, fitsFormat]);
+  }, [currentTime, recordedEnd, fitsFormat]);
   const latestAllowedTime = useStore((state) => Math.max(state.recordedEnd.now, suggestedEnd));
-  const shownTexts = texts ?? textsOf(rangesAtClock(clock, recordedEnd.now)[0]!);
+  const shownTexts = texts ?? textsOf(rangesAtCurrentTime(currentTime, recordedEnd.now)[0]!);
   const { range, problems } = parseTimeRange(
     shownTexts,
     latestAllowedTime,

@@ -97,7 +97,7 @@ export const buildSearchEntries = ({
 
 /** Returns entries for the lesson and for its steps up to `lastStepIndex`. */
 function lessonEntries(
-  { id, title, goal, minutes, sections, steps }: Lesson,
+  { id, title, goal, minutes, paperSections, steps }: Lesson,
   lastStepIndex: number,
 ): readonly SearchEntry[] {
   const lesson: SearchEntry = {
@@ -105,7 +105,7 @@ function lessonEntries(
     id: `lesson/${id}`,
     title,
     secondaryText: searchText.minutes(minutes),
-    texts: [goal, sections.join(', ')],
+    texts: [goal, paperSections.join(', ')],
     parentId: id,
     open: () => void actions.openLesson(id),
   };

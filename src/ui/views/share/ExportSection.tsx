@@ -98,12 +98,12 @@ function useSaving() {
 
 function saveImage(scope: ExportScope, kind: 'png' | 'svg'): Promise<string> {
   const draw = async () => {
-    const { headline, clock, scenario } = useStore.getState();
+    const { headline, currentTime, scenario } = useStore.getState();
     const link = await actions.fetchLink('moment');
     const { term, text, detail: subtitle } = headline;
     // A local link points to this machine or to a file, so other people can't open it.
     const url = link && !link.isLocal ? link.url : '';
-    const time = shareText.imageFooterTime(scenario?.title ?? '', formatClock(clock));
+    const time = shareText.imageFooterTime(scenario?.title ?? '', formatClock(currentTime));
     const picture = drawExportImage(scope, {
       caption: { term, text, supportingSentence: subtitle, link: url, time },
     });

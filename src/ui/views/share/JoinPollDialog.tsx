@@ -3,7 +3,7 @@ import { ConnectionStatus } from '../../components/poll/ConnectionStatus.tsx';
 import { JoinInstructions } from '../../components/poll/JoinInstructions.tsx';
 import { Button, Dialog } from '../../kit/controls/index.ts';
 import { useStore } from '../../store/index.ts';
-import { type PollRoom, selectRoom, usePolls } from '../../store/instructor-polls.ts';
+import { type PollRoom, selectPollRoom, usePolls } from '../../store/instructor-polls.ts';
 import styles from './JoinPollDialog.module.css';
 import { QrCodeDialog } from './QrCodeDialog.tsx';
 import { shareText } from './text.ts';
@@ -17,7 +17,7 @@ const labels = {
 
 /** Shows the QR code for joining the live poll (`room`) during a presentation, and otherwise the one for the run. */
 export function PollOrRunQrCodeDialog({ onClose }: { readonly onClose: () => void }) {
-  const room = usePolls(selectRoom);
+  const room = usePolls(selectPollRoom);
   const [showsRunQrCode, setShowsRunQrCode] = useState(() => !useStore.getState().presenting);
   if (room === null || showsRunQrCode) return <QrCodeDialog onClose={onClose} />;
   return <JoinPollDialog {...{ room, onClose }} onShowRun={() => setShowsRunQrCode(true)} />;

@@ -61,7 +61,7 @@ export function LinkTargetPicker(props: {
   readonly opensAt: LinkStart;
   readonly onOpensAt: (opensAt: LinkStart) => void;
 }) {
-  const clock = formatClock(useStore((state) => state.clock));
+  const clock = formatClock(useStore((state) => state.currentTime));
   const targets = useStore(linkTargetsIn);
   return (
     <label className={styles.target}>

@@ -66,7 +66,7 @@ export function QrCodeDialog({ onClose }: { readonly onClose: () => void }) {
   );
   const { link, isLoading, rebuild: rebuildLink } = useShareLink(opensAt);
   const title = useStore((state) => linkTitle(state, opensAt));
-  const clock = formatClock(useStore((state) => state.clock));
+  const clock = formatClock(useStore((state) => state.currentTime));
   const url = link?.url ?? '';
   const isFileUrl = url.startsWith('file:');
   const isLongUrl = url.length > MAX_TYPABLE_URL_LENGTH;

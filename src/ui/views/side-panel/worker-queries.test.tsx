@@ -72,7 +72,7 @@ describe('an explanation', () => {
   test('keeps the time of the diagnosis while the run continues', () => {
     expect(
       text(<ExplanationView explanation={noLeaderExplanation} currentEvent={-1} onJump={noop} />, {
-        clock: sampleState.clock + 500_000,
+        currentTime: sampleState.currentTime + 500_000,
         playing: true,
       }),
     ).toMatch(/1\.288 .*S5’s election timer will expire next, in 12 ms/);

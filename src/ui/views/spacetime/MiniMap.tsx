@@ -39,9 +39,9 @@ const MIN_FRAME_X = -4;
 
 /** A thumbnail of the whole run, with the viewport as a draggable frame. Screen readers see it as a time slider. */
 export const MiniMap = memo(function MiniMap({ ids, gutterWidth, width, span }: Props) {
-  const endTime = useStore((state) => Math.max(state.recordedEnd.now, state.clock, 1));
-  const clock = useStore((state) => state.clock);
-  const positionText = spaceTimeText.sliderValue(formatClock(clock), formatClock(endTime));
+  const endTime = useStore((state) => Math.max(state.recordedEnd.now, state.currentTime, 1));
+  const currentTime = useStore((state) => state.currentTime);
+  const positionText = spaceTimeText.sliderValue(formatClock(currentTime), formatClock(endTime));
   const scale = (width * RUN_SHARE_OF_WIDTH) / endTime;
   const rowHeight = Math.min(MAX_ROW_HEIGHT, MAX_HEIGHT / Math.max(1, ids.length));
   const frameWidth = Math.max(MIN_FRAME_WIDTH, Math.min(width, span * scale));
@@ -77,7 +77,7 @@ export const MiniMap = memo(function MiniMap({ ids, gutterWidth, width, span }: 
       <OverviewSlider
         label={spaceTimeText.wholeRun}
         frameWidth={frameWidth}
-        {...{ clock, end: endTime, positionText, width, getPositions, onDrag }}
+        {...{ currentTime, end: endTime, positionText, width, getPositions, onDrag }}
       >
         <RunThumbnail
           ids={ids}

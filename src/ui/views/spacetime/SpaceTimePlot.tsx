@@ -263,7 +263,7 @@ interface PlayheadProps extends Pick<SpaceTimePlotProps, 'layout' | 'serverIds' 
 /** Draws the playhead, the dotted rows after it, and a note that explains them. */
 function Playhead({ layout, serverIds, clientY, width, hasRecordedFuture, compact, hasRoomForNote }: PlayheadProps) {
   const { headerHeight, rowHeight, height } = layout;
-  const clock = useStore((state) => formatClock(state.clock));
+  const clock = useStore((state) => formatClock(state.currentTime));
   const isManualClock = useStore((state) => state.isManualClock);
   const flagWidth = compact ? 44 : Math.max(120, 9 * clock.length + 62);
   return (

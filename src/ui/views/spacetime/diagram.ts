@@ -132,7 +132,7 @@ const NO_TILES: FetchedTiles = { tiles: [], at: 0 };
 
 const isSameMoment = (a: State, b: State) =>
   a.eventCount === b.eventCount &&
-  a.clock === b.clock &&
+  a.currentTime === b.currentTime &&
   a.recordedEnd.events === b.recordedEnd.events &&
   a.recordedEnd.now === b.recordedEnd.now;
 const fetchTile = (from: Micros, to: Micros) => actions.fetchTimeline(from, to, MAX_MESSAGES, MAX_EVENTS);
@@ -151,12 +151,12 @@ export function useDiagram(): {
   useEffect(() => {
     const cache = new TileCache(fetchTile, { drawsPassingMessages: true });
     const refresh = async (isStopped: () => boolean) => {
-      const { clock, recordedEnd } = useStore.getState();
-      await cache.refresh(diagramTiling(getVisibleDiagramWindow()), Math.max(clock, recordedEnd.now));
+      const { currentTime, recordedEnd } = useStore.getState();
+      await cache.refresh(diagramTiling(getVisibleDiagramWindow()), Math.max(currentTime, recordedEnd.now));
       if (isStopped()) return;
       const fetchedTiles = {
         tiles: cache.tiles(diagramTiling(getVisibleDiagramWindow()), { fillsMissingTiles: false }),
-        at: useStore.getState().clock,
+        at: useStore.getState().currentTime,
       };
       const previousTiles = latestTiles.current;
       const areTilesEqual = areSameTiles(fetchedTiles.tiles, previousTiles.tiles);

@@ -12,10 +12,11 @@ export function useFollowPlayhead(): void {
         if (state.playing && !previousState.playing) followPlayheadInDiagram();
         // The time range that the user has panned to, or null while the viewport follows the playhead.
         const { window } = useDiagramViewport.getState();
-        if (window === null || state.playing || state.clock === previousState.clock) return;
-        const { clock } = state;
+        if (window === null || state.playing || state.currentTime === previousState.currentTime) return;
+        const { currentTime } = state;
         const { from, to } = windowRange(window);
-        if (clock < from || clock > to) useDiagramViewport.setState({ window: { ...window, origin: clock } });
+        if (currentTime < from || currentTime > to)
+          useDiagramViewport.setState({ window: { ...window, origin: currentTime } });
       }),
     [],
   );

@@ -69,7 +69,7 @@ export function materialListsOf({ syllabus, library }: CatalogContent): readonly
 }
 
 function lessonMaterial(lesson: Lesson, plan?: LessonPlan): TeachingMaterial {
-  const { id, steps, sections } = lesson;
+  const { id, steps, paperSections } = lesson;
   const prompts = steps.flatMap(({ question, task }) => question?.text ?? task?.instruction ?? []);
   const taughtLesson = trimLesson(lesson, plan?.skippedSteps?.[id] ?? []);
   return {
@@ -80,7 +80,7 @@ function lessonMaterial(lesson: Lesson, plan?: LessonPlan): TeachingMaterial {
     minutes: teachingTimeOf(taughtLesson).minutes,
     correction: '',
     activities: { title: teachText.questions, items: prompts.map(proseToPlainText) },
-    references: sections,
+    references: paperSections,
     slidesSource: { lesson },
     openLabel: teachText.openFromStart,
     open: () => actions.openLesson(id, { stepId: steps[0]?.id, sequenceId: plan?.id ?? lesson.topic }),

@@ -18,7 +18,7 @@ import { MANUAL_STEP_TIME } from '../../geometry/time-axis/units.ts';
 const MAX_MESSAGES = 1000;
 
 const isSameMoment = (a: State, b: State) =>
-  a.eventCount === b.eventCount && a.clock === b.clock && a.recordedEnd === b.recordedEnd;
+  a.eventCount === b.eventCount && a.currentTime === b.currentTime && a.recordedEnd === b.recordedEnd;
 
 export interface ViewportTiles {
   /** For drawing the lines of messages, which change with every heartbeat. */
@@ -45,11 +45,11 @@ export function useTiles(axis: TimelineScale): ViewportTiles {
       setViewportTiles(shownTiles.current);
     };
     const refresh = async (isStopped: () => boolean) => {
-      const { clock, recordedEnd } = useStore.getState();
+      const { currentTime, recordedEnd } = useStore.getState();
       const origin = getTimelineOrigin(axis);
       // `origin` is the time that the timeline is scrolled to. During playback, the store's clock may be ahead
       // of it, so fetch that later tile before it is needed.
-      const timeToFetch = useTimelineViewport.getState().isScrolledAway ? origin : Math.max(origin, clock);
+      const timeToFetch = useTimelineViewport.getState().isScrolledAway ? origin : Math.max(origin, currentTime);
       await cache.refresh(timelineTiling(timeToFetch, axis), recordedEnd.now);
       if (!isStopped()) show();
     };

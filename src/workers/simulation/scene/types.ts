@@ -30,6 +30,7 @@ export interface SceneQuery {
   readonly comparison?: ComparisonQuery;
 }
 
+/** Polls send a scene to phones as JSON, so renaming a field at any depth needs a translation in `scene-wire-format.ts`. */
 export interface Scene {
   /** The focus that the scene was built for. */
   readonly focus: Focus;

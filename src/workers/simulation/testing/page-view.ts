@@ -55,7 +55,7 @@ export function pageViewOf(world: World, logColumns = VIEWPORT.logColumns): Page
     violations: [],
     disabledRules: world.disabledRules,
     isManualClock: world.isClockManual,
-    clock: world.now,
+    currentTime: world.now,
     playing: false,
   };
 }

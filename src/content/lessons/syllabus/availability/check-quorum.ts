@@ -8,7 +8,7 @@ export const checkQuorumLesson: Lesson = {
   goal: 'Explain how CheckQuorum lets a leader detect that it is isolated, and how that helps clients.',
   misconception: 'an isolated leader has no choice but to keep accepting writes until the partition heals.',
   minutes: 5,
-  sections: ['diss. §6.2'],
+  paperSections: ['diss. §6.2'],
   instructorNotes:
     'Remind the class of the scenario “An isolated leader rejoins”, in which S1 accepted three writes that it could not commit. ' +
     'Ask what harm an isolated leader does: it keeps clients waiting, but it does not endanger committed data. Allow 5 minutes. Next: One-way partitions.',

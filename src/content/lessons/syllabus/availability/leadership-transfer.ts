@@ -9,7 +9,7 @@ export const leadershipTransfer: Lesson = {
   goal: 'Explain how a leader transfers leadership with TimeoutNow, and what happens if the target server fails.',
   misconception: 'every change of leader leaves the cluster without a leader for an election timeout.',
   minutes: 7,
-  sections: ['diss. §3.10', 'diss. §4.2.3'],
+  paperSections: ['diss. §3.10', 'diss. §4.2.3'],
   instructorNotes:
     'Operators often use leadership transfer when the leader has to be restarted for an upgrade. ' +
     'Ask what the class would do with a leader that needs to be shut down. Most students will suggest simply stopping the leader. ' +

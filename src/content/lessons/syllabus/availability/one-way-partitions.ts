@@ -8,7 +8,7 @@ export const oneWayPartitions: Lesson = {
   goal: 'Explain what happens when a leader can send messages but not receive them, and which protocol options restore availability.',
   misconception: 'followers replace any leader that stops making progress.',
   minutes: 8,
-  sections: ['§6', 'diss. §6.2', 'diss. §9.6'],
+  paperSections: ['§6', 'diss. §6.2', 'diss. §9.6'],
   instructorNotes:
     'Build a table on the board with four rows: no options, CheckQuorum by itself, CheckQuorum with leader stickiness, and CheckQuorum with PreVote. ' +
     'For each row, have the class fill in which server is the leader after two seconds and what happens when the partition heals. Allow 8 minutes. ' +

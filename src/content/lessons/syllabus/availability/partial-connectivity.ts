@@ -7,7 +7,7 @@ export const partialConnectivity: Lesson = {
   goal: 'Explain how PreVote helps when some network links are down, and what can go wrong when PreVote is used without CheckQuorum.',
   misconception: 'a network is either fully connected or split into separate groups.',
   minutes: 8,
-  sections: ['diss. §9.6', 'diss. §6.2'],
+  paperSections: ['diss. §9.6', 'diss. §6.2'],
   instructorNotes:
     'Before you start, draw the five remaining links on the board: S1–S2, S1–S3, S2–S3, S2–S4 and S3–S5. ' +
     'Have the class trace how term 2 travels from S4 to S3. In the second half, ask why three servers that can reach each other fail to elect a leader. ' +

@@ -11,7 +11,7 @@ export const preVoteRejoin: Lesson = {
   goal: 'Explain what happens when a partitioned server rejoins the cluster with a high term, and how PreVote changes the outcome.',
   misconception: 'a server that has fallen behind during a partition is harmless when it rejoins.',
   minutes: 7,
-  sections: ['§5.1', 'diss. §9.6'],
+  paperSections: ['§5.1', 'diss. §9.6'],
   instructorNotes:
     'Before the partition heals, ask two separate questions: can S5 win an election, and can S5 disrupt the cluster? ' +
     'Most students give the same answer to both questions. Then have everyone predict S5’s term with PreVote turned on. The answer is 1 rather than 17. Allow 7 minutes. ' +

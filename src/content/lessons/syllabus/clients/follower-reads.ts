@@ -7,7 +7,7 @@ export const followerReads: Lesson = {
   goal: 'Distinguish monotonic reads from linearizable reads, and explain what a follower needs in order to serve each kind.',
   misconception: 'all servers store the same data, so a local read on any server returns the latest value.',
   minutes: 7,
-  sections: ['§8', 'diss. §6.4', 'diss. §6.4.1'],
+  paperSections: ['§8', 'diss. §6.4', 'diss. §6.4.1'],
   instructorNotes:
     'Ask for examples in which a stale value is acceptable, such as a count of likes, and examples in which ' +
     'it is not, such as a lock. Allow 7 minutes. Next: Retries and client sessions.',

@@ -11,7 +11,7 @@ export const leases: Lesson = {
   goal: 'List the assumptions behind lease reads, and explain what happens when each assumption fails.',
   misconception: 'even with lease reads, an inaccurate clock can affect performance but not correctness.',
   minutes: 8,
-  sections: ['§8', 'diss. §6.4.1'],
+  paperSections: ['§8', 'diss. §6.4.1'],
   instructorNotes:
     'Draw one heartbeat with two intervals: the lease, which starts when the leader sends the heartbeat, and ' +
     'the follower’s stickiness period, which starts when the heartbeat arrives. Each failure in this lesson ' +

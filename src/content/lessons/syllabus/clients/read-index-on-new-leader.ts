@@ -7,7 +7,7 @@ export const readIndexOnNewLeader: Lesson = {
   goal: 'Explain why having every committed entry is not enough for a new leader to serve reads.',
   misconception: 'a new leader can serve reads immediately, because it has every committed entry.',
   minutes: 5,
-  sections: ['§8', 'diss. §6.4'],
+  paperSections: ['§8', 'diss. §6.4'],
   instructorNotes:
     'Help the class distinguish between storing a committed entry and knowing that the entry is committed. ' +
     'Refer back to Figure 8 to explain why S2 must not count the replicas of x=2. Allow 5 minutes. Next: ' +

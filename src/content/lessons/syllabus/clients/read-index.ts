@@ -7,7 +7,7 @@ export const readIndexLesson: Lesson = {
   goal: 'Explain how reading through the log and ReadIndex each prevent stale reads, and compare their costs.',
   misconception: 'a linearizable read has to go through the log.',
   minutes: 7,
-  sections: ['§8', 'diss. §6.4'],
+  paperSections: ['§8', 'diss. §6.4'],
   instructorNotes:
     'Start a table on the board with four columns: read mode, messages, disk writes and assumptions. The ' +
     'lessons on follower reads and leases add more rows. Ask whether C1 would rather get a stale value or no ' +

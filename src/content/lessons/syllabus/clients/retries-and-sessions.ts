@@ -11,7 +11,7 @@ export const retriesAndSessions: Lesson = {
   goal: 'Explain when a client can safely retry a request, and what exactly-once semantics do and do not guarantee.',
   misconception: 'a request that times out has failed, so it is safe to retry.',
   minutes: 8,
-  sections: ['§8', 'diss. §6.3'],
+  paperSections: ['§8', 'diss. §6.3'],
   instructorNotes:
     'Have students think of x as a bank balance. If a student says that a write such as x=1 is safe to repeat, ask what ' +
     'happens when another client writes x=2 between the original request and the retry. Allow 8 minutes. ' +

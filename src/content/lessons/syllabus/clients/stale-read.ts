@@ -7,7 +7,7 @@ export const staleRead: Lesson = {
   goal: 'Decide whether a history is linearizable by looking at the clients’ requests and responses.',
   misconception: 'a read from the leader is guaranteed to return the latest value.',
   minutes: 8,
-  sections: ['§8', 'diss. §6.4'],
+  paperSections: ['§8', 'diss. §6.4'],
   instructorNotes:
     'Two reads in this lesson do not reflect the latest write, but one of them is correct anyway. Draw each operation as a ' +
     'bar on the board, and have the class mark a linearization point on each bar. Collect ideas for ' +

@@ -8,7 +8,7 @@ export const leaderIsolated: Lesson = {
   misconception: 'when a partition heals, the writes from both sides are merged.',
   minutes: 6,
   reviewOf: 'losing-a-leader',
-  sections: ['§5.3', '§5.4.1'],
+  paperSections: ['§5.3', '§5.4.1'],
   instructorNotes:
     'Before the partition heals, have every student write down a prediction of S1’s log as a list of terms. Watch ' +
     'for predictions that include the writes from both sides, which show that the student expects the logs to be ' +

@@ -13,7 +13,7 @@ export const normalElection: Lesson = {
   misconception: 'the servers compare the candidates and choose the best one.',
   minutes: 5,
   reviewOf: 'one-leader-per-term',
-  sections: ['§5.1', '§5.2'],
+  paperSections: ['§5.1', '§5.2'],
   instructorNotes:
     'Have the class pick a server before the first election timer expires. Count the votes aloud, starting with ' +
     'the candidate’s own vote. Watch for students who expect the candidate to wait for all five votes. Allow five ' +

@@ -15,7 +15,7 @@ export const randomTimeouts: Lesson = {
   goal: 'Explain what happens when all election timeouts are equal, and how a little randomness breaks the tie.',
   misconception: 'randomized timeouts only make elections a little faster.',
   minutes: 6,
-  sections: ['§5.2', '§9.3', 'diss. §9.2', 'diss. §9.4'],
+  paperSections: ['§5.2', '§9.3', 'diss. §9.2', 'diss. §9.4'],
   instructorNotes:
     'Before you continue the run, ask how long the tie will last. Message delays do not vary in this run, so the ' +
     'tie repeats exactly. In the paper’s experiment, elections with a fixed 150 ms timeout took more than 10 ' +

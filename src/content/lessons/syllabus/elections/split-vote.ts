@@ -8,7 +8,7 @@ export const splitVote: Lesson = {
   goal: 'Explain why a term can end without a leader, and why a later term soon has one.',
   misconception: 'a tied election breaks Raft, or the servers have to vote again in the same term.',
   minutes: 4,
-  sections: ['§5.2'],
+  paperSections: ['§5.2'],
   instructorNotes:
     'Ask which server will be the leader of term 1, let the tie happen, and ask again at the end: term 1 never has ' +
     'a leader. If students suggest voting again, remind them that a vote is final for its term. Allow four ' +

@@ -9,7 +9,7 @@ export const electionRestriction: Lesson = {
   goal: 'Decide which of two logs is more up-to-date, and explain why a server that is missing a committed entry cannot win a later term.',
   misconception: 'any server can win an election and fetch its missing entries afterward.',
   minutes: 8,
-  sections: ['§5.4.1'],
+  paperSections: ['§5.4.1'],
   instructorNotes:
     'Draw five servers on the board and circle two majorities: the servers that stored x=1 and the servers that ' +
     'vote for a candidate. Ask students to find a server that is in both groups. Allow eight minutes. Next: ' +

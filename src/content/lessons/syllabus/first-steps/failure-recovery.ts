@@ -13,7 +13,7 @@ export const failureRecovery: Lesson = {
   goal: 'Explain how a cluster recovers from a crash, a restart and lost messages.',
   misconception: 'an operator has to choose a new leader, restore missing data or resend lost messages.',
   minutes: 8,
-  sections: ['§5.2', '§5.3', '§5.5'],
+  paperSections: ['§5.2', '§5.3', '§5.5'],
   instructorNotes:
     'After each failure, ask whether an operator had to do anything. At the end, have a student crash the leader. ' +
     'Allow eight minutes. Next: the topic “Leader election”.',

@@ -9,7 +9,7 @@ export const followerCatchUp: Lesson = {
   goal: 'Explain how a restarted server gets the entries that it missed, and why its log never has a gap.',
   misconception: 'an operator has to copy the missing data, or clients have to resend their writes.',
   minutes: 6,
-  sections: ['§5.3'],
+  paperSections: ['§5.3'],
   instructorNotes:
     'Keep the logs in view. At the second question, read the AppendEntries message aloud: “Entry 5 comes after ' +
     'entry 4.” Watch for students who predict a log with a gap in it. Allow six minutes. Next: Replacing an ' +

@@ -9,7 +9,7 @@ export const majorities: Lesson = {
   goal: 'Explain how many servers in a five-server cluster can fail, and what the remaining servers can still do.',
   misconception: 'every write needs all of the servers, or just a majority of the servers that are up.',
   minutes: 5,
-  sections: ['§2', '§5.1', '§5.3'],
+  paperSections: ['§2', '§5.1', '§5.3'],
   instructorNotes:
     'Write three numbers on the board: 5 servers, a majority of 3, and 2 crashes tolerated. Watch for students who ' +
     'compute the majority from the servers that are up instead of from the whole cluster. Allow five minutes. ' +

@@ -9,7 +9,7 @@ export const oneLeaderPerTerm: Lesson = {
   goal: 'Explain why two candidates cannot both become leader in the same term.',
   misconception: 'the first candidate always wins, or the servers choose the best candidate.',
   minutes: 6,
-  sections: ['§5.1', '§5.2'],
+  paperSections: ['§5.1', '§5.2'],
   instructorNotes:
     'Give each student in the front row one voting card per term, and have two other students compete for the ' +
     'cards. Watch for students who try to take a vote back. Allow six minutes. Next: How a follower catches up.',

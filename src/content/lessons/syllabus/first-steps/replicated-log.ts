@@ -8,7 +8,7 @@ export const replicatedLog: Lesson = {
   goal: 'Explain what determines the order of two writes, and why every server ends up with the same value.',
   misconception: 'writes are ordered by the time they were sent.',
   minutes: 6,
-  sections: ['§2', '§5.3'],
+  paperSections: ['§2', '§5.3'],
   instructorNotes:
     'Have two students each call out a value, and write the values down in the order you hear them, just as a ' +
     'leader does. Watch for students who want to order writes by timestamp: Raft messages do not carry the time of ' +

@@ -11,7 +11,7 @@ export const tour: Lesson = {
   goal: 'Run a cluster, crash and restart a server, and write a value.',
   misconception: '',
   minutes: 2,
-  sections: [],
+  paperSections: [],
   instructorNotes: 'This tour is for first-time visitors. It has no questions, and students can leave it at any step.',
   runs: { main: { text: tourRun } },
   steps: [

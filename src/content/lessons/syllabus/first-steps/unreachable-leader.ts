@@ -12,7 +12,7 @@ export const unreachableLeader: Lesson = {
   goal: 'Explain what an old leader can still do after the other servers have elected a new leader.',
   misconception: 'a leader knows immediately when it has been replaced.',
   minutes: 8,
-  sections: ['§5.1', '§5.2', '§5.3'],
+  paperSections: ['§5.1', '§5.2', '§5.3'],
   instructorNotes:
     'Ask for a show of hands at the fifth step. If students call the two leaders “split brain”, ask which leader ' +
     'can get a new write committed. Allow eight minutes. Next: The election restriction.',

@@ -9,7 +9,7 @@ export const whyReplicate: Lesson = {
   goal: 'Compare the effect of a crash on one server and on three, and name the failures that Raft tolerates.',
   misconception: 'one server keeps the data, and the other servers sit idle until it fails.',
   minutes: 5,
-  sections: ['§2', '§5.1'],
+  paperSections: ['§2', '§5.1'],
   instructorNotes:
     'Start by asking what is lost in a crash: the data, or the availability of the service? Listen for the word ' +
     '“backup”. In Raft, every server keeps a replica during normal operation, not just after a crash. Allow five ' +

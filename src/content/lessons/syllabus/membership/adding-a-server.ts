@@ -11,7 +11,7 @@ export const addingAServer: Lesson = {
   goal: 'Explain when a new server starts to count toward majorities, and what a learner is for.',
   misconception: 'a cluster becomes more fault tolerant as soon as a server is added.',
   minutes: 8,
-  sections: ['diss. §4.2.1'],
+  paperSections: ['diss. §4.2.1'],
   instructorNotes:
     'Ask how long it takes to copy a log of several gigabytes. In the second run, the cluster would be unavailable for that whole time. ' +
     'Mention that learners are also useful as replicas in distant data centers. Allow 8 minutes. Next: Replacing a server.',

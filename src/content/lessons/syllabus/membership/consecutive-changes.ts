@@ -8,7 +8,7 @@ export const consecutiveChanges: Lesson = {
   goal: 'Explain when a leader may start the next membership change, and what goes wrong if it starts earlier.',
   misconception: 'single-server changes are safe no matter how quickly they follow each other.',
   minutes: 5,
-  sections: ['diss. §4.1'],
+  paperSections: ['diss. §4.1'],
   instructorNotes:
     'Write {S1, S2, S3}, {S1, S3} and {S1} in a row on the board. Have the class check that the majorities of neighboring configurations overlap, ' +
     'and then look for disjoint majorities of the first and the last. ' +

@@ -7,7 +7,7 @@ export const disjointMajorities: Lesson = {
   goal: 'Explain why it is unsafe to switch directly from a three-server configuration to a five-server configuration.',
   misconception: 'any two majorities overlap, even if they belong to different configurations.',
   minutes: 6,
-  sections: ['§6', 'diss. §4.1'],
+  paperSections: ['§6', 'diss. §4.1'],
   instructorNotes:
     'This lesson follows Figure 10 in the paper. Draw S1 to S5 in a row, and circle the servers that voted for S2 and the servers that voted for S4. ' +
     'Ask whether any server that voted for the first candidate also had to vote for the second. ' +

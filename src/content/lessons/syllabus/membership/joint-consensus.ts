@@ -7,7 +7,7 @@ export const jointConsensus: Lesson = {
   goal: 'Explain which majorities are needed in each phase of joint consensus, including after a leader crash.',
   misconception: 'during a membership change, a majority of all the old and new servers combined is enough.',
   minutes: 8,
-  sections: ['§6', 'diss. §4.3'],
+  paperSections: ['§6', 'diss. §4.3'],
   instructorNotes:
     'This lesson follows Figure 11 in the paper. Write the three phases on the board: C_old, C_old,new and C_new. ' +
     'At each step, ask the class which majorities are needed. ' +

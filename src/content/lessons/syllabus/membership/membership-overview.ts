@@ -7,7 +7,7 @@ export const membershipOverview: Lesson = {
   goal: 'Watch a cluster add servers one at a time, use joint consensus and remove its own leader, and see what goes wrong when a membership rule is turned off.',
   misconception: 'a cluster has to shut down before its membership can change.',
   minutes: 2,
-  sections: ['§6', 'diss. §4'],
+  paperSections: ['§6', 'diss. §4'],
   instructorNotes:
     'Use this overview at the end of a class, or as a preview of the next class. ' +
     'Advance through the steps with the keyboard, and let the class answer the final question by a show of hands. ' +

@@ -8,7 +8,7 @@ export const removingTheLeader: Lesson = {
   goal: 'Explain when a leader steps down after removing itself, and how a removed server can disrupt the cluster.',
   misconception: 'a server stops participating as soon as it is removed.',
   minutes: 7,
-  sections: ['§6', 'diss. §4.2.2', 'diss. §4.2.3'],
+  paperSections: ['§6', 'diss. §4.2.2', 'diss. §4.2.3'],
   instructorNotes:
     'Ask which server could complete the membership change if S1 stepped down immediately. ' +
     'Then ask how a removed follower finds out that it has been removed. ' +

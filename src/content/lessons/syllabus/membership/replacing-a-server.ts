@@ -7,7 +7,7 @@ export const replacingAServer: Lesson = {
   goal: 'Explain when the order of adding and removing servers matters, and why a replacement server needs a new ID.',
   misconception: 'a server that has lost its disk can rejoin under its old ID and copy the missing entries.',
   minutes: 7,
-  sections: ['diss. §3.8', 'diss. §4.4'],
+  paperSections: ['diss. §3.8', 'diss. §4.4'],
   instructorNotes:
     'Replacing a server is the membership change that operators perform most often. Ask what the class would do with a server whose disk has failed. ' +
     'Most students will suggest installing a new disk and restarting the server. ' +

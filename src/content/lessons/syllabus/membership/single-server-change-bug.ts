@@ -7,7 +7,7 @@ export const singleServerChangeBug: Lesson = {
   goal: 'Explain how single-server changes, as first published, could lose a committed write, and which rule fixes the bug.',
   misconception: 'changing one server at a time is enough for safety, because the old and new majorities overlap.',
   minutes: 8,
-  sections: ['diss. §4.1'],
+  paperSections: ['diss. §4.1'],
   instructorNotes:
     'The rule that prevents this bug was missing from the 2014 dissertation. ' +
     'Huanchen Zhang and Brandon Amos found the bug during a class project, and Diego Ongaro announced it in July 2015. ' +

@@ -7,7 +7,7 @@ export const deposedLeader: Lesson = {
   goal: 'Determine which entries an old leader can still get committed after a new leader is elected, and explain why those entries are never lost.',
   misconception: 'once a new leader is elected, the old leader can no longer get any entry committed.',
   minutes: 8,
-  sections: ['§5.4.1', '§5.4.3'],
+  paperSections: ['§5.4.1', '§5.4.3'],
   instructorNotes:
     'This lesson covers one of the hardest questions in the Raft user study. Ask which server belongs both to the ' +
     'majority that stored x=1 and to the majority that elected S2: the answer is S2 itself. Watch for students who ' +

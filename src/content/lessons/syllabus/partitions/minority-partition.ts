@@ -12,7 +12,7 @@ export const minorityPartition: Lesson = {
   misconception: 'two leaders at the same time means split brain, which is a bug.',
   minutes: 7,
   reviewOf: 'losing-a-leader',
-  sections: ['§5.2', '§5.3'],
+  paperSections: ['§5.2', '§5.3'],
   instructorNotes:
     'Pause when two servers are labeled as leaders, and ask whether this is split brain. It would be split brain ' +
     'if both leaders could get conflicting writes committed. Watch for students who expect S1 to step down when S3 wins: no ' +

@@ -15,7 +15,7 @@ export const clusterSizes: Lesson = {
   goal: 'Work out how many server failures a cluster of two, three, four or five servers can tolerate.',
   misconception: 'each additional server lets the cluster tolerate one more failure.',
   minutes: 6,
-  sections: ['§5.2', '§5.3'],
+  paperSections: ['§5.2', '§5.3'],
   instructorNotes:
     'Build a table with the class: clusters of 2, 3, 4 and 5 servers need majorities of 2, 2, 3 and 3, so they ' +
     'tolerate 0, 1, 1 and 2 failures. Watch for students who compute the majority from the servers that are up ' +

@@ -10,7 +10,7 @@ export const commitIndexAndRestarts: Lesson = {
   goal: 'Explain why commitIndex never decreases while a server is running, and why a restart can safely reset it to 0.',
   misconception: 'commitIndex must be stored on disk, or committed entries could be lost.',
   minutes: 6,
-  sections: ['Figure 2', '§5.3', '§5.4.2', '§8'],
+  paperSections: ['Figure 2', '§5.3', '§5.4.2', '§8'],
   instructorNotes:
     'While commitIndex is 0 on every server, ask for the value of x: no server can answer yet. If students ' +
     'conclude that x is lost, point out that the entries are still on disk, and that the servers have only ' +

@@ -11,7 +11,7 @@ export const persistentState: Lesson = {
   goal: 'Explain what goes wrong when a server forgets its vote or an entry that it has acknowledged.',
   misconception: 'a server that has lost only its vote, or only its last entry, can safely rejoin the cluster.',
   minutes: 8,
-  sections: ['Figure 2', 'diss. §3.8'],
+  paperSections: ['Figure 2', 'diss. §3.8'],
   instructorNotes:
     'This lesson covers one of the three hard questions in the Raft user study. Make it clear that a faulty disk ' +
     'causes these failures, not the protocol. In each run, ask what the other servers were relying on S2 to ' +

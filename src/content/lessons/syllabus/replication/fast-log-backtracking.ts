@@ -24,7 +24,7 @@ export const fastLogBacktracking: Lesson = {
   misconception: 'there is no faster way to find where two logs match than to back up one entry per RPC.',
   minutes: 6,
   reviewOf: 'figure-7',
-  sections: ['§5.3', 'diss. §3.5'],
+  paperSections: ['§5.3', 'diss. §3.5'],
   instructorNotes:
     'This lesson reuses the logs from Figure 7, but nextIndex now moves back a whole term at a time, which ' +
     'reduces 19 rejections to 6. Have students write down S7’s repaired log on paper first. Watch for the ' +

@@ -28,7 +28,7 @@ export const figure7: Lesson = {
   goal: 'Predict which servers can vote for a candidate, and explain how a new leader makes the followers’ logs match its own.',
   misconception: 'a follower can lag behind the leader, but can never have more entries than the leader.',
   minutes: 8,
-  sections: ['§5.3', '§5.4.1'],
+  paperSections: ['§5.3', '§5.4.1'],
   instructorNotes:
     'S1 is the leader in Figure 7 of the paper, and S2 to S7 have the logs (a) to (f). Give the class time ' +
     'for the first question: a voter compares the last terms first and the log lengths second. Watch for the ' +

@@ -21,7 +21,7 @@ export const leaderCrashes: Lesson = {
   goal: 'Explain three possible outcomes of a write whose leader crashes, and what the client can conclude.',
   misconception: 'if the client gets no response, the write did not happen.',
   minutes: 8,
-  sections: ['§5.3', '§5.4', '§8'],
+  paperSections: ['§5.3', '§5.4', '§8'],
   instructorNotes:
     'The lesson shows the same crash with three different outcomes, which all look the same to the client. After ' +
     'each outcome, ask what response the client received. In the third case, many students expect the heartbeat to ' +

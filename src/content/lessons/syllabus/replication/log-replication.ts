@@ -20,7 +20,7 @@ export const logReplication: Lesson = {
   goal: 'Follow one write as it is replicated, committed and applied, and explain what each server knows at each stage.',
   misconception: 'all servers apply a command at the same time.',
   minutes: 6,
-  sections: ['§5.3'],
+  paperSections: ['§5.3'],
   instructorNotes:
     'Count the copies of the entry aloud, starting with the leader’s own copy. Pause when the client receives its ' +
     'response, and ask which servers have applied x=1. Watch for two mistakes: assuming that a stored entry is ' +

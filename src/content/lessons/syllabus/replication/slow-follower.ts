@@ -16,7 +16,7 @@ export const slowFollower: Lesson = {
   misconception: 'every write has to wait for the slowest server.',
   minutes: 4,
   reviewOf: 'catching-up',
-  sections: ['§5.3'],
+  paperSections: ['§5.3'],
   instructorNotes:
     'Start by asking which servers a write has to wait for, and have students name the servers instead of giving a ' +
     'number. If they answer “all the servers that are up”, remind them that Raft needs a majority of the whole ' +

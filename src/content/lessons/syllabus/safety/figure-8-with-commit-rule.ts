@@ -11,7 +11,7 @@ export const figure8WithCommitRule: Lesson = {
   goal: 'Explain which entries a leader can commit by counting replicas, and how entries from earlier terms become committed.',
   misconception: 'an entry is committed as soon as it is stored on a majority of the servers.',
   minutes: 8,
-  sections: ['§5.4.2', '§8'],
+  paperSections: ['§5.4.2', '§8'],
   instructorNotes:
     'Take your time at stage (c), and let the class work out that S5 can still win. Ask why stage (d) is harmless (no server applied x=A, and no client was told that the write succeeded). Then compare the two runs side by side. Finish with the no-op entry that a new leader appends. Allow 8 minutes. Next: Figure 8 without the commit rule.',
   runs: {

@@ -13,7 +13,7 @@ export const figure8WithThreeServers: Lesson = {
   misconception: 'the problem in Figure 8 requires five servers.',
   minutes: 7,
   reviewOf: 'figure-8-rule',
-  sections: ['§5.4.2'],
+  paperSections: ['§5.4.2'],
   instructorNotes:
     'Before the first step, ask the class to plan which server must be the leader in each term. The problem ' +
     'takes four successful elections, counting the election of the leader that creates the lost entry. Afterward, you can let volunteers try to reproduce the problem with fewer elections. The second ' +

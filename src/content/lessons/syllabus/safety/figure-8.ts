@@ -11,7 +11,7 @@ export const figure8: Lesson = {
   misconception: 'an entry is committed as soon as it is stored on a majority of the servers.',
   minutes: 8,
   reviewOf: 'figure-8-rule',
-  sections: ['§5.4.2'],
+  paperSections: ['§5.4.2'],
   instructorNotes:
     'This lesson turns off the current-term check in the commit rule (CM-1), and the page shows that the ' +
     'rule is broken. Take your time at stage (c), and let the class work out that S5 can still win. Watch ' +

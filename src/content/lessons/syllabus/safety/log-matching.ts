@@ -10,7 +10,7 @@ export const logMatching: Lesson = {
   goal: 'Explain why two logs that share one entry also share every earlier entry, and recognize logs that are impossible.',
   misconception: 'a leader has to compare whole logs to find out whether a follower’s log matches its own.',
   minutes: 5,
-  sections: ['§5.3'],
+  paperSections: ['§5.3'],
   instructorNotes:
     'Write the two halves of the property on the board. The last question is a common exam question: have students find the last index at which each log has the same term as S3’s, and compare the entries before it. Allow five minutes. Next: Figure 8 and the commit rule.',
   runs: { main: { text: logMatchingRun } },

@@ -12,7 +12,7 @@ export const multiPaxos: Lesson = {
   goal: 'Say what Raft shares with Multi-Paxos, and name three differences.',
   misconception: 'Raft is faster than Paxos, or tolerates more failures.',
   minutes: 3,
-  sections: ['§10', 'diss. §11.2', 'diss. §11.3'],
+  paperSections: ['§10', 'diss. §11.2', 'diss. §11.3'],
   instructorNotes:
     'Every picture shows Raft. Multi-Paxos is a family of algorithms, and many implementations adopt some of ' +
     'Raft’s choices, so present the differences as those of the classic form. Allow three minutes. Next: the ' +

@@ -8,7 +8,7 @@ export const safetyAndLiveness: Lesson = {
   goal: 'Tell a loss of safety from a loss of liveness, and choose an election timeout that suits the network.',
   misconception: 'a badly chosen timeout can make Raft lose data.',
   minutes: 6,
-  sections: ['§5.2', '§5.6'],
+  paperSections: ['§5.2', '§5.6'],
   instructorNotes:
     'After the last step, name some bugs and have the class sort them: a deadlock, a timer that is too short, a ' +
     'second vote in one term, accepting AppendEntries with a stale term. The first two cost liveness, and the ' +

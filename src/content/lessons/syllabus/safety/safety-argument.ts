@@ -12,7 +12,7 @@ export const safetyArgument: Lesson = {
   goal: 'Name Raft’s five safety properties, say which rules each one rests on, and explain why later leaders have every committed entry.',
   misconception: 'overlapping majorities are enough to keep a committed entry safe.',
   minutes: 8,
-  sections: ['Figure 3', '§5.4.3'],
+  paperSections: ['Figure 3', '§5.4.3'],
   instructorNotes:
     'Have students copy the diagram as it grows. It omits arrows that follow from others. The paper argues by contradiction, from the first leader that lacks a committed entry. This lesson shows the same two cases as an induction: a candidate with the same last term as the voter, and one with a later last term. Allow eight minutes. Next: Safety, liveness and timing.',
   runs: { main: { text: argumentRun } },

@@ -16,7 +16,7 @@ export const catchUpAfterCompaction: Lesson = {
   goal: 'Explain how a follower catches up when the leader has already discarded the entries that the follower needs.',
   misconception: 'a leader can resend any log entry at any time.',
   minutes: 6,
-  sections: ['§7'],
+  paperSections: ['§7'],
   instructorNotes:
     'Before the partition heals, ask the class where entry 3 still exists. The entry itself is in S2’s log, ' +
     'and S1 and S2 have both applied it to their state machines. Then ask what S3 actually needs in order to ' +

@@ -16,7 +16,7 @@ export const snapshotAndFollowerLog: Lesson = {
   goal: 'Predict what happens to a follower’s existing log entries when the follower receives a snapshot.',
   misconception: 'a snapshot from the leader replaces everything that the follower has.',
   minutes: 7,
-  sections: ['§7'],
+  paperSections: ['§7'],
   instructorNotes:
     'This lesson covers three cases: the follower’s log conflicts with the snapshot, the log extends past ' +
     'the snapshot, and the snapshot is out of date. Before each case, ask the class what could go wrong. In ' +

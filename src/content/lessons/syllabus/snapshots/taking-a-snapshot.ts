@@ -11,7 +11,7 @@ export const takingASnapshot: Lesson = {
   goal: 'Explain which log entries a server can discard after it takes a snapshot, and whether other servers have to agree.',
   misconception: 'the leader decides when log entries are discarded, and all servers discard them together.',
   minutes: 5,
-  sections: ['§7', 'diss. §5.1'],
+  paperSections: ['§7', 'diss. §5.1'],
   instructorNotes:
     'Start with disk space: ten writes per second add up to 315 million log entries per year, even if the ' +
     'key-value store contains just ten values. The main point is that the servers end up with logs of ' +

@@ -145,7 +145,10 @@ export function clientLabelLines(
   const lines: readonly ClusterLabelLine[] = [
     { text: hasArrows ? '' : status, isBold: true },
     { text: resultProblem, isBold: true, tone: 'danger' },
-    { text: cutFrom.length > 0 ? `Can’t reach ${serverNames(cutFrom, 'or')}` : '', tone: 'danger' },
+    {
+      text: cutFrom.length > 0 ? `Can’t reach ${serverNames(cutFrom, 'or')}` : '',
+      tone: 'danger',
+    },
   ];
   return lines.filter(({ text }) => text !== '');
 }

@@ -13,7 +13,7 @@ import type { PollEnvironment } from './environment.ts';
 import type { PollStorage } from './poll-storage.ts';
 import type { AskedQuestion } from './record.ts';
 import { addAnswers, hasAnswer, toBroadcastQuestion } from './rounds.ts';
-import { type PollState, selectRoom } from './state.ts';
+import { type PollState, selectPollRoom } from './state.ts';
 
 export interface PhoneSlide<Encoded> {
   /** The slide as a string for the phones, or a promise of that string. */
@@ -70,7 +70,7 @@ export function createHosting(
   function storeRoom(secret: string, code: string, networkUrls: readonly string[]): void {
     const pageUrl = environment.getPageUrl();
     const siteUrls = (isLocalUrl(pageUrl) ? networkUrls : [pageUrl]).filter((url) => !isLocalUrl(url));
-    const room = selectRoom(getState());
+    const room = selectPollRoom(getState());
     if (room === null) pollStorage.archive();
     const siteUrl = siteUrls.find((url) => url === room?.siteUrl) ?? siteUrls[0] ?? '';
     const poll = getState().poll ?? { startedAt: environment.now(), changedAt: 0, questions: [] };
@@ -91,7 +91,7 @@ export function createHosting(
     disconnect();
     pollStorage.load();
     key = newKey?.trim() ?? getKey();
-    const { secret = createSecret(), code } = selectRoom(getState()) ?? {};
+    const { secret = createSecret(), code } = selectPollRoom(getState()) ?? {};
     // A connection that is ending its poll stays open for a while, and must no longer change the state.
     const whileCurrent =
       <Value>(callback: (value: Value) => void) =>
@@ -117,8 +117,8 @@ export function createHosting(
 
   store.subscribe((state, previousState) => {
     // Another tab may have ended the poll, or ended it and started a new one.
-    const previousSecret = selectRoom(previousState)?.secret;
-    if (previousSecret !== undefined && previousSecret !== selectRoom(state)?.secret) disconnect();
+    const previousSecret = selectPollRoom(previousState)?.secret;
+    if (previousSecret !== undefined && previousSecret !== selectPollRoom(state)?.secret) disconnect();
     else broadcast();
   });
 
@@ -127,7 +127,7 @@ export function createHosting(
     hasInstructorKey: (): boolean => getKey() !== '',
     /** Ends the poll, or gives up on starting one. */
     endPoll(): void {
-      if (selectRoom(getState()) === null) return disconnect();
+      if (selectPollRoom(getState()) === null) return disconnect();
       if (getState().status !== 'connected') connect();
       const endingConnection = connection!;
       connection = null;

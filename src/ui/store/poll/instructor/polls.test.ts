@@ -6,7 +6,7 @@ import type { InstructorOptions } from '../connection/instructor-connection.ts';
 import { createPolls } from './polls.ts';
 import { formatPollCsv } from './results-csv.ts';
 import { countVotesByRound } from './rounds.ts';
-import { selectQuestion, selectRoom } from './state.ts';
+import { selectQuestion, selectPollRoom } from './state.ts';
 
 const askedQuestion = {
   key: 'leader',
@@ -110,7 +110,7 @@ test('another tab finds the poll without taking it over, and a poll that was lef
   const secondTab = openTab(tab.localStorage, tab.clock);
   secondTab.actions.resume('teachPage');
   expect(secondTab.state()).toMatchObject({ status: 'idle', poll: tab.state().poll });
-  expect(selectRoom(secondTab.state())?.siteUrl).toBe('http://192.0.2.1:8080/');
+  expect(selectPollRoom(secondTab.state())?.siteUrl).toBe('http://192.0.2.1:8080/');
   tab.clock.now += 24 * 3_600_000;
   expect(openTab(tab.localStorage, tab.clock).state()).toMatchObject({
     poll: null,

@@ -8,7 +8,7 @@ import { browserPollEnvironment, type PollEnvironment } from './environment.ts';
 import { createHosting } from './hosting.ts';
 import { createPollStorage } from './poll-storage.ts';
 import { createQuestionActions } from './questions.ts';
-import { type PollState, selectRoom } from './state.ts';
+import { type PollState, selectPollRoom } from './state.ts';
 
 /** A poll that was left running ends after this long, so that next week's class doesn't continue it. */
 const MAX_IDLE_MS = 12 * 3_600_000;
@@ -38,7 +38,7 @@ export function createPolls(storage: DeviceStorage, environment: PollEnvironment
 
   /** Moves a show of hands to the past results, so that the next class starts without counts. */
   function endShowOfHands(): void {
-    if (selectRoom(store.getState()) === null) pollStorage.archive();
+    if (selectPollRoom(store.getState()) === null) pollStorage.archive();
   }
 
   pollStorage.load();
@@ -58,7 +58,8 @@ export function createPolls(storage: DeviceStorage, environment: PollEnvironment
         endIfIdle();
         const state = store.getState();
         // The status is 'replaced' if another tab has taken the poll over.
-        const isDisconnected = selectRoom(state) !== null && (state.status === 'idle' || state.status === 'replaced');
+        const isDisconnected =
+          selectPollRoom(state) !== null && (state.status === 'idle' || state.status === 'replaced');
         if (isDisconnected && (from === 'presentation' || environment.isHostTab())) hosting.connect();
       },
       endShowOfHands,

@@ -4,7 +4,7 @@ import type { SliceStore } from '../../slice.ts';
 import type { PollStorage } from './poll-storage.ts';
 import type { AskedQuestion, PollQuestion } from './record.ts';
 import { changeQuestion, closeRound, countVotesByRound, isOpen, lastRoundOf, openRound, setHands } from './rounds.ts';
-import { type PollState, selectQuestion, selectRoom } from './state.ts';
+import { type PollState, selectQuestion, selectPollRoom } from './state.ts';
 
 const MAX_HANDS = 999;
 const NOT_COUNTING = { optionIndexByCountedHand: [], isTypingHandCounts: false } as const;
@@ -43,7 +43,7 @@ export function createQuestionActions(
       setState({ askedQuestion, isAnswerStillHidden: isAsking, ...NOT_COUNTING });
       const question = selectQuestion(getState());
       if (isAsking) {
-        const canPhonesJoin = selectRoom(getState()) !== null;
+        const canPhonesJoin = selectPollRoom(getState()) !== null;
         const shouldOpenRound = question ? countVotesByRound(question).length === 0 : canPhonesJoin;
         // A question without answers reopens, so that clicking past it by accident doesn't use up its first round.
         if (shouldOpenRound) updateQuestion((old) => ({ ...openRound(old), wasRevealed: false }));

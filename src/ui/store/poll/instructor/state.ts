@@ -26,7 +26,7 @@ export interface PollState {
   readonly optionIndexByCountedHand: readonly number[];
 }
 
-export const selectRoom = ({ poll }: PollState): PollRoom | null => poll?.room ?? null;
+export const selectPollRoom = ({ poll }: PollState): PollRoom | null => poll?.room ?? null;
 
 /** Selects the rounds of the question on the projector; undefined if it has none yet. */
 export const selectQuestion = ({ poll, askedQuestion }: PollState): PollQuestion | undefined =>
@@ -36,7 +36,7 @@ export const selectQuestion = ({ poll, askedQuestion }: PollState): PollQuestion
 export function selectNextButtonClosesRound(state: PollState): boolean {
   const question = selectQuestion(state);
   if (!state.isAnswerStillHidden || question === undefined || !isOpen(question)) return false;
-  return selectRoom(state) !== null || countVotesByRound(question).length > 0;
+  return selectPollRoom(state) !== null || countVotesByRound(question).length > 0;
 }
 
 export interface RoundStatus {

@@ -26,16 +26,16 @@ const MAX_LISTED_ACTIONS = 50;
  * and the number of events that have already happened at exactly that time, `eventsAtTime`.
  */
 export function RunTaskForm(): ReactNode {
-  const { run, clock, eventsAtCurrentTime, headline } = useStoreFields(
+  const { run, currentTime, eventsAtCurrentTime, headline } = useStoreFields(
     'run',
-    'clock',
+    'currentTime',
     'eventsAtCurrentTime',
     'headline',
   );
   const clusterState = useStoreFields('servers', 'logs', 'membership', 'violations');
   const draft = useDraft();
   const pastActions = run!.commands.filter(
-    ({ at, eventsAtTime }) => at < clock || (at === clock && eventsAtTime < eventsAtCurrentTime),
+    ({ at, eventsAtTime }) => at < currentTime || (at === currentTime && eventsAtTime < eventsAtCurrentTime),
   );
   const startsByOption: Readonly<Record<string, RunPosition | undefined>> = {
     beginning: { at: 0, eventsAtTime: 0 },
@@ -43,7 +43,7 @@ export function RunTaskForm(): ReactNode {
   };
   // The chosen action is gone if the instructor has opened another run in the meantime.
   const chosenStart = startsByOption[draft.start];
-  const start = chosenStart ?? { at: clock, eventsAtTime: eventsAtCurrentTime };
+  const start = chosenStart ?? { at: currentTime, eventsAtTime: eventsAtCurrentTime };
   const hasLaterActions = pastActions.length < run!.commands.length;
   const solutionEnd = chosenStart ? 'now' : hasLaterActions ? 'recordedEnd' : null;
   const startsNow = !chosenStart;
@@ -101,7 +101,7 @@ export function RunTaskForm(): ReactNode {
               </option>
             ))
             .slice(-MAX_LISTED_ACTIONS)}
-          <option value="now">At the current time, {formatClock(clock)} s</option>
+          <option value="now">At the current time, {formatClock(currentTime)} s</option>
         </select>
       </label>
       <div className={layout.field} role="group" aria-label="Goals">
@@ -147,8 +147,8 @@ function TaskChecks(props: {
 }): ReactNode {
   const { task, solutionEnd } = props;
   const check = useCallback(() => {
-    const { run, eventCount, clock, recordedEnd } = useStore.getState();
-    const moment = solutionEnd === 'recordedEnd' ? recordedEnd : { events: eventCount, now: clock };
+    const { run, eventCount, currentTime, recordedEnd } = useStore.getState();
+    const moment = solutionEnd === 'recordedEnd' ? recordedEnd : { events: eventCount, now: currentTime };
     return Promise.all([
       gradingClient.request({ type: 'startMeetsGoals', task }),
       solutionEnd ? gradingClient.request({ type: 'gradeRun', task, run: run!, moment }) : null,

@@ -88,13 +88,13 @@ function StartOverDialog(props: {
 function HandInRunDialog({ task, onClose }: { readonly task: RunAssignment; readonly onClose: () => void }): ReactNode {
   useSavedWork(task);
   const isPaused = usePauseAndMomentKey() !== '';
-  const { run, clock, eventCount } = useStoreFields('run', 'clock', 'eventCount');
+  const { run, currentTime, eventCount } = useStoreFields('run', 'currentTime', 'eventCount');
   const work = useMemo(() => {
     if (!isPaused || run === null) return null;
-    const moment = { events: eventCount, now: clock };
+    const moment = { events: eventCount, now: currentTime };
     const sharedRun = { run, branches: null, moment, end: moment, viewState: {}, title: task.title };
     return { kind: 'run', sharedRun } as const;
-  }, [isPaused, run, clock, eventCount, task]);
+  }, [isPaused, run, currentTime, eventCount, task]);
   const gradingReply = useLatestResult(
     useCallback(async () => {
       if (work === null) return undefined;
@@ -102,7 +102,7 @@ function HandInRunDialog({ task, onClose }: { readonly task: RunAssignment; read
       return gradingClient.request({ type: 'gradeRun', task: task.text, run: submittedRun, moment });
     }, [task, work]),
   );
-  const time = `At ${formatClock(clock)} s`;
+  const time = `At ${formatClock(currentTime)} s`;
   return (
     <HandInDialog assignment={task} work={work} onClose={onClose}>
       {gradingReply?.value?.status === 'passed' ? (

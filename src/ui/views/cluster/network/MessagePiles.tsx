@@ -18,7 +18,7 @@ const NO_MESSAGE = 0;
 const EMPTY_LIST: readonly never[] = [];
 
 /**
- * Collapses old messages that are still in flight into one pile for each pair of servers. Returns the remaining
+ * Collapses old held messages into one pile for each pair of servers. Returns the remaining
  * messages, the piles, and a layout that reserves their space. An opened pile stays open until the next scenario step.
  */
 export function useMessagePiles(

@@ -126,8 +126,8 @@ const MIN_BLOCKED_DURATION = 10 * MS;
 const selectNetworkDelay = ({ network: { settings } }: State) =>
   Math.max(MIN_BLOCKED_DURATION, settings.latency + settings.jitter);
 /** The time at which to look for blocked messages, or null to skip that if no link is cut or playback is fast. */
-const selectBlockedQueryTime = ({ network, playing, speed, clock }: State): number | null =>
-  network.cuts.length === 0 || (playing && speed > 1) ? null : clock;
+const selectBlockedQueryTime = ({ network, playing, speed, currentTime }: State): number | null =>
+  network.cuts.length === 0 || (playing && speed > 1) ? null : currentTime;
 const MAX_BLOCKED = 60;
 const NONE_BLOCKED: readonly TimelineMessage[] = [];
 

@@ -12,7 +12,7 @@ interface LeaseProps extends NonNullable<ServerState['lease']> {
 
 /** A bar that shows the time left on a leader's lease. It refills whenever a majority replies. */
 export function LeaseBar({ endsAt: expiresAt, duration, term, at, radius }: LeaseProps) {
-  const fractionLeft = useStore(({ clock }) => Math.max(0, Math.min(1, (expiresAt - clock) / duration)));
+  const fractionLeft = useStore(({ currentTime }) => Math.max(0, Math.min(1, (expiresAt - currentTime) / duration)));
   const size = { width: 1.1 * radius, height: 0.18 * radius };
   return (
     <g

@@ -46,7 +46,7 @@ export function ServerLabels({
   const showsAnswerSpoilers = useStore(selectCanRevealOutcome);
   const { viewpointServer, beliefs, diffLabels } = perspective;
   // Only leader leases need the time. Without leases, the constant 0 avoids a render whenever the clock advances.
-  const now = useStore(({ clock, network }) => (network.options.leases ? clock : 0));
+  const now = useStore(({ currentTime, network }) => (network.options.leases ? currentTime : 0));
 
   return cluster.servers.slice(1).map((server) => {
     const { id, role, currentTerm } = server;

@@ -39,8 +39,8 @@ const NO_REQUESTS: readonly TimelineMessage[] = [];
 export function useUnansweredRequests(): readonly TimelineMessage[] {
   const candidates = useStore(selectCandidates);
   // Skip the query if there are no candidates or playback is fast.
-  const queryTime = useStore(({ playing, speed, clock }) =>
-    candidates === '' || (playing && speed > 1) ? null : clock,
+  const queryTime = useStore(({ playing, speed, currentTime }) =>
+    candidates === '' || (playing && speed > 1) ? null : currentTime,
   );
   // Query again when another run or branch is shown.
   const { historyVersion } = useStoreFields('historyVersion');

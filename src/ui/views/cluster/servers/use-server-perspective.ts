@@ -19,7 +19,8 @@ export interface ServerPerspective {
 }
 
 /** The simulated time. It is constant while no server is chosen, so that the clock causes no renders. */
-const selectBeliefTime = ({ viewpointServer, clock }: State): number => (viewpointServer === NO_SERVER ? 0 : clock);
+const selectBeliefTime = ({ viewpointServer, currentTime }: State): number =>
+  viewpointServer === NO_SERVER ? 0 : currentTime;
 
 export function useServerPerspective(): ServerPerspective {
   const { viewpointServer, comparedBranch } = useStoreFields('viewpointServer', 'comparedBranch');

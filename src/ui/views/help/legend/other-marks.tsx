@@ -13,7 +13,7 @@ const quorumRing = quorumRingPaths(
   SAMPLE_QUORUM_RING.majority,
 );
 
-/** A section of the Help page's legend. Each mark is a symbol, and `example` links to a scenario that shows it. */
+/** A section of the Help page's legend. Each mark is a symbol, and `exampleLink` links to a scenario that shows it. */
 export const otherMarks: LegendGroup = {
   title: 'Other marks',
   summary: 'These marks appear only with certain options, settings or faults.',

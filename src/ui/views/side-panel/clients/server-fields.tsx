@@ -34,7 +34,7 @@ const labels = {
 /** The read-related fields of a server's volatile state. Most servers have none. */
 export function ReadStateFields({ server: { pendingReads, lease, clockRate } }: { readonly server: ServerState }) {
   // Without a lease, don't rerender as the clock advances.
-  const now = useStore(({ clock }) => (lease ? clock : 0));
+  const now = useStore(({ currentTime }) => (lease ? currentTime : 0));
   return (
     <>
       {pendingReads && <FieldRow name={labels.reads}>{labels.pendingReadsStatus(pendingReads)}</FieldRow>}

@@ -40,14 +40,14 @@ export function ActionsAtEvent({ explanation }: { readonly explanation: Explanat
 
 function AvailableActions({ server: id, sentMessageIds }: { server: number; sentMessageIds: readonly number[] }) {
   const server = useStore((state) => state.servers)[id];
-  const clock = useStore((state) => state.clock);
+  const currentTime = useStore((state) => state.currentTime);
   const inFlight = useStore((state) => state.messagesInFlight).filter((message) => sentMessageIds.includes(message.id));
   return (
     <>
       {inFlight.slice(0, MAX_MESSAGES).map((message) => (
         <LabeledCommands
           key={message.id}
-          label={messageAccessibleName(message, clock)}
+          label={messageAccessibleName(message, currentTime)}
           commands={commandsForMessage(message).filter(({ id }) => SENT_MESSAGE_COMMANDS.includes(id))}
           args={{ message: message.id }}
         />

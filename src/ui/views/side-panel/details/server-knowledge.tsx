@@ -19,17 +19,17 @@ export function ViewpointKnowledge({ id }: { id: number }) {
 
 /** Lists what a server last heard from each other server, which is all that it knows about them. */
 export function KnowledgeList({ knowledge }: { knowledge: ServerKnowledge }) {
-  const clock = useStore((state) => state.clock);
+  const currentTime = useStore((state) => state.currentTime);
   return (
     <PanelSection title={labels.title(knowledge.server)}>
       <ul className={styles.heard}>
         {knowledge.others.map((lastContact) => (
           <li key={lastContact.server}>
             {lastContact.event === NO_EVENT ? (
-              <NarrationText parts={lastHeardText(lastContact, clock)} showsTermsInCircles />
+              <NarrationText parts={lastHeardText(lastContact, currentTime)} showsTermsInCircles />
             ) : (
               <TextButton title={labels.goTo} onClick={() => actions.seekEvent(lastContact.event)}>
-                <NarrationText parts={lastHeardText(lastContact, clock)} showsTermsInCircles />
+                <NarrationText parts={lastHeardText(lastContact, currentTime)} showsTermsInCircles />
               </TextButton>
             )}
           </li>

@@ -7,7 +7,7 @@ import { liveTimerOf } from '../../../components/live-timer.ts';
  * running. It updates with the displayed clock: a few times a second during playback, and immediately after a step.
  */
 export function useElectionTimer(server: number): { readonly timeLeft: number; readonly duration: number } | null {
-  const clock = useStore((state) => state.clock);
+  const currentTime = useStore((state) => state.currentTime);
   const servers = useStore((state) => state.servers);
   const [timer, setTimer] = useState({ timeLeft: Number.NaN, duration: Number.NaN });
   useEffect(() => {
@@ -17,6 +17,6 @@ export function useElectionTimer(server: number): { readonly timeLeft: number; r
       setTimer({ timeLeft: Math.max(0, deadline - live.playhead), duration: deadline - setAt });
     });
     return () => cancelAnimationFrame(frame);
-  }, [clock, servers, server]);
+  }, [currentTime, servers, server]);
   return Number.isNaN(timer.duration) ? null : timer;
 }

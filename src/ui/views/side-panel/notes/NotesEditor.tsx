@@ -18,7 +18,7 @@ type StepKind = 'note' | 'question';
 export function NotesEditor() {
   const scenario = useStore((state) => state.scenario);
   const eventCount = useStore((state) => state.eventCount);
-  const clockText = formatClock(useStore((state) => state.clock));
+  const clockText = formatClock(useStore((state) => state.currentTime));
   const { steps, stepIndex: currentStepIndex } = useScenarioStory();
   const root = useRef<HTMLElement>(null);
   // The focus must leave the Add button, because otherwise the text that the user types would trigger shortcuts.

@@ -55,7 +55,7 @@ const causalLink = (row: EventRow, linkKind: CausalLink['linkKind']): CausalLink
 
 export const voteExplanation: Explanation = {
   query: { about: 'event', event: voteEvent.id },
-  now: sampleState.clock,
+  now: sampleState.currentTime,
   event: voteEvent,
   causes: [
     causalLink(partitionEvent, 'blockedMessage'),
@@ -92,7 +92,7 @@ export const longExplanation: Explanation = {
 
 export const notCommittedExplanation: Explanation = {
   query: { about: 'entry', server: 1, index: 6, term: 3 },
-  now: sampleState.clock,
+  now: sampleState.currentTime,
   event: makeEventRow(70, 1010, 1, { what: 'appendsCommand', index: 6, command: 'x=4', term: 3, client: 1 }),
   causes: [
     causalLink(
@@ -127,7 +127,7 @@ export const notCommittedExplanation: Explanation = {
 };
 
 export const noLeaderExplanation: Explanation = {
-  ...{ query: { about: 'leader' }, now: sampleState.clock, event: null, causes: [], effects: [], inFlight: [] },
+  ...{ query: { about: 'leader' }, now: sampleState.currentTime, event: null, causes: [], effects: [], inFlight: [] },
   decision: null,
   quorumConflicts: [],
   diagnosis: {

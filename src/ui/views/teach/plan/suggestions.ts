@@ -34,8 +34,8 @@ export function listSuggestions(
     ...topics.flatMap((topic) => [
       ...lessons
         .filter((lesson) => lesson.topic === topic.id)
-        .map(({ id, title, goal, sections }) =>
-          suggest({ kind: 'lesson', id }, title, topic.title, id, goal, ...sections),
+        .map(({ id, title, goal, paperSections }) =>
+          suggest({ kind: 'lesson', id }, title, topic.title, id, goal, ...paperSections),
         ),
       ...library.cards
         .filter(({ topicId }) => topicId === topic.id)

@@ -7,7 +7,7 @@ import { JoinInstructions } from '../../../components/poll/JoinInstructions.tsx'
 import { pollText } from '../../../components/poll/text.ts';
 import { Button, icons } from '../../../kit/controls/index.ts';
 import { hasRelay } from '../../../store/poll/connection/relay-detection.ts';
-import { pollActions, type PollRoom, selectRoom, toResults, usePolls } from '../../../store/instructor-polls.ts';
+import { pollActions, type PollRoom, selectPollRoom, toResults, usePolls } from '../../../store/instructor-polls.ts';
 import { ConfirmDialog } from '../../../components/confirm-dialog/ConfirmDialog.tsx';
 import { downloadResults } from './download-results.ts';
 import styles from './LivePollCard.module.css';
@@ -17,7 +17,7 @@ import { livePollText } from './text.ts';
 /** Starts and ends a live poll, and lists its results. A `room` is a running poll on the poll server (the relay). */
 export function LivePollCard() {
   const id = useId();
-  const room = usePolls(selectRoom);
+  const room = usePolls(selectPollRoom);
   const hasStorageProblem = usePolls((state) => state.hasUnstoredResults);
   const [hasPollServer] = useAsyncResult(hasRelay);
   const heading = useRef<HTMLHeadingElement>(null);

@@ -4,7 +4,7 @@
  */
 import type { OpenScenario } from './state.ts';
 
-export interface LessonLimits {
+export interface LessonRestrictions {
   isLessonOpen(): boolean;
   /** Why commands are rejected right now; '' if they are allowed. */
   whyCommandsBlocked(): string;
