@@ -1,11 +1,11 @@
 import { gunzipSync } from 'node:zlib';
 import { expect, test, vi } from 'vitest';
 import { repositoryRoot } from '../../dev/setup/install.mjs';
-import { packageFiles } from './package-archive.ts';
+import { filesForServingPackage } from './package-archive.ts';
 
 function pack(contents: Readonly<Record<string, string>>): { name: string; archive: Buffer } {
   const builtFiles = new Map(Object.entries(contents).map(([path, text]) => [path, Buffer.from(text)]));
-  const files = packageFiles(repositoryRoot, builtFiles);
+  const files = filesForServingPackage(repositoryRoot, builtFiles);
   const { package: name } = JSON.parse(String(files.get('cli.json')!())) as { package: string };
   return { name, archive: files.get(name)!() };
 }

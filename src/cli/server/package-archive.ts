@@ -35,7 +35,7 @@ const REGULAR_FILE = '0';
  * @param root the folder with `package.json` and `LICENSE`
  * @param builtFiles the contents of `package/dist`
  */
-export function packageFiles(root: string, builtFiles: ReadonlyMap<string, Buffer>): GeneratedFiles {
+export function filesForServingPackage(root: string, builtFiles: ReadonlyMap<string, Buffer>): GeneratedFiles {
   const manifest = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as Record<string, unknown>;
   const fields = Object.fromEntries(MANIFEST_FIELDS.map((field) => [field, manifest[field]]));
   const blocks = [

@@ -6,7 +6,7 @@ import { EXIT_CODES } from '../exit-codes.ts';
 import { cliInvocation } from '../cli-invocation.ts';
 import { startClassroomServer } from './classroom-server.ts';
 import { type ListenOptions, readInstructorKey, readListenOptions } from './listen-options.mjs';
-import { packageFiles } from './package-archive.ts';
+import { filesForServingPackage } from './package-archive.ts';
 import { createKey } from './relay/identity.ts';
 import { readFiles, serveFiles } from './static-files.ts';
 import { startWebServer } from './web-server.ts';
@@ -18,7 +18,7 @@ const ALL_INTERFACES = true;
 export async function serve(folder: string, args: readonly string[]): Promise<void> {
   const { options, instructorKey } = readSettings(args);
   try {
-    const site = serveFiles(join(folder, 'page'), packageFiles(join(folder, '../..'), readFiles(folder)));
+    const site = serveFiles(join(folder, 'page'), filesForServingPackage(join(folder, '../..'), readFiles(folder)));
     await (options.isClassroom ? serveClassroom(site, options, instructorKey) : servePage(site, options));
   } catch (error) {
     console.error(`Cannot start the web server: ${errorLine(error)}`);

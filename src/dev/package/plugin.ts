@@ -6,7 +6,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Plugin } from 'vite';
-import { packageFiles } from '../../cli/server/package-archive.ts';
+import { filesForServingPackage } from '../../cli/server/package-archive.ts';
 import { readFiles } from '../../cli/server/static-files.ts';
 import { buildPackageCode, PACKAGED_PAGE_FOLDER } from './build.mjs';
 import { repositoryRoot } from '../setup/install.mjs';
@@ -25,7 +25,7 @@ export const sitePackage: Plugin = {
       const builtFiles = await codeFiles();
       for (const [path, content] of siteFiles(bundle, this.environment.config.publicDir))
         builtFiles.set(`page/${path}`, content);
-      for (const [fileName, read] of packageFiles(repositoryRoot, builtFiles))
+      for (const [fileName, read] of filesForServingPackage(repositoryRoot, builtFiles))
         this.emitFile({ type: 'asset', fileName, source: read() });
     },
   },

@@ -24,6 +24,7 @@ export function decodeText(bytes: Uint8Array): DecodedText {
   const [validPrefix = ''] = new TextDecoder(encoding).decode(bytes).split(/[\0\uFFFD]/, 1);
   const lines = normalizeNewlines(validPrefix).split('\n');
   const problem = 'The file is not valid UTF-8 at this position. Save it as plain text with UTF-8 encoding.';
+  // The empty `path` says that the problem is in no particular field.
   return { ok: false, problem: { line: lines.length, column: lines.at(-1)!.length + 1, path: '', problem } };
 }
 

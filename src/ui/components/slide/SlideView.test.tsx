@@ -9,7 +9,7 @@ import { SlideView } from './SlideView.tsx';
 const focus = { views: ['cluster'] } as const;
 const lesson = {
   title: 'Elections',
-  sections: ['§5.2'],
+  paperSections: ['§5.2'],
   runs: { run: { text: '' } },
   steps: [
     { id: 'start', text: '', slide: { headline: 'S1 times out', caption: 'No heartbeat arrived.', focus } },

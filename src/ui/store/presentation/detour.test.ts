@@ -21,7 +21,7 @@ test.each([
 
   actions.endDetour();
   await settle();
-  expect(state()).toMatchObject({ presenting: true, detour: null, page: 'run', run, playbackLimit });
+  expect(state()).toMatchObject({ presenting: true, placeToReturnTo: null, page: 'run', run, playbackLimit });
   expect(shownSlide(testStore)).toEqual(slide);
   expect(state().lesson!.handCounts[1]).toBe(7);
 });
