@@ -198,7 +198,7 @@ test('an action can be searched for together with its server', () => {
 });
 
 test('an unknown word has no results, and similar words are suggested', () => {
-  expect(find('pizza')).toMatchObject({ groups: [], topic: null });
+  expect(find('pizza')).toMatchObject({ groups: [], glossaryTopic: null });
   expect(find('quoroms vote').groups).not.toEqual([]);
   expect(find('qorumm').suggestions).toContain('quorum');
 });
