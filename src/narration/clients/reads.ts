@@ -9,6 +9,7 @@ import { NO_RULE, rejectionSentence, type OutcomeSentenceWriters, actionSentence
 import { valueText } from './client.ts';
 import { noLeaseText } from './no-lease.ts';
 import { notLeaderReasonText } from './requests.ts';
+import { NO_CLIENT } from '../../sim/state/types.ts';
 
 const RULE_IDS = {
   clientRedirection: 'CL-1',
@@ -21,8 +22,6 @@ const RULE_IDS = {
   responseAfterApply: 'LR-2',
   leaseRead: 'LL-3',
 } as const;
-
-const NO_CLIENT = 0;
 
 const leadershipConfirmedText = (me: ServerId): RichText =>
   richText`A majority has confirmed ${serverRef(me)}’s leadership since the read arrived.`;

@@ -2,7 +2,7 @@
 import type { Message } from '../../raft/core/messages.ts';
 import type { Command, Index, ReadMode, RequestId, ServerId, Answer } from '../../raft/core/types.ts';
 import type { ResultRemark } from './state-machine.ts';
-import type { EventId, MessageId, Micros } from './types.ts';
+import { NO_CLIENT, type EventId, type MessageId, type Micros } from './types.ts';
 
 export interface Envelope {
   readonly id: MessageId;
@@ -45,8 +45,6 @@ export interface ClientResponse {
   /** Set for a duplicate command, an expired session, or a read of a key without a value. */
   readonly remark?: ResultRemark;
 }
-
-const NO_CLIENT = 0;
 
 /** Returns the id of the client that sent or receives the message, or `NO_CLIENT` for a message between servers. */
 export const clientOfEnvelope = ({ body }: Pick<Envelope, 'body'>): number =>

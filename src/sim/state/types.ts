@@ -22,6 +22,8 @@ export type MessageId = number;
 export const NO_MESSAGE: MessageId = 0;
 /** The `from` or `to` of a message from or to any client. */
 export const CLIENT: ServerId = 0;
+/** Client ids start at 1. */
+export const NO_CLIENT = 0;
 
 export const SIMULATOR_VERSION = 1;
 

@@ -5,8 +5,7 @@ import { CLIENT } from '../../sim/state/types.ts';
 /** The `from` or `to` of a message from or to any client. */
 export const CLIENT_ENDPOINT = CLIENT;
 export const NO_SERVER = NOBODY;
-/** Client ids start at 1 too. */
-export const NO_CLIENT = 0;
+export { NO_CLIENT } from '../../sim/state/types.ts';
 
 /**
  * Whether the state of server `id` is unknown in "View as" mode, which shows only what `viewpointServer` knows. That is

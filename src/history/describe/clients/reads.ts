@@ -10,14 +10,12 @@ import type { ReadIndexResponse } from '../../../raft/core/messages.ts';
 import { NOBODY, type Server, type WaitingRead } from '../../../raft/core/types.ts';
 import { countRoundAcks } from '../../../raft/replication/heartbeat-rounds.ts';
 import { clientOfEnvelope } from '../../../sim/state/envelope.ts';
-import type { SimEvent } from '../../../sim/state/types.ts';
+import { NO_CLIENT, type SimEvent } from '../../../sim/state/types.ts';
 import type { MessageDelivery } from '../core/delivery.ts';
 import type { RuleReportReaders } from '../core/rule-reader.ts';
 import { didRuleTakeEffect, senderFactReader } from '../core/rule-context.ts';
 import type { EventOutcome } from '../outcome.ts';
 import { leaseOutcomes, noLeaseReasonOf } from './leases.ts';
-
-const NO_CLIENT = 0;
 
 /**
  * A read's `waitsFor` says what it is waiting for: the leader's readIndex, a commit in the leader's term, a heartbeat

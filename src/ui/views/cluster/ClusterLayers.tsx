@@ -7,7 +7,7 @@ import {
   type Selection,
   type TimelineMessage,
 } from '../../store/index.ts';
-import { NO_SERVER } from '../../geometry/server-ids.ts';
+import { NO_CLIENT, NO_SERVER } from '../../geometry/server-ids.ts';
 import type { ClusterViewLayout, LinkShape } from './layout/cluster-layout.ts';
 import { Clients, PendingRequestLines } from './network/Clients.tsx';
 import type { LinkFaultArrow } from './network/link-fault-arrows.ts';
@@ -63,7 +63,6 @@ export interface ClusterLayersProps extends ClusterViewContent {
 }
 
 const EMPTY_MESSAGE_LIST: readonly MessageInFlight[] = [];
-const NO_CLIENT = 0;
 
 /** Draws the cluster in layers: links and timers, messages' lines, servers and labels, messages' glyphs, and clients. */
 export const ClusterLayers = memo(function ClusterLayers(props: ClusterLayersProps) {

@@ -11,6 +11,7 @@ import { planAnimation } from './animation-frames.ts';
 import { AnimationSlide } from './AnimationSlide.tsx';
 import { createGifWriter } from './gif-writer.ts';
 import { fetchEventSequence } from './use-export-range.ts';
+import { NO_CLIENT } from '../../geometry/server-ids.ts';
 
 const VIEWS = {
   cluster: ['cluster'],
@@ -24,7 +25,6 @@ export type AnimationPicture = keyof typeof VIEWS;
 const PIXEL_DENSITY = 0.75;
 /** More clients than this would crowd out the servers. */
 const MAX_CLIENTS = 3;
-const NO_CLIENT = 0;
 
 /** Resolves with the file's name. `focus` says what every frame shows, and `scene` is the data for one frame. */
 export async function saveAnimation(range: TimeRange, picture: AnimationPicture, job: ExportJob): Promise<string> {

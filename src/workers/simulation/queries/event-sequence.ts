@@ -12,8 +12,7 @@ import { messagesInFlight } from '../../../sim/network/network.ts';
 import type { Envelope } from '../../../sim/state/envelope.ts';
 import type { EventSequence, SequenceEvent, SequenceMessage, TimeRange } from '../protocol.ts';
 import { messageFields } from '../frame/message-fields.ts';
-
-const NO_CLIENT = 0;
+import { NO_CLIENT } from '../../../sim/state/types.ts';
 
 /** About 25 seconds of an idle cluster with five servers. */
 export const MAX_SEQUENCE_EVENTS = 5000;

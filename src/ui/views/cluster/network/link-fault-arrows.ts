@@ -8,7 +8,7 @@ import { SERVER_CLEARANCE_RADII } from '../../../geometry/cluster/ring.ts';
 import { pointOnRoute, type MessageRoute } from '../../../geometry/cluster/routes.ts';
 import { textWidth } from '../../../geometry/text-width.ts';
 import type { NetworkState } from '../../../store/index.ts';
-import { CLIENT_ENDPOINT } from '../../../geometry/server-ids.ts';
+import { NO_CLIENT, CLIENT_ENDPOINT } from '../../../geometry/server-ids.ts';
 import type { ClusterViewLayout } from '../layout/cluster-layout.ts';
 import { routeBetween } from '../layout/message-routes.ts';
 
@@ -26,7 +26,6 @@ export interface LinkFaultArrow {
 
 export const LINK_FAULT_FONT_SIZE = 13;
 const IS_LABEL_BOLD = true;
-const NO_CLIENT = 0;
 const LABEL_HALF_HEIGHT = 10;
 /** Candidate positions as fractions of the route, best first. */
 const CANDIDATE_FRACTIONS = [0.35, 0.5, 0.2, 0.65, 0.8];

@@ -3,9 +3,7 @@ import { pluralize, formatDuration } from '../../../../narration/index.ts';
 import { type ServerState, useStore } from '../../../store/index.ts';
 import { PanelNote, PanelSection, PanelTable } from '../shared/parts.tsx';
 import { sidePanelText } from '../shared/text.ts';
-
-/** A session's `client` if no client has learned the session's id yet. */
-const NO_CLIENT = 0;
+import { NO_CLIENT } from '../../../geometry/server-ids.ts';
 
 const labels = {
   reads: 'Pending reads',
