@@ -35,20 +35,55 @@ test.afterEach(async () => {
 /** A paused run. A playing one would compete with the service worker's downloads for the CPU. */
 const PAUSED_RUN_LINK = '#cluster?seed=3';
 
+const DOWNLOAD_TIMEOUT_MS = 60_000;
+/** The whole site has hundreds of files. */
+const MAX_FIRST_VISIT_REQUESTS = 80;
+
 /** Matches only in the version that `beginUpdate` deploys. */
 const updateMarker = (page: Page) => page.locator('html[data-updated]');
 
-/** Opens the page, and waits until the service worker has cached every file. */
+const readyNotice = (page: Page) => page.getByText('Raftarium is ready to work offline.');
+
+const cachedUrls = (page: Page) =>
+  page.evaluate(async () => {
+    const cacheContents = (await caches.keys()).map(async (name) => (await caches.open(name)).keys());
+    return (await Promise.all(cacheContents)).flat().map(({ url }) => url);
+  });
+
+/** Opens the page, and asks for a complete offline copy. */
 async function visitAndCache(page: Page, baseUrl = host.url): Promise<void> {
   await page.goto(baseUrl + PAUSED_RUN_LINK);
-  await page.waitForFunction(async () => {
-    await navigator.serviceWorker.ready;
-    return navigator.serviceWorker.controller?.state === 'activated';
-  });
+  await page.getByRole('button', { name: 'Menu' }).click();
+  await page.getByRole('button', { name: 'Download for offline use' }).click();
+  await expect(readyNotice(page)).toBeVisible({ timeout: DOWNLOAD_TIMEOUT_MS });
 }
 
-test('everything works when the server is closed after the first visit', async ({ page, context }) => {
-  await visitAndCache(page);
+test('a first visit keeps only what it used, and the next one downloads the rest', async ({ page }) => {
+  await page.goto(host.url + PAUSED_RUN_LINK);
+  const cluster = new ClusterPage(page);
+  await expect(cluster.server(5)).toBeVisible();
+  const loadedUrls = await page.evaluate(() => performance.getEntriesByType('resource').map(({ name }) => name));
+  await expect
+    .poll(() => cachedUrls(page))
+    .toEqual(expect.arrayContaining([...loadedUrls, expect.stringContaining('stored-run')]));
+  expect(host.requestCount()).toBeLessThan(MAX_FIRST_VISIT_REQUESTS);
+
+  await host.close();
+  await page.reload();
+  await expect(cluster.server(5)).toBeVisible();
+
+  await host.restart();
+  await page.reload();
+  await expect(readyNotice(page)).toBeVisible({ timeout: DOWNLOAD_TIMEOUT_MS });
+  expect(await cachedUrls(page)).toContain(`${host.url}manual/architecture.html`);
+});
+
+test('presenting downloads the whole copy, and everything then works without the server', async ({ page, context }) => {
+  await page.goto(host.url + PAUSED_RUN_LINK);
+  await expect(new ClusterPage(page).server(5)).toBeVisible();
+  await new Presentation(page).startPresenting();
+  await expect(readyNotice(page)).toBeVisible({ timeout: DOWNLOAD_TIMEOUT_MS });
+  await page.keyboard.press('F');
   await host.close();
   const requestsBefore = host.requestCount();
 

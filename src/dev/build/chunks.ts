@@ -30,11 +30,14 @@ const GROUPS: readonly { readonly name: string; readonly files: readonly string[
     ],
   },
 
-  // The views that a large window shows at startup.
+  // What a large window loads at startup.
   { name: 'narration', files: ['src/ui/store/commentary/announcement-text.ts'] },
+  { name: 'offline', files: ['src/ui/app/offline.ts'] },
   { name: 'overview', files: ['src/ui/views/playback-controls/RunOverview.tsx'] },
   { name: 'logs', files: ['src/ui/views/logs/Logs.tsx'] },
   { name: 'timeline', files: ['src/ui/views/timeline/Timeline.tsx'] },
+  // Every later visit starts with this.
+  { name: 'stored-run', files: ['src/ui/store/run/stored-run-reader.ts'] },
 
   {
     name: 'common',

@@ -26,14 +26,12 @@ export function startBackgroundLoading(): void {
     .then(({ prepareBrowserPrint }) => prepareBrowserPrint())
     .catch(() => undefined);
 
-  // Skip the service worker in development, where files keep changing, and in the single-file build, which needs no
-  // cache.
-  if (import.meta.env.PROD && !import.meta.env['VITE_SINGLE'])
-    void startupFinished
-      .then(whenIdle)
-      .then(() => import('./offline.ts'))
-      .then(({ registerServiceWorker }) => registerServiceWorker())
-      .catch(() => undefined);
+  const installed = new Promise((resolve) => window.addEventListener('appinstalled', resolve));
+  void startupFinished
+    .then(whenIdle)
+    .then(() => import('./offline.ts'))
+    .then(({ maintainOfflineCopy }) => maintainOfflineCopy(installed))
+    .catch(() => undefined);
 }
 
 /** Loads whatever one click or key can open. The likeliest comes first. */

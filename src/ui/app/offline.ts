@@ -1,6 +1,13 @@
-/** Registers the service worker, which makes the page work offline, and offers updates to the user. */
+/** Decides when to download the whole site for offline use, and offers updates of that copy to the user. */
+import { SKIP_WAITING_MESSAGE } from '../../workers/service-worker/protocol.ts';
+import { whenState } from '../components/loading/state-condition.ts';
+import {
+  canKeepOfflineCopy,
+  completeCopy,
+  isCopyPartial,
+  registerServiceWorker,
+} from '../components/offline/offline-copy.ts';
 import { actions, useStore } from '../store/index.ts';
-import { SKIP_WAITING_MESSAGE } from '../../workers/service-worker/messages.ts';
 
 const labels = {
   updateAvailable: 'A new version is available.',
@@ -10,20 +17,26 @@ const labels = {
   checkFailed: 'Couldn’t check for updates. Everything else works offline.',
 } as const;
 
-/** Never rejects. Without a service worker, the page still works online. */
-export async function registerServiceWorker(): Promise<void> {
-  const { embedded } = useStore.getState();
-  if (embedded || !('serviceWorker' in navigator)) return;
-  const registration = await navigator.serviceWorker
-    .register('./sw.js', { updateViaCache: 'none' })
-    .catch(() => undefined);
-  if (registration) await watchForUpdates(registration);
+/** `whenInstalled` resolves when the user installs the site as an app. */
+export async function maintainOfflineCopy(whenInstalled: Promise<unknown>): Promise<void> {
+  if (!canKeepOfflineCopy()) return;
+  const isLaterVisit = navigator.serviceWorker.controller?.scriptURL === new URL('sw.js', window.location.href).href;
+  const registration = await registerServiceWorker();
+  if (!registration) return;
+  if (!(await isCopyPartial(registration))) {
+    // A page that the worker didn't serve is already the newest version.
+    if (isLaterVisit) await watchForUpdates(registration);
+    return;
+  }
+  // The next visit starts by reading the stored run, so even a partial copy needs that code.
+  void import('../store/run/stored-run-reader.ts').catch(() => undefined);
+  const isInstalledApp = window.matchMedia('(display-mode: standalone)').matches;
+  if (!isLaterVisit && !isInstalledApp) await Promise.race([whenInstalled, whenState(({ presenting }) => presenting)]);
+  // The user may have requested the download in the meantime.
+  if (await isCopyPartial(registration)) await completeCopy(registration);
 }
 
 async function watchForUpdates(registration: ServiceWorkerRegistration): Promise<void> {
-  const { controller } = navigator.serviceWorker;
-  // No controller means that this is the first visit, so the version being installed is not an update.
-  if (controller === null) return;
   if (registration.waiting) offerUpdate(registration.waiting);
   registration.addEventListener('updatefound', () => {
     const { installing } = registration;

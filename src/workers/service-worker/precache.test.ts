@@ -15,12 +15,16 @@ const manifestFor = (version: string): PrecacheManifest => ({
 
 let storedCaches: Map<string, Map<string, Response>>;
 let serverFiles: Map<string, string>;
+let httpCache: Map<string, string>;
 let requestedUrls: string[];
+let isOnline: boolean;
 
 beforeEach(() => {
   storedCaches = new Map();
   serverFiles = new Map();
+  httpCache = new Map();
   requestedUrls = [];
+  isOnline = true;
 });
 
 const caches = {
@@ -38,6 +42,7 @@ const caches = {
       put: async (url: string, response: Response) => void entries.set(url, response),
     };
   },
+  has: async (name: string) => storedCaches.has(name),
   keys: async () => [...storedCaches.keys()],
   delete: async (name: string) => storedCaches.delete(name),
 } as unknown as CacheStorage;
@@ -47,8 +52,10 @@ const caches = {
  * "hash of x".
  */
 async function fetch(request: Request): Promise<Response> {
-  requestedUrls.push(request.url);
-  const text = serverFiles.get(request.url);
+  const usesNetwork = request.cache !== 'only-if-cached';
+  if (usesNetwork ? !isOnline : !httpCache.has(request.url)) throw new TypeError('Failed to fetch');
+  if (usesNetwork) requestedUrls.push(request.url);
+  const text = (usesNetwork ? serverFiles : httpCache).get(request.url);
   if (text === undefined) return new Response(null, { status: 404 });
   if (request.integrity !== '' && request.integrity !== `hash of ${text}`) throw new TypeError('Failed to fetch');
   return new Response(text);
@@ -64,16 +71,73 @@ const get = async (precache: ReturnType<typeof precacheOf>, url: string, init?: 
   return response === null ? null : (await response).text();
 };
 
-test('after an install, serves every file from the cache, whatever the URL’s query or fragment', async () => {
+test('a complete copy serves every file from the cache, whatever the URL’s query or fragment', async () => {
   publish('1');
   const precache = precacheOf('1');
-  await precache.install();
+  await precache.complete();
   requestedUrls = [];
   expect(await get(precache, SCOPE)).toBe('the page of 1');
   expect(await get(precache, `${SCOPE}?embed&theme=dark#figure-8`)).toBe('the page of 1');
   expect(await get(precache, `${SCOPE}index.html`)).toBe('the page of 1');
   expect(await get(precache, `${SCOPE}assets/a-1.js`)).toBe('script a of 1');
   expect(requestedUrls).toEqual([]);
+});
+
+test('a first install downloads only the page, and keeps the files that the page has used', async () => {
+  publish('1');
+  httpCache.set(`${SCOPE}assets/a-1.js`, 'script a of 1');
+  const precache = precacheOf('1');
+  await precache.install();
+  await precache.keepUsedFiles();
+  expect(requestedUrls).toEqual([SCOPE]);
+  isOnline = false;
+  expect(await get(precache, SCOPE)).toBe('the page of 1');
+  expect(await get(precache, `${SCOPE}assets/a-1.js`)).toBe('script a of 1');
+  await expect(get(precache, `${SCOPE}icon.svg`)).rejects.toThrow();
+});
+
+test('a partial copy keeps a script that the page loads later, unless it has the wrong content', async () => {
+  const precache = precacheOf('1');
+  await precache.install();
+  serverFiles.set(`${SCOPE}assets/a-1.js`, 'an error page');
+  expect(await get(precache, `${SCOPE}assets/a-1.js`)).toBe('an error page');
+  publish('1');
+  await get(precache, `${SCOPE}assets/a-1.js`);
+  isOnline = false;
+  expect(await get(precache, `${SCOPE}assets/a-1.js`)).toBe('script a of 1');
+});
+
+test('with a partial copy, the page comes from the server, and an update downloads nothing', async () => {
+  publish('1');
+  await precacheOf('1').install();
+  await precacheOf('1').keepUsedFiles();
+  publish('2');
+  expect(await get(precacheOf('1'), SCOPE)).toBe('the page of 2');
+  requestedUrls = [];
+  await precacheOf('2').install();
+  expect([requestedUrls, await precacheOf('2').isPartial()]).toEqual([[], true]);
+});
+
+test('a copy stays partial if its download fails, and the next attempt fetches only what is missing', async () => {
+  publish('1');
+  serverFiles.delete(`${SCOPE}assets/a-1.js`);
+  const precache = precacheOf('1');
+  await precache.install();
+  await expect(precache.complete()).rejects.toThrow('404');
+  expect(await precache.isPartial()).toBe(true);
+  publish('1');
+  requestedUrls = [];
+  await precache.complete();
+  expect([requestedUrls, await precache.isPartial()]).toEqual([[`${SCOPE}assets/a-1.js`], false]);
+});
+
+test('an update of a released copy, which is always complete, downloads every file', async () => {
+  storedCaches.set(`raftarium ${SCOPE} released`, new Map());
+  publish('2');
+  await precacheOf('2').install();
+  isOnline = false;
+  expect(await precacheOf('2').isPartial()).toBe(false);
+  expect(await get(precacheOf('2'), `${SCOPE}icon.svg`)).toBe('the icon');
 });
 
 test.each([
@@ -84,13 +148,13 @@ test.each([
 ])('does not handle a request %s', async (_, url, init) => {
   publish('1');
   const precache = precacheOf('1');
-  await precache.install();
+  await precache.complete();
   expect(precache.respond(new Request(url, init))).toBe(null);
 });
 
-test('an install fails and leaves no cache behind if a required file is missing or is from another build', async () => {
+test('an update of a complete copy fails and leaves no cache behind if a required file is missing or is from another build', async () => {
   publish('1');
-  await precacheOf('1').install();
+  await precacheOf('1').complete();
   publish('2');
   serverFiles.set(SCOPE, 'the page of 1');
   await expect(precacheOf('2').install()).rejects.toThrow();
@@ -100,7 +164,7 @@ test('an install fails and leaves no cache behind if a required file is missing 
   expect([...storedCaches.keys()]).toEqual([`raftarium ${SCOPE} 1`]);
 });
 
-test('an install downloads three files at a time', { tags: ['slow'] }, async () => {
+test('downloads three files at a time', { tags: ['slow'] }, async () => {
   const files = Array.from({ length: 10 }, (_, i) => [`assets/${i}.js`, ''] as const);
   let activeCount = 0;
   const activeCounts: number[] = [];
@@ -110,18 +174,18 @@ test('an install downloads three files at a time', { tags: ['slow'] }, async () 
     activeCount--;
     return new Response('');
   };
-  await createPrecache({ version: '1', files }, { scope: SCOPE, caches, fetch: slowFetch }).install();
+  await createPrecache({ version: '1', files }, { scope: SCOPE, caches, fetch: slowFetch }).complete();
   expect(activeCounts).toEqual([1, 2, 3, 3, 3, 3, 3, 3, 3, 3]);
 });
 
-test('an install succeeds if an optional file is missing or has the wrong content', async () => {
+test('a copy is complete even if an optional file is missing or has the wrong content', async () => {
   publish('1');
   serverFiles.delete(`${SCOPE}icon.svg`);
   const precache = precacheOf('1');
-  await precache.install();
+  await precache.complete();
   expect(await get(precache, SCOPE)).toBe('the page of 1');
   serverFiles.set(`${SCOPE}icon.svg`, 'wrong content');
-  await precacheOf('1').install();
+  await precacheOf('1').complete();
   expect(await get(precache, `${SCOPE}assets/a-1.js`)).toBe('script a of 1');
 });
 
@@ -130,7 +194,7 @@ test('caches a redirected response without its redirect flag, which browsers rej
   const fetchWithRedirect = async (request: Request) =>
     Object.defineProperty(await fetch(request), 'redirected', { value: true });
   const precache = createPrecache(manifestFor('1'), { scope: SCOPE, caches, fetch: fetchWithRedirect });
-  await precache.install();
+  await precache.complete();
   const response = await precache.respond(new Request(SCOPE));
   expect(response?.redirected).toBe(false);
   expect(response?.headers.get('Content-Type')).toMatch('text/plain');
@@ -141,7 +205,7 @@ test('keeps the previous version for tabs that still use it, and deletes older v
   for (const version of ['1', '2', '3']) {
     serverFiles.clear();
     publish(version);
-    await precacheOf(version).install();
+    await precacheOf(version).complete();
   }
   const precache = precacheOf('3');
   await precache.deleteOldCaches();
@@ -154,8 +218,8 @@ test('copies on the same host delete only their own caches', async () => {
   const nestedScope = `${SCOPE}two/`;
   publish('1');
   publish('1', nestedScope);
-  await precacheOf('1').install();
-  await precacheOf('1', nestedScope).install();
+  await precacheOf('1').complete();
+  await precacheOf('1', nestedScope).complete();
   await precacheOf('9').deleteOldCaches();
   await precacheOf('9', nestedScope).deleteOldCaches();
   expect([...storedCaches.keys()]).toEqual([`raftarium ${SCOPE} 1`, `raftarium ${nestedScope} 1`]);
@@ -178,7 +242,7 @@ test('always asks the server for the name of its package, and reports none when 
 test('fetches a file from the server if the browser has evicted it', async () => {
   publish('1');
   const precache = precacheOf('1');
-  await precache.install();
+  await precache.complete();
   storedCaches.clear();
   expect(await get(precache, `${SCOPE}icon.svg`)).toBe('the icon');
 });

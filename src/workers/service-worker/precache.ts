@@ -1,5 +1,9 @@
-/** Caches the files of one build in the browser, so that the page works offline. */
+/**
+ * Caches the files of one build in the browser, so that the page works offline. A copy starts out partial, with only the
+ * files that the page has used, so that a class that arrives at once doesn't download the whole app.
+ */
 import { PACKAGE_POINTER_FILE } from '../../formats/site-package.ts';
+import { partialCopyFlagName } from './protocol.ts';
 
 /** The description of a build, which the build script generates. */
 export interface PrecacheManifest {
@@ -20,8 +24,16 @@ export interface PrecacheEnvironment {
 }
 
 export interface Precache {
-  /** Rejects if a required file is missing or is from another build. The previous version then stays active. */
+  /**
+   * An update of a complete copy downloads every file. It rejects if a required file is missing or is from another
+   * build, and the previous version then stays active. Any other install downloads nothing, and the copy is partial.
+   */
   install(): Promise<void>;
+  isPartial(): Promise<boolean>;
+  /** Copies the files that the page loaded before this worker took over from the browser's HTTP cache. */
+  keepUsedFiles(): Promise<void>;
+  /** Downloads the files that a partial copy lacks. If it rejects, the next call continues where it stopped. */
+  complete(): Promise<void>;
   deleteOldCaches(): Promise<void>;
   /** Returns null if the request is not for one of this page's files. */
   respond(request: Request): Promise<Response> | null;
@@ -45,23 +57,57 @@ export function createPrecache(
   // Copies of the page on the same host share its caches, so the cache name includes the scope.
   const prefix = `raftarium ${scope} `;
   const currentCacheName = prefix + version;
-  const urls = new Set(files.map(([path]) => scope + path));
+  const integrityByPath = new Map(files);
+  const isPartial = () => caches.has(partialCopyFlagName(scope));
 
-  async function fetchInto(cache: Cache, path: string, integrity: string): Promise<void> {
+  /** Returns a file of this build, and fetches it into the cache first if it isn't there. */
+  async function cacheFile(path: string, init: RequestInit): Promise<Response> {
     const url = scope + path;
+    const cache = await caches.open(currentCacheName);
+    const cachedResponse = await cache.match(url);
+    if (cachedResponse) return cachedResponse;
     // During a deployment a server may have files from two builds. The integrity check rejects those from the wrong
     // one.
-    const response = await fetch(new Request(url, { cache: 'no-cache', integrity, priority: 'low' }));
+    const response = await fetch(new Request(url, { ...init, integrity: integrityByPath.get(path)! }));
     if (!response.ok) throw new Error(`${url}: ${response.status}`);
-    await cache.put(url, response.redirected ? await withoutRedirectFlag(response) : response);
+    const storedResponse = response.redirected ? await withoutRedirectFlag(response) : response;
+    await cache.put(url, storedResponse.clone());
+    return storedResponse;
   }
 
-  async function findResponse(url: string, request: Request): Promise<Response> {
-    const cachedResponse = await (await caches.open(currentCacheName)).match(url);
-    return cachedResponse ?? (await findInOlderVersions(url)) ?? fetch(request);
+  async function downloadMissingFiles(): Promise<void> {
+    const queue = [...integrityByPath.keys()];
+    async function downloadQueuedFiles(): Promise<void> {
+      for (let path = queue.shift(); path !== undefined; path = queue.shift()) {
+        try {
+          await cacheFile(path, { cache: 'no-cache', priority: 'low' });
+        } catch (error) {
+          if (!isRequired(path)) continue;
+          queue.length = 0;
+          throw error;
+        }
+      }
+    }
+    // Wait for every download, so that none recreates the cache after a failed install has deleted it.
+    const results = await Promise.allSettled(Array.from({ length: PARALLEL_DOWNLOADS }, downloadQueuedFiles));
+    for (const result of results) if (result.status === 'rejected') throw result.reason;
   }
+
+  async function findResponse(path: string, request: Request): Promise<Response> {
+    const cachedResponse = await (await caches.open(currentCacheName)).match(scope + path);
+    if (path.startsWith(ASSETS_FOLDER)) return cachedResponse ?? findUncachedAsset(path, request);
+    if (!cachedResponse) return fetch(request);
+    // A cached page may need files that a partial copy lacks, and that a newer build has removed from the server.
+    return (await isPartial()) ? fetch(request).catch(() => cachedResponse) : cachedResponse;
+  }
+
+  async function findUncachedAsset(path: string, request: Request): Promise<Response> {
+    const olderResponse = await findInOlderVersions(scope + path);
+    if (olderResponse) return olderResponse;
+    return integrityByPath.has(path) ? cacheFile(path, {}).catch(() => fetch(request)) : fetch(request);
+  }
+
   async function findInOlderVersions(url: string): Promise<Response | undefined> {
-    if (!url.startsWith(scope + ASSETS_FOLDER)) return undefined;
     for (const cacheName of await olderCacheNames()) {
       const cachedResponse = await (await caches.open(cacheName)).match(url);
       if (cachedResponse) return cachedResponse;
@@ -74,23 +120,26 @@ export function createPrecache(
 
   return {
     async install() {
-      const cache = await caches.open(currentCacheName);
-      const queue = [...files];
-      async function fetchQueuedFiles(): Promise<void> {
-        for (let file = queue.shift(); file !== undefined; file = queue.shift()) {
-          const [path, integrity] = file;
-          await fetchInto(cache, path, integrity).catch((error: unknown) => {
-            if (isRequired(path)) throw error;
-          });
-        }
-      }
+      const isUpdateOfCompleteCopy = (await olderCacheNames()).length > 0 && !(await isPartial());
+      if (!isUpdateOfCompleteCopy) return void (await caches.open(partialCopyFlagName(scope)));
       try {
-        await Promise.all(Array.from({ length: PARALLEL_DOWNLOADS }, fetchQueuedFiles));
+        await downloadMissingFiles();
       } catch (error) {
-        queue.length = 0;
         await caches.delete(currentCacheName);
         throw error;
       }
+    },
+    isPartial,
+    async keepUsedFiles() {
+      for (const path of integrityByPath.keys()) {
+        // The page is small, and the HTTP cache may have it under another URL, such as index.html.
+        const cache = path === '' ? 'default' : 'only-if-cached';
+        await cacheFile(path, { cache, mode: 'same-origin' }).catch(() => undefined);
+      }
+    },
+    async complete() {
+      await downloadMissingFiles();
+      await caches.delete(partialCopyFlagName(scope));
     },
     /**
      * Deletes old caches, except that of the previous version: another tab may still be running it and load its chunks.
@@ -105,8 +154,9 @@ export function createPrecache(
       if (url === scope + RELAY_FILE) return fetch(request).catch(() => Response.json({ relay: false }));
       // This file names the npm package that the site offers. An update replaces the package, so it is never cached.
       if (url === scope + PACKAGE_POINTER_FILE) return fetch(request).catch(() => Response.json({}));
-      if (!urls.has(url) && !url.startsWith(scope + ASSETS_FOLDER)) return null;
-      return findResponse(url, request);
+      if (!url.startsWith(scope)) return null;
+      const path = url.slice(scope.length);
+      return integrityByPath.has(path) || path.startsWith(ASSETS_FOLDER) ? findResponse(path, request) : null;
     },
   };
 }

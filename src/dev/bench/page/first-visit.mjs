@@ -40,29 +40,37 @@ export async function measureFirstVisit(page, { url, responseSizes }) {
   await page.goto(url, { waitUntil: 'commit' });
   await sleep(PLAYING_FROM_MS - (performance.now() - startTime));
   const { frames, busyPercent } = await recordFrameTimes(page, VISIT_MS - PLAYING_FROM_MS);
-  const { firstPaint, clusterShown, longTasks } = /** @type {StartupTimes} */ (await page.evaluate('startupTimes'));
+  const startupTimes = await startupTimesOf(page);
+  const { firstPaint, clusterShown } = startupTimes;
   if (firstPaint === undefined || clusterShown === undefined)
     throw new Error(`The cluster did not appear within ${VISIT_MS / 1000} s.`);
-  const blockingTimes = longTasks.map(({ start, end }) =>
-    Math.max(0, end - Math.max(start, firstPaint) - LONG_TASK_MS),
-  );
   const downloads = await pendingDownloads;
   return {
     kilobytes: sum(downloads) / 1000,
     requests: downloads.length,
     firstPaint,
     clusterShown,
-    blockingTime: sum(blockingTimes),
+    blockingTime: totalBlockingTime(startupTimes),
     busyPercent,
     droppedPercent: droppedFramePercent(frames),
   };
 }
 
 /** @param {readonly number[]} values */
-const sum = (values) => values.reduce((total, value) => total + value, 0);
+export const sum = (values) => values.reduce((total, value) => total + value, 0);
+
+/** @param {StartupTimes} times */
+export const totalBlockingTime = ({ firstPaint = 0, longTasks }) =>
+  sum(longTasks.map(({ start, end }) => Math.max(0, end - Math.max(start, firstPaint) - LONG_TASK_MS)));
+
+/**
+ * @param {import('playwright').Page} page
+ * @returns {Promise<StartupTimes>}
+ */
+export const startupTimesOf = (page) => page.evaluate('startupTimes');
 
 /** An init script that defines `startupTimes`. */
-function recordStartupTimes() {
+export function recordStartupTimes() {
   /** @type {StartupTimes} */
   const startupTimes = { firstPaint: undefined, clusterShown: undefined, longTasks: [] };
   Object.assign(window, { startupTimes });

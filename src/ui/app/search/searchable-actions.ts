@@ -1,6 +1,7 @@
 /** The actions that the search dialog offers. Choosing one runs it, or opens the panel or dialog that contains it. */
 import { COMMAND_HELP, SETTING_HELP } from '../../../narration/index.ts';
 import { actions, catalog, type CatalogCommand, type State, useStore } from '../../store/index.ts';
+import { canKeepOfflineCopy, downloadOnRequest, offlineText } from '../../components/offline/offline-copy.ts';
 import { asSentence } from '../../components/text/as-sentence.ts';
 import { startTour } from '../../components/tour/start-tour.ts';
 import { dialogText } from '../../views/dialogs/text.ts';
@@ -86,6 +87,7 @@ export function searchableActions(isMac: boolean): readonly SearchableAction[] {
     ...readModes,
     ...(hasPanel ? [showSeed, ...settings, ...options] : []),
     ...otherActions,
+    ...(canKeepOfflineCopy() ? [downloadForOfflineUse] : []),
   ];
 }
 
@@ -95,6 +97,15 @@ const showSeed: SearchableAction = {
   help: 'The seed determines the random timeouts and delays of this run.',
   shortcutKey: '',
   run: () => actions.openPanel('network'),
+};
+
+const downloadForOfflineUse: SearchableAction = {
+  id: 'offline',
+  title: offlineText.download,
+  help: 'Keep a copy of the whole site in this browser.',
+  shortcutKey: '',
+  runsWithoutOpeningPlayground: true,
+  run: downloadOnRequest,
 };
 
 /** Actions that have neither a shortcut nor a simulator command. */

@@ -117,6 +117,7 @@ export const Stopwatch = () => (
 export const ArrowRight = () => <LineIcon path="M2 8h12M9.5 3.5L14 8l-4.5 4.5" />;
 export const Duplicate = () => <LineIcon path="M5.5 5.5H14V14H5.5zM2.8 10.5H2V2h8.5v.8" />;
 export const Share = () => <LineIcon path="M8 10.5V1.5M4.8 4.5L8 1.5l3.2 3M2.5 8.5v6h11v-6" />;
+export const Download = () => <LineIcon path="M8 1.5v9M4.8 7.5L8 10.5l3.2-3M2.5 8.5v6h11v-6" />;
 export const Help = () => <LineIcon path={`${CIRCLE}M5.9 6.2a2.1 2.1 0 113.2 1.8C8.4 8.4 8 8.7 8 9.3M8 11.7v.1`} />;
 export const Book = () => (
   <LineIcon path="M8 4C6.5 2.8 4 2.5 1.5 2.5v10c2.5 0 5 .3 6.5 1.5 1.5-1.2 4-1.5 6.5-1.5v-10C12 2.5 9.5 2.8 8 4zv10" />

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react';
+import { canKeepOfflineCopy, downloadOnRequest, offlineText } from '../../components/offline/offline-copy.ts';
 import { icons, ToggleGroup } from '../../kit/controls/index.ts';
 import { actions, useStore } from '../../store/index.ts';
 import { menuText } from './menu-text.ts';
@@ -11,7 +12,7 @@ export function MenuContent({ popoverId }: { readonly popoverId: string }) {
     <button type="button" popoverTarget={popoverId} popoverTargetAction="hide" onClick={run}>
       {icon}
       {label}
-      <kbd aria-hidden="true">{shortcut}</kbd>
+      {shortcut && <kbd aria-hidden="true">{shortcut}</kbd>}
     </button>
   );
   return (
@@ -50,6 +51,7 @@ export function MenuContent({ popoverId }: { readonly popoverId: string }) {
       <div className={styles.actions}>
         {isRunVisible && renderAction(<icons.Screen />, menuText.present, 'F', actions.startPresentation)}
         {renderAction(<icons.Keyboard />, menuText.shortcuts, '?', () => actions.openDialog('shortcuts'))}
+        {canKeepOfflineCopy() && renderAction(<icons.Download />, offlineText.download, '', downloadOnRequest)}
       </div>
     </>
   );

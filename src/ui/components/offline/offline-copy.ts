@@ -1,0 +1,65 @@
+/** Registers the service worker, and asks it for a complete copy of the site, which makes everything work offline. */
+import { COMPLETE_COPY_MESSAGE, partialCopyFlagName } from '../../../workers/service-worker/protocol.ts';
+import { actions, useStore } from '../../store/index.ts';
+
+export const offlineText = {
+  download: 'Download for offline use',
+  downloading: 'Downloading Raftarium for offline use…',
+  ready: 'Raftarium is ready to work offline.',
+  failed: 'Couldn’t download Raftarium for offline use. Check your connection and try again.',
+  unavailable: 'This browser doesn’t let Raftarium keep an offline copy.',
+} as const;
+
+/** The development server's files keep changing, and the single-file build needs no copy. Service workers need HTTPS. */
+export const canKeepOfflineCopy = (): boolean =>
+  import.meta.env.PROD &&
+  !import.meta.env['VITE_SINGLE'] &&
+  !useStore.getState().embedded &&
+  'serviceWorker' in navigator;
+
+/** Resolves once a worker is active. Resolves with undefined if the browser refuses, and the page then works online. */
+export async function registerServiceWorker(): Promise<ServiceWorkerRegistration | undefined> {
+  const registration = await navigator.serviceWorker
+    .register('./sw.js', { updateViaCache: 'none' })
+    .catch(() => undefined);
+  // `ready` won't do, because it may be the worker of another copy of the site, in a parent folder.
+  const firstWorker = registration?.active ? null : (registration?.installing ?? registration?.waiting);
+  while (firstWorker?.state === 'installing' || firstWorker?.state === 'installed')
+    await new Promise((resolve) => firstWorker.addEventListener('statechange', resolve, { once: true }));
+  return registration?.active ? registration : undefined;
+}
+
+export const isCopyPartial = ({ scope }: ServiceWorkerRegistration): Promise<boolean> =>
+  caches.has(partialCopyFlagName(scope));
+
+let downloadInProgress: Promise<boolean> | null = null;
+
+/** Completes a partial copy, and says so when it is ready. Resolves with whether it succeeded. */
+export function completeCopy(registration: ServiceWorkerRegistration): Promise<boolean> {
+  downloadInProgress ??= requestMissingFiles(registration).then((isComplete) => {
+    downloadInProgress = null;
+    if (isComplete) actions.showNotice(offlineText.ready);
+    return isComplete;
+  });
+  return downloadInProgress;
+}
+
+async function requestMissingFiles(registration: ServiceWorkerRegistration): Promise<boolean> {
+  // The server has only the newest version's files.
+  await registration.update().catch(() => undefined);
+  const newestWorker = registration.installing ?? registration.waiting ?? registration.active;
+  if (newestWorker === null) return false;
+  const { port1: replies, port2: replyPort } = new MessageChannel();
+  newestWorker.postMessage(COMPLETE_COPY_MESSAGE, [replyPort]);
+  replies.start();
+  return new Promise((resolve) => replies.addEventListener('message', ({ data }) => resolve(data === true)));
+}
+
+/** Unlike a download that starts by itself, this one also reports its start and any failure. */
+export async function downloadOnRequest(): Promise<void> {
+  const registration = await registerServiceWorker();
+  if (!registration) return actions.showNotice(offlineText.unavailable);
+  if (!(await isCopyPartial(registration))) return actions.showNotice(offlineText.ready);
+  actions.showNotice(offlineText.downloading);
+  if (!(await completeCopy(registration))) actions.showNotice(offlineText.failed);
+}

@@ -1,0 +1,13 @@
+/** What the page and the service worker agree on. */
+
+/** Tells a waiting service worker to activate, after the user has accepted the update. */
+export const SKIP_WAITING_MESSAGE = 'take over';
+
+/** Asks for the files that a partial copy lacks. The message's port gets a boolean: whether the copy is now complete. */
+export const COMPLETE_COPY_MESSAGE = 'complete the copy';
+
+/**
+ * An empty cache with this name exists while the offline copy is partial: it has only the files that the page has used.
+ * `scope` is the URL of the site's folder.
+ */
+export const partialCopyFlagName = (scope: string): string => `raftarium-partial ${scope}`;
