@@ -7,6 +7,7 @@ import { checkChunkFiles, compileHintFor, PAGE_CHUNKS } from './src/dev/build/ch
 import { contentSecurityPolicy } from './src/dev/build/content-security-policy.ts';
 import { CSS_MODULES } from './src/dev/build/css-modules.ts';
 import { firstScreen } from './src/dev/build/first-screen.ts';
+import { joinPage } from './src/dev/build/join-page.ts';
 import { singleFile } from './src/dev/build/single-file.ts';
 import { sitePackage } from './src/dev/package/plugin.ts';
 import { manualPlugin } from './src/dev/manual/plugin.ts';
@@ -31,7 +32,15 @@ const oneChunk: BuildEnvironmentOptions['rolldownOptions'] = {
 
 /** `npm run build`: for any static host, under any path. */
 const hostedBuild: UserConfig = {
-  plugins: [checkChunkFiles, contentSecurityPolicy, firstScreen, manualPlugin(), serviceWorker(), sitePackage],
+  plugins: [
+    checkChunkFiles,
+    contentSecurityPolicy,
+    firstScreen,
+    joinPage,
+    manualPlugin(),
+    serviceWorker(),
+    sitePackage,
+  ],
   css: { modules: CSS_MODULES },
   build: {
     // Inlined assets would be data: URLs, which the Content Security Policy blocks.

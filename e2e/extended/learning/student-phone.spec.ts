@@ -8,6 +8,7 @@ import { createSecret } from '../../../src/ui/store/poll/connection/secret.ts';
 import { encodeSlide } from '../../../src/ui/store/poll/slide/encoding.ts';
 import type { Scene } from '../../../src/workers/simulation/scene/types.ts';
 import { expectAccessible } from '../../support/axe.ts';
+import { watchDownloads } from '../../support/downloads.ts';
 import { test } from '../../support/relay.ts';
 import { expect } from '../../support/test.ts';
 import { findTextProblems } from '../../support/text-layout.ts';
@@ -53,6 +54,8 @@ test('a phone joins a poll, and keeps its answers through reloads and delays', a
   const status = page.getByRole('status');
   const question = await slideOf('question');
 
+  const downloads = watchDownloads(page);
+
   await test.step('a wrong code can be corrected, and no simulator starts', async () => {
     await page.goto('join/000000');
     await expect(page.getByRole('alert')).toContainText('No poll is running with the code 000 000');
@@ -62,9 +65,13 @@ test('a phone joins a poll, and keeps its answers through reloads and delays', a
     expect(page.workers()).toEqual([]);
   });
 
-  await test.step('an answer survives a reload, and counts if its replacement is late', async () => {
+  await test.step('joining and answering downloads at most 100 kB', async () => {
     ask(question, ['first'], true);
     await option(page, 'A').click();
+    expect(downloads.totalBytes(), downloads.report()).toBeLessThanOrEqual(100_000);
+  });
+
+  await test.step('an answer survives a reload, and counts if its replacement is late', async () => {
     await option(page, 'C').click();
     await expect(status).toContainText('Sending your answer C');
     await context.setOffline(true);
@@ -82,8 +89,11 @@ test('a phone joins a poll, and keeps its answers through reloads and delays', a
     judge = () => true;
     ask(question, ['first', 'second'], true);
     const otherTab = await context.newPage();
+    const downloadsOfTab = watchDownloads(otherTab);
     await otherTab.goto(`#join/${code}`);
     await option(otherTab, 'C').click();
+    // This link passes through index.html, and so downloads that page's first script and its style sheet too.
+    expect(downloadsOfTab.totalBytes(), downloadsOfTab.report()).toBeLessThanOrEqual(110_000);
     await expect(status).toContainText('Your answer C was received.');
     await otherTab.close();
     await expect(option(page, 'A')).toContainText('Your first answer');
@@ -117,6 +127,13 @@ test('a phone joins a poll, and keeps its answers through reloads and delays', a
     instructor.end();
     await expect(status).toContainText('This poll has ended');
     await page.getByRole('link', { name: 'Open Raftarium' }).click();
+    await expect(page).toHaveTitle(/^Learn/);
+  });
+
+  await test.step('a join link opens from within the app, and Back returns to the app', async () => {
+    await page.evaluate(() => (location.hash = 'join'));
+    await expect(page.getByLabel('Join code')).toBeVisible();
+    await page.goBack();
     await expect(page).toHaveTitle(/^Learn/);
   });
 });

@@ -1,16 +1,10 @@
-import { readFileSync } from 'node:fs';
-import { gzipSync } from 'node:zlib';
 import { ClusterPage } from '../../support/cluster.ts';
+import { gzippedSize } from '../../support/downloads.ts';
 import { speedUpClock } from '../../support/fast-clock.ts';
 import { expect, test } from '../../support/test.ts';
 
 const MAX_REQUESTS = 25;
 const MAX_BYTES = 350_000;
-
-function gzippedSize(path: string): number {
-  const file = new URL(`../../../dist${path === '/' ? '/index.html' : path}`, import.meta.url);
-  return gzipSync(readFileSync(file)).length;
-}
 
 // A large window shows the most views, so it downloads the most.
 test('watching the whole welcome takes at most 25 requests and 350 kB', async ({ page, context }) => {

@@ -48,7 +48,7 @@ for (const [width, height] of [
 test('the first screen shows only what this visitor will see', async ({ page }) => {
   await delayApp(page);
   // Each URL has a different query, so that it loads a new page.
-  for (const url of ['?embed', '?speaker=a', '?a#join']) {
+  for (const url of ['?embed', '?speaker=a']) {
     await open(page, url);
     await expect(page.getByRole('banner')).toBeHidden();
   }

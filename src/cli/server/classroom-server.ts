@@ -38,6 +38,6 @@ const withClassroomRoutes =
     else if (join) {
       // The location is relative, because a proxy may serve the app under any path.
       const [, suffix, code] = join;
-      response.writeHead(302, { location: `${suffix ? '..' : '.'}/#join${code ? `/${code}` : ''}` }).end();
+      response.writeHead(302, { location: `${suffix ? '..' : '.'}/join.html#join${code ? `/${code}` : ''}` }).end();
     } else respondWithFile(request, response);
   };

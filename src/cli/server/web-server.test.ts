@@ -55,7 +55,7 @@ test.each([
   ['join/482917', '#join/482917'],
 ])('redirects /%s within the subpath of a proxy', async (path, hash) => {
   const location = (await get(path)).headers.get('location')!;
-  expect(new URL(location, `http://host/raft/${path}`).href).toBe(`http://host/raft/${hash}`);
+  expect(new URL(location, `http://host/raft/${path}`).href).toBe(`http://host/raft/join.html${hash}`);
 });
 
 test('a port that is taken is an error, unless the server may use the next one', async () => {

@@ -14,7 +14,7 @@ const GROUPS: readonly { readonly name: string; readonly files: readonly string[
   { name: 'react-dom', files: [createRequire(import.meta.url).resolve('react-dom/client')] },
   { name: 'store', files: ['src/ui/store/instance.ts'] },
   { name: 'app', files: ['src/ui/app/main.tsx'] },
-  // Slides share these files with the log and timeline views. As a separate group, they let a student's poll page
+  // Slides share these files with the log and timeline views. As a separate group, they let a lesson
   // show a slide without downloading those views.
   {
     name: 'drawing',

@@ -40,8 +40,7 @@ const inlineWorker: Plugin = {
 };
 
 /**
- * Inlines the favicon. Removes the manifest and touch icon, because a local file can't be installed as an app, and the
- * preloads, because the style sheet contains the fonts.
+ * Inlines the favicon. Removes the manifest and touch icon, because a local file can't be installed as an app.
  */
 const inlineIcon: Plugin = {
   name: 'single-icon',
@@ -50,7 +49,7 @@ const inlineIcon: Plugin = {
     handler(html) {
       const icon = readFileSync(join(import.meta.dirname, '../../../public/favicon.svg'), 'base64');
       return html
-        .replace(/\s*<link rel="(manifest|apple-touch-icon|preload)"[^>]*>/g, '')
+        .replace(/\s*<link rel="(manifest|apple-touch-icon)"[^>]*>/g, '')
         .replace('./favicon.svg', `data:image/svg+xml;base64,${icon}`);
     },
   },

@@ -2,7 +2,16 @@
 import { readdirSync, statSync } from 'node:fs';
 import { repositoryRoot } from '../setup/install.mjs';
 
-export const SITE_SOURCES = ['src', 'public', 'docs', 'README.md', 'package.json', 'index.html', 'vite.config.ts'];
+export const SITE_SOURCES = [
+  'src',
+  'public',
+  'docs',
+  'README.md',
+  'package.json',
+  'index.html',
+  'join.html',
+  'vite.config.ts',
+];
 
 /**
  * Returns the time of the last change to the dependencies, or to a file other than a test in the given paths.

@@ -7,6 +7,7 @@ import { browserEnvironment } from '../store/browser-environment.ts';
 import { beginFirstRender } from '../store/first-render.ts';
 import { prestartSimulationWorker } from '../store/prestarted-worker.ts';
 import { readSavedPosition } from '../store/presentation/saved-position.ts';
+import { requireSupportedBrowser } from './browser-support.ts';
 import { recordPendingInput } from './first-screen/pending-input.ts';
 import { revealFirstScreen } from './first-screen/reveal.ts';
 import { getNotesWindowPresentationName, isJoinLink } from './page-kind.ts';
@@ -14,10 +15,7 @@ import { getNotesWindowPresentationName, isJoinLink } from './page-kind.ts';
 /** A tab in the background doesn't paint, and must load anyway. */
 const MAX_PAINT_WAIT_MS = 500;
 
-if (!('popover' in HTMLElement.prototype && 'canParse' in URL)) {
-  document.getElementById('too-old')!.removeAttribute('popover');
-  throw new Error('This browser is too old to run Raftarium.');
-}
+requireSupportedBrowser();
 
 // A student's poll page replaces the whole app, so the page reloads to switch between them.
 const isJoinPage = isJoinLink();
@@ -31,7 +29,9 @@ const isApp = !isJoinPage && getNotesWindowPresentationName() === undefined;
 // The development server and the single-file build have no first screen.
 const firstScreen = document.getElementById('first-screen');
 const returnsToPresentation = readSavedPosition() !== '';
-if (firstScreen && isApp && !browserEnvironment.isEmbeddedPage() && !returnsToPresentation) {
+// The single-file build has no join.html, so `main.tsx` shows its poll page.
+if (isJoinPage && import.meta.env.MODE !== 'single') window.location.replace(`join.html${window.location.hash}`);
+else if (firstScreen && isApp && !browserEnvironment.isEmbeddedPage() && !returnsToPresentation) {
   revealFirstScreen(firstScreen);
   recordPendingInput(firstScreen);
   // Compiling the app and the worker would compete with the first paint.

@@ -7,15 +7,12 @@ import type { Root } from 'react-dom/client';
 import { isEmptyHash } from '../../formats/link/empty-hash.ts';
 import { afterFirstPaint } from '../components/loading/first-paint.ts';
 import { whenState } from '../components/loading/state-condition.ts';
-import { lazyComponent } from '../kit/lazy-component.tsx';
 import { finishFirstRender } from '../store/first-render.ts';
 import { App } from './App.tsx';
 import { startBackgroundLoading } from './background-loading.ts';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
 import { replayPendingClick, restorePendingFocus } from './first-screen/pending-input.ts';
 import { getNotesWindowPresentationName, isJoinLink } from './page-kind.ts';
-
-const JoinPage = lazyComponent(async () => (await import('../views/join/JoinPage.tsx')).JoinPage);
 
 export async function showPage(root: Root): Promise<void> {
   const page = await preparePage();
@@ -24,8 +21,11 @@ export async function showPage(root: Root): Promise<void> {
 }
 
 async function preparePage(): Promise<ReactNode> {
-  // Students open a join link to answer a class poll.
-  if (isJoinLink()) return <JoinPage />;
+  // The other builds have join.html instead. Testing `MODE` lets the bundler leave this code out of them.
+  if (import.meta.env.MODE === 'single' && isJoinLink()) {
+    const { JoinPage } = await import('../views/join/JoinPage.tsx');
+    return <JoinPage />;
+  }
   const presentationName = getNotesWindowPresentationName();
   if (presentationName !== undefined)
     return (await import('../views/notes-window/NotesWindow.tsx')).connectNotesWindow(presentationName);

@@ -1,4 +1,4 @@
-/** The same HTML file is the app, a student's poll page or the speaker notes window, depending on the URL. */
+/** The URL decides whether a window shows the app, a student's poll page or the speaker notes. */
 
 export const isJoinLink = (): boolean => /^#join([/?]|$)/i.test(window.location.hash);
 

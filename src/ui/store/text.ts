@@ -1,8 +1,5 @@
 /** The text of the store: its notices and the label of the undo button. */
 export const storeText = {
-  storageFails: 'Browser storage is unavailable, so this run will be lost when you close the page.',
-  storedDataUnreadable: (key: string) =>
-    `Some saved data could not be read and was ignored. A copy is in browser storage under “${key}”.`,
   clusterSizeOutOfRange: (size: number) => `${size} is not a valid cluster size. Choose 1 to 9 servers.`,
   seedOutOfRange: (seed: number) => `${seed} is not a valid seed. Choose a whole number from 0 to 4294967295.`,
   clusterSizeStartsNewRun:

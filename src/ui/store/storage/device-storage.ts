@@ -1,7 +1,7 @@
 /** A wrapper for the browser's storage that never throws. If storage is blocked or full, it shows one notice. */
 import type { StorageLike, StoreEnvironment } from '../environment.ts';
 import type { Notices } from '../notices/notices.ts';
-import { storeText } from '../text.ts';
+import { storageText } from './text.ts';
 
 const PREFIX = 'raftarium.';
 export const UNREADABLE_SUFFIX = '.unreadable';
@@ -33,7 +33,7 @@ export function createDeviceStorage({ environment, notices, onProblemChange }: D
       if (environment.isEmbeddedPage()) return fallback;
       return operation(environment.storage());
     } catch {
-      if (!hasShownFailureNotice) showProblem(storeText.storageFails);
+      if (!hasShownFailureNotice) showProblem(storageText.unavailable);
       hasShownFailureNotice = true;
       setFailed(key, true);
       return fallback;
@@ -53,7 +53,7 @@ export function createDeviceStorage({ environment, notices, onProblemChange }: D
           if (value === null) {
             storage.setItem(PREFIX + key + UNREADABLE_SUFFIX, text);
             storage.removeItem(PREFIX + key);
-            showProblem(storeText.storedDataUnreadable(PREFIX + key + UNREADABLE_SUFFIX));
+            showProblem(storageText.unreadable(PREFIX + key + UNREADABLE_SUFFIX));
           }
           return value;
         },

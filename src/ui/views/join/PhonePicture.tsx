@@ -1,9 +1,8 @@
 import { Component, type ReactNode, useRef } from 'react';
 import type { Scene } from '../../../workers/simulation/scene/types.ts';
-import { countPictureParts, Picture } from '../../components/picture/Picture.tsx';
-import { warningOf } from '../../components/slide/violation.ts';
 import { fitPicture } from '../../geometry/picture/picture-size.ts';
 import { useWidth } from '../../hooks/use-size.ts';
+import { lazyComponent } from '../../kit/lazy-component.tsx';
 import styles from './PhoneSlide.module.css';
 import { joinText } from './text.ts';
 
@@ -11,6 +10,8 @@ interface Props {
   readonly scene: Scene | 'too-large';
   readonly hidesAnswerSpoilers: boolean;
 }
+
+const PhoneDrawing = lazyComponent(async () => (await import('./PhoneDrawing.tsx')).PhoneDrawing);
 
 const WIDTH_BEFORE_MEASURING = 360;
 
@@ -26,28 +27,20 @@ export function PhonePicture({ scene, hidesAnswerSpoilers }: Props) {
         noPictureNote
       ) : (
         <PictureBoundary scene={scene}>
-          <Drawing {...{ scene, hidesAnswerSpoilers, boxWidth }} />
+          <PhoneDrawing
+            {...{ scene, hidesAnswerSpoilers, boxWidth }}
+            fallback={<Placeholder {...{ scene, boxWidth }} />}
+          />
         </PictureBoundary>
       )}
     </div>
   );
 }
 
-function Drawing(props: { readonly scene: Scene; readonly hidesAnswerSpoilers: boolean; readonly boxWidth: number }) {
-  const { scene, hidesAnswerSpoilers, boxWidth } = props;
-  // A picture has a part for each view, and a comparison of two runs repeats them. A phone stacks the parts, and the page
-  // can scroll, so a height of 0 asks for the smallest readable picture instead of fitting it to the screen.
-  const partCount = countPictureParts(scene) * (scene.comparison ? countPictureParts(scene.comparison.scene) : 1);
-  const { width, height } = fitPicture({ width: boxWidth, height: 0 }, partCount);
-  const warning = warningOf(scene, hidesAnswerSpoilers);
-  return (
-    <>
-      {warning !== '' && <p className={styles.warning}>{warning}</p>}
-      <div style={{ aspectRatio: width / height }}>
-        <Picture {...{ scene, width, height, hidesAnswerSpoilers }} />
-      </div>
-    </>
-  );
+/** Reserves about the picture's height while its code loads, so that the options don't move under a student's finger. */
+function Placeholder({ scene, boxWidth }: { readonly scene: Scene; readonly boxWidth: number }) {
+  const { width, height } = fitPicture({ width: boxWidth, height: 0 }, scene.comparison ? 2 : scene.focus.views.length);
+  return <div style={{ aspectRatio: width / height }} />;
 }
 
 interface BoundaryProps {
@@ -55,7 +48,7 @@ interface BoundaryProps {
   readonly children: ReactNode;
 }
 
-/** A scene comes from the network, so drawing it can fail. The rest of the slide must stay usable. */
+/** A scene and the code that draws it come from the network, so drawing can fail. The rest of the slide must stay usable. */
 class PictureBoundary extends Component<BoundaryProps, { readonly scene: Scene; readonly hasFailed: boolean }> {
   override state = { scene: this.props.scene, hasFailed: false };
 

@@ -18,6 +18,7 @@ export const joinText = {
   openApp: 'Open Raftarium',
   retry: 'Try again',
   update: 'Update',
+  crashed: 'The page stopped because of an unexpected error. Reload the page to continue.',
 
   /** A heading and its explanation, for each reason that there is no slide. */
   screens: {

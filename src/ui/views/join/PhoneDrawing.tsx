@@ -1,0 +1,28 @@
+import type { Scene } from '../../../workers/simulation/scene/types.ts';
+import { countPictureParts, Picture } from '../../components/picture/Picture.tsx';
+import { warningOf } from '../../components/slide/violation.ts';
+import { fitPicture } from '../../geometry/picture/picture-size.ts';
+import styles from './PhoneSlide.module.css';
+
+interface Props {
+  readonly scene: Scene;
+  readonly hidesAnswerSpoilers: boolean;
+  readonly boxWidth: number;
+}
+
+/** The part of `PhonePicture` that is downloaded when a slide first needs it. */
+export function PhoneDrawing({ scene, hidesAnswerSpoilers, boxWidth }: Props) {
+  // A picture has a part for each view, and a comparison of two runs repeats them. A phone stacks the parts, and the page
+  // can scroll, so a height of 0 asks for the smallest readable picture instead of fitting it to the screen.
+  const partCount = countPictureParts(scene) * (scene.comparison ? countPictureParts(scene.comparison.scene) : 1);
+  const { width, height } = fitPicture({ width: boxWidth, height: 0 }, partCount);
+  const warning = warningOf(scene, hidesAnswerSpoilers);
+  return (
+    <>
+      {warning !== '' && <p className={styles.warning}>{warning}</p>}
+      <div style={{ aspectRatio: width / height }}>
+        <Picture {...{ scene, width, height, hidesAnswerSpoilers }} />
+      </div>
+    </>
+  );
+}
