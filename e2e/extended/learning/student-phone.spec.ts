@@ -92,8 +92,7 @@ test('a phone joins a poll, and keeps its answers through reloads and delays', a
     const downloadsOfTab = watchDownloads(otherTab);
     await otherTab.goto(`#join/${code}`);
     await option(otherTab, 'C').click();
-    // This link passes through index.html, and so downloads that page's first script and its style sheet too.
-    expect(downloadsOfTab.totalBytes(), downloadsOfTab.report()).toBeLessThanOrEqual(110_000);
+    expect(downloadsOfTab.totalBytes(), downloadsOfTab.report()).toBeLessThanOrEqual(100_000);
     await expect(status).toContainText('Your answer C was received.');
     await otherTab.close();
     await expect(option(page, 'A')).toContainText('Your first answer');

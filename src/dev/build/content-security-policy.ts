@@ -1,4 +1,5 @@
 /** The Content Security Policy of the hosted build. */
+import { createHash } from 'node:crypto';
 import type { Plugin } from 'vite';
 
 /** Allows only files from the site's own origin. */
@@ -15,6 +16,16 @@ export const SITE_POLICY = [
   "form-action 'none'",
 ].join('; ');
 
+/** Returns the source expression that allows an inline script or style sheet with exactly this text. */
+export const hashSource = (text: string): string => `'sha256-${createHash('sha256').update(text).digest('base64')}'`;
+
+export const INLINE_SCRIPT = /<script>(.*?)<\/script>/s;
+
+function policyFor(html: string): string {
+  const inlineScript = INLINE_SCRIPT.exec(html)?.[1];
+  return inlineScript ? SITE_POLICY.replace('script-src', `script-src ${hashSource(inlineScript)}`) : SITE_POLICY;
+}
+
 export const policyTag = (content: string) =>
   ({ tag: 'meta', attrs: { 'http-equiv': 'Content-Security-Policy', content }, injectTo: 'head-prepend' }) as const;
 
@@ -24,5 +35,5 @@ export const policyTag = (content: string) =>
 export const contentSecurityPolicy: Plugin = {
   name: 'content-security-policy',
   apply: 'build',
-  transformIndexHtml: () => [policyTag(SITE_POLICY)],
+  transformIndexHtml: (html) => [policyTag(policyFor(html))],
 };

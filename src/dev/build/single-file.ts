@@ -2,11 +2,10 @@
  * Builds the app as one HTML file that can be shared on a USB drive or by email. The styles, script, fonts and workers
  * are all inlined, because browsers don't load module scripts or workers from `file:` URLs.
  */
-import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Plugin, Rolldown } from 'vite';
-import { policyTag } from './content-security-policy.ts';
+import { hashSource, INLINE_SCRIPT, policyTag } from './content-security-policy.ts';
 
 export const SINGLE_FILE = 'raftarium.html';
 
@@ -14,16 +13,14 @@ export const SINGLE_FILE = 'raftarium.html';
 const policy = (script: string, style: string) =>
   [
     "default-src 'none'",
-    `script-src '${hash(script)}'`,
+    `script-src ${hashSource(script)}`,
     'worker-src blob:',
-    `style-src '${hash(style)}'`,
+    `style-src ${hashSource(style)}`,
     'img-src data: blob:',
     'font-src data:',
     "base-uri 'none'",
     "form-action 'none'",
   ].join('; ');
-
-const hash = (text: string) => `sha256-${createHash('sha256').update(text).digest('base64')}`;
 
 export function singleFile(): Plugin[] {
   return [inlineWorker, inlineIcon, inlineAll];
@@ -40,7 +37,8 @@ const inlineWorker: Plugin = {
 };
 
 /**
- * Inlines the favicon. Removes the manifest and touch icon, because a local file can't be installed as an app.
+ * Inlines the favicon. Removes the manifest and touch icon, because a local file can't be installed as an app, the
+ * preloads, because the style sheet contains the fonts, and the script that redirects to join.html.
  */
 const inlineIcon: Plugin = {
   name: 'single-icon',
@@ -49,7 +47,8 @@ const inlineIcon: Plugin = {
     handler(html) {
       const icon = readFileSync(join(import.meta.dirname, '../../../public/favicon.svg'), 'base64');
       return html
-        .replace(/\s*<link rel="(manifest|apple-touch-icon)"[^>]*>/g, '')
+        .replace(/\s*<link rel="(manifest|apple-touch-icon|preload)"[^>]*>/g, '')
+        .replace(INLINE_SCRIPT, '')
         .replace('./favicon.svg', `data:image/svg+xml;base64,${icon}`);
     },
   },

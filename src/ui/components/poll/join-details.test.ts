@@ -6,6 +6,6 @@ test.each(['https://example.org/raft/', 'https://example.org/raft/index.html'])(
   'the QR code for %s leads to the poll page without passing through the app',
   (siteUrl) => {
     const { qrCode } = joinDetailsOf({ siteUrl, code: '482917', secret: '' });
-    expect(qrCode).toEqual(encodeQrCode('https://example.org/raft/join/482917'));
+    expect(qrCode).toEqual(encodeQrCode('https://example.org/raft/join.html#join/482917'));
   },
 );

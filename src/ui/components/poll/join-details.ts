@@ -15,7 +15,7 @@ interface JoinDetails {
 export function joinDetailsOf({ siteUrl, code }: PollRoom): JoinDetails {
   const joinUrl = URL.canParse(siteUrl) ? new URL('join', siteUrl).href : '';
   return {
-    qrCode: joinUrl === '' ? null : encodeQrCode(`${joinUrl}/${code}`),
+    qrCode: joinUrl === '' ? null : encodeQrCode(`${joinUrl}.html#join/${code}`),
     address: joinUrl.replace(/^https?:\/\//, ''),
     code: formatJoinCode(code),
   };
