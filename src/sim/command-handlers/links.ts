@@ -2,8 +2,8 @@
 import type { ServerId } from '../../raft/core/types.ts';
 import type { LINK_COMMANDS } from '../commands/links.ts';
 import { degradeLink, findDegradedLink } from '../network/degraded-links.ts';
-import { cutLink, openLink, restoreLink } from '../network/network.ts';
-import { isCut, LINK_CUT, type World } from '../state/world.ts';
+import { cutLink, loseMessagesOnCutLinks, restoreLink } from '../network/network.ts';
+import { isCut, LINK_CUT, LINK_OPEN, linkIndex, type World } from '../state/world.ts';
 import type { CommandHandlers } from './handler.ts';
 import { isLinkFaulty, rejectCommand, rejectIfUnknownLink, rejectIfUnknownServer } from './preconditions.ts';
 
@@ -68,10 +68,9 @@ export const LINK_HANDLERS: CommandHandlers<typeof LINK_COMMANDS> = {
       return linksToChange(world, sides).length === 0 ? rejectCommand('partitionUnchanged') : null;
     },
     apply: (world, { sides }) => {
-      for (const { from, to, crossesPartition } of linksToChange(world, sides)) {
-        if (crossesPartition) cutLink(world, from, to);
-        else openLink(world, from, to);
-      }
+      for (const { from, to, crossesPartition } of linksToChange(world, sides))
+        world.cutLinks[linkIndex(world, from, to)] = crossesPartition ? LINK_CUT : LINK_OPEN;
+      loseMessagesOnCutLinks(world);
     },
   },
   healAll: {

@@ -14,7 +14,7 @@ export const MESSAGE_HANDLERS: CommandHandlers<typeof MESSAGE_COMMANDS> = {
     check: (world, { message }) => rejectIfNotInFlight(world, message),
     apply: (world, { message }) => {
       const envelope = messageInFlight(world, message)!;
-      removeFromFlight(world, message);
+      removeFromFlight(world, ({ id }) => id === message);
       deliverMessage(world, envelope);
     },
   },
@@ -22,7 +22,7 @@ export const MESSAGE_HANDLERS: CommandHandlers<typeof MESSAGE_COMMANDS> = {
     check: (world, { message }) => rejectIfNotInFlight(world, message),
     apply: (world, { message }) => {
       const envelope = messageInFlight(world, message)!;
-      removeFromFlight(world, message);
+      removeFromFlight(world, ({ id }) => id === message);
       loseMessage(world, envelope, 'dropped');
     },
   },

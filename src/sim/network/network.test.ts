@@ -3,6 +3,7 @@ import { createHistory, advance, listEvents, type EventRow } from '../../history
 import {
   advanceTo,
   createWorld,
+  type Envelope,
   executeCommand,
   linkIndex,
   messageInFlight,
@@ -113,6 +114,28 @@ describe('links', () => {
     expect(executeCommand(world, 'partition', { sides: [[1, 2, 3, 4, 5]] }).rejection?.reason).toBe('oneSide');
     executeCommand(world, 'healAll', {});
     expect([partitionSides(world), world.cutLinks.includes(1)]).toEqual([[], false]);
+  });
+
+  // Shared links and files replay their runs, so this order must never change.
+  test.each([
+    { name: 'cut', args: { a: 3, b: 1 }, links: ['3 to 1', '1 to 3'] },
+    { name: 'partition', args: { sides: [[2]] }, links: ['1 to 2', '2 to 1', '2 to 3', '3 to 2'] },
+  ] as const)('$name loses traveling and held messages link by link, oldest first', ({ name, args, links }) => {
+    const world = createWorld(runWith({ latency: 400 * MS, jitter: 400 * MS }, 3));
+    advanceTo(world, 2000 * MS);
+    const linkOf = ({ from, to }: Envelope) => `${from} to ${to}`;
+    const idsOn = (link: string) => messagesInFlight(world).flatMap((sent) => (linkOf(sent) === link ? sent.id : []));
+    for (const link of links) {
+      expect(idsOn(link).length).toBeGreaterThan(1);
+      executeCommand(world, 'hold', { message: idsOn(link).at(-1)! });
+    }
+    const lostIds = links.flatMap(idsOn);
+    const otherMessages = messagesInFlight(world).filter(({ id }) => !lostIds.includes(id));
+    const command = executeCommand(world, name, args);
+    expect(messagesInFlight(world)).toEqual(otherMessages);
+    for (const id of lostIds)
+      expect(processNextEvent(world)).toMatchObject({ lossReason: 'cut', cause: command.id, envelope: { id } });
+    expect(processNextEvent(world)!.cause).not.toBe(command.id);
   });
 
   test('a message to a server that is down is lost when it arrives', () => {

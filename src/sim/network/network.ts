@@ -18,7 +18,7 @@ import {
 } from '../state/event-queue.ts';
 import { drawRandom, RandomPurpose, scaleRandom, streamOf } from '../util/random.ts';
 import { CLIENT, type MessageId, type Micros, NO_MESSAGE } from '../state/types.ts';
-import { LINK_CUT, LINK_OPEN, linkIndex, type World } from '../state/world.ts';
+import { isCut, LINK_CUT, LINK_OPEN, linkIndex, type World } from '../state/world.ts';
 import { PER_MILLE, PER_MILLE_PER_PERCENT } from '../util/rates.ts';
 
 /**
@@ -89,7 +89,7 @@ function scheduleDelivery(world: World, envelope: Envelope): void {
 
 /** Changes the arrival time of a message in flight. Infinity holds the message. */
 export function rescheduleMessage(world: World, envelope: Envelope, deliverAt: Micros): void {
-  removeFromFlight(world, envelope.id);
+  removeFromFlight(world, ({ id }) => id === envelope.id);
   const isHeld = deliverAt === Infinity;
   const rescheduledEnvelope: Envelope = {
     ...envelope,
@@ -133,29 +133,41 @@ export function sendDuplicate(world: World, original: Envelope): void {
 /** Cuts one direction of a link. Each message in flight on it is lost immediately, in a separate event. */
 export function cutLink(world: World, from: ServerId, to: ServerId): void {
   world.cutLinks[linkIndex(world, from, to)] = LINK_CUT;
-  loseMessagesInFlight(world, (envelope) => envelope.from === from && envelope.to === to);
+  loseMessagesOnCutLinks(world);
+}
+
+/**
+ * Loses the messages in flight on newly cut links: link by link, and on each link in the order of sending. This visits
+ * every message in flight, so a command that cuts many links should mark them all and then call this once.
+ */
+export function loseMessagesOnCutLinks(world: World): void {
+  loseMessagesInFlight(
+    world,
+    ({ from, to }) => isCut(world, from, to),
+    (a, b) => a.from - b.from || a.to - b.to || a.id - b.id,
+  );
 }
 
 /** Cuts the client's links to these servers in both directions, and restores its other links. */
 export function cutClientFrom(world: World, client: SimClient, servers: readonly ServerId[]): void {
   client.disconnectedServers = servers;
-  loseMessagesInFlight(world, (envelope) => isClientCut(world, envelope));
+  loseMessagesInFlight(world, (envelope) => isClientCut(world, envelope), byId);
 }
 
-function loseMessagesInFlight(world: World, isOnCutLink: (envelope: Envelope) => boolean): void {
-  for (const envelope of unsortedMessagesInFlight(world).filter(isOnCutLink).sort(byId)) {
-    removeFromFlight(world, envelope.id);
+function loseMessagesInFlight(
+  world: World,
+  isOnCutLink: (envelope: Envelope) => boolean,
+  compare: (a: Envelope, b: Envelope) => number,
+): void {
+  const lostMessages = unsortedMessagesInFlight(world).filter(isOnCutLink).sort(compare);
+  if (lostMessages.length > 0) removeFromFlight(world, isOnCutLink);
+  for (const envelope of lostMessages)
     enqueue(world.queue, world.now, world.nextSeq++, ScheduledKind.lossOnCutLink, world.events, envelope);
-  }
-}
-
-export function openLink(world: World, from: ServerId, to: ServerId): void {
-  world.cutLinks[linkIndex(world, from, to)] = LINK_OPEN;
 }
 
 /** Makes one direction of a link fully healthy: not cut, flaky or slow. */
 export function restoreLink(world: World, from: ServerId, to: ServerId): void {
-  openLink(world, from, to);
+  world.cutLinks[linkIndex(world, from, to)] = LINK_OPEN;
   degradeLink(world, from, to, { loss: 0, delay: 0 });
 }
 
@@ -210,9 +222,10 @@ function isInFlight({ kind, data }: QueueEntry): boolean {
   return kind === ScheduledKind.message && data !== FROM_INBOX;
 }
 
-export function removeFromFlight(world: World, id: MessageId): void {
-  world.heldMessages = world.heldMessages.filter((envelope) => envelope.id !== id);
-  removeWhere(world.queue, (entry) => isInFlight(entry) && entry.envelope!.id === id);
+/** Removes every message in flight that `matches`. This rebuilds the event queue, so avoid calling it in a loop. */
+export function removeFromFlight(world: World, matches: (envelope: Envelope) => boolean): void {
+  world.heldMessages = world.heldMessages.filter((envelope) => !matches(envelope));
+  removeWhere(world.queue, (entry) => isInFlight(entry) && matches(entry.envelope!));
 }
 
 function createEnvelope(
