@@ -107,3 +107,16 @@ export function consistencyRows({ events, moves, compared, mismatches, branches 
     },
   ];
 }
+
+/**
+ * @param {import('./busy-network.node.ts').BusyNetworkTimes} times
+ * @returns {import('../harness/row.d.ts').BenchRow[]}
+ */
+export function busyNetworkRows({ servers, messagesInFlight, commands }) {
+  return commands.map(({ action, milliseconds }) => ({
+    metric: `${servers} servers, ${messagesInFlight} messages in flight, ${action}`,
+    value: `${milliseconds.toFixed(0)} ms`,
+    target: '<= 300 ms',
+    isTargetMet: milliseconds <= 300,
+  }));
+}
