@@ -1,7 +1,6 @@
 /**
- * The quiz, with the lessons that list its items. The page loads this the first time that it needs the quiz. A proof
- * caption describes the simulated run that demonstrates an answer.
+ * The quiz, which the page loads the first time that it needs it. A demonstration caption describes the simulated run
+ * that demonstrates an answer.
  */
-export { LESSONS } from './lessons/index.ts';
 export { QUIZ } from './quiz/index.ts';
 export { DEMONSTRATION_CAPTIONS } from './quiz/demonstration-captions.ts';

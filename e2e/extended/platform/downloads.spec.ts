@@ -37,6 +37,30 @@ test('watching the whole welcome takes at most 25 requests and 350 kB', async ({
   });
 });
 
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 844 } });
+
+  const LINKS = [
+    { link: '#lesson/normal-election', text: 'Step 1 of', maxRequests: 35, maxKilobytes: 555 },
+    { link: '#figure-8', text: 'About this scenario', maxRequests: 44, maxKilobytes: 590 },
+  ];
+  for (const { link, text, maxRequests, maxKilobytes } of LINKS)
+    test(`${link} takes at most ${maxRequests} requests and ${maxKilobytes} kB`, async ({ page, context }) => {
+      const paths = new Set<string>();
+      context.on('request', (request) => paths.add(new URL(request.url()).pathname));
+      await page.goto(`./${link}`);
+      await expect(page.getByText(text)).toBeVisible();
+      // Background downloads start when the page is idle, so wait until a second passes without a request.
+      while (await context.waitForEvent('request', { timeout: 1000 }).catch(() => null));
+
+      const sizes = [...paths].map((path) => [path, gzippedSize(path)] as const);
+      const report = sizes.join('\n');
+      const totalBytes = sizes.reduce((total, [, size]) => total + size, 0);
+      expect(sizes.length, report).toBeLessThanOrEqual(maxRequests);
+      expect(totalBytes, report).toBeLessThanOrEqual(maxKilobytes * 1000);
+    });
+});
+
 test('keys that are typed while a dialog is loading reach the dialog, and not the page', async ({ page }) => {
   let releaseScript = () => {};
   const scriptReleased = new Promise<void>((resolve) => (releaseScript = resolve));

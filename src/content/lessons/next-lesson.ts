@@ -2,11 +2,11 @@
  * The order in which a student takes lessons. A student follows a sequence, which is either a lesson plan (a selection
  * of lessons, such as the core course) or all lessons of a topic.
  */
-import type { Lesson, LessonPlan } from './types.ts';
+import type { Lesson, LessonListing, LessonPlan } from './types.ts';
 
-export interface NextLesson {
+export interface NextLesson<Item = Lesson> {
   /** Null after the last lesson. */
-  readonly next: Lesson | null;
+  readonly next: Item | null;
   /** The current lesson's position in the plan that the student follows, counting from 1. It is null in a topic. */
   readonly planPosition: { readonly title: string; readonly position: number; readonly total: number } | null;
 }
@@ -19,8 +19,8 @@ export const CORE_COURSE_ID = 'core';
 
 const NO_SEQUENCE = '';
 
-export interface LessonsAndPlans {
-  readonly lessons: readonly Lesson[];
+export interface LessonsAndPlans<Item = Lesson> {
+  readonly lessons: readonly Item[];
   readonly plans: readonly LessonPlan[];
 }
 
@@ -29,7 +29,7 @@ export interface LessonsAndPlans {
  * the lesson's topic. Returns '' for a lesson that is not in the syllabus.
  */
 export function findSequenceId(
-  { lessons, plans }: LessonsAndPlans,
+  { lessons, plans }: LessonsAndPlans<LessonListing>,
   lessonId: string,
   followedSequenceId: string,
 ): string {
@@ -43,7 +43,11 @@ export function findSequenceId(
  * Without a plan, the next lesson is the next one in the syllabus that is not an optional review, even in another
  * topic.
  */
-export function findNextLesson(syllabus: LessonsAndPlans, lessonId: string, followedSequenceId: string): NextLesson {
+export function findNextLesson<Item extends LessonListing>(
+  syllabus: LessonsAndPlans<Item>,
+  lessonId: string,
+  followedSequenceId: string,
+): NextLesson<Item> {
   const { lessons, plans } = syllabus;
   const sequenceId = findSequenceId(syllabus, lessonId, followedSequenceId);
   const plan = plans.find(({ id }) => id === sequenceId);

@@ -4,7 +4,7 @@
  * where a title has changed.
  */
 import { CORE_COURSE_ID } from './next-lesson.ts';
-import type { Lesson, LessonPlan } from './types.ts';
+import type { LessonListing, LessonPlan } from './types.ts';
 
 const NOT_FOR_A_CLASS = 0;
 
@@ -134,7 +134,7 @@ const CLASS_PLANS: readonly LessonPlan[] = [
   },
 ];
 
-export const createLessonPlans = (lessons: readonly Lesson[]): readonly LessonPlan[] => [
+export const createLessonPlans = (lessons: readonly LessonListing[]): readonly LessonPlan[] => [
   CORE_COURSE,
   ...CLASS_PLANS,
   {

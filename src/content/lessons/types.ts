@@ -58,6 +58,9 @@ export interface Lesson {
   readonly planPosition?: { readonly part: number; readonly total: number };
 }
 
+/** The fields of a lesson that are available without downloading it. */
+export type LessonListing = Pick<Lesson, 'id' | 'topic' | 'title' | 'reviewOf' | 'quizItemIds'>;
+
 /** A scenario of the library, or the text of a scenario file that only this lesson needs. */
 export type LessonRunSource = { readonly scenario: string } | { readonly text: string };
 

@@ -3,7 +3,7 @@
  * item is first due at the end of a lesson that lists it. It returns two lessons later, and a hard item returns once
  * more. A wrong answer doesn't count as a review, and brings the item back after one lesson.
  */
-import type { Lesson } from '../lessons/types.ts';
+import type { LessonListing } from '../lessons/types.ts';
 import type { MultipleChoiceQuestion } from '../../formats/multiple-choice.ts';
 import type { QuizItem } from './types.ts';
 
@@ -31,7 +31,7 @@ const LESSONS_AFTER_WRONG_ANSWER = 1;
 
 export function dueQuizItems(
   items: readonly QuizItem[],
-  lessons: readonly Lesson[],
+  lessons: readonly LessonListing[],
   history: AnswerHistory,
 ): readonly QuizItemVariant[] {
   const introducedItemIds = new Set(

@@ -9,6 +9,7 @@ import { generalSentences } from '../testing/general-statements.ts';
 import { parseValidScenario } from '../../formats/scenario/testing/scenarios.ts';
 import { formatTranscript } from '../../formats/scenario/testing/transcript.ts';
 import { findLibraryScenario, SCENARIO_LIBRARY, SCENARIO_FAMILIES } from './index.ts';
+import { loadLibraryScenario } from './loader.ts';
 
 const sentencesOf = (text: string): string[] => text.split(/(?<=[.?:;])\s+/).filter((sentence) => sentence !== '');
 
@@ -80,6 +81,12 @@ describe('the library', () => {
 
   test('lists every scenario under exactly one topic', () => {
     expect(Object.values(SCENARIO_FAMILIES).flat(2).sort()).toEqual(SCENARIO_LIBRARY.map(({ name }) => name).sort());
+  });
+
+  test('loads each scenario from the topic that lists it, and nothing for an unknown name', async () => {
+    for (const scenario of SCENARIO_LIBRARY)
+      expect(await loadLibraryScenario(scenario.name), scenario.name).toBe(scenario);
+    expect(await loadLibraryScenario('figure-9')).toBeUndefined();
   });
 
   test('uses every scenario number from 1 to 31', () => {

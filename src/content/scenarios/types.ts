@@ -2,7 +2,7 @@ import type { ClaimId } from '../../model-checker/claims/index.ts';
 
 /** A scenario file and its metadata in the library. */
 export interface LibraryScenario {
-  /** The name in links, as in `#figure-8`. */
+  /** The name in links, as in `#figure-8`. It can't change, so it doesn't always match the name of the file. */
   readonly name: string;
   /**
    * The number at the top of the scenario's golden transcript, which is its expected output in the tests. Related

@@ -19,26 +19,31 @@ const GROUPS: readonly { readonly name: string; readonly files: readonly string[
   {
     name: 'drawing',
     files: [
+      // Every window shows the overview of the run, so it needs no request of its own.
+      'src/ui/views/playback-controls/RunOverview.tsx',
       'src/ui/geometry/logs/cells.ts',
       'src/ui/geometry/logs/table.ts',
       'src/ui/kit/glyphs/EntryGlyph.tsx',
       'src/ui/geometry/timeline/partition-bands.ts',
       'src/ui/geometry/timeline/role-bars.ts',
       'src/ui/components/incoming-snapshot.ts',
+      'src/ui/components/log-entry/EntryBox.tsx',
+      'src/ui/components/log-entry/text.ts',
       'src/ui/components/quorum/configuration-names.ts',
       'src/ui/components/timeline/text.ts',
     ],
   },
 
-  // The views that a large window shows at startup.
-  { name: 'narration', files: ['src/ui/store/commentary/announcement-text.ts'] },
-  { name: 'overview', files: ['src/ui/views/playback-controls/RunOverview.tsx'] },
+  // The other views that a large window shows at startup.
   { name: 'logs', files: ['src/ui/views/logs/Logs.tsx'] },
   { name: 'timeline', files: ['src/ui/views/timeline/Timeline.tsx'] },
 
+  // Every link needs the next two groups, and so does the user's first input.
   {
     name: 'common',
     files: [
+      'src/raft/catalog/index.ts',
+      'src/ui/store/commentary/announcement-text.ts',
       'src/ui/kit/controls/Dialog.tsx',
       'src/ui/kit/focus/initial-focus.ts',
       'src/ui/kit/controls/NumberField.tsx',
@@ -46,13 +51,20 @@ const GROUPS: readonly { readonly name: string; readonly files: readonly string[
       'src/ui/kit/controls/Slider.tsx',
       'src/ui/kit/controls/Tabs.tsx',
       'src/ui/kit/controls/ToggleGroup.tsx',
+      'src/ui/components/fields/server-fields.ts',
+      'src/ui/components/headline/use-stepped-event-text.ts',
       'src/ui/components/page/PageLoadStatus.tsx',
       'src/ui/components/page/catalog-content.ts',
       'src/ui/components/page/use-async-result.ts',
-      'src/ui/components/question/TickOrCross.tsx',
+      'src/ui/components/question/AnswerVerdict.tsx',
+      'src/ui/components/question/OptionCards.tsx',
+      'src/ui/components/question/VoteSteppers.tsx',
       'src/ui/components/question/answers.ts',
       'src/ui/components/question/text.ts',
+      'src/ui/components/rules/DisabledRuleChip.tsx',
+      'src/ui/components/rules/FiredRuleCards.tsx',
       'src/ui/components/text/as-sentence.ts',
+      'src/ui/hooks/use-event-row.ts',
       'src/ui/geometry/picture/text.ts',
       'src/formats/link/payload/base64url.ts',
       'src/formats/prose.ts',
@@ -62,24 +74,39 @@ const GROUPS: readonly { readonly name: string; readonly files: readonly string[
       'src/narration/rules/disabled-rules.ts',
     ],
   },
-  { name: 'rules', files: ['src/raft/catalog/index.ts'] },
-  { name: 'deferred-slices', files: ['src/ui/store/deferred-slices.ts'] },
-  { name: 'links', files: ['src/ui/store/links/link-target.ts', 'src/formats/link/writer.ts'] },
-  // The Details tab shares this with the slides' pictures, but must not download their code.
-  { name: 'server-fields', files: ['src/ui/components/fields/server-fields.ts'] },
-  { name: 'picture', files: ['src/ui/components/picture/Picture.tsx'] },
-  // Dialogs and handouts use these parts of the side panel.
   {
-    name: 'panel-parts',
-    files: ['src/ui/views/side-panel/clients/OperationForm.tsx', 'src/ui/components/text/Prose.tsx'],
+    name: 'deferred-slices',
+    files: [
+      'src/ui/store/deferred-slices.ts',
+      'src/ui/store/links/link-target.ts',
+      'src/formats/link/writer.ts',
+      'src/content/lessons/sequences.ts',
+      'src/content/lessons/topics.ts',
+    ],
   },
-  // Lessons show these parts of the side panel too.
+
+  // The quiz shares some runs with this topic, and those runs would otherwise need their own requests.
+  { name: 'election-lessons', files: ['src/content/lessons/syllabus/elections/index.ts'] },
+
+  // Lessons, scenarios and presentations all show slides.
+  {
+    name: 'picture',
+    files: [
+      'src/ui/components/picture/InteractivePicture.tsx',
+      'src/ui/hooks/use-scene.ts',
+      'src/ui/store/lessons/slide-queries.ts',
+      'src/ui/views/lesson-player/headlines.ts',
+      'src/content/lessons/default-focus.ts',
+    ],
+  },
+  // Dialogs and handouts use these parts of the side panel.
+  { name: 'panel-parts', files: ['src/ui/views/side-panel/clients/OperationForm.tsx'] },
+  // Some lesson steps show these parts of the side panel too.
   {
     name: 'details',
     files: [
       'src/ui/views/side-panel/details/DetailsTab.tsx',
       'src/ui/views/side-panel/network/NetworkSettings.tsx',
-      'src/ui/components/question/OptionCards.tsx',
       'src/ui/components/selection-actions/SelectionActions.tsx',
     ],
   },

@@ -29,7 +29,7 @@ let windowSize: WindowSize | null = null;
 const forgetWindowSize = (): void => void (windowSize = null);
 
 /** The size is cached until the next resize, because reading it forces a layout on a phone. */
-function getWindowSize(): WindowSize {
+export function getWindowSize(): WindowSize {
   if (windowSize === null) {
     windowSize = { width: window.innerWidth, height: window.innerHeight };
     // Only the first call adds the listener. That happens before any subscription, so this listener runs first.

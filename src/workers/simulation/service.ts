@@ -20,25 +20,18 @@ export function createSimulationService(wallClock: () => number, historyOptions:
     },
   };
   const loadOnDemand = async () => (await import('./methods/on-demand.ts')).createOnDemandMethods(context);
+  const loadLessons = async () => (await import('./methods/lessons.ts')).createLessonMethods(context);
   const loadClientHistory = async () =>
     (await import('./methods/client-history.ts')).createClientHistoryMethods(context);
   const loadScenarios = async () => (await import('./methods/scenarios.ts')).createScenarioMethods(context);
   const loadPuzzles = async () => (await import('./methods/puzzles.ts')).puzzleMethods;
-  const loadScenes = async () => (await import('./methods/scenes.ts')).createSceneMethods(context);
   const loadRangeExport = async () => (await import('./methods/range-export.ts')).createRangeExportMethods(context);
 
   // The page replaces a worker that reports `crashed`. A failed query leaves the run intact, so it reports `badRequest`.
   const handle = createRpcHandler<SimulationApi, SimulationErrorKind>({
     ...createCoreMethods(context),
-    ...lazyMethods(loadOnDemand, [
-      'runUntil',
-      'takeRandomChoice',
-      'replayWith',
-      'addBranch',
-      // Hides everything after a given moment, while a lesson question is open.
-      'setPlaybackLimit',
-      'watchCondition',
-    ]),
+    ...lazyMethods(loadOnDemand, ['runUntil', 'takeRandomChoice', 'replayWith', 'addBranch']),
+    ...lazyMethods(loadLessons, ['setPlaybackLimit', 'watchCondition']),
     ...lazyMethods(
       loadOnDemand,
       [
@@ -75,7 +68,7 @@ export function createSimulationService(wallClock: () => number, historyOptions:
       'badRequest',
     ),
     ...lazyMethods(loadPuzzles, ['generatePuzzle'], 'badRequest'),
-    ...lazyMethods(loadScenes, ['getScene'], 'badRequest'),
+    ...lazyMethods(loadLessons, ['getScene'], 'badRequest'),
     ...lazyMethods(loadRangeExport, ['getEventSequence', 'getNearestKeyEvent', 'getSceneAt'], 'badRequest'),
   });
 

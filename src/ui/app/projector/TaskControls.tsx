@@ -3,7 +3,7 @@ import { currentLessonStep, selectLesson } from '../../components/question/lesso
 import { SelectionActions } from '../../components/selection-actions/SelectionActions.tsx';
 import { Button } from '../../kit/controls/index.ts';
 import { actions, useStore } from '../../store/index.ts';
-import { TaskSettings } from '../../views/lesson-player/reading-phases.tsx';
+import { TaskSettings } from '../../views/lesson-player/TaskSettings.tsx';
 import { useCommand } from '../../views/side-panel/shared/CommandButtons.tsx';
 import { RejectionMessage } from '../../views/side-panel/shared/parts.tsx';
 import styles from './TaskControls.module.css';

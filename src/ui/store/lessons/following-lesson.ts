@@ -4,8 +4,8 @@ import {
   type LessonsAndPlans,
   type NextLesson,
 } from '../../../content/lessons/next-lesson.ts';
+import type { Lesson, LessonListing } from '../../../content/lessons/types.ts';
 import type { LessonState, OpenLesson } from './state.ts';
-import type { LessonCatalog } from './syllabus.ts';
 
 const NO_SEQUENCE = '';
 
@@ -13,7 +13,11 @@ const NO_SEQUENCE = '';
 export const selectFollowedSequenceId = ({ progress }: LessonState): string => progress.plan ?? NO_SEQUENCE;
 
 /** Returns the next lesson of the teacher's plan, or otherwise of the ready-made plan or topic. */
-export function findFollowingLesson(openLesson: OpenLesson, syllabus: LessonCatalog, sequenceId: string): NextLesson {
+export function findFollowingLesson<Item extends LessonListing>(
+  openLesson: OpenLesson,
+  syllabus: LessonsAndPlans<Item>,
+  sequenceId: string,
+): NextLesson<Item | Lesson> {
   if (openLesson.parentPlan === undefined) return findNextLesson(syllabus, openLesson.lesson.id, sequenceId);
   const { definition, lessons, lessonIndex } = openLesson.parentPlan;
   const planPosition = { title: definition.title, position: lessonIndex + 1, total: lessons.length };
@@ -23,7 +27,7 @@ export function findFollowingLesson(openLesson: OpenLesson, syllabus: LessonCata
 /** Returns the id of the sequence that the student follows after opening a lesson without choosing a sequence. */
 export function findContinuingSequenceId(
   { lesson: openLesson, progress: { plan: followedSequenceId = NO_SEQUENCE } }: LessonState,
-  syllabus: LessonsAndPlans,
+  syllabus: LessonsAndPlans<LessonListing>,
   lessonId: string,
 ): string {
   if (openLesson?.position.phase !== 'ended') return findSequenceId(syllabus, lessonId, followedSequenceId);

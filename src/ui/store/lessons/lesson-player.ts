@@ -5,6 +5,7 @@
  */
 import type { LinkedQuestion } from '../../../content/lessons/from-scenario.ts';
 import { gradeAnswer } from '../../../content/lessons/grading.ts';
+import { SYLLABUS_OUTLINE } from '../../../content/lessons/outline.ts';
 import {
   startLesson,
   reduceLesson,
@@ -40,7 +41,6 @@ import type { ProgressTracker } from './progress.ts';
 import { createRunControl } from './run-control.ts';
 import type { LessonState, OpenLesson, OpenPlan, Evidence } from './state.ts';
 import { createStepView } from './step-view.ts';
-import { fetchLessonCatalog } from './syllabus.ts';
 import { lessonText } from './text.ts';
 
 export type LessonOpenMode = 'initialLoad' | 'pushHistoryEntry' | 'keepHistoryEntry';
@@ -321,18 +321,13 @@ export function createLessonPlayer({
     });
   }
 
-  async function fetchContinuingSequenceId(id: string): Promise<string> {
-    const catalog = await fetchLessonCatalog();
-    return findContinuingSequenceId(getState(), catalog, id);
-  }
-
   const actions = {
     /**
      * By default, the lesson resumes where the user stopped, and the sequence (a lesson plan or a topic) that the user
      * follows continues if it contains the lesson.
      */
     async openLesson(id: string, options: { stepId?: string | undefined; sequenceId?: string } = {}): Promise<void> {
-      progress.setFollowedSequence(options.sequenceId ?? (await fetchContinuingSequenceId(id)));
+      progress.setFollowedSequence(options.sequenceId ?? findContinuingSequenceId(getState(), SYLLABUS_OUTLINE, id));
       const problem = await openAt(id, options.stepId ?? '', 'pushHistoryEntry');
       if (problem !== '') notices.show('problem', problem);
     },

@@ -1,14 +1,15 @@
 /** Finds lessons and steps by the ids that links use. */
+import { loadLesson } from '../../../content/lessons/loader.ts';
 import { TOUR_ID } from '../../../content/lessons/next-lesson.ts';
+import { SYLLABUS_OUTLINE } from '../../../content/lessons/outline.ts';
 import type { Lesson } from '../../../content/lessons/types.ts';
 import { closestMatch } from '../../../formats/scenario/values/suggestions.ts';
 import { lessonText } from './text.ts';
 
 export async function findLesson(id: string): Promise<{ readonly lesson: Lesson } | { readonly problem: string }> {
-  const content = await import('../../../content/lesson-catalog.ts');
-  const lesson = content.findLesson(id);
+  const lesson = await loadLesson(id);
   if (lesson !== undefined) return { lesson };
-  const ids = content.LESSONS.map(({ id }) => id);
+  const ids = SYLLABUS_OUTLINE.lessons.map(({ id }) => id);
   return { problem: lessonText.unknownLesson(id, closestMatch(id, ids)) };
 }
 

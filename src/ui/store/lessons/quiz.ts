@@ -1,5 +1,6 @@
 /** The quiz: finds the questions that are due for review, records answers, and opens the runs that prove them. */
 import { gradeOption, optionText } from '../../../formats/multiple-choice.ts';
+import { SYLLABUS_OUTLINE } from '../../../content/lessons/outline.ts';
 import { type QuizItemVariant, quizVariantKey, dueQuizItems } from '../../../content/quiz/review-schedule.ts';
 import type { CommentaryState } from '../commentary/state.ts';
 import type { Runs } from '../lifecycle/runs.ts';
@@ -27,10 +28,10 @@ export function createQuiz({ store, notices, pages, runs, scenarios, progress }:
   return {
     /** Returns the quiz items that are due, based on the completed lessons and earlier answers. */
     async fetchDueQuizItems(): Promise<readonly QuizItemVariant[]> {
-      const { LESSONS, QUIZ } = await import('../../../content/index.ts');
+      const { QUIZ } = await import('../../../content/index.ts');
       const { lessons, answers } = store.getState().progress;
       const completedLessons = Object.keys(lessons).filter((id) => lessons[id]!.done);
-      return dueQuizItems(QUIZ, LESSONS, { done: completedLessons, answers });
+      return dueQuizItems(QUIZ, SYLLABUS_OUTLINE.lessons, { done: completedLessons, answers });
     },
     /** Opens the quiz at this item. An item has several versions of its question, and `variantIndex` is zero-based. */
     openQuizItem(item: string, variantIndex: number): void {

@@ -8,7 +8,7 @@ import type { ProgressTracker } from './progress.ts';
 import type { GivenAnswer, LessonState } from './state.ts';
 import { lessonText } from './text.ts';
 
-/** The syllabus without its quiz, which an open lesson doesn't need until it ends. */
+/** The syllabus without its quiz, which a presentation doesn't need. */
 export interface LessonCatalog {
   readonly topics: readonly SyllabusTopic[];
   /** In teaching order. */
@@ -26,7 +26,7 @@ interface Dependencies {
   readonly progress: Pick<ProgressTracker, 'erase'>;
 }
 
-export async function fetchLessonCatalog(): Promise<LessonCatalog> {
+async function fetchLessonCatalog(): Promise<LessonCatalog> {
   const { SYLLABUS_TOPICS, LESSONS, LESSON_PLANS } = await import('../../../content/lesson-catalog.ts');
   return { topics: SYLLABUS_TOPICS, lessons: LESSONS, plans: LESSON_PLANS };
 }

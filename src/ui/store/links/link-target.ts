@@ -4,6 +4,7 @@
  */
 import type { LinkedQuestion } from '../../../content/lessons/from-scenario.ts';
 import { CORE_COURSE_ID } from '../../../content/lessons/next-lesson.ts';
+import { SCENARIO_FAMILIES } from '../../../content/scenarios/families.ts';
 import type { ParsedLink, LinkViewState, PageLinkTarget, SharedRun } from '../../../formats/link/index.ts';
 import { PLAN_SECTION_PREFIX } from '../../../formats/link/page-paths.ts';
 import { readLink } from '../../../formats/link/reader.ts';
@@ -17,7 +18,6 @@ import { DEFAULT_SEED } from '../run/demo-run.ts';
 import { endsOnManualClock } from '../run/position.ts';
 import type { OpenScenario, RunState } from '../run/state.ts';
 import { FIRST_BRANCH, type StoredRun, toStoredRun } from '../run/stored-run.ts';
-import { loadLibrary } from '../scenarios/library.ts';
 import type { Scenarios } from '../scenarios/scenarios.ts';
 import type { ViewState } from '../view/state.ts';
 import { linkText } from './text.ts';
@@ -162,8 +162,7 @@ async function resolveScenarioLink(
 ): Promise<LinkTarget> {
   const storedRun = await scenarios.loadRun(name);
   if (storedRun === null) {
-    const { cards } = await loadLibrary();
-    const names = cards.map((card) => card.name);
+    const names = Object.values(SCENARIO_FAMILIES).flat(2);
     return { kind: 'problem', problem: linkText.noScenario(name, closestMatch(name, names)) };
   }
   const title = storedRun.scenario?.title ?? name;

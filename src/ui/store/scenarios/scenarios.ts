@@ -19,7 +19,7 @@ import type { SliceStore } from '../slice.ts';
 import type { DeviceStorage } from '../storage/device-storage.ts';
 import type { ViewState } from '../view/state.ts';
 import { trackCompletion } from './completion.ts';
-import { loadLibrary, loadScenarioText } from './library.ts';
+import { loadLibrary, loadScenarioDescription, loadScenarioText } from './library.ts';
 import { createScenarioRunner, toScenarioRun } from './runner.ts';
 import type { ScenarioState } from './state.ts';
 import { toCompleteQuestion } from './notes-editor.ts';
@@ -99,6 +99,7 @@ export function createScenarios({
   const actions = {
     /** Returns the list of built-in scenarios, which is downloaded when the library is first opened. */
     fetchLibrary: loadLibrary,
+    fetchScenarioDescription: loadScenarioDescription,
     /** Simulates a scenario without opening it. Resolves with null if it is invalid or the simulation has stopped. */
     simulateScenarioWithoutOpening: load,
     /** Returns the state of a scenario at one of the steps with these labels, or null on failure. */

@@ -10,14 +10,19 @@ export interface ScenarioState {
 
 export const initialScenarioState: ScenarioState = { completedScenarios: [] };
 
+/** What a library scenario's file says about it. */
+export interface ScenarioDescription extends ScenarioMetadata {
+  /** The rules that the file mentions, in the order of Figure 2. */
+  readonly rules: readonly RuleId[];
+  readonly servers: number;
+}
+
 /** The data on a library scenario's card. */
-export interface LibraryCard extends ScenarioMetadata {
+export interface LibraryCard extends ScenarioDescription {
   readonly name: string;
   readonly topicId: SyllabusTopicId;
   /** The name of the main scenario that this one is listed under, or null for a main scenario. */
   readonly variantOf: string | null;
-  readonly rules: readonly RuleId[];
-  readonly servers: number;
 }
 
 export interface ScenarioLibrary {

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { SAMPLE_SYLLABUS } from '../../../content/lessons/testing/sample-syllabus.ts';
-import type { OpenLesson, LessonCatalog } from '../../store/index.ts';
+import type { OpenLesson } from '../../store/index.ts';
 import { renderView, textOf } from '../../testing/render-view.ts';
 import { CourseEndingButton, CourseEndingText, useCourseEnding } from './CourseEnding.tsx';
 
 function Ending({ lessonId }: { readonly lessonId: string }) {
-  const ending = useCourseEnding({ lesson: { id: lessonId } } as OpenLesson, SAMPLE_SYLLABUS as LessonCatalog);
+  const ending = useCourseEnding({ lesson: { id: lessonId } } as OpenLesson, SAMPLE_SYLLABUS);
   return (
     ending && (
       <>

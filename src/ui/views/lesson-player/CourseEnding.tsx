@@ -1,25 +1,28 @@
 /** What a student sees after the last lesson of the core course. */
-import { CORE_COURSE_ID, findSequenceId } from '../../../content/lessons/next-lesson.ts';
+import { CORE_COURSE_ID, findSequenceId, type LessonsAndPlans } from '../../../content/lessons/next-lesson.ts';
 import { coreCourseOf } from '../../../content/lessons/sequences.ts';
-import type { Lesson } from '../../../content/lessons/types.ts';
+import type { LessonListing } from '../../../content/lessons/types.ts';
 import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import { Button } from '../../kit/controls/index.ts';
-import { actions, type OpenLesson, type LessonCatalog, useStore } from '../../store/index.ts';
+import { actions, type OpenLesson, useStore } from '../../store/index.ts';
 import { selectFollowedSequenceId } from '../../store/lessons/following-lesson.ts';
 import { lessonPlayerText } from './text.ts';
 import styles from './LessonPanel.module.css';
 
 interface CourseEnding {
-  readonly unfinishedLessons: readonly Lesson[];
+  readonly unfinishedLessons: readonly LessonListing[];
 }
 
 const text = lessonPlayerText.courseEnd;
 
 /** Returns null unless the student follows the core course, and the lesson is its last. */
-export function useCourseEnding({ lesson, parentPlan }: OpenLesson, syllabus?: LessonCatalog): CourseEnding | null {
+export function useCourseEnding(
+  { lesson, parentPlan }: OpenLesson,
+  syllabus: LessonsAndPlans<LessonListing>,
+): CourseEnding | null {
   const progress = useStore((state) => state.progress);
   const sequenceId = useStore(selectFollowedSequenceId);
-  if (parentPlan || !syllabus || findSequenceId(syllabus, lesson.id, sequenceId) !== CORE_COURSE_ID) return null;
+  if (parentPlan || findSequenceId(syllabus, lesson.id, sequenceId) !== CORE_COURSE_ID) return null;
   const { lessons } = coreCourseOf(syllabus);
   if (lessons.at(-1)!.id !== lesson.id) return null;
   return { unfinishedLessons: lessons.filter(({ id }) => !progress.lessons[id]?.done) };

@@ -1,5 +1,5 @@
 import { useStore } from '../../store/index.ts';
-import { DetailsTab } from '../side-panel/details/DetailsTab.tsx';
+import { DetailsTab } from './deferred-parts.ts';
 import styles from './LessonPanel.module.css';
 import { lessonPlayerText } from './text.ts';
 

@@ -1,7 +1,8 @@
 import { useState } from 'react';
 import { findNextLesson } from '../../../content/lessons/next-lesson.ts';
+import { SYLLABUS_OUTLINE } from '../../../content/lessons/outline.ts';
 import { mainLessonsOf } from '../../../content/lessons/sequences.ts';
-import { useLessonCatalog } from '../../components/question/use-lesson-catalog.ts';
+import { SYLLABUS_TOPICS } from '../../../content/lessons/topics.ts';
 import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import { IconButton, icons, useTooltip } from '../../kit/controls/index.ts';
 import { actions, type OpenLesson, useStore } from '../../store/index.ts';
@@ -54,14 +55,13 @@ export function LessonHeader({
 
 /** Returns text such as "Core course, lesson 3 of 14" or "Safety, lesson 2", or '' for a lesson outside the syllabus. */
 function usePlaceInSyllabus({ lesson, parentPlan }: OpenLesson): string {
-  const syllabus = useLessonCatalog();
   const followedPlanOrTopicId = useStore(({ progress }) => progress.plan ?? '');
-  if (!syllabus?.lessons.some(({ id }) => id === lesson.id)) return '';
-  const { planPosition } = findNextLesson(syllabus, lesson.id, followedPlanOrTopicId);
+  if (!SYLLABUS_OUTLINE.lessons.some(({ id }) => id === lesson.id)) return '';
+  const { planPosition } = findNextLesson(SYLLABUS_OUTLINE, lesson.id, followedPlanOrTopicId);
   // `planPosition` is in a built-in plan, so it doesn't apply to a lesson opened from an instructor's `parentPlan`.
   if (planPosition && !parentPlan) return lessonPlayerText.placeInPlan(planPosition);
-  const { title } = syllabus.topics.find(({ id }) => id === lesson.topic)!;
-  const index = mainLessonsOf(syllabus, lesson.topic).findIndex(({ id }) => id === lesson.id);
+  const { title } = SYLLABUS_TOPICS.find(({ id }) => id === lesson.topic)!;
+  const index = mainLessonsOf(SYLLABUS_OUTLINE, lesson.topic).findIndex(({ id }) => id === lesson.id);
   const isOptionalReview = index < 0;
   return isOptionalReview ? lessonPlayerText.placeOfReview(title) : lessonPlayerText.placeInTopic(title, index + 1);
 }

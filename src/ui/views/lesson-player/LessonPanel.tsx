@@ -9,11 +9,10 @@ import { answerText, correctAnswerText, feedbackText } from '../../components/qu
 import { selectLesson, currentLessonStep } from '../../components/question/lesson-selectors.ts';
 import { questionText } from '../../components/question/text.ts';
 import { DisabledRuleChip } from '../../components/rules/DisabledRuleChip.tsx';
-import { SelectionActions } from '../../components/selection-actions/SelectionActions.tsx';
 import { proseToPlainText } from '../../../formats/prose.ts';
 import { SubscriptText } from '../../components/text/SubscriptText.tsx';
+import { SelectionActions, StepClaims } from './deferred-parts.ts';
 import { AnsweredPhase, QuestionPhase, PlayingPhase, ObservationPhase } from './question-phases.tsx';
-import { StepClaims } from './StepClaims.tsx';
 import { LessonDetails } from './LessonDetails.tsx';
 import { LessonHeader } from './LessonHeader.tsx';
 import { LessonSummary } from './LessonSummary.tsx';

@@ -2,10 +2,10 @@ import { useEffect, useRef, useState } from 'react';
 import { correctExplanation, gradeOption } from '../../../formats/multiple-choice.ts';
 import { Button } from '../../kit/controls/index.ts';
 import { TOUR_ID } from '../../../content/lessons/next-lesson.ts';
+import { SYLLABUS_OUTLINE } from '../../../content/lessons/outline.ts';
 import { actions, type QuizItemVariant, useStore } from '../../store/index.ts';
 import { useAsyncResult } from '../../components/page/use-async-result.ts';
 import { OptionButtons } from '../../components/question/OptionCards.tsx';
-import { useLessonCatalog } from '../../components/question/use-lesson-catalog.ts';
 import { AnswerVerdict, MisconceptionNote } from '../../components/question/AnswerVerdict.tsx';
 import { questionText } from '../../components/question/text.ts';
 import { Prose } from '../../components/text/Prose.tsx';
@@ -22,14 +22,11 @@ const MAX_REVIEW_QUESTIONS = 2;
 /** The end of a lesson: review questions, the lesson's goal, and a link to the next lesson. */
 export function LessonSummary({ openLesson, children }: LessonPhaseProps) {
   const { lesson, isFromScenario, parentPlan } = openLesson;
-  const syllabus = useLessonCatalog();
   const answers = useStore((state) => state.progress.answers);
   // The id of the lesson plan or topic that the user is following, which determines the next lesson.
   const followedSequenceId = useStore(selectFollowedSequenceId);
-  const { next: nextLesson, planPosition } = syllabus
-    ? findFollowingLesson(openLesson, syllabus, followedSequenceId)
-    : {};
-  const courseEnding = useCourseEnding(openLesson, syllabus);
+  const { next: nextLesson, planPosition } = findFollowingLesson(openLesson, SYLLABUS_OUTLINE, followedSequenceId);
+  const courseEnding = useCourseEnding(openLesson, SYLLABUS_OUTLINE);
   const openNext = (id: string) =>
     parentPlan
       ? actions.openPlan(parentPlan.definition, parentPlan.itemIndexByLesson[parentPlan.lessonIndex + 1])

@@ -1,14 +1,10 @@
 /** The phases of lesson steps without a question: reading, and doing a task in the cluster view. */
 import { useEffect, useState } from 'react';
 import { Button } from '../../kit/controls/index.ts';
-import type { SettingId } from '../../../sim/index.ts';
-import { actions, catalog, useStore, NO_EVENT } from '../../store/index.ts';
-import { useWorkerQuery } from '../../hooks/use-worker-query.ts';
+import { actions, useStore } from '../../store/index.ts';
 import { AnswerVerdict } from '../../components/question/AnswerVerdict.tsx';
 import { Prose } from '../../components/text/Prose.tsx';
-import { SettingRow, settingEffectNotes } from '../side-panel/shared/SettingRow.tsx';
-import { loadExplanation, LATEST_EVENT } from '../side-panel/why/explanation.ts';
-import { ExplanationView } from '../side-panel/why/ExplanationView.tsx';
+import { LatestExplanation, TaskSettings } from './deferred-parts.ts';
 import { Prompt } from './Prompt.tsx';
 import { StepFooter, ContinueButton, type LessonPhaseProps } from './StepFooter.tsx';
 import { lessonPlayerText } from './text.ts';
@@ -44,23 +40,6 @@ export function ReadingPhase({
   );
 }
 
-/** Explains the latest important event, such as an election, as the Details tab does outside of lessons. */
-function LatestExplanation() {
-  const explanation = useWorkerQuery(loadExplanation, LATEST_EVENT);
-  if (!explanation) return null;
-  return (
-    <section className={styles.proof} aria-labelledby="why">
-      <h3 id="why">{lessonPlayerText.why}</h3>
-      <p className={styles.note}>{lessonPlayerText.whyHint}</p>
-      <ExplanationView
-        explanation={explanation}
-        currentEvent={NO_EVENT}
-        onJump={(event) => actions.select({ kind: 'event', event })}
-      />
-    </section>
-  );
-}
-
 /** Lets the user control the run to complete a task. The lesson continues automatically when the task is done. */
 export function TaskPhase({ openLesson: { position }, step: { text, task }, children }: LessonPhaseProps) {
   const [showsHint, setShowsHint] = useState(false);
@@ -89,20 +68,4 @@ export function TaskPhase({ openLesson: { position }, step: { text, task }, chil
       </StepFooter>
     </>
   );
-}
-
-/** Shows the settings that a task needs, because the lesson has replaced the side panel that normally holds them. */
-export function TaskSettings({ ids }: { readonly ids: readonly SettingId[] }) {
-  const settings = useStore((state) => state.network.settings);
-  const effectNotes = settingEffectNotes(settings);
-  return catalog.settings
-    .filter(({ id }) => ids.includes(id))
-    .map((setting) => (
-      <SettingRow
-        key={setting.id}
-        setting={setting}
-        value={settings[setting.id]}
-        effectNote={effectNotes[setting.id] ?? ''}
-      />
-    ));
 }

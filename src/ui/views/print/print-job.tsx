@@ -135,8 +135,8 @@ const metadataOfLesson = ({ lesson }: OpenLesson): HandoutMetadata => ({
 async function metadataOfScenario({ name, text }: OpenScenario): Promise<HandoutMetadata> {
   // Only a scenario from the library has a name.
   if (name === '') return metadataFromScenarioText(text);
-  const library = await actions.fetchLibrary().catch(() => null);
-  return library?.cards.find((card) => card.name === name) ?? metadataFromScenarioText(text);
+  const description = await actions.fetchScenarioDescription(name).catch(() => null);
+  return description ?? metadataFromScenarioText(text);
 }
 
 /** Reads the metadata from a scenario's text synchronously. Missing or invalid fields get empty values. */

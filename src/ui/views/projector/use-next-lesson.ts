@@ -1,13 +1,14 @@
 import type { NextLesson } from '../../../content/lessons/next-lesson.ts';
-import { type OpenLesson, useStore } from '../../store/index.ts';
+import { useAsyncResult } from '../../components/page/use-async-result.ts';
+import { actions, type OpenLesson, useStore } from '../../store/index.ts';
 import { findFollowingLesson, selectFollowedSequenceId } from '../../store/lessons/following-lesson.ts';
-import { useLessonCatalog } from '../../components/question/use-lesson-catalog.ts';
+
+const loadNothing = () => Promise.resolve(null);
 
 /** Returns the lesson after `openLesson`, or undefined if that is null or the list of lessons hasn't loaded yet. */
 export function useNextLesson(openLesson: OpenLesson | null): NextLesson | undefined {
-  const needsSyllabus = openLesson !== null;
-  const syllabus = useLessonCatalog(needsSyllabus);
+  const [syllabus] = useAsyncResult(openLesson === null ? loadNothing : actions.fetchLessonCatalog);
   // The lesson plan or topic that the user is working through, which determines the order of the lessons.
   const sequenceId = useStore(selectFollowedSequenceId);
-  return openLesson === null ? undefined : syllabus && findFollowingLesson(openLesson, syllabus, sequenceId);
+  return openLesson && syllabus ? findFollowingLesson(openLesson, syllabus, sequenceId) : undefined;
 }

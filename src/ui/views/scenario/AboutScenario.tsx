@@ -1,18 +1,19 @@
-import { useEffect, useState } from 'react';
+import { useCallback } from 'react';
 import { withoutRuleIds } from '../../../formats/prose.ts';
+import { useAsyncResult } from '../../components/page/use-async-result.ts';
 import { questionText } from '../../components/question/text.ts';
 import { asSentence } from '../../components/text/as-sentence.ts';
 import { ruleName } from '../../components/text/rule-label.ts';
 import { SubscriptText } from '../../components/text/SubscriptText.tsx';
-import { actions, type LibraryCard } from '../../store/index.ts';
+import { actions } from '../../store/index.ts';
 import styles from './ScenarioPanel.module.css';
 import { scenarioPanelText } from './text.ts';
 
-/** The description of a built-in scenario, from its card in the library. It starts collapsed, because it can give away the answers to the questions. */
+/** The description of a built-in scenario. It starts collapsed, because it can give away the answers to the questions. */
 export function AboutScenario({ name }: { readonly name: string }) {
-  const card = useLibraryCard(name);
-  if (card === undefined) return null;
-  const { goal, misconception, correction, tasks, rules, sections: paperSections } = card;
+  const [description] = useAsyncResult(useCallback(() => actions.fetchScenarioDescription(name), [name]));
+  if (!description) return null;
+  const { goal, misconception, correction, tasks, rules, sections: paperSections } = description;
   return (
     <details className={styles.about}>
       <summary>{scenarioPanelText.about}</summary>
@@ -44,17 +45,4 @@ function LabeledText({ label, text }: { readonly label: string; readonly text: s
       <b>{label}</b> <SubscriptText text={withoutRuleIds(text)} />
     </p>
   );
-}
-
-/** Returns undefined while the library loads, if it fails to load, and for a scenario that is not in the library. */
-function useLibraryCard(name: string): LibraryCard | undefined {
-  const [cards, setCards] = useState<readonly LibraryCard[]>([]);
-  useEffect(() => {
-    if (name !== '')
-      void actions.fetchLibrary().then(
-        (library) => setCards(library.cards),
-        () => undefined,
-      );
-  }, [name]);
-  return cards.find((card) => card.name === name);
 }

@@ -33,7 +33,7 @@ export function ScenarioPanel() {
       </div>
       {hasSteps && <StepContent {...story} />}
       {story.step && !story.isOffScenario && <PictureSwitch />}
-      <AboutScenario key={scenario.name} name={scenario.name} />
+      {scenario.name !== '' && <AboutScenario key={scenario.name} name={scenario.name} />}
       <Announcement {...story} />
     </section>
   );

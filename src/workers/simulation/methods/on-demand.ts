@@ -28,8 +28,6 @@ import { runCommand, TOO_MANY_BRANCHES } from '../session/commands.ts';
 import { eventDetail } from '../queries/event-detail.ts';
 import { messageDetail } from '../queries/message-detail.ts';
 import { runUntilEvent, runSearchSlice } from '../session/event-search.ts';
-import { setPlaybackLimit } from '../session/playback-limit.ts';
-import { setConditionWatch } from '../session/condition-watch.ts';
 import {
   currentHistory,
   type SessionChangeResult,
@@ -65,10 +63,6 @@ export function createOnDemandMethods(context: MethodContext) {
     addBranch: moveMethod(context, (session, params) =>
       withoutPlaybackLimit(session, () => addBranch(session, params)),
     ),
-    setPlaybackLimit: moveMethod(context, (session, { at }) =>
-      setPlaybackLimit(session, at, startDeadline(MAX_REPLAY_MS)),
-    ),
-    watchCondition: moveMethod(context, (session, { condition }) => setConditionWatch(session, condition)),
 
     getEventDetail: ({ event }) => eventDetail(history(), event),
     getMessageDetail: ({ message }) => messageDetail(history(), message),

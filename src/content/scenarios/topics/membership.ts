@@ -1,0 +1,63 @@
+/** The scenarios that `families.ts` lists under this topic. */
+import type { LibraryScenario } from '../types.ts';
+import addBeforeRemove from '../membership/add-before-remove.json?raw';
+import addThreeUnresponsiveServers from '../membership/add-three-unresponsive-servers.json?raw';
+import addWithoutCatchUp from '../membership/add-without-catch-up.json?raw';
+import bugOf2015FiveServers from '../membership/bug-of-2015-five-servers.json?raw';
+import bugOf2015Fixed from '../membership/bug-of-2015-fixed.json?raw';
+import bugOf2015 from '../membership/bug-of-2015.json?raw';
+import catchUpFirst from '../membership/catch-up-first.json?raw';
+import catchUpRounds from '../membership/catch-up-rounds.json?raw';
+import figure10 from '../membership/figure-10.json?raw';
+import figure11CrashAfter from '../membership/figure-11-crash-after.json?raw';
+import figure11CrashBefore from '../membership/figure-11-crash-before.json?raw';
+import figure11CrashLate from '../membership/figure-11-crash-late.json?raw';
+import figure11 from '../membership/figure-11.json?raw';
+import learnerVotes from '../membership/learner-votes.json?raw';
+import learner from '../membership/learner.json?raw';
+import removeBeforeAdd from '../membership/remove-before-add.json?raw';
+import removeLeaderOfTwo from '../membership/remove-leader-of-two.json?raw';
+import removeLeaderTooEarly from '../membership/remove-leader-too-early.json?raw';
+import removeLeader from '../membership/remove-leader.json?raw';
+import removedLeaderCounts from '../membership/removed-leader-counts.json?raw';
+import removedServerPrevote from '../membership/removed-server-prevote.json?raw';
+import removedServerStickiness from '../membership/removed-server-stickiness.json?raw';
+import removedServer from '../membership/removed-server.json?raw';
+import replaceServer from '../membership/replace-server.json?raw';
+import replaceTwoServers from '../membership/replace-two-servers.json?raw';
+import reusedIdAfterDiskLoss from '../membership/reused-id-after-disk-loss.json?raw';
+import secondChangeTooEarly from '../membership/second-change-too-early.json?raw';
+import singleServerChanges from '../membership/single-server-changes.json?raw';
+import unresponsiveNewServer from '../membership/unresponsive-new-server.json?raw';
+
+export const membership: readonly LibraryScenario[] = [
+  { name: 'one-by-one', number: 24, group: 'membership', text: singleServerChanges },
+  { name: 'second-change-too-early', number: 22, group: 'membership', text: secondChangeTooEarly, claims: [] },
+  { name: 'figure-10', number: 22, group: 'membership', text: figure10 },
+  { name: 'figure-11', number: 23, group: 'membership', text: figure11, claims: [] },
+  { name: 'figure-11-crash-before', number: 23, group: 'membership', text: figure11CrashBefore },
+  { name: 'figure-11-crash-after', number: 23, group: 'membership', text: figure11CrashAfter, claims: [] },
+  { name: 'figure-11-crash-late', number: 23, group: 'membership', text: figure11CrashLate },
+  { name: 'other-members', number: 23, group: 'membership', text: replaceTwoServers, claims: [] },
+  { name: 'bug-of-2015', number: 20, group: 'membership', text: bugOf2015 },
+  { name: 'bug-of-2015-five-servers', number: 20, group: 'membership', text: bugOf2015FiveServers, claims: [] },
+  { name: 'bug-of-2015-cured', number: 21, group: 'membership', text: bugOf2015Fixed, claims: [] },
+  { name: 'catch-up-first', number: 24, group: 'membership', text: catchUpFirst },
+  { name: 'added-behind', number: 24, group: 'membership', text: addWithoutCatchUp },
+  { name: 'three-in-a-row', number: 24, group: 'membership', text: addThreeUnresponsiveServers, claims: [] },
+  { name: 'catch-up-rounds', number: 24, group: 'membership', text: catchUpRounds },
+  { name: 'dead-address', number: 24, group: 'membership', text: unresponsiveNewServer },
+  { name: 'learner', number: 24, group: 'membership', text: learner, claims: [] },
+  { name: 'learner-votes', number: 24, group: 'membership', text: learnerVotes },
+  { name: 'replace-server', number: 24, group: 'membership', text: replaceServer, claims: [] },
+  { name: 'remove-before-add', number: 24, group: 'membership', text: removeBeforeAdd, claims: [] },
+  { name: 'add-before-remove', number: 24, group: 'membership', text: addBeforeRemove },
+  { name: 'old-name-empty-disk', number: 27, group: 'membership', text: reusedIdAfterDiskLoss },
+  { name: 'remove-leader', number: 31, group: 'membership', text: removeLeader, claims: [] },
+  { name: 'remove-leader-too-early', number: 31, group: 'membership', text: removeLeaderTooEarly, claims: [] },
+  { name: 'remove-leader-of-two', number: 31, group: 'membership', text: removeLeaderOfTwo },
+  { name: 'removed-leader-counts', number: 31, group: 'membership', text: removedLeaderCounts, claims: [] },
+  { name: 'removed-server', number: 16, group: 'membership', text: removedServer },
+  { name: 'removed-server-ignored', number: 16, group: 'membership', text: removedServerStickiness },
+  { name: 'removed-server-prevote', number: 16, group: 'membership', text: removedServerPrevote },
+];

@@ -1,0 +1,46 @@
+/** The scenarios that `families.ts` lists under this topic. */
+import type { LibraryScenario } from '../types.ts';
+import figure8OwnTerm from '../commit/figure-8-own-term.json?raw';
+import figure8ThreeServers from '../commit/figure-8-three-servers.json?raw';
+import figure8WithRule from '../commit/figure-8-with-rule.json?raw';
+import figure8 from '../commit/figure-8.json?raw';
+
+export const safety: readonly LibraryScenario[] = [
+  {
+    name: 'figure-8',
+    number: 8,
+    group: 'commit',
+    text: figure8,
+    claims: ['entry-on-four-of-five-can-be-lost', 'current-term-entry-protects-earlier-ones'],
+  },
+  {
+    name: 'figure-8-three-servers',
+    number: 9,
+    group: 'commit',
+    text: figure8ThreeServers,
+    claims: ['counting-fails-after-four-elections'],
+  },
+  {
+    name: 'figure-8-with-rule',
+    number: 9,
+    group: 'commit',
+    text: figure8WithRule,
+    claims: [
+      'entry-on-four-of-five-can-be-lost',
+      'current-term-entry-protects-earlier-ones',
+      'commits-need-current-term-entry',
+    ],
+  },
+  {
+    name: 'figure-8-own-term',
+    number: 9,
+    group: 'commit',
+    text: figure8OwnTerm,
+    claims: [
+      'current-term-entry-protects-earlier-ones',
+      'commits-need-current-term-entry',
+      'earlier-entries-commit-indirectly',
+      'same-entry-same-log',
+    ],
+  },
+];
