@@ -3,7 +3,7 @@ import react from '@vitejs/plugin-react';
 import type { BuildEnvironmentOptions, Rolldown, UserConfig } from 'vite';
 import { defineConfig } from 'vitest/config';
 import { serviceWorker } from './src/dev/build/service-worker.ts';
-import { checkChunkFiles, compileHintFor, PAGE_CHUNKS } from './src/dev/build/chunks.ts';
+import { checkChunkFiles, compileHintFor, PAGE_CHUNKS, WORKER_CHUNKS } from './src/dev/build/chunks.ts';
 import { contentSecurityPolicy } from './src/dev/build/content-security-policy.ts';
 import { CSS_MODULES } from './src/dev/build/css-modules.ts';
 import { firstScreen } from './src/dev/build/first-screen.ts';
@@ -41,8 +41,7 @@ const hostedBuild: UserConfig = {
     modulePreload: { polyfill: false },
     rolldownOptions: groupedChunks(PAGE_CHUNKS),
   },
-  // The code that a worker starts with is one chunk, because many small chunks compress worse.
-  worker: { format: 'es', rolldownOptions: groupedChunks([{ name: 'first', tags: ['$initial'] }]) },
+  worker: { format: 'es', rolldownOptions: groupedChunks(WORKER_CHUNKS) },
 };
 
 /** `npm run build:single`: one file that opens with a double click. */

@@ -41,8 +41,8 @@ test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 } });
 
   const LINKS = [
-    { link: '#lesson/normal-election', text: 'Step 1 of', maxRequests: 35, maxKilobytes: 555 },
-    { link: '#figure-8', text: 'About this scenario', maxRequests: 44, maxKilobytes: 590 },
+    { link: '#lesson/normal-election', text: 'Step 1 of', maxRequests: 25, maxKilobytes: 555 },
+    { link: '#figure-8', text: 'About this scenario', maxRequests: 36, maxKilobytes: 590 },
   ];
   for (const { link, text, maxRequests, maxKilobytes } of LINKS)
     test(`${link} takes at most ${maxRequests} requests and ${maxKilobytes} kB`, async ({ page, context }) => {

@@ -1,15 +1,20 @@
-/** Decides which of the page's modules are downloaded together. */
+/** Decides which modules of the page and its workers are downloaded together. */
 import { createRequire } from 'node:module';
 import { resolve } from 'node:path';
 import { normalizePath, type Plugin, type Rolldown } from 'vite';
 import { repositoryRoot } from '../setup/install.mjs';
+
+interface Group {
+  readonly name: string;
+  readonly files: readonly string[];
+}
 
 /**
  * Without groups, every set of modules that two lazy views share becomes its own file, and one screen needs about a
  * hundred of them. A group takes the listed files and their dependencies, unless an earlier group has taken them. A
  * screen that needs one module of a group downloads all of it, so widely used code comes first.
  */
-const GROUPS: readonly { readonly name: string; readonly files: readonly string[] }[] = [
+const PAGE_GROUPS: readonly Group[] = [
   // The page's entry point imports these three groups, and the browser runs each of them in its own task.
   { name: 'react-dom', files: [createRequire(import.meta.url).resolve('react-dom/client')] },
   { name: 'store', files: ['src/ui/store/instance.ts'] },
@@ -120,6 +125,29 @@ const GROUPS: readonly { readonly name: string; readonly files: readonly string[
   },
 ];
 
+/** The code that the simulation worker loads on demand. */
+const WORKER_GROUPS: readonly Group[] = [
+  // The side panel's queries share these files with the next two groups, but must not download those.
+  {
+    name: 'queries',
+    files: [
+      'src/history/branches/what-if.ts',
+      'src/history/explain/lookup/events.ts',
+      'src/history/explain/lookup/leaders.ts',
+      'src/history/linearizability-check/bars.ts',
+      'src/history/queries/rule-firings.ts',
+      'src/raft/disabled-rules/released-ids.ts',
+      'src/sim/analysis/commit-progress.ts',
+      'src/sim/conditions/parse.ts',
+      'src/sim/conditions/predicates/index.ts',
+      'src/sim/linearization/incremental-check.ts',
+      'src/workers/simulation/frame/message-fields.ts',
+    ],
+  },
+  { name: 'scenarios', files: ['src/workers/simulation/methods/scenarios.ts'] },
+  { name: 'lessons', files: ['src/workers/simulation/methods/lessons.ts'] },
+];
+
 const moduleIdOf = (file: string): string => normalizePath(resolve(repositoryRoot, file));
 
 /** Fails the build if a listed file has moved or is no longer used, which would otherwise change the downloads silently. */
@@ -127,18 +155,22 @@ export const checkChunkFiles: Plugin = {
   name: 'check-chunk-files',
   apply: 'build',
   buildEnd(error) {
-    const unusedFile = GROUPS.flatMap(({ files }) => files).find((file) => !this.getModuleInfo(moduleIdOf(file)));
+    const unusedFile = PAGE_GROUPS.flatMap(({ files }) => files).find((file) => !this.getModuleInfo(moduleIdOf(file)));
     if (!error && unusedFile) this.error(`src/dev/build/chunks.ts lists ${unusedFile}, which the page doesn't import.`);
   },
 };
 
-export const PAGE_CHUNKS: Rolldown.CodeSplittingGroup[] = [
+/** The code that the page or a worker starts with is one chunk, because many small chunks compress worse. */
+const chunksOf = (groups: readonly Group[]): Rolldown.CodeSplittingGroup[] => [
   { name: 'first', tags: ['$initial'] },
-  ...GROUPS.map(({ name, files }) => {
+  ...groups.map(({ name, files }) => {
     const ids = new Set(files.map(moduleIdOf));
     return { name, test: (id: string) => ids.has(normalizePath(id)) };
   }),
 ];
+
+export const PAGE_CHUNKS = chunksOf(PAGE_GROUPS);
+export const WORKER_CHUNKS = chunksOf(WORKER_GROUPS);
 
 /**
  * Returns the comment that makes Chromium compile all of a chunk's functions in the background while it downloads. By
