@@ -1,15 +1,21 @@
-/** Decides which of the page's modules are downloaded together. */
+/** Decides which modules of the page and its workers are downloaded together. */
+import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { resolve } from 'node:path';
 import { normalizePath, type Plugin, type Rolldown } from 'vite';
 import { repositoryRoot } from '../setup/install.mjs';
+
+interface Group {
+  readonly name: string;
+  readonly files: readonly string[];
+}
 
 /**
  * Without groups, every set of modules that two lazy views share becomes its own file, and one screen needs about a
  * hundred of them. A group takes the listed files and their dependencies, unless an earlier group has taken them. A
  * screen that needs one module of a group downloads all of it, so widely used code comes first.
  */
-const GROUPS: readonly { readonly name: string; readonly files: readonly string[] }[] = [
+const PAGE_GROUPS: readonly Group[] = [
   // The page's entry point imports these three groups, and the browser runs each of them in its own task.
   { name: 'react-dom', files: [createRequire(import.meta.url).resolve('react-dom/client')] },
   { name: 'store', files: ['src/ui/store/instance.ts'] },
@@ -19,29 +25,34 @@ const GROUPS: readonly { readonly name: string; readonly files: readonly string[
   {
     name: 'drawing',
     files: [
+      // Every window loads these two files, so they need no requests of their own.
+      'src/ui/app/offline.ts',
+      'src/ui/views/playback-controls/RunOverview.tsx',
       'src/ui/geometry/logs/cells.ts',
       'src/ui/geometry/logs/table.ts',
       'src/ui/kit/glyphs/EntryGlyph.tsx',
       'src/ui/geometry/timeline/partition-bands.ts',
       'src/ui/geometry/timeline/role-bars.ts',
       'src/ui/components/incoming-snapshot.ts',
+      'src/ui/components/log-entry/EntryBox.tsx',
+      'src/ui/components/log-entry/text.ts',
       'src/ui/components/quorum/configuration-names.ts',
       'src/ui/components/timeline/text.ts',
     ],
   },
 
-  // What a large window loads at startup.
-  { name: 'narration', files: ['src/ui/store/commentary/announcement-text.ts'] },
-  { name: 'offline', files: ['src/ui/app/offline.ts'] },
-  { name: 'overview', files: ['src/ui/views/playback-controls/RunOverview.tsx'] },
+  // The other views that a large window shows at startup.
   { name: 'logs', files: ['src/ui/views/logs/Logs.tsx'] },
   { name: 'timeline', files: ['src/ui/views/timeline/Timeline.tsx'] },
   // Every later visit starts with this.
   { name: 'stored-run', files: ['src/ui/store/run/stored-run-reader.ts'] },
 
+  // Every link needs the next two groups, and so does the user's first input.
   {
     name: 'common',
     files: [
+      'src/raft/catalog/index.ts',
+      'src/ui/store/commentary/announcement-text.ts',
       'src/ui/kit/controls/Dialog.tsx',
       'src/ui/kit/focus/initial-focus.ts',
       'src/ui/kit/controls/NumberField.tsx',
@@ -49,13 +60,20 @@ const GROUPS: readonly { readonly name: string; readonly files: readonly string[
       'src/ui/kit/controls/Slider.tsx',
       'src/ui/kit/controls/Tabs.tsx',
       'src/ui/kit/controls/ToggleGroup.tsx',
+      'src/ui/components/fields/server-fields.ts',
+      'src/ui/components/headline/use-stepped-event-text.ts',
       'src/ui/components/page/PageLoadStatus.tsx',
       'src/ui/components/page/catalog-content.ts',
       'src/ui/components/page/use-async-result.ts',
-      'src/ui/components/question/TickOrCross.tsx',
+      'src/ui/components/question/AnswerVerdict.tsx',
+      'src/ui/components/question/OptionCards.tsx',
+      'src/ui/components/question/VoteSteppers.tsx',
       'src/ui/components/question/answers.ts',
       'src/ui/components/question/text.ts',
+      'src/ui/components/rules/DisabledRuleChip.tsx',
+      'src/ui/components/rules/FiredRuleCards.tsx',
       'src/ui/components/text/as-sentence.ts',
+      'src/ui/hooks/use-event-row.ts',
       'src/ui/geometry/picture/text.ts',
       'src/formats/link/payload/base64url.ts',
       'src/formats/prose.ts',
@@ -65,24 +83,39 @@ const GROUPS: readonly { readonly name: string; readonly files: readonly string[
       'src/narration/rules/disabled-rules.ts',
     ],
   },
-  { name: 'rules', files: ['src/raft/catalog/index.ts'] },
-  { name: 'deferred-slices', files: ['src/ui/store/deferred-slices.ts'] },
-  { name: 'links', files: ['src/ui/store/links/link-target.ts', 'src/formats/link/writer.ts'] },
-  // The Details tab shares this with the slides' pictures, but must not download their code.
-  { name: 'server-fields', files: ['src/ui/components/fields/server-fields.ts'] },
-  { name: 'picture', files: ['src/ui/components/picture/Picture.tsx'] },
-  // Dialogs and handouts use these parts of the side panel.
   {
-    name: 'panel-parts',
-    files: ['src/ui/views/side-panel/clients/OperationForm.tsx', 'src/ui/components/text/Prose.tsx'],
+    name: 'deferred-slices',
+    files: [
+      'src/ui/store/deferred-slices.ts',
+      'src/ui/store/links/link-target.ts',
+      'src/formats/link/writer.ts',
+      'src/content/lessons/sequences.ts',
+      'src/content/lessons/topics.ts',
+    ],
   },
-  // Lessons show these parts of the side panel too.
+
+  // The quiz shares some runs with this topic, and those runs would otherwise need their own requests.
+  { name: 'election-lessons', files: ['src/content/lessons/syllabus/elections/index.ts'] },
+
+  // Lessons, scenarios and presentations all show slides.
+  {
+    name: 'picture',
+    files: [
+      'src/ui/components/picture/InteractivePicture.tsx',
+      'src/ui/hooks/use-scene.ts',
+      'src/ui/store/lessons/slide-queries.ts',
+      'src/ui/views/lesson-player/headlines.ts',
+      'src/content/lessons/default-focus.ts',
+    ],
+  },
+  // Dialogs and handouts use these parts of the side panel.
+  { name: 'panel-parts', files: ['src/ui/views/side-panel/clients/OperationForm.tsx'] },
+  // Some lesson steps show these parts of the side panel too.
   {
     name: 'details',
     files: [
       'src/ui/views/side-panel/details/DetailsTab.tsx',
       'src/ui/views/side-panel/network/NetworkSettings.tsx',
-      'src/ui/components/question/OptionCards.tsx',
       'src/ui/components/selection-actions/SelectionActions.tsx',
     ],
   },
@@ -96,6 +129,29 @@ const GROUPS: readonly { readonly name: string; readonly files: readonly string[
   },
 ];
 
+/** The code that the simulation worker loads on demand. */
+const WORKER_GROUPS: readonly Group[] = [
+  // The side panel's queries share these files with the next two groups, but must not download those.
+  {
+    name: 'queries',
+    files: [
+      'src/history/branches/what-if.ts',
+      'src/history/explain/lookup/events.ts',
+      'src/history/explain/lookup/leaders.ts',
+      'src/history/linearizability-check/bars.ts',
+      'src/history/queries/rule-firings.ts',
+      'src/raft/disabled-rules/released-ids.ts',
+      'src/sim/analysis/commit-progress.ts',
+      'src/sim/conditions/parse.ts',
+      'src/sim/conditions/predicates/index.ts',
+      'src/sim/linearization/incremental-check.ts',
+      'src/workers/simulation/frame/message-fields.ts',
+    ],
+  },
+  { name: 'scenarios', files: ['src/workers/simulation/methods/scenarios.ts'] },
+  { name: 'lessons', files: ['src/workers/simulation/methods/lessons.ts'] },
+];
+
 const moduleIdOf = (file: string): string => normalizePath(resolve(repositoryRoot, file));
 
 /** Fails the build if a listed file has moved or is no longer used, which would otherwise change the downloads silently. */
@@ -103,18 +159,24 @@ export const checkChunkFiles: Plugin = {
   name: 'check-chunk-files',
   apply: 'build',
   buildEnd(error) {
-    const unusedFile = GROUPS.flatMap(({ files }) => files).find((file) => !this.getModuleInfo(moduleIdOf(file)));
+    const unusedFile = PAGE_GROUPS.flatMap(({ files }) => files).find((file) => !this.getModuleInfo(moduleIdOf(file)));
     if (!error && unusedFile) this.error(`src/dev/build/chunks.ts lists ${unusedFile}, which the page doesn't import.`);
+    const movedFile = WORKER_GROUPS.flatMap(({ files }) => files).find((file) => !existsSync(moduleIdOf(file)));
+    if (movedFile) this.error(`src/dev/build/chunks.ts lists ${movedFile}, which doesn't exist.`);
   },
 };
 
-export const PAGE_CHUNKS: Rolldown.CodeSplittingGroup[] = [
+/** The code that the page or a worker starts with is one chunk, because many small chunks compress worse. */
+const chunksOf = (groups: readonly Group[]): Rolldown.CodeSplittingGroup[] => [
   { name: 'first', tags: ['$initial'] },
-  ...GROUPS.map(({ name, files }) => {
+  ...groups.map(({ name, files }) => {
     const ids = new Set(files.map(moduleIdOf));
     return { name, test: (id: string) => ids.has(normalizePath(id)) };
   }),
 ];
+
+export const PAGE_CHUNKS = chunksOf(PAGE_GROUPS);
+export const WORKER_CHUNKS = chunksOf(WORKER_GROUPS);
 
 /**
  * Returns the comment that makes Chromium compile all of a chunk's functions in the background while it downloads. By
