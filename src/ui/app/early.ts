@@ -29,6 +29,7 @@ const isApp = !isJoinPage && getNotesWindowPresentationName() === undefined;
 // The development server and the single-file build have no first screen.
 const firstScreen = document.getElementById('first-screen');
 const returnsToPresentation = readSavedPosition() !== '';
+// The inline script in index.html has already redirected, unless the host's own security policy blocks it.
 // The single-file build has no join.html, so `main.tsx` shows its poll page.
 if (isJoinPage && import.meta.env.MODE !== 'single') window.location.replace(`join.html${window.location.hash}`);
 else if (firstScreen && isApp && !browserEnvironment.isEmbeddedPage() && !returnsToPresentation) {

@@ -1,7 +1,8 @@
 /** The actions that the search dialog offers. Choosing one runs it, or opens the panel or dialog that contains it. */
 import { COMMAND_HELP, SETTING_HELP } from '../../../narration/index.ts';
 import { actions, catalog, type CatalogCommand, type State, useStore } from '../../store/index.ts';
-import { canKeepOfflineCopy, downloadOnRequest, offlineText } from '../../components/offline/offline-copy.ts';
+import { downloadOnRequest, offlineText } from '../../components/offline/download-on-request.ts';
+import { canKeepOfflineCopy } from '../../components/offline/offline-copy.ts';
 import { asSentence } from '../../components/text/as-sentence.ts';
 import { startTour } from '../../components/tour/start-tour.ts';
 import { dialogText } from '../../views/dialogs/text.ts';

@@ -2,13 +2,7 @@
 import { COMPLETE_COPY_MESSAGE, partialCopyFlagName } from '../../../workers/service-worker/protocol.ts';
 import { actions, useStore } from '../../store/index.ts';
 
-export const offlineText = {
-  download: 'Download for offline use',
-  downloading: 'Downloading Raftarium for offline use…',
-  ready: 'Raftarium is ready to work offline.',
-  failed: 'Couldn’t download Raftarium for offline use. Check your connection and try again.',
-  unavailable: 'This browser doesn’t let Raftarium keep an offline copy.',
-} as const;
+export const showReadyNotice = (): void => actions.showNotice('Raftarium is ready to work offline.');
 
 /** The development server's files keep changing, and the single-file build needs no copy. Service workers need HTTPS. */
 export const canKeepOfflineCopy = (): boolean =>
@@ -38,7 +32,7 @@ let downloadInProgress: Promise<boolean> | null = null;
 export function completeCopy(registration: ServiceWorkerRegistration): Promise<boolean> {
   downloadInProgress ??= requestMissingFiles(registration).then((isComplete) => {
     downloadInProgress = null;
-    if (isComplete) actions.showNotice(offlineText.ready);
+    if (isComplete) showReadyNotice();
     return isComplete;
   });
   return downloadInProgress;
@@ -53,13 +47,4 @@ async function requestMissingFiles(registration: ServiceWorkerRegistration): Pro
   newestWorker.postMessage(COMPLETE_COPY_MESSAGE, [replyPort]);
   replies.start();
   return new Promise((resolve) => replies.addEventListener('message', ({ data }) => resolve(data === true)));
-}
-
-/** Unlike a download that starts by itself, this one also reports its start and any failure. */
-export async function downloadOnRequest(): Promise<void> {
-  const registration = await registerServiceWorker();
-  if (!registration) return actions.showNotice(offlineText.unavailable);
-  if (!(await isCopyPartial(registration))) return actions.showNotice(offlineText.ready);
-  actions.showNotice(offlineText.downloading);
-  if (!(await completeCopy(registration))) actions.showNotice(offlineText.failed);
 }

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
-import { canKeepOfflineCopy, downloadOnRequest, offlineText } from '../../components/offline/offline-copy.ts';
+import { downloadOnRequest, offlineText } from '../../components/offline/download-on-request.ts';
+import { canKeepOfflineCopy } from '../../components/offline/offline-copy.ts';
 import { icons, ToggleGroup } from '../../kit/controls/index.ts';
 import { actions, useStore } from '../../store/index.ts';
 import { menuText } from './menu-text.ts';
