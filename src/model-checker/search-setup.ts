@@ -9,6 +9,7 @@ import { followScript, type ScriptResult } from './engine/scripted-steps.ts';
 import { StateSpace } from './engine/state-space.ts';
 import type { SearchGoal } from './engine/types.ts';
 import { targetForQuery } from './goals/index.ts';
+import { MAX_CACHE_BYTES } from './limits.ts';
 import { modelFromWorld } from './model.ts';
 import { UnsupportedQueryError } from './search-target.ts';
 import type { SearchDefinition } from './types.ts';
@@ -31,15 +32,12 @@ export function buildSearchModel(world: World, { query, bounds, takenSteps }: Se
 
 export interface BoundedExpander {
   readonly root: SearchRoot;
-  /** The size of all caches so far, including discarded ones. */
-  readonly cumulativeCacheBytes: number;
-  expand(batch: Batch): ExpandedBatch;
+  /** Starts over with empty caches if they have outgrown `maxCacheBytes`. */
+  expand(batch: Batch, maxCacheBytes?: number): ExpandedBatch;
 }
 
-/** Returns an expander that starts over with empty caches whenever they outgrow `maxCacheBytes`. */
 export function createBoundedExpander(
   definition: SearchDefinition,
-  maxCacheBytes: number,
   world: World = replayStart(definition),
 ): BoundedExpander {
   function createExpander(): Expander<unknown> {
@@ -47,17 +45,10 @@ export function createBoundedExpander(
     return new Expander(space, goal, state);
   }
   let expander = createExpander();
-  let discardedBytes = 0;
   return {
     root: expander.root,
-    get cumulativeCacheBytes() {
-      return discardedBytes + expander.estimatedBytes;
-    },
-    expand(batch) {
-      if (expander.estimatedBytes > maxCacheBytes) {
-        discardedBytes += expander.estimatedBytes;
-        expander = createExpander();
-      }
+    expand(batch, maxCacheBytes = MAX_CACHE_BYTES) {
+      if (expander.estimatedBytes > maxCacheBytes) expander = createExpander();
       return expander.expand(batch);
     },
   };

@@ -9,8 +9,8 @@ import type { ParseResult, World } from '../sim/index.ts';
 import { boundsProblem } from './bounds.ts';
 import { simplifyWorldForSearch, type PreparedWorld } from './replay/manual-world.ts';
 import { requireServer, UnsupportedQueryError } from './search-target.ts';
-import { type BoundedExpander, buildSearchModel, createBoundedExpander, type SearchModel } from './search-setup.ts';
-import { MAX_CACHE_BYTES, MAX_SEARCH_STATES, sizeProblem } from './limits.ts';
+import { buildSearchModel, createBoundedExpander, type SearchModel } from './search-setup.ts';
+import { MAX_SEARCH_STATES, sizeProblem } from './limits.ts';
 import { executePlan } from './log-planner/execution.ts';
 import { replaySteps } from './replay/replay.ts';
 import { type ResolvedQuery, resolveQuery } from './query-resolution.ts';
@@ -39,12 +39,6 @@ export interface ModelCheckOptions {
  */
 const MAX_STATES_FOR_SHORTER_RUN = 200_000;
 
-/**
- * If the expander's caches take more bytes per state than this, the search spends most of its time filling them. Every
- * thread would repeat that work, so more threads don't help.
- */
-const MAX_CACHE_BYTES_PER_STATE_FOR_THREADS = 55;
-
 export function startModelCheck(
   world: World,
   query: ModelCheckQuery,
@@ -55,8 +49,8 @@ export function startModelCheck(
   if (!setup.ok) return setup;
   const { preparedWorld, definition, space, playedSteps: takenRun, state: startState } = setup;
   const plannedRun = query.kind === 'logs' ? executePlan(space, startState, query.logs, bounds, world.options) : null;
-  const createExpander = () => createBoundedExpander(definition, MAX_CACHE_BYTES, preparedWorld.world);
-  let expander: BoundedExpander | null = createExpander();
+  const createExpander = () => createBoundedExpander(definition, preparedWorld.world);
+  let expander = createExpander();
   const { root } = expander;
   const search = new BreadthFirstSearch(root, {
     maxSteps: bounds.steps,
@@ -85,16 +79,13 @@ export function startModelCheck(
     definition,
     root,
     advance(stateCount) {
-      search.advance((expander ??= createExpander()), stateCount);
+      // An expander leaves out the successors that it has reported before, so only a new one can redo a batch.
+      if (search.hasUnmergedBatches) expander = createExpander();
+      search.advance(expander, stateCount);
       return currentProgress();
     },
-    benefitsFromThreads: () =>
-      (expander?.cumulativeCacheBytes ?? 0) <= MAX_CACHE_BYTES_PER_STATE_FOR_THREADS * search.stateCount,
-    takeBatch() {
-      // Other threads have taken over, and they need the memory of this thread's caches.
-      expander = null;
-      return search.takeBatch();
-    },
+    takeBatch: () => search.takeBatch(),
+    expand: (batch, maxCacheBytes) => expander.expand(batch, maxCacheBytes),
     merge(batch) {
       search.merge(batch);
       return currentProgress();

@@ -113,13 +113,13 @@ export interface ModelCheck {
   /** Expands up to `states` more states. The search only runs during this call, so there is nothing to cancel. */
   advance(states: number): ModelCheckProgress;
 
-  // With the remaining members, other threads can do the work of `advance`.
+  // With the remaining members, several threads can share the work of `advance`.
   readonly definition: SearchDefinition;
   readonly root: SearchRoot;
-  /** False while most server states are still new to the search, because each thread would compute them separately. */
-  benefitsFromThreads(): boolean;
   /** Takes a batch of states to expand. Returns null if there is nothing to expand until earlier batches have been merged. */
   takeBatch(): Batch | null;
+  /** Expands a batch in this thread. Its batches must be in the order in which they were taken. */
+  expand(batch: Batch, maxCacheBytes: number): ExpandedBatch;
   /** Batches must be merged in the order in which they were taken. `advance` redoes those that haven't been. */
   merge(batch: ExpandedBatch): ModelCheckProgress;
 }

@@ -2,7 +2,7 @@
  * Lists the actions that can happen at one server, other than receiving a message. An action's `choice` describes it as
  * a step of a run, and its `input` is what Raft receives.
  */
-import { configurationOf, allVotersIn, union } from '../../raft/core/configuration.ts';
+import { configurationOf, allVotersIn } from '../../raft/core/configuration.ts';
 import { type Command, lastIndex, NOBODY, type Server, type ServerId } from '../../raft/index.ts';
 import { plannedConfiguration } from '../../raft/membership/changes.ts';
 import { isFollowerInContact } from '../../raft/core/state.ts';
@@ -22,7 +22,11 @@ export interface EnabledAction {
 /** Raft never inspects a command, so all writes use this one. Entries differ only by index and term. */
 export const PLACEHOLDER_WRITE = { op: 'set', key: 'x', value: '?' } as const satisfies Command;
 
-export function enabledActions({ server, isDown }: ModelNode, model: RaftModel<unknown>): readonly EnabledAction[] {
+export function enabledActions(
+  { server, isDown }: ModelNode,
+  model: RaftModel<unknown>,
+  allowsMembershipChange: boolean,
+): readonly EnabledAction[] {
   const { options, bounds } = model;
   const { id, persistent, volatile } = server;
   const { role, lastApplied } = volatile;
@@ -59,7 +63,7 @@ export function enabledActions({ server, isDown }: ModelNode, model: RaftModel<u
     actions.push(action('compact', { type: 'compact', index: lastApplied, data }, 'snapshots'));
   }
   if (isLeader && bounds.transfers) actions.push(...transfersOf(server, model));
-  if (isLeader && bounds.changes) actions.push(...membershipChangesOf(server, model));
+  if (isLeader && allowsMembershipChange) actions.push(...membershipChangesOf(server, model));
   // A crash is modeled as an immediate restart, unless the property being checked depends on which servers are down.
   const crashAction = model.observesCrashes ? 'crash' : 'restart';
   return [...actions, action(crashAction, { type: crashAction }, 'crashes')];
@@ -95,4 +99,4 @@ function membershipChangesOf(leader: Server, { options, nodes }: RaftModel<unkno
 }
 
 const withVoterToggled = (voters: readonly ServerId[], id: ServerId): readonly ServerId[] =>
-  voters.includes(id) ? voters.filter((voter) => voter !== id) : union(voters, [id]);
+  voters.includes(id) ? voters.filter((voter) => voter !== id) : [...voters, id].sort((a, b) => a - b);

@@ -3,6 +3,7 @@
  * server sent in its current role and term and that a heartbeat would not resend. Each of them may still arrive.
  */
 import type { Options, Server } from '../../raft/index.ts';
+import { NO_ITEMS } from '../../raft/core/short-lists.ts';
 import type { ModelMessage } from './choice.ts';
 import { messageShape } from './value-shapes.ts';
 import { isResponseTo, stepServer, isRepeatedByHeartbeat } from './server-step.ts';
@@ -13,6 +14,7 @@ export interface NodeStepResult {
   /** The same object as before if nothing changed. */
   readonly after: ModelNode;
   readonly response: ModelMessage | undefined;
+  readonly intermediateServers: readonly Server[];
 }
 
 /** Returns the server that handles the input. A restart begins from the state on disk. */
@@ -21,39 +23,32 @@ export const serverBeforeInput = ({ server, diskState }: ModelNode, { type }: Mo
 
 export function stepNode(before: ModelNode, input: ModelEvent['input'], options: Options): NodeStepResult {
   const previousServer = serverBeforeInput(before, input);
-  const { server, sentMessages } = stepServer(previousServer, input, options);
+  const { server, intermediateServers, sentMessages } = stepServer(previousServer, input, options);
   const isDown = input.type === 'crash';
   const response = sentMessages.find((message) => isResponseTo(message, input));
   const newRequests = sentMessages.filter((message) => message !== response && !isRepeatedByHeartbeat(message, server));
-  if (server === previousServer && !isDown && newRequests.length === 0) return { after: before, response };
+  if (server === previousServer && !isDown && newRequests.length === 0)
+    return { after: before, response, intermediateServers };
 
   const { persistent, volatile } = server;
   const keepsOutbox =
     !isDown &&
     persistent.currentTerm === previousServer.persistent.currentTerm &&
     volatile.role.name === previousServer.volatile.role.name;
-  // Keying the requests by their hash removes duplicates.
-  const outbox = new Map(
-    [...(keepsOutbox ? before.outbox : []), ...newRequests].map((message) => [
-      shapeKey(messageShape(message)),
-      message,
-    ]),
-  );
+  const outbox = withRequests(keepsOutbox ? before.outbox : NO_ITEMS, newRequests);
   // `writes.issued` counts disk writes, so the disk changes only if this input caused a write.
   const diskState =
     volatile.writes.issued > previousServer.volatile.writes.issued
       ? persistent
       : (before.diskState ?? previousServer.persistent);
-  return {
-    after: {
-      server,
-      isDown,
-      // The search identifies a request by its position in the outbox, so equal nodes must use the same order.
-      outbox: [...outbox]
-        .sort(([keyA, a], [keyB, b]) => a.to - b.to || (keyA < keyB ? -1 : 1))
-        .map(([, message]) => message),
-      diskState: diskState === persistent ? undefined : diskState,
-    },
-    response,
-  };
+  const after = { server, isDown, outbox, diskState: diskState === persistent ? undefined : diskState };
+  return { after, response, intermediateServers };
+}
+
+function withRequests(outbox: readonly ModelMessage[], requests: readonly ModelMessage[]): readonly ModelMessage[] {
+  if (requests.length === 0) return outbox;
+  // Keying the requests by their hash removes duplicates.
+  const byKey = new Map([...outbox, ...requests].map((message) => [shapeKey(messageShape(message)), message]));
+  // The search identifies a request by its position in the outbox, so equal nodes must use the same order.
+  return [...byKey].sort(([keyA, a], [keyB, b]) => a.to - b.to || (keyA < keyB ? -1 : 1)).map(([, message]) => message);
 }

@@ -1,11 +1,13 @@
 /** Applies one input to a server with Raft's `step`, and completes its disk writes immediately. */
-import { type Answer, type Options, type RequestId, type Server, step } from '../../raft/index.ts';
+import { type Answer, type Message, type Options, type RequestId, type Server, step } from '../../raft/index.ts';
 import type { ModelMessage } from './choice.ts';
 import { heartbeatInSameRound, HEARTBEAT } from './heartbeat-rounds.ts';
 import type { ModelEvent } from './types.ts';
 
 export interface ServerStepResult {
   readonly server: Server;
+  /** The server's states before `server`, in each of which it was waiting for a disk write. */
+  readonly intermediateServers: readonly Server[];
   readonly sentMessages: readonly ModelMessage[];
   readonly clientResponses: readonly { readonly request: RequestId; readonly answer: Answer }[];
 }
@@ -14,9 +16,11 @@ export function stepServer(before: Server, input: ModelEvent['input'], options: 
   const sentMessages: ModelMessage[] = [];
   const clientResponses: ServerStepResult['clientResponses'][number][] = [];
   const inputs = input.type === 'crash' ? [] : [input];
+  const intermediateServers: Server[] = [];
   let server = before;
   // `inputs` grows during the loop, because each disk write adds a `written` input.
   for (const nextInput of inputs) {
+    if (nextInput !== input) intermediateServers.push(server);
     // A heartbeat must not start a new round, by which a leader confirms its leadership for reads and leases.
     const result = nextInput === HEARTBEAT ? heartbeatInSameRound(server, options) : step(server, nextInput, options);
     server = result.server;
@@ -26,13 +30,21 @@ export function stepServer(before: Server, input: ModelEvent['input'], options: 
       else if (effect.type === 'answer') clientResponses.push(effect);
     }
   }
-  return { server, sentMessages, clientResponses };
+  return { server, intermediateServers, sentMessages, clientResponses };
 }
 
 /** Whether the sender's next heartbeat would resend this request or a newer version of it. */
 export const isRepeatedByHeartbeat = ({ message: { type } }: ModelMessage, sender: Server): boolean =>
   sender.volatile.role.name === 'leader' && (type === 'AppendEntriesRequest' || type === 'InstallSnapshotRequest');
 
+const RESPONSE_TYPES: Partial<Record<Message['type'], Message['type']>> = {
+  RequestVoteRequest: 'RequestVoteResponse',
+  PreVoteRequest: 'PreVoteResponse',
+  AppendEntriesRequest: 'AppendEntriesResponse',
+  InstallSnapshotRequest: 'InstallSnapshotResponse',
+  ReadIndexRequest: 'ReadIndexResponse',
+};
+
 /** Whether the message is the reply to the request in `input`. */
 export const isResponseTo = ({ to, message }: ModelMessage, input: ModelEvent['input']): boolean =>
-  input.type === 'message' && input.from === to && message.type === input.message.type.replace(/Request$/, 'Response');
+  input.type === 'message' && input.from === to && message.type === RESPONSE_TYPES[input.message.type];

@@ -26,7 +26,10 @@ import type { ModelEvent, RaftModel, ModelNode } from './types.ts';
 
 export interface NodePart extends ModelNode {
   readonly id: number;
-  cachedSteps: EnabledSteps | null;
+  /** These lists are null until the search needs them. */
+  requests: readonly EnabledRequest[] | null;
+  actions: readonly EnabledStep[] | null;
+  actionsWithMembershipChanges: readonly EnabledStep[] | null;
 }
 export interface MessagePart extends ExactHash {
   readonly id: number;
@@ -60,13 +63,11 @@ export interface NodeTransition extends ModelEvent, ExactHash {
   /** Events with the same key change a ghost state in the same way. It is the first one's id, or `NO_GHOST_UPDATE`. */
   readonly ghostUpdateKey: number;
   readonly isWithinBounds: boolean;
+  /** The most recent argument and result of `ghostAfter`. */
+  lastGhostId: number;
+  lastGhostAfter: number;
 }
 
-/** The steps that a node can initiate. */
-export interface EnabledSteps {
-  readonly actions: readonly EnabledStep[];
-  readonly requests: readonly EnabledRequest[];
-}
 export interface EnabledRequest {
   readonly message: MessagePart;
   /** The transition that sends the request, or null if the request is already in the outbox. */
@@ -75,7 +76,8 @@ export interface EnabledRequest {
 export interface EnabledStep extends EnabledAction {
   /** Actions with the same number have the same effect on any budget. */
   readonly costId: number;
-  readonly transition: NodeTransition;
+  /** Null until a state's budget allows the action. */
+  transition: NodeTransition | null;
 }
 
 type Part<Ghost> = NodePart | MessagePart | GhostPart<Ghost> | BudgetPart;
@@ -135,7 +137,9 @@ export class StateParts<Ghost> {
         isDown,
         diskState,
         outbox,
-        cachedSteps: null,
+        requests: null,
+        actions: null,
+        actionsWithMembershipChanges: null,
       };
     });
   }
@@ -168,11 +172,23 @@ export class StateParts<Ghost> {
     return this.intern(shape, (id) => ({ id, budget }));
   }
 
-  // The search calls the next four methods for every step, so each leaves its rare cache misses to another method.
+  // The search calls the next six methods for every step, so each leaves its rare cache misses to another method.
 
-  enabledSteps(nodeId: number): EnabledSteps {
+  enabledRequests(nodeId: number): readonly EnabledRequest[] {
     const node = this.partById<NodePart>(nodeId);
-    return (node.cachedSteps ??= this.listEnabledSteps(node));
+    return (node.requests ??= this.listRequests(node));
+  }
+
+  /** A leader has many possible membership changes, so they are listed only if the budget has one left. */
+  enabledActions(nodeId: number, { changes }: ActionBudget): readonly EnabledStep[] {
+    const node = this.partById<NodePart>(nodeId);
+    return changes > 0
+      ? (node.actionsWithMembershipChanges ??= this.listActions(node, true))
+      : (node.actions ??= this.listActions(node, false));
+  }
+
+  actionTransition(nodeId: number, action: EnabledStep): NodeTransition {
+    return (action.transition ??= this.transition(this.partById(nodeId), action.input));
   }
 
   /** Returns the effect of the message on the node, or null if the node is down or the effect exceeds the bounds. */
@@ -181,8 +197,7 @@ export class StateParts<Ghost> {
   }
 
   ghostAfter(ghostId: number, event: NodeTransition): number {
-    const id = this.nextParts.get(ghostId, event.ghostUpdateKey);
-    return id === MISSING ? this.cacheGhostAfter(this.partById(ghostId), event) : id;
+    return event.lastGhostId === ghostId ? event.lastGhostAfter : this.lookUpGhostAfter(ghostId, event);
   }
 
   /** Returns the id of the remaining budget, or `NO_PART` if the budget doesn't allow the action. */
@@ -192,23 +207,24 @@ export class StateParts<Ghost> {
     return id === MISSING ? this.cacheBudgetAfter(this.partById(budgetId), action) : id;
   }
 
-  private listEnabledSteps(node: NodePart): EnabledSteps {
-    const actions = enabledActions(node, this.model)
+  private listActions(node: NodePart, allowsMembershipChange: boolean): readonly EnabledStep[] {
+    return enabledActions(node, this.model, allowsMembershipChange)
       .filter(({ budgetKind }) => budgetKind === null || this.initialBudget[budgetKind] > 0)
-      .map((action): EnabledStep => {
+      .map((action) => {
         const { choice, input, budgetKind } = action;
-        return { choice, input, budgetKind, costId: this.costIdOf(action), transition: this.transition(node, input) };
+        return { choice, input, budgetKind, costId: this.costIdOf(action), transition: null };
       });
-    const sendsHeartbeats = !node.isDown && node.server.volatile.role.name === 'leader';
-    const heartbeat = sendsHeartbeats ? this.transition(node, HEARTBEAT) : null;
-    const heartbeatRequests = sendsHeartbeats
-      ? stepServer(node.server, HEARTBEAT, this.model.options).sentMessages
-      : [];
-    const requests = [
-      ...node.outbox.map((modelMessage) => ({ message: this.internMessage(modelMessage), heartbeat: null })),
-      ...heartbeatRequests.map((modelMessage) => ({ message: this.internMessage(modelMessage), heartbeat })),
-    ];
-    return { actions: actions.filter(({ transition }) => transition.isWithinBounds), requests };
+  }
+
+  private listRequests(node: NodePart): readonly EnabledRequest[] {
+    const requests = node.outbox.map((modelMessage): EnabledRequest => {
+      return { message: this.internMessage(modelMessage), heartbeat: null };
+    });
+    if (node.isDown || node.server.volatile.role.name !== 'leader') return requests;
+    const heartbeat = this.transition(node, HEARTBEAT);
+    for (const modelMessage of stepServer(node.server, HEARTBEAT, this.model.options).sentMessages)
+      requests.push({ message: this.internMessage(modelMessage), heartbeat });
+    return requests;
   }
 
   private costIdOf(action: EnabledAction): number {
@@ -231,6 +247,12 @@ export class StateParts<Ghost> {
     return id;
   }
 
+  private lookUpGhostAfter(ghostId: number, event: NodeTransition): number {
+    const id = this.nextParts.get(ghostId, event.ghostUpdateKey);
+    event.lastGhostId = ghostId;
+    return (event.lastGhostAfter = id === MISSING ? this.cacheGhostAfter(this.partById(ghostId), event) : id);
+  }
+
   private cacheGhostAfter({ id, ghost }: GhostPart<Ghost>, event: NodeTransition): number {
     const nextGhost = this.model.ghostObserver.nextState(ghost, event);
     const nextId = nextGhost === ghost ? id : this.internGhostState(nextGhost).id;
@@ -251,7 +273,10 @@ export class StateParts<Ghost> {
     const nextNode = result.after === before ? before : this.internNode(result.after);
     const response = result.response === undefined ? null : this.internMessage(result.response);
     const id = this.transitions.length;
-    const ghostUpdateKey = this.ghostUpdateKeyOf({ id, input, before, after: nextNode, response });
+    const ghostUpdateKey = this.ghostUpdateKeyOf(
+      { id, input, before, after: nextNode, response },
+      result.intermediateServers,
+    );
     const { server } = nextNode;
     const { currentTerm, votedFor } = server.persistent;
     const startsElection = currentTerm > before.server.persistent.currentTerm && votedFor === server.id;
@@ -271,13 +296,15 @@ export class StateParts<Ghost> {
       before,
       after: nextNode,
       isWithinBounds,
+      lastGhostId: NO_PART,
+      lastGhostAfter: NO_PART,
     };
     this.transitions.push(transition);
     return transition;
   }
 
-  private ghostUpdateKeyOf(event: ModelEvent): number {
-    const ghostUpdateKey = this.model.ghostObserver.ghostUpdateKey(event);
+  private ghostUpdateKeyOf(event: ModelEvent, intermediateServers: readonly Server[]): number {
+    const ghostUpdateKey = this.model.ghostObserver.ghostUpdateKey(event, intermediateServers);
     if (ghostUpdateKey === null) return NO_GHOST_UPDATE;
     if (!this.ghostUpdateKeys.has(ghostUpdateKey)) this.ghostUpdateKeys.set(ghostUpdateKey, event.id);
     return this.ghostUpdateKeys.get(ghostUpdateKey)!;

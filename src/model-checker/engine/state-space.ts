@@ -76,10 +76,11 @@ export class StateSpace<Ghost> {
     skippedStates?.add(step.low, step.high);
     for (let index = 0; index < preexistingMessages.length; index++)
       this.visitDelivery(stepCodeOf(StepKind.deliverPreexisting, 0, index), preexistingMessages[index]!);
-    const { serverCount } = parts.partById<BudgetPart>(state[step.budgetSlot]!).budget;
-    for (let slot = 0; slot < serverCount; slot++) {
+    const { budget } = parts.partById<BudgetPart>(state[step.budgetSlot]!);
+    for (let slot = 0; slot < budget.serverCount; slot++) {
       if (!participates[slot]) continue;
-      const { requests, actions } = parts.enabledSteps(state[slot]!);
+      const requests = parts.enabledRequests(state[slot]!);
+      const actions = parts.enabledActions(state[slot]!, budget);
       for (let index = 0; index < requests.length; index++) this.visitRequest(slot, index, requests[index]!);
       for (let index = 0; index < actions.length; index++)
         this.visitAction(stepCodeOf(StepKind.action, slot, index), actions[index]!);
@@ -105,14 +106,14 @@ export class StateSpace<Ghost> {
     const slot = slotOf(code);
     step.startFrom(state);
     if (kind === StepKind.action) {
-      const action = parts.enabledSteps(state[slot]!).actions[indexOf(code)]!;
-      step.apply(action.transition);
+      const action = this.actionOf(code);
+      step.apply(parts.actionTransition(state[slot]!, action));
       this.spendBudget(parts.budgetAfter(state[step.budgetSlot]!, action));
     } else {
       const message = this.messageOf(code);
       if (kind === StepKind.deliver || kind === StepKind.drop) step.toggleMessage(slot, message);
       else if (kind === StepKind.request || kind === StepKind.send) {
-        const { heartbeat } = parts.enabledSteps(state[slot]!).requests[indexOf(code)]!;
+        const { heartbeat } = parts.enabledRequests(state[slot]!)[indexOf(code)]!;
         if (heartbeat !== null) step.apply(heartbeat);
       }
       if (kind === StepKind.send) step.toggleMessage(step.findFreeSlot(message), message);
@@ -156,12 +157,17 @@ export class StateSpace<Ghost> {
   private currentChoice(): ModelChoice {
     const { stepCode: code } = this;
     const kind = kindOf(code);
-    if (kind === StepKind.action)
-      return this.parts.enabledSteps(this.step.before[slotOf(code)]!).actions[indexOf(code)]!.choice;
+    if (kind === StepKind.action) return this.actionOf(code).choice;
     const rpc = this.messageOf(code).modelMessage;
     if (kind === StepKind.send || kind === StepKind.drop) return { do: kind === StepKind.send ? 'send' : 'drop', rpc };
     const name = kind === StepKind.request ? 'request' : kind === StepKind.duplicate ? 'duplicate' : 'deliver';
     return { do: name, rpc, replyFate: REPLY_FATE_NAMES[fateOf(code)]! };
+  }
+
+  private actionOf(code: StepCode): EnabledStep {
+    const { parts, step } = this;
+    const { budget } = parts.partById<BudgetPart>(step.before[step.budgetSlot]!);
+    return parts.enabledActions(step.before[slotOf(code)]!, budget)[indexOf(code)]!;
   }
 
   /** Returns the message that a step sends, delivers or drops. */
@@ -170,7 +176,7 @@ export class StateSpace<Ghost> {
     if (kind === StepKind.deliverPreexisting) return this.preexistingMessages[indexOf(code)]!;
     const id = this.step.before[slotOf(code)]!;
     return kind === StepKind.request || kind === StepKind.send
-      ? this.parts.enabledSteps(id).requests[indexOf(code)]!.message
+      ? this.parts.enabledRequests(id)[indexOf(code)]!.message
       : this.parts.partById<MessagePart>(id);
   }
 
@@ -192,11 +198,13 @@ export class StateSpace<Ghost> {
       (action.budgetKind === 'transfers' && this.transfersToDownServer(action.choice))
     )
       return;
-    const previousGhostId = step.apply(action.transition);
+    const transition = this.parts.actionTransition(step.before[slotOf(code)]!, action);
+    if (!transition.isWithinBounds) return;
+    const previousGhostId = step.apply(transition);
     this.spendBudget(remainingBudgetId);
     this.visitStep(code);
     step.replace(step.budgetSlot, budgetId);
-    step.undo(action.transition, previousGhostId);
+    step.undo(transition, previousGhostId);
   }
 
   /** An action without effect costs nothing, because the same cluster with a smaller budget can't reach anything new. */

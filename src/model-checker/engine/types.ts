@@ -54,9 +54,10 @@ export interface GhostObserver<Ghost> {
   readonly initialState: Ghost;
   /**
    * Returns a cache key, or null if the event never changes the ghost state. Events with the same key must have the
-   * same effect. The event's `id` is always a valid key.
+   * same effect. The event's `id` is always a valid key. `intermediateServers` are the server's states within the event,
+   * before each of its disk writes completed.
    */
-  ghostUpdateKey(event: ModelEvent): string | number | null;
+  ghostUpdateKey(event: ModelEvent, intermediateServers: readonly Server[]): string | number | null;
   /**
    * Returns the ghost state after the event. This must be pure, because its result is cached by ghost state and event
    * key.

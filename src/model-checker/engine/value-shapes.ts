@@ -47,16 +47,20 @@ function addLogBaseShape(shape: HashesByServer, base: Log['base']): void {
   if (base.lastConfig !== undefined) addConfigurationShape(shape, base.lastConfig);
 }
 
-export const messageShape = memoizeShape<ModelMessage>((shape, { from, to, message }) => {
+/** This shape is not cached, because most messages are new objects that are hashed once and then discarded. */
+export function messageShape({ from, to, message }: ModelMessage): HashesByServer {
+  const shape = emptyShape();
   addServers(shape, from);
   addServers(shape, to);
-  for (const [field, value] of Object.entries(message)) {
+  for (const field in message) {
+    const value = message[field as keyof typeof message];
     // `candidateId` and `leaderId` only repeat the sender's id.
     if (field !== 'candidateId' && field !== 'leaderId' && typeof value !== 'object') addValue(shape, value);
   }
   if ('entries' in message) for (const entry of message.entries) addShapes(shape, entryShape(entry));
   if ('lastConfig' in message) addConfigurationShape(shape, message.lastConfig);
-});
+  return shape;
+}
 
 export function nodeShape({
   server: { id, persistent, volatile },

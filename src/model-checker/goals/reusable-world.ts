@@ -11,7 +11,8 @@ import { forkGhost, type GhostState } from '../../sim/state/ghost.ts';
 import { beginEvent, setEventServer } from '../../sim/state/event-draft.ts';
 import { finishEvent } from '../../sim/engine/event-completion.ts';
 import { stepServer } from '../../sim/engine/raft-driver.ts';
-import { forkWorld, NO_EVENT, nodeOf, type SimEvent, type World } from '../../sim/index.ts';
+import { type Envelope, forkWorld, NO_EVENT, nodeOf, type SimEvent, type World } from '../../sim/index.ts';
+import type { Message, ServerId } from '../../raft/index.ts';
 import { EMPTY_STATE_MACHINE } from '../../sim/state/state-machine.ts';
 import { emptyList } from '../../sim/util/append-only-list.ts';
 import { MAX_NEW_SERVERS } from '../model.ts';
@@ -71,21 +72,23 @@ export function replayEvent(
   if (input.type === 'crash' || input.type === 'restart')
     // `at` and `eventsAtTime` place a command in a recorded run, so their values don't matter here.
     simEvent.command = { at: 0, eventsAtTime: 0, name: input.type, args: { server: id } };
-  if (input.type === 'message')
-    simEvent.envelope = { ...ENVELOPE_DEFAULTS, from: input.from, to: id, body: input.message };
+  if (input.type === 'message') simEvent.envelope = envelopeOf(input.from, id, input.message);
   if (input.type !== 'crash') stepServer(world, node, input);
   finishEvent(world, input.type === 'message' ? 'deliver' : 'command');
   return simEvent;
 }
 
-const ENVELOPE_DEFAULTS = {
+const envelopeOf = (from: ServerId, to: ServerId, body: Message): Envelope => ({
   id: 0,
+  from,
+  to,
+  body,
   sentAt: 0,
   deliverAt: 0,
   sendEventId: NO_EVENT,
   fate: 'arrive',
   duplicateOf: 0,
-} as const;
+});
 
 function pendingRequests({ input, before }: ModelEvent): readonly { readonly request: number }[] {
   const { role, reads = [] } = before.server.volatile;

@@ -83,8 +83,10 @@ export function safetyObserver(
   const initialSettledIndex = settledIndex(startWorld.ghostState!);
   return {
     initialState: { checkerState: world.ghostState!, violatedProperties: findViolations([]) },
-    ghostUpdateKey: (event) =>
-      trackedFields.size + properties.length === 0 ? null : ghostUpdateKey(event, startWorld, initialSettledIndex),
+    ghostUpdateKey: (event, intermediateServers) =>
+      trackedFields.size + properties.length === 0
+        ? null
+        : ghostUpdateKey(event, intermediateServers, startWorld, initialSettledIndex),
     nextState({ checkerState, violatedProperties }, event) {
       replayEvent(world, checkerState, event, trackedFields.has('appliedEntries'));
       return { checkerState: world.ghostState!, violatedProperties: findViolations(violatedProperties) };
@@ -123,7 +125,8 @@ const comparesStateMachines = ({ facts }: Violation): boolean => facts['snapshot
  * even if the server's state did not change.
  */
 function ghostUpdateKey(
-  { id, input, before: { server: before }, after: { server: after }, response }: ModelEvent,
+  { id, input, before: { server: before, diskState }, after: { server: after }, response }: ModelEvent,
+  intermediateServers: readonly Server[],
   startWorld: World,
   settledIndex: Index,
 ): string | number | null {
@@ -137,15 +140,19 @@ function ghostUpdateKey(
     before.volatile.lastApplied < after.volatile.lastApplied ||
     (startWorld.hasLostSafetyGuarantees && before.persistent.currentTerm !== after.persistent.currentTerm);
   if (!isNewAcknowledgment && !affectsChecks) return null;
-  // During a membership change, the checks also read a leader's intermediate state, so each event needs its own key.
-  if (lastConfigurationEntry(after.persistent.log) !== null && (isLeading(before) || isLeading(after))) return id;
-  return [
+  const key = [
     after.id,
     input.type,
     isNewAcknowledgment && [to, matchIndex],
     checkedStateKey(before),
     checkedStateKey(after),
-  ].join();
+  ];
+  if (lastConfigurationEntry(after.persistent.log) === null || !(isLeading(before) || isLeading(after)))
+    return key.join();
+  // During a membership change, the checks also read a leader's intermediate states, and the disk in each of them.
+  if (diskState !== undefined) return id;
+  const roles = [before, ...intermediateServers, after].map(({ volatile }) => volatile.role.name);
+  return [...key, ...roles, ...intermediateServers.map(checkedStateKey)].join();
 }
 
 function checkedStateKey(server: Server): string {

@@ -8,17 +8,17 @@ import type { RpcCall } from '../rpc/types.ts';
 
 export interface ExpanderApi {
   /** Must be the first request. */
-  setUpExpander(params: { readonly definition: SearchDefinition; readonly maxCacheBytes: number }): SearchRoot;
-  expandBatch(params: { readonly batch: Batch }): ExpandedBatch;
+  setUpExpander(params: { readonly definition: SearchDefinition }): SearchRoot;
+  expandBatch(params: { readonly batch: Batch; readonly maxCacheBytes: number }): ExpandedBatch;
 }
 
 export function createExpanderService(): RpcCall<ExpanderApi> {
   let expander: BoundedExpander | null = null;
   return createRpcHandler<ExpanderApi>({
-    setUpExpander({ definition, maxCacheBytes }) {
-      expander = createBoundedExpander(definition, maxCacheBytes);
+    setUpExpander({ definition }) {
+      expander = createBoundedExpander(definition);
       return expander.root;
     },
-    expandBatch: ({ batch }) => expander!.expand(batch),
+    expandBatch: ({ batch, maxCacheBytes }) => expander!.expand(batch, maxCacheBytes),
   });
 }

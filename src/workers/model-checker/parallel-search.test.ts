@@ -66,10 +66,10 @@ async function searchWith(problem: Problem, threads: FakeWorker<ExpanderApi>[]) 
   const check = start(problem);
   const { advance } = check;
   // One state at a time leaves nearly all the work to the threads.
-  const slowCheck = { ...check, advance: () => advance(1), benefitsFromThreads: () => true };
+  const slowCheck = { ...check, advance: () => advance(1) };
   let started = 0;
   const search = runInParallel(slowCheck, {
-    cores: threads.length,
+    cores: threads.length + 1,
     startThread: () => threads[started++]!,
     wallClock: () => (now += 1000),
   });
@@ -98,7 +98,7 @@ test.each<[string, string, () => Problem]>([
     'unfinished',
     () => ask('Can a committed entry be lost?', { changes: 1, snapshots: 1, transfers: 2 }),
   ],
-])('three threads give the same result as one in a search with %s', async (_, kind, createProblem) => {
+])('four threads give the same result as one in a search with %s', async (_, kind, createProblem) => {
   const threads = [1, 2, 4].map(createThread);
   const progress = await searchWith(createProblem(), threads);
   expect(progress.result!.kind).toBe(kind);
@@ -135,16 +135,12 @@ test('the search continues in the calling thread if threads are not allowed', as
 });
 
 test.each([
-  ['on one core', 1, 1000, { benefitsFromThreads: () => true }],
-  ['for a short search', 8, 1, { benefitsFromThreads: () => true }],
-  ['while the caches grow quickly', 8, 1000, {}],
-])('starts no thread %s', async (_, cores, msPerReading, overrides) => {
+  ['on one core', 1, 1000],
+  ['for a short search', 8, 1],
+])('starts no thread %s', async (_, cores, msPerReading) => {
   let now = 0;
   const startThread = vi.fn(() => createThread(0));
-  const search = runInParallel(
-    { ...start(smallCluster()), ...overrides },
-    { cores, startThread, wallClock: () => (now += msPerReading) },
-  );
+  const search = runInParallel(start(smallCluster()), { cores, startThread, wallClock: () => (now += msPerReading) });
   while ((await search.advance(0)).result === null);
   expect(startThread).not.toHaveBeenCalled();
 });

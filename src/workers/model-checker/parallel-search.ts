@@ -1,7 +1,7 @@
 /**
- * Runs a model checker search on several cores. A short search finishes in the calling thread. A longer one can start a
- * thread for each core, which expands batches of states by computing their successors. From then on, the calling thread
- * only hands out the batches and merges the results in order.
+ * Runs a model checker search on several cores. A short search finishes in the calling thread. A longer one starts a
+ * thread for each other core, which expands batches of states by computing their successors. The calling thread hands
+ * out the batches and merges the results in order. When the next result is not ready, it expands a batch itself.
  */
 import type { ExpandedBatch } from '../../model-checker/engine/search/batch.ts';
 import { MAX_CACHE_BYTES, MAX_DEFAULT_THREADS } from '../../model-checker/limits.ts';
@@ -35,64 +35,78 @@ interface Thread {
   batchCount: number;
 }
 
-/** A new thread needs about this long to load, compile and fill its caches. */
-const MS_BEFORE_STARTING_THREADS = 500;
+interface PendingBatch {
+  /** Null until the batch has been expanded, and forever if its thread fails. */
+  result: ExpandedBatch | null;
+  /** Resolves when the batch's thread has replied or failed. */
+  readonly reply?: Promise<void>;
+}
+
+/** A new thread needs about this long to load, so it would not help a shorter search. */
+const MS_BEFORE_STARTING_THREADS = 200;
 const STATES_PER_CLOCK_CHECK = 500;
 /** A thread's next batches are already waiting for it when it finishes one. */
 const BATCHES_PER_THREAD = 3;
 
 export function runInParallel(check: ModelCheck, { cores, startThread, wallClock }: SearchEnvironment): ParallelSearch {
   let threads: Thread[] | null = null;
-  /** In the order in which the batches were handed out. A result is undefined if its thread failed. */
-  let pendingResults: Promise<ExpandedBatch | undefined>[] = [];
+  /** In the order in which the batches were handed out. */
+  let pendingBatches: PendingBatch[] = [];
   let elapsedMs = 0;
+  const maxCacheBytes = MAX_CACHE_BYTES / Math.min(cores, MAX_DEFAULT_THREADS);
 
   function startThreads(): void {
     threads = [];
-    const maxCacheBytes = MAX_CACHE_BYTES / Math.min(cores, MAX_DEFAULT_THREADS);
-    for (let i = 0; i < cores; i++) {
+    for (let i = 1; i < cores; i++) {
       const thread = { client: connectWorker<ExpanderApi>(startThread()), isReady: false, batchCount: 0 };
       threads.push(thread);
-      void thread.client
-        .request({ type: 'setUpExpander', definition: check.definition, maxCacheBytes })
-        .then((reply) => {
-          // A thread that couldn't load, or didn't arrive at the same starting state, never gets a batch. `low` and
-          // `high` are the two halves of that state's fingerprint.
-          thread.isReady = reply?.value?.low === check.root.low && reply.value.high === check.root.high;
-        });
+      void thread.client.request({ type: 'setUpExpander', definition: check.definition }).then((reply) => {
+        // A thread that couldn't load, or didn't arrive at the same starting state, never gets a batch. `low` and
+        // `high` are the two halves of that state's fingerprint.
+        thread.isReady = reply?.value?.low === check.root.low && reply.value.high === check.root.high;
+      });
     }
   }
 
   function stopThreads(): void {
     for (const { client } of threads ?? []) client.close();
     threads = [];
-    pendingResults = [];
+    pendingBatches = [];
   }
 
+  /** The limit keeps fast threads from running far ahead of a slow one. */
+  const takeBatch = () => (pendingBatches.length < 2 * BATCHES_PER_THREAD * cores ? check.takeBatch() : null);
+
   function handOutBatches(): void {
-    // The limit keeps fast threads from running far ahead of a slow one.
-    while (pendingResults.length < 2 * BATCHES_PER_THREAD * cores) {
+    for (;;) {
       const [thread] = (threads ?? []).filter(({ isReady }) => isReady).sort((a, b) => a.batchCount - b.batchCount);
-      const batch = thread !== undefined && thread.batchCount < BATCHES_PER_THREAD ? check.takeBatch() : null;
+      const batch = thread !== undefined && thread.batchCount < BATCHES_PER_THREAD ? takeBatch() : null;
       if (batch === null) return;
       thread!.batchCount++;
-      pendingResults.push(
-        thread!.client.request({ type: 'expandBatch', batch }).then((reply) => {
+      const pendingBatch: PendingBatch = {
+        result: null,
+        reply: thread!.client.request({ type: 'expandBatch', batch, maxCacheBytes }).then((reply) => {
           thread!.batchCount--;
+          pendingBatch.result = reply?.value ?? null;
           if (reply?.ok) handOutBatches();
-          return reply?.value;
         }),
-      );
+      };
+      pendingBatches.push(pendingBatch);
     }
   }
 
   async function processNextBatch(): Promise<ModelCheckProgress> {
     handOutBatches();
-    const oldestResult = pendingResults.shift();
-    const result = oldestResult && (await oldestResult);
-    if (result !== undefined) return check.merge(result);
+    const oldestBatch = pendingBatches.shift();
+    if (oldestBatch?.result === null) {
+      // Replies arrive only while this thread waits, so it expands at most one batch before it does.
+      const batch = takeBatch();
+      if (batch !== null) pendingBatches.push({ result: check.expand(batch, maxCacheBytes) });
+      await oldestBatch.reply;
+    }
+    if (oldestBatch?.result) return check.merge(oldestBatch.result);
     // If a thread has failed, the search continues in this one.
-    if (oldestResult !== undefined) stopThreads();
+    if (oldestBatch !== undefined) stopThreads();
     return check.advance(STATES_PER_CLOCK_CHECK);
   }
 
@@ -101,7 +115,7 @@ export function runInParallel(check: ModelCheck, { cores, startThread, wallClock
       return elapsedMs;
     },
     async advance(budgetMs) {
-      if (threads === null && cores > 1 && elapsedMs >= MS_BEFORE_STARTING_THREADS && check.benefitsFromThreads()) {
+      if (threads === null && cores > 1 && elapsedMs >= MS_BEFORE_STARTING_THREADS) {
         try {
           startThreads();
         } catch {

@@ -67,6 +67,10 @@ export class BreadthFirstSearch {
     return (this.expandedCount - this.depthStart) / Math.max(1, this.depthEnd - this.depthStart);
   }
 
+  get hasUnmergedBatches(): boolean {
+    return this.takenCount > this.expandedCount;
+  }
+
   /** Returns the next states to expand, or null if the search has ended or must first merge the rest of its depth. */
   takeBatch(maxStates = Infinity): Batch | null {
     const start = this.takenCount;
