@@ -32,9 +32,15 @@ export function buildSearchModel(world: World, { query, bounds, takenSteps }: Se
 
 export interface BoundedExpander {
   readonly root: SearchRoot;
-  /** Starts over with empty caches if they have outgrown `maxCacheBytes`. */
+  /** Starts over with empty caches if they have outgrown `maxCacheBytes`, and from then on keeps them smaller. */
   expand(batch: Batch, maxCacheBytes?: number): ExpandedBatch;
 }
+
+/**
+ * Discarded caches take memory until the garbage collector has run, which it does only when the heap has grown to several
+ * times its live size. Smaller caches cost little time, because neighbors in the queue share most of their parts.
+ */
+const CACHE_FRACTION_AFTER_DISCARD = 1 / 5;
 
 export function createBoundedExpander(
   definition: SearchDefinition,
@@ -45,10 +51,14 @@ export function createBoundedExpander(
     return new Expander(space, goal, state);
   }
   let expander = createExpander();
+  let allowedFraction = 1;
   return {
     root: expander.root,
     expand(batch, maxCacheBytes = MAX_CACHE_BYTES) {
-      if (expander.estimatedBytes > maxCacheBytes) expander = createExpander();
+      if (expander.estimatedBytes > allowedFraction * maxCacheBytes) {
+        expander = createExpander();
+        allowedFraction = CACHE_FRACTION_AFTER_DISCARD;
+      }
       return expander.expand(batch);
     },
   };

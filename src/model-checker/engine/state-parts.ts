@@ -101,7 +101,8 @@ export class StateParts<Ghost> {
   private readonly model: RaftModel<Ghost>;
   private readonly reduceServerState: (server: Server) => Server;
   private readonly byId: (Part<Ghost> | null)[] = [null];
-  private readonly byKey = new Map<string, Part<Ghost>>();
+  /** From the two halves of a part's hash to its id. */
+  private readonly idsByHash = new IdTable();
   private readonly logs = new Map<string, Log>();
   private readonly ghostUpdateKeys = new Map<string | number, number>();
   private readonly costIds = new Map<string, number>();
@@ -321,18 +322,18 @@ export class StateParts<Ghost> {
   }
 
   private intern<Kind extends Part<Ghost>>(shape: HashesByServer, createPart: (id: number) => Kind): Kind {
-    const key = shapeKey(shape);
-    let part = this.byKey.get(key);
-    if (part === undefined) {
-      const [low, high] = shapeHash(shape);
-      // Each half keeps 31 bits, because browsers store larger integers as separate objects.
-      this.hashes.push({ low: low >> 1, high: high >> 1 });
-      part = createPart(this.fingerprints.register(shape));
-      this.byKey.set(key, part);
-      this.byId[part.id] = part;
-      this.objectBytes += OBJECT_BYTES.part;
-    }
-    return part as Kind;
+    const [low, high] = shapeHash(shape);
+    // The table's first id must not be 0.
+    const nonzeroLow = low || 1;
+    const knownId = this.idsByHash.get(nonzeroLow, high);
+    if (knownId !== MISSING) return this.partById(knownId);
+    // Each half keeps 31 bits, because browsers store larger integers as separate objects.
+    this.hashes.push({ low: low >> 1, high: high >> 1 });
+    const part = createPart(this.fingerprints.register(shape));
+    this.idsByHash.add(nonzeroLow, high, part.id);
+    this.byId[part.id] = part;
+    this.objectBytes += OBJECT_BYTES.part;
+    return part;
   }
 }
 

@@ -10,6 +10,7 @@ import { addConfigurationShape, entryShape, logShape } from '../engine/value-sha
 import { isLeading } from '../engine/predicates.ts';
 import {
   addShapes,
+  emptyShape,
   shapeKey,
   addServers,
   addValue,
@@ -18,7 +19,7 @@ import {
   memoizeShape,
 } from '../engine/shape.ts';
 import type { ModelEvent, GhostObserver } from '../engine/types.ts';
-import { type Entry, entryAt, type Index, lastIndex, type Server } from '../../raft/index.ts';
+import { type Entry, entryAt, type Index, lastIndex, NOBODY, type Server } from '../../raft/index.ts';
 import { lastConfigurationEntry } from '../../raft/core/log.ts';
 import { allTerms, type GhostState, type LeaderRecord } from '../../sim/state/ghost.ts';
 import { type CheckId, toArray, type Violation, type World } from '../../sim/index.ts';
@@ -140,30 +141,23 @@ function ghostUpdateKey(
     before.volatile.lastApplied < after.volatile.lastApplied ||
     (startWorld.hasLostSafetyGuarantees && before.persistent.currentTerm !== after.persistent.currentTerm);
   if (!isNewAcknowledgment && !affectsChecks) return null;
-  const key = [
-    after.id,
-    input.type,
-    isNewAcknowledgment && [to, matchIndex],
-    checkedStateKey(before),
-    checkedStateKey(after),
-  ];
-  if (lastConfigurationEntry(after.persistent.log) === null || !(isLeading(before) || isLeading(after)))
-    return key.join();
+  const shape = emptyShape();
+  addValue(shape, after.id, input.type, isNewAcknowledgment ? to! : NOBODY, isNewAcknowledgment ? matchIndex : 0);
+  addCheckedState(shape, before);
+  addCheckedState(shape, after);
   // During a membership change, the checks also read a leader's intermediate states, and the disk in each of them.
-  if (diskState !== undefined) return id;
-  const roles = [before, ...intermediateServers, after].map(({ volatile }) => volatile.role.name);
-  return [...key, ...roles, ...intermediateServers.map(checkedStateKey)].join();
+  if (lastConfigurationEntry(after.persistent.log) !== null && (isLeading(before) || isLeading(after))) {
+    if (diskState !== undefined) return id;
+    for (const server of [before, ...intermediateServers, after]) addValue(shape, server.volatile.role.name);
+    for (const server of intermediateServers) addCheckedState(shape, server);
+  }
+  return shapeKey(shape);
 }
 
-function checkedStateKey(server: Server): string {
+function addCheckedState(shape: HashesByServer, server: Server): void {
   const { persistent, volatile } = server;
-  return [
-    isLeading(server),
-    persistent.currentTerm,
-    volatile.commitIndex,
-    volatile.lastApplied,
-    shapeKey(logShape(persistent.log)),
-  ].join();
+  addValue(shape, isLeading(server), persistent.currentTerm, volatile.commitIndex, volatile.lastApplied);
+  addShapes(shape, logShape(persistent.log));
 }
 
 const entryListShape = memoizeShape<
