@@ -9,6 +9,7 @@ import { followScript, type ScriptResult } from './engine/scripted-steps.ts';
 import { StateSpace } from './engine/state-space.ts';
 import type { SearchGoal } from './engine/types.ts';
 import { targetForQuery } from './goals/index.ts';
+import { MAX_CACHE_BYTES } from './limits.ts';
 import { modelFromWorld } from './model.ts';
 import { UnsupportedQueryError } from './search-target.ts';
 import type { SearchDefinition } from './types.ts';
@@ -31,15 +32,18 @@ export function buildSearchModel(world: World, { query, bounds, takenSteps }: Se
 
 export interface BoundedExpander {
   readonly root: SearchRoot;
-  /** The size of all caches so far, including discarded ones. */
-  readonly cumulativeCacheBytes: number;
-  expand(batch: Batch): ExpandedBatch;
+  /** Starts over with empty caches if they have outgrown `maxCacheBytes`, and from then on keeps them smaller. */
+  expand(batch: Batch, maxCacheBytes?: number): ExpandedBatch;
 }
 
-/** Returns an expander that starts over with empty caches whenever they outgrow `maxCacheBytes`. */
+/**
+ * Discarded caches take memory until the garbage collector has run, which it does only when the heap has grown to several
+ * times its live size. Smaller caches cost little time, because neighbors in the queue share most of their parts.
+ */
+const CACHE_FRACTION_AFTER_DISCARD = 1 / 5;
+
 export function createBoundedExpander(
   definition: SearchDefinition,
-  maxCacheBytes: number,
   world: World = replayStart(definition),
 ): BoundedExpander {
   function createExpander(): Expander<unknown> {
@@ -47,16 +51,13 @@ export function createBoundedExpander(
     return new Expander(space, goal, state);
   }
   let expander = createExpander();
-  let discardedBytes = 0;
+  let allowedFraction = 1;
   return {
     root: expander.root,
-    get cumulativeCacheBytes() {
-      return discardedBytes + expander.estimatedBytes;
-    },
-    expand(batch) {
-      if (expander.estimatedBytes > maxCacheBytes) {
-        discardedBytes += expander.estimatedBytes;
+    expand(batch, maxCacheBytes = MAX_CACHE_BYTES) {
+      if (expander.estimatedBytes > allowedFraction * maxCacheBytes) {
         expander = createExpander();
+        allowedFraction = CACHE_FRACTION_AFTER_DISCARD;
       }
       return expander.expand(batch);
     },

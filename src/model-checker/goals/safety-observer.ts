@@ -10,6 +10,7 @@ import { addConfigurationShape, entryShape, logShape } from '../engine/value-sha
 import { isLeading } from '../engine/predicates.ts';
 import {
   addShapes,
+  emptyShape,
   shapeKey,
   addServers,
   addValue,
@@ -18,7 +19,7 @@ import {
   memoizeShape,
 } from '../engine/shape.ts';
 import type { ModelEvent, GhostObserver } from '../engine/types.ts';
-import { type Entry, entryAt, type Index, lastIndex, type Server } from '../../raft/index.ts';
+import { type Entry, entryAt, type Index, lastIndex, NOBODY, type Server } from '../../raft/index.ts';
 import { lastConfigurationEntry } from '../../raft/core/log.ts';
 import { allTerms, type GhostState, type LeaderRecord } from '../../sim/state/ghost.ts';
 import { type CheckId, toArray, type Violation, type World } from '../../sim/index.ts';
@@ -83,8 +84,10 @@ export function safetyObserver(
   const initialSettledIndex = settledIndex(startWorld.ghostState!);
   return {
     initialState: { checkerState: world.ghostState!, violatedProperties: findViolations([]) },
-    ghostUpdateKey: (event) =>
-      trackedFields.size + properties.length === 0 ? null : ghostUpdateKey(event, startWorld, initialSettledIndex),
+    ghostUpdateKey: (event, intermediateServers) =>
+      trackedFields.size + properties.length === 0
+        ? null
+        : ghostUpdateKey(event, intermediateServers, startWorld, initialSettledIndex),
     nextState({ checkerState, violatedProperties }, event) {
       replayEvent(world, checkerState, event, trackedFields.has('appliedEntries'));
       return { checkerState: world.ghostState!, violatedProperties: findViolations(violatedProperties) };
@@ -123,7 +126,8 @@ const comparesStateMachines = ({ facts }: Violation): boolean => facts['snapshot
  * even if the server's state did not change.
  */
 function ghostUpdateKey(
-  { id, input, before: { server: before }, after: { server: after }, response }: ModelEvent,
+  { id, input, before: { server: before, diskState }, after: { server: after }, response }: ModelEvent,
+  intermediateServers: readonly Server[],
   startWorld: World,
   settledIndex: Index,
 ): string | number | null {
@@ -137,26 +141,23 @@ function ghostUpdateKey(
     before.volatile.lastApplied < after.volatile.lastApplied ||
     (startWorld.hasLostSafetyGuarantees && before.persistent.currentTerm !== after.persistent.currentTerm);
   if (!isNewAcknowledgment && !affectsChecks) return null;
-  // During a membership change, the checks also read a leader's intermediate state, so each event needs its own key.
-  if (lastConfigurationEntry(after.persistent.log) !== null && (isLeading(before) || isLeading(after))) return id;
-  return [
-    after.id,
-    input.type,
-    isNewAcknowledgment && [to, matchIndex],
-    checkedStateKey(before),
-    checkedStateKey(after),
-  ].join();
+  const shape = emptyShape();
+  addValue(shape, after.id, input.type, isNewAcknowledgment ? to! : NOBODY, isNewAcknowledgment ? matchIndex : 0);
+  addCheckedState(shape, before);
+  addCheckedState(shape, after);
+  // During a membership change, the checks also read a leader's intermediate states, and the disk in each of them.
+  if (lastConfigurationEntry(after.persistent.log) !== null && (isLeading(before) || isLeading(after))) {
+    if (diskState !== undefined) return id;
+    for (const server of [before, ...intermediateServers, after]) addValue(shape, server.volatile.role.name);
+    for (const server of intermediateServers) addCheckedState(shape, server);
+  }
+  return shapeKey(shape);
 }
 
-function checkedStateKey(server: Server): string {
+function addCheckedState(shape: HashesByServer, server: Server): void {
   const { persistent, volatile } = server;
-  return [
-    isLeading(server),
-    persistent.currentTerm,
-    volatile.commitIndex,
-    volatile.lastApplied,
-    shapeKey(logShape(persistent.log)),
-  ].join();
+  addValue(shape, isLeading(server), persistent.currentTerm, volatile.commitIndex, volatile.lastApplied);
+  addShapes(shape, logShape(persistent.log));
 }
 
 const entryListShape = memoizeShape<
