@@ -50,6 +50,8 @@ async function sweepLesson(page: Page, { id, title, steps }: Lesson): Promise<st
       for (const problem of await checkBothHeights(page, { step: i + 1, phase }, questionText))
         problems.push(`${id}/${stepId}, ${phase}, ${problem}`);
     };
+    // A task's settings load on demand.
+    if (task?.settings) await page.locator('[data-prompt] input').first().waitFor();
     await check(question ? 'asking' : task ? 'doingTask' : 'reading', question?.text);
     if (question?.observationQuestion) {
       await submitWrongAnswer(page, question.prompt);

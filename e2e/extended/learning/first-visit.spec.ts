@@ -11,20 +11,24 @@ const controlsOf = (page: Page) =>
     .locator(':is(button, a[href], select, input, [role=slider]):not([data-target], [role=grid] *)')
     .filter({ visible: true, hasNotText: /^Skip to/ });
 
-test('after the welcome, the Playground has at most 28 controls besides the steps of the explanation', async ({
-  page,
-}) => {
+test('after the welcome, the Playground has at most 28 controls', async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 900 });
   await page.goto('./');
   await expect(page.getByRole('gridcell').first()).toBeVisible();
   await page.getByRole('button', { name: 'Pause' }).click();
   await page.keyboard.press('1');
   await page.keyboard.press('Escape');
-  await expect(page.getByRole('group', { name: 'Why?' })).toContainText('Latest key event');
+  // The explanation has the most controls when it names a rule.
+  const why = page.getByRole('group', { name: 'Why?' });
+  await expect(async () => {
+    await page.getByRole('button', { name: 'Next key event' }).click();
+    await expect(why).not.toContainText('Latest key event');
+    await page.keyboard.press('Escape');
+    await expect(why).toContainText('Latest key event');
+    await expect(why.getByRole('button', { name: /§/ })).toBeVisible({ timeout: 2000 });
+  }).toPass();
   await expect(page.getByRole('region', { name: /^Timeline/ })).toBeVisible();
-  const labels = await controlsOf(page)
-    .filter({ hasNotText: /^\d\.\d{3}/ })
-    .allInnerTexts();
+  const labels = await controlsOf(page).allInnerTexts();
   expect(labels.length, labels.join(', ')).toBeLessThanOrEqual(28);
 });
 

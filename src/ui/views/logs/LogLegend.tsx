@@ -1,7 +1,6 @@
 import { memo } from 'react';
 import { EntryBox } from '../../components/log-entry/EntryBox.tsx';
 import { IndexPointer } from '../../components/log-entry/IndexPointer.tsx';
-import { PageLink } from '../../components/page/PageLink.tsx';
 import type { EntryLook } from '../../kit/glyphs/EntryGlyph.tsx';
 import { type LegendItem, type LegendSource, PROGRESS_ITEMS, useLegend } from './legend-items.ts';
 import styles from './LogLegend.module.css';
@@ -10,7 +9,6 @@ import { logsText } from './text.ts';
 interface LegendProps extends LegendSource {
   /** Two columns, or a line that wraps. `minimal` is a line without the item for a missing entry, which is obvious. */
   readonly form: 'columns' | 'line' | 'minimal';
-  readonly linksToHelp?: boolean;
 }
 
 /** These items explain a text in a cell, "reg" or "*", so their label includes that text and they have no swatch. */
@@ -28,7 +26,7 @@ const ENTRY_LOOKS: Readonly<Partial<Record<LegendItem, EntryLook>>> = {
 };
 
 /** The legend below the logs. It explains only the symbols and cell styles that are currently visible. */
-export const LogLegend = memo(function LogLegend({ form, linksToHelp = false, ...source }: LegendProps) {
+export const LogLegend = memo(function LogLegend({ form, ...source }: LegendProps) {
   const allItems = useLegend(source);
   const items = form === 'minimal' ? allItems.filter(({ item }) => item !== 'missing') : allItems;
   const labelOf = (item: LegendItem): string =>
@@ -46,11 +44,10 @@ export const LogLegend = memo(function LogLegend({ form, linksToHelp = false, ..
       {labelOf(item)}
     </span>
   ));
-  const props = { className: styles.legend, 'data-form': form, children };
-  return linksToHelp ? (
-    <PageLink {...props} page="help" section="legend" title={logsText.openLegend} />
-  ) : (
-    <p {...props} />
+  return (
+    <p className={styles.legend} data-form={form}>
+      {children}
+    </p>
   );
 });
 

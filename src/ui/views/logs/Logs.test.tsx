@@ -54,7 +54,6 @@ describe('the logs', () => {
       ['commitIndex', undefined],
       ['applied', undefined],
     ]);
-    expect(screen.getByRole('link', { name: /Committed/ })).toHaveAttribute('href', '#help/legend');
     // Every commitIndex is still 0.
     show({
       servers: sampleServers.map((server, id) =>

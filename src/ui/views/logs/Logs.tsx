@@ -49,7 +49,7 @@ export const Logs = memo(function Logs() {
   const isMinimal = isCompact && box.width < MIN_WIDTH_FOR_ALL_CONTROLS;
   const { inset, left, right, indexRowHeight } = MARGINS[isCompact ? 'compact' : 'full'];
 
-  const { serverCount, logs: logWindow, isWelcomeOpen } = useStoreFields('serverCount', 'logs', 'isWelcomeOpen');
+  const { serverCount, logs: logWindow } = useStoreFields('serverCount', 'logs');
   const serverIds = useMemo(() => range(1, serverCount + 1), [serverCount]);
   const sideColumn = useSideColumn();
   const notes = useRowNotes(logWindow);
@@ -128,7 +128,6 @@ export const Logs = memo(function Logs() {
             {...{ visible, layout, serverIds, leader, showsApplied }}
             form={isMinimal ? 'minimal' : isCompact ? 'line' : 'columns'}
             // The compact legend is too short for a touch target, and a first visit shows as few controls as possible.
-            linksToHelp={!isCompact && !isWelcomeOpen}
           />
         )}
         {isCompact && controls}

@@ -76,7 +76,6 @@ export const logsText = {
   noEarlierEntries: (id: number) => `S${id} has no earlier entries.`,
   incomingSnapshot: ({ lastIncludedIndex: lastIndex, receivedChunks, totalChunks }: IncomingSnapshot) =>
     `A snapshot of ${entriesUpTo(lastIndex).toLowerCase()} is arriving: ${receivedChunks} of ${pluralize(totalChunks, 'chunk', 'chunks')} received.`,
-  openLegend: 'Open the full legend in Help',
   /** Tooltips for the legend's items that students confuse. */
   legendHints: {
     committed:
