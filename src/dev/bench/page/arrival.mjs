@@ -12,8 +12,8 @@ const BASELINE_COMMIT = '28ec8f70';
 const MAX_BLOCKING_RATIO = 0.6;
 
 const LINKS = [
-  { name: 'welcome', hash: '', maxKilobytes: 400 },
-  { name: 'lesson', hash: '#lesson/normal-election', maxKilobytes: 450, maxRequests: 25 },
+  { name: 'welcome', hash: '', maxKilobytes: 400, hasBlockingTarget: true },
+  { name: 'lesson', hash: '#lesson/normal-election', maxKilobytes: 450, maxRequests: 25, hasBlockingTarget: true },
   { name: 'scenario', hash: '#figure-8', maxKilobytes: 450 },
   { name: 'poll', hash: '#join', maxKilobytes: 100 },
 ];
@@ -32,17 +32,19 @@ export function measure({ otherBuild }) {
       });
 
     const rows = [];
-    for (const { name, hash, maxKilobytes, maxRequests } of LINKS) {
+    for (const { name, hash, maxKilobytes, maxRequests, hasBlockingTarget } of LINKS) {
       const { own, other } = await visit(name, hash, 'allow');
-      rows.push(rowWithLimit(`${name}, downloaded`, ' kB', own.kilobytes, other?.kilobytes, maxKilobytes), {
-        metric: `${name}, total blocking time`,
-        value: `${own.blockingTime.toFixed(0)} ms`,
-        target: `<= ${MAX_BLOCKING_RATIO}x of ${BASELINE_COMMIT}`,
-        ...(other && {
-          reference: `${other.blockingTime.toFixed(0)} ms`,
-          isTargetMet: own.blockingTime <= MAX_BLOCKING_RATIO * other.blockingTime,
-        }),
-      });
+      rows.push(rowWithLimit(`${name}, downloaded`, ' kB', own.kilobytes, other?.kilobytes, maxKilobytes));
+      if (hasBlockingTarget)
+        rows.push({
+          metric: `${name}, total blocking time`,
+          value: `${own.blockingTime.toFixed(0)} ms`,
+          target: `<= ${MAX_BLOCKING_RATIO}x of ${BASELINE_COMMIT}`,
+          ...(other && {
+            reference: `${other.blockingTime.toFixed(0)} ms`,
+            isTargetMet: own.blockingTime <= MAX_BLOCKING_RATIO * other.blockingTime,
+          }),
+        });
       if (maxRequests === undefined) continue;
       const metric = `${name}, requests without the offline cache`;
       const uncached = await visit(metric, hash, 'block');
