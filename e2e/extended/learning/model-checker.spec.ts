@@ -84,7 +84,7 @@ test('Escape stops a search, which can be continued, and a second Escape leaves 
   await expect.poll(() => page.workers().length).toBe(1);
 });
 
-test('a long search starts a worker for each core, and they end with it', async ({ page }) => {
+test('a long search starts a worker for each other core, and they end with it', async ({ page }) => {
   await new ClusterPage(page).open();
   await page.keyboard.press('Shift+Q');
   const checker = page.getByRole('main', { name: 'Model checker' });
@@ -94,7 +94,8 @@ test('a long search starts a worker for each core, and they end with it', async 
     const names = await Promise.all(page.workers().map((worker) => worker.evaluate('self.name').catch(() => '')));
     return names.filter((name) => name === 'expander').length;
   };
-  await expect.poll(countExpanders).toBe(cores > 1 ? Math.min(cores, 4) : 0);
+  // The search's own worker uses the first core.
+  await expect.poll(countExpanders).toBe(Math.min(cores, 4) - 1);
   await expect(checker.getByRole('heading', { level: 2 })).toHaveText(/^Searching: step 1\d/);
   await page.keyboard.press('Escape');
   await page.keyboard.press('Escape');
