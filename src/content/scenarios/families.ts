@@ -5,10 +5,10 @@
 import type { SyllabusTopicId } from '../lessons/types.ts';
 
 /** The name of a main scenario, followed by the names of its variants. */
-export type ScenarioFamily = readonly [main: string, ...variants: string[]];
+type ScenarioFamily = readonly [main: string, ...variants: string[]];
 
 /** The scenarios of each topic, in teaching order. Every scenario of the library is listed exactly once. */
-export const SCENARIO_FAMILIES: Readonly<Record<SyllabusTopicId, readonly ScenarioFamily[]>> = {
+const SCENARIO_FAMILIES: Readonly<Record<SyllabusTopicId, readonly ScenarioFamily[]>> = {
   'first-steps': [['three-servers'], ['two-servers']],
   elections: [['normal-election'], ['split-vote'], ['random-timeouts'], ['leader-isolated']],
   replication: [
@@ -72,3 +72,20 @@ export const SCENARIO_FAMILIES: Readonly<Record<SyllabusTopicId, readonly Scenar
     ['leadership-transfer', 'transfer-target-crashes', 'transfer-ignored'],
   ],
 };
+
+/** A scenario's place in the library, which is known without downloading the scenario. */
+export interface ScenarioListing {
+  readonly name: string;
+  readonly topicId: SyllabusTopicId;
+  /** The name of the main scenario that this one is listed under, or null for a main scenario. */
+  readonly variantOf: string | null;
+}
+
+/** In teaching order. A scenario's variants follow it. */
+export const SCENARIO_LISTINGS: readonly ScenarioListing[] = (
+  Object.keys(SCENARIO_FAMILIES) as SyllabusTopicId[]
+).flatMap((topicId) =>
+  SCENARIO_FAMILIES[topicId].flatMap((family) =>
+    family.map((name, i) => ({ name, topicId, variantOf: i === 0 ? null : family[0] })),
+  ),
+);

@@ -11,7 +11,6 @@ import { safety } from './topics/safety.ts';
 import { snapshots } from './topics/snapshots.ts';
 import type { LibraryScenario } from './types.ts';
 
-export { SCENARIO_FAMILIES } from './families.ts';
 export type { LibraryScenario } from './types.ts';
 
 /** All scenarios, in teaching order. */

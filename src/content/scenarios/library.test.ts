@@ -8,7 +8,8 @@ import { runScenarioWithHistory } from '../../formats/scenario/runner/runner.ts'
 import { generalSentences } from '../testing/general-statements.ts';
 import { parseValidScenario } from '../../formats/scenario/testing/scenarios.ts';
 import { formatTranscript } from '../../formats/scenario/testing/transcript.ts';
-import { findLibraryScenario, SCENARIO_LIBRARY, SCENARIO_FAMILIES } from './index.ts';
+import { SCENARIO_LISTINGS } from './families.ts';
+import { findLibraryScenario, SCENARIO_LIBRARY } from './index.ts';
 import { loadLibraryScenario } from './loader.ts';
 
 const sentencesOf = (text: string): string[] => text.split(/(?<=[.?:;])\s+/).filter((sentence) => sentence !== '');
@@ -80,7 +81,7 @@ describe('the library', () => {
   });
 
   test('lists every scenario under exactly one topic', () => {
-    expect(Object.values(SCENARIO_FAMILIES).flat(2).sort()).toEqual(SCENARIO_LIBRARY.map(({ name }) => name).sort());
+    expect(SCENARIO_LISTINGS.map(({ name }) => name).sort()).toEqual(SCENARIO_LIBRARY.map(({ name }) => name).sort());
   });
 
   test('loads each scenario from the topic that lists it, and nothing for an unknown name', async () => {

@@ -3,7 +3,7 @@
  * scenario, the pages that list them all would need a hundred requests.
  */
 import type { SyllabusTopicId } from '../lessons/types.ts';
-import { SCENARIO_FAMILIES } from './families.ts';
+import { SCENARIO_LISTINGS } from './families.ts';
 import type { LibraryScenario } from './types.ts';
 
 const TOPIC_LOADERS: Readonly<Record<SyllabusTopicId, () => Promise<readonly LibraryScenario[]>>> = {
@@ -21,7 +21,6 @@ const TOPIC_LOADERS: Readonly<Record<SyllabusTopicId, () => Promise<readonly Lib
 
 /** Resolves with undefined if the library has no scenario with this name. */
 export async function loadLibraryScenario(name: string): Promise<LibraryScenario | undefined> {
-  const topicIds = Object.keys(SCENARIO_FAMILIES) as SyllabusTopicId[];
-  const topicId = topicIds.find((id) => SCENARIO_FAMILIES[id].flat().includes(name));
+  const topicId = SCENARIO_LISTINGS.find((listing) => listing.name === name)?.topicId;
   return topicId && (await TOPIC_LOADERS[topicId]()).find((scenario) => scenario.name === name);
 }

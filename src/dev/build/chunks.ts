@@ -108,6 +108,18 @@ const PAGE_GROUPS: readonly Group[] = [
       'src/content/lessons/default-focus.ts',
     ],
   },
+  // Most pages share these small files.
+  {
+    name: 'pages',
+    files: [
+      'src/ui/app/pages/PageContent.tsx',
+      'src/ui/components/page/Page.tsx',
+      'src/ui/components/page-sidebar/PageSidebar.tsx',
+      'src/ui/components/file-chooser/FileChooser.tsx',
+      'src/ui/views/editor/use-saved-scenarios.ts',
+      'src/ui/store/lessons/completion.ts',
+    ],
+  },
   // Dialogs and handouts use these parts of the side panel.
   { name: 'panel-parts', files: ['src/ui/views/side-panel/clients/OperationForm.tsx'] },
   // Some lesson steps show these parts of the side panel too.

@@ -8,7 +8,7 @@ import type { ProgressTracker } from './progress.ts';
 import type { GivenAnswer, LessonState } from './state.ts';
 import { lessonText } from './text.ts';
 
-/** The syllabus without its quiz, which a presentation doesn't need. */
+/** The syllabus without its quiz, which the Learn page and presentations don't need. */
 export interface LessonCatalog {
   readonly topics: readonly SyllabusTopic[];
   /** In teaching order. */
@@ -31,14 +31,17 @@ async function fetchLessonCatalog(): Promise<LessonCatalog> {
   return { topics: SYLLABUS_TOPICS, lessons: LESSONS, plans: LESSON_PLANS };
 }
 
+const fetchQuiz = async (): Promise<readonly QuizItem[]> => (await import('../../../content/index.ts')).QUIZ;
+
 export type SyllabusActions = ReturnType<typeof createSyllabus>;
 
 export function createSyllabus({ store, notices, progress }: Dependencies) {
   return {
     fetchLessonCatalog,
+    fetchQuiz,
     async fetchSyllabus(): Promise<Syllabus> {
-      const [catalog, { QUIZ }] = await Promise.all([fetchLessonCatalog(), import('../../../content/index.ts')]);
-      return { ...catalog, quiz: QUIZ };
+      const [catalog, quiz] = await Promise.all([fetchLessonCatalog(), fetchQuiz()]);
+      return { ...catalog, quiz };
     },
     /** The user's answers as CSV, with a header row. */
     fetchResultsCsv: (): Promise<string> => Promise.resolve(formatResultsCsv(store.getState().progress.answers)),

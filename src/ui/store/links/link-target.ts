@@ -4,7 +4,7 @@
  */
 import type { LinkedQuestion } from '../../../content/lessons/from-scenario.ts';
 import { CORE_COURSE_ID } from '../../../content/lessons/next-lesson.ts';
-import { SCENARIO_FAMILIES } from '../../../content/scenarios/families.ts';
+import { SCENARIO_LISTINGS } from '../../../content/scenarios/families.ts';
 import type { ParsedLink, LinkViewState, PageLinkTarget, SharedRun } from '../../../formats/link/index.ts';
 import { PLAN_SECTION_PREFIX } from '../../../formats/link/page-paths.ts';
 import { readLink } from '../../../formats/link/reader.ts';
@@ -162,7 +162,7 @@ async function resolveScenarioLink(
 ): Promise<LinkTarget> {
   const storedRun = await scenarios.loadRun(name);
   if (storedRun === null) {
-    const names = Object.values(SCENARIO_FAMILIES).flat(2);
+    const names = SCENARIO_LISTINGS.map((listing) => listing.name);
     return { kind: 'problem', problem: linkText.noScenario(name, closestMatch(name, names)) };
   }
   const title = storedRun.scenario?.title ?? name;

@@ -1,11 +1,10 @@
 /**
- * Builds the scenario library's cards, one for each built-in scenario. A family is a main scenario followed by its
- * variants. The scenario files are tested, so they are read here without validation.
+ * Builds the scenario library's cards, one for each built-in scenario. The scenario files are tested, so they are read
+ * here without validation.
  */
 import { type RuleId, RULES } from '../../../raft/catalog/index.ts';
 import { readMetadata, type FileMetadata } from '../../../formats/scenario/metadata.ts';
-import type { SyllabusTopicId } from '../../../content/lessons/types.ts';
-import { SCENARIO_FAMILIES } from '../../../content/scenarios/families.ts';
+import { SCENARIO_LISTINGS } from '../../../content/scenarios/families.ts';
 import { loadLibraryScenario } from '../../../content/scenarios/loader.ts';
 import type { ScenarioDescription, ScenarioLibrary, LibraryCard } from './state.ts';
 
@@ -21,16 +20,10 @@ export async function loadScenarioDescription(name: string): Promise<ScenarioDes
 
 export async function loadLibrary(): Promise<ScenarioLibrary> {
   const { findLibraryScenario } = await import('../../../content/scenarios/index.ts');
-  const cards = (Object.keys(SCENARIO_FAMILIES) as SyllabusTopicId[]).flatMap((topicId) =>
-    SCENARIO_FAMILIES[topicId].flatMap((family) =>
-      family.map((name, i): LibraryCard => ({
-        name,
-        topicId,
-        variantOf: i === 0 ? null : family[0],
-        ...readDescription(findLibraryScenario(name)!.text),
-      })),
-    ),
-  );
+  const cards = SCENARIO_LISTINGS.map((listing): LibraryCard => ({
+    ...listing,
+    ...readDescription(findLibraryScenario(listing.name)!.text),
+  }));
   return { cards };
 }
 

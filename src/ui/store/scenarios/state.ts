@@ -1,5 +1,5 @@
 /** The scenario library, and which of its scenarios the user has completed. */
-import type { SyllabusTopicId } from '../../../content/lessons/types.ts';
+import type { ScenarioListing } from '../../../content/scenarios/families.ts';
 import type { RuleId } from '../../../raft/catalog/index.ts';
 import type { ScenarioMetadata } from '../../../formats/scenario/metadata.ts';
 
@@ -18,12 +18,7 @@ export interface ScenarioDescription extends ScenarioMetadata {
 }
 
 /** The data on a library scenario's card. */
-export interface LibraryCard extends ScenarioDescription {
-  readonly name: string;
-  readonly topicId: SyllabusTopicId;
-  /** The name of the main scenario that this one is listed under, or null for a main scenario. */
-  readonly variantOf: string | null;
-}
+export type LibraryCard = ScenarioListing & ScenarioDescription;
 
 export interface ScenarioLibrary {
   /** In teaching order. A scenario's variants follow it. */

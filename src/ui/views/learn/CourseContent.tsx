@@ -2,9 +2,8 @@ import { sum } from 'd3';
 import { useId } from 'react';
 import { type CoreCourse, coreCourseOf } from '../../../content/lessons/sequences.ts';
 import { Button, icons } from '../../kit/controls/index.ts';
-import { actions, useStore } from '../../store/index.ts';
+import { actions, type LessonCatalog, useStore } from '../../store/index.ts';
 import { countCompletedLessons, suggestNextLesson } from '../../store/lessons/completion.ts';
-import type { CatalogContent } from '../../components/page/catalog-content.ts';
 import { PageLink } from '../../components/page/PageLink.tsx';
 import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import { CardList } from './CardList.tsx';
@@ -16,8 +15,8 @@ import styles from './Learn.module.css';
 const text = learnText.course;
 
 /** The core course: the student's progress, its lessons and its quiz. */
-export function CourseContent({ content }: { readonly content: CatalogContent }) {
-  const course = coreCourseOf(content.syllabus);
+export function CourseContent({ catalog }: { readonly catalog: LessonCatalog }) {
+  const course = coreCourseOf(catalog);
   const { id, lessons } = course;
   const suggestedLesson = useStore(({ progress }) => suggestNextLesson(lessons, progress));
   const lessonsPerColumn = Math.ceil(lessons.length / 2);
@@ -31,7 +30,7 @@ export function CourseContent({ content }: { readonly content: CatalogContent })
             {lessons.slice(start, start + lessonsPerColumn).map((lesson, i) => (
               <LessonCard
                 key={lesson.id}
-                {...{ content, lesson }}
+                {...{ catalog, lesson }}
                 sequenceId={id}
                 subtitle={learnText.lessonNumberAndDuration(start + i + 1, lesson.minutes)}
                 isSuggested={lesson === suggestedLesson}

@@ -1,6 +1,5 @@
 import { useEffect } from 'react';
 import { actions, useStore } from '../../store/index.ts';
-import { fetchCatalogContent } from '../../components/page/catalog-content.ts';
 import { Page } from '../../components/page/Page.tsx';
 import { PageLoadStatus } from '../../components/page/PageLoadStatus.tsx';
 import { useAsyncResult } from '../../components/page/use-async-result.ts';
@@ -14,30 +13,30 @@ import styles from './Learn.module.css';
 
 /** The core course, and the lessons and scenarios by topic. It also shows the page of the user's saved scenarios. */
 export function Learn() {
-  const [content, retry] = useAsyncResult(fetchCatalogContent);
+  const [catalog, retry] = useAsyncResult(actions.fetchLessonCatalog);
   const showsSaved = useStore((state) => state.page === 'savedScenarios');
-  const section = useStore((state) => (content && !showsSaved ? sectionToShow(content, state) : null));
+  const section = useStore((state) => (catalog && !showsSaved ? sectionToShow(catalog, state) : null));
   const isSectionInUrl = useStore((state) => state.pageSection === section?.id);
   useEffect(() => {
     if (section && !isSectionInUrl) actions.recordPageSectionInUrl(section.id);
   }, [section, isSectionInUrl]);
-  const topic = content?.syllabus.topics.find(({ id }) => id === section?.id);
+  const topic = catalog?.topics.find(({ id }) => id === section?.id);
   return (
     <Page className={styles.page} title={showsSaved ? learnText.saved.title : learnText.documentTitle(section?.title)}>
-      {content ? (
-        <LearnLayout syllabus={content.syllabus} section={section}>
+      {catalog ? (
+        <LearnLayout catalog={catalog} section={section}>
           {showsSaved ? (
             <SavedScenarioList />
           ) : topic ? (
-            <TopicContent key={topic.id} topic={topic} content={content} />
+            <TopicContent key={topic.id} topic={topic} catalog={catalog} />
           ) : (
-            <CourseContent content={content} />
+            <CourseContent catalog={catalog} />
           )}
         </LearnLayout>
       ) : (
         <PageLoadStatus
-          text={content === null ? learnText.failed : learnText.loading}
-          failed={content === null}
+          text={catalog === null ? learnText.failed : learnText.loading}
+          failed={catalog === null}
           onRetry={retry}
         />
       )}

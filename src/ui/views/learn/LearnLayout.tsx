@@ -2,7 +2,7 @@ import { type ReactNode, useLayoutEffect, useRef } from 'react';
 import { Button, icons } from '../../kit/controls/index.ts';
 import { coreCourseOf, mainLessonsOf } from '../../../content/lessons/sequences.ts';
 import type { Lesson } from '../../../content/lessons/types.ts';
-import { actions, type Syllabus, useStore } from '../../store/index.ts';
+import { actions, type LessonCatalog, useStore } from '../../store/index.ts';
 import { countCompletedLessons } from '../../store/lessons/completion.ts';
 import { useWindowValue } from '../../hooks/use-screen.ts';
 import { PageLink } from '../../components/page/PageLink.tsx';
@@ -14,7 +14,7 @@ import { TopicPicker } from './TopicPicker.tsx';
 import styles from './Learn.module.css';
 
 interface Props {
-  readonly syllabus: Syllabus;
+  readonly catalog: LessonCatalog;
   /** The topic or course whose lessons are shown. Null on the page of saved scenarios. */
   readonly section: LearnSection | null;
 }
@@ -23,7 +23,7 @@ const MIN_WIDTH_WITH_SIDEBAR = 900;
 const HAS_SIDEBAR_IN_SERVER_RENDER = true;
 
 /** Puts the list of topics beside the content, or a topic picker above it on a narrow screen. */
-export function LearnLayout({ syllabus, section, children }: Props & { readonly children: ReactNode }) {
+export function LearnLayout({ catalog, section, children }: Props & { readonly children: ReactNode }) {
   const hasSidebar = useWindowValue(({ width }) => width >= MIN_WIDTH_WITH_SIDEBAR, HAS_SIDEBAR_IN_SERVER_RENDER);
   const layout = useRef<HTMLDivElement>(null);
   // Scroll to the top when the section changes.
@@ -32,7 +32,7 @@ export function LearnLayout({ syllabus, section, children }: Props & { readonly 
   }, [section]);
   return (
     <div ref={layout} className={styles.layout}>
-      {hasSidebar && <TopicSidebar syllabus={syllabus} section={section} />}
+      {hasSidebar && <TopicSidebar catalog={catalog} section={section} />}
       <div className={styles.content}>
         {hasSidebar ? (
           <div className={styles.header}>
@@ -40,7 +40,7 @@ export function LearnLayout({ syllabus, section, children }: Props & { readonly 
             <p>{section?.goal ?? learnText.saved.sentence}</p>
           </div>
         ) : (
-          <TopicPicker syllabus={syllabus} section={section} />
+          <TopicPicker catalog={catalog} section={section} />
         )}
         {children}
         {!hasSidebar && section && (
@@ -60,8 +60,8 @@ export function LearnLayout({ syllabus, section, children }: Props & { readonly 
   );
 }
 
-function TopicSidebar({ syllabus, section }: Props) {
-  const course = coreCourseOf(syllabus);
+function TopicSidebar({ catalog, section }: Props) {
+  const course = coreCourseOf(catalog);
   return (
     <PageSidebar
       className={styles.sidebar}
@@ -89,11 +89,11 @@ function TopicSidebar({ syllabus, section }: Props) {
       </SidebarList>
       <p className={styles.groupLabel}>{learnText.goDeeper}</p>
       <SidebarList>
-        {syllabus.topics.map((topic) => (
+        {catalog.topics.map((topic) => (
           <SectionLink
             key={topic.id}
             section={topic}
-            lessons={mainLessonsOf(syllabus, topic.id)}
+            lessons={mainLessonsOf(catalog, topic.id)}
             isCurrent={topic.id === section?.id}
           />
         ))}

@@ -1,9 +1,9 @@
 import { useState } from 'react';
 import { icons } from '../../kit/controls/index.ts';
 import type { Lesson } from '../../../content/lessons/types.ts';
-import { actions, useStore } from '../../store/index.ts';
+import { SCENARIO_LISTINGS } from '../../../content/scenarios/families.ts';
+import { actions, type LessonCatalog, useStore } from '../../store/index.ts';
 import { completionOf } from '../../store/lessons/completion.ts';
-import type { CatalogContent } from '../../components/page/catalog-content.ts';
 import { Thumbnail } from '../../components/scenario-preview/Thumbnail.tsx';
 import { lessonPreviewRequest } from '../../components/scenario-preview/use-preview.ts';
 import { SubscriptText } from '../../components/text/SubscriptText.tsx';
@@ -14,7 +14,7 @@ import { learnText } from './text.ts';
 import styles from './LessonCard.module.css';
 
 interface Props {
-  readonly content: CatalogContent;
+  readonly catalog: LessonCatalog;
   readonly lesson: Lesson;
   /** The id of the lesson plan or topic whose order decides which lesson comes after this one. */
   readonly sequenceId: string;
@@ -23,10 +23,10 @@ interface Props {
 }
 
 /** A list item that opens a lesson, and unfolds to list the lesson's scenarios. */
-export function LessonCard({ content: { syllabus, library }, lesson, sequenceId, subtitle, isSuggested }: Props) {
+export function LessonCard({ catalog, lesson, sequenceId, subtitle, isSuggested }: Props) {
   const progress = useStore((state) => state.progress);
   const { isDone, resumeStepNumber, stepCount } = completionOf(lesson, progress);
-  const scenarios = library.cards.filter((card) => lessonsOfScenario(card, syllabus.lessons).includes(lesson));
+  const scenarios = SCENARIO_LISTINGS.filter((listing) => lessonsOfScenario(listing, catalog.lessons).includes(lesson));
   // A user who comes back from one of the scenarios often wants to try the next.
   const [isUnfolded, setUnfolded] = useState(() => {
     const { lesson: openLesson, scenario } = useStore.getState();

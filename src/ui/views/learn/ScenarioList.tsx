@@ -1,25 +1,42 @@
-import { useId } from 'react';
+import { useId, useState } from 'react';
+import type { ScenarioListing } from '../../../content/scenarios/families.ts';
 import { icons } from '../../kit/controls/index.ts';
 import { actions, type LibraryCard, useStore } from '../../store/index.ts';
+import { PageLoadStatus } from '../../components/page/PageLoadStatus.tsx';
+import { useAsyncResult } from '../../components/page/use-async-result.ts';
 import { RunLink } from './RunLink.tsx';
 import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import { learnText } from './text.ts';
 import styles from './ScenarioList.module.css';
 
-/** Links that open scenarios in the Playground. */
-export function ScenarioList({ scenarios }: { readonly scenarios: readonly LibraryCard[] }) {
+/** Links that open scenarios in the Playground. Their titles and goals are downloaded when the list appears. */
+export function ScenarioList({ scenarios }: { readonly scenarios: readonly ScenarioListing[] }) {
+  // A list never changes its scenarios, and the loader must keep its identity.
+  const [fetchOwnLinks] = useState(() => () => Promise.all(scenarios.map(fetchLink)));
+  const [links, retry] = useAsyncResult(fetchOwnLinks);
+  if (!links) {
+    const { loading, failed } = learnText.scenarioList;
+    return <PageLoadStatus text={links === null ? failed : loading} failed={links === null} onRetry={retry} />;
+  }
   return (
     <ul className={styles.list}>
-      {scenarios.map((scenario) => (
-        <li key={scenario.name}>
-          <ScenarioLink scenario={scenario} />
+      {links.map((link) => (
+        <li key={link.name}>
+          <ScenarioLink {...link} />
         </li>
       ))}
     </ul>
   );
 }
 
-function ScenarioLink({ scenario: { name, title, goal } }: { readonly scenario: LibraryCard }) {
+type LinkProps = Pick<LibraryCard, 'name' | 'title' | 'goal'>;
+
+async function fetchLink({ name }: ScenarioListing): Promise<LinkProps> {
+  const { title, goal } = (await actions.fetchScenarioDescription(name))!;
+  return { name, title, goal };
+}
+
+function ScenarioLink({ name, title, goal }: LinkProps) {
   const isDone = useStore((state) => state.completedScenarios.includes(name));
   const id = useId();
   return (

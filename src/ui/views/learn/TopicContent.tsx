@@ -1,9 +1,9 @@
 import { type ReactNode, useId } from 'react';
 import { coreCourseOf, mainLessonsOf } from '../../../content/lessons/sequences.ts';
 import type { Lesson, SyllabusTopic } from '../../../content/lessons/types.ts';
-import { useStore } from '../../store/index.ts';
+import { SCENARIO_LISTINGS } from '../../../content/scenarios/families.ts';
+import { type LessonCatalog, useStore } from '../../store/index.ts';
 import { countCompletedLessons, suggestNextLesson } from '../../store/lessons/completion.ts';
-import type { CatalogContent } from '../../components/page/catalog-content.ts';
 import { CardList } from './CardList.tsx';
 import { lessonsOfScenario } from './lesson-scenarios.ts';
 import { LessonCard } from './LessonCard.tsx';
@@ -13,25 +13,24 @@ import { learnText } from './text.ts';
 import styles from './Learn.module.css';
 
 /** The lessons, optional review lessons and quiz of one topic, and any of its scenarios that no lesson's card lists. */
-export function TopicContent({ topic, content }: { readonly topic: SyllabusTopic; readonly content: CatalogContent }) {
-  const { syllabus, library } = content;
+export function TopicContent({ topic, catalog }: { readonly topic: SyllabusTopic; readonly catalog: LessonCatalog }) {
   const progress = useStore((state) => state.progress);
-  const lessons = mainLessonsOf(syllabus, topic.id);
-  const reviews = syllabus.lessons.filter((lesson) => lesson.topic === topic.id && !lessons.includes(lesson));
-  const otherScenarios = library.cards.filter(
-    (card) => card.topicId === topic.id && lessonsOfScenario(card, syllabus.lessons).length === 0,
+  const lessons = mainLessonsOf(catalog, topic.id);
+  const reviews = catalog.lessons.filter((lesson) => lesson.topic === topic.id && !lessons.includes(lesson));
+  const otherScenarios = SCENARIO_LISTINGS.filter(
+    (listing) => listing.topicId === topic.id && lessonsOfScenario(listing, catalog.lessons).length === 0,
   );
   const suggestedLesson = suggestNextLesson(lessons, progress);
-  const coreCourse = coreCourseOf(syllabus);
+  const coreCourse = coreCourseOf(catalog);
   const cardOf = (lesson: Lesson, subtitle: string) => (
     <LessonCard
       key={lesson.id}
-      {...{ content, lesson, subtitle }}
+      {...{ catalog, lesson, subtitle }}
       sequenceId={topic.id}
       isSuggested={lesson === suggestedLesson}
     />
   );
-  const titleOf = (id: string | undefined) => syllabus.lessons.find((lesson) => lesson.id === id)!.title;
+  const titleOf = (id: string | undefined) => catalog.lessons.find((lesson) => lesson.id === id)!.title;
   return (
     <CardList>
       <Section

@@ -1,6 +1,6 @@
 import { icons } from '../../kit/controls/index.ts';
 import { coreCourseOf } from '../../../content/lessons/sequences.ts';
-import { actions, type Syllabus } from '../../store/index.ts';
+import { actions, type LessonCatalog } from '../../store/index.ts';
 import type { LearnSection } from './section.ts';
 import { learnText } from './text.ts';
 import styles from './TopicPicker.module.css';
@@ -9,12 +9,12 @@ const SAVED_SCENARIOS_VALUE = '';
 
 /** The Learn page's heading on a narrow screen. It opens a native dropdown of the topics. */
 export function TopicPicker(props: {
-  readonly syllabus: Syllabus;
+  readonly catalog: LessonCatalog;
   /** Null on the page of saved scenarios. */
   readonly section: LearnSection | null;
 }) {
-  const { syllabus, section } = props;
-  const course = coreCourseOf(syllabus);
+  const { catalog, section } = props;
+  const course = coreCourseOf(catalog);
   return (
     <div className={styles.picker}>
       <div>
@@ -34,7 +34,7 @@ export function TopicPicker(props: {
       >
         <option value={course.id}>{course.title}</option>
         <optgroup label={learnText.goDeeper}>
-          {syllabus.topics.map(({ id, title }) => (
+          {catalog.topics.map(({ id, title }) => (
             <option key={id} value={id}>
               {title}
             </option>

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import type { Lesson } from '../../../content/lessons/types.ts';
-import type { LibraryCard } from '../../store/index.ts';
 import { lessonsOfScenario } from './lesson-scenarios.ts';
 
 const lesson = (id: string, runs: Lesson['runs']) => ({ id, runs }) as Lesson;
@@ -17,5 +16,5 @@ test.each([
   ['any other variant goes with the last lesson of its main scenario', 'join-twice', 'join', ['joining']],
   ['a scenario can have no lesson', 'leave', null, []],
 ])('%s', (_, name, variantOf, lessonIds) => {
-  expect(lessonsOfScenario({ name, variantOf } as LibraryCard, lessons).map(({ id }) => id)).toEqual(lessonIds);
+  expect(lessonsOfScenario({ name, variantOf, topicId: 'membership' }, lessons).map(({ id }) => id)).toEqual(lessonIds);
 });

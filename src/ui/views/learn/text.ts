@@ -8,6 +8,10 @@ export const learnText = {
   documentTitle: (topic: string | undefined) => (topic === undefined ? 'Learn' : `Learn: ${topic}`),
   loading: 'Loading lessons…',
   failed: 'The lessons could not be loaded. Check your connection and try again.',
+  scenarioList: {
+    loading: 'Loading scenarios…',
+    failed: 'The scenarios could not be loaded. Check your connection and try again.',
+  },
 
   topics: 'Topics',
   goDeeper: 'Go deeper',

@@ -18,8 +18,7 @@ import styles from './Practice.module.css';
 
 /** The page that introduces the five practice tools, with a card for each. */
 export function Practice() {
-  const [syllabus] = useAsyncResult(actions.fetchSyllabus);
-  const quiz = syllabus?.quiz;
+  const [quiz] = useAsyncResult(actions.fetchQuiz);
   const questionCountNote = quiz ? practiceText.quiz.note(sum(quiz, ({ variants }) => variants.length)) : '';
   return (
     <Page title={practiceText.title} header={{ sentence: practiceText.subtitle }} className={styles.page}>
