@@ -89,7 +89,9 @@ const PAGE_GROUPS: readonly Group[] = [
       'src/ui/store/deferred-slices.ts',
       'src/ui/store/links/link-target.ts',
       'src/formats/link/writer.ts',
+      'src/content/lessons/default-focus.ts',
       'src/content/lessons/sequences.ts',
+      'src/content/lessons/slides.ts',
       'src/content/lessons/topics.ts',
     ],
   },
@@ -105,7 +107,6 @@ const PAGE_GROUPS: readonly Group[] = [
       'src/ui/hooks/use-scene.ts',
       'src/ui/store/lessons/slide-queries.ts',
       'src/ui/views/lesson-player/headlines.ts',
-      'src/content/lessons/default-focus.ts',
     ],
   },
   // Most pages share these small files.
@@ -120,8 +121,17 @@ const PAGE_GROUPS: readonly Group[] = [
       'src/ui/store/lessons/completion.ts',
     ],
   },
-  // Dialogs and handouts use these parts of the side panel.
-  { name: 'panel-parts', files: ['src/ui/views/side-panel/clients/OperationForm.tsx'] },
+  // Dialogs, handouts, Teach and Your Raft use these parts of the side panel.
+  {
+    name: 'panel-parts',
+    files: [
+      'src/ui/views/side-panel/clients/OperationForm.tsx',
+      'src/ui/components/fields/fields.tsx',
+      'src/ui/components/fields/LeaderStateTable.tsx',
+      'src/sim/commands/help.ts',
+      'src/sim/settings/help.ts',
+    ],
+  },
   // Some lesson steps show these parts of the side panel too.
   {
     name: 'details',
