@@ -100,10 +100,12 @@ function Workspace() {
 
 function RunOrLesson() {
   useDocumentTitle(useStore(({ lesson, scenario }) => lesson?.lesson.title || scenario?.title || pageText.names.run));
+  const isLessonPaused = useStore((state) => selectShowsLesson(state) && !state.playing);
   if (!useStore(selectShowsLesson)) return <RunLayout />;
   // While the lesson layout loads, don't show `RunLayout`, whose headline and panel could reveal a question's answer.
   return (
     <LessonLayout
+      rendersInShortTasks={isLessonPaused}
       fallback={
         <Frame headline={null} main={{}}>
           <LoadingPlaceholder />

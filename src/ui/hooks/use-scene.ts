@@ -1,5 +1,5 @@
 /** A hook that fetches a scene (the data that a picture draws), and keeps it up to date while the run moves. */
-import { useEffect, useState } from 'react';
+import { startTransition, useEffect, useState } from 'react';
 import type { Scene, SceneQuery } from '../../workers/simulation/scene/types.ts';
 import { actions, type State, useStore } from '../store/index.ts';
 
@@ -57,7 +57,11 @@ function followScene(query: SceneQuery, onReply: (reply: Reply) => void): () => 
     fetchedKey = positionKey;
     // A request fails if another run opens meanwhile. The next request then replaces it.
     const isSuperseded = scene === null && positionKeyOf(query, useStore.getState()) !== positionKey;
-    if (!isStopped && !isSuperseded) onReply({ query, positionKey, scene });
+    const showScene = () => onReply({ query, positionKey, scene });
+    if (isStopped || isSuperseded) return void refresh();
+    // React splits a transition into short tasks, but playback would keep making it start over.
+    if (useStore.getState().playing) showScene();
+    else startTransition(showScene);
     void refresh();
   }
   function endThrottling(): void {

@@ -1,9 +1,18 @@
 /** The one way to load a component's code on demand. */
-import { type ComponentType, type ReactNode, useLayoutEffect, useState } from 'react';
+import { type ComponentType, type ReactNode, startTransition, useLayoutEffect, useState } from 'react';
+
+interface LoadingProps {
+  /** Rendered until the code has loaded. */
+  readonly fallback?: ReactNode;
+  /**
+   * Once the code has loaded, splits the first render into short tasks, so that a large component doesn't block a slow
+   * phone. Every other update makes React start that render over, so turn this off while a run plays.
+   */
+  readonly rendersInShortTasks?: boolean;
+}
 
 export interface LazyComponent<Props> {
-  /** `fallback` is rendered until the code has loaded. */
-  (props: Props & { readonly fallback?: ReactNode }): ReactNode;
+  (props: Props & LoadingProps): ReactNode;
   /** Loads the code ahead of time, so that the component renders immediately. A failure is ignored here. */
   preload(): Promise<void>;
 }
@@ -29,18 +38,22 @@ export function lazyComponent<Props extends object>(
     return loadedComponent;
   }
 
-  function Lazy({ fallback = null, ...props }: Props & { readonly fallback?: ReactNode }): ReactNode {
+  function Lazy({ fallback = null, rendersInShortTasks = false, ...props }: Props & LoadingProps): ReactNode {
     const [Component, setComponent] = useState(() => loadedComponent);
     useLayoutEffect(() => {
       if (Component !== null) return;
       loadOnce().then(
-        (component) => setComponent(() => component),
+        (component) => {
+          const show = () => setComponent(() => component);
+          if (rendersInShortTasks) startTransition(show);
+          else show();
+        },
         (error: unknown) =>
           setComponent(() => {
             throw error;
           }),
       );
-    }, [Component]);
+    }, [Component, rendersInShortTasks]);
     return Component === null ? fallback : <Component {...(props as Props)} />;
   }
 

@@ -1,4 +1,4 @@
-import type { ComponentType } from 'react';
+import { type ComponentType, memo } from 'react';
 import type { FocusView } from '../../../formats/focus.ts';
 import type { Scene } from '../../../workers/simulation/scene/types.ts';
 import { stacksViews } from '../../geometry/picture/picture-size.ts';
@@ -40,7 +40,7 @@ const viewsOf = ({ focus }: Scene) => [
 export const countPictureParts = (scene: Scene): number => (scene.comparison ? 2 : viewsOf(scene).length);
 
 /** Draws a scene, which is the data for one moment of a run, as an SVG that scales to its parent. It doesn't use the store. */
-export function Picture(props: PictureViewProps) {
+export const Picture = memo(function Picture(props: PictureViewProps) {
   const { scene, width, height } = props;
   return (
     <svg className={styles.picture} viewBox={`0 0 ${width} ${height}`} role="presentation" data-picture="">
@@ -51,7 +51,7 @@ export function Picture(props: PictureViewProps) {
       )}
     </svg>
   );
-}
+});
 
 /** Below another view in a short box, the timeline gets this share of the height. */
 const TIMELINE_SHARE = 0.37;

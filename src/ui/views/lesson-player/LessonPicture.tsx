@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useState } from 'react';
+import { startTransition, useEffect, useMemo, useState } from 'react';
 import { picturePartsOf, relevantPartOf } from '../../../content/lessons/picture-parts.ts';
 import type { LessonPhase } from '../../../content/lessons/player.ts';
 import type { Slide } from '../../../content/lessons/slides.ts';
@@ -36,7 +36,8 @@ export function LessonPicture({ slide, phase, onReservedColorTerms }: Props) {
   const fetchedScene = useScene(query);
   const upToDateScene = fetchedScene.isOutdated ? null : fetchedScene.scene;
   useEffect(() => {
-    if (upToDateScene !== null) onReservedColorTerms(upToDateScene.reservedColorTerms);
+    // This renders the whole lesson again, which a transition splits into short tasks.
+    if (upToDateScene !== null) startTransition(() => onReservedColorTerms(upToDateScene.reservedColorTerms));
   }, [upToDateScene, onReservedColorTerms]);
   return (
     <div className={styles.picture} data-step-picture="">
