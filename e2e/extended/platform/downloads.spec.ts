@@ -56,6 +56,14 @@ test.describe('on a phone', () => {
     });
 });
 
+test('after the first input, a lesson downloads the parts that its later steps need', async ({ page }) => {
+  await page.goto('./#lesson/normal-election');
+  await expect(page.getByText('Step 1 of')).toBeVisible();
+  const request = page.waitForRequest(/StepClaims-.*\.js/);
+  await page.keyboard.press('Tab');
+  expect((await (await request).response())?.ok()).toBe(true);
+});
+
 test('keys that are typed while a dialog is loading reach the dialog, and not the page', async ({ page }) => {
   let releaseScript = () => {};
   const scriptReleased = new Promise<void>((resolve) => (releaseScript = resolve));

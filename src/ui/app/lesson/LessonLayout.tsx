@@ -3,8 +3,11 @@ import { ReservedColorTermsContext } from '../../kit/glyphs/use-term-color-slot.
 import { TOUR_ID } from '../../../content/lessons/next-lesson.ts';
 import { plainText, sentenceOf } from '../../../narration/index.ts';
 import { actions, type OpenLesson, useStore } from '../../store/index.ts';
+import { afterFirstInput } from '../../components/loading/first-input.ts';
+import { whenIdle } from '../../components/loading/idle.ts';
 import { selectCanRevealOutcome, selectLessonPhase } from '../../components/question/lesson-selectors.ts';
 import { TourPointer } from '../../components/tour/TourPointer.tsx';
+import { preloadDeferredParts } from '../../views/lesson-player/deferred-parts.ts';
 import { LessonHeadline } from '../../views/lesson-player/LessonHeadline.tsx';
 import { LessonPanel } from '../../views/lesson-player/LessonPanel.tsx';
 import { LessonPicture } from '../../views/lesson-player/LessonPicture.tsx';
@@ -21,6 +24,7 @@ const NO_TERMS: readonly number[] = [];
 /** The layout while a lesson is open. The lesson's panel and headline replace the normal ones. */
 export function LessonLayout() {
   useLessonKeys();
+  useEffect(() => void afterFirstInput().then(whenIdle).then(preloadDeferredParts), []);
   // This layout replaces the previous one, including the element that had the focus, so focus the Play button.
   useEffect(() => {
     if (useStore.getState().openedRunCount > 0 && document.activeElement === document.body) focusPlay();

@@ -1,13 +1,25 @@
 /**
  * The parts of the lesson panel that need the side panel's code or the model checker's claims. Most steps show none of
- * them, so they load on demand.
+ * them, so a lesson opens without them.
  */
-import { lazyComponent } from '../../kit/lazy-component.tsx';
+import type { ComponentType } from 'react';
+import { type LazyComponent, lazyComponent } from '../../kit/lazy-component.tsx';
+
+/** If the download fails, the lesson continues without this part. */
+const optionalComponent = <Props extends object>(load: () => Promise<ComponentType<Props>>): LazyComponent<Props> =>
+  lazyComponent(() => load().catch(() => () => null));
 
 export const DetailsTab = lazyComponent(async () => (await import('../side-panel/details/DetailsTab.tsx')).DetailsTab);
 export const SelectionActions = lazyComponent(
   async () => (await import('../../components/selection-actions/SelectionActions.tsx')).SelectionActions,
 );
-export const LatestExplanation = lazyComponent(async () => (await import('./LatestExplanation.tsx')).LatestExplanation);
-export const StepClaims = lazyComponent(async () => (await import('./StepClaims.tsx')).StepClaims);
+export const LatestExplanation = optionalComponent(
+  async () => (await import('./LatestExplanation.tsx')).LatestExplanation,
+);
+export const StepClaims = optionalComponent(async () => (await import('./StepClaims.tsx')).StepClaims);
 export const TaskSettings = lazyComponent(async () => (await import('./TaskSettings.tsx')).TaskSettings);
+
+/** Downloads every part, so that a student who then loses the connection can finish the lesson. */
+export async function preloadDeferredParts(): Promise<void> {
+  for (const part of [TaskSettings, SelectionActions, DetailsTab, LatestExplanation, StepClaims]) await part.preload();
+}
