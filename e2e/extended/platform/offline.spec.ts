@@ -204,6 +204,16 @@ test('an update installs atomically, is offered, and applies only to the tab tha
   });
 });
 
+test('an update applies if accepting it is the visit’s first input', async ({ page }) => {
+  await visitAndCache(page);
+  await (
+    await beginUpdate()
+  )();
+  await page.reload();
+  await page.getByRole('button', { name: 'Reload to update' }).click();
+  await expect(updateMarker(page)).toBeAttached();
+});
+
 test('two copies on one host do not share their files', async ({ page, context }) => {
   const secondFolder = await mkdtemp(join(tmpdir(), 'raftarium-'));
   await host.close();

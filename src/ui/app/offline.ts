@@ -1,5 +1,6 @@
 /** Decides when to download the whole site for offline use, and offers updates of that copy to the user. */
 import { SKIP_WAITING_MESSAGE } from '../../workers/service-worker/protocol.ts';
+import { whenNetworkIsQuiet } from '../components/loading/quiet-network.ts';
 import { whenState } from '../components/loading/state-condition.ts';
 import {
   canKeepOfflineCopy,
@@ -50,13 +51,17 @@ function offerUpdate(newWorker: ServiceWorker): void {
   actions.showNotice(text, { label: labels.reload, run: () => void activateUpdate(newWorker) });
 }
 
-/** Activates the new version, and reloads the page at the current time of the run. */
+/**
+ * Activates the new version, and reloads the page at the current time of the run. In Chromium, a request during the
+ * activation wakes the old worker, and the new one then keeps waiting.
+ */
 async function activateUpdate(newWorker: ServiceWorker): Promise<void> {
   actions.pause();
   const linkToCurrentTime = await actions.fetchLink('moment');
+  // If the click was the user's first input, it has started background downloads.
+  await whenNetworkIsQuiet();
   const reload = () => {
-    // Change the URL only now. A new URL makes Chromium fetch the favicon, which wakes the old worker and keeps the new
-    // one waiting.
+    // Change the URL only now, because a new URL makes Chromium fetch the favicon.
     if (linkToCurrentTime) window.history.replaceState(null, '', linkToCurrentTime.hash);
     window.location.reload();
   };
