@@ -32,11 +32,16 @@ async function install(): Promise<void> {
 async function activate(): Promise<void> {
   await precache.deleteOldCaches();
   await worker.clients.claim();
-  // The page's requests wait for the activation, so it must not wait for this.
+  // The page's requests wait until the worker is active, so the files are cached in the background.
   if (await precache.isPartial()) void precache.keepUsedFiles();
+  // The previous version may have completed its copy after this version was installed without files.
+  else void precache.complete().catch(() => undefined);
 }
 
 async function completeCopy(replyPort: MessagePort): Promise<void> {
-  await precache.complete().catch(() => undefined);
-  replyPort.postMessage(!(await precache.isPartial()));
+  const isComplete = await precache.complete().then(
+    () => true,
+    () => false,
+  );
+  replyPort.postMessage(isComplete);
 }

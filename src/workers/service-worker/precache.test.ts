@@ -1,4 +1,4 @@
-import { beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { createPrecache, type PrecacheManifest } from './precache.ts';
 
 // Tests the cache against in-memory fakes of the browser's CacheStorage and of a web server.
@@ -39,6 +39,7 @@ const caches = {
           Object.defineProperty(cachedResponse.clone(), 'redirected', { value: cachedResponse.redirected })
         );
       },
+      keys: async () => [...entries.keys()].map((url) => new Request(url)),
       put: async (url: string, response: Response) => void entries.set(url, response),
     };
   },
@@ -129,6 +130,43 @@ test('a copy stays partial if its download fails, and the next attempt fetches o
   requestedUrls = [];
   await precache.complete();
   expect([requestedUrls, await precache.isPartial()]).toEqual([[`${SCOPE}assets/a-1.js`], false]);
+});
+
+test('a copy stays partial if the connection is lost before an optional file', async () => {
+  publish('1');
+  httpCache.set(`${SCOPE}assets/a-1.js`, 'script a of 1');
+  const precache = precacheOf('1');
+  await precache.install();
+  await precache.keepUsedFiles();
+  isOnline = false;
+  await expect(precache.complete()).rejects.toThrow();
+  expect(await precache.isPartial()).toBe(true);
+});
+
+test('a version that was installed during the previous one’s download is partial until it has its own files', async () => {
+  publish('1');
+  await precacheOf('1').install();
+  await precacheOf('2').install();
+  await precacheOf('1').complete();
+  await expect(precacheOf('2').complete()).rejects.toThrow();
+  expect(await precacheOf('2').isPartial()).toBe(true);
+  publish('2');
+  await precacheOf('2').complete();
+  expect(await precacheOf('2').isPartial()).toBe(false);
+});
+
+test.each([
+  ['fails', async () => new Response('Bad Gateway', { status: 502 })],
+  ['never answers', () => new Promise<Response>(() => {})],
+])('a partial copy shows its cached page if the server %s', async (_, brokenFetch) => {
+  publish('1');
+  await precacheOf('1').install();
+  await precacheOf('1').keepUsedFiles();
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const page = get(createPrecache(manifestFor('1'), { scope: SCOPE, caches, fetch: brokenFetch }), SCOPE);
+  await vi.runAllTimersAsync();
+  expect(await page).toBe('the page of 1');
 });
 
 test('an update of a released copy, which is always complete, downloads every file', async () => {

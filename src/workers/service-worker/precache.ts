@@ -32,7 +32,7 @@ export interface Precache {
   isPartial(): Promise<boolean>;
   /** Copies the files that the page loaded before this worker took over from the browser's HTTP cache. */
   keepUsedFiles(): Promise<void>;
-  /** Downloads the files that a partial copy lacks. If it rejects, the next call continues where it stopped. */
+  /** Downloads the files that the copy lacks. If it rejects, the next call continues where it stopped. */
   complete(): Promise<void>;
   deleteOldCaches(): Promise<void>;
   /** Returns null if the request is not for one of this page's files. */
@@ -45,6 +45,8 @@ export const RELAY_FILE = 'relay.json';
 const ASSETS_FOLDER = 'assets/';
 /** Browsers open six connections to a host. The cache leaves three of them free for the code that the page is waiting for. */
 const PARALLEL_DOWNLOADS = 3;
+const MAX_SERVER_WAIT_MS = 4000;
+const FIRST_SERVER_ERROR_STATUS = 500;
 /**
  * Whether a file is required. Some servers won't serve fonts or the web manifest, and the page works without those.
  */
@@ -59,6 +61,7 @@ export function createPrecache(
   const currentCacheName = prefix + version;
   const integrityByPath = new Map(files);
   const isPartial = () => caches.has(partialCopyFlagName(scope));
+  const markAsPartial = async () => void (await caches.open(partialCopyFlagName(scope)));
 
   /** Returns a file of this build, and fetches it into the cache first if it isn't there. */
   async function cacheFile(path: string, init: RequestInit): Promise<Response> {
@@ -75,6 +78,17 @@ export function createPrecache(
     return storedResponse;
   }
 
+  const isServerReachable = (): Promise<boolean> =>
+    fetch(new Request(scope, { method: 'HEAD', cache: 'no-store' })).then(
+      () => true,
+      () => false,
+    );
+
+  async function lacksRequiredFiles(): Promise<boolean> {
+    const cachedUrls = new Set((await (await caches.open(currentCacheName)).keys()).map(({ url }) => url));
+    return files.some(([path]) => isRequired(path) && !cachedUrls.has(scope + path));
+  }
+
   async function downloadMissingFiles(): Promise<void> {
     const queue = [...integrityByPath.keys()];
     async function downloadQueuedFiles(): Promise<void> {
@@ -82,7 +96,8 @@ export function createPrecache(
         try {
           await cacheFile(path, { cache: 'no-cache', priority: 'low' });
         } catch (error) {
-          if (!isRequired(path)) continue;
+          // A file that the server doesn't serve can be skipped, but one that a lost connection interrupted can't.
+          if (!isRequired(path) && (await isServerReachable())) continue;
           queue.length = 0;
           throw error;
         }
@@ -98,7 +113,19 @@ export function createPrecache(
     if (path.startsWith(ASSETS_FOLDER)) return cachedResponse ?? findUncachedAsset(path, request);
     if (!cachedResponse) return fetch(request);
     // A cached page may need files that a partial copy lacks, and that a newer build has removed from the server.
-    return (await isPartial()) ? fetch(request).catch(() => cachedResponse) : cachedResponse;
+    return (await isPartial()) ? fetchOrFallBack(request, cachedResponse) : cachedResponse;
+  }
+
+  /** Resolves with `fallback` if the server is unreachable, fails or doesn't answer in time. */
+  function fetchOrFallBack(request: Request, fallback: Response): Promise<Response> {
+    return new Promise((resolve) => {
+      const timer = setTimeout(() => resolve(fallback), MAX_SERVER_WAIT_MS);
+      void fetch(request)
+        .then((response) => (response.status >= FIRST_SERVER_ERROR_STATUS ? fallback : response))
+        .catch(() => fallback)
+        .then(resolve)
+        .finally(() => clearTimeout(timer));
+    });
   }
 
   async function findUncachedAsset(path: string, request: Request): Promise<Response> {
@@ -121,7 +148,7 @@ export function createPrecache(
   return {
     async install() {
       const isUpdateOfCompleteCopy = (await olderCacheNames()).length > 0 && !(await isPartial());
-      if (!isUpdateOfCompleteCopy) return void (await caches.open(partialCopyFlagName(scope)));
+      if (!isUpdateOfCompleteCopy) return markAsPartial();
       try {
         await downloadMissingFiles();
       } catch (error) {
@@ -138,6 +165,7 @@ export function createPrecache(
       }
     },
     async complete() {
+      if (await lacksRequiredFiles()) await markAsPartial();
       await downloadMissingFiles();
       await caches.delete(partialCopyFlagName(scope));
     },

@@ -3,7 +3,7 @@
 /** Tells a waiting service worker to activate, after the user has accepted the update. */
 export const SKIP_WAITING_MESSAGE = 'take over';
 
-/** Asks for the files that a partial copy lacks. The message's port gets a boolean: whether the copy is now complete. */
+/** Asks for the files that the copy lacks. The message's port gets a boolean: whether the copy is now complete. */
 export const COMPLETE_COPY_MESSAGE = 'complete the copy';
 
 /**

@@ -1,5 +1,5 @@
 import { actions } from '../../store/index.ts';
-import { completeCopy, isCopyPartial, registerServiceWorker, showReadyNotice } from './offline-copy.ts';
+import { completeCopy, registerServiceWorker } from './offline-copy.ts';
 
 export const offlineText = {
   download: 'Download for offline use',
@@ -12,7 +12,6 @@ export const offlineText = {
 export async function downloadOnRequest(): Promise<void> {
   const registration = await registerServiceWorker();
   if (!registration) return actions.showNotice(offlineText.unavailable);
-  if (!(await isCopyPartial(registration))) return showReadyNotice();
   actions.showNotice(offlineText.downloading);
   if (!(await completeCopy(registration))) actions.showNotice(offlineText.failed);
 }

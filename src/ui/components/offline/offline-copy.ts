@@ -2,7 +2,7 @@
 import { COMPLETE_COPY_MESSAGE, partialCopyFlagName } from '../../../workers/service-worker/protocol.ts';
 import { actions, useStore } from '../../store/index.ts';
 
-export const showReadyNotice = (): void => actions.showNotice('Raftarium is ready to work offline.');
+const READY_TEXT = 'Raftarium is ready to work offline.';
 
 /** The development server's files keep changing, and the single-file build needs no copy. Service workers need HTTPS. */
 export const canKeepOfflineCopy = (): boolean =>
@@ -16,7 +16,7 @@ export async function registerServiceWorker(): Promise<ServiceWorkerRegistration
   const registration = await navigator.serviceWorker
     .register('./sw.js', { updateViaCache: 'none' })
     .catch(() => undefined);
-  // `ready` won't do, because it may be the worker of another copy of the site, in a parent folder.
+  // `navigator.serviceWorker.ready` may resolve with the worker of another copy of the site, in a parent folder.
   const firstWorker = registration?.active ? null : (registration?.installing ?? registration?.waiting);
   while (firstWorker?.state === 'installing' || firstWorker?.state === 'installed')
     await new Promise((resolve) => firstWorker.addEventListener('statechange', resolve, { once: true }));
@@ -28,11 +28,11 @@ export const isCopyPartial = ({ scope }: ServiceWorkerRegistration): Promise<boo
 
 let downloadInProgress: Promise<boolean> | null = null;
 
-/** Completes a partial copy, and says so when it is ready. Resolves with whether it succeeded. */
+/** Downloads any files that the copy lacks, and says when it is ready. Resolves with whether it succeeded. */
 export function completeCopy(registration: ServiceWorkerRegistration): Promise<boolean> {
   downloadInProgress ??= requestMissingFiles(registration).then((isComplete) => {
     downloadInProgress = null;
-    if (isComplete) showReadyNotice();
+    if (isComplete) actions.showNotice(READY_TEXT);
     return isComplete;
   });
   return downloadInProgress;
