@@ -11,7 +11,7 @@ import styles from './ScenarioList.module.css';
 
 /** Links that open scenarios in the Playground. Their titles and goals are downloaded when the list appears. */
 export function ScenarioList({ scenarios }: { readonly scenarios: readonly ScenarioListing[] }) {
-  // A list never changes its scenarios, and the loader must keep its identity.
+  // `useAsyncResult` needs the same function on every render, and a list's scenarios never change.
   const [fetchOwnLinks] = useState(() => () => Promise.all(scenarios.map(fetchLink)));
   const [links, retry] = useAsyncResult(fetchOwnLinks);
   if (!links) {

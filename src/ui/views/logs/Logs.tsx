@@ -127,7 +127,6 @@ export const Logs = memo(function Logs() {
           <LogLegend
             {...{ visible, layout, serverIds, leader, showsApplied }}
             form={isMinimal ? 'minimal' : isCompact ? 'line' : 'columns'}
-            // The compact legend is too short for a touch target, and a first visit shows as few controls as possible.
           />
         )}
         {isCompact && controls}
