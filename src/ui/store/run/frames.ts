@@ -60,6 +60,7 @@ export function createFramePublisher({ store, environment, live, notices, sessio
     beforeFrame.emit(frame, isReplyToClock);
     mergeAndPublishIfDue(frame, realTime);
     afterFrame.emit(frame);
+    for (const listener of live.updateListeners) listener();
     if (frame.linearizabilityVerdict?.kind === 'checking') void fetchVerdict();
   });
 

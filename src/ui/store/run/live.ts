@@ -1,5 +1,5 @@
 /**
- * Values that change on every animation frame, and so are kept out of the store. Only the animation loop reads them.
+ * Values that can change on every animation frame, and so are kept out of the store.
  */
 import type { Micros } from '../../../sim/state/types.ts';
 import type { MessageInFlight } from '../../../workers/simulation/frame/types.ts';
@@ -11,6 +11,8 @@ export interface LiveState {
   /** The ratio of simulated to real time. */
   readonly speed: number;
   readonly messages: readonly MessageInFlight[];
+  /** Functions to call after each update from the worker, which may have changed `messages`. */
+  readonly updateListeners: Set<() => void>;
   /** A pair of [setAt, deadline] for each server, starting with S1; NaN if no timer is running. */
   readonly timers: Float64Array;
 }
@@ -25,5 +27,6 @@ export const createLiveState = (): WritableLiveState => ({
   speed: 0,
   reportedSpeed: 0,
   messages: [],
+  updateListeners: new Set(),
   timers: new Float64Array(0),
 });

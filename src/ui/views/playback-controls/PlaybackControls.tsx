@@ -1,6 +1,6 @@
 import { useRef } from 'react';
 import { afterFirstPaint } from '../../components/loading/first-paint.ts';
-import { useIsTimelineOpen } from '../../hooks/use-screen.ts';
+import { useIsNarrowWindow, useIsTimelineOpen } from '../../hooks/use-screen.ts';
 import { useSize } from '../../hooks/use-size.ts';
 import { Button, cx, icons } from '../../kit/controls/index.ts';
 import { lazyComponent } from '../../kit/lazy-component.tsx';
@@ -15,8 +15,9 @@ import { selectIsRunControlledByLesson, selectIsWaitingForEventChoice, visibleCo
 /** The overview shares its code with the timeline, which the first paint doesn't need. */
 const RunOverview = lazyComponent(async () => (await import('./RunOverview.tsx')).RunOverview, afterFirstPaint);
 
-/** The bar's size in a 1366 px window, which is used until the bar has been measured. */
+/** Until the bar has been measured, it assumes its size in a 1366 px window or on a phone. */
 const DEFAULT_SIZE = { width: 996, height: 60 };
+const PHONE_SIZE = { width: 390, height: 51 };
 
 /**
  * The playback controls: play, step, the clock, the speed, an overview of the run, and the timeline's controls. With
@@ -24,7 +25,7 @@ const DEFAULT_SIZE = { width: 996, height: 60 };
  */
 export function PlaybackControls() {
   const element = useRef<HTMLElement>(null);
-  const { width } = useSize(element, DEFAULT_SIZE);
+  const { width } = useSize(element, useIsNarrowWindow() ? PHONE_SIZE : DEFAULT_SIZE);
   const isTimelineOpen = useIsTimelineOpen();
   const isManualClock = useStore((state) => state.isManualClock);
   const isWaitingForChoice = useStore(selectIsWaitingForEventChoice);

@@ -1,5 +1,4 @@
 import { useMemo, useSyncExternalStore } from 'react';
-import { onAnimationFrame } from '../../../kit/animation-loop.ts';
 import { live, type MessageInFlight, type State, useStore } from '../../../store/index.ts';
 import { MS } from '../../../geometry/time-axis/units.ts';
 import { isHeartbeatTraffic } from '../../../geometry/message-priority.ts';
@@ -28,7 +27,7 @@ export const selectAnimatesRoles = ({ playing, speed }: State): boolean => !play
 /** The minimum real milliseconds between updates when messages are drawn as lines. A slow rate avoids flicker. */
 const LINES_INTERVAL_MS = 250;
 
-/** Returns the messages to draw. They update on every frame, or up to four times a second if they are drawn as lines. */
+/** Returns the messages to draw. They update immediately, or up to four times a second if they are drawn as lines. */
 export function useVisibleMessages(displayMode: MessageDisplayMode): readonly MessageInFlight[] {
   const drawsLines = displayMode === 'lines' || displayMode === 'linesWithoutHeartbeats';
   const { subscribe, getMessages } = useMemo(
@@ -48,20 +47,17 @@ interface MessageSource {
   getMessages(): readonly MessageInFlight[];
 }
 
-/** Checks for new messages on every animation frame. React renders them in that frame, so the page is painted once. */
+/** React renders new messages as soon as the worker reports them, which is in the idle time between animation frames. */
 const CURRENT_MESSAGES: MessageSource = {
   subscribe(onChange) {
     const stopFollowingStore = useStore.subscribe(onChange);
-    const stopFollowingFrames = onAnimationFrame(() => {
-      onChange();
-      return live.playing;
-    });
+    live.updateListeners.add(onChange);
     return () => {
       stopFollowingStore();
-      stopFollowingFrames();
+      live.updateListeners.delete(onChange);
     };
   },
-  // During playback, `live` is updated on every animation frame, and the store lags behind it.
+  // During playback, `live` has the worker's latest update, and the store lags behind it.
   getMessages: () => (live.playing ? live.messages : useStore.getState().messagesInFlight),
 };
 
