@@ -69,6 +69,14 @@ export function enabledActions(
   return [...actions, action(crashAction, { type: crashAction }, 'crashes')];
 }
 
+/** Returns a cache key. Actions with the same key are equal. */
+export function actionKey({ choice, input, budgetKind }: EnabledAction): string {
+  const start = `${choice.do} ${choice.server} ${budgetKind}`;
+  if (input.type === 'changeMembers') return `${start} ${input.voters} ${input.learners}`;
+  if (input.type === 'compact') return `${start} ${input.index} ${input.data}`;
+  return input.type === 'transfer' ? `${start} ${input.to}` : start;
+}
+
 function transfersOf(leader: Server, { options }: RaftModel<unknown>): readonly EnabledAction[] {
   const { id, volatile } = leader;
   const currentTarget = volatile.role.name === 'leader' ? volatile.role.extras.transferee : NOBODY;

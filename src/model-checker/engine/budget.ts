@@ -27,7 +27,3 @@ export function spendBudget(budget: ActionBudget, { choice, budgetKind }: Enable
   if (budget[budgetKind] === 0 || addedServers.some((id) => id > serverCount)) return null;
   return { ...budget, [budgetKind]: budget[budgetKind] - 1, serverCount };
 }
-
-/** Returns a cache key. Actions with the same key have the same effect on any budget. */
-export const costKey = ({ choice, budgetKind }: EnabledAction): string =>
-  choice.do === 'changeMembers' ? choice.voters.join() : (budgetKind ?? '');

@@ -1,15 +1,15 @@
 /**
- * Computes 64-bit fingerprints of states that don't depend on server ids. It sorts the servers by a hash of everything
- * that the state says about each, and hashes the state in that order. Barring collisions, equal fingerprints mean that
- * the states are equal up to renaming servers. Tied servers keep their order, so a few symmetric states get different
- * fingerprints. That costs time but never skips a state.
+ * Computes 64-bit fingerprints of states that don't depend on server ids. It sorts each class of interchangeable
+ * servers by a hash of everything that the state says about each, and hashes the state in that order. Barring
+ * collisions, equal fingerprints mean that the states are equal up to renaming servers. Tied servers keep their order,
+ * so a few symmetric states get different fingerprints. That costs time but never skips a state.
  */
 import { type HashesByServer, mixHigh, mixLow } from './shape.ts';
 import { doubled } from './storage/integer-list.ts';
 
 /**
  * Each part of a state (a server, a message and so on) caches its hash for this many orders of the servers. Three
- * servers have only six orders.
+ * interchangeable servers have only six orders.
  */
 const CACHED_ORDERS = 8;
 /** A cache entry holds the number of an order, and the two halves of the part's hash in that order. */
@@ -25,9 +25,13 @@ export class Fingerprints {
   private cache: Int32Array = new Int32Array(INITIAL_PART_CAPACITY * CACHED_ORDERS * CACHE_ENTRY_LENGTH);
   private partCount = 1;
   private readonly serverCount: number;
-  private readonly symmetryClasses: HashesByServer;
+  /** The indexes of the servers, with interchangeable ones next to each other. */
+  private readonly serversByClass: Int32Array;
+  // The next three arrays are indexed by position in `serversByClass`.
+  /** The position at which the server's class starts. */
+  private readonly classStarts: Int32Array;
   private readonly sortKeys: Int32Array;
-  /** For each server, how many of the servers with lower ids are sorted before it. */
+  /** How many of the earlier servers of its class are sorted before the server. */
   private readonly ranks: Int32Array;
   /** The servers in sorted order. `orderNumber` identifies that permutation. */
   private readonly order: Int32Array;
@@ -36,7 +40,15 @@ export class Fingerprints {
   /** Two servers are interchangeable only if they have the same hash in `symmetryClasses`. */
   constructor(servers: number, symmetryClasses: HashesByServer) {
     this.serverCount = servers;
-    this.symmetryClasses = symmetryClasses;
+    const indexes = Array.from({ length: servers }, (_, server) => server);
+    const classOf = (server: number): string =>
+      [symmetryClasses[2 * server + 2] ?? 0, symmetryClasses[2 * server + 3] ?? 0].join();
+    const classes = [...new Set(indexes.map(classOf))];
+    const serversByClass = classes.flatMap((name) => indexes.filter((server) => classOf(server) === name));
+    this.serversByClass = Int32Array.from(serversByClass);
+    this.classStarts = Int32Array.from(serversByClass, (server) =>
+      serversByClass.map(classOf).indexOf(classOf(server)),
+    );
     this.hashes = new Int32Array(INITIAL_PART_CAPACITY * 2 * servers);
     this.sortKeys = new Int32Array(servers);
     this.ranks = new Int32Array(servers);
@@ -48,7 +60,6 @@ export class Fingerprints {
    * each in two 32-bit halves: first one that is independent of server ids, and then one for each server.
    */
   register(shape: HashesByServer): number {
-    const { symmetryClasses: classes } = this;
     const width = 2 * this.serverCount;
     const start = this.partCount * width;
     if (start === this.hashes.length) {
@@ -56,8 +67,8 @@ export class Fingerprints {
       this.cache = doubled(this.cache);
     }
     for (let offset = 0; offset < width; offset += 2) {
-      this.hashes[start + offset] = mixLow(mixLow(shape[0]!, shape[offset + 2] ?? 0), classes[offset + 2] ?? 0);
-      this.hashes[start + offset + 1] = mixHigh(mixHigh(shape[1]!, shape[offset + 3] ?? 0), classes[offset + 3] ?? 0);
+      this.hashes[start + offset] = mixLow(shape[0]!, shape[offset + 2] ?? 0);
+      this.hashes[start + offset + 1] = mixHigh(shape[1]!, shape[offset + 3] ?? 0);
     }
     return this.partCount++;
   }
@@ -88,17 +99,19 @@ export class Fingerprints {
    * a positive number that identifies the order.
    */
   private rankServers(state: Int32Array): number {
-    const { hashes, serverCount, sortKeys, ranks } = this;
+    const { hashes, serverCount, serversByClass, classStarts, sortKeys, ranks } = this;
     let orderNumber = 0;
-    for (let server = 0; server < serverCount; server++) {
-      const key = (sortKeys[server] = hashes[2 * (state[server]! * serverCount + server)]!);
+    for (let position = 0; position < serverCount; position++) {
+      const server = serversByClass[position]!;
+      const classStart = classStarts[position]!;
+      const key = (sortKeys[position] = hashes[2 * (state[server]! * serverCount + server)]!);
       let rank = 0;
-      for (let other = 0; other < server; other++) {
+      for (let other = classStart; other < position; other++) {
         const otherKey = sortKeys[other]!;
-        if (otherKey < key || (otherKey === key && this.comesFirstInTie(state, other, server))) rank++;
+        rank += otherKey === key ? +this.comesFirstInTie(state, serversByClass[other]!, server) : +(otherKey < key);
       }
-      ranks[server] = rank;
-      orderNumber = orderNumber * (server + 1) + rank;
+      ranks[position] = rank;
+      orderNumber = orderNumber * (position - classStart + 1) + rank;
     }
     return orderNumber + 1;
   }
@@ -116,11 +129,11 @@ export class Fingerprints {
   }
 
   private sort(orderNumber: number): void {
-    const { order, ranks } = this;
-    for (let server = 0; server < order.length; server++) {
-      let position = server;
-      for (; position > ranks[server]!; position--) order[position] = order[position - 1]!;
-      order[position] = server;
+    const { order, serversByClass, classStarts, ranks } = this;
+    for (let position = 0; position < order.length; position++) {
+      const sortedPosition = classStarts[position]! + ranks[position]!;
+      for (let later = position; later > sortedPosition; later--) order[later] = order[later - 1]!;
+      order[sortedPosition] = serversByClass[position]!;
     }
     this.orderNumber = orderNumber;
   }

@@ -14,6 +14,7 @@ export interface NodeStepResult {
   /** The same object as before if nothing changed. */
   readonly after: ModelNode;
   readonly response: ModelMessage | undefined;
+  readonly sentMessages: readonly ModelMessage[];
   readonly intermediateServers: readonly Server[];
 }
 
@@ -28,7 +29,7 @@ export function stepNode(before: ModelNode, input: ModelEvent['input'], options:
   const response = sentMessages.find((message) => isResponseTo(message, input));
   const newRequests = sentMessages.filter((message) => message !== response && !isRepeatedByHeartbeat(message, server));
   if (server === previousServer && !isDown && newRequests.length === 0)
-    return { after: before, response, intermediateServers };
+    return { after: before, response, sentMessages, intermediateServers };
 
   const { persistent, volatile } = server;
   const keepsOutbox =
@@ -42,7 +43,7 @@ export function stepNode(before: ModelNode, input: ModelEvent['input'], options:
       ? persistent
       : (before.diskState ?? previousServer.persistent);
   const after = { server, isDown, outbox, diskState: diskState === persistent ? undefined : diskState };
-  return { after, response, intermediateServers };
+  return { after, response, sentMessages, intermediateServers };
 }
 
 function withRequests(outbox: readonly ModelMessage[], requests: readonly ModelMessage[]): readonly ModelMessage[] {

@@ -3,48 +3,18 @@
  * immediately avoids most network states without losing any server state. The reasoning depends on the rules for terms
  * and votes, so no messages are dropped if one of those rules is disabled.
  */
-import { type Options, type Index, NOBODY, type Server, type ServerId } from '../../raft/index.ts';
-import { NO_EXTRAS } from '../../raft/core/state.ts';
-import { lastConfigurationEntry } from '../../raft/core/log.ts';
-import { activeRules, NO_OVERRIDES } from '../../raft/core/rules.ts';
+import { type Index, NOBODY, type Server, type ServerId } from '../../raft/index.ts';
 import { Vote } from '../../raft/core/types.ts';
-import { CANDIDATE_RULES } from '../../raft/elections/candidate.ts';
-import { REQUEST_VOTE_RULES } from '../../raft/elections/voter.ts';
-import { RECOVERY_RULES } from '../../raft/persistence/recovery.ts';
-import { APPEND_ENTRIES_RULES } from '../../raft/replication/follower.ts';
-import { REPLICATION_RULES } from '../../raft/replication/leader.ts';
-import { TERM_RULES } from '../../raft/roles/terms.ts';
 import type { ModelMessage } from './choice.ts';
+import { canReduceMessages, highestTermOf, isFigure2, isRejectionWithOnlyTerm } from './message-assumptions.ts';
 import type { RaftModel } from './types.ts';
 
 export type ObsoleteMessageTest = (modelMessage: ModelMessage, sender: Server, receiver: Server) => boolean;
 
-/** The rules for recovering after a crash, adopting terms, granting votes and rejecting stale messages. */
-const requiredRulesIn = (options: Pick<Options, 'ruleOverrides'>): readonly unknown[] => [
-  activeRules(RECOVERY_RULES, options).recoveredState,
-  activeRules(TERM_RULES, options).adoptsTerm,
-  activeRules(REQUEST_VOTE_RULES, options).mayVoteFor,
-  activeRules(CANDIDATE_RULES, options).isStaleResponse,
-  activeRules(APPEND_ENTRIES_RULES, options).isStaleRequest,
-  activeRules(REPLICATION_RULES, options).isStaleResponse,
-];
-const REQUIRED_RULES = requiredRulesIn({ ruleOverrides: NO_OVERRIDES });
-
 /** Returns null if all messages must be kept. */
 export function obsoleteMessageTest(model: RaftModel<unknown>): ObsoleteMessageTest | null {
-  const { options, bounds, nodes, observesDeliveries: queryObservesDeliveries } = model;
-  if (
-    !bounds.messagesInFlight ||
-    queryObservesDeliveries ||
-    requiredRulesIn(options).some((rule) => !REQUIRED_RULES.includes(rule))
-  )
-    return null;
-  const terms = [
-    ...nodes.map(({ server }) => server.persistent.currentTerm),
-    ...(model.preexistingMessages ?? []).map(({ message }) => message.term),
-  ];
-  // `bounds.term` is the highest term in which the search lets a server start an election.
-  const highestTerm = Math.max(bounds.term, ...terms);
+  if (!canReduceMessages(model)) return null;
+  const highestTerm = highestTermOf(model);
   const isBasicRaft = isFigure2(model);
 
   /** Whether an AppendEntries reply with this matchIndex would have no effect on the server in its current term. */
@@ -65,14 +35,20 @@ export function obsoleteMessageTest(model: RaftModel<unknown>): ObsoleteMessageT
       case 'RequestVoteResponse':
         return hasStaleTerm || !message.voteGranted || !awaitsVote(receiver, from);
       case 'AppendEntriesResponse':
-        return hasStaleTerm || isReplyRedundant(receiver, from, message.matchIndex);
+        return (
+          hasStaleTerm ||
+          (isBasicRaft && isRejectionWithOnlyTerm(message)) ||
+          isReplyRedundant(receiver, from, message.matchIndex)
+        );
       case 'RequestVoteRequest':
         return (
           !senderMayLearnTerm && (hasStaleTerm || (votedFor === from ? !awaitsVote(sender, to) : votedFor !== NOBODY))
         );
       case 'AppendEntriesRequest':
-        // A stale request is rejected, so its reply confirms no entries (matchIndex 0).
-        return !senderMayLearnTerm && hasStaleTerm && isReplyRedundant(sender, to, 0);
+        if (senderMayLearnTerm || !hasStaleTerm) return false;
+        // A stale request is rejected, so its reply confirms no entries (matchIndex 0). With a prevLogIndex of 0, the
+        // reply can't decrease nextIndex either.
+        return isReplyRedundant(sender, to, 0) || (isBasicRaft && message.prevLogIndex === 0);
       default:
         return false;
     }
@@ -81,16 +57,3 @@ export function obsoleteMessageTest(model: RaftModel<unknown>): ObsoleteMessageT
 
 const awaitsVote = ({ volatile: { role } }: Server, voter: ServerId): boolean =>
   role.name === 'candidate' && role.votes[voter] !== Vote.granted;
-
-/**
- * Whether the model uses only the protocol of Figure 2. With extensions, a reply affects more than nextIndex and
- * matchIndex.
- */
-function isFigure2({ options, bounds, nodes }: RaftModel<unknown>): boolean {
-  // `bounds.changes` is the number of membership changes that the search may make.
-  if (options.checkQuorum || bounds.snapshots || bounds.changes || bounds.transfers || bounds.reads) return false;
-  return nodes.every(({ server: { persistent, volatile } }) => {
-    const hasExtensionState = volatile.role.name === 'leader' && volatile.role.extras !== NO_EXTRAS;
-    return !hasExtensionState && persistent.log.base.index === 0 && lastConfigurationEntry(persistent.log) === null;
-  });
-}

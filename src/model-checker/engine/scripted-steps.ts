@@ -32,7 +32,7 @@ export interface SuccessorState<Ghost> {
 export function successors<Ghost>(space: StateSpace<Ghost>, state: StateRow): readonly SuccessorState<Ghost>[] {
   const results: SuccessorState<Ghost>[] = [];
   space.forEachStep(state, () =>
-    results.push({ step: space.currentStep(), code: space.stepCode, state: space.step.after.slice() }),
+    results.push({ step: space.currentStep(), code: space.step.code, state: space.step.after.slice() }),
   );
   return results;
 }

@@ -25,12 +25,14 @@ export type StepKind = (typeof StepKind)[keyof typeof StepKind];
 export const ReplyFateCode = { arrives: 0, lost: 1, delayed: 2 } as const satisfies Record<ReplyFate, number>;
 export type ReplyFateCode = (typeof ReplyFateCode)[keyof typeof ReplyFateCode];
 
-// From its lowest bit up, a code holds the fate of the reply, the kind, the slot and the index.
+// From its lowest bit up, a code holds the fate of the reply, the kind, the slot, a flag and the index.
 const FATE_MASK = 0b11;
 const KIND_SHIFT = 2;
 const KIND_MASK = 0b111;
 const SLOT_SHIFT = 5;
-const SLOT_MASK = 0xff;
+const SLOT_MASK = 0x7f;
+/** Set in the code of a step after which a message in flight can never change a server again, and is dropped. */
+export const DROPS_OBSOLETE_MESSAGES = 1 << 12;
 const INDEX_SHIFT = 13;
 
 /**
@@ -44,3 +46,10 @@ export const fateOf = (code: StepCode): ReplyFateCode => (code & FATE_MASK) as R
 export const kindOf = (code: StepCode): StepKind => ((code >> KIND_SHIFT) & KIND_MASK) as StepKind;
 export const slotOf = (code: StepCode): number => (code >> SLOT_SHIFT) & SLOT_MASK;
 export const indexOf = (code: StepCode): number => code >> INDEX_SHIFT;
+
+/** Whether the step begins with a server's request or action, and not with a message that was sent earlier. */
+export const startsAtServer = (kind: StepKind): boolean =>
+  kind === StepKind.request || kind === StepKind.send || kind === StepKind.action;
+
+export const deliversMessage = (kind: StepKind): boolean =>
+  kind !== StepKind.send && kind !== StepKind.action && kind !== StepKind.drop;

@@ -65,6 +65,11 @@ export interface GhostObserver<Ghost> {
   nextState(ghost: Ghost, event: ModelEvent): Ghost;
   /** Adds the ghost state to the hash of a search state. Ghost states with equal hashes are treated as equal. */
   addToStateHash(stateHash: HashesByServer, ghost: Ghost): void;
+  /**
+   * Like `addToStateHash`, for a state in which no server's term is below `lowestTerm`. It leaves out the facts about
+   * earlier terms that can affect neither the goal nor the rest of the ghost state again.
+   */
+  addWithoutPastTerms?(stateHash: HashesByServer, ghost: Ghost, lowestTerm: Term): void;
 }
 
 /** The limits of a search. Actions are counted from the start of the search. */

@@ -196,3 +196,8 @@ test.each([
   if (!result.ok) throw new Error(result.problem);
   expect(result.walk.possibleSteps.some(({ choice }) => choice.do === 'write')).toBe(isPossible);
 });
+
+test('a question about the leader of each term also sees the terms that every server has left', () => {
+  const expectations = { leaders: { 1: 'S2' }, log: { S1: [2] } };
+  expect(isReachable(withLogs('', ''), `Can ${JSON.stringify(expectations)} be true?`)).toBe(true);
+});

@@ -19,7 +19,7 @@ import {
   memoizeShape,
 } from '../engine/shape.ts';
 import type { ModelEvent, GhostObserver } from '../engine/types.ts';
-import { type Entry, entryAt, type Index, lastIndex, NOBODY, type Server } from '../../raft/index.ts';
+import { type Entry, entryAt, type Index, lastIndex, NOBODY, type Server, type Term } from '../../raft/index.ts';
 import { lastConfigurationEntry } from '../../raft/core/log.ts';
 import { allTerms, type GhostState, type LeaderRecord } from '../../sim/state/ghost.ts';
 import { type CheckId, toArray, type Violation, type World } from '../../sim/index.ts';
@@ -82,6 +82,36 @@ export function safetyObserver(
   // Up to this index, further acknowledgments and commits don't matter to the search.
   const settledIndex = ({ committedRecords }: GhostState): Index => (tracksLaterCommits ? 0 : committedRecords.length);
   const initialSettledIndex = settledIndex(startWorld.ghostState!);
+
+  /**
+   * A server creates entries, acknowledges them and gets elected only in its current term, and a commit is compared
+   * only with the leaders of later terms. A server can still copy an entry of a past term, but that entry was compared
+   * with the created one when it first entered a log. So the records of terms below `lowestTerm` decide no later check.
+   */
+  function addWithoutPastTerms(
+    shape: HashesByServer,
+    { checkerState, violatedProperties }: SafetyGhostState,
+    lowestTerm: Term,
+  ): void {
+    addValue(shape, ...violatedProperties);
+    if (trackedFields.has('committedEntries')) addShapes(shape, entryListShape(checkerState.committedRecords));
+    if (tracksLaterCommits)
+      for (const { records } of checkerState.commitsAtAlreadyRecordedIndexes) addShapes(shape, entryListShape(records));
+    if (trackedFields.has('appliedEntries')) addShapes(shape, entryListShape(checkerState.firstApplications));
+    const activeTerms = [...allTerms(checkerState)]
+      .filter(({ term }) => term >= lowestTerm)
+      .sort((a, b) => a.term - b.term);
+    for (const { term, leaders, entryRanges } of activeTerms) {
+      if (trackedFields.has('createdEntries'))
+        for (const { created: createdEntries } of entryRanges) addShapes(shape, entryListShape(createdEntries));
+      for (const leader of trackedFields.has('leaders') || trackedFields.has('committedEntries') ? leaders : []) {
+        addValue(shape, term);
+        addServers(shape, leader.server);
+        if (trackedFields.has('committedEntries')) addUncommittedShape(shape, leader, settledIndex(checkerState));
+      }
+    }
+  }
+
   return {
     initialState: { checkerState: world.ghostState!, violatedProperties: findViolations([]) },
     ghostUpdateKey: (event, intermediateServers) =>
@@ -92,26 +122,9 @@ export function safetyObserver(
       replayEvent(world, checkerState, event, trackedFields.has('appliedEntries'));
       return { checkerState: world.ghostState!, violatedProperties: findViolations(violatedProperties) };
     },
-    addToStateHash(shape, { checkerState, violatedProperties }) {
-      addValue(shape, ...violatedProperties);
-      if (trackedFields.has('committedEntries')) addShapes(shape, entryListShape(checkerState.committedRecords));
-      if (tracksLaterCommits)
-        for (const { records } of checkerState.commitsAtAlreadyRecordedIndexes)
-          addShapes(shape, entryListShape(records));
-      if (trackedFields.has('appliedEntries')) addShapes(shape, entryListShape(checkerState.firstApplications));
-      const activeTerms = [...allTerms(checkerState)]
-        .filter(({ term }) => term >= oldestRelevantTerm)
-        .sort((a, b) => a.term - b.term);
-      for (const { term, leaders, entryRanges } of activeTerms) {
-        if (trackedFields.has('createdEntries'))
-          for (const { created: createdEntries } of entryRanges) addShapes(shape, entryListShape(createdEntries));
-        for (const leader of trackedFields.has('leaders') || trackedFields.has('committedEntries') ? leaders : []) {
-          addValue(shape, term);
-          addServers(shape, leader.server);
-          if (trackedFields.has('committedEntries')) addUncommittedShape(shape, leader, settledIndex(checkerState));
-        }
-      }
-    },
+    addToStateHash: (shape, ghost) => addWithoutPastTerms(shape, ghost, oldestRelevantTerm),
+    // Past terms still matter if a server can forget its term, or if the goal asks for the leader of each term.
+    ...(!startWorld.hasLostSafetyGuarantees && !extraFields.includes('leaders') && { addWithoutPastTerms }),
   };
 }
 

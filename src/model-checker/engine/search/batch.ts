@@ -16,7 +16,7 @@ export interface Batch {
 
 /** The successors of a batch's states, in order. Some successors that an earlier batch had are left out. */
 export interface ExpandedBatch {
-  /** For each of the successors: the two halves of its fingerprint, and the code of the step that leads to it. */
+  /** For each successor: the two halves of its fingerprint, the crashes that it has spent, and the code of its step. */
   readonly successors: Int32Array;
   /** For each state, the offset in `successors` at which its successors end. */
   readonly ends: Int32Array;
@@ -24,4 +24,4 @@ export interface ExpandedBatch {
   readonly goalStep: number | null;
 }
 
-export const INTEGERS_PER_SUCCESSOR = 3;
+export const INTEGERS_PER_SUCCESSOR = 4;

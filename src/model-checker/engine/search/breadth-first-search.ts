@@ -3,6 +3,9 @@
  * merges their successors in the same order. The result therefore doesn't depend on the size of the batches or on the
  * threads that expand them, and the first run that reaches the goal is a shortest one.
  * To expand a state is to compute its successors. States are recognized by their 64-bit fingerprints (`low`, `high`).
+ *
+ * A state counts as seen if an earlier state differs from it only by having spent fewer crashes. The earlier state is
+ * at most as deep and allows every run that the later one allows, and no goal can observe the difference.
  */
 import type { StepCode } from '../step-code.ts';
 import { FingerprintSet } from '../storage/fingerprint-set.ts';
@@ -85,8 +88,8 @@ export class BreadthFirstSearch {
   }
 
   /**
-   * Queues the new successors of the oldest batch that hasn't been merged yet. Each successor is three integers: `low`,
-   * `high`, and the code of the step that leads to it. The successors of the batch's state `i` end at `endOffsets[i]`.
+   * Queues the new successors of the oldest batch that hasn't been merged yet. Each successor is four integers: `low`,
+   * `high`, its number of crashes, and the code of its step. The successors of state `i` end at `endOffsets[i]`.
    */
   merge({ successors, ends: endOffsets, goalStep }: ExpandedBatch): void {
     const { seen, tree } = this;
@@ -101,7 +104,8 @@ export class BreadthFirstSearch {
           seen.prefetch(successors[prefetchOffset]!);
       }
       for (; offset < endOffsets[i]!; offset += INTEGERS_PER_SUCCESSOR)
-        if (seen.add(successors[offset]!, successors[offset + 1]!)) tree.add(parent, successors[offset + 2]!);
+        if (seen.add(successors[offset]!, successors[offset + 1]!, successors[offset + 2]!))
+          tree.add(parent, successors[offset + 3]!);
       if (goalStep !== null && i === endOffsets.length - 1)
         this.outcome = { kind: 'found', steps: [...tree.pathTo(parent), goalStep] };
       else if (this.expandedCount === this.depthEnd) this.startNextDepth();

@@ -3,16 +3,18 @@
  * An expander has only caches, so any number of them can share a search, and one can be replaced at any time. Each must
  * get its batches in the order of the queue.
  * A state is a row of slots with the ids of its parts: the servers, the messages in flight, and the ghost state, which
- * records facts about the run's past that no server stores. A state's fingerprint ignores how the servers are numbered.
+ * records facts about the run's past that no server stores. A state's fingerprint ignores how the servers are numbered,
+ * and the details that can never matter again.
  */
 import { matchesCluster } from '../scripted-steps.ts';
-import type { GhostPart } from '../state-parts.ts';
+import { StandIns } from '../stand-ins.ts';
+import type { BudgetPart, GhostPart } from '../state-parts.ts';
 import type { StateRow, StateSpace } from '../state-space.ts';
 import type { StepCode } from '../step-code.ts';
 import { IntegerList } from '../storage/integer-list.ts';
 import { RecentHashes } from '../storage/recent-hashes.ts';
 import type { SearchGoal } from '../types.ts';
-import type { Batch, ExpandedBatch } from './batch.ts';
+import { type Batch, type ExpandedBatch, INTEGERS_PER_SUCCESSOR } from './batch.ts';
 
 /** What the search needs to know about the state in which it starts. */
 export interface SearchRoot {
@@ -26,6 +28,7 @@ export class Expander<Ghost> {
   readonly root: SearchRoot;
   private readonly space: StateSpace<Ghost>;
   private readonly goal: SearchGoal<Ghost>;
+  private readonly standIns: StandIns<Ghost>;
   /** The states on the current path, indexed by depth. */
   private readonly path: StateRow[];
   /**
@@ -44,17 +47,18 @@ export class Expander<Ghost> {
   constructor(space: StateSpace<Ghost>, goal: SearchGoal<Ghost>, start: StateRow = space.initialState) {
     this.space = space;
     this.goal = goal;
+    this.standIns = new StandIns(space.model, space.parts, space.layout);
     this.path = [start];
     this.visitsEveryStep = (goal.matchesEvent ?? goal.matchesStep ?? space.model.excludesStep) !== undefined;
     const { fingerprints } = space.parts;
-    fingerprints.compute(start);
+    fingerprints.compute(this.standIns.replaceParts(start));
     const matchesGoal = matchesCluster(goal, space.toCluster(start));
     this.root = { low: fingerprints.low, high: fingerprints.high, matchesGoal };
   }
 
   /** An estimate of the memory that the caches use. */
   get estimatedBytes(): number {
-    return this.space.parts.estimatedBytes;
+    return this.space.estimatedBytes + this.standIns.bytes;
   }
 
   expand({ depth, paths }: Batch): ExpandedBatch {
@@ -75,32 +79,42 @@ export class Expander<Ghost> {
     if (this.goalStep !== null) return;
     const { space, goal } = this;
     const isRecent = this.visitsEveryStep && !this.recentStates.add(space.step.low, space.step.high);
-    if (!isRecent) {
-      const { fingerprints } = space.parts;
-      fingerprints.compute(space.step.after);
-      this.successors.pushThree(fingerprints.low, fingerprints.high, space.stepCode);
-    }
+    if (!isRecent) this.addSuccessor();
     if (
       (!isRecent && this.matchesState()) ||
       (goal.matchesEvent !== undefined && space.someEvent(goal.matchesEvent)) ||
       goal.matchesStep?.(space.currentStep())
     )
-      this.goalStep = space.stepCode;
+      this.goalStep = space.step.code;
   };
+
+  private addSuccessor(): void {
+    const { successors } = this;
+    const { step, parts, layout } = this.space;
+    const { fingerprints } = parts;
+    fingerprints.compute(this.standIns.replaceParts(step.after));
+    const offset = successors.extend(INTEGERS_PER_SUCCESSOR);
+    const { items } = successors;
+    items[offset] = fingerprints.low;
+    items[offset + 1] = fingerprints.high;
+    items[offset + 2] = parts.partById<BudgetPart>(step.after[layout.budgetSlot]!).crashCount;
+    items[offset + 3] = step.code;
+  }
 
   /** Whether the state after the step matches the goal. The state before it doesn't, or the search would have ended. */
   private matchesState(): boolean {
     const { space, goal } = this;
     const { step, parts } = space;
-    const { before, after, ghostSlot } = step;
+    const { before, after } = step;
+    const { ghostSlot, firstMessageSlot } = space.layout;
     if (goal.matchesGhostState !== undefined && after[ghostSlot] !== before[ghostSlot])
       if (goal.matchesGhostState(parts.partById<GhostPart<Ghost>>(after[ghostSlot]!).ghost)) return true;
     if (goal.matchesState === undefined) return false;
     // A state's hash is the XOR of its parts' hashes, so applying each message's hash again removes it.
     let { low, high } = step;
-    for (let slot = step.firstMessageSlot; slot < after.length; slot++) {
-      low ^= parts.hashes[after[slot]!]!.low;
-      high ^= parts.hashes[after[slot]!]!.high;
+    for (let slot = firstMessageSlot; slot < after.length; slot++) {
+      low ^= parts.lowHash(after[slot]!);
+      high ^= parts.highHash(after[slot]!);
     }
     return this.recentClusters.add(low, high) && goal.matchesState(space.toCluster(after));
   }

@@ -4,15 +4,18 @@
  */
 export class FingerprintSet {
   size = 0;
-  /** Each slot holds the two halves of a fingerprint. A slot is empty if both are 0. */
+  /** Each slot holds a fingerprint's low half (0 if it is empty), and the sum of its high half and its crash count. */
   private slots = new Int32Array(1024);
   /** Keeps the compiler from removing the loads in `prefetch`. */
   private prefetched = 0;
 
-  /** Adds the fingerprint, and returns whether it was new. */
-  add(low: number, high: number): boolean {
-    // All zeros would look like an empty slot, so that one fingerprint is stored as (0, 1).
-    if (!insertIfAbsent(this.slots, low, low === 0 && high === 0 ? 1 : high)) return false;
+  /**
+   * Adds the fingerprint of a state that has spent `crashCount` crashes. Returns false instead if it has already been
+   * added with at most that many.
+   */
+  add(low: number, high: number, crashCount = 0): boolean {
+    // A `low` of 0 would look like an empty slot.
+    if (!insertIfAbsent(this.slots, low || 1, (high + crashCount) | 0, crashCount)) return false;
     if (++this.size > (this.slots.length / 2) * MAX_LOAD_FACTOR) this.grow();
     return true;
   }
@@ -30,20 +33,20 @@ export class FingerprintSet {
     const oldSlots = this.slots;
     this.slots = new Int32Array(2 * oldSlots.length);
     for (let offset = 0; offset < oldSlots.length; offset += 2)
-      if (oldSlots[offset] || oldSlots[offset + 1])
-        insertIfAbsent(this.slots, oldSlots[offset]!, oldSlots[offset + 1]!);
+      if (oldSlots[offset] !== 0) insertIfAbsent(this.slots, oldSlots[offset]!, oldSlots[offset + 1]!, 0);
   }
 }
 
 const MAX_LOAD_FACTOR = 0.75;
 
-function insertIfAbsent(slots: Int32Array, low: number, high: number): boolean {
+/** An existing slot counts as a match if its sum is from `sum - crashCount` to `sum`. */
+function insertIfAbsent(slots: Int32Array, low: number, sum: number, crashCount: number): boolean {
   const mask = slots.length - 1;
   let offset = (low << 1) & mask;
-  for (; slots[offset] !== 0 || slots[offset + 1] !== 0; offset = (offset + 2) & mask) {
-    if (slots[offset] === low && slots[offset + 1] === high) return false;
+  for (; slots[offset] !== 0; offset = (offset + 2) & mask) {
+    if (slots[offset] === low && (sum - slots[offset + 1]!) >>> 0 <= crashCount) return false;
   }
   slots[offset] = low;
-  slots[offset + 1] = high;
+  slots[offset + 1] = sum;
   return true;
 }

@@ -1,21 +1,20 @@
 /** A list of 32-bit integers that can be emptied and reused, so that filling it rarely allocates memory. */
 export class IntegerList {
   length = 0;
-  private items: Int32Array = new Int32Array(256);
+  /** Only the first `length` are in the list. Growing the list replaces the array. */
+  items: Int32Array = new Int32Array(256);
 
   push(item: number): void {
     if (this.length === this.items.length) this.items = doubled(this.items);
     this.items[this.length++] = item;
   }
 
-  pushThree(first: number, second: number, third: number): void {
-    const { length } = this;
-    if (length + 3 > this.items.length) this.items = doubled(this.items);
-    const { items } = this;
-    items[length] = first;
-    items[length + 1] = second;
-    items[length + 2] = third;
-    this.length = length + 3;
+  /** Appends a few items, which the caller must then set. Returns the index of the first. */
+  extend(count: number): number {
+    const start = this.length;
+    this.length = start + count;
+    if (this.length > this.items.length) this.items = doubled(this.items);
+    return start;
   }
 
   /** Returns the items and empties the list. */

@@ -3,19 +3,29 @@ import { Expander } from '../search/expander.ts';
 import { StateSpace, type StateRow } from '../state-space.ts';
 import type { ModelCluster, RaftModel } from '../types.ts';
 
-/** Runs a full search and returns every state that it sees, each in its compact form: an array of integers. */
-export function rowsOf(space: StateSpace<unknown>): readonly StateRow[] {
+export interface StateAtDepth {
+  /** The state in its compact form: an array of integers. */
+  readonly row: StateRow;
+  readonly depth: number;
+}
+
+/** Runs a full search and returns every state that it sees, in order. */
+export function searchedStates(space: StateSpace<unknown>): readonly StateAtDepth[] {
   const noGoal = {};
   const expander = new Expander(space, noGoal);
   const search = new BreadthFirstSearch(expander.root, { maxSteps: space.model.bounds.steps });
   search.advance(expander);
-  const rows = [space.initialState];
+  const states = [{ row: space.initialState, depth: 0 }];
   for (let state = 1; state < search.stateCount; state++) {
-    rows.push(space.initialState.slice());
-    space.takeStep(rows[search.tree.parentOf(state)]!, search.tree.stepTo(state), rows[state]!);
+    const parent = states[search.tree.parentOf(state)]!;
+    const row = space.initialState.slice();
+    space.takeStep(parent.row, search.tree.stepTo(state), row);
+    states.push({ row, depth: parent.depth + 1 });
   }
-  return rows;
+  return states;
 }
+
+export const rowsOf = (space: StateSpace<unknown>): readonly StateRow[] => searchedStates(space).map(({ row }) => row);
 
 /** Returns the text of every state that a full search sees. */
 export function statesOf(model: RaftModel<unknown>, textOf: (cluster: ModelCluster) => string): readonly string[] {
