@@ -6,7 +6,7 @@ import { messagesInFlight, type World } from '../sim/index.ts';
 /** The states take up to 500 MB. With slightly more, the set of fingerprints would double in size. */
 export const MAX_SEARCH_STATES = 25_000_000;
 /** For the caches of all threads together. */
-export const MAX_CACHE_BYTES = 250_000_000;
+export const MAX_CACHE_BYTES = 160_000_000;
 /** Each thread takes 100 to 200 MB. Only the CLI's `--jobs` can ask for more threads. */
 export const MAX_DEFAULT_THREADS = 4;
 

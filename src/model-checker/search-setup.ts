@@ -40,7 +40,7 @@ export interface BoundedExpander {
  * Discarded caches take memory until the garbage collector has run, which it does only when the heap has grown to several
  * times its live size. Smaller caches cost little time, because neighbors in the queue share most of their parts.
  */
-const CACHE_FRACTION_AFTER_DISCARD = 1 / 3;
+const CACHE_FRACTION_AFTER_DISCARD = 1 / 2;
 
 export function createBoundedExpander(
   definition: SearchDefinition,
