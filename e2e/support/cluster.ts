@@ -48,11 +48,12 @@ export class ClusterPage {
 
   /** Returns the accessible names of all servers, one per line. */
   async serverStates(): Promise<string> {
-    const names = await this.page
+    const servers = this.page
       .getByRole('group', { name: 'Servers and messages' })
-      .getByRole('button', { name: /^S\d+, / })
-      .evaluateAll((buttons) => buttons.map((button) => button.getAttribute('aria-label')));
-    expect(names, 'servers are visible').not.toEqual([]);
+      .getByRole('button', { name: /^S\d+, / });
+    // The cluster appears after the rest of the page.
+    await expect(servers).not.toHaveCount(0);
+    const names = await servers.evaluateAll((buttons) => buttons.map((button) => button.getAttribute('aria-label')));
     return names.join('\n');
   }
 
