@@ -3,6 +3,7 @@ import { cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test, type Page } from 'playwright/test';
+import { partialCopyFlagName } from '../../../src/workers/service-worker/protocol.ts';
 import { expectAccessible } from '../../support/axe.ts';
 import { ClusterPage } from '../../support/cluster.ts';
 import { startStaticServer, type StaticServer } from '../../support/host.ts';
@@ -53,6 +54,10 @@ const cachedUrls = (page: Page) =>
 /** Opens the page, and asks for a complete offline copy. */
 async function visitAndCache(page: Page, baseUrl = host.url): Promise<void> {
   await page.goto(baseUrl + PAUSED_RUN_LINK);
+  await requestCompleteCopy(page);
+}
+
+async function requestCompleteCopy(page: Page): Promise<void> {
   await page.getByRole('button', { name: 'Menu' }).click();
   await page.getByRole('button', { name: 'Download for offline use' }).click();
   await expect(readyNotice(page)).toBeVisible({ timeout: DOWNLOAD_TIMEOUT_MS });
@@ -174,6 +179,11 @@ test('an update installs atomically, is offered, and applies only to the tab tha
     await page.reload();
     await expect(new ClusterPage(page).server(5)).toBeVisible();
     await host.restart();
+  });
+
+  await test.step('asking for a download meanwhile leaves the copy complete', async () => {
+    await requestCompleteCopy(page);
+    expect(await page.evaluate(() => caches.keys())).not.toContain(partialCopyFlagName(host.url));
   });
 
   const otherTab = await context.newPage();

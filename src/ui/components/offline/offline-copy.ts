@@ -39,12 +39,17 @@ export function completeCopy(registration: ServiceWorkerRegistration): Promise<b
 }
 
 async function requestMissingFiles(registration: ServiceWorkerRegistration): Promise<boolean> {
-  // The server has only the newest version's files.
-  await registration.update().catch(() => undefined);
-  const newestWorker = registration.installing ?? registration.waiting ?? registration.active;
-  if (newestWorker === null) return false;
+  // A complete copy keeps its version until the user accepts an update. A partial one needs files from the server.
+  const worker = (await isCopyPartial(registration)) ? await findNewestWorker(registration) : registration.active;
+  if (worker === null) return false;
   const { port1: replies, port2: replyPort } = new MessageChannel();
-  newestWorker.postMessage(COMPLETE_COPY_MESSAGE, [replyPort]);
+  worker.postMessage(COMPLETE_COPY_MESSAGE, [replyPort]);
   replies.start();
   return new Promise((resolve) => replies.addEventListener('message', ({ data }) => resolve(data === true)));
+}
+
+/** Returns the worker of the version that the server has now. */
+async function findNewestWorker(registration: ServiceWorkerRegistration): Promise<ServiceWorker | null> {
+  await registration.update().catch(() => undefined);
+  return registration.installing ?? registration.waiting ?? registration.active;
 }
