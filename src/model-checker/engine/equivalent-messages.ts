@@ -9,6 +9,7 @@ import { type Index, NOBODY, type ServerId, type Term } from '../../raft/index.t
 import { appendEntriesRejection } from '../../raft/core/messages.ts';
 import type { ModelMessage } from './choice.ts';
 import { canReduceMessages, highestTermOf, isFigure2, isRejectionWithOnlyTerm } from './message-assumptions.ts';
+import { participates } from './participants.ts';
 import type { RaftModel } from './types.ts';
 
 /** Returns the message that stands in for this one and all its equivalents, or null if that is the message itself. */
@@ -18,11 +19,11 @@ export type StandInFinder = (modelMessage: ModelMessage, receiverTerm: Term) => 
 export function createStandInFinder(model: RaftModel<unknown>): StandInFinder | null {
   // A query that excludes steps could exclude the delivery of one message, but not of its equivalent.
   if (!canReduceMessages(model) || !isFigure2(model) || model.excludesStep !== undefined) return null;
-  const { nodes, bounds, observesCrashes } = model;
+  const { nodes, observesCrashes } = model;
   const highestTerm = highestTermOf(model);
   // Unless the query observes crashes, a server that crashes restarts in the same step.
   const alwaysReplies = (server: ServerId): boolean =>
-    !observesCrashes && !nodes[server - 1]!.isDown && (bounds.participants?.includes(server) ?? true);
+    !observesCrashes && !nodes[server - 1]!.isDown && participates(model, server);
 
   return ({ from, to, message }, receiverTerm) => {
     if (isRejectionWithOnlyTerm(message)) return rejection(from, to, message.term, 0);

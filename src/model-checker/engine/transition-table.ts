@@ -4,9 +4,9 @@
  * is identified by its offset in the table. Only the transitions within the model's bounds are stored.
  * The budget counts the writes, crashes and other bounded actions that a run may still take.
  */
-import type { ServerId } from '../../raft/index.ts';
 import { spendBudget } from './budget.ts';
 import { type SharedAction, type CachedEvent, type EventCache, NO_GHOST_UPDATE } from './event-cache.ts';
+import { participates } from './participants.ts';
 import { type BudgetPart, type MessagePart, NO_PART, type NodePart, type StateParts } from './state-parts.ts';
 import { IdTable, MISSING } from './storage/id-table.ts';
 import { IntegerList } from './storage/integer-list.ts';
@@ -83,7 +83,7 @@ export class TransitionTable<Ghost> {
 
   private addDelivery(nodeId: number, messageId: number): Transition {
     const node = this.parts.partById<NodePart>(nodeId);
-    const canReceive = !node.isDown && this.participates(node.server.id);
+    const canReceive = !node.isDown && participates(this.model, node.server.id);
     const event = canReceive ? this.events.addDelivery(node, this.parts.partById(messageId)) : null;
     const transition = event?.isWithinBounds ? this.add(node, event, event.response) : UNDELIVERABLE;
     this.deliveries.add(nodeId, messageId, transition);
@@ -96,9 +96,9 @@ export class TransitionTable<Ghost> {
     const budgetPart = parts.partById<BudgetPart>(budgetId);
     const { serverCount, changes: membershipChanges } = budgetPart.budget;
     const first = this.fields.length;
-    if (node.server.id <= serverCount && this.participates(node.server.id)) {
+    if (node.server.id <= serverCount && participates(this.model, node.server.id)) {
       for (const { message, heartbeat } of events.requestsOf(node))
-        if (this.participates(message.modelMessage.to)) this.add(node, heartbeat, message, budgetId);
+        if (participates(this.model, message.modelMessage.to)) this.add(node, heartbeat, message, budgetId);
       for (const action of events.actionsOf(node, membershipChanges > 0)) {
         const remainingBudgetId = this.budgetAfter(budgetPart, action);
         const event = remainingBudgetId === NO_PART ? null : events.eventOfAction(node, action);
@@ -111,11 +111,6 @@ export class TransitionTable<Ghost> {
     this.fields.push(NO_PART);
     this.localLists.add(nodeId, budgetId, first);
     return first;
-  }
-
-  /** A server that doesn't participate takes no steps and receives no messages. */
-  private participates(server: ServerId): boolean {
-    return this.model.bounds.participants?.includes(server) ?? true;
   }
 
   /** Returns the id of the remaining budget, or `NO_PART` if the budget doesn't allow the action. */
