@@ -57,12 +57,13 @@ function followScene(query: SceneQuery, onReply: (reply: Reply) => void): () => 
     fetchedKey = positionKey;
     // A request fails if another run opens meanwhile. The next request then replaces it.
     const isSuperseded = scene === null && positionKeyOf(query, useStore.getState()) !== positionKey;
-    const showScene = () => onReply({ query, positionKey, scene });
-    if (isStopped || isSuperseded) return void refresh();
-    // React splits a transition into short tasks, but playback would keep making it start over.
-    if (useStore.getState().playing) showScene();
-    else startTransition(showScene);
+    if (!isStopped && !isSuperseded) show({ query, positionKey, scene });
     void refresh();
+  }
+  /** React splits a transition into short tasks, but playback would keep restarting it. */
+  function show(reply: Reply): void {
+    if (useStore.getState().playing) onReply(reply);
+    else startTransition(() => onReply(reply));
   }
   function endThrottling(): void {
     throttleTimer = NO_TIMER;
