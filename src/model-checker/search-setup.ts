@@ -38,7 +38,7 @@ export interface BoundedExpander {
 
 /**
  * Discarded caches take memory until the garbage collector has run, which it does only when the heap has grown to several
- * times its live size. Smaller caches cost little time, because neighbors in the queue share most of their parts.
+ * times its live size. So the caches stay smaller after a discard, although more events are then computed again.
  */
 const CACHE_FRACTION_AFTER_DISCARD = 1 / 2;
 

@@ -6,7 +6,7 @@ interface LoadingProps {
   readonly fallback?: ReactNode;
   /**
    * Once the code has loaded, splits the first render into short tasks, so that a large component doesn't block a slow
-   * phone. Every other update makes React start that render over, so turn this off while a run plays.
+   * phone. Any other update restarts that render, so turn this off while a run plays.
    */
   readonly rendersInShortTasks?: boolean;
 }
