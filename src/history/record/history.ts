@@ -104,7 +104,7 @@ function closeSegment(history: History): void {
   addCheckpoint(history);
 }
 
-function addCheckpoint(history: History): void {
+export function addCheckpoint(history: History): void {
   const { end } = history;
   const world = forkWorld(end);
   // A replay attaches the current run. Keeping the old command list here would only waste memory.

@@ -12,7 +12,7 @@ import { MAX_BRANCHES } from '../branches/issue-command.ts';
 import { NO_BRANCH } from '../branches/types.ts';
 import { advanceToMoment } from '../record/advance-to-moment.ts';
 import { dropCaches, forkHistory } from '../record/fork.ts';
-import { createHistory, type History, type HistoryOptions } from '../record/history.ts';
+import { addCheckpoint, createHistory, type History, type HistoryOptions } from '../record/history.ts';
 import type { Moment } from '../record/moment.ts';
 import { currentMoment, endMoment, isAtEnd, seek } from '../record/navigation.ts';
 import { worldAt } from '../record/replay.ts';
@@ -85,6 +85,8 @@ export function takeStep(branches: Branches, { step, minId, joinsPrevious = fals
   if (!expansion.ok) return expansion;
   branches.lastStepId = Math.max(id, branches.lastStepId);
   if (joined === null && isAtEnd(history) && from.events === history.world.events) {
+    // Each scene of the step's animation is compared with this state. A checkpoint must directly follow an event.
+    if (history.end.eventsAtCurrentTime > 0 && history.checkpoints.at(-1)!.events < from.events) addCheckpoint(history);
     recordExpansion(history, expansion);
     branches.redoStack = [];
     branches.removedBranches = [];

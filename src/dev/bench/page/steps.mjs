@@ -119,6 +119,7 @@ async function timeClick(element) {
   element.click();
   do await new Promise(requestAnimationFrame);
   while (content() === before);
-  await new Promise((resolve) => setTimeout(resolve));
+  // This task is the first after the frame. A timer would also wait for the work that the page has deferred.
+  await scheduler.postTask(() => {}, { priority: 'user-blocking' });
   return performance.now() - start;
 }

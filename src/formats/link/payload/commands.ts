@@ -88,10 +88,10 @@ function readCommandPosition(reader: CommandTextReader): number {
 function shortestLayoutFor({ name, args }: RunCommand, layouts: typeof COMMAND_LAYOUTS): CommandLayout {
   const omittedArgs = OMITTED_ARGS[name] ?? {};
   const candidates = layouts.filter(
-    ([layoutCommand, ...params]) =>
-      layoutCommand === name &&
+    (layout) =>
+      layout[0] === name &&
       Object.entries(args).every(
-        ([arg, value]) => params.includes(arg) || (arg in omittedArgs && String(omittedArgs[arg]) === String(value)),
+        ([arg, value]) => layout.includes(arg, 1) || (arg in omittedArgs && String(omittedArgs[arg]) === String(value)),
       ),
   );
   const [first = fullLayout(name), ...others] = candidates;

@@ -1,17 +1,9 @@
-import {
-  type CSSProperties,
-  memo,
-  type ReactNode,
-  useDeferredValue,
-  useEffect,
-  useMemo,
-  useRef,
-  useState,
-} from 'react';
+import { type CSSProperties, memo, type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import type { FocusView } from '../../../formats/focus.ts';
 import type { Scene } from '../../../workers/simulation/scene/types.ts';
 import { MIN_SCALE } from '../../geometry/picture/picture-size.ts';
 import { useSize } from '../../hooks/use-size.ts';
+import { useValueAfterPaint } from '../../hooks/use-value-after-paint.ts';
 import { deepEqual } from '../../store/deep-equal.ts';
 import { type QuickAction, TargetContext, type TargetHandler } from '../picture/parts/Target.tsx';
 import { Picture } from '../picture/Picture.tsx';
@@ -89,7 +81,7 @@ export function Stage({
       root.current!.focus({ preventScroll: true });
   });
   // The view on which the user acts is drawn first.
-  const deferredScene = useDeferredValue(scene);
+  const deferredScene = useValueAfterPaint(scene);
   const style = {
     '--travel-time': `${travelMs}ms`,
     '--servers': scene?.servers.length,

@@ -1,4 +1,4 @@
-import { type KeyboardEvent, type ReactNode, useDeferredValue, useEffect, useRef } from 'react';
+import { type KeyboardEvent, type ReactNode, useEffect, useRef } from 'react';
 import { withoutRuleIds } from '../../../formats/prose.ts';
 import { formatClock } from '../../../narration/index.ts';
 import { stepSentence } from '../../../narration/steps/step-sentence.ts';
@@ -7,6 +7,7 @@ import { panelLabel } from '../../components/figure/panel-label.ts';
 import { SaveAsScenario } from '../../components/sharing/SaveAsScenario.tsx';
 import { selectHasStoryToRead, useScenarioStory, useStoryLayout } from '../../hooks/use-scenario-story.ts';
 import { useStoreFields } from '../../hooks/use-store-fields.ts';
+import { useValueAfterPaint } from '../../hooks/use-value-after-paint.ts';
 import { Button } from '../../kit/controls/index.ts';
 import { actions, selectShowsSteps, type State, useStore } from '../../store/index.ts';
 import { lazyComponent } from '../../kit/lazy-component.tsx';
@@ -42,7 +43,7 @@ export function StepList({ children }: { readonly children?: ReactNode }): React
   // A long list must not hold up the picture. But a deferred field would lose keystrokes, and a reader could press the
   // previous step's buttons.
   const latest = useStepItems();
-  const deferred = useDeferredValue(latest);
+  const deferred = useValueAfterPaint(latest);
   const { items: listedItems, currentIndex: lastIndex } = isEditing || isReading ? latest : deferred;
   const listsRows = useStore(selectListsRows);
   const ownStory = useStore(({ scenario }) => listsRows && scenario?.name === '' && scenario.story);

@@ -7,6 +7,7 @@ import { DisabledRuleChip } from '../../components/rules/DisabledRuleChip.tsx';
 import { selectHasViolation, showFirstViolation } from '../../components/violations.ts';
 import { selectShowsIntroduction, selectStepWithOpenQuestion } from '../../hooks/use-scenario-story.ts';
 import { useStoreFields } from '../../hooks/use-store-fields.ts';
+import { useValueAfterPaint } from '../../hooks/use-value-after-paint.ts';
 import { Button, icons } from '../../kit/controls/index.ts';
 import { deepEqual } from '../../store/deep-equal.ts';
 import { actions, type HeadlineText, useStore } from '../../store/index.ts';
@@ -74,6 +75,8 @@ export function useHeadline({ view, choice }: Props): Partial<HeadlineText> & Pi
   // The result is said only once the picture shows it.
   const [settled, setSettled] = useState(current);
   if ((view.isSettled || !view.scene) && !deepEqual(settled, current)) setSettled(current);
+  // Fitting a new headline takes a layout, which must not hold up the picture.
+  const saysStep = useValueAfterPaint(view.isAnimating) && view.isAnimating;
   const { term } = settled;
   const candidate = choice && view.scene?.servers[choice.candidate - 1];
   if (choice && candidate) {
@@ -89,5 +92,5 @@ export function useHeadline({ view, choice }: Props): Partial<HeadlineText> & Pi
     return { text: scenario.title, detail: scenarioSubtitle(scenario.story.length) };
   if (question)
     return { term, text: question.headline ?? HIDDEN_STATUS_TEXT.asking, detail: HIDDEN_STATUS_TEXT.reason };
-  return view.isAnimating && row ? { term, text: `${row.title}…`, detail: '' } : settled;
+  return saysStep && row ? { term, text: `${row.title}…`, detail: '' } : settled;
 }

@@ -191,6 +191,7 @@ function* textLayoutsOf<Line extends LabelLine>(unwrappedLines: readonly Line[],
 
 /** Wraps a line into pieces of similar width. */
 function wrapEvenly({ text, isBold }: LabelLine, maxWidthInEm: number): readonly string[] {
+  if (lineWidth(text, 1, isBold) <= maxWidthInEm) return [text];
   // A name such as lastIncludedIndex stays in one piece, and a short value stays with the word before it.
   const unbreakableText = text.replace(/ (?=\S{1,2}$)/, NO_BREAK_SPACE);
   const wordWidth = Math.min(
