@@ -1,4 +1,4 @@
-// `npm run screenshot` takes the README's screenshots and the image for link previews in the built app.
+// `npm run screenshot` makes the manual's pictures and the image for link previews in the built app.
 import { buildApp } from './build/app.mjs';
 import { installMissingPackages, requireSupportedNode, repositoryRoot } from './setup/install.mjs';
 import { withPage } from './browser/with-page.mjs';
@@ -13,7 +13,7 @@ await withPage(`${repositoryRoot}/dist`, { width: 1366, height: 657 }, async (pa
   await page.getByRole('menuitem', { name: 'Time out' }).click();
   await board.getByRole('button', { name: /^Deliver .*from S3 to S2/ }).hover();
   await page.locator('[aria-label=Board][aria-busy=false]').waitFor();
-  await page.screenshot({ path: `${repositoryRoot}/docs/images/screenshot.png` });
+  await page.screenshot({ path: `${repositoryRoot}/docs/images/task.png` });
 });
 await withPage(`${repositoryRoot}/dist`, { width: 1366, height: 657 }, async (page, url) => {
   await page.goto(`${url}#cluster?seed=1`);
@@ -36,6 +36,19 @@ await withPage(`${repositoryRoot}/dist`, { width: 1366, height: 657 }, async (pa
   }
   await (await findAction(5, 'Would win')).hover();
   await page.screenshot({ path: `${repositoryRoot}/docs/images/steps.png` });
+});
+await withPage(`${repositoryRoot}/dist`, { width: 1366, height: 657 }, async (page, url) => {
+  await page.goto(`${url}#saved-scenarios`);
+  const chooser = page.waitForEvent('filechooser');
+  await page.getByRole('button', { name: 'Open a file' }).click();
+  await (await chooser).setFiles(`${repositoryRoot}/docs/images/figure-8.json`);
+  await page.getByRole('textbox', { name: 'Scenario JSON' }).waitFor();
+  await page.getByRole('button', { name: 'Open', exact: true }).click();
+  await page.locator('ol[aria-label=Steps]').waitFor();
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  const download = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'SVG', exact: true }).click();
+  await (await download).saveAs(`${repositoryRoot}/docs/images/figure-8.svg`);
 });
 await withPage(`${repositoryRoot}/dist`, { width: 1200, height: 630 }, async (page, url) => {
   // With reduced motion, the welcome's run stays paused.

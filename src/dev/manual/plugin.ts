@@ -11,6 +11,7 @@ const CONTENT_TYPES: Readonly<Record<string, string>> = {
   '.css': 'text/css',
   '.txt': 'text/plain',
   '.png': 'image/png',
+  '.svg': 'image/svg+xml',
 };
 
 /** The contents of each file in the manual's folder, by file name. */
