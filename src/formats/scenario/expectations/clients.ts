@@ -1,14 +1,25 @@
-/**
- * Expectations about client operations and their responses. `check` returns '' if the expectation holds, and otherwise
- * a failure message.
- */
+/** Expectations about client operations, their responses and their effects. */
 import * as v from 'valibot';
 import type { SimOperation, OperationOutcome } from '../../../sim/state/operation.ts';
 import { toArray, type World } from '../../../sim/index.ts';
 import { clientSchema, clientId, clientName, clientListSchema } from '../values/clients.ts';
-import { listSchema, recordSchema, textSchema, keywordSchema } from '../values/schemas.ts';
+import {
+  listSchema,
+  recordSchema,
+  textSchema,
+  keywordSchema,
+  MAX_NUMBER,
+  lenientSchema,
+  integerSchema,
+  booleanSchema,
+} from '../values/schemas.ts';
 import { defineExpectation } from './define.ts';
-import { describeMismatch } from './helpers.ts';
+import { describeMismatch, joinFailures } from './helpers.ts';
+import { clientCommandText } from '../../../sim/state/command-text.ts';
+import { applyEntry, EMPTY_STATE_MACHINE } from '../../../sim/state/state-machine.ts';
+import { checkHistory } from '../../../linearizability/index.ts';
+import { clientHistory } from '../../../sim/clients/client-history.ts';
+import { MS } from '../../../sim/util/time.ts';
 
 const OUTCOMES = ['pending', 'done', 'unknown', 'gaveUp'] as const;
 const MAX_COUNT = 1000;
@@ -39,13 +50,12 @@ export const response = defineExpectation({
     v.description('The result of each client’s last operation. Use null for a read of a key that has no value.'),
   ),
   check: ({ world }, expected) =>
-    Object.entries(expected)
-      .map(([name, value]) => {
+    joinFailures(
+      Object.entries(expected).map(([name, value]) => {
         const lastOperation = operationsOf(world).findLast((operation) => operation.client === clientId(name));
         return describeMismatch(`Response to ${name}`, valueText(value), responseText(lastOperation));
-      })
-      .filter((sentence) => sentence !== '')
-      .join(' '),
+      }),
+    ),
 });
 
 export const waiting = defineExpectation({
@@ -86,3 +96,72 @@ const clientNamesText = (ids: readonly number[]): string =>
     .sort((a, b) => a - b)
     .map(clientName)
     .join(' ') || 'none';
+
+/** A write in the notation of the log view, such as "x=1". Spaces around the operator are ignored. */
+const writeSchema = lenientSchema(
+  v.pipe(
+    v.string(),
+    v.regex(
+      /^(\S+=.*|\S+\+1|del \S+)$/,
+      ({ input }) => `A write must look like "x=1", "x+1" or "del x", not “${input}”.`,
+    ),
+  ),
+  (value) => normalizeWrite(String(value)),
+);
+const normalizeWrite = (text: string): string => text.trim().replace(/ ?([=+]) ?/, '$1');
+
+export const executed = defineExpectation({
+  id: 'executed',
+  schema: v.pipe(
+    recordSchema('“executed”', writeSchema, integerSchema('The number of executions', 0, MAX_NUMBER), '{ "x+1": 1 }'),
+    v.description(
+      'How many times each write is executed when the committed entries are applied. Identical writes from different clients are counted together.',
+    ),
+  ),
+  check({ world }, expectedCounts) {
+    const commands = executedCommands(world);
+    return Object.entries(expectedCounts)
+      .flatMap(([text, expected]) => {
+        const actual = commands.filter((command) => command === text).length;
+        return describeMismatch(`Executions of ${text}`, expected, actual) || [];
+      })
+      .join(' ');
+  },
+});
+
+/**
+ * Lists the commands that the state machine executes. Duplicates and commands without a session are in
+ * the log, but are not executed.
+ */
+function executedCommands({ ghostState }: World): string[] {
+  const texts: string[] = [];
+  let machine = EMPTY_STATE_MACHINE;
+  // The ghost state is null if the safety checks are off.
+  for (const { entry } of ghostState === null ? [] : toArray(ghostState.committedRecords)) {
+    machine = applyEntry(machine, entry);
+    // `remark` is '' unless the command was a duplicate, its session had expired, or it read a key without a value.
+    if (entry.payload.kind === 'command' && machine.remark === '')
+      texts.push(normalizeWrite(clientCommandText(entry.payload.command)));
+  }
+  return texts;
+}
+
+export const linearizable = defineExpectation({
+  id: 'linearizable',
+  schema: v.pipe(
+    booleanSchema('“linearizable”'),
+    v.description('Whether the history of client operations so far is linearizable.'),
+  ),
+  check({ world }, expectsLinearizable) {
+    const { operations, checkerOperations } = clientHistory(world);
+    const verdict = checkHistory(checkerOperations);
+    if (verdict.kind === 'undecided')
+      return 'The checker reached its step limit before it could decide whether the client history is linearizable.';
+    if (verdict.kind === 'linearizable')
+      return expectsLinearizable ? '' : 'Client history: expected not linearizable, got linearizable.';
+    if (!expectsLinearizable) return '';
+    // The conflict lists the indexes of the operations that no order explains. Report the last of them.
+    const { client, command, returnedAt } = operations[verdict.conflict.operations.at(-1)!]!;
+    return `Client history: expected linearizable, got not linearizable. No ordering of the operations explains the response to C${client}’s “${clientCommandText(command)}” at ${returnedAt / MS} ms.`;
+  },
+});

@@ -1,7 +1,7 @@
 /** Validates, reads and writes the arguments of commands, verbs and conditions in scenario files. */
 import * as v from 'valibot';
-import { MAX_SERVER_ID } from '../../../sim/commands/params.ts';
-import { findSetting, FIRST_CLIENT, SETTINGS, type Micros } from '../../../sim/index.ts';
+import { MAX_SERVER_ID, defaultOf as commandDefaultOf } from '../../../sim/commands/params.ts';
+import { findSetting, SETTINGS, type Micros } from '../../../sim/index.ts';
 import { deepEqual } from '../../../sim/util/deep-equal.ts';
 import { standardName, withStandardKeys } from '../../former-names.ts';
 import type { VerbParam } from '../verbs/define.ts';
@@ -23,7 +23,6 @@ import {
   integerSchema,
   keywordSchema,
 } from '../values/schemas.ts';
-import { ANY_SERVER } from '../../../sim/util/wildcards.ts';
 import { NO_INDEX } from '../../../raft/core/types.ts';
 
 /** A command (such as `crash`), a verb or a condition to wait for, reduced to its id and parameters. */
@@ -133,13 +132,8 @@ function describeParam(param: VerbParam): string {
   return `${param.label}.`;
 }
 
-function defaultOf(param: VerbParam): StepActionValue | undefined {
-  if (param.type === 'client') return FIRST_CLIENT;
-  if (param.type === 'target') return ANY_SERVER;
-  if (param.type === 'index') return NO_INDEX;
-  if (param.type === 'servers' && param.mayBeEmpty === true) return [];
-  return 'default' in param ? param.default : undefined;
-}
+const defaultOf = (param: VerbParam): StepActionValue | undefined =>
+  param.type === 'index' ? NO_INDEX : commandDefaultOf(param);
 
 function readValue(param: VerbParam, value: unknown): StepActionValue {
   if (value === undefined) return defaultOf(param)!;

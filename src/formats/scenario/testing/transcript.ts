@@ -9,7 +9,7 @@ import { clientOfEnvelope, type Envelope } from '../../../sim/state/envelope.ts'
 import { eventsFrom, type History } from '../../../history/index.ts';
 import { type ArgValue, type CommandArgs, type SimEvent, toArray } from '../../../sim/index.ts';
 import { configurationText } from '../../../sim/analysis/configuration.ts';
-import { logTermsText } from '../expectations/helpers.ts';
+import { logTermsText } from '../expectations/servers.ts';
 import type { ScenarioResult } from '../types.ts';
 import { toReleasedRun } from '../../released-run.ts';
 import { releasedReason } from '../../trace/released-rejections.ts';

@@ -1,9 +1,8 @@
 /** The registry of all verbs: the steps of a scenario file that expand to several commands. */
-import { campaign } from './campaign.ts';
+import { campaign, elect } from './elections.ts';
 import { client, clientRead } from './client.ts';
 import type { ScenarioVerb } from './define.ts';
 import { deliverAll } from './deliver-all.ts';
-import { elect } from './elect.ts';
 import { dropAll } from './drop-all.ts';
 import { replicate } from './replicate.ts';
 import { snapshot } from './snapshot.ts';

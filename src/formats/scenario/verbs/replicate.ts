@@ -5,7 +5,7 @@
 import { lastIndex } from '../../../raft/core/log.ts';
 import { type Index, type Leader, type ServerId, type Term, NO_INDEX } from '../../../raft/core/types.ts';
 import { nodeOf, type World } from '../../../sim/index.ts';
-import { termOf } from './candidacy.ts';
+import { termOf } from './elections.ts';
 import type { VerbContext, ScenarioVerb } from './define.ts';
 import { deliverMessage, type InFlightMessage, finishDiskWrites, messagesBetween, whyUnavailable } from './messages.ts';
 import type { ArgsOf } from '../../../sim/commands/params.ts';

@@ -1,31 +1,22 @@
 /**
- * The code that `elect` and `campaign` share: one election attempt with a given list of voters. Both are verbs:
- * scenario steps that expand to several simulator commands. Each stage returns a failure message, or '' on success, so
- * `a() || b()` stops at the first failure.
+ * The verbs `campaign` and `elect`, which run an election with a given list of voters. Each stage returns a failure
+ * message, or '' on success, so `a() || b()` stops at the first failure.
  */
 import { hasRecentLeaderContact } from '../../../raft/roles/leader-stickiness.ts';
 import type { ServerId, Term } from '../../../raft/core/types.ts';
 import { type MessageId, messagesInFlight, nodeOf, type World } from '../../../sim/index.ts';
 import { preventsDisruptiveServers } from '../../../sim/settings/options.ts';
 import type { ArgsOf } from '../../../sim/commands/params.ts';
-import type { VerbContext } from './define.ts';
+import type { VerbContext, ScenarioVerb } from './define.ts';
 import { deliverMessage, finishDiskWrites, forEachUntilFailure, messagesBetween, whyUnavailable } from './messages.ts';
+import { serverNames } from '../../../sim/util/english.ts';
 
 /** `server` is the candidate, and `via` lists the servers that receive its vote requests. */
-export const CANDIDACY_PARAMS = [
+const CANDIDACY_PARAMS = [
   { name: 'server', type: 'server', label: 'Server' },
   { name: 'via', type: 'servers', label: 'Voters', mayBeEmpty: true },
 ] as const;
-export type CandidacyArgs = ArgsOf<typeof CANDIDACY_PARAMS>;
-
-/** Calls `holdElection` if the candidate and all voters are available. */
-export function runCandidacy(
-  context: VerbContext,
-  { server, via: voters }: CandidacyArgs,
-  holdElection: (context: VerbContext, server: ServerId, voters: readonly ServerId[]) => string,
-): string {
-  return checkParticipants(context, server, voters) || holdElection(context, server, voters);
-}
+type CandidacyArgs = ArgsOf<typeof CANDIDACY_PARAMS>;
 
 /** Returns why the listed servers cannot hold the election, or '' if they can. */
 function checkParticipants(context: VerbContext, server: ServerId, voters: readonly ServerId[]): string {
@@ -37,7 +28,7 @@ function checkParticipants(context: VerbContext, server: ServerId, voters: reado
  * Makes the server time out and request votes. With PreVote, it requests real votes only after a majority grants
  * pre-votes.
  */
-export function requestVotes(context: VerbContext, server: ServerId, voters: readonly ServerId[]): string {
+function requestVotes(context: VerbContext, server: ServerId, voters: readonly ServerId[]): string {
   const firstMessageId = context.world.nextMessageId;
   return (
     context.issueCommand('timeout', { server }) ||
@@ -84,8 +75,56 @@ function holdOtherMessages(context: VerbContext, server: ServerId, firstMessageI
 }
 
 /** Whether the server rejects candidates because it recently heard from a leader. */
-export const rejectsCandidates = (world: World, server: ServerId): boolean =>
+const rejectsCandidates = (world: World, server: ServerId): boolean =>
   preventsDisruptiveServers(world.options) && hasRecentLeaderContact(nodeOf(world, server).server);
 
-export const roleOf = (world: World, server: ServerId): string => nodeOf(world, server).server.volatile.role.name;
+const roleOf = (world: World, server: ServerId): string => nodeOf(world, server).server.volatile.role.name;
 export const termOf = (world: World, server: ServerId): Term => nodeOf(world, server).server.persistent.currentTerm;
+
+export const campaign: ScenarioVerb<CandidacyArgs> = {
+  id: 'campaign',
+  params: CANDIDACY_PARAMS,
+  help: 'The server times out once and may or may not win the election. Only the listed voters receive its RequestVote and reply. All other messages stay in flight.',
+  perform: (context, { server, via }) => checkParticipants(context, server, via) || requestVotes(context, server, via),
+};
+
+/**
+ * Two tries are normally enough: the first replies reveal the voters' highest term, and the second try uses a higher
+ * one.
+ */
+const MAX_TRIES = 3;
+
+export const elect: ScenarioVerb<CandidacyArgs> = {
+  id: 'elect',
+  params: CANDIDACY_PARAMS,
+  help: 'The server wins an election, and only the listed servers vote for it. If they have already reached the term of that election, the candidate tries again in a higher term. All other messages stay in flight.',
+  perform: (context, { server, via }) =>
+    checkParticipants(context, server, via) || campaignUntilElected(context, server, via),
+};
+
+/**
+ * Retries only if a voter had already reached the candidate's term, because that voter may have voted for another
+ * server. A vote denied because of the candidate's log would be denied in every term. Failed tries remain in the run.
+ */
+function campaignUntilElected(context: VerbContext, server: ServerId, voters: readonly ServerId[]): string {
+  for (let tries = 1; ; tries++) {
+    const highestVoterTerm = Math.max(0, ...voters.map((voter) => termOf(context.world, voter)));
+    const term = termOf(context.world, server) + 1;
+    const problem = requestVotes(context, server, voters);
+    if (problem !== '' || roleOf(context.world, server) === 'leader') return problem;
+    if (term > highestVoterTerm || tries === MAX_TRIES) {
+      const votesText =
+        voters.length === 0
+          ? 'with only its own vote. Use the “via” field to list the servers that should vote for it'
+          : `after requesting votes from ${serverNames(voters)}`;
+      return `S${server} does not win the election for term ${term} ${votesText}.${stickinessHint(context.world, voters)}`;
+    }
+  }
+}
+
+/** Explains the failure if some voters recently heard from a leader. Otherwise returns ''. */
+function stickinessHint(world: World, voters: readonly ServerId[]): string {
+  const stickyVoters = voters.filter((voter) => rejectsCandidates(world, voter));
+  if (stickyVoters.length === 0) return '';
+  return ` A server that recently heard from a leader does not vote for another candidate. First use “expireMinTimeout” on ${serverNames(stickyVoters)}.`;
+}

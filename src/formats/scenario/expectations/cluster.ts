@@ -1,0 +1,104 @@
+/** Expectations about the cluster as a whole: its leaders, its configuration and its committed entries. */
+import * as v from 'valibot';
+import { serverSchema, recordSchema, serverId } from '../values/schemas.ts';
+import { defineExpectation } from './define.ts';
+import {
+  describeMismatch,
+  serverNameOrNone,
+  configurationText,
+  serverListText,
+  quoteLogTerms,
+  joinFailures,
+} from './helpers.ts';
+import { NOBODY, NO_TERM } from '../../../raft/core/types.ts';
+import { allTerms } from '../../../sim/state/ghost.ts';
+import { currentConfiguration } from '../../../sim/index.ts';
+import { configurationSchema, serverListSchema } from '../values/servers.ts';
+import type { Term } from '../../../raft/index.ts';
+import { type Commits, commitsAt, highestCommittedIndex } from '../../../sim/state/commits.ts';
+import { logSchema } from '../values/log-terms.ts';
+
+/** If several servers consider themselves leader, the one with the highest term counts. */
+export const leader = defineExpectation({
+  id: 'leader',
+  schema: v.pipe(
+    v.nullable(serverSchema('The leader')),
+    v.description('The current leader, or null if there is none.'),
+  ),
+  check({ world }, expectedLeader) {
+    const leaders = world.nodes.filter(({ status, server }) => {
+      return status === 'up' && server.volatile.role.name === 'leader';
+    });
+    leaders.sort((a, b) => b.server.persistent.currentTerm - a.server.persistent.currentTerm);
+    return describeMismatch('Leader', expectedLeader ?? 'none', serverNameOrNone(leaders[0]?.id ?? NOBODY));
+  },
+});
+
+const termSchema = v.pipe(v.string(), v.regex(/^\d{1,7}$/, 'A term must be a whole number, such as "2".'));
+
+export const leaders = defineExpectation({
+  id: 'leaders',
+  schema: v.pipe(
+    recordSchema('“leaders”', termSchema, v.nullable(serverSchema('A leader'))),
+    v.description('The first leader of each term, or null if the term has had no leader so far.'),
+  ),
+  check({ world: { ghostState } }, expectedByTerm) {
+    // The ghost state is null if the safety checks are off.
+    const leaderByTerm = new Map(
+      ghostState === null ? [] : Array.from(allTerms(ghostState), ({ term, leaders }) => [term, leaders[0]?.server]),
+    );
+    const messages = Object.entries(expectedByTerm).map(([term, expected]) =>
+      describeMismatch(
+        `Leader of term ${term}`,
+        expected ?? 'none',
+        serverNameOrNone(leaderByTerm.get(Number(term)) ?? NOBODY),
+      ),
+    );
+    return joinFailures(messages);
+  },
+});
+
+/** The cluster's configuration is the leader's, or the newest configuration entry if there is no leader. */
+export const members = defineExpectation({
+  id: 'members',
+  schema: v.pipe(
+    configurationSchema('“members”'),
+    v.description('The voting members of the cluster. Write a joint configuration as "S1 S2 S3 -> S3 S4 S5".'),
+  ),
+  check: ({ world }, expectedServers) =>
+    describeMismatch('Voting members', expectedServers || 'none', configurationText(currentConfiguration(world))),
+});
+
+export const learners = defineExpectation({
+  id: 'learners',
+  schema: v.pipe(serverListSchema('“learners”'), v.description('The learners (non-voting members) of the cluster.')),
+  check({ world }, expectedServers) {
+    const ids = expectedServers.map(serverId).sort((a, b) => a - b);
+    return describeMismatch('Learners', serverListText(ids), serverListText(currentConfiguration(world).learners));
+  },
+});
+
+/**
+ * Checks which entries are actually committed, whether or not any server knows it. An entry doesn't count if a server
+ * considers it committed only because the user turned off one of Raft's rules.
+ */
+export const committed = defineExpectation({
+  id: 'committed',
+  schema: v.pipe(
+    logSchema('“committed”'),
+    v.description(
+      'The terms of all committed entries. An entry is included even if no server knows that it is committed.',
+    ),
+  ),
+  check({ world: { ghostState } }, expected) {
+    return describeMismatch(
+      'Terms of the committed entries',
+      quoteLogTerms(expected),
+      quoteLogTerms(ghostState === null ? '' : committedTerms(ghostState).join(' ')),
+    );
+  },
+});
+
+/** If a safety violation left several committed entries at an index, the first one counts. */
+const committedTerms = (commits: Commits): readonly Term[] =>
+  Array.from({ length: highestCommittedIndex(commits) }, (_, i) => commitsAt(commits, i + 1)[0]?.entry.term ?? NO_TERM);
