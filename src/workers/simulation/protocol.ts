@@ -22,6 +22,7 @@ import type {
   TimelineQuery,
   WhatIfSwitch,
   EventRow,
+  EventQuery,
 } from '../../history/index.ts';
 import type { Index, ServerId, Term } from '../../raft/core/types.ts';
 import type { RunCommand, CommandArgs } from '../../sim/index.ts';
@@ -35,7 +36,6 @@ import type { Frame, FrameViewport, LogWindow, ServerState } from './frame/types
 import type { Scene, SceneQuery } from './scene/types.ts';
 import type { StepsApi } from './steps/types.ts';
 import type { NewStep } from '../../history/steps/edit.ts';
-import type { EventFilter } from '../../history/record/event-filter.ts';
 
 export interface SimulationApi
   extends
@@ -131,7 +131,7 @@ export interface PlayAndEditApi {
 
 /** Reads the open run without changing it. */
 export interface QueryApi {
-  getEvents(params: { readonly query: EventsQuery }): EventPage;
+  getEvents(params: { readonly query: EventQuery }): EventPage;
   /** Also finds events after the current moment. Null if there is no such event. */
   getEventRow(params: { readonly event: EventId }): EventRow | null;
   getEventDetail(params: { readonly event: EventId }): EventDetail | null;
@@ -275,15 +275,6 @@ export type BranchChange =
    * Removes the branch and every branch that forks from it. `undo` restores them. The root branch can't be removed.
    */
   | { readonly op: 'remove'; readonly branch: BranchId };
-
-export interface EventsQuery {
-  readonly filter: EventFilter;
-  /** Only this server's events are included, unless it is `ANY_SERVER`. */
-  readonly server: ServerId;
-  /** Only events with a lower id are included. Infinity starts with the newest event. */
-  readonly before: EventId;
-  readonly limit: number;
-}
 
 export interface PlayedScenario extends ScenarioMetadata {
   readonly result: ScenarioResult;

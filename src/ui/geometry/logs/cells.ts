@@ -1,25 +1,13 @@
 /** Determines the text and state of each cell of the log table. */
-import type { Index, ServerId, Term } from '../../../raft/core/types.ts';
+import type { Index, ServerId } from '../../../raft/core/types.ts';
 import { shortServerSet } from '../../../sim/util/english.ts';
 import type { EntryState } from '../../kit/glyphs/EntryGlyph.tsx';
+import type { LogCell } from '../../../sim/analysis/log-cell.ts';
 
-export interface LogEntryData {
-  readonly index: Index;
-  readonly term: Term;
-  readonly command: string;
-  /** If this entry is a duplicate that won't be executed, the index of the original. */
+/** `kind` defaults to 'command'. */
+export interface LogEntryData extends Omit<LogCell, 'kind' | 'duplicateOfIndex'> {
+  readonly kind?: LogCell['kind'];
   readonly duplicateOfIndex?: Index | undefined;
-  /** Defaults to 'command'. */
-  readonly kind?: 'noop' | 'command' | 'configuration';
-  /** Set on the two entries of a change by joint consensus. */
-  readonly jointPhase?: 'joint' | 'new';
-  readonly committed: boolean;
-  /** Set for an entry from the starting logs, which may or may not have been committed before the run. */
-  readonly isCommitStatusUnknown?: true;
-  /** Whether the entry is stored on a majority of the voters. */
-  readonly isOnMajority: boolean;
-  /** Whether the entry will be overwritten, because its log conflicts with a committed entry. */
-  readonly willBeOverwritten: boolean;
 }
 
 const NO_ENTRY = -1;

@@ -4,8 +4,8 @@
  * wait.
  */
 import type { EventPage } from '../../../history/queries/event-list.ts';
+import type { EventId } from '../../../sim/state/types.ts';
 import type { ServerId } from '../../../raft/core/types.ts';
-import type { EventsQuery } from '../../../workers/simulation/protocol.ts';
 import type { Player } from '../playback/player.ts';
 import type { FramePublisher } from '../run/frames.ts';
 import type { LiveState } from '../run/live.ts';
@@ -51,7 +51,7 @@ export function createEventList({ store, live, session, frames, player }: Depend
 
   const update = (changes: Partial<EventListState>) => setState({ eventList: { ...getState().eventList, ...changes } });
 
-  async function query(beforeEventId: EventsQuery['before']) {
+  async function query(beforeEventId: EventId) {
     const { eventList, historyVersion: requestVersion } = getState();
     const { filter, server } = eventList;
     const reply = await session.request({

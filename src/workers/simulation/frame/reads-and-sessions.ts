@@ -1,36 +1,11 @@
-/** The client-related part of a server's state. Each field is absent if it doesn't apply. */
+/** Builds the client-related part of a server's state. */
 import { waitingReadsOf } from '../../../raft/clients/read-index.ts';
-import type { Index, WaitingRead } from '../../../raft/core/types.ts';
+import type { WaitingRead } from '../../../raft/core/types.ts';
 import { leaseEndOf } from '../../../sim/engine/lease.ts';
-import type { Micros, SimNode, World } from '../../../sim/index.ts';
+import type { SimNode, World } from '../../../sim/index.ts';
 import { ACCURATE_CLOCK } from '../../../sim/state/node.ts';
 import { leaseDuration, simulatedDuration } from '../../../sim/engine/server-clock.ts';
-
-export interface ReadsAndSessionsState {
-  /** The number of pending reads at this server, and what the oldest one is waiting for. */
-  readonly pendingReads?: Pick<WaitingRead, 'waitsFor' | 'readIndex' | 'round'> & { readonly count: number };
-  /**
-   * When the latest lease ends (Infinity while the server's clock is stopped), and how long a full lease lasts. Both
-   * are in simulated time, not on the server's own clock.
-   */
-  readonly lease?: { readonly endsAt: Micros; readonly duration: Micros };
-  /** The speed of a drifting clock, as a percentage of normal speed. */
-  readonly clockRate?: number;
-  /** Set if the server is paused but its clock keeps running. */
-  readonly isPausedWithClockRunning?: true;
-  /** The most recently used sessions, newest first, and the total number. Sent only for the inspected server. */
-  readonly sessions?: { readonly newest: readonly ClientSessionState[]; readonly count: number };
-}
-
-interface ClientSessionState {
-  /** The session's id. */
-  readonly clientId: Index;
-  /** The number of the client that uses the session, such as 2 for C2, or 0 if no client has learned `clientId`. */
-  readonly client: number;
-  /** The sequence number and response of the last command executed, or 0 and '' if there was none. */
-  readonly sequenceNum: number;
-  readonly response: string;
-}
+import type { ReadsAndSessionsState } from '../../../history/shown-state.ts';
 
 export function readsAndSessionsState(world: World, node: SimNode): ReadsAndSessionsState {
   const { server, clock, status, isPausedWithClockRunning } = node;
