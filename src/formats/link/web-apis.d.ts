@@ -16,6 +16,8 @@ type CompressionStream = ByteTransform;
 type DecompressionStream = ByteTransform;
 declare const CompressionStream: new (format: 'deflate' | 'deflate-raw') => CompressionStream;
 declare const DecompressionStream: new (format: 'deflate' | 'deflate-raw' | 'gzip') => DecompressionStream;
+declare function btoa(bytes: string): string;
+declare function atob(base64: string): string;
 declare const TextEncoder: new () => { encode(text: string): Uint8Array<ArrayBuffer> };
 declare const TextDecoder: new (
   encoding: string,
