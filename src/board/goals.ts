@@ -3,6 +3,7 @@ import { isLeading } from '../model-checker/engine/setup/predicates.ts';
 import type { ModelCluster } from '../model-checker/engine/model/types.ts';
 import { type Command, type Entry, lastIndex, NOBODY, type Server, type ServerId, termAt } from '../raft/index.ts';
 import { partitionSides, type SimNode, toArray, type World } from '../sim/index.ts';
+import { SECOND } from '../sim/util/time.ts';
 
 interface StepwiseGoal {
   /** The servers that `isReached` tells apart by id. A search treats the others as interchangeable. */
@@ -67,8 +68,6 @@ interface MoveStates {
   readonly before: World;
   readonly after: World;
 }
-
-const SECOND = 1_000_000;
 
 export const hasLeader = ({ nodes }: World): boolean =>
   nodes.some(({ status, server }) => status === 'up' && server.volatile.role.name === 'leader');

@@ -9,8 +9,7 @@ import { hasFailedWrite, hasLeader, largestGroupSize, logTermsOf } from './goals
 import { winsIn } from './progress.ts';
 import { meetsGoal, partsOf } from './steps-goal.ts';
 import type { Board, RecordedPosition, RunningBoard, StepsBoard, StepwiseBoard } from './types.ts';
-
-const MILLISECOND = 1000;
+import { MS } from '../sim/util/time.ts';
 
 /** Returns '' unless the last move is such a near miss. */
 export function describeNearMiss(board: Board, position: RecordedPosition): string {
@@ -88,11 +87,11 @@ function runningNearMiss({ goal }: RunningBoard, { history, lastMoveStart, moves
       if (2 * downCount > after.nodes.length) return 'There is no leader, but too few servers are up.';
       return 2 * latency > electionTimeoutMax
         ? 'That works, but it isn’t the lowest latency that does.'
-        : `There is no leader yet, but some timeouts are longer than the ${(2 * latency) / MILLISECOND} ms that a vote takes, so a candidate can still win.`;
+        : `There is no leader yet, but some timeouts are longer than the ${(2 * latency) / MS} ms that a vote takes, so a candidate can still win.`;
     case 'electsWithSubsecondTimeout':
       if (!hasLeader(after) && electionTimeoutMax > 2 * latency) return '';
       return hasLeader(after)
-        ? `That works, but each crash of a leader could now cost ${electionTimeoutMax / MILLISECOND} ms. Can you do it with a shorter timeout?`
-        : `Every timeout is still shorter than the ${(2 * latency) / MILLISECOND} ms that a vote takes.`;
+        ? `That works, but each crash of a leader could now cost ${electionTimeoutMax / MS} ms. Can you do it with a shorter timeout?`
+        : `Every timeout is still shorter than the ${(2 * latency) / MS} ms that a vote takes.`;
   }
 }

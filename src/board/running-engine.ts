@@ -16,11 +16,10 @@ import {
 import { RUNNING_GOALS } from './goals.ts';
 import { partitionMove, serverOption } from './server-options.ts';
 import type { BoardEngine, BoardPosition, MoveId, MoveOption, RunningBoard } from './types.ts';
+import { MS, SECOND } from '../sim/util/time.ts';
 
-const MILLISECOND = 1000;
-const SECOND = 1000 * MILLISECOND;
 /** After a request has ended, this is long enough for the followers to learn the new commitIndex. */
-const SETTLING_TIME = 200 * MILLISECOND;
+const SETTLING_TIME = 200 * MS;
 const MAX_WAIT_FOR_CLIENTS = 3 * SECOND;
 const EVENTS_AT_FULL_EFFORT = 400_000;
 
@@ -135,7 +134,7 @@ const nextValue = ({ run }: World): string =>
   String(1 + Math.max(0, ...run.commands.map(({ name, args }) => (name === 'write' && Number(args.value)) || 0)));
 
 function settingMove(setting: SettingId, milliseconds: number, { settings }: World): Move {
-  const value = milliseconds * MILLISECOND;
+  const value = milliseconds * MS;
   const isCurrentValue = settings[setting] === value;
   const label = `${milliseconds} ms`;
   return {

@@ -152,7 +152,7 @@ function toLessonStep({ note }: NarratedStep, i: number, slide: SlideContent): L
   return { id: stepMarker(i), text: note, slide, startMarker: stepMarker(i) };
 }
 
-function toLessonQuestion(question: MultipleChoiceQuestion, decidingPoint: RunMarker): LessonQuestion {
+export function toLessonQuestion(question: MultipleChoiceQuestion, decidingPoint: RunMarker): LessonQuestion {
   const { text, answers } = question;
   return {
     text,

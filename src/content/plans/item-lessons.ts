@@ -1,13 +1,13 @@
 /** Turns each kind of plan item into a lesson, so that all of them are presented in the same way. */
 import { isTaskLink, readLink } from '../../formats/link/reader.ts';
-import { correctExplanation, correctOptions, type MultipleChoiceQuestion } from '../../formats/multiple-choice.ts';
+import { correctOptions, type MultipleChoiceQuestion } from '../../formats/multiple-choice.ts';
 import type { PlanItem } from '../../formats/plan/types.ts';
 import { defaultViewFor } from '../../formats/scenario/file/recorder.ts';
 import { readMetadata } from '../../formats/scenario/metadata.ts';
-import { lessonFromScenario } from '../lessons/from-scenario.ts';
+import { lessonFromScenario, toLessonQuestion } from '../lessons/from-scenario.ts';
 import { LESSONS } from '../lessons/index.ts';
 import { stepMarker } from '../lessons/step-marker.ts';
-import type { Lesson, LessonQuestion, LessonRunSource } from '../lessons/types.ts';
+import type { Lesson, LessonRunSource } from '../lessons/types.ts';
 import { QUIZ } from '../quiz/index.ts';
 import {
   findLinkedMoment,
@@ -105,14 +105,7 @@ function oneStepLesson(title: string, picture: PicturedMoment, question?: Multip
     slide: { headline: question?.text ?? title, caption: '', focus, showEventsSinceMarker },
     startMarker: marker,
     jumpsToStartMarker: true,
-    ...(question && { question: toLessonQuestion(marker, question) }),
+    // The answer's slide shows the same moment as the question's.
+    ...(question && { question: toLessonQuestion(question, marker) }),
   });
 }
-
-/** The answer's slide shows the same moment as the question's. */
-const toLessonQuestion = (playUntilMarker: string, question: MultipleChoiceQuestion): LessonQuestion => ({
-  text: question.text,
-  prompt: { kind: 'choice', answers: question.answers },
-  playUntilMarker,
-  because: correctExplanation(question),
-});

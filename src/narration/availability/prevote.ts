@@ -6,11 +6,11 @@ import { type RichText, serverRef, richText, termRef } from '../core/parts.ts';
 import {
   ALREADY_VOTED_REASON,
   inConfiguration,
-  oldOrNewLabel,
   disabledRuleNote,
   serverOrItself,
   becomesCandidateText,
   quorumProgressText,
+  majorityRuleText,
 } from '../core/phrases.ts';
 import { LEADER_CONTACT_OUTCOMES, type RuleNarrations, textFromFacts } from '../core/rule-templates.ts';
 import { rejectionSentence, type Sentence, type OutcomeSentenceWriters, actionSentence } from '../core/sentence.ts';
@@ -137,30 +137,7 @@ export const PREVOTE_RULE_TEXT: RuleNarrations = {
   },
   // Pre-vote majority
   'PV-4': {
-    whenApplied: [
-      ...textFromFacts(
-        ['votes', 'needed', 'outgoing'],
-        (me, votes, votesNeeded) =>
-          richText`${serverRef(me)} has ${quorumProgressText(votes, votesNeeded, 'pre-vote')} in the new configuration, as well as a majority of the old one, so it starts an election.`,
-      ),
-      ...textFromFacts(
-        ['votes', 'needed'],
-        (me, votes, votesNeeded) =>
-          richText`${serverRef(me)} has ${quorumProgressText(votes, votesNeeded, 'pre-vote')}, so it starts an election.`,
-      ),
-    ],
-    whenRejected: [
-      ...textFromFacts(
-        ['votes', 'needed', 'outgoing'],
-        (me, votes, votesNeeded, isOldConfiguration) =>
-          richText`${serverRef(me)} has ${quorumProgressText(votes, votesNeeded, 'pre-vote')}${inConfiguration(oldOrNewLabel(isOldConfiguration))}, so it does not start an election yet.`,
-      ),
-      ...textFromFacts(
-        ['votes', 'needed'],
-        (me, votes, votesNeeded) =>
-          richText`${serverRef(me)} has ${quorumProgressText(votes, votesNeeded, 'pre-vote')}, so it does not start an election yet.`,
-      ),
-    ],
+    ...majorityRuleText('pre-vote', 'starts an election', 'does not start an election yet'),
     whenDisabled: [
       ...textFromFacts(
         ['candidateId'],

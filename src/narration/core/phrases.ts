@@ -7,7 +7,7 @@ import type { Configuration, Index, ServerId, Term } from '../../raft/core/types
 import { type DisabledRuleId, DISABLED_RULES } from '../../raft/disabled-rules/index.ts';
 import { plural, pluralize, serverNames, serverSet } from '../../sim/util/english.ts';
 import { type RichText, serverRef, richText, termRef, type TextPart } from './parts.ts';
-import { textFromFacts } from './rule-templates.ts';
+import { textFromFacts, type RuleNarration } from './rule-templates.ts';
 
 export const entryRangeText = (from: Index, to: Index): RichText =>
   from === to
@@ -59,6 +59,34 @@ export function quorumProgressText(count: number, quorumSize: number, noun: stri
 /** Returns a phrase such as " in the old configuration" during joint consensus, and '' otherwise. */
 export const inConfiguration = (configurationLabel: string | undefined): string =>
   configurationLabel === undefined ? '' : ` in the ${configurationLabel} configuration`;
+
+/** The text of the rule that counts votes or pre-votes. `success` and `failure` continue "so it". */
+export const majorityRuleText = (noun: string, success: string, failure: string): RuleNarration => ({
+  whenApplied: [
+    ...textFromFacts(
+      ['votes', 'needed', 'outgoing'],
+      (me, votes, votesNeeded) =>
+        richText`${serverRef(me)} has ${quorumProgressText(votes, votesNeeded, noun)} in the new configuration, as well as a majority of the old one, so it ${success}.`,
+    ),
+    ...textFromFacts(
+      ['votes', 'needed'],
+      (me, votes, votesNeeded) =>
+        richText`${serverRef(me)} has ${quorumProgressText(votes, votesNeeded, noun)}, so it ${success}.`,
+    ),
+  ],
+  whenRejected: [
+    ...textFromFacts(
+      ['votes', 'needed', 'outgoing'],
+      (me, votes, votesNeeded, isOldConfiguration) =>
+        richText`${serverRef(me)} has ${quorumProgressText(votes, votesNeeded, noun)}${inConfiguration(oldOrNewLabel(isOldConfiguration))}, so it ${failure}.`,
+    ),
+    ...textFromFacts(
+      ['votes', 'needed'],
+      (me, votes, votesNeeded) =>
+        richText`${serverRef(me)} has ${quorumProgressText(votes, votesNeeded, noun)}, so it ${failure}.`,
+    ),
+  ],
+});
 
 /**
  * Names a configuration: "configuration {S1, S2, S3} with learner S4" or "the joint configuration of {S1, S2} and {S2,

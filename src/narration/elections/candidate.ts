@@ -15,6 +15,7 @@ import {
   serverOrItself,
   becomesCandidateText,
   quorumProgressText,
+  majorityRuleText,
 } from '../core/phrases.ts';
 import { type RuleNarrations, textFromFacts } from '../core/rule-templates.ts';
 import { rejectionSentence, type OutcomeSentenceWriters, actionSentence } from '../core/sentence.ts';
@@ -131,30 +132,7 @@ export const CANDIDATE_RULE_TEXT: RuleNarrations = {
   },
   // Majority vote
   'EL-3': {
-    whenApplied: [
-      ...textFromFacts(
-        ['votes', 'needed', 'outgoing'],
-        (me, votes, votesNeeded) =>
-          richText`${serverRef(me)} has ${quorumProgressText(votes, votesNeeded, 'vote')} in the new configuration, as well as a majority of the old one, so it becomes the leader.`,
-      ),
-      ...textFromFacts(
-        ['votes', 'needed'],
-        (me, votes, votesNeeded) =>
-          richText`${serverRef(me)} has ${quorumProgressText(votes, votesNeeded, 'vote')}, so it becomes the leader.`,
-      ),
-    ],
-    whenRejected: [
-      ...textFromFacts(
-        ['votes', 'needed', 'outgoing'],
-        (me, votes, votesNeeded, isOldConfiguration) =>
-          richText`${serverRef(me)} has ${quorumProgressText(votes, votesNeeded, 'vote')}${inConfiguration(oldOrNewLabel(isOldConfiguration))}, so it has not won yet.`,
-      ),
-      ...textFromFacts(
-        ['votes', 'needed'],
-        (me, votes, votesNeeded) =>
-          richText`${serverRef(me)} has ${quorumProgressText(votes, votesNeeded, 'vote')}, so it has not won yet.`,
-      ),
-    ],
+    ...majorityRuleText('vote', 'becomes the leader', 'has not won yet'),
     whenDisabled: [
       ...textFromFacts(['voter', 'times', 'votes', 'of', 'outgoing'], duplicateVoteText),
       ...textFromFacts(['voter', 'times', 'votes', 'of'], duplicateVoteText),

@@ -141,12 +141,7 @@ function compacted(
       richText`A snapshot has replaced the entries up to index ${snapshotIndex}, so ${serverRef(server)}’s log starts at index ${snapshotIndex + 1}.`,
       ...(isLeader ? [richText`A follower that needs entry ${index} receives the snapshot instead.`] : []),
     ],
-    serverNotes: groupServerNotes(
-      missing.map((follower) => [
-        follower.server,
-        () => TEXT.missingReplyLabel(follower.because, server, follower.at - now),
-      ]),
-    ),
+    serverNotes: missingServerNotes({ leader: server, missing }, now),
   };
 }
 
@@ -163,10 +158,7 @@ function transferInProgress(
         : richText`${serverRef(target)} must first catch up with ${serverRef(leader)}’s log.`,
       ...(deadline === Infinity ? [] : [TEXT.transferDeadline(leader, target, deadline - now)]),
     ],
-    serverNotes:
-      missing === null
-        ? []
-        : [{ servers: [target], text: TEXT.missingReplyLabel(missing.because, leader, missing.at - now) }],
+    serverNotes: missing === null ? [] : missingServerNotes({ leader, missing: [{ ...missing, server: target }] }, now),
   };
 }
 
@@ -224,10 +216,7 @@ function configurationDiffers(diagnosis: DiagnosisOf<'configurationDiffers'>, no
       TEXT.usesConfiguration(server, ownConfiguration, entryIndex),
       TEXT.usesConfiguration(leader, leaderConfiguration, leaderEntryIndex),
     ],
-    serverNotes:
-      missing === null
-        ? []
-        : [{ servers: [server], text: TEXT.missingReplyLabel(missing.because, leader, missing.at - now) }],
+    serverNotes: missing === null ? [] : missingServerNotes({ leader, missing: [{ ...missing, server }] }, now),
   };
 }
 
@@ -238,9 +227,7 @@ function missingReplicaNotes(
   const { leader, obstacle: blocker, missing } = diagnosis;
   // A leader that doesn't have the entry can't send it.
   const sender = blocker === 'leaderLacksEntry' ? NOBODY : leader;
-  return groupServerNotes(
-    missing.map(({ server, because: reason, at }) => [server, () => TEXT.missingReplyLabel(reason, sender, at - now)]),
-  );
+  return missingServerNotes({ leader: sender, missing }, now);
 }
 
 /** Groups the servers that have the same text into one line. */

@@ -2,7 +2,7 @@
 import { countDifferences } from '../../raft/core/configuration.ts';
 import type { Configuration, ServerId } from '../../raft/core/types.ts';
 import { plannedConfiguration } from '../../raft/membership/changes.ts';
-import { newestLeader } from '../analysis/configuration.ts';
+import { newestLeader, type MemberStatus } from '../analysis/configuration.ts';
 import { connectivityOf } from '../analysis/connectivity.ts';
 import { findElectionDeadlock } from '../analysis/election-deadlock.ts';
 import { hasMajority } from '../analysis/reachability.ts';
@@ -25,13 +25,7 @@ export const MEMBERSHIP_HANDLERS: CommandHandlers<typeof MEMBERSHIP_COMMANDS> = 
       (configurationAfterRequestedChanges(world, leader).voters.includes(server)
         ? rejectCommand('alreadyVoter', { server })
         : null),
-    apply: (world, { server, leader }) => {
-      requestMembershipChanges(
-        world,
-        leader,
-        withMemberStatus(configurationAfterRequestedChanges(world, leader), server, 'voter'),
-      );
-    },
+    apply: (world, { server, leader }) => requestMemberStatus(world, leader, server, 'voter'),
   },
   demote: {
     check: (world, { server, leader }) => {
@@ -41,13 +35,7 @@ export const MEMBERSHIP_HANDLERS: CommandHandlers<typeof MEMBERSHIP_COMMANDS> = 
       if (learners.includes(server)) return rejectCommand('alreadyLearner', { server });
       return voters.length === 1 && voters[0] === server ? rejectCommand('onlyVoter', { server }) : null;
     },
-    apply: (world, { server, leader }) => {
-      requestMembershipChanges(
-        world,
-        leader,
-        withMemberStatus(configurationAfterRequestedChanges(world, leader), server, 'learner'),
-      );
-    },
+    apply: (world, { server, leader }) => requestMemberStatus(world, leader, server, 'learner'),
   },
   replaceServer: {
     check: (world, { server, leader }) => {
@@ -76,13 +64,7 @@ export const MEMBERSHIP_HANDLERS: CommandHandlers<typeof MEMBERSHIP_COMMANDS> = 
       if (!voters.includes(server) && !learners.includes(server)) return rejectCommand('notAMember', { server });
       return voters.length === 1 && voters[0] === server ? rejectCommand('onlyVoter', { server }) : null;
     },
-    apply: (world, { server, leader }) => {
-      requestMembershipChanges(
-        world,
-        leader,
-        withMemberStatus(configurationAfterRequestedChanges(world, leader), server, 'none'),
-      );
-    },
+    apply: (world, { server, leader }) => requestMemberStatus(world, leader, server, 'none'),
   },
   addServer: {
     check: (world, { leader }) => rejectIfClusterFull(world) ?? rejectIfNoLeader(world, leader),
@@ -146,13 +128,19 @@ function requestMembershipChanges(
   for (const { voters, learners } of configurations)
     stepServer(world, node, { type: 'changeMembers', voters, learners });
 }
+
+function requestMemberStatus(world: World, leader: ServerId, server: ServerId, status: MemberStatus): void {
+  const planned = configurationAfterRequestedChanges(world, leader);
+  requestMembershipChanges(world, leader, withMemberStatus(planned, server, status));
+}
+
 type VotersAndLearners = Pick<Configuration, 'voters' | 'learners'>;
 
 /** The same configuration with `server` as a voter, as a learner, or removed. */
 function withMemberStatus(
   { voters, learners }: VotersAndLearners,
   server: ServerId,
-  status: 'voter' | 'learner' | 'none',
+  status: MemberStatus,
 ): VotersAndLearners {
   const withoutServer = (ids: readonly ServerId[]) => ids.filter((id) => id !== server);
   return {

@@ -65,9 +65,7 @@ export function simulateClientRun(seed: number, options: ClientRunOptions = {}):
     readAtEveryLeader(world, random, modes);
     onStep?.(world);
   }
-  healAllFaults(world, (name, args) => {
-    executeCommand(world, name, args);
-  });
+  healAllFaults(world);
   // Removed servers may keep disrupting the cluster, so responses are not guaranteed after membership changes.
   const livenessFailure = answersReads(world, modes) || changesMembership ? '' : 'readUnanswered';
   return runResultWithLinearizability(world, livenessFailure);

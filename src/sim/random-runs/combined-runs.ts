@@ -176,7 +176,7 @@ function commandPausedServer(world: World, random: RandomSource, mayDisturbClock
  */
 function isCatchUpPhaseStuck(world: World, random: RandomSource): boolean {
   const { writeRate } = world.settings;
-  healAllFaults(world, (name, args) => void executeCommand(world, name, args));
+  healAllFaults(world);
   executeCommand(world, 'changeSetting', { setting: 'writeRate', value: writeRate });
   advanceTo(world, world.now + SECOND);
   addSeveralServers(world, random, MAX_RANDOM_SERVERS + 3);

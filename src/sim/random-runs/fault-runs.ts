@@ -91,9 +91,7 @@ export function simulateFaultRun(
     });
     onStep?.(world);
   }
-  healAllFaults(world, (name, args) => {
-    executeCommand(world, name, args);
-  });
+  healAllFaults(world);
   const livenessFailure = checksLiveness ? checkLiveness(world, random, changesMembers) : '';
   return {
     run: world.run,

@@ -55,7 +55,10 @@ const MAX_REPLICATION_EVENTS = 200_000;
  * Heals every fault. Commands that have nothing to heal are rejected, which is harmless. Log compaction stays on, so
  * that lagging servers have to catch up through snapshots.
  */
-export function healAllFaults(world: World, execute: CommandFunction<void>): void {
+export function healAllFaults(
+  world: World,
+  execute: CommandFunction<void> = (name, args) => void executeCommand(world, name, args),
+): void {
   const settingsToReset = SETTINGS.filter(({ id }) => id !== 'compactAfter');
   // Do two passes, because the minimum election timeout is rejected while it would exceed the maximum, and vice versa.
   for (const { id } of [...settingsToReset, ...settingsToReset])

@@ -5,11 +5,11 @@ import { drawRandom, scaleRandom } from '../util/random.ts';
 export type RandomSource = (max: number) => number;
 
 /** An arbitrary id that the simulator's own streams don't use. */
-const DEFAULT_STREAM = 0xd1ce;
+const STREAM = 0xd1ce;
 
-export function createRandomSource(seed: number, stream = DEFAULT_STREAM): RandomSource {
+export function createRandomSource(seed: number): RandomSource {
   let counter = 0;
-  return (max) => scaleRandom(drawRandom(seed, stream, counter++), max);
+  return (max) => scaleRandom(drawRandom(seed, STREAM, counter++), max);
 }
 
 export const pickRandom = <T>(list: readonly T[], random: RandomSource): T => list[random(list.length - 1)]!;

@@ -1,5 +1,5 @@
 /** Shrinks a failed random run by replaying it with fewer commands. */
-import { advanceTo, createWorld, executeCommand, type Micros, processNextEvent, type Run } from '../../../sim/index.ts';
+import { advanceTo, createWorld, type Micros, processNextEvent, type Run } from '../../../sim/index.ts';
 import { runResultWithLinearizability } from '../../../sim/random-runs/client-runs.ts';
 import { checkLiveness, healAllFaults, type LivenessFailure } from '../../../sim/random-runs/liveness.ts';
 import { createRandomSource } from '../../../sim/random-runs/random-source.ts';
@@ -66,7 +66,7 @@ function replayUntil(run: Run, end: Micros): RandomRun {
 function replayAndRecover(run: Run): RandomRun {
   const world = createWorld(run);
   while (world.nextCommandIndex < run.commands.length) processNextEvent(world);
-  healAllFaults(world, (name, args) => void executeCommand(world, name, args));
+  healAllFaults(world);
   const mayHaveChangedMembers = true;
   const livenessFailure: LivenessFailure = checkLiveness(world, createRandomSource(run.seed), mayHaveChangedMembers);
   return runResultWithLinearizability(world, livenessFailure);

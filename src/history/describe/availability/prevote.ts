@@ -5,7 +5,7 @@ import { REQUEST_VOTE_RULES } from '../../../raft/elections/voter.ts';
 import { voteDenialReasonOf, isVoteRejection } from '../../../raft/elections/reports.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';
 import { ignoredMessageOutcomes, type MessageDelivery, rejectionByRules } from '../core/delivery.ts';
-import { groupField, majorityShortfallFacts, quorumGroupOf } from '../core/quorum-groups.ts';
+import { majorityShortfallFacts, voteCountFields } from '../core/quorum-groups.ts';
 import type { RuleReportReaders } from '../core/rule-reader.ts';
 import { didRuleTakeEffect, onMessage, reportOf, senderFactReader } from '../core/rule-context.ts';
 import type { EventOutcome } from '../outcome.ts';
@@ -60,20 +60,9 @@ export function preVoteResponseOutcomes(
   const countReport = delivery.firedRules.find(({ rule }) => rule === PRE_VOTE_MAJORITY_RULE);
   const { role } = delivery.before.volatile;
   if (countReport === undefined || role.name !== 'preCandidate') return ignoredMessageOutcomes(delivery);
-  const { votes, needed } = countReport.facts as { votes: number; needed: number };
   const term = delivery.before.persistent.currentTerm + 1;
-  const group = quorumGroupOf(delivery, countReport.facts);
   return [
-    {
-      what: 'countsPreVote',
-      from: delivery.from,
-      granted,
-      votes,
-      needed,
-      voterCount: group.voterCount,
-      term,
-      ...groupField(group),
-    },
+    { what: 'countsPreVote', from: delivery.from, granted, term, ...voteCountFields(delivery, countReport.facts) },
   ];
 }
 

@@ -54,6 +54,12 @@ export function quorumGroupOf(event: ServerTransition, { outgoing }: Facts, inde
 export const groupField = ({ group }: QuorumGroup): Pick<QuorumGroup, 'group'> =>
   group === undefined ? {} : { group };
 
+/** Returns the fields of an outcome that counts votes or pre-votes, given the facts of the majority rule. */
+export function voteCountFields(event: ServerTransition, facts: Facts) {
+  const group = quorumGroupOf(event, facts);
+  return { votes: facts['votes']!, needed: facts['needed']!, voterCount: group.voterCount, ...groupField(group) };
+}
+
 /**
  * Returns the `nonVoterStatus` field that says why a server's replica does not count, or an empty object for a voter.
  */

@@ -23,7 +23,7 @@ import { voteDenialReasonOf } from '../../../raft/elections/reports.ts';
 import { REQUEST_VOTE_RULES } from '../../../raft/elections/voter.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';
 import { ignoredMessageOutcomes, type MessageDelivery, rejectionByRules } from '../core/delivery.ts';
-import { groupField, majorityShortfallFacts, quorumGroupOf, type QuorumTally } from '../core/quorum-groups.ts';
+import { majorityShortfallFacts, quorumGroupOf, type QuorumTally, voteCountFields } from '../core/quorum-groups.ts';
 import type { RuleReportReaders } from '../core/rule-reader.ts';
 import {
   didRuleTakeEffect,
@@ -82,22 +82,8 @@ export function voteResponseOutcomes(
   const countReport = firedRules.find(({ rule }) => rule === MAJORITY_VOTE_RULE);
   const { role } = before.volatile;
   if (countReport === undefined || role.name !== 'candidate') return ignoredMessageOutcomes(delivery);
-  const { votes, needed } = countReport.facts as { votes: number; needed: number };
-  const group = quorumGroupOf(delivery, countReport.facts);
   const repeatField = granted && timesCounted(role.votes[from]) > 0 ? { isRepeat: true as const } : {};
-  return [
-    {
-      what: 'countsVote',
-      from,
-      granted,
-      votes,
-      needed,
-      voterCount: group.voterCount,
-      term,
-      ...groupField(group),
-      ...repeatField,
-    },
-  ];
+  return [{ what: 'countsVote', from, granted, term, ...voteCountFields(delivery, countReport.facts), ...repeatField }];
 }
 
 /** A message brought a higher term or started an election, or a candidate won. */
