@@ -22,7 +22,6 @@ export interface ReportRow extends GradeRow {
 export interface GradeReport {
   /** Sorted by name, with notes on late and repeated submissions and on identical links. */
   readonly rows: readonly ReportRow[];
-  readonly passedCount: number;
   /** Such as "2 of 3 submissions passed. Average score: 1.5 of 2." */
   readonly summaryText: string;
   /** Warns that the rows have different maximum scores. It is '' if they don't. */
@@ -55,7 +54,6 @@ export function createReport(gradedRows: readonly GradeRow[]): GradeReport {
   const passedCount = rows.filter(({ status }) => status === 'passed').length;
   return {
     rows,
-    passedCount,
     summaryText: summaryOf(rows, passedCount),
     versionWarning: mixedAssignmentVersionsWarning(rows),
   };

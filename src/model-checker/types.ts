@@ -7,7 +7,7 @@ import type { Index, RuleId, ServerId, Term } from '../raft/index.ts';
 import type { ReadModeId } from '../sim/settings/read-modes.ts';
 import type { NamedCondition } from '../sim/conditions/parse.ts';
 import type { Moment } from '../history/index.ts';
-import type { CheckId, EventId, Run, RunCommand } from '../sim/index.ts';
+import type { CheckId, EventId, Run } from '../sim/index.ts';
 
 export type { ModelChoice };
 
@@ -157,14 +157,9 @@ export type ModelCheckResult =
 
 /** The steps of a search, replayed in the simulator under the manual clock. */
 export interface WitnessRun {
-  /** The whole run from time 0: the original commands, then `setupCommands`, then the commands of the steps. */
+  /** The whole run from time 0: the original commands, then those that prepare the search, then those of the steps. */
   readonly run: Run;
-  /**
-   * The commands that switch to the manual clock, heal links, resume servers, complete disk writes and drop unused
-   * messages.
-   */
-  readonly setupCommands: readonly RunCommand[];
-  /** The moment after `setupCommands`. */
+  /** The moment before the first step. */
   readonly start: Moment;
   readonly steps: readonly WitnessStep[];
   /**
@@ -181,7 +176,6 @@ export interface DescribedStep {
 }
 
 export interface WitnessStep extends DescribedStep {
-  readonly commands: readonly RunCommand[];
   readonly end: Moment;
 }
 

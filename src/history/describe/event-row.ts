@@ -17,22 +17,11 @@ import { withoutPosition } from '../../sim/commands/index.ts';
 
 /** Returns one row of the Events list. `violations` are the safety violations that this event caused. */
 export function describeEvent(event: SimEvent, violations: readonly Violation[] = []): EventRow {
-  const { id, at, kind, server, cause, previousAtServer: previousEventAtServer, envelope, marks } = event;
+  const { id, at, kind, server, cause, envelope, marks } = event;
   const violationOutcomes = bySeverity(violations).map((violation): EventOutcome => ({ what: 'violates', violation }));
   const outcomes = [...violationOutcomes, ...outcomesOf(event)];
   const firedRules = ruleReportsWithFacts(event, outcomes);
-  return {
-    id,
-    at,
-    kind,
-    server,
-    cause,
-    previousEventAtServer,
-    message: envelope?.id ?? NO_MESSAGE,
-    marks,
-    outcomes,
-    firedRules,
-  };
+  return { id, at, kind, server, cause, message: envelope?.id ?? NO_MESSAGE, marks, outcomes, firedRules };
 }
 
 /** Returns the event's outcomes, most important first. There is always at least one. */

@@ -21,8 +21,6 @@ export interface EventRow {
   readonly server: ServerId;
   /** The event that sent the message, set the timer or issued the disk write. */
   readonly cause: EventId;
-  /** The previous event at the same server. */
-  readonly previousEventAtServer: EventId;
   /** The id of the event's message, or `NO_MESSAGE`. */
   readonly message: MessageId;
   /** The categories of the event, such as a role change or a fault, as a bit set of `EventMark` values. */

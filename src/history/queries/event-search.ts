@@ -12,18 +12,14 @@ import { talliedMarks } from '../record/tally.ts';
 import { ANY_SERVER } from '../../sim/util/wildcards.ts';
 
 /** Returns the first event at or after `from` with one of `marks`, or null. */
-export function findNextEvent(
-  history: History,
-  from: EventId,
-  marks: number,
-  server: ServerId = ANY_SERVER,
-): SimEvent | null {
+export function findNextEvent(history: History, from: EventId, marks: number): SimEvent | null {
   const { segmentSize, tallies, end } = history;
   for (let id = Math.max(0, from); id < end.events;) {
     const segment = segmentOf(history, id);
-    if (mayContain(history, segment, marks, server)) {
+    if (mayContain(history, segment, marks, ANY_SERVER)) {
       const events = segmentEvents(history, segment);
-      for (let i = id % segmentSize; i < events.length; i++) if (isWanted(events[i]!, marks, server)) return events[i]!;
+      for (let i = id % segmentSize; i < events.length; i++)
+        if (isWanted(events[i]!, marks, ANY_SERVER)) return events[i]!;
     }
     if (segment === tallies.length - 1) break;
     id = (segment + 1) * segmentSize;

@@ -26,13 +26,10 @@ function settledHistory(): History {
 }
 
 describe('advancing', () => {
-  test('stops at the requested time, or earlier at an event limit or a key event', () => {
+  test('stops at the requested time, or earlier at an event limit', () => {
     const history = createHistory(defaultRun(1));
-    expect(advance(history, 500 * MS, { maxEvents: 7 })).toEqual({ eventsRun: 7, stopReason: 'eventLimit' });
-    // A key event is an important one, such as an election.
-    const { stopReason, eventsRun } = advance(history, 500 * MS, { stopOnKeyEvent: true });
-    expect(stopReason).toBe('keyEvent');
-    expect(eventById(history, 6 + eventsRun)!.marks & KEY_EVENT_MARKS).not.toBe(0);
+    expect(advance(history, 500 * MS, { maxEvents: 7 })).toEqual({ stopReason: 'eventLimit' });
+    expect(history.world.events).toBe(7);
     expect(advance(history, 500 * MS).stopReason).toBe('time');
     expect(history.world.now).toBe(500 * MS);
   });

@@ -13,7 +13,7 @@ import {
   processNextEventDueBy,
 } from '../../sim/event-loop.ts';
 import type { CommandInput, CommandName } from '../../sim/index.ts';
-import { type EventId, KEY_EVENT_MARKS, EventMark, type Micros, type SimEvent } from '../../sim/state/types.ts';
+import { type EventId, EventMark, type Micros, type SimEvent } from '../../sim/state/types.ts';
 import { forkWorld } from '../../sim/state/world.ts';
 import { type History, recordEvent } from './history.ts';
 import { afterEvents, type Moment, RUN_START } from './moment.ts';
@@ -22,29 +22,21 @@ import { eventById, isAtOrPastEnd, nearestWorld, replayTo, worldAtTime } from '.
 export interface AdvanceOptions {
   /** The most events to run. */
   readonly maxEvents?: number;
-  /** Whether to stop after a key event, which is an important one such as an election. */
-  readonly stopOnKeyEvent?: boolean;
   readonly stopOnViolation?: boolean;
 }
 export interface AdvanceResult {
-  /** The number of events that ran. */
-  readonly eventsRun: number;
   /** Why advancing stopped. With `time`, the clock is at the requested time, or at the end of a frozen history. */
-  readonly stopReason: 'time' | 'eventLimit' | 'keyEvent' | 'violation';
+  readonly stopReason: 'time' | 'eventLimit' | 'violation';
 }
 
 /** Runs the events up to and including time `to`. Recorded events are replayed, and new ones are recorded. */
 export function advance(history: History, to: Micros, options: AdvanceOptions = {}): AdvanceResult {
-  const { maxEvents = Infinity, stopOnKeyEvent = false, stopOnViolation = false } = options;
-  const stopMarks = (stopOnKeyEvent ? KEY_EVENT_MARKS : 0) | (stopOnViolation ? EventMark.violation : 0);
+  const { maxEvents = Infinity, stopOnViolation = false } = options;
   for (let eventsRun = 0; ; eventsRun++) {
-    if (eventsRun === maxEvents && nextEventTime(history.world) <= to) return { eventsRun, stopReason: 'eventLimit' };
+    if (eventsRun === maxEvents && nextEventTime(history.world) <= to) return { stopReason: 'eventLimit' };
     const event = runNextEvent(history, to);
-    if (event === null) return { eventsRun, stopReason: 'time' };
-    if ((event.marks & stopMarks) !== 0) {
-      const isViolation = stopOnViolation && (event.marks & EventMark.violation) !== 0;
-      return { eventsRun: eventsRun + 1, stopReason: isViolation ? 'violation' : 'keyEvent' };
-    }
+    if (event === null) return { stopReason: 'time' };
+    if (stopOnViolation && (event.marks & EventMark.violation) !== 0) return { stopReason: 'violation' };
   }
 }
 

@@ -26,8 +26,6 @@ import {
 
 export interface PreparedWorld {
   readonly world: World;
-  /** The number of commands in the run before it was prepared. */
-  readonly originalCommandCount: number;
   /** One sentence for each simplification that the user should know about. */
   readonly assumptions: readonly string[];
 }
@@ -101,5 +99,5 @@ export function simplifyWorldForSearch(originalWorld: World, downServers: readon
   if (hasPendingReads || world.heldMessages.some(({ from, to }) => from === CLIENT || to === CLIENT)) {
     assumptions.push('Pending reads and client messages that are in flight at the start are dropped.');
   }
-  return { world, originalCommandCount: originalWorld.nextCommandIndex, assumptions };
+  return { world, assumptions };
 }

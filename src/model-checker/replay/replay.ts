@@ -41,11 +41,9 @@ export function replaySteps(
   const messageUses = run.flatMap((step) => step.events.map((event) => messageUsesOf(event, step, world.options)));
   messageUses.push(keptMessages.map((modelMessage) => ({ modelMessage, isDelivered: true })));
   if (run.length > 0) messageMap.dropUnneeded(messageUses.flat());
-  const setupCommands = world.run.commands.slice(prepared.originalCommandCount);
   const start = momentIn(world);
   const events: SimEvent[][] = [];
   const steps = run.map((step): WitnessStep => {
-    const firstCommandIndex = world.nextCommandIndex;
     events.push(
       step.events.flatMap((event) => {
         messageUses.shift();
@@ -55,13 +53,9 @@ export function replaySteps(
       }),
     );
     if (dropsOthers || step !== run.at(-1)) messageMap.dropUnneeded(messageUses.flat());
-    return {
-      ...describeStep(step, world.options),
-      commands: world.run.commands.slice(firstCommandIndex),
-      end: momentIn(world),
-    };
+    return { ...describeStep(step, world.options), end: momentIn(world) };
   });
-  return { run: world.run, setupCommands, start, steps, decisiveEvent: findDecisiveEvent(events) };
+  return { run: world.run, start, steps, decisiveEvent: findDecisiveEvent(events) };
 }
 
 /** Returns the world's position in its run: the number of events so far, and the time. */

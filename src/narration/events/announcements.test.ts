@@ -83,7 +83,6 @@ describe('the announcement of new events', () => {
       kind: 'deliver',
       server: 4,
       cause: 0,
-      previousEventAtServer: 0,
       message: 0,
       firedRules: [],
     },

@@ -2,14 +2,13 @@
 import type { EventOutcome } from '../../history/describe/outcome.ts';
 import type { EventRow } from '../../history/describe/types.ts';
 
-/** `cause` and `previousEventAtServer` are event ids, and `marks` holds `EventMark` bit flags. */
+/** `cause` is an event id, and `marks` holds `EventMark` bit flags. */
 export const eventRow = (outcomes: readonly EventOutcome[], overrides: Partial<EventRow> = {}): EventRow => ({
   id: 1,
   at: 0,
   kind: 'deliver',
   server: 3,
   cause: 0,
-  previousEventAtServer: 0,
   message: 0,
   marks: 0,
   outcomes,

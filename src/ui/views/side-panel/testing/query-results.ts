@@ -19,7 +19,6 @@ export const makeEventRow = (
     server,
     kind: 'deliver',
     cause: id - 1,
-    previousEventAtServer: id - 1,
     message: 0,
     marks: 0,
     firedRules: [],
