@@ -71,6 +71,8 @@ const hostedBuild: UserConfig = {
   build: {
     // Inlined assets would be data: URLs, which the Content Security Policy blocks.
     assetsInlineLimit: 0,
+    // The report takes seconds, and lists hundreds of files.
+    reportCompressedSize: false,
     // Search's index is the largest file.
     chunkSizeWarningLimit: 1200,
     // Every supported browser has modulepreload.

@@ -183,7 +183,7 @@ test('accessible in both themes: the space-time diagram, with a selection and fr
   await page.keyboard.press('3');
   await cluster.selectionAction('More').click();
   await page.getByRole('menuitem', { name: 'View as S3' }).click();
-  await expect(page.getByText('What S3 knows')).toBeVisible();
+  await expect(page.getByRole('heading', { name: /^S3’s view/ })).toBeVisible();
   await expectAccessible(page);
   await page.keyboard.press('e');
   await expect(page.getByText('Viewing as S3', { exact: true })).toBeVisible();

@@ -13,7 +13,7 @@ test('Learn leads to an article, and the article leads to a step of its lesson',
   await expectAccessible(book);
   await book.getByRole('link', { name: 'Log Matching', exact: true }).click();
   await expect(book).toHaveTitle('Log Matching · Raft, illustrated');
-  await book.getByText('Show a solution').click();
+  await book.getByText('Show a solution').first().click();
   await expectAccessible(book);
 
   await book.getByRole('link', { name: 'Try it' }).nth(2).click();
@@ -28,7 +28,8 @@ test('an article is legible at each width, with one version of each picture', as
   await page.goto('lessons/log-replication.html');
   await page.evaluate(() => document.fonts.ready);
   for (const width of [360, 779, 780, 1366]) {
-    await page.setViewportSize({ width, height: 900 });
+    // Text outside the window would count as clipped.
+    await page.setViewportSize({ width, height: 12_000 });
     await expect(page.getByRole('figure').first().locator('svg:visible')).toHaveCount(1);
     expect(await findTextProblems(page)).toEqual([]);
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width);

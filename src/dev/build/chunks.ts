@@ -94,6 +94,8 @@ const PAGE_GROUPS: readonly Group[] = [
       'src/ui/components/fields/server-fields.ts',
       'src/ui/components/headline/use-stepped-event-text.ts',
       'src/ui/components/page/PageLoadStatus.tsx',
+      'src/ui/components/page/SiteLink.tsx',
+      'src/content/lessons/article-path.ts',
       'src/ui/components/page/use-async-result.ts',
       'src/ui/components/question/AnswerFeedback.tsx',
       'src/ui/components/question/ClickedRuleCard.tsx',
@@ -232,10 +234,17 @@ const WORKER_GROUPS: readonly Group[] = [
       'src/workers/simulation/frame/message-fields.ts',
     ],
   },
-  // A board needs these for its start and its goal, but reads no scenario file.
-  { name: 'expectations', files: ['src/formats/scenario/expectations/index.ts', 'src/sim/default-run.ts'] },
+  // Lessons, scenarios and boards all need scenes and expectations, but a board reads no scenario file.
+  {
+    name: 'lessons',
+    files: [
+      'src/formats/scenario/expectations/index.ts',
+      'src/sim/default-run.ts',
+      'src/workers/simulation/methods/lessons.ts',
+      'src/workers/simulation/scene/journeys.ts',
+    ],
+  },
   { name: 'scenarios', files: ['src/workers/simulation/methods/scenarios.ts'] },
-  { name: 'lessons', files: ['src/workers/simulation/methods/lessons.ts', 'src/workers/simulation/scene/journeys.ts'] },
   { name: 'step-engine', files: ['src/history/steps/edit.ts', 'src/history/steps/rows.ts'] },
 ];
 

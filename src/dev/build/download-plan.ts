@@ -20,7 +20,6 @@ const plannedChunks = (): readonly PlannedChunk[] => [
   ['page', 'deferred-slices', '#'],
   // A shared run's hash starts with a digit.
   ['worker', 'scenarios', `#${NOT_A_PAGE}(?!cluster(\\?|$))[a-z]`],
-  ['worker', 'lessons', '#lesson/'],
   ['worker', 'boards', `#lesson/(${lessonsThatOpenOnBoard().join('|')})$`],
   ['page', 'lesson', '#lesson/'],
   ['page', 'cluster', `^$|#${NOT_A_PAGE}(?!lesson/)`],
