@@ -34,7 +34,9 @@ export function AssignmentForm(props: {
     if (!isComplete) return;
     actions.setPage('assignments', addAssignment(result));
     // Creating another kind of assignment must not discard the questions that the instructor has written.
-    useDraft.setState(({ ownQuestions }) => (result.kind === 'quiz' ? EMPTY_DRAFT : { ...EMPTY_DRAFT, ownQuestions }));
+    useDraft.setState(({ questionKeys, ownQuestions }) =>
+      result.kind === 'quiz' ? EMPTY_DRAFT : { ...EMPTY_DRAFT, questionKeys, ownQuestions },
+    );
   };
   return (
     <>
