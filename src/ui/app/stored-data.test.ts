@@ -19,6 +19,7 @@ import type { Poll } from '../store/poll/instructor/record.ts';
 import { countVotesByRound, toResults } from '../store/poll/instructor/rounds.ts';
 import { selectQuestion } from '../store/poll/instructor/state.ts';
 import { readJoinedPolls } from '../store/poll/student/joined-polls.ts';
+import { recallAssignment } from '../components/page/open-assignment.ts';
 import { readPreference, savePreference } from '../components/preferences.ts';
 import { createGame } from '../store/board/game.ts';
 import { mergeBackup } from '../store/backup/backup.ts';
@@ -40,8 +41,13 @@ import { toReleasedNames } from '../store/presentation/released-names.ts';
 
 /** What the build of one release wrote to the browser's storage. No release uses IndexedDB or cookies. */
 interface Release {
-  /** The run that the release was showing. */
-  readonly shown: { readonly digest: string; readonly clock: number; readonly events: number };
+  /** The run that the release was showing. `steps` has the titles of its steps, if it was built in Step by step. */
+  readonly shown: {
+    readonly digest: string;
+    readonly clock: number;
+    readonly events: number;
+    readonly steps?: readonly string[];
+  };
   /** The links that students got for the stored assignments. */
   readonly assignmentLinks?: readonly string[];
   readonly localStorage: Readonly<Record<string, string>>;
@@ -69,13 +75,16 @@ async function listQuizQuestions({ actions }: TestStore): Promise<readonly strin
 }
 
 const CHECKS: Readonly<Record<string, Check>> = {
-  async run({ actions, state }, _, { shown: { digest, clock, events } }) {
-    expect(await actions.fetchUnsavedRuns()).toContainEqual(
-      expect.objectContaining({ scenario: expect.objectContaining({ title: 'My class' }) }),
-    );
+  async run({ actions, state }, _, { shown: { digest, clock, events, steps } }) {
+    const unsavedRuns = await actions.fetchUnsavedRuns();
     actions.continuePreviousRun();
     await eventually(() => expect(state()).toMatchObject({ currentTime: clock, eventCount: events }));
     expect(await actions.fetchStateHash()).toBe(digest);
+    if (steps) {
+      await eventually(() => expect(state().stepRows.flatMap(({ id, title }) => (id ? title : []))).toEqual(steps));
+      return expect(state().scenario?.story).toMatchObject([{ note: 'The leader crashes.', moment: { events } }]);
+    }
+    expect(unsavedRuns.map(({ scenario }) => scenario?.title)).toContain('My class');
     expect(state().branches.map(({ name }) => name)).toEqual(['', 'With a cut link']);
     expect(state().bookmarks.map(({ note }) => note)).toEqual(['After the crash', 'After the cut']);
     expect(state().scenario?.story).toMatchObject([
@@ -181,7 +190,8 @@ const CHECKS: Readonly<Record<string, Check>> = {
   async assignments({ storage }, text) {
     const stored = JSON.parse(text) as Record<string, { grades: GradeRow[] }>;
     const { list } = createSavedAssignments(storage).useSavedAssignments.getState();
-    expect(list.map(({ assignment }) => assignment.kind).sort()).toEqual(['puzzle', 'quiz', 'run']);
+    expect(list.map(({ id }) => id).sort()).toEqual(Object.keys(stored).sort());
+    expect(list.map(({ assignment }) => assignment.kind)).toEqual(expect.arrayContaining(['puzzle', 'quiz', 'run']));
     const rows = list.flatMap(({ grades }) => grades);
     expect(rows.flatMap(({ student }) => student?.id ?? []).sort()).toEqual(['1001', '1002', '21', '22']);
     for (const { id, assignment, grades } of list) {
@@ -222,6 +232,8 @@ const CHECKS: Readonly<Record<string, Check>> = {
     openPolls(testStore, { connect }).actions.connect();
     expect(connect.mock.calls).toMatchObject([[{ key: 'sample-instructor-key' }]]);
   },
+  openAssignment: async () =>
+    expect(await readAssignmentLink(recallAssignment()!)).toMatchObject({ assignment: { kind: 'course' } }),
   hostsPoll: () => expect(browserPollEnvironment.isHostTab()).toBe(true),
   joinedPolls: ({ storage }, text) => expect(storage.load('joinedPolls', readJoinedPolls)).toEqual(JSON.parse(text)),
   // `railWidth` is the former key of `panelWidth`.
