@@ -1,44 +1,9 @@
-import type { Locator, Page } from 'playwright/test';
 import { ClusterPage } from '../support/cluster.ts';
 import { Keyboard } from '../support/keyboard.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { speedUpClock } from '../support/fast-clock.ts';
+import { Lesson } from '../support/lesson.ts';
 import { expect, test } from '../support/test.ts';
-
-/** Drives the lesson player. `open` loads "The replicated log", a lesson with three kinds of question. */
-class Lesson {
-  readonly page: Page;
-  readonly panel: Locator;
-  readonly picture: Locator;
-
-  constructor(page: Page) {
-    this.page = page;
-    this.panel = page.getByRole('complementary', { name: 'Lesson' });
-    this.picture = page.getByRole('group', { name: 'Picture' });
-  }
-
-  async open(step = ''): Promise<void> {
-    await this.page.goto(`./#lesson/an-ordered-log${step === '' ? '' : `/${step}`}`);
-    await expect(this.panel).toBeVisible();
-  }
-
-  /** Waits for a phase, such as Read, Predict or Watch, which the panel's heading names. */
-  async expectPhase(phase: string): Promise<void> {
-    await expect(this.panel.getByRole('heading', { level: 2, name: phase })).toBeVisible();
-  }
-
-  button(name: string): Locator {
-    return this.panel.getByRole('button', { name, exact: true });
-  }
-
-  option(name: RegExp): Locator {
-    return this.panel.getByRole('radio', { name });
-  }
-
-  get submit(): Locator {
-    return this.button('Submit answer');
-  }
-}
 
 test.beforeEach(({ page }) => speedUpClock(page));
 
@@ -149,64 +114,4 @@ test('a student causes a stale read, and replays the same moves with follower re
   await expect(page.getByRole('region', { name: /^The same moves/ })).toContainText('C1 reads x=2 from S2.', {
     timeout: 20_000,
   });
-});
-
-test('an open question blocks playback, and the submit button is visible at every window size', async ({ page }) => {
-  const lesson = new Lesson(page);
-  await lesson.open('two-writes');
-  await lesson.expectPhase('Predict');
-  await page.getByRole('button', { name: 'Full cluster' }).click();
-  await expect(page.getByRole('button', { name: 'Play', exact: true })).toHaveAttribute('aria-disabled', 'true');
-  const { clock } = new ClusterPage(page);
-  const initialTime = await clock.innerText();
-  await page.keyboard.press('ArrowRight');
-  await page.keyboard.press('End');
-  await page.keyboard.press('Space');
-  await expect(clock).toHaveText(initialTime);
-  await lesson.expectPhase('Predict');
-  await page.getByRole('button', { name: 'Step picture' }).click();
-
-  for (const [width, height] of [
-    [820, 1180],
-    [720, 450],
-    [390, 844],
-  ] as const)
-    await test.step(`${width} by ${height}: nothing scrolls sideways, and the submit button is large enough`, async () => {
-      await page.setViewportSize({ width, height });
-      await expect(lesson.submit).toBeInViewport({ ratio: 1 });
-      await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBe(0);
-      const buttonHeight = async () => (await lesson.submit.boundingBox())?.height;
-      await expect.poll(buttonHeight).toBeGreaterThanOrEqual(width < 600 ? 44 : 34);
-    });
-});
-
-test('neither the picture nor the full cluster shows the replica counts while a question is open', async ({ page }) => {
-  const lesson = new Lesson(page);
-  await page.goto('./#lesson/both-must-agree/three-of-five');
-  await lesson.expectPhase('Predict');
-  await expect(lesson.picture).toContainText('Configuration');
-  await expect(lesson.picture).not.toContainText('of 3');
-  await page.getByRole('button', { name: 'Full cluster' }).click();
-  const replicaCount = page.getByText(/^Cnew: 1 of 3/);
-  await expect(replicaCount).toBeAttached();
-  await expect(replicaCount).toBeHidden();
-  await expect(page.getByText('Replacing two servers through joint consensus')).toHaveCount(0);
-  await page.goto('./#lesson/both-must-agree/both');
-  await expect(lesson.picture).toContainText('1 of 3');
-});
-
-test('a link to a question reveals nothing about the run while the lesson panel is still loading', async ({ page }) => {
-  const script = /\/lesson-[\w-]{7,8}\.js/;
-  let releaseScript = () => {};
-  const scriptReleased = new Promise<void>((resolve) => (releaseScript = resolve));
-  await page.route(script, (route) => scriptReleased.then(() => route.continue()));
-  const scriptRequest = page.waitForRequest(script);
-  await page.goto('./#lesson/leases/slow');
-  await scriptRequest;
-  await expect(page).toHaveTitle(/lease/i);
-  await expect(page.getByRole('heading', { level: 1 })).toHaveCount(0);
-  await expect(page.getByRole('region', { name: 'Cluster' })).toHaveCount(0);
-  releaseScript();
-  await new Lesson(page).expectPhase('Predict');
-  await expect(page.getByText(/lease is still valid/)).toHaveCount(0);
 });

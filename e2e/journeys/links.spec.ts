@@ -1,7 +1,6 @@
 import type { Browser, Page } from 'playwright/test';
 import { ClusterPage } from '../support/cluster.ts';
 import { speedUpClock } from '../support/fast-clock.ts';
-import { StepsPage } from '../support/steps.ts';
 import { expect, test } from '../support/test.ts';
 
 // Tests the URL in the address bar, and what the recipient of a link sees.
@@ -112,60 +111,6 @@ test('the URL is updated while the run is paused, and a reload restores the run'
   await expect(cluster.clock).toHaveText(clock);
   expect(await cluster.serverStates()).toBe(states);
   await expect(cluster.button('Play')).toBeVisible();
-});
-
-test('Back and Forward move between scenarios and pages, and a reload stays on the page', async ({ page }) => {
-  const cluster = new ClusterPage(page);
-  await page.goto('./#figure-8');
-  const steps = new StepsPage(page);
-  await cluster.button('Step through it').click();
-  await steps.expectStep('1 ');
-  await page.keyboard.press('ArrowRight');
-  await steps.expectStep('2 ');
-  await expect.poll(() => page.url()).toMatch(/#figure-8\?at=/);
-  await page.goto('./#normal-election');
-  await expect(cluster.clock).toHaveText('0.000 s');
-  await page.goBack();
-  await steps.expectStep('2 ');
-  await expect.poll(() => page.url()).toMatch(/#figure-8\?at=/);
-  await page.goForward();
-  await expect(cluster.clock).toHaveText('0.000 s');
-  await expect.poll(() => page.url()).toMatch(/#normal-election/);
-
-  await cluster.goToPage('Practice');
-  await cluster.button('Figure 8').click();
-  await expect(page).toHaveURL(/#log-puzzles\?logs=1\.2\.4,/);
-  await page.reload();
-  await expect(page).toHaveTitle('Log puzzles · Raftarium');
-  await expect(page.getByRole('row', { name: /^S1 1 2 4/ })).toBeVisible();
-  await page.goBack();
-  await expect(page.getByRole('main', { name: 'Practice' })).toBeFocused();
-  await page.goBack();
-  await expect(page).toHaveTitle('A normal election · Raftarium');
-  await expect(cluster.clock).toHaveText('0.000 s');
-});
-
-test('Back restores the previous view, and skips an invalid link', async ({ page }) => {
-  const cluster = new ClusterPage(page);
-  await page.goto('./#figure-8?at=0.05&tab=rules&select=S3');
-  const settingsTab = cluster.tab('Settings');
-  const details = page.getByRole('tabpanel', { name: 'Details' });
-  await expect(settingsTab).toHaveAttribute('aria-selected', 'true');
-  await expect.poll(() => page.url()).toMatch(/at=0\.050\.\d+&tab=rules&select=S3$/);
-  const [originalUrl, eventCount] = [page.url(), await cluster.eventCount()];
-  await page.goto('./#figure-8?at=99999&select=S4');
-  await expect(notices(page)).toContainText(/paused at its end .* \(99999 s\) is past the end/);
-  await expect(settingsTab).toHaveAttribute('aria-selected', 'false');
-  await page.goto('./#nothing-of-the-kind');
-  await expect(notices(page)).toContainText('Your current run is unchanged.');
-  await page.goBack();
-  await expect(details.getByRole('heading', { name: /^S4\b/ })).toBeVisible();
-  await page.goBack();
-  await expect(settingsTab).toHaveAttribute('aria-selected', 'true');
-  await expect.poll(() => cluster.eventCount()).toBe(eventCount);
-  await expect.poll(() => page.url()).toBe(originalUrl);
-  await cluster.tab('Details').click();
-  await expect(details.getByRole('heading', { name: /^S3\b/ })).toBeVisible();
 });
 
 test('a truncated link shows an error, can be copied, and falls back to the default run', async ({ page, context }) => {

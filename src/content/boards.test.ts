@@ -43,19 +43,23 @@ describe.each([...BOARDS])('%s', (name, setup) => {
     expectSolution(openBoard(setup), solution);
   });
 
-  test.runIf(board.kind === 'steps')('its mechanism prevents the variations of its solution too', () => {
-    const [game, random] = [openBoard(setup), createRandomSource(1)];
-    // Each variation has one more move, or another in place of one.
-    const variations = solution.flatMap((_, i) => {
-      const options = offeredMoves(game, solution.slice(0, i));
-      return Array.from({ length: 20 / solution.length }, (_, n) =>
-        solution.toSpliced(i, n % 2, pickRandom(options, random)),
-      );
-    });
-    const solutions = variations.filter((moves) => game.check(moves).isSolved && moves.join() !== solution.join());
-    expect(solutions).not.toEqual([]);
-    expect(solutions.filter((moves) => game.play(moves, true).isSolved)).toEqual([]);
-  });
+  test.runIf(board.kind === 'steps')(
+    'its mechanism prevents the variations of its solution too',
+    { tags: ['slow'] },
+    () => {
+      const [game, random] = [openBoard(setup), createRandomSource(1)];
+      // Each variation has one more move, or another in place of one.
+      const variations = solution.flatMap((_, i) => {
+        const options = offeredMoves(game, solution.slice(0, i));
+        return Array.from({ length: 20 / solution.length }, (_, n) =>
+          solution.toSpliced(i, n % 2, pickRandom(options, random)),
+        );
+      });
+      const solutions = variations.filter((moves) => game.check(moves).isSolved && moves.join() !== solution.join());
+      expect(solutions).not.toEqual([]);
+      expect(solutions.filter((moves) => game.play(moves, true).isSolved)).toEqual([]);
+    },
+  );
 
   test('offers no verb twice for one target, so that each key of a card has one meaning', () => {
     const game = openBoard(setup);

@@ -1,7 +1,7 @@
 import type { Page } from 'playwright/test';
-import { ClusterPage } from '../support/cluster.ts';
-import { speedUpClock } from '../support/fast-clock.ts';
-import { expect, test } from '../support/test.ts';
+import { ClusterPage } from '../../support/cluster.ts';
+import { speedUpClock } from '../../support/fast-clock.ts';
+import { expect, test } from '../../support/test.ts';
 
 // This test uses a projector's resolution. Most other tests use a laptop's.
 test.use({ viewport: { width: 1920, height: 1080 } });

@@ -1,10 +1,10 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from 'playwright/test';
-import { expectAccessible } from '../support/axe.ts';
-import { Presentation } from '../support/presentation.ts';
-import { test } from '../support/relay.ts';
-import { expect } from '../support/test.ts';
-import { findTextProblems } from '../support/text-layout.ts';
+import { expectAccessible } from '../../support/axe.ts';
+import { Presentation } from '../../support/presentation.ts';
+import { test } from '../../support/relay.ts';
+import { expect } from '../../support/test.ts';
+import { findTextProblems } from '../../support/text-layout.ts';
 
 test.use({ viewport: { width: 1280, height: 720 } });
 

@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
-import { ClusterPage } from '../support/cluster.ts';
-import { expect, test } from '../support/test.ts';
+import { ClusterPage } from '../../support/cluster.ts';
+import { expect, test } from '../../support/test.ts';
 
 test('an instructor sets assignments, a student hands them in, and the instructor grades them', async ({ page }) => {
   const cluster = new ClusterPage(page);

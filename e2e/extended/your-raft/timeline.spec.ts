@@ -1,5 +1,5 @@
-import { openLog } from '../support/log-viewer.ts';
-import { expect, test } from '../support/test.ts';
+import { openLog } from '../../support/log-viewer.ts';
+import { expect, test } from '../../support/test.ts';
 
 const LONG_LOG = Array.from({ length: 20 }, () => 1);
 const STATE_LINES = [
