@@ -19,7 +19,13 @@ test('Learn leads to an article, and the article leads to a step of its lesson',
   await book.getByRole('link', { name: 'Try it' }).nth(2).click();
   await expect(book.getByText(/^Step 3 of/).first()).toBeVisible();
   const path = 'lessons/log-matching.html';
-  await expect(book.getByRole('link', { name: 'Read as an article' })).toHaveAttribute('href', path);
+  const articleLink = book.getByRole('link', { name: 'Read as an article' });
+  await expect(articleLink).toHaveAttribute('href', path);
+  // axe doesn't check the contrast of an icon.
+  await expect(articleLink).toHaveCSS(
+    'color',
+    await articleLink.evaluate((link) => getComputedStyle(link.parentElement!).color),
+  );
   await book.getByRole('button', { name: 'Share' }).click();
   await expect(book.getByRole('dialog').getByRole('link', { name: 'Open' })).toHaveAttribute('href', path);
 });
