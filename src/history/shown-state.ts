@@ -149,11 +149,8 @@ export interface PendingMembershipChange {
 export interface ReadsAndSessionsState {
   /** The number of pending reads at this server, and what the oldest one is waiting for. */
   readonly pendingReads?: Pick<WaitingRead, 'waitsFor' | 'readIndex' | 'round'> & { readonly count: number };
-  /**
-   * When the latest lease ends (Infinity while the server's clock is stopped), and how long a full lease lasts. Both
-   * are in simulated time, not on the server's own clock.
-   */
-  readonly lease?: { readonly endsAt: Micros; readonly duration: Micros };
+  /** When the latest lease ends, in simulated time. It is Infinity while the server's clock is stopped. */
+  readonly lease?: { readonly endsAt: Micros };
   /** The speed of a drifting clock, as a percentage of normal speed. */
   readonly clockRate?: number;
   /** Set if the server is paused but its clock keeps running. */

@@ -119,10 +119,8 @@ test('nothing covers text in the space-time diagram', async ({ page }) => {
 
 /** Scenarios that use extensions of Raft, each with the number of steps that leads to its most informative moment. */
 const extensionScenarios = [
-  { name: 'install-snapshot', steps: 6, expectedText: /receiving (snapshot|chunk 1 of 4)/, labels: 4 },
+  { name: 'install-snapshot', steps: 6, expectedText: /chunk 1 of 4/, labels: 4 },
   { name: 'back-with-prevote', steps: 4, expectedText: /for term 2/, labels: 6 },
-  // This scenario has a one-way partition and leader stickiness.
-  { name: 'deaf-leader-loyal-voters', steps: 4, expectedText: /ignoring S1/, labels: 5 },
   { name: 'leadership-transfer', steps: 4, expectedText: /transfer(ring)? to S2/, labels: 6 },
   // This scenario has joint consensus. “Cold” is C_old, whose subscript the page draws.
   { name: 'other-members', steps: 2, expectedText: /Cold.*1 of 3/, labels: 6 },

@@ -66,12 +66,6 @@ test.each([
   expect(logColumns(WIDTH, { ...window, entries: [entry] }, TALL_CELLS).commandOf(entry)).toBe(text);
 });
 
-test('reserves space after the last entry until the cells need it', () => {
-  const columnsFor = (length: number) => logColumns(WIDTH, logs(ones(length)), { ...TALL_CELLS, reservedWidth: 92 });
-  expect(columnsFor(4).columnPitch * 4).toBeLessThanOrEqual(WIDTH - 87);
-  expect(columnsFor(7)).toMatchObject({ columnCount: 7, termsOnly: false });
-});
-
 test('finds the first index at which terms differ, ignoring missing entries', () => {
   expect(firstConflictIndex(figure7)).toBe(4);
   expect(firstConflictIndex(logs('1 1 1', '1'))).toBe(Infinity);

@@ -28,8 +28,6 @@ interface ColumnOptions {
   readonly commands: CommandPolicy;
   /** Whether the command is below the term instead of next to it. */
   readonly isStacked?: boolean;
-  /** The pixels to keep free after the last entry, as long as the cells don't need them. */
-  readonly reservedWidth?: number;
   /** Whether any log starts with a snapshot. */
   readonly hasSnapshot?: boolean;
   /** Enlarges the cells, for text that is larger by this factor. */
@@ -45,7 +43,7 @@ const CELL_WIDTHS = {
 };
 
 export function logColumns(availableWidth: number, window: LogWindowData, options: ColumnOptions): LogColumns {
-  const { commands, isStacked = false, reservedWidth = 0, hasSnapshot = false, scale = 1 } = options;
+  const { commands, isStacked = false, hasSnapshot = false, scale = 1 } = options;
   const { entries, longestLogLength } = window;
   const limits = CELL_WIDTHS[isStacked ? 'stacked' : 'inline'];
   const termWidth = String(Math.max(0, ...entries.map(({ term }) => term))).length * DIGIT_WIDTH;
@@ -70,17 +68,14 @@ export function logColumns(availableWidth: number, window: LogWindowData, option
 
   const minCellWidth = termsOnly ? termCellWidth : commandCellWidth;
   const usedColumns = Math.max(1, longestLogLength);
-  const canReserve =
-    reservedWidth > 0 && countFittingColumns(availableWidth - reservedWidth, minCellWidth) >= usedColumns;
-  const usableWidth = availableWidth - (canReserve ? reservedWidth : 0);
   // An empty column after the last entry shows where the next one goes.
-  const stretchedColumns = Math.min(countFittingColumns(usableWidth, minCellWidth), usedColumns + (canReserve ? 0 : 1));
+  const stretchedColumns = Math.min(countFittingColumns(availableWidth, minCellWidth), usedColumns + 1);
   const cellWidth = Math.min(
     Math.max(Math.floor(scale * limits.comfortable), minCellWidth),
-    Math.floor((usableWidth + CELL_GAP) / stretchedColumns) - CELL_GAP,
+    Math.floor((availableWidth + CELL_GAP) / stretchedColumns) - CELL_GAP,
   );
   return {
-    columnCount: countFittingColumns(usableWidth, cellWidth),
+    columnCount: countFittingColumns(availableWidth, cellWidth),
     columnPitch: cellWidth + CELL_GAP,
     cellWidth,
     termsOnly,

@@ -1,12 +1,10 @@
-import { renderHook } from '@testing-library/react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, test } from 'vitest';
-import type { MessageRecord, ServerState, State, TimelineMessage } from '../../store/index.ts';
+import type { ServerState, State, TimelineMessage } from '../../store/index.ts';
 import { makeMessage, sampleMessages, sampleState, makeServer, sampleServers } from '../../testing/scene.ts';
 import { loadSampleState } from '../../testing/show-scene.ts';
 import { layOutClusterView, type ClusterViewLayoutInput } from './layout/cluster-layout.ts';
 import { createClusterAnimator } from './layout/animator.ts';
-import { useDisjointLabels } from './membership/DisjointMajorityLabels.tsx';
 import { ClusterLayers, type ClusterLayersProps } from './ClusterLayers.tsx';
 
 const { cuts, sides } = sampleState.network;
@@ -32,11 +30,8 @@ function draw({ state, ...changes }: Changes = {}): string {
     clusterLayout,
     cluster: sampleState,
     messages: sampleMessages,
-    endedMessage: null,
     groups: [],
-    disjointLabels: null,
     blockedMessages: [],
-    unansweredRequests: [],
     linkFaults: [],
     roles: (changes.cluster ?? sampleState).servers.map((item) => item?.role ?? 'follower'),
     selection: { kind: 'none' },
@@ -135,44 +130,13 @@ describe('protocol extensions', () => {
     expect(count(ballots, '<path')).toBe(3);
   });
 
-  test('draws the CheckQuorum ring with an arc for each server and a bar at the majority', () => {
-    const leader = makeServer(1, { role: 'leader', respondedServers: [1, 2, 3, 5] });
-    const html = draw({ ...withServer(leader), ...withWideTimerRings(1) });
-    const countArcs = (look: string) => count(new RegExp(`class="[^"]*${look}[^"]*" d="([^"]*)"`).exec(html)![1]!, 'M');
-    expect([countArcs('replied'), countArcs('notReplied'), countArcs('majority')]).toEqual([4, 1, 1]);
-    // A single dash offset animates all four arcs.
-    expect(html).toContain('pathLength="400"');
-    expect(draw()).not.toMatch(/class="[^"]*notReplied/);
-  });
-
-  test('draws only a timer ring for a leader that is transferring leadership', () => {
-    const html = draw({ ...withServer(makeServer(1, { role: 'leader', transferee: 2 })), ...withWideTimerRings(1) });
-    expect(html).toContain('pathLength="100"');
-    expect(html).not.toMatch(/class="[^"]*majority/);
-    expect(html).toContain('>transferring to S2<');
-  });
-
-  test('draws each ignored request with a hollow dot, and one "no reply" label for all of them', () => {
-    const timing = { sentAt: 0, endAt: 1, sendEventId: 7, endEventId: 8 };
-    const ignoredRequest = (id: number, to: number): TimelineMessage => ({
-      ...{ id, to, from: 5, kind: 'preVoteRequest', term: 4, entryCount: 0, end: 'arrived', ignored: true },
-      ...timing,
-    });
-    const html = draw({
-      unansweredRequests: [ignoredRequest(1, 1), ignoredRequest(2, 2)],
-      input: { cuts: [], sides: [] },
-    });
-    expect(html.match(/class="[^"]*dot/g)).toHaveLength(2);
-    expect(count(html, '>no reply<')).toBe(1);
-    expect(count(html, '>ignoring S5<')).toBe(1);
-  });
-
-  test('draws the chunks of a snapshot next to the server that receives it', () => {
-    const outgoingSnapshots = [{ to: 5, last: 4, chunkNumber: 3, chunkCount: 4, chunkSize: 10 }];
-    const withTransfer = withServer(makeServer(1, { role: 'leader', lastIndex: 6, outgoingSnapshots }));
-    const clusterLayout = layOutClusterView({ ...input, cuts: [], sides: [] });
-    const cluster = { ...withTransfer.cluster, network: { ...sampleState.network, cuts: [] } };
-    expect(draw({ cluster, clusterLayout }).match(/class="[^"]*(received|pending|later)Chunk/g)).toHaveLength(4);
+  test.each([
+    [{ transferee: 2 }, '>transferring to S2<'],
+    [{ respondedServers: [1, 2, 3, 5] }, '4 of 5'],
+  ])('draws a timer ring for a leader with %j, and says why', (fields, label) => {
+    const html = draw({ ...withServer(makeServer(1, { role: 'leader', ...fields })), ...withWideTimerRings(1) });
+    expect(count(html, 'stroke-dasharray="100 200"')).toBe(5);
+    expect(html).toContain(label);
   });
 });
 
@@ -191,25 +155,6 @@ describe('messages', () => {
     const labelCount = count(html, '>Heartbeat<') + count(html, '>AppendEntries<');
     expect(labelCount).toBeGreaterThan(3);
     expect(labelCount).toBeLessThanOrEqual(6);
-  });
-
-  test('stay drawn after they were delivered or lost, while they are selected', () => {
-    const drawEnded = (status: MessageRecord['status']) => {
-      const message = {
-        id: 9,
-        from: 4,
-        to: 3,
-        kind: 'requestVote',
-        term: 4,
-        entryCount: 0,
-        isDuplicate: false,
-        status,
-      };
-      return draw({ messages: [], endedMessage: message as MessageRecord });
-    };
-    expect(drawEnded('delivered')).toMatch(/data-ended="delivered".*>RequestVote</);
-    expect(drawEnded('dropped')).toContain('data-ended="lost"');
-    expect(drawEnded('down')).toContain('data-ended="lost"');
   });
 
   test('are lines without glyphs at high speed', () => {
@@ -351,7 +296,7 @@ test('does not mark waiting messages as held with the manual clock', () => {
   expect(draw({ ...held, state: { isManualClock: true } })).not.toMatch(/class="[^"]*glyphBackground[^"]*" r="8"/);
 });
 
-test('outlines the joint consensus configurations, and numbers disjoint majorities', () => {
+test('outlines the joint consensus configurations', () => {
   const jointHtml = draw({
     groups: [
       { kind: 'old', servers: [1, 2, 3] },
@@ -360,13 +305,4 @@ test('outlines the joint consensus configurations, and numbers disjoint majoriti
   });
   expect(jointHtml.match(/<path class="[^"]*old/g)).toHaveLength(1);
   expect(jointHtml.match(/<path class="[^"]*new/g)).toHaveLength(1);
-  expect(jointHtml).not.toContain('no server');
-  const groups = [
-    { kind: 'firstMajority', servers: [2, 3] },
-    { kind: 'secondMajority', servers: [1, 4, 5] },
-  ] as const;
-  const { disjointLabels } = renderHook(() => useDisjointLabels(groups, layOutClusterView(input))).result.current;
-  const disjointHtml = draw({ groups, disjointLabels });
-  expect(disjointHtml.match(/<g class="[^"]*number/g)).toHaveLength(2);
-  expect(disjointHtml).toContain('no server');
 });

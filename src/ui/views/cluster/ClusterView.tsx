@@ -2,7 +2,6 @@ import { useEffect, useMemo, useRef, useState } from 'react';
 import { afterFirstInput } from '../../components/loading/first-input.ts';
 import { afterFirstPaint } from '../../components/loading/first-paint.ts';
 import { whenIdle } from '../../components/loading/idle.ts';
-import { useEndedMessage } from '../../hooks/use-ended-message.ts';
 import { type ElementSize, useSize } from '../../hooks/use-size.ts';
 import { onAnimationFrame, wakeAnimationLoop } from '../../kit/animation-loop.ts';
 import { useStoreFields } from '../../hooks/use-store-fields.ts';
@@ -19,19 +18,17 @@ import { SideCaptions } from './SideCaptions.tsx';
 import { selectDisplayedClientCount } from './network/Clients.tsx';
 import { useLinkFaults } from './network/LinkFaults.tsx';
 import { JointTallies } from './membership/JointTallies.tsx';
-import { useDisjointLabels } from './membership/DisjointMajorityLabels.tsx';
-import { clusterForLabels, useServerGroups } from './membership/groups.ts';
+import { useClusterForLabels, useServerGroups } from './membership/groups.ts';
 import { createClusterAnimator } from './layout/animator.ts';
 import { ClusterLayers } from './ClusterLayers.tsx';
 import styles from './ClusterView.module.css';
 import { useThrottledRoles, useTimerRingLayout } from './servers/server-icons.tsx';
-import { isSelected, runDefaultAction, type ClusterTarget, type ClusterActionContext } from './controls/targets.ts';
+import { isSelected, runDefaultAction, type ClusterTarget } from './controls/targets.ts';
 import { KeyboardTargets } from './controls/KeyboardTargets.tsx';
 import { useServerCard } from './controls/use-server-card.ts';
 import { ClusterToolbar } from './controls/ClusterToolbar.tsx';
 import { showRejection } from '../../components/commands/show-rejection.ts';
 import { useBlockedMessages } from './network/links.tsx';
-import { useUnansweredRequests } from './servers/UnansweredRequests.tsx';
 import { useServerPerspective } from './servers/use-server-perspective.ts';
 import { useGestures } from './controls/use-gestures.ts';
 import { selectAnimatesRoles, selectMessageDisplayMode, useVisibleMessages } from './network/use-messages.ts';
@@ -86,15 +83,13 @@ export function ClusterView({ initialSize = DEFAULT_SIZE }: { readonly initialSi
     'presenting',
     'embedded',
   );
-  // The groups of servers that get an outline: C_old and C_new, or two majorities that don't overlap.
+  // The groups of servers that get an outline: C_old and C_new.
   const groups = useServerGroups(clusterState);
-  const cluster = useMemo(() => clusterForLabels(clusterState, groups), [clusterState, groups]);
+  const cluster = useClusterForLabels(clusterState);
   const pausedTime = useStore(selectPausedTime);
   const messageDisplayMode = useStore(selectMessageDisplayMode);
   const allMessages = useVisibleMessages(messageDisplayMode);
   const blockedMessages = useBlockedMessages();
-  const unansweredRequests = useUnansweredRequests();
-  const endedSelectedMessage = useEndedMessage();
   // The user can view the cluster as one server (`viewpointServer`) believes it to be.
   const perspective = useServerPerspective();
   const [animator] = useState(createClusterAnimator);
@@ -124,14 +119,8 @@ export function ClusterView({ initialSize = DEFAULT_SIZE }: { readonly initialSi
     );
   }, [allMessages, serverCount, selection, isWelcomeOpen]);
   const roles = useThrottledRoles(servers, playing);
-  // Each of the next two hooks places its elements, and returns a layout in which their space is reserved.
-  const { linkFaults, clusterLayout: layoutWithFaults } = useLinkFaults(
-    network,
-    useTimerRingLayout(baseLayout, servers, roles),
-  );
+  const { linkFaults, clusterLayout } = useLinkFaults(network, useTimerRingLayout(baseLayout, servers, roles));
   const outlinedGroups = perspective.viewpointServer === NO_SERVER ? groups : NO_GROUPS;
-  const { disjointLabels, clusterLayout } = useDisjointLabels(outlinedGroups, layoutWithFaults);
-  const context: ClusterActionContext = { ...cluster, messagesInFlight };
   const content = {
     clusterLayout,
     cluster,
@@ -152,9 +141,9 @@ export function ClusterView({ initialSize = DEFAULT_SIZE }: { readonly initialSi
       closeCard();
       setDraggedServers({ serverCount, positions: new Map(draggedPositions).set(server, to) });
     },
-    onDefaultAction(target, at) {
+    onDefaultAction(target) {
       closeCard();
-      void runDefaultAction(target, context, { at, clusterLayout, playing }).then(showRejection);
+      void runDefaultAction(target, servers).then(showRejection);
     },
     onResetPositions: () => setDraggedServers({ serverCount, positions: NO_MOVED_SERVERS }),
     onMenu(target, at) {
@@ -191,11 +180,8 @@ export function ClusterView({ initialSize = DEFAULT_SIZE }: { readonly initialSi
       {useStore((state) => state.lesson !== null) && <LessonMarks {...content} />}
       <ClusterLayers
         {...content}
-        endedMessage={endedSelectedMessage === 'notSent' ? null : endedSelectedMessage}
         groups={outlinedGroups}
-        disjointLabels={disjointLabels}
         blockedMessages={blockedMessages}
-        unansweredRequests={unansweredRequests}
         linkFaults={linkFaults}
         showsGlyphs={messageDisplayMode !== 'lines' && messageDisplayMode !== 'linesWithoutHeartbeats'}
         lassoedServers={gestures.lassoedServers}
@@ -220,7 +206,7 @@ export function ClusterView({ initialSize = DEFAULT_SIZE }: { readonly initialSi
         messageDisplayMode={messageDisplayMode}
         onMenu={openMenu}
         onEnter={(target) =>
-          playing || target.kind !== 'message' ? null : void runDefaultAction(target, context).then(showRejection)
+          playing || target.kind !== 'message' ? null : void runDefaultAction(target, servers).then(showRejection)
         }
       />
       <p className="visually-hidden">{clusterText.inFlight(messagesInFlight.length)}</p>

@@ -94,24 +94,16 @@ export const clusterText = {
     `quorum check: ${heard} of ${total}`,
     `${heard} of ${total} so far`,
   ],
-  ignoring: (candidates: readonly number[]) => [`ignoring ${candidates.map((id) => `S${id}`).join(', ')}`],
   logStartsAt: (index: number) => [`log starts at index ${index}`, `log starts at ${index}`, `log from ${index}`],
-  receivingSnapshot: (last: number) => [
-    `receiving snapshot ${clusterText.indexRange(1, last)}`,
-    'receiving snapshot',
-    'InstallSnapshot',
-    'snapshot',
-  ],
   receivingChunk: (chunk: number, total: number) => [
-    `receiving chunk ${chunk} of ${total}`,
+    `receiving snapshot chunk ${chunk} of ${total}`,
+    `snapshot chunk ${chunk} of ${total}`,
     `chunk ${chunk} of ${total}`,
   ],
   stillInTerm: (term: number) => [`still in term ${term}`, `term ${term}`],
   lostContact: (leader: number) => [`lost contact with S${leader}`, `can’t hear S${leader}`, `lost S${leader}`],
   noLongerLeader: (leader: number) => [`S${leader} is no longer the leader`, `S${leader} no longer leads`, 'waiting'],
   waitingForLeader: ['waiting for a leader', 'waiting'],
-  indexRange: (first: number, last: number) => (first === last ? `${first}` : `${first}–${last}`),
-  noReply: 'no reply',
 
   /** The caption of one side of a network partition. */
   side: {

@@ -24,8 +24,6 @@ export interface LogGridProps {
   readonly leader?: number;
   /** Whether to draw the line below applied entries. */
   readonly showsApplied?: boolean;
-  /** Whether the space after the last entry is reserved for text about each row. */
-  readonly hasNotes?: boolean;
 }
 
 /** The index at x = 0 moves after this many entries, so that coordinates stay small even with a million entries. */
@@ -37,17 +35,7 @@ const RIGHT_MARGIN = 12;
 
 /** The grid of log entries. It has one tab stop, and slides left when the logs outgrow the available width. */
 export const LogGrid = memo(function LogGrid(props: LogGridProps) {
-  const {
-    visible,
-    serverIds,
-    layout,
-    rows,
-    left,
-    availableWidth,
-    leader = NO_SERVER,
-    showsApplied = true,
-    hasNotes = false,
-  } = props;
+  const { visible, serverIds, layout, rows, left, availableWidth, leader = NO_SERVER, showsApplied = true } = props;
   const { logWindow, first, last, earlierEntriesColumnCount, snapshotIndexes } = visible;
   const { columnCount, columnPitch } = layout;
   /** Entries that have scrolled out of view are merged into one cell at the start of the row. */
@@ -88,7 +76,7 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
   const drawnFirst = earlierEntriesColumnCount > 0 ? first : Math.max(logWindow.first, first - 1);
   const viewStart = (first - earlierEntriesColumnCount - originIndex) * columnPitch - LEFT_MARGIN;
   const rowProps = { visible, drawnFirst, originIndex, layout, rows, leader, showsApplied };
-  const numbersColumnAfterLastEntry = last < columnCount && !hasNotes;
+  const numbersColumnAfterLastEntry = last < columnCount;
   const viewWidth = availableWidth + LEFT_MARGIN + RIGHT_MARGIN;
   return (
     <div

@@ -12,7 +12,6 @@ import { type LogRowLayout, spaceBelowCells } from '../../geometry/logs/rows.ts'
 import { isUnknownInViewAsMode } from '../../geometry/server-ids.ts';
 import { EntryCell, CoveredCell, MissingCell } from './cells.tsx';
 import styles from './LogTable.module.css';
-import { diskStatusLines, selectShowsDiskStatus } from './row-notes.ts';
 import { IncomingSnapshotBar, LogPrefix, useIncomingSnapshot } from './snapshots.tsx';
 import { selectShowsStateMachines, storedValueText } from './side-column.ts';
 import { type LogProgress, useLogProgress } from './use-log-progress.ts';
@@ -46,10 +45,6 @@ const selectMatchAndNextIndex = (leader: number, id: number) => (state: State) =
   return [matchIndex?.[id] ?? 0, nextIndex?.[id] ?? 0] as const;
 };
 
-const selectDiskStatus = (id: number) => (state: State) => {
-  const server = state.servers[id];
-  return server && server.status !== 'down' && selectShowsDiskStatus(state) ? diskStatusLines(server).join(' ') : '';
-};
 const selectIsOutsideViewpoint = (id: number) => (state: State) => isUnknownInViewAsMode(id, state.viewpointServer);
 
 /** One server's log: its entries, its commitIndex and the entries that it has applied. */
@@ -180,7 +175,6 @@ interface RowNameProps {
 
 /** The row header for screen readers, which summarizes the server's log. */
 function RowName({ id, progress, snapshotIndex }: RowNameProps) {
-  const diskStatus = useStore(selectDiskStatus(id));
   const incomingSnapshot = useIncomingSnapshot(id);
   const configuration = useStore((state) =>
     selectHasMembershipChanged(state) ? configurationText(configurationKnownTo(state, id).configuration) : '',
@@ -192,7 +186,6 @@ function RowName({ id, progress, snapshotIndex }: RowNameProps) {
     storedValue && logsText.stateMachineValue(storedValue),
     snapshotIndex > 0 && logsText.inSnapshot(snapshotIndex),
     incomingSnapshot && logsText.incomingSnapshot(incomingSnapshot),
-    diskStatus && `${diskStatus}.`,
   ];
   return <span className="visually-hidden">{sentences.filter(Boolean).join(' ')}</span>;
 }

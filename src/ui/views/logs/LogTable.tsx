@@ -1,4 +1,4 @@
-import type { CSSProperties, ReactNode } from 'react';
+import type { CSSProperties } from 'react';
 import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import { LogGrid, type LogGridProps } from './LogGrid.tsx';
 import styles from './LogTable.module.css';
@@ -13,15 +13,13 @@ interface LogTableProps extends LogGridProps {
   readonly glyphSize?: number;
   /** An extra column with a text for each server. */
   readonly sideColumn?: SideColumn | null;
-  /** Drawn over the table. */
-  readonly children?: ReactNode;
 }
 
 /**
  * The logs of the current run: the servers, the grid of entries and a side column. The caller chooses the sizes. Screen
  * readers get the content of both outer columns from the grid's row headers.
  */
-export function LogTable({ inset, glyphSize = 22, sideColumn, children, ...grid }: LogTableProps) {
+export function LogTable({ inset, glyphSize = 22, sideColumn, ...grid }: LogTableProps) {
   const { serverIds, headerHeight, rows } = grid;
   const style = {
     height: headerHeight + serverIds.length * rows.rowHeight,
@@ -45,7 +43,6 @@ export function LogTable({ inset, glyphSize = 22, sideColumn, children, ...grid 
         ))}
       </div>
       <LogGrid {...grid} />
-      {children}
     </div>
   );
 }

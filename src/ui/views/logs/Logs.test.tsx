@@ -1,6 +1,6 @@
-import { act, fireEvent, screen } from '@testing-library/react';
-import { describe, expect, test, vi } from 'vitest';
-import { actions, type LogCell, type LogWindow, type State, useStore } from '../../store/index.ts';
+import { fireEvent, screen } from '@testing-library/react';
+import { describe, expect, test } from 'vitest';
+import { type LogCell, type LogWindow, type State, useStore } from '../../store/index.ts';
 import { sampleState, makeServer, sampleServers } from '../../testing/scene.ts';
 import { renderView } from '../../testing/render-view.ts';
 import { wholeText, withoutTextWrappers } from '../../testing/text-wrappers.ts';
@@ -86,13 +86,13 @@ describe('the logs', () => {
 
   test('show that a crash keeps the log, but not commitIndex and lastApplied', () => {
     show({ servers: withCrashedServer });
-    expect(screen.getByText(/The log stays on disk/)).toBeVisible();
+    expect(cell(/^Entry 1 on S5/)).toBeVisible();
     expect(
       screen.getAllByRole('row')[5]!.querySelector('i, [data-applied="yes"], [data-applied="beforeCrash"]'),
     ).toBeNull();
   });
 
-  test('give the indexes as numbers after a violation, and outline those that a crash has erased', () => {
+  test('outline the indexes that a crash has erased, after a violation', () => {
     const violation = {
       check: 'commitRule',
       event: 7,
@@ -103,7 +103,6 @@ describe('the logs', () => {
       facts: {},
     } as const;
     show({ servers: withCrashedServer, violations: [violation] });
-    expect(screen.getAllByText(wholeText(/commitIndex \d, lastApplied \d$/))).toHaveLength(4);
     expect(count('[data-applied="beforeCrash"]')).toBe(4);
     expect(screen.getByText('Before the crash')).toBeVisible();
   });
@@ -132,31 +131,6 @@ describe('the logs', () => {
     expect(shownText()).toContain('S1’s matchIndex');
     expect(shownText()).toContain('S1’s nextIndex');
     expect(count('[role="grid"] [data-pointer="next"]')).toBe(4);
-  });
-
-  /** Selects a RequestVote from S4 that S2 has handled, when both logs were as in the sample. */
-  function showVote() {
-    const { lastIndex: lastLogIndex, lastTerm: lastLogTerm } = sampleServers[4]!;
-    const fields = Object.entries({ lastLogIndex, lastLogTerm });
-    const request = { type: 'RequestVoteRequest', from: 4, to: 2, status: 'delivered', endEventId: 7, fields };
-    vi.spyOn(actions, 'fetchMessage').mockResolvedValue({ request } as never);
-    vi.spyOn(actions, 'fetchEventDetail').mockResolvedValue({ before: sampleServers[2] } as never);
-    show({ selection: { kind: 'message', message: 9 } });
-  }
-
-  test.each([2, 4])('stop explaining a vote once the log of S%i has changed', async (id) => {
-    showVote();
-    await screen.findAllByText(wholeText(/Last entry/));
-    act(() => useStore.setState({ servers: sampleServers.with(id, { ...sampleServers[id]!, lastIndex: 7 }) }));
-    expect(screen.queryByText(wholeText(/Last entry/))).toBeNull();
-  });
-
-  test('point out the two last entries that a selected RequestVote compares', async () => {
-    showVote();
-    const notes = await screen.findAllByText(wholeText(/Last entry/));
-    expect(notes.map(({ textContent }) => textContent.replace('\n', ' ').replace(/^S\d: /, ''))).toEqual(
-      [2, 4].map((id) => `Last entry: index ${sampleServers[id]!.lastIndex}, term ${sampleServers[id]!.lastTerm}`),
-    );
   });
 
   test('show the end of a long log, with its indexes and a button for earlier entries', () => {
@@ -348,29 +322,6 @@ describe('the logs with branches, the manual clock or one server’s perspective
     expect(shownText()).toContain('Branch 2');
     show({ branch: 2, branches: [branch(1), branch(2)], logs: longLog(1234), playing: true });
     expect(shownText()).toContain('Branch 2');
-  });
-
-  test('show whether each log is on disk when disk writes wait for the user', () => {
-    const logs = { ...sampleState.logs, last: 2, longestLogLength: 2 };
-    const slowDiskNetwork = {
-      ...sampleState.network,
-      settings: { ...sampleState.network.settings, diskLatency: 2000 },
-    };
-    // S2 has two entries in memory, but its disk (`durable`) matches them only up to index 1.
-    const writingServer = makeServer(2, {
-      lastIndex: 2,
-      durable: { currentTerm: 3, votedFor: 1, lastIndex: 1, lastIndexMatchingMemory: 1 },
-    });
-    show({
-      logs,
-      network: slowDiskNetwork,
-      isManualClock: true,
-      servers: sampleServers.map((server, id) => (id === 2 ? writingServer : server)),
-    });
-    expect(screen.getAllByText('In memory, not on disk')).toHaveLength(1);
-    expect(screen.getAllByText('On disk')).toHaveLength(4);
-    show({ logs, network: slowDiskNetwork, isManualClock: false });
-    expect(document.body.innerHTML).not.toMatch(/on disk/i);
   });
 
   test('dim the other rows and show matchIndex when viewing as the leader', () => {

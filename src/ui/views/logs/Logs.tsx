@@ -11,8 +11,6 @@ import { LogLegend } from './LogLegend.tsx';
 import styles from './Logs.module.css';
 import { LogsHeader } from './LogsHeader.tsx';
 import { LogTable } from './LogTable.tsx';
-import { ROW_NOTE_WIDTH, useRowNotes } from './row-notes.ts';
-import { RowNotes } from './RowNotes.tsx';
 import { useSideColumn } from './side-column.ts';
 import { logsText } from './text.ts';
 import { selectHasSnapshot, useVisibleLogs } from './use-visible-logs.ts';
@@ -52,7 +50,6 @@ export const Logs = memo(function Logs() {
   const { serverCount, logs: logWindow } = useStoreFields('serverCount', 'logs');
   const serverIds = useMemo(() => range(1, serverCount + 1), [serverCount]);
   const sideColumn = useSideColumn();
-  const notes = useRowNotes(logWindow);
   const hasSnapshot = useStore(selectHasSnapshot);
   const [chosenPolicy, setChosenPolicy] = useState<CommandPolicy | null>(null);
   // A side column shows configurations or stored values, which make sense only next to the entries' commands.
@@ -63,16 +60,14 @@ export const Logs = memo(function Logs() {
     [height, indexRowHeight, serverCount],
   );
   const { showsCommandBelowTerm } = unadjustedRows;
-  const reservedWidth = notes.size > 0 && !isMinimal ? ROW_NOTE_WIDTH : 0;
   const layout = useMemo(
     () =>
       logColumns(availableWidth, logWindow, {
         commands: commandPolicy,
         isStacked: showsCommandBelowTerm,
-        reservedWidth,
         hasSnapshot,
       }),
-    [availableWidth, logWindow, commandPolicy, showsCommandBelowTerm, reservedWidth, hasSnapshot],
+    [availableWidth, logWindow, commandPolicy, showsCommandBelowTerm, hasSnapshot],
   );
   const visible = useVisibleLogs(logWindow, layout);
 
@@ -110,15 +105,7 @@ export const Logs = memo(function Logs() {
         <LogTable
           {...{ visible, serverIds, layout, rows, inset, left, availableWidth, leader, showsApplied, sideColumn }}
           headerHeight={indexRowHeight}
-          hasNotes={reservedWidth > 0}
-        >
-          <RowNotes
-            {...{ notes, rows, left, availableWidth }}
-            top={indexRowHeight}
-            entriesWidth={(visible.last - visible.first + 1 + visible.earlierEntriesColumnCount) * layout.columnPitch}
-            hasIndexPointersBelow={leader !== NO_SERVER}
-          />
-        </LogTable>
+        />
       </div>
       <div className={styles.footer}>
         {logWindow.longestLogLength === 0 ? (

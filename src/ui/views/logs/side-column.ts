@@ -30,7 +30,7 @@ const PADDING = 0.6;
 const UNIT_FONT_SIZE = 1;
 const MEASURE_AS_BOLD = true;
 
-/** Whether to show the state machines. Configurations and the notes about a safety violation take priority. */
+/** Whether to show the state machines. They are hidden after a membership change or a safety violation. */
 export const selectShowsStateMachines = (state: State): boolean =>
   state.linearizabilityVerdict.clientCount > 0 && state.violations.length === 0 && !selectHasMembershipChanged(state);
 

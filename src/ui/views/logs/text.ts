@@ -31,18 +31,6 @@ export const logsText = {
   branch: (id: number) => `Branch ${id}`,
   showCommands: 'Show commands',
   hideCommands: 'Hide commands',
-  /** The notes next to the rows, each in at most two lines. */
-  notes: {
-    onDisk: ['On disk'],
-    inMemory: ['In memory,', 'not on disk'],
-    down: ['The log stays', 'on disk.'],
-    lastEntry: (index: number, term: number) =>
-      index === 0 ? ['Empty log'] : ['Last entry:', `index ${index}, term ${term}`],
-    progress: (commitIndex: number, lastApplied: number) => [
-      `commitIndex ${commitIndex},`,
-      `lastApplied ${lastApplied}`,
-    ],
-  },
   empty: 'No entries yet.',
   earlier: 'Earlier entries',
   later: 'Later entries',

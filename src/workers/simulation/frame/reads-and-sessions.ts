@@ -4,7 +4,6 @@ import type { WaitingRead } from '../../../raft/core/types.ts';
 import { leaseEndOf } from '../../../sim/engine/lease.ts';
 import type { SimNode, World } from '../../../sim/index.ts';
 import { ACCURATE_CLOCK } from '../../../sim/state/node.ts';
-import { leaseDuration, simulatedDuration } from '../../../sim/engine/server-clock.ts';
 import type { ReadsAndSessionsState } from '../../../history/shown-state.ts';
 
 export function readsAndSessionsState(world: World, node: SimNode): ReadsAndSessionsState {
@@ -28,7 +27,7 @@ function waitingReadsState(reads: readonly WaitingRead[]): Pick<ReadsAndSessions
 
 function leaseOf(world: World, node: SimNode): Pick<ReadsAndSessionsState, 'lease'> {
   const endsAt = leaseEndOf(world, node);
-  return endsAt === null ? {} : { lease: { endsAt, duration: simulatedDuration(node, leaseDuration(world.settings)) } };
+  return endsAt === null ? {} : { lease: { endsAt } };
 }
 
 const MAX_SESSIONS = 8;

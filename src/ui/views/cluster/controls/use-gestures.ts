@@ -16,7 +16,7 @@ import { clusterText } from '../text.ts';
 
 interface GestureInput extends ClusterViewContent {
   readonly onMove: (server: number, to: Point) => void;
-  readonly onDefaultAction: (target: ClusterTarget, at: Point) => void;
+  readonly onDefaultAction: (target: ClusterTarget) => void;
   /** Called on a double click on the background, which resets the positions of dragged servers. */
   readonly onResetPositions: () => void;
   readonly onMenu: (target: ClusterTarget, at: Point) => void;
@@ -77,8 +77,7 @@ export function useGestures(input: GestureInput) {
   const applyToolTo = (target: ClusterTarget | null) => {
     actions.dismissFirstVisitHint();
     if (pointerTool === 'partition' && target?.kind === 'server') actions.togglePartitionSide(target.server);
-    else if (pointerTool === 'crash' && target?.kind === 'server')
-      input.onDefaultAction(target, positions[target.server]!);
+    else if (pointerTool === 'crash' && target?.kind === 'server') input.onDefaultAction(target);
     else if (pointerTool === 'cut' && target?.kind === 'link') void cutAll([target]).then(input.showError);
     else actions.select(target ?? { kind: 'none' });
     if (pointerTool === 'select' && target?.kind === 'server') input.onSelectServer(target.server);
@@ -198,7 +197,7 @@ export function useGestures(input: GestureInput) {
       // With a tool, the first click has already toggled a server or cut a link.
       if (isControl(event) || pointerTool !== 'select') return;
       const hit = lastClick.current?.target ?? targetsUnder(pointerPositionIn(event), event)[0];
-      if (hit) input.onDefaultAction(hit, pointerPositionIn(event));
+      if (hit) input.onDefaultAction(hit);
       else input.onResetPositions();
     },
     onContextMenu(event: MouseEvent<HTMLElement>) {

@@ -1,22 +1,20 @@
-/** Outlines a group of servers: C_old and C_new in joint consensus, or two disjoint majorities. */
+/** Outlines a group of servers: C_old and C_new in joint consensus. */
 import { memo } from 'react';
-import { groupOutlinePath, outlineCenterline } from '../../../geometry/cluster/group-outlines.ts';
+import { groupOutlinePath } from '../../../geometry/cluster/group-outlines.ts';
 import { type ClusterViewLayout, MAX_OUTLINE_RADIUS } from '../layout/cluster-layout.ts';
 import type { ServerGroup } from './groups.ts';
 import styles from './group-outlines.module.css';
 
 /**
  * The distance of each outline from its servers, in server radii. The distances for C_old and C_new differ, so that
- * both are visible around a shared server. Disjoint majorities share no server, so they use the same distance.
+ * both are visible around a shared server.
  */
-const OUTLINE_RADII = { old: 1.52, new: MAX_OUTLINE_RADIUS, firstMajority: 1.6, secondMajority: 1.6 };
+const OUTLINE_RADII = { old: 1.52, new: MAX_OUTLINE_RADIUS };
 /** The minimum distance from an outline to a server outside its group, in server radii. */
 const CLEARANCE = 1.2;
 
 interface GroupOutline extends ServerGroup {
   readonly path: string;
-  /** The segments between consecutive members, which the outline follows. */
-  readonly centerline: ReturnType<typeof outlineCenterline>;
 }
 
 /** Returns the outline of each group for which one can be drawn. */
@@ -32,7 +30,7 @@ export function groupOutlinesOf(
     const [outlineRadius, clearance] = [OUTLINE_RADII[group.kind] * ring.serverRadius, CLEARANCE * ring.serverRadius];
     const outlineInput = { members, nonMembers, center: ring.center, outlineRadius, clearance };
     const path = groupOutlinePath(outlineInput);
-    return path === '' ? [] : [{ ...group, path, centerline: outlineCenterline(outlineInput) }];
+    return path === '' ? [] : [{ ...group, path }];
   });
 }
 

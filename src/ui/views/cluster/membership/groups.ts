@@ -1,4 +1,4 @@
-/** The groups that the cluster view outlines: C_old and C_new during joint consensus, or two disjoint majorities. */
+/** The groups that the cluster view outlines: C_old and C_new during joint consensus. */
 import { useMemo } from 'react';
 import {
   activeJointConfiguration,
@@ -6,63 +6,55 @@ import {
   type PendingDecision,
 } from '../../../components/quorum/pending-decisions.ts';
 import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
-import { votersAmong, type QuorumRow, quorumRows } from '../../../../narration/index.ts';
+import { type QuorumRow, quorumRows } from '../../../../narration/index.ts';
 import { serversStoringEntryAt } from '../../../../narration/state/cluster-status.ts';
-import { actions, type Explanation, mostSevereViolation, type State, useStore } from '../../../store/index.ts';
+import { actions, mostSevereViolation, type State, useStore } from '../../../store/index.ts';
 import type { DisplayedCluster } from '../servers/status-lines.ts';
 
 export interface ServerGroup {
-  /** C_old has a solid outline and C_new a dashed one. Disjoint majorities are numbered. */
-  readonly kind: 'old' | 'new' | 'firstMajority' | 'secondMajority';
+  /** C_old has a solid outline and C_new a dashed one. */
+  readonly kind: 'old' | 'new';
   readonly servers: readonly number[];
 }
 
-/** The decisions (elections or commits) behind a safety violation, with the servers that agreed to each. */
-type QuorumConflict = Explanation['quorumConflicts'][number];
-
-const selectViolationEvent = ({ violations }: State): number | null => mostSevereViolation(violations)?.event ?? null;
-const fetchConflict = async (event: number): Promise<QuorumConflict | null> =>
-  (await actions.fetchExplanation({ about: 'event', event }))?.quorumConflicts[0] ?? null;
-
 /** Returns the groups to outline. The array keeps its identity while the groups don't change. */
 export function useServerGroups(cluster: DisplayedCluster): readonly ServerGroup[] {
-  const conflict = useWorkerQuery(fetchConflict, useStore(selectViolationEvent));
   const joint = useMemo(() => activeJointConfiguration(cluster), [cluster]);
-  return useMemo(() => {
-    if (conflict) return disjointGroups(conflict);
-    return joint
-      ? [
-          { kind: 'old', servers: joint.outgoing },
-          { kind: 'new', servers: joint.voters },
-        ]
-      : [];
-  }, [conflict, joint]);
+  return useMemo(
+    () =>
+      joint
+        ? [
+            { kind: 'old', servers: joint.outgoing },
+            { kind: 'new', servers: joint.voters },
+          ]
+        : [],
+    [joint],
+  );
 }
 
-/** Returns the two quorums of a conflict if they are disjoint (Figure 10). */
-function disjointGroups({ decisions, overlap }: QuorumConflict): readonly ServerGroup[] {
-  const [firstDecision, secondDecision] = decisions;
-  if (!firstDecision || !secondDecision || overlap.length > 0) return [];
-  const quorum = ({ configuration, agreeingServers }: QuorumConflict['decisions'][number]) =>
-    votersAmong(configuration, agreeingServers);
-  return [
-    { kind: 'firstMajority', servers: quorum(firstDecision) },
-    { kind: 'secondMajority', servers: quorum(secondDecision) },
-  ];
+const selectViolationEvent = ({ violations }: State): number | null => mostSevereViolation(violations)?.event ?? null;
+
+/** Whether the two decisions (elections or commits) behind a safety violation had disjoint quorums (Figure 10). */
+async function fetchHasDisjointQuorums(event: number): Promise<boolean> {
+  const conflict = (await actions.fetchExplanation({ about: 'event', event }))?.quorumConflicts[0];
+  return conflict !== undefined && conflict.decisions.length > 1 && conflict.overlap.length === 0;
 }
 
 /**
  * Returns the cluster to use for labels. With disjoint majorities, the leaders disagree about the configuration, so no
  * server is labeled as a non-member.
  */
-export function clusterForLabels(cluster: DisplayedCluster, groups: readonly ServerGroup[]): DisplayedCluster {
-  if (groups[0]?.kind !== 'firstMajority') return cluster;
-  const servers = cluster.servers.map((server) => {
-    if (server?.nonVoterStatus === undefined) return server!;
-    const { nonVoterStatus: _, ...rest } = server;
-    return rest;
-  });
-  return { ...cluster, servers };
+export function useClusterForLabels(cluster: DisplayedCluster): DisplayedCluster {
+  const hasDisjointQuorums = useWorkerQuery(fetchHasDisjointQuorums, useStore(selectViolationEvent));
+  return useMemo(() => {
+    if (!hasDisjointQuorums) return cluster;
+    const servers = cluster.servers.map((server) => {
+      if (server?.nonVoterStatus === undefined) return server!;
+      const { nonVoterStatus: _, ...rest } = server;
+      return rest;
+    });
+    return { ...cluster, servers };
+  }, [cluster, hasDisjointQuorums]);
 }
 
 interface JointQuorumProgress {

@@ -1,4 +1,4 @@
-/** The text of the outlines around configurations and majorities. */
+/** The text of the outlines around configurations. */
 import type { PendingDecision } from '../../../components/quorum/pending-decisions.ts';
 import { pluralize } from '../../../../narration/index.ts';
 
@@ -12,7 +12,4 @@ export const groupText = {
       : decision.kind === 'commit'
         ? `Copies of entry ${decision.index}`
         : `Votes for S${decision.server}`,
-  /** The two lines of the note between two disjoint majorities. */
-  noServer: 'no server',
-  inBoth: 'in both',
 } as const;

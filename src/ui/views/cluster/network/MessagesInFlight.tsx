@@ -16,7 +16,6 @@ import { serverIconBoxes, type ClusterViewLayout } from '../layout/cluster-layou
 import type { ClusterAnimator } from '../layout/animator.ts';
 import { routeBetween } from '../layout/message-routes.ts';
 import viewStyles from '../ClusterView.module.css';
-import { EndedMessage, type EndedMessagePlacement } from './EndedMessage.tsx';
 import { MessageLine, MessageTrail } from './message-lines.tsx';
 import { MESSAGE_LABEL_SIZE, MovingMessage } from './MovingMessage.tsx';
 
@@ -25,8 +24,6 @@ interface MessagesInFlightProps {
   readonly messages: readonly MessageInFlight[];
   /** 0 if no message is selected. */
   readonly selectedMessageId: number;
-  /** The selected message, if it has been delivered or lost. */
-  readonly endedPlacement: EndedMessagePlacement | null;
   /** The server that was chosen with "View as", or `NO_SERVER`. Messages from other servers are dimmed. */
   readonly viewpointServer: number;
   /** Whether messages have glyphs. At high speeds, they are drawn as plain lines. */
@@ -38,7 +35,7 @@ interface MessagesInFlightProps {
 
 /** Draws each message in flight as a glyph, with a solid trail behind it and a dotted line ahead. */
 export const MessagesInFlight = memo(function MessagesInFlight(props: MessagesInFlightProps) {
-  const { clusterLayout, messages, selectedMessageId, endedPlacement, viewpointServer, showsGlyphs, animator } = props;
+  const { clusterLayout, messages, selectedMessageId, viewpointServer, showsGlyphs, animator } = props;
   // Phones and large clusters have no room for message labels.
   const hasRoomForLabels = !clusterLayout.compact && clusterLayout.ring.mode === 'ring';
   // With the manual clock, every message waits for the user to deliver it, so none is marked as held.
@@ -139,7 +136,6 @@ export const MessagesInFlight = memo(function MessagesInFlight(props: MessagesIn
               />
             ))
           : routedMessages.map((message) => <MessageLine key={message.id} {...routeProps(message)} />)}
-        {endedPlacement && <EndedMessage {...endedPlacement} />}
       </svg>
       {props.children}
       <div className={viewStyles.layer} aria-hidden="true">

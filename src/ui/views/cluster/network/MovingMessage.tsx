@@ -11,7 +11,7 @@ import styles from './network.module.css';
 
 export const MESSAGE_LABEL_SIZE = 13;
 const IS_LABEL_BOLD = true;
-export const SELECTION_RING_RADIUS = 20;
+const SELECTION_RING_RADIUS = 20;
 
 interface MovingMessageProps extends RouteProps {
   /**
@@ -81,7 +81,7 @@ export const MovingMessage = memo(function MovingMessage(props: MovingMessagePro
         {/* The line that marks the message's route must not show through a dimmed glyph. */}
         {isDimmed && !isCollapsed && <circle className={styles.glyphBackground} r={MESSAGE_GLYPH_HALF_HEIGHT} />}
         {isSelected && (
-          <circle className={isCollapsed ? styles.endedRoute : styles.selection} r={SELECTION_RING_RADIUS} />
+          <circle className={isCollapsed ? styles.hollowSelection : styles.selection} r={SELECTION_RING_RADIUS} />
         )}
         {!isCollapsed && (
           <MessageShape

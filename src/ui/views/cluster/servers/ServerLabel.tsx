@@ -1,6 +1,5 @@
 import { memo, type ReactNode } from 'react';
 import { SubscriptText } from '../../../components/text/SubscriptText.tsx';
-import { termColorSlot } from '../../../kit/term-colors.ts';
 import {
   LABEL_LINE_HEIGHT,
   type LabelSlot,
@@ -9,7 +8,6 @@ import {
 import { firstThatFits, textWidth } from '../../../geometry/text-width.ts';
 import styles from './servers.module.css';
 import { VoteTally, type VoteTallyRow, voteTallySize } from './VoteTally.tsx';
-import { chunksWidth, SnapshotChunks } from './SnapshotChunks.tsx';
 
 interface LabelProps {
   readonly slot: LabelSlot;
@@ -27,9 +25,6 @@ interface LabelProps {
   readonly tallyRows?: readonly VoteTallyRow[] | undefined;
   /** Whether the votes are pre-votes. */
   readonly isPreVote?: boolean;
-  /** The number of snapshot chunks received, out of `totalChunks`. If that is 0, no progress is shown. */
-  readonly receivedChunks?: number | undefined;
-  readonly totalChunks?: number | undefined;
   /** Alternative texts for the first-visit hint, which replaces the status lines. */
   readonly hintVariants?: string;
   /** The width of the cluster view, which no text may leave. */
@@ -68,7 +63,6 @@ export const ServerLabel = memo(function ServerLabel(props: LabelProps) {
 function rowsOf(props: LabelProps): readonly Row[] {
   const { slot, fontScale, roleVariants, statusVariants, hidesStatusInQuestion, term, viewWidth } = props;
   const { secondStatusVariants = '', hintVariants = '', tallyRows = [], isPreVote = false } = props;
-  const { receivedChunks = 0, totalChunks = 0 } = props;
   const [roleSize, statusSize] = [ROLE_FONT_SIZE * fontScale, Math.max(MIN_FONT_SIZE, STATUS_FONT_SIZE * fontScale)];
   const longestThatFits = (variants: string, size = statusSize, isBold = false) =>
     firstThatFits(variants.split('\n'), slot.right - slot.left, size, isBold);
@@ -103,20 +97,10 @@ function rowsOf(props: LabelProps): readonly Row[] {
       <VoteTally rows={tallyRows} term={term} isPreVote={isPreVote} />
     </g>
   );
-  const chunkRow: Row = (top) => (
-    <g
-      data-term={termColorSlot(term)}
-      transform={`translate(${leftEdgeIn(slot, chunksWidth(totalChunks))} ${top + 2})`}
-    >
-      <SnapshotChunks receivedChunks={receivedChunks} totalChunks={totalChunks} />
-    </g>
-  );
-  // The following rows displace text rows from the bottom up.
-  const wantedGraphicRows = tallyRows
-    .map((_, i) => (i === 0 ? tallyRow : EMPTY_ROW))
-    .concat(totalChunks > 0 ? [chunkRow] : []);
-  const graphicRows = slot.lineCount >= Math.max(2, wantedGraphicRows.length) ? wantedGraphicRows : [];
-  return [...textRows.slice(0, slot.lineCount - graphicRows.length), ...graphicRows];
+  // The tally displaces text rows from the bottom up.
+  const wantedTallyRows = tallyRows.map((_, i) => (i === 0 ? tallyRow : EMPTY_ROW));
+  const shownTallyRows = slot.lineCount >= Math.max(2, wantedTallyRows.length) ? wantedTallyRows : [];
+  return [...textRows.slice(0, slot.lineCount - shownTallyRows.length), ...shownTallyRows];
 }
 
 /** Returns the left edge of content of the given width in a slot. With a width of 0, that is the text anchor. */

@@ -7,14 +7,7 @@ import { useStore } from '../../../store/index.ts';
 import { NO_SERVER, isUnknownInViewAsMode } from '../../../geometry/server-ids.ts';
 import type { ClusterViewLayout } from '../layout/cluster-layout.ts';
 import { ServerLabel } from './ServerLabel.tsx';
-import {
-  isStaleLeader,
-  type DisplayedCluster,
-  roleLabels,
-  serverStatusLines,
-  snapshotInFlightTo,
-} from './status-lines.ts';
-import type { IgnoredRequestMark } from './UnansweredRequests.tsx';
+import { isStaleLeader, type DisplayedCluster, roleLabels, serverStatusLines } from './status-lines.ts';
 import type { ServerPerspective } from './use-server-perspective.ts';
 import { voteTallyRows } from './VoteTally.tsx';
 import { clusterText } from '../text.ts';
@@ -25,19 +18,11 @@ interface Props {
   readonly perspective: ServerPerspective;
   /** How many servers have recently replied to each leader, indexed by id. */
   readonly replyCounts: readonly (number | undefined)[];
-  readonly ignoredRequests: readonly IgnoredRequestMark[];
   /** The leader that shows the first-visit hint, or `NO_SERVER`. */
   readonly hintedLeader: number;
 }
 
-export function ServerLabels({
-  clusterLayout,
-  cluster,
-  perspective,
-  replyCounts,
-  ignoredRequests,
-  hintedLeader,
-}: Props) {
+export function ServerLabels({ clusterLayout, cluster, perspective, replyCounts, hintedLeader }: Props) {
   const { labelSlots, fontScale, frame, showsDetails } = clusterLayout;
   const showsAnswerSpoilers = useStore(selectCanRevealOutcome);
   const { viewpointServer, beliefs } = perspective;
@@ -67,18 +52,15 @@ export function ServerLabels({
     }
     const tallyRows = voteTallyRows(server, cluster);
     const lineCount = slot.lineCount === 3 && tallyRows.length === 0 ? 2 : 1;
-    const ignoredCandidates = ignoredRequests.flatMap(({ from, to }) => (to === id ? [from] : []));
     const [firstLineVariants, secondLineVariants] = serverStatusLines(server, cluster, {
       now,
       lineCount,
       recentReplyCount: replyCounts[id],
-      ignoredCandidates,
       omitsRoutine: !showsDetails,
     });
     // Don't call a leader stale when viewing as one server, which can't know that, or when it could spoil an answer.
     const showsStaleLabel =
       !showsDetails && showsAnswerSpoilers && viewpointServer === NO_SERVER && isStaleLeader(server, cluster);
-    const incomingSnapshot = lineCount === 1 ? undefined : snapshotInFlightTo(server, cluster);
     return (
       <ServerLabel
         key={id}
@@ -87,12 +69,10 @@ export function ServerLabels({
           '\n',
         )}
         statusVariants={firstLineVariants.join('\n')}
-        secondStatusVariants={incomingSnapshot ? '' : secondLineVariants.join('\n')}
+        secondStatusVariants={secondLineVariants.join('\n')}
         hintVariants={id === hintedLeader ? hintVariants().join('\n') : ''}
         tallyRows={tallyRows.length > 0 ? tallyRows : undefined}
         isPreVote={role === 'preCandidate'}
-        receivedChunks={incomingSnapshot?.receivedChunks}
-        totalChunks={incomingSnapshot?.totalChunks}
       />
     );
   });

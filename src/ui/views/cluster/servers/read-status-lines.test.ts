@@ -6,7 +6,7 @@ import { serverStatusLines } from './status-lines.ts';
 const reads = { count: 2, waitsFor: 'apply', readIndex: 7, round: 0 } as const;
 
 test('a lease counts as expired at exactly its end time (LL-1)', () => {
-  const leader = makeServer(1, { lease: { endsAt: 5000, duration: 5000 } });
+  const leader = makeServer(1, { lease: { endsAt: 5000 } });
   expect(readStatusLines(leader, 4999)[0]).toContain('lease expires in 1 ms');
   expect(readStatusLines(leader, 5000)[0]).toContain('lease expired');
 });

@@ -4,7 +4,6 @@ import { DiskWriteShape, type GlyphRole, type GlyphStatus, ServerShape } from '.
 import type { ServerState } from '../../../store/index.ts';
 import { type ClusterViewLayout, serverClearance, timerRingRadius } from '../layout/cluster-layout.ts';
 import type { ClusterAnimator } from '../layout/animator.ts';
-import { QuorumRing } from './QuorumRing.tsx';
 import styles from './servers.module.css';
 
 interface ServerShapeProps {
@@ -69,10 +68,8 @@ interface ServerBackdropProps extends ServerShapeProps {
   /** Whether the server is inside an outline that is drawn around a group of servers. */
   readonly isInsideOutline: boolean;
   readonly highlight: 'none' | 'selected' | 'lassoed';
-  /** How many voters have recently replied to this leader. 0 means that the leader has no timer. */
-  readonly replyCount: number;
-  readonly voterCount: number;
-  readonly quorumSize: number;
+  /** Whether the server has a timer while it is drawn as a leader. */
+  readonly leaderHasTimer: boolean;
   readonly animator: ClusterAnimator;
 }
 
@@ -93,9 +90,7 @@ export const ServerBackdrop = memo(function ServerBackdrop(props: ServerBackdrop
     highlight,
     membership,
     isDimmed,
-    replyCount,
-    voterCount,
-    quorumSize,
+    leaderHasTimer,
     animator,
   } = props;
   const ringScale = timerRingRadius(hasWideTimerRing);
@@ -119,10 +114,10 @@ export const ServerBackdrop = memo(function ServerBackdrop(props: ServerBackdrop
         <circle className={styles[highlight]} cy={hasCrown ? -0.1 * serverRadius : 0} r={highlightRadius} />
       )}
       {status !== 'down' && role !== 'leader' && membership !== 'learner' && <Timer {...timer} />}
-      {status !== 'down' && role === 'leader' && replyCount > 0 && (
+      {status !== 'down' && role === 'leader' && leaderHasTimer && (
         // Center the ring on the crown.
         <g transform={`translate(0 ${-0.13 * serverRadius})`}>
-          <QuorumRing {...timer} replyCount={replyCount} voterCount={voterCount} quorumSize={quorumSize} />
+          <Timer {...timer} />
         </g>
       )}
     </g>
@@ -167,7 +162,11 @@ function Timer({
 }
 
 /** Whether the role is candidate or pre-candidate. Their diamond shape is wider than a circle. */
-export const isElecting = (role: GlyphRole | undefined): boolean => role === 'candidate' || role === 'preCandidate';
+const isElecting = (role: GlyphRole | undefined): boolean => role === 'candidate' || role === 'preCandidate';
+
+/** A leader has a timer with CheckQuorum (`respondedServers` is set) and during a leadership transfer. */
+export const hasLeaderTimer = ({ respondedServers, transferee }: ServerState): boolean =>
+  respondedServers !== undefined || transferee !== undefined;
 
 /** The minimum real time between two displayed role changes. Faster changes are merged to avoid flicker. */
 const MIN_ROLE_DURATION_MS = 400;
@@ -211,9 +210,8 @@ export function useTimerRingLayout(
 ) {
   // A string, so that equal lists compare as equal.
   const wideServerIds = useMemo(() => {
-    // A leader has a timer with CheckQuorum (`respondedServers` is set) and during a leadership transfer.
-    const isWide = ({ id, status, respondedServers, transferee }: ServerState) =>
-      status !== 'down' && (isElecting(roles[id]) || respondedServers !== undefined || transferee !== undefined);
+    const isWide = (server: ServerState) =>
+      server.status !== 'down' && (isElecting(roles[server.id]) || hasLeaderTimer(server));
     return servers.flatMap((server) => (server && isWide(server) ? [server.id] : [])).join(' ');
   }, [servers, roles]);
   return useMemo(

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { sampleState, makeServer, sampleServers } from '../../../testing/scene.ts';
 import type { ServerState } from '../../../store/index.ts';
 import { sideCaptionOf } from '../side-caption.ts';
-import { serverStatusLines, snapshotInFlightTo, type DisplayedCluster } from './status-lines.ts';
+import { serverStatusLines, type DisplayedCluster } from './status-lines.ts';
 
 // In `sampleState`, a partition separates S1, the leader of term 3, and S2 from the rest. S4 is a candidate in term 4.
 const { network, logs } = sampleState;
@@ -129,13 +129,6 @@ describe('protocol extensions', () => {
     ]);
   });
 
-  test('a follower with leader stickiness shows which candidates it ignores', () => {
-    expect(lines(2, connectedCluster(makeServer(1, leader)), { ignoredCandidates: [4, 5] })).toEqual([
-      'following S1',
-      'ignoring S4, S5',
-    ]);
-  });
-
   test('a follower shows its incoming snapshot', () => {
     const outgoingSnapshots = [{ to: 2, last: 3, chunkNumber: 2, chunkCount: 4, chunkSize: 10 }];
     const laggingFollower = { lastIndex: 1, incomingSnapshot: { lastIncludedIndex: 3, receivedLength: 10 } };
@@ -143,13 +136,8 @@ describe('protocol extensions', () => {
       makeServer(1, { ...leader, outgoingSnapshots }),
       makeServer(2, laggingFollower),
     );
-    expect(line(2, transferCluster)).toBe('receiving chunk 2 of 4');
-    expect(lines(2, transferCluster, { lineCount: 2 })[0]).toBe('receiving snapshot 1–3');
-    expect(snapshotInFlightTo(transferCluster.servers[2]!, transferCluster)).toMatchObject({
-      receivedChunks: 1,
-      totalChunks: 4,
-    });
-    expect(snapshotInFlightTo(transferCluster.servers[3]!, transferCluster)).toBeUndefined();
+    expect(line(2, transferCluster)).toBe('receiving snapshot chunk 2 of 4');
+    expect(line(3, transferCluster)).toBe('following S1');
   });
 });
 

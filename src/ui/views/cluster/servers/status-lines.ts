@@ -52,8 +52,6 @@ export interface ServerStatusContext {
   readonly lineCount?: 1 | 2;
   /** How many servers have recently replied to this leader, or undefined without CheckQuorum. */
   readonly recentReplyCount?: number | undefined;
-  /** The candidates that this server ignores because of leader stickiness. */
-  readonly ignoredCandidates?: readonly number[];
   /** Whether to omit the lines for normal operation, which the headline, the logs and the side panel cover. */
   readonly omitsRoutine?: boolean;
 }
@@ -96,13 +94,12 @@ function roleLines(
   const { voterCount, quorumSize } = quorumKnownTo(cluster, server.id);
   if (role === 'candidate') return [votesLine(server, cluster), membershipText];
   const logStart = snapshotIndex === 0 || context.omitsRoutine ? [] : clusterText.logStartsAt(snapshotIndex + 1);
-  const { ignoredCandidates = [], recentReplyCount } = context;
+  const { recentReplyCount } = context;
   if (role === 'follower') {
     const line = followerLine(server, cluster, context);
-    const secondLine = ignoredCandidates.length > 0 ? clusterText.ignoring(ignoredCandidates) : logStart;
-    if (membershipText.length === 0) return [line, secondLine];
+    if (membershipText.length === 0) return [line, logStart];
     const isLearnerOrNonMember = server.nonVoterStatus === 'learner' || server.nonVoterStatus === 'none';
-    return [membershipText, isLearnerOrNonMember ? clusterText.membership.notVoting : secondLine];
+    return [membershipText, isLearnerOrNonMember ? clusterText.membership.notVoting : logStart];
   }
   const { transferee = NO_SERVER } = server;
   if (recentReplyCount === undefined) {
@@ -170,40 +167,21 @@ function leaderLine(
   }
 }
 
-/** Returns the snapshot that is being sent to a server and how many chunks have arrived, or undefined for none. */
-export function snapshotInFlightTo(server: ServerState, cluster: Pick<DisplayedCluster, 'servers' | 'network'>) {
-  const { id, currentTerm, incomingSnapshot, snapshotIndex } = server;
+/** Returns the snapshot that is being sent to a server, or undefined for none. */
+function snapshotInFlightTo({ id, currentTerm }: ServerState, cluster: DisplayedCluster) {
   const leader = cluster.servers.find((other) => other?.outgoingSnapshots && other.currentTerm >= currentTerm);
-  const transfer = leader?.outgoingSnapshots?.find(({ to }) => to === id);
-  if (!leader || !transfer || server.status === 'down' || isCut(cluster, leader.id, id)) return undefined;
-  const { last: lastIncludedIndex, chunkNumber, chunkCount: totalChunks, chunkSize } = transfer;
-  const receivedChunks =
-    incomingSnapshot?.lastIncludedIndex === lastIncludedIndex
-      ? Math.ceil(incomingSnapshot.receivedLength / chunkSize)
-      : 0;
-  return {
-    from: leader.id,
-    lastIncludedIndex,
-    chunkNumber,
-    totalChunks,
-    receivedChunks: snapshotIndex >= lastIncludedIndex ? totalChunks : receivedChunks,
-  };
+  if (!leader || isCut(cluster, leader.id, id)) return undefined;
+  return leader.outgoingSnapshots?.find(({ to }) => to === id);
 }
 
 function followerLine(
   server: ServerState,
   cluster: DisplayedCluster,
-  { lineCount, omitsRoutine }: ServerStatusContext,
+  { omitsRoutine }: ServerStatusContext,
 ): LineVariants {
   const { leaderId, votedFor, currentTerm, id } = server;
   const snapshot = snapshotInFlightTo(server, cluster);
-  if (snapshot) {
-    const { lastIncludedIndex, chunkNumber, totalChunks } = snapshot;
-    // The chunks are already drawn on the second line.
-    return lineCount === 2
-      ? clusterText.receivingSnapshot(lastIncludedIndex)
-      : clusterText.receivingChunk(chunkNumber, totalChunks);
-  }
+  if (snapshot) return clusterText.receivingChunk(snapshot.chunkNumber, snapshot.chunkCount);
   const contact = leaderId === NO_SERVER ? null : contactWithLeader(cluster, server, cluster.servers[leaderId]!);
   if (contact === 'inContact') return omitsRoutine ? [] : clusterText.following(leaderId);
   if (contact === 'notMember') return [];

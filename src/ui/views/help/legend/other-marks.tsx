@@ -1,17 +1,8 @@
 import { IgnoredRequestMarks } from '../../../components/timeline/shapes.tsx';
-import { quorumRingPaths } from '../../../geometry/cluster/quorum-ring.ts';
-import { DiskWriteShape, ServerShape } from '../../../kit/glyphs/index.ts';
-import { Drawing, MessageDrawing, RowSegment, SAMPLE_TERM, ServerDrawing, TallDrawing } from './drawings.tsx';
+import { DiskWriteShape } from '../../../kit/glyphs/index.ts';
+import { Drawing, MessageDrawing, RowSegment, ServerDrawing } from './drawings.tsx';
 import type { LegendGroup } from './types.ts';
 import styles from './drawings.module.css';
-
-const SAMPLE_QUORUM_RING = { radius: 25, repliedCount: 3, serverCount: 5, majority: 3 };
-const quorumRing = quorumRingPaths(
-  SAMPLE_QUORUM_RING.radius,
-  SAMPLE_QUORUM_RING.repliedCount,
-  SAMPLE_QUORUM_RING.serverCount,
-  SAMPLE_QUORUM_RING.majority,
-);
 
 /** A section of the Help page's legend. Each mark is a symbol, and `exampleLink` links to a scenario that shows it. */
 export const otherMarks: LegendGroup = {
@@ -27,27 +18,10 @@ export const otherMarks: LegendGroup = {
     },
     {
       name: 'CheckQuorum',
-      drawing: (
-        <TallDrawing>
-          <path className={styles.inkLine} d={quorumRing.repliedArcs.path + quorumRing.majorityBar} />
-          <path className={styles.future} d={quorumRing.remainingArcs.path} />
-          <ServerShape id={1} role="leader" status="up" term={SAMPLE_TERM} radius={14} />
-        </TallDrawing>
-      ),
+      drawing: <ServerDrawing role="leader" radius={17} timerRadius={26} />,
       definition:
-        'The leader’s ring has a solid arc for itself and for each voter that has replied since the last check. The leader steps down if the arcs don’t reach the bar, which marks a majority (dissertation §6.2).',
+        'The leader’s ring shows the time until its next quorum check, and its label counts the voters that have replied since the last one, including itself. The leader steps down if they are not a majority (dissertation §6.2).',
       exampleLink: 'isolated-leader-steps-down',
-    },
-    {
-      name: 'Leader lease',
-      drawing: (
-        <ServerDrawing role="leader" radius={19}>
-          <rect className={styles.lease} x="-15" y="11" width="20" height="4" />
-        </ServerDrawing>
-      ),
-      definition:
-        'The bar under the leader’s name shows the time left on its lease, during which it serves reads without contacting the other servers (dissertation §6.4.1).',
-      exampleLink: 'lease-read',
     },
     {
       name: 'Disk write',
