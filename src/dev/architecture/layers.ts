@@ -98,7 +98,7 @@ const NESTED_VIEWS: Readonly<Record<string, readonly string[]>> = {
   'lesson-player': ['side-panel'],
   practice: ['log-editor'],
   projector: ['lesson-player', 'side-panel'],
-  'range-export': ['dialogs'],
+  'story-export': ['dialogs'],
   share: ['print'],
   'side-panel': ['step-list'],
   spacetime: ['timeline'],
