@@ -15,9 +15,6 @@ export function NumberField(props: {
   /** Replaces `parseTypedNumber`, for a unit that it doesn't know. */
   readonly parse?: (text: string) => number;
   readonly onCommit: (value: number) => string | Promise<string>;
-  /** Called on Escape, so that the caller can close its popup. */
-  readonly onCancel?: () => void;
-  readonly autoFocus?: boolean;
 }) {
   const id = useId();
   const [draft, setDraft] = useState<string | null>(null);
@@ -38,7 +35,6 @@ export function NumberField(props: {
         id={id}
         inputMode="decimal"
         autoComplete="off"
-        autoFocus={props.autoFocus}
         value={draft ?? String(props.value)}
         aria-invalid={problem !== ''}
         aria-describedby={problem ? `${id}-problem` : undefined}
@@ -53,7 +49,6 @@ export function NumberField(props: {
           if (event.key !== 'Escape') return;
           setDraft(null);
           setProblem('');
-          props.onCancel?.();
         }}
       />
       {props.unit && <span className={styles.unit}>{props.unit}</span>}

@@ -1,5 +1,4 @@
 import { memo } from 'react';
-import { InlineGlyph } from './InlineGlyph.tsx';
 import styles from './glyphs.module.css';
 
 /** The symbol for a disk write in progress: a down arrow in a box, centered on (0, 0). `unit` is half its height. */
@@ -21,14 +20,5 @@ export const DiskWriteShape = memo(function DiskWriteShape({ unit }: { readonly 
         strokeWidth={0.17 * unit}
       />
     </>
-  );
-});
-
-/** `DiskWriteShape` as a standalone inline icon. */
-export const DiskWriteGlyph = memo(function DiskWriteGlyph({ size = 22, label }: { size?: number; label?: string }) {
-  return (
-    <InlineGlyph size={size} label={label} halfWidth={12}>
-      <DiskWriteShape unit={10.5} />
-    </InlineGlyph>
   );
 });

@@ -11,5 +11,5 @@ export {
 export { RoleGlyph, RoleShape, ServerShape, type GlyphRole, type GlyphStatus } from './RoleGlyph.tsx';
 export { outlinePath, type RoleOutline } from './outlines.ts';
 export { termBulletHalfWidth, TermBullet, TermBulletShape } from './TermBullet.tsx';
-export { DiskWriteGlyph, DiskWriteShape } from './DiskWriteGlyph.tsx';
+export { DiskWriteShape } from './DiskWriteGlyph.tsx';
 export { TermPatterns } from './TermPatterns.tsx';
