@@ -23,7 +23,7 @@ import { drawLegend } from './legend.tsx';
 export const Figure = memo(function Figure({ content }: { readonly content: FigureContent }): ReactNode {
   const { width, titleLines, warningLines, warningsY, panels, bottom } = layOutFigure(content);
   const scenes = panels.map(({ scene }) => scene);
-  const legend = drawLegend(scenes, width - 2 * MARGIN);
+  const legend = drawLegend(content.panels, width - 2 * MARGIN);
   const height = Math.ceil(bottom + legend.height + MARGIN);
   return (
     <svg

@@ -1,6 +1,5 @@
 /** The legend of a figure, which has only the marks that its panels use. */
 import type { ReactNode } from 'react';
-import type { Scene } from '../../../workers/simulation/scene/types.ts';
 import { entryState } from '../../geometry/logs/cells.ts';
 import { lineWidth, MIN_TEXT_SIZE } from '../../geometry/picture/text.ts';
 import { RoleShape, TermBulletShape } from '../../kit/glyphs/index.ts';
@@ -8,6 +7,7 @@ import { ChangeOutline } from '../picture/changes/ChangesPicture.tsx';
 import { PictureEntry } from '../picture/logs/PictureEntry.tsx';
 import { PictureText } from '../picture/parts/PictureText.tsx';
 import { SERVER_LABELS } from '../text/server-labels.ts';
+import type { FigurePanel } from './content.ts';
 
 interface LegendItem {
   readonly text: string;
@@ -24,7 +24,8 @@ const ENTRY_TEXTS = {
   unknown: 'Starting entry, which may be committed',
 } as const;
 
-function itemsOf(scenes: readonly Scene[]): readonly LegendItem[] {
+function itemsOf(panels: readonly FigurePanel[]): readonly LegendItem[] {
+  const scenes = panels.map(({ scene }) => scene);
   const servers = scenes.flatMap((scene) => scene.servers);
   const logScenes = scenes.filter(({ focus }) => focus.views.includes('logs'));
   const entries = logScenes.flatMap(({ logs }) => logs.entries);
@@ -41,6 +42,8 @@ function itemsOf(scenes: readonly Scene[]): readonly LegendItem[] {
   });
   const term = servers.find(({ currentTerm }) => currentTerm > 0)?.currentTerm ?? 0;
   const box = { left: 0, top: -17, right: 44, bottom: 17 };
+  // A handout draws every entry as unknown, because its question may be about which are committed.
+  const hidesCommitStatus = panels.every(({ hidesAnswerSpoilers }) => hidesAnswerSpoilers);
   const entryItems = (['committed', 'uncommitted', 'unknown'] as const).flatMap((look) => {
     const entry = entries.find((candidate) => entryState(candidate) === look);
     return entry
@@ -64,18 +67,18 @@ function itemsOf(scenes: readonly Scene[]): readonly LegendItem[] {
       markWidth: 38,
       mark: <TermBulletShape term={term} radius={18.1} x={19} y={0} rimCount={0} />,
     },
-    ...entryItems,
+    ...(hidesCommitStatus ? [] : entryItems),
     ...(hasChanges ? [{ text: 'New in this panel', markWidth: 44, mark: outline }] : []),
     ...remarks.flatMap((text) => (text ? { text, markWidth: -8, mark: null } : [])),
   ];
 }
 
 export function drawLegend(
-  scenes: readonly Scene[],
+  panels: readonly FigurePanel[],
   width: number,
 ): { readonly shapes: ReactNode; readonly height: number } {
   let [x, y] = [0, ROW_HEIGHT / 2];
-  const shapes = itemsOf(scenes).map(({ text, markWidth, mark }) => {
+  const shapes = itemsOf(panels).map(({ text, markWidth, mark }) => {
     const itemWidth = markWidth + 8 + lineWidth(text, MIN_TEXT_SIZE);
     if (x + itemWidth > width) [x, y] = [0, y + ROW_HEIGHT];
     const transform = `translate(${x} ${y})`;
