@@ -10,7 +10,7 @@ async function download(page: Page, button: string): Promise<string> {
   return readFile(await file.path(), 'latin1');
 }
 
-test('a lesson can be saved as a PDF, as a GIF and as Mermaid code', async ({ page }) => {
+test('a lesson can be saved as a PDF, and a time range as a GIF and as Mermaid code', async ({ page }) => {
   await page.goto('./#lesson/an-ordered-log');
   await page.getByRole('button', { name: 'Share' }).click();
 
@@ -22,9 +22,11 @@ test('a lesson can be saved as a PDF, as a GIF and as Mermaid code', async ({ pa
     expect(pdf).not.toContain('/Subtype /Image');
   });
 
-  await test.step('the GIF has a frame for each slide', async () => {
+  await test.step('the GIF has a frame for each key event', async () => {
     await chooseOutput(page, 'More');
     await page.getByRole('button', { name: 'Animation (GIF)' }).click();
+    await page.getByRole('radio', { name: 'A time range' }).check();
+    await page.getByLabel('To', { exact: true }).fill('1 ms');
     const gif = await download(page, 'Download GIF');
     expect(gif.slice(0, 6)).toBe('GIF89a');
     // Each frame starts with a graphic control extension (GIF89a, §23).
@@ -32,11 +34,16 @@ test('a lesson can be saved as a PDF, as a GIF and as Mermaid code', async ({ pa
     await page.keyboard.press('Escape');
   });
 
-  await test.step('the Mermaid code has the steps', async () => {
+  await test.step('the Mermaid code follows the range', async () => {
     await page.getByRole('button', { name: 'Share' }).click();
     await chooseOutput(page, 'More');
     await page.getByRole('button', { name: 'Sequence diagram (Mermaid)' }).click();
     const code = page.getByRole('textbox', { name: 'Mermaid code' });
     await expect(code).toHaveValue(/Note over S1,S2: S1 wins term 1/);
+    await page.getByRole('radio', { name: 'All messages of a time range' }).check();
+    await expect(code).toHaveValue(/S1->>S2: RequestVote/);
+    await page.getByLabel('To', { exact: true }).fill('99');
+    await expect(page.getByRole('dialog').getByRole('alert')).toContainText('The run ends at');
+    await expect(code).toHaveValue('');
   });
 });

@@ -98,7 +98,7 @@ const NESTED_VIEWS: Readonly<Record<string, readonly string[]>> = {
   'lesson-player': ['side-panel'],
   practice: ['log-editor'],
   projector: ['lesson-player', 'side-panel'],
-  'story-export': ['dialogs'],
+  'range-export': ['dialogs'],
   share: ['print'],
   'side-panel': ['step-list'],
   spacetime: ['timeline'],

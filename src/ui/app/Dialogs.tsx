@@ -16,9 +16,9 @@ import { PageShareDialog } from '../views/share/PageShareDialog.tsx';
 import { PollOrRunQrCodeDialog } from '../views/share/JoinPollDialog.tsx';
 import { ShareDialog } from '../views/share/ShareDialog.tsx';
 /** Few visits need these dialogs, so they are not loaded with the others. */
-const GifDialog = lazyComponent(async () => (await import('../views/story-export/GifDialog.tsx')).GifDialog);
+const GifDialog = lazyComponent(async () => (await import('../views/range-export/GifDialog.tsx')).GifDialog);
 const MermaidDialog = lazyComponent(
-  async () => (await import('../views/story-export/MermaidDialog.tsx')).MermaidDialog,
+  async () => (await import('../views/range-export/MermaidDialog.tsx')).MermaidDialog,
 );
 const TallyDialog = lazyComponent(async () => (await import('../views/picture-dialogs/TallyDialog.tsx')).TallyDialog);
 const SplitViewDialog = lazyComponent(

@@ -29,7 +29,7 @@ import type { RunCommand, CommandArgs } from '../../sim/index.ts';
 import type { GeneratedPuzzle } from '../../sim/log-puzzles/generator.ts';
 import type { PuzzleLevel } from '../../sim/log-puzzles/levels.ts';
 import type { Envelope } from '../../sim/state/envelope.ts';
-import type { EventId, MessageId, MessageSummary, Micros } from '../../sim/state/types.ts';
+import type { EventId, LossReason, MessageId, MessageSummary, Micros } from '../../sim/state/types.ts';
 import type { RpcCall, RpcParams, RpcReply, RpcRequest } from '../rpc/types.ts';
 import type { MessageField } from './frame/message-fields.ts';
 import type { Frame, FrameViewport, LogWindow, ServerState } from './frame/types.ts';
@@ -48,7 +48,7 @@ export interface SimulationApi
     SceneApi,
     BoardApi,
     StepsApi,
-    StoryExportApi {}
+    RangeExportApi {}
 
 /** The failures that the page expects. It has its own text for the kinds that come without a message. */
 export type SimulationErrorKind =
@@ -201,8 +201,12 @@ export interface SceneApi {
   getScene(params: { readonly query: SceneQuery }): Scene;
 }
 
-/** Reads the recorded part of the open run for an export. */
-export interface StoryExportApi {
+/** Reads a time range of the open run for an export. A part that is not recorded yet is simulated on a copy. */
+export interface RangeExportApi {
+  /** `sequence` is null if the range has too many events. The reply grows with their number. */
+  getEventSequence(params: { readonly range: TimeRange }): { readonly sequence: EventSequence | null };
+  /** The time of the latest key event so far, or else of the next one. `at` is null if the run has none. */
+  getNearestKeyEvent(): { readonly at: Micros | null };
   /** Unlike `getScene` with a `query.source`, this starts at a checkpoint instead of replaying the whole run. */
   getSceneAt(params: { readonly query: SceneQuery; readonly moment: Moment }): Scene;
   /** `rows` is null if the run has too many events. The reply grows with the number of actions and elections. */
@@ -329,4 +333,41 @@ export interface MessageDetail {
   readonly reply: MessageRecord | null;
   /** Whether the receiver has a reply that it may send only after a disk write. */
   readonly isReplyAwaitingDisk: boolean;
+}
+
+/** A time range that includes both of its ends. */
+export interface TimeRange {
+  readonly from: Micros;
+  readonly to: Micros;
+}
+
+export interface EventSequence {
+  /** The moments before the first event of the range and after its last. */
+  readonly start: Moment;
+  readonly end: Moment;
+  /** The number of servers at the end of the range. */
+  readonly serverCount: number;
+  readonly events: readonly SequenceEvent[];
+  /** The messages that are still in flight at the end of the range. */
+  readonly unfinishedMessages: readonly SequenceMessage[];
+}
+
+export interface SequenceEvent {
+  readonly id: EventId;
+  readonly at: Micros;
+  /** The client that takes part in the event, or 0. */
+  readonly client: number;
+  /** The message that arrives or is lost in the event. */
+  readonly message: SequenceMessage | null;
+  /** Null if the event is in no `EventMark` category, like most heartbeats. */
+  readonly row: EventRow | null;
+}
+
+export interface SequenceMessage extends MessageSummary {
+  readonly id: MessageId;
+  readonly isReply: boolean;
+  readonly fields: readonly MessageField[];
+  readonly sentAt: Micros;
+  readonly sendEventId: EventId;
+  readonly fate: 'arrived' | 'inFlight' | LossReason;
 }

@@ -35,8 +35,8 @@ export function createSimulationService(wallClock: () => number, historyOptions:
   const loadBoards = lazyChunk(async () => (await import('./methods/boards.ts')).boardMethods);
   const loadTasks = lazyChunk(async () => (await import('./methods/tasks.ts')).createTaskMethods(context));
   const importSteps = async () => (await import('./methods/steps.ts')).createStepMethods(context);
-  const loadStoryExport = lazyChunk(async () =>
-    (await import('./methods/story-export.ts')).createStoryExportMethods(context),
+  const loadRangeExport = lazyChunk(async () =>
+    (await import('./methods/range-export.ts')).createRangeExportMethods(context),
   );
 
   // The page replaces a worker that reports `crashed`. A failed query leaves the run intact, so it reports `badRequest`.
@@ -77,7 +77,11 @@ export function createSimulationService(wallClock: () => number, historyOptions:
       ['getLevelSetup', 'getBoardView', 'solveBoard', 'isBoardAtDeadEnd', 'planBoardReplay'],
       'badRequest',
     ),
-    ...lazyMethods(loadStoryExport, ['getSceneAt', 'getStoryRows'], 'badRequest'),
+    ...lazyMethods(
+      loadRangeExport,
+      ['getEventSequence', 'getNearestKeyEvent', 'getSceneAt', 'getStoryRows'],
+      'badRequest',
+    ),
   });
 
   let pendingChange: Promise<unknown> | null = null;

@@ -62,7 +62,7 @@ function textsOf(
 }
 
 const fetchSceneAt = async (focus: Focus, showEventsSince: Moment, moment: Moment): Promise<Scene> =>
-  requireReply(await actions.fetchExportData({ type: 'getSceneAt', query: { focus, showEventsSince }, moment }));
+  requireReply(await actions.fetchRangeData({ type: 'getSceneAt', query: { focus, showEventsSince }, moment }));
 
 export async function fetchMomentPanels(state: State): Promise<readonly FigurePanel[]> {
   const { eventCount: events, currentTime: now, logs, headline, isManualClock } = state;

@@ -1,6 +1,7 @@
 /** Turns an exported image into an SVG or PNG file, names files, and downloads them. */
 import uiFontUrl from '@fontsource-variable/atkinson-hyperlegible-next/files/atkinson-hyperlegible-next-latin-wght-normal.woff2?url';
 import { formatClock } from '../../../narration/core/numbers.ts';
+import type { TimeRange } from '../../../workers/simulation/protocol.ts';
 import type { State } from '../../store/index.ts';
 import { createSvgElement } from './svg.ts';
 
@@ -71,6 +72,15 @@ export const exportFileName = (
   extension: string,
   suffix = `${formatClock(state.currentTime)}s`,
 ): string => `raftarium-${runName(state)}-${suffix}.${extension}`;
+
+/** Returns a file name such as 'raftarium-figure-8-0.000-0.112s.gif'. */
+export function rangeFileName(
+  state: Pick<State, 'scenario' | 'run' | 'serverCount'>,
+  { from, to }: TimeRange,
+  extension: string,
+): string {
+  return `raftarium-${runName(state)}-${formatClock(from)}-${formatClock(to)}s.${extension}`;
+}
 
 function runName({ scenario, run, serverCount }: Pick<State, 'scenario' | 'run' | 'serverCount'>): string {
   return (

@@ -25,15 +25,15 @@ const LINE_BREAK = /(?<= )|(?<=[\u2e80-\u9fff\uff00-\uffef])(?<![（「『《])(
 /** Breaks a text into lines. A word that is wider than a line is broken between characters. */
 export function wrapText(text: string, maxWidth: number, size: number, isBold = false): readonly string[] {
   const fits = (line: string): boolean => lineWidth(line.trimEnd(), size, isBold) <= maxWidth;
-  const words = text.split(LINE_BREAK).flatMap((word) => (fits(word) ? [word] : fillLines(Array.from(word), fits)));
-  return fillLines(words, fits).map((line) => line.trimEnd());
+  const words = text.split(LINE_BREAK).flatMap((word) => (fits(word) ? [word] : fillLines(Array.from(word), '', fits)));
+  return fillLines(words, '', fits).map((line) => line.trimEnd());
 }
 
 /** Puts as many pieces on each line as fit. */
-function fillLines(pieces: readonly string[], fits: (line: string) => boolean): string[] {
+export function fillLines(pieces: readonly string[], separator: string, fits: (line: string) => boolean): string[] {
   const lines: string[] = [];
   for (const piece of pieces) {
-    const extended = `${lines.at(-1)}${piece}`;
+    const extended = `${lines.at(-1)}${separator}${piece}`;
     if (lines.length > 0 && fits(extended)) lines[lines.length - 1] = extended;
     else lines.push(piece);
   }

@@ -1,6 +1,6 @@
 /** Shares the run as a link, and fetches the data for exported files. */
 import { actionsAmong } from '../../../sim/steps/recorded.ts';
-import type { StoryExportApi, SimulationApi, SimulationParams } from '../../../workers/simulation/protocol.ts';
+import type { RangeExportApi, SimulationApi, SimulationParams } from '../../../workers/simulation/protocol.ts';
 import type { RpcValue } from '../../../workers/rpc/types.ts';
 import type { LessonState } from '../lessons/state.ts';
 import type { RunSerializer } from '../lifecycle/run-serializer.ts';
@@ -75,8 +75,8 @@ export function createSharing({ store, baseUrl, session, runSerializer, writeRun
     /** Returns all recorded events as CSV. */
     fetchEventTable: (): Promise<string | null> =>
       import('./event-table.ts').then(({ fetchEventTable }) => fetchEventTable(session)),
-    /** Asks the worker for the data of an export. Resolves with null if the request fails. */
-    fetchExportData: async <Type extends keyof StoryExportApi>(
+    /** Asks the worker about a time range of the run. Resolves with null if the request fails. */
+    fetchRangeData: async <Type extends keyof RangeExportApi>(
       request: { readonly type: Type } & SimulationParams<Type>,
     ): Promise<RpcValue<SimulationApi, Type> | null> => (await session.request(request))?.value ?? null,
     /** Returns the hash of the current state. Equal states have equal hashes on every machine. */

@@ -99,10 +99,12 @@ const KINDS_BY_CONDITION: Readonly<Partial<Record<MessageCondition, readonly Mes
 /** Returns the selected messages in the order in which they were sent. */
 export function sceneMessages(
   history: History,
-  { focus, showEventsSince }: SceneQuery,
+  { focus, showEventsSince, messageIds }: SceneQuery,
 ): { readonly messages: readonly SceneMessage[]; readonly hasOmittedMessages: boolean } {
   if (!focus.messages?.length) return { messages: [], hasOmittedMessages: false };
-  const sightings = [...pendingSightings(history), ...endedSightings(history, showEventsSince)];
+  const sightings = [...pendingSightings(history), ...endedSightings(history, showEventsSince)].filter(
+    ({ envelope }) => messageIds?.includes(envelope.id) ?? true,
+  );
   sightings.sort((a, b) => lastActivity(b) - lastActivity(a) || b.envelope.id - a.envelope.id);
   const selected = new Map<Sighting, { readonly pattern: MessagePattern; readonly rank: number }>();
   for (const pattern of focus.messages) {

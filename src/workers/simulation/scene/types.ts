@@ -4,7 +4,7 @@ import type { LinearizabilityResult } from '../../../history/client-verdict.ts';
 import type { Moment } from '../../../history/index.ts';
 import type { Index, Term } from '../../../raft/core/types.ts';
 import type { DisabledRuleId } from '../../../raft/disabled-rules/index.ts';
-import type { Micros, Run, Violation } from '../../../sim/state/types.ts';
+import type { MessageId, Micros, Run, Violation } from '../../../sim/state/types.ts';
 import type { ClientOperationState, LogWindow, MembershipState, NetworkState, ServerState } from '../frame/types.ts';
 import type { LogDetails } from './log-details.ts';
 import type { SceneMessage } from './messages.ts';
@@ -19,6 +19,8 @@ export interface SceneQuery {
   readonly focus: Focus;
   /** The picture shows the messages and the timeline from this moment on. */
   readonly showEventsSince: Moment;
+  /** Leaves out all other messages, even if the focus selects them. The timeline ignores this. */
+  readonly messageIds?: readonly MessageId[];
   /** The run and the moment to show. The default is the current moment of the open run. */
   readonly source?: { readonly run: Run; readonly moment: Moment };
   /** A second run to show next to the first. */

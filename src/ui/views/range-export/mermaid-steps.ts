@@ -4,10 +4,7 @@ import type { StoryStep } from '../../../formats/scenario/types.ts';
 import type { StoryRow } from '../../../history/steps/story-rows.ts';
 import { rowText } from '../../../narration/steps/key-steps.ts';
 import { panelLabel } from '../../components/figure/panel-label.ts';
-import { wrapText } from '../../geometry/picture/text.ts';
-
-/** By default, Mermaid doesn't draw more characters than this. */
-export const MAX_DIAGRAM_LENGTH = 50_000;
+import { allServersOf, diagramCode, type DiagramFrame, wrappedLabel } from './mermaid.ts';
 
 type Caption = Pick<StoryStep, 'moment' | 'note'>;
 
@@ -63,47 +60,3 @@ function lineOf(row: StoryRow, serverCount: number): string {
   const [first, last] = servers.length > 0 ? [Math.min(...servers), Math.max(...servers)] : [1, serverCount];
   return `Note over S${first}${last > first ? `,S${last}` : ''}: ${wrappedLabel(text, last - first + 1)}`;
 }
-
-interface DiagramFrame {
-  /** Mermaid gives a special meaning to some words at the start of a text, so this must not start with a user's text. */
-  readonly heading: string;
-  /** Names the rules that are off, or is ''. */
-  readonly warning: string;
-  readonly serverCount: number;
-  readonly clients: readonly string[];
-}
-
-function diagramCode({ heading, warning, serverCount, clients }: DiagramFrame, lines: readonly string[]): string {
-  return [
-    'sequenceDiagram',
-    `title ${escapeText(heading)}`,
-    ...clients.map((name) => `actor ${name}`),
-    ...Array.from({ length: serverCount }, (_, i) => `participant S${i + 1}`),
-    ...(warning === '' ? [] : [`Note over ${allServersOf(serverCount)}: ${wrappedLabel(warning, serverCount)}`]),
-    ...lines,
-  ]
-    .join('\n  ')
-    .concat('\n');
-}
-
-/** In Mermaid, a note over "S1,S5" spans all servers. */
-const allServersOf = (serverCount: number): string => (serverCount > 1 ? `S1,S${serverCount}` : 'S1');
-
-/** Mermaid's participants are at least this far apart, and its text has this size, in pixels. */
-const [COLUMN_WIDTH, FONT_SIZE] = [200, 16];
-
-/** Wraps a text that spans `columnCount` participants. Mermaid doesn't widen a note over several of them. */
-const wrappedLabel = (text: string, columnCount = 1): string =>
-  label(
-    wrapText(
-      text,
-      Math.max(1.5, Math.min(4, columnCount - 1)) * COLUMN_WIDTH - (columnCount === 2 ? 80 : 0),
-      FONT_SIZE,
-    ),
-  );
-
-const label = (lines: readonly string[]): string => lines.map(escapeText).join('<br/>');
-
-/** Writes every character that Mermaid or Markdown could interpret as an entity code, and keeps the text on one line. */
-const escapeText = (text: string): string =>
-  text.replace(/[\s\p{Cc}]+/gu, ' ').replace(/[#;<>&%$`*\\"]/g, (character) => `#${character.charCodeAt(0)};`);

@@ -1,15 +1,8 @@
-import { sequence as sequencePlugin } from '@mermaid-js/diagram-sequence';
-import mermaid from '@mermaid-js/mermaid-base';
-import { assert, beforeAll, expect, test } from 'vitest';
-import { SCENARIO_LIBRARY } from '../../../content/scenarios/index.ts';
-import { runScenarioWithHistory } from '../../../formats/scenario/runner/runner.ts';
-import { parseValidScenario } from '../../../formats/scenario/testing/scenarios.ts';
+import { expect, test } from 'vitest';
 import { shownHistory } from '../../../history/branches/branch.ts';
 import { listStoryRows } from '../../../history/steps/story-rows.ts';
 import { crash, elect, manualRun, playSteps, replicate, timeout, WRITE } from '../../../history/testing/steps.ts';
-import { mermaidSteps } from './mermaid.ts';
-
-beforeAll(() => mermaid.registerPlugins([sequencePlugin]));
+import { mermaidSteps } from './mermaid-steps.ts';
 
 const drop = { name: 'drop', args: { from: 2, to: 3 } } as const;
 const rows = listStoryRows(
@@ -42,22 +35,4 @@ test('a caption can’t add a row or markup', () => {
   const code = codeWith('a;S1->>S2: b\n<img src=x> %% c');
   expect(code.split('\n')).toHaveLength(codeWith('a').split('\n').length);
   expect(code).not.toMatch(/a;|<img|%% c/);
-});
-
-test('user text stays text when Mermaid draws it', async () => {
-  const title = 'wrap: end\nNote over S1: <img> %%{init: {}}%% `*x*` & "y"';
-  const code = mermaidSteps(rows, [{ moment: rows[0]!.end, note: 'a;#1;<b>%%$$' }], { ...frame, title });
-  const { svg } = await mermaid.render('diagram', code);
-  expect(svg).toContain('a;#1;&lt;b&gt;%%$$');
-  expect(svg).toContain('wrap: end Note over S1: &lt;img&gt; %%{init: {}}%% `*x*` &amp;');
-});
-
-test('Mermaid accepts the diagram of every library scenario', { tags: ['slow'] }, async () => {
-  for (const { name, text } of SCENARIO_LIBRARY) {
-    const { history } = runScenarioWithHistory(parseValidScenario(text));
-    const scenarioRows = listStoryRows(history);
-    assert(scenarioRows !== null, name);
-    const code = mermaidSteps(scenarioRows, [], { title: name, warning: '', serverCount: history.end.nodes.length });
-    expect(await mermaid.parse(code), name).toMatchObject({ diagramType: 'sequence', warnings: [] });
-  }
 });

@@ -1,0 +1,130 @@
+import { useEffect, useMemo, useRef, useState } from 'react';
+import { disabledRulesSummary, rulesEverDisabled } from '../../../narration/rules/disabled-rules.ts';
+import type { EventSequence, TimeRange } from '../../../workers/simulation/protocol.ts';
+import { ExportStatus } from '../../components/file-export/ExportStatus.tsx';
+import { exportFileName, rangeFileName, saveFile } from '../../components/image-export/files.ts';
+import { useAsyncResult } from '../../components/page/use-async-result.ts';
+import { unsafeReadWarnings } from '../../components/slide/violation.ts';
+import { runTitle } from '../../store/scenarios/run-title.ts';
+import { manualCopyHint, useCopy } from '../../hooks/use-copy.ts';
+import { isMac } from '../../kit/platform.ts';
+import { Button, Dialog } from '../../kit/controls/index.ts';
+import { actions, type State, useStore } from '../../store/index.ts';
+import { getScenarioStepsOnBranch } from '../../store/run/story.ts';
+import { dialogText } from '../dialogs/text.ts';
+import { TimeRangeFields } from '../dialogs/TimeRangeFields.tsx';
+import { MAX_DIAGRAM_LENGTH, mermaidDiagram } from './mermaid.ts';
+import { mermaidSteps } from './mermaid-steps.ts';
+import styles from './range-export.module.css';
+import { type ExportSource, SourceChoice } from './SourceChoice.tsx';
+import { rangeExportText } from './text.ts';
+import { fetchEventSequence, useExportRange } from './use-export-range.ts';
+
+const text = rangeExportText.mermaid;
+const INCLUDES_HEARTBEATS_BY_DEFAULT = false;
+const fitsDiagram = (sequence: EventSequence) =>
+  mermaidDiagram(sequence, runTitle(useStore.getState()), INCLUDES_HEARTBEATS_BY_DEFAULT).length <= MAX_DIAGRAM_LENGTH;
+
+/** Shows the steps or a time range as Mermaid code, to copy or download. */
+export function MermaidDialog({ onClose }: { readonly onClose: () => void }) {
+  const { range, fields } = useExportRange(fitsDiagram);
+  const [includesHeartbeats, setIncludesHeartbeats] = useState(INCLUDES_HEARTBEATS_BY_DEFAULT);
+  const [source, setSource] = useState<ExportSource>('story');
+  const rangeDiagram = useDiagram(source === 'range' ? range : null, includesHeartbeats);
+  const [stepsDiagram] = useAsyncResult(fetchStepsDiagram);
+  const { code, problem } = source === 'range' ? rangeDiagram : (stepsDiagram ?? NO_DIAGRAM);
+  const textAreaRef = useRef<HTMLTextAreaElement>(null);
+  const { copyStatus, copiedText, copy } = useCopy(textAreaRef);
+  const currentCopyStatus = copiedText === code ? copyStatus : 'idle';
+  const copyMessage =
+    currentCopyStatus === 'blocked' ? manualCopyHint(isMac()) : currentCopyStatus === 'copied' ? text.copied : '';
+  const save = () =>
+    saveFile(
+      new Blob([code], { type: 'text/vnd.mermaid' }),
+      source === 'range'
+        ? rangeFileName(useStore.getState(), range!, 'mmd')
+        : exportFileName(useStore.getState(), 'mmd', 'steps'),
+    );
+  return (
+    <Dialog title={text.title} closeLabel={dialogText.close} onClose={onClose}>
+      <SourceChoice labels={text.sources} value={source} onChange={setSource} />
+      <p>
+        {text.intro} {source === 'range' && text.rangeIntro}
+      </p>
+      {source === 'range' && (
+        <>
+          <TimeRangeFields {...fields} />
+          <label className={styles.check}>
+            <input
+              type="checkbox"
+              checked={includesHeartbeats}
+              onChange={(event) => setIncludesHeartbeats(event.currentTarget.checked)}
+            />
+            {text.includeHeartbeats}
+          </label>
+        </>
+      )}
+      <textarea
+        ref={textAreaRef}
+        className={styles.code}
+        aria-label={text.code}
+        readOnly
+        rows={9}
+        wrap="off"
+        value={code}
+      />
+      <div className={styles.buttons}>
+        <Button unavailable={code === ''} onClick={save}>
+          {text.save}
+        </Button>
+        <Button variant="primary" unavailable={code === ''} onClick={() => void copy(code)}>
+          {text.copy}
+        </Button>
+        <ExportStatus progress={null} message={problem || copyMessage} hasFailed={problem !== ''} />
+      </div>
+    </Dialog>
+  );
+}
+
+const NO_DIAGRAM = { code: '', problem: '' };
+
+const withinLimit = (code: string) =>
+  code.length > MAX_DIAGRAM_LENGTH ? { code: '', problem: text.tooLong(MAX_DIAGRAM_LENGTH) } : { code, problem: '' };
+
+function warningOf({ run, network }: State): string {
+  const readModes = run!.commands.flatMap(({ name, args }) =>
+    name !== 'read' ? [] : args.mode === 'usual' ? network.defaultReadMode : args.mode,
+  );
+  return [disabledRulesSummary(rulesEverDisabled(run!)), ...unsafeReadWarnings(readModes)].filter(Boolean).join(' · ');
+}
+
+async function fetchStepsDiagram() {
+  const state = useStore.getState();
+  const captions = getScenarioStepsOnBranch(state);
+  const breaks = captions.map(({ moment }) => moment.events);
+  const { rows = null, serverCount = 0 } = (await actions.fetchRangeData({ type: 'getStoryRows', breaks })) ?? {};
+  if (!rows?.length) return { code: '', problem: text.noSteps };
+  const frame = { title: runTitle(state), warning: warningOf(state) };
+  return withinLimit(mermaidSteps(rows, captions, { ...frame, serverCount }));
+}
+
+/** `code` is '' while the range is invalid or loading, or if there is a problem. */
+function useDiagram(range: TimeRange | null, includesHeartbeats: boolean) {
+  const title = useStore(runTitle);
+  const [result, setResult] = useState<EventSequence | Error | null>(null);
+  const { from, to } = range ?? {};
+  useEffect(() => {
+    if (from === undefined || to === undefined) return undefined;
+    let isCurrent = true;
+    const show = (next: EventSequence | Error) => isCurrent && setResult(next);
+    fetchEventSequence({ from, to }).then(show, show);
+    return () => {
+      isCurrent = false;
+      setResult(null);
+    };
+  }, [from, to]);
+  return useMemo(() => {
+    if (result === null || result instanceof Error) return { code: '', problem: result?.message ?? '' };
+    return withinLimit(mermaidDiagram(result, title, includesHeartbeats, warningOf(useStore.getState())));
+  }, [result, title, includesHeartbeats]);
+}

@@ -1,0 +1,56 @@
+import { sequence as sequencePlugin } from '@mermaid-js/diagram-sequence';
+import mermaid from '@mermaid-js/mermaid-base';
+import { assert, beforeAll, expect, test } from 'vitest';
+import { SCENARIO_LIBRARY } from '../../../content/scenarios/index.ts';
+import { MAX_DIAGRAM_LENGTH, mermaidDiagram } from './mermaid.ts';
+import { ELECTION, sequenceOfScenario, sequenceOfSteps } from './testing/sequences.ts';
+
+beforeAll(() => mermaid.registerPlugins([sequencePlugin]));
+
+const linesOf = (code: string) => code.split('\n').map((line) => line.trim().replace(/<br\/>.*/, ''));
+
+test('shows an election as arrows and notes that Mermaid accepts', async () => {
+  const code = mermaidDiagram(sequenceOfSteps(ELECTION), 'An election', false);
+  expect(await mermaid.parse(code)).toMatchObject({ diagramType: 'sequence', warnings: [] });
+  expect(code).toContain('S1->>S2: RequestVote<br/>term 1, lastLogIndex 0');
+  expect(linesOf(code)).toEqual(
+    expect.arrayContaining(['participant S3', 'S2-->>S1: Vote granted', 'Note over S2: S2 votes for S1']),
+  );
+});
+
+test('omits heartbeats that change nothing, and their replies, unless asked', () => {
+  const idle = sequenceOfSteps([...ELECTION, { after: 200 }], { from: 200_000, to: Infinity });
+  expect(mermaidDiagram(idle, '', false)).not.toContain('->>');
+  expect(linesOf(mermaidDiagram(idle, '', true))).toEqual(
+    expect.arrayContaining(['S1->>S2: Heartbeat', 'S2-->>S1: Success']),
+  );
+});
+
+test('marks lost messages, and those that are still in flight', () => {
+  const steps = [{ do: 'crash S3' }, ...ELECTION];
+  expect(linesOf(mermaidDiagram(sequenceOfSteps(steps), '', false))).toContain(
+    'S1-xS3: RequestVote (lost: receiver down)',
+  );
+  expect(linesOf(mermaidDiagram(sequenceOfSteps(steps, { from: 0, to: 1000 }), '', false))).toContain(
+    'S1-)S2: RequestVote (still in flight)',
+  );
+});
+
+test('user text stays text', async () => {
+  const value = 'a;#1;<b>%%$$';
+  const write = { do: 'write', key: 'x', value };
+  const title = 'wrap: end\nNote over S1: <img> %%{init: {}}%% `*x*` & "y"';
+  const code = mermaidDiagram(sequenceOfSteps([...ELECTION, write, { after: 100 }]), title, false);
+  const { svg } = await mermaid.render('diagram', code);
+  expect(svg).toContain('x=a;#1;&lt;b&gt;%%$$');
+  expect(svg).toContain('wrap: end Note over S1: &lt;img&gt; %%{init: {}}%% `*x*` &amp;');
+});
+
+test('Mermaid accepts the diagram of every library scenario', { tags: ['slow'] }, async () => {
+  for (const { name, text } of SCENARIO_LIBRARY) {
+    const sequence = sequenceOfScenario(text, { from: 0, to: 2_000_000 });
+    assert(sequence !== null, name);
+    const code = mermaidDiagram(sequence, name, false);
+    if (code.length <= MAX_DIAGRAM_LENGTH) expect(await mermaid.parse(code), name).toMatchObject({ warnings: [] });
+  }
+});

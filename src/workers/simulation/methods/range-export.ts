@@ -1,0 +1,56 @@
+/** The methods that supply the data for exporting a time range of the open run. */
+import { findLastEvent, findNextEvent } from '../../../history/queries/event-search.ts';
+import { forkHistory } from '../../../history/record/fork.ts';
+import type { History } from '../../../history/record/history.ts';
+import { advance, endMoment } from '../../../history/record/navigation.ts';
+import { listStoryRows } from '../../../history/steps/story-rows.ts';
+import { KEY_EVENT_MARKS, type Micros } from '../../../sim/state/types.ts';
+import { MS } from '../../../sim/util/time.ts';
+import type { RpcMethods } from '../../rpc/server.ts';
+import type { RangeExportApi } from '../protocol.ts';
+import { eventSequence, MAX_SEQUENCE_EVENTS } from '../queries/event-sequence.ts';
+import { buildScene } from '../scene/builder.ts';
+import { currentHistory } from '../session/session.ts';
+import { type MethodContext, requireSession } from './context.ts';
+
+/** How far beyond the recorded run to search for its first key event. */
+const MAX_LOOKAHEAD = 60_000 * MS;
+
+export function createRangeExportMethods(context: MethodContext): RpcMethods<RangeExportApi> {
+  const getHistory = () => currentHistory(requireSession(context));
+  return {
+    getEventSequence({ range }) {
+      const history = getHistory();
+      // A range extends to the end of its last millisecond, so it counts as recorded if the recording ends within that
+      // millisecond.
+      const isRecorded = range.to < history.end.now + MS;
+      return { sequence: eventSequence(isRecorded ? history : continueOnCopy(history, range.to), range) };
+    },
+    getNearestKeyEvent() {
+      const history = getHistory();
+      const { world, end } = history;
+      const event =
+        findLastEvent(history, world.events, KEY_EVENT_MARKS) ??
+        findNextEvent(history, world.events, KEY_EVENT_MARKS) ??
+        findNextEvent(continueOnCopy(history, end.now + MAX_LOOKAHEAD), end.events, KEY_EVENT_MARKS);
+      return { at: event?.at ?? null };
+    },
+    getStoryRows: ({ breaks }) => ({
+      rows: listStoryRows(getHistory(), breaks),
+      serverCount: getHistory().end.nodes.length,
+    }),
+    getSceneAt({ query, moment }) {
+      const history = getHistory();
+      const isRecorded = moment.events <= history.end.events && moment.now <= history.end.now;
+      return buildScene(forkHistory(isRecorded ? history : continueOnCopy(history, moment.now), moment), query);
+    },
+  };
+}
+
+/** Simulates the run beyond its recorded end, including its remaining commands. `history` doesn't change. */
+function continueOnCopy(history: History, to: Micros): History {
+  const fork = forkHistory(history, endMoment(history));
+  fork.end.run = history.end.run;
+  advance(fork, to, { maxEvents: 2 * MAX_SEQUENCE_EVENTS });
+  return fork;
+}
