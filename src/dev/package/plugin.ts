@@ -9,6 +9,9 @@ import { buildPackageCode, PACKAGED_PAGE_FOLDER } from './build.mjs';
 import { repositoryRoot } from '../setup/install.mjs';
 import { siteFiles } from '../build/site-files.ts';
 
+/** This starts early, so that it doesn't have to wait for the articles. */
+let pendingCodeFiles: Promise<Map<string, Buffer>>;
+
 /**
  * List this plugin after the service worker's plugin, so that the package contains `sw.js` and isn't cached offline.
  */
@@ -16,10 +19,13 @@ export const sitePackage: Plugin = {
   name: 'site-package',
   apply: ({ build }, { command }) => command === 'build' && !build?.outDir?.endsWith(PACKAGED_PAGE_FOLDER),
   enforce: 'post',
+  renderStart() {
+    pendingCodeFiles = codeFiles();
+  },
   generateBundle: {
     order: 'post',
     async handler(_, bundle) {
-      const builtFiles = await codeFiles();
+      const builtFiles = await pendingCodeFiles;
       for (const [path, content] of siteFiles(bundle, this.environment.config.publicDir))
         builtFiles.set(`page/${path}`, content);
       for (const [fileName, read] of filesForServingPackage(repositoryRoot, builtFiles))
