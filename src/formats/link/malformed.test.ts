@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { expect, test } from 'vitest';
 import { isBefore } from '../../history/index.ts';
 import { parseRun, SIMULATOR_VERSION } from '../../sim/index.ts';

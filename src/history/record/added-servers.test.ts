@@ -1,3 +1,4 @@
+/** @module-tag slow */
 /** Tests seeking and queries in runs that add servers. Before a server was added, it must not exist. */
 import { beforeAll, describe, expect, test } from 'vitest';
 import { MS } from '../../sim/util/time.ts';

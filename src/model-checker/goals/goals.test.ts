@@ -1,3 +1,4 @@
+/** @module-tag slow */
 /** Tests that each result is about exactly the entry, term and servers that the query names. */
 import { describe, expect, test } from 'vitest';
 import { scriptedHistory, type ScriptStep } from '../../history/testing/scripted-runs.ts';

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { expect, test } from 'vitest';
 import { runStandaloneSearch } from '../../model-checker/engine/search/standalone-search.ts';
 import type { ModelCluster } from '../../model-checker/engine/model/types.ts';
