@@ -6,10 +6,11 @@ export function toBase64url(bytes: Uint8Array): string {
   return base64.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
 }
 
-/** `text` must contain only base64url digits. Use `takeBase64urlPrefix` to ensure that. */
+/** Decodes the text up to the first character that is not a base64url digit. */
 export function fromBase64url(text: string): Uint8Array<ArrayBuffer> {
+  const prefix = takeBase64urlPrefix(text);
   // `atob` rejects a single digit after the last group of four, which is too short for a byte.
-  const digits = text.length % 4 === 1 ? text.slice(0, -1) : text;
+  const digits = prefix.length % 4 === 1 ? prefix.slice(0, -1) : prefix;
   return Uint8Array.from(atob(digits.replaceAll('-', '+').replaceAll('_', '/')), (byte) => byte.charCodeAt(0));
 }
 

@@ -76,6 +76,6 @@ test('logs that no elections can produce open with a warning, and still start a 
 
 test('Help lists the shortcuts from the keyboard’s table', async () => {
   await renderApp('#help/shortcuts');
-  expect(screen.getByRole('main')).toHaveTextContent('Select a server1–9');
+  expect(screen.getByRole('main')).toHaveTextContent('1 – 9Select a server');
   expect(screen.getByRole('main')).toHaveTextContent('Step forward one event');
 });
