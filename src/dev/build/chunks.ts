@@ -129,6 +129,7 @@ const PAGE_GROUPS: readonly Group[] = [
       'src/content/lessons/sequences.ts',
       'src/content/lessons/slides.ts',
       'src/content/lessons/topics.ts',
+      'src/content/lessons/steps-run.ts',
       'src/content/quiz/final-quiz.ts',
     ],
   },
