@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
 import type { Plugin } from 'vite';
 import { ARTICLES_FOLDER } from '../../content/lessons/article-path.ts';
-import { bundleForNode, type NodeBundle } from '../build/import-bundled.ts';
+import { bundleForNode } from '../build/import-bundled.ts';
 import { knownSiteUrl } from '../build/link-preview.ts';
 import type { ArticleOptions } from './pages.tsx';
 
@@ -11,10 +11,9 @@ const WORKER_CODE = `
   const { parentPort, workerData: { moduleUrl, options } } = require('node:worker_threads');
   import(moduleUrl).then((pages) => pages.renderArticles(options)).then((files) => parentPort.postMessage(files));`;
 
-const bundleRenderer = (): Promise<NodeBundle> => bundleForNode('src/dev/articles/pages.tsx', []);
-
 /** Rendering takes seconds, so it has a thread of its own while the rest of the site is built. */
-async function renderInThread({ moduleUrl, css }: NodeBundle, onlyPath?: string): Promise<Map<string, string>> {
+async function renderInThread(onlyPath?: string): Promise<Map<string, string>> {
+  const { moduleUrl, css } = await bundleForNode('src/dev/articles/pages.tsx', []);
   // The app's build has the same fonts under the same names.
   const styles = css.replaceAll('url(/assets/', 'url(../assets/');
   const options: ArticleOptions = { styles, siteUrl: knownSiteUrl(), ...(onlyPath && { onlyPath }) };
@@ -29,16 +28,14 @@ export function articles(): Plugin {
     configureServer({ middlewares }) {
       middlewares.use(`/${ARTICLES_FOLDER}/`, ({ url = '' }, response, next) => {
         const path = `${ARTICLES_FOLDER}/${url.replace(/^\/|\?.*/g, '') || 'index.html'}`;
-        const rendering = bundleRenderer().then((renderer) => renderInThread(renderer, path));
-        void rendering.then((pages) => {
+        void renderInThread(path).then((pages) => {
           if (pages.has(path)) response.writeHead(200, { 'content-type': 'text/html' }).end(pages.get(path));
           else next();
         }, next);
       });
     },
-    async buildStart() {
-      // The site's build waits for this bundle, which it would otherwise delay by many seconds.
-      if (this.environment.mode === 'build') files = renderInThread(await bundleRenderer());
+    buildStart() {
+      if (this.environment.mode === 'build') files = renderInThread();
     },
     generateBundle: {
       // The offline copy is listed before this, and leaves the articles out: the app itself has every lesson.

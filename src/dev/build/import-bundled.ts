@@ -2,7 +2,7 @@ import { build, type Plugin } from 'vite';
 import { repositoryRoot } from '../setup/install.mjs';
 import { CSS_MODULES } from './css-modules.ts';
 
-export interface NodeBundle {
+interface NodeBundle {
   /** A `data:` URL that Node can import. */
   readonly moduleUrl: string;
   /** The style sheets that the module imports. */
