@@ -71,7 +71,7 @@ const hostedBuild: UserConfig = {
   build: {
     // Inlined assets would be data: URLs, which the Content Security Policy blocks.
     assetsInlineLimit: 0,
-    // The report takes seconds, and lists hundreds of files.
+    // Otherwise the build compresses hundreds of files only to print their sizes.
     reportCompressedSize: false,
     // Search's index is the largest file.
     chunkSizeWarningLimit: 1200,

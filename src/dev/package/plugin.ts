@@ -9,7 +9,7 @@ import { buildPackageCode, PACKAGED_PAGE_FOLDER } from './build.mjs';
 import { repositoryRoot } from '../setup/install.mjs';
 import { siteFiles } from '../build/site-files.ts';
 
-/** This starts early, so that it doesn't have to wait for the articles. */
+/** The package's code is built while the articles render. */
 let pendingCodeFiles: Promise<Map<string, Buffer>>;
 
 /**
