@@ -193,3 +193,12 @@ test(`accepts ${MAX_STEPS} steps and no more`, { tags: ['slow'] }, () => {
   expect(tryStep(branches, crash(1))).toBe('A run can have at most 500 steps. Delete a step, or start a new cluster.');
   expect(deleteStep(branches, 1, false).ok).toBe(true);
 });
+
+test('after a step that follows idle time, the run can still go back into that time', () => {
+  const branches = playSteps(defaultRun(1), []);
+  advance(shownHistory(branches), 10_000);
+  const { events } = shownHistory(branches).world;
+  expect(tryStep(branches, crash(1))).toBe('');
+  seek(shownHistory(branches), { events, now: 5_000 });
+  expect(shownHistory(branches).world).toMatchObject({ events, now: 5_000 });
+});
