@@ -1,15 +1,9 @@
-/** Opens a board of any kind, and adds what they share: the limit on moves, hints, and the replay with the rule on. */
+/** What all kinds of board share: the limit on moves, hints, and the replay with the rule on. */
 import { matchesCheckName } from '../formats/scenario/check-names.ts';
 import { MAX_TASK_MOVES } from '../formats/task/types.ts';
-import { commandThatEnables } from '../history/branches/what-if.ts';
-import { advanceToMoment, createHistory, eventsFrom, issueCommand, worldAt } from '../history/index.ts';
-import { forkHistory } from '../history/record/fork.ts';
-import { executeCommand, forkWorld, toArray, type Violation, type World } from '../sim/index.ts';
+import { advanceToMoment, createHistory, eventsFrom, type History, worldAt } from '../history/index.ts';
+import { toArray, type Violation, type World } from '../sim/index.ts';
 import { logTermsOf } from './goals.ts';
-import { describeRunningResult, describeStep, describeStepwiseResult } from './result-text.ts';
-import { createRunningEngine } from './running-engine.ts';
-import { createStepsEngine } from './steps-engine.ts';
-import { createStepwiseEngine } from './stepwise-engine.ts';
 import type { Board, BoardEngine, BoardSetup, MoveId, MoveOption, RecordedPosition, ReplayPlan } from './types.ts';
 
 const DEFAULT_MAX_MOVES = 30;
@@ -28,23 +22,26 @@ export interface BoardGame {
   planReplay(moves: readonly MoveId[]): ReplayPlan;
 }
 
-export function openBoard(setup: BoardSetup): BoardGame {
-  const { board } = setup;
+export function createGame(
+  { board, run, start }: BoardSetup,
+  createEngine: (start: History, isRuleOn: boolean) => BoardEngine,
+): BoardGame {
   const { kind, solution } = board;
-  const { disabledRule, maxMoves = DEFAULT_MAX_MOVES } =
-    kind === 'steps' ? { disabledRule: undefined, maxMoves: MAX_TASK_MOVES } : board;
-  const engine = createEngine(setup, 'off');
+  const maxMoves = kind === 'steps' ? MAX_TASK_MOVES : (board.maxMoves ?? DEFAULT_MAX_MOVES);
+  const opening = createHistory(run);
+  advanceToMoment(opening, start);
+  const engine = createEngine(opening, false);
   let engineWithRule: BoardEngine | undefined;
   /** Each hint continues the solution of the previous one if it can, so that following the hints reaches the goal. */
   const knownSolutions = solution.length > 0 ? [solution] : [];
 
   function play(moves: readonly MoveId[], isRuleOn = false): RecordedPosition {
-    const position = (isRuleOn ? (engineWithRule ??= createEngine(setup, 'on')) : engine).play(
-      moves.slice(0, maxMoves),
-    );
+    const playingEngine = isRuleOn ? (engineWithRule ??= createEngine(opening, true)) : engine;
+    const position = playingEngine.play(moves.slice(0, maxMoves));
     const history = createHistory(position.run);
     advanceToMoment(history, position.moves.at(-1)?.end ?? position.start);
     const logs = history.world.nodes.map(({ server }) => server.persistent.log);
+    const disabledRule = isRuleOn || kind === 'steps' ? undefined : board.disabledRule;
     const lastMoveStart = position.moves.at(-2)?.end ?? position.start;
     const events = [...eventsFrom(history, position.start.events)];
     return {
@@ -55,12 +52,7 @@ export function openBoard(setup: BoardSetup): BoardGame {
       events,
       lastMoveStart,
       lastEvents: events.filter(({ id }) => id >= lastMoveStart.events),
-      describe: (someEvents) =>
-        kind === 'running'
-          ? describeRunningResult(someEvents)
-          : kind === 'steps'
-            ? describeStep(someEvents)
-            : describeStepwiseResult(someEvents, { logs, disabledRule: isRuleOn ? undefined : disabledRule }),
+      describe: (someEvents) => playingEngine.describe(someEvents, { logs, disabledRule }),
     };
   }
 
@@ -151,25 +143,6 @@ const settingsOnly = (options: readonly MoveOption[]): readonly MoveOption[] =>
   options
     .filter(({ target }) => target.kind === 'setting')
     .map((option) => ({ ...option, disabledReason: 'No moves are left.' }));
-
-function createEngine({ board, run, start }: BoardSetup, ruleState: 'on' | 'off'): BoardEngine {
-  const history = createHistory(run);
-  advanceToMoment(history, start);
-  if (board.kind === 'steps') {
-    const opening = forkHistory(history);
-    if (ruleState === 'on') {
-      const { name, args } = commandThatEnables(board.preventedBy!);
-      issueCommand(opening, name, args);
-    }
-    return createStepsEngine(board, opening);
-  }
-  const world = forkWorld(history.world);
-  world.run = { ...run, commands: run.commands.slice(0, world.nextCommandIndex) };
-  const rule = board.disabledRule;
-  if (rule !== undefined && world.disabledRules.includes(rule) !== (ruleState === 'off'))
-    executeCommand(world, 'setRule', { rule, state: ruleState });
-  return board.kind === 'running' ? createRunningEngine(board, world) : createStepwiseEngine(board, world);
-}
 
 const visibleState = ({ nodes }: World): string =>
   JSON.stringify(

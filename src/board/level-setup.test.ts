@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { getRuleNecessity } from '../model-checker/index.ts';
-import { openBoard } from './game.ts';
+import { openBoard } from './any-board.ts';
 import { levelSetup } from './level-setup.ts';
 
 test('a level is scored, has its rule off, and allows two moves more than par', () => {

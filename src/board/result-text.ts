@@ -1,21 +1,11 @@
 /** Says what a move did, from the events that the simulator recorded. */
 import { describeEvent, type EventOutcome } from '../history/index.ts';
-import { summarizeStep } from '../history/steps/summary.ts';
 import { entriesText } from '../model-checker/replay/server-changes.ts';
-import { stepSentence } from '../narration/steps/step-sentence.ts';
-import { type DisabledRuleId, lastIndex, type Log, type Message, NOBODY, type ServerId } from '../raft/index.ts';
+import { lastIndex, type Message, NOBODY, type ServerId } from '../raft/index.ts';
 import { clientCommandText, type SimEvent, type SimOperation } from '../sim/index.ts';
-import { commandSentence, findCommand } from '../sim/commands/index.ts';
-import { decodeStep } from '../sim/steps/definitions.ts';
 import { formatList, plural, pluralize, serverNames } from '../sim/util/english.ts';
 import { reasonForDecision } from './decision-text.ts';
-import { winsIn } from './progress.ts';
-
-/** The logs after the move, starting with S1's, and the rule that is off. */
-interface MoveContext {
-  readonly logs: readonly Log[];
-  readonly disabledRule: DisabledRuleId | undefined;
-}
+import type { MoveContext } from './types.ts';
 
 /** Returns one sentence for each event at a server. */
 export const describeStepwiseResult = (events: readonly SimEvent[], context: MoveContext): string =>
@@ -115,36 +105,6 @@ function describeHeartbeat({ envelope, after }: SimEvent): string {
   return body.type === 'AppendEntriesRequest' && last > body.prevLogIndex
     ? `keeps its ${entriesText(body.prevLogIndex + 1, last)} (a heartbeat has no conflicting entry)`
     : 'receives the heartbeat';
-}
-
-const MAX_EARLIER_WINS = 3;
-
-/** Says what the step that these events start with did. A board has no Steps list, so it adds what that list shows. */
-export function describeStep(events: readonly SimEvent[]): string {
-  const command = events.find((event) => event.command?.name === 'step')?.command;
-  if (command?.name !== 'step') return '';
-  const { name } = decodeStep(command.args.action);
-  const sentenceFor = (part: readonly SimEvent[], stepName = name): string =>
-    stepSentence({ id: command.args.id, name: stepName, summary: summarizeStep(stepName, part) });
-  const main = events.find((event) => event.command?.name === name)?.command;
-  const { cutsLink, restoresLink } = findCommand(name) ?? {};
-  if (main && (cutsLink || restoresLink)) return `${commandSentence(main.name, main.args)} ${sentenceFor(events)}`;
-  const responses = events.filter(({ id, operation }) => operation?.returnEventId === id);
-  const read = responses.find(({ operation }) => operation!.readMode !== null && operation!.outcome === 'done');
-  if (name === 'read' && read) {
-    // Responses reach the clients last, so a read would seem to miss the commits that followed or overlapped it.
-    const commits = events.filter((event) => describeEvent(event).outcomes.some(({ what }) => what === 'commits'));
-    const isFirst = commits.length > 0 && commits[0]!.id > read.operation!.responseEventId;
-    const others = events.filter((event) => event !== read);
-    if (isFirst || responses.some(({ operation }) => operation!.readMode === null))
-      return `${sentenceFor([read])} ${isFirst ? 'Afterward' : 'Meanwhile'}, ${sentenceFor(others, 'replicate').replace(/^The/, 'the')}`;
-  }
-  const earlierWins = winsIn(events)
-    .slice(0, -1)
-    .map(({ id, term }) => `S${id} wins term ${term}`);
-  return earlierWins.length > 0 && earlierWins.length <= MAX_EARLIER_WINS
-    ? `${formatList(earlierWins, 'and')}. Then ${sentenceFor(events)}`
-    : sentenceFor(events);
 }
 
 /** Summarizes the many events after a move on a running board. */

@@ -8,7 +8,7 @@ import { endMoment, type History } from '../history/index.ts';
 import { crash, elect, manualRun, playSteps, READ, replicate, WRITE } from '../history/testing/steps.ts';
 import type { RunOptions } from '../sim/index.ts';
 import type { StepInput } from '../sim/steps/definitions.ts';
-import { openBoard } from './game.ts';
+import { openBoard } from './any-board.ts';
 import { describeNearMiss } from './near-miss.ts';
 import { offeredMoves, resultOf, splitMoves } from './testing/boards.ts';
 import { collectTaskMaterial } from './task-authoring.ts';

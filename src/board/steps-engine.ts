@@ -1,13 +1,16 @@
 /** Plays a board whose moves are the steps of Step by step. */
-import { endMoment, type History } from '../history/index.ts';
+import { commandThatEnables } from '../history/branches/what-if.ts';
+import { endMoment, type History, issueCommand } from '../history/index.ts';
 import { forkHistory } from '../history/record/fork.ts';
 import { recordExpansion } from '../history/steps/edit.ts';
 import { lastIndex, lastTerm } from '../raft/index.ts';
 import { toArray, type World } from '../sim/index.ts';
 import { delayedIdsOf } from '../sim/steps/messages.ts';
-import type { BoardEngine, BoardPosition, MoveId, MoveOption, StepsBoard } from './types.ts';
+import { type BoardGame, createGame } from './game.ts';
+import type { BoardEngine, BoardPosition, BoardSetup, MoveId, MoveOption, StepsBoard } from './types.ts';
 import { meetsGoal } from './steps-goal.ts';
 import { expandMove, listMoves, type StepsMove } from './steps-moves.ts';
+import { describeStep } from './steps-text.ts';
 
 const MOVES_AT_FULL_EFFORT = 2500;
 
@@ -20,7 +23,17 @@ export function historyAfter(before: History, move: StepsMove | undefined): Hist
   return history;
 }
 
-export function createStepsEngine({ actions, goal }: StepsBoard, start: History): BoardEngine {
+export const openStepsBoard = (setup: BoardSetup<StepsBoard>): BoardGame =>
+  createGame(setup, (start, isRuleOn) => {
+    const opening = forkHistory(start);
+    if (isRuleOn) {
+      const { name, args } = commandThatEnables(setup.board.preventedBy!);
+      issueCommand(opening, name, args);
+    }
+    return createStepsEngine(setup.board, opening);
+  });
+
+function createStepsEngine({ actions, goal }: StepsBoard, start: History): BoardEngine {
   interface Position extends Pick<BoardPosition, 'moves' | 'isSolved'> {
     readonly history: History;
   }
@@ -73,6 +86,7 @@ export function createStepsEngine({ actions, goal }: StepsBoard, start: History)
 
   return {
     searchHorizon: 2,
+    describe: describeStep,
     play(ids) {
       const { history, moves, isSolved } = follow(ids);
       const options = isSolved ? [] : optionsIn(history.world);

@@ -23,6 +23,7 @@ import type { World } from '../sim/index.ts';
 import { STEPWISE_GOALS } from './goals.ts';
 import { describeMove, isAllowed, messageOptions, moveIdOf, serverOptions } from './stepwise-options.ts';
 import type { BoardEngine, MoveId, StepwiseBoard } from './types.ts';
+import { describeStepwiseResult } from './result-text.ts';
 
 /** Expanding a state costs about one unit for each pair of servers, so this is 30,000 states of three servers. */
 const WORK_AT_FULL_EFFORT = 270_000;
@@ -80,6 +81,7 @@ export function createStepwiseEngine(board: StepwiseBoard, startWorld: World): B
 
   return {
     searchHorizon: 10,
+    describe: describeStepwiseResult,
     play(moves) {
       const { playedSteps, state } = follow(moves, setup.state);
       const allSteps = [...setup.playedSteps, ...playedSteps];

@@ -2,14 +2,14 @@
 import type { TaskRules } from '../formats/task/types.ts';
 import type { WhatIfSwitch } from '../history/branches/types.ts';
 import type { ParseResult } from '../sim/util/validation.ts';
-import { openBoard } from './game.ts';
+import { openStepsBoard } from './steps-engine.ts';
 import type { BoardSetup } from './types.ts';
 import { meetsGoal } from './steps-goal.ts';
 
 /** Throws if an action has invalid arguments. Cuts the solution where it first reaches the goal, and finds the rule or the read mode that prevents it. */
 export function checkTask(start: Omit<BoardSetup, 'board'>, rules: TaskRules): ParseResult<{ rules: TaskRules }> {
   const gameFor = (changes: Partial<TaskRules>) =>
-    openBoard({ ...start, board: { kind: 'steps', ...rules, ...changes } });
+    openStepsBoard({ ...start, board: { kind: 'steps', ...rules, ...changes } });
   const game = gameFor({});
   const { history } = game.play([]);
   if (meetsGoal(history, rules.goal))

@@ -3,7 +3,7 @@ import type { TaskRules } from '../formats/task/types.ts';
 import type { History, Moment } from '../history/index.ts';
 import type { ModelMessage } from '../model-checker/engine/model/choice.ts';
 import type { ModelCheckBounds, ModelCheckQuery } from '../model-checker/types.ts';
-import type { DisabledRuleId, ServerId } from '../raft/index.ts';
+import type { DisabledRuleId, Log, ServerId } from '../raft/index.ts';
 import type { MessageId, Run, SettingId, SimEvent } from '../sim/index.ts';
 import type { RunningGoalName, StepwiseGoalName } from './goals.ts';
 
@@ -70,8 +70,8 @@ export interface StepsBoard extends TaskRules {
 }
 
 /** A board together with the moment of a run at which it starts. */
-export interface BoardSetup {
-  readonly board: Board;
+export interface BoardSetup<Kind extends Board = Board> {
+  readonly board: Kind;
   readonly run: Run;
   readonly start: Moment;
 }
@@ -145,12 +145,19 @@ export interface ReplayPlan {
   readonly endCount: number;
 }
 
+/** The logs after the move, starting with S1's, and the rule that is off. */
+export interface MoveContext {
+  readonly logs: readonly Log[];
+  readonly disabledRule: DisabledRuleId | undefined;
+}
+
 /** The rules of one kind of board. */
 export interface BoardEngine {
   /** A search rarely finds a goal that is more than this many moves away. */
   readonly searchHorizon: number;
   /** Stops at the goal, and before the first move that is not possible. */
   play(moves: readonly MoveId[]): BoardPosition;
+  describe(events: readonly SimEvent[], context: MoveContext): string;
   /**
    * Returns at most `maxMoves` further moves that reach the goal, or null if it finds none. An `effort` of 1 is as much
    * work as a student should wait for.

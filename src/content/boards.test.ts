@@ -1,7 +1,8 @@
 /** Checks that apply to every board, so a new task or level is tested as soon as it is added. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { type BoardGame, findViolation, openBoard } from '../board/game.ts';
+import { openBoard } from '../board/any-board.ts';
+import { type BoardGame, findViolation } from '../board/game.ts';
 import { RUNNING_GOALS } from '../board/goals.ts';
 import { remedyOf } from '../board/remedy.ts';
 import { offeredMoves, resultOf, splitMoves } from '../board/testing/boards.ts';

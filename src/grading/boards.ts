@@ -1,5 +1,6 @@
 /** Grades the work on a task, on lessons or on levels. A task counts only if its moves reach the goal when they are played. */
-import { type BoardGame, openBoard } from '../board/game.ts';
+import { openBoard } from '../board/any-board.ts';
+import type { BoardGame } from '../board/game.ts';
 import { levelSetup } from '../board/level-setup.ts';
 import type { Board, BoardSetup } from '../board/types.ts';
 import { findLevelByName } from '../content/break-it/levels.ts';

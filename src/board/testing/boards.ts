@@ -3,7 +3,8 @@ import { getOrCreate } from '../../linearizability/collections.ts';
 import { worldAfterLastUserAction } from '../../model-checker/replay/manual-world.ts';
 import { defaultRun, type Run } from '../../sim/index.ts';
 import { leaderOf, settledWorld } from '../../sim/testing/fixtures.ts';
-import { type BoardGame, openBoard } from '../game.ts';
+import { openBoard } from '../any-board.ts';
+import type { BoardGame } from '../game.ts';
 import type { BoardSetup, MoveId, RunningBoard, StepwiseBoard } from '../types.ts';
 
 /** Nine servers have more states than a board's search can see. */

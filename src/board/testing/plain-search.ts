@@ -8,7 +8,7 @@ import { targetForQuery } from '../../model-checker/goals/index.ts';
 import { modelFromWorld } from '../../model-checker/model.ts';
 import { resolveQuery } from '../../model-checker/query-resolution.ts';
 import type { SearchTarget } from '../../model-checker/search-target.ts';
-import { openBoard } from '../game.ts';
+import { openBoard } from '../any-board.ts';
 import { STEPWISE_GOALS } from '../goals.ts';
 import { isAllowed, moveIdOf } from '../stepwise-options.ts';
 import type { BoardSetup, MoveId, StepwiseBoard } from '../types.ts';

@@ -1,5 +1,5 @@
 import { toArray, violationSentence } from '../../sim/index.ts';
-import { openBoard } from '../game.ts';
+import { openBoard } from '../any-board.ts';
 import { describeNearMiss } from '../near-miss.ts';
 import { measureProgress } from '../progress.ts';
 import { remedyOf } from '../remedy.ts';

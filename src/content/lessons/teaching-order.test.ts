@@ -1,6 +1,7 @@
 /** The core course shows nothing before it is taught, and never contradicts what the student has just done. */
 import { expect, test } from 'vitest';
-import { type BoardGame, openBoard } from '../../board/game.ts';
+import { openBoard } from '../../board/any-board.ts';
+import type { BoardGame } from '../../board/game.ts';
 import { logTermsOf } from '../../board/goals.ts';
 import { describeNearMiss } from '../../board/near-miss.ts';
 import { offeredMoves } from '../../board/testing/boards.ts';

@@ -20,15 +20,17 @@ const plannedChunks = (): readonly PlannedChunk[] => [
   ['page', 'deferred-slices', '#'],
   // A shared run's hash starts with a digit.
   ['worker', 'scenarios', `#${NOT_A_PAGE}(?!cluster(\\?|$))[a-z]`],
-  ['worker', 'boards', `#lesson/(${lessonsThatOpenOnBoard().join('|')})$`],
+  ['worker', 'boards', lessonsThatOpenOn('stepwise', 'running')],
+  ['worker', 'tasks', lessonsThatOpenOn('steps')],
   ['page', 'lesson', '#lesson/'],
   ['page', 'cluster', `^$|#${NOT_A_PAGE}(?!lesson/)`],
 ];
 
-function lessonsThatOpenOnBoard(): string[] {
+function lessonsThatOpenOn(...boardKinds: readonly string[]): string {
   const outline = readFileSync(join(repositoryRoot, 'src/content/lessons/outline.json'), 'utf8');
-  const lessons = JSON.parse(outline) as readonly { id: string; opensOnBoard?: true }[];
-  return lessons.filter(({ opensOnBoard }) => opensOnBoard).map(({ id }) => id);
+  const lessons = JSON.parse(outline) as readonly { id: string; firstBoard?: string }[];
+  const ids = lessons.filter(({ firstBoard = '' }) => boardKinds.includes(firstBoard)).map(({ id }) => id);
+  return `#lesson/(${ids.join('|')})$`;
 }
 
 export const downloadPlan: Plugin = {

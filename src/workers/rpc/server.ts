@@ -46,13 +46,13 @@ type AsyncMethods<Methods> = {
  * is reported as `errorKind`.
  */
 export function lazyMethods<Type extends string, Methods extends Record<Type, (params: never) => unknown>>(
-  load: () => Promise<Methods>,
+  load: (params: never) => Promise<Methods>,
   types: readonly Type[],
   errorKind = 'crashed',
 ): AsyncMethods<Pick<Methods, Type>> {
   const method = (type: Type) => async (params: never) => {
     try {
-      return await (await load())[type](params);
+      return await (await load(params))[type](params);
     } catch (error) {
       throw error instanceof RpcError ? error : new RpcError(errorKind, messageOfError(error));
     }

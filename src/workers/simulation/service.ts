@@ -5,6 +5,8 @@
 import type { HistoryOptions } from '../../history/index.ts';
 import { lazyChunk } from '../rpc/chunks.ts';
 import { createRpcHandler, lazyMethods, RpcError } from '../rpc/server.ts';
+import type { PlayMethods } from './board/methods.ts';
+import type { BoardQuery } from './board/types.ts';
 import { createMethodContext } from './methods/context.ts';
 import { createCoreMethods } from './methods/core.ts';
 import type { SimulationApi, SimulationCall, SimulationErrorKind } from './protocol.ts';
@@ -72,9 +74,10 @@ export function createSimulationService(wallClock: () => number, historyOptions:
     ...lazyMethods(loadScenarios, ['validateScenario', 'playScenario', 'previewScenario'], 'badRequest'),
     ...lazyMethods(loadPuzzles, ['generatePuzzle'], 'badRequest'),
     ...lazyMethods(loadLessons, ['getScene'], 'badRequest'),
+    ...lazyMethods(loadBoards, ['getLevelSetup'], 'badRequest'),
     ...lazyMethods(
-      loadBoards,
-      ['getLevelSetup', 'getBoardView', 'solveBoard', 'isBoardAtDeadEnd', 'planBoardReplay'],
+      ({ setup }: BoardQuery): Promise<PlayMethods> => (setup.board.kind === 'steps' ? loadTasks() : loadBoards()),
+      ['getBoardView', 'solveBoard', 'isBoardAtDeadEnd', 'planBoardReplay'],
       'badRequest',
     ),
     ...lazyMethods(

@@ -2,7 +2,7 @@
 import type { Board } from '../../../board/types.ts';
 import { findCurrentItems } from '../../../content/homework/course.ts';
 import { playLessonRun } from '../../../content/homework/run-player.ts';
-import { openBoard } from '../../../board/game.ts';
+import { openBoard } from '../../../board/any-board.ts';
 import { offeredMoves } from '../../../board/testing/boards.ts';
 import { writeAssignment } from '../../../formats/assignment/file.ts';
 import type { ItemWork } from '../../../formats/assignment/types.ts';

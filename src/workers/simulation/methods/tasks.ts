@@ -1,14 +1,17 @@
-/** The methods that turn the open run's steps into a task. They load on demand. */
+/** The methods that turn the open run's steps into a task, and that play a board of steps. They load on demand. */
+import { openStepsBoard } from '../../../board/steps-engine.ts';
 import { collectTaskMaterial } from '../../../board/task-authoring.ts';
 import { checkTask } from '../../../board/task-check.ts';
-import type { RpcMethods } from '../../rpc/server.ts';
+import { createPlayMethods, type PlayMethods } from '../board/methods.ts';
+import { buildStepsBoardView } from '../board/steps-view.ts';
 import type { SimulationApi } from '../protocol.ts';
 import { currentHistory } from '../session/session.ts';
 import { type MethodContext, requireSession } from './context.ts';
 
 export const createTaskMethods = (
   context: MethodContext,
-): Pick<RpcMethods<SimulationApi>, 'getTaskMaterial' | 'checkTask'> => ({
+): PlayMethods & Pick<SimulationApi, 'getTaskMaterial' | 'checkTask'> => ({
+  ...createPlayMethods(openStepsBoard, buildStepsBoardView),
   getTaskMaterial: ({ firstStep }) => collectTaskMaterial(currentHistory(requireSession(context)), firstStep),
   checkTask: ({ start, rules }) => checkTask(start, rules),
 });
