@@ -82,7 +82,6 @@ const PAGE_GROUPS: readonly Group[] = [
     name: 'common',
     files: [
       'src/raft/catalog/index.ts',
-      'src/ui/store/commentary/announcement-text.ts',
       'src/ui/kit/controls/Dialog.tsx',
       'src/ui/kit/focus/initial-focus.ts',
       'src/ui/kit/controls/NumberField.tsx',
@@ -92,7 +91,6 @@ const PAGE_GROUPS: readonly Group[] = [
       'src/ui/kit/controls/ToggleGroup.tsx',
       'src/ui/kit/controls/use-menu.tsx',
       'src/ui/components/fields/server-fields.ts',
-      'src/ui/components/headline/use-stepped-event-text.ts',
       'src/ui/components/page/PageLoadStatus.tsx',
       'src/ui/components/page/SiteLink.tsx',
       'src/content/lessons/article-path.ts',
@@ -103,11 +101,14 @@ const PAGE_GROUPS: readonly Group[] = [
       'src/ui/components/question/answers.ts',
       'src/ui/components/question/text.ts',
       'src/ui/components/rules/DisabledRuleChip.tsx',
-      'src/ui/components/rules/FiredRuleCards.tsx',
       'src/ui/components/stage/ActionCard.tsx',
       'src/ui/components/stage/card-parts.ts',
       'src/ui/components/text/as-sentence.ts',
-      'src/ui/hooks/use-event-row.ts',
+      'src/ui/components/text/rule-label.ts',
+      'src/ui/components/question/drawn-logs.tsx',
+      'src/ui/hooks/use-value-after-paint.ts',
+      'src/ui/store/run/attribution.ts',
+      'src/ui/geometry/picture/picture-size.ts',
       'src/ui/store/sharing/local-url.ts',
       'src/ui/geometry/picture/text.ts',
       'src/formats/link/payload/base64url.ts',
@@ -115,6 +116,7 @@ const PAGE_GROUPS: readonly Group[] = [
       'src/formats/scenario/file/limits.ts',
       'src/formats/link/payload/deflate.ts',
       'src/narration/linearizability/operation-text.ts',
+      'src/narration/rules/citation.ts',
       'src/narration/rules/disabled-rules.ts',
     ],
   },
@@ -123,6 +125,7 @@ const PAGE_GROUPS: readonly Group[] = [
     files: [
       'src/ui/store/deferred-slices.ts',
       'src/ui/store/lessons/completion.ts',
+      'src/ui/store/scenarios/run-title.ts',
       'src/ui/store/links/link-target.ts',
       'src/formats/link/writer.ts',
       'src/content/lessons/default-focus.ts',
@@ -131,6 +134,21 @@ const PAGE_GROUPS: readonly Group[] = [
       'src/content/lessons/topics.ts',
       'src/content/lessons/steps-run.ts',
       'src/content/quiz/final-quiz.ts',
+    ],
+  },
+
+  // Teach and Help use these files, but must not download the later groups that import them.
+  { name: 'rejections', files: ['src/sim/commands/rejections.ts'] },
+  { name: 'command-help', files: ['src/sim/commands/help.ts', 'src/sim/settings/help.ts'] },
+  { name: 'step-items', files: ['src/ui/views/step-list/items.ts'] },
+  // The sentences about events. Pages don't need them, and neither does a lesson until its run plays.
+  {
+    name: 'narration',
+    files: [
+      'src/ui/store/commentary/announcement-text.ts',
+      'src/ui/components/headline/StepHeadline.tsx',
+      'src/ui/components/rules/FiredRuleCards.tsx',
+      'src/ui/hooks/use-event-row.ts',
     ],
   },
 
@@ -191,8 +209,6 @@ const PAGE_GROUPS: readonly Group[] = [
       'src/ui/views/side-panel/clients/OperationForm.tsx',
       'src/ui/components/fields/fields.tsx',
       'src/ui/components/fields/LeaderStateTable.tsx',
-      'src/sim/commands/help.ts',
-      'src/sim/settings/help.ts',
     ],
   },
   // Some lesson steps show these parts of the side panel too.

@@ -1,7 +1,6 @@
 import { type CSSProperties, memo, type ReactNode, useEffect, useRef, useState } from 'react';
 import { ReservedColorTermsContext } from '../../kit/glyphs/use-term-color-slot.ts';
 import { TOUR_ID } from '../../../content/lessons/tour-id.ts';
-import { plainText, sentenceOf } from '../../../narration/index.ts';
 import { actions, useStore } from '../../store/index.ts';
 import { boardSetupOf } from '../../store/lessons/step-board.ts';
 import { afterFirstInput } from '../../components/loading/first-input.ts';
@@ -106,11 +105,9 @@ function OutcomeAnnouncement() {
     let isCurrent = true;
     const firstEventId = Math.max(eventCountAtQuestion.current, eventCount - MAX_ANNOUNCED_EVENTS);
     const ids = Array.from({ length: Math.max(0, eventCount - firstEventId) }, (_, i) => firstEventId + i);
-    void Promise.all(ids.map(actions.fetchEvent)).then((rows) => {
-      if (isCurrent)
-        setAnnouncedSentences(
-          withoutRepeats(rows.flatMap((row) => (row === null ? [] : [plainText(sentenceOf(row).headline)]))),
-        );
+    void Promise.all(ids.map(actions.fetchEvent)).then(async (rows) => {
+      const { eventHeadline } = await import('../../store/commentary/announcement-text.ts');
+      if (isCurrent) setAnnouncedSentences(withoutRepeats(rows.filter((row) => row !== null).map(eventHeadline)));
     });
     return () => {
       isCurrent = false;

@@ -3,7 +3,7 @@ import { TermBullet } from '../../kit/glyphs/index.ts';
 import { SubscriptText } from '../text/SubscriptText.tsx';
 import styles from './StatusHeadline.module.css';
 
-interface Props {
+export interface StatusHeadlineProps {
   readonly term?: number;
   readonly text: string;
   /** The supporting sentence. */
@@ -18,7 +18,7 @@ const MAX_SHRINK_LEVEL = 3;
  * The term bullet, the state of the cluster, and a supporting sentence. The text takes the largest size that fits
  * `--headline-height`, so that the cluster below doesn't move when the text changes.
  */
-export function StatusHeadline({ term, text, detail, isViolation = false }: Props) {
+export function StatusHeadline({ term, text, detail, isViolation = false }: StatusHeadlineProps) {
   const ref = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const sentences = ref.current!;

@@ -1,5 +1,6 @@
 /** The text that screen readers announce. It loads on demand, to keep event narration out of the first download. */
-import { seekAnnouncement, newBranchText, announcementOf } from '../../../narration/index.ts';
+import type { EventRow } from '../../../history/describe/types.ts';
+import { seekAnnouncement, newBranchText, announcementOf, plainText, sentenceOf } from '../../../narration/index.ts';
 import { speakState } from '../../../narration/state/spoken-state.ts';
 import type { Frame } from '../../../workers/simulation/frame/types.ts';
 import { toClusterView } from '../run/cluster-view.ts';
@@ -7,6 +8,8 @@ import type { RunState } from '../run/state.ts';
 
 export { announcementOf };
 export { attributeToLesson } from '../run/attribution.ts';
+
+export const eventHeadline = (row: EventRow): string => plainText(sentenceOf(row).headline);
 
 export const clusterStateAnnouncement = (state: RunState): string => speakState(toClusterView(state));
 

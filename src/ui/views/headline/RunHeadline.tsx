@@ -2,6 +2,7 @@ import { disabledRulesSummary } from '../../../narration/rules/disabled-rules.ts
 import { selectShowsIntroduction, selectStepWithOpenQuestion } from '../../hooks/use-scenario-story.ts';
 import { lazyComponent } from '../../kit/lazy-component.tsx';
 import { useStore, type State } from '../../store/index.ts';
+import { StepHeadline } from '../../components/headline/lazy-step-headline.ts';
 import { StatusHeadline } from '../../components/headline/StatusHeadline.tsx';
 import { HIDDEN_STATUS_TEXT, LOADING_TEXT, scenarioSubtitle } from '../../components/headline/text.ts';
 import { NO_SERVER } from '../../geometry/server-ids.ts';
@@ -9,7 +10,6 @@ import { NO_SERVER } from '../../geometry/server-ids.ts';
 const load = () => import('./deferred-headlines.ts');
 const EventHeadline = lazyComponent(async () => (await load()).EventHeadline);
 const PerspectiveHeadline = lazyComponent(async () => (await load()).PerspectiveHeadline);
-const StepHeadline = lazyComponent(async () => (await load()).StepHeadline);
 
 /**
  * Returns the event that the headline describes, or null. The headline describes the selected event only in the
@@ -50,7 +50,7 @@ export function RunHeadline({ hidesDetail }: { readonly hidesDetail: boolean }) 
       <StatusHeadline text={introducedScenario.title} detail={scenarioSubtitle(introducedScenario.story.length)} />
     );
   return isSteppingByEvent && !headline.isViolation && questionStep === null ? (
-    <StepHeadline fallback={clusterHeadline} />
+    <StepHeadline {...headline} fallback={clusterHeadline} />
   ) : (
     clusterHeadline
   );

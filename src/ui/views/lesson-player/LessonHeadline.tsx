@@ -5,7 +5,7 @@ import { selectCanRevealOutcome } from '../../components/question/lesson-selecto
 import { useLayout } from '../../hooks/use-screen.ts';
 import { Button } from '../../kit/controls/index.ts';
 import { actions, useStore } from '../../store/index.ts';
-import { useSteppedEventText } from '../../components/headline/use-stepped-event-text.ts';
+import { StepHeadline } from '../../components/headline/lazy-step-headline.ts';
 import { lessonHeadline } from './headlines.ts';
 import styles from './LessonHeadline.module.css';
 import { selectRunChangeNotice, selectShownSlide } from './shown-slide.ts';
@@ -23,18 +23,18 @@ export function LessonHeadline() {
   const statusDetail = isPhoneWithPicture && headline.detail === HIDDEN_STATUS_TEXT.reason ? '' : headline.detail;
   // Describing an event could give away the answer to the open question. With two runs in the picture, it would be
   // unclear which run the event belongs to.
-  const mayDescribeEvent = useStore(selectCanRevealOutcome) && !slide?.comparison;
-  const steppedEventText = useSteppedEventText();
-  const detail = mayDescribeEvent && steppedEventText !== '' ? steppedEventText : statusDetail;
+  const describesEvent = useStore((state) => state.isStepping && selectCanRevealOutcome(state)) && !slide?.comparison;
   // The step's picture shows each server's term, once terms have been taught.
   const { term, ...sentences } = headline;
+  const status = {
+    ...sentences,
+    ...((!isStepPictureShown || slide === null) && { term }),
+    detail: `${runNotice} ${statusDetail}`.trim(),
+  };
+  const statusHeadline = <StatusHeadline {...status} />;
   return (
     <>
-      <StatusHeadline
-        {...sentences}
-        {...(!isStepPictureShown || slide === null ? { term } : {})}
-        detail={`${runNotice} ${detail}`.trim()}
-      />
+      {describesEvent ? <StepHeadline {...status} notice={runNotice} fallback={statusHeadline} /> : statusHeadline}
       <p className="visually-hidden" aria-live="polite">
         {runNotice}
       </p>

@@ -1,5 +1,6 @@
 /** The parts of the lesson panel that need the side panel's code. Most steps show none, so a lesson opens without them. */
 import { lazyComponent } from '../../kit/lazy-component.tsx';
+import { StepHeadline } from '../../components/headline/lazy-step-headline.ts';
 
 export const DetailsTab = lazyComponent(async () => (await import('../side-panel/details/DetailsTab.tsx')).DetailsTab);
 export const SelectionActions = lazyComponent(
@@ -10,5 +11,6 @@ export const TaskSettings = lazyComponent(async () => (await import('./TaskSetti
 
 /** Downloads every part, so that a student who then loses the connection can finish the lesson. */
 export async function preloadDeferredParts(): Promise<void> {
-  for (const part of [TaskSettings, SelectionActions, DetailsTab, LatestExplanation]) await part.preload();
+  for (const part of [StepHeadline, TaskSettings, SelectionActions, DetailsTab, LatestExplanation])
+    await part.preload();
 }
