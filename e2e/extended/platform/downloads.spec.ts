@@ -35,9 +35,10 @@ test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 } });
 
   const LINKS = [
-    { link: '#lesson/normal-election', text: 'Step 1 of', maxRequests: 25, maxKilobytes: 555 },
-    { link: '#figure-8', text: 'Step through it', maxRequests: 36, maxKilobytes: 590 },
-    { link: '#learn', text: 'Up next', maxRequests: 39, maxKilobytes: 620 },
+    { link: '#lesson/normal-election', text: 'Step 1 of', maxRequests: 25, maxKilobytes: 510 },
+    { link: '#lesson/log-matching', text: 'Your turn', maxRequests: 28, maxKilobytes: 565 },
+    { link: '#figure-8', text: 'Step through it', maxRequests: 36, maxKilobytes: 520 },
+    { link: '#learn', text: 'Up next', maxRequests: 39, maxKilobytes: 575 },
   ];
   for (const { link, text, maxRequests, maxKilobytes } of LINKS)
     test(`${link} takes at most ${maxRequests} requests and ${maxKilobytes} kB`, async ({ page, context }) => {
