@@ -45,6 +45,15 @@ for (const [width, height] of [
     await expect(page.getByRole('radio', { name: 'Dark' })).toBeAttached();
   });
 
+test('on a phone, Step by step opens if it was chosen before the app had loaded', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  const loadApp = await delayApp(page);
+  await open(page, './#cluster?seed=1');
+  await page.getByRole('radio', { name: 'Step by step' }).click();
+  loadApp();
+  await expect(page.getByText('Select a server, and elect it.')).toBeVisible();
+});
+
 test('the first screen shows only what this visitor will see', async ({ page }) => {
   await delayApp(page);
   // Each URL has a different query, so that it loads a new page.

@@ -8,6 +8,7 @@ const CHOICES = [
   { value: 'live', label: modeText.live },
   {
     value: 'steps',
+    controlId: 'step-mode',
     label: (
       <>
         <icons.Stairs />

@@ -7,6 +7,8 @@ export interface ToggleOption<Value extends string> {
   readonly label: ReactNode;
   /** An accessible name, for when the label isn't descriptive enough. */
   readonly ariaLabel?: string;
+  /** Lets the app repeat a click that was made while it loaded. */
+  readonly controlId?: string;
 }
 
 /** A segmented control. It uses native radio buttons, so the browser handles the arrow keys and the tab stop. */
@@ -20,12 +22,13 @@ export function ToggleGroup<Value extends string>(props: {
   const groupName = useId();
   return (
     <div role="radiogroup" aria-label={props.label} className={cx(styles.group, props.className)}>
-      {props.choices.map(({ value, label, ariaLabel }) => (
+      {props.choices.map(({ value, label, ariaLabel, controlId }) => (
         <label key={value}>
           <input
             type="radio"
             name={groupName}
             aria-label={ariaLabel}
+            data-control-id={controlId}
             checked={value === props.value}
             onChange={() => props.onChange(value)}
           />
