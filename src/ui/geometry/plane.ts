@@ -10,8 +10,11 @@ export interface Box {
   readonly bottom: number;
 }
 
+/** Laying out a picture takes thousands of distances, and `Math.hypot` is slower than this. */
+const lengthOf = (dx: number, dy: number): number => Math.sqrt(dx * dx + dy * dy);
+
 export function distance(a: Point, b: Point): number {
-  return Math.hypot(b.x - a.x, b.y - a.y);
+  return lengthOf(b.x - a.x, b.y - a.y);
 }
 
 /** Returns the point at the given fraction of the way from `a` to `b`. */
@@ -75,7 +78,7 @@ export function boxContains(outer: Box, inner: Box): boolean {
 export function distanceToBox(p: Point, box: Box): number {
   const dx = Math.max(box.left - p.x, 0, p.x - box.right);
   const dy = Math.max(box.top - p.y, 0, p.y - box.bottom);
-  return Math.hypot(dx, dy);
+  return lengthOf(dx, dy);
 }
 
 export const isInBox = ({ x, y }: Point, { left, top, right, bottom }: Box): boolean =>

@@ -79,7 +79,6 @@ export function createCommands({
       : session.request({ type: 'takeStep', step, joinsPrevious, ...params }));
     if (!reply?.ok) return reply?.error.message ?? storeText.workerStopped;
     hint.dismissFirstVisitHint();
-    eventList.refresh();
     return '';
   }
 

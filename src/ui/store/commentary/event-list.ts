@@ -108,6 +108,13 @@ export function createEventList({ store, live, session, frames, player }: Depend
   subscribe((state, previousState) => {
     const hasJustPaused = previousState.playing && !state.playing;
     if (hasJustPaused || (isListVisible(state) && !isListVisible(previousState))) refresh();
+    // Other views look up events in these rows, and an id can now mean a different event.
+    if (
+      state.historyVersion !== previousState.historyVersion &&
+      !isListVisible(state) &&
+      state.eventList.rows.length > 0
+    )
+      update({ rows: [] });
   });
 
   frames.onAfterFrame(() => {

@@ -165,3 +165,11 @@ describe('the mode', () => {
     expect(crashes.map(({ id }) => id)).toEqual([null, 1]);
   });
 });
+
+test('an edit leaves no rows of the old events in the hidden event list', async () => {
+  const page = await startWithCaptions();
+  await settle(page.actions.showPendingEvents());
+  expect(page.state().eventList.rows).not.toEqual([]);
+  await settle(page.actions.deleteStep(1, false));
+  expect(page.state().eventList.rows).toEqual([]);
+});

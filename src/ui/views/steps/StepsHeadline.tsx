@@ -72,11 +72,11 @@ export function useHeadline({ view, choice }: Props): Partial<HeadlineText> & Pi
         ...headline,
         detail: isEmpty ? stepsText.firstStep : `${row ? stepSentence(row) : ''} ${unknownCommit}`.trim(),
       };
-  // The result is said only once the picture shows it.
+  // The result is said only once the picture is painted, because fitting a new headline takes a layout.
+  const isPainted = useValueAfterPaint(view.scene) === view.scene;
   const [settled, setSettled] = useState(current);
-  if ((view.isSettled || !view.scene) && !deepEqual(settled, current)) setSettled(current);
-  // Fitting a new headline takes a layout, which must not hold up the picture.
-  const saysStep = useValueAfterPaint(view.isAnimating) && view.isAnimating;
+  if (((view.isSettled && isPainted) || !view.scene) && !deepEqual(settled, current)) setSettled(current);
+  const saysStep = useValueAfterPaint(view.isAnimating) && (view.isAnimating || !isPainted);
   const { term } = settled;
   const candidate = choice && view.scene?.servers[choice.candidate - 1];
   if (choice && candidate) {

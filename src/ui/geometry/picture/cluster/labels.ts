@@ -136,15 +136,11 @@ function placeLabel<Line extends LabelLine>(
   const { subject } = request;
   const { frame, symbols, routes, otherLines, textSize } = surroundings;
   const obstacles = [...symbols.map((box) => (subject.kind === 'symbol' ? box : insetBox(box, -5))), ...takenBoxes];
-  const linePoints = (subject.kind === 'points' ? routes : [...routes, ...otherLines]).flat();
+  const avoidedLines = subject.kind === 'points' ? routes : [...routes, ...otherLines];
   const isFree = (box: Box): boolean => {
-    const clearedBox = insetBox(box, -ROUTE_CLEARANCE / Math.SQRT2);
-    return (
-      !obstacles.some((other) => boxesOverlap(box, other)) &&
-      !linePoints.some(
-        ({ x, y }) => x > clearedBox.left && x < clearedBox.right && y > clearedBox.top && y < clearedBox.bottom,
-      )
-    );
+    const { left, right, top, bottom } = insetBox(box, -ROUTE_CLEARANCE / Math.SQRT2);
+    const isCovered = ({ x, y }: Point): boolean => x > left && x < right && y > top && y < bottom;
+    return !obstacles.some((other) => boxesOverlap(box, other)) && !avoidedLines.some((line) => line.some(isCovered));
   };
   const isFreeAndUnambiguous = (box: Box): boolean => isFree(box) && isUnambiguous(box, subject, surroundings);
   const required = requiredLines(request);
