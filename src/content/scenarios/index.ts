@@ -1,20 +1,24 @@
-/** The whole scenario library. To open one scenario, the page uses `loader.ts` instead. */
-import { availability } from './topics/availability.ts';
-import { clients } from './topics/clients.ts';
-import { elections } from './topics/elections.ts';
-import { firstSteps } from './topics/first-steps.ts';
-import { membership } from './topics/membership.ts';
-import { partitions } from './topics/partitions.ts';
-import { persistence } from './topics/persistence.ts';
-import { replication } from './topics/replication.ts';
-import { safety } from './topics/safety.ts';
-import { snapshots } from './topics/snapshots.ts';
-import type { LibraryScenario } from './types.ts';
+/** The whole scenario library. The page must use `loader.ts` instead, or the bundler includes each text twice. */
+import * as availability from './topics/availability.ts';
+import * as clients from './topics/clients.ts';
+import * as elections from './topics/elections.ts';
+import * as firstSteps from './topics/first-steps.ts';
+import * as membership from './topics/membership.ts';
+import * as partitions from './topics/partitions.ts';
+import * as persistence from './topics/persistence.ts';
+import * as replication from './topics/replication.ts';
+import * as safety from './topics/safety.ts';
+import * as snapshots from './topics/snapshots.ts';
 
-export type { LibraryScenario } from './types.ts';
+export interface LibraryScenario {
+  /** The name in links, as in `#figure-8`. It can't change, so it doesn't always match the name of the file. */
+  readonly name: string;
+  /** The JSON text of the file, for `readScenario`. */
+  readonly text: string;
+}
 
-/** All scenarios, in teaching order. */
-export const SCENARIO_LIBRARY: readonly LibraryScenario[] = [
+/** All scenarios. `families.ts` has their teaching order. */
+export const SCENARIO_LIBRARY: readonly LibraryScenario[] = Object.entries({
   ...firstSteps,
   ...elections,
   ...replication,
@@ -25,7 +29,7 @@ export const SCENARIO_LIBRARY: readonly LibraryScenario[] = [
   ...snapshots,
   ...clients,
   ...availability,
-];
+}).map(([name, text]) => ({ name, text }));
 
 export function findLibraryScenario(name: string): LibraryScenario | undefined {
   return SCENARIO_LIBRARY.find((entry) => entry.name === name);

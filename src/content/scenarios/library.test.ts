@@ -11,13 +11,14 @@ import { parseValidScenario } from '../../formats/scenario/testing/scenarios.ts'
 import { formatTranscript } from '../../formats/scenario/testing/transcript.ts';
 import { SCENARIO_LISTINGS } from './families.ts';
 import { findLibraryScenario, SCENARIO_LIBRARY } from './index.ts';
-import { loadLibraryScenario } from './loader.ts';
+import { loadScenarioText } from './loader.ts';
+import { CLAIMS_BY_SCENARIO } from './claims.ts';
 
 const sentencesOf = (text: string): string[] => text.split(/(?<=[.?:;])\s+/).filter((sentence) => sentence !== '');
 
 const TEXT_BY_PATH = import.meta.glob<string>('./*/*.json', { query: '?raw', import: 'default', eager: true });
 
-describe.each(SCENARIO_LIBRARY)('$name', ({ name, text, claims }) => {
+describe.each(SCENARIO_LIBRARY)('$name', ({ name, text }) => {
   const scenario = parseValidScenario(text);
   const { result, history } = runScenarioWithHistory(scenario);
 
@@ -66,7 +67,7 @@ describe.each(SCENARIO_LIBRARY)('$name', ({ name, text, claims }) => {
   });
 
   test('lists the claims behind its general statements', () => {
-    if (claims === undefined) expect(generalSentences(JSON.parse(text))).toEqual([]);
+    if (CLAIMS_BY_SCENARIO[name] === undefined) expect(generalSentences(JSON.parse(text))).toEqual([]);
   });
 
   test('its notes are complete sentences', () => {
@@ -88,10 +89,14 @@ describe('the library', () => {
     expect(SCENARIO_LISTINGS.map(({ name }) => name).sort()).toEqual(SCENARIO_LIBRARY.map(({ name }) => name).sort());
   });
 
+  test('lists claims only for its scenarios', () => {
+    expect(Object.keys(CLAIMS_BY_SCENARIO).filter((name) => !findLibraryScenario(name))).toEqual([]);
+  });
+
   test('loads each scenario from the topic that lists it, and nothing for an unknown name', async () => {
     for (const scenario of SCENARIO_LIBRARY)
-      expect(await loadLibraryScenario(scenario.name), scenario.name).toBe(scenario);
-    expect(await loadLibraryScenario('figure-9')).toBeUndefined();
+      expect(await loadScenarioText(scenario.name), scenario.name).toBe(scenario.text);
+    expect(await loadScenarioText('figure-9')).toBeNull();
   });
 
   test('finds a scenario by name, and returns undefined for an unknown name', () => {

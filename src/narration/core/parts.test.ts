@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { runScenarioWithHistory } from '../../formats/scenario/index.ts';
-import { membership } from '../../content/scenarios/topics/membership.ts';
+import * as membership from '../../content/scenarios/topics/membership.ts';
 import { parseValidScenario } from '../../formats/scenario/testing/scenarios.ts';
 import { describeRecordedEvent, eventsFrom } from '../../history/index.ts';
 import { lowercaseFirst, plainText } from './parts.ts';
@@ -22,7 +22,7 @@ test.each([
 
 // Screen readers and the CSV export both use the spoken form.
 test('server and client names are capitalized in the spoken events of the membership scenarios', () => {
-  const sentences = membership.flatMap(({ text }) => {
+  const sentences = Object.values(membership).flatMap((text) => {
     const { history } = runScenarioWithHistory(parseValidScenario(text));
     return [...eventsFrom(history, 0)].flatMap((event) => sentencesOf(describeRecordedEvent(history, event)));
   });

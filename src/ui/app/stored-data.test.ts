@@ -33,7 +33,7 @@ import { readStoredRun } from '../store/run/stored-run-reader.ts';
 import { sectionOf } from '../store/backup/sections.ts';
 import { FakeStorage } from '../store/testing/environment.ts';
 import { type TestStore, startTestStore } from '../store/testing/test-store.ts';
-import { loadScenarioText } from '../store/scenarios/library.ts';
+import { loadScenarioText } from '../../content/scenarios/loader.ts';
 import { eventually } from '../store/testing/eventually.ts';
 import { readSavedCode } from '../store/write-raft/saved-code.ts';
 import { loadAttempt } from '../views/log-editor/saved-attempt.ts';

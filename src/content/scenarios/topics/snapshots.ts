@@ -1,15 +1,6 @@
-/** The scenario files of one syllabus topic, which are downloaded together. */
-import type { LibraryScenario } from '../types.ts';
-import installSnapshot from '../snapshots/install-snapshot.json?raw';
-import lateSnapshot from '../snapshots/late-snapshot.json?raw';
-import snapshotKeepsSuffix from '../snapshots/snapshot-keeps-suffix.json?raw';
-import snapshotReplacesLog from '../snapshots/snapshot-replaces-log.json?raw';
-import takingASnapshot from '../snapshots/taking-a-snapshot.json?raw';
-
-export const snapshots: readonly LibraryScenario[] = [
-  { name: 'own-snapshots', text: takingASnapshot },
-  { name: 'install-snapshot', text: installSnapshot },
-  { name: 'snapshot-replaces-log', text: snapshotReplacesLog },
-  { name: 'snapshot-keeps-suffix', text: snapshotKeepsSuffix },
-  { name: 'late-snapshot', text: lateSnapshot },
-];
+/** The scenario files of one syllabus topic, by their names in links. They are downloaded together. */
+export { default as 'own-snapshots' } from '../snapshots/taking-a-snapshot.json?raw';
+export { default as 'install-snapshot' } from '../snapshots/install-snapshot.json?raw';
+export { default as 'snapshot-replaces-log' } from '../snapshots/snapshot-replaces-log.json?raw';
+export { default as 'snapshot-keeps-suffix' } from '../snapshots/snapshot-keeps-suffix.json?raw';
+export { default as 'late-snapshot' } from '../snapshots/late-snapshot.json?raw';

@@ -5,12 +5,8 @@
 import { type RuleId, RULES } from '../../../raft/catalog/index.ts';
 import { readMetadata, type FileMetadata } from '../../../formats/scenario/metadata.ts';
 import { SCENARIO_LISTINGS } from '../../../content/scenarios/families.ts';
-import { loadLibraryScenario } from '../../../content/scenarios/loader.ts';
+import { loadScenarioText } from '../../../content/scenarios/loader.ts';
 import type { ScenarioDescription, ScenarioLibrary, LibraryCard } from './state.ts';
-
-/** Returns null if the library has no scenario with this name. */
-export const loadScenarioText = async (name: string): Promise<string | null> =>
-  (await loadLibraryScenario(name))?.text ?? null;
 
 /** Downloads only the scenario's topic. Returns null if the library has no scenario with this name. */
 export async function loadScenarioDescription(name: string): Promise<ScenarioDescription | null> {
@@ -19,12 +15,11 @@ export async function loadScenarioDescription(name: string): Promise<ScenarioDes
 }
 
 export async function loadLibrary(): Promise<ScenarioLibrary> {
-  const { findLibraryScenario } = await import('../../../content/scenarios/index.ts');
-  const cards = SCENARIO_LISTINGS.map((listing): LibraryCard => ({
+  const cards = SCENARIO_LISTINGS.map(async (listing): Promise<LibraryCard> => ({
     ...listing,
-    ...readDescription(findLibraryScenario(listing.name)!.text),
+    ...(await loadScenarioDescription(listing.name))!,
   }));
-  return { cards };
+  return { cards: await Promise.all(cards) };
 }
 
 /** The fields of a scenario file that a card shows. */

@@ -14,11 +14,12 @@ import type { SliceStore } from '../slice.ts';
 import type { DeviceStorage } from '../storage/device-storage.ts';
 import type { ViewState } from '../view/state.ts';
 import { trackCompletion } from './completion.ts';
-import { loadLibrary, loadScenarioDescription, loadScenarioText } from './library.ts';
+import { loadLibrary, loadScenarioDescription } from './library.ts';
 import { createScenarioRunner, toScenarioRun } from './runner.ts';
 import type { ScenarioState } from './state.ts';
 import { toCompleteQuestion } from './notes-editor.ts';
 import { scenarioText } from './text.ts';
+import { loadScenarioText } from '../../../content/scenarios/loader.ts';
 
 type Source = { readonly scenario: string } | { readonly text: string };
 export interface LoadedScenario extends PlayedScenario {
