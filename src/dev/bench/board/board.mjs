@@ -1,18 +1,11 @@
 // Measures how quickly a board responds: every board in Node, and the longest level of Break it in the page.
 import { withBuilds } from '../harness/app-runner.mjs';
 import { runInNode } from '../harness/node-runner.mjs';
+import { limitRow } from '../harness/limit-row.mjs';
 
 export const title = 'Tasks and Break it';
 
 const TARGET_MS = { move: 100, hint: 1000 };
-
-/** @param {string} metric @param {number} ms @param {keyof typeof TARGET_MS} kind */
-const row = (metric, ms, kind) => ({
-  metric,
-  value: `${Math.round(ms)} ms`,
-  target: `< ${TARGET_MS[kind]} ms`,
-  isTargetMet: ms < TARGET_MS[kind],
-});
 
 export async function measure() {
   const { boardCount, move, hint } = await runInNode('board/board');
@@ -20,10 +13,15 @@ export async function measure() {
     measureBuilds('Playing level 12', { viewport: { width: 1440, height: 900 } }, playLastLevel),
   );
   return [
-    row(`Slowest move on ${boardCount} boards, without drawing (${move.board})`, move.ms, 'move'),
-    row(`Slowest hint (${hint.board})`, hint.ms, 'hint'),
-    row('Level 12 in Chromium: slowest move, from the click to the next frame', inPage.move, 'move'),
-    row('Level 12 in Chromium: slowest hint', inPage.hint, 'hint'),
+    limitRow(`Slowest move on ${boardCount} boards, without drawing (${move.board})`, move.ms, TARGET_MS.move, ' ms'),
+    limitRow(`Slowest hint (${hint.board})`, hint.ms, TARGET_MS.hint, ' ms'),
+    limitRow(
+      'Level 12 in Chromium: slowest move, from the click to the next frame',
+      inPage.move,
+      TARGET_MS.move,
+      ' ms',
+    ),
+    limitRow('Level 12 in Chromium: slowest hint', inPage.hint, TARGET_MS.hint, ' ms'),
   ];
 }
 

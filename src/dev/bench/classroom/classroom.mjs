@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { buildPackage } from '../../package/build.mjs';
 import { runInNode } from '../harness/node-runner.mjs';
 import { showProgress } from '../harness/progress.mjs';
+import { limitRow } from '../harness/limit-row.mjs';
 
 export const title = 'Live polls on the loopback interface, Node';
 
@@ -19,24 +20,14 @@ export async function measure() {
     return results.flatMap(({ rooms, studentsPerRoom, slideMs, countedAnswers, givenAnswers, relayBytes }) => {
       const size = `${rooms} x ${studentsPerRoom} students`;
       return [
-        {
-          metric: `${size}: slowest slide reaches 95% of the phones`,
-          value: `${Math.round(slideMs)} ms`,
-          target: '<= 500 ms',
-          isTargetMet: slideMs <= 500,
-        },
+        limitRow(`${size}: slowest slide reaches 95% of the phones`, slideMs, 500, ' ms'),
         {
           metric: `${size}: answers counted`,
           value: `${countedAnswers} of ${givenAnswers}`,
           target: 'all',
           isTargetMet: countedAnswers === givenAnswers,
         },
-        {
-          metric: `${size}: peak memory of the relay`,
-          value: `${Math.round(relayBytes / 1e6)} MB`,
-          target: '< 300 MB',
-          isTargetMet: relayBytes < 300e6,
-        },
+        limitRow(`${size}: peak memory of the relay`, relayBytes / 1e6, 300, ' MB'),
       ];
     });
   } finally {

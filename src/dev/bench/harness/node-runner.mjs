@@ -1,11 +1,10 @@
 // Runs a benchmark in a separate Node process. It is bundled first, because Node 20 can't run TypeScript.
 import { basename } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { build } from 'vite';
 import { repositoryRoot } from '../../setup/install.mjs';
 import { LONG_WAIT_MS, withTimeout } from './deadline.mjs';
 import { runNodeProcess } from './node-process.mjs';
 import { showProgress } from './progress.mjs';
+import { bundleForNode } from '../../build/node-bundle.mjs';
 
 /**
  * Runs `<path>.node.ts` and returns the line of JSON that it prints.
@@ -16,12 +15,7 @@ import { showProgress } from './progress.mjs';
 export async function runInNode(path, args = []) {
   const name = basename(path);
   const outDir = `${repositoryRoot}/node_modules/.cache/bench/${name}`;
-  const pendingBuild = build({
-    configFile: false,
-    logLevel: 'warn',
-    build: { ssr: fileURLToPath(new URL(`../${path}.node.ts`, import.meta.url)), outDir, emptyOutDir: true },
-    ssr: { noExternal: true },
-  });
+  const pendingBuild = bundleForNode(`src/dev/bench/${path}.node.ts`, outDir, `${name}.node.js`);
   await withTimeout(LONG_WAIT_MS, `the ${name} benchmark to build`, pendingBuild);
   const file = `${outDir}/${name}.node.js`;
   showProgress(`Running the ${name} benchmark`);

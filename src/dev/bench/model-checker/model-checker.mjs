@@ -1,6 +1,7 @@
 // Measures the model checker in Node: three large searches on all cores.
 import { measureCli } from '../harness/node-process.mjs';
 import { showProgress } from '../harness/progress.mjs';
+import { limitRow } from '../harness/limit-row.mjs';
 
 export const title = 'Model checker, Node';
 
@@ -28,13 +29,5 @@ export async function measure() {
     cliRows.push({ metric: label, value: `${states} states in ${seconds.toFixed(1)} s` });
     megabytes = Math.max(megabytes, Math.round((usage.maxRSS * 1024) / 1e6));
   }
-  return [
-    ...cliRows,
-    {
-      metric: 'peak memory of those searches',
-      value: `${megabytes} MB`,
-      target: '<= 1000 MB',
-      isTargetMet: megabytes <= 1000,
-    },
-  ];
+  return [...cliRows, limitRow('peak memory of those searches', megabytes, 1000, ' MB')];
 }
