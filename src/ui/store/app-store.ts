@@ -33,7 +33,6 @@ import { loadCompletedScenarios } from './scenarios/completion.ts';
 import { createBaseUrl } from './sharing/base-url.ts';
 import { initialState, type State } from './state.ts';
 import { createDeviceStorage } from './storage/device-storage.ts';
-import { createSettingsNavigation } from './view/settings-navigation.ts';
 import { createView } from './view/view.ts';
 import { createWelcome } from './welcome/welcome.ts';
 
@@ -52,7 +51,6 @@ export function createAppStore(environment: StoreEnvironment, presentationEnviro
     onProblemChange: (hasStorageProblem) => store.setState({ hasStorageProblem }),
   });
   const view = createView(store);
-  const settingsNavigation = createSettingsNavigation(store, view.actions);
 
   // The run. A worker simulates it and sends frames to draw. `live` holds the values that change with every frame.
   const live = createLiveState();
@@ -183,7 +181,6 @@ export function createAppStore(environment: StoreEnvironment, presentationEnviro
   const actions = deferredSlices.addActionsTo({
     ...appWideActions,
     ...view.actions,
-    ...settingsNavigation,
     ...queries,
     ...runUntilSearch,
     ...playback,

@@ -70,7 +70,7 @@ export function searchableActions(isMac: boolean): readonly SearchableAction[] {
     title: label,
     help,
     shortcutKey: '',
-    run: group === 'clients' ? actions.openClientSettings : actions.openOptions,
+    run: () => actions.openPanel(group === 'clients' ? 'clients' : 'options'),
   }));
   const readModes = catalog.readModes.map(({ id, label, description }): SearchableAction => ({
     id: `way/${id}`,
@@ -160,6 +160,6 @@ function handlerFor({ id, subject, params }: CatalogCommand, hasPanel: boolean):
   );
   if (shortcut) return () => triggerShortcut(shortcut);
   if (!hasPanel) return null;
-  if (id === 'setReadMode' || params.some(({ type }) => type === 'client')) return actions.openClientSettings;
-  return subject === 'option' ? actions.openOptions : () => actions.openPanel(subject === 'rule' ? 'rules' : 'network');
+  if (id === 'setReadMode' || params.some(({ type }) => type === 'client')) return () => actions.openPanel('clients');
+  return () => actions.openPanel(subject === 'option' ? 'options' : subject === 'rule' ? 'rules' : 'network');
 }

@@ -17,7 +17,12 @@ export function OptionsChip() {
   const preset = useStore(selectPreset);
   if (preset?.id === 'paper') return null;
   return (
-    <button type="button" className={styles.options} title={labels.tooltip} onClick={actions.openOptions}>
+    <button
+      type="button"
+      className={styles.options}
+      title={labels.tooltip}
+      onClick={() => actions.openPanel('options')}
+    >
       <svg width="14" height="14" viewBox="0 0 14 14" aria-hidden="true">
         <path d="M1 4h12M1 10h12" />
         <circle cx="9" cy="4" r="2" />

@@ -94,7 +94,11 @@ const canWinAction = (server: number): SelectionAction => ({
 
 function clientActions(client: number, context: ActionContext): SelectionAction[] {
   const target = { kind: 'client', client } as const;
-  const settings = { id: 'settings', label: actionText.clientSettings, effect: viewEffect(actions.openClientSettings) };
+  const settings = {
+    id: 'settings',
+    label: actionText.clientSettings,
+    effect: viewEffect(() => actions.openPanel('clients')),
+  };
   const links = allServers(context.serverCount).map((server) => {
     const args = toggleClientLinkArgs(context.network, client, server);
     const label = args.servers.includes(server) ? actionText.cutClientLink : actionText.healClientLink;

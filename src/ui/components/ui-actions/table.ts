@@ -274,7 +274,7 @@ const explicitActions: readonly UiAction[] = [
     { chords: ['I'], action: 'inspect', scope: 'sidePanel', run: () => actions.openPanel('details') },
     { chords: ['V'], action: 'safety', scope: 'sidePanel', run: () => actions.openPanel('safety') },
     { chords: ['O'], action: 'network', scope: 'sidePanel', run: () => actions.openPanel('network') },
-    { chords: ['Shift+W'], action: 'clientSettings', scope: 'sidePanel', run: actions.openClientSettings },
+    { chords: ['Shift+W'], action: 'clientSettings', scope: 'sidePanel', run: () => actions.openPanel('clients') },
     { chords: ['Q'], action: 'writeNotes', scope: 'sidePanel', run: openNotesEditor },
     { chords: ['Shift+Y'], action: 'events', scope: 'sidePanel', run: () => actions.openPanel('events') },
     { chords: ['\\'], action: 'panel', scope: 'sidePanel', run: ({ state }) => actions.setPanelOpen(!state.panelOpen) },

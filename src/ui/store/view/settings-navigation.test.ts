@@ -8,7 +8,7 @@ test.each(['latency', 'writeRate'] as const)(
   '%s opens Settings > Network and stays requested until it is cleared',
   (id) => {
     const { actions, store } = create();
-    actions.openOptions();
+    actions.openPanel('options');
     actions.openSetting(id);
     expect(store.getState()).toMatchObject({ panelTab: 'settings', settingsSection: 'network', requestedSetting: id });
     actions.clearRequestedSetting();
@@ -19,9 +19,9 @@ test.each(['latency', 'writeRate'] as const)(
 test('the options and the client settings open in a hidden side panel, and keep the selection', () => {
   const { actions, store } = create();
   actions.setPanelOpen(false);
-  actions.openOptions();
+  actions.openPanel('options');
   expect(store.getState()).toMatchObject({ panelOpen: true, panelTab: 'settings', settingsSection: 'options' });
-  actions.openClientSettings();
+  actions.openPanel('clients');
   expect(store.getState()).toMatchObject({
     settingsSection: 'network',
     requestedPanelAnchor: 'clients',

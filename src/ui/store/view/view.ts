@@ -3,26 +3,24 @@ import type { ExplanationQuery } from '../../../history/index.ts';
 import type { RuleId } from '../../../raft/catalog/index.ts';
 import type { ServerId } from '../../../raft/core/types.ts';
 import { ANY_SERVER } from '../../../sim/util/wildcards.ts';
-import type { FrameViewport } from '../../../workers/simulation/frame/types.ts';
+import { type FrameViewport, FOLLOW_LOG_END } from '../../../workers/simulation/frame/types.ts';
 import { NO_SERVER } from '../../geometry/server-ids.ts';
 import { createSliceEvent, type SliceStore } from '../slice.ts';
 import { PANEL_DESTINATIONS } from './panel-destinations.ts';
 import type { PanelDestination, Selection, PointerTool, ViewState } from './state.ts';
+import type { SettingId } from '../../../sim/index.ts';
 
 const LOG_COLUMNS = 40;
 const MAX_MESSAGES = 100;
 /** From this many servers on, only the selected server's messages are drawn, because more would be unreadable. */
 const LARGE_CLUSTER_SIZE = 26;
-/** As the last visible log index, this keeps the end of the longest log in view. */
-const FOLLOW_NEWEST_ENTRIES = 0;
 
 export type ViewSlice = ReturnType<typeof createView>;
-export type ViewActions = ViewSlice['actions'];
 
 export function createView({ getState, setState }: SliceStore<ViewState>) {
   const viewportChange = createSliceEvent();
   const messageSelect = createSliceEvent();
-  let lastVisibleLogIndex = FOLLOW_NEWEST_ENTRIES;
+  let lastVisibleLogIndex = FOLLOW_LOG_END;
 
   /** The part of the cluster that is on screen. The worker uses it to keep its frames small. */
   function getViewport(clusterSize: number): FrameViewport {
@@ -67,6 +65,12 @@ export function createView({ getState, setState }: SliceStore<ViewState>) {
       setState({ partitionSide: [...side].sort((a, b) => a - b) });
     },
     openPanel,
+    /** Opens Settings > Network, which then focuses the setting and calls `clearRequestedSetting`. */
+    openSetting(requestedSetting: SettingId): void {
+      setState({ requestedSetting });
+      openPanel('network');
+    },
+    clearRequestedSetting: (): void => setState({ requestedSetting: null }),
     clearRequestedPanelAnchor: (): void => setState({ requestedPanelAnchor: null }),
     closeNotesEditor: (): void => setState({ isNotesEditorOpen: false }),
     setScenarioQuestionOpen: (isScenarioQuestionOpen: boolean): void => setState({ isScenarioQuestionOpen }),
@@ -103,7 +107,7 @@ export function createView({ getState, setState }: SliceStore<ViewState>) {
     setCharacterShortcutsEnabled: (characterShortcutsEnabled: boolean): void => setState({ characterShortcutsEnabled }),
     setAnnouncementLevel: (announcementLevel: ViewState['announcementLevel']): void => setState({ announcementLevel }),
     openDialog: (dialog: ViewState['dialog']): void => setState({ dialog }),
-    /** Sets the last log index that is shown, or `FOLLOW_NEWEST_ENTRIES`. */
+    /** Sets the last log index that is shown, or `FOLLOW_LOG_END`. */
     setLastVisibleLogIndex(index: number): void {
       lastVisibleLogIndex = Math.max(0, Math.floor(index));
       viewportChange.emit();
