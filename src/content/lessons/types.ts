@@ -101,7 +101,7 @@ export interface LessonStep {
   readonly run?: string;
   /** The run plays to this marker and pauses. By default, the run stays where it is. */
   readonly startMarker?: RunMarker;
-  /** Jumps to `startMarker` instead of playing there, to skip a long and uninteresting part of the run. */
+  /** Jumps to `startMarker` instead of playing a long, uninteresting part. The first step and a board do so anyway. */
   readonly jumpsToStartMarker?: boolean;
   /** The control that the step's text or task mentions. The page draws a ring around it. */
   readonly highlightedControl?: TourTarget;

@@ -16,9 +16,7 @@ export const checkQuorumLesson: Lesson = {
   steps: [
     {
       id: 'cut-off',
-      run: 'isolated',
       startMarker: 'taken',
-      jumpsToStartMarker: true,
       text: 'S1 is the leader of term 1, and a partition has just isolated it from the other four servers. Clients can still reach S1, and S1 has appended a client’s write, x=1, to its log.',
       slide: {
         headline: 'An isolated leader still accepts writes',

@@ -23,9 +23,7 @@ export const leadershipTransfer: Lesson = {
   steps: [
     {
       id: 'maintenance',
-      run: 'main',
       startMarker: 'asked',
-      jumpsToStartMarker: true,
       text: 'Leadership transfer lets a leader pass its role to a chosen server, called the target (dissertation §3.10). S1 needs to be shut down for an upgrade, so it has been asked to transfer leadership to S2. S2 was briefly isolated and is missing two entries. A client is about to send the write z=3 to S1.',
       slide: {
         headline: 'S1 is asked to transfer leadership to S2',
@@ -91,7 +89,6 @@ export const leadershipTransfer: Lesson = {
             { type: 'RequestVote', from: 2, to: 1 },
           ],
         },
-        showEventsSinceMarker: 'asked',
       },
     },
     {
@@ -131,7 +128,6 @@ export const leadershipTransfer: Lesson = {
         answerSlide: {
           headline: 'A crash leaves no leader for about 155 ms',
           caption: 'Most of that time passes before a follower’s election timer expires.',
-          showEventsSinceMarker: 'asked',
         },
       },
     },
@@ -169,7 +165,6 @@ export const leadershipTransfer: Lesson = {
           caption:
             'S1 keeps sending heartbeats. After an election timeout, it gives up the transfer and accepts writes again.',
           focus: { views: ['timeline'], servers: [1, 2], clients: [1] },
-          showEventsSinceMarker: 's1-leads',
         },
       },
     },

@@ -24,9 +24,7 @@ export const oneWayPartitions: Lesson = {
     {
       id: 'block-the-write',
       formerIds: ['deaf', 'no-way-out'],
-      run: 'task',
       startMarker: 'end',
-      jumpsToStartMarker: true,
       text: 'In a one-way partition, messages get through in one direction but not in the other. S1 has just appended x=1, and its client will wait for one second. PreVote is on.',
       slide: {
         headline: 'Is a leader that makes no progress replaced?',
@@ -108,7 +106,6 @@ export const oneWayPartitions: Lesson = {
         caption:
           'S1 keeps timing out, and its rising term forces one leader after another to step down. S1 loses each election, because no vote reaches it.',
         focus: { views: ['timeline'], servers: [1, 3, 4, 5] },
-        showEventsSinceMarker: 's3-leads',
       },
       speakerNotes: 'This cycle does not occur in etcd, because its CheckQuorum option includes leader stickiness.',
     },
@@ -189,7 +186,6 @@ export const oneWayPartitions: Lesson = {
         headline: 'After the partition heals, S1 simply follows S3',
         caption: 'S1 accepts S3’s next heartbeat and becomes a follower in term 2. No election is needed.',
         focus: { views: ['cluster'], messages: [{ type: 'AppendEntries', from: 3, to: 1, only: 'delivered' }] },
-        showEventsSinceMarker: 'quiet',
       },
     },
     {

@@ -23,9 +23,7 @@ export const partialConnectivity: Lesson = {
   steps: [
     {
       id: 'five-links',
-      run: 'partialConnectivity',
       startMarker: 'commits',
-      jumpsToStartMarker: true,
       text: 'With partial connectivity, some pairs of servers can communicate and other pairs cannot. In this cluster, five of the ten links are down. S3, the leader of term 1, can still reach a majority, so x=1 has just been committed. S4 can reach only S2.',
       slide: {
         headline: 'Five of the ten links are down',
@@ -123,7 +121,6 @@ export const partialConnectivity: Lesson = {
       formerIds: ['restless', 'with-prevote'],
       run: 'task',
       startMarker: 'end',
-      jumpsToStartMarker: true,
       text: 'In this three-server cluster, S1 leads term 1 and all logs are empty. You can cut links, but you can’t heal them.',
       slide: {
         headline: 'Can leadership keep changing while the network does not?',
@@ -203,7 +200,6 @@ export const partialConnectivity: Lesson = {
         caption:
           'S4 reaches no majority, so x=1 stays uncommitted. As long as S2 hears from S4, no server can collect three pre-votes.',
         focus: { views: ['cluster', 'timeline'], servers: [1, 2, 3, 4], clients: [1] },
-        showEventsSinceMarker: 's2-alone',
       },
     },
     {

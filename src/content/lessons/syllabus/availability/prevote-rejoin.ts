@@ -20,9 +20,7 @@ export const preVoteRejoin: Lesson = {
   steps: [
     {
       id: 'cut-off',
-      run: 'withoutPreVote',
       startMarker: 's5-misses',
-      jumpsToStartMarker: true,
       text: 'S1 is the leader of term 1, and a network partition has isolated S5. The write x=1 is committed, and the other four servers have stored it.',
       slide: {
         headline: 'A partition isolates S5',
@@ -211,7 +209,6 @@ export const preVoteRejoin: Lesson = {
             servers: [1, 5],
             messages: [{ type: 'PreVote', from: 5, to: 1, only: 'lost' }],
           },
-          showEventsSinceMarker: 'cut-off',
         },
       },
       modelCheckerClaims: [],

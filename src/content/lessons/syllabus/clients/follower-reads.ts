@@ -19,9 +19,7 @@ export const followerReads: Lesson = {
   steps: [
     {
       id: 'any',
-      run: 'any',
       startMarker: 'reads-2',
-      jumpsToStartMarker: true,
       text:
         'To spread the load, this run lets any server serve reads from its own state machine. No server has ' +
         'failed, but the link from S1 to S3 is slow. The write x=2 has completed, and C1 has just read the value ' +
@@ -194,7 +192,6 @@ export const followerReads: Lesson = {
             { type: 'ReadIndexResponse', fields: ['readIndex'] },
           ],
         },
-        showEventsSinceMarker: 'asked',
       },
     },
   ],

@@ -29,9 +29,7 @@ export const leases: Lesson = {
   steps: [
     {
       id: 'lease',
-      run: 'accurateClocks',
       startMarker: 'parted',
-      jumpsToStartMarker: true,
       text:
         'With leader stickiness, a follower ignores RequestVote for 150 ms after each heartbeat. Once a majority ' +
         'acknowledges a heartbeat, the leader holds a lease: a period in which it expects no other leader to be ' +
@@ -74,7 +72,6 @@ export const leases: Lesson = {
           headline: 'No leader can be elected during S1’s lease',
           caption:
             'The followers ignore RequestVote until after the lease expires, so S1 can respond without contacting them.',
-          showEventsSinceMarker: 'parted',
         },
       },
     },
@@ -89,7 +86,6 @@ export const leases: Lesson = {
         caption:
           'S1 falls back to ReadIndex for the second read. It reaches no majority, so C1 waits instead of getting a stale value.',
         focus: { views: ['timeline'], servers: [1, 3], clients: [2, 1], fields: ['pendingReads'] },
-        showEventsSinceMarker: 'parted',
       },
     },
     {
@@ -133,7 +129,6 @@ export const leases: Lesson = {
         answerSlide: {
           headline: 'A slow clock causes a stale read at S1',
           caption: 'S1 still uses its lease after S3 is elected, so C1 reads x=1 although the write x=2 has completed.',
-          showEventsSinceMarker: 'parted',
         },
       },
     },
@@ -243,7 +238,6 @@ export const leases: Lesson = {
             clients: [],
             messages: [{ type: 'RequestVote', to: 2 }, { type: 'RequestVoteResponse' }],
           },
-          showEventsSinceMarker: 'campaigns',
         },
       },
     },
@@ -255,7 +249,6 @@ export const leases: Lesson = {
         headline: 'A stale read occurs without any clock drift',
         caption: 'C2 writes x=2 through S3. S1 still holds its lease, so it returns the old value to C1.',
         focus: { views: ['timeline'], servers: [1, 3], clients: [2, 1] },
-        showEventsSinceMarker: 'campaigns',
       },
     },
     {

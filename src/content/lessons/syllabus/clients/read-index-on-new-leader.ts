@@ -28,9 +28,7 @@ export const readIndexOnNewLeader: Lesson = {
     {
       id: 'rule',
       formerIds: ['crash'],
-      run: 'ruleEnabled',
       startMarker: 'held',
-      jumpsToStartMarker: true,
       text: 'The write x=2 succeeded once S1 and S2 stored it, and then S1 crashed. The new leader, S2, has every committed entry. Even so, it delays C1’s read until an entry from its own term is committed (§8, RI-1).',
       slide: {
         headline: 'New leader S2 delays a read',
@@ -67,7 +65,6 @@ export const readIndexOnNewLeader: Lesson = {
       formerIds: ['elected'],
       run: 'task',
       startMarker: 'end',
-      jumpsToStartMarker: true,
       text: 'In this new example, a new leader uses its commitIndex as the readIndex immediately. It still confirms its leadership with a majority, and any reply in its term counts, even a rejection.',
       slide: {
         headline: 'What if a new leader did not wait?',

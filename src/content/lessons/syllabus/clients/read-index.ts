@@ -28,9 +28,7 @@ export const readIndexLesson: Lesson = {
   steps: [
     {
       id: 'log',
-      run: 'log',
       startMarker: 'x-is-2',
-      jumpsToStartMarker: true,
       text:
         'S1 and S2 are again partitioned from the other servers, and the write x=2 has completed on the new ' +
         'leader, S3. The simplest way to prevent stale reads is to send each read through the log. The leader ' +
@@ -192,7 +190,6 @@ export const readIndexLesson: Lesson = {
       formerIds: ['without'],
       run: 'task',
       startMarker: 'end',
-      jumpsToStartMarker: true,
       text: 'In this three-server cluster, a leader records the readIndex, but it responds without waiting for a round of heartbeats. Followers redirect reads to their leader.',
       slide: {
         headline: 'Is the round of heartbeats necessary?',

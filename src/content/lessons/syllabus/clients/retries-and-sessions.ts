@@ -34,9 +34,7 @@ export const retriesAndSessions: Lesson = {
   steps: [
     {
       id: 'lost',
-      run: 'withoutSessions',
       startMarker: 'lost',
-      jumpsToStartMarker: true,
       text:
         'The value of x was 0, and client C1 sent S1 the command x+1, which increments x. S1 executed the ' +
         'command, but its response was lost. To C1, a lost response looks exactly like a lost request.',
@@ -158,7 +156,6 @@ export const retriesAndSessions: Lesson = {
       formerIds: ['two-copies', 'at-applying'],
       run: 'task',
       startMarker: 'end',
-      jumpsToStartMarker: true,
       text: 'In this five-server cluster, x is 0 and no response is lost, but servers do not check sequence numbers. If a leader steps down before it has responded, its client retries.',
       slide: {
         headline: 'Can a command run twice if no response is lost?',
@@ -253,7 +250,6 @@ export const retriesAndSessions: Lesson = {
             fields: ['sessions'],
             messages: [{ type: 'ClientRequest' }, { type: 'ClientResponse' }],
           },
-          showEventsSinceMarker: 'sent',
         },
       },
     },

@@ -20,9 +20,7 @@ export const staleRead: Lesson = {
   steps: [
     {
       id: 'bars',
-      run: 'main',
       startMarker: 'overlap',
-      jumpsToStartMarker: true,
       text:
         'Clients do not see terms or logs. A client sends a request and later receives a response, and the ' +
         'timeline draws that interval as a bar. Client C1 has just sent the write x=1, and client C2 sends a ' +
@@ -63,7 +61,6 @@ export const staleRead: Lesson = {
         answerSlide: {
           headline: 'Overlapping operations can take effect in any order',
           caption: 'In this run, the read took effect first, so it returned “no value”.',
-          showEventsSinceMarker: 'overlap',
         },
       },
     },
@@ -81,7 +78,6 @@ export const staleRead: Lesson = {
           'A history is linearizable if each operation appears to take effect on a single copy of the data at one instant between its request and its response.',
         introduces: ['linearizability'],
         focus: { views: ['timeline'], servers: [], clients: [1, 2] },
-        showEventsSinceMarker: 'overlap',
       },
       speakerNotes:
         'A history consists of the requests and responses and the times at which they occurred. Point out that ' +
@@ -223,7 +219,6 @@ export const staleRead: Lesson = {
       formerIds: ['your-turn'],
       run: 'task',
       startMarker: 'end',
-      jumpsToStartMarker: true,
       text: 'In this three-server cluster, nothing fails and S1 stays the leader. Every server, even a follower, serves reads from its own state machine.',
       slide: {
         headline: 'Can a read be stale when nothing fails?',

@@ -17,9 +17,7 @@ export const leaderIsolated: Lesson = {
   steps: [
     {
       id: 'two-committed',
-      run: 'isolated',
       startMarker: 'two-committed',
-      jumpsToStartMarker: true,
       text: 'S1 is the leader of term 1. Entries 1 and 2 are committed, and all five servers have stored them.',
       slide: {
         headline: 'All five servers store two committed entries',

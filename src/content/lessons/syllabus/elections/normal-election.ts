@@ -19,7 +19,6 @@ export const normalElection: Lesson = {
   steps: [
     {
       id: 'followers',
-      run: 'election',
       startMarker: 'followers',
       text: 'Five servers start as followers in term 0, with no leader. Each server picks a random election timeout, which is how long it will wait to hear from a leader before it starts an election (§5.2).',
       slide: {
@@ -72,7 +71,6 @@ export const normalElection: Lesson = {
         headline: 'S4 votes for itself and requests votes',
         caption: 'S4 increments its currentTerm to 1 and sends RequestVote to all the other servers in parallel.',
         focus: { views: ['cluster'], messages: [{ type: 'RequestVote', fields: ['term'] }], fields: ['votedFor'] },
-        showEventsSinceMarker: 'nearly',
       },
     },
     {

@@ -22,7 +22,6 @@ export const randomTimeouts: Lesson = {
   steps: [
     {
       id: 'leader',
-      run: 'equal',
       startMarker: 's3-leads',
       text: 'S3 is the leader. So far, each server has picked its election timeouts at random between 150 and 300 ms.',
       slide: {

@@ -17,7 +17,6 @@ export const splitVote: Lesson = {
   steps: [
     {
       id: 'two-candidates',
-      run: 'tie',
       startMarker: 'second-candidate',
       text: 'This cluster has four servers, so a majority is three. S1 and S3 time out at almost the same time. Both become candidates in term 1, vote for themselves and send RequestVote RPCs.',
       slide: {

@@ -23,9 +23,7 @@ export const electionRestriction: Lesson = {
       id: 'lose-a-write',
       formerIds: ['committed'],
       text: 'S1 and S2 store x=1, so it is committed. But these servers have a bug: they vote without looking at the candidate’s log.',
-      run: 'threeServers',
       startMarker: 'committed',
-      jumpsToStartMarker: true,
       slide: {
         headline: 'What if any server could win an election?',
         caption:
@@ -122,7 +120,6 @@ export const electionRestriction: Lesson = {
       text: 'What should “up-to-date” mean? These voters compare just the terms of the last entries: the candidate’s must be at least as high.',
       run: 'threeServers',
       startMarker: 'committed',
-      jumpsToStartMarker: true,
       slide: {
         headline: 'Is it enough to compare the last terms?',
         caption: 'These voters compare just the terms of the last entries.',

@@ -25,7 +25,6 @@ export const failureRecovery: Lesson = {
         focus: { views: ['logs'] },
       },
       startMarker: 'all-well',
-      jumpsToStartMarker: true,
     },
     {
       id: 'the-leader-crashes',
@@ -75,7 +74,6 @@ export const failureRecovery: Lesson = {
         },
       },
       speakerNotes: 'Point to the clock and ask how long the cluster was without a leader.',
-      modelCheckerClaims: [],
     },
     {
       id: 'writes-again',
@@ -181,7 +179,6 @@ export const failureRecovery: Lesson = {
       },
       speakerNotes:
         'Remind the class that a duplicate AppendEntries does no harm, as the lesson “The replicated log” showed.',
-      modelCheckerClaims: [],
     },
     {
       id: 'all-agree',

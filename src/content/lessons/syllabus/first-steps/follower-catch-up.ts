@@ -22,7 +22,6 @@ export const followerCatchUp: Lesson = {
       formerIds: ['missed'],
       text: 'S5 crashes, and two more writes are committed while it is down. The large number in an entry is the term in which a leader created it.',
       startMarker: 'three-written',
-      jumpsToStartMarker: true,
       slide: {
         headline: 'S5 crashes and misses two entries',
         caption:
@@ -213,7 +212,6 @@ export const followerCatchUp: Lesson = {
       text: 'In this three-server cluster, S3 once led and stored x=9, which reached no other server. Select S3, and do its consistency check on the marked entries. If it accepts, the leader’s entries replace any that differ.',
       run: 'mismatch',
       startMarker: 'ready',
-      jumpsToStartMarker: true,
       slide: {
         headline: 'You are the follower S3',
         caption:

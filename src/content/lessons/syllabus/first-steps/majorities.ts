@@ -147,7 +147,6 @@ export const majorities: Lesson = {
       text: 'Isolate one of these four servers to start a partition, and then move others to its side. In this task, the followers wait for S1 instead of electing a new leader.',
       run: 'four',
       startMarker: 'ready',
-      jumpsToStartMarker: true,
       slide: {
         headline: 'Can a partition stop four healthy servers?',
         caption: 'A server can move to either side of the partition.',

@@ -61,7 +61,6 @@ export const oneLeaderPerTerm: Lesson = {
       id: 's3-is-asked-twice',
       text: 'These servers have a bug: they may vote more than once per term.',
       startMarker: 'ready',
-      jumpsToStartMarker: true,
       slide: {
         headline: 'What if a server could vote twice?',
         caption: 'These servers may vote more than once per term. Election Safety allows one leader per term.',
@@ -94,12 +93,10 @@ export const oneLeaderPerTerm: Lesson = {
       id: 'no-winner',
       text: 'All of Raft’s rules are on. S1 has timed out twice, and none of its requests has arrived.',
       startMarker: 'ready',
-      jumpsToStartMarker: true,
       slide: {
         headline: 'Does every term have a leader?',
         caption: 'All of Raft’s rules are on. S1 has timed out twice.',
         focus: { views: ['cluster'], fields: ['votedFor'] },
-        showEventsSinceMarker: 'ready',
       },
       task: {
         instruction: 'Use up all three votes of a term without electing a leader.',

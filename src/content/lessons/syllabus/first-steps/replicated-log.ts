@@ -20,7 +20,6 @@ export const replicatedLog: Lesson = {
       id: 'logs',
       text: 'A log keeps its entries in order, by index. These three logs are still empty.',
       startMarker: 'ready',
-      jumpsToStartMarker: true,
       slide: {
         headline: 'Each server keeps a log of writes',
         caption:
@@ -171,7 +170,6 @@ export const replicatedLog: Lesson = {
       id: 'apply-everywhere',
       text: 'Each AppendEntries carries S1’s latest commitIndex as leaderCommit, even while it waits. A follower applies its entries only that far. An AppendEntries without entries is a heartbeat. Start by sending S1 a write.',
       startMarker: 'ready',
-      jumpsToStartMarker: true,
       slide: {
         headline: 'When may a server apply an entry?',
         caption:

@@ -23,7 +23,6 @@ export const unreachableLeader: Lesson = {
       id: 'heartbeats',
       text: 'S1’s heartbeats reset each follower’s election timer, which is drawn as a ring. Granting a vote resets that timer too (§5.2).',
       startMarker: 'three-copies',
-      jumpsToStartMarker: true,
       slide: {
         headline: 'Heartbeats keep the followers from timing out',
         caption:
@@ -41,7 +40,6 @@ export const unreachableLeader: Lesson = {
       formerIds: ['first-vote'],
       text: 'S1 leads these three servers, and all of Raft’s rules are on.',
       startMarker: 'three-copies',
-      jumpsToStartMarker: true,
       slide: {
         headline: 'Can correct servers have two leaders?',
         caption: 'All of Raft’s rules are on.',
@@ -66,7 +64,6 @@ export const unreachableLeader: Lesson = {
       id: 'lose-a-write',
       text: 'You control the network and the client. A follower keeps an entry until its leader sends a different one for that index or an earlier one.',
       startMarker: 'three-copies',
-      jumpsToStartMarker: true,
       slide: {
         headline: 'Can a stored write disappear?',
         caption: 'You control the network and the client.',

@@ -32,7 +32,6 @@ export const whyReplicate: Lesson = {
       formerIds: ['stored'],
       text: 'A client, C1, writes x=5 to a service with one server, S1. The crown marks S1 as the leader: the server that handles writes. It records x=5 as an entry in its log, a list on its disk.',
       more: 'A client is a program that uses the service. The write x=5 sets the variable x to 5.',
-      run: 'one',
       startMarker: 'done',
       slide: {
         headline: 'One server runs the whole service',
@@ -171,7 +170,6 @@ export const whyReplicate: Lesson = {
       text: 'The network works again, and all three servers have x=5. This time, S1 is the server that you can crash.',
       run: 'three',
       startMarker: 'three-copies',
-      jumpsToStartMarker: true,
       slide: {
         headline: 'Can the service work without S1?',
         caption: 'All three servers have x=5.',

@@ -25,9 +25,7 @@ export const addingAServer: Lesson = {
   steps: [
     {
       id: 'catches-up',
-      run: 'withCatchUp',
       startMarker: 's3-down',
-      jumpsToStartMarker: true,
       text: 'A new server starts with an empty log, so the leader uses AppendEntries to catch it up (dissertation §4.2.1). S1 has been asked to add S4 to the cluster {S1, S2, S3}, and S4 has received three of the nine entries so far. S3 has just crashed, and a client is about to send the write y=1 to S1.',
       slide: {
         headline: 'S3 crashes while the new server is catching up',

@@ -17,9 +17,7 @@ export const consecutiveChanges: Lesson = {
   steps: [
     {
       id: 'single-server-change',
-      run: 'tooEarly',
       startMarker: 'first',
-      jumpsToStartMarker: true,
       text: 'A single-server change adds or removes one server. It needs no joint consensus, because every majority of the new configuration overlaps every majority of the old one (dissertation §4.1). Here, S1 removes S2 by appending the configuration {S1, S3} as entry 2. A majority of {S1, S3} is both servers, and any two of the original three include one of them.',
       slide: {
         headline: 'A single-server change adds or removes one server',
@@ -33,7 +31,6 @@ export const consecutiveChanges: Lesson = {
       id: 'remove-too-quickly',
       formerIds: ['second-change'],
       startMarker: 's1-leads',
-      jumpsToStartMarker: true,
       text: 'This is the same cluster before that change. Here, a leader starts each membership change immediately, even if the previous one is not committed.',
       slide: {
         headline: 'Are single-server changes safe in quick succession?',

@@ -28,7 +28,6 @@ export const disjointMajorities: Lesson = {
     {
       id: 'three',
       startMarker: 'three',
-      jumpsToStartMarker: true,
       text: 'A cluster’s configuration is the set of servers that belong to it (§6). S1 is the leader of the configuration {S1, S2, S3}, x=1 is committed, and we want to add S4 and S5. In this run, S1 adds both servers in a single step, which Raft does not allow.',
       slide: {
         headline: 'The configuration defines who forms a majority',
@@ -80,7 +79,6 @@ export const disjointMajorities: Lesson = {
       formerIds: ['s4-asks', 'with-the-rule'],
       run: 'task',
       startMarker: 'end',
-      jumpsToStartMarker: true,
       text: 'S1 has been asked to add S4 and S5. It will append the new configuration as soon as S5 has caught up. You choose which servers receive entries, and which are asked for votes.',
       slide: {
         headline: 'Can a direct switch produce two leaders?',

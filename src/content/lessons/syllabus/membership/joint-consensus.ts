@@ -21,7 +21,6 @@ export const jointConsensus: Lesson = {
   steps: [
     {
       id: 'both',
-      run: 'main',
       startMarker: 'both', // The leader has appended C_old,new.
       jumpsToStartMarker: true,
       text: 'A configuration is the set of servers in the cluster. S1 is changing the configuration from C_old = {S1, S2, S3} to C_new = {S3, S4, S5}, and the new servers have caught up. Raft makes this change through a transitional phase called joint consensus (§6). Entry 2 is the joint configuration, C_old,new: under this configuration, winning an election or committing an entry requires separate majorities of C_old and C_new.',

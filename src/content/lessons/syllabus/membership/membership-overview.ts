@@ -24,9 +24,7 @@ export const membershipOverview: Lesson = {
   steps: [
     {
       id: 'one-by-one',
-      run: 'singleServerChanges',
       startMarker: 'five',
-      jumpsToStartMarker: true,
       text: 'A cluster’s configuration is the set of servers that belong to it, and Raft stores each new configuration as a log entry (§6). This cluster grew from three servers to five through two single-server changes (dissertation §4.1): entry 3 added S4, and entry 5 added S5. The cluster kept serving clients, and the write y=2 became entry 4.',
       slide: {
         headline: 'Each new configuration is an entry in the log',

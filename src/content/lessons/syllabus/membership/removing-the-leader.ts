@@ -22,9 +22,7 @@ export const removingTheLeader: Lesson = {
   steps: [
     {
       id: 'one-copy',
-      run: 'main',
       startMarker: 'removed',
-      jumpsToStartMarker: true,
       text: 'S1 is the leader of a three-server cluster and has been asked to remove itself. S1 has appended entry 2, which contains the new configuration C_new = {S2, S3}. So far, only S1 has stored entry 2.',
       slide: {
         headline: 'The leader, S1, is removing itself',

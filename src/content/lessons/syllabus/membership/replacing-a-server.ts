@@ -23,9 +23,7 @@ export const replacingAServer: Lesson = {
   steps: [
     {
       id: 'dead',
-      run: 'main',
       startMarker: 'asked',
-      jumpsToStartMarker: true,
       text: 'S3 has failed permanently. Replacing it takes two single-server changes, each of which appends a new configuration to the log (dissertation §4.4). In this run, the leader, S2, first adds S4 and then removes S3.',
       slide: {
         headline: 'S3 has failed, and S4 will replace it',

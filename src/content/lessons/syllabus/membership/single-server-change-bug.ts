@@ -19,9 +19,7 @@ export const singleServerChangeBug: Lesson = {
   steps: [
     {
       id: 'first-change',
-      run: 'main',
       startMarker: 's2-removed',
-      jumpsToStartMarker: true,
       text: 'A single-server change adds or removes one server, so that every majority of the new configuration overlaps every majority of the old one (dissertation §4.1). This run follows the algorithm as it was published in 2014. S1, the leader of four servers, removes S2 by appending the configuration {S1, S3, S4}. No other server has received that entry.',
       slide: {
         headline: 'S1 removes S2, but no other server hears of it',

@@ -17,9 +17,7 @@ export const deposedLeader: Lesson = {
   steps: [
     {
       id: 'two-copies',
-      run: 'deposed',
       startMarker: 'two-copies',
-      jumpsToStartMarker: true,
       text: 'S1 is the leader of term 1 and has appended x=1 to its log. S2 has stored and acknowledged the entry, so x=1 is on two of the five servers.',
       slide: {
         headline: 'x=1 is on two of the five servers',
@@ -232,7 +230,6 @@ export const deposedLeader: Lesson = {
         caption:
           'A majority stored x=1 in term 1, so the new leader has it. S1 appended y=2 after the election, too late to commit it in term 1.',
         focus: { views: ['logs'], entries: [{ index: 1 }] },
-        showEventsSinceMarker: 'takes-z',
       },
       modelCheckerClaims: ['a-deposed-leader-can-commit', 'stale-leader-cannot-commit-new-entries'],
     },

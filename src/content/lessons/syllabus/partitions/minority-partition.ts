@@ -23,9 +23,7 @@ export const minorityPartition: Lesson = {
   steps: [
     {
       id: 'one-leader',
-      run: 'cut',
       startMarker: 's1-leads',
-      jumpsToStartMarker: true,
       text: 'S1 is the leader of term 1, and all five servers voted for it.',
       slide: {
         headline: 'S1 is the leader of term 1',
@@ -51,7 +49,6 @@ export const minorityPartition: Lesson = {
         headline: 'No message can cross the partition',
         caption: 'Suppose that any follower could time out next.',
         focus: { views: ['cluster'] },
-        showEventsSinceMarker: 's1-takes',
       },
       question: {
         text: 'Which servers could win an election now? Select all that apply.',

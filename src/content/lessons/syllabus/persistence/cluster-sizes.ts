@@ -24,9 +24,7 @@ export const clusterSizes: Lesson = {
   steps: [
     {
       id: 'two-work',
-      run: 'two',
       startMarker: 'first-write',
-      jumpsToStartMarker: true,
       text: 'A cluster’s fault tolerance is the number of servers that can fail without stopping the service. We start with a cluster of two servers. S1 is the leader, and x=1 is committed because both servers have stored it.',
       slide: {
         headline: 'Two servers: a majority is both of them',

@@ -19,9 +19,7 @@ export const commitIndexAndRestarts: Lesson = {
   steps: [
     {
       id: 'two-on-the-way',
-      run: 'late',
       startMarker: 'm13-sent',
-      jumpsToStartMarker: true,
       text: 'A server’s commitIndex is the highest log index that it knows to be committed, and the leader sends its own commitIndex to the followers as leaderCommit (§5.3). The leader, S1, sends S3 an AppendEntries RPC with leaderCommit 1, but the network delays this message.',
       slide: {
         headline: 'AppendEntries carries the leader’s commitIndex',

@@ -24,9 +24,7 @@ export const persistentState: Lesson = {
       id: 'vote-lost',
       formerIds: ['vote-given'],
       text: 'These servers vote once per term, but they keep votedFor in memory instead of on disk.',
-      run: 'vote',
       startMarker: 'start',
-      jumpsToStartMarker: true,
       slide: {
         headline: 'What if a vote were not saved to disk?',
         caption: 'These servers vote once per term, but they keep votedFor in memory.',
@@ -79,7 +77,6 @@ export const persistentState: Lesson = {
       text: 'x=1 is committed on S1 and S2. These servers remember their votes, but each keeps its last entry in memory instead of on disk.',
       run: 'entry',
       startMarker: 'committed',
-      jumpsToStartMarker: true,
       slide: {
         headline: 'What if the last entry were not saved to disk?',
         caption: 'x=1 is committed on S1 and S2, but each server keeps its last entry in memory instead of on disk.',

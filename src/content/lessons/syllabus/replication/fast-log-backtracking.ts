@@ -35,7 +35,6 @@ export const fastLogBacktracking: Lesson = {
     {
       id: 'refusals-tell-more',
       startMarker: 'a-repaired',
-      jumpsToStartMarker: true,
       text:
         'This run starts from the logs of Figure 7 again, and S1 is the leader of term 8. The servers use an optimization ' +
         'called fast log backtracking (§5.3, LR-6). A follower that rejects AppendEntries now reports the term ' +
@@ -61,7 +60,6 @@ export const fastLogBacktracking: Lesson = {
         headline: 'S3’s log ends at index 4',
         caption: 'Without fast log backtracking, S3 rejected six AppendEntries RPCs.',
         focus: repairOf(3, ['conflictIndex']),
-        showEventsSinceMarker: 'a-repaired',
       },
       question: {
         text: 'How many times will S3 reject AppendEntries now?',
@@ -120,7 +118,6 @@ export const fastLogBacktracking: Lesson = {
         headline: 'S7’s log differs from S1’s after index 3',
         caption: 'S7 has eleven entries, one more than S1.',
         focus: repairOf(7),
-        showEventsSinceMarker: 'e-repaired',
       },
       question: {
         text: 'What will S7’s log be after S1 repairs it? Enter the term of each entry.',

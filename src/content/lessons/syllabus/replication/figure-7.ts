@@ -36,7 +36,6 @@ export const figure7: Lesson = {
       id: 'six-logs',
       text: 'Crashes produced these seven logs, from Figure 7 of the paper (§5.3). A candidate needs four votes. To deliver a request, select its recipient.',
       startMarker: 'six-logs',
-      jumpsToStartMarker: true,
       slide: {
         headline: 'After a series of crashes, all seven logs differ',
         caption: 'These logs are Figure 7 of the paper, and each entry shows its term. A candidate needs four votes.',
@@ -123,7 +122,6 @@ export const figure7: Lesson = {
       formerIds: ['one-refusal', 'refusals', 'worst'],
       text: 'Answer for S2 and S6. After each rejection, S1 moves prevLogIndex back one entry. S6 has already rejected three requests.',
       startMarker: 'elected',
-      jumpsToStartMarker: true,
       slide: {
         headline: 'S2 lacks an entry, and S6 has conflicting entries',
         caption: 'Each AppendEntries names the previous entry. After a rejection, S1 moves back one entry.',
@@ -190,7 +188,6 @@ export const figure7: Lesson = {
       id: 'all-equal',
       text: 'S1 has repaired the other logs, but S4 and S5 still have extra entries. Five of the seven servers are shown, and a candidate needs four votes.',
       startMarker: 'f-repaired',
-      jumpsToStartMarker: true,
       slide: {
         headline: 'S4 and S5 still have extra entries',
         caption: 'S1 has repaired the other four logs. When does a follower delete an entry?',

@@ -35,7 +35,6 @@ export const leaderCrashes: Lesson = {
   steps: [
     {
       id: 'taken',
-      run: 'vanishes',
       startMarker: 'appended',
       text: 'This lesson shows three things that can happen to an uncommitted entry when its leader crashes. In the first case, S1 is the leader of term 1 and has appended x=1 to its log. S1’s AppendEntries RPCs are still in flight.',
       slide: {
@@ -230,7 +229,6 @@ export const leaderCrashes: Lesson = {
         focus: replicationFocus(3, 2),
         showEventsSinceMarker: 'heartbeat',
       },
-      modelCheckerClaims: [],
     },
     {
       id: 'told',

@@ -163,7 +163,6 @@ export const logReplication: Lesson = {
         headline: 'S1 is about to send a heartbeat',
         caption: 'A heartbeat is an AppendEntries RPC with no entries.',
         focus: HEARTBEAT_FOCUS,
-        showEventsSinceMarker: 'everywhere',
       },
       question: {
         text: 'What will the followers do when the heartbeat arrives?',

@@ -121,7 +121,6 @@ export const slowFollower: Lesson = {
         answerSlide: {
           headline: 'The leader sends S5 everything that it missed',
           caption: 'S1 tracks which entries S5 has acknowledged, so one AppendEntries carries all five entries.',
-          focus: CATCH_UP,
         },
       },
       modelCheckerClaims: [],

@@ -19,7 +19,6 @@ export const coreSummary: Lesson = {
       id: 'elections',
       text: 'A leader needs votes from a majority, and each server votes once per term. Randomized timeouts make split votes rare (§5.2).',
       startMarker: 'leads',
-      jumpsToStartMarker: true,
       slide: {
         headline: 'Summary: a majority elects the leader',
         caption:
@@ -44,7 +43,6 @@ export const coreSummary: Lesson = {
       text: 'In this cluster, S1 has crashed after x=1 was committed.',
       run: 'lagging',
       startMarker: 'crashed',
-      jumpsToStartMarker: true,
       slide: {
         headline: 'Can you restore the service?',
         caption: 'S1 has crashed.',

@@ -24,9 +24,7 @@ export const figure8WithCommitRule: Lesson = {
   steps: [
     {
       id: 'a',
-      run: 'ruleEnabled',
       startMarker: 'two-copies',
-      jumpsToStartMarker: true,
       text: 'Figure 8 of the paper has five stages. In (a), S1 leads term 2 and has replicated x=A to S2.',
       slide: {
         headline: '(a) S1 replicates x=A to one follower',
@@ -47,7 +45,6 @@ export const figure8WithCommitRule: Lesson = {
       id: 'rival-entry',
       text: 'S1 crashes. S2 and S3 have already voted for S1 in term 2.',
       startMarker: 's1-crashes',
-      jumpsToStartMarker: true,
       slide: {
         headline: 'S1 crashes before x=A reaches a majority',
         caption: 'S2 and S3 have already voted for S1 in term 2.',
@@ -96,7 +93,6 @@ export const figure8WithCommitRule: Lesson = {
       text: 'Suppose that S1 crashes and S5 restarts. S2 and S3 have voted for S1 in term 4. Every rule is on.',
       run: 'lookAhead',
       startMarker: 's5-restarts',
-      jumpsToStartMarker: true,
       slide: {
         headline: 'Is an entry on a majority safe?',
         caption: 'Suppose that S1 crashes and S5 restarts. S2 and S3 have voted for S1 in term 4. Every rule is on.',
@@ -260,7 +256,6 @@ export const figure8WithCommitRule: Lesson = {
       text: 'Suppose again that S1 crashes after (c), and S5 restarts. This time, protect x=A.',
       run: 'lookAhead',
       startMarker: 's5-restarts',
-      jumpsToStartMarker: true,
       slide: {
         headline: 'How can x=A become safe?',
         caption: 'S1 has crashed after (c), and S5 has restarted.',

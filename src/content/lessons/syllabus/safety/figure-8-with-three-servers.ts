@@ -21,7 +21,6 @@ export const figure8WithThreeServers: Lesson = {
     {
       id: 'start',
       startMarker: 'entry-1',
-      jumpsToStartMarker: true,
       text:
         'This cluster has three servers, and all three have entry 1. The current-term check in the commit rule ' +
         '(§5.4.2) is turned off again, so a leader treats any entry that a majority stores as committed. Can such a small ' +
@@ -142,7 +141,6 @@ export const figure8WithThreeServers: Lesson = {
           },
         },
       },
-      modelCheckerClaims: [],
     },
     {
       id: 'fewest',

@@ -21,7 +21,6 @@ export const figure8: Lesson = {
     {
       id: 'rule-off',
       startMarker: 'entry-1',
-      jumpsToStartMarker: true,
       text:
         'This run follows Figure 8 of the paper with part of the commit rule turned off. Under that rule, a ' +
         'leader counts replicas only for entries from its current term (§5.4.2). Here, a leader treats any entry ' +
@@ -96,7 +95,6 @@ export const figure8: Lesson = {
           ],
           fields: ['stateMachine'],
         },
-        showEventsSinceMarker: 'third-copy',
       },
       question: {
         text: 'What will S1 do, given that the current-term check is turned off?',
@@ -243,7 +241,6 @@ export const figure8: Lesson = {
           },
         },
       },
-      modelCheckerClaims: [],
     },
     {
       id: 'lost',
@@ -256,7 +253,6 @@ export const figure8: Lesson = {
         caption:
           'Even S1 deletes x=A when it restarts. Counting replicas does not make an entry from an earlier term safe.',
         focus: { views: ['logs'] },
-        showEventsSinceMarker: 's5-leads-again',
       },
       modelCheckerClaims: ['entry-on-four-of-five-can-be-lost'],
     },

@@ -20,9 +20,7 @@ export const logMatching: Lesson = {
       id: 'property',
       formerIds: ['different-term'],
       text: 'S1’s entry 1 differs from the others, and there is no leader. These servers skip the consistency check: they append without comparing the previous entry.',
-      run: 'conflict',
       startMarker: 'end',
-      jumpsToStartMarker: true,
       slide: {
         headline: 'What if followers skipped the consistency check?',
         caption:
@@ -145,7 +143,6 @@ export const logMatching: Lesson = {
       text: 'These are the logs of the first task, but every rule is on. Try each way to get an entry 2 into S1’s log, and see what stops you.',
       run: 'conflict',
       startMarker: 'end',
-      jumpsToStartMarker: true,
       slide: {
         headline: 'Is there a way around the consistency check?',
         caption: 'S1’s entry 1 differs from the others, and every rule is on.',
@@ -203,7 +200,6 @@ export const logMatching: Lesson = {
       id: 'build-logs',
       text: 'To show that logs are possible, find a history that produces them. [2, 3] means an entry from term 2, then one from term 3.',
       startMarker: 'first-entry',
-      jumpsToStartMarker: true,
       slide: {
         headline: 'Which history produces these logs?',
         caption: '[2, 3] means an entry from term 2, then one from term 3.',

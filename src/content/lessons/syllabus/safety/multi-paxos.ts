@@ -21,7 +21,6 @@ export const multiPaxos: Lesson = {
       id: 'similarities',
       text: 'Paxos is an older consensus algorithm that agrees on one value, and Multi-Paxos extends it to a log. It tolerates the same failures as Raft. Both use a leader, overlapping majorities and rising numbers, which Paxos calls proposal numbers instead of terms. Both commit an entry in one round trip from a stable leader to a majority.',
       startMarker: 'first-stored',
-      jumpsToStartMarker: true,
       slide: {
         headline: 'Multi-Paxos, an older algorithm, works similarly',
         caption:

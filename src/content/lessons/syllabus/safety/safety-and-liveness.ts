@@ -20,9 +20,7 @@ export const safetyAndLiveness: Lesson = {
       formerIds: ['random-timeouts'],
       text: 'A split vote leaves a term without a leader. Random timeouts usually settle the next election (§5.2). But can elections keep failing forever?',
       more: 'Each server picks a new random election timeout for every election, here between 150 and 300 ms. One server usually times out well before the others and wins. Randomness makes another split vote unlikely, but not impossible.',
-      run: 'tie',
       startMarker: 'nobody-wins',
-      jumpsToStartMarker: true,
       slide: {
         headline: 'A split vote leaves a term without a leader',
         caption:
@@ -37,7 +35,6 @@ export const safetyAndLiveness: Lesson = {
       text: 'Latency is the time that one message takes. Each election timeout is random, between 150 and 300 ms. You can also crash servers.',
       run: 'slow',
       startMarker: 'committed',
-      jumpsToStartMarker: true,
       slide: {
         headline: 'Can timing stop a cluster?',
         caption: 'Latency is the time that one message takes. Each election timeout is between 150 and 300 ms.',
@@ -64,7 +61,6 @@ export const safetyAndLiveness: Lesson = {
           solution: ['latency-170', 'crash-1'],
         },
       },
-      modelCheckerClaims: [],
     },
     {
       id: 'two-guarantees',
@@ -86,7 +82,6 @@ export const safetyAndLiveness: Lesson = {
       id: 'which-setting',
       text: 'These servers are on different continents, so every message takes 200 ms.',
       startMarker: 'no-leader',
-      jumpsToStartMarker: true,
       slide: {
         headline: 'The network will stay this slow',
         caption: 'These servers are on different continents, so every message takes 200 ms.',
@@ -133,7 +128,6 @@ export const safetyAndLiveness: Lesson = {
         headline: 'Some bugs cost liveness, and others cost safety',
         caption: 'Suppose that these servers have one bug.',
         focus: { views: ['cluster', 'logs'] },
-        showEventsSinceMarker: 'elected',
       },
       question: {
         text: 'Which bug could lose a committed entry?',

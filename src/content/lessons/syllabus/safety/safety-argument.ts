@@ -159,7 +159,6 @@ export const safetyArgument: Lesson = {
       id: 'avoid-the-replicas',
       text: 'So far, only S1 has x=1. Choose which servers store it, and which servers vote. To deliver a request, select its recipient.',
       startMarker: 'appended',
-      jumpsToStartMarker: true,
       slide: {
         headline: 'How many replicas can an election avoid?',
         caption: 'So far, only S1 has x=1. Choose which servers store it, and which servers vote.',
@@ -191,7 +190,6 @@ export const safetyArgument: Lesson = {
       id: 'counterexample',
       text: 'This time, three servers store x=1, so it is committed. Before you give up, find out what every server answers.',
       startMarker: 'committed',
-      jumpsToStartMarker: true,
       slide: {
         headline: 'Can an election avoid a committed entry?',
         caption: 'Three servers store x=1, so it is committed.',

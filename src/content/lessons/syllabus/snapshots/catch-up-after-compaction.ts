@@ -25,9 +25,7 @@ export const catchUpAfterCompaction: Lesson = {
   steps: [
     {
       id: 'ten-entries',
-      run: 'main',
       startMarker: 'ten-entries',
-      jumpsToStartMarker: true,
       text:
         'S3 is isolated from the other two servers, and its log is empty. Meanwhile, ten writes that alternate ' +
         'between the keys a and b have been committed, and S1 and S2 store them.',

@@ -37,9 +37,7 @@ export const snapshotAndFollowerLog: Lesson = {
   steps: [
     {
       id: 'conflict',
-      run: 'conflict',
       startMarker: 'healed',
-      jumpsToStartMarker: true,
       text:
         'S3 was the leader of term 1 when it was isolated, and it has since appended entries 5 to 7, which no ' +
         'other server received. S1 is now the leader of term 2 and has a snapshot of entries 1 to 8. The ' +
@@ -98,7 +96,6 @@ export const snapshotAndFollowerLog: Lesson = {
       formerIds: ['further', 'why-it-matters'],
       run: 'task',
       startMarker: 'end',
-      jumpsToStartMarker: true,
       text: 'S1 and S3 store three entries, so all three are committed. S3’s reply was lost, so S1 assumes that S3’s log is empty. Here, a follower discards its whole log when it receives a new snapshot, and S1 does not get to resend entry 3.',
       slide: {
         headline: 'Case 2: may a snapshot replace a matching log?',
@@ -164,7 +161,6 @@ export const snapshotAndFollowerLog: Lesson = {
         answerSlide: {
           headline: 'S3 ignores the outdated snapshot',
           caption: 'The snapshot ends at entry 2, and S3’s commitIndex is 4.',
-          focus: LATE_SNAPSHOT,
         },
       },
     },

@@ -20,9 +20,7 @@ export const takingASnapshot: Lesson = {
   steps: [
     {
       id: 'four-applied',
-      run: 'main',
       startMarker: 'four-applied',
-      jumpsToStartMarker: true,
       text:
         'Every write makes the log longer, so the log would eventually fill the disk. Here, all three servers ' +
         'have applied four entries, and each state machine (a key-value store) contains a=2 and b=2. The state ' +
