@@ -6,10 +6,11 @@ import { advance, advanceToMoment, createHistory, endMoment, issueCommand, curre
 import { defaultRun, stateHash } from '../sim/index.ts';
 import { simulateCombinedRun } from '../sim/random-runs/combined-runs.ts';
 import { simulateFaultRun } from '../sim/random-runs/fault-runs.ts';
-import { readTraceHeader, traceLines } from '../formats/trace/index.ts';
 import { playInput } from '../grading/replay/playback.ts';
 import { readSource } from './input.ts';
 import { callCli, createTempFolder, scenarioText } from './testing/session.ts';
+import { readTraceHeader } from '../formats/trace/reader.ts';
+import { traceLines } from '../formats/trace/writer.ts';
 
 const files = createTempFolder();
 afterAll(() => {

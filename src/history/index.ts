@@ -7,9 +7,6 @@ export { describeEvent } from './describe/event-row.ts';
 export { createHistory, type History, type HistoryOptions } from './record/history.ts';
 export {
   advance,
-  type AdvanceOptions,
-  type AdvanceResult,
-  isAtEnd,
   endMoment,
   issueCommand,
   momentAfter,
@@ -28,24 +25,29 @@ export { forkHistory } from './record/fork.ts';
 export { advanceToMoment } from './record/advance-to-moment.ts';
 export { truncateHistory } from './record/truncate.ts';
 export { describeRecordedEvent } from './record/event-rows.ts';
-export { countEvents, type EventPage, type EventQuery, listEvents } from './queries/event-list.ts';
+export { type EventPage, type EventQuery, listEvents } from './queries/event-list.ts';
 export type { EventFilter } from './record/event-filter.ts';
-export { findLastEvent, findNextEvent } from './queries/event-search.ts';
-export { type RuleCount, countRuleFirings } from './queries/rule-firings.ts';
+export { type RuleCount } from './queries/rule-firings.ts';
 export {
   type TimelineEvent,
   type TimelineMessage,
   queryTimeline,
   type TimelineData,
-  type TimelinePartition,
   type TimelineConfiguration,
   type TimelineQuery,
-  type TimelineTrack,
 } from './queries/timeline.ts';
 export type { LeasePeriod } from './record/lease-record.ts';
 export type { TimelineCommit } from './record/commit-record.ts';
 export type { TimelineMark, TrackSegment } from './record/timeline-record.ts';
 export { parseMoment } from './record/parse-moment.ts';
-export * from './branches/index.ts';
+// To issue a command is to add it to a run, and the shown branch is the one on the screen.
+export { issueOnBranch, MAX_BRANCHES } from './branches/issue-command.ts';
+export { type Branches, branchById, createBranches, shownHistory } from './branches/branch.ts';
+export { removeBranch, renameBranch, showBranch } from './branches/management.ts';
+export { serializeBranches } from './branches/serialization.ts';
+export { branchInfos } from './branches/branch-info.ts';
+export { undo } from './branches/undo.ts';
+export { nextToRedo, nextToUndo, type Undoable } from './branches/undoable.ts';
+export * from './branches/types.ts';
 export type * from './explain/types.ts';
-export type { EventRow, DescribedReport } from './describe/types.ts';
+export type { EventRow } from './describe/types.ts';

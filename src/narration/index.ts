@@ -9,39 +9,30 @@ export { serverSet, serversText, shortServerSet } from '../sim/util/english.ts';
 export { disjointQuorumsText } from './safety/disjoint-quorums.ts';
 export { formatClock, formatCount, formatPerMille, formatDuration, formatEntryRange } from './core/numbers.ts';
 export { type QuorumRow, quorumRows } from './membership/quorums.ts';
-export { plainText, type TextPart, type RichText } from './core/parts.ts';
-export { type RuleRow, ruleGroups, type RuleGroup, ruleText, type RuleText } from './rules/catalog.ts';
+export { plainText, type RichText } from './core/parts.ts';
+export { type RuleRow, ruleGroups, ruleText } from './rules/catalog.ts';
 export { fullCitation, parseCitation, shortCitation } from './rules/citation.ts';
 export { ruleSentence } from './events/rule-sentence.ts';
 export { messageAccessibleName, serverAccessibleName } from './state/accessible-names.ts';
 export { sentenceOf, sentencesOf, joinHeadlineAndReason } from './events/event-sentence.ts';
 export type { Sentence, SentenceMark, SentenceRule } from './core/sentence.ts';
-export { headlineOf, type Headline } from './state/headline.ts';
+export { headlineOf } from './state/headline.ts';
 export { nameOfCheck, namedViolationSentence } from '../sim/index.ts';
 export { violationAlert } from './state/violation-alert.ts';
 export { violationText as violationHeadline } from './safety/violation-text.ts';
 export { announcementOf } from './events/announcements.ts';
 export { type Answer, answerOf, laterEventSentence, sentenceAbout } from './explanations/answer.ts';
-export {
-  explanationTitle,
-  type CauseSentence,
-  inFlightText,
-  whyQuestionText,
-  causalChainText,
-} from './explanations/causal-chain.ts';
-export { branchSummary } from './navigation/branch-summary.ts';
+export { explanationTitle, inFlightText, whyQuestionText, causalChainText } from './explanations/causal-chain.ts';
 export { actionName, branchName, branchesRemovedText } from './navigation/branches.ts';
-export { lastKnownStateText } from './state/knowledge.ts';
 export { undoText } from './navigation/undo-text.ts';
-export { bookmarkName, seekAnnouncement, newBranchText } from './navigation/seek-text.ts';
+export { seekAnnouncement, newBranchText } from './navigation/seek-text.ts';
 export { configurationKnownTo, quorumOf } from './state/cluster-view.ts';
 export {
   serversStoringEntry,
   hasWorkingLeader,
   leaderOf,
   leaderCommitProgress,
-  serverReachability,
   whyLeaderIsIsolated,
 } from './state/cluster-status.ts';
-export type { ClusterView, LogView, MessageView, ServerView } from './state/cluster-view.ts';
+export type { ClusterView } from './state/cluster-view.ts';
 export { pendingChangeStatus } from './membership/changes.ts';

@@ -2,4 +2,6 @@
  * Re-exports the parser for logs that the user types, because views may not import code from `sim`. This file is
  * separate from `safety/impossible-logs.ts` to keep the parser out of the app's first download.
  */
-export * from '../sim/starting-logs/parser/index.ts';
+export { formatLog } from '../sim/starting-logs/parser/log.ts';
+export { MAX_TYPED_TERM, omittedEntriesText, parseLogs } from '../sim/starting-logs/parser/logs.ts';
+export { type ParsedLogTable, MAX_FIRST_INDEX, parseLogTable } from '../sim/starting-logs/parser/table.ts';

@@ -3,7 +3,6 @@
  * exports are in `public-api`.
  */
 export type { RuleId } from './catalog/index.ts';
-export { configurationOf } from './core/configuration.ts';
 export { majorityOf } from './core/quorum.ts';
 export {
   append,
@@ -22,5 +21,5 @@ export * from './core/types.ts';
 export type { DisabledRuleId } from './disabled-rules/index.ts';
 export { defaultOptions } from './options.ts';
 export { bootNewServer, bootServer } from './persistence/recovery.ts';
-export { type ServerSpec, serverFromSpec } from './server-spec.ts';
+export { serverFromSpec } from './server-spec.ts';
 export { step } from './step.ts';

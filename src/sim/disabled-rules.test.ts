@@ -181,7 +181,7 @@ describe('switching a rule during a run', () => {
   });
 
   test('explains a later violation with the step that only the disabled rule allowed', async () => {
-    const { explain } = await import('../history/explain/index.ts');
+    const { explain } = await import('../history/explain/explain.ts');
     const history = createHistory({ ...defaultRun(1, 3), clock: 'manual' });
     advance(history, 0);
     const deliver = (from: number, to: number) => {

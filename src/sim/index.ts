@@ -1,11 +1,11 @@
 /** The entry point of the simulator: the world, its event loop, commands, settings and safety checks. */
 export * from './state/types.ts';
-export type { ClientResponse, ClientRequest, Envelope, MessageFate } from './state/envelope.ts';
+export type { Envelope } from './state/envelope.ts';
 export type { World } from './state/world.ts';
-export { forkWorld, linkIndex, nodeOf } from './state/world.ts';
-export type { DiskWrite, SimNode, ServerStatus, ServerTimer } from './state/node.ts';
+export { forkWorld, nodeOf } from './state/world.ts';
+export type { SimNode, ServerStatus } from './state/node.ts';
 export { defaultRun } from './default-run.ts';
-export { createWorld, type WorldOptions } from './world-factory.ts';
+export { createWorld } from './world-factory.ts';
 export { advanceTo, nextEventTime, processNextEvent } from './event-loop.ts';
 export { executeCommand, commandRejection } from './command-handlers/execution.ts';
 export {
@@ -19,18 +19,15 @@ export {
   findCommand,
   isFault,
   type NamedCommand,
-  withoutPosition,
-  type UnparsedCommand,
   type TypedCommand,
 } from './commands/index.ts';
-export type { CommandDefinition, CommandSubject } from './commands/define.ts';
+export type { CommandDefinition } from './commands/define.ts';
 export { type ArgValue, type CommandArgs, type CommandParam, FIRST_CLIENT } from './commands/params.ts';
 export { paramProblem, parseCommand } from './commands/parse.ts';
 export type { ParseResult } from './util/validation.ts';
-export { serversText } from './util/english.ts';
 export { messageName, shortMessageName } from './network/message-name.ts';
 export { type CommandRejection, commandRejectionText } from './commands/rejections.ts';
-export { type QuorumDecision, quorumDecisionIn } from './analysis/quorum-decisions.ts';
+export { type QuorumDecision } from './analysis/quorum-decisions.ts';
 export {
   DEFAULT_SETTINGS,
   type SettingDefinition,
@@ -48,17 +45,15 @@ export {
   OPTIONS,
   type OptionPreset,
   type PresetId,
-  presetNamed,
   needsCheckQuorum,
   presetOf,
   preventsDisruptiveServers,
   PRESETS,
-  type OptionValues,
   optionValuesOf,
 } from './settings/options.ts';
-export { messageInFlight, messagesInFlight, partitionSides } from './network/network.ts';
+export { messagesInFlight, partitionSides } from './network/network.ts';
 export { type ClientStatus, clientStatusOf } from './clients/client-status.ts';
-export type { SimOperation, OperationOutcome } from './state/operation.ts';
+export type { SimOperation } from './state/operation.ts';
 export { type ReadModeDefinition, type ReadModeId, READ_MODES } from './settings/read-modes.ts';
 export { clientCommandText } from './state/command-text.ts';
 export { type StateMachine, restoreStateMachine } from './state/state-machine.ts';
@@ -67,7 +62,6 @@ export {
   configurationText,
   entryText,
   newestLeader,
-  type MemberStatus,
   memberStatusIn,
 } from './analysis/configuration.ts';
 export { toArray } from './util/append-only-list.ts';
@@ -78,7 +72,7 @@ export { nameOfCheck, checkOf, CHECKS, namedViolationSentence, violationSentence
 // An early check is stricter than the five safety properties, so it can fail while they all still hold.
 export { isEarlyCheck, mostSevereViolation } from './checks/severity.ts';
 export type { CheckDefinition } from './checks/definitions.ts';
-export { entryAtEvenIfCompacted, isCommitted, willBeOverwritten, isOnMajority } from './analysis/commitment.ts';
+export { entryAtEvenIfCompacted, isCommitted } from './analysis/commitment.ts';
 export { MANUAL_STEP_TIME, MAX_RUN_TIME } from './util/time.ts';
 export { randomChoice } from './steps/random-choice.ts';
 export { isMessageArrivalOrLoss } from './network/message-end.ts';

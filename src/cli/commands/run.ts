@@ -5,7 +5,6 @@ import { serializeHistory } from '../../linearizability/index.ts';
 import { clientHistory } from '../../sim/clients/client-history.ts';
 import { pluralize } from '../../sim/util/english.ts';
 import type { History, Moment } from '../../history/index.ts';
-import { traceLines } from '../../formats/trace/index.ts';
 import { messageOfError } from '../../sim/util/error-message.ts';
 import { clientLines } from '../client-report.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
@@ -16,6 +15,7 @@ import { readSourceToEndOfRecording, resolveUserPath } from '../input.ts';
 import { timeText } from '../../sim/util/time.ts';
 import { stateHashText, summaryLines } from '../summary.ts';
 import type { Terminal } from '../terminal.ts';
+import { traceLines } from '../../formats/trace/writer.ts';
 
 export const runHelp = `Run a scenario and print a summary.
 

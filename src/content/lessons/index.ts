@@ -1,4 +1,4 @@
-/** The lessons, and the reducer that takes a student through one. The tour is a short introduction to the controls. */
+/** All lessons, and the tour of the controls. To open one lesson, the page uses `loader.ts` instead. */
 import { arrangeLessonOptions } from './option-order.ts';
 import { SYLLABUS_TOPICS } from './topics.ts';
 import { createLessonPlans } from './plans.ts';
@@ -15,20 +15,6 @@ import { snapshots } from './syllabus/snapshots/index.ts';
 import type { Lesson } from './types.ts';
 
 export type * from './types.ts';
-export {
-  startLesson,
-  reduceLesson,
-  type LessonEvent,
-  type LessonPhase,
-  type PlaybackTarget,
-  type LessonPosition,
-  playbackTargetFor,
-} from './player.ts';
-export { markerOfStep, runNameOfStep } from './player.ts';
-export { isCompleteAnswer, normalizeLogAnswer, gradeAnswer } from './grading.ts';
-export { lessonFromScenario } from './from-scenario.ts';
-export { stepMarker } from './step-marker.ts';
-export { type NextLesson, findNextLesson } from './next-lesson.ts';
 export { SYLLABUS_TOPICS, tour };
 
 /** All lessons, in teaching order. */

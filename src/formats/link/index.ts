@@ -5,4 +5,3 @@
 export type * from './types.ts';
 export { readLink } from './reader.ts';
 export { writeRunLink } from './writer.ts';
-export { writeClusterLink, writeLessonLink, writeScenarioLink } from './readable/writer.ts';

@@ -6,8 +6,8 @@ import { toArray } from '../../sim/index.ts';
 import { randomClientHistory } from '../../history/testing/client-runs.ts';
 import { runWith } from '../../sim/testing/fixtures.ts';
 import { MS } from '../../sim/util/time.ts';
-import { traceLines } from './index.ts';
 import type { TraceLine } from './types.ts';
+import { traceLines } from './writer.ts';
 
 /** Returns the lines of the trace after its header. */
 const linesOf = (history: History) => [...traceLines(history, 1)].map((line) => JSON.parse(line) as TraceLine);

@@ -12,8 +12,9 @@ import {
 import { defaultRun, stateHash } from '../../sim/index.ts';
 import { randomCommandHistory } from '../../history/testing/random-histories.ts';
 import { MS } from '../../sim/util/time.ts';
-import { looksLikeTrace, readTraceHeader, traceLines, traceSlice } from './index.ts';
 import type { TraceHeader, TraceLine, TraceServer } from './types.ts';
+import { looksLikeTrace, readTraceHeader } from './reader.ts';
+import { traceLines, traceSlice } from './writer.ts';
 
 function replayTrace({ run, end }: TraceHeader): History {
   const history = createHistory(run);

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { readAssignment, writeStudentAssignment } from '../../formats/assignment/file.ts';
 import { writeRunAssignment } from '../../formats/assignment/testing/released-form.ts';
 import type { RunAssignment } from '../../formats/assignment/types.ts';
-import { type RunPosition, runScenarioWithHistory } from '../../formats/scenario/index.ts';
+import { runScenarioWithHistory } from '../../formats/scenario/index.ts';
 import { type Branches, createBranches, shownHistory } from '../../history/branches/branch.ts';
 import { endMoment } from '../../history/index.ts';
 import { deleteStep } from '../../history/steps/edit.ts';
@@ -12,6 +12,7 @@ import { defaultRun } from '../../sim/index.ts';
 import type { StepInput } from '../../sim/steps/definitions.ts';
 import { gradeRun } from './grade.ts';
 import { prepareRunAssignment } from './prepared.ts';
+import type { RunPosition } from '../../formats/scenario/file/recorder.ts';
 
 function read(text: string): RunAssignment {
   const result = readAssignment(text);

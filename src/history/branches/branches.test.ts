@@ -3,7 +3,6 @@ import { MS } from '../../sim/util/time.ts';
 import {
   issueOnBranch,
   advance,
-  isAtEnd,
   type Branches,
   branchInfos,
   branchById,
@@ -16,7 +15,6 @@ import {
   MAX_BRANCHES,
   currentMoment,
   shownHistory,
-  redo,
   removeBranch,
   renameBranch,
   seek,
@@ -26,6 +24,8 @@ import {
 } from '../index.ts';
 import { advanceTo, createWorld, defaultRun, stateHash } from '../../sim/index.ts';
 import { randomCommandHistory } from '../testing/random-histories.ts';
+import { isAtEnd } from '../record/navigation.ts';
+import { redo } from './undo.ts';
 
 // With `target: 0`, the client chooses the server.
 const WRITE = { op: 'set', key: 'x', value: '1', target: 0 } as const;

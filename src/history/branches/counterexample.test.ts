@@ -11,13 +11,13 @@ import {
   serializeBranches,
   MAX_BRANCHES,
   shownHistory,
-  redo,
   seek,
   undo,
 } from '../index.ts';
 import { defaultRun, stateHash } from '../../sim/index.ts';
 import { openCounterexample } from './counterexample.ts';
 import { restoreBranches } from './restore.ts';
+import { redo } from './undo.ts';
 
 const COMMANDS = [
   { name: 'setClock', args: { clock: 'manual' } },

@@ -14,7 +14,6 @@ import {
   endMoment,
   currentMoment,
   shownHistory,
-  redo,
   removeBranch,
   renameBranch,
   seek,
@@ -30,6 +29,7 @@ import { runWith } from '../../sim/testing/fixtures.ts';
 import { isBefore } from '../record/moment.ts';
 import { branchById } from './branch.ts';
 import { scaledCaseCount } from '../../dev/testing/cases.ts';
+import { redo } from './undo.ts';
 
 /** Returns [id, parent id, name] for each branch. The root branch has parent 0. */
 const branchTree = (branches: Branches) => branchInfos(branches).map(({ id, parent, name }) => [id, parent, name]);

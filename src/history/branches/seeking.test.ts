@@ -12,7 +12,6 @@ import {
   endMoment,
   currentMoment,
   shownHistory,
-  redo,
   seek,
   seekTime,
   showBranch,
@@ -23,6 +22,7 @@ import {
 import { COMMANDS, messagesInFlight, nextEventTime, stateHash, toArray, type World } from '../../sim/index.ts';
 import { runWith } from '../../sim/testing/fixtures.ts';
 import { scaledCaseCount } from '../../dev/testing/cases.ts';
+import { redo } from './undo.ts';
 
 /** Returns everything that the UI displays of a world, as named parts. */
 function partsOf(world: World): Record<string, unknown> {

@@ -14,7 +14,6 @@ import {
   type StoredBranches,
   currentMoment,
   shownHistory,
-  redo,
   seek,
   seekTime,
   showBranch,
@@ -26,6 +25,7 @@ import { runWith } from '../../sim/testing/fixtures.ts';
 import { serializeBranches } from './serialization.ts';
 import { parseBranches } from './parse.ts';
 import { restoreBranches } from './restore.ts';
+import { redo } from './undo.ts';
 
 const neverOutOfTime = () => false;
 const runOf = (branches: Branches): Run => ({ ...shownHistory(branches).end.run, commands: [] });

@@ -14,7 +14,6 @@ import {
   serializeBranches,
   MAX_BRANCHES,
   shownHistory,
-  redo,
   seekTime,
   showBranch,
   undo,
@@ -22,6 +21,7 @@ import {
 import { defaultRun, messagesInFlight, type Run, stateHash } from '../../sim/index.ts';
 import { replayWith } from './what-if.ts';
 import { restoreBranches } from './restore.ts';
+import { redo } from './undo.ts';
 
 const neverOutOfTime = () => false;
 const manualRun: Run = { ...defaultRun(1, 3), clock: 'manual' };

@@ -5,8 +5,8 @@ import { advance, createHistory, type History, issueCommand } from '../index.ts'
 import { defaultRun, type RunOptions } from '../../sim/index.ts';
 import { leaderOf } from '../../sim/testing/fixtures.ts';
 import { summarizeCauses, stepUntil } from '../testing/explanations.ts';
-import { explain } from './index.ts';
 import type { Diagnosis } from './types.ts';
+import { explain } from './explain.ts';
 
 /** The availability extensions that etcd uses together. */
 const ETCD_OPTIONS = { preVote: true, checkQuorum: true, stickiness: true };

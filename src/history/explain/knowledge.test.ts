@@ -4,8 +4,8 @@ import { advance, createHistory, eventById, issueCommand, stepBack } from '../in
 import { defaultRun, EventMark } from '../../sim/index.ts';
 import { leaderOf } from '../../sim/testing/fixtures.ts';
 import { randomCommandHistory } from '../testing/random-histories.ts';
-import { serverKnowledge } from './index.ts';
 import type { LastHeard } from './types.ts';
+import { serverKnowledge } from './knowledge.ts';
 
 function settledCluster() {
   const history = createHistory(defaultRun(1));

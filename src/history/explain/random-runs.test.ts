@@ -7,8 +7,9 @@ import { DEFAULT_SETTINGS, type SimEvent } from '../../sim/index.ts';
 import { randomCommandHistory } from '../testing/random-histories.ts';
 import { simulateFaultRun } from '../../sim/random-runs/fault-runs.ts';
 import { isChainStart } from './causes/chain.ts';
-import { explain, serverKnowledge } from './index.ts';
 import { eventOf } from './lookup/events.ts';
+import { explain } from './explain.ts';
+import { serverKnowledge } from './knowledge.ts';
 
 const allEvents = (history: History): SimEvent[] =>
   Array.from({ length: history.end.events }, (_, id) => eventOf(history, id)!);

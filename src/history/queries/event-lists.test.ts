@@ -9,16 +9,15 @@ import {
   listEvents,
   eventsBackFrom,
   eventsFrom,
-  findLastEvent,
-  findNextEvent,
   type History,
   issueCommand,
-  countRuleFirings,
   seek,
   stepEvent,
 } from '../index.ts';
 import { CLIENT, type CommandName, EventMark, KEY_EVENT_MARKS, type SimEvent } from '../../sim/index.ts';
 import { leaderOf, runWith } from '../../sim/testing/fixtures.ts';
+import { findLastEvent, findNextEvent } from './event-search.ts';
+import { countRuleFirings } from './rule-firings.ts';
 
 // These tests compare the queries, which use per-segment tallies to count and skip, with a scan of every event.
 

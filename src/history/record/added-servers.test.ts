@@ -5,7 +5,6 @@ import { MS } from '../../sim/util/time.ts';
 import {
   issueOnBranch,
   advance,
-  isAtEnd,
   type Branches,
   createBranches,
   createHistory,
@@ -24,6 +23,7 @@ import {
 import { createWorld, executeCommand, forkWorld, stateHash, processNextEvent } from '../../sim/index.ts';
 import { currentConfiguration, configurationText } from '../../sim/analysis/configuration.ts';
 import { leaderOf, runWith } from '../../sim/testing/fixtures.ts';
+import { isAtEnd } from './navigation.ts';
 
 interface Sample {
   readonly moment: Moment;

@@ -8,8 +8,6 @@ import type { Moment } from './moment.ts';
 import { countWhile } from '../../sim/util/binary-search.ts';
 import { cacheSegment, cachedSegment } from './segment-cache.ts';
 
-export { describeRecordedEvent } from './event-rows.ts';
-
 /** Returns the events of a segment, oldest first. The last segment is still growing. */
 export function segmentEvents(history: History, segment: number): readonly SimEvent[] {
   const { segmentCache, tallies, openSegment } = history;

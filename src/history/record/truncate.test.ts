@@ -6,7 +6,6 @@ import {
   endMoment,
   eventById,
   listEvents,
-  findLastEvent,
   issueCommand,
   type Moment,
   currentMoment,
@@ -16,6 +15,7 @@ import {
 import { defaultRun, KEY_EVENT_MARKS, stateHash } from '../../sim/index.ts';
 import { randomCommandHistory } from '../testing/random-histories.ts';
 import { truncateHistory } from './truncate.ts';
+import { findLastEvent } from '../queries/event-search.ts';
 
 /** Collects everything observable about a history, for comparison. */
 function observe(history: ReturnType<typeof createHistory>) {

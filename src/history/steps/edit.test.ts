@@ -4,7 +4,7 @@ import { defaultRun, stateHash } from '../../sim/index.ts';
 import { MAX_STEPS } from '../../sim/steps/definitions.ts';
 import { type Branches, shownHistory } from '../branches/branch.ts';
 import { restoreBranches } from '../branches/restore.ts';
-import { advance, issueOnBranch, nextToUndo, redo, seek, serializeBranches, showBranch, undo } from '../index.ts';
+import { advance, issueOnBranch, nextToUndo, seek, serializeBranches, showBranch, undo } from '../index.ts';
 import {
   crash,
   elect,
@@ -19,6 +19,7 @@ import {
 } from '../testing/steps.ts';
 import { deleteStep, replayStepsFrom, takeStep } from './edit.ts';
 import { listStepRows } from './rows.ts';
+import { redo } from '../branches/undo.ts';
 
 const STEPS = [elect(1), WRITE, replicate(2), crash(1), elect(2)];
 const play = (steps = STEPS) => playSteps(manualRun(3), steps);

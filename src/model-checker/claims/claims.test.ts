@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { defaultOptions, type ServerSpec, type DisabledRuleId, serverFromSpec } from '../../raft/index.ts';
+import { defaultOptions, type DisabledRuleId, serverFromSpec } from '../../raft/index.ts';
 import type { CommitGhostState } from '../engine/setup/commit-ghost.ts';
 import type { ModelStep } from '../engine/model/types.ts';
 import { createInitialCluster } from '../engine/setup/initial-cluster.ts';
@@ -7,6 +7,7 @@ import { runStandaloneSearch } from '../engine/search/standalone-search.ts';
 import { extendedBounds } from '../engine/testing/extended-bounds.ts';
 import { runText } from '../engine/testing/run-text.ts';
 import { INVARIANT_CLAIMS, CLAIMS } from './index.ts';
+import type { ServerSpec } from '../../raft/server-spec.ts';
 
 const initialCluster = { servers: 3 };
 

@@ -3,7 +3,6 @@
 import { describe, expect, test } from 'vitest';
 import { DISABLED_RULE_IDS, type DisabledRuleId, DISABLED_RULES } from '../../raft/disabled-rules/index.ts';
 import { RULES } from '../../raft/catalog/index.ts';
-import { explain } from '../../history/explain/index.ts';
 import { type History, type ExplanationQuery, describeEvent } from '../../history/index.ts';
 import type { SimEvent } from '../../sim/index.ts';
 import { allEvents } from '../../history/testing/client-runs.ts';
@@ -23,6 +22,7 @@ import { diagnosisText } from '../explanations/absence.ts';
 import { plainText } from '../core/parts.ts';
 import { sentenceOf, joinHeadlineAndReason } from '../events/event-sentence.ts';
 import { explanationTitle, causalChainText } from '../explanations/causal-chain.ts';
+import { explain } from '../../history/explain/explain.ts';
 
 const enableOption = (option: OptionId): ScriptStep => ['setOption', { option, state: 'on' }];
 const onServer = (

@@ -1,7 +1,6 @@
 /** @module-tag slow */
 // Compares the text about clients in random runs with the messages that were actually sent.
 import { describe, expect, test } from 'vitest';
-import { explain } from '../../history/explain/index.ts';
 import { isChainStart } from '../../history/explain/causes/chain.ts';
 import { type History, describeEvent } from '../../history/index.ts';
 import { EventMark, forkWorld, type SimEvent, processNextEvent, toArray } from '../../sim/index.ts';
@@ -11,6 +10,7 @@ import { ruleSentence } from '../events/rule-sentence.ts';
 import { type RichText, plainText } from '../core/parts.ts';
 import { sentencesOf, joinHeadlineAndReason } from '../events/event-sentence.ts';
 import { causalChainText } from '../explanations/causal-chain.ts';
+import { explain } from '../../history/explain/explain.ts';
 
 const SEEDS = [1, 2, 3, 4, 5, 6, 10, 11, 28];
 

@@ -2,7 +2,6 @@
 import { expect, test } from 'vitest';
 import type { Log } from '../../raft/core/log.ts';
 import { entryAtEvenIfCompacted } from '../../sim/analysis/commitment.ts';
-import { explain } from '../../history/explain/index.ts';
 import {
   advance,
   createHistory,
@@ -28,6 +27,7 @@ import { randomCommandHistory } from '../../history/testing/random-histories.ts'
 import { diagnosisText } from '../explanations/absence.ts';
 import { plainText } from '../core/parts.ts';
 import { explanationTitle, inFlightText, causalChainText } from '../explanations/causal-chain.ts';
+import { explain } from '../../history/explain/explain.ts';
 
 // Every event in a random run with all kinds of faults can be explained, and each explanation is true of the state.
 

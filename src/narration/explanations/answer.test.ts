@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { explain } from '../../history/explain/index.ts';
 import { createHistory, type ExplanationQuery, type History } from '../../history/index.ts';
 import { stepUntil } from '../../history/testing/explanations.ts';
 import {
@@ -14,6 +13,7 @@ import { runWith } from '../../sim/testing/fixtures.ts';
 import { MS } from '../../sim/util/time.ts';
 import { plainText } from '../core/parts.ts';
 import { answerOf, laterEventSentence } from './answer.ts';
+import { explain } from '../../history/explain/explain.ts';
 
 function ask(history: History, query: ExplanationQuery) {
   const explanation = explain(history, query);

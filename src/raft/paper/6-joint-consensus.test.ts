@@ -4,11 +4,13 @@
  * Ids such as JC-1 name rules in `../catalog`.
  */
 import { describe, expect, test } from 'vitest';
-import { configurationOf, defaultOptions, type ServerSpec, type Input, serverFromSpec, step } from '../index.ts';
+import { defaultOptions, type Input, serverFromSpec, step } from '../index.ts';
 import { preVoteResponse, requestVoteResponse, appendEntriesSuccess } from '../core/messages.ts';
 import { Cluster } from '../testing/cluster.ts';
 import { ELECTION_TIMEOUT, reportedFacts, messageFrom, HEARTBEAT_TIMEOUT } from '../testing/servers.ts';
 import { lastConfigurationEntry } from '../core/log.ts';
+import { configurationOf } from '../core/configuration.ts';
+import type { ServerSpec } from '../server-spec.ts';
 
 const options = { ...defaultOptions(3), noop: false };
 // `voters` is C_new, and `outgoing` is C_old.

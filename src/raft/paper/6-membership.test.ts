@@ -5,7 +5,7 @@
  * Ids such as MC-1 name rules in `../catalog`.
  */
 import { describe, expect, test } from 'vitest';
-import { configurationOf, defaultOptions, type Input, type Server, serverFromSpec, step } from '../index.ts';
+import { defaultOptions, type Input, type Server, serverFromSpec, step } from '../index.ts';
 import { appendEntriesSuccess } from '../core/messages.ts';
 import { Cluster } from '../testing/cluster.ts';
 import { formatTestConfiguration } from '../testing/logs.ts';
@@ -22,6 +22,7 @@ import {
   setsTimer,
 } from '../testing/servers.ts';
 import { lastConfigurationEntry } from '../core/log.ts';
+import { configurationOf } from '../core/configuration.ts';
 
 const options = { ...defaultOptions(3), noop: false };
 const changeTo = (...voters: number[]): Input => ({ type: 'changeMembers', voters, learners: [] });

@@ -5,7 +5,7 @@
  * A log is written as the term of each entry: '1 1 2'. '[3:1]' is a snapshot through index 3 with term 1.
  */
 import { expect, test } from 'vitest';
-import { configurationOf, defaultOptions, type DisabledRuleId, type Server, serverFromSpec, step } from '../index.ts';
+import { defaultOptions, type DisabledRuleId, type Server, serverFromSpec, step } from '../index.ts';
 import { appendEntriesSuccess } from '../core/messages.ts';
 import { Cluster } from '../testing/cluster.ts';
 import { formatTestConfiguration, logToNotation } from '../testing/logs.ts';
@@ -23,6 +23,7 @@ import {
   setsTimer,
 } from '../testing/servers.ts';
 import { overridesDisabling } from '../disabled-rules/overrides.ts';
+import { configurationOf } from '../core/configuration.ts';
 
 const options = { ...defaultOptions(3), noop: false };
 const optionsWithDisabledRule = (rule: DisabledRuleId) => ({ ...options, ruleOverrides: overridesDisabling([rule]) });

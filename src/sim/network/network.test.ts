@@ -5,8 +5,6 @@ import {
   createWorld,
   type Envelope,
   executeCommand,
-  linkIndex,
-  messageInFlight,
   messagesInFlight,
   partitionSides,
   processNextEvent,
@@ -14,6 +12,8 @@ import {
 } from '../index.ts';
 import { followerOf, leaderOf, runWith, settledWorld } from '../testing/fixtures.ts';
 import { MS } from '../util/time.ts';
+import { linkIndex } from '../state/world.ts';
+import { messageInFlight } from './network.ts';
 
 /** Returns a world with four RequestVote requests in flight. */
 function worldDuringElection(): World {

@@ -1,6 +1,5 @@
 /** The simulator's registries of commands, settings, options and safety checks, for menus, forms and panels. */
 import {
-  type CheckId,
   CHECKS,
   type CommandDefinition,
   type CommandName,
@@ -13,20 +12,10 @@ import {
   type ReadModeDefinition,
   type SettingDefinition,
   SETTINGS,
+  type CheckDefinition,
 } from '../../sim/index.ts';
 
 export type CatalogCommand = CommandDefinition<CommandName>;
-
-/**
- * The name and statement of a safety property from Figure 3, or of an early check, which is a stricter check that can
- * fail while all of those properties still hold.
- */
-export interface CatalogSafetyCheck {
-  readonly id: CheckId;
-  readonly label: string;
-  readonly section: string;
-  readonly statement: string;
-}
 
 export interface Catalog {
   readonly commands: readonly CatalogCommand[];
@@ -36,19 +25,10 @@ export interface Catalog {
   readonly presets: readonly OptionPreset[];
   readonly readModes: readonly ReadModeDefinition[];
   /** In the order in which the UI lists them. */
-  readonly checks: readonly CatalogSafetyCheck[];
+  readonly checks: readonly CheckDefinition[];
 }
 
-export { MAX_SERVER_ID } from '../../sim/commands/params.ts';
-export { MAX_CLIENTS } from '../../sim/settings/settings.ts';
-export {
-  isEarlyCheck,
-  isFault,
-  mostSevereViolation,
-  needsCheckQuorum,
-  presetOf,
-  preventsDisruptiveServers,
-} from '../../sim/index.ts';
+export { mostSevereViolation } from '../../sim/index.ts';
 
 export const catalog: Catalog = {
   commands: COMMANDS,

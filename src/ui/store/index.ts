@@ -8,7 +8,6 @@ export type { LessonCatalog, Syllabus } from './lessons/syllabus.ts';
 export type { Actions } from './app-store.ts';
 export type * from './commentary/state.ts';
 export type * from './notices/state.ts';
-export type { LiveState } from './run/live.ts';
 export type * from './run/state.ts';
 export type * from './scenarios/state.ts';
 export {
@@ -26,34 +25,16 @@ export type { ShareLink } from './sharing/sharing.ts';
 export type { LinkStart } from './links/link-writer.ts';
 export type { State } from './state.ts';
 export type { SavedScenario } from './storage/saved-scenarios.ts';
-export { isManualClockIdle } from './run/position.ts';
-export {
-  MANUAL_SPEEDS,
-  type KeyEventKind,
-  KEY_EVENT_KINDS,
-  type SpeedMode,
-  type TimeSearch,
-  SPEEDS,
-} from './playback/state.ts';
+export { MANUAL_SPEEDS, KEY_EVENT_KINDS, SPEEDS } from './playback/state.ts';
 export type * from './view/state.ts';
 export { selectIsInPresentation } from './presentation/state.ts';
 export { selectSelectedEventId } from './view/selected-event.ts';
 export { selectShowsSteps } from './view/step-mode.ts';
 export { selectShowsTeacherTools } from './view/teacher-tools.ts';
-export {
-  type Catalog,
-  catalog,
-  type CatalogSafetyCheck,
-  type CatalogCommand,
-  isEarlyCheck,
-  mostSevereViolation,
-  isFault,
-  MAX_SERVER_ID,
-  MAX_CLIENTS,
-  needsCheckQuorum,
-  presetOf,
-  preventsDisruptiveServers,
-} from './catalog.ts';
+export { catalog, type CatalogCommand, mostSevereViolation } from './catalog.ts';
+export { MAX_SERVER_ID } from '../../sim/commands/params.ts';
+export { MAX_CLIENTS } from '../../sim/settings/settings.ts';
+export { isEarlyCheck, isFault, needsCheckQuorum, presetOf, preventsDisruptiveServers } from '../../sim/index.ts';
 export type { StoryStep, TextProblem } from '../../formats/scenario/index.ts';
 export type {
   ClientOperationState,
@@ -64,9 +45,7 @@ export type {
 } from '../../workers/simulation/frame/types.ts';
 export type { EventDetail, MessageDetail, MessageRecord, ScenarioPreview } from '../../workers/simulation/protocol.ts';
 export type { MessageField } from '../../workers/simulation/frame/message-fields.ts';
-export type { LogCell } from '../../sim/analysis/log-cell.ts';
 export type {
-  BranchId,
   BranchInfo,
   TimelineEvent,
   Explanation,
@@ -85,5 +64,4 @@ export type {
 export { actions, live, useStore } from './shown-store.ts';
 /** Downloads the parts of the store that the first screen doesn't need. */
 export const loadDeferredSlices = appStore.loadDeferredSlices;
-export { argOf } from '../../sim/commands/params.ts';
 export { actionsAmong, isSkippedStep } from '../../sim/steps/recorded.ts';

@@ -7,7 +7,6 @@ import { EventMark } from '../../sim/state/types.ts';
 import { MS } from '../../sim/util/time.ts';
 import {
   type ClientOperationState,
-  type LogCell,
   type LogWindow,
   type MessageInFlight,
   type ServerState,
@@ -18,6 +17,7 @@ import { DEFAULT_OPTIONS } from '../../sim/settings/options.ts';
 import type { EventRow } from '../../history/describe/types.ts';
 import { initialState } from '../store/state.ts';
 import { NO_SERVER } from '../geometry/server-ids.ts';
+import type { LogCell } from '../../sim/analysis/log-cell.ts';
 
 const SAMPLE_TIME = 1288 * MS;
 

@@ -1,6 +1,5 @@
 /** Runs in which a nearby fact differs from the one that decides: the texts must follow the deciding one. */
 import { describe, expect, test } from 'vitest';
-import { explain } from '../../history/explain/index.ts';
 import { createHistory, type ExplanationQuery, type History } from '../../history/index.ts';
 import { playScript, type ScriptStep } from '../../history/testing/scripted-runs.ts';
 import { answerOf, causalChainText, headlineOf, plainText } from '../../narration/index.ts';
@@ -11,6 +10,7 @@ import { stepUntil } from '../../history/testing/explanations.ts';
 import { serverStatusLines } from './cluster/servers/status-lines.ts';
 import { sideCaptionOf } from './cluster/side-caption.ts';
 import { serverChangesOf } from './side-panel/details/BeforeAfter.tsx';
+import { explain } from '../../history/explain/explain.ts';
 
 /** Plays the steps after S1 has become the leader of term 1. */
 const after = (servers: number, ...steps: readonly ScriptStep[]): History =>

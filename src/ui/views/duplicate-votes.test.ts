@@ -1,7 +1,6 @@
 /** Follows a duplicated vote through the simulator to the text of each view, with the duplicate vote check on and off. */
 import { describe, expect, test } from 'vitest';
 import { describeEvent } from '../../history/describe/event-row.ts';
-import { explain } from '../../history/explain/index.ts';
 import { advance, createHistory, type History, issueCommand } from '../../history/index.ts';
 import { sentenceOf } from '../../narration/events/event-sentence.ts';
 import { diagnosisText } from '../../narration/explanations/absence.ts';
@@ -10,6 +9,7 @@ import { defaultRun, messagesInFlight, type SimEvent } from '../../sim/index.ts'
 import { pageViewOf } from '../../workers/simulation/testing/page-view.ts';
 import { serverStatusLines } from './cluster/servers/status-lines.ts';
 import { sideCaptionOf } from './cluster/side-caption.ts';
+import { explain } from '../../history/explain/explain.ts';
 
 const RULE = 'countsDuplicateVotes';
 

@@ -5,7 +5,6 @@
  */
 import { expect, test } from 'vitest';
 import { scaledCaseCount } from '../../dev/testing/cases.ts';
-import { explain } from '../../history/explain/index.ts';
 import type { ExplanationQuery, History } from '../../history/index.ts';
 import * as oracle from '../../history/testing/explanation-oracle.ts';
 import { simulateMembershipChurn } from '../../history/testing/random-histories.ts';
@@ -23,6 +22,7 @@ import { describeRow } from '../components/picture/tally/description.ts';
 import { tallyRows } from '../components/picture/tally/rows.ts';
 import { roleLabels, serverStatusLines } from './cluster/servers/status-lines.ts';
 import { sideCaptionOf } from './cluster/side-caption.ts';
+import { explain } from '../../history/explain/explain.ts';
 
 type Ids = readonly number[];
 

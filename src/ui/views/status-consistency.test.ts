@@ -9,10 +9,8 @@ import {
   serversStoringEntry,
   hasWorkingLeader,
   plainText,
-  serverReachability,
   headlineOf,
 } from '../../narration/index.ts';
-import { explain } from '../../history/explain/index.ts';
 import { type Diagnosis, eventsFrom, type Explanation, type History } from '../../history/index.ts';
 import { messagesInFlight, type World } from '../../sim/index.ts';
 import { simulateFaultRun } from '../../sim/random-runs/fault-runs.ts';
@@ -23,6 +21,8 @@ import { expectEqual } from '../../dev/testing/expect-equal.ts';
 import { type PageView, pageViewOf } from '../../workers/simulation/testing/page-view.ts';
 import { serverStatusLines } from './cluster/servers/status-lines.ts';
 import { diagnosisText } from '../../narration/explanations/absence.ts';
+import { explain } from '../../history/explain/explain.ts';
+import { serverReachability } from '../../narration/state/cluster-status.ts';
 
 type DiagnosisOf<Kind extends Diagnosis['kind']> = Extract<Diagnosis, { kind: Kind }>;
 

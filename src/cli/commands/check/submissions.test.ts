@@ -5,8 +5,8 @@ import { writeRunLink } from '../../../formats/link/index.ts';
 import { CLI_LIMITS, PAGE_LIMITS } from '../../../grading/limits.ts';
 import { advance, createHistory, endMoment, issueCommand, currentMoment } from '../../../history/index.ts';
 import { defaultRun } from '../../../sim/index.ts';
-import { traceLines } from '../../../formats/trace/index.ts';
 import { callCli, createTempFolder, scenarioText } from '../../testing/session.ts';
+import { traceLines } from '../../../formats/trace/writer.ts';
 
 const files = createTempFolder();
 afterAll(() => {

@@ -1,7 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { MAX_RUN_TIME } from '../../../sim/index.ts';
-import { readLink, writeClusterLink, writeLessonLink, writeScenarioLink } from '../index.ts';
+import { readLink } from '../index.ts';
+import { writeClusterLink, writeLessonLink, writeScenarioLink } from './writer.ts';
 
 async function problemOf(hash: string): Promise<string> {
   const parsed = await readLink(hash);

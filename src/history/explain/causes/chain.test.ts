@@ -11,7 +11,7 @@ import {
 } from '../../../sim/index.ts';
 import { leaderOf, runWith } from '../../../sim/testing/fixtures.ts';
 import { summarizeCauses, stepUntil } from '../../testing/explanations.ts';
-import { explain } from '../index.ts';
+import { explain } from '../explain.ts';
 
 // With `target: 0`, the client chooses the server.
 const WRITE = { op: 'set', key: 'x', value: '1', target: 0 } as const;

@@ -7,8 +7,8 @@ import type { Configuration, ServerId } from '../../../raft/core/types.ts';
 import { advance, createHistory, eventsBackFrom, type History, issueCommand } from '../../index.ts';
 import { defaultRun, messagesInFlight, toArray, type Violation } from '../../../sim/index.ts';
 import { simulateFaultRun } from '../../../sim/random-runs/fault-runs.ts';
-import { explain } from '../index.ts';
 import type { QuorumConflict } from '../types.ts';
+import { explain } from '../explain.ts';
 
 /** Returns a history with the manual clock, so that the test chooses every event. */
 function manualHistory(servers: number, ...extraDisabledRules: DisabledRuleId[]): History {

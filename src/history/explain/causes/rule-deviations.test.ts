@@ -6,7 +6,7 @@ import type { DisabledRuleId } from '../../../raft/disabled-rules/index.ts';
 import { advance, createHistory, eventById, type History, issueCommand } from '../../index.ts';
 import { defaultRun, messagesInFlight, type SimEvent, toArray } from '../../../sim/index.ts';
 import { simulateFaultRun } from '../../../sim/random-runs/fault-runs.ts';
-import { explain } from '../index.ts';
+import { explain } from '../explain.ts';
 
 /** Returns the first random run in which the disabled rule causes a violation, recorded up to that violation. */
 function firstViolatingRun(disabledRule: DisabledRuleId): History {

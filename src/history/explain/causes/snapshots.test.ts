@@ -11,7 +11,7 @@ import { advance, createHistory, type History, issueCommand } from '../../index.
 import { nodeOf } from '../../../sim/index.ts';
 import { leaderOf, runWith } from '../../../sim/testing/fixtures.ts';
 import { summarizeCauses, stepUntil } from '../../testing/explanations.ts';
-import { explain } from '../index.ts';
+import { explain } from '../explain.ts';
 
 const write = (history: History, writeCount: number) => {
   const target = leaderOf(history.world);

@@ -6,8 +6,8 @@ import { defaultRun } from '../../../sim/index.ts';
 import { serverLogsFrom } from '../../../sim/starting-logs/testing/server-logs.ts';
 import { mixBits } from '../../../sim/util/random.ts';
 import { entrySafetyOf } from './entry-safety.ts';
-import { explain } from '../index.ts';
 import type { EntrySafety } from '../types.ts';
+import { explain } from '../explain.ts';
 
 const DIVERGENT_LOGS = ['1 1 2', '1 1 1 1', '1 1 2 2', '1 1', '1 1 2'];
 const FIGURE_8C_LOGS = ['1 2', '1 2', '1 2', '1', '1 3'];

@@ -11,7 +11,7 @@ import { MS } from '../../../sim/util/time.ts';
 import { advance, createHistory, type History, issueCommand } from '../../index.ts';
 import { defaultRun, messagesInFlight, type RunOptions } from '../../../sim/index.ts';
 import { leaderOf } from '../../../sim/testing/fixtures.ts';
-import { explain } from '../index.ts';
+import { explain } from '../explain.ts';
 
 /** Returns a three-server cluster in which every server knows that S1 is the leader. */
 function clusterWithLeader(options: Partial<RunOptions> = {}): History {

@@ -8,8 +8,8 @@ import { MS } from '../../../sim/util/time.ts';
 import { advance, createHistory, type History, issueCommand, stepEvent } from '../../index.ts';
 import { defaultRun, messagesInFlight, nodeOf, type Run } from '../../../sim/index.ts';
 import { leaderOf, runWith } from '../../../sim/testing/fixtures.ts';
-import { explain } from '../index.ts';
 import type { Diagnosis, MissingReplica } from '../types.ts';
+import { explain } from '../explain.ts';
 
 type NoLeader = Extract<Diagnosis, { kind: 'noLeader' }>;
 

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { formatLog, omittedEntriesText, parseLogs } from './index.ts';
+import { formatLog } from './log.ts';
+import { omittedEntriesText, parseLogs } from './logs.ts';
 
 const CONTEXT = { maxEntries: 12, firstIndex: 1 };
 const parseAsS2 = (text: string) => parseLogs(['', text], CONTEXT)[1]!;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { parseLogs, parseLogTable } from './index.ts';
-import type { LogTableOptions } from './table.ts';
+import { type LogTableOptions, parseLogTable } from './table.ts';
+import { parseLogs } from './logs.ts';
 
 /** Parses a table, and returns each log as its terms from the first index on, or as its error message. */
 function parseTable(text: string, options?: LogTableOptions) {

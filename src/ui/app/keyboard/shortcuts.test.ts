@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import type { UnparsedCommand } from '../../../sim/index.ts';
 import { catalog } from '../../store/index.ts';
 import { sampleState } from '../../testing/scene.ts';
 import { shortcutRows, lessonShortcuts, projectorShortcutRows } from './shortcut-rows.ts';
@@ -8,6 +7,7 @@ import { ownStepShortcuts, stepShortcuts } from './step-shortcuts.ts';
 import type { ActionContext } from '../../components/ui-actions/table.ts';
 import type { KeyboardMode } from '../../components/ui-actions/modes.ts';
 import { liveProjectorShortcuts, projectorOnlyShortcuts } from './projector-shortcuts.ts';
+import type { UnparsedCommand } from '../../../sim/commands/index.ts';
 
 /** Presses a key in the sample state. Returns the commands that it ran and the modes that it entered. */
 function press(chord: string, selection: ActionContext['state']['selection'] = { kind: 'none' }) {

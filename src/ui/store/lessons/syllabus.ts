@@ -27,7 +27,7 @@ interface Dependencies {
 }
 
 async function fetchLessonCatalog(): Promise<LessonCatalog> {
-  const { SYLLABUS_TOPICS, LESSONS, LESSON_PLANS } = await import('../../../content/lesson-catalog.ts');
+  const { SYLLABUS_TOPICS, LESSONS, LESSON_PLANS } = await import('../../../content/lessons/index.ts');
   return { topics: SYLLABUS_TOPICS, lessons: LESSONS, plans: LESSON_PLANS };
 }
 

@@ -2,12 +2,13 @@
 import { sortDisabledRules } from '../../../raft/disabled-rules/index.ts';
 import { OPTIONS, toRunOptions } from '../../../sim/settings/options.ts';
 import { DEFAULT_READ_MODE } from '../../../sim/settings/read-modes.ts';
-import { omittedEntriesText, parseLogs, parseLogTable } from '../../../sim/starting-logs/parser/index.ts';
 import { withCurrentTermsFilledIn } from '../../../sim/starting-logs/validity.ts';
 import { inferVotedFor } from '../../../sim/starting-logs/votes.ts';
 import type { Run } from '../../../sim/state/types.ts';
 import type { ParseResult } from '../../../sim/util/validation.ts';
 import { type StartChanges, startOptionsOf } from './start-options.ts';
+import { omittedEntriesText, parseLogs } from '../../../sim/starting-logs/parser/logs.ts';
+import { parseLogTable } from '../../../sim/starting-logs/parser/table.ts';
 
 const TERM_FORGOTTEN =
   'With this rule off, a server doesn’t read its term from disk, so the starting term has no effect.';

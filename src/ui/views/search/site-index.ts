@@ -5,7 +5,6 @@
 import manual from 'virtual:manual-sections';
 import { GLOSSARY, type GlossaryEntry, urlNameOf } from '../../../content/glossary/index.ts';
 import { QUIZ } from '../../../content/index.ts';
-import { LESSONS, SYLLABUS_TOPICS } from '../../../content/lesson-catalog.ts';
 import type { Lesson } from '../../../content/lessons/types.ts';
 import type { QuizItem } from '../../../content/quiz/types.ts';
 import type { ManualSection } from '../../../formats/manual-section.ts';
@@ -18,6 +17,7 @@ import { pageEntries } from './page-entries.ts';
 import { indexEntry } from './text-index.ts';
 import { searchText } from './text.ts';
 import type { EntryText, IndexedEntry } from './types.ts';
+import { LESSONS, SYLLABUS_TOPICS } from '../../../content/lessons/index.ts';
 
 export async function loadSiteIndex(): Promise<readonly IndexedEntry[]> {
   const { cards } = await loadLibrary();
