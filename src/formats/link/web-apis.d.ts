@@ -21,5 +21,5 @@ declare function atob(base64: string): string;
 declare const TextEncoder: new () => { encode(text: string): Uint8Array<ArrayBuffer> };
 declare const TextDecoder: new (
   encoding: string,
-  options: { fatal: boolean },
+  options?: { fatal: boolean },
 ) => { decode(bytes: Uint8Array, options?: { stream: boolean }): string };

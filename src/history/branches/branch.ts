@@ -10,14 +10,7 @@ import { type BranchId, type BranchInfo, NO_BRANCH, type WhatIfSwitch } from './
  * An alternative continuation of a run, which shares its parent's events up to a fork. Every change creates a new
  * object, so that undo can restore the old one. Only `history` is mutated.
  */
-export interface Branch {
-  readonly id: BranchId;
-  readonly name: string;
-  readonly parent: BranchId;
-  /** The point at which this branch diverges from its parent. */
-  readonly fork: Moment;
-  /** The command that started the branch, or null if no command did. */
-  readonly firstCommand: RunCommand | null;
+export interface Branch extends Pick<BranchInfo, 'id' | 'name' | 'parent' | 'fork' | 'firstCommand'> {
   readonly history: History;
   /**
    * Set if the branch was created by replaying the run with a rule or option turned on (a what-if replay), from a

@@ -11,9 +11,6 @@ const LINE_FEED = 10;
 const CARRIAGE_RETURN = 13;
 const COMMA = 44;
 
-/** This global exists in browsers and in Node, but this module is compiled without DOM types. */
-declare const TextDecoder: new (encoding: string) => { decode(bytes: Uint8Array): string };
-
 export interface TextSlice {
   /** The text has no terminal color codes, and its lines end with line feeds. */
   readonly text: string;

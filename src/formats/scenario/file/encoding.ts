@@ -5,12 +5,6 @@ export type DecodedText =
   | { readonly ok: true; readonly text: string }
   | { readonly ok: false; readonly problem: TextProblem };
 
-/** Available in browsers and in Node. This module has no DOM types. */
-declare const TextDecoder: new (
-  encoding: string,
-  options?: { readonly fatal: boolean },
-) => { decode(bytes: Uint8Array): string };
-
 /** Removes the byte order mark and converts line endings to LF. */
 export function decodeText(bytes: Uint8Array): DecodedText {
   const encoding = detectEncoding(bytes);
