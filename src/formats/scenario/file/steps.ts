@@ -6,7 +6,7 @@
  */
 import { MAX_SERVER_ID } from '../../../sim/commands/params.ts';
 import { findCommand, paramProblem, parseCommand } from '../../../sim/index.ts';
-import { CONDITIONS } from '../../../sim/conditions/index.ts';
+import { findCondition } from '../../../sim/conditions/index.ts';
 import { parseCondition } from '../../../sim/conditions/parse.ts';
 import { parseStep } from '../../../sim/steps/definitions.ts';
 import type {
@@ -33,9 +33,6 @@ import { toMicros } from '../values/schemas.ts';
 
 export const stepKindOf = (verb: string, isStepByStep: boolean): ParameterizedDefinition =>
   (isStepByStep ? STEP_BY_STEP_KINDS : STEP_KINDS).find(({ id }) => id === verb)!;
-export const CONDITION_BY_NAME: ReadonlyMap<string, ParameterizedDefinition> = new Map(
-  CONDITIONS.map((condition) => [condition.id, condition]),
-);
 
 export function readSteps({ steps, cluster = {} }: ScenarioFile, report: ProblemReporter): ScenarioStep[] {
   let lastTimedStep = { at: 0, n: 0, index: -1 };
@@ -135,7 +132,7 @@ function readWait(
   if (when === undefined) return null;
   const { condition, within = DEFAULT_WAIT_LIMIT_MS } = when;
   const whenPath = [...path, 'when'];
-  const args = readValidArgs(CONDITION_BY_NAME.get(condition)!, when, serverCount, whenPath, report);
+  const args = readValidArgs(findCondition(condition)!, when, serverCount, whenPath, report);
   if (args === null) return null;
   const parsed = parseCondition({ name: condition, args });
   if (!parsed.ok) report(whenPath, parsed.problem);

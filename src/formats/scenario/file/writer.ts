@@ -9,8 +9,9 @@ import { writeCluster } from './cluster.ts';
 import { writeFocus } from './focus.ts';
 import type { FileExpect, FileQuestion } from './types.ts';
 import { printJson } from './json-printer.ts';
-import { CONDITION_BY_NAME, stepKindOf } from './steps.ts';
+import { stepKindOf } from './steps.ts';
 import { toMilliseconds } from '../values/schemas.ts';
+import { findCondition } from '../../../sim/conditions/index.ts';
 
 export function writeScenario(scenario: Scenario): string {
   const { title, goal, misconception, correction, minutes, sections, tasks, instructorNotes, shows } = scenario;
@@ -60,7 +61,7 @@ function writeWait(wait: ScenarioStep['wait']): object {
     case 'delay':
       return { after: toMilliseconds(wait.duration) };
     case 'until': {
-      const args = writeArgs(CONDITION_BY_NAME.get(wait.condition)!, wait.args);
+      const args = writeArgs(findCondition(wait.condition)!, wait.args);
       return { when: { condition: standardName(wait.condition), ...args, within: toMilliseconds(wait.timeLimit) } };
     }
   }

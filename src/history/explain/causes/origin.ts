@@ -8,7 +8,7 @@ import type { SimOperation } from '../../../sim/state/operation.ts';
 import { type CommandName, setsStatus } from '../../../sim/commands/index.ts';
 import type { History } from '../../record/history.ts';
 import { eventsFrom, worldAt } from '../../record/replay.ts';
-import { countWhile } from '../../../sim/util/binary-search.ts';
+import { countWhile, partitionPoint } from '../../../sim/util/binary-search.ts';
 import { messageInFlight } from '../../../sim/network/network.ts';
 import { type EventId, EventMark, type MessageId, type SimEvent } from '../../../sim/state/types.ts';
 import { ANY_SERVER } from '../../../sim/util/wildcards.ts';
@@ -230,15 +230,10 @@ export function originOfMessage(history: History, message: MessageId): SimEvent 
   const inFlight = messageInFlight(world, message);
   if (inFlight !== null) return eventOf(history, inFlight.sendEventId);
   const earlierCheckpoints = countWhile(history.checkpoints, (checkpoint) => checkpoint.nextMessageId <= message);
-  let low: EventId = history.checkpoints[earlierCheckpoints - 1]?.events ?? 0;
-  let high: EventId = Math.min(history.checkpoints[earlierCheckpoints]?.events ?? Infinity, world.events) - 1;
-  while (low < high) {
-    const middle = (low + high + 1) >>> 1;
-    const event = eventOf(history, middle);
-    if (event !== null && event.firstSentMessageId <= message) low = middle;
-    else high = middle - 1;
-  }
-  const event = eventOf(history, low);
+  const low: EventId = history.checkpoints[earlierCheckpoints - 1]?.events ?? 0;
+  const high: EventId = Math.min(history.checkpoints[earlierCheckpoints]?.events ?? Infinity, world.events);
+  const isNotLater = (id: EventId) => (eventOf(history, id)?.firstSentMessageId ?? Infinity) <= message;
+  const event = eventOf(history, partitionPoint(low + 1, high, isNotLater) - 1);
   // An event sends messages with consecutive ids.
   return event !== null &&
     message >= event.firstSentMessageId &&

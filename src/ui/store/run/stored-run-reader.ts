@@ -117,15 +117,9 @@ function readBookmarks(value: unknown, isSingleBranch: boolean): readonly Bookma
 
 function readBookmark(value: unknown): Bookmark | null {
   const { moment, note, branch = FIRST_BRANCH } = (value ?? {}) as Record<string, unknown>;
-  const { events, now } = (moment ?? {}) as Record<string, unknown>;
-  if (
-    !isNonNegativeInteger(events) ||
-    !isNonNegativeInteger(now) ||
-    !isNonNegativeInteger(branch) ||
-    typeof note !== 'string'
-  )
-    return null;
-  return { id: 0, branch, moment: { events, now }, note: trimBookmarkNote(note) };
+  const at = readMoment(moment);
+  if (at === null || !isNonNegativeInteger(branch) || typeof note !== 'string') return null;
+  return { id: 0, branch, moment: at, note: trimBookmarkNote(note) };
 }
 
 const isNonNegativeInteger = (value: unknown): value is number => Number.isSafeInteger(value) && (value as number) >= 0;

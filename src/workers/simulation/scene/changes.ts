@@ -15,6 +15,7 @@ import { persistentStateOf } from '../frame/server-state.ts';
 import type { ServerState } from '../frame/types.ts';
 import { recentEvents } from './recent-events.ts';
 import type { Scene, ServerNote } from './types.ts';
+import { becameLeader } from '../../../history/explain/lookup/events.ts';
 
 const MAX_RESULTS = 3;
 const MAX_COMMAND_LENGTH = 12;
@@ -30,7 +31,7 @@ function resultsSince({ clients }: World, earlierWorld: World): readonly SimOper
 
 /** The terms before a story's first picture only set it up, so that picture's changes begin with its last leader, unless that could hide a violation. */
 export function startOfChanges(history: History, since: Moment): Moment {
-  const wins = since.now === 0 ? recentEvents(history, since).filter(isElectionWin) : [];
+  const wins = since.now === 0 ? recentEvents(history, since).filter(becameLeader) : [];
   return wins.length > 1 && history.world.violations.length === 0 ? { events: wins[0]!.id, now: wins[0]!.at } : since;
 }
 
@@ -110,9 +111,6 @@ const nameOfEntry = ({ index, command }: Pick<LogCell, 'index' | 'command'>): st
 
 const roleAt = (state: SimEvent['after']): string | undefined => state?.volatile.role.name;
 
-const isElectionWin = ({ before, after }: SimEvent): boolean =>
-  roleAt(after) === 'leader' && roleAt(before) !== 'leader';
-
 /** A row has room for two notes, so a new leader's restart gives way to news about its log. */
 function roleNotes(
   server: ServerState,
@@ -121,7 +119,7 @@ function roleNotes(
   hasLogNews: boolean,
 ): Notes {
   const { status, role, votes } = server;
-  const wasElected = events.some(isElectionWin);
+  const wasElected = events.some(becameLeader);
   const [diskLoss] = events.flatMap(({ command, rejection }) =>
     command?.name === 'restart' && rejection === null ? command.args.lose : [],
   );
