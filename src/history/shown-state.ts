@@ -4,7 +4,7 @@ import type { ChangeBlocker } from '../raft/membership/changes.ts';
 import type { MemberStatus } from '../sim/analysis/configuration.ts';
 import type { LogCell } from '../sim/analysis/log-cell.ts';
 import type { Configuration, Index, RoleName, ServerId, Term, WaitingRead } from '../raft/core/types.ts';
-import type { MessageId, MessageKind, Micros } from '../sim/state/types.ts';
+import type { MessageId, Micros, MessageSummary } from '../sim/state/types.ts';
 
 export interface ServerState extends ReadsAndSessionsState {
   readonly id: ServerId;
@@ -170,11 +170,8 @@ interface ClientSessionState {
 }
 
 /** A message in flight as the page sees it. */
-export interface MessageInFlight {
+export interface MessageInFlight extends MessageSummary {
   readonly id: MessageId;
-  readonly from: ServerId;
-  readonly to: ServerId;
-  readonly kind: MessageKind;
   readonly term: Term;
   readonly sentAt: Micros;
   /** Infinity while the message is held. */
@@ -185,8 +182,6 @@ export interface MessageInFlight {
   readonly fate: 'arrive' | 'lose' | 'held';
   /** Whether the message is a copy of another one. */
   readonly duplicate: boolean;
-  /** The client that sends or receives the message, if `from` or `to` is `CLIENT`. */
-  readonly client?: number;
   /** The kind of client request. Absent for a write. */
   readonly requestKind?: 'read' | 'session';
   /** Set for a heartbeat whose reply a pending read is waiting for. */

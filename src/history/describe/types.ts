@@ -1,7 +1,6 @@
 /** The description of an event, as plain data. */
 import type { RuleReport } from '../../raft/core/reports.ts';
-import type { ServerId } from '../../raft/core/types.ts';
-import type { EventId, EventKind, MessageId, Micros } from '../../sim/state/types.ts';
+import type { MessageId, SimEvent } from '../../sim/state/types.ts';
 import type { EventOutcome } from './outcome.ts';
 
 /** A rule that fired in an event, as it is shown to the user. */
@@ -14,17 +13,9 @@ export interface DescribedReport extends RuleReport {
 }
 
 /** One line of the Events list, as plain data. */
-export interface EventRow {
-  readonly id: EventId;
-  readonly at: Micros;
-  readonly kind: EventKind;
-  readonly server: ServerId;
-  /** The event that sent the message, set the timer or issued the disk write. */
-  readonly cause: EventId;
+export interface EventRow extends Pick<SimEvent, 'id' | 'at' | 'kind' | 'server' | 'cause' | 'marks'> {
   /** The id of the event's message, or `NO_MESSAGE`. */
   readonly message: MessageId;
-  /** The categories of the event, such as a role change or a fault, as a bit set of `EventMark` values. */
-  readonly marks: number;
   /** What the server or client did in the event, such as granting a vote. */
   readonly outcomes: readonly EventOutcome[];
   /** The rules that fired in the event. */

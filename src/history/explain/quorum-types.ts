@@ -28,22 +28,7 @@ export interface MissingVote {
   readonly leader: ServerId;
 }
 export type MissingVoteReason =
-  | Exclude<
-      MissingReplicaReason,
-      | 'learner'
-      | 'notMember'
-      | 'consistencyCheckFailed'
-      | 'lostAcknowledgedEntries'
-      | 'needsSnapshotFirst'
-      | 'notSent'
-      | 'noLongerStored'
-      | 'entryRejected'
-      | 'awaitsNextHeartbeat'
-      | 'heartbeatRoundNotStarted'
-      | 'commitIndexNotSent'
-      | 'commitIndexMessageLost'
-      | 'commitIndexLostInCrash'
-    >
+  | MissingReplyReason
   | 'votedForAnother'
   | 'logNotUpToDate'
   /** The vote is denied only because the election restriction has been replaced by a faulty version. */
@@ -72,32 +57,17 @@ export interface MissingReplica {
   readonly at: Micros;
 }
 export type MissingReplicaReason =
+  | MissingReplyReason
   /** The server is a learner, so its replica never counts. */
   | 'learner'
   /** The server is not in the leader's configuration, so the leader sends it nothing. */
   | 'notMember'
-  | 'down'
-  | 'paused'
-  /** The link to the server is cut. */
-  | 'cut'
-  /** The link back from the server is cut. */
-  | 'returnLinkCut'
-  /** The request is in flight. */
-  | 'requestInFlight'
-  /** The response is in flight. */
-  | 'responseInFlight'
-  /** The server is writing the entry to its disk. */
-  | 'writing'
-  /** The last request or response was lost. A leader will send the request again. */
-  | 'lost'
   /** The consistency check fails, and the leader is still lowering nextIndex. */
   | 'consistencyCheckFailed'
   /** The server lost entries that it had acknowledged, and a leader never resends those. */
   | 'lostAcknowledgedEntries'
   /** The leader has compacted entries that the server needs, and sends a snapshot first. */
   | 'needsSnapshotFirst'
-  /** The server is in a newer term and rejects the leader's requests. */
-  | 'newerTerm'
   /** The entry has not been sent to the server. */
   | 'notSent'
   /** The server rejected the entry or will reject it. */
@@ -112,3 +82,21 @@ export type MissingReplicaReason =
   | 'commitIndexMessageLost'
   /** The server knew of the commit, but commitIndex does not survive a crash. */
   | 'commitIndexLostInCrash';
+
+type MissingReplyReason =
+  | 'down'
+  | 'paused'
+  /** The link to the server is cut. */
+  | 'cut'
+  /** The link back from the server is cut. */
+  | 'returnLinkCut'
+  /** The request is in flight. */
+  | 'requestInFlight'
+  /** The response is in flight. */
+  | 'responseInFlight'
+  /** The server is writing the entry to its disk. */
+  | 'writing'
+  /** The last request or response was lost. A leader will send the request again. */
+  | 'lost'
+  /** The server is in a newer term and rejects the leader's requests. */
+  | 'newerTerm';

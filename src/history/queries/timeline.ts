@@ -8,8 +8,8 @@ import {
   type EventId,
   type LossReason,
   type MessageId,
-  type MessageKind,
   type Micros,
+  type MessageSummary,
 } from '../../sim/state/types.ts';
 import { commitsBetween, type TimelineCommit } from '../record/commit-record.ts';
 import type { History } from '../record/history.ts';
@@ -55,16 +55,11 @@ export interface TimelineTrack {
   readonly segments: readonly TrackSegment[];
 }
 /** One message between two servers, or between a server and a client. */
-export interface TimelineMessage {
+export interface TimelineMessage extends MessageSummary {
   readonly id: MessageId;
-  readonly from: ServerId;
-  readonly to: ServerId;
-  /** The client that sends or receives the message; absent for messages between servers. */
-  readonly client?: number;
   readonly sentAt: Micros;
   /** The time at which the message arrived or was lost, or its scheduled arrival if it is still in flight. */
   readonly endAt: Micros;
-  readonly kind: MessageKind;
   readonly term: Term;
   /** The number of entries in an AppendEntries request; otherwise 0. */
   readonly entryCount: number;

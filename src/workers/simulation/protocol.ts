@@ -84,7 +84,7 @@ export interface PlayAndEditApi {
     params: WithViewport & {
       readonly to: Micros;
       readonly budgetMs: number;
-      /** Stop after the first event that sends a message other than a heartbeat or its reply. */
+      /** Stop after the first event that sends a message other than a heartbeat or a successful AppendEntries reply. */
       readonly stopOnNonRoutineMessage: boolean;
       /** Stop after one event. */
       readonly singleEvent?: boolean;

@@ -9,23 +9,18 @@ import { isCatchUpStep } from '../../../raft/membership/catch-up.ts';
 import { configurationStepOf } from '../../../raft/membership/changes.ts';
 import { heartbeatRoundsOf } from '../../../raft/replication/heartbeat-rounds.ts';
 import type { RuleId } from '../../../raft/catalog/index.ts';
-import type { Index, Leader, Options, Server, ServerId } from '../../../raft/core/types.ts';
+import type { Index, Leader, Server, ServerId } from '../../../raft/core/types.ts';
 import type { Envelope } from '../../../sim/state/envelope.ts';
 import type { EventOutcome } from '../outcome.ts';
-import type { RunCommand, SimEvent } from '../../../sim/state/types.ts';
+import type { SimEvent } from '../../../sim/state/types.ts';
 
-export interface RuleContext {
+export interface RuleContext extends Pick<
+  SimEvent,
+  'beforeCompaction' | 'envelope' | 'command' | 'lastIndexOfFinishedWrite' | 'firedRules' | 'options'
+> {
   readonly before: Server;
   readonly after: Server;
-  /** The server before the log compaction in this event; null if there was none. */
-  readonly beforeCompaction: Server | null;
-  readonly envelope: Envelope | null;
-  readonly command: RunCommand | null;
-  /** The last log index on disk if the event completed a disk write; otherwise 0. */
-  readonly lastIndexOfFinishedWrite: Index;
-  readonly firedRules: readonly RuleReport[];
   readonly outcomes: readonly EventOutcome[];
-  readonly options: Options;
 }
 
 export type FactReader = (context: RuleContext, reportedFacts: Facts) => Facts | undefined;

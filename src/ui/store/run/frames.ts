@@ -16,8 +16,9 @@ import { toClusterView } from './cluster-view.ts';
 import type { WritableLiveState } from './live.ts';
 import { emptyMergedFrame, mergeFrame, type MergedFrame } from './merged-frame.ts';
 import type { FrameListener, WorkerSession } from './session.ts';
-import type { HeadlineText, RunState } from './state.ts';
+import type { RunState } from './state.ts';
 import { NO_SERVER } from '../../geometry/server-ids.ts';
+import type { Headline } from '../../../narration/state/headline.ts';
 
 const PUBLISH_INTERVAL_MS = 85;
 /** With the manual clock, playback replays hand-picked events in quick succession, and each should be shown. */
@@ -158,7 +159,7 @@ function deselectMissingServers({ selection, viewpointServer }: State, serverCou
   };
 }
 
-function reuseIfEqual(previousHeadline: HeadlineText, nextHeadline: HeadlineText): HeadlineText {
+function reuseIfEqual(previousHeadline: Headline, nextHeadline: Headline): Headline {
   return previousHeadline.text === nextHeadline.text &&
     previousHeadline.detail === nextHeadline.detail &&
     previousHeadline.term === nextHeadline.term

@@ -5,7 +5,6 @@
 import type { StepCaption, StoryStep } from '../../../formats/scenario/types.ts';
 import type { ClientVerdict } from '../../../history/client-verdict.ts';
 import type { BranchId, BranchInfo, Moment } from '../../../history/index.ts';
-import type { Term } from '../../../raft/core/types.ts';
 import type { DisabledRuleId } from '../../../raft/disabled-rules/index.ts';
 import { DEFAULT_OPTIONS, DEFAULT_SETTINGS, type RunCommand } from '../../../sim/index.ts';
 import { DEFAULT_READ_MODE } from '../../../sim/settings/read-modes.ts';
@@ -18,6 +17,7 @@ import type {
   NetworkState,
   ServerState,
 } from '../../../workers/simulation/frame/types.ts';
+import type { Headline } from '../../../narration/state/headline.ts';
 
 export interface RunState {
   /** `loading` lasts until the worker's first frame. `stopped` means that the worker has crashed. */
@@ -32,7 +32,7 @@ export interface RunState {
   readonly playing: boolean;
   /** The actual ratio of simulated to real time, also at Auto speed and when the machine can't keep up. */
   readonly speed: number;
-  readonly headline: HeadlineText;
+  readonly headline: Headline;
   /** Indexed by server id, so index 0 is unused. Each object is reused until that server's state changes. */
   readonly servers: readonly ServerState[];
   readonly serverCount: number;
@@ -102,15 +102,6 @@ export interface OpenScenario {
   readonly isEdited?: boolean;
   /** The saved scenario that saving this run updates, as it was when the run was opened or last saved. */
   readonly savedAs?: { readonly name: string; readonly text: string };
-}
-
-/** The headline that summarizes the current state, and its supporting line. */
-export interface HeadlineText {
-  readonly term: Term;
-  readonly text: string;
-  readonly detail: string;
-  /** Whether the headline reports a violation. */
-  readonly isViolation: boolean;
 }
 
 export const initialRunState: RunState = {

@@ -10,12 +10,13 @@ import { useStoreFields } from '../../hooks/use-store-fields.ts';
 import { useValueAfterPaint } from '../../hooks/use-value-after-paint.ts';
 import { Button, icons } from '../../kit/controls/index.ts';
 import { deepEqual } from '../../store/deep-equal.ts';
-import { actions, type HeadlineText, useStore } from '../../store/index.ts';
+import { actions, useStore } from '../../store/index.ts';
 import { useStepItems } from '../step-list/items.ts';
 import styles from './steps.module.css';
 import { stepsText } from './text.ts';
 import type { AnimatedStepView } from './use-step-view.ts';
 import type { VoterChoice } from './use-voter-choice.ts';
+import type { Headline } from '../../../narration/state/headline.ts';
 
 interface Props {
   readonly view: AnimatedStepView;
@@ -56,7 +57,7 @@ function askWhy(): void {
   actions.openPanel('why');
 }
 
-export function useHeadline({ view, choice }: Props): Partial<HeadlineText> & Pick<HeadlineText, 'text' | 'detail'> {
+export function useHeadline({ view, choice }: Props): Partial<Headline> & Pick<Headline, 'text' | 'detail'> {
   const { headline, scenario, pointerTool } = useStoreFields('headline', 'scenario', 'pointerTool');
   const { items, currentIndex } = useStepItems();
   const row = useStore(({ eventCount }) =>

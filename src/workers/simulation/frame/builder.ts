@@ -1,7 +1,6 @@
 /** Builds a frame, which is bounded in size and omits what the page already has. */
 import type { Log } from '../../../raft/index.ts';
 import {
-  type BranchId,
   type BranchInfo,
   describeRecordedEvent,
   endMoment,
@@ -11,17 +10,8 @@ import {
   listEvents,
   eventsFrom,
   type History,
-  type Undoable,
 } from '../../../history/index.ts';
-import {
-  type CommandRejection,
-  type EventId,
-  KEY_EVENT_MARKS,
-  type Micros,
-  nextEventTime,
-  toArray,
-  type World,
-} from '../../../sim/index.ts';
+import { type EventId, KEY_EVENT_MARKS, type Micros, nextEventTime, toArray, type World } from '../../../sim/index.ts';
 import { toClientOperationState, newestOperations } from './client-operations.ts';
 import { selectMessagesInFlight } from './messages-in-flight.ts';
 import { logWindow } from './log-window.ts';
@@ -33,21 +23,13 @@ import { readsAndSessionsState, sessionsAt } from './reads-and-sessions.ts';
 import { createKeyValueSampler } from './key-value-stores.ts';
 import { takeChangedNodes, sameList, type SentState } from './sent-state.ts';
 
-interface FrameContext {
-  // Increases when a different sequence of events is shown, for example after undo or a branch switch.
-  readonly historyVersion: number;
-  readonly branch: BranchId;
+interface FrameContext
+  extends
+    Pick<Frame, 'historyVersion' | 'branch' | 'stoppedOnMarks' | 'rejection' | 'search'>,
+    Pick<Frame, 'isWatchedConditionMet' | 'linearizabilityVerdict' | 'nextToUndo' | 'nextToRedo'> {
   readonly view: FrameViewport;
   /** Selects the events that the frame reports in `recentEvents`. */
   readonly eventFilter: EventFilter;
-  /** The `EventMark` flags of the event at which playback stopped, or 0. */
-  readonly stoppedOnMarks: number;
-  readonly rejection: CommandRejection | null;
-  readonly search: Frame['search'];
-  readonly isWatchedConditionMet: boolean;
-  readonly linearizabilityVerdict: Frame['linearizabilityVerdict'];
-  readonly nextToUndo: Undoable | null;
-  readonly nextToRedo: Undoable | null;
 }
 
 /** Builds the next frame, and updates `sent` to record that the page has its contents. */

@@ -13,16 +13,9 @@ import {
 } from '../../../history/index.ts';
 import { messagesInFlight, type Micros, nextEventTime, type Run, type SimEvent } from '../../../sim/index.ts';
 import { isRoutineMessage } from '../frame/messages-in-flight.ts';
-import type { OpenRunOptions } from '../protocol.ts';
+import type { OpenRunOptions, SimulationParams } from '../protocol.ts';
 
-export interface StopConditions {
-  readonly to: Micros;
-  /** Stop after the first event that sends a message other than a heartbeat or a successful AppendEntries reply. */
-  readonly stopOnNonRoutineMessage: boolean;
-  /** Stop after the first event. */
-  readonly singleEvent?: boolean;
-  /** Stop after the first event in one of these categories, given as `EventMark` bit flags. */
-  readonly stopOnMarks?: number;
+export interface StopConditions extends Omit<SimulationParams<'advance'>, 'view' | 'budgetMs' | 'stopAt'> {
   /** Stop after the first event for which this returns true. */
   readonly stopAfter?: (event: SimEvent) => boolean;
   /** Stop at this moment at the latest. */
