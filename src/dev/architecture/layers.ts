@@ -49,22 +49,7 @@ const ALLOWED_LAYERS: Readonly<Record<string, readonly string[]>> = {
   ],
   'ui/kit': [],
   'ui/geometry': ['raft', 'linearizability', 'sim', 'history', 'ui/kit'],
-  cli: [
-    'raft',
-    'linearizability',
-    'sim',
-    'history',
-    'narration',
-    'formats',
-    'log-analysis',
-    'test-harness',
-    'write-raft',
-    'model-checker',
-    'board',
-    'content',
-    'grading',
-    'workers',
-  ],
+  cli: LAYERS.filter((layer) => !layer.startsWith('ui/')),
 };
 
 const NO_PACKAGES = /^$/;
