@@ -174,3 +174,32 @@ test('every scenario passes its expectations in the browser, and ends in the sam
   expect(new Set(nodeResults.map(({ digest }) => digest)).size).toBeGreaterThan(files.length / 2);
   expect(browserResults).toEqual(nodeResults);
 });
+
+test('a saved scenario can be renamed, edited as JSON and deleted', async ({ page }) => {
+  const button = (name: string) => page.getByRole('button', { name, exact: true });
+  const nameField = page.getByRole('textbox', { name: 'Name' });
+  const backLink = page.getByRole('link', { name: 'Back to Saved scenarios' });
+  async function choose(action: string, name: string): Promise<void> {
+    await button(`More actions for ${name}`).press('Enter');
+    await page.getByRole('menuitem', { name: action }).press('Enter');
+  }
+  await page.goto('./#scenario-editor');
+  await button('Save').click();
+  await expect(page.getByText('Saved “My scenario”')).toBeVisible();
+  await backLink.click();
+
+  await choose('Rename…', 'My scenario');
+  await expect(nameField).toBeFocused();
+  await nameField.fill(' ');
+  await nameField.press('Enter');
+  await expect(page.getByRole('dialog').getByRole('alert')).toContainText('name');
+  await nameField.fill('Week 1');
+  await nameField.press('Enter');
+  await choose('Edit as JSON', 'Week 1');
+  await expect(nameField).toHaveValue('Week 1');
+  await backLink.click();
+
+  await choose('Delete…', 'Week 1');
+  await button('Delete').click();
+  await expect(page.getByText('You have no saved scenarios yet.')).toBeVisible();
+});

@@ -6,7 +6,6 @@ import { EditorSources, readScenarioFile } from './EditorSources.tsx';
 import { CodeEditor, type CodeEditorHandle, type JumpToPosition, Problems, useProblems } from './CodeEditor.tsx';
 import { EditorActions } from './EditorActions.tsx';
 import { subscribeToImportedFiles } from './file-import.ts';
-import { SavedScenarios } from './SavedScenarios.tsx';
 import { useDraft } from './use-draft.ts';
 import { useSavedScenarios } from './use-saved-scenarios.ts';
 import { editorText } from './text.ts';
@@ -75,12 +74,6 @@ export function ScenarioEditor() {
       previous && <PlanUpdateOffer key={text} previousText={previous.text} text={text} />,
     );
   };
-  const removeSavedScenario = async (name: string, text: string) => {
-    const problem = await savedScenarios.remove(name);
-    const restore = () => void savedScenarios.save(name, text).then(() => setStatus(null));
-    if (problem !== '') showStatus('problem', problem);
-    else showStatus('good', editorText.removed(name), <Button onClick={restore}>{editorText.restore}</Button>);
-  };
   const restoreDraft = () => {
     draft.replace(draft.previousText!);
     setOpenedText(draft.previousText!);
@@ -98,12 +91,6 @@ export function ScenarioEditor() {
       <div className={styles.editor}>
         <div className={styles.sources}>
           <EditorSources onNewDraft={replaceDraft} onError={(sentence) => showStatus('problem', sentence)} />
-          <SavedScenarios
-            saved={savedScenarios.saved}
-            onEdit={(scenario) => replaceDraft(scenario.text, editorText.opened(scenario.name))}
-            onRename={savedScenarios.rename}
-            onRemove={({ name, text }) => void removeSavedScenario(name, text)}
-          />
         </div>
         <div ref={middleColumn} className={styles.middle}>
           <div className={styles.status} role="status">

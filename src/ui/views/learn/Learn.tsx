@@ -1,5 +1,6 @@
 import { useEffect } from 'react';
 import { RECAP_ID } from '../../../content/lessons/sequences.ts';
+import { lazyComponent } from '../../kit/lazy-component.tsx';
 import { actions, useStore } from '../../store/index.ts';
 import { Page } from '../../components/page/Page.tsx';
 import { PageLoadStatus } from '../../components/page/PageLoadStatus.tsx';
@@ -7,11 +8,12 @@ import { useAsyncResult } from '../../components/page/use-async-result.ts';
 import { CourseContent } from './CourseContent.tsx';
 import { LearnLayout } from './LearnLayout.tsx';
 import { Recap } from './Recap.tsx';
-import { SavedScenarioList } from './SavedScenarioList.tsx';
 import { sectionToShow } from './section.ts';
 import { learnText } from './text.ts';
 import { TopicContent } from './TopicContent.tsx';
 import styles from './Learn.module.css';
+
+const SavedScenarioList = lazyComponent(async () => (await import('./SavedScenarioList.tsx')).SavedScenarioList);
 
 /** The core course, and the lessons and scenarios by topic. It also shows the page of the user's saved scenarios. */
 export function Learn() {

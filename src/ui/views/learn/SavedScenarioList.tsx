@@ -1,16 +1,17 @@
 import { useState } from 'react';
 import { isRecordedScenario } from '../../../formats/scenario/file/recorded-file.ts';
-import { Button, icons } from '../../kit/controls/index.ts';
-import { lazyComponent } from '../../kit/lazy-component.tsx';
+import { ConfirmDialog } from '../../components/confirm-dialog/ConfirmDialog.tsx';
+import { Button, Dialog, IconButton, icons } from '../../kit/controls/index.ts';
+import { useMenu } from '../../kit/controls/use-menu.tsx';
+import { markInitialFocus } from '../../kit/focus/initial-focus.ts';
 import { actions, type SavedScenario, useStore } from '../../store/index.ts';
 import { FileButton } from '../editor/FileButton.tsx';
 import { openFileInEditor } from '../editor/file-import.ts';
 import { SCENARIO_TEMPLATE } from '../editor/template.ts';
 import { useSavedScenarios } from '../editor/use-saved-scenarios.ts';
+import { UnsavedRunList } from './UnsavedRunList.tsx';
 import { learnText } from './text.ts';
 import styles from './SavedScenarioList.module.css';
-
-const UnsavedRunList = lazyComponent(async () => (await import('./UnsavedRunList.tsx')).UnsavedRunList);
 
 const text = learnText.saved;
 
@@ -19,7 +20,7 @@ const edit = (name: string, source: string) => openFileInEditor(new File([source
 
 /** The scenarios that the user has saved on this device, and the other ways to get a scenario. */
 export function SavedScenarioList() {
-  const { saved } = useSavedScenarios();
+  const { saved, rename, remove } = useSavedScenarios();
   return (
     <>
       <div className={styles.actions}>
@@ -37,7 +38,7 @@ export function SavedScenarioList() {
       ) : (
         <ul className={styles.list}>
           {saved.map((scenario) => (
-            <SavedScenarioRow key={scenario.name} scenario={scenario} />
+            <SavedScenarioRow key={scenario.name} {...{ scenario, rename, remove }} />
           ))}
         </ul>
       )}
@@ -47,7 +48,17 @@ export function SavedScenarioList() {
   );
 }
 
-function SavedScenarioRow({ scenario }: { readonly scenario: SavedScenario }) {
+interface RowProps extends Pick<ReturnType<typeof useSavedScenarios>, 'rename' | 'remove'> {
+  readonly scenario: SavedScenario;
+}
+
+function SavedScenarioRow({ scenario, rename, remove }: RowProps) {
+  const [dialog, setDialog] = useState<'rename' | 'delete' | null>(null);
+  const { buttonProps, menu } = useMenu(scenario.name, [
+    { label: text.editJson, run: () => edit(scenario.name, scenario.text) },
+    { label: `${text.rename}…`, run: () => setDialog('rename') },
+    { label: `${text.delete}…`, run: () => setDialog('delete') },
+  ]);
   const [problem, setProblem] = useState('');
   const start = async () => {
     const [firstProblem] = await actions.openSavedScenario(scenario);
@@ -70,7 +81,44 @@ function SavedScenarioRow({ scenario }: { readonly scenario: SavedScenario }) {
         <icons.Play />
         {learnText.start}
       </Button>
+      <IconButton {...buttonProps} label={text.moreFor(scenario.name)} variant="quiet">
+        <icons.Dots />
+      </IconButton>
+      {menu}
       {problem !== '' && <p role="alert">{problem}</p>}
+      {dialog === 'rename' && <RenameDialog {...{ scenario, rename }} onClose={() => setDialog(null)} />}
+      {dialog === 'delete' && (
+        <ConfirmDialog
+          action={text.delete}
+          question={text.confirmDelete(scenario.name)}
+          onConfirm={() => void remove(scenario.name).then(setProblem)}
+          onClose={() => setDialog(null)}
+        />
+      )}
     </li>
+  );
+}
+
+function RenameDialog({ scenario, rename, onClose }: Omit<RowProps, 'remove'> & { readonly onClose: () => void }) {
+  const [name, setName] = useState(scenario.name);
+  const [problem, setProblem] = useState('');
+  const save = () => void rename(scenario.name, name).then((error) => (error === '' ? onClose() : setProblem(error)));
+  return (
+    <Dialog title={text.rename} closeLabel="Close" onClose={onClose}>
+      <form className={styles.actions} action={save}>
+        <input
+          ref={markInitialFocus}
+          aria-label={text.name}
+          aria-invalid={problem !== ''}
+          autoComplete="off"
+          value={name}
+          onChange={({ target }) => setName(target.value)}
+        />
+        <Button variant="primary" type="submit">
+          {text.rename}
+        </Button>
+        {problem !== '' && <p role="alert">{problem}</p>}
+      </form>
+    </Dialog>
   );
 }
