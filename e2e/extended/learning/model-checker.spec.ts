@@ -12,7 +12,6 @@ test('finds a run in which the selected server wins an election, plays it as a b
   const follower = ((await cluster.leaderId()) % 5) + 1;
   await page.keyboard.press(String(follower));
   await cluster.button('Can this happen?').click();
-  await cluster.button(`Can S${follower} win an election?`).click();
   const checker = page.getByRole('main', { name: 'Model checker' });
   await expect(checker.getByRole('heading', { level: 2 })).toHaveText('Yes. The shortest run takes 3 steps.');
   await expectAccessible(page);

@@ -2,7 +2,7 @@
 import { screen, within } from '@testing-library/react';
 import { describe, expect, test } from 'vitest';
 import { fill, press } from '../../testing/input.ts';
-import { button, dialog, openCluster, panel, region } from '../../testing/playground.ts';
+import { button, openCluster, panel, region } from '../../testing/playground.ts';
 import { renderApp, user, waitUntil } from '../../testing/render-app.tsx';
 
 test('a run that the model checker found is presented step by step, and its deciding step names the rule', async () => {
@@ -33,10 +33,10 @@ describe('the model checker opens with a prefilled query', () => {
     await user.click(screen.getByRole('link', { name: 'Playground' }));
   }
 
-  test('from Details, a rule, typed logs and a stop condition', async () => {
+  test('from Details, a rule and typed logs, and its form takes a stop condition', async () => {
     await openCluster();
     await click('Can this happen?', panel('Details'));
-    await click(/What could happen next\?/, panel('Details'));
+    await click(/What could happen next\?/);
     await expectAnswerAndLeave(/possible within two steps/);
 
     await press('u');
@@ -53,9 +53,10 @@ describe('the model checker opens with a prefilled query', () => {
     await click('Can Raft produce these logs?');
     await expectAnswerAndLeave(/^Yes.* 4 steps/);
 
-    await press('Shift+G');
-    await user.click(screen.getByRole('radio', { name: /^In all runs/ }));
-    await click(/a split vote occurs/, dialog());
+    await press('Shift+Q');
+    await user.click(screen.getByRole('radio', { name: 'Another question…' }));
+    await user.selectOptions(screen.getByRole('combobox', { name: 'Is there a run in which' }), 'a split vote occurs');
+    await click(/^Search( again)?$/, screen.getByRole('form'));
     await expectAnswerAndLeave(/^Yes.* 4 steps/);
   });
 });

@@ -1,14 +1,9 @@
 import { type FormEvent, useState } from 'react';
 import type { CommandArgs } from '../../../sim/commands/params.ts';
-import {
-  buildCondition,
-  initialParameterValue,
-  parameterOptions,
-} from '../../components/commands/condition-parameters.ts';
+import { initialParameterValue, parameterOptions } from '../../components/commands/condition-parameters.ts';
 import { markInitialFocus } from '../../kit/focus/initial-focus.ts';
-import { Button, Dialog, ToggleGroup } from '../../kit/controls/index.ts';
+import { Button, Dialog } from '../../kit/controls/index.ts';
 import { OFFERED_CONDITIONS, type OfferedCondition } from '../../../narration/navigation/run-until.ts';
-import { whyUnsupported } from '../../../model-checker/supported-checks.ts';
 import { actions, useStore } from '../../store/index.ts';
 import { DialogField } from './DialogField.tsx';
 import { dialogText } from './text.ts';
@@ -18,29 +13,17 @@ const labels = dialogText.runUntil;
 const NO_PROBLEM = { paramName: '', text: '' };
 type Params = OfferedCondition['params'];
 
-const toModelCheckerQuestion = (condition: OfferedCondition, args?: CommandArgs) =>
-  ({ kind: 'condition', condition: buildCondition(condition, args) }) as const;
-
-/** Runs the simulation, or the model checker, until a chosen condition holds. A condition's parameters get a form. */
+/** Runs the simulation until a chosen condition holds. A condition's parameters get a form. */
 export function RunUntilDialog({ onClose }: { readonly onClose: () => void }) {
   const [expandedId, setExpandedId] = useState('');
-  const [scope, setScope] = useState<'thisRun' | 'allRuns'>('thisRun');
-  const presenting = useStore((state) => state.presenting);
-  const conditions = OFFERED_CONDITIONS.filter(
-    (condition) => scope === 'thisRun' || whyUnsupported(toModelCheckerQuestion(condition)) === null,
-  );
   const run = (condition: OfferedCondition, args: CommandArgs) => {
     onClose();
-    if (scope === 'thisRun') actions.runUntil(condition.id, args);
-    else actions.openModelChecker({ question: toModelCheckerQuestion(condition, args) });
+    actions.runUntil(condition.id, args);
   };
   return (
     <Dialog title={labels.title} closeLabel={dialogText.close} onClose={onClose}>
-      {!presenting && (
-        <ToggleGroup label={labels.scopeLabel} choices={labels.scopes} value={scope} onChange={setScope} />
-      )}
       <ul className={styles.conditions}>
-        {conditions.map((condition, i) => (
+        {OFFERED_CONDITIONS.map((condition, i) => (
           <li key={condition.id}>
             <button
               type="button"
@@ -52,11 +35,7 @@ export function RunUntilDialog({ onClose }: { readonly onClose: () => void }) {
               {condition.params.length > 0 && '…'}
             </button>
             {expandedId === condition.id && (
-              <ParameterForm
-                submitLabel={scope === 'thisRun' ? labels.run : labels.search}
-                params={condition.params}
-                onRun={(args) => run(condition, args)}
-              />
+              <ParameterForm params={condition.params} onRun={(args) => run(condition, args)} />
             )}
           </li>
         ))}
@@ -65,12 +44,7 @@ export function RunUntilDialog({ onClose }: { readonly onClose: () => void }) {
   );
 }
 
-function ParameterForm(props: {
-  readonly submitLabel: string;
-  readonly params: Params;
-  readonly onRun: (args: CommandArgs) => void;
-}) {
-  const { submitLabel, params, onRun } = props;
+function ParameterForm({ params, onRun }: { readonly params: Params; readonly onRun: (args: CommandArgs) => void }) {
   const serverCount = useStore((state) => state.serverCount);
   const [values, setValues] = useState<Readonly<Record<string, string>>>(() =>
     Object.fromEntries(params.map((param) => [param.name, initialParameterValue(param)])),
@@ -109,7 +83,7 @@ function ParameterForm(props: {
         />
       ))}
       <Button variant="primary" type="submit">
-        {submitLabel}
+        {labels.run}
       </Button>
     </form>
   );

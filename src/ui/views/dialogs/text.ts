@@ -44,12 +44,6 @@ export const dialogText = {
     title: 'Run until',
     run: 'Run',
     outOfRange: (label: string, min: number, max: number) => `${label} must be a whole number from ${min} to ${max}.`,
-    scopeLabel: 'Where to search',
-    scopes: [
-      { value: 'thisRun', label: 'In this run' },
-      { value: 'allRuns', label: 'In all runs (model checker)' },
-    ],
-    search: 'Search',
   },
   bookmarks: {
     title: 'Bookmarks',

@@ -2,8 +2,8 @@ import { type ReactNode, useEffect, useRef } from 'react';
 import { selectLessonPhase, selectCanRevealOutcome } from '../../../components/question/lesson-selectors.ts';
 import { selectShowsIntroduction } from '../../../hooks/use-scenario-story.ts';
 import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
+import { Button } from '../../../kit/controls/index.ts';
 import { actions, type MessageDetail, type Selection, useStore } from '../../../store/index.ts';
-import { ModelCheckerSection } from '../shared/ModelCheckerSection.tsx';
 import { MissingSelection, PanelNote, TabScrollArea } from '../shared/parts.tsx';
 import { useWhy } from '../why/use-why.ts';
 import { WhySection } from '../why/WhySection.tsx';
@@ -51,12 +51,25 @@ export function DetailsTab({ children }: { readonly children?: ReactNode }) {
       {isScenarioQuestionOpen && <PanelNote size="small">{EXPLANATIONS_HIDDEN}</PanelNote>}
       {showsData && explains && !(isScenarioQuestionOpen && selection.kind === 'none') && (
         <div className={styles.more}>
-          {!isInLesson && <ModelCheckerSection explanation={why.explanation ?? null} />}
+          {!isInLesson && (
+            <div>
+              <Button onClick={() => askModelChecker(selection)}>Can this happen?</Button>
+            </div>
+          )}
           {(!isInLesson || selection.kind === 'server') && <MoreAboutSelection selection={selection} />}
         </div>
       )}
     </TabScrollArea>
   );
+}
+
+/** Asks whether the selected server can win or the selected entry can be lost. Otherwise, the user chooses a question. */
+function askModelChecker(selection: Selection): void {
+  if (selection.kind === 'server')
+    actions.openModelChecker({ question: { kind: 'winsElection', server: selection.server } });
+  else if (selection.kind === 'entry')
+    actions.openModelChecker({ question: { kind: 'entryLost', index: selection.index, term: selection.term } });
+  else actions.openModelChecker();
 }
 
 /** Scrolls the data of a new selection into view. It may be below a scenario's notes or above the scroll position. */
