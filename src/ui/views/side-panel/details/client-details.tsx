@@ -4,7 +4,6 @@ import { clientStatusLine, selectLatestOperation } from '../../../components/cli
 import { selectCanRevealOutcome } from '../../../components/question/lesson-selectors.ts';
 import { catalog, useStore } from '../../../store/index.ts';
 import { ClientSettingsLink } from '../clients/ClientSettingsLink.tsx';
-import { OperationList } from '../clients/OperationList.tsx';
 import { PanelNote } from '../shared/parts.tsx';
 import { sidePanelText } from '../shared/text.ts';
 import { DetailsHeading } from './DetailsHeading.tsx';
@@ -41,13 +40,11 @@ export function ClientDetails({ id }: { readonly id: number }) {
   );
 }
 
-/** The recent operations of all clients. The list comes last, so that its changes don't move the button. */
 export const MoreClientDetails = (): ReactNode => (
   <>
     <PanelNote size="small">{labels.linksNote}</PanelNote>
     <div>
       <ClientSettingsLink />
     </div>
-    <OperationList />
   </>
 );
