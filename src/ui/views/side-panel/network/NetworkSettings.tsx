@@ -4,21 +4,19 @@ import { PanelSection } from '../shared/parts.tsx';
 import { SettingRow, settingEffectNotes } from '../shared/SettingRow.tsx';
 import { LinkPicker, FaultyLinks } from './FaultyLinks.tsx';
 import styles from './network.module.css';
-import { RunFacts } from './RunFacts.tsx';
 
 const labels = {
   settings: 'Delay, loss and timing',
   links: 'Links',
 } as const;
 
-/** Settings > Network: the seed, delay, loss and timing, link faults and the client settings. */
+/** Settings > Network: delay, loss and timing, link faults and the client settings. */
 export function NetworkSettings() {
   const settings = useStore((state) => state.network.settings);
   const serverCount = useStore((state) => state.serverCount);
   const notes = settingEffectNotes(settings);
   return (
     <div className={styles.panel}>
-      <RunFacts />
       <PanelSection title={labels.settings}>
         {catalog.settings
           // Settings with a scope are client settings.
