@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import { Button, Dialog } from '../../kit/controls/index.ts';
+import { markInitialFocus } from '../../kit/focus/initial-focus.ts';
 import styles from './ConfirmDialog.module.css';
 
 interface Props {
@@ -28,7 +29,9 @@ export function ConfirmDialog({ action, question, onConfirm, onClose, alternativ
           {action}
         </Button>
         {alternative && <Button onClick={() => closeAnd(alternative.onChoose)}>{alternative.label}</Button>}
-        <Button onClick={onClose}>Cancel</Button>
+        <Button ref={markInitialFocus} onClick={onClose}>
+          Cancel
+        </Button>
       </div>
     </Dialog>
   );

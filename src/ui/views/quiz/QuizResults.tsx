@@ -1,4 +1,5 @@
 import { useId, useState } from 'react';
+import { ConfirmDialog } from '../../components/confirm-dialog/ConfirmDialog.tsx';
 import { Button, icons, moveRovingFocus } from '../../kit/controls/index.ts';
 import { actions, type QuizItemVariant, type LessonProgress, useStore } from '../../store/index.ts';
 import { saveFile } from '../../components/image-export/files.ts';
@@ -76,10 +77,6 @@ export function QuizResults(props: { readonly quizItemIds: readonly string[]; re
   const { quiz, lessons } = tallyAnswers(quizItemIds, progress);
   const startedLessons = Object.keys(progress.lessons).length;
   const isEmpty = startedLessons === 0 && progress.answers.length === 0;
-  const erase = () => {
-    setConfirming(false);
-    actions.eraseProgress();
-  };
   return (
     <section className={styles.results} aria-labelledby="results">
       <h2 id="results">{quizText.results}</h2>
@@ -89,19 +86,16 @@ export function QuizResults(props: { readonly quizItemIds: readonly string[]; re
       {!isEmpty && (
         <div className={styles.actions}>
           <Button onClick={() => void exportResults()}>{quizText.export}</Button>
-          {!isConfirming && <Button onClick={() => setConfirming(true)}>{quizText.erase}</Button>}
+          <Button onClick={() => setConfirming(true)}>{quizText.erase}</Button>
         </div>
       )}
       {isConfirming && (
-        <div role="group" aria-labelledby="erase-what" className={styles.erase}>
-          <p id="erase-what">{quizText.eraseWarning(startedLessons, progress.answers.length)}</p>
-          <Button variant="danger" onClick={erase}>
-            {quizText.confirmErase}
-          </Button>
-          <Button autoFocus onClick={() => setConfirming(false)}>
-            {quizText.cancel}
-          </Button>
-        </div>
+        <ConfirmDialog
+          action={quizText.confirmErase}
+          question={quizText.eraseWarning(startedLessons, progress.answers.length)}
+          onConfirm={actions.eraseProgress}
+          onClose={() => setConfirming(false)}
+        />
       )}
     </section>
   );

@@ -61,5 +61,4 @@ export const quizText = {
   eraseWarning: (lessons: number, answers: number) =>
     `This will delete ${pluralize(answers, 'answer', 'answers')} and your progress in ${pluralize(lessons, 'lesson', 'lessons')}. You cannot undo this action.`,
   confirmErase: 'Delete',
-  cancel: 'Cancel',
 } as const;
