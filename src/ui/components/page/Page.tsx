@@ -8,7 +8,7 @@ import { pageText } from './text.ts';
 
 interface PageHeaderContent {
   /** One sentence that says what the page is for. */
-  readonly sentence: string;
+  readonly sentence?: string;
   /** The page that this one belongs to. The header links to it. */
   readonly parent?: keyof typeof pageText.names;
   /** Controls that appear at the end of the header. */
@@ -46,14 +46,15 @@ export function Page({ title, header, className, onEscape, children }: Props) {
   );
 }
 
-function PageHeader({ title, sentence, parent, controls }: PageHeaderContent & { readonly title: string }) {
+/** A page with a sidebar places the header itself. */
+export function PageHeader({ title, sentence, parent, controls }: PageHeaderContent & { readonly title: string }) {
   const parentName = useStore(({ lesson }) =>
     parent === 'run' && lesson !== null ? pageText.playgroundNameDuringLesson : parent && pageText.names[parent],
   );
   return (
     <div className={styles.header}>
       <h1>{title}</h1>
-      <p>{sentence}</p>
+      {sentence && <p>{sentence}</p>}
       <div className={styles.controls}>
         {controls}
         {parent && parentName && (

@@ -1,10 +1,9 @@
 import { HAS_STATIC_PAGES } from '../../components/page/SiteLink.tsx';
 import { PageSidebar, SidebarList } from '../../components/page-sidebar/PageSidebar.tsx';
-import { Page } from '../../components/page/Page.tsx';
+import { Page, PageHeader } from '../../components/page/Page.tsx';
 import { PageLink } from '../../components/page/PageLink.tsx';
-import { pageText } from '../../components/page/text.ts';
 import { ShortcutList, type ShortcutRow } from '../../components/shortcuts/ShortcutList.tsx';
-import { buttonClassName, cx, icons } from '../../kit/controls/index.ts';
+import { icons } from '../../kit/controls/index.ts';
 import { useStore } from '../../store/index.ts';
 import { About } from './About.tsx';
 import { CommandLine } from './CommandLine.tsx';
@@ -37,14 +36,7 @@ export function Help({ shortcuts }: HelpProps) {
       <HelpSidebar currentSection={section} />
       {/* The key resets the scroll position. The shortcuts have no controls, so the area itself takes the focus. */}
       <div key={section} className={styles.content} tabIndex={section === 'shortcuts' ? 0 : undefined}>
-        <header className={styles.header}>
-          <h1>{title}</h1>
-          <p>{sentence}</p>
-          <PageLink page="run" className={cx(buttonClassName(), styles.back)}>
-            <icons.ChevronLeft />
-            {pageText.backTo(pageText.names.run)}
-          </PageLink>
-        </header>
+        <PageHeader title={title} sentence={sentence} parent="run" />
         {section === 'legend' && <Legend />}
         {section === 'glossary' && <Glossary requestedTerm={glossaryTerm} />}
         {section === 'shortcuts' && <ShortcutList rows={shortcuts} heading="h2" />}

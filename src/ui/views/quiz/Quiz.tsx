@@ -1,12 +1,9 @@
 import { useEffect, useMemo, useState } from 'react';
 import { GiftExportButton } from '../../components/gift-export/GiftExportButton.tsx';
-import { Page } from '../../components/page/Page.tsx';
-import { PageLink } from '../../components/page/PageLink.tsx';
+import { Page, PageHeader } from '../../components/page/Page.tsx';
 import { PageLoadStatus } from '../../components/page/PageLoadStatus.tsx';
-import { pageText } from '../../components/page/text.ts';
 import { useAsyncResult } from '../../components/page/use-async-result.ts';
 import type { QuizSection } from '../../components/question/quiz-topics.ts';
-import { buttonClassName, icons } from '../../kit/controls/index.ts';
 import {
   actions,
   type QuizItemVariant,
@@ -141,14 +138,8 @@ function Questions(content: Content) {
     <>
       <QuizSidebar sections={sections} currentSectionId={sectionIdOf(visits)} progress={progress} />
       <div className={styles.content}>
-        <header className={styles.header}>
-          <h1>{quizText.heading(section?.title ?? quizText.all)}</h1>
-          <QuizSectionPicker sections={sections} currentSectionId={sectionIdOf(visits)} />
-          <PageLink page="practice" className={buttonClassName()} aria-label={pageText.backTo(pageText.names.practice)}>
-            <icons.ChevronLeft />
-            {pageText.names.practice}
-          </PageLink>
-        </header>
+        <PageHeader title={quizText.heading(section?.title ?? quizText.all)} parent="practice" />
+        <QuizSectionPicker sections={sections} currentSectionId={sectionIdOf(visits)} />
         {section && visit && question ? (
           <QuizQuestionCard
             key={`${visits.length} ${section.id} ${visit.questionIndex}`}
