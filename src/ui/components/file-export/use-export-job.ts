@@ -20,7 +20,7 @@ export interface ExportState {
 
 const IDLE: ExportState = { progress: null, message: '', hasFailed: false };
 
-/** `start` takes a function that saves a file and resolves with the file's name. */
+/** `start` takes a function that saves a file and resolves with the file's name, or with '' to report nothing. */
 export function useExportJob() {
   const [state, setState] = useState(IDLE);
   const abortController = useRef<AbortController>(null);
@@ -36,7 +36,7 @@ export function useExportJob() {
     update({ progress: 0 });
     try {
       const name = await save({ signal, reportProgress: (done, total) => update({ progress: done / total }) });
-      update({ message: fileExportText.saved(name) });
+      update({ message: name && fileExportText.saved(name) });
     } catch (error) {
       update({
         message: error instanceof ExportProblem ? error.message : fileExportText.failed(error),

@@ -1,7 +1,7 @@
-import { useState } from 'react';
+import { ExportStatus } from '../../components/file-export/ExportStatus.tsx';
+import { requireReply, useExportJob } from '../../components/file-export/use-export-job.ts';
 import { Button } from '../../kit/controls/index.ts';
 import { actions, useStore } from '../../store/index.ts';
-import { fileExportText } from '../../components/file-export/text.ts';
 import { exportFileName, saveFile } from '../../components/image-export/files.ts';
 import { SaveAsScenario } from '../../components/sharing/SaveAsScenario.tsx';
 import { runTitle } from '../../store/scenarios/run-title.ts';
@@ -10,13 +10,14 @@ import styles from './share.module.css';
 
 /** Buttons that save the run as an animation, a diagram, a handout or a data file. */
 export function ExportSection() {
-  const { status, busy, startSave } = useSaving();
+  const { state, isRunning, start } = useExportJob();
+  const startSave = (save: () => Promise<string>) => () => void (isRunning || start(save));
   const hasClientOperations = useStore((state) => state.clientOperations.length > 0);
   // A built-in lesson is printed from its article.
   const hasHandout = useStore(({ lesson }) => lesson === null || lesson.sourceScenario !== undefined);
   return (
     <div className={styles.part}>
-      <div className={styles.files} aria-busy={busy}>
+      <div className={styles.files} aria-busy={isRunning}>
         <Button onClick={() => actions.openDialog('gifExport')}>{shareText.animation}</Button>
         <Button onClick={() => actions.openDialog('mermaidExport')}>{shareText.sequenceDiagram}</Button>
         {hasHandout && <Button onClick={startSave(loadAndPrintHandout)}>{shareText.handout}</Button>}
@@ -25,9 +26,7 @@ export function ExportSection() {
         <Button onClick={startSave(saveTrace)}>{shareText.trace}</Button>
         {hasClientOperations && <Button onClick={startSave(saveHistory)}>{shareText.history}</Button>}
       </div>
-      <p role="status" className={styles.note}>
-        {status}
-      </p>
+      <ExportStatus {...state} />
       <div className={styles.line}>
         <SaveAsScenario />
       </div>
@@ -37,36 +36,16 @@ export function ExportSection() {
 
 /** Offers the run as a file when its link is too long to share. */
 export function DownloadFallback() {
-  const { status, startSave } = useSaving();
+  const { state, start } = useExportJob();
   return (
     <div className={styles.line}>
-      <Button onClick={startSave(saveScenario)}>{shareText.scenario}</Button>
-      <p role="status" className={styles.note}>
-        {status}
-      </p>
+      <Button onClick={() => void start(saveScenario)}>{shareText.scenario}</Button>
+      <ExportStatus {...state} />
     </div>
   );
 }
 
-/** Runs one save at a time, and reports the result of the latest one. */
-function useSaving() {
-  const [status, setStatus] = useState('');
-  const [busy, setBusy] = useState(false);
-  const startSave = (save: () => Promise<string>) => () => {
-    if (busy) return;
-    setBusy(true);
-    setStatus('');
-    save()
-      .then(
-        (name) => setStatus(name && fileExportText.saved(name)),
-        (error: Error) => setStatus(error.message),
-      )
-      .finally(() => setBusy(false));
-  };
-  return { status, busy, startSave };
-}
-
-// Each save function below resolves with the file's name, or throws an error with a message for the user.
+// Each save function below resolves with the file's name.
 
 const saveScenario = (): Promise<string> =>
   save('json', async () => [await actions.fetchScenarioText(runTitle(useStore.getState()))]);
@@ -109,10 +88,7 @@ async function save(
   createContent: () => Promise<BlobPart[] | null>,
 ): Promise<string> {
   const name = exportFileName(useStore.getState(), extension);
-  const content = await createContent().catch((error: unknown) => {
-    throw new Error(shareText.notSaved(name, error instanceof Error ? error.message : ''));
-  });
-  if (!content) throw new Error(shareText.notSaved(name, shareText.runUnavailable));
+  const content = requireReply(await createContent());
   saveFile(new Blob(content, { type: MIME_TYPES[extension] }), name);
   return name;
 }

@@ -177,8 +177,6 @@ export const shareText = {
   trace: 'Trace (NDJSON)',
   openArticle: 'Open',
   handout: 'Print a handout',
-  notSaved: (name: string, reason: string) => `Could not create ${name}. ${reason}`,
-  runUnavailable: 'The run is no longer available.',
 
   otherWaysToShare: 'Other ways to share',
 
