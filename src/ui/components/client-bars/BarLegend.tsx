@@ -12,23 +12,19 @@ const ITEMS = [
 
 /** The legend for the bars of client operations. Screen readers skip it, because each bar's name says the same. */
 export function BarLegend() {
-  return (
-    <BarLegendItems hasLinearizationPoints hasConflict={useStore(selectConflictingOperations).length > 0} isSingleRow />
-  );
+  return <BarLegendItems hasLinearizationPoints hasConflict={useStore(selectConflictingOperations).length > 0} />;
 }
 
 interface LegendProps {
   readonly hasLinearizationPoints: boolean;
   readonly hasConflict: boolean;
-  /** Whether to lay out the items in one wrapping row instead of two columns. */
-  readonly isSingleRow: boolean;
 }
 
 /** The legend itself. Use it directly for bars that don't come from the open run. */
-export function BarLegendItems({ hasLinearizationPoints, hasConflict, isSingleRow }: LegendProps): ReactNode {
+export function BarLegendItems({ hasLinearizationPoints, hasConflict }: LegendProps): ReactNode {
   const isShown = { done: true, point: hasLinearizationPoints, unknown: true, conflict: hasConflict };
   return (
-    <div className={styles.legend} data-in-row={isSingleRow || undefined} aria-hidden="true">
+    <div className={styles.legend} aria-hidden="true">
       {ITEMS.filter(([item]) => isShown[item]).map(([item, text]) => (
         <span key={item}>
           <i data-item={item} />

@@ -21,7 +21,7 @@ export function ConfirmDialog({ action, question, onConfirm, onClose, alternativ
     act();
   }
   return (
-    <Dialog title={action} closeLabel="Close" onClose={onClose}>
+    <Dialog title={action} onClose={onClose}>
       <p>{question}</p>
       {children}
       <div className={styles.buttons}>

@@ -13,16 +13,12 @@ import { giftText } from './text.ts';
 export function GiftExportDialog({ onClose }: { readonly onClose: () => void }) {
   const [topics, retry] = useAsyncResult(fetchQuizTopics);
   return (
-    <Dialog title={giftText.title} closeLabel={giftText.close} onClose={onClose}>
+    <Dialog title={giftText.title} onClose={onClose}>
       <p>{giftText.introduction}</p>
       {topics ? (
         <TopicForm topics={topics} />
       ) : (
-        <PageLoadStatus
-          text={topics === null ? giftText.failed : giftText.loading}
-          failed={topics === null}
-          onRetry={retry}
-        />
+        <PageLoadStatus text={giftText} failed={topics === null} onRetry={retry} />
       )}
     </Dialog>
   );

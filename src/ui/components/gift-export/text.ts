@@ -2,7 +2,6 @@ import { pluralize } from '../../../narration/index.ts';
 
 export const giftText = {
   title: 'Export quiz questions',
-  close: 'Close',
   introduction:
     'The file has the questions, their answers and the feedback, in Moodle’s GIFT format. Each topic becomes a category. Questions from lessons are not included, because they need their pictures.',
   topics: 'Topics',

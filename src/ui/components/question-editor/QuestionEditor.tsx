@@ -68,11 +68,7 @@ export function QuestionEditor({
       />
     );
   return (
-    <Dialog
-      title={newQuestion ? questionEditorText.newQuestion : questionEditorText.editQuestion}
-      closeLabel={questionEditorText.close}
-      onClose={close}
-    >
+    <Dialog title={newQuestion ? questionEditorText.newQuestion : questionEditorText.editQuestion} onClose={close}>
       <form
         className={styles.form}
         onSubmit={(event) => {

@@ -1,7 +1,6 @@
 export const questionEditorText = {
   newQuestion: 'Write a question',
   editQuestion: 'Edit the question',
-  close: 'Close',
   question: 'Question',
   option: (letter: string) => `Option ${letter}`,
   correct: 'Correct',

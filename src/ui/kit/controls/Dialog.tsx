@@ -11,7 +11,6 @@ import styles from './Dialog.module.css';
  */
 export function Dialog(props: {
   readonly title: string;
-  readonly closeLabel: string;
   readonly onClose: () => void;
   readonly className?: string | undefined;
   readonly children: ReactNode;
@@ -52,7 +51,7 @@ export function Dialog(props: {
     >
       <div className={styles.head}>
         <h2 id={titleId}>{props.title}</h2>
-        <IconButton label={props.closeLabel} variant="quiet" onClick={props.onClose}>
+        <IconButton label="Close" variant="quiet" onClick={props.onClose}>
           <Cross />
         </IconButton>
       </div>

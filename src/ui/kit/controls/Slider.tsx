@@ -1,7 +1,7 @@
 import { useId, type ReactNode } from 'react';
 import styles from './Slider.module.css';
 
-/** A range input with a label and a formatted value. */
+/** A range input with a label and a field for its value. */
 export function Slider(props: {
   readonly label: string;
   readonly value: number;
@@ -11,14 +11,14 @@ export function Slider(props: {
   /** The formatted value, such as "12 ms". */
   readonly valueText: string;
   readonly onChange: (value: number) => void;
-  /** Replaces the formatted value, for example with a field for typing the same value. */
-  readonly valueEditor?: ReactNode;
+  /** A field for typing the same value. */
+  readonly valueEditor: ReactNode;
 }) {
   const id = useId();
   return (
     <div className={styles.slider}>
       <label htmlFor={id}>{props.label}</label>
-      {props.valueEditor ?? <output htmlFor={id}>{props.valueText}</output>}
+      {props.valueEditor}
       <input
         id={id}
         type="range"

@@ -296,11 +296,11 @@ const MIN_FONT_SIZE = 13;
 
 /** `MessageShape` as a standalone inline icon. */
 export const MessageGlyph = memo(function MessageGlyph(
-  props: Omit<ShapeProps, 'unit' | 'direction' | 'minFontSize'> & { size?: number; label?: string },
+  props: Omit<ShapeProps, 'unit' | 'direction' | 'minFontSize'> & { size?: number },
 ) {
-  const { size = 22, label, ...shape } = props;
+  const { size = 22, ...shape } = props;
   return (
-    <InlineGlyph size={size} label={label} halfWidth={ICON_HALF_WIDTH}>
+    <InlineGlyph size={size} halfWidth={ICON_HALF_WIDTH}>
       <MessageShape {...shape} unit={10.5} minFontSize={(MIN_FONT_SIZE * 2 * ICON_HALF_WIDTH) / size} />
     </InlineGlyph>
   );

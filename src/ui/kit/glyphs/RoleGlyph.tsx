@@ -147,12 +147,10 @@ export function ServerShape({ id, minFontSize = 13, bullet, ...shape }: ServerSh
 }
 
 /** `RoleShape` as a standalone inline icon. */
-export const RoleGlyph = memo(function RoleGlyph(
-  props: Omit<ShapeProps, 'radius'> & { size?: number; label?: string },
-) {
-  const { size = 26, label, ...shape } = props;
+export const RoleGlyph = memo(function RoleGlyph(props: Omit<ShapeProps, 'radius'> & { size?: number }) {
+  const { size = 26, ...shape } = props;
   return (
-    <InlineGlyph size={size} label={label} halfWidth={13}>
+    <InlineGlyph size={size} halfWidth={13}>
       <RoleShape {...shape} radius={10} />
     </InlineGlyph>
   );

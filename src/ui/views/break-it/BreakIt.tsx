@@ -36,7 +36,7 @@ export function BreakIt(): ReactNode {
   return (
     <Page title={text.title} onEscape={leaveLevel}>
       {round === null || hasFailed ? (
-        <PageLoadStatus text={hasFailed ? text.failed : text.loading} failed={hasFailed} onRetry={open} />
+        <PageLoadStatus text={text} failed={hasFailed} onRetry={open} />
       ) : (
         <Round {...round} />
       )}

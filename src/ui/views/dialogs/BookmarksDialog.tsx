@@ -17,7 +17,7 @@ export function BookmarksDialog({ onClose }: { readonly onClose: () => void }) {
   const [editedId, setEditedId] = useState<number | null>(null);
   const nameUnlessEditing = (id: number, note: string, at: number) => (editedId === id ? '' : bookmarkName(note, at));
   return (
-    <Dialog title={labels.title} closeLabel={dialogText.close} onClose={onClose}>
+    <Dialog title={labels.title} onClose={onClose}>
       {bookmarks.length === 0 && <p>{labels.none}</p>}
       <ul className={styles.list}>
         {[...bookmarks]

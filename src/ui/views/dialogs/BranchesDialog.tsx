@@ -25,7 +25,7 @@ export function BranchesDialog({ onClose }: { readonly onClose: () => void }) {
     actions.showBranch(id);
   };
   return (
-    <Dialog title={labels.title} closeLabel={dialogText.close} onClose={onClose}>
+    <Dialog title={labels.title} onClose={onClose}>
       <ul ref={list} className={styles.list}>
         {branches.map((branch) => {
           const { id } = branch;

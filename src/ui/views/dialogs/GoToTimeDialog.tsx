@@ -31,7 +31,7 @@ export function GoToTimeDialog({ onClose }: { readonly onClose: () => void }) {
     actions.seek(Math.min(requestedTime, endTime));
   };
   return (
-    <Dialog title={labels.title} closeLabel={dialogText.close} onClose={onClose}>
+    <Dialog title={labels.title} onClose={onClose}>
       <form
         onSubmit={(event) => {
           event.preventDefault();

@@ -7,7 +7,7 @@ import styles from './dialogs.module.css';
 export function KeyEventsDialog({ onClose }: { readonly onClose: () => void }) {
   const selectedKinds = useStore((state) => state.keyEventKinds);
   return (
-    <Dialog title={dialogText.keyEvents.title} closeLabel={dialogText.close} onClose={onClose}>
+    <Dialog title={dialogText.keyEvents.title} onClose={onClose}>
       <fieldset className={styles.checks}>
         <legend>{dialogText.keyEvents.note}</legend>
         {KEY_EVENT_KINDS.map((kind) => (

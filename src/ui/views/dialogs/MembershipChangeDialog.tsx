@@ -48,7 +48,7 @@ export function MembershipChangeDialog({ onClose }: { readonly onClose: () => vo
     else setProblem(rejection);
   };
   return (
-    <Dialog title={labels.title} closeLabel={dialogText.close} onClose={onClose}>
+    <Dialog title={labels.title} onClose={onClose}>
       <ul ref={focusFirstServer} className={styles.members}>
         {range(1, lastServerId + 1).map((id) => (
           <li key={id}>

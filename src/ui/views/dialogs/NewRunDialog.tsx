@@ -34,7 +34,7 @@ export function NewRunDialog({ onClose }: { readonly onClose: () => void }) {
     applySizeAnd(() => actions.newRun({ servers: Number(servers), seed: Number(seed) }))();
   };
   return (
-    <Dialog title={dialogText.newRun.title} closeLabel={dialogText.close} onClose={onClose}>
+    <Dialog title={dialogText.newRun.title} onClose={onClose}>
       <form
         onSubmit={(event) => {
           event.preventDefault();

@@ -15,7 +15,7 @@ export function OperationDialog({ onClose }: { readonly onClose: () => void }) {
     actions.openSetting(`${kind}Rate`);
   };
   return (
-    <Dialog key={kind} title={dialogText[kind].title} closeLabel={dialogText.close} onClose={onClose}>
+    <Dialog key={kind} title={dialogText[kind].title} onClose={onClose}>
       <div
         ref={(element) => markInitialFocus(element?.querySelector('input:not([type=radio])') ?? null)}
         className={styles.roomy}

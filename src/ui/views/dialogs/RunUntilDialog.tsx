@@ -21,7 +21,7 @@ export function RunUntilDialog({ onClose }: { readonly onClose: () => void }) {
     actions.runUntil(condition.id, args);
   };
   return (
-    <Dialog title={labels.title} closeLabel={dialogText.close} onClose={onClose}>
+    <Dialog title={labels.title} onClose={onClose}>
       <ul className={styles.conditions}>
         {OFFERED_CONDITIONS.map((condition, i) => (
           <li key={condition.id}>

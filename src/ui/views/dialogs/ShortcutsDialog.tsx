@@ -3,7 +3,6 @@ import { ShortcutList, type ShortcutRow } from '../../components/shortcuts/Short
 import { shortcutListText } from '../../components/shortcuts/text.ts';
 import { Dialog } from '../../kit/controls/index.ts';
 import { DialogField } from './DialogField.tsx';
-import { dialogText } from './text.ts';
 
 interface ShortcutsDialogProps {
   readonly rows: readonly ShortcutRow[];
@@ -18,7 +17,7 @@ export function ShortcutsDialog({ rows, onClose }: ShortcutsDialogProps) {
     `${row.keys.join(' ')} ${row.description} ${row.condition}`.toLowerCase().includes(query),
   );
   return (
-    <Dialog title={shortcutListText.title} closeLabel={dialogText.close} onClose={onClose}>
+    <Dialog title={shortcutListText.title} onClose={onClose}>
       <DialogField
         label={shortcutListText.search}
         role="searchbox"

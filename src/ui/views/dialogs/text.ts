@@ -1,5 +1,4 @@
 export const dialogText = {
-  close: 'Close',
   newRun: {
     title: 'New run',
     servers: 'Servers',

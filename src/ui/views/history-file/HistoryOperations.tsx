@@ -101,11 +101,7 @@ function Excerpt({ summary: { verdict, conflictSize }, excerpt: { operations } }
     <>
       <HistoryChart {...sharedProps} />
       <div className={styles.legend}>
-        <BarLegendItems
-          hasLinearizationPoints={verdict === 'linearizable'}
-          hasConflict={conflictSize > 0}
-          isSingleRow
-        />
+        <BarLegendItems hasLinearizationPoints={verdict === 'linearizable'} hasConflict={conflictSize > 0} />
         <span>{historyFileText.axisNote}</span>
       </div>
       <HistoryTable {...sharedProps} isLinearized={verdict === 'linearizable'} />

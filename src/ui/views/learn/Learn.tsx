@@ -45,11 +45,7 @@ export function Learn() {
           )}
         </LearnLayout>
       ) : (
-        <PageLoadStatus
-          text={catalog === null ? learnText.failed : learnText.loading}
-          failed={catalog === null}
-          onRetry={retry}
-        />
+        <PageLoadStatus text={learnText} failed={catalog === null} onRetry={retry} />
       )}
     </Page>
   );

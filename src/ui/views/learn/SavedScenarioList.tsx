@@ -104,7 +104,7 @@ function RenameDialog({ scenario, rename, onClose }: Omit<RowProps, 'remove'> & 
   const [problem, setProblem] = useState('');
   const save = () => void rename(scenario.name, name).then((error) => (error === '' ? onClose() : setProblem(error)));
   return (
-    <Dialog title={text.rename} closeLabel="Close" onClose={onClose}>
+    <Dialog title={text.rename} onClose={onClose}>
       <form className={styles.actions} action={save}>
         <input
           ref={markInitialFocus}

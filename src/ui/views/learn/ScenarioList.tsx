@@ -14,10 +14,7 @@ export function ScenarioList({ scenarios }: { readonly scenarios: readonly Scena
   // `useAsyncResult` needs the same function on every render, and a list's scenarios never change.
   const [fetchOwnLinks] = useState(() => () => Promise.all(scenarios.map(fetchLink)));
   const [links, retry] = useAsyncResult(fetchOwnLinks);
-  if (!links) {
-    const { loading, failed } = learnText.scenarioList;
-    return <PageLoadStatus text={links === null ? failed : loading} failed={links === null} onRetry={retry} />;
-  }
+  if (!links) return <PageLoadStatus text={learnText.scenarioList} failed={links === null} onRetry={retry} />;
   return (
     <ul className={styles.list}>
       {links.map((link) => (

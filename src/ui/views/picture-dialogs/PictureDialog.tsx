@@ -10,7 +10,6 @@ import { actions, useStore } from '../../store/index.ts';
 import styles from './PictureDialog.module.css';
 
 const labels = {
-  close: 'Close',
   view: 'View',
   previous: 'Previous key event',
   next: 'Next key event',
@@ -40,7 +39,7 @@ export function PictureDialog<View extends FocusView>({
   const showsAnswerSpoilers = useStore(selectCanRevealOutcome);
   const pictureData = useScene(query);
   return (
-    <Dialog title={title} closeLabel={labels.close} onClose={onClose} className={styles.dialog}>
+    <Dialog title={title} onClose={onClose} className={styles.dialog}>
       <div className={styles.controls}>
         <ToggleGroup label={labels.view} choices={views} value={view} onChange={onViewChange} />
         <output>{labels.time(formatClock(currentTime))}</output>

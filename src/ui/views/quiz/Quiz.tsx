@@ -54,15 +54,7 @@ export function Quiz() {
   const hasLoadFailed = content === null;
   return (
     <Page title={quizText.title} className={content ? styles.page : undefined}>
-      {content ? (
-        <Questions {...content} />
-      ) : (
-        <PageLoadStatus
-          text={hasLoadFailed ? quizText.failed : quizText.loading}
-          failed={hasLoadFailed}
-          onRetry={retry}
-        />
-      )}
+      {content ? <Questions {...content} /> : <PageLoadStatus text={quizText} failed={hasLoadFailed} onRetry={retry} />}
     </Page>
   );
 }

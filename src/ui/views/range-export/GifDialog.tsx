@@ -3,7 +3,6 @@ import { ExportStatus } from '../../components/file-export/ExportStatus.tsx';
 import { fileExportText } from '../../components/file-export/text.ts';
 import { useExportJob } from '../../components/file-export/use-export-job.ts';
 import { Button, Dialog, ToggleGroup } from '../../kit/controls/index.ts';
-import { dialogText } from '../dialogs/text.ts';
 import { TimeRangeFields } from '../dialogs/TimeRangeFields.tsx';
 import { MAX_ANIMATION_SECONDS } from './animation-frames.ts';
 import { type AnimationPicture, saveAnimation, saveSlidesAnimation } from './animation.tsx';
@@ -28,7 +27,7 @@ export function GifDialog({ onClose }: { readonly onClose: () => void }) {
     else if (range !== null) void start((job) => saveAnimation(range, picture, job));
   };
   return (
-    <Dialog title={text.title} closeLabel={dialogText.close} onClose={onClose}>
+    <Dialog title={text.title} onClose={onClose}>
       <SourceChoice labels={text.sources} value={source} onChange={setSource} />
       <p>{source === 'story' ? text.storyIntro : text.intro(MAX_ANIMATION_SECONDS)}</p>
       <form onSubmit={submit}>

@@ -11,7 +11,6 @@ import { isMac } from '../../kit/platform.ts';
 import { Button, Dialog } from '../../kit/controls/index.ts';
 import { actions, type State, useStore } from '../../store/index.ts';
 import { getScenarioStepsOnBranch } from '../../store/run/story.ts';
-import { dialogText } from '../dialogs/text.ts';
 import { TimeRangeFields } from '../dialogs/TimeRangeFields.tsx';
 import { MAX_DIAGRAM_LENGTH, mermaidDiagram } from './mermaid.ts';
 import { mermaidSteps } from './mermaid-steps.ts';
@@ -46,7 +45,7 @@ export function MermaidDialog({ onClose }: { readonly onClose: () => void }) {
         : exportFileName(useStore.getState(), 'mmd', 'steps'),
     );
   return (
-    <Dialog title={text.title} closeLabel={dialogText.close} onClose={onClose}>
+    <Dialog title={text.title} onClose={onClose}>
       <SourceChoice labels={text.sources} value={source} onChange={setSource} />
       <p>
         {text.intro} {source === 'range' && text.rangeIntro}

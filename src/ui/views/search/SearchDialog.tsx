@@ -88,7 +88,7 @@ export function SearchDialog({
     event.preventDefault();
   };
   return (
-    <Dialog title={searchText.title} closeLabel={searchText.close} className={styles.search} onClose={onClose}>
+    <Dialog title={searchText.title} className={styles.search} onClose={onClose}>
       <label className={styles.field}>
         <icons.Search />
         <input
@@ -118,11 +118,7 @@ export function SearchDialog({
           onChoose={choose}
         />
       ) : (
-        <PageLoadStatus
-          text={content === null ? searchText.failed : searchText.loading}
-          failed={content === null}
-          onRetry={retry}
-        />
+        <PageLoadStatus text={searchText} failed={content === null} onRetry={retry} />
       )}
     </Dialog>
   );

@@ -16,7 +16,6 @@ const KINDS: Readonly<Record<SearchEntryKind, string>> = {
 
 export const searchText = {
   title: 'Search',
-  close: 'Close',
   placeholder: 'Ask a question or enter a term',
   loading: 'Loading…',
   failed: 'The search index could not be loaded. Check your connection and try again.',

@@ -6,7 +6,6 @@ import { useStore } from '../../store/index.ts';
 import { type PollRoom, selectPollRoom, usePolls } from '../../store/instructor-polls.ts';
 import styles from './JoinPollDialog.module.css';
 import { QrCodeDialog } from './QrCodeDialog.tsx';
-import { shareText } from './text.ts';
 import { useCloseOnPresenterRemoteKey } from './use-close-on-presenter-remote-key.ts';
 
 const labels = {
@@ -33,7 +32,7 @@ function JoinPollDialog({ room, onClose, onShowRun }: Props) {
   useCloseOnPresenterRemoteKey(onClose);
   const canStudentsReachSite = room.siteUrl !== '';
   return (
-    <Dialog title={labels.title} closeLabel={shareText.close} onClose={onClose} className={styles.dialog}>
+    <Dialog title={labels.title} onClose={onClose} className={styles.dialog}>
       <div className={styles.layout}>
         <JoinInstructions room={room} />
         <div className={styles.details}>

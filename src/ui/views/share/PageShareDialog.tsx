@@ -12,7 +12,7 @@ export function PageShareDialog({ onClose }: { readonly onClose: () => void }) {
   // A QR code is useless for a file: URL, because other devices can't open it.
   const isShareable = !actions.getShareBaseUrl().startsWith('file:');
   return (
-    <Dialog title={shareText.pageTitle} closeLabel={shareText.close} onClose={onClose} className={styles.dialog}>
+    <Dialog title={shareText.pageTitle} onClose={onClose} className={styles.dialog}>
       <div className={styles.columns} data-one-column={!isShareable || undefined}>
         <div>
           <PageLinkSection linkState={linkState} />

@@ -76,12 +76,7 @@ export function QrCodeDialog({ onClose }: { readonly onClose: () => void }) {
   const code = useMemo(() => (url === '' || isFileUrl ? null : encodeQrCode(url)), [url, isFileUrl]);
   useCloseOnPresenterRemoteKey(onClose);
   return (
-    <Dialog
-      title={title || shareText.qrCodeTitle}
-      closeLabel={shareText.close}
-      onClose={onClose}
-      className={styles.codeDialog}
-    >
+    <Dialog title={title || shareText.qrCodeTitle} onClose={onClose} className={styles.codeDialog}>
       <div className={styles.codeLayout}>
         <div className={styles.large} aria-busy={isLoading}>
           {code && <QrPicture code={code} label={shareText.qrCode} />}

@@ -105,7 +105,7 @@ export function ShareDialog({ onClose }: { readonly onClose: () => void }): Reac
   const { details } = shareText;
   const showsLink = output === 'link' || output === 'embed' || output === 'qrCode';
   return (
-    <Dialog title={shareText.title} closeLabel={shareText.close} onClose={onClose} className={styles.dialog}>
+    <Dialog title={shareText.title} onClose={onClose} className={styles.dialog}>
       <div className={styles.layout}>
         <div className={styles.outputs}>
           <ul>

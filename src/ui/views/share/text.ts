@@ -12,7 +12,6 @@ const NO_UPLOAD = 'Nothing is uploaded, and no account is needed.';
 export const shareText = {
   title: 'Share this run',
   pageTitle: 'Share this page',
-  close: 'Close',
   outputs: {
     link: 'Link',
     embed: 'Embed',

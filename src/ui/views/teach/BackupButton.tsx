@@ -59,7 +59,7 @@ export function BackupButton(): ReactNode {
     <>
       <Button onClick={() => setOutcome({ ok: true, text: '' })}>Backup ({describeLastBackup(lastBackupTime)})</Button>
       {outcome && !question && (
-        <Dialog title="Backup" closeLabel="Close" onClose={() => setOutcome(null)}>
+        <Dialog title="Backup" onClose={() => setOutcome(null)}>
           <div className={styles.backup}>
             <p>
               Your work is stored only in this browser, which can delete it. Safari does so after 7 days of browsing

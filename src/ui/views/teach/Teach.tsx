@@ -56,11 +56,7 @@ export function Teach() {
       {content ? (
         <Columns content={content} />
       ) : (
-        <PageLoadStatus
-          text={hasLoadFailed ? teachText.failed : teachText.loading}
-          failed={hasLoadFailed}
-          onRetry={retry}
-        />
+        <PageLoadStatus text={teachText} failed={hasLoadFailed} onRetry={retry} />
       )}
     </Page>
   );

@@ -26,7 +26,7 @@ export function QuizForm(): ReactNode {
   if (!topics)
     return (
       <PageLoadStatus
-        text={topics === null ? 'The questions could not be loaded.' : 'Loading the questions…'}
+        text={{ loading: 'Loading the questions…', failed: 'The questions could not be loaded.' }}
         failed={topics === null}
         onRetry={retry}
       />

@@ -54,11 +54,7 @@ export function EditDialog(props: { readonly saved: SavedAssignment; readonly on
       />
     );
   return (
-    <Dialog
-      title="Edit the assignment"
-      closeLabel="Close"
-      onClose={hasEditedQuestions ? () => setIsConfirmingDiscard(true) : onClose}
-    >
+    <Dialog title="Edit the assignment" onClose={hasEditedQuestions ? () => setIsConfirmingDiscard(true) : onClose}>
       <div className={layout.stack}>
         <form id={formId} className={layout.stack} onSubmit={save}>
           <HeaderFields

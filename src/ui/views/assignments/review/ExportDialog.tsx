@@ -60,7 +60,7 @@ export function ExportDialog({ lms, title, rows, onClose }: ExportDialogProps): 
   const download = () =>
     bytes && saveFile(new Blob([bytes], { type: 'text/csv' }), `${slugify(`${lms} grades ${title}`)}.csv`);
   return (
-    <Dialog title={`Export for ${LMS_NAMES[lms]}`} closeLabel="Close" onClose={onClose}>
+    <Dialog title={`Export for ${LMS_NAMES[lms]}`} onClose={onClose}>
       <div className={layout.stack}>
         <p className={layout.hint}>{TEXT_BY_LMS[lms].hint}</p>
         <div className={layout.row}>

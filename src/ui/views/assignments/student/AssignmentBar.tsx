@@ -76,7 +76,7 @@ function StartOverDialog(props: {
     if (problem !== '') actions.showNotice(problem);
   };
   return (
-    <Dialog title="Start over?" closeLabel="Close" onClose={onClose}>
+    <Dialog title="Start over?" onClose={onClose}>
       <div className={layout.stack}>
         <p>The task returns to its start, which replaces your saved work.</p>
         <div className={layout.row}>

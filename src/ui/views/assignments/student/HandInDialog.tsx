@@ -31,7 +31,7 @@ export function HandInDialog(props: {
     ),
   );
   return (
-    <Dialog title="Hand in" closeLabel="Close" onClose={onClose}>
+    <Dialog title="Hand in" onClose={onClose}>
       <div className={layout.stack}>
         <div role="status">{children}</div>
         {fields}

@@ -38,7 +38,7 @@ export function LogFileDialog({ files, position }: Props): ReactNode {
   const { name, lineCount } = files[file]!;
   const goToLine = (form: FormData): void => setPage(pageAround({ file, line: Number(form.get('line')) }));
   return (
-    <Dialog title={files.length > 1 ? 'Log files' : name} closeLabel="Close" onClose={close} className={styles.dialog}>
+    <Dialog title={files.length > 1 ? 'Log files' : name} onClose={close} className={styles.dialog}>
       <div className={styles.toolbar}>
         {files.length > 1 && (
           <select

@@ -27,7 +27,7 @@ export function NotesButton({ overview: { notes, omittedNoteCount }, clockNotes 
         {countLabel(count, 'note')}
       </Button>
       {isOpen && (
-        <Dialog title="Notes about this log" closeLabel="Close" onClose={() => setIsOpen(false)}>
+        <Dialog title="Notes about this log" onClose={() => setIsOpen(false)}>
           <ul className={styles.notes}>
             {clockNotes.map((note) => (
               <li key={note}>{note}</li>

@@ -114,7 +114,6 @@ function MissingFields(props: { readonly fields: readonly string[]; readonly for
       {isGuideOpen && (
         <Dialog
           title="Print one line per state change"
-          closeLabel="Close"
           className={resultStyles.wideDialog}
           onClose={() => setIsGuideOpen(false)}
         >

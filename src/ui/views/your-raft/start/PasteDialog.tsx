@@ -21,7 +21,7 @@ export function PasteDialog({ onClose }: { readonly onClose: () => void }): Reac
     open(text.slice(0, selectionStart) + pastedText + text.slice(selectionEnd));
   };
   return (
-    <Dialog title="Paste a log" closeLabel="Close" onClose={onClose} className={styles.pasteDialog}>
+    <Dialog title="Paste a log" onClose={onClose} className={styles.pasteDialog}>
       <form
         onSubmit={(event) => {
           event.preventDefault();
