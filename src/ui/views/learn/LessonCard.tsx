@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import { AppLink } from '../../components/page/PageLink.tsx';
 import { icons } from '../../kit/controls/index.ts';
 import type { Lesson } from '../../../content/lessons/types.ts';
 import { SCENARIO_LISTINGS } from '../../../content/scenarios/families.ts';
@@ -8,7 +9,6 @@ import { Thumbnail } from '../../components/scenario-preview/Thumbnail.tsx';
 import { lessonPreviewRequest } from '../../components/scenario-preview/use-preview.ts';
 import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import { lessonsOfScenario } from './lesson-scenarios.ts';
-import { RunLink } from './RunLink.tsx';
 import { ScenarioList } from './ScenarioList.tsx';
 import { learnText } from './text.ts';
 import styles from './LessonCard.module.css';
@@ -37,9 +37,9 @@ export function LessonCard({ catalog, lesson, sequenceId, subtitle, isSuggested 
   return (
     <li className={styles.card} data-suggested={isSuggested || undefined}>
       <div className={styles.row}>
-        <RunLink
+        <AppLink
           className={styles.link}
-          fragment={`lesson/${lesson.id}`}
+          href={`#lesson/${lesson.id}`}
           onOpen={() => void actions.openLesson(lesson.id, { sequenceId })}
           title={lesson.goal}
           data-card
@@ -72,7 +72,7 @@ export function LessonCard({ catalog, lesson, sequenceId, subtitle, isSuggested 
               )}
             </span>
           </span>
-        </RunLink>
+        </AppLink>
         {scenarios.length > 0 && (
           <button
             type="button"

@@ -1,10 +1,10 @@
 import { useState } from 'react';
 import type { ScenarioListing } from '../../../content/scenarios/families.ts';
+import { AppLink } from '../../components/page/PageLink.tsx';
 import { icons } from '../../kit/controls/index.ts';
 import { actions, type LibraryCard, useStore } from '../../store/index.ts';
 import { PageLoadStatus } from '../../components/page/PageLoadStatus.tsx';
 import { useAsyncResult } from '../../components/page/use-async-result.ts';
-import { RunLink } from './RunLink.tsx';
 import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import { learnText } from './text.ts';
 import styles from './ScenarioList.module.css';
@@ -36,9 +36,9 @@ async function fetchLink({ name }: ScenarioListing): Promise<LinkProps> {
 function ScenarioLink({ name, title, goal }: LinkProps) {
   const isDone = useStore((state) => state.completedScenarios.includes(name));
   return (
-    <RunLink
+    <AppLink
       className={styles.link}
-      fragment={name}
+      href={`#${name}`}
       onOpen={() => void actions.openScenario(name, { playing: false })}
       data-card // The arrow keys move the focus among the links that have this attribute.
     >
@@ -56,6 +56,6 @@ function ScenarioLink({ name, title, goal }: LinkProps) {
           <SubscriptText text={goal} />
         </span>
       </span>
-    </RunLink>
+    </AppLink>
   );
 }

@@ -1,4 +1,4 @@
-import { type ComponentType, type ReactNode, useCallback, useEffect, useMemo, useRef, useState } from 'react';
+import { type ComponentType, type ReactNode, useCallback, useMemo, useRef, useState } from 'react';
 import { ExportStatus } from '../../components/file-export/ExportStatus.tsx';
 import { fileExportText } from '../../components/file-export/text.ts';
 import { type ExportJob, useExportJob } from '../../components/file-export/use-export-job.ts';
@@ -287,18 +287,7 @@ async function present(story: Story | null | undefined, closeDialog: () => void)
 
 /** The hash of the simulation's state, by which two devices can compare runs. */
 function StateHash(): ReactNode {
-  const [stateHash, setStateHash] = useState('');
-  const pausedMomentKey = usePauseAndMomentKey();
-  useEffect(() => {
-    if (pausedMomentKey === '') return;
-    let isCurrent = true;
-    actions.fetchStateHash().then(
-      (hash) => isCurrent && setStateHash(hash ?? ''),
-      () => undefined,
-    );
-    return () => {
-      isCurrent = false;
-    };
-  }, [pausedMomentKey]);
+  const momentKey = usePauseAndMomentKey();
+  const [stateHash] = useAsyncResult(useCallback(async () => momentKey && actions.fetchStateHash(), [momentKey]));
   return <p className={shared.note}>{stateHash && shareText.stateHash(stateHash)}</p>;
 }

@@ -1,8 +1,8 @@
-import type { MouseEvent, ReactNode } from 'react';
-import { writeLessonLink } from '../../../../formats/link/readable/writer.ts';
+import type { ReactNode } from 'react';
 import { placeText } from '../../../../log-analysis/code-place.ts';
 import { countLabel } from '../../../../narration/core/numbers.ts';
 import type { QuotedEvidence, QuotedFinding, ObservedRunReport } from '../../../../workers/log-viewer/protocol.ts';
+import { AppLink } from '../../../components/page/PageLink.tsx';
 import { buttonClassName } from '../../../kit/controls/index.ts';
 import { actions } from '../../../store/index.ts';
 import { yourRaftActions } from '../../../store/your-raft/index.ts';
@@ -159,19 +159,10 @@ const LESSON_TOPICS: Readonly<Record<string, string>> = {
   'snapshot-meets-log': 'snapshots',
 };
 
-/** A lesson link without a step resumes where the student stopped. */
-const NO_STEP = '';
-
 function LessonLink({ lesson }: { readonly lesson: string }): ReactNode {
-  const open = (event: MouseEvent): void => {
-    // With a modifier key, the browser opens the link in a new tab or window.
-    if (event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;
-    event.preventDefault();
-    void actions.openLesson(lesson);
-  };
   return (
-    <a className={buttonClassName()} href={writeLessonLink(lesson, NO_STEP)} onClick={open}>
+    <AppLink className={buttonClassName()} href={`#lesson/${lesson}`} onOpen={() => void actions.openLesson(lesson)}>
       Open the lesson on {LESSON_TOPICS[lesson] ?? 'this rule'}
-    </a>
+    </AppLink>
   );
 }
