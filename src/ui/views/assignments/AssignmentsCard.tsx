@@ -54,11 +54,7 @@ function AssignmentItem({ saved }: { readonly saved: SavedAssignment }): ReactNo
       <p className={layout.hint}>
         {describeKindOrQuestionCount(assignment)} · {result}
       </p>
-      {isGraded && (
-        <div className={styles.bar}>
-          <div style={{ width: `${(100 * passedCount) / grades.length}%` }} />
-        </div>
-      )}
+      {isGraded && <progress value={passedCount} max={grades.length} aria-hidden="true" />}
       <div className={layout.row}>
         {!isGraded && <CopyLinkButton fragment={linkFragment} title={assignment.title} />}
         <PageLink page="assignments" section={id} className={buttonClassName()} aria-description={assignment.title}>

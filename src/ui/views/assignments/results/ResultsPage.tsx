@@ -127,9 +127,7 @@ function Result({ text, place, isTask, planItem, total, rightCount, answers, hin
         <b>
           {rightCount} of {total} {isTask ? 'solved it' : 'got it right'}
         </b>
-        <span className={styles.bar}>
-          <span style={{ width: `${(100 * rightCount) / total}%` }} />
-        </span>
+        <progress className={styles.bar} value={rightCount} max={total} aria-hidden="true" />
         {planItem && <AddToPlanButton item={planItem} label="Add to the next lecture" subject={text} />}
       </div>
       {commonMistake && (
