@@ -1,4 +1,4 @@
-import { Button, IconButton, icons } from '../../kit/controls/index.ts';
+import { Button, buttonClassName, IconButton, icons } from '../../kit/controls/index.ts';
 import { formatClock } from '../../../narration/core/numbers.ts';
 import { actions, useStore } from '../../store/index.ts';
 import { RunOverview } from '../../views/playback-controls/RunOverview.tsx';
@@ -44,7 +44,7 @@ export function EmbedPlaybackControls({ onPlay }: { readonly onPlay: () => void 
       <span className={styles.clock} translate="no">
         {clock}
       </span>
-      <OpenLink className={styles.open} label={embedText.openIn(clock)}>
+      <OpenLink className={buttonClassName()} label={embedText.openIn(clock)}>
         {embedText.open}
       </OpenLink>
     </section>

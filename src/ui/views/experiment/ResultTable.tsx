@@ -1,3 +1,4 @@
+import { Button } from '../../kit/controls/index.ts';
 import {
   type TrialTime,
   getTrialTime,
@@ -89,14 +90,13 @@ function Quantile({
       {trial === null ? (
         <span className={styles.plain}>{text}</span>
       ) : (
-        <button
-          type="button"
+        <Button
           className={styles.figure}
           aria-label={experimentText.open(series.setting.label, experimentText.quantileNames[quantile], text)}
           onClick={() => void openTrial(series.setting, trial.seed)}
         >
           {text}
-        </button>
+        </Button>
       )}
       {paperTime !== null && <small>{experimentText.paper(electionTimeText(paperTime))}</small>}
     </td>
