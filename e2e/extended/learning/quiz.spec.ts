@@ -1,3 +1,4 @@
+import { readFile } from 'node:fs/promises';
 import { expect, test } from '../../support/test.ts';
 
 test('nothing moves when an answer is chosen, even on a phone', async ({ page }) => {
@@ -21,4 +22,13 @@ test('nothing moves when an answer is chosen, even on a phone', async ({ page })
       expect(await positions()).toEqual(before);
     }
   }
+});
+
+test('Teach exports the quiz for Moodle, with a category for each topic', async ({ page }) => {
+  await page.goto('./#teach');
+  const download = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'export the quiz questions' }).click();
+  const text = await readFile(await (await download).path(), 'utf8');
+  expect(text.match(/^\$CATEGORY: .*Raft\//gm)!.length).toBeGreaterThan(3);
+  await expect(page.getByRole('listitem').getByText(/select “GIFT format”/)).toBeVisible();
 });

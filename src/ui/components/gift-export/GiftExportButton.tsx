@@ -1,20 +1,23 @@
-import { type ReactNode, useState } from 'react';
-import { createPortal } from 'react-dom';
-import { lazyComponent } from '../../kit/lazy-component.tsx';
+import type { ReactNode } from 'react';
+import { actions } from '../../store/index.ts';
+import { fetchQuizTopics } from '../question/quiz-topics.ts';
 import styles from './GiftExport.module.css';
 
-const GiftExportDialog = lazyComponent(async () => (await import('./GiftExportDialog.tsx')).GiftExportDialog);
-
-/** Looks like a link, and opens the dialog that exports the quiz for Moodle. */
-export function GiftExportButton({ children }: { readonly children: ReactNode }) {
-  const [isOpen, setOpen] = useState(false);
-  return (
-    <>
-      <button type="button" className={styles.link} aria-haspopup="dialog" onClick={() => setOpen(true)}>
-        {children}
-      </button>
-      {/* The button may be in a paragraph, which can't contain a dialog. */}
-      {isOpen && createPortal(<GiftExportDialog onClose={() => setOpen(false)} />, document.body)}
-    </>
+async function exportQuiz(): Promise<void> {
+  const { downloadGiftCategories } = await import('./download.ts');
+  const categories = (await fetchQuizTopics()).map(({ title, questions }) => ({
+    path: [title],
+    questions: questions.map(({ variant }) => variant),
+  }));
+  downloadGiftCategories('Raftarium quiz', categories);
+  actions.showNotice(
+    'Saved the questions, with a category for each topic. In Moodle, open the question bank, choose Import, and select “GIFT format”.',
   );
 }
+
+/** Looks like a link, and downloads the whole quiz for Moodle. */
+export const GiftExportButton = ({ children }: { readonly children: ReactNode }): ReactNode => (
+  <button type="button" className={styles.link} onClick={() => void exportQuiz()}>
+    {children}
+  </button>
+);
