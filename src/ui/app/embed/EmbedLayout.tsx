@@ -1,11 +1,10 @@
 import { useEffect, useLayoutEffect, useState } from 'react';
 import { disabledRulesSummary } from '../../../narration/rules/disabled-rules.ts';
+import { StatusHeadline } from '../../components/headline/StatusHeadline.tsx';
 import { loadWhenAvailable } from '../../kit/downloads/missing-parts.ts';
-import { TermBullet } from '../../kit/glyphs/index.ts';
 import { lazyComponent } from '../../kit/lazy-component.tsx';
 import { actions, useStore, type State } from '../../store/index.ts';
 import { afterFirstPaint } from '../../components/loading/first-paint.ts';
-import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import { ClusterView } from '../../views/cluster/ClusterView.tsx';
 import { useSteppedEventText } from '../../components/headline/use-stepped-event-text.ts';
 import { Frame, type FrameRegions, LoadingPlaceholder } from '../frame/Frame.tsx';
@@ -38,8 +37,6 @@ const regionsByView: Readonly<Record<View, FrameRegions>> = {
   logs: { fullArea: <EmbedLogs termsOnly={false} /> },
   'space-time': { fullArea: <SpaceTime isEmbedded /> },
 };
-
-const TERM_BULLET_SIZE = 34;
 
 const closeDialog = () => actions.openDialog('none');
 
@@ -126,16 +123,11 @@ function EmbedHeadline() {
   const warning = useStore(({ disabledRules }) => disabledRulesSummary(disabledRules));
   const detail = [warning, stepText === '' && title].filter(Boolean).join(' · ');
   return (
-    <header className={styles.headline} data-violation={isViolation || undefined}>
-      <TermBullet term={term} size={TERM_BULLET_SIZE} label={`term ${term}`} />
-      <h1 data-step={stepText !== '' || undefined}>
-        <SubscriptText text={stepText || text || appText.loading} />
-      </h1>
-      {detail !== '' && (
-        <p>
-          <SubscriptText text={detail} />
-        </p>
-      )}
+    <header className={styles.headline} data-layout="short">
+      <StatusHeadline
+        {...{ term, detail, isViolation }}
+        text={stepText.replace(/\.$/, '') || text || appText.loading}
+      />
     </header>
   );
 }
