@@ -2,6 +2,7 @@
 import { missingParts } from '../kit/downloads/missing-parts.ts';
 import '../kit/tokens.css';
 import '../kit/base.css';
+import '../kit/shared.css';
 import './first-screen/first-screen.css';
 import { type ReactNode, startTransition, useEffect } from 'react';
 import type { Root } from 'react-dom/client';
