@@ -20,7 +20,7 @@ export function PageSidebar({ label, title, subtitle, footer, className, childre
     <nav className={cx(styles.sidebar, className)} aria-label={label}>
       <header className={styles.header}>
         <p className={styles.title}>{title}</p>
-        {subtitle && <p className={styles.subtitle}>{subtitle}</p>}
+        {subtitle && <p className="hint">{subtitle}</p>}
       </header>
       {children}
       {footer && <div className={styles.footer}>{footer}</div>}

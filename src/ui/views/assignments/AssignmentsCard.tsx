@@ -7,7 +7,6 @@ import { Button, buttonClassName, icons } from '../../kit/controls/index.ts';
 import { type SavedAssignment, useSavedAssignments } from '../../store/assignments/index.ts';
 import styles from './AssignmentsCard.module.css';
 import { downloadGrades } from './shared/downloads.ts';
-import layout from './shared/layout.module.css';
 import { describeKindOrQuestionCount } from './shared/text.ts';
 import { useStudentLinkHash } from './shared/use-links.ts';
 import { useHasStaleGrades } from './shared/use-stale-grades.ts';
@@ -25,7 +24,7 @@ export function AssignmentsCard(): ReactNode {
           New
         </PageLink>
       </div>
-      <p className={layout.hint}>
+      <p className="hint">
         {list.length === 0
           ? 'Assign the core course, Break it, your own task, a log puzzle or a quiz. Students hand in a link, and you grade all links here.'
           : 'Students hand in a link. Grading replays their moves.'}
@@ -51,11 +50,11 @@ function AssignmentItem({ saved }: { readonly saved: SavedAssignment }): ReactNo
   return (
     <li className={styles.item}>
       <h3>{assignment.title}</h3>
-      <p className={layout.hint}>
+      <p className="hint">
         {describeKindOrQuestionCount(assignment)} · {result}
       </p>
       {isGraded && <progress value={passedCount} max={grades.length} aria-hidden="true" />}
-      <div className={layout.row}>
+      <div className="control-row">
         {!isGraded && <CopyLinkButton fragment={linkFragment} title={assignment.title} />}
         <PageLink page="assignments" section={id} className={buttonClassName()} aria-description={assignment.title}>
           {isGraded ? 'Review' : 'Grade submissions'}
@@ -66,7 +65,7 @@ function AssignmentItem({ saved }: { readonly saved: SavedAssignment }): ReactNo
           </Button>
         )}
       </div>
-      {needsReview && <p className={layout.hint}>Choose Review first, to check the scores against the answer key.</p>}
+      {needsReview && <p className="hint">Choose Review first, to check the scores against the answer key.</p>}
     </li>
   );
 }

@@ -73,7 +73,7 @@ function SubmissionDetails({
           )}
           <Work {...{ submission, grade }} assignment={saved?.assignment} />
           {!saved && (
-            <p className={layout.hint}>
+            <p className="hint">
               This link is complete and can be handed in. The instructor grades it under Teach, with the assignment.
             </p>
           )}
@@ -148,7 +148,7 @@ function SubmittedRun({ sharedRun }: { readonly sharedRun: SharedRun }): ReactNo
         The run has {pluralize(actionsAmong(run.commands).length, 'action', 'actions')} and is graded at{' '}
         {formatClock(moment.now)} s.
       </p>
-      <div className={layout.row}>
+      <div className="control-row">
         <Button variant="primary" onClick={() => void openSubmittedRun(sharedRun).then(setProblem)}>
           Open the run
         </Button>

@@ -11,7 +11,7 @@ export function KeyEventsDialog({ onClose }: { readonly onClose: () => void }) {
       <fieldset className={styles.checks}>
         <legend>{dialogText.keyEvents.note}</legend>
         {KEY_EVENT_KINDS.map((kind) => (
-          <label key={kind}>
+          <label key={kind} className="checkbox-label">
             <input
               type="checkbox"
               checked={selectedKinds.includes(kind)}

@@ -138,7 +138,7 @@ function QuizQuestion({ dueItem, takesFocus, onNext }: QuestionProps) {
         {chosenIndex !== null && <OptionFeedback question={dueItem.variant} option={chosenIndex} />}
       </div>
       {chosenIndex !== null && (
-        <div className={styles.buttonRow}>
+        <div className="control-row">
           {onNext && <Button onClick={onNext}>{lessonPlayerText.nextQuestion}</Button>}
           <Button onClick={() => void actions.openQuizExampleRun(dueItem.item.id)}>
             {lessonPlayerText.showExampleRun}

@@ -32,7 +32,7 @@ export function PuzzleLogs({ puzzle, logs, ranges = [] }: Props): ReactNode {
       <div className={styles.scroller} role="group" aria-label="Logs" tabIndex={0}>
         <SmallLogTable className={styles.logs} indexes={indexes} rows={rows} noteTitle="Current term" />
       </div>
-      <p className={styles.hint}>
+      <p className="hint">
         Each entry shows its term. {puzzle.firstIndex > 1 && omittedEntriesText(puzzle.firstIndex)}
       </p>
       {ranges.length > 0 && <EntryLegend />}

@@ -64,7 +64,7 @@ export function PuzzleFields(
         <p>{labels.winnersHint(electability.term)}</p>
         <div className={styles.servers}>
           {candidateIds.map((id) => (
-            <label key={id}>
+            <label className="checkbox-label" key={id}>
               <input
                 type="checkbox"
                 checked={answers.winners.includes(id)}

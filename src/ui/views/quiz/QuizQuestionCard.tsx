@@ -105,11 +105,11 @@ export function QuizQuestionCard({
       </div>
       {/* This hint is below the buttons and present until submission, so that nothing moves when an option is chosen. */}
       {!isSubmitted && (
-        <p id="submit-hint" className={styles.small}>
+        <p id="submit-hint" className="hint">
           {chosenIndex === NOTHING_CHOSEN ? quizText.chooseFirst : quizText.thenSubmit}
         </p>
       )}
-      {footnote !== '' && <p className={styles.small}>{footnote}</p>}
+      {footnote !== '' && <p className="hint">{footnote}</p>}
     </section>
   );
 }

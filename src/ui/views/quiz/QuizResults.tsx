@@ -82,7 +82,7 @@ export function QuizResults(props: { readonly quizItemIds: readonly string[]; re
       <h2 id="results">{quizText.results}</h2>
       <p>{quizText.quizScore(quiz.correctCount, quiz.total)}</p>
       <p>{quizText.predictions(lessons.correctCount, lessons.total)}</p>
-      <p className={styles.small}>{hasStorageProblem ? quizText.storageProblem : quizText.storageNote}</p>
+      <p className="hint">{hasStorageProblem ? quizText.storageProblem : quizText.storageNote}</p>
       {!isEmpty && (
         <div className={styles.actions}>
           <Button onClick={() => void exportResults()}>{quizText.export}</Button>

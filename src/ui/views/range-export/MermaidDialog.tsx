@@ -53,7 +53,7 @@ export function MermaidDialog({ onClose }: { readonly onClose: () => void }) {
       {source === 'range' && (
         <>
           <TimeRangeFields {...fields} />
-          <label className={styles.check}>
+          <label className="checkbox-label">
             <input
               type="checkbox"
               checked={includesHeartbeats}

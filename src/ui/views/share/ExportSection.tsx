@@ -27,7 +27,7 @@ export function ExportSection() {
         {hasClientOperations && <Button onClick={startSave(saveHistory)}>{shareText.history}</Button>}
       </div>
       <ExportStatus {...state} />
-      <div className={styles.line}>
+      <div className="control-row">
         <SaveAsScenario />
       </div>
     </div>
@@ -38,7 +38,7 @@ export function ExportSection() {
 export function DownloadFallback() {
   const { state, start } = useExportJob();
   return (
-    <div className={styles.line}>
+    <div className="control-row">
       <Button onClick={() => void start(saveScenario)}>{shareText.scenario}</Button>
       <ExportStatus {...state} />
     </div>

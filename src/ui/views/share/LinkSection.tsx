@@ -22,7 +22,7 @@ export function PageLinkSection({ linkState }: { readonly linkState: ShareLinkSt
   return (
     <div className={styles.part}>
       <label htmlFor={id}>{shareText.link}</label>
-      <div className={styles.line}>
+      <div className="control-row">
         <input
           ref={field}
           id={id}
@@ -130,7 +130,7 @@ export function BaseUrlSection({
       }}
     >
       <label htmlFor={id}>{shareText.baseUrl}</label>
-      <div className={styles.line}>
+      <div className="control-row">
         <input
           ref={field}
           id={id}

@@ -144,7 +144,7 @@ export function ShareDialog({ onClose }: { readonly onClose: () => void }): Reac
           <div className={styles.options}>
             {showsLink && <LinkTargetPicker opensAt={opensAt} onOpensAt={setOpensAt} />}
             {(output === 'link' || output === 'embed') && (
-              <div className={shared.line}>
+              <div className="control-row">
                 <input
                   ref={field}
                   className={shared.field}

@@ -44,7 +44,7 @@ function MaterialNotes({ material }: { readonly material: TeachingMaterial }) {
   const { title, fragment, goal, misconception, correction, instructorNotes, activities, references } = material;
   return (
     <div className={styles.details}>
-      <div className={styles.actions}>
+      <div className="control-row">
         <Button variant="primary" onClick={() => void presentMaterial(material)}>
           <icons.Play />
           {teachText.present}

@@ -50,15 +50,15 @@ export function AssignmentForm(props: {
         </div>
         {outputs}
         {outputs && (
-          <p className={layout.hint}>
+          <p className="hint">
             <b>For homework.</b> The link for students has no solution.
           </p>
         )}
-        <div className={layout.row}>
+        <div className="control-row">
           <Button variant="primary" unavailable={!isComplete} aria-describedby={statusId} onClick={save}>
             Create assignment
           </Button>
-          <p className={layout.hint}>You get the link for students next.</p>
+          <p className="hint">You get the link for students next.</p>
         </div>
         {isComplete && result.kind !== 'course' && (
           <section className={layout.card} aria-labelledby={`${statusId}-preview`}>

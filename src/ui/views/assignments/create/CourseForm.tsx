@@ -8,7 +8,6 @@ import { readAssignment, writeAssignment } from '../../../../formats/assignment/
 import type { CourseItem } from '../../../../formats/assignment/types.ts';
 import { SubscriptText } from '../../../components/text/SubscriptText.tsx';
 import { actions } from '../../../store/index.ts';
-import layout from '../shared/layout.module.css';
 import { Remark } from '../shared/Remark.tsx';
 import { describeItems } from '../shared/text.ts';
 import { useLatestResult } from '../shared/use-latest-result.ts';
@@ -78,7 +77,7 @@ function CourseForm(props: {
   const remarks = items && <Remark tone="success">The assignment has {describeItems(items)}.</Remark>;
   return (
     <AssignmentForm {...{ defaultTitle, remarks }} result={toResult()}>
-      <p className={layout.hint}>{children}</p>
+      <p className="hint">{children}</p>
       <div>
         {groups.map((group) => (
           <details key={group.title} className={styles.topic} open={groups.length === 1 || undefined}>

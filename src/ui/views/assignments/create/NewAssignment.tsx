@@ -46,7 +46,7 @@ export function NewAssignment({ kind }: { readonly kind: keyof typeof FORMS }): 
     >
       <div className={layout.columns}>
         <div className={cx(layout.stack, layout.wide)}>
-          <div className={layout.row}>
+          <div className="control-row">
             <ToggleGroup
               label="Kind of assignment"
               choices={KINDS}

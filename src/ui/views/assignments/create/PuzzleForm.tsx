@@ -8,7 +8,6 @@ import { actions, useStore } from '../../../store/index.ts';
 import { createEditorForm, exampleDrafts, toLogPuzzle } from '../../log-editor/draft.ts';
 import { logEditorText } from '../../log-editor/text.ts';
 import type { AssignmentHeader } from '../shared/HeaderFields.tsx';
-import layout from '../shared/layout.module.css';
 import { Remark } from '../shared/Remark.tsx';
 import { describePuzzleAnswers } from '../shared/text.ts';
 import { AssignmentForm, type FormResult, toFormResult } from './AssignmentForm.tsx';
@@ -26,11 +25,11 @@ export function PuzzleForm(): ReactNode {
   );
   return (
     <AssignmentForm defaultTitle={DEFAULT_TITLE} result={result} remarks={remarks}>
-      <p className={layout.hint}>
+      <p className="hint">
         Students say which servers can win an election and which entries are safe. The Log puzzles page solves any logs
         that a student types in, so use this for practice or in a supervised test.
       </p>
-      <div className={layout.row}>
+      <div className="control-row">
         <PageLink page="logEditor" section={puzzle ? '' : 'editor'} className={buttonClassName()}>
           {puzzle ? 'Edit the logs' : 'Enter logs'}
         </PageLink>

@@ -6,7 +6,6 @@ import { useAsyncResult } from '../../../components/page/use-async-result.ts';
 import { fetchQuizTopics, type QuizSection } from '../../../components/question/quiz-topics.ts';
 import { Prose } from '../../../components/text/Prose.tsx';
 import type { QuizItemVariant } from '../../../store/index.ts';
-import layout from '../shared/layout.module.css';
 import { QuestionList } from '../shared/QuestionList.tsx';
 import { Remark } from '../shared/Remark.tsx';
 import { describeKindOrQuestionCount } from '../shared/text.ts';
@@ -47,13 +46,13 @@ export function QuizForm(): ReactNode {
   return (
     <AssignmentForm defaultTitle={DEFAULT_TITLE} result={result} remarks={remarks}>
       <h2>Your own questions</h2>
-      <p className={layout.hint}>Students can’t look up these answers. Your questions come first in the quiz.</p>
+      <p className="hint">Students can’t look up these answers. Your questions come first in the quiz.</p>
       <QuestionList
         questions={ownQuestions}
         onChange={(changedList) => useDraft.setState({ ownQuestions: changedList })}
       />
       <h2>Built-in questions</h2>
-      <p className={layout.hint}>These questions are also in the practice quiz, where students can see the answers.</p>
+      <p className="hint">These questions are also in the practice quiz, where students can see the answers.</p>
       <div>
         {topics.map((topic) => (
           <Topic key={topic.id} topic={topic} chosenKeys={questionKeys} />

@@ -35,7 +35,7 @@ export function TaskForm(): ReactNode {
     <section className={layout.card} aria-label="Contents">
       <h2>First, solve the task yourself</h2>
       <p>Take the steps in Step by step. Then choose Share, and Make it a task.</p>
-      <div className={layout.row}>
+      <div className="control-row">
         <Button variant="primary" onClick={() => void actions.startSteps()}>
           Open Step by step
         </Button>
@@ -61,7 +61,7 @@ function TaskFields({ material }: { readonly material: TaskMaterial }): ReactNod
   const otherGoals = goals.filter((goal) => !mainGoals.includes(goal));
   const goalBox = ({ text, holdsAtStart }: TaskMaterial['goals'][number]): ReactNode => (
     <Checkbox key={text} values={[text]} chosen={chosenTexts} onChange={(texts) => useDraft.setState({ goals: texts })}>
-      {text} {holdsAtStart && <span className={layout.hint}>Already true at the start.</span>}
+      {text} {holdsAtStart && <span className="hint">Already true at the start.</span>}
     </Checkbox>
   );
   return (
@@ -85,7 +85,7 @@ function TaskFields({ material }: { readonly material: TaskMaterial }): ReactNod
       </label>
       <fieldset className={styles.choices}>
         <legend>Goal</legend>
-        <p className={layout.hint}>
+        <p className="hint">
           These hold after your last step. Students must meet all that you choose. A goal that names a term is out of
           reach after one election too many.
         </p>
@@ -100,7 +100,7 @@ function TaskFields({ material }: { readonly material: TaskMaterial }): ReactNod
       </fieldset>
       <fieldset className={styles.choices}>
         <legend>Allowed actions</legend>
-        <p className={layout.hint}>Those of your own steps are always allowed.</p>
+        <p className="hint">Those of your own steps are always allowed.</p>
         <div className={styles.twoColumns}>
           {listActionChoices(rules.actions).map(({ label, isUsed }) => (
             <Checkbox
@@ -128,7 +128,7 @@ function TaskFields({ material }: { readonly material: TaskMaterial }): ReactNod
         maxLength={ASSIGNMENT_LIMITS.hint}
         onChange={(text) => useDraft.setState({ question: text })}
       />
-      <div className={layout.row}>
+      <div className="control-row">
         <PageLink page="run" className={buttonClassName()}>
           Edit the steps
         </PageLink>

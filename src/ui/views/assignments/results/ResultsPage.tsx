@@ -118,12 +118,12 @@ function Result({ text, place, isTask, planItem, total, rightCount, answers, hin
   return (
     <li className={layout.card}>
       <div>
-        <p className={layout.hint}>{place}</p>
+        <p className="hint">{place}</p>
         <h2 className={styles.question}>
           <Prose text={text} isInsideControl />
         </h2>
       </div>
-      <div className={layout.row}>
+      <div className="control-row">
         <b>
           {rightCount} of {total} {isTask ? 'solved it' : 'got it right'}
         </b>
@@ -135,7 +135,7 @@ function Result({ text, place, isTask, planItem, total, rightCount, answers, hin
           Most common wrong answer, from {students(commonMistake.count)}: <b>{commonMistake.text}</b>
         </p>
       )}
-      {details.some(Boolean) && <p className={layout.hint}>{details.filter(Boolean).join(' ')}</p>}
+      {details.some(Boolean) && <p className="hint">{details.filter(Boolean).join(' ')}</p>}
       {answers.length > 0 && (
         <details className={styles.answers}>
           <summary>All answers</summary>

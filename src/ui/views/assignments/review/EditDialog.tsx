@@ -12,7 +12,6 @@ import { type AssignmentHeader, HeaderFields } from '../shared/HeaderFields.tsx'
 import layout from '../shared/layout.module.css';
 import { QuestionList } from '../shared/QuestionList.tsx';
 import { Remark } from '../shared/Remark.tsx';
-import styles from './review.module.css';
 
 /** Edits an assignment's header (its title and instructions) and a quiz's questions. Other kinds are corrected in their file. */
 export function EditDialog(props: { readonly saved: SavedAssignment; readonly onClose: () => void }): ReactNode {
@@ -73,7 +72,7 @@ export function EditDialog(props: { readonly saved: SavedAssignment; readonly on
           />
         )}
         {edited.kind !== 'quiz' && (
-          <div className={layout.row}>
+          <div className="control-row">
             <FileChooser
               label="Open a corrected task.json"
               accept=".json,application/json"
@@ -82,7 +81,7 @@ export function EditDialog(props: { readonly saved: SavedAssignment; readonly on
           </div>
         )}
         {edited.kind === 'quiz' && isNewVersion && (
-          <label className={styles.option}>
+          <label className="checkbox-label">
             <input
               type="checkbox"
               checked={acceptsEarlier}
@@ -102,14 +101,14 @@ export function EditDialog(props: { readonly saved: SavedAssignment; readonly on
               Saving grades the stored submissions again. A link that you have already handed out still works.
             </Remark>
           ) : (
-            <p className={layout.hint}>
+            <p className="hint">
               A new title or new instructions change the link for students. A link that you have already handed out
               keeps its old text, and its submissions still count.
             </p>
           )}
         </div>
         {problem !== '' && <Remark tone="problem">{problem}</Remark>}
-        <div className={layout.row}>
+        <div className="control-row">
           <Button variant="primary" type="submit" form={formId}>
             Save
           </Button>

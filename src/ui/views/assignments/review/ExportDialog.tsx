@@ -17,7 +17,6 @@ import { Button, Dialog } from '../../../kit/controls/index.ts';
 import { FileChooser } from '../../../components/file-chooser/FileChooser.tsx';
 import layout from '../shared/layout.module.css';
 import { Remark } from '../shared/Remark.tsx';
-import styles from './review.module.css';
 
 const TEXT_BY_LMS: Readonly<Record<ExportFormat, { readonly hint: string; readonly choose: string }>> = {
   canvas: {
@@ -62,8 +61,8 @@ export function ExportDialog({ lms, title, rows, onClose }: ExportDialogProps): 
   return (
     <Dialog title={`Export for ${LMS_NAMES[lms]}`} onClose={onClose}>
       <div className={layout.stack}>
-        <p className={layout.hint}>{TEXT_BY_LMS[lms].hint}</p>
-        <div className={layout.row}>
+        <p className="hint">{TEXT_BY_LMS[lms].hint}</p>
+        <div className="control-row">
           <FileChooser label={TEXT_BY_LMS[lms].choose} accept=".csv,text/csv" onChoose={(files) => void open(files)} />
           {file && <bdi translate="no">{file.name}</bdi>}
         </div>
@@ -71,7 +70,7 @@ export function ExportDialog({ lms, title, rows, onClose }: ExportDialogProps): 
           <ColumnField columns={gradebook.columns} column={column} onChange={setColumn} />
         )}
         {gradebook && (
-          <label className={styles.option}>
+          <label className="checkbox-label">
             <input type="checkbox" checked={overwrite} onChange={({ target }) => setOverwrite(target.checked)} />
             Overwrite the grades that the file already has
           </label>
@@ -81,7 +80,7 @@ export function ExportDialog({ lms, title, rows, onClose }: ExportDialogProps): 
           {result && 'summary' in result && <ExportSummary result={result} />}
         </div>
         {result && 'problem' in result && <Remark tone="problem">{result.problem}</Remark>}
-        <div className={layout.row}>
+        <div className="control-row">
           <Button variant="primary" unavailable={bytes === null} onClick={download}>
             Download
           </Button>
@@ -134,7 +133,7 @@ function ExportSummary({ result }: { readonly result: LmsExport }): ReactNode {
           {warning}
         </Remark>
       ))}
-      {bytes && <p className={layout.hint}>{uploadSteps}</p>}
+      {bytes && <p className="hint">{uploadSteps}</p>}
     </>
   );
 }

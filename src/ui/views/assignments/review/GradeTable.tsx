@@ -43,7 +43,7 @@ export function GradeTable({ saved }: { readonly saved: SavedAssignment }): Reac
   useEffect(() => summaryElement.current!.focus(), [summaryText]);
   return (
     <section className={cx(layout.card, layout.wide)} aria-labelledby={id}>
-      <div className={layout.row}>
+      <div className="control-row">
         <h2 id={id}>Grades</h2>
         <p ref={summaryElement} className={styles.total} tabIndex={-1}>
           {summaryText}
@@ -66,7 +66,7 @@ export function GradeTable({ saved }: { readonly saved: SavedAssignment }): Reac
         <Button onClick={() => clearGrades(saved)}>Clear grades</Button>
       </div>
       {isStale && (
-        <div className={layout.row}>
+        <div className="control-row">
           <Remark tone="warning">
             These scores may not match the answer key. You can export them once they are graded again.
           </Remark>
@@ -81,7 +81,7 @@ export function GradeTable({ saved }: { readonly saved: SavedAssignment }): Reac
             {pluralize(uncheckedCount, 'score', 'scores')} can’t be checked against the answer key, because an earlier
             version of the quiz was not kept.
           </Remark>
-          <label className={styles.option}>
+          <label className="checkbox-label">
             <input
               type="checkbox"
               checked={includesUnchecked}
@@ -139,9 +139,7 @@ function Row({ row, onRemove }: { readonly row: ReportRow; readonly onRemove: ()
       </td>
       <td>
         {reason} {notes.length > 0 && <b>{notes.join(' ')}</b>}
-        {(status === 'unreadable' || isRepeated) && fileAndLine !== name && (
-          <p className={layout.hint}>{fileAndLine}</p>
-        )}
+        {(status === 'unreadable' || isRepeated) && fileAndLine !== name && <p className="hint">{fileAndLine}</p>}
       </td>
       <td>
         <div className={styles.rowActions}>

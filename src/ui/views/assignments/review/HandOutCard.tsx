@@ -38,7 +38,7 @@ export function HandOutCard({ saved }: { readonly saved: SavedAssignment }): Rea
   return (
     <section className={layout.card} aria-labelledby={headingId}>
       <h2 id={headingId}>Link for students</h2>
-      <div className={layout.row}>
+      <div className="control-row">
         <CopyLinkButton key={baseUrl} fragment={linkFragment} title={assignment.title} appearance="field" />
       </div>
       {isLocalUrl(baseUrl) && (
@@ -47,10 +47,10 @@ export function HandOutCard({ saved }: { readonly saved: SavedAssignment }): Rea
           reach.
         </Remark>
       )}
-      <p className={layout.hint}>
+      <p className="hint">
         The link has no answers. Keep task.json to yourself: it grades in another browser or on the command line.
       </p>
-      <div className={layout.row}>
+      <div className="control-row">
         <PageLink page="assignment" section={encodedAssignment} className={buttonClassName()} onClick={startTrial}>
           Try it as a student
         </PageLink>

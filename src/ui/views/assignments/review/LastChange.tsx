@@ -9,14 +9,13 @@ import {
   undoLastChange,
   useGrading,
 } from '../../../store/assignments/index.ts';
-import layout from '../shared/layout.module.css';
 
 /** Says how the grades last changed, with Undo. `namesakes` are older rows with the same student name as a new row. */
 export function LastChange({ saved: assignment }: { readonly saved: SavedAssignment }): ReactNode {
   const change = useGrading((state) => state.lastChange);
   if (change === null || !isLatestChange(change, assignment)) return null;
   return (
-    <div className={layout.row}>
+    <div className="control-row">
       <p role="status">{change.summary}</p>
       {change.namesakes.size > 0 && (
         <Button onClick={removeEarlierRowsWithSameName}>

@@ -25,7 +25,7 @@ export function SubmissionsCard({ saved }: { readonly saved: SavedAssignment }):
   return (
     <section className={cx(layout.card, styles.dropZone)} aria-labelledby={id} data-dragging={isDragging || undefined}>
       <h2 id={id}>Grade submissions</h2>
-      <p className={layout.hint}>
+      <p className="hint">
         Drop the folder or zip file from your LMS here, or a CSV file with names and links. Nothing leaves your browser.
       </p>
       <form className={layout.stack} onSubmit={gradeList}>
@@ -39,7 +39,7 @@ export function SubmissionsCard({ saved }: { readonly saved: SavedAssignment }):
           value={list}
           onChange={({ currentTarget }) => setList(currentTarget.value)}
         />
-        <div className={layout.row}>
+        <div className="control-row">
           <Button variant="primary" type="submit" unavailable={list.trim() === ''}>
             Grade the list
           </Button>
@@ -48,7 +48,7 @@ export function SubmissionsCard({ saved }: { readonly saved: SavedAssignment }):
         </div>
       </form>
       {progress && (
-        <div className={layout.row}>
+        <div className="control-row">
           <progress aria-label="Grading" max={progress.total || 1} value={progress.total ? progress.done : undefined} />
           <p>{progress.total ? `Graded ${progress.done} of ${progress.total}` : 'Reading the submissions…'}</p>
           <Button onClick={cancelGrading}>Cancel</Button>

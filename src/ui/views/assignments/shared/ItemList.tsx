@@ -1,7 +1,6 @@
 import type { ReactNode } from 'react';
 import { icons } from '../../../kit/controls/index.ts';
 import styles from './ItemList.module.css';
-import layout from './layout.module.css';
 
 export interface ListedItem {
   readonly isDone: boolean;
@@ -26,7 +25,7 @@ export function ItemList({
             {isDone && <icons.Check />}
           </span>
           <p>
-            <b>{title}</b> <span className={layout.hint}>{detail}</span>
+            <b>{title}</b> <span className="hint">{detail}</span>
           </p>
           {control}
         </li>

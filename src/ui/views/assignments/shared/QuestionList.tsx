@@ -10,7 +10,6 @@ import {
 import { QuestionEditor } from '../../../components/question-editor/QuestionEditor.tsx';
 import { Prose } from '../../../components/text/Prose.tsx';
 import { Button, IconButton, icons } from '../../../kit/controls/index.ts';
-import layout from './layout.module.css';
 import styles from './QuestionList.module.css';
 
 const NO_REJECTION = '';
@@ -47,7 +46,7 @@ export function QuestionList({ questions, onChange }: Props): ReactNode {
             <li key={i} className={styles.question}>
               <div>
                 {i + 1}. <Prose text={question.text} isInsideControl />
-                <p className={layout.hint}>
+                <p className="hint">
                   Correct: <Prose text={formatList(correctOptions(question).map(optionText), 'or')} isInsideControl />
                 </p>
               </div>
@@ -66,7 +65,7 @@ export function QuestionList({ questions, onChange }: Props): ReactNode {
           ))}
         </ol>
       )}
-      <div className={layout.row}>
+      <div className="control-row">
         <Button ref={writeButton} onClick={() => setEditedIndex(questions.length)}>
           <icons.Pencil />
           Write a question
@@ -77,7 +76,7 @@ export function QuestionList({ questions, onChange }: Props): ReactNode {
             Undo
           </Button>
         )}
-        <p role="status" className={layout.hint}>
+        <p role="status" className="hint">
           {listBeforeRemoval &&
             `Removed question ${listBeforeRemoval.findIndex((question, i) => question !== questions[i]) + 1}.`}
         </p>

@@ -23,10 +23,10 @@ export function TaskOutputs({ task }: { readonly task: TaskAssignment | null }):
   const isBlocked = copyStatus === 'blocked';
   return (
     <>
-      <p className={layout.hint}>
+      <p className="hint">
         <b>For practice and lectures.</b> Hint and Show me follow your solution.
       </p>
-      <div className={layout.row}>
+      <div className="control-row">
         {link ? (
           <PageLink page="task" section={link.split('/')[1]} className={buttonClassName()} onClick={startTrial}>
             Try it

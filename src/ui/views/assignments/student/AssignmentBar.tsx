@@ -49,7 +49,7 @@ function RunAssignmentBar({
           ? 'The goals are in the instructions.'
           : `${goals.length === 1 ? 'Goal' : 'Goals'}: ${goalsText}`}
       </p>
-      <div className={layout.row}>
+      <div className="control-row">
         <PageLink page="assignment" section={link} className={buttonClassName()}>
           Instructions
         </PageLink>
@@ -79,7 +79,7 @@ function StartOverDialog(props: {
     <Dialog title="Start over?" onClose={onClose}>
       <div className={layout.stack}>
         <p>The task returns to its start, which replaces your saved work.</p>
-        <div className={layout.row}>
+        <div className="control-row">
           <Button variant="primary" onClick={() => void startOver()}>
             Start over
           </Button>

@@ -60,7 +60,7 @@ export function CourseProgress({
   });
   return (
     <>
-      <div className={layout.row}>
+      <div className="control-row">
         <p className={layout.grow}>
           <b>{left.length === 0 ? 'You have done everything.' : `${describeItems(left)} left.`}</b>{' '}
           {items.some(({ kind }) => kind === 'question') && 'Any answer to a question earns its point. '}

@@ -45,7 +45,7 @@ export function HandInDialog(props: {
             onChange={({ currentTarget: { value } }) => updateWork(id, () => ({ name: value }))}
           />
         </label>
-        <div className={layout.row}>
+        <div className="control-row">
           <CopyLinkButton
             fragment={fragmentWithHashSign?.slice(1) ?? null}
             title="your submission"

@@ -91,12 +91,12 @@ function StartAssignment({ assignment, link, opensRun }: Props<RunAssignment>): 
   }, [opensRun, assignment, link]);
   return (
     <>
-      <p className={layout.hint}>
+      <p className="hint">
         You work in the Playground, where you can crash servers, partition the network, force timeouts and send
         requests. Don’t turn rules off or change the cluster’s settings unless the task asks for it. When the goals are
         met, pause and choose Hand in.
       </p>
-      <div className={layout.row}>
+      <div className="control-row">
         <Button variant="primary" onClick={() => void continueAssignment(assignment, link).then(setProblem)}>
           {hasStarted || isOpenInPlayground ? 'Continue the task' : 'Start the task'}
         </Button>
@@ -123,7 +123,7 @@ function HandInAnswers({
   const unansweredNumbers =
     work.kind === 'quiz' ? work.choices.flatMap((choice, i) => (choice === null ? `${i + 1}` : [])) : [];
   return (
-    <div className={layout.row}>
+    <div className="control-row">
       <Button variant="primary" onClick={() => setIsOpen(true)}>
         Hand in
       </Button>

@@ -18,7 +18,6 @@ import {
 } from '../../../store/assignments/index.ts';
 import { deepEqual } from '../../../store/deep-equal.ts';
 import { actions, useStore } from '../../../store/index.ts';
-import layout from '../shared/layout.module.css';
 import { Remark } from '../shared/Remark.tsx';
 import { useLatestResult } from '../shared/use-latest-result.ts';
 import { useSavedWork } from './use-saved-work.ts';
@@ -38,11 +37,11 @@ export function NewTabLink({ assignment, link }: Props): ReactNode {
   const packedWork = useLatestResult(useCallback(() => packWork(work), [work]));
   const href = packedWork && writePageLink('assignment', link + WORK_SEPARATOR + packedWork);
   return (
-    <div className={layout.row}>
+    <div className="control-row">
       <a className={buttonClassName()} href={href} target="_blank">
         Continue in a new tab
       </a>
-      <p className={layout.hint}>Your work comes along.</p>
+      <p className="hint">Your work comes along.</p>
     </div>
   );
 }

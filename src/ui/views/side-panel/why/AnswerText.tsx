@@ -22,7 +22,7 @@ export function AnswerText({ answer: { sentences, serverNotes }, asOf }: Props) 
             <NarrationText parts={sentence} />{' '}
           </span>
         ))}
-        {asOf !== null && <span className={styles.aside}>{`(As of ${formatClock(asOf)} s)`}</span>}
+        {asOf !== null && <span className="hint">{`(As of ${formatClock(asOf)} s)`}</span>}
       </p>
       {serverNotes.length > 0 && (
         <ul className={styles.waits}>

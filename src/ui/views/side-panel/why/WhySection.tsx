@@ -46,7 +46,7 @@ export function WhySection({ why }: { readonly why: WhyState }) {
       {...why.freezeWhileReadingHandlers}
     >
       {pinnedStepEventId !== null && (
-        <div className={styles.aside}>
+        <div className="hint">
           {labels.pinned} <LinkButton onClick={why.unpin}>{labels.unpin}</LinkButton>
         </div>
       )}

@@ -85,11 +85,7 @@ function LeaderLossList({ losses }: { readonly losses: readonly Diagnosis[] }): 
       <ul>
         {losses.slice(0, MAX_LISTED_LEADER_LOSSES).map((loss, i) => (
           <li key={i}>
-            <button
-              type="button"
-              className={resultStyles.link}
-              onClick={({ currentTarget }) => show(loss, currentTarget)}
-            >
+            <button type="button" className="text-link" onClick={({ currentTarget }) => show(loss, currentTarget)}>
               {loss.headline}
             </button>
           </li>

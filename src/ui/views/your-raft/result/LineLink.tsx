@@ -4,7 +4,6 @@ import type { ObservedLine } from '../../../../log-analysis/timeline/types.ts';
 import { useYourRaft, yourRaftActions } from '../../../store/your-raft/index.ts';
 import { lineLabel } from '../text.ts';
 import { RevealTimelineContext } from './reveal-timeline.ts';
-import styles from './ResultView.module.css';
 
 interface Props {
   readonly line: ObservedLine;
@@ -14,7 +13,7 @@ interface Props {
 }
 
 /** A link to a log file's line, which selects its event on the timeline. `observation` is that event's number. */
-export function LineLink({ line, className = styles.link, format = (label) => label }: Props): ReactNode {
+export function LineLink({ line, className = 'text-link', format = (label) => label }: Props): ReactNode {
   const label = useYourRaft(({ fileNames }) => lineLabel(line, fileNames));
   const isSelected = useYourRaft(({ selectedObservation }) => selectedObservation === line.observation);
   const revealTimeline = useContext(RevealTimelineContext);
@@ -38,7 +37,7 @@ export function LineLinks({ lines }: { readonly lines: readonly ObservedLine[] }
 export function FileLink({ position }: { readonly position: LinePosition }): ReactNode {
   const label = useYourRaft(({ fileNames }) => lineLabel(position, fileNames));
   return (
-    <button type="button" className={styles.link} onClick={() => yourRaftActions.viewLine(position)}>
+    <button type="button" className="text-link" onClick={() => yourRaftActions.viewLine(position)}>
       {label}
     </button>
   );

@@ -124,7 +124,7 @@ function Line({ source: { line, text }, isHighlighted, observation }: LineProps)
       ) : (
         <button
           type="button"
-          className={resultStyles.link}
+          className="text-link"
           aria-label={`Show line ${line} on the timeline`}
           onClick={() => {
             yourRaftActions.selectObservation(observation);

@@ -106,7 +106,7 @@ function MissingFields(props: { readonly fields: readonly string[]; readonly for
     <>
       <p>
         To check the rest,{' '}
-        <button type="button" className={resultStyles.link} onClick={() => setIsGuideOpen(true)}>
+        <button type="button" className="text-link" onClick={() => setIsGuideOpen(true)}>
           add {formatList(fields, 'and')} to your state line
         </button>
         .

@@ -25,6 +25,7 @@ export function RpcDetails({ moment: { selectedEvent, rpcs, omittedMessages }, r
   const eventLink = (sendOrReceipt: MessageEnd, text: string): ReactNode => (
     <button
       type="button"
+      className="text-link"
       aria-current={sendOrReceipt.observation === selectedEvent.observation}
       onClick={() => onSelect(sendOrReceipt.observation, id)}
     >
