@@ -21,7 +21,13 @@ export function OptionCards({ options, chosenIndex, drawOption, onChoose }: Prop
       <legend className="visually-hidden">{questionText.options}</legend>
       {options.map((option, i) => (
         <label key={i} className={styles.option} data-chosen={i === chosenIndex || undefined}>
-          <input type="radio" name={name} checked={i === chosenIndex} onChange={() => onChoose(i)} />
+          <input
+            className="covering-control"
+            type="radio"
+            name={name}
+            checked={i === chosenIndex}
+            onChange={() => onChoose(i)}
+          />
           <LetteredOption index={i} drawing={drawOption?.(option.text)} {...option} />
           {i === chosenIndex && (
             <span className={styles.pick} aria-hidden="true">

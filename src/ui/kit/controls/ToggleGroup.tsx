@@ -25,6 +25,7 @@ export function ToggleGroup<Value extends string>(props: {
       {props.choices.map(({ value, label, ariaLabel, controlId }) => (
         <label key={value}>
           <input
+            className="covering-control"
             type="radio"
             name={groupName}
             aria-label={ariaLabel}

@@ -26,6 +26,7 @@ export function TopicPicker(props: {
         <icons.ChevronDown />
       </span>
       <select
+        className="covering-control"
         aria-label={learnText.allTopics}
         value={section?.id ?? SAVED_SCENARIOS_VALUE}
         onChange={({ currentTarget: { value } }) =>

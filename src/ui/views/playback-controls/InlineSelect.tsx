@@ -25,7 +25,12 @@ export function InlineSelect({ label, choices, current, onChange, children }: Pr
     <span className={styles.select}>
       <span aria-hidden="true">{`${label}: ${current.label}`}</span>
       <icons.ChevronDown />
-      <select aria-label={label} value={current.value} onChange={(event) => onChange(event.currentTarget.value)}>
+      <select
+        className="covering-control"
+        aria-label={label}
+        value={current.value}
+        onChange={(event) => onChange(event.currentTarget.value)}
+      >
         {choices.map((choice) => (
           <option key={choice.value} value={choice.value}>
             {choice.label}

@@ -26,6 +26,7 @@ export function InstructorNotes(props: { readonly lists: readonly MaterialList[]
           <span aria-hidden="true">{teachText.picker}</span>
           <icons.ChevronDown />
           <select
+            className="covering-control"
             aria-label={teachText.picker}
             value={shownList.id}
             onChange={({ currentTarget }) => actions.setPage('teach', currentTarget.value)}

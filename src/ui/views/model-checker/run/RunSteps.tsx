@@ -38,6 +38,7 @@ export function RunSteps({ run, mayHaveMoreSteps = false }: Props): ReactNode {
         {steps.map(({ description }, i) => (
           <label key={i} className={styles.step}>
             <input
+              className="covering-control"
               type="radio"
               name={radioGroupName}
               checked={i === shownStep}
