@@ -186,12 +186,10 @@ const clients: readonly ClientOperationState[] = [
     state: 'requestSent',
     command: 'q=1',
     target: 1,
-    invokedAt: 1250 * MS,
     stateChangedAt: 1250 * MS,
     returnedAt: Number.NaN,
     outcome: 'pending',
     result: '',
-    attempts: 1,
   },
 ];
 

@@ -35,29 +35,15 @@ export function newestOperations({ clients }: World): readonly SimOperation[] {
 const byAge = (a: SimOperation, b: SimOperation): number => a.id - b.id;
 
 export function toClientOperationState(world: World, operation: SimOperation): ClientOperationState {
-  const {
-    client,
-    id,
-    invokedAt,
-    lastRequestAt,
-    returnedAt,
-    outcome,
-    result,
-    attempts,
-    readMode,
-    remark,
-    needsSession,
-  } = operation;
+  const { client, id, lastRequestAt, returnedAt, outcome, result, readMode, remark, needsSession } = operation;
   return {
     ...clientStatusOf(operation),
     client,
     request: id,
-    invokedAt,
     stateChangedAt: outcome === 'pending' ? lastRequestAt : returnedAt,
     returnedAt,
     outcome,
     result,
-    attempts,
     ...(readMode !== null && { readMode }),
     // A remark notes a duplicate command, an expired session, or a read of a key without a value.
     ...(remark !== '' && { remark }),

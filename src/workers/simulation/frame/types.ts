@@ -158,7 +158,6 @@ export interface ClientSettings {
 export interface ClientOperationState extends ClientStatus {
   readonly client: number;
   readonly request: number;
-  readonly invokedAt: Micros;
   /** When the client sent its latest request if the operation is pending, and otherwise when the operation ended. */
   readonly stateChangedAt: Micros;
   /** -1 while the operation is pending. */
@@ -166,7 +165,6 @@ export interface ClientOperationState extends ClientStatus {
   /** `unknown` means that the operation may have been executed, and `gaveUp` that it certainly was not. */
   readonly outcome: 'pending' | 'done' | 'unknown' | 'gaveUp';
   readonly result: string;
-  readonly attempts: number;
   /** The read mode. Absent for a write. */
   readonly readMode?: ReadModeId;
   /** Set for a duplicate command, an expired session, or a read of a key without a value. */
