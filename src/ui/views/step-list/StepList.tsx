@@ -1,4 +1,4 @@
-import { type KeyboardEvent, type ReactNode, useEffect, useRef } from 'react';
+import { type KeyboardEvent, memo, type ReactNode, useEffect, useRef } from 'react';
 import { withoutRuleIds } from '../../../formats/prose.ts';
 import { formatClock } from '../../../narration/index.ts';
 import { stepSentence } from '../../../narration/steps/step-sentence.ts';
@@ -44,7 +44,17 @@ export function StepList({ children }: { readonly children?: ReactNode }): React
   // previous step's buttons.
   const latest = useStepItems();
   const deferred = useValueAfterPaint(latest);
-  const { items: listedItems, currentIndex: lastIndex } = isEditing || isReading ? latest : deferred;
+  return <Rows {...(isEditing || isReading ? latest : deferred)} {...{ isEditing, isReading, children }} />;
+}
+
+interface RowsProps extends ReturnType<typeof useStepItems> {
+  readonly isEditing: boolean;
+  readonly isReading: boolean;
+  readonly children: ReactNode;
+}
+
+const Rows = memo(function Rows(props: RowsProps): ReactNode {
+  const { items: listedItems, currentIndex: lastIndex, isEditing, isReading, children } = props;
   const listsRows = useStore(selectListsRows);
   const ownStory = useStore(({ scenario }) => listsRows && scenario?.name === '' && scenario.story);
   const isBetweenItems = useStore(
@@ -129,7 +139,7 @@ export function StepList({ children }: { readonly children?: ReactNode }): React
       <Announcement item={current} />
     </>
   );
-}
+});
 
 function CurrentItem(props: {
   readonly item: StepItem;
