@@ -134,7 +134,7 @@ const Rows = memo(function Rows(props: RowsProps): ReactNode {
             ),
         )}
       </ol>
-      {listsRows && end < items.length && <p className={styles.aside}>{listText.hiddenSteps(items.length - end)}</p>}
+      {listsRows && end < items.length && <p className="hint">{listText.hiddenSteps(items.length - end)}</p>}
       <AfterList />
       <Announcement item={current} />
     </>
@@ -160,7 +160,7 @@ function CurrentItem(props: {
   const [id, nextId] = [row?.id, next?.row?.id];
   return (
     <>
-      {note && isWhatIfReplay && <p className={styles.aside}>{storyText.replayNotice}</p>}
+      {note && isWhatIfReplay && <p className="hint">{storyText.replayNotice}</p>}
       {note?.question && <StepQuestion key={`${note.index} ${note.question.text}`} question={note.question} />}
       {hasTools && (
         <div className={styles.tools}>
@@ -208,7 +208,7 @@ function AfterList(): ReactNode {
         </label>
       )}
       {isOwn && (
-        <div className={styles.buttons}>
+        <div className="control-row">
           <Button onClick={actions.startPresentation}>{listText.present}</Button>
           <SaveAsScenario />
         </div>

@@ -58,7 +58,7 @@ export function StepQuestion({ question }: { readonly question: ScenarioQuestion
       ) : (
         <ExplainedOptions options={options} chosenOption={chosenOption} />
       )}
-      <div className={styles.buttons}>
+      <div className="control-row">
         {reveal !== null && (
           <Button onClick={goOn}>
             <icons.Play />

@@ -128,7 +128,7 @@ function StartRow(): ReactNode {
       )}
       {showsForm && (
         <div className={styles.body}>
-          {canChangeStart(run) ? <StartForm run={run} /> : <p className={styles.aside}>{startText.fixed}</p>}
+          {canChangeStart(run) ? <StartForm run={run} /> : <p className="hint">{startText.fixed}</p>}
         </div>
       )}
     </li>

@@ -38,7 +38,7 @@ export function StoryPanel(): ReactNode {
         )}
         {step?.question && <StepQuestion question={step.question} />}
         {step && (
-          <div className={styles.buttons}>
+          <div className="control-row">
             <DisabledRuleChip />
             {canBranch && !step.question && (
               <Button variant="quiet" onClick={tryOwnSteps}>

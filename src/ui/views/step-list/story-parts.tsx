@@ -80,7 +80,7 @@ export function BranchedOffNote(): ReactNode {
   return (
     <>
       <p>{storyText.branchedOff}</p>
-      <div className={styles.buttons}>
+      <div className="control-row">
         <Button onClick={() => returnToStory(step ?? steps[0]!)}>{storyText.back}</Button>
       </div>
     </>
