@@ -108,17 +108,14 @@ export function createEventList({ store, live, session, frames, player }: Depend
   subscribe((state, previousState) => {
     const hasJustPaused = previousState.playing && !state.playing;
     if (hasJustPaused || (isListVisible(state) && !isListVisible(previousState))) refresh();
-    // Other views look up events in these rows, and an id can now mean a different event.
-    if (
-      state.historyVersion !== previousState.historyVersion &&
-      !isListVisible(state) &&
-      state.eventList.rows.length > 0
-    )
-      update({ rows: [] });
   });
 
   frames.onAfterFrame(() => {
-    if (!live.playing && isListVisible(getState())) refresh();
+    const state = getState();
+    if (!live.playing && isListVisible(state)) refresh();
+    // Other views look up events in these rows, and after an edit an id can mean a different event.
+    const areRowsOutdated = state.historyVersion !== versionOfRows && state.eventList.rows.length > 0;
+    if (areRowsOutdated && !isListVisible(state)) update({ rows: [] });
   });
   player.onTick((realTime) => {
     const state = getState();
