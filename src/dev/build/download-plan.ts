@@ -4,34 +4,43 @@
  */
 import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { groups } from 'd3';
 import type { Plugin, Rolldown } from 'vite';
 import { PAGE_PATHS, PLAN_SECTION_PREFIX } from '../../formats/link/page-paths.ts';
 import { repositoryRoot } from '../setup/install.mjs';
 
-/** A chunk of the page or of the simulation worker, and the pattern of the hashes that need it. */
+/** A chunk, given by its name or by one of its source files, and the pattern of the hashes that need it. */
 type PlannedChunk = readonly [owner: 'page' | 'worker', name: string, hashPattern: string];
 
 const NOT_A_PAGE = `(?!(${Object.values(PAGE_PATHS).join('|')})(/|\\?|$)|${PLAN_SECTION_PREFIX})`;
 
 /** Code that leads to more work comes first, so that the work overlaps with the remaining downloads. */
-const plannedChunks = (): readonly PlannedChunk[] => [
+const plannedChunks = (onBoards = readLessonsThatOpenOnBoard()): readonly PlannedChunk[] => [
   ['page', 'react-dom', ''],
   ['page', 'app', ''],
   ['page', 'deferred-slices', '#'],
   // A shared run's hash starts with a digit.
   ['worker', 'scenarios', `#${NOT_A_PAGE}(?!cluster(\\?|$))[a-z]`],
-  ['worker', 'boards', lessonsThatOpenOn('stepwise', 'running')],
-  ['worker', 'tasks', lessonsThatOpenOn('steps')],
+  // A board can be set up only after the lesson's runs have been played.
+  ...groups(onBoards, ({ topic }) => topic).map(([topic, lessons]): PlannedChunk => [
+    'page',
+    `syllabus/${topic}/index.ts`,
+    patternOf(lessons),
+  ]),
   ['page', 'lesson', '#lesson/'],
+  ['worker', 'boards', patternOf(onBoards.filter(({ firstBoard }) => firstBoard !== 'steps'))],
+  ['worker', 'tasks', patternOf(onBoards.filter(({ firstBoard }) => firstBoard === 'steps'))],
   ['page', 'cluster', `^$|#${NOT_A_PAGE}(?!lesson/)`],
 ];
 
-function lessonsThatOpenOn(...boardKinds: readonly string[]): string {
+type OutlinedLesson = Readonly<{ id: string; topic: string; firstBoard?: string }>;
+
+function readLessonsThatOpenOnBoard(): readonly OutlinedLesson[] {
   const outline = readFileSync(join(repositoryRoot, 'src/content/lessons/outline.json'), 'utf8');
-  const lessons = JSON.parse(outline) as readonly { id: string; firstBoard?: string }[];
-  const ids = lessons.filter(({ firstBoard = '' }) => boardKinds.includes(firstBoard)).map(({ id }) => id);
-  return `#lesson/(${ids.join('|')})$`;
+  return (JSON.parse(outline) as readonly OutlinedLesson[]).filter(({ firstBoard }) => firstBoard);
 }
+
+const patternOf = (lessons: readonly OutlinedLesson[]): string => `#lesson/(${lessons.map(({ id }) => id).join('|')})$`;
 
 export const downloadPlan: Plugin = {
   name: 'download-plan',
@@ -47,7 +56,14 @@ export const downloadPlan: Plugin = {
       const store = findChunk(chunkFiles.page, 'store');
       const listedFiles = new Set([store, workerEntry, ...filesNamedIn(html)]);
       const steps = plannedChunks().map(([owner, name, hashPattern]) => {
-        const files = takeUnlistedFiles(findChunk(chunkFiles[owner], name), bundle, listedFiles);
+        const withSource = Object.values(bundle).find(
+          (file) => file.type === 'chunk' && file.moduleIds.some((id) => id.endsWith(`/${name}`)),
+        );
+        const files = takeUnlistedFiles(
+          withSource?.fileName ?? findChunk(chunkFiles[owner], name),
+          bundle,
+          listedFiles,
+        );
         if (files.length === 0)
           throw new Error(
             `An earlier download imports the chunk ${name}. Move what they share to an earlier group in src/dev/build/chunks.ts.`,
