@@ -43,7 +43,8 @@ export function StepList({ children }: { readonly children?: ReactNode }): React
   // A long list must not hold up the picture. But a deferred field would lose keystrokes, and a reader could press the
   // previous step's buttons.
   const latest = useStepItems();
-  const deferred = useValueAfterPaint(latest);
+  // The picture takes a second request, so it can come one paint after the run has changed.
+  const deferred = useValueAfterPaint(useValueAfterPaint(latest));
   return <Rows {...(isEditing || isReading ? latest : deferred)} {...{ isEditing, isReading, children }} />;
 }
 

@@ -1,4 +1,4 @@
-import { useContext, useMemo } from 'react';
+import { memo, useContext } from 'react';
 import type { ServerState } from '../../../../workers/simulation/frame/types.ts';
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
 import { newPath } from '../../../geometry/paths.ts';
@@ -27,12 +27,13 @@ import { Network } from './Network.tsx';
  * `data-draws` names what an element shows, so that tests can find it.
  */
 export function ClusterPicture(props: PictureViewProps) {
-  const { scene, width, height, hidesAnswerSpoilers } = props;
-  const isRaised = useContext(TargetContext)?.quickActionFor !== undefined;
-  const drawing = useMemo(
-    () => drawCluster({ scene, width, height, hidesAnswerSpoilers }, isRaised),
-    [scene, width, height, hidesAnswerSpoilers, isRaised],
-  );
+  return <Cluster {...props} isRaised={useContext(TargetContext)?.quickActionFor !== undefined} />;
+}
+
+/** When a card opens or closes, only the targets in this drawing render again. */
+const Cluster = memo(function Cluster({ isRaised, ...props }: PictureViewProps & { readonly isRaised: boolean }) {
+  const { scene, width, height } = props;
+  const drawing = drawCluster(props, isRaised);
   return (
     <>
       <Description text={describeCluster(props, drawing)} width={width} height={height} />
@@ -55,7 +56,7 @@ export function ClusterPicture(props: PictureViewProps) {
       ))}
     </>
   );
-}
+});
 
 interface ServerProps {
   readonly scene: Scene;
