@@ -26,7 +26,7 @@ interface Dependencies {
   readonly store: SliceStore<State>;
   readonly environment: Pick<StoreEnvironment, 'realTime'>;
   readonly frames: Pick<FramePublisher, 'onBeforeFrame' | 'onVerdict'>;
-  readonly lessonRestrictions: Pick<LessonRestrictions, 'isRunHidden'>;
+  readonly lessonRestrictions: Pick<LessonRestrictions, 'isRunHidden' | 'showsStepPicture'>;
 }
 
 export function createAnnouncer({ store, environment, frames, lessonRestrictions }: Dependencies) {
@@ -84,7 +84,9 @@ export function createAnnouncer({ store, environment, frames, lessonRestrictions
     // Step by step says each step in one sentence.
     if (selectShowsSteps(getState())) return clearPending(frame);
     if (frame.isFullState) {
-      if (announcementLevel !== 'off' && frame.recentEvents.length > 0)
+      // A lesson opens a run by jumping to its step, whose text and picture already describe that moment.
+      const opensLessonRun = lessonRestrictions.showsStepPicture() && getState().currentTime === 0;
+      if (announcementLevel !== 'off' && frame.recentEvents.length > 0 && !opensLessonRun)
         void announcePolitely((texts, state) => texts.jumpAnnouncement(state, frame));
       return clearPending(frame);
     }
