@@ -82,12 +82,6 @@ const PAGE_GROUPS: readonly Group[] = [
     name: 'common',
     files: [
       'src/raft/catalog/index.ts',
-      'src/ui/kit/controls/Dialog.tsx',
-      'src/ui/kit/focus/initial-focus.ts',
-      'src/ui/kit/controls/NumberField.tsx',
-      'src/ui/kit/controls/NumberForm.tsx',
-      'src/ui/kit/controls/Slider.tsx',
-      'src/ui/kit/controls/Tabs.tsx',
       'src/ui/kit/controls/ToggleGroup.tsx',
       'src/ui/kit/controls/use-menu.tsx',
       'src/ui/components/fields/server-fields.ts',
@@ -137,6 +131,18 @@ const PAGE_GROUPS: readonly Group[] = [
     ],
   },
 
+  // A lesson opens without these controls.
+  {
+    name: 'controls',
+    files: [
+      'src/ui/kit/controls/Dialog.tsx',
+      'src/ui/kit/focus/initial-focus.ts',
+      'src/ui/kit/controls/NumberField.tsx',
+      'src/ui/kit/controls/NumberForm.tsx',
+      'src/ui/kit/controls/Slider.tsx',
+      'src/ui/kit/controls/Tabs.tsx',
+    ],
+  },
   // Teach and Help use these files, but must not download the later groups that import them.
   { name: 'rejections', files: ['src/sim/commands/rejections.ts'] },
   { name: 'command-help', files: ['src/sim/commands/help.ts', 'src/sim/settings/help.ts'] },
