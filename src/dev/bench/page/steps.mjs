@@ -1,5 +1,6 @@
 // Measures how soon Step by step starts to draw a new step when its list is long.
 import { withBuilds } from '../harness/app-runner.mjs';
+import { limitRow } from '../harness/limit-row.mjs';
 import { median } from '../harness/median.mjs';
 import { DESKTOP, throttleCpu } from './devices.mjs';
 
@@ -44,14 +45,7 @@ export const measure = ({ rounds }) =>
         if (isThrottled) await throttleCpu(page);
         return timeCases(page, rounds);
       });
-      rows.push(
-        ...medians.map((ms, i) => ({
-          metric: `${CASES[i]?.name}, ${name}`,
-          value: `${ms.toFixed(0)} ms`,
-          target: `<= ${maxMs} ms`,
-          isTargetMet: ms <= maxMs,
-        })),
-      );
+      rows.push(...medians.map((ms, i) => limitRow(`${CASES[i]?.name}, ${name}`, ms, maxMs, ' ms')));
     }
     return rows;
   });
