@@ -17,7 +17,7 @@ export interface PlotArea {
 }
 
 /** The margins around the plot, which hold the labels. */
-const MARGINS = { left: 56, right: 14, top: 34, bottom: 46 };
+const MARGINS = { left: 56, right: 14, top: 52, bottom: 46 };
 
 export function createPlotArea(width: number, height: number, from: Micros, to: Micros): PlotArea {
   const [left, right, top, bottom] = [MARGINS.left, width - MARGINS.right, MARGINS.top, height - MARGINS.bottom];
