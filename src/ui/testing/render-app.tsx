@@ -157,7 +157,7 @@ function matchMedia(query: string, { reducedMotion = false }: AppOptions): Parti
 }
 
 /** Lets the page finish its reaction to an input, including the work that it defers to a timer or the next frame. */
-async function settle(): Promise<void> {
+export async function settle(): Promise<void> {
   await flush();
   await advanceTime(FRAME_MS);
 }

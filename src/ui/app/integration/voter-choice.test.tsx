@@ -2,10 +2,15 @@
 import { screen, within } from '@testing-library/react';
 import { expect, test, vi } from 'vitest';
 import { button, headline, openCluster, queryButton, region, switchMode } from '../../testing/playground.ts';
-import { user } from '../../testing/render-app.tsx';
+import { settle, user } from '../../testing/render-app.tsx';
 import { textOf } from '../../testing/render-view.ts';
 
-const stepList = (): string => textOf(screen.getByRole('list', { name: 'Steps' }));
+/** The list follows the picture by one frame. */
+async function stepList(): Promise<string> {
+  await settle();
+  return textOf(screen.getByRole('list', { name: 'Steps' }));
+}
+
 const ask = (server: number): Promise<void> => user.click(button(new RegExp(`^Ask S${server}\\b`)));
 
 async function choose(server: number, action: RegExp): Promise<void> {
@@ -26,22 +31,22 @@ async function openSteps(): Promise<void> {
 test('asking voters records nothing until the choice ends, and a majority ends it', async () => {
   await openSteps();
   await choose(5, /^Crash/);
-  const listBefore = stepList();
+  const listBefore = await stepList();
   await choose(1, /^Choose voters/);
   expect(queryButton(/^Ask S5/)).toBeNull();
   await ask(2);
   expect(screen.getByRole('heading', { level: 1 }).parentElement).toHaveTextContent('One more vote');
   await user.click(button('Cancel', region('Step controls')));
-  expect(stepList()).toBe(listBefore);
+  expect(await stepList()).toBe(listBefore);
 
   await choose(1, /^Choose voters/);
   await ask(2);
   await user.click(button(/^Don’t ask S2/));
   await ask(3);
-  expect(stepList()).toBe(listBefore);
+  expect(await stepList()).toBe(listBefore);
   await ask(4);
   expect(headline()).toMatch(/^S1 is the leader/);
-  expect(stepList()).toMatch(/2 .*Elect S1.*S3 and S4/);
+  expect(await stepList()).toMatch(/2 .*Elect S1.*S3 and S4/);
 });
 
 test('a voter says why it would deny, and the user can stop with a candidate', async () => {
@@ -54,5 +59,5 @@ test('a voter says why it would deny, and the user can stop with a candidate', a
   await ask(3);
   await user.click(button('Stop as a candidate'));
   expect(within(region('Step controls')).getByRole('button', { name: 'Write' })).toBeVisible();
-  expect(stepList()).toMatch(/S2 is a candidate in term 2/);
+  expect(await stepList()).toMatch(/S2 is a candidate in term 2/);
 });
