@@ -1,8 +1,7 @@
 import { readFileSync } from 'node:fs';
-import { sequence } from '@mermaid-js/diagram-sequence';
-import mermaid from '@mermaid-js/mermaid-base';
 import { expect, test } from 'vitest';
 import { mermaidStory } from '../../ui/views/range-export/mermaid-story.ts';
+import { mermaid } from '../../ui/views/range-export/testing/mermaid.ts';
 import { drawFigure } from '../drawing/figure.ts';
 import { PANEL_LAYOUTS } from '../drawing/panels-figure.ts';
 import { overlap } from '../drawing/shapes.ts';
@@ -66,7 +65,6 @@ test('the sequence figure, its alternative text and Mermaid tell the shared step
 });
 
 test('Mermaid accepts the endings', async () => {
-  mermaid.registerPlugins([sequence]);
   expect(await mermaid.parse(mermaidStory(figure8))).toMatchObject({ diagramType: 'sequence', warnings: [] });
 });
 

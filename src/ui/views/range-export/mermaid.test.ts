@@ -1,11 +1,8 @@
-import { sequence as sequencePlugin } from '@mermaid-js/diagram-sequence';
-import mermaid from '@mermaid-js/mermaid-base';
-import { assert, beforeAll, expect, test } from 'vitest';
+import { assert, expect, test } from 'vitest';
 import { SCENARIO_LIBRARY } from '../../../content/scenarios/index.ts';
 import { MAX_DIAGRAM_LENGTH, mermaidDiagram } from './mermaid.ts';
+import { mermaid } from './testing/mermaid.ts';
 import { ELECTION, sequenceOfScenario, sequenceOfSteps } from './testing/sequences.ts';
-
-beforeAll(() => mermaid.registerPlugins([sequencePlugin]));
 
 const linesOf = (code: string) => code.split('\n').map((line) => line.trim().replace(/<br\/>.*/, ''));
 
