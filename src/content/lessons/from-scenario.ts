@@ -7,6 +7,7 @@ import { defaultViewFor } from '../../formats/scenario/file/recorder.ts';
 import type { ServerNames } from '../../formats/server-names.ts';
 import { isBefore } from '../../history/record/moment.ts';
 import type { Run } from '../../sim/index.ts';
+import { isAboutTiming } from './about-timing.ts';
 import { addLogsViewIfMentioned } from './default-focus.ts';
 import { fitsHeadline, type NarratedStep, slidesOfStory, type StoryMetadata } from './scenario-slides.ts';
 import { stepMarker } from './step-marker.ts';
@@ -38,7 +39,7 @@ export function lessonFromQuestion({ title, serverNames, run, story }: LinkedQue
     instructorNotes: '',
     runs: { asked: { title, serverNames, run, markers } },
     steps: story.map((step, i) => ({
-      ...toLessonStep(step, i, slides[i]!),
+      ...toLessonStep(step, i, slides[i]!, run),
       ...(step.question && {
         question: { ...toLessonQuestion(step.question, stepMarker(i)), isSolutionWithheld: true },
       }),
@@ -72,10 +73,15 @@ export function lessonFromScenario(
   const steps = shownSteps.flatMap((i, position): LessonStep[] => {
     const [step, slide, previousShownStep] = [story[i]!, slides[i]!, shownSteps[position - 1]];
     if (isMergedWithAnswer(i, previousShownStep) && !skippedSteps.includes(stepMarker(previousShownStep!))) return [];
-    const lessonStep = toLessonStep(step, i, {
-      ...slide,
-      showEventsSinceMarker: findFirstMarkerToShow(slide.focus, shownSteps.slice(0, position)),
-    });
+    const lessonStep = toLessonStep(
+      step,
+      i,
+      {
+        ...slide,
+        showEventsSinceMarker: findFirstMarkerToShow(slide.focus, shownSteps.slice(0, position)),
+      },
+      run,
+    );
     if (step.question === null) return [lessonStep];
     const question = toLessonQuestion(step.question, findDecidingMarker(i, playedStory));
     // The answer slide shows the moment that decides the question, so it has the picture of that moment.
@@ -151,10 +157,11 @@ function isPassedWithoutStopping(i: number, { story, markers }: PlayedStory): bo
   return mayMerge(story[i]!) && decidingPoint !== undefined && isBefore(story[i]!.moment, decidingPoint);
 }
 
-function toLessonStep({ note }: NarratedStep, i: number, slide: SlideContent): LessonStep {
+function toLessonStep({ note }: NarratedStep, i: number, slide: SlideContent, run: Run): LessonStep {
   const step = { id: stepMarker(i), text: note, slide, startMarker: stepMarker(i) };
   // Neither a figure nor a waiting message moves while the run plays.
-  return slide.figure || slide.focus.showsWaitingMessages ? { ...step, jumpsToStartMarker: true } : step;
+  const isStill = slide.figure || slide.focus.showsWaitingMessages;
+  return isStill && !isAboutTiming(run) ? { ...step, jumpsToStartMarker: true } : step;
 }
 
 export function toLessonQuestion(question: MultipleChoiceQuestion, decidingPoint: RunMarker): LessonQuestion {

@@ -22,8 +22,8 @@ const CONDITION = /\b(?:if|unless|would|could|may|might|suppose)\b/i;
 /** A final clause after "and" or "so" can be a sentence by itself if it starts with a name such as S1 and has no pronoun. */
 const CONSEQUENCE = /^(.*), (?:and|so) ([SC]\d(?!.*\b(?:it|them|that)\b).*)$/;
 
-export const fitsHeadline = (text: string): boolean =>
-  text !== '' && text.length <= MAX_HEADLINE_LENGTH && !text.includes('\n');
+export const fitsHeadline = (text: string, maxLength = MAX_HEADLINE_LENGTH): boolean =>
+  text !== '' && text.length <= maxLength && !text.includes('\n');
 
 export interface StoryMetadata extends Pick<ScenarioMetadata, 'title' | 'shows'> {
   /** Set unless the story is from the library, whose English text is written for the inference of its slides. */
@@ -71,11 +71,15 @@ function ownPicture(focus: Focus | undefined, isQuestion: boolean): Partial<Slid
 /** A period that follows a short word, as in "e.g." or "Fig.", may not end a sentence. */
 const FIRST_SENTENCE = /^(.*?(?:(?<=\d|[^\s.]{4})\.(?=\s+[^\s\p{Ll}\d]|\s+\w=)|[!?](?=\s)|[。！？])|.*)\s*(.*)$/su;
 
-function splitAfterFirstSentence(note: string, title: string): Pick<SlideContent, 'headline' | 'caption'> {
+export function splitAfterFirstSentence(
+  note: string,
+  title: string,
+  maxLength?: number,
+): Pick<SlideContent, 'headline' | 'caption'> {
   const [, sentence = '', caption = ''] = FIRST_SENTENCE.exec(note)!;
   const headline = sentence.replace(/(?<!\.)[.。]$/, '');
   // Most characters of East Asian scripts are twice as wide as a letter.
-  return fitsHeadline(headline.replaceAll(/[^\0-\u2e7f]/gu, '..'))
+  return fitsHeadline(headline.replaceAll(/[^\0-\u2e7f]/gu, '..'), maxLength)
     ? { headline, caption }
     : { headline: title, caption: note };
 }

@@ -166,7 +166,8 @@ const PAGE_GROUPS: readonly Group[] = [
   {
     name: 'picture',
     files: [
-      'src/ui/components/picture/InteractivePicture.tsx',
+      'src/ui/components/picture/FittedPicture.tsx',
+      'src/ui/components/picture/SelectableTargets.tsx',
       'src/ui/components/picture/StepPicture.tsx',
       'src/ui/components/stage/Stage.tsx',
       'src/content/lessons/picture-parts.ts',
@@ -176,12 +177,14 @@ const PAGE_GROUPS: readonly Group[] = [
     ],
   },
   { name: 'lesson', files: ['src/ui/app/lesson/LessonLayout.tsx'] },
+  { name: 'story-slides', files: ['src/content/lessons/from-scenario.ts', 'src/ui/store/lessons/story-reader.ts'] },
+  { name: 'reader', files: ['src/ui/app/lesson/ReaderLayout.tsx'] },
   // Every scenario shows its notes in one of these.
   {
     name: 'step-list',
     files: [
       'src/ui/views/step-list/LiveStepList.tsx',
-      'src/ui/views/step-list/StoryPanel.tsx',
+
       'src/ui/views/step-list/forms.module.css',
     ],
   },

@@ -14,6 +14,9 @@ type PlannedChunk = readonly [owner: 'page' | 'worker', name: string, hashPatter
 
 const NOT_A_PAGE = `(?!(${Object.values(PAGE_PATHS).join('|')})(/|\\?|$)|${PLAN_SECTION_PREFIX})`;
 
+/** A built-in scenario's link without a moment or a view opens the reader. */
+const LIBRARY_STORY = `#${NOT_A_PAGE}(?!cluster$)[a-z][\\w-]+(\\?slide=|$)`;
+
 /** Code that leads to more work comes first, so that the work overlaps with the remaining downloads. */
 const plannedChunks = (onBoards = readLessonsThatOpenOnBoard()): readonly PlannedChunk[] => [
   ['page', 'react-dom', ''],
@@ -21,16 +24,18 @@ const plannedChunks = (onBoards = readLessonsThatOpenOnBoard()): readonly Planne
   ['page', 'deferred-slices', '#'],
   // A shared run's hash starts with a digit.
   ['worker', 'scenarios', `#${NOT_A_PAGE}(?!cluster(\\?|$))[a-z]`],
+  ['page', 'story-slides', LIBRARY_STORY],
   // A board can be set up only after the lesson's runs have been played.
   ...groups(onBoards, ({ topic }) => topic).map(([topic, lessons]): PlannedChunk => [
     'page',
     `syllabus/${topic}/index.ts`,
     patternOf(lessons),
   ]),
-  ['page', 'lesson', '#lesson/'],
+  ['page', 'lesson', `#lesson/|${LIBRARY_STORY}`],
+  ['page', 'reader', LIBRARY_STORY],
   ['worker', 'boards', patternOf(onBoards.filter(({ firstBoard }) => firstBoard !== 'steps'))],
   ['worker', 'tasks', patternOf(onBoards.filter(({ firstBoard }) => firstBoard === 'steps'))],
-  ['page', 'cluster', `^$|#${NOT_A_PAGE}(?!lesson/)`],
+  ['page', 'cluster', `^$|(?!${LIBRARY_STORY})#${NOT_A_PAGE}(?!lesson/)`],
 ];
 
 type OutlinedLesson = Readonly<{ id: string; topic: string; firstBoard?: string }>;

@@ -17,8 +17,8 @@ export type FigureChoice =
 /** The width of a column of text. A figure is wider only if its contents need that. */
 const USUAL_WIDTH = 700;
 
-export function drawFigure(choice: FigureChoice): Block {
-  const body = drawContents(choice, USUAL_WIDTH - 2 * MARGIN);
+export function drawFigure(choice: FigureChoice, width = USUAL_WIDTH): Block {
+  const body = drawContents(choice, width - 2 * MARGIN);
   return framed([headingBlock(choice.story, body.width), body]);
 }
 

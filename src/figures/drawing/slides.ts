@@ -22,8 +22,10 @@ import {
   measureToFit,
   planSequence,
   SECTION_PADDING,
+  type SequenceBody,
+  type SequencePlan,
 } from './sequence.ts';
-import { at, beside, type Block, EMPTY_BLOCK, hairline, rectangle, stack } from './shapes.ts';
+import { at, beside, type Block, EMPTY_BLOCK, hairline, rectangle, type Shape, stack } from './shapes.ts';
 import { MUTED, paragraph, textLine } from './text.ts';
 
 export interface SlideFigure {
@@ -76,17 +78,50 @@ function withArrivalsNamed(sequence: Sequence): Sequence {
   return { ...sequence, rows };
 }
 
+/** Leaves room at the left for the sections' labels. */
+function planWithLabels(
+  { colorTerms }: Story,
+  sequence: Sequence,
+  width: number,
+): { readonly plan: SequencePlan; readonly indent: number } {
+  const [coloring, indent] = [coloringOf(colorTerms), labelWidthOf(sequence.sections) + 8];
+  const measurements = measureToFit(sequence, width - indent, coloring, ['all', 'leader', 'none']);
+  return { plan: planSequence(sequence, measurements, width - indent, coloring), indent };
+}
+
+const sectionMarks = ({ sections }: Sequence, body: SequenceBody, width: number, current?: number): readonly Shape[] =>
+  [...body.sections].flatMap(([i, { top, bottom }]) => {
+    const label = textLine(sections[i]!.label, { isBold: true, color: i === current ? 'focus' : 'ink-2' });
+    return bottom - top < label.height ? [] : [hairline(0, top, width, top), at(8, top + SECTION_PADDING, label)];
+  });
+
+/** Draws all sections without their captions, for a page that scrolls. */
+export function drawSequenceSheet(
+  story: Story,
+  width: number,
+  explainsEntries: boolean,
+): { readonly names: Block; readonly body: SequenceBody; readonly legend: Block } {
+  const { plan, indent } = planWithLabels(story, story.sequence, width - 2 * GAP);
+  const [names, body] = [drawNames(plan), drawBody(plan, () => EMPTY_SECTION_HEIGHT)];
+  const fullWidth = indent + body.width + 2 * GAP;
+  const contents = legendOfSequences([story.sequence]);
+  const legend = legendBlock(explainsEntries ? contents : { ...contents, cells: [] }, fullWidth - 16);
+  return {
+    names: { ...names, width: fullWidth, shapes: [at(indent, 0, names)] },
+    body: {
+      ...body,
+      width: fullWidth,
+      shapes: [...sectionMarks(story.sequence, body, fullWidth), at(indent, 0, body)],
+    },
+    legend: { ...legend, width: fullWidth, shapes: [at(8, 0, legend)] },
+  };
+}
+
 /** The rows before the section fill the room that it leaves. */
 function planSequenceSlides(story: Story, width: number, contents: LegendContents): SlideFigure {
   const sequence = withArrivalsNamed(story.sequence);
-  const [coloring, indent] = [coloringOf(story.colorTerms), labelWidthOf(sequence.sections) + 8];
-  const plan = planSequence(
-    sequence,
-    measureToFit(sequence, width - indent, coloring, ['all', 'leader', 'none']),
-    width - indent,
-    coloring,
-  );
-  const { rows } = plan;
+  const { plan, indent } = planWithLabels(story, sequence, width);
+  const { rows, coloring } = plan;
   const [fullWidth, names] = [indent + plan.columns.width, drawNames(plan)];
   const positionOf = (isReached: (row: DrawnRow) => boolean): number =>
     rows.some(isReached) ? rows.findIndex(isReached) : rows.length;
@@ -119,14 +154,10 @@ function planSequenceSlides(story: Story, width: number, contents: LegendContent
       top: body.sections.get(section)!.top,
       bottom: body.height + below.height,
     };
-    const marks = [...body.sections].flatMap(([i, { top, bottom }]) => {
-      const label = textLine(sequence.sections[i]!.label, { isBold: true, color: i === section ? 'focus' : 'ink-2' });
-      return bottom - top < label.height ? [] : [hairline(0, top, fullWidth, top), at(8, top + SECTION_PADDING, label)];
-    });
     const shapes = [
       rectangle(tint, 0, { fill: 'selected-tint' }),
       rectangle({ ...tint, right: 3 }, 0, { fill: 'focus' }),
-      ...marks,
+      ...sectionMarks(sequence, body, fullWidth, section),
       at(indent, 0, body),
       at(8, body.height, below),
     ];

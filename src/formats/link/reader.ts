@@ -2,6 +2,7 @@
 import { NewerLinkError, InvalidLinkError } from './payload/errors.ts';
 import { parseReadableLink } from './readable/reader.ts';
 import { readStepsLink } from './readable/steps.ts';
+import { splitSlideLink } from './slide-link.ts';
 import { LINK_VERSION, unwrapPayload, hasNewerVersion } from './payload/envelope.ts';
 import { cleanUpHash } from './cleanup.ts';
 import { PLAN_SECTION_PREFIX } from './page-paths.ts';
@@ -14,8 +15,10 @@ const MAX_HASH_LENGTH = 8_000_000;
 
 /** Accepts a hash with or without the `#`, or a whole URL. */
 export async function readLink(hash: string): Promise<ParsedLink> {
-  const result = await parseHash(hash).catch(describeLinkError);
-  return 'kind' in result ? result : { kind: 'unreadable', problem: result.problem, text: hash };
+  const { storyLink, slide } = splitSlideLink(hash);
+  const result = await parseHash(storyLink).catch(describeLinkError);
+  if (!('kind' in result)) return { kind: 'unreadable', problem: result.problem, text: hash };
+  return slide === undefined ? result : { ...result, slide };
 }
 
 async function parseHash(hash: string): Promise<ParsedLink | { problem: string }> {

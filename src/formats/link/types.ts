@@ -7,7 +7,12 @@ import type { RuleId } from '../../raft/catalog/index.ts';
 import type { ServerNames } from '../server-names.ts';
 import type { LinkedPage } from './page-paths.ts';
 
-export type ParsedLink =
+export type ParsedLink = LinkContents & {
+  /** The slide of the link's story that the reader opens, counting from 1. */
+  readonly slide?: number;
+};
+
+type LinkContents =
   | { readonly kind: 'none' }
   /** `#1<payload>`: a complete run, encoded in the link. */
   | { readonly kind: 'run'; readonly sharedRun: SharedRun }
@@ -107,7 +112,8 @@ export interface SharedStep extends SlideFields {
 
 /** The sender's view, tab and selection. Omitted fields have their default values. */
 export interface LinkViewState {
-  readonly view?: 'space-time' | 'logs';
+  /** `cluster` is the default, but naming it opens a story in the Playground instead of the reader. */
+  readonly view?: 'cluster' | 'space-time' | 'logs';
   readonly tab?: string;
   /** A server ("S3"), message ("m7"), network link ("S1-S2"), log entry ("S1:4") or event ("e120"). */
   readonly selection?: string;

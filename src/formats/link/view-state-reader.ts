@@ -7,8 +7,7 @@ import type { LinkViewState } from './types.ts';
 interface FieldReader {
   /** Describes the valid values, for an error message. */
   readonly allowedValuesText: string;
-  /** The values that mean the same as omitting the parameter. */
-  readonly defaultValues?: readonly string[];
+
   /** Returns undefined for an invalid value. */
   read(text: string): LinkViewState[keyof LinkViewState] | undefined;
 }
@@ -20,8 +19,7 @@ export const VIEW_STATE_READERS: Readonly<Record<keyof LinkViewState, FieldReade
   view: {
     allowedValuesText: 'cluster, space-time or logs',
     // `stage` is the former name of `cluster`.
-    defaultValues: ['cluster', 'stage'],
-    read: acceptIfLowercaseMatches(/^(space-time|logs)$/),
+    read: (text) => (/^stage$/i.test(text) ? 'cluster' : acceptIfLowercaseMatches(/^(cluster|space-time|logs)$/)(text)),
   },
   tab: {
     allowedValuesText: 'the name of a tab, such as rules',

@@ -23,6 +23,8 @@ import { useAppearance } from './use-appearance.ts';
 
 const LessonLayout = lazyComponent(async () => (await import('./lesson/LessonLayout.tsx')).LessonLayout);
 
+const ReaderLayout = lazyComponent(async () => (await import('./lesson/ReaderLayout.tsx')).ReaderLayout);
+
 /** The compact layout for a run that is embedded in another page. */
 const EmbedLayout = lazyComponent(async () => (await import('./embed/EmbedLayout.tsx')).EmbedLayout);
 
@@ -117,12 +119,14 @@ function Workspace() {
 function RunOrLesson() {
   useDocumentTitle(useStore(({ lesson, scenario }) => lesson?.lesson.title || scenario?.title || pageText.names.run));
   const isLessonPaused = useStore((state) => selectShowsLesson(state) && !state.playing);
-  if (!useStore(selectShowsLesson)) return <RunLayout />;
+  const isReader = useStore((state) => state.isOpeningStory || state.lesson?.reader !== undefined);
+  if (!useStore(selectShowsLesson) && !isReader) return <RunLayout />;
+  const Layout = isReader ? ReaderLayout : LessonLayout;
   // While the lesson layout loads, don't show `RunLayout`, whose headline and panel could reveal a question's answer.
   return (
     <RedrawnWithNames>
-      <LessonLayout
-        missingName="This lesson"
+      <Layout
+        missingName={isReader ? 'This story' : 'This lesson'}
         rendersInShortTasks={isLessonPaused}
         fallback={
           <Frame headline={null} main={{}}>

@@ -1,13 +1,4 @@
-import {
-  type StoryStep,
-  hasDivergedFromScenario,
-  getCurrentStoryStepIndex,
-  type State,
-  useStore,
-} from '../store/index.ts';
-import { NO_SERVER } from '../geometry/server-ids.ts';
-import { isScenarioUnchanged } from '../../formats/scenario/story-on-branch.ts';
-import { useLayout } from './use-screen.ts';
+import { type StoryStep, hasDivergedFromScenario, getCurrentStoryStepIndex, type State } from '../store/index.ts';
 
 /** Whether the side panel shows a question of the open scenario. */
 export const selectShowsScenarioQuestion = (state: State): boolean =>
@@ -42,33 +33,3 @@ export const selectShowsIntroduction = (state: State): boolean =>
   state.currentTime === 0 &&
   state.eventCount <= state.serverCount &&
   !(state.isScenarioStarted && getCurrentStoryStepIndex(state) >= 0);
-
-/** Whether nothing needs the side panel or the full cluster, such as a tab, a view or a selection in the link. */
-const canShowOnlyStory = (state: State): boolean =>
-  (state.isScenarioPictureShown ?? state.viewIfOnlyOneFits === 'cluster') &&
-  state.panelTab === 'details' &&
-  state.historyView === 'timeline' &&
-  (state.selection.kind === 'none' || state.selection.kind === 'event') &&
-  state.viewpointServer === NO_SERVER &&
-  state.sharedCommands === null &&
-  selectHasStoryToRead(state) &&
-  isScenarioUnchanged(state);
-
-/**
- * A phone has no room for the cluster, the logs and the side panel, so by default it `showsOnlyStory`: each step's
- * picture and text. Pictures apply only while the run follows the scenario.
- */
-export function useStoryLayout(): { readonly showsOnlyStory: boolean; readonly showsPicture: boolean } {
-  const isPhone = useLayout() === 'phone';
-  const choice = useStore((state) => state.isScenarioPictureShown);
-  const showsOnlyStory = useStore(canShowOnlyStory) && isPhone;
-  const hasPicture = useStore(
-    (state) =>
-      getCurrentStoryStepIndex(state) >= 0 && !hasDivergedFromScenario(state) && !selectShowsIntroduction(state),
-  );
-  return { showsOnlyStory, showsPicture: hasPicture && (choice ?? showsOnlyStory) };
-}
-
-/** Whether the scenario's file makes the logs its main view. The store has only the file's unparsed text. */
-export const selectIsAboutLogs = ({ scenario }: Pick<State, 'scenario'>): boolean =>
-  /shows"?\s*:\s*"?logs/i.test(scenario?.text ?? '');

@@ -160,6 +160,7 @@ export function createAppStore(environment: StoreEnvironment, presentationEnviro
       runs,
       syllabusActions: deferredSlices.actions,
       lessonActions: deferredSlices.actions,
+      stepActions: deferredSlices.actions,
       loadLessonPlayer: async () => (await deferredSlices.load()).lessons,
     },
     presentationEnvironment,

@@ -9,6 +9,8 @@ import type { StoreEnvironment } from './environment.ts';
 import { createLessonPlayer } from './lessons/lesson-player.ts';
 import type { ProgressTracker } from './lessons/progress.ts';
 import { createQuiz } from './lessons/quiz.ts';
+import { createReaderActions } from './lessons/reader-actions.ts';
+import type { StoryRequest } from './lessons/story-reader.ts';
 import { createSyllabus } from './lessons/syllabus.ts';
 import { createInitialLogs } from './lifecycle/initial-logs.ts';
 import type { PreviousRun } from './lifecycle/previous-run.ts';
@@ -81,6 +83,8 @@ export function createDeferredSlices(dependencies: DeferredSliceDependencies) {
       savedScenarios,
       unsavedRuns,
     });
+  const openInReader = async (request: StoryRequest): Promise<string> =>
+    (await import('./lessons/story-reader.ts')).openInReader({ ...dependencies, lessons }, request);
   const actions = {
     ...branchActions,
     ...createBookmarks({ ...dependencies, branchActions }),
@@ -98,6 +102,7 @@ export function createDeferredSlices(dependencies: DeferredSliceDependencies) {
     ...createSteps({ ...dependencies, unsavedRuns }),
     ...storyText.actions,
     ...lessons.actions,
+    ...createReaderActions({ ...dependencies, scenarios, writeRunHash, openInReader }),
     ...createQuiz({ ...dependencies, scenarios }),
     ...createSyllabus(dependencies),
     ...createSharing({ ...dependencies, writeRunHash }),
@@ -105,5 +110,5 @@ export function createDeferredSlices(dependencies: DeferredSliceDependencies) {
   /** Without a text, it has the draft of the page that `#scenario-editor` once was. The draft itself never changes. */
   const loadRunInTextTab = async (text?: string): Promise<StoredRun> =>
     (await storyText.load()).loadRun(text ?? ((await savedScenarios.fetchDraft()) || undefined));
-  return { actions, scenarios, lessons, writeRunHash, loadRunInTextTab };
+  return { actions, scenarios, lessons, openInReader, writeRunHash, loadRunInTextTab };
 }

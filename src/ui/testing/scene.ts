@@ -317,7 +317,6 @@ export const sampleState: State = {
   panelOpen: true,
   viewIfOnlyOneFits: 'cluster',
   isStepPictureShown: false,
-  isScenarioPictureShown: null,
   isScenarioStarted: false,
   sharedCommands: null,
   theme: 'system',

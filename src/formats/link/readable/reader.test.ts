@@ -177,8 +177,7 @@ test.each([
 test.each([
   ['#Cluster?Seed=7', '#cluster?seed=7'],
   ['#Figure-8?At=0.05', '#figure-8?at=0.05'],
-  ['#figure-8?view=cluster', '#figure-8'],
-  ['#figure-8?view=stage', '#figure-8'],
+  ['#figure-8?view=stage', '#figure-8?view=cluster'],
   ['#figure-8?view=Logs&tab=Rules&as=S2&rule=cm-1', '#figure-8?view=logs&tab=rules&as=2&rule=CM-1'],
   ['#figure-8?at=0.05s', '#figure-8?at=0.05'],
 ])('accepts alternative spellings: %s', async (hash, link) => {

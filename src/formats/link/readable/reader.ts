@@ -75,9 +75,9 @@ function readScenario(name: string, params: LinkParameters): ParsedLink | { prob
     return { problem: linkMessages.badValue('at', linkMessages.timeFormat, shorten(at)) };
   const viewState: Record<string, unknown> = {};
   for (const { key, parameterName: parameter } of VIEW_STATE_FIELDS) {
-    const { allowedValuesText, defaultValues = [], read } = VIEW_STATE_READERS[key];
+    const { allowedValuesText, read } = VIEW_STATE_READERS[key];
     const text = params.get(parameter);
-    if (text === undefined || defaultValues.includes(text.toLowerCase())) continue;
+    if (text === undefined) continue;
     const value = read(text);
     if (value === undefined) return { problem: linkMessages.badValue(parameter, allowedValuesText, shorten(text)) };
     viewState[key] = value;

@@ -10,6 +10,7 @@ const LABELS = {
   slide: { ...PRESENTATION, back: 'Back to the slide' },
   run: { ...PRESENTATION, back: 'Back to the presentation' },
   selfStudy: { region: 'Paused lesson', discard: 'Exit lesson', back: 'Back to the lesson' },
+  story: { region: 'Paused story', discard: 'Close the story', back: 'Back to the story' },
 } as const;
 
 /** The keys that return to the slide. Many clickers send F5, which normally starts a presentation. */
@@ -28,7 +29,7 @@ function PresenterKeys() {
 /** Shown during a detour. Its button returns to the slide or the lesson's step. */
 export function DetourBar() {
   const { lesson, isSelfStudy } = useStore((state) => state.placeToReturnTo) ?? {};
-  const labels = LABELS[isSelfStudy ? 'selfStudy' : lesson ? 'slide' : 'run'];
+  const labels = LABELS[isSelfStudy ? (lesson?.reader ? 'story' : 'selfStudy') : lesson ? 'slide' : 'run'];
   return (
     <section className={styles.bar} aria-label={labels.region} data-self-study={isSelfStudy}>
       <Button variant="primary" aria-keyshortcuts={isSelfStudy ? undefined : 'Shift+P'} onClick={actions.endDetour}>

@@ -31,6 +31,14 @@ const shortcuts: readonly Shortcut[] = [
   { chords: ['Shift+P'], group: 'presentation', action: 'whatIf', run: exploreRun },
 ];
 
+const SCROLLING_KEYS: readonly string[] = ['Space', 'PageDown', 'PageUp', 'ArrowDown', 'ArrowUp', 'End'];
+
+/** On a board, the next slide is a move of the solution. The keys that scroll the host's page must not give it away. */
+const boardShortcuts: readonly Shortcut[] = shortcuts.map((shortcut) => ({
+  ...shortcut,
+  chords: shortcut.chords.filter((chord) => !SCROLLING_KEYS.includes(chord)),
+}));
+
 const controls = (
   <nav className={projectorStyles.nav} aria-label={embedText.slides}>
     <ClickerButtons />
@@ -56,7 +64,7 @@ export function EmbedSlides({ openLesson }: { readonly openLesson: OpenLesson })
           <ScaledSlide>{(size) => <LessonSlide {...{ openLesson, size, controls, optionControls }} />}</ScaledSlide>
         ),
       }}
-      shortcuts={shortcuts}
+      shortcuts={openLesson.board ? boardShortcuts : shortcuts}
       autoDismissesNotices
     />
   );

@@ -14,6 +14,7 @@ import { useStoreFields } from '../../hooks/use-store-fields.ts';
 import { Button, cx } from '../../kit/controls/index.ts';
 import { lazyComponent } from '../../kit/lazy-component.tsx';
 import { actions, useStore } from '../../store/index.ts';
+import type { Shortcut } from '../keyboard/shortcuts.ts';
 import { Logs, Timeline } from './deferred-views.ts';
 import { DeferredClusterView } from './DeferredClusterView.tsx';
 import { Frame, type FrameRegions, LoadingPlaceholder, useTimelineSize } from './Frame.tsx';
@@ -27,14 +28,15 @@ const SpaceTime = lazyComponent(async () => (await import('../../views/spacetime
 interface Props extends HTMLAttributes<HTMLDivElement> {
   readonly headline: ReactNode;
   readonly panel: ReactNode;
-  /** The illustration of a lesson's or scenario's current step, which replaces the cluster and the logs. */
-  readonly picture: ReactNode;
+  /** The illustration of a lesson's or story's current step, which replaces the cluster and the logs. */
+  readonly picture?: ReactNode;
   readonly playback: ReactNode;
   /**
-   * What the panel holds. The user can close only 'tabs'. As a bottom sheet, 'lesson' is taller, and 'welcome' and
-   * 'story' are as tall as their content.
+   * What the panel holds. The user can close only 'tabs'. As a bottom sheet, 'lesson' is taller, and 'welcome' is as
+   * tall as its content.
    */
-  readonly panelKind: 'tabs' | 'lesson' | 'welcome' | 'story';
+  readonly panelKind: 'tabs' | 'lesson' | 'welcome';
+  readonly shortcuts?: readonly Shortcut[];
 }
 
 /**
@@ -60,7 +62,7 @@ export function PlaygroundFrame({
   const taskBarHeight = useStore(({ scenario }) => (scenario?.assignment ? TASK_BAR_HEIGHT : 0));
   const isSheet = hasBottomSheet(layout);
   const [panelSize, resizePanel] = usePanelSize(panelKind);
-  const fitsContent = panelKind === 'welcome' || panelKind === 'story';
+  const fitsContent = panelKind === 'welcome';
   const isCoveredBySheet = isSheet && !fitsContent && panelSize === 'full';
   const showsSpaceTime = historyView === 'spaceTime';
   const showsTimeline = useIsTimelineOpen() && Boolean(playback) && !showsSpaceTime && !isCoveredBySheet;

@@ -53,9 +53,9 @@ function closeSidePanel(): void {
 
 /**
  * Step by step: the picture to act on, the bar and the Steps list. The side panel opens in place of the logs, or of the list
- * in a smaller window. `picture` replaces the one to act on.
+ * in a smaller window.
  */
-export function StepsLayout({ picture }: { readonly picture: ReactNode }): ReactNode {
+export function StepsLayout(): ReactNode {
   const layout = useLayout();
   const [choice, chooseVoters] = useVoterChoice();
   const view = useStepView(choice?.step);
@@ -98,13 +98,11 @@ export function StepsLayout({ picture }: { readonly picture: ReactNode }): React
         ),
         primary: (
           <RedrawnWithNames>
-            {(pictureName === 'cluster' && picture) || (
-              <StepStage
-                {...{ view, choice, onlyView }}
-                showsFigure={pictureName === 'figure'}
-                onChooseVoters={chooseVoters}
-              />
-            )}
+            <StepStage
+              {...{ view, choice, onlyView }}
+              showsFigure={pictureName === 'figure'}
+              onChooseVoters={chooseVoters}
+            />
           </RedrawnWithNames>
         ),
       }}

@@ -10,7 +10,7 @@ interface Props {
   readonly children: ReactNode;
 }
 
-/** Holds the picture of a lesson's or scenario's step, and the switch between its parts. */
+/** Holds the picture of a lesson's or story's step, and the switch between its parts. */
 export function StepPicture({ parts, shownPart, onChoosePart, children }: Props) {
   return (
     <div className={styles.picture} data-step-picture="">

@@ -79,16 +79,15 @@ export function FigurePage({
   );
 }
 
-/** The width at which the text of a figure in the page begins to grow, and the size that it grows to. */
-const [USUAL_WIDTH, MAX_TEXT_SIZE] = [640, 18];
+/** A figure in the page shrinks from this text size if it doesn't fit. */
+const FITTED_TEXT_SIZE = 18;
 
 export function FittedFigure({ source }: { readonly source: FigureSource }): ReactNode {
   const element = useRef<HTMLDivElement>(null);
-  const size = useSize(element, { width: USUAL_WIDTH, height: USUAL_WIDTH / 2 });
-  const growth = Math.max(1, Math.min(size.width, 2 * size.height) / USUAL_WIDTH);
+  const size = useSize(element, { width: 640, height: 320 });
   return (
     <div ref={element} className={styles.fitted}>
-      <FigurePage source={source} size={size} textSize={Math.min(MAX_TEXT_SIZE, MIN_TEXT_SIZE * growth)} />
+      <FigurePage source={source} size={size} textSize={FITTED_TEXT_SIZE} />
     </div>
   );
 }

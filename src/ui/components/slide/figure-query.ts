@@ -13,7 +13,12 @@ export interface FigureQuery {
   readonly run: Run;
   readonly serverNames: ServerNames | undefined;
   /** All slides of the story, in order. */
-  readonly slides: readonly { readonly moment: Moment; readonly note: string; readonly isQuestion: boolean }[];
+  readonly slides: readonly {
+    readonly step: number;
+    readonly moment: Moment;
+    readonly note: string;
+    readonly isQuestion: boolean;
+  }[];
   /** The position of the slide to draw. */
   readonly position: number;
   readonly kind: SlideFigureKind;
@@ -24,6 +29,7 @@ export function figureQueryOf(lesson: Lesson, slide: Slide, runs: LoadedLessonRu
   if (slide.figure === undefined) return null;
   const { storedRun, momentOf } = runs[slide.runName]!;
   const slides = slidesOf(lesson).map(({ step, kind, marker, question }) => ({
+    step,
     moment: momentOf(marker)!,
     note: kind === 'answer' ? '' : lesson.steps[step]!.text || (question?.text ?? ''),
     isQuestion: kind === 'question',

@@ -8,15 +8,20 @@ import { actions } from '../../store/index.ts';
 import type { FigureQuery } from './figure-query.ts';
 import { FigurePage, type FigurePageProps, FittedFigure } from './FigurePage.tsx';
 import { withoutSpoilers } from './figure-spoilers.ts';
+import { SequenceSheet } from './SequenceSheet.tsx';
 
 export interface StoryFigure {
   /** Names the violation, once the slides have reached it, and the rules that are off. */
   readonly warnings: readonly string[];
   readonly isViolation: boolean;
+  /** Such as "(b)". */
+  readonly label: string;
+  /** What this section's violation consists of, unless `drawFitted` says that. */
+  readonly unexplainedViolation: string;
   /** Draws a page of the slide's section at a given size. */
   drawPage(props: FigurePageProps): ReactNode;
-  /** Fills its parent with the whole section, which scrolls if it must. */
-  drawFitted(): ReactNode;
+  /** Fills its parent, and scrolls if it must. `onChooseStep` receives the step of a section that the user clicks. */
+  drawFitted(onChooseStep?: (step: number) => void): ReactNode;
 }
 
 /** Remembers the last result, because consecutive slides mostly share their story and its layout. */
@@ -73,11 +78,29 @@ export async function fetchStoryFigure({
         planSlides(shown, planned, width, !isQuestion),
       ),
   };
+  const isSheet = shownKind === 'sequence';
   return {
     warnings: violation ? [violation.headline, ...story.warnings] : story.warnings,
     isViolation: violation !== undefined,
     drawPage: (props) => <FigurePage source={source} {...props} />,
-    drawFitted: () => <FittedFigure source={source} />,
+    label: shown.sequence.sections[section]!.label,
+    unexplainedViolation: (isSheet && shown.sequence.sections[section]!.violation?.detail) || '',
+    drawFitted: (onChooseStep) =>
+      isSheet ? (
+        <SequenceSheet
+          story={shown}
+          section={section}
+          description={source.description}
+          explainsEntries={!isQuestion}
+          onChoose={
+            onChooseStep &&
+            ((chosen) =>
+              onChooseStep(slides.find(({ moment }) => moment.events === notes[chosen]!.moment.events)!.step))
+          }
+        />
+      ) : (
+        <FittedFigure source={source} />
+      ),
   };
 }
 

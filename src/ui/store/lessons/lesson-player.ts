@@ -15,6 +15,7 @@ import {
 } from '../../../content/lessons/player.ts';
 import { slideAt } from '../../../content/lessons/slides.ts';
 import type { Lesson, PlaygroundTask } from '../../../content/lessons/types.ts';
+import { writeSlideLink } from '../../../formats/link/slide-link.ts';
 import type { Plan } from '../../../formats/plan/types.ts';
 import { type BoardDependencies, createBoardSession } from '../board/session.ts';
 import { recordMoves, type TaskRecord } from '../board/task-record.ts';
@@ -48,7 +49,7 @@ export type LessonOpenMode = 'initialLoad' | 'pushHistoryEntry' | 'keepHistoryEn
 
 type LessonOrigin = Pick<
   OpenLesson,
-  'isFromScenario' | 'sourceScenario' | 'sourceRun' | 'sharedLinkHash' | 'parentPlan'
+  'isFromScenario' | 'sourceScenario' | 'sourceRun' | 'sharedLinkHash' | 'reader' | 'parentPlan'
 >;
 const SYLLABUS_ORIGIN: LessonOrigin = { isFromScenario: false };
 
@@ -113,13 +114,14 @@ export function createLessonPlayer({
   }
 
   function setPosition(openLesson: OpenLesson, position: LessonPosition): void {
-    const { lesson, isFromScenario } = openLesson;
+    const { lesson, isFromScenario, reader } = openLesson;
     const step = lesson.steps[position.step]!;
     const { phase } = position;
     const isNewStep = phase === 'movingToStep' || position.step !== getState().lesson?.position.step;
     setState({
       lesson: {
         ...openLesson,
+        ...(reader && { sharedLinkHash: writeSlideLink(reader.hash, position.step + 1) }),
         position,
         board: boardAt(openLesson, position),
         answerDraft: null,
@@ -375,6 +377,7 @@ export function createLessonPlayer({
       dispatch({ kind: 'goToStep', step: phase === 'ended' ? step : step - 1 });
     },
     goToLessonStep: (step: number): void => dispatch({ kind: 'goToStep', step }),
+    goToLessonPosition: jumpTo,
     ...createAnswerActions(store, progress, dispatch),
     recordReason: (reason: string): void => recordTask(() => ({ reason })),
     skipTask(): void {
@@ -397,6 +400,8 @@ export function createLessonPlayer({
     openLinkedLesson,
     openPlanLesson,
     open,
+    start,
+    loadFileAsLesson,
     jumpTo,
     /** Resolves when the run has reached the lesson's position or is playing toward it. */
     whenSettled: driver.whenSettled,

@@ -7,15 +7,19 @@ import type { AnswerGrade } from '../../../formats/multiple-choice.ts';
 import type { Plan } from '../../../formats/plan/types.ts';
 import type { OpenScenario } from '../run/state.ts';
 import type { StoredRun } from '../run/stored-run.ts';
+import type { ViewState } from '../view/state.ts';
 import type { LoadedLessonRuns } from './lesson-runs.ts';
 
 export interface LessonState {
   readonly lesson: OpenLesson | null;
+  /** Whether a story's run is open, but must stay hidden until its slides are ready. */
+  readonly isOpeningStory: boolean;
   readonly progress: LessonProgress;
 }
 
 export const initialLessonState: LessonState = {
   lesson: null,
+  isOpeningStory: false,
   progress: { lessons: {}, answers: [] },
 };
 
@@ -28,8 +32,10 @@ export interface OpenLesson {
   readonly sourceScenario?: OpenScenario;
   /** That scenario's run, if it has several branches. It is restored too, because a lesson keeps only one branch. */
   readonly sourceRun?: StoredRun;
-  /** If the lesson is a question or a task that someone shared as a link, the URL hash of that link. */
+  /** If the lesson is a story, a question or a task that a link leads to, the URL hash of the current step. */
   readonly sharedLinkHash?: string;
+  /** Set if the lesson is a story in the reader. */
+  readonly reader?: OpenReader;
   readonly parentPlan?: OpenPlan;
   readonly position: LessonPosition;
   /** Set while the step's task has a board. */
@@ -38,6 +44,16 @@ export interface OpenLesson {
   readonly answerDraft: LessonAnswer | null;
   /** The grade of the submitted answer; null before submission and for a show of hands. */
   readonly grade: AnswerGrade | null;
+}
+
+/** The reader shows a story as slides, and never changes its run. */
+export interface OpenReader {
+  /** The URL hash of the first slide. */
+  readonly hash: string;
+  /** The story's complete run, which the Playground can open. */
+  readonly source: StoredRun & { readonly scenario: OpenScenario };
+  /** The page that closing the reader leads to. */
+  readonly exitPage: ViewState['page'];
 }
 
 /** The open lesson plan. Each item that can be presented has a lesson in `lessons`. */

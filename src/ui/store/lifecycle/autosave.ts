@@ -1,5 +1,6 @@
 /** Saves the current run shortly after each change and periodically while it plays, so that it survives a reload. */
 import type { StoreEnvironment } from '../environment.ts';
+import type { LessonState } from '../lessons/state.ts';
 import type { Player } from '../playback/player.ts';
 import type { RunState } from '../run/state.ts';
 import type { SliceStore } from '../slice.ts';
@@ -12,7 +13,7 @@ const PLAYING_INTERVAL_MS = 2000;
 const FIELDS_THAT_TRIGGER_SAVE = ['run', 'branches', 'bookmarks', 'scenario'] as const;
 
 interface Dependencies {
-  readonly store: SliceStore<RunState>;
+  readonly store: SliceStore<RunState & LessonState>;
   readonly environment: Pick<StoreEnvironment, 'setTimer'>;
   readonly player: Pick<Player, 'onTick'>;
   readonly runSerializer: RunSerializer;
@@ -27,7 +28,9 @@ export function createAutosave({ store, environment, player, runSerializer, prev
   function save(): void {
     cancelPendingSave();
     const storedRun = runSerializer.getCurrent();
-    if (storedRun === null || store.getState().phase === 'loading') return;
+    const { phase, lesson } = store.getState();
+    // The reader changes nothing, and has only one of its story's branches.
+    if (storedRun === null || phase === 'loading' || lesson?.reader) return;
     // The simulation worker holds the run's other branches. Saving before it has sent them would lose them.
     if (!runSerializer.hasAllBranches()) return;
     // A run that the user only watched must not replace the run that is already in storage.

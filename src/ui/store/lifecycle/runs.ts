@@ -236,7 +236,6 @@ const VIEW_OF_NEW_RUN = {
   explanationQuery: null,
   viewpointServer: NO_SERVER,
   quizCaption: '',
-  isScenarioPictureShown: null,
   isScenarioStarted: false,
   sharedCommands: null,
   isPanelOverSteps: false,

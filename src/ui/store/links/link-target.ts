@@ -12,6 +12,7 @@ import { defaultRun, SIMULATOR_VERSION } from '../../../sim/index.ts';
 import { deepEqual } from '../deep-equal.ts';
 import type { StoreEnvironment } from '../environment.ts';
 import type { LessonPlayer } from '../lessons/lesson-player.ts';
+import type { StoryRequest } from '../lessons/story-reader.ts';
 import type { PreviousRun } from '../lifecycle/previous-run.ts';
 import { DEFAULT_SEED } from '../run/demo-run.ts';
 import { endsOnManualClock } from '../run/position.ts';
@@ -36,7 +37,7 @@ export type LinkTarget =
       readonly warning: string;
     }
   /** `open` opens the lesson, and resolves with an error message, or '' on success. `isFirstLink` is true on page load. */
-  | { readonly kind: 'lesson'; readonly open: (isFirstLink: boolean) => Promise<string> }
+  | { readonly kind: 'lesson'; readonly open: (isFirstLink: boolean) => Promise<string>; readonly warning?: string }
   | {
       readonly kind: 'run';
       readonly storedRun: StoredRun;
@@ -55,6 +56,7 @@ interface Dependencies {
   readonly previousRun: PreviousRun;
   readonly scenarios: Pick<Scenarios, 'loadRun' | 'loadTextRun'>;
   readonly lessons: Pick<LessonPlayer, 'openAt' | 'openLinkedLesson'>;
+  readonly openInReader: (request: StoryRequest) => Promise<string>;
   readonly loadRunInTextTab: (text?: string) => Promise<StoredRun>;
 }
 
@@ -65,6 +67,7 @@ export function createLinkResolver({
   previousRun,
   scenarios,
   lessons,
+  openInReader,
   loadRunInTextTab,
 }: Dependencies): LinkResolver {
   function toLessonTarget(lesson: Lesson): LinkTarget {
@@ -105,6 +108,24 @@ export function createLinkResolver({
     return { kind: 'run', storedRun, viewState, warning, needsSummary };
   }
 
+  /** A story opens in the reader, unless its link asks for a moment or a view, or has more than the story's commands. */
+  function toReaderOrPlayground(target: LinkTarget, hash: string, slide: number | undefined): LinkTarget {
+    if (target.kind !== 'run') return target;
+    const { storedRun, viewState, warning } = target;
+    const { run, at, events = Infinity, scenario } = storedRun;
+    const isAtStart = at === 0 && events <= run.options.servers && deepEqual(viewState ?? {}, {});
+    // An embed chooses between its own slides and its player.
+    const wantsReader = isAtStart && (slide !== undefined || !environment.isEmbeddedPage());
+    const isStory = scenario?.story.length && !storedRun.showsText && deepEqual(scenario.commands, run.commands);
+    if (!wantsReader || !isStory) return withSavedExtras(target, previousRun);
+    const source = { ...storedRun, scenario };
+    return {
+      kind: 'lesson',
+      warning,
+      open: (isFirstLink) => openInReader({ source, hash, openMode: isFirstLink ? 'initialLoad' : 'keepHistoryEntry' }),
+    };
+  }
+
   return async (hash) => {
     const link = await readLink(hash);
     const savedRun = previousRun.get();
@@ -137,15 +158,15 @@ export function createLinkResolver({
         };
       }
       case 'run':
-        return withSavedExtras(await resolveRunLink(link), previousRun);
+        return toReaderOrPlayground(await resolveRunLink(link), hash, link.slide);
       case 'steps': {
         const loaded = await scenarios.loadTextRun(link.text);
         // The Text tab shows each error at its line.
         const storedRun = 'problems' in loaded ? await loadRunInTextTab(link.text) : loaded;
-        return withSavedExtras({ kind: 'run', storedRun, viewState: null, warning: '' }, previousRun);
+        return toReaderOrPlayground({ kind: 'run', storedRun, viewState: null, warning: '' }, hash, link.slide);
       }
       case 'scenario':
-        return withSavedExtras(await resolveScenarioLink(link, scenarios), previousRun);
+        return toReaderOrPlayground(await resolveScenarioLink(link, scenarios), hash, link.slide);
     }
   };
 }
@@ -212,8 +233,7 @@ async function resolveScenarioLink(
  * If the link is for the run that the browser saved on the last visit, as after a reload, adds that run's bookmarks and
  * scenario, which links leave out.
  */
-function withSavedExtras(target: LinkTarget, previousRun: PreviousRun): LinkTarget {
-  if (target.kind !== 'run') return target;
+function withSavedExtras(target: Extract<LinkTarget, { kind: 'run' }>, previousRun: PreviousRun): LinkTarget {
   const savedRun = previousRun.get();
   const isSameRun =
     savedRun !== null &&

@@ -53,6 +53,9 @@ interface Dependencies {
 
 export function createRunHashWriter({ queries, scenarios }: Dependencies): RunHashWriter {
   async function linkTo({ state, branches, opensAt }: LinkSource): Promise<string> {
+    const { reader, sharedLinkHash } = state.lesson ?? {};
+    if (reader && (opensAt === 'start' || opensAt === 'lessonStep'))
+      return `#${opensAt === 'start' ? reader.hash : sharedLinkHash}`;
     switch (opensAt) {
       case 'page':
         return state.page === 'run' ? linkToCurrentMoment(state, branches) : linkToPage(state, state.page);
@@ -63,8 +66,8 @@ export function createRunHashWriter({ queries, scenarios }: Dependencies): RunHa
       case 'moment':
         return linkToCurrentMoment(state, branches);
       case 'start': {
-        // The link keeps only the view, because the selection may not exist at the start of the run.
-        const { view } = toViewParams(state);
+        // The selection may not exist at the start of the run, and a view would keep a story out of the reader.
+        const { view } = hasStory(state) ? {} : toViewParams(state);
         return linkToStart(state, branches, view === undefined ? {} : { view });
       }
       case 'withoutCommands':
@@ -75,7 +78,9 @@ export function createRunHashWriter({ queries, scenarios }: Dependencies): RunHa
   async function linkToCurrentMoment(state: State, branches: StoredBranches | null): Promise<string> {
     const { run, scenario, eventCount, currentTime, eventsAtCurrentTime } = state;
     const viewState = toViewParams(state);
-    if (currentTime === 0 && eventCount <= startOf(run!).events) return linkToStart(state, branches, viewState);
+    // Without a view, a reload would take the author to the reader.
+    const startView = hasStory(state) && deepEqual(viewState, {}) ? ({ view: 'cluster' } as const) : viewState;
+    if (currentTime === 0 && eventCount <= startOf(run!).events) return linkToStart(state, branches, startView);
     if (await isUnmodifiedLibraryScenario(state))
       return writeScenarioLink(scenario!.name, { at: currentTime, eventsAtTime: eventsAtCurrentTime }, viewState);
     return linkToWholeRun(state, { branches, viewState, moment: { events: eventCount, now: currentTime } });
@@ -126,6 +131,8 @@ export function createRunHashWriter({ queries, scenarios }: Dependencies): RunHa
 
   return async (source) => (await linkTo(source)).slice('#'.length);
 }
+
+const hasStory = (state: State): boolean => getSharedStory(state).story !== undefined;
 
 const hasOneBranch = ({ branches }: State): boolean => branches.length < 2;
 

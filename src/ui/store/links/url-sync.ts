@@ -337,8 +337,7 @@ export function createUrlSync({
       if (contents) setState({ ...contents, pageContentsVersion: getState().pageContentsVersion + 1 });
       pages.setPage(page, section);
     });
-    notices.dismissAll(({ topic }) => topic === 'link');
-    if (warning !== '') notices.show('info', warning, 'link');
+    showLinkNotice(warning);
     if (!isFirstLink) return;
     openRunHash = '';
     // Offer to continue the run from the user's last visit.
@@ -371,7 +370,7 @@ export function createUrlSync({
       if (problem !== '') return void (isCurrent() && reportBrokenLink(problem, { hash, url }, isFirstLink));
       openRunHash = hash;
       entryKind = 'lesson';
-      return;
+      return showLinkNotice(target.warning);
     }
     const { storedRun, viewState } = target;
     followUrl(() => setState({ page: 'run' }));
@@ -388,9 +387,13 @@ export function createUrlSync({
     if (problem !== '') return reportBrokenLink(linkText.cannotOpen(problem), { hash, url }, isFirstLink);
     if (viewState !== null) setState(fromViewParams(viewState, getState()));
     if (target.needsSummary) setState({ sharedCommands: getState().run?.commands ?? null });
-    const notice = getState().embedded || !target.getNotice ? target.warning : target.getNotice(getState());
+    showLinkNotice(getState().embedded || !target.getNotice ? target.warning : target.getNotice(getState()));
+  }
+
+  /** Replaces the notice about the previous link. */
+  function showLinkNotice(text = ''): void {
     notices.dismissAll(({ topic }) => topic === 'link');
-    if (notice !== '') notices.show('info', notice, 'link');
+    if (text !== '') notices.show('info', text, 'link');
   }
 
   function reportBrokenLink(problem: string, link: BrokenLink, isFirstLink: boolean): void {

@@ -22,7 +22,15 @@ const pictureOf = (openLesson: OpenLesson | null): object =>
 const startsWith = (run: Run, start: Run): boolean =>
   deepEqual({ ...run, commands: run.commands.slice(0, start.commands.length) }, start);
 
-export function createDetour({ store, notices, player, runSerializer, runs, lessons }: PresenterDependencies) {
+export function createDetour({
+  store,
+  notices,
+  player,
+  runSerializer,
+  runs,
+  lessons,
+  stepActions,
+}: PresenterDependencies) {
   const { getState, setState } = store;
   /** The last what-if that started from each picture. */
   const keptRuns = new WeakMap<object, { readonly start: StoredRun; readonly end: StoredRun }>();
@@ -74,7 +82,14 @@ export function createDetour({ store, notices, player, runSerializer, runs, less
       const { lesson, presenting, embedded } = getState();
       const run = shownRun();
       if (lesson && !presenting && !embedded) {
-        if (await switchTo(run, true)) setState({ placeToReturnTo: { lesson, run: null, isSelfStudy: true } });
+        const source = lesson.reader?.source;
+        const { at, events } = run;
+        if (!(await switchTo(source ? { ...source, at, events } : run, true))) return;
+        setState({ placeToReturnTo: { lesson, run: null, isSelfStudy: true } });
+        // The captions of the later steps would be false after the reader's own. Undo brings those steps back.
+        const laterCommands = source?.run.commands.slice(run.run.commands.length) ?? [];
+        const [nextStepId] = laterCommands.flatMap(({ name, args }) => (name === 'step' ? args.id : []));
+        if (nextStepId !== undefined) await stepActions.deleteStep(nextStepId, true);
         return;
       }
       const placeToReturnTo = { lesson, run: runSerializer.getCurrent(), startEvents: run.events };

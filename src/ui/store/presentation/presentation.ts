@@ -31,6 +31,7 @@ export interface PresenterDependencies {
   readonly runSerializer: Pick<RunSerializer, 'getCurrent'>;
   readonly runs: Pick<Runs, 'load' | 'switchTo'>;
   readonly lessons: LessonPlayer;
+  readonly stepActions: { deleteStep(id: number, includesLaterSteps: boolean): Promise<void> };
   readonly syllabusActions: Pick<SyllabusActions, 'fetchLessonCatalog'>;
 }
 
@@ -114,8 +115,8 @@ export function createPresentation(dependencies: Dependencies, browser?: Present
     if (savedPosition === '') return;
     setState({ isRestoringPresentation: true });
     // Wait until the URL's target has opened, because it may be a lesson.
-    const unsubscribe = subscribe(({ phase, run }) => {
-      if (phase !== 'ready' || run === null) return;
+    const unsubscribe = subscribe(({ phase, run, isOpeningStory }) => {
+      if (phase !== 'ready' || run === null || isOpeningStory) return;
       unsubscribe();
       withPresenter((presenter) =>
         presenter.restore(savedPosition).finally(() => setState({ isRestoringPresentation: false })),

@@ -7,6 +7,7 @@ import {
   unchangedText,
 } from '../../../formats/scenario/exported-story.ts';
 import type { InvalidScenario, ScenarioPreview, PlayedScenario } from '../../../workers/simulation/protocol.ts';
+import type { LessonState } from '../lessons/state.ts';
 import type { Runs } from '../lifecycle/runs.ts';
 import type { Notices } from '../notices/notices.ts';
 import type { LessonRestrictions } from '../run/lesson-restrictions.ts';
@@ -30,7 +31,7 @@ export interface LoadedScenario extends PlayedScenario {
 }
 
 interface Dependencies {
-  readonly store: SliceStore<ViewState & RunState & ScenarioState>;
+  readonly store: SliceStore<ViewState & RunState & LessonState & ScenarioState>;
   readonly notices: Notices;
   readonly storage: DeviceStorage;
   readonly session: Pick<WorkerSession, 'request' | 'connect'>;
@@ -88,12 +89,6 @@ export function createScenarios({
     return toEndingRun(firstEnding ?? outcome, { name: '', title, goal, text, ...(isNotation && { typedText: text }) });
   }
 
-  async function switchToRun(storedRun: StoredRun, { playing }: { readonly playing: boolean }): Promise<void> {
-    const problem = await runs.switchTo(storedRun, { playing, addHistoryEntry: true });
-    if (problem === '') store.setState({ page: 'run' });
-    else notices.show('problem', scenarioText.cannotOpen(problem));
-  }
-
   const actions = {
     /** Returns the list of built-in scenarios, which is downloaded when the library is first opened. */
     fetchLibrary: loadLibrary,
@@ -105,17 +100,13 @@ export function createScenarios({
       const text = await textOf(source);
       return text === null ? null : runner.preview(text, labels);
     },
-    /** Opens a library scenario at its start. Undo returns to the previous run. */
-    async openScenario(name: string, { playing }: { readonly playing: boolean }): Promise<void> {
-      const storedRun = await loadRun(name);
-      if (storedRun === null) notices.show('problem', scenarioText.notFound(name));
-      else await switchToRun(storedRun, { playing });
-    },
     /** Opens a scenario from its text. If the text has problems, returns them and leaves the run unchanged. */
     async openScenarioText(text: string): Promise<readonly TextProblem[]> {
       const loaded = await loadTextRun(text);
       if ('problems' in loaded) return loaded.problems;
-      await switchToRun(loaded, { playing: false });
+      const problem = await runs.switchTo(loaded, { playing: false, addHistoryEntry: true });
+      if (problem === '') store.setState({ page: 'run' });
+      else notices.show('problem', scenarioText.cannotOpen(problem));
       return [];
     },
     /**
@@ -125,7 +116,9 @@ export function createScenarios({
      */
     async fetchScenarioText(title: string, panelNotes?: readonly Pick<Bookmark, 'moment' | 'note'>[]): Promise<string> {
       const state = store.getState();
-      const { bookmarks, branch, scenario } = state;
+      const { bookmarks, branch, scenario, lesson } = state;
+      const readersFile = lesson?.reader && lesson.lesson.runs['scenario'];
+      if (readersFile && 'text' in readersFile) return readersFile.text;
       const otherNotes = [
         ...bookmarks.filter((bookmark) => bookmark.branch === branch && bookmark.note !== ''),
         ...(panelNotes ?? []),

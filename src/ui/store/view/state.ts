@@ -84,8 +84,6 @@ export interface ViewState {
   readonly viewIfOnlyOneFits: 'cluster' | 'logs';
   /** Whether the picture of a lesson's current step, if any, replaces the cluster and the logs. */
   readonly isStepPictureShown: boolean;
-  /** The same for a scenario's step. It is null until the user chooses, and the screen's size decides. */
-  readonly isScenarioPictureShown: boolean | null;
   /** Whether the user has left the open scenario's introduction by going to a step. */
   readonly isScenarioStarted: boolean;
   /** The commands of a run that someone shared without notes for them; null for other runs, or once dismissed. */
@@ -182,7 +180,6 @@ export const initialViewState: ViewState = {
   explanationQuery: null,
   viewIfOnlyOneFits: 'cluster',
   isStepPictureShown: false,
-  isScenarioPictureShown: null,
   isScenarioStarted: false,
   sharedCommands: null,
   theme: 'system',

@@ -99,7 +99,6 @@ export function createView({ getState, setState }: SliceStore<ViewState>) {
     },
     setViewIfOnlyOneFits: (viewIfOnlyOneFits: ViewState['viewIfOnlyOneFits']): void => setState({ viewIfOnlyOneFits }),
     setPictureShown: (isStepPictureShown: boolean): void => setState({ isStepPictureShown }),
-    setScenarioPictureShown: (isScenarioPictureShown: boolean): void => setState({ isScenarioPictureShown }),
     startScenario: (): void => setState({ isScenarioStarted: true }),
     dismissSharedRun: (): void => setState({ sharedCommands: null }),
     setTheme: (theme: ViewState['theme']): void => setState({ theme }),

@@ -20,7 +20,7 @@ const selectHeadlineEvent = ({ historyView, selection, headline }: State) =>
   historyView === 'spaceTime' && selection.kind === 'event' && !headline.isViolation ? selection.event : null;
 
 /** The headline: a scenario's title, the cluster's status, what one server knows, the selected event or the latest step. */
-export function RunHeadline({ hidesDetail }: { readonly hidesDetail: boolean }) {
+export function RunHeadline() {
   const headline = useStore((state) => state.headline);
   const event = useStore(selectHeadlineEvent);
   // The user can view the run as one server sees it. A safety violation is shown even if that server can't know it.
@@ -31,7 +31,7 @@ export function RunHeadline({ hidesDetail }: { readonly hidesDetail: boolean }) 
   const introducedScenario = useStore((state) => (selectShowsIntroduction(state) ? state.scenario : null));
   // Without this, a violation would suggest that Raft itself is unsafe.
   const rulesOff = useStore((state) => (state.headline.isViolation ? disabledRulesSummary(state.disabledRules) : ''));
-  const detail = `${rulesOff && `${rulesOff}.`} ${hidesDetail ? '' : headline.detail}`.trim();
+  const detail = `${rulesOff && `${rulesOff}.`} ${headline.detail}`.trim();
   const clusterHeadline =
     questionStep === null ? (
       <StatusHeadline {...headline} text={headline.text || LOADING_TEXT} detail={detail} />
@@ -39,7 +39,7 @@ export function RunHeadline({ hidesDetail }: { readonly hidesDetail: boolean }) 
       <StatusHeadline
         term={headline.term}
         text={asTyped(questionStep.headline ?? HIDDEN_STATUS_TEXT.asking)}
-        detail={hidesDetail ? '' : HIDDEN_STATUS_TEXT.reason}
+        detail={HIDDEN_STATUS_TEXT.reason}
       />
     );
   // `fallback` is shown while the code loads, and `placeholder` while the data loads.

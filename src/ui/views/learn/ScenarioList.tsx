@@ -39,7 +39,7 @@ function ScenarioLink({ name, title, goal }: LinkProps) {
     <AppLink
       className={styles.link}
       href={`#${name}`}
-      onOpen={() => void actions.openScenario(name, { playing: false })}
+      onOpen={() => void actions.openScenario(name)}
       data-card // The arrow keys move the focus among the links that have this attribute.
     >
       <icons.Play />

@@ -14,22 +14,29 @@ import styles from './LessonHeader.module.css';
 import { requestPanelFocus } from './pending-focus.ts';
 import { lessonPlayerText } from './text.ts';
 
-/** The top of a lesson: its title, its progress, and the buttons to present, share or leave it. */
+/** The bar has no room for more steps' buttons. */
+const MAX_LISTED_STEPS = 24;
+
+/** The top of a lesson or a story: its title, its progress, and the buttons to present, share or leave it. */
 export function LessonHeader({ openLesson }: { readonly openLesson: OpenLesson }) {
-  const { lesson, position, isFromScenario } = openLesson;
+  const { lesson, position, isFromScenario, reader } = openLesson;
+  const placeInSyllabus = usePlaceInSyllabus(openLesson);
+  const { story, stepCounter, leave, leaveQuestion } = lessonPlayerText;
   const articlePath = useStore(selectArticlePath);
   return (
     <TitleBar
       page="run"
-      place={usePlaceInSyllabus(openLesson)}
+      place={reader ? (reader.source.scenario.name ? story.fromLibrary : story.fromLink) : placeInSyllabus}
       title={asTyped(lesson.title)}
-      closeLabel={isFromScenario ? lessonPlayerText.leaveQuestion : lessonPlayerText.leave}
-      onClose={actions.leaveLesson}
+      closeLabel={reader ? story.close : isFromScenario ? leaveQuestion : leave}
+      onClose={reader ? () => void actions.closeReader() : actions.leaveLesson}
     >
       {lesson.steps.length > 1 && (
         <>
-          <StepList openLesson={openLesson} />
-          <span className={styles.counter}>{lessonPlayerText.stepCounter(position.step + 1, lesson.steps.length)}</span>
+          {lesson.steps.length <= MAX_LISTED_STEPS && <StepList openLesson={openLesson} />}
+          <span className={styles.counter}>
+            {(reader ? story.counter : stepCounter)(position.step + 1, lesson.steps.length)}
+          </span>
         </>
       )}
       {articlePath && (
@@ -67,8 +74,8 @@ function usePlaceInSyllabus({ lesson, parentPlan }: OpenLesson): string {
   return index < 0 ? title : lessonPlayerText.placeInTopic(title, index + 1);
 }
 
-/** A button for each step. Only reached steps can be opened, so that skipping ahead cannot reveal an answer. */
-function StepList({ openLesson: { lesson, position } }: { readonly openLesson: OpenLesson }) {
+/** A button for each step. In a lesson, only reached steps can be opened, so that skipping ahead cannot reveal an answer. */
+function StepList({ openLesson: { lesson, position, reader } }: { readonly openLesson: OpenLesson }) {
   const progress = useStore((state) => state.progress.lessons)[lesson.id];
   const savedStep = progress?.done ? lesson.steps.length - 1 : findStepIndex(lesson, progress?.step ?? '');
   const [furthestVisit, setFurthestVisit] = useState({ lesson: lesson.id, step: 0 });
@@ -76,10 +83,10 @@ function StepList({ openLesson: { lesson, position } }: { readonly openLesson: O
   if (furthestVisit.lesson !== lesson.id || furthestVisit.step < furthestStep)
     setFurthestVisit({ lesson: lesson.id, step: furthestStep });
   return (
-    <ol className={styles.steps} aria-label={lessonPlayerText.steps}>
+    <ol className={styles.steps} aria-label={reader ? lessonPlayerText.story.slides : lessonPlayerText.steps}>
       {lesson.steps.map(({ id }, i) => (
         <li key={id} data-reached={i <= furthestStep || undefined} data-current={i === position.step || undefined}>
-          <StepButton step={i} isCurrent={i === position.step} isReached={i <= furthestStep} />
+          <StepButton step={i} isCurrent={i === position.step} isReached={i <= furthestStep || reader !== undefined} />
         </li>
       ))}
     </ol>

@@ -10,7 +10,7 @@ import { getRootBranch } from '../../../formats/scenario/story-on-branch.ts';
 const hasPicture = ({ slide, task }: LessonStep): boolean => slide !== undefined && task === undefined;
 
 /** Returns null if no lesson is open, or if its step has no picture. */
-export function selectShownSlide({ lesson }: State): Slide | null {
+export function selectShownSlide({ lesson }: Pick<State, 'lesson'>): Slide | null {
   if (lesson === null || !hasPicture(currentLessonStep(lesson))) return null;
   const { step, phase } = lesson.position;
   // The student watches a question's outcome on the answer slide, which draws the deciding event.

@@ -29,6 +29,13 @@ export const lessonPlayerText = {
   steps: 'Lesson steps',
   step: (step: number, isCurrent: boolean, isReached: boolean) =>
     `Step ${step}${isCurrent ? ', current step' : isReached ? '' : ', not reached yet'}`,
+  story: {
+    fromLibrary: 'Scenario',
+    fromLink: 'Shared story',
+    slides: 'Slides',
+    counter: (slide: number, total: number) => `${slide} of ${total}`,
+    close: 'Close the story',
+  },
   article: 'Read as an article',
   present: 'Present',
   lessons: 'All lessons',

@@ -91,7 +91,7 @@ function Content({ output }: { readonly output: ModelCheckOutput }) {
           detail={modelCheckerText.withoutRule(reason)}
         >
           {exampleScenario !== null && (
-            <Button variant="primary" onClick={() => void actions.openScenario(exampleScenario, { playing: true })}>
+            <Button variant="primary" onClick={() => void actions.openScenario(exampleScenario)}>
               {modelCheckerText.playScenario}
             </Button>
           )}

@@ -1,7 +1,7 @@
 import { useCallback, useEffect, useMemo } from 'react';
 import { playbackTargetFor } from '../../../content/lessons/player.ts';
 import { type Slide, slideAt } from '../../../content/lessons/slides.ts';
-import { SelectableTargets } from '../../components/picture/InteractivePicture.tsx';
+import { SelectableTargets } from '../../components/picture/SelectableTargets.tsx';
 import { currentLessonStep } from '../../components/question/lesson-selectors.ts';
 import { figureQueryOf, useFigure } from '../../components/slide/figure-query.ts';
 import { SlideView } from '../../components/slide/SlideView.tsx';
@@ -43,7 +43,14 @@ function RunSlide({ openLesson, taskControls, onShown, ...slideProps }: LessonSl
     [isJumping, task, pictureSlide, runs],
   );
   const { scene, isOutdated } = useScene(query);
-  const figure = useFigure(useMemo(() => figureQueryOf(lesson, pictureSlide, runs), [lesson, pictureSlide, runs]));
+  // A figure doesn't move, so the scene takes its place while the run plays.
+  const isPlaying = isMoving && !isJumping;
+  const figure = useFigure(
+    useMemo(
+      () => (isPlaying ? null : figureQueryOf(lesson, pictureSlide, runs)),
+      [isPlaying, lesson, pictureSlide, runs],
+    ),
+  );
   const page = useStore((state) => pageOf(state, pictureSlide));
   const { isLoading } = figure;
   const onPageCount = useCallback(
@@ -65,7 +72,7 @@ function RunSlide({ openLesson, taskControls, onShown, ...slideProps }: LessonSl
         figure={{ ...figure, page, onPageCount }}
         slide={isTaskDone && task?.because ? { ...slide, caption: task.because } : slide}
         instruction={task && !isTaskDone ? task.instruction : ''}
-        isPlayingTowardSlide={isMoving && !isJumping}
+        isPlayingTowardSlide={isPlaying}
         isSceneOutdated={phase === 'playingOutcome' || (isOutdated && task === undefined)}
         sidePanel={task && taskControls}
       />

@@ -54,7 +54,7 @@ function open({ kind, id }: EntryText): void {
   if (kind === 'manual') window.open(id);
   else if (kind === 'lesson') void actions.openLesson(name);
   else if (kind === 'step') void actions.openLesson(name, { stepId: part! });
-  else if (kind === 'scenario') void actions.openScenario(name, { playing: false });
+  else if (kind === 'scenario') void actions.openScenario(name);
   else if (kind === 'question') actions.setPage('quiz', `${name}/${part ?? 1}`);
   else if (kind === 'rule') {
     actions.setPage(PLAYGROUND_PAGE);

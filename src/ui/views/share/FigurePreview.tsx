@@ -1,7 +1,7 @@
 import { type ReactNode, useMemo, useRef } from 'react';
 import { drawFigure, type FigureChoice } from '../../../figures/drawing/figure.ts';
 import { alternativeTextOf } from '../../../figures/output/alternative-text.ts';
-import { Shapes } from '../../components/figure/Shapes.tsx';
+import { BlockPicture } from '../../components/figure/BlockPicture.tsx';
 import { alternativeTextOf as describeSheet } from '../../components/scene-sheet/content.ts';
 import { SceneSheet } from '../../components/scene-sheet/SceneSheet.tsx';
 import { useCopy } from '../../hooks/use-copy.ts';
@@ -36,10 +36,5 @@ export function FigurePreview({ figure }: { readonly figure: LoadedFigure }): Re
 }
 
 function StoryFigure({ choice, label }: { readonly choice: FigureChoice; readonly label: string }): ReactNode {
-  const { width, height, shapes } = useMemo(() => drawFigure(choice), [choice]);
-  return (
-    <svg width={width} height={height} role="img" aria-label={label}>
-      <Shapes shapes={shapes} />
-    </svg>
-  );
+  return <BlockPicture block={useMemo(() => drawFigure(choice), [choice])} label={label} />;
 }

@@ -98,10 +98,11 @@ export function ShareDialog({ onClose }: { readonly onClose: () => void }): Reac
   // QR codes and embeds are useless for a `file:` URL.
   const opensOnOtherDevices = !actions.getShareBaseUrl().startsWith('file:');
   useFullScreenKey(opensOnOtherDevices ? url : '', opensAt);
-  const isInLesson = useStore((state) => state.lesson !== null);
+  const isInLesson = useStore(({ lesson }) => lesson !== null && !lesson.reader);
   const articlePath = useStore(selectArticlePath);
-  function makeTask(): void {
+  async function makeTask(): Promise<void> {
     onClose();
+    await actions.closeReader('run');
     actions.setPage('assignments', 'task');
   }
   const { details } = shareText;
@@ -146,7 +147,7 @@ export function ShareDialog({ onClose }: { readonly onClose: () => void }): Reac
               )}
             {isMoreOpen &&
               !isInLesson &&
-              row('task', details.task, <Button onClick={makeTask}>{shareText.makeTask}</Button>)}
+              row('task', details.task, <Button onClick={() => void makeTask()}>{shareText.makeTask}</Button>)}
             {isMoreOpen &&
               opensOnOtherDevices &&
               row('qrCode', details.qrCode, <FullScreenButton link={url} opensAt={opensAt} />)}

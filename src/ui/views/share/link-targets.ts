@@ -3,6 +3,8 @@ import { type LinkStart, countUserCommands, type State } from '../../store/index
 import { hasShareableQuestion } from '../../store/links/shared-story.ts';
 
 const LESSON_TARGETS: readonly LinkStart[] = ['lessonStep', 'moment'];
+const READER_TARGETS: readonly LinkStart[] = ['start', 'lessonStep'];
+const READER_QUESTION_TARGETS: readonly LinkStart[] = [...READER_TARGETS, 'question'];
 const QUESTION_TARGETS: readonly LinkStart[] = ['start', 'moment', 'question', 'withoutCommands'];
 const DEFAULT_TARGETS: readonly LinkStart[] = ['start', 'moment', 'withoutCommands'];
 /** For a question that the user wrote, the default link opens the question unanswered. */
@@ -15,6 +17,7 @@ const QUESTION_FIRST_TARGETS: readonly LinkStart[] = ['question', 'start', 'mome
 export function linkTargetsIn(state: State): readonly LinkStart[] {
   const { lesson, scenario, run } = state;
   if (lesson !== null && !lesson.isFromScenario) return LESSON_TARGETS;
+  if (lesson?.reader) return hasShareableQuestion(state) ? READER_QUESTION_TARGETS : READER_TARGETS;
   if (!hasShareableQuestion(state)) return DEFAULT_TARGETS;
   // A link to the question would omit the actions that a student has taken since.
   const hasUserCommands = countUserCommands(scenario?.commands ?? [], run?.commands ?? []) > 0;

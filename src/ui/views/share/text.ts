@@ -26,7 +26,7 @@ export const shareText = {
   details: {
     link: {
       page: 'Opens this page.',
-      lessonStep: 'Opens this lesson step.',
+      lessonStep: 'Opens this step.',
       question: 'Opens the question, unanswered.',
       moment: 'Opens at this moment.',
       start: 'Opens at the start.',
@@ -102,7 +102,7 @@ export const shareText = {
   opensAt: 'Opens at',
   targets: {
     page: () => 'This page',
-    lessonStep: () => 'This lesson step',
+    lessonStep: () => 'This step',
     question: () => 'The question, unanswered',
     moment: (clockText: string) => `Current time (${clockText} s)`,
     start: () => 'The start',
@@ -135,7 +135,7 @@ export const shareText = {
     if (isTooLong) return `At ${length}, this link is too long for some chat apps. Send the scenario file instead.`;
     if (opensAt === 'question')
       return `Students’ answers stay on their own devices. The link (${length}) does not contain the correct answer or the rest of the run.`;
-    if (opensAt === 'lessonStep') return `The link opens a lesson step (${length}). ${NO_UPLOAD}`;
+    if (opensAt === 'lessonStep') return `The link opens this step (${length}). ${NO_UPLOAD}`;
     // A hash that starts with the format version, 1, encodes a whole run. Any other hash names a scenario or a cluster.
     const isNamedLink = !hash.startsWith('#1');
     const contents = [
@@ -182,7 +182,7 @@ export const shareText = {
   qrCodeTitle: 'Scan to open',
   qrCodeDescriptions: {
     page: () => 'The QR code opens this page.',
-    lessonStep: () => 'The QR code opens this lesson step, so that students can answer on their own devices.',
+    lessonStep: () => 'The QR code opens this step, so that students can answer on their own devices.',
     question: () => 'The QR code opens this question, so that students can answer on their own devices.',
     moment: (clockText: string) => `The QR code opens this run, paused at ${clockText} s.`,
     start: () => 'The QR code opens this run from the start.',

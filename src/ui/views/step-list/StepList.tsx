@@ -1,9 +1,10 @@
 import { type KeyboardEvent, type ReactNode, useEffect, useRef } from 'react';
 import { withoutRuleIds } from '../../../formats/prose.ts';
+import { isScenarioUnchanged } from '../../../formats/scenario/story-on-branch.ts';
 import { formatClock } from '../../../narration/index.ts';
 import type { ListedStep } from '../../../workers/simulation/steps/types.ts';
 import { SaveAsScenario } from '../../components/sharing/SaveAsScenario.tsx';
-import { selectHasStoryToRead, useStoryLayout } from '../../hooks/use-scenario-story.ts';
+import { selectHasStoryToRead } from '../../hooks/use-scenario-story.ts';
 import { useScenarioStory } from './story-position.ts';
 import { useStoreFields } from '../../hooks/use-store-fields.ts';
 import { Button } from '../../kit/controls/index.ts';
@@ -129,7 +130,7 @@ export function StepList({ children }: { readonly children?: ReactNode }): React
 function AfterList(): ReactNode {
   const { scenario } = useStoreFields('scenario');
   const { step, isOffScenario } = useScenarioStory();
-  const { showsPicture } = useStoryLayout();
+  const isUnchanged = useStore(isScenarioUnchanged);
   const listsRows = useStore(selectListsRows);
   const isReading = useStore(selectHasStoryToRead);
   if (scenario === null) return null;
@@ -140,15 +141,10 @@ function AfterList(): ReactNode {
   return (
     <div className={styles.afterList}>
       {isOffScenario && <BranchedOffNote />}
-      {step && !isOffScenario && (!listsRows || isReading || showsPicture) && (
-        <label className={styles.check}>
-          <input
-            type="checkbox"
-            checked={showsPicture}
-            onChange={({ currentTarget }) => actions.setScenarioPictureShown(currentTarget.checked)}
-          />
-          {storyText.showPicture}
-        </label>
+      {isReading && isUnchanged && (
+        <div className="control-row">
+          <Button onClick={() => void actions.readOpenStory()}>{storyText.read}</Button>
+        </div>
       )}
       {isOwn && (
         <div className="control-row">

@@ -5,7 +5,7 @@ import { OptionButtons } from '../../components/question/OptionCards.tsx';
 import { questionText } from '../../components/question/text.ts';
 import { TickOrCross } from '../../components/question/TickOrCross.tsx';
 import { AuthorText } from '../../components/text/SubscriptText.tsx';
-import { useStoryLayout } from '../../hooks/use-scenario-story.ts';
+
 import { Button, icons } from '../../kit/controls/index.ts';
 import { actions, selectShowsSteps, useStore } from '../../store/index.ts';
 import { moveThroughSteps } from './items.ts';
@@ -18,13 +18,12 @@ export function StepQuestion({ question }: { readonly question: ScenarioQuestion
   const [reveal, setReveal] = useState<{ readonly chosenOption: number | null } | null>(null);
   const root = useRef<HTMLDivElement>(null);
   const resultMessage = useRef<HTMLParagraphElement>(null);
-  const { showsOnlyStory } = useStoryLayout();
+
   useEffect(() => {
-    // Where the page shows only the story, the note above the question must stay in view.
-    if (!showsOnlyStory) root.current?.scrollIntoView({ block: 'nearest' });
+    root.current?.scrollIntoView({ block: 'nearest' });
     // The option that had the focus is gone once it is chosen.
     resultMessage.current?.focus();
-  }, [reveal, showsOnlyStory]);
+  }, [reveal]);
   // While the question is unanswered, the app hides the explanations that would give the answer away. A layout effect
   // does so before they are painted.
   useLayoutEffect(() => {

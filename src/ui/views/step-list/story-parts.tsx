@@ -1,4 +1,4 @@
-/** The parts of a scenario's story that the Steps list and the phone's story panel share. */
+/** The parts of a scenario's story that the Steps list has in both modes. */
 import type { ReactNode } from 'react';
 import { withoutRuleIds } from '../../../formats/prose.ts';
 import { asSentence } from '../../components/text/as-sentence.ts';

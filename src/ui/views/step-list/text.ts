@@ -3,7 +3,7 @@ import { pluralize } from '../../../narration/index.ts';
 /** The text for reading a scenario. */
 export const storyText = {
   region: 'Scenario',
-  stepText: 'Scenario text',
+
   /** The position among the steps that have a note or a question. */
   stepCounter: (stepNumber: number, total: number) => `Step ${stepNumber} of ${total}`,
   introduction: 'What this scenario shows',
@@ -14,10 +14,10 @@ export const storyText = {
   previous: 'Previous step',
   next: 'Next step',
   shortNext: 'Next',
-  showCluster: 'Full cluster',
+
   tryOwnSteps: 'Try your own steps from here',
   back: 'Back to the scenario',
-  showPicture: 'Show only what this step is about',
+  read: 'Read as slides',
 
   show: 'Show answer',
   hide: 'Hide answer',

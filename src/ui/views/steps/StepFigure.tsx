@@ -1,11 +1,10 @@
 import { type CSSProperties, type ReactNode, useContext, useEffect, useMemo, useRef } from 'react';
 import { drawSequenceFigure, type SequenceFigure } from '../../../figures/drawing/sequence-figure.ts';
-import type { Block } from '../../../figures/drawing/shapes.ts';
 import { rowText } from '../../../figures/output/alternative-text.ts';
 import type { Sequence } from '../../../figures/story/types.ts';
 import type { Scene } from '../../../workers/simulation/scene/types.ts';
 import { fileExportText } from '../../components/file-export/text.ts';
-import { Shapes } from '../../components/figure/Shapes.tsx';
+import { BlockPicture } from '../../components/figure/BlockPicture.tsx';
 import { endpointNames, messageLines } from '../../components/picture/parts/message-text.ts';
 import { TargetContext } from '../../components/picture/parts/Target.tsx';
 import type { PictureTarget } from '../../components/picture/types.ts';
@@ -34,7 +33,7 @@ export function StepFigure({ scene }: { readonly scene: Scene | undefined }): Re
   return (
     <div className={styles.figure} data-view="figure" style={{ '--scale': scale } as CSSProperties}>
       <div ref={box} className={styles.scrolling} aria-busy={told === undefined}>
-        {story && figure && <Sheet figure={figure} sequence={story.sequence} />}
+        {story && figure && <Sheet figure={figure} sequence={story.sequence} scale={scale} />}
         {told !== undefined && !story && (
           <p role="alert">{told?.ok === false ? told.problem : fileExportText.simulationFailed}</p>
         )}
@@ -46,19 +45,21 @@ export function StepFigure({ scene }: { readonly scene: Scene | undefined }): Re
 
 const scaled = (length: number): string => `calc(${length}px * var(--scale))`;
 
-const BlockPicture = ({ block: { width, height, shapes } }: { readonly block: Block }): ReactNode => (
-  <svg viewBox={`0 0 ${width} ${height}`} style={{ width: scaled(width), height: scaled(height) }} aria-hidden="true">
-    <Shapes shapes={shapes} />
-  </svg>
-);
-
-function Sheet({ figure, sequence }: { readonly figure: SequenceFigure; readonly sequence: Sequence }): ReactNode {
+function Sheet({
+  figure,
+  sequence,
+  scale,
+}: {
+  readonly figure: SequenceFigure;
+  readonly sequence: Sequence;
+  readonly scale: number;
+}): ReactNode {
   const { names, body, footer, xs } = figure;
   const handler = useContext(TargetContext)!;
   return (
     <div className={styles.sheet}>
       <div className={styles.names}>
-        <BlockPicture block={names} />
+        <BlockPicture block={names} scale={scale} />
         {sequence.parties.map(
           (server, i) =>
             server > 0 && (
@@ -79,9 +80,9 @@ function Sheet({ figure, sequence }: { readonly figure: SequenceFigure; readonly
       </div>
       <div className={styles.body}>
         <RowButtons body={body} sequence={sequence} />
-        <BlockPicture block={body} />
+        <BlockPicture block={body} scale={scale} />
       </div>
-      <BlockPicture block={footer} />
+      <BlockPicture block={footer} scale={scale} />
     </div>
   );
 }

@@ -95,7 +95,7 @@ const scenarioMaterial = (card: LibraryCard): TeachingMaterial => ({
   references: [...card.sections, ...card.rules.map(ruleName)],
   slidesSource: { scenario: card.name },
   openLabel: teachText.openPaused,
-  open: () => actions.openScenario(card.name, { playing: false }),
+  open: () => actions.openScenario(card.name),
 });
 
 /** Resolves with whether the material is now open. If it is not, the store has shown the reason. */

@@ -4,18 +4,9 @@ import { useStoreFields } from '../../hooks/use-store-fields.ts';
 import { actions, type Selection, type State, useStore } from '../../store/index.ts';
 import { entriesOfServer, isSameMessageRef, messageRefOf } from '../question/answers.ts';
 import { selectPickedAnswer } from '../question/lesson-selectors.ts';
-import { FittedPicture, type FittedPictureProps } from './FittedPicture.tsx';
+
 import { TargetContext, type TargetHandler } from './parts/Target.tsx';
 import type { PictureTarget } from './types.ts';
-
-/** A diagram of the open run. Clicking a server, an entry or a message selects it, as in the app's main views. */
-export function InteractivePicture(props: FittedPictureProps) {
-  return (
-    <SelectableTargets>
-      <FittedPicture {...props} />
-    </SelectableTargets>
-  );
-}
 
 /** Makes a click on a target (a server, entry or message in the pictures inside it) change the app's selection. */
 export function SelectableTargets({

@@ -1,0 +1,17 @@
+/** Any link to a story can name one of its slides, as in `#figure-8?slide=4`. */
+
+/** The parameter comes first, and other sites may add theirs after it. */
+const SLIDE_PARAMETER = /(?:\?|%3F)slide(?:=|%3D)([1-9]\d{0,3})(?!\d)(&(?:amp;)?)?/i;
+
+export function splitSlideLink(link: string): { readonly storyLink: string; readonly slide?: number } {
+  const match = SLIDE_PARAMETER.exec(link);
+  if (match === null) return { storyLink: link };
+  const [parameter, slide, separator] = match;
+  // A story's text has no parameters, so whatever follows was added by another site.
+  const hasMore = separator !== undefined && !/^(?:[^#]*#)?steps\//i.test(link);
+  const rest = hasMore ? `?${link.slice(match.index + parameter.length)}` : '';
+  return { storyLink: link.slice(0, match.index) + rest, slide: Number(slide) };
+}
+
+export const writeSlideLink = (storyLink: string, slide: number): string =>
+  slide === 1 ? storyLink : `${storyLink}?slide=${slide}`;

@@ -1,0 +1,145 @@
+import { type ReactNode, useMemo, useState } from 'react';
+
+import { warningOf } from '../../components/slide/violation.ts';
+import { actionsInGroup } from '../../components/ui-actions/table.ts';
+import { hasBottomSheet } from '../../geometry/frame-layout.ts';
+import { useLayout } from '../../hooks/use-screen.ts';
+import { asTyped } from '../../kit/jsx/shown-text.ts';
+import { lazyComponent } from '../../kit/lazy-component.tsx';
+import { actions, type OpenLesson, useStore } from '../../store/index.ts';
+import { lessonHeadline } from '../../views/lesson-player/headlines.ts';
+import { LessonHeader } from '../../views/lesson-player/LessonHeader.tsx';
+import { SlidePicture, useSlidePicture } from '../../views/lesson-player/LessonPicture.tsx';
+import { scrollByPage } from '../../views/lesson-player/scroll-by-page.ts';
+import { selectShownSlide } from '../../views/lesson-player/shown-slide.ts';
+import { goBack, goForward, isAtEnd, isPlayingTowardSlide } from '../../views/story-reader/navigation.ts';
+import { ReaderHeadline, WholeStoryButton } from '../../views/story-reader/ReaderCard.tsx';
+import { readerTextOf } from '../../views/story-reader/slide-text.ts';
+import { SlidePanel } from '../../views/story-reader/SlidePanel.tsx';
+
+import { LoadingPlaceholder } from '../frame/Frame.tsx';
+import { PlaygroundFrame } from '../frame/PlaygroundFrame.tsx';
+import { type Shortcut, shortcuts } from '../keyboard/shortcuts.ts';
+import styles from './LessonLayout.module.css';
+
+const WholeStory = lazyComponent(async () => (await import('../../views/story-reader/WholeStory.tsx')).WholeStory);
+
+/** The layout while a story is open in the reader. */
+export function ReaderLayout(): ReactNode {
+  const story = useStore((state) => state.lesson);
+  // Going to any slide closes the whole story.
+  const [stepBehindWhole, setStepBehindWhole] = useState<OpenLesson['sharedLinkHash']>();
+  const showsWhole = stepBehindWhole !== undefined && stepBehindWhole === story?.sharedLinkHash;
+  if (stepBehindWhole !== undefined && !showsWhole) setStepBehindWhole(undefined);
+  if (!story?.reader) return <LoadingPlaceholder />;
+  const closeWhole = (): void => setStepBehindWhole(undefined);
+  return (
+    <div className={styles.page}>
+      <LessonHeader openLesson={story} />
+      {showsWhole ? (
+        <WholeStory
+          missingName="The figure"
+          story={story}
+          onClose={closeWhole}
+          renderFrame={(regions) => <ReaderFrame {...regions} shortcuts={wholeStoryShortcuts(closeWhole)} />}
+        />
+      ) : (
+        <StorySlide story={story} onShowWhole={() => setStepBehindWhole(story.sharedLinkHash)} />
+      )}
+    </div>
+  );
+}
+
+function StorySlide({
+  story,
+  onShowWhole,
+}: {
+  readonly story: OpenLesson;
+  readonly onShowWhole: () => void;
+}): ReactNode {
+  const isMoving = isPlayingTowardSlide(story);
+  const slide = selectShownSlide({ lesson: story })!;
+  const picture = useSlidePicture(
+    slide,
+    isMoving ? 'playing' : story.position.phase === 'movingToStep' ? 'jumping' : 'still',
+  );
+  const { figure } = picture.fetchedFigure;
+  const { scene } = picture.fetchedScene;
+  const text = useMemo(() => readerTextOf(story.lesson, slide), [story.lesson, slide]);
+  const status = useStore((state) => (isMoving ? lessonHeadline(state).text : ''));
+  const hasWideCard = !hasBottomSheet(useLayout());
+  const next = (): void => (isAtEnd(story) ? onShowWhole() : goForward(story));
+  const wholeStoryButton = <WholeStoryButton onClick={onShowWhole} />;
+  return (
+    <ReaderFrame
+      headline={
+        <ReaderHeadline text={status || asTyped([figure?.label, text.headline].filter(Boolean).join(' '))}>
+          {hasWideCard && wholeStoryButton}
+        </ReaderHeadline>
+      }
+      picture={<SlidePicture picture={picture} onChooseStep={actions.goToLessonStep} />}
+      panel={
+        <SlidePanel
+          {...{ story, slide, text }}
+          warning={figure?.warnings.join(' · ') ?? (scene ? warningOf(scene, picture.hidesAnswerSpoilers) : '')}
+          violation={figure?.unexplainedViolation ?? ''}
+          onNext={next}
+        >
+          {!hasWideCard && wholeStoryButton}
+        </SlidePanel>
+      }
+      shortcuts={slideShortcuts(story, next)}
+    />
+  );
+}
+
+/** The lessons' frame, without any control or key that acts on the run. */
+function ReaderFrame(
+  props: Record<'headline' | 'picture' | 'panel', ReactNode> & { readonly shortcuts: readonly Shortcut[] },
+): ReactNode {
+  const layout = useLayout();
+  return (
+    <PlaygroundFrame
+      {...props}
+      className={styles.lesson}
+      panelKind="lesson"
+      playback={null}
+      data-still
+      data-reader
+      data-card={layout === 'short' ? undefined : hasBottomSheet(layout) ? 'narrow' : 'wide'}
+    />
+  );
+}
+
+const PAGE_SHORTCUTS = shortcuts.filter(({ scope, action }) => scope === 'everyPage' || action === 'present');
+
+function slideShortcuts(story: OpenLesson, next: () => void): readonly Shortcut[] {
+  const back = (): void => goBack(story);
+  /** First shows any text that is out of view. */
+  const page = (direction: 1 | -1, turn: () => void) => (): void =>
+    void (scrollByPage(document.body, direction) || turn());
+  return [
+    ...PAGE_SHORTCUTS,
+    ...actionsInGroup('presentation', [
+      { chords: ['ArrowRight'], action: 'nextSlide', run: next },
+      { chords: ['ArrowLeft'], action: 'previousSlide', run: back },
+      { chords: ['Space', 'PageDown', 'ArrowDown'], action: 'nextSlide', run: page(1, next) },
+      { chords: ['PageUp', 'ArrowUp'], action: 'previousSlide', run: page(-1, back) },
+      { chords: ['Home'], action: 'previousSlide', run: () => actions.goToLessonStep(0) },
+      { chords: ['End'], action: 'lastSlide', run: () => actions.goToLessonStep(story.lesson.steps.length - 1) },
+    ]),
+  ];
+}
+
+function wholeStoryShortcuts(close: () => void): readonly Shortcut[] {
+  const scroll = (direction: 1 | -1) => (): void =>
+    void scrollByPage(document.getElementById('whole-figure')!, direction);
+  return [
+    ...PAGE_SHORTCUTS,
+    ...actionsInGroup('presentation', [
+      { chords: ['Esc'], action: 'previousSlide', run: close },
+      { chords: ['Space', 'PageDown', 'ArrowDown'], action: 'nextSlide', run: scroll(1) },
+      { chords: ['PageUp', 'ArrowUp'], action: 'previousSlide', run: scroll(-1) },
+    ]),
+  ];
+}

@@ -1,0 +1,116 @@
+/** The last page of the reader: the story's figure, as Share exports it. This module loads on demand. */
+import { type ReactNode, useCallback, useMemo, useRef, useState } from 'react';
+import { drawFigure, type FigureChoice } from '../../../figures/drawing/figure.ts';
+import { alternativeTextOf } from '../../../figures/output/alternative-text.ts';
+import { ExportStatus } from '../../components/file-export/ExportStatus.tsx';
+import { fileExportText } from '../../components/file-export/text.ts';
+import { requireReply, useExportJob } from '../../components/file-export/use-export-job.ts';
+import { BlockPicture } from '../../components/figure/BlockPicture.tsx';
+import { exportFileName } from '../../components/image-export/files.ts';
+import { useAsyncResult } from '../../components/page/use-async-result.ts';
+import { useSize } from '../../hooks/use-size.ts';
+import { Button, ToggleGroup } from '../../kit/controls/index.ts';
+import { asTyped } from '../../kit/jsx/shown-text.ts';
+import { actions, type OpenLesson, useStore } from '../../store/index.ts';
+import { AboutScenario } from '../step-list/AboutScenario.tsx';
+import styles from './reader.module.css';
+import { ReaderHeadline, ReaderPanel } from './ReaderCard.tsx';
+import { readerText } from './text.ts';
+
+type Kind = keyof typeof readerText.figureKinds;
+
+interface Figure {
+  /** The scenario file. */
+  readonly source: string;
+  /** Null if the story has no such figure, and `problem` then says why. */
+  readonly choice: FigureChoice | null;
+  readonly problem: string;
+}
+
+async function fetchFigure(title: string, kind: Kind): Promise<Figure> {
+  const source = await actions.fetchScenarioText(title);
+  if (kind === 'pair') {
+    const told = requireReply(await actions.fetchRangeData({ type: 'tellRulePair', text: source }));
+    return told.ok
+      ? { source, choice: { kind, story: told.story }, problem: '' }
+      : { source, choice: null, problem: told.problem };
+  }
+  const told = requireReply(await actions.fetchRangeData({ type: 'tellScenario', text: source }));
+  return told.ok
+    ? { source, choice: { kind: told.story.defaultKind, story: told.story }, problem: '' }
+    : { source, choice: null, problem: told.problem };
+}
+
+interface Props {
+  readonly story: OpenLesson;
+  readonly onClose: () => void;
+  readonly renderFrame: (regions: Record<'headline' | 'picture' | 'panel', ReactNode>) => ReactNode;
+}
+
+const KINDS = (['story', 'pair'] as const).map((value) => ({ value, label: readerText.figureKinds[value] }));
+
+export function WholeStory({ story: { lesson, position, reader }, onClose, renderFrame }: Props): ReactNode {
+  const { run, scenario, branches } = reader!.source;
+  const [kind, setKind] = useState<Kind>('story');
+  const [figure] = useAsyncResult(useCallback(() => fetchFigure(lesson.title, kind), [lesson, kind]));
+  const job = useExportJob();
+  async function save({ choice, source }: Figure): Promise<string> {
+    const name = exportFileName(useStore.getState(), 'svg', choice!.kind === 'pair' ? 'rule-pair' : 'figure');
+    await (await import('../../components/figure/figure-file.ts')).saveFigure(choice!, source, 'svg', name);
+    return name;
+  }
+  const buttons = (
+    <>
+      <Button unavailable={!figure?.choice} onClick={() => void job.start(() => save(figure!))}>
+        {readerText.saveFigure}
+      </Button>
+      <Button id="play" variant="primary" className={styles.next} onClick={onClose}>
+        {readerText.backToSlide(position.step + 1)}
+      </Button>
+    </>
+  );
+  return renderFrame({
+    headline: <ReaderHeadline text={readerText.wholeStory} />,
+    picture: <FittedFigure figure={figure} />,
+    panel: (
+      <ReaderPanel textKey="" buttons={buttons}>
+        {Boolean(run.options.disabledRules?.length) && (
+          <ToggleGroup label={readerText.figureKind} choices={KINDS} value={kind} onChange={setKind} />
+        )}
+        {scenario.name !== '' && <AboutScenario name={scenario.name} showsGoal />}
+        {branches !== null && scenario.text === '' && <p>{readerText.otherBranches}</p>}
+        <ExportStatus {...job.state} />
+      </ReaderPanel>
+    ),
+  });
+}
+
+/** A figure is laid out for at most this width, and a wider window enlarges it by up to `MAX_SCALE`. */
+const [MAX_WIDTH, MAX_SCALE] = [900, 1.2];
+
+function FittedFigure({ figure }: { readonly figure: Figure | null | undefined }): ReactNode {
+  const box = useRef<HTMLDivElement>(null);
+  const room = useSize(box, { width: 0, height: 0 }).width;
+  const choice = figure?.choice;
+  const block = useMemo(() => choice && room > 0 && drawFigure(choice, Math.min(room, MAX_WIDTH)), [choice, room]);
+  return (
+    <div
+      ref={box}
+      id="whole-figure"
+      className={styles.figure}
+      role="group"
+      aria-label={readerText.figureKind}
+      aria-busy={figure === undefined}
+      tabIndex={0}
+    >
+      {choice && block && (
+        <BlockPicture
+          block={block}
+          scale={Math.max(1, Math.min(MAX_SCALE, room / block.width))}
+          label={asTyped(alternativeTextOf(choice))}
+        />
+      )}
+      {figure !== undefined && !choice && <p role="alert">{figure?.problem ?? fileExportText.simulationFailed}</p>}
+    </div>
+  );
+}

@@ -1,0 +1,18 @@
+export const readerText = {
+  panel: 'Story',
+  text: 'Text',
+  back: 'Back',
+  next: 'Next',
+  showAnswer: 'Show answer',
+  skipAhead: 'Skip ahead',
+  pause: 'Pause',
+  play: 'Play',
+  playing: 'The run is playing to the next slide.',
+  tryOwnSteps: 'Try your own steps from here',
+  wholeStory: 'Whole story',
+  backToSlide: (slide: number) => `Back to slide ${slide}`,
+  saveFigure: 'Save figure',
+  figureKind: 'Figure',
+  figureKinds: { story: 'The story', pair: 'Without and with the rule' },
+  otherBranches: 'This story has other endings. To see them, choose “Try your own steps from here”, and then Branches.',
+} as const;
