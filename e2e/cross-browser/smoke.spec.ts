@@ -93,7 +93,7 @@ for (const { name, launch, requiredPrograms } of [
     test.skip(browser === undefined && !process.env['CI'], `This test needs ${requiredPrograms} on the PATH.`);
     if (browser === undefined) throw new Error(`In CI, this test needs ${requiredPrograms} on the PATH.`);
     try {
-      await browser.open(`${baseURL}/#figure-8`);
+      await browser.open(`${baseURL}/#figure-8?view=cluster`);
       await expect.poll(() => textAt(browser, STEPS)).toContain('Step through it');
       await browser.click(`${STEPS}//button[normalize-space()="Step through it"]`);
       await expect.poll(() => textAt(browser, CURRENT_STEP_NUMBER)).toBe('1');

@@ -266,7 +266,7 @@ test('at 200% and 400% zoom, both modes of the Playground have room for their pi
 test('in forced-colors mode, no text is drawn on a backplate of its own color', async ({ page }) => {
   await page.emulateMedia({ forcedColors: 'active' });
   const cluster = new ClusterPage(page);
-  await page.goto('#figure-8');
+  await page.goto('#figure-8?view=cluster');
   /**
    * Lists the controls with a custom background whose text gets a system-colored backplate, which `forced-color-adjust:
    * none` prevents.

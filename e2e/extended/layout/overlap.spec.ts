@@ -96,7 +96,7 @@ const expectStep = (page: Page, step: number) =>
 const CROWDED_STEPS = [5, 11, 14];
 
 test('nothing overlaps text in Figure 8', async ({ page }) => {
-  await page.goto('./#figure-8');
+  await page.goto('./#figure-8?view=cluster');
   await new ClusterPage(page).switchToLive();
   const nextButton = page.getByRole('button', { name: /^(Step through it|Next step)$/ });
   for (let step = 1; step <= CROWDED_STEPS.at(-1)!; step++) {
@@ -108,7 +108,7 @@ test('nothing overlaps text in Figure 8', async ({ page }) => {
 
 test('nothing covers text in the space-time diagram', async ({ page }) => {
   const cluster = new ClusterPage(page);
-  await page.goto('./#install-snapshot');
+  await page.goto('./#install-snapshot?view=cluster');
   await cluster.switchToLive();
   await page.keyboard.press('End');
   await expect(page.getByText(/^Step (\d+) of \1$/)).toBeVisible();
@@ -130,7 +130,7 @@ test('nothing overlaps text in the scenarios that use extensions of Raft', async
   test.slow();
   const cluster = new ClusterPage(page);
   for (const { name, steps, expectedText, labels } of extensionScenarios) {
-    await page.goto(`./#${name}`);
+    await page.goto(`./#${name}?view=cluster`);
     await expect(page.getByRole('button', { name: 'Step through it' })).toBeVisible();
     await cluster.switchToLive();
     for (let step = 1; step <= steps; step++) {

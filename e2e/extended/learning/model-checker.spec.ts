@@ -42,7 +42,7 @@ test('finds a run in which the selected server wins an election, plays it as a b
 });
 
 test('a question about an entry uses the chosen term if the logs differ at that index', async ({ page }) => {
-  await page.goto('./#figure-8-with-rule');
+  await page.goto('./#figure-8-with-rule?view=cluster');
   await expect(page.getByText('Figure 8 with the commit rule').first()).toBeVisible();
   await page.keyboard.press('End');
   await new StepsPage(page).expectLastStep();

@@ -30,7 +30,7 @@ test('an instructor’s notes outlast another run, and a correction reaches the 
   });
 
   await test.step('a “what if” in a scenario can continue live', async () => {
-    await page.goto('./#figure-8');
+    await page.goto('./#figure-8?view=cluster');
     await expect(page.getByRole('region', { name: 'Your last run' })).toContainText(
       '“Raft: 5 servers” has unsaved changes',
     );

@@ -30,19 +30,19 @@ async function nextStep(page: Page): Promise<boolean> {
 test('by mouse: finishing a scenario marks it as done, and a variant from another topic opens', async ({ page }) => {
   const cluster = new ClusterPage(page);
   const panel = scenario(page);
-  await test.step('Teach has the scenario’s notes, and opens it paused', async () => {
+  await test.step('Teach has the scenario’s notes, and opens it in the reader', async () => {
     await page.goto('./#teach/elections');
     await cluster.button(/^A normal election Scenario/).click();
     await expect(page.getByRole('region', { name: 'Instructor notes' })).toContainText('Common misconception');
     await expectAccessible(page);
-    await cluster.button('Open paused').click();
-    await expect(cluster.headline).toHaveText('A normal election');
-    await expect(cluster.clock).toHaveText('0.000 s');
+    await cluster.button('Open from the start').click();
+    await expect(page).toHaveURL(/#normal-election$/);
+    await cluster.button('Try your own steps from here').click();
+    await expect(stepCounter(page)).toHaveText(/^Step 1 of/);
   });
 
   await test.step('each question can show its answer', async () => {
     const correctMark = panel.getByRole('img', { name: 'Correct', exact: true });
-    await cluster.button('Step through it').click();
     let questions = 0;
     do {
       if (await showAnswerButton(page).isHidden()) continue;
@@ -74,8 +74,8 @@ test('by mouse: finishing a scenario marks it as done, and a variant from anothe
     await page.getByRole('navigation', { name: 'Topics' }).getByRole('link', { name: 'Log replication' }).click();
     await cluster.button('1 scenario for Fast log backtracking').click();
     await scenarioLink(page, 'Figure 7 with fast log backtracking').click();
-    await expect(cluster.headline).toHaveText('Figure 7 with fast log backtracking');
-    await expect(cluster.server(7)).toBeVisible();
+    await expect(page.getByRole('banner')).toContainText('Figure 7 with fast log backtracking');
+    await expect(page.getByRole('group', { name: 'Picture', exact: true })).toContainText('S7');
   });
 });
 
@@ -103,37 +103,6 @@ test('a file chosen in Saved scenarios opens in the Text tab, and "New scenario"
     await (await figureChooser).setFiles({ name: 'figure.svg', mimeType: 'image/svg+xml', buffer });
     await expect(cluster.headline).toHaveText('A & B');
   });
-});
-
-test('on a phone, a scenario’s question can be answered and is accessible', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
-  await page.goto('./#learn/elections');
-  await page.getByRole('button', { name: '1 scenario for A normal election' }).click();
-  await scenarioLink(page, 'A normal election').click();
-  await expect(scenario(page)).toBeVisible();
-  await expectAccessible(page);
-  await page.getByRole('button', { name: 'Step through it' }).click();
-  while (await showAnswerButton(page).isHidden()) expect(await nextStep(page), 'there is a question').toBe(true);
-  await showAnswerButton(page).click();
-  await expectAccessible(page);
-});
-
-test('on a low phone, each step of Figure 8 shows its picture with its text', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 664 });
-  await page.goto('./#figure-8');
-  await expect(page.getByRole('region', { name: 'Logs' })).toBeInViewport();
-  await page.getByRole('button', { name: 'Step through it' }).click();
-  const picture = page.getByRole('group', { name: 'Picture', exact: true });
-  await expect(picture).toContainText('Index');
-  do {
-    await expect(picture.locator('svg').first()).toBeInViewport({ ratio: 0.99 });
-    await expect(page.getByRole('group', { name: 'Scenario text' }).locator('> p')).toBeInViewport({ ratio: 0.99 });
-  } while (await nextStep(page));
-  await page.getByRole('button', { name: 'Full cluster' }).click();
-  await expect(page.getByRole('complementary', { name: 'Steps' })).toBeVisible();
-  await expect(picture).toBeHidden();
-  await page.getByRole('radio', { name: 'Live' }).click();
-  await expect(page.getByRole('link', { name: 'Learn' })).toBeVisible();
 });
 
 const folder = join(import.meta.dirname, '../../../src/content/scenarios');

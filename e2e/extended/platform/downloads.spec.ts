@@ -38,7 +38,7 @@ test.describe('on a phone', () => {
     { link: '#lesson/normal-election', text: 'Step 1 of', maxRequests: 25, maxKilobytes: 510 },
     { link: '#lesson/a-majority', text: 'Step 1 of', maxRequests: 25, maxKilobytes: 525 },
     { link: '#lesson/log-matching', text: 'Your turn', maxRequests: 28, maxKilobytes: 565 },
-    { link: '#figure-8', text: 'Step through it', maxRequests: 36, maxKilobytes: 520 },
+    { link: '#figure-8', text: '1 of 18', maxRequests: 30, maxKilobytes: 520 },
     { link: '#learn', text: 'Up next', maxRequests: 39, maxKilobytes: 575 },
   ];
   for (const { link, text, maxRequests, maxKilobytes } of LINKS)

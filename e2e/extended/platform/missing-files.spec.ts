@@ -91,7 +91,7 @@ test('each download fails in turn, and the app says so and recovers without a re
     await recover('needs', openExport, page.getByRole('dialog', { name: /animation|sequence/i }), { isRepeated: true });
     await page.keyboard.press('Escape');
   }
-  await recover('This link', goTo('figure-8'), page.getByText('Step through it'));
+  await recover('This link', goTo('figure-8'), page.getByText('1 of 18'));
   await recover('This link', goTo('lesson/several-copies'), page.getByText('Step 1 of'));
 
   await test.step('a missing page leads back to the lesson', async () => {

@@ -14,7 +14,7 @@ test('runs until a read is stale or has to wait, and explains the read under Why
     ['read-index', 'a read has to wait…', 'C1 has not received a response', 'unreachable from S1'],
   ] as const) {
     await test.step(scenario, async () => {
-      await page.goto(`/#${scenario}`);
+      await page.goto(`/#${scenario}?view=cluster`);
       await expect(page.getByRole('button', { name: 'Step through it' })).toBeVisible();
       await expect(cluster.button(/^S5, /)).toBeVisible();
       await page.keyboard.press('Shift+G');

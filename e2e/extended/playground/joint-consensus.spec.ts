@@ -52,7 +52,7 @@ test('the dialog grows a cluster from three to five servers through joint consen
 
 test('disjoint majorities are explained, and safety holds with the rule turned on', async ({ page }) => {
   const cluster = new ClusterPage(page);
-  await page.goto('./#figure-10');
+  await page.goto('./#figure-10?view=cluster');
   await cluster.button('Safety holds').click();
   await page.keyboard.press('End');
   const panel = page.getByRole('tabpanel', { name: 'Safety' });

@@ -13,7 +13,7 @@ const requestGrid = (page: Page): Locator => page.getByRole('grid', { name: 'Cli
 
 async function openStaleRead(page: Page): Promise<ClusterPage> {
   const cluster = new ClusterPage(page);
-  await page.goto('./#stale-read');
+  await page.goto('./#stale-read?view=cluster');
   await cluster.tab('Safety').click();
   await expect(safetyTab(page)).toContainText('Linearizability holds');
   await cluster.button('Skip ahead to the violation').click();

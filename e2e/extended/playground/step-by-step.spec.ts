@@ -108,8 +108,11 @@ test('by mouse: Figure 8 takes at most 40 clicks, and its link has the same step
     await expect(field).toHaveValue(/#/);
     const recipient = new StepsPage(await browser.newPage());
     await recipient.page.goto(await field.inputValue());
+    await expect(recipient.page.getByText('Shared story')).toBeVisible();
+    await recipient.page.keyboard.press('End');
+    await expect(recipient.page.getByRole('region', { name: 'Story' })).toContainText('Leader Completeness');
+    await recipient.page.getByRole('button', { name: 'Try your own steps from here' }).click();
     await expect(recipient.rows).toHaveText(rows);
-    await recipient.panel.getByRole('button', { name: 'Step through it' }).click();
     await recipient.page.getByRole('button', { name: 'Safety violated' }).click();
     await expect(recipient.page.getByRole('tabpanel', { name: 'Safety' })).toContainText('Leader Completeness');
     await recipient.page.close();
@@ -333,7 +336,7 @@ test('a read that waits for a committed entry offers two remedies', async ({ pag
 test('a library scenario shows its leftover messages only after a step of the user’s own', async ({ page }) => {
   const steps = new StepsPage(page);
   const delayed = steps.stage.getByRole('button', { name: /delayed/i });
-  await page.goto('./#figure-8');
+  await page.goto('./#figure-8?view=cluster');
   await page.getByText('Step through it').click();
   await steps.rows.nth(9).click();
   await expect(steps.headline).toContainText('S1 is the leader of term 4');

@@ -4,14 +4,14 @@ import { expect, test } from '../../support/test.ts';
 
 test('Back and Forward move between scenarios and pages, and a reload stays on the page', async ({ page }) => {
   const cluster = new ClusterPage(page);
-  await page.goto('./#figure-8');
+  await page.goto('./#figure-8?view=cluster');
   const steps = new StepsPage(page);
   await cluster.button('Step through it').click();
   await steps.expectStep('1 ');
   await page.keyboard.press('ArrowRight');
   await steps.expectStep('2 ');
   await expect.poll(() => page.url()).toMatch(/#figure-8\?at=/);
-  await page.goto('./#normal-election');
+  await page.goto('./#normal-election?view=cluster');
   await expect(cluster.clock).toHaveText('0.000 s');
   await page.goBack();
   await steps.expectStep('2 ');

@@ -314,7 +314,10 @@ test('an embedded task shows every log on a phone, and Next plays it even on the
   await expect(page.locator('[data-view=logs]').getByText('S3', { exact: true })).toBeVisible();
   await page.goto(`${appServer.url}?embed#lesson/figure-7/all-equal`);
   await expect(page.getByText('Step 5 of 5')).toBeVisible();
+  // These keys scroll the host's page, so they must not play the solution.
+  for (const key of ['Space', 'PageDown', 'ArrowDown']) await page.keyboard.press(key);
   await page.getByRole('button', { name: 'Next move or slide' }).click();
   await expect(page.getByText(/^Move 1:/).first()).toBeVisible();
+  await expect(page.getByText(/^Move [2-9]:/)).toHaveCount(0);
   await expect(page.getByRole('button', { name: 'Skip' })).toBeHidden();
 });

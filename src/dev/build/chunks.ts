@@ -174,6 +174,11 @@ const PAGE_GROUPS: readonly Group[] = [
       'src/ui/hooks/use-scene.ts',
       'src/ui/store/lessons/slide-queries.ts',
       'src/ui/views/lesson-player/headlines.ts',
+      // The reader shares these with lessons, but must not download their boards and panels.
+      'src/ui/app/lesson/LessonLayout.module.css',
+      'src/ui/views/lesson-player/LessonHeader.tsx',
+      'src/ui/views/lesson-player/LessonPicture.tsx',
+      'src/ui/views/lesson-player/scroll-by-page.ts',
     ],
   },
   { name: 'lesson', files: ['src/ui/app/lesson/LessonLayout.tsx'] },

@@ -31,7 +31,7 @@ const plannedChunks = (onBoards = readLessonsThatOpenOnBoard()): readonly Planne
     `syllabus/${topic}/index.ts`,
     patternOf(lessons),
   ]),
-  ['page', 'lesson', `#lesson/|${LIBRARY_STORY}`],
+  ['page', 'lesson', '#lesson/'],
   ['page', 'reader', LIBRARY_STORY],
   ['worker', 'boards', patternOf(onBoards.filter(({ firstBoard }) => firstBoard !== 'steps'))],
   ['worker', 'tasks', patternOf(onBoards.filter(({ firstBoard }) => firstBoard === 'steps'))],

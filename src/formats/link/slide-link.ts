@@ -1,7 +1,7 @@
 /** Any link to a story can name one of its slides, as in `#figure-8?slide=4`. */
 
-/** The parameter comes first, and other sites may add theirs after it. */
-const SLIDE_PARAMETER = /(?:\?|%3F)slide(?:=|%3D)([1-9]\d{0,3})(?!\d)(&(?:amp;)?)?/i;
+/** The parameter comes first, and other sites may add theirs or punctuation after it. */
+const SLIDE_PARAMETER = /(?:\?|%3F)slide(?:=|%3D)([1-9]\d{0,3})(?:(&(?:amp;)?)|\W*$)/i;
 
 export function splitSlideLink(link: string): { readonly storyLink: string; readonly slide?: number } {
   const match = SLIDE_PARAMETER.exec(link);

@@ -9,8 +9,7 @@ import type { StoreEnvironment } from './environment.ts';
 import { createLessonPlayer } from './lessons/lesson-player.ts';
 import type { ProgressTracker } from './lessons/progress.ts';
 import { createQuiz } from './lessons/quiz.ts';
-import { createReaderActions } from './lessons/reader-actions.ts';
-import type { StoryRequest } from './lessons/story-reader.ts';
+import type { StoryReader } from './lessons/story-reader.ts';
 import { createSyllabus } from './lessons/syllabus.ts';
 import { createInitialLogs } from './lifecycle/initial-logs.ts';
 import type { PreviousRun } from './lifecycle/previous-run.ts';
@@ -83,8 +82,8 @@ export function createDeferredSlices(dependencies: DeferredSliceDependencies) {
       savedScenarios,
       unsavedRuns,
     });
-  const openInReader = async (request: StoryRequest): Promise<string> =>
-    (await import('./lessons/story-reader.ts')).openInReader({ ...dependencies, lessons }, request);
+  const loadReader = async (): Promise<StoryReader> =>
+    (await import('./lessons/story-reader.ts')).createStoryReader({ ...dependencies, scenarios, lessons });
   const actions = {
     ...branchActions,
     ...createBookmarks({ ...dependencies, branchActions }),
@@ -102,7 +101,10 @@ export function createDeferredSlices(dependencies: DeferredSliceDependencies) {
     ...createSteps({ ...dependencies, unsavedRuns }),
     ...storyText.actions,
     ...lessons.actions,
-    ...createReaderActions({ ...dependencies, scenarios, writeRunHash, openInReader }),
+    /** Opens a library scenario in the reader. */
+    openScenario: async (name: string) => (await loadReader()).openScenario(name),
+    openRunInReader: async (hash: string) => (await loadReader()).openCurrentRun(hash),
+    closeReader: async (page?: State['page']) => (await loadReader()).close(page),
     ...createQuiz({ ...dependencies, scenarios }),
     ...createSyllabus(dependencies),
     ...createSharing({ ...dependencies, writeRunHash }),
@@ -110,5 +112,5 @@ export function createDeferredSlices(dependencies: DeferredSliceDependencies) {
   /** Without a text, it has the draft of the page that `#scenario-editor` once was. The draft itself never changes. */
   const loadRunInTextTab = async (text?: string): Promise<StoredRun> =>
     (await storyText.load()).loadRun(text ?? ((await savedScenarios.fetchDraft()) || undefined));
-  return { actions, scenarios, lessons, openInReader, writeRunHash, loadRunInTextTab };
+  return { actions, scenarios, lessons, loadReader, writeRunHash, loadRunInTextTab };
 }

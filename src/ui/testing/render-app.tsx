@@ -81,7 +81,7 @@ export async function waitUntil(assertion: () => void): Promise<void> {
 }
 
 /** Runs the timers and animation frames of the next `durationMs` on the fake clock. */
-async function advanceTime(durationMs: number): Promise<void> {
+export async function advanceTime(durationMs: number): Promise<void> {
   await act(async () => {
     for (let elapsedMs = 0; elapsedMs < durationMs; elapsedMs += FRAME_MS) {
       vi.advanceTimersByTime(FRAME_MS);

@@ -71,7 +71,7 @@ test('a scenario is folded under its lesson, and Learn returns to the open scena
   expect(screen.queryByRole('link', { name: variant })).toBeNull();
   await user.click(button('1 scenario for Fast log backtracking'));
   await user.click(link(variant));
-  expect(screen.getByRole('heading', { level: 1 })).toHaveTextContent(variant);
+  expect(screen.getByRole('heading', { level: 2, name: variant })).toBeVisible();
 
   await press('Shift+S');
   expect(headline()).toBe('Log replication');
@@ -79,7 +79,7 @@ test('a scenario is folded under its lesson, and Learn returns to the open scena
 });
 
 test('an action in the middle of a scenario starts a branch, and a button returns to the scenario', async () => {
-  await renderApp('#slow-follower');
+  await renderApp('#slow-follower?view=cluster');
   await user.click(button('Step through it', region('Scenario')));
   await doubleClickServer(2);
   expect(button('Branch 2')).toBeVisible();

@@ -77,7 +77,7 @@ test('Details opens the tally of a candidate’s votes', async () => {
 
 test('Figure 10 opens as a quorum tally, and side by side with its replay', async () => {
   const picture = (name: RegExp) => waitUntil(() => expect(screen.queryByRole('img', { name })).toBeVisible());
-  await renderApp('#figure-10');
+  await renderApp('#figure-10?view=cluster');
   await switchMode('Live');
   await press('End');
   await user.click(button('More playback actions'));

@@ -7,7 +7,7 @@ import { button, openCluster, panel, region } from '../../testing/playground.ts'
 import { renderApp, user, waitUntil } from '../../testing/render-app.tsx';
 
 test('a run that the model checker found is presented step by step, and its deciding step names the rule', async () => {
-  await renderApp('#figure-8-with-rule', { reducedMotion: true });
+  await renderApp('#figure-8-with-rule?view=cluster', { reducedMotion: true });
   expect(screen.getByRole('heading', { level: 1 })).toHaveTextContent('Figure 8 with the commit rule');
   await press('End');
   expect(button('Next step')).toHaveAttribute('aria-disabled', 'true');

@@ -18,7 +18,7 @@ import { renderApp, user, waitUntil } from '../../testing/render-app.tsx';
 const options = () => within(region('Scenario')).getByRole('list', { name: 'Answers' });
 
 async function playToQuestion(): Promise<void> {
-  await renderApp('#split-vote');
+  await renderApp('#split-vote?view=cluster');
   await user.click(tab(/^Events/));
   await user.click(button('Play', playbackControls()));
   await waitUntil(() => expect(button('Play', playbackControls())).toBeVisible());
@@ -57,7 +57,7 @@ test('a teacher can show the answer without choosing one, and Escape hides it ag
 });
 
 test('in Step by step, nothing gives the answer away until the question is answered', async () => {
-  await renderApp('#split-vote');
+  await renderApp('#split-vote?view=cluster');
   await switchMode('Step by step');
   await user.click(button('Step through it'));
   for (let step = 0; step < 10 && !queryButton('Show answer'); step++) await user.click(button('Next step'));
@@ -84,11 +84,14 @@ test('adding a question moves the focus to its text, also during playback and at
 test.each([
   ['figure-8', 'Figure 8 without the commit rule', 'See what goes wrong', stepsPanel],
   ['normal-election', 'A normal election', 'Watch a follower become', () => region('Scenario')],
-])('#%s opens with its title and goal, and one button steps through it', async (name, title, goal, story) => {
-  await renderApp(`#${name}`);
-  expect(screen.getByRole('heading', { level: 1 })).toHaveTextContent(title);
-  expect(story()).toHaveTextContent(goal);
-  await user.click(button('Step through it'));
-  expect(within(story()).getByRole('button', { current: 'step' })).toHaveTextContent(/^1 /);
-  expect(button('Next step')).toHaveFocus();
-});
+])(
+  'in the Playground, %s opens with its title and goal, and one button steps through it',
+  async (name, title, goal, story) => {
+    await renderApp(`#${name}?view=cluster`);
+    expect(screen.getByRole('heading', { level: 1 })).toHaveTextContent(title);
+    expect(story()).toHaveTextContent(goal);
+    await user.click(button('Step through it'));
+    expect(within(story()).getByRole('button', { current: 'step' })).toHaveTextContent(/^1 /);
+    expect(button('Next step')).toHaveFocus();
+  },
+);

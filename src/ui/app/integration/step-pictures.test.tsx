@@ -61,16 +61,16 @@ test('the full cluster replaces the picture until the next step, and a task alwa
   expect(screen.queryByRole('button', { name: 'Step picture' })).toBeNull();
 });
 
-test('the Playground offers the picture of a step, and neither it nor the headline answers the open question', async () => {
-  await renderApp('#figure-11');
-  await user.click(button('Step through it'));
-  for (let step = 2; step <= 3; step++) await user.click(button('Next step'));
-  await user.click(within(stepsPanel()).getByRole('checkbox', { name: /^Show only/ }));
+test('the Playground leads to the reader, whose picture doesn’t answer the open question', async () => {
+  await renderApp('#figure-11?view=cluster');
+  await user.click(button('Read as slides', stepsPanel()));
+  await waitUntil(() => expect(button('Next')).toBeVisible());
+  await press('ArrowRight', 'ArrowRight');
   await pictureIsComplete();
-  expect(headline()).toHaveTextContent('Make a prediction');
   expect(picture()).not.toHaveTextContent('no majority');
-  await user.click(button('Show answer'));
-  expect(picture()).toHaveTextContent('no majority');
+  await press('ArrowRight');
+  await pictureIsComplete();
+  expect(region('Story')).toHaveTextContent('Correct answer');
 });
 
 describe('the paging keys', () => {

@@ -4,7 +4,7 @@ import { expect, test, vi } from 'vitest';
 import { LESSONS, SYLLABUS_TOPICS } from '../../../content/lessons/index.ts';
 import { ANSWERS } from '../../../content/plans/testing/mixed-plan.ts';
 import { SCENARIO_LIBRARY } from '../../../content/scenarios/index.ts';
-import { button, clock, dialog, region } from '../../testing/playground.ts';
+import { button, dialog, region } from '../../testing/playground.ts';
 import { renderApp, user, waitUntil } from '../../testing/render-app.tsx';
 
 const notes = () => region('Instructor notes');
@@ -37,16 +37,17 @@ test('notes start folded, and stay as the user left them on other lists', async 
   expect(rows()[0]).toHaveAttribute('aria-expanded', 'false');
 });
 
-test('a scenario opens paused, or prints its handout', async () => {
+test('a scenario opens in the reader, or prints its handout', async () => {
   const unfoldScenario = async () => {
     await renderApp('#teach/elections');
     await user.click(button(/^Split votes Scenario/, notes()));
   };
   await unfoldScenario();
   expect(notes()).toHaveTextContent(/In fact.*Things to try/);
-  await user.click(button('Open paused'));
-  expect(screen.getByRole('heading', { level: 1 })).toHaveTextContent('Split votes');
-  expect(clock()).toBe('0.000 s');
+  await user.click(button('Open from the start'));
+  expect(screen.getByRole('heading', { level: 2, name: 'Split votes' })).toBeVisible();
+  await user.click(button('Close the story'));
+  expect(window.location.hash).toMatch(/^#teach/);
 
   const print = vi.fn<() => void>();
   vi.stubGlobal('print', print);
@@ -66,7 +67,7 @@ test('a plan is presented from its own first lesson, and the QR code links to th
 
   await user.click(button(/QR/));
   const qrDialog = within(dialog());
-  expect(qrDialog.getByRole('combobox', { name: 'Opens at' })).toHaveDisplayValue('This lesson step');
+  expect(qrDialog.getByRole('combobox', { name: 'Opens at' })).toHaveDisplayValue('This step');
   expect(dialog()).toHaveTextContent('#lesson/several-copies/');
   expect(dialog()).toHaveTextContent(`Other devices cannot open links to ${window.location.hostname}`);
   await user.click(qrDialog.getByRole('button', { name: 'Set the base URL' }));

@@ -61,7 +61,7 @@ interface Dependencies extends BoardDependencies {
   readonly player: Pick<Player, 'pauseAndRequest' | 'play' | 'endGuidedPlayback'>;
   readonly runSerializer: Pick<RunSerializer, 'getCurrent'>;
   readonly runs: Pick<Runs, 'load' | 'switchTo'>;
-  readonly scenarios: Pick<Scenarios, 'load' | 'actions'>;
+  readonly scenarios: Pick<Scenarios, 'load' | 'markCompleted' | 'actions'>;
   readonly progress: ProgressTracker;
 }
 
@@ -129,6 +129,7 @@ export function createLessonPlayer({
       },
     });
     if (isNewStep) stepView.show(lesson, position.step);
+    if (reader && step === lesson.steps.at(-1)) scenarios.markCompleted(reader.source.scenario.name);
     if (isFromScenario) return;
     const hasEnded = phase === 'ended';
     const ownAnswer = hasEnded || position.answer?.kind === 'classPoll' ? null : position.answer;

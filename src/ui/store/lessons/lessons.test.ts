@@ -11,6 +11,7 @@ import {
 } from '../testing/lessons.ts';
 import { type TestStore, startTestStore } from '../testing/test-store.ts';
 import { FakeStorage, flushPromises } from '../testing/environment.ts';
+import { openInPlayground } from '../testing/scenarios.ts';
 import { eventually } from '../testing/eventually.ts';
 
 // Tests lessons through the whole store, with the real simulation service. `playbackLimit` is the moment at which a
@@ -178,8 +179,8 @@ describe('user actions during a lesson', () => {
     const testStore = await openTestLesson('one-order');
     const { actions, state, environment } = testStore;
     await environment.advance(1000);
-    await actions.openScenario('figure-8', { playing: false });
-    await eventually(() => expect(environment.hash).toBe('figure-8'));
+    actions.newRun({ seed: 7 });
+    await eventually(() => expect(environment.hash).not.toMatch(/^lesson/));
     await eventually(() => expect(state()).toMatchObject({ lesson: null, playbackLimit: null }));
     environment.goBack();
     await advanceToPhase(testStore, 'reading');
@@ -277,7 +278,7 @@ test('leaving a scenario’s lesson restores the other branches and keeps the cu
 test('a scenario becomes a lesson of its notes and questions, and no progress is saved for it', async () => {
   const testStore = await startTestStore();
   const { actions, state } = testStore;
-  await actions.openScenario('figure-8', { playing: false });
+  await openInPlayground(actions, 'figure-8');
   const { scenario } = state();
   const { story } = scenario!;
   actions.seekMoment(story[1]!.moment);

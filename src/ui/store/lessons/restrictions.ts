@@ -36,4 +36,5 @@ export const createLessonRestrictions = (getState: () => State): LessonRestricti
   whyUndoBlocked: () => whyUndoBlocked(getState()),
   whyPlaybackLimited: () => whyPlaybackLimited(getState()),
   getSourceScenarioOfLesson: () => getState().lesson?.sourceScenario,
+  getFileInReader: () => getState().lesson?.reader?.file,
 });

@@ -52,6 +52,8 @@ export interface OpenReader {
   readonly hash: string;
   /** The story's complete run, which the Playground can open. */
   readonly source: StoredRun & { readonly scenario: OpenScenario };
+  /** The scenario file that the slides were made from. */
+  readonly file: string;
   /** The page that closing the reader leads to. */
   readonly exitPage: ViewState['page'];
 }

@@ -1,56 +1,85 @@
-/** Opens a story in the reader. This module loads on demand. */
+/** Opens and closes the reader. This module loads on demand. */
 import { splitSlideLink } from '../../../formats/link/slide-link.ts';
+import type { RunSerializer } from '../lifecycle/run-serializer.ts';
 import type { Runs } from '../lifecycle/runs.ts';
+import type { Notices } from '../notices/notices.ts';
+import type { PageActions } from '../playback/pages.ts';
+import type { StoredRun } from '../run/stored-run.ts';
+import type { Scenarios } from '../scenarios/scenarios.ts';
+import { scenarioText } from '../scenarios/text.ts';
 import type { SliceStore } from '../slice.ts';
 import type { ViewState } from '../view/state.ts';
 import type { LessonOpenMode, LessonPlayer } from './lesson-player.ts';
-import type { LessonState, OpenReader } from './state.ts';
+import type { LessonState } from './state.ts';
 import { lessonText } from './text.ts';
-
-export interface StoryRequest extends Pick<OpenReader, 'source'> {
-  /** The story's link, which may name a slide. */
-  readonly hash: string;
-  readonly openMode: LessonOpenMode;
-}
 
 interface Dependencies {
   readonly store: SliceStore<ViewState & LessonState>;
+  readonly notices: Notices;
+  readonly pages: Pick<PageActions, 'setPage'>;
   readonly runs: Pick<Runs, 'load' | 'switchTo'>;
+  readonly runSerializer: Pick<RunSerializer, 'getCurrent'>;
+  readonly scenarios: Pick<Scenarios, 'loadRun'>;
   readonly lessons: LessonPlayer;
 }
 
-/** Resolves with '', or with an error message. */
-export async function openInReader(
-  { store: { getState, setState }, runs, lessons }: Dependencies,
-  { source, hash: link, openMode }: StoryRequest,
-): Promise<string> {
-  const { storyLink: hash, slide = 1 } = splitSlideLink(link);
-  const { lesson: openLesson, page } = getState();
-  if (openLesson?.reader?.hash === hash && page === 'run') {
-    lessons.actions.goToLessonStep(slide - 1);
-    return '';
-  }
-  const { scenario } = source;
-  const reader = {
-    hash,
-    source,
-    exitPage: page === 'run' || openMode !== 'pushHistoryEntry' ? 'learn' : page,
-  } as const;
-  const origin = { isFromScenario: true, sourceScenario: scenario, sourceRun: source, reader };
-  // A link has no file to make slides from, so the worker writes one from the open run.
-  const needsOpenRun = scenario.text === '' && openMode !== 'pushHistoryEntry';
-  try {
-    if (needsOpenRun) {
-      setState({ isOpeningStory: true });
-      const problem = await (openMode === 'initialLoad'
-        ? runs.load(source, false)
-        : runs.switchTo(source, { playing: false, addHistoryEntry: false }));
-      if (problem !== '') return lessonText.cannotOpen(problem);
+export type StoryReader = ReturnType<typeof createStoryReader>;
+
+export function createStoryReader({ store, notices, pages, runs, runSerializer, scenarios, lessons }: Dependencies) {
+  const { getState, setState } = store;
+
+  /** `run` must have a story, and `link` may name one of its slides. Resolves with '', or with an error message. */
+  async function open(run: StoredRun, link: string, openMode: LessonOpenMode): Promise<string> {
+    const { storyLink: hash, slide = 1 } = splitSlideLink(link);
+    const { lesson: openLesson, page } = getState();
+    if (openLesson?.reader?.hash === hash && page === 'run') {
+      lessons.actions.goToLessonStep(slide - 1);
+      return '';
     }
-    const lesson = await (scenario.text ? lessons.loadFileAsLesson(scenario) : lessons.actions.fetchToldStory());
-    if (lesson === null) return lessonText.simulationStopped;
-    return await lessons.start(lesson, slide - 1, origin, needsOpenRun ? 'initialLoad' : openMode);
-  } finally {
-    setState({ isOpeningStory: false });
+    const scenario = run.scenario!;
+    const isFromLink = openMode !== 'pushHistoryEntry';
+    // Without a file to make the slides from, the worker writes one from the open run.
+    const needsOpenRun = scenario.text === '' && isFromLink;
+    try {
+      if (needsOpenRun) {
+        setState({ isOpeningStory: true });
+        const problem = await (openMode === 'initialLoad'
+          ? runs.load(run, false)
+          : runs.switchTo(run, { playing: false, addHistoryEntry: false }));
+        if (problem !== '') return lessonText.cannotOpen(problem);
+      }
+      const lesson = await (scenario.text ? lessons.loadFileAsLesson(scenario) : lessons.actions.fetchToldStory());
+      if (lesson === null) return lessonText.simulationStopped;
+      const { text: file } = lesson.runs['scenario'] as { readonly text: string };
+      const reader = {
+        hash,
+        file,
+        source: { ...run, scenario },
+        exitPage: isFromLink || page === 'run' ? 'learn' : page,
+      } as const;
+      const origin = { isFromScenario: true, sourceScenario: scenario, sourceRun: run, reader };
+      return await lessons.start(lesson, slide - 1, origin, needsOpenRun ? 'initialLoad' : openMode);
+    } finally {
+      setState({ isOpeningStory: false });
+    }
   }
+
+  async function openOrReport(run: StoredRun | null, hash: string): Promise<void> {
+    const problem = run ? await open(run, hash, 'pushHistoryEntry') : scenarioText.notFound(hash);
+    if (problem !== '') notices.show('problem', problem);
+  }
+
+  return {
+    open,
+    openScenario: async (name: string): Promise<void> => openOrReport(await scenarios.loadRun(name), name),
+    /** `hash` is the link to the start of the Playground's run. */
+    openCurrentRun: (hash: string): Promise<void> => openOrReport(runSerializer.getCurrent(), hash),
+    /** The Playground then has the story's complete run. */
+    async close(page?: ViewState['page']): Promise<void> {
+      const reader = getState().lesson?.reader;
+      if (!reader) return;
+      pages.setPage(page ?? reader.exitPage);
+      await runs.load(reader.source, false);
+    },
+  };
 }

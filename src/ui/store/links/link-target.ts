@@ -12,7 +12,7 @@ import { defaultRun, SIMULATOR_VERSION } from '../../../sim/index.ts';
 import { deepEqual } from '../deep-equal.ts';
 import type { StoreEnvironment } from '../environment.ts';
 import type { LessonPlayer } from '../lessons/lesson-player.ts';
-import type { StoryRequest } from '../lessons/story-reader.ts';
+import type { StoryReader } from '../lessons/story-reader.ts';
 import type { PreviousRun } from '../lifecycle/previous-run.ts';
 import { DEFAULT_SEED } from '../run/demo-run.ts';
 import { endsOnManualClock } from '../run/position.ts';
@@ -56,7 +56,7 @@ interface Dependencies {
   readonly previousRun: PreviousRun;
   readonly scenarios: Pick<Scenarios, 'loadRun' | 'loadTextRun'>;
   readonly lessons: Pick<LessonPlayer, 'openAt' | 'openLinkedLesson'>;
-  readonly openInReader: (request: StoryRequest) => Promise<string>;
+  readonly loadReader: () => Promise<StoryReader>;
   readonly loadRunInTextTab: (text?: string) => Promise<StoredRun>;
 }
 
@@ -67,7 +67,7 @@ export function createLinkResolver({
   previousRun,
   scenarios,
   lessons,
-  openInReader,
+  loadReader,
   loadRunInTextTab,
 }: Dependencies): LinkResolver {
   function toLessonTarget(lesson: Lesson): LinkTarget {
@@ -118,11 +118,12 @@ export function createLinkResolver({
     const wantsReader = isAtStart && (slide !== undefined || !environment.isEmbeddedPage());
     const isStory = scenario?.story.length && !storedRun.showsText && deepEqual(scenario.commands, run.commands);
     if (!wantsReader || !isStory) return withSavedExtras(target, previousRun);
-    const source = { ...storedRun, scenario };
+
     return {
       kind: 'lesson',
       warning,
-      open: (isFirstLink) => openInReader({ source, hash, openMode: isFirstLink ? 'initialLoad' : 'keepHistoryEntry' }),
+      open: async (isFirstLink) =>
+        (await loadReader()).open(storedRun, hash, isFirstLink ? 'initialLoad' : 'keepHistoryEntry'),
     };
   }
 

@@ -45,7 +45,7 @@ test('returning to the Playground adds an entry, so Back reopens the page', asyn
 });
 
 test.each([
-  ['a scenario', 'figure-8', ({ actions }: TestStore) => actions.openScenario('figure-8', { playing: false })],
+  ['a scenario', 'figure-8', ({ actions }: TestStore) => actions.openScenario('figure-8')],
   ['a lesson', 'lesson/normal-election/', ({ actions }: TestStore) => actions.openLesson('normal-election')],
 ])('%s that is opened from a page gets one entry, and Back twice restores the old run', async (_, prefix, open) => {
   const testStore = await openLink(CLUSTER);

@@ -13,7 +13,7 @@ const storyIn = (state: State) => state.scenario!.story;
 
 /** Opens a scenario at its first question, before the outcome. */
 async function openAtFirstQuestion(name: string): Promise<TestStore> {
-  const testStore = await openLink(name);
+  const testStore = await openLink(`${name}?view=cluster`);
   const questionStep = storyIn(testStore.state()).find(({ question }) => question !== null)!;
   testStore.actions.seekMoment(questionStep.moment);
   await eventually(() => expect(testStore.state().eventCount).toBe(questionStep.moment.events));

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { crash } from '../../../history/testing/steps.ts';
 import { pollsOf } from '../poll/instructor/polls.ts';
 import { countedHands, presentTestLesson, pressClicker, settle, shownSlide } from '../testing/presentation.ts';
+import { openInPlayground } from '../testing/scenarios.ts';
 import { startTestStore } from '../testing/test-store.ts';
 
 test.each([
@@ -62,7 +63,7 @@ test('a detour from a run without a lesson returns to the same run and moment', 
   actions.startDetour('run');
   await settle();
   const { run, eventCount } = state();
-  await actions.openScenario('figure-8', { playing: false });
+  await openInPlayground(actions, 'figure-8');
   actions.endDetour();
   await settle();
   expect(state()).toMatchObject({ presenting: true, lesson: null, run, eventCount });

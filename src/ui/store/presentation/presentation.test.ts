@@ -4,7 +4,7 @@ import { presentTestLesson, pressClicker, settle, shownSlide } from '../testing/
 import { startTestStore } from '../testing/test-store.ts';
 
 test('a scenario with steps is presented as a lesson, which closes with the presentation', async () => {
-  const { actions, state } = await startTestStore((environment) => (environment.hash = 'figure-8'));
+  const { actions, state } = await startTestStore((environment) => (environment.hash = 'figure-8?view=cluster'));
   actions.startPresentation();
   await settle();
   expect(state()).toMatchObject({ presenting: true, lesson: { isFromScenario: true } });

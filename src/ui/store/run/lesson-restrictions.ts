@@ -20,4 +20,6 @@ export interface LessonRestrictions {
    * that the lesson runs lacks the scenario's notes and questions.
    */
   getSourceScenarioOfLesson(): OpenScenario | undefined;
+  /** The scenario file of the story in the reader, if the reader is open. */
+  getFileInReader(): string | undefined;
 }

@@ -1,12 +1,11 @@
 /** Loads which library scenarios the user has played to the end on this device. */
-import type { LessonState } from '../lessons/state.ts';
 import type { RunState } from '../run/state.ts';
 import type { SliceStore } from '../slice.ts';
 import type { DeviceStorage } from '../storage/device-storage.ts';
 import type { ScenarioState } from './state.ts';
 
 export interface CompletionDependencies {
-  readonly store: SliceStore<RunState & LessonState & ScenarioState>;
+  readonly store: SliceStore<RunState & ScenarioState>;
   readonly storage: DeviceStorage;
 }
 

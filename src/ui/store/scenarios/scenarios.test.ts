@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { type TestStore, startTestStore } from '../testing/test-store.ts';
 import { FakeStorage, flushPromises } from '../testing/environment.ts';
+import { openInPlayground } from '../testing/scenarios.ts';
 import { eventually } from '../testing/eventually.ts';
 
 // Tests opening scenarios from the library, from text and from a random seed.
@@ -19,27 +20,11 @@ async function playToEnd({ actions, state, advanceUntil }: TestStore): Promise<n
 }
 
 describe('a library scenario', () => {
-  test('opens at its start in a new history entry, and undo restores the previous run', async () => {
-    const { actions, state, environment } = await startTestStore();
-    await environment.advance(3000);
-    const { run } = state();
-    await actions.openScenario('figure-8', { playing: false });
-    expect(state()).toMatchObject({ page: 'run', currentTime: 0, playing: false, scenario: { name: 'figure-8' } });
-    expect(state().scenario!.story.length).toBeGreaterThan(0);
-    expect(state().recordedEnd.events).toBeGreaterThan(state().eventCount);
-    await eventually(() => expect(environment.hash).toBe('figure-8'));
-    expect(environment.historyEntries).toHaveLength(1);
-    expect(state().undoLabel).toBe('Undo new run');
-    actions.undo();
-    await eventually(() => expect(state()).toMatchObject({ run: run!, scenario: null }));
-  });
-
   test('with the manual clock plays event by event, and is marked as completed at its end', async () => {
     const storage = new FakeStorage();
     const testStore = await startTestStore((fakeEnvironment) => (fakeEnvironment.localStorage = storage));
-    const { actions, state, environment, store } = testStore;
-    await actions.openScenario('figure-8', { playing: false });
-    await eventually(() => expect(environment.hash).toBe('figure-8'));
+    const { actions, state, store } = testStore;
+    await openInPlayground(actions, 'figure-8');
     const { eventCount, recordedEnd } = state();
     const eventCounts: number[] = [];
     store.subscribe(
@@ -59,7 +44,7 @@ describe('a library scenario', () => {
 
   test('keeps its name in the URL until the user adds a command', async () => {
     const { actions, state, environment } = await startTestStore();
-    await actions.openScenario('figure-8', { playing: false });
+    await openInPlayground(actions, 'figure-8');
     actions.seek(12_000);
     await eventually(() => expect(state().currentTime).toBe(12_000));
     await environment.advance(600);
@@ -97,7 +82,7 @@ describe('a library scenario', () => {
   test('that does not exist shows an error and leaves the run unchanged', async () => {
     const { actions, state } = await startTestStore();
     const { run } = state();
-    await actions.openScenario('figure-99', { playing: true });
+    await actions.openScenario('figure-99');
     expect(state().notices.at(-1)).toMatchObject({ severity: 'problem' });
     expect(state().run).toBe(run);
   });
@@ -136,7 +121,7 @@ describe('scenario text', () => {
 
   test('that was exported from a scenario keeps the notes and questions', async () => {
     const { actions, state } = await startTestStore();
-    await actions.openScenario('split-vote', { playing: false });
+    await openInPlayground(actions, 'split-vote');
     const { text, title, story } = state().scenario!;
     expect(story.some(({ question }) => question !== null)).toBe(true);
     expect(await actions.fetchScenarioText(title)).toBe(text);

@@ -7,7 +7,7 @@ import {
   unchangedText,
 } from '../../../formats/scenario/exported-story.ts';
 import type { InvalidScenario, ScenarioPreview, PlayedScenario } from '../../../workers/simulation/protocol.ts';
-import type { LessonState } from '../lessons/state.ts';
+
 import type { Runs } from '../lifecycle/runs.ts';
 import type { Notices } from '../notices/notices.ts';
 import type { LessonRestrictions } from '../run/lesson-restrictions.ts';
@@ -31,12 +31,12 @@ export interface LoadedScenario extends PlayedScenario {
 }
 
 interface Dependencies {
-  readonly store: SliceStore<ViewState & RunState & LessonState & ScenarioState>;
+  readonly store: SliceStore<ViewState & RunState & ScenarioState>;
   readonly notices: Notices;
   readonly storage: DeviceStorage;
   readonly session: Pick<WorkerSession, 'request' | 'connect'>;
   readonly runs: Pick<Runs, 'switchTo'>;
-  readonly lessonRestrictions: Pick<LessonRestrictions, 'isLessonOpen'>;
+  readonly lessonRestrictions: Pick<LessonRestrictions, 'isLessonOpen' | 'getFileInReader'>;
   readonly loadStoryText: () => Promise<{ fetchWholeText(extraNotes: readonly ExportedNote[]): Promise<string> }>;
 }
 
@@ -56,7 +56,7 @@ export function createScenarios({
   loadStoryText,
 }: Dependencies) {
   const runner = createScenarioRunner(session);
-  trackCompletion({ store, storage }, runner.getCached);
+  const markCompleted = trackCompletion({ store, storage }, runner.getCached);
 
   /** Simulates a scenario that is given by its library name or by its text. Its story has a step for every panel. */
   async function load(source: Source): Promise<LoadedScenario | null> {
@@ -116,9 +116,9 @@ export function createScenarios({
      */
     async fetchScenarioText(title: string, panelNotes?: readonly Pick<Bookmark, 'moment' | 'note'>[]): Promise<string> {
       const state = store.getState();
-      const { bookmarks, branch, scenario, lesson } = state;
-      const readersFile = lesson?.reader && lesson.lesson.runs['scenario'];
-      if (readersFile && 'text' in readersFile) return readersFile.text;
+      const { bookmarks, branch, scenario } = state;
+      const fileInReader = lessonRestrictions.getFileInReader();
+      if (fileInReader) return fileInReader;
       const otherNotes = [
         ...bookmarks.filter((bookmark) => bookmark.branch === branch && bookmark.note !== ''),
         ...(panelNotes ?? []),
@@ -139,6 +139,7 @@ export function createScenarios({
 
   return {
     actions,
+    markCompleted,
     loadRun,
     loadTextRun,
     /** Returns the result of simulating a library scenario. */

@@ -3,6 +3,7 @@ import { readLink } from '../../../formats/link/index.ts';
 import { crash, elect, replicate, restart, timeout, WRITE } from '../../../history/testing/steps.ts';
 import { flushPromises } from '../testing/environment.ts';
 import { openLinkOf, reload, settle, take } from '../testing/steps.ts';
+import { openInPlayground } from '../testing/scenarios.ts';
 import { startTestStore, type TestStore } from '../testing/test-store.ts';
 import { selectShowsSteps } from '../view/step-mode.ts';
 import { canChangeStart } from './start-options.ts';
@@ -158,9 +159,9 @@ describe('the mode', () => {
   test('is Step by step for a run that ends on the manual clock, and Live for the next one that doesn’t', async () => {
     const { state, actions } = await openLinkOf(await startWithCaptions());
     expect(state()).toMatchObject({ isStepByStep: true, playing: false });
-    await actions.openScenario('normal-election', { playing: false });
+    await openInPlayground(actions, 'normal-election');
     expect(state().isStepByStep).toBe(false);
-    await actions.openScenario('figure-8', { playing: true });
+    await openInPlayground(actions, 'figure-8');
     expect(state()).toMatchObject({ isStepByStep: true, playing: false });
   });
 

@@ -32,7 +32,7 @@ export function LessonCard({ catalog, lesson, sequenceId, subtitle, isSuggested 
   // A user who comes back from one of the scenarios often wants to try the next.
   const [isUnfolded, setUnfolded] = useState(() => {
     const { lesson: openLesson, scenario } = useStore.getState();
-    return openLesson === null && scenarios.some(({ name }) => name === scenario?.name);
+    return scenarios.some(({ name }) => name === (openLesson ? openLesson.sourceScenario : scenario)?.name);
   });
   return (
     <li className={styles.card} data-suggested={isSuggested || undefined}>

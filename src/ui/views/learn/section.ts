@@ -12,7 +12,7 @@ export function sectionToShow(catalog: LessonCatalog, state: State): LearnSectio
   const { pageSection, lesson: openLesson, scenario, progress } = state;
   const course = catalog.plans.find(({ id }) => id === CORE_COURSE_ID)!;
   const followedSequenceId = progress.plan ?? '';
-  const scenarioListing = SCENARIO_LISTINGS.find(({ name }) => name === scenario?.name);
+  const scenarioListing = SCENARIO_LISTINGS.find(({ name }) => name === (openLesson?.sourceScenario ?? scenario)?.name);
   const relatedLessons = [
     ...catalog.lessons.filter(({ id }) => id === openLesson?.lesson.id),
     ...(scenarioListing ? lessonsOfScenario(scenarioListing, catalog.lessons) : []),

@@ -3,6 +3,7 @@ import { withoutRuleIds } from '../../../formats/prose.ts';
 import { isScenarioUnchanged } from '../../../formats/scenario/story-on-branch.ts';
 import { formatClock } from '../../../narration/index.ts';
 import type { ListedStep } from '../../../workers/simulation/steps/types.ts';
+import { AboutScenario } from '../../components/scenario-preview/AboutScenario.tsx';
 import { SaveAsScenario } from '../../components/sharing/SaveAsScenario.tsx';
 import { selectHasStoryToRead } from '../../hooks/use-scenario-story.ts';
 import { useScenarioStory } from './story-position.ts';
@@ -10,7 +11,7 @@ import { useStoreFields } from '../../hooks/use-store-fields.ts';
 import { Button } from '../../kit/controls/index.ts';
 import { asTyped } from '../../kit/jsx/shown-text.ts';
 import { actions, type State, useStore } from '../../store/index.ts';
-import { AboutScenario } from './AboutScenario.tsx';
+
 import { CurrentItem } from './CurrentItem.tsx';
 import { deleteRow, moveThroughSteps, selectCanDelete, selectListsRows, type StepItem, useStepItems } from './items.ts';
 import styles from './StepList.module.css';
@@ -126,6 +127,11 @@ export function StepList({ children }: { readonly children?: ReactNode }): React
   );
 }
 
+async function openInReader(): Promise<void> {
+  const link = await actions.fetchLink('start');
+  if (link) await actions.openRunInReader(link.hash.slice('#'.length));
+}
+
 /** What applies to the scenario as a whole. */
 function AfterList(): ReactNode {
   const { scenario } = useStoreFields('scenario');
@@ -143,7 +149,7 @@ function AfterList(): ReactNode {
       {isOffScenario && <BranchedOffNote />}
       {isReading && isUnchanged && (
         <div className="control-row">
-          <Button onClick={() => void actions.readOpenStory()}>{storyText.read}</Button>
+          <Button onClick={() => void openInReader()}>{storyText.read}</Button>
         </div>
       )}
       {isOwn && (

@@ -59,7 +59,7 @@ export function StoryButtons(): ReactNode {
       )}
       <Button
         variant="primary"
-        className={styles.next}
+
         aria-label={step ? storyText.next : undefined}
         unavailable={!nextStep}
         onClick={() => nextStep && showStoryStep(nextStep)}

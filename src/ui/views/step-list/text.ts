@@ -23,12 +23,6 @@ export const storyText = {
   hide: 'Hide answer',
   incorrect: 'Incorrect',
   continue: 'Continue',
-
-  about: 'About this scenario',
-  goal: 'Goal:',
-  tasks: 'Things to try:',
-  rules: 'Rules:',
-  paperSections: 'Read more:',
 } as const;
 
 export const listText = {

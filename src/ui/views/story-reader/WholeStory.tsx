@@ -8,11 +8,12 @@ import { requireReply, useExportJob } from '../../components/file-export/use-exp
 import { BlockPicture } from '../../components/figure/BlockPicture.tsx';
 import { exportFileName } from '../../components/image-export/files.ts';
 import { useAsyncResult } from '../../components/page/use-async-result.ts';
+import { AboutScenario } from '../../components/scenario-preview/AboutScenario.tsx';
 import { useSize } from '../../hooks/use-size.ts';
 import { Button, ToggleGroup } from '../../kit/controls/index.ts';
 import { asTyped } from '../../kit/jsx/shown-text.ts';
 import { actions, type OpenLesson, useStore } from '../../store/index.ts';
-import { AboutScenario } from '../step-list/AboutScenario.tsx';
+
 import styles from './reader.module.css';
 import { ReaderHeadline, ReaderPanel } from './ReaderCard.tsx';
 import { readerText } from './text.ts';
@@ -90,9 +91,9 @@ const [MAX_WIDTH, MAX_SCALE] = [900, 1.2];
 
 function FittedFigure({ figure }: { readonly figure: Figure | null | undefined }): ReactNode {
   const box = useRef<HTMLDivElement>(null);
-  const room = useSize(box, { width: 0, height: 0 }).width;
+  const room = useSize(box, { width: MAX_WIDTH, height: 0 }).width;
   const choice = figure?.choice;
-  const block = useMemo(() => choice && room > 0 && drawFigure(choice, Math.min(room, MAX_WIDTH)), [choice, room]);
+  const block = useMemo(() => choice && drawFigure(choice, Math.min(room, MAX_WIDTH)), [choice, room]);
   return (
     <div
       ref={box}

@@ -49,7 +49,7 @@ function MaterialNotes({ material }: { readonly material: TeachingMaterial }) {
           <icons.Play />
           {teachText.present}
         </Button>
-        <Button onClick={() => void material.open()}>{material.openLabel}</Button>
+        <Button onClick={() => void material.open()}>{teachText.openFromStart}</Button>
         {'lesson' in material.slidesSource ? (
           <SiteLink className={buttonClassName()} href={articlePathOf(material.slidesSource.lesson.id)}>
             {teachText.article}

@@ -29,7 +29,6 @@ export interface TeachingMaterial {
   /** The sections of the paper and the rules that the material covers. */
   readonly references: readonly string[];
   readonly slidesSource: SlidesSource;
-  readonly openLabel: string;
   /** Opens the material at its start, regardless of the teacher's own progress. */
   open(): Promise<void>;
   /** Set for a lesson of a plan, which is presented together with the rest of that plan. */
@@ -82,7 +81,6 @@ function lessonMaterial(lesson: Lesson, plan?: LessonPlan): TeachingMaterial {
     activities: { title: teachText.questions, items: prompts.map(proseToPlainText) },
     references: paperSections,
     slidesSource: { lesson },
-    openLabel: teachText.openFromStart,
     open: () => actions.openLesson(id, { stepId: steps[0]?.id, sequenceId: plan?.id ?? lesson.topic }),
   };
 }
@@ -94,7 +92,6 @@ const scenarioMaterial = (card: LibraryCard): TeachingMaterial => ({
   activities: { title: teachText.thingsToTry, items: card.tasks },
   references: [...card.sections, ...card.rules.map(ruleName)],
   slidesSource: { scenario: card.name },
-  openLabel: teachText.openPaused,
   open: () => actions.openScenario(card.name),
 });
 

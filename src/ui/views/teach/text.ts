@@ -29,7 +29,6 @@ export const teachText = {
   thingsToTry: 'Things to try',
   references: 'References',
   openFromStart: 'Open from the start',
-  openPaused: 'Open paused',
   article: 'Article or worksheet',
   handout: 'Print a handout',
 

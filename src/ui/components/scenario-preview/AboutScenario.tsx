@@ -1,13 +1,20 @@
 import { useCallback } from 'react';
 import { withoutRuleIds } from '../../../formats/prose.ts';
-import { useAsyncResult } from '../../components/page/use-async-result.ts';
-import { questionText } from '../../components/question/text.ts';
-import { asSentence } from '../../components/text/as-sentence.ts';
-import { ruleName } from '../../components/text/rule-label.ts';
-import { SubscriptText } from '../../components/text/SubscriptText.tsx';
+import { useAsyncResult } from '../page/use-async-result.ts';
+import { questionText } from '../question/text.ts';
+import { asSentence } from '../text/as-sentence.ts';
+import { ruleName } from '../text/rule-label.ts';
+import { SubscriptText } from '../text/SubscriptText.tsx';
 import { actions } from '../../store/index.ts';
-import styles from './story.module.css';
-import { storyText } from './text.ts';
+import styles from './AboutScenario.module.css';
+
+const LABELS = {
+  about: 'About this scenario',
+  goal: 'Goal:',
+  tasks: 'Things to try:',
+  rules: 'Rules:',
+  paperSections: 'Read more:',
+} as const;
 
 /** The description of a built-in scenario. It starts collapsed, because it can give away the answers to the questions. */
 export function AboutScenario({ name, showsGoal }: { readonly name: string; readonly showsGoal: boolean }) {
@@ -16,13 +23,13 @@ export function AboutScenario({ name, showsGoal }: { readonly name: string; read
   const { goal, misconception, correction, tasks, rules, sections: paperSections } = description;
   return (
     <details className={styles.about}>
-      <summary>{storyText.about}</summary>
-      {showsGoal && <LabeledText label={storyText.goal} text={goal && asSentence(goal)} />}
+      <summary>{LABELS.about}</summary>
+      {showsGoal && <LabeledText label={LABELS.goal} text={goal && asSentence(goal)} />}
       <LabeledText label={questionText.misconception} text={misconception && asSentence(misconception)} />
       <LabeledText label={questionText.inFact} text={misconception && correction && asSentence(correction)} />
       {tasks.length > 0 && (
         <div>
-          <b>{storyText.tasks}</b>
+          <b>{LABELS.tasks}</b>
           <ol>
             {tasks.map((task) => (
               <li key={task}>
@@ -32,8 +39,8 @@ export function AboutScenario({ name, showsGoal }: { readonly name: string; read
           </ol>
         </div>
       )}
-      <LabeledText label={storyText.rules} text={rules.map(ruleName).join(', ')} />
-      <LabeledText label={storyText.paperSections} text={paperSections.join(', ')} />
+      <LabeledText label={LABELS.rules} text={rules.map(ruleName).join(', ')} />
+      <LabeledText label={LABELS.paperSections} text={paperSections.join(', ')} />
     </details>
   );
 }

@@ -1,0 +1,61 @@
+import type { Page } from 'playwright/test';
+import { expectAccessible } from '../../support/axe.ts';
+import { expect, test } from '../../support/test.ts';
+
+const LATE_REPLY = [
+  'servers: A B C',
+  'elect A: A leads term 1.',
+  'write x=1',
+  'delay AppendEntries from A to B: The request is delayed.',
+  'write x=2',
+  'replicate: A newer request overtakes it.',
+  'deliver delayed from A to B: B keeps both entries.',
+];
+const STORY_LINK = `./#steps/${LATE_REPLY.map(encodeURIComponent).join('/')}`;
+
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+const headline = (page: Page) => page.getByRole('heading', { level: 1 });
+const picture = (page: Page) => page.getByRole('group', { name: 'Picture', exact: true });
+
+test('a story is read by keys and clicks, and the browser’s Back returns from the copy', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 657 });
+  await page.goto(STORY_LINK);
+  await expect(headline(page)).toHaveText('(a) A leads term 1');
+  await expect(picture(page)).toContainText('delayed');
+  await expectAccessible(page);
+  await page.keyboard.press('Space');
+  await expect(headline(page)).toHaveText('(b) The request is delayed');
+  await picture(page).locator('[data-section="(c)"]').click();
+  await expect(headline(page)).toHaveText('(c) A newer request overtakes it');
+
+  await button(page, 'Try your own steps from here').click();
+  await expect(page.getByRole('complementary', { name: 'Steps' })).toContainText('A newer request overtakes it.');
+  await expect(page).toHaveURL(/#1/);
+  await page.goBack();
+  await expect(headline(page)).toHaveText('(c) A newer request overtakes it');
+  await expect(button(page, 'Back to the story')).toBeHidden();
+
+  await button(page, 'Whole story').click();
+  await expect(page.getByRole('group', { name: 'Figure' })).toContainText('B keeps both entries.');
+  await expectAccessible(page);
+  const download = page.waitForEvent('download');
+  await button(page, 'Save figure').click();
+  expect((await download).suggestedFilename()).toMatch(/figure\.svg$/);
+});
+
+test('on a low phone, each slide of Figure 8 shows its picture with its text', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.goto('./#figure-8');
+  for (let slide = 1; slide <= 18; slide++) {
+    await expect(page.getByText(`${slide} of 18`)).toBeVisible();
+    await expect(picture(page)).toHaveAttribute('aria-busy', 'false');
+    await expect(picture(page).locator('svg').first()).toBeInViewport({ ratio: 0.99 });
+    await expect(headline(page)).toBeInViewport({ ratio: 0.99 });
+    if (await button(page, 'Show answer').isVisible()) {
+      await expectAccessible(page);
+      await button(page, 'Show answer').click();
+    }
+    await button(page, 'Next').click();
+  }
+  await expect(button(page, 'Back to slide 18')).toBeVisible();
+});

@@ -1,0 +1,147 @@
+import { act, screen, within } from '@testing-library/react';
+import { describe, expect, test } from 'vitest';
+import { press } from '../../testing/input.ts';
+import { button, queryButton, region, stepsPanel } from '../../testing/playground.ts';
+import { advanceTime, renderApp, user, waitUntil } from '../../testing/render-app.tsx';
+
+const STORY = [
+  'title: A forgotten vote',
+  'servers: A B C',
+  'elect A with B: A wins term 1. B has voted for it.',
+  'crash B',
+  'restart B losing vote: B restarts without its vote.',
+  'elect C with B: B votes again in term 1.',
+];
+const linkOf = (lines: readonly string[]) => `#steps/${lines.map(encodeURIComponent).join('/')}`;
+
+const headline = () => screen.getByRole('heading', { level: 1 });
+const expectHeadline = (text: string | RegExp) => waitUntil(() => expect(headline()).toHaveTextContent(text));
+const isInReader = () => screen.queryByRole('region', { name: 'Story' }) !== null;
+const reload = () => renderApp(window.location.hash);
+
+async function copyLink(): Promise<string> {
+  await press('s');
+  const field = () => screen.getByRole<HTMLInputElement>('textbox', { name: 'Link' });
+  await waitUntil(() => expect(field().value).toContain('#'));
+  return new URL(field().value).hash;
+}
+
+/** The link that Share writes for the story, which has the run instead of the text. */
+async function completeLink(): Promise<string> {
+  await renderApp('#scenario-editor');
+  const { actions } = await import('../../store/index.ts');
+  await act(() => actions.openScenarioText(STORY.join('\n')));
+  return copyLink();
+}
+
+describe.each([
+  ['its text', async () => linkOf(STORY)],
+  ['its run', completeLink],
+])('a link with a story as %s', (_, getLink) => {
+  test('opens on the first caption, and only moves through the story', async () => {
+    const link = await getLink();
+    await renderApp(link);
+    await expectHeadline('(a) A wins term 1');
+    expect(region('Story')).toHaveTextContent('B has voted for it.');
+    expect(region('Story')).not.toHaveTextContent('violated');
+    // These keys crash, write and undo in the Playground.
+    await user.keyboard('1xw{Control>}z{/Control}');
+    expect(screen.queryByRole('dialog')).toBeNull();
+    expect(queryButton(/^Undo/)).toBeNull();
+    await press('Space');
+    await expectHeadline('(b) B restarts without its vote');
+    await press('ArrowRight');
+    await expectHeadline('(c) B votes again');
+    expect(region('Story')).toHaveTextContent('Election Safety is violated');
+    await press('ArrowLeft');
+    await expectHeadline('(b)');
+    expect(window.location.hash).toBe(`${link}?slide=2`);
+    await reload();
+    await expectHeadline('(b)');
+    expect(await copyLink()).toBe(link);
+  });
+
+  test('opens a copy without the later steps, and returns to the same slide', async () => {
+    await renderApp(`${await getLink()}?slide=2`);
+    await expectHeadline('(b)');
+    await user.click(button('Try your own steps from here'));
+    await waitUntil(() => expect(stepsPanel()).toHaveTextContent('B restarts without its vote.'));
+    await waitUntil(() => expect(stepsPanel()).not.toHaveTextContent('B votes again'));
+    await user.click(button('Back to the story'));
+    await expectHeadline('(b)');
+    await user.click(button('Next'));
+    await expectHeadline('(c) B votes again');
+  });
+});
+
+test('the story ends with its figure, which has every caption', async () => {
+  await renderApp(`${linkOf(STORY)}?slide=3`);
+  await expectHeadline('(c)');
+  await user.click(button('Next'));
+  await waitUntil(() =>
+    expect(within(screen.getByRole('group', { name: 'Figure' })).getByRole('img')).toHaveAccessibleName(
+      /A wins term 1.*B votes again in term 1/,
+    ),
+  );
+  await user.click(button('Back to slide 3'));
+  await expectHeadline('(c)');
+});
+
+test.each([linkOf(['elect S1', 'write']), '#figure-8?at=0.012', '#figure-8?view=cluster', '#figure-8?tab=events'])(
+  '%s opens in the Playground',
+  async (link) => {
+    await renderApp(link);
+    await waitUntil(() => expect(screen.getByRole('radio', { name: 'Live' })).toBeInTheDocument());
+    expect(isInReader()).toBe(false);
+  },
+);
+
+test('an author who reloads at the start of a story stays in the editor', async () => {
+  await completeLink();
+  await press('Escape');
+  await advanceTime(1000);
+  await reload();
+  await waitUntil(() => expect(stepsPanel()).toHaveTextContent('B votes again in term 1.'));
+  expect(isInReader()).toBe(false);
+});
+
+test('reading and closing a story keeps the stored run', async () => {
+  await renderApp('#cluster?seed=3');
+  await press('w');
+  await advanceTime(3000);
+  await renderApp('#figure-8');
+  const stored = localStorage.getItem('raftarium.run');
+  expect(stored).toContain('"seed":3');
+  await user.click(button('Next'));
+  await advanceTime(3000);
+  await user.click(button('Close the story'));
+  await advanceTime(3000);
+  expect(window.location.hash).toMatch(/^#learn/);
+  expect(localStorage.getItem('raftarium.run')).toBe(stored);
+});
+
+test('a question hides its answer until the reader chooses an option', async () => {
+  await renderApp('#figure-8?slide=11');
+  await waitUntil(() => expect(region('Story')).toHaveTextContent('Will entry 2 be safe then?'));
+  expect(region('Story')).not.toHaveTextContent(/violated|more up-to-date/);
+  await user.click(button(/^Yes, because a majority/));
+  await waitUntil(() => expect(region('Story')).toHaveTextContent(/Not quite.*No, S5 can still overwrite it/));
+});
+
+test('a story about timing plays to its next slide, and Next skips the animation', async () => {
+  await renderApp('#normal-election');
+  await waitUntil(() => expect(isInReader()).toBe(true));
+  await advanceTime(500);
+  await user.click(button(/^(Next|Show answer)$/));
+  expect(button('Pause')).toBeVisible();
+  await user.click(button('Skip ahead'));
+  await waitUntil(() => expect(queryButton('Pause')).toBeNull());
+});
+
+test('a scenario is completed at its last slide', async () => {
+  await renderApp('#figure-8?slide=17');
+  await waitUntil(() => expect(isInReader()).toBe(true));
+  expect(localStorage.getItem('raftarium.done') ?? '').not.toContain('figure-8');
+  await press('End');
+  expect(localStorage.getItem('raftarium.done')).toContain('figure-8');
+});
