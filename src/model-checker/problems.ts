@@ -29,7 +29,7 @@ const SCRIPT_BOUNDS: ModelCheckBounds = {
 /** Builds a run under the manual clock. Messages that the steps in `script` sent but did not deliver stay in flight. */
 export function buildRun(start: InitialCluster, script: readonly ScriptedStep[] = []): Run {
   const { maxEntries: maxEntriesPerRequest, snapshotParts: chunksPerSnapshot, ...raftOptions } = initialOptions(start);
-  const { servers, disabledRules, logs } = start;
+  const { servers, disabledRules, logs, checkQuorum } = start;
   const defaults = defaultRun(SEED, servers);
   const initialServers = createInitialCluster(start).servers.map(
     ({ id, persistent: { currentTerm, votedFor, log } }) => {
@@ -41,6 +41,7 @@ export function buildRun(start: InitialCluster, script: readonly ScriptedStep[] 
     ...pickOnByDefaultOptions(raftOptions),
     maxEntries: maxEntriesPerRequest,
     ...(disabledRules && { disabledRules }),
+    ...(checkQuorum && { checkQuorum }),
     ...(chunksPerSnapshot && { snapshotParts: chunksPerSnapshot }),
   };
   const initialRun: Run = { ...defaults, clock: 'manual', options, ...(logs && { initial: initialServers }) };
@@ -48,12 +49,17 @@ export function buildRun(start: InitialCluster, script: readonly ScriptedStep[] 
   // Follow the script in the model, starting from the world in which all servers have booted, and then replay it in the
   // simulator. `observesDeliveries` keeps the model from discarding messages whose delivery would change nothing.
   const preparedWorld = simplifyWorldForSearch(worldAfterLastUserAction(initialRun));
+  const changes = script.filter((step) => step.do === 'changeMembers').length;
   const space = new StateSpace(
-    modelFromWorld(preparedWorld.world, SCRIPT_BOUNDS, {
-      ghostObserver: NO_GHOST_STATE,
-      goal: {},
-      observesDeliveries: true,
-    }),
+    modelFromWorld(
+      preparedWorld.world,
+      { ...SCRIPT_BOUNDS, changes },
+      {
+        ghostObserver: NO_GHOST_STATE,
+        goal: {},
+        observesDeliveries: true,
+      },
+    ),
   );
   const { playedSteps, state } = followWholeScript(space, script);
   const { nodes, messagesInFlight } = space.toCluster(state);

@@ -2,7 +2,7 @@
  * Shows why each rule that can be turned off is needed: a search that finds a violation, or the reason why no search
  * can.
  */
-import { campaign, clientWrite } from './claims/claim.ts';
+import { campaign, clientWrite, exchangeRpc } from './claims/claim.ts';
 import type { ScriptedStep } from './engine/search/scripted-steps.ts';
 import type { InitialCluster } from './engine/setup/initial-cluster.ts';
 import type { DisabledRuleId } from '../raft/index.ts';
@@ -78,6 +78,12 @@ const STALE_LEASE_READ =
  */
 const NECESSITIES: Readonly<Record<DisabledRuleId, NecessityFactory>> = {
   forgetsVote: violates('electionSafety', 5, { term: 1, crashes: 1 }),
+  forgetsVoteOnStepDown: violates(
+    'electionSafety',
+    5,
+    { term: 1 },
+    { description: `${NEW_CLUSTER} with CheckQuorum`, checkQuorum: true },
+  ),
   forgetsTerm: violates('electionSafety', 5, { term: 1, crashes: 1 }),
   losesTail: violates('leaderCompleteness', 7, { term: 2, writes: 1, crashes: 1 }),
   countsLateVotes: violates('electionSafety', 6, { term: 2, messagesInFlight: 1 }),
@@ -137,6 +143,25 @@ const NECESSITIES: Readonly<Record<DisabledRuleId, NecessityFactory>> = {
     11,
     { term: 2, writes: 2, snapshots: 1, messagesInFlight: 1 },
     SINGLE_CHUNK_SNAPSHOTS,
+  ),
+  keepsOldConfiguration: violates(
+    'leaderCompleteness',
+    6,
+    { term: 2, writes: 1 },
+    {
+      description: 'a five-server cluster in which S1 has removed S4 and S5 and taken a snapshot, all without S3',
+      servers: 5,
+      snapshotParts: 1,
+      setupSteps: [
+        ...campaign(1, { voters: [2, 4] }),
+        ...clientWrite(1),
+        exchangeRpc(1, 2),
+        exchangeRpc(1, 4),
+        { do: 'changeMembers', server: 1, voters: [1, 2, 3] },
+        ...[2, 4, 2].map((to) => exchangeRpc(1, to)),
+        { do: 'compact', server: 1 },
+      ],
+    },
   ),
   switchesDirectly: violates('leaderCompleteness', 7, { term: 2, writes: 1, changes: 1 }),
   countsUnion: violates('leaderCompleteness', 8, { term: 2, writes: 1, changes: 1 }),
@@ -198,6 +223,16 @@ const NECESSITIES: Readonly<Record<DisabledRuleId, NecessityFactory>> = {
     'livenessOnly',
     'A follower’s commitIndex can drop below an entry that the follower has already applied.',
     'commit-index-falls',
+  ),
+  trustsOutdatedReplies: notSearchable(
+    'livenessOnly',
+    'A leader forgets that a follower has an entry, so it sends the entry again and can be slow to advance commitIndex.',
+    AVAILABILITY_COUNTEREXAMPLES,
+  ),
+  learnerCampaigns: notSearchable(
+    'livenessOnly',
+    'A learner can depose the leader. If it wins, it steps down again because it is not a voter.',
+    AVAILABILITY_COUNTEREXAMPLES,
   ),
   rejectsBelowSnapshot: notSearchable(
     'livenessOnly',

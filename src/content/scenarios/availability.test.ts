@@ -154,7 +154,8 @@ test('the transfer target is ignored only with the disabled rule', () => {
 test('every rule beyond Figure 2 that can be disabled has a scenario', () => {
   // The rules for snapshots (SN), PreVote (PV), CheckQuorum (CQ) and leadership transfer (LT).
   const extensionRules = DISABLED_RULE_IDS.filter((id) => /^(SN|PV|CQ|LT)-/.test(DISABLED_RULES[id].rule));
-  expect([...DETECTING_SCENARIOS.map(([rule]) => rule), 'ignoresTransferTarget'].sort()).toEqual(
-    [...extensionRules].sort(),
-  );
+  // A real bug shows `keepsOldConfiguration`.
+  expect(
+    [...DETECTING_SCENARIOS.map(([rule]) => rule), 'ignoresTransferTarget', 'keepsOldConfiguration'].sort(),
+  ).toEqual([...extensionRules].sort());
 });

@@ -60,7 +60,10 @@ function essentialNote(outcome: EventOutcome, event: SimEvent): string {
     case 'stepsDownOnRequest':
       return 'steps down';
     case 'stepsDownAfterRemoval':
-      return 'steps down: no longer a voter';
+      return 'steps down: not a voter';
+    case 'keepsConfiguration':
+      return 'keeps its old configuration';
+    case 'forgetsVote':
     case 'abortsChange':
     case 'abortsTransfer':
       return outcomeNote(outcome);
@@ -178,10 +181,9 @@ export function arrivalTags(event: SimEvent, outcomes: readonly EventOutcome[]):
   const field = body.type === 'AppendEntriesResponse' && !body.success ? 'nextIndex' : 'matchIndex';
   const value = after.role[field][from];
   if (value === undefined) return commitTags;
-  return [
-    ['progress', `${field}[S${from}] ${value === before.role[field][from] ? 'is still' : '='} ${value}`],
-    ...commitTags,
-  ];
+  const old = before.role[field][from]!;
+  const verb = value === old ? 'is still' : field === 'matchIndex' && value < old ? 'falls to' : '=';
+  return [['progress', `${field}[S${from}] ${verb} ${value}`], ...commitTags];
 }
 
 interface StoryFacts {

@@ -20,6 +20,7 @@ const FIRST: readonly EventOutcome['what'][] = [
 ];
 const LAST: readonly EventOutcome['what'][] = [
   'learnsConfiguration',
+  'keepsConfiguration',
   'commits',
   'learnsCommit',
   'skipsCommand',
@@ -29,6 +30,7 @@ const LAST: readonly EventOutcome['what'][] = [
   'finishesCatchUp',
   'appendsConfiguration',
   'stepsDownAfterRemoval',
+  'forgetsVote',
   'servesRead',
   'repliesToReadIndexRequest',
   'rejectsRead',

@@ -75,6 +75,8 @@ export type EventOutcome =
       readonly voterCount: number;
       readonly isJointConsensus?: true;
     }
+  /** With a rule disabled, the server cleared votedFor although it stays in `term`. */
+  | { readonly what: 'forgetsVote'; readonly candidate: ServerId; readonly term: Term }
   /** The server saw a higher term, adopted it and cleared its vote. */
   | {
       readonly what: 'adoptsTerm';
@@ -128,6 +130,8 @@ export type EventOutcome =
       readonly nextIndex: Index;
       readonly previousNextIndex: Index;
     }
+  /** With a rule disabled, the leader acted on an outdated acknowledgment. */
+  | { readonly what: 'lowersMatchIndex'; readonly follower: ServerId; readonly matchIndex: Index }
   | {
       readonly what: 'commits';
       readonly firstIndex: Index;
@@ -258,6 +262,8 @@ export type EventOutcome =
       readonly lastIndex: Index;
       readonly removedEntryCount: number;
     }
+  /** With a rule disabled, the follower installed a snapshot without its configuration, and still uses `configuration`. */
+  | { readonly what: 'keepsConfiguration'; readonly configuration: Configuration }
   /** The follower already has every entry that the snapshot covers. */
   | {
       readonly what: 'needsNoSnapshot';

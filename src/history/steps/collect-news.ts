@@ -42,6 +42,8 @@ const ALWAYS_TOLD: ReadonlySet<EventOutcome['what']> = new Set([
   'abortsChange',
   'abortsTransfer',
   'sendsTimeoutNow',
+  'forgetsVote',
+  'keepsConfiguration',
 ]);
 
 /** Something else in the sentence says these, or they have no effect that a reader can see. */

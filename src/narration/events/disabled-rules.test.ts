@@ -48,6 +48,21 @@ const EXTRA_RUNS: readonly ScriptedRun[] = [
     },
   },
   {
+    // First an outdated rejection arrives, and then an outdated acknowledgment.
+    disabledRule: 'trustsOutdatedReplies',
+    setup: { servers: 3, logs: ['1 1', '', '1 1'] },
+    run: (cluster) => {
+      cluster.elect(1, { voters: [3] });
+      cluster.deliver(1, 2);
+      const rejection = cluster.removeMessages((message) => message.from === 2);
+      cluster.deliverMessages([...rejection, ...rejection]);
+      cluster.deliver(1, 2);
+      const acknowledgments = cluster.removeMessages((message) => message.from === 2);
+      writeAndReplicate(cluster, 1, { to: [2] });
+      cluster.deliverMessages([...rejection, ...acknowledgments]);
+    },
+  },
+  {
     disabledRule: 'commitsByCount',
     setup: { servers: 3, logs: ['1', '1', '1'] },
     run: (cluster) => {

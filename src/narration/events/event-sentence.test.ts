@@ -744,6 +744,33 @@ const cases: Readonly<Record<EventOutcomeKind, readonly Case[]>> = {
       'solid',
     ],
   ],
+  // Only a disabled rule causes the next three, and its text gives the reason.
+  forgetsVote: [[{ what: 'forgetsVote', candidate: 3, term: 2 }, 'S3 forgets its vote', '', 'PS-2', 'solid']],
+  keepsConfiguration: [
+    [
+      { what: 'keepsConfiguration', configuration: configuration([1, 2, 3]) },
+      'S3 keeps configuration {S1, S2, S3}',
+      '',
+      'SN-8',
+      'solid',
+    ],
+    [
+      { what: 'keepsConfiguration', configuration: configuration([]) },
+      'S3 still has no configuration',
+      '',
+      'SN-8',
+      'solid',
+    ],
+  ],
+  lowersMatchIndex: [
+    [
+      { what: 'lowersMatchIndex', follower: 5, matchIndex: 1 },
+      'S3 decreases matchIndex for S5 to 1',
+      '',
+      'LR-4',
+      'solid',
+    ],
+  ],
   lowersNextIndex: [
     [
       { what: 'lowersNextIndex', follower: 5, nextIndex: 4, previousNextIndex: 5 },

@@ -263,7 +263,7 @@ export const MEMBERSHIP_RULE_TEXT: RuleNarrations = {
     whenApplied: textFromFacts(
       ['index'],
       (me, index) =>
-        richText`Configuration entry ${index} is committed and ${serverRef(me)} is no longer a voter, so ${serverRef(me)} steps down.`,
+        richText`Configuration entry ${index} is committed and ${serverRef(me)} is not a voter, so ${serverRef(me)} steps down.`,
     ),
     whenDisabled: textFromFacts(
       [],
@@ -339,5 +339,11 @@ export const MEMBERSHIP_RULE_TEXT: RuleNarrations = {
       [],
       (me) => richText`${serverRef(me)} is not a voter, so it does not start an election.`,
     ),
+    whenDisabled: textFromFacts(
+      [],
+      (me) =>
+        richText`${serverRef(me)} is a learner, so it should not try to become the leader. ${disabledRuleNote('learnerCampaigns')}`,
+    ),
+    outcomesExplainedWhenDisabled: ['startsElection', 'startsPreVote'],
   },
 };

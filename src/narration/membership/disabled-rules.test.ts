@@ -57,8 +57,9 @@ function checkReports(disabledRule: DisabledRuleId, runCount: number): void {
       // Null if the event was not a single protocol step.
       const deviates = deviatesFromStandardRules(event);
       // Skipping catch-up (`skipsCatchUp`) is an exception: while a change is blocked for another reason, it has no
-      // effect to report yet.
-      if (deviates !== null && (disabledRule !== 'skipsCatchUp' || !deviates))
+      // effect to report yet. Neither does a learner that has only set its election timer (`learnerCampaigns`).
+      const isOnlyTimer = disabledRule === 'learnerCampaigns' && event.timer !== 'election';
+      if (deviates !== null && ((disabledRule !== 'skipsCatchUp' && !isOnlyTimer) || !deviates))
         expectEqual(violations.length > 0, deviates);
       for (const firing of violations) {
         reportCount++;

@@ -111,6 +111,7 @@ export const OUTCOME_WORDING = {
     label: () => 'Won the election',
   },
   stepsDownOnRequest: { clause: () => ['steps down'], label: () => 'Stepped down' },
+  forgetsVote: { clause: () => ['forgets its vote'], label: () => 'Forgot its vote' },
 
   // PreVote, leader stickiness, CheckQuorum and leadership transfer
   startsPreVote: {
@@ -179,6 +180,9 @@ export const OUTCOME_WORDING = {
   lowersNextIndex: {
     clause: ({ follower, nextIndex }) => richText`decreases nextIndex for ${serverRef(follower)} to ${nextIndex}`,
   },
+  lowersMatchIndex: {
+    clause: ({ follower, matchIndex }) => richText`decreases matchIndex for ${serverRef(follower)} to ${matchIndex}`,
+  },
   countsReplica: {
     clause: ({ from, index, acknowledgedIndex = index }) =>
       acknowledgedIndex === 0
@@ -211,6 +215,11 @@ export const OUTCOME_WORDING = {
     clause: ({ lastIndex }: Part<'installsSnapshot', 'lastIndex'>, subject) =>
       richText`${verb(subject, 'installs')} a snapshot of ${entriesOf({ firstIndex: 1, lastIndex }, subject)}`,
     label: () => 'Installed the snapshot',
+  },
+  keepsConfiguration: {
+    clause: ({ configuration }) => [
+      configuration.voters.length === 0 ? 'still has no configuration' : `keeps ${configurationName(configuration)}`,
+    ],
   },
   needsNoSnapshot: {
     clause: ({ leader }) => richText`does not need ${serverRef(leader)}’s snapshot`,

@@ -14,6 +14,8 @@ export const PERSISTENCE_REASONS = {
         ? richText`The term and vote that ${serverRef(me)} wrote will now survive a crash.`
         : richText`${serverRef(me)}’s term, its vote, and its log entries through index ${lastIndex} will now survive a crash.`,
     ),
+  // This and the other outcomes of a disabled rule get their reason from `whenDisabled`.
+  forgetsVote: () => actionReason('PS-2', []),
 } satisfies Partial<OutcomeReasons>;
 
 const logUpTo = (index: Index): RichText =>
@@ -46,12 +48,19 @@ export const PERSISTENCE_RULE_TEXT: RuleNarrations = {
       (me, votedFor, term, currentTerm) =>
         richText`${serverRef(me)} voted for ${serverOrItself(me, votedFor)} in term ${termRef(term)}, and it clears votedFor when it moves to term ${termRef(currentTerm)}.`,
     ),
-    whenDisabled: textFromFacts(
-      ['votedFor', 'currentTerm'],
-      (me, votedFor, term) =>
-        richText`${serverRef(me)} has forgotten that it voted for ${serverOrItself(me, votedFor)} in term ${termRef(term)}. ${disabledRuleNote('forgetsVote')}`,
-    ),
-    outcomesExplainedWhenDisabled: ['userCommand'],
+    whenDisabled: [
+      ...textFromFacts(
+        ['votedFor', 'currentTerm'],
+        (me, votedFor, term) =>
+          richText`${serverRef(me)} has forgotten that it voted for ${serverOrItself(me, votedFor)} in term ${termRef(term)}. ${disabledRuleNote('forgetsVote')}`,
+      ),
+      ...textFromFacts(
+        ['votedFor', 'unchangedTerm'],
+        (me, votedFor, term) =>
+          richText`${serverRef(me)} voted for ${serverOrItself(me, votedFor)} in term ${termRef(term)}, and can now vote again in that term. ${disabledRuleNote('forgetsVoteOnStepDown')}`,
+      ),
+    ],
+    outcomesExplainedWhenDisabled: ['userCommand', 'forgetsVote'],
   },
   // Persistent log
   'PS-3': {

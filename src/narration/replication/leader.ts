@@ -9,6 +9,7 @@ import {
 import type { Index, ServerId } from '../../raft/core/types.ts';
 import { type RichText, serverRef, richText, termRef } from '../core/parts.ts';
 import { entryRangeText } from '../core/names.ts';
+import { disabledRuleNote } from '../core/phrases.ts';
 import { type RuleNarrations, textFromFacts } from '../core/rule-templates.ts';
 import { type OutcomeReasons, actionReason } from '../core/sentence.ts';
 
@@ -33,6 +34,7 @@ export const LEADER_REASONS = {
         : LOG_BACKTRACKING_RULE,
       richText`${serverRef(follower)}’s log failed the consistency check at prevLogIndex ${oldNextIndex - 1}.`,
     ),
+  lowersMatchIndex: () => actionReason(MATCH_INDEX_UPDATE_RULE, []),
 } satisfies Partial<OutcomeReasons>;
 
 const STALE_RESPONSE = richText`The message is a rejection of an older AppendEntries, so it does not change nextIndex.`;
@@ -70,6 +72,12 @@ export const LEADER_RULE_TEXT: RuleNarrations = {
         ? richText`${serverRef(follower)} has not acknowledged any entries yet, so its matchIndex is 0 and its nextIndex is ${nextIndex}.`
         : richText`${serverRef(follower)} has acknowledged the log through entry ${matchIndex}, so its matchIndex is ${matchIndex} and its nextIndex is ${nextIndex}.`,
     ),
+    whenDisabled: textFromFacts(
+      ['follower', 'was', 'matchIndex'],
+      (me, follower, oldMatch, matchIndex) =>
+        richText`${serverRef(follower)} has already acknowledged entry ${oldMatch}, but ${serverRef(me)} takes matchIndex ${matchIndex} from an outdated reply. ${disabledRuleNote('trustsOutdatedReplies')}`,
+    ),
+    outcomesExplainedWhenDisabled: ['lowersMatchIndex'],
   },
   [LOG_BACKTRACKING_RULE]: {
     whenApplied: textFromFacts(
@@ -94,6 +102,19 @@ export const LEADER_RULE_TEXT: RuleNarrations = {
       ),
       ...textFromFacts([], () => STALE_RESPONSE),
     ],
+    whenDisabled: [
+      ...textFromFacts(
+        ['follower', 'matchIndex'],
+        (me, follower, matchIndex) =>
+          richText`${serverRef(follower)} has already acknowledged entry ${matchIndex}, but ${serverRef(me)} acts on the rejection. ${disabledRuleNote('trustsOutdatedReplies')}`,
+      ),
+      ...textFromFacts(
+        ['follower', 'prevLogIndex'],
+        (me, follower, prevLogIndex) =>
+          richText`${serverRef(follower)}’s rejection at prevLogIndex ${prevLogIndex} is stale, but ${serverRef(me)} acts on it. ${disabledRuleNote('trustsOutdatedReplies')}`,
+      ),
+    ],
+    outcomesExplainedWhenDisabled: ['lowersNextIndex'],
   },
   [FAST_LOG_BACKTRACKING_RULE]: {
     whenApplied: textFromFacts(

@@ -18,6 +18,10 @@ const DESCRIPTIONS: Readonly<Record<DisabledRuleId, DisabledRuleDescription>> = 
     label: 'A restarted server forgets its vote',
     help: 'A server must keep votedFor on stable storage. If it forgets its vote, it can vote twice in one term, and two leaders can be elected.',
   },
+  forgetsVoteOnStepDown: {
+    label: 'A server forgets its vote when it steps down within a term',
+    help: 'A leader or a candidate that becomes a follower keeps votedFor until its term changes. Otherwise, it can vote again in the same term, and two leaders can be elected.',
+  },
   forgetsTerm: {
     label: 'A restarted server forgets its term',
     help: 'A server must keep currentTerm on stable storage. If it forgets its term, it can vote again in an earlier term.',
@@ -102,6 +106,10 @@ const DESCRIPTIONS: Readonly<Record<DisabledRuleId, DisabledRuleDescription>> = 
     label: 'A follower advances commitIndex over unchecked entries',
     help: 'A follower advances commitIndex only over entries that match the leader’s log, as confirmed by the current AppendEntries.',
   },
+  trustsOutdatedReplies: {
+    label: 'An outdated reply moves matchIndex or nextIndex back',
+    help: 'Replies can arrive out of order within a term, so a leader ignores one that a newer reply has overtaken. Otherwise, the leader resends entries and can be slow to advance commitIndex.',
+  },
   commitsByCount: {
     label: 'A leader commits entries from earlier terms by counting replicas',
     help: 'A leader counts replicas only for entries from its current term. An entry from an earlier term can still be overwritten, even if a majority stores it.',
@@ -117,6 +125,10 @@ const DESCRIPTIONS: Readonly<Record<DisabledRuleId, DisabledRuleDescription>> = 
   dropsLogForSnapshot: {
     label: 'A snapshot replaces the entire log, even if the log matches',
     help: 'If a follower has a snapshot’s last entry, it keeps the later entries, because the leader may have counted them toward a majority.',
+  },
+  keepsOldConfiguration: {
+    label: 'A follower installs a snapshot but keeps its old configuration',
+    help: 'A snapshot replaces configuration entries too, so a follower loads the snapshot’s configuration. Otherwise, the follower can win an election with a majority of an outdated configuration.',
   },
   rejectsBelowSnapshot: {
     label: 'A follower rejects AppendEntries that overlaps its snapshot',
@@ -169,6 +181,10 @@ const DESCRIPTIONS: Readonly<Record<DisabledRuleId, DisabledRuleDescription>> = 
   skipsCatchUp: {
     label: 'A new server becomes a voter before it has caught up',
     help: 'A new server catches up before it becomes a voter. Otherwise, the cluster may be unable to commit entries until the new server has received the whole log.',
+  },
+  learnerCampaigns: {
+    label: 'A learner starts elections',
+    help: 'A learner is not a voter, so it never becomes a candidate. Otherwise, it can depose the leader, and even win an election.',
   },
   executesRepeats: {
     label: 'Servers ignore sessions and execute duplicate commands',

@@ -36,6 +36,7 @@ export const SNAPSHOT_REASONS = {
         ? richText`${serverRef(me)} has received the complete snapshot, and its log will continue at index ${lastIndex + 1}.`
         : richText`${serverRef(me)} has received the complete snapshot, which replaces its old log.`,
     ),
+  keepsConfiguration: () => actionReason('SN-8', []),
   needsNoSnapshot: ({ lastIndex, hasLastEntry, rule }, me) =>
     rejectionReason(
       rule,
@@ -157,6 +158,12 @@ export const SNAPSHOT_RULE_TEXT: RuleNarrations = {
       (me, lastIndex) =>
         richText`${serverRef(me)}’s log has no entry that matches the snapshot’s last entry (index ${lastIndex}), so the snapshot replaces the log.`,
     ),
+    whenDisabled: textFromFacts(
+      ['lastIncludedIndex'],
+      (me, lastIndex) =>
+        richText`The snapshot of ${coveredEntries(lastIndex)} has a different configuration, but ${serverRef(me)} does not load it. ${disabledRuleNote('keepsOldConfiguration')}`,
+    ),
+    outcomesExplainedWhenDisabled: ['keepsConfiguration'],
   },
   // Consistency check after compaction
   'SN-9': {

@@ -85,7 +85,7 @@ function causeOf({ outcome, servers }: NewsOf<'action'>): string {
     case 'cannotCommitOlderTerm':
       return `entry ${outcome.index} is from an earlier term`;
     case 'stepsDownAfterRemoval':
-      return 'it is no longer a voter';
+      return 'it is not a voter';
     default:
       return '';
   }

@@ -48,10 +48,10 @@ describe('clauses are in the order of their events', () => {
       `"S2 stores x=1, and S3 rejects S1’s AppendEntries, because its own term is higher. Then S1 advances commitIndex to 1 and steps down on seeing term 2, and the write x=1 succeeds."`,
     );
     expect(says([elect(1), replicate(), step('removeServer', { server: 1 }), replicate()], NOOP)).toMatchInlineSnapshot(
-      `"S2 and S3 store entry 2, and S1 advances commitIndex to 2 and steps down, because it is no longer a voter."`,
+      `"S2 and S3 store entry 2, and S1 advances commitIndex to 2 and steps down, because it is not a voter."`,
     );
     expect(says([elect(1), step('demote', { server: 1 }), replicate()], NOOP)).toMatchInlineSnapshot(
-      `"S2 and S3 store a no-op, and S1 advances commitIndex to 1 and appends configuration {S2, S3} with learner S1 as entry 2. Then S2 and S3 store entry 2, and S1 advances commitIndex to 2 and steps down, because it is no longer a voter."`,
+      `"S2 and S3 store a no-op, and S1 advances commitIndex to 1 and appends configuration {S2, S3} with learner S1 as entry 2. Then S2 and S3 store entry 2, and S1 advances commitIndex to 2 and steps down, because it is not a voter."`,
     );
   });
 

@@ -182,7 +182,7 @@ export const FIGURE_2_RULES = {
   ),
   'LR-4': defineServerRule(
     '§5.3, Figure 2, diss. §3.5',
-    'When AppendEntries succeeds, the leader advances the follower’s matchIndex to the last acknowledged entry and moves nextIndex past that entry.',
+    'When AppendEntries succeeds, the leader advances the follower’s matchIndex to the last acknowledged entry and moves nextIndex past that entry. An outdated reply moves neither of them back.',
   ),
   'LR-5': defineServerRule(
     '§5.3, diss. §3.5',

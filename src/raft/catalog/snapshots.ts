@@ -38,7 +38,7 @@ export const SNAPSHOT_RULES = {
   ),
   'SN-8': defineSnapshotRule(
     '§7, diss. §5.1',
-    'If a follower’s log does not contain the last entry that a snapshot covers, the follower discards its entire log and loads the snapshot.',
+    'If a follower’s log does not contain the last entry that a snapshot covers, the follower discards its entire log and loads the snapshot, including its configuration.',
   ),
   'SN-9': defineSnapshotRule(
     'etcd',

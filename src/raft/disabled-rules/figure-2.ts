@@ -21,6 +21,11 @@ export const DISABLED_FIGURE_2_RULES = {
       },
     },
   },
+  forgetsVoteOnStepDown: {
+    rule: 'PS-2',
+    requirementName: 'requirement to keep the vote when stepping down',
+    replacement: { group: 'term', functions: { keepsVoteOnStepDown: () => false } },
+  },
   forgetsTerm: {
     rule: 'PS-1',
     requirementName: 'requirement to persist the term',
@@ -186,6 +191,11 @@ export const DISABLED_FIGURE_2_RULES = {
           Math.max(commitIndex, Math.min(leaderCommit, lastLogIndex)),
       },
     },
+  },
+  trustsOutdatedReplies: {
+    rule: 'LR-4',
+    requirementName: 'check for outdated replies',
+    replacement: { group: 'replication', functions: { checksForOutdatedReplies: () => false } },
   },
   commitsByCount: {
     rule: 'CM-1',

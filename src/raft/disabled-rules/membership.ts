@@ -3,7 +3,7 @@
  *
  * `rule` is an id from `../catalog`, and `replacement` is the faulty function.
  */
-import { union } from '../core/configuration.ts';
+import { isVoterIn, membersIn, union } from '../core/configuration.ts';
 import type { DisabledRule } from './define.ts';
 
 export const DISABLED_MEMBERSHIP_RULES = {
@@ -51,5 +51,15 @@ export const DISABLED_MEMBERSHIP_RULES = {
     rule: 'MC-7', // New server catch-up
     requirementName: 'catch-up phase for new servers',
     replacement: { group: 'catchUp', functions: { mustCatchUp: () => false } },
+  },
+  learnerCampaigns: {
+    rule: 'LN-1', // Learners
+    requirementName: 'ban on learners starting elections',
+    replacement: {
+      group: 'electionTimer',
+      functions: {
+        mayBecomeCandidate: (id, current, previous) => membersIn(current).includes(id) || isVoterIn(previous, id),
+      },
+    },
   },
 } as const satisfies Record<string, DisabledRule>;

@@ -18,6 +18,11 @@ export const DISABLED_SNAPSHOT_RULES = {
     requirementName: 'rule for keeping entries after a snapshot',
     replacement: { group: 'installSnapshot', functions: { containsLastIncludedEntry: () => false } },
   },
+  keepsOldConfiguration: {
+    rule: 'SN-8', // Snapshot installation
+    requirementName: 'requirement to load a snapshot’s configuration',
+    replacement: { group: 'installSnapshot', functions: { configurationAfterInstall: (_lastConfig, own) => own } },
+  },
   // The follower rejects an AppendEntries whose prevLogIndex is inside its snapshot.
   rejectsBelowSnapshot: {
     rule: 'SN-9', // Consistency check after compaction

@@ -108,6 +108,9 @@ const RULE_BY_RELEASED_NAME = {
   stillLeads: ruleAt(READ_INDEX_RULES, 'isLeadershipConfirmed'),
   mayLease: ruleAt(LEASE_RULES, 'mayUseLease'),
   waitsAfterRestart: ruleAt(RECOVERY_RULES, 'delaysVoteAfterRestart'),
+  checksForOutdatedReplies: ruleAt(REPLICATION_RULES, 'checksForOutdatedReplies'),
+  keepsVoteOnStepDown: ruleAt(TERM_RULES, 'keepsVoteOnStepDown'),
+  configurationAfterInstall: ruleAt(INSTALL_SNAPSHOT_RULES, 'configurationAfterInstall'),
 };
 type ReleasedName = keyof typeof RULE_BY_RELEASED_NAME;
 const RELEASED_NAMES = Object.keys(RULE_BY_RELEASED_NAME) as readonly ReleasedName[];

@@ -30,6 +30,11 @@ export const REPLICATION_RULES = {
   /** matchIndex update (LR-4): matchIndex becomes the acknowledged index. A late reply never decreases it. */
   matchIndexAfterSuccess: (matchIndex: Index, acknowledgedIndex: Index, _lastLogIndex: Index): Index =>
     Math.max(matchIndex, acknowledgedIndex),
+  /**
+   * LR-4, LR-5: replies of one term can arrive out of order, so the leader checks each one against matchIndex and
+   * nextIndex before it moves either of them back.
+   */
+  checksForOutdatedReplies: (): boolean => true,
 };
 
 /**
@@ -153,7 +158,8 @@ export function recordMatch(context: StepContext, leader: Leader, follower: Serv
   const rules = activeRules(REPLICATION_RULES, context.options);
   const lastLogIndex = lastIndex(context.server.persistent.log);
   const oldMatch = leader.matchIndex[follower]!;
-  const newMatch = rules.matchIndexAfterSuccess(oldMatch, acknowledgedIndex, lastLogIndex);
+  const lowestMatch = rules.checksForOutdatedReplies() ? oldMatch : NO_INDEX;
+  const newMatch = rules.matchIndexAfterSuccess(lowestMatch, acknowledgedIndex, lastLogIndex);
   report.matchIndexUpdated(context);
   setMatchAndNextIndex(context, leader, follower, newMatch);
   if (newMatch > oldMatch) advanceCommitIndex(context, { oldMatch, newMatch });
@@ -193,9 +199,12 @@ function backtrack(context: StepContext, leader: Leader, follower: ServerId, rej
   const rules = activeRules(BACKTRACKING_RULES, context.options);
   const { log } = context.server.persistent;
   const oldNextIndex = leader.nextIndex[follower]!;
-  const newNextIndex = rules.isStaleRejection(rejection.prevLogIndex, oldNextIndex)
-    ? oldNextIndex
-    : rules.nextIndexAfterRejection(log, oldNextIndex, leader.matchIndex[follower]!, rejection);
+  const isChecked = activeRules(REPLICATION_RULES, context.options).checksForOutdatedReplies();
+  const lowestMatch = isChecked ? leader.matchIndex[follower]! : NO_INDEX;
+  const newNextIndex =
+    isChecked && rules.isStaleRejection(rejection.prevLogIndex, oldNextIndex)
+      ? oldNextIndex
+      : rules.nextIndexAfterRejection(log, oldNextIndex, lowestMatch, rejection);
   if (newNextIndex === oldNextIndex) {
     report.rejectionIgnored(context, rejection.prevLogIndex, oldNextIndex);
     return;

@@ -19,6 +19,8 @@ export const TERM_RULES = {
   adoptsTerm: (message: Message, currentTerm: Term, _role: RoleName): boolean => message.term > currentTerm,
   /** votedFor is the vote in the current term, so only a new term clears it. */
   clearsVote: (term: Term, currentTerm: Term): boolean => term > currentTerm,
+  /** PS-2: a leader or a candidate that becomes a follower within its term has still voted in that term. */
+  keepsVoteOnStepDown: (): boolean => true,
   /** A new term has no known leader. */
   leaderOfNewTerm: (_formerLeader: ServerId): ServerId => NOBODY,
 };
@@ -85,6 +87,11 @@ function becomeFollower(context: StepContext): void {
   const { role } = context.server.volatile;
   if (role.name === 'follower') return;
   changeRole(context, FOLLOWER);
+  const { currentTerm, votedFor } = context.server.persistent;
+  if (votedFor !== NOBODY && !activeRules(TERM_RULES, context.options).keepsVoteOnStepDown()) {
+    reportVoteCleared(context);
+    changeTermAndVote(context, currentTerm, NOBODY);
+  }
   if (role.name !== 'leader') return;
   emitEffect(context, CLEAR_HEARTBEAT_TIMER);
   // On a leader, this timer times the catch-up rounds of new servers.

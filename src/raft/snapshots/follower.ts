@@ -1,11 +1,12 @@
 /** The InstallSnapshot handler (Figure 13): collects the chunks and installs the snapshot. */
+import { latestConfiguration } from '../core/configuration.ts';
 import { changeLog, sendAfterLogWrite, sendAfterTermWrite } from '../core/durability.ts';
 import { type Log, logFromSnapshot, type Snapshot, termAt } from '../core/log.ts';
 import { type InstallSnapshotRequest, installSnapshotResponse } from '../core/messages.ts';
 import { activeRules } from '../core/rules.ts';
 import { createFollowerRole, isFollowerInContact, partialSnapshotOf } from '../core/state.ts';
 import { changeCommitAndApplied, changeRole, emitEffect, type StepContext } from '../core/step-context.ts';
-import type { Index, PartialSnapshot, ServerId, Term } from '../core/types.ts';
+import type { Configuration, Index, PartialSnapshot, ServerId, Term } from '../core/types.ts';
 import { commitAndApply } from '../replication/commitment.ts';
 import { APPEND_ENTRIES_RULES, followLeader } from '../replication/follower.ts';
 import { canCampaign, resetElectionTimer, syncElectionTimer } from '../roles/election-timer.ts';
@@ -19,6 +20,8 @@ export const INSTALL_SNAPSHOT_RULES = {
     termAt(log, lastIncludedIndex) === lastIncludedTerm,
   /** SN-5: a chunk must start where the data received so far ends. */
   isNextChunk: (offset: number, receivedLength: number): boolean => offset === receivedLength,
+  /** "Reset state machine using snapshot contents (and load snapshot's cluster configuration)" (Figure 13, SN-8). */
+  configurationAfterInstall: (lastConfig: Configuration, _ownConfiguration: Configuration): Configuration => lastConfig,
 };
 
 export function handleInstallSnapshotRequest(
@@ -56,11 +59,12 @@ export function handleInstallSnapshotRequest(
  * chunk changes nothing, and the reply says how much data has been received.
  */
 function receiveChunk(context: StepContext, from: ServerId, request: InstallSnapshotRequest): void {
-  const { lastIncludedIndex, lastIncludedTerm, lastConfig, offset, done } = request;
+  const rules = activeRules(INSTALL_SNAPSHOT_RULES, context.options);
+  const { lastIncludedIndex, lastIncludedTerm, offset, done } = request;
   const { role } = context.server.volatile;
   if (role.name !== 'follower') return;
   const earlierData = receivedData(partialSnapshotOf(role), request);
-  if (!activeRules(INSTALL_SNAPSHOT_RULES, context.options).isNextChunk(offset, earlierData.length)) {
+  if (!rules.isNextChunk(offset, earlierData.length)) {
     report.chunkOutOfOrder(context, offset, earlierData.length);
     requestNextChunk(context, from, request, earlierData.length);
     return;
@@ -68,6 +72,8 @@ function receiveChunk(context: StepContext, from: ServerId, request: InstallSnap
   report.chunkAccepted(context);
   const data = earlierData + request.data;
   if (done) {
+    const ownConfiguration = latestConfiguration(context.server.persistent.log, context.options);
+    const lastConfig = rules.configurationAfterInstall(request.lastConfig, ownConfiguration);
     install(context, { index: lastIncludedIndex, term: lastIncludedTerm, lastConfig, data });
     acknowledge(context, from, request);
   } else {

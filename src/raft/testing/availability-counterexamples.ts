@@ -18,6 +18,20 @@ export interface AvailabilityCounterexample {
 
 export const AVAILABILITY_COUNTEREXAMPLES: readonly AvailabilityCounterexample[] = [
   {
+    // S2's reply to a heartbeat arrives after its acknowledgment of the write, so S1 no longer counts S2's replica.
+    disabledRule: 'trustsOutdatedReplies',
+    setup: { servers: 5 },
+    run: (cluster) => {
+      cluster.elect(1, { voters: [2, 3] });
+      cluster.deliver(1, 2);
+      const delayedReplies = cluster.removeMessages((sent) => sent.from === 2);
+      writeAndReplicate(cluster, 1, { to: [2] });
+      cluster.deliverMessages(delayedReplies);
+      cluster.replicate(1, 3);
+    },
+    reachesGoal: (cluster) => cluster.clientResponses.get(1)?.status === 'applied',
+  },
+  {
     // S2's snapshot extends past the leader's matchIndex for S2.
     // The bug: a follower rejects AppendEntries whose prevLogIndex is inside its snapshot.
     disabledRule: 'rejectsBelowSnapshot',
@@ -128,5 +142,19 @@ export const AVAILABILITY_COUNTEREXAMPLES: readonly AvailabilityCounterexample[]
       writeAndReplicate(cluster, 1, { to: [2] });
     },
     reachesGoal: (cluster) => cluster.clientResponses.get(2)?.status === 'applied',
+  },
+  {
+    // The learner S3 misses the leader's heartbeats, and its RequestVote deposes the leader.
+    disabledRule: 'learnerCampaigns',
+    setup: { servers: 2, newServers: 1 },
+    run: (cluster) => {
+      cluster.elect(1, { voters: [2] });
+      writeAndReplicate(cluster, 1, { to: [2] });
+      cluster.changeMembers(1, { voters: [1, 2], learners: [3] });
+      cluster.deliverUntilIdle();
+      cluster.fireElectionTimer(3);
+      cluster.deliver(3, 1);
+    },
+    reachesGoal: (cluster) => cluster.isLeader(1),
   },
 ];

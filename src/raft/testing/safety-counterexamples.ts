@@ -46,6 +46,37 @@ export const SAFETY_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
     },
   },
   {
+    // S1 fails its second quorum check, and then votes for S3 in the term that it has won itself.
+    disabledRule: 'forgetsVoteOnStepDown',
+    violates: 'Election Safety',
+    setup: { servers: 3, options: { checkQuorum: true, noop: false } },
+    run: (cluster) => {
+      tryElect(cluster, 1, { voters: [2] });
+      for (let checks = 0; checks < 2; checks++) cluster.fireElectionTimer(1);
+      cluster.removeMessages(() => true);
+      tryElect(cluster, 3, { voters: [1] });
+    },
+  },
+  {
+    // The cluster grows to five voters. S3 learns of that only from a snapshot, so it still counts three.
+    disabledRule: 'keepsOldConfiguration',
+    violates: 'Election Safety',
+    setup: { servers: 3, newServers: 2 },
+    run: (cluster) => {
+      cluster.elect(1, { voters: [2] });
+      writeAndReplicate(cluster, 1, { to: [2] });
+      cluster.changeMembers(1, { voters: [1, 2, 3, 4, 5] });
+      for (const follower of [4, 5, 2, 4, 5, 2, 4, 5]) cluster.replicate(1, follower);
+      cluster.removeMessages(() => true);
+      cluster.compact(1);
+      cluster.sendHeartbeats(1);
+      for (let chunk = 0; chunk < 4; chunk++) cluster.exchangeMessages(1, 3);
+      cluster.removeMessages(() => true);
+      tryElect(cluster, 3, { voters: [2] });
+      tryElect(cluster, 4, { voters: [1, 5] });
+    },
+  },
+  {
     disabledRule: 'votesTwice',
     violates: 'Election Safety',
     setup: THREE_SERVERS,

@@ -39,12 +39,15 @@ test('the runs include membership changes, joint consensus, and changes that a l
 });
 
 /**
- * Disabled rules that this small number of random runs doesn't catch. The first two need a specific order of messages.
+ * Disabled rules that this small number of random runs doesn't catch. The first three need a specific order of messages.
  * The others cause only delays or harmless oddities. All have their own tests, and `raft/disabled-rules` describes each id.
  */
 const RARELY_CAUGHT_RULES: readonly DisabledRuleId[] = [
   'commitsToEndOfLog',
   'countsLateReplies',
+  'forgetsVoteOnStepDown',
+  'trustsOutdatedReplies',
+  'learnerCampaigns',
   'deniedVoteResetsTimer',
   'preVoteResetsTimer',
   'lowersCommitIndex',
@@ -64,6 +67,7 @@ const FIRST_SEED: Partial<Record<DisabledRuleId, number>> = {
   countsDuplicateVotes: 31,
   installsOlder: 151,
   dropsLogForSnapshot: 2119,
+  keepsOldConfiguration: 1065,
   leadsWithoutQuorum: 325,
   switchesDirectly: 133,
   countsUnion: 85,

@@ -1,7 +1,9 @@
 /** The steps that write, replicate and read. */
 import { replicationTargetsOf } from '../../raft/core/configuration.ts';
 import { lastIndex } from '../../raft/core/log.ts';
+import { activeRules } from '../../raft/core/rules.ts';
 import type { Index, Leader, ServerId } from '../../raft/core/types.ts';
+import { REPLICATION_RULES } from '../../raft/replication/leader.ts';
 import { newestLeader } from '../analysis/configuration.ts';
 import { oldestUnanswered } from '../clients/client.ts';
 import { FIRST_CLIENT } from '../commands/params.ts';
@@ -56,7 +58,8 @@ export function reachableFollowers(draft: StepDraft, leader: ServerId): readonly
 function hasLostEntries(draft: StepDraft, leader: ServerId, follower: ServerId): boolean {
   const [own, theirs] = [leader, follower].map((id) => nodeOf(draft.world, id).server.persistent);
   const matchIndex = leaderRoleOf(draft, leader)?.matchIndex[follower] ?? 0;
-  return theirs!.currentTerm <= own!.currentTerm && matchIndex > lastIndex(theirs!.log);
+  const isFloor = activeRules(REPLICATION_RULES, draft.world.options).checksForOutdatedReplies();
+  return isFloor && theirs!.currentTerm <= own!.currentTerm && matchIndex > lastIndex(theirs!.log);
 }
 
 export function replicate(draft: StepDraft, { from, to, upTo }: StepArgs<'replicate'>): void {

@@ -106,6 +106,9 @@ export function termAndRoleOutcomes(event: SimEvent, before: Server, after: Serv
     );
   }
   if (event.command?.name === 'stepDown') outcomes.push({ what: 'stepsDownOnRequest', term });
+  // A server reports PS-2 when it clears votedFor.
+  if (term === before.persistent.currentTerm && reportOf(event, 'PS-2') !== undefined)
+    outcomes.push({ what: 'forgetsVote', candidate: before.persistent.votedFor, term });
   const { role } = after.volatile;
   if (role.name === 'leader' && previousRole !== 'leader') {
     const winReport = firedRules.find(({ rule, verdict }) => rule === MAJORITY_VOTE_RULE && verdict === 'tookEffect');

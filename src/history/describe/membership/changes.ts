@@ -12,6 +12,7 @@ import {
   termAt,
 } from '../../../raft/core/log.ts';
 import type { Facts, RuleReport } from '../../../raft/core/reports.ts';
+import { NO_OVERRIDES } from '../../../raft/core/rules.ts';
 import { leaderExtrasOf } from '../../../raft/core/state.ts';
 import type { Configuration, Index, Server, ServerId, Term } from '../../../raft/core/types.ts';
 import {
@@ -21,6 +22,7 @@ import {
 } from '../../../raft/membership/changes.ts';
 import { hasCompletedCatchUp } from '../../../raft/membership/catch-up.ts';
 import { advancesCommitIndex } from '../../../raft/replication/reports.ts';
+import { canCampaign } from '../../../raft/roles/election-timer.ts';
 import { memberStatusIn } from '../../../sim/analysis/configuration.ts';
 import { configurationUsedFor } from '../../../sim/analysis/quorum-decisions.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';
@@ -173,6 +175,16 @@ export const MEMBERSHIP_FACT_READERS: RuleReportReaders = {
         : undefined;
     },
     reportedUnderRule: 'MC-9', // A removed leader steps down once its removal is committed.
+  },
+  // A learner starts no election.
+  'LN-1': {
+    // An election that follows pre-votes was decided when the PreVote round began.
+    findViolation: ({ before, envelope, outcomes, options }) =>
+      outcomes.some(({ what }) => what === 'startsElection' || what === 'startsPreVote') &&
+      envelope?.body.type !== 'PreVoteResponse' &&
+      !canCampaign(before, { ...options, ruleOverrides: NO_OVERRIDES })
+        ? {}
+        : undefined,
   },
 };
 

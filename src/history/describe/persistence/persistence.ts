@@ -6,6 +6,12 @@ import { isLogDurable, isTermDurable } from '../../../raft/core/durability.ts';
 import type { RuleReportReaders } from '../core/rule-reader.ts';
 import { didRuleTakeEffect, type RuleContext, leaderRoleIn } from '../core/rule-context.ts';
 
+const findVoteLostInRestart = onRestart(({ persistent, volatile }, after) => {
+  const { currentTerm, votedFor } = persistent;
+  const isVoteLost = after.persistent.currentTerm === currentTerm && after.persistent.votedFor !== votedFor;
+  return isTermDurable(volatile.writes) && isVoteLost ? { votedFor, currentTerm } : undefined;
+});
+
 const findEntriesLostInRestart = onRestart(({ persistent, volatile }, after) => {
   const lastLogIndex = lastIndex(persistent.log);
   // `writes` holds the sequence numbers of the last log write, the last term write and the last completed write.
@@ -34,11 +40,12 @@ export const PERSISTENCE_FACT_READERS: RuleReportReaders = {
       term: before.persistent.currentTerm,
       currentTerm: after.persistent.currentTerm,
     }),
-    findViolation: onRestart(({ persistent, volatile }, after) => {
-      const { currentTerm, votedFor } = persistent;
-      const isVoteLost = after.persistent.currentTerm === currentTerm && after.persistent.votedFor !== votedFor;
-      return isTermDurable(volatile.writes) && isVoteLost ? { votedFor, currentTerm } : undefined;
-    }),
+    findViolation: (context) => {
+      const forgotten = context.outcomes.find((outcome) => outcome.what === 'forgetsVote');
+      return forgotten
+        ? { votedFor: forgotten.candidate, unchangedTerm: forgotten.term }
+        : findVoteLostInRestart(context);
+    },
   },
   // Entries are on disk before they are acknowledged or counted.
   'PS-3': {

@@ -5,13 +5,14 @@
 import { replicationTargetsOf } from '../../../raft/core/configuration.ts';
 import type { AppendEntriesResponse } from '../../../raft/core/messages.ts';
 import type { Facts } from '../../../raft/core/reports.ts';
-import type { Leader, Server } from '../../../raft/core/types.ts';
+import type { Index, Leader, Server } from '../../../raft/core/types.ts';
+import { BACKTRACKING_RULES } from '../../../raft/replication/backtracking.ts';
 import type { Envelope } from '../../../sim/state/envelope.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';
 import { timeoutNowSentOutcomes } from '../availability/transfer.ts';
 import { ignoredMessageOutcomes, type MessageDelivery, rejectionByRules } from '../core/delivery.ts';
 import type { RuleReportReaders } from '../core/rule-reader.ts';
-import { type RuleContext, leaderRoleIn, recipientsOf, senderFactReader } from '../core/rule-context.ts';
+import { type RuleContext, leaderRoleIn, onMessage, recipientsOf, senderFactReader } from '../core/rule-context.ts';
 import type { EventOutcome } from '../outcome.ts';
 import { replicaCountOutcome } from './commitment.ts';
 
@@ -38,10 +39,18 @@ export function appendResponseOutcomes(
   const roleAfter = after.volatile.role;
   if (roleBefore.name !== 'leader' || roleAfter.name !== 'leader') return ignoredMessageOutcomes(delivery);
   if (isFromNonMember(delivery) || rejectionByRules(delivery, 'TM-3') !== null) return ignoredMessageOutcomes(delivery);
-  if (success) return [...timeoutNowSentOutcomes(delivery), replicaCountOutcome(delivery, matchIndex)];
+  if (success) return acknowledgmentOutcomes(delivery, matchIndex);
   const nextIndex = roleAfter.nextIndex[from]!;
   if (nextIndex === roleBefore.nextIndex[from]) return ignoredMessageOutcomes(delivery);
   return [{ what: 'lowersNextIndex', follower: from, nextIndex, previousNextIndex: roleBefore.nextIndex[from]! }];
+}
+
+/** Describes an acknowledgment of entries or of a snapshot, at a server that is still the leader. */
+export function acknowledgmentOutcomes(delivery: MessageDelivery, matchIndex: Index): EventOutcome[] {
+  const { from: follower, before, after } = delivery;
+  if (leaderRoleIn(after)!.matchIndex[follower]! < (leaderRoleIn(before)?.matchIndex[follower] ?? 0))
+    return [{ what: 'lowersMatchIndex', follower, matchIndex }];
+  return [...timeoutNowSentOutcomes(delivery), replicaCountOutcome(delivery, matchIndex)];
 }
 
 /** Whether the leader ignored a response because its sender is not a member (rule MC-8). */
@@ -74,11 +83,28 @@ export const LEADER_FACT_READERS: RuleReportReaders = {
         matchIndex: leader.matchIndex[id]!,
         nextIndex: leader.nextIndex[id]!,
       })) ?? finalResponseFacts(before, envelope),
+    findViolation: ({ before, outcomes }) => {
+      const { follower, matchIndex = 0 } = outcomes.find((outcome) => outcome.what === 'lowersMatchIndex') ?? {};
+      return follower === undefined
+        ? undefined
+        : { follower, matchIndex, was: leaderRoleIn(before)!.matchIndex[follower]! };
+    },
   },
   // A rejection lowers nextIndex.
   'LR-5': {
     tookEffect: backtrackFacts,
     rejected: senderFactReader('follower'),
+    findViolation: onMessage('AppendEntriesResponse', ({ prevLogIndex }, { before, outcomes }) => {
+      const decrease = outcomes.find((outcome) => outcome.what === 'lowersNextIndex');
+      if (decrease === undefined) return undefined;
+      const { follower, nextIndex, previousNextIndex } = decrease;
+      const matchIndex = leaderRoleIn(before)!.matchIndex[follower]!;
+      if (nextIndex <= matchIndex) return { follower, matchIndex };
+      return BACKTRACKING_RULES.isStaleRejection(prevLogIndex, previousNextIndex)
+        ? { follower, prevLogIndex }
+        : undefined;
+    }),
+    reportedUnderRule: 'LR-6',
   },
   // Fast log backtracking.
   'LR-6': { tookEffect: backtrackFacts },

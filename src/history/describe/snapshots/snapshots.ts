@@ -13,6 +13,7 @@ import {
   SNAPSHOT_TRANSFER_RULE,
   STALE_SNAPSHOT_RULE,
 } from '../../../raft/catalog/ids.ts';
+import { sameConfiguration } from '../../../raft/core/log.ts';
 import type { InstallSnapshotRequest, InstallSnapshotResponse } from '../../../raft/core/messages.ts';
 import type { Facts } from '../../../raft/core/reports.ts';
 import type { Server } from '../../../raft/core/types.ts';
@@ -20,7 +21,6 @@ import { snapshotTransferTo } from '../../../raft/replication/snapshot-chunks.ts
 import { APPEND_ENTRIES_RULES } from '../../../raft/replication/follower.ts';
 import { INSTALL_SNAPSHOT_RULES } from '../../../raft/snapshots/follower.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';
-import { timeoutNowSentOutcomes } from '../availability/transfer.ts';
 import { newLeaderOutcomes, ignoredMessageOutcomes, type MessageDelivery, rejectionByRules } from '../core/delivery.ts';
 import type { RuleReportReaders } from '../core/rule-reader.ts';
 import {
@@ -32,8 +32,7 @@ import {
   reportOf,
 } from '../core/rule-context.ts';
 import type { EventOutcome } from '../outcome.ts';
-import { replicaCountOutcome } from '../replication/commitment.ts';
-import { isFromNonMember } from '../replication/leader.ts';
+import { acknowledgmentOutcomes, isFromNonMember } from '../replication/leader.ts';
 
 /** Describes a log compaction, whether automatic or requested by the user. */
 export function compactionOutcomes({ firedRules }: SimEvent, after: Server): EventOutcome[] {
@@ -43,7 +42,7 @@ export function compactionOutcomes({ firedRules }: SimEvent, after: Server): Eve
 
 export function snapshotRequestOutcomes(delivery: MessageDelivery, request: InstallSnapshotRequest): EventOutcome[] {
   const { leaderId: leader, lastIncludedIndex: snapshotIndex, term, offset, data } = request;
-  const { before, firedRules } = delivery;
+  const { before, after, firedRules } = delivery;
   const rejection = rejectionByRules(delivery, SNAPSHOT_TERM_CHECK_RULE);
   if (rejection !== null)
     return [{ what: 'rejectsEntries', leader, isLogMismatch: false, rule: rejection.rule, facts: rejection.facts }];
@@ -63,9 +62,13 @@ export function snapshotRequestOutcomes(delivery: MessageDelivery, request: Inst
     ];
   if (firedRules.some(({ rule }) => rule === SNAPSHOT_INSTALLATION_RULE)) {
     const removedCount = before.persistent.log.length;
+    const configuration = after.persistent.log.base.lastConfig!;
     return [
       ...followLeaderOutcomes,
       { what: 'installsSnapshot', leader, lastIndex: snapshotIndex, removedEntryCount: removedCount },
+      ...(sameConfiguration(configuration, request.lastConfig)
+        ? []
+        : [{ what: 'keepsConfiguration', configuration } as const]),
     ];
   }
   if (rejectionByRules(delivery, CHUNK_ORDER_RULE) !== null)
@@ -86,7 +89,7 @@ export function snapshotResponseOutcomes(
     return ignoredMessageOutcomes(delivery);
   // The leader sends the next chunk, which `sentChunkOutcomes` describes.
   if (!installed) return [];
-  return [...timeoutNowSentOutcomes(delivery), replicaCountOutcome(delivery, snapshotIndex)];
+  return acknowledgmentOutcomes(delivery, snapshotIndex);
 }
 
 /** Describes the snapshot chunks that a leader sends in an event, whatever triggered the sending. */
@@ -162,6 +165,11 @@ export const SNAPSHOT_FACT_READERS: RuleReportReaders = {
         ? { lastIncludedIndex }
         : undefined;
     }),
+  },
+  // A snapshot's configuration replaces the follower's.
+  'SN-8': {
+    findViolation: ({ outcomes }, reportedFacts) =>
+      outcomes.some(({ what }) => what === 'keepsConfiguration') ? reportedFacts : undefined,
   },
   // Entries in a snapshot pass the consistency check.
   'SN-9': {

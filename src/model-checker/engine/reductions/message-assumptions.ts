@@ -15,16 +15,18 @@ import type { RaftModel } from '../model/types.ts';
 const requiredRulesIn = (options: Pick<Options, 'ruleOverrides'>): readonly unknown[] => [
   activeRules(RECOVERY_RULES, options).recoveredState,
   activeRules(TERM_RULES, options).adoptsTerm,
+  activeRules(TERM_RULES, options).keepsVoteOnStepDown,
   activeRules(REQUEST_VOTE_RULES, options).isStaleRequest,
   activeRules(REQUEST_VOTE_RULES, options).mayVoteFor,
   activeRules(CANDIDATE_RULES, options).isStaleResponse,
   activeRules(CANDIDATE_RULES, options).voteAfterResponse,
   activeRules(APPEND_ENTRIES_RULES, options).isStaleRequest,
   activeRules(REPLICATION_RULES, options).isStaleResponse,
+  activeRules(REPLICATION_RULES, options).checksForOutdatedReplies,
 ];
 const REQUIRED_RULES = requiredRulesIn({ ruleOverrides: NO_OVERRIDES });
 
-/** Whether the model has messages in flight, a query that ignores them, and all the rules for terms and votes. */
+/** Whether the model has messages in flight, a query that ignores them, and all those rules. */
 export const canReduceMessages = ({ options, bounds, observesDeliveries }: RaftModel<unknown>): boolean =>
   Boolean(bounds.messagesInFlight) &&
   !observesDeliveries &&

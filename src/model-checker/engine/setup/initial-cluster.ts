@@ -29,6 +29,7 @@ export interface InitialCluster extends Partial<PaperOptionValues> {
   readonly disabledRules?: readonly DisabledRuleId[];
   /** Whether a new leader appends a no-op entry. Unlike in the simulator, this is off by default. */
   readonly noop?: boolean;
+  readonly checkQuorum?: true;
   /** The maximum number of entries in one AppendEntries request. */
   readonly maxEntries?: number;
   /** The number of chunks in which a snapshot is sent. */
@@ -41,6 +42,7 @@ export function initialOptions({
   noop = false,
   maxEntries = 64,
   snapshotParts,
+  checkQuorum,
   ...paperOptions
 }: InitialCluster): Options {
   return {
@@ -48,6 +50,7 @@ export function initialOptions({
     ...pickOnByDefaultOptions({ ...paperOptions, noop }),
     maxEntries,
     ...(snapshotParts && { snapshotParts }),
+    ...(checkQuorum && { checkQuorum }),
     ruleOverrides: overridesDisabling(disabledRules),
   };
 }
