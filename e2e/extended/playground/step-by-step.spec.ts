@@ -110,7 +110,7 @@ test('by mouse: Figure 8 takes at most 40 clicks, and its link has the same step
     await recipient.page.goto(await field.inputValue());
     await expect(recipient.page.getByText('Shared story')).toBeVisible();
     await recipient.page.keyboard.press('End');
-    await expect(recipient.page.getByRole('region', { name: 'Story' })).toContainText('Leader Completeness');
+    await expect(recipient.page.getByRole('region', { name: 'Story' })).toContainText('is violated');
     await recipient.page.getByRole('button', { name: 'Try your own steps from here' }).click();
     await expect(recipient.rows).toHaveText(rows);
     await recipient.page.getByRole('button', { name: 'Safety violated' }).click();

@@ -24,6 +24,8 @@ test('Share chooses the kind of figure, saves the same bytes as the command line
 }) => {
   const link = STORY_LINKS['Lost vote'];
   await page.goto(`./${link}`);
+  await page.getByRole('button', { name: 'Close the story' }).click();
+  await page.getByRole('link', { name: 'Playground' }).click();
   await expect(new StepsPage(page).rows).toHaveCount(6);
   await page.getByRole('button', { name: 'Share', exact: true }).click();
   const dialog = page.getByRole('dialog');

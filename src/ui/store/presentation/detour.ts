@@ -85,7 +85,7 @@ export function createDetour({
         const source = lesson.reader?.source;
         const { at, events } = run;
         if (!(await switchTo(source ? { ...source, at, events } : run, true))) return;
-        setState({ placeToReturnTo: { lesson, run: null, isSelfStudy: true } });
+        setState({ placeToReturnTo: { lesson, run: null, isSelfStudy: true }, isScenarioStarted: true });
         // The captions of the later steps would be false after the reader's own. Undo brings those steps back.
         const laterCommands = source?.run.commands.slice(run.run.commands.length) ?? [];
         const [nextStepId] = laterCommands.flatMap(({ name, args }) => (name === 'step' ? args.id : []));

@@ -27,7 +27,7 @@ export function LessonHeader({ openLesson }: { readonly openLesson: OpenLesson }
     <TitleBar
       page="run"
       place={reader ? (reader.source.scenario.name ? story.fromLibrary : story.fromLink) : placeInSyllabus}
-      title={asTyped(lesson.title)}
+      title={asTyped(lesson.title || story.untitled)}
       closeLabel={reader ? story.close : isFromScenario ? leaveQuestion : leave}
       onClose={reader ? () => void actions.closeReader() : actions.leaveLesson}
     >

@@ -32,6 +32,7 @@ export const lessonPlayerText = {
   story: {
     fromLibrary: 'Scenario',
     fromLink: 'Shared story',
+    untitled: 'Untitled',
     slides: 'Slides',
     counter: (slide: number, total: number) => `${slide} of ${total}`,
     close: 'Close the story',

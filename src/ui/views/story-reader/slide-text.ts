@@ -14,7 +14,7 @@ export function readerTextOf({ title, steps }: Lesson, slide: Slide): Pick<Slide
   if (headline === title)
     return note === '' && question
       ? { headline: question.text, caption: '' }
-      : splitAfterFirstSentence(note, title, MAX_HEADLINE_LENGTH);
+      : splitAfterFirstSentence(note, title || `Slide ${slide.step + 1}`, MAX_HEADLINE_LENGTH);
   // A headline from a later sentence would otherwise put the events out of order.
   return { headline, caption: note.startsWith(headline) ? caption : note };
 }
