@@ -7,7 +7,7 @@ import { tellStory } from '../story/tell.ts';
 import type { Story } from '../story/types.ts';
 import { sourceOf, storyOf as tellingOf } from '../testing/stories.ts';
 import type { Block } from './shapes.ts';
-import { planSlides } from './slides.ts';
+import { drawSequenceSheet, planSlides } from './slides.ts';
 
 /** Three leaders write x=1 to x=3 in the first section. The second section is a read. */
 function storyOf(servers: number): Story {
@@ -47,10 +47,10 @@ test('a late message is named where it arrives, because its departure may be on 
   );
 });
 
-test('a section that can scroll has one page', () => {
+test('a sheet that can scroll has all rows, where slides need several pages', () => {
   const figure = planSlides(storyOf(3), 'sequence', 680);
   expect(figure.pagesOf(0, 200).length).toBeGreaterThan(1);
-  expect(figure.pagesOf(0, 200, true).map(textsOf)).toEqual([expect.arrayContaining(['Write x=1', 'crashes'])]);
+  expect(textsOf(drawSequenceSheet(storyOf(3), 680).body)).toEqual(expect.arrayContaining(['Write x=1', 'crashes']));
 });
 
 test('a page that begins in the middle of a story shows the terms so far, and names a late message that is lost', () => {

@@ -29,11 +29,8 @@ import { at, beside, type Block, EMPTY_BLOCK, hairline, rectangle, type Shape, s
 import { MUTED, paragraph, textLine } from './text.ts';
 
 export interface SlideFigure {
-  /**
-   * A section that is higher than `height` takes several pages, or else one higher page if the figure `scrolls`. A page
-   * is also larger if a single row needs that.
-   */
-  pagesOf(section: number, height: number, scrolls?: boolean): readonly Block[];
+  /** A section that is higher than `height` takes several pages. A page is larger if a single row needs that. */
+  pagesOf(section: number, height: number): readonly Block[];
 }
 
 /** Without `explainsEntries`, the legend doesn't say which entries are committed. */
@@ -43,9 +40,16 @@ export function planSlides(
   width: number,
   explainsEntries = true,
 ): SlideFigure {
+  return (kind === 'panels' ? planPanelSlides : planSequenceSlides)(
+    story,
+    width,
+    legendOf(story, kind, explainsEntries),
+  );
+}
+
+export function legendOf(story: Story, kind: Story['defaultKind'], explainsEntries: boolean): LegendContents {
   const contents = kind === 'panels' ? legendOfPanels(story.panels) : legendOfSequences([story.sequence]);
-  const legend = explainsEntries ? contents : { ...contents, cells: [] };
-  return (kind === 'panels' ? planPanelSlides : planSequenceSlides)(story, width, legend);
+  return explainsEntries ? contents : { ...contents, cells: [] };
 }
 
 const explanationOf = ({ violation }: Section, width: number): Block =>
@@ -96,16 +100,10 @@ const sectionMarks = ({ sections }: Sequence, body: SequenceBody, width: number,
   });
 
 /** Draws all sections without their captions, for a page that scrolls. */
-export function drawSequenceSheet(
-  story: Story,
-  width: number,
-  explainsEntries: boolean,
-): { readonly names: Block; readonly body: SequenceBody; readonly legend: Block } {
+export function drawSequenceSheet(story: Story, width: number): { readonly names: Block; readonly body: SequenceBody } {
   const { plan, indent } = planWithLabels(story, story.sequence, width - 2 * GAP);
   const [names, body] = [drawNames(plan), drawBody(plan, () => EMPTY_SECTION_HEIGHT)];
   const fullWidth = indent + body.width + 2 * GAP;
-  const contents = legendOfSequences([story.sequence]);
-  const legend = legendBlock(explainsEntries ? contents : { ...contents, cells: [] }, fullWidth - 16);
   return {
     names: { ...names, width: fullWidth, shapes: [at(indent, 0, names)] },
     body: {
@@ -113,7 +111,6 @@ export function drawSequenceSheet(
       width: fullWidth,
       shapes: [...sectionMarks(story.sequence, body, fullWidth), at(indent, 0, body)],
     },
-    legend: { ...legend, width: fullWidth, shapes: [at(8, 0, legend)] },
   };
 }
 
@@ -169,26 +166,26 @@ function planSequenceSlides(story: Story, width: number, contents: LegendContent
   }
 
   return {
-    pagesOf(section, pageHeight, scrolls) {
+    pagesOf(section, pageHeight) {
       const text = explanationOf(sequence.sections[section]!, fullWidth - 16);
       const explanation = { ...text, height: text.height && text.height + GAP };
       const [first, end] = [
         positionOf(({ row }) => row.section >= section),
         positionOf(({ row }) => row.section > section),
       ];
-      const legendOf = (number: Block): Block =>
+      const legendWith = (number: Block): Block =>
         beside([legendBlock(contents, fullWidth - (number.width && number.width + 12)), number], 12, 'end');
       const roomAbove = (legend: Block): number => pageHeight - names.height - legend.height;
-      const fits = heightOfRows(rows.slice(first, end)) + explanation.height <= roomAbove(legendOf(EMPTY_BLOCK));
+      const fits = heightOfRows(rows.slice(first, end)) + explanation.height <= roomAbove(legendWith(EMPTY_BLOCK));
       const starts = [first];
-      if (!fits && !scrolls) {
-        const room = roomAbove(legendOf(pageNumber(end - first, end - first + 1)));
+      if (!fits) {
+        const room = roomAbove(legendWith(pageNumber(end - first, end - first + 1)));
         for (let i = first + 1; i < end; i++)
           if (heightOfRows(rows.slice(starts.at(-1), i + 1)) + (i === end - 1 ? explanation.height : 0) > room)
             starts.push(i);
       }
       return starts.map((start, page) => {
-        const legend = legendOf(pageNumber(page, starts.length));
+        const legend = legendWith(pageNumber(page, starts.length));
         const below = page === starts.length - 1 ? explanation : EMPTY_BLOCK;
         const body = drawRows(section, start, starts[page + 1] ?? end, roomAbove(legend), below);
         return stack([{ ...names, shapes: [at(indent, 0, names)] }, body, legend]);
@@ -205,11 +202,28 @@ const MIN_ROW_PITCH = 25;
 /** With fewer servers on a page, there would be little to compare. */
 const MIN_SERVERS_PER_PAGE = 3;
 
+function gridWithin(story: Story, width: number): PanelGrid {
+  const grid = planGrid(story);
+  return widthOfGrid(grid) <= width ? grid : planGrid(story, false);
+}
+
+const widthOfGrid = (grid: PanelGrid): number => drawServerNames(grid).width + grid.width;
+
+const MIN_SHEET_WIDTH = 240;
+
+/** Draws one log panel, with its messages below it. All panels of a story have the same width. */
+export function drawPanelSheet(story: Story, section: number, width: number): Block {
+  const [grid, panel] = [gridWithin(story, width), story.panels[section]!];
+  const size = Math.max(widthOfGrid(grid), MIN_SHEET_WIDTH);
+  const logs = beside([drawServerNames(grid), drawLogs(panel, grid)]);
+  const centered = { ...logs, width: size, shapes: [at((size - widthOfGrid(grid)) / 2, 0, logs)] };
+  return stack([centered, drawFacts(panel, grid, size)], GAP);
+}
+
 /** A panel that is too high first moves its legend beside the logs, then its rows closer, and then takes more pages. */
 function planPanelSlides(story: Story, width: number, contents: LegendContents): SlideFigure {
-  const widthOf = (candidate: PanelGrid): number => drawServerNames(candidate).width + candidate.width;
-  const grid = widthOf(planGrid(story)) <= width ? planGrid(story) : planGrid(story, false);
-  const sideWidth = Math.min(SIDE_WIDTHS.max, width - widthOf(grid) - SIDE_GAP);
+  const grid = gridWithin(story, width);
+  const sideWidth = Math.min(SIDE_WIDTHS.max, width - widthOfGrid(grid) - SIDE_GAP);
   const hasSide = sideWidth >= SIDE_WIDTHS.min;
 
   function drawPage(panel: Panel, page: PanelGrid, isLegendBeside: boolean, number = EMPTY_BLOCK): Block {
@@ -225,16 +239,18 @@ function planPanelSlides(story: Story, width: number, contents: LegendContents):
       : stack([logs, text], GAP);
     if (isLegendBeside) return body;
     // The logs stay in place from one slide to the next.
-    const size = Math.min(width, Math.max(MIN_LEGEND_WIDTH, widthOf(grid) + SIDE_GAP + sideWidth));
-    const indent = hasSide ? Math.min(size - widthOf(grid) - SIDE_GAP - sideWidth, (size - widthOf(grid)) / 2) : 0;
+    const size = Math.min(width, Math.max(MIN_LEGEND_WIDTH, widthOfGrid(grid) + SIDE_GAP + sideWidth));
+    const indent = hasSide
+      ? Math.min(size - widthOfGrid(grid) - SIDE_GAP - sideWidth, (size - widthOfGrid(grid)) / 2)
+      : 0;
     return stack([{ ...body, shapes: [at(indent, 0, body)] }, legendBlock(contents, size)], 2 * GAP);
   }
 
   return {
-    pagesOf(section, height, scrolls) {
+    pagesOf(section, height) {
       const panel = story.panels[section]!;
       const usual = drawPage(panel, grid, false);
-      if (scrolls || usual.height <= height) return [usual];
+      if (usual.height <= height) return [usual];
       const isCrowded = panel.servers.some(({ notes, tags }) => notes.length + tags.length > 1);
       const minPitch = isCrowded ? grid.rowPitch : MIN_ROW_PITCH;
       for (let count = 1; ; count++) {

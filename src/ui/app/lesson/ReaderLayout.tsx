@@ -82,7 +82,7 @@ function StorySlide({
         <SlidePanel
           {...{ story, slide, text }}
           warning={figure?.warnings.join(' · ') ?? (scene ? warningOf(scene, picture.hidesAnswerSpoilers) : '')}
-          violation={figure?.unexplainedViolation ?? ''}
+          violation={figure?.violationDetail ?? ''}
           onNext={next}
         >
           {!hasWideCard && wholeStoryButton}

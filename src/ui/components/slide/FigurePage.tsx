@@ -1,7 +1,7 @@
-import { type CSSProperties, type ReactNode, useLayoutEffect, useMemo, useRef } from 'react';
+import { type CSSProperties, type ReactNode, useLayoutEffect, useMemo } from 'react';
 import type { SlideFigure } from '../../../figures/drawing/slides.ts';
 import type { Story } from '../../../figures/story/types.ts';
-import { type ElementSize, useSize } from '../../hooks/use-size.ts';
+import type { ElementSize } from '../../hooks/use-size.ts';
 import { asTyped } from '../../kit/jsx/shown-text.ts';
 import { Shapes } from '../figure/Shapes.tsx';
 import styles from './FigurePage.module.css';
@@ -20,7 +20,6 @@ export interface FigurePageProps {
   readonly textSize: number;
   /** A projector can't scroll, so it shows the log panel if the lifelines are too wide, as they are beside a poll. */
   readonly isProjected?: boolean;
-  /** Without it, the section is not divided into pages, and scrolls. */
   readonly paging?: FigurePaging | undefined;
 }
 
@@ -48,15 +47,14 @@ export function FigurePage({
 }: FigurePageProps & { readonly source: FigureSource }): ReactNode {
   const scale = textSize / MIN_TEXT_SIZE;
   const [width, height] = [Math.floor(size.width / scale), Math.floor(size.height / scale)];
-  const scrolls = paging === undefined;
   const pages = useMemo(() => {
     const pagesOf = (kind: FigureSource['kind']) =>
-      source.plan(kind, width - 2 * MARGINS.x).pagesOf(source.section, height - 2 * MARGINS.y, scrolls);
+      source.plan(kind, width - 2 * MARGINS.x).pagesOf(source.section, height - 2 * MARGINS.y);
     const usual = pagesOf(source.kind);
     if (!isProjected || usual[0]!.width <= MAX_OVERFLOW * width) return usual;
     const panels = pagesOf('panels');
     return panels[0]!.width < usual[0]!.width ? panels : usual;
-  }, [source, width, height, scrolls, isProjected]);
+  }, [source, width, height, isProjected]);
   const { page = 0, onPageCount } = paging ?? {};
   useLayoutEffect(() => onPageCount?.(pages.length), [onPageCount, pages]);
   const block = pages[Math.min(page, pages.length - 1)]!;
@@ -75,19 +73,6 @@ export function FigurePage({
       >
         <Shapes shapes={block.shapes} />
       </svg>
-    </div>
-  );
-}
-
-/** A figure in the page shrinks from this text size if it doesn't fit. */
-const FITTED_TEXT_SIZE = 18;
-
-export function FittedFigure({ source }: { readonly source: FigureSource }): ReactNode {
-  const element = useRef<HTMLDivElement>(null);
-  const size = useSize(element, { width: 640, height: 320 });
-  return (
-    <div ref={element} className={styles.fitted}>
-      <FigurePage source={source} size={size} textSize={FITTED_TEXT_SIZE} />
     </div>
   );
 }

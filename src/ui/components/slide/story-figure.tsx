@@ -6,9 +6,9 @@ import { nameOfParty, type Panel, type Story } from '../../../figures/story/type
 import type { ServerNames } from '../../../formats/server-names.ts';
 import { actions } from '../../store/index.ts';
 import type { FigureQuery } from './figure-query.ts';
-import { FigurePage, type FigurePageProps, FittedFigure } from './FigurePage.tsx';
+import { FigurePage, type FigurePageProps } from './FigurePage.tsx';
 import { withoutSpoilers } from './figure-spoilers.ts';
-import { SequenceSheet } from './SequenceSheet.tsx';
+import { FigureSheet } from './FigureSheet.tsx';
 
 export interface StoryFigure {
   /** Names the violation, once the slides have reached it, and the rules that are off. */
@@ -16,8 +16,8 @@ export interface StoryFigure {
   readonly isViolation: boolean;
   /** Such as "(b)". */
   readonly label: string;
-  /** What this section's violation consists of, unless `drawFitted` says that. */
-  readonly unexplainedViolation: string;
+  /** What this section's violation consists of, or ''. `drawFitted` doesn't say that. */
+  readonly violationDetail: string;
   /** Draws a page of the slide's section at a given size. */
   drawPage(props: FigurePageProps): ReactNode;
   /** Fills its parent, and scrolls if it must. `onChooseStep` receives the step of a section that the user clicks. */
@@ -69,8 +69,9 @@ export async function fetchStoryFigure({
     shownKind === 'panels'
       ? panelTexts(shown.panels[section]!, serverNames)
       : shown.sequence.rows.filter((row) => row.section === section).map(rowText);
+  const violationDetail = shown.sequence.sections[section]!.violation?.detail ?? '';
   const source = {
-    description: [...texts, shown.sequence.sections[section]!.violation?.detail].join(' ').trim() || 'Nothing changes.',
+    description: [...texts, violationDetail].join(' ').trim() || 'Nothing changes.',
     section,
     kind: shownKind,
     plan: (planned: Story['defaultKind'], width: number) =>
@@ -78,29 +79,25 @@ export async function fetchStoryFigure({
         planSlides(shown, planned, width, !isQuestion),
       ),
   };
-  const isSheet = shownKind === 'sequence';
   return {
     warnings: violation ? [violation.headline, ...story.warnings] : story.warnings,
     isViolation: violation !== undefined,
     drawPage: (props) => <FigurePage source={source} {...props} />,
     label: shown.sequence.sections[section]!.label,
-    unexplainedViolation: (isSheet && shown.sequence.sections[section]!.violation?.detail) || '',
-    drawFitted: (onChooseStep) =>
-      isSheet ? (
-        <SequenceSheet
-          story={shown}
-          section={section}
-          description={source.description}
-          explainsEntries={!isQuestion}
-          onChoose={
-            onChooseStep &&
-            ((chosen) =>
-              onChooseStep(slides.find(({ moment }) => moment.events === notes[chosen]!.moment.events)!.step))
-          }
-        />
-      ) : (
-        <FittedFigure source={source} />
-      ),
+    violationDetail,
+    drawFitted: (onChooseStep) => (
+      <FigureSheet
+        story={shown}
+        kind={shownKind}
+        section={section}
+        description={source.description}
+        explainsEntries={!isQuestion}
+        onChoose={
+          onChooseStep &&
+          ((chosen) => onChooseStep(slides.find((slide) => sectionAt(slide.moment.events) === chosen)!.step))
+        }
+      />
+    ),
   };
 }
 

@@ -35,7 +35,7 @@ export function SlidePanel({ story, slide, text, warning, violation, onNext, chi
   const isMoving = isPlayingTowardSlide(story);
   const playing = useStore((state) => state.playing);
   const nextLabel = isMoving ? readerText.skipAhead : hasOpenQuestion(story) ? readerText.showAnswer : readerText.next;
-  const announcement = [text.headline, text.caption, hasOpenQuestion(story) ? slide.question!.text : ''];
+  const announcement = [text.headline, text.caption, hasOpenQuestion(story) ? slide.question!.text : '', violation];
   const buttons = (
     <>
       <Button variant="quiet" className={styles.tryOwnSteps} onClick={() => actions.startDetour('run')}>
@@ -62,13 +62,15 @@ export function SlidePanel({ story, slide, text, warning, violation, onNext, chi
       ) : (
         <SlideText {...{ story, slide, text }} />
       )}
-      {warning !== '' && (
+      {violation !== '' && (
         <p className={styles.warning}>
-          <b>
-            <AuthorText text={warning} />
-          </b>{' '}
           <AuthorText text={violation} />
         </p>
+      )}
+      {warning !== '' && (
+        <b className={styles.warning}>
+          <AuthorText text={warning} />
+        </b>
       )}
       <p role="status" className="visually-hidden">
         {isMoving ? '' : asTyped(proseToPlainText(announcement.filter(Boolean).join(' ')))}

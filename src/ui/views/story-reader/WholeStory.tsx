@@ -1,6 +1,7 @@
 /** The last page of the reader: the story's figure, as Share exports it. This module loads on demand. */
 import { type ReactNode, useCallback, useMemo, useRef, useState } from 'react';
 import { drawFigure, type FigureChoice } from '../../../figures/drawing/figure.ts';
+import type { Block } from '../../../figures/drawing/shapes.ts';
 import { alternativeTextOf } from '../../../figures/output/alternative-text.ts';
 import { ExportStatus } from '../../components/file-export/ExportStatus.tsx';
 import { fileExportText } from '../../components/file-export/text.ts';
@@ -89,11 +90,17 @@ export function WholeStory({ story: { lesson, position, reader }, onClose, rende
 /** A figure is laid out for at most this width, and a wider window enlarges it by up to `MAX_SCALE`. */
 const [MAX_WIDTH, MAX_SCALE] = [900, 1.2];
 
+/** Log panels that would be too wide go below each other. */
+function drawWithin(choice: FigureChoice, width: number): Block {
+  const usual = drawFigure(choice, width);
+  return usual.width > width && choice.kind === 'panels' ? drawFigure({ ...choice, layout: 'column' }, width) : usual;
+}
+
 function FittedFigure({ figure }: { readonly figure: Figure | null | undefined }): ReactNode {
   const box = useRef<HTMLDivElement>(null);
   const room = useSize(box, { width: MAX_WIDTH, height: 0 }).width;
   const choice = figure?.choice;
-  const block = useMemo(() => choice && drawFigure(choice, Math.min(room, MAX_WIDTH)), [choice, room]);
+  const block = useMemo(() => choice && drawWithin(choice, Math.min(room, MAX_WIDTH)), [choice, room]);
   return (
     <div
       ref={box}

@@ -1,0 +1,100 @@
+/** A story's figure in the page, where it can scroll, unlike on a projected slide. */
+import { type CSSProperties, type ReactNode, useEffect, useMemo, useRef } from 'react';
+import { legendBlock } from '../../../figures/drawing/frame.ts';
+import { drawPanelSheet, drawSequenceSheet, legendOf } from '../../../figures/drawing/slides.ts';
+import type { Story } from '../../../figures/story/types.ts';
+import { type ElementSize, useSize } from '../../hooks/use-size.ts';
+import { asTyped } from '../../kit/jsx/shown-text.ts';
+import { BlockPicture } from '../figure/BlockPicture.tsx';
+import styles from './FigureSheet.module.css';
+
+interface Props {
+  readonly story: Story;
+  readonly kind: Story['defaultKind'];
+  readonly section: number;
+  /** What happens in that section. */
+  readonly description: string;
+  readonly explainsEntries: boolean;
+  readonly onChoose: ((section: number) => void) | undefined;
+}
+
+/** A figure is laid out for at most this width. A larger box enlarges it. */
+const MAX_WIDTH = 740;
+/** The room that the style sheet leaves around the names and the legend. */
+const PADDING = 24;
+
+export function FigureSheet(props: Props): ReactNode {
+  const { story, kind, explainsEntries } = props;
+  const box = useRef<HTMLDivElement>(null);
+  const size = useSize(box, { width: MAX_WIDTH, height: 0 });
+  const width = Math.min(size.width, MAX_WIDTH);
+  const legend = useMemo(
+    () => legendBlock(legendOf(story, kind, explainsEntries), width - PADDING),
+    [story, kind, explainsEntries, width],
+  );
+  const room = { width: size.width, height: size.height - legend.height - PADDING };
+  const Body = kind === 'panels' ? Panel : Sequence;
+  return (
+    <div ref={box} className={styles.scrolling} role="group" aria-label="Picture" tabIndex={0}>
+      <div className={styles.sheet} style={{ minWidth: width }}>
+        <Body {...props} width={width} room={room} />
+        <div className={styles.legend}>
+          <BlockPicture block={legend} />
+        </div>
+      </div>
+    </div>
+  );
+}
+
+type BodyProps = Props & { readonly width: number; readonly room: ElementSize };
+
+const scaleToFit = (size: ElementSize, room: ElementSize, maxScale: number): number =>
+  Math.max(1, Math.min(maxScale, room.width / size.width, room.height / size.height));
+
+function Panel({ story, section, description, width, room }: BodyProps): ReactNode {
+  const panels = useMemo(() => story.panels.map((_, i) => drawPanelSheet(story, i, width - PADDING)), [story, width]);
+  // The logs keep their size from one slide to the next.
+  const scale = Math.min(...panels.map((panel) => scaleToFit(panel, { ...room, width: room.width - PADDING }, 2)));
+  return (
+    <div className={styles.panel} style={{ minHeight: Math.max(...panels.map(({ height }) => height)) * scale }}>
+      <BlockPicture block={panels[section]!} scale={scale} label={asTyped(description)} />
+    </div>
+  );
+}
+
+/** The whole sequence under the names, with one section tinted and the later ones faint. */
+function Sequence({ story, section, description, width, room, onChoose }: BodyProps): ReactNode {
+  const { names, body } = useMemo(() => drawSequenceSheet(story, width), [story, width]);
+  const scale = scaleToFit({ width: body.width, height: names.height + body.height }, room, 1.4);
+  const tint = useRef<HTMLDivElement>(null);
+  useEffect(() => void tint.current!.scrollIntoView({ block: 'nearest' }), [section, body, room.height]);
+  const placeOf = (i: number): CSSProperties => {
+    const { top, bottom } = body.sections.get(i)!;
+    return { top: top * scale, height: (bottom - top) * scale };
+  };
+  return (
+    <>
+      <div className={styles.names}>
+        <BlockPicture block={names} scale={scale} />
+      </div>
+      <div className={styles.body}>
+        <div ref={tint} className={styles.tint} style={placeOf(section)} />
+        <BlockPicture block={body} scale={scale} label={asTyped(description)} />
+        {story.sequence.sections.map(
+          ({ label }, i) =>
+            i !== section && (
+              // The bar and the keys reach every slide, so this is only a shortcut for the pointer.
+              <div
+                key={i}
+                className={styles.section}
+                style={placeOf(i)}
+                data-later={i > section || undefined}
+                data-section={onChoose && label}
+                onClick={() => onChoose?.(i)}
+              />
+            ),
+        )}
+      </div>
+    </>
+  );
+}
