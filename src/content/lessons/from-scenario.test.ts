@@ -44,6 +44,12 @@ const SLIDE_PROBLEMS: Readonly<Record<string, (slide: Slide, previous: Slide | u
   {
     'has no headline of its own': ({ headline }, _, title) => headline === title || headline === 'The answer',
     'repeats the previous headline': ({ headline }, previous) => headline === previous?.headline,
+    'has a headline that continues its caption': ({ headline }) => /^S\d+ then\b/.test(headline),
+    // Logs and timelines are still blank when a story introduces its servers.
+    'opens the story on a view that its text is not about': ({ headline, caption, focus: { views } }, previous) =>
+      previous === undefined &&
+      ['logs', 'timeline'].includes(views.join()) &&
+      !/\blogs?\b|entr(y|ies)|commit|configuration|timeout/i.test(`${headline} ${caption}`),
     // A question fills the footer by itself.
     'has no caption': ({ kind, caption }) => kind !== 'question' && caption === '',
     'repeats its headline in its caption': ({ headline, caption }) =>
