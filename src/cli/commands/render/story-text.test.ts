@@ -65,7 +65,7 @@ describe('the command line has the same scenario text as the page', () => {
 
   test('for a link that names a built-in story, unchanged, changed in the middle, or unknown', async () => {
     const { text } = findLibraryScenario('figure-8')!;
-    const page = await openLink('figure-8');
+    const page = await openLink('figure-8?view=cluster');
     const { run, recordedEnd: end, scenario } = page.state();
     const sharedRun = { run: run!, branches: null, moment: end, end, viewState: {}, title: '' };
     expect(await textOfBoth(await writeRunLink({ ...sharedRun, story: 'figure-8' }))).toBe(text);

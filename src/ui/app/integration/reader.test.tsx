@@ -138,6 +138,14 @@ test('a story about timing plays to its next slide, and Next skips the animation
   await waitUntil(() => expect(queryButton('Pause')).toBeNull());
 });
 
+test('with reduced motion, a story about timing doesn’t play', async () => {
+  await renderApp('#normal-election', { reducedMotion: true });
+  await waitUntil(() => expect(isInReader()).toBe(true));
+  await user.click(button('Next'));
+  expect(queryButton('Pause')).toBeNull();
+  expect(window.location.hash).toBe('#normal-election?slide=2');
+});
+
 test('a scenario is completed at its last slide', async () => {
   await renderApp('#figure-8?slide=17');
   await waitUntil(() => expect(isInReader()).toBe(true));

@@ -11,7 +11,7 @@ import { lessonHeadline } from '../../views/lesson-player/headlines.ts';
 import { LessonHeader } from '../../views/lesson-player/LessonHeader.tsx';
 import { SlidePicture, useSlidePicture } from '../../views/lesson-player/LessonPicture.tsx';
 import { scrollByPage } from '../../views/lesson-player/scroll-by-page.ts';
-import { selectShownSlide } from '../../views/lesson-player/shown-slide.ts';
+import { isRunAtSlide, selectShownSlide } from '../../views/lesson-player/shown-slide.ts';
 import { goBack, goForward, isAtEnd, isPlayingTowardSlide } from '../../views/story-reader/navigation.ts';
 import { ReaderHeadline, WholeStoryButton } from '../../views/story-reader/ReaderCard.tsx';
 import { readerTextOf } from '../../views/story-reader/slide-text.ts';
@@ -44,7 +44,11 @@ export function ReaderLayout(): ReactNode {
           renderFrame={(regions) => <ReaderFrame {...regions} shortcuts={wholeStoryShortcuts(closeWhole)} />}
         />
       ) : (
-        <StorySlide story={story} onShowWhole={() => setStepBehindWhole(story.sharedLinkHash)} />
+        <StorySlide
+          key={story.reader.hash}
+          story={story}
+          onShowWhole={() => setStepBehindWhole(story.sharedLinkHash)}
+        />
       )}
     </div>
   );
@@ -59,10 +63,8 @@ function StorySlide({
 }): ReactNode {
   const isMoving = isPlayingTowardSlide(story);
   const slide = selectShownSlide({ lesson: story })!;
-  const picture = useSlidePicture(
-    slide,
-    isMoving ? 'playing' : story.position.phase === 'movingToStep' ? 'jumping' : 'still',
-  );
+  const hasArrived = useStore((state) => isRunAtSlide(state, slide)) && story.position.phase !== 'movingToStep';
+  const picture = useSlidePicture(slide, isMoving ? 'playing' : hasArrived ? 'still' : 'jumping');
   const { figure } = picture.fetchedFigure;
   const { scene } = picture.fetchedScene;
   const text = useMemo(() => readerTextOf(story.lesson, slide), [story.lesson, slide]);

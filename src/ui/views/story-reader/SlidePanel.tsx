@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import type { Slide } from '../../../content/lessons/slides.ts';
-import { proseToPlainText } from '../../../formats/prose.ts';
+import { proseToPlainText, withoutRuleIds } from '../../../formats/prose.ts';
 import { OptionFeedback } from '../../components/question/AnswerFeedback.tsx';
 import { correctAnswerText } from '../../components/question/answers.ts';
 import { AnswerVerdict } from '../../components/question/AnswerVerdict.tsx';
@@ -88,13 +88,18 @@ function SlideText({ story, slide: { kind, question }, text }: Pick<Props, 'stor
   );
   if (question?.prompt.kind !== 'choice') return caption;
   const { answers } = question.prompt;
-  if (kind === 'answer' && answer?.kind === 'choice')
-    return <OptionFeedback question={{ text: question.text, answers }} option={answer.option} />;
+  if (kind === 'answer' && answer?.kind === 'choice') {
+    // A rule's id would be a button that opens the rule, which the reader can't show.
+    const explained = answers.map((option) => ({ ...option, because: withoutRuleIds(option.because) }));
+    return <OptionFeedback question={{ text: question.text, answers: explained }} option={answer.option} />;
+  }
   const correctAnswer = correctAnswerText(question.prompt);
   if (kind === 'answer')
     return (
       <>
-        <AnswerVerdict isCorrect hasBoldLabel label={questionText.correctAnswer} text={correctAnswer} />
+        {!`${text.headline}.`.includes(correctAnswer) && (
+          <AnswerVerdict isCorrect hasBoldLabel label={questionText.correctAnswer} text={correctAnswer} />
+        )}
         {caption}
       </>
     );

@@ -3,7 +3,7 @@ import { isAboutTiming } from '../../../content/lessons/about-timing.ts';
 import { playbackTargetFor } from '../../../content/lessons/player.ts';
 import type { LessonAnswer } from '../../../content/lessons/types.ts';
 import { currentLessonStep } from '../../components/question/lesson-selectors.ts';
-import { actions, type OpenLesson } from '../../store/index.ts';
+import { actions, type OpenLesson, useStore } from '../../store/index.ts';
 import { previousSlidePosition } from '../../store/presentation/slide-positions.ts';
 
 /** Whether the run plays toward the slide, whose text is not true yet. */
@@ -16,7 +16,8 @@ export const hasOpenQuestion = (story: OpenLesson): boolean =>
 export const isAtEnd = (story: OpenLesson): boolean =>
   story.position.step === story.lesson.steps.length - 1 && !isPlayingTowardSlide(story) && !hasOpenQuestion(story);
 
-const plays = ({ reader }: OpenLesson): boolean => isAboutTiming(reader!.source.run);
+const plays = ({ reader }: OpenLesson): boolean =>
+  isAboutTiming(reader!.source.run) && !useStore.getState().reducedMotion;
 
 export function answerQuestion(story: OpenLesson, answer: LessonAnswer): void {
   actions.goToLessonPosition({ ...story.position, phase: plays(story) ? 'playingOutcome' : 'explaining', answer });
