@@ -139,11 +139,11 @@ test('a story about timing plays to its next slide, and Next skips the animation
 });
 
 test('with reduced motion, a story about timing doesn’t play', async () => {
-  await renderApp('#normal-election', { reducedMotion: true });
+  await renderApp('#split-vote', { reducedMotion: true });
   await waitUntil(() => expect(isInReader()).toBe(true));
   await user.click(button('Next'));
   expect(queryButton('Pause')).toBeNull();
-  expect(window.location.hash).toBe('#normal-election?slide=2');
+  expect(window.location.hash).toBe('#split-vote?slide=2');
 });
 
 test('a scenario is completed at its last slide', async () => {
