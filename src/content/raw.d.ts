@@ -3,6 +3,10 @@ declare module '*.json?raw' {
   const text: string;
   export { text as default };
 }
+declare module '*.raft?raw' {
+  const text: string;
+  export { text as default };
+}
 declare module '*.log?raw' {
   const text: string;
   export { text as default };

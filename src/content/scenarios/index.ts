@@ -1,4 +1,5 @@
 /** The whole scenario library. The page must use `loader.ts` instead, or the bundler includes each text twice. */
+import { findRealBug } from '../real-bugs/index.ts';
 import * as availability from './topics/availability.ts';
 import * as clients from './topics/clients.ts';
 import * as elections from './topics/elections.ts';
@@ -13,11 +14,11 @@ import * as snapshots from './topics/snapshots.ts';
 export interface LibraryScenario {
   /** The name in links, as in `#figure-8`. It can't change, so it doesn't always match the name of the file. */
   readonly name: string;
-  /** The JSON text of the file, for `readScenario`. */
+  /** The text of the file, for `readScenario`. */
   readonly text: string;
 }
 
-/** All scenarios. `families.ts` has their teaching order. */
+/** All scenarios except the real bugs. `families.ts` has their teaching order. */
 export const SCENARIO_LIBRARY: readonly LibraryScenario[] = Object.entries({
   ...firstSteps,
   ...elections,
@@ -32,5 +33,5 @@ export const SCENARIO_LIBRARY: readonly LibraryScenario[] = Object.entries({
 }).map(([name, text]) => ({ name, text }));
 
 export function findLibraryScenario(name: string): LibraryScenario | undefined {
-  return SCENARIO_LIBRARY.find((entry) => entry.name === name);
+  return SCENARIO_LIBRARY.find((entry) => entry.name === name) ?? findRealBug(name);
 }

@@ -3,6 +3,7 @@
  * scenario, the pages that list them all would need a hundred requests.
  */
 import type { SyllabusTopicId } from '../lessons/types.ts';
+import type { RealBug } from '../real-bugs/index.ts';
 import { SCENARIO_LISTINGS } from './families.ts';
 
 const TOPIC_LOADERS: Readonly<Record<SyllabusTopicId, () => Promise<Readonly<Record<string, string>>>>> = {
@@ -18,8 +19,15 @@ const TOPIC_LOADERS: Readonly<Record<SyllabusTopicId, () => Promise<Readonly<Rec
   availability: () => import('./topics/availability.ts'),
 };
 
+const topicOf = (name: string): SyllabusTopicId | undefined =>
+  SCENARIO_LISTINGS.find((listing) => listing.name === name)?.topicId;
+
+/** Resolves with undefined for any other scenario, without a download. */
+export const loadRealBug = async (name: string): Promise<RealBug | undefined> =>
+  name === '' || topicOf(name) ? undefined : (await import('../real-bugs/index.ts')).findRealBug(name);
+
 /** Resolves with null if the library has no scenario with this name. */
 export async function loadScenarioText(name: string): Promise<string | null> {
-  const topicId = SCENARIO_LISTINGS.find((listing) => listing.name === name)?.topicId;
-  return topicId ? (await TOPIC_LOADERS[topicId]())[name]! : null;
+  const topicId = topicOf(name);
+  return topicId ? (await TOPIC_LOADERS[topicId]())[name]! : ((await loadRealBug(name))?.text ?? null);
 }

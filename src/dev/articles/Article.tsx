@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import { articlePathOf } from '../../content/lessons/article-path.ts';
 import type { Lesson } from '../../content/lessons/types.ts';
+import { realBugsOfLesson } from '../../content/real-bugs/index.ts';
 import { TermPatterns } from '../../ui/kit/glyphs/TermPatterns.tsx';
 import { ArticleProse } from './ArticleProse.tsx';
 import { BOOK_PARTS, BOOK_TITLE, CHAPTERS } from './book.ts';
@@ -33,6 +34,11 @@ export function Article({
       </p>
       {sections.map((section) => (
         <Section key={section.step.id} {...section} lessonId={lesson.id} />
+      ))}
+      {realBugsOfLesson(lesson.id).map(({ name, title, whatWentWrong }) => (
+        <p key={name}>
+          <b>A real bug.</b> <a href={`../#${name}`}>{title}</a>. {whatWentWrong}
+        </p>
       ))}
       <nav className="neighbors" aria-label="Chapters">
         {previous && <ChapterLink lesson={previous} rel="prev" label="Previous" />}

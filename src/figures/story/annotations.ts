@@ -61,8 +61,6 @@ function essentialNote(outcome: EventOutcome, event: SimEvent): string {
       return 'steps down';
     case 'stepsDownAfterRemoval':
       return 'steps down: not a voter';
-    case 'keepsConfiguration':
-      return 'keeps its old configuration';
     case 'forgetsVote':
     case 'abortsChange':
     case 'abortsTransfer':
@@ -157,10 +155,11 @@ export function tallyTag(server: Server, { options }: Pick<SimEvent, 'options'>)
   ];
 }
 
-/** Beside new entries, the commitIndex that comes with them would only distract. */
-export const movesOnlyCommitIndex = ({ before, after, marks }: SimEvent): boolean =>
-  after!.volatile.commitIndex !== before!.volatile.commitIndex &&
-  (sameLog(before!.persistent.log, after!.persistent.log) || (marks & EventMark.violation) !== 0);
+/** Beside new entries, the commitIndex that comes with them would only distract, unless it falls or is unsafe. */
+export const showsCommitIndex = ({ before, after, marks }: SimEvent): boolean =>
+  after!.volatile.commitIndex < before!.volatile.commitIndex ||
+  (after!.volatile.commitIndex > before!.volatile.commitIndex &&
+    (sameLog(before!.persistent.log, after!.persistent.log) || (marks & EventMark.violation) !== 0));
 
 /** The state that a message with its own arrow changes, or that a reader would expect it to change. */
 export function arrivalTags(event: SimEvent, outcomes: readonly EventOutcome[]): readonly Annotation[] {
@@ -169,7 +168,7 @@ export function arrivalTags(event: SimEvent, outcomes: readonly EventOutcome[]):
   const read = outcomes.find((outcome) => outcome.what === 'queuesRead');
   if (from === CLIENT) return read?.waitsFor === 'round' ? [['progress', `readIndex = ${read.readIndex}`]] : [];
   const commitText = `commitIndex ${after.commitIndex < before.commitIndex ? 'falls to' : '='} ${after.commitIndex}`;
-  const commitTags: readonly Annotation[] = movesOnlyCommitIndex(event) ? [['commitIndex', commitText]] : [];
+  const commitTags: readonly Annotation[] = showsCommitIndex(event) ? [['commitIndex', commitText]] : [];
   if (outcomes.some(({ what }) => what === 'ignores')) return commitTags;
   if (body.type === 'RequestVoteResponse' || body.type === 'PreVoteResponse') {
     const [[, old] = []] = tallyTag(event.before!, event);
@@ -261,9 +260,11 @@ export function createConfigurationTagger({
 }: World): (event: SimEvent, outcomes: readonly EventOutcome[]) => readonly Annotation[] {
   let shown = shortServerSet(options.voters);
   return (event, outcomes) => {
-    if (!outcomes.some(({ what }) => SHOWS_CONFIGURATION.includes(what))) return [];
+    const isKept = outcomes.some(({ what }) => what === 'keepsConfiguration');
+    if (!isKept && !outcomes.some(({ what }) => SHOWS_CONFIGURATION.includes(what))) return [];
     const { voters, outgoing } = configurationOf(event.after!, event.options);
     const text = [outgoing, voters].flatMap((ids) => (ids.length > 0 ? shortServerSet(ids) : [])).join(' and ');
+    if (isKept) return [['configuration', text === '' ? 'still no voters' : `voters still ${text}`]];
     if (text === shown) return [];
     shown = text;
     return [['configuration', `voters ${text}`]];

@@ -7,7 +7,7 @@ import { clientCommandText } from '../../sim/state/command-text.ts';
 import { type ClientResponse, clientOfEnvelope, type Envelope } from '../../sim/state/envelope.ts';
 import type { SimOperation } from '../../sim/state/operation.ts';
 import { EventMark, NO_MESSAGE, type SimEvent } from '../../sim/state/types.ts';
-import { movesOnlyCommitIndex } from './annotations.ts';
+import { showsCommitIndex } from './annotations.ts';
 import type { Emphasis } from './emphasis.ts';
 import type { Replay } from './replay.ts';
 import type { Arrow } from './types.ts';
@@ -55,7 +55,7 @@ function serverLabel(envelope: Envelope, arrival: SimEvent | undefined): Label {
         entries.length > 0
           ? shortEntryRange(prevLogIndex + 1, prevLogIndex + entries.length)
           : isViolation && `prevLogIndex ${prevLogIndex}`,
-        arrival !== undefined && movesOnlyCommitIndex(arrival) && `leaderCommit ${leaderCommit}`,
+        arrival !== undefined && showsCommitIndex(arrival) && `leaderCommit ${leaderCommit}`,
       ];
     }
     case 'AppendEntriesResponse':

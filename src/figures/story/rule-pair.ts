@@ -1,6 +1,8 @@
 /** Plays a scenario again with every rule on, up to the step that violates a property. */
 import { runScenarioWithHistory } from '../../formats/scenario/runner/runner.ts';
+import { failurePrefix } from '../../formats/scenario/runner/script.ts';
 import type { Scenario, ScenarioStep } from '../../formats/scenario/types.ts';
+import { deviatesFromRaft } from '../../history/explain/causes/rule-deviations.ts';
 import type { History } from '../../history/record/history.ts';
 import { worldAt, worldAtTime } from '../../history/record/replay.ts';
 import { listStepRows } from '../../history/steps/rows.ts';
@@ -73,6 +75,8 @@ export function tellRulePair({
   }
   const without = tell(original);
   const withRules = tell(replayed, without);
+  // Before that, the halves can differ only in the marks of a later violation.
+  const firstDeviation = without.replay.events.findIndex(({ event }) => deviatesFromRaft(event));
   const names = rulesEverDisabled(history.end.run).map((id) => `the ${DISABLED_RULES[id].requirementName}`);
   const noun = plural(names.length, 'the rule', 'the rules');
   const holds = (detail: string): Verdict => ({
@@ -103,7 +107,8 @@ export function tellRulePair({
       },
     ],
     firstDifference: lastSteps.findIndex(
-      (_, i) => contentsOf(without.sequence, i) !== contentsOf(withRules.sequence, i),
+      (step, i) =>
+        original.ends[step]! > firstDeviation && contentsOf(without.sequence, i) !== contentsOf(withRules.sequence, i),
     ),
     colorTerms: colorTermsOf(without.replay),
   };
@@ -111,8 +116,13 @@ export function tellRulePair({
 }
 
 /** Says how the last step went. */
-function endingOf({ isStepByStep }: Scenario, { history, problem }: PlayedSteps, { replay }: Telling): string {
-  if (problem !== '') return `The story can’t go on from here. ${problem}`;
+function endingOf(
+  { isStepByStep }: Scenario,
+  { history, failedStep, problem }: PlayedSteps,
+  { replay }: Telling,
+): string {
+  // The figure doesn't number its steps.
+  if (problem !== '') return `The story can’t go on from here. ${problem.slice(failurePrefix(failedStep).length)}`;
   const row = isStepByStep && listStepRows(history).findLast(({ end }) => end.events <= replay.events.length);
   return row ? stepSentence(row) : '';
 }

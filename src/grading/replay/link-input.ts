@@ -1,4 +1,5 @@
 /** Turns a Raftarium link into the run or scenario to replay. The CLI commands and the homework grader use this. */
+import { REAL_BUGS } from '../../content/real-bugs/index.ts';
 import { findLibraryScenario, SCENARIO_LIBRARY } from '../../content/scenarios/index.ts';
 import { readLink } from '../../formats/link/index.ts';
 import { unknownNameMessage } from '../../formats/scenario/values/suggestions.ts';
@@ -22,7 +23,7 @@ export async function readLinkInput(
     case 'scenario': {
       const entry = findLibraryScenario(parsed.name);
       if (entry === undefined) {
-        const names = SCENARIO_LIBRARY.map(({ name }) => name);
+        const names = [...SCENARIO_LIBRARY, ...REAL_BUGS].map(({ name }) => name);
         return { problems: [unknownNameMessage(unknownNameText, parsed.name, names)] };
       }
       const input = parseReplayInput(entry.name, entry.text);

@@ -38,6 +38,6 @@ const voidsGuarantees = ({ name, args }: RunCommand): boolean =>
   /^(setRule|restart)$/.test(name) && isFault(name, args);
 
 /** Whether the event is an unsafe command, or a server decided differently in it than the paper requires. */
-const deviatesFromRaft = (event: SimEvent): boolean =>
+export const deviatesFromRaft = (event: SimEvent): boolean =>
   (event.command !== null && event.rejection === null && voidsGuarantees(event.command)) ||
   describeEvent(event).firedRules.some(({ isViolated }) => isViolated);

@@ -3,6 +3,7 @@ import { screen, within } from '@testing-library/react';
 import { expect, test, vi } from 'vitest';
 import { LESSONS, SYLLABUS_TOPICS } from '../../../content/lessons/index.ts';
 import { ANSWERS } from '../../../content/plans/testing/mixed-plan.ts';
+import { REAL_BUGS } from '../../../content/real-bugs/index.ts';
 import { SCENARIO_LIBRARY } from '../../../content/scenarios/index.ts';
 import { button, dialog, region } from '../../testing/playground.ts';
 import { renderApp, user, waitUntil } from '../../testing/render-app.tsx';
@@ -21,7 +22,7 @@ test('has notes for every lesson and scenario', async () => {
     await showList(title);
     rowCount += rows().length;
   }
-  expect(rowCount).toBe(LESSONS.length + SCENARIO_LIBRARY.length);
+  expect(rowCount).toBe(LESSONS.length + SCENARIO_LIBRARY.length + REAL_BUGS.length);
 });
 
 test('notes start folded, and stay as the user left them on other lists', async () => {

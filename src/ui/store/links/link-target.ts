@@ -204,7 +204,8 @@ async function resolveScenarioLink(
 ): Promise<LinkTarget> {
   const storedRun = await scenarios.loadRun(name);
   if (storedRun === null) {
-    const names = SCENARIO_LISTINGS.map((listing) => listing.name);
+    const { REAL_BUGS } = await import('../../../content/real-bugs/index.ts');
+    const names = [...SCENARIO_LISTINGS, ...REAL_BUGS].map((listing) => listing.name);
     return { kind: 'problem', problem: targetText.noScenario(name, closestMatch(name, names)) };
   }
   const title = storedRun.scenario?.title ?? name;

@@ -18,7 +18,6 @@ import type { SliceStore } from '../slice.ts';
 import type { DeviceStorage } from '../storage/device-storage.ts';
 import type { ViewState } from '../view/state.ts';
 import { trackCompletion } from './track-completion.ts';
-import { loadLibrary, loadScenarioDescription } from './library.ts';
 import { createScenarioRunner, toEndingRun, toScenarioRun } from './runner.ts';
 import type { ScenarioState } from './state.ts';
 import { scenarioText } from './text.ts';
@@ -44,6 +43,8 @@ interface Dependencies {
 const textOf = async (source: Source): Promise<string | null> =>
   'text' in source ? source.text : loadScenarioText(source.scenario);
 
+const loadCards = () => import('./library.ts');
+
 export type Scenarios = ReturnType<typeof createScenarios>;
 
 export function createScenarios({
@@ -63,9 +64,10 @@ export function createScenarios({
     const text = await textOf(source);
     const loadedScenario = text === null ? null : await runner.playCached(text);
     if (text === null || loadedScenario === null) return null;
-    const { result, storyRows } = loadedScenario;
+    const { result, storyRows, isNotation } = loadedScenario;
     const told = storyRows && (await import('./uncaptioned-panels.ts')).withUncaptionedPanels(result, storyRows);
-    return { ...loadedScenario, result: told ?? result, text, isUsersOwn: 'text' in source };
+    // A real bug is written like a user's story, and has the same kind of slides.
+    return { ...loadedScenario, result: told ?? result, text, isUsersOwn: isNotation ?? 'text' in source };
   }
   /** Returns a library scenario as a run at its start, or null for an unknown name or a stopped worker. */
   async function loadRun(name: string): Promise<StoredRun | null> {
@@ -91,8 +93,8 @@ export function createScenarios({
 
   const actions = {
     /** Returns the list of built-in scenarios, which is downloaded when the library is first opened. */
-    fetchLibrary: loadLibrary,
-    fetchScenarioDescription: loadScenarioDescription,
+    fetchLibrary: async () => (await loadCards()).loadLibrary(),
+    fetchScenarioDescription: async (name: string) => (await loadCards()).loadScenarioDescription(name),
     /** Simulates a scenario without opening it. Resolves with null if it is invalid or the simulation has stopped. */
     simulateScenarioWithoutOpening: load,
     /** Returns the state of a scenario at one of the steps with these labels, or null on failure. */

@@ -40,6 +40,6 @@ export interface ScenarioDescription extends ScenarioMetadata {
 export type LibraryCard = ScenarioListing & ScenarioDescription;
 
 export interface ScenarioLibrary {
-  /** In teaching order. A scenario's variants follow it. */
+  /** In teaching order. A scenario's variants follow it, and the real bugs come last. */
   readonly cards: readonly LibraryCard[];
 }

@@ -13,6 +13,7 @@ import { learnText } from './text.ts';
 import { TopicContent } from './TopicContent.tsx';
 import styles from './Learn.module.css';
 
+const RealBugList = lazyComponent(async () => (await import('./RealBugList.tsx')).RealBugList);
 const SavedScenarioList = lazyComponent(async () => (await import('./SavedScenarioList.tsx')).SavedScenarioList);
 
 /** The core course, and the lessons and scenarios by topic. It also shows the page of the user's saved scenarios. */
@@ -38,6 +39,8 @@ export function Learn() {
         <LearnLayout catalog={catalog} section={section}>
           {showsSaved ? (
             <SavedScenarioList />
+          ) : section === learnText.realBugs ? (
+            <RealBugList catalog={catalog} />
           ) : topic ? (
             <TopicContent key={topic.id} topic={topic} catalog={catalog} />
           ) : (

@@ -32,7 +32,7 @@ export function LearnLayout({ catalog, section, children }: Props & { readonly c
   useLayoutEffect(() => {
     layout.current!.closest('main')!.scrollTop = 0;
   }, [section]);
-  const articles = `${ARTICLES_INDEX}#${section?.id}`;
+  const articles = section && section !== learnText.realBugs && `${ARTICLES_INDEX}#${section.id}`;
   return (
     <div ref={layout} className={styles.layout}>
       {hasSidebar && <TopicSidebar catalog={catalog} section={section} />}
@@ -42,14 +42,14 @@ export function LearnLayout({ catalog, section, children }: Props & { readonly c
             <h1>{(section ?? learnText.saved).title}</h1>
             <p>
               {section?.goal ?? learnText.saved.sentence}{' '}
-              {section && <SiteLink href={articles}>{learnText.articles}</SiteLink>}
+              {articles && <SiteLink href={articles}>{learnText.articles}</SiteLink>}
             </p>
           </div>
         ) : (
           <TopicPicker catalog={catalog} section={section} />
         )}
         {children}
-        {!hasSidebar && section && (
+        {!hasSidebar && articles && (
           <div className={styles.extras}>
             <SiteLink className={buttonClassName()} href={articles}>
               <icons.Book />
@@ -107,6 +107,15 @@ function TopicSidebar({ catalog, section }: Props) {
             isCurrent={topic.id === section?.id}
           />
         ))}
+        <li>
+          <PageLink
+            page="learn"
+            section={learnText.realBugs.id}
+            aria-current={section === learnText.realBugs ? 'page' : undefined}
+          >
+            {learnText.realBugs.title}
+          </PageLink>
+        </li>
       </SidebarList>
     </PageSidebar>
   );

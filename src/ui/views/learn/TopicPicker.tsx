@@ -35,7 +35,7 @@ export function TopicPicker(props: {
       >
         <option value={course.id}>{course.title}</option>
         <optgroup label={learnText.goDeeper}>
-          {catalog.topics.map(({ id, title }) => (
+          {[...catalog.topics, learnText.realBugs].map(({ id, title }) => (
             <option key={id} value={id}>
               {title}
             </option>

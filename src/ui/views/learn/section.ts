@@ -1,9 +1,10 @@
-/** Chooses the section that the Learn page shows: the core course, or the lessons and scenarios of one topic. */
+/** Chooses the section that the Learn page shows: the core course, one topic's lessons and scenarios, or the real bugs. */
 import { CORE_COURSE_ID, findSequenceId } from '../../../content/lessons/next-lesson.ts';
 import type { LessonPlan } from '../../../content/lessons/types.ts';
 import { SCENARIO_LISTINGS } from '../../../content/scenarios/families.ts';
 import type { LessonCatalog, State } from '../../store/index.ts';
 import { lessonsOfScenario } from './lesson-scenarios.ts';
+import { learnText } from './text.ts';
 
 export type LearnSection = Pick<LessonPlan, 'id' | 'title' | 'goal'>;
 
@@ -20,8 +21,9 @@ export function sectionToShow(catalog: LessonCatalog, state: State): LearnSectio
   const candidateIds = [
     pageSection,
     ...relatedLessons.flatMap(({ id, topic }) => [findSequenceId(catalog, id, followedSequenceId), topic]),
-    scenarioListing?.topicId,
+    // Only the real bugs have a name but no listing.
+    scenarioListing?.topicId ?? (scenario?.name && learnText.realBugs.id),
   ];
-  const sections = [course, ...catalog.topics];
+  const sections = [course, ...catalog.topics, learnText.realBugs];
   return candidateIds.flatMap((id) => sections.filter((section) => section.id === id))[0] ?? course;
 }

@@ -94,6 +94,13 @@ export const learnText = {
   otherScenarios: 'More scenarios',
   otherScenariosHint: 'Open a prepared run in the Playground and change anything.',
 
+  realBugs: {
+    id: 'real-bugs',
+    title: 'Real bugs',
+    goal: 'See why each rule exists, in bugs that well-known Raft implementations have reported and fixed.',
+    report: 'Report on GitHub',
+  },
+
   quiz: (topic: string) => `Quiz: ${topic}`,
   quizHint: 'Check your understanding. Every answer links to a run that demonstrates it.',
   startQuiz: 'Start quiz',

@@ -1,5 +1,6 @@
 import { useEffect, useRef, useState } from 'react';
 import { Button } from '../../kit/controls/index.ts';
+import { lazyComponent } from '../../kit/lazy-component.tsx';
 import { TOUR_ID } from '../../../content/lessons/tour-id.ts';
 import { SYLLABUS_OUTLINE } from '../../../content/lessons/outline.ts';
 import { FINAL_QUIZ_KEYS } from '../../../content/quiz/final-quiz.ts';
@@ -18,6 +19,8 @@ import { lessonPlayerText } from './text.ts';
 import { resultsOf } from '../../store/lessons/completion.ts';
 import { findFollowingLesson, selectFollowedSequenceId } from '../../store/lessons/following-lesson.ts';
 import styles from './LessonPanel.module.css';
+
+const RealBugLinks = lazyComponent(async () => (await import('./RealBugLinks.tsx')).RealBugLinks);
 
 /** More review questions than this would feel like an exam. */
 const MAX_REVIEW_QUESTIONS = 2;
@@ -48,6 +51,7 @@ export function LessonSummary({ openLesson, children }: LessonPhaseProps) {
           <b>{lessonPlayerText.goal}</b> <Prose text={lesson.goal} />
         </p>
       )}
+      {!isFromScenario && lesson.id !== TOUR_ID && <RealBugLinks lessonId={lesson.id} renderMissing={() => null} />}
       {answeredCount > 0 && (
         <p className={styles.note}>{lessonPlayerText.score(answeredCount - missedSteps.length, answeredCount)}</p>
       )}

@@ -107,6 +107,7 @@ export const lessonPlayerText = {
   skip: 'Skip task',
 
   goal: 'Lesson goal:',
+  realBug: 'Real bug:',
   score: (right: number, total: number) =>
     total === 0 ? '' : `You got ${right} of ${pluralize(total, 'prediction', 'predictions')} right.`,
   reviewQuestion: 'Review question',

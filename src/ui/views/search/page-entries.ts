@@ -21,6 +21,14 @@ const PAGES: readonly SearchablePage[] = [
   },
   { page: 'learn', title: 'Learn', description: 'Take the core course, or browse the lessons and scenarios by topic.' },
   {
+    page: 'learn',
+    section: 'real-bugs',
+    title: 'Real bugs',
+    aliases: ['bug reports', 'production bugs'],
+    parent: 'Learn',
+    description: 'Step through bugs that etcd, HashiCorp Raft and other implementations have reported and fixed.',
+  },
+  {
     page: 'savedScenarios',
     title: 'Saved scenarios',
     parent: 'Learn',

@@ -7,6 +7,7 @@ import { GLOSSARY, type GlossaryEntry, urlNameOf } from '../../../content/glossa
 import { QUIZ } from '../../../content/index.ts';
 import type { Lesson } from '../../../content/lessons/types.ts';
 import type { QuizItem } from '../../../content/quiz/types.ts';
+import { findRealBug } from '../../../content/real-bugs/index.ts';
 import type { ManualSection } from '../../../formats/manual-section.ts';
 import { proseToPlainText } from '../../../formats/prose.ts';
 import { ruleGroups } from '../../../narration/index.ts';
@@ -102,13 +103,21 @@ function lessonEntries({ id, title, goal, minutes, paperSections, steps }: Lesso
   return [lesson, ...stepEntries];
 }
 
-const scenarioEntry = ({ name, title, goal, minutes, correction, sections, rules }: LibraryCard): EntryText => ({
-  kind: 'scenario',
-  id: `scenario/${name}`,
-  title,
-  secondaryText: searchText.minutes(minutes),
-  texts: [goal, ...passagesOf(proseToPlainText(correction)), [...sections, ...rules].join(', ')],
-});
+function scenarioEntry({ name, title, goal, minutes, correction, sections, rules }: LibraryCard): EntryText {
+  const bug = findRealBug(name);
+  return {
+    kind: 'scenario',
+    id: `scenario/${name}`,
+    title,
+    ...(bug && { aliases: [`${bug.implementation} bug`] }),
+    secondaryText: bug ? 'Real bug' : searchText.minutes(minutes),
+    texts: [
+      goal,
+      ...passagesOf(proseToPlainText(bug?.whatWentWrong ?? correction)),
+      [...sections, ...rules].join(', '),
+    ],
+  };
+}
 
 /** Returns an entry for each variant of a quiz question. */
 const questionEntries = ({ id, variants }: QuizItem): readonly EntryText[] =>

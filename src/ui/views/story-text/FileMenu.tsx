@@ -1,4 +1,5 @@
 import { type ReactNode, useRef, useState } from 'react';
+import { REAL_BUGS } from '../../../content/real-bugs/index.ts';
 import { isNotation } from '../../../formats/scenario/notation/detect.ts';
 import { FileInput } from '../../components/file-chooser/FileInput.tsx';
 import { openFiles } from '../../components/file-import/file-import.ts';
@@ -33,8 +34,16 @@ export function FileMenu(): ReactNode {
     { label: tabText.save, run: () => setSaving(true) },
     { label: tabText.download, run: download },
   ]);
+  const examples = useMenu(
+    tabText.examplesMenu,
+    REAL_BUGS.map(({ title, text }) => ({ label: title, run: () => void actions.openStoryText(text) })),
+  );
   return (
     <>
+      <Button {...examples.buttonProps} variant="quiet">
+        {tabText.examples}
+      </Button>
+      {examples.menu}
       <IconButton {...buttonProps} label={tabText.fileMenu} variant="quiet">
         <icons.Dots />
       </IconButton>

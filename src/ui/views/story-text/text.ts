@@ -6,6 +6,8 @@ export const tabText = {
   recording: 'Part of this run was live, so it is shown as JSON.',
   keepSteps: 'Keep only the steps',
   newStory: 'New story',
+  examples: 'Examples',
+  examplesMenu: 'Real bugs as examples',
   fileMenu: 'Open, save or download the text',
   open: 'Open a file…',
   save: 'Save on this device…',

@@ -1,4 +1,5 @@
 /** Lists what can be added to an instructor's plan for a class, and finds the entries that match a query. */
+import { findRealBug } from '../../../../content/real-bugs/index.ts';
 import type { PlanItem } from '../../../../formats/plan/types.ts';
 import type { CatalogContent } from '../../../components/page/catalog-content.ts';
 import { proseToPlainText } from '../../../../formats/prose.ts';
@@ -40,7 +41,15 @@ export function listSuggestions(
       ...library.cards
         .filter(({ topicId }) => topicId === topic.id)
         .map(({ name, title, goal, sections }) =>
-          suggest({ kind: 'scenario', id: name }, title, topic.title, name, goal, ...sections),
+          suggest(
+            { kind: 'scenario', id: name },
+            title,
+            topic.title,
+            name,
+            goal,
+            ...sections,
+            findRealBug(name) ? 'real bugs' : '',
+          ),
         ),
     ]),
     ...quiz.flatMap(({ id, variants }) =>
