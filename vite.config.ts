@@ -76,7 +76,7 @@ const hostedBuild: UserConfig = {
     // Otherwise the build compresses hundreds of files only to print their sizes.
     reportCompressedSize: false,
     // Search's index is the largest file.
-    chunkSizeWarningLimit: 1200,
+    chunkSizeWarningLimit: 1300,
     // Every supported browser has modulepreload.
     modulePreload: { polyfill: false, resolveDependencies: scriptsToPreload },
     rolldownOptions: groupedChunks(PAGE_CHUNKS),

@@ -68,8 +68,9 @@ function ownPicture(focus: Focus | undefined, isQuestion: boolean): Partial<Slid
   return { figure: 'default', ...(!isQuestion && { focus: { views: ['cluster', 'logs'] } }) };
 }
 
-/** A period that follows a short word, as in "e.g." or "Fig.", may not end a sentence. */
-const FIRST_SENTENCE = /^(.*?(?:(?<=\d|[^\s.]{4})\.(?=\s+[^\s\p{Ll}\d]|\s+\w=)|[!?](?=\s)|[。！？])|.*)\s*(.*)$/su;
+/** The period of an abbreviation, such as "e.g." or "Fig.", doesn't end a sentence. */
+const FIRST_SENTENCE =
+  /^(.*?(?:(?<!\.\p{L}?|\b(?:[Ff]ig|[Ss]ec|[Cc]h|[Cc]f|vs|etc|approx|diss|No|Dr|Mrs?|Ms|Prof|\p{Ll}))\.(?=\s+[^\s\p{Ll}\d]|\s+\w=)|[!?](?=\s)|[。！？])|.*)\s*(.*)$/su;
 
 export function splitAfterFirstSentence(
   note: string,

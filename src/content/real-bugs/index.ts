@@ -69,7 +69,7 @@ export const REAL_BUGS: readonly RealBug[] = [
     'back-with-term-17',
   ]),
   readBug('hashicorp-truncated-log', hashicorpTruncatedLog, 'replication', ['catching-up', 'figure-7', 'log-repair']),
-  readBug('etcd-outdated-reply', etcdOutdatedReply, 'replication', ['log-replication', 'slow-follower']),
+  readBug('etcd-outdated-reply', etcdOutdatedReply, 'replication', ['log-replication']),
   readBug('copycat-unchecked-commit', copycatUncheckedCommit, 'replication', ['commit-index']),
   readBug('pysyncobj-commit-index', pysyncobjCommitIndex, 'replication', ['commit-index']),
   readBug('canonical-earlier-term', canonicalEarlierTerm, 'safety', [

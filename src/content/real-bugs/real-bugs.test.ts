@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { drawFigure } from '../../figures/drawing/figure.ts';
 import { tellRulePair } from '../../figures/story/rule-pair.ts';
 import { runScenarioWithHistory } from '../../formats/scenario/index.ts';
 import { parseValidScenario } from '../../formats/scenario/testing/scenarios.ts';
@@ -74,4 +75,14 @@ test('every story file is listed', () => {
 
 test.each(['figure-8', 'figure-9', ''])('“%s” is not a real bug', async (name) => {
   expect(await loadRealBug(name)).toBeUndefined();
+});
+
+test('on a phone, the run with the rule is below the run without it', () => {
+  const { title, text } = REAL_BUGS[0]!;
+  const scenario = parseValidScenario(text);
+  const { result, history } = runScenarioWithHistory(scenario);
+  const story = tellRulePair({ title, scenario, history, notes: result.story });
+  const [narrow, wide] = [390, 900].map((width) => drawFigure({ kind: 'pair', story }, width));
+  expect(narrow!.width).toBeLessThan(wide!.width / 2);
+  expect(narrow!.height).toBeGreaterThan(1.5 * wide!.height);
 });

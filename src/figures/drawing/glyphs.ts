@@ -139,8 +139,12 @@ export function zigzag(x: number, y: number, length: number, isVertical: boolean
 
 export const VERDICT_INDENT = 23;
 
-export function verdictBlock({ isViolation, headline, detail }: Verdict, width: number): Block {
-  const color = isViolation ? 'danger' : 'safe';
+export function verdictBlock(
+  { isViolation, headline, detail }: Verdict,
+  width: number,
+  safeColor: ColorToken = 'safe',
+): Block {
+  const color = isViolation ? 'danger' : safeColor;
   const icon = path(isViolation ? 'M7.5 1.5L14.5 14H0.5ZM7.5 5.5v4.3m0 1.2v1.5' : 'M1 8.5l4 4l8-10', {
     stroke: color,
     strokeWidth: 1.4,

@@ -26,7 +26,7 @@ export interface SizedMark {
 
 const CELLS_PER_LINE = 5;
 /** A longer note or tag takes several lines if there is little room. */
-const [NOTE_WIDTH, TAG_WIDTH] = [92, 112];
+const [NOTE_WIDTH, TAG_WIDTH] = [92, 124];
 /** Half the width of a leader's lifeline. */
 export const LIFELINE_REACH = 3.5;
 

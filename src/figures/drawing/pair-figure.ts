@@ -8,10 +8,13 @@ import { at, type Block, hairline, path, pathData, rectangle, stack } from './sh
 import { textLine } from './text.ts';
 
 const GUTTER = 24;
+/** On a phone, the second figure goes below the first. */
+const MIN_WIDTH_SIDE_BY_SIDE = 480;
 
 export function drawRulePair({ halves, firstDifference, colorTerms }: RulePair, width: number): Block {
   const coloring = coloringOf(colorTerms);
-  const room = (width - GUTTER) / 2;
+  const isStacked = width < MIN_WIDTH_SIDE_BY_SIDE;
+  const room = isStacked ? width : (width - GUTTER) / 2;
   const [all, leader] = (['all', 'leader'] as const).map((naming) => {
     const measurements = halves.map(({ sequence }) => measureSequence(sequence, { coloring, naming }));
     return { measurements, gaps: measurements[0]!.gaps.map((gap, i) => Math.max(gap, measurements[1]!.gaps[i]!)) };
@@ -19,7 +22,7 @@ export function drawRulePair({ halves, firstDifference, colorTerms }: RulePair, 
   const { measurements, gaps } = widthOfGaps(all!.gaps) <= room ? all! : leader!;
   const plans = halves.map(({ sequence }, i) => planSequence(sequence, { ...measurements[i]!, gaps }, room, coloring));
   const halfWidth = plans[0]!.columns.width;
-  const fullWidth = 2 * halfWidth + GUTTER;
+  const fullWidth = isStacked ? halfWidth : 2 * halfWidth + GUTTER;
   const heightOf = (section: number): number =>
     Math.max(...plans.map(({ rows }) => heightOfRows(rows.filter(({ row }) => row.section === section))));
   const bodies = plans.map((plan) => drawBody(plan, heightOf));
@@ -31,7 +34,8 @@ export function drawRulePair({ halves, firstDifference, colorTerms }: RulePair, 
       [
         textLine(name, { size: 14, isBold: true, color: i === 0 ? 'danger' : 'safe' }),
         diagram,
-        verdictBlock(verdict, halfWidth),
+        // Breaking a rule is no success, even if nothing unsafe follows from it.
+        verdictBlock(verdict, halfWidth, i === 0 ? 'ink' : 'safe'),
       ],
       8,
     );
@@ -46,14 +50,15 @@ export function drawRulePair({ halves, firstDifference, colorTerms }: RulePair, 
       0,
       { fill: 'selected-tint' },
     );
-  const shapes = [
-    ...(tint ? [tint] : []),
-    path(pathData`M${fullWidth / 2} 0V${height}`, { stroke: 'line', strokeWidth: 1 }),
-    ...columns.map((column, i) => at(i * (halfWidth + GUTTER), 0, column)),
-  ];
+  const tints = tint ? [tint] : [];
+  const divider = path(pathData`M${fullWidth / 2} 0V${height}`, { stroke: 'line', strokeWidth: 1 });
+  const shapes = [...tints, divider, ...columns.map((column, i) => at(i * (halfWidth + GUTTER), 0, column))];
+  const both = isStacked
+    ? stack(
+        columns.map((column) => ({ ...column, shapes: [...tints, ...column.shapes] })),
+        GUTTER,
+      )
+    : { width: fullWidth, height, shapes };
   const legend = legendOfSequences(halves.map(({ sequence }) => sequence));
-  return stack(
-    [{ width: fullWidth, height, shapes }, legendBlock({ ...legend, hasDifference: tint !== undefined }, fullWidth)],
-    8,
-  );
+  return stack([both, legendBlock({ ...legend, hasDifference: tint !== undefined }, fullWidth)], 8);
 }

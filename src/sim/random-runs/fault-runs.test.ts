@@ -80,7 +80,10 @@ function isCaught(disabledRule: DisabledRuleId): boolean {
   const firstSeed = FIRST_SEED[disabledRule] ?? 1;
   for (let seed = firstSeed; seed < firstSeed + 2000; seed++) {
     const { violations, livenessFailure } = simulateFaultRun(seed, { extraDisabledRules: [disabledRule] });
-    if (violations.length > 0 || livenessFailure !== '') return true;
+    if (violations.length > 0) return true;
+    // With any rule off, a known election deadlock counts as a failure, so the run must pass with an unrelated one.
+    const control = () => simulateFaultRun(seed, { extraDisabledRules: ['ignoresTransferTarget'] });
+    if (livenessFailure !== '' && control().livenessFailure === '') return true;
   }
   return false;
 }

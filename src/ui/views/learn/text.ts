@@ -92,7 +92,7 @@ export const learnText = {
   scenarioCount,
   scenariosOf: (count: number, title: string) => `${scenarioCount(count)} for ${title}`,
   otherScenarios: 'More scenarios',
-  otherScenariosHint: 'Open a prepared run in the Playground and change anything.',
+  otherScenariosHint: 'Read a prepared run, and try your own steps from any slide.',
 
   realBugs: {
     id: 'real-bugs',

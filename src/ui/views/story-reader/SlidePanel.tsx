@@ -90,7 +90,7 @@ function SlideText({ story, slide: { kind, question }, text }: Pick<Props, 'stor
   const { answers } = question.prompt;
   if (kind === 'answer' && answer?.kind === 'choice') {
     // A rule's id would be a button that opens the rule, which the reader can't show.
-    const explained = answers.map((option) => ({ ...option, because: withoutRuleIds(option.because) }));
+    const explained = answers.map((option) => ({ ...option, because: withoutRuleIds(option.because ?? '') }));
     return <OptionFeedback question={{ text: question.text, answers: explained }} option={answer.option} />;
   }
   const correctAnswer = correctAnswerText(question.prompt);

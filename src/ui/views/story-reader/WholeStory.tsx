@@ -1,5 +1,6 @@
 /** The last page of the reader: the story's figure, as Share exports it. This module loads on demand. */
 import { type ReactNode, useCallback, useMemo, useRef, useState } from 'react';
+import { loadRealBug } from '../../../content/scenarios/loader.ts';
 import { drawFigure, type FigureChoice } from '../../../figures/drawing/figure.ts';
 import type { Block } from '../../../figures/drawing/shapes.ts';
 import { alternativeTextOf } from '../../../figures/output/alternative-text.ts';
@@ -17,6 +18,7 @@ import { actions, type OpenLesson, useStore } from '../../store/index.ts';
 
 import styles from './reader.module.css';
 import { ReaderHeadline, ReaderPanel } from './ReaderCard.tsx';
+import { RealBugFacts } from './RealBugFacts.tsx';
 import { readerText } from './text.ts';
 
 type Kind = keyof typeof readerText.figureKinds;
@@ -53,7 +55,10 @@ const KINDS = (['story', 'pair'] as const).map((value) => ({ value, label: reade
 
 export function WholeStory({ story: { lesson, position, reader }, onClose, renderFrame }: Props): ReactNode {
   const { run, scenario, branches } = reader!.source;
-  const [kind, setKind] = useState<Kind>('story');
+  const [bug] = useAsyncResult(useCallback(async () => (await loadRealBug(scenario.name)) ?? null, [scenario]));
+  // A real bug's slides have shown the run without the rule, so its story ends with the comparison.
+  const [chosenKind, setKind] = useState<Kind>();
+  const kind = chosenKind ?? (bug ? 'pair' : 'story');
   const [figure] = useAsyncResult(useCallback(() => fetchFigure(lesson.title, kind), [lesson, kind]));
   const job = useExportJob();
   async function save({ choice, source }: Figure): Promise<string> {
@@ -73,13 +78,13 @@ export function WholeStory({ story: { lesson, position, reader }, onClose, rende
   );
   return renderFrame({
     headline: <ReaderHeadline text={readerText.wholeStory} />,
-    picture: <FittedFigure figure={figure} />,
+    picture: <FittedFigure figure={figure}>{bug && <RealBugFacts bug={bug} />}</FittedFigure>,
     panel: (
       <ReaderPanel textKey="" buttons={buttons}>
         {Boolean(run.options.disabledRules?.length) && (
           <ToggleGroup label={readerText.figureKind} choices={KINDS} value={kind} onChange={setKind} />
         )}
-        {scenario.name !== '' && <AboutScenario name={scenario.name} showsGoal />}
+        {scenario.name !== '' && bug === null && <AboutScenario name={scenario.name} showsGoal />}
         {branches !== null && scenario.text === '' && <p>{readerText.otherBranches}</p>}
         <ExportStatus {...job.state} />
       </ReaderPanel>
@@ -96,7 +101,14 @@ function drawWithin(choice: FigureChoice, width: number): Block {
   return usual.width > width && choice.kind === 'panels' ? drawFigure({ ...choice, layout: 'column' }, width) : usual;
 }
 
-function FittedFigure({ figure }: { readonly figure: Figure | null | undefined }): ReactNode {
+/** `children` scroll with the figure, above it. */
+function FittedFigure({
+  figure,
+  children,
+}: {
+  readonly figure: Figure | null | undefined;
+  readonly children: ReactNode;
+}): ReactNode {
   const box = useRef<HTMLDivElement>(null);
   const room = useSize(box, { width: MAX_WIDTH, height: 0 }).width;
   const choice = figure?.choice;
@@ -111,6 +123,7 @@ function FittedFigure({ figure }: { readonly figure: Figure | null | undefined }
       aria-busy={figure === undefined}
       tabIndex={0}
     >
+      {children}
       {choice && block && (
         <BlockPicture
           block={block}

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { lessonFromQuestion } from '../../../content/lessons/from-scenario.ts';
+import { splitAfterFirstSentence } from '../../../content/lessons/scenario-slides.ts';
 import { slidesOf } from '../../../content/lessons/slides.ts';
 import { defaultRun } from '../../../sim/index.ts';
 import { readerTextOf } from './slide-text.ts';
@@ -26,4 +27,13 @@ test('a sentence that is too long for any headline stays whole, under a heading'
   const note = `${LONG} ${LONG}.`;
   expect(textOf(note)).toEqual({ headline: 'A story', caption: note });
   expect(textOf(note, '')).toEqual({ headline: 'Slide 1', caption: note });
+});
+
+test.each([
+  ['S1 applies it. S2 waits.', 'S1 applies it'],
+  ['C votes for A. B is down.', 'C votes for A'],
+  ['A fault, e.g. S1 crashing, is fine. Go on.', 'A fault, e.g. S1 crashing, is fine'],
+  ['Compare S1 vs. S2 in Fig. A now. Go on.', 'Compare S1 vs. S2 in Fig. A now'],
+])('the first sentence of “%s”', (note, headline) => {
+  expect(splitAfterFirstSentence(note, '').headline).toBe(headline);
 });

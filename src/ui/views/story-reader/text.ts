@@ -14,5 +14,11 @@ export const readerText = {
   saveFigure: 'Save figure',
   figureKind: 'Figure',
   figureKinds: { story: 'The story', pair: 'Without and with the rule' },
+  realBug: {
+    whatWentWrong: (implementation: string) => `What went wrong in ${implementation}`,
+    modelDifferences: 'How our model differs',
+    report: 'The report on GitHub',
+    fix: 'The fix on GitHub',
+  },
   otherBranches: 'This story has other endings. To see them, choose “Try your own steps from here”, and then Branches.',
 } as const;
