@@ -169,6 +169,7 @@ const PAGE_GROUPS: readonly Group[] = [
       'src/ui/components/picture/FittedPicture.tsx',
       'src/ui/components/picture/SelectableTargets.tsx',
       'src/ui/components/picture/StepPicture.tsx',
+      'src/ui/app/keyboard/shortcut-variants.ts',
       'src/ui/components/stage/Stage.tsx',
       'src/content/lessons/picture-parts.ts',
       'src/ui/hooks/use-scene.ts',

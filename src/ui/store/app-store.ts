@@ -129,12 +129,12 @@ export function createAppStore(environment: StoreEnvironment, presentationEnviro
 
   // Links and presentation
   // The code that reads links loads on first use, because a URL without a hash doesn't need it.
-  const resolveLink: LinkResolver = async (hash) => {
+  const resolveLink: LinkResolver = async (hash, visited) => {
     const [{ createLinkResolver }, slices] = await Promise.all([
       import('./links/link-target.ts'),
       deferredSlices.load(),
     ]);
-    return createLinkResolver({ ...slices, environment, previousRun })(hash);
+    return createLinkResolver({ ...slices, environment, previousRun })(hash, visited);
   };
   const urlSync = createUrlSync({
     store,

@@ -1,5 +1,5 @@
 /** Selects the keyboard shortcuts of each layout from the table of actions. */
-import { type ActionContext, UI_ACTIONS, type UiAction } from '../../components/ui-actions/table.ts';
+import { UI_ACTIONS, type UiAction } from '../../components/ui-actions/table.ts';
 
 /** An action that has at least one key. */
 export type Shortcut = UiAction;
@@ -8,21 +8,3 @@ export const shortcuts: readonly Shortcut[] = UI_ACTIONS.filter(({ chords }) => 
 
 /** The shortcuts that also work on pages that don't show the simulation. */
 export const shortcutsOnEveryPage: readonly Shortcut[] = shortcuts.filter(({ scope }) => scope === 'everyPage');
-
-/**
- * Returns the shortcuts for a reduced view, such as the projector view or an embed: those of the 'page' group that are
- * listed as kept, and those of the other groups that are not excluded.
- */
-export const filterShortcuts = ({
-  excluded,
-  keptFromPageGroup,
-}: Record<'excluded' | 'keptFromPageGroup', readonly Shortcut['action'][]>): readonly Shortcut[] =>
-  shortcuts.filter(({ action, group }) =>
-    group === 'page' ? keptFromPageGroup.includes(action) : !excluded.includes(action),
-  );
-
-/** Returns a `map` callback that replaces the handler of the named shortcuts. `handler` can call the original one. */
-export const overrideShortcut =
-  (names: readonly Shortcut['action'][], handler: (context: ActionContext, original: Shortcut['run']) => void) =>
-  (shortcut: Shortcut): Shortcut =>
-    names.includes(shortcut.action) ? { ...shortcut, run: (context) => handler(context, shortcut.run) } : shortcut;

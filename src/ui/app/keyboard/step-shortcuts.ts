@@ -2,7 +2,8 @@
 import type { StepInput } from '../../../sim/steps/definitions.ts';
 import { actions } from '../../store/index.ts';
 import { goToItem, moveThroughSteps } from '../../views/step-list/items.ts';
-import { overrideShortcut, type Shortcut, shortcuts } from './shortcuts.ts';
+import { overrideShortcut } from './shortcut-variants.ts';
+import { type Shortcut, shortcuts } from './shortcuts.ts';
 
 const KEPT_FROM_TIME_GROUP: readonly Shortcut['action'][] = ['goToStart', 'goToEnd', 'undo', 'redo'];
 const EXCLUDED: readonly Shortcut['action'][] = [

@@ -24,6 +24,7 @@ import type { Scenarios } from '../scenarios/scenarios.ts';
 import type { ViewState } from '../view/state.ts';
 import { targetText } from './target-text.ts';
 import { linkText } from './text.ts';
+import { fromViewParams } from './view-params-reader.ts';
 
 export type LinkTarget =
   | { readonly kind: 'nothing' }
@@ -60,7 +61,13 @@ interface Dependencies {
   readonly loadRunInTextTab: (text?: string) => Promise<StoredRun>;
 }
 
-export type LinkResolver = (hash: string) => Promise<LinkTarget>;
+type RunTarget = Extract<LinkTarget, { kind: 'run' }>;
+
+/** `visited` is what the link led to earlier in this tab. `viewIn` gives the link's view, once its run is open. */
+export type LinkResolver = (
+  hash: string,
+  visited?: LinkTarget,
+) => Promise<Exclude<LinkTarget, RunTarget> | (RunTarget & { viewIn(state: RunState): Partial<ViewState> })>;
 
 export function createLinkResolver({
   environment,
@@ -127,7 +134,7 @@ export function createLinkResolver({
     };
   }
 
-  return async (hash) => {
+  async function resolve(hash: string): Promise<LinkTarget> {
     const link = await readLink(hash);
     const savedRun = previousRun.get();
     const isReloadWhileTyping = savedRun?.urlHash === hash && (link.kind !== 'page' || link.page === 'editor');
@@ -169,6 +176,12 @@ export function createLinkResolver({
       case 'scenario':
         return toReaderOrPlayground(await resolveScenarioLink(link, scenarios), hash, link.slide);
     }
+  }
+
+  return async (hash, visited) => {
+    const target = visited ?? (await resolve(hash));
+    if (target.kind !== 'run') return target;
+    return { ...target, viewIn: (state) => (target.viewState ? fromViewParams(target.viewState, state) : {}) };
   };
 }
 
@@ -235,7 +248,7 @@ async function resolveScenarioLink(
  * If the link is for the run that the browser saved on the last visit, as after a reload, adds that run's bookmarks and
  * scenario, which links leave out.
  */
-function withSavedExtras(target: Extract<LinkTarget, { kind: 'run' }>, previousRun: PreviousRun): LinkTarget {
+function withSavedExtras(target: RunTarget, previousRun: PreviousRun): LinkTarget {
   const savedRun = previousRun.get();
   const isSameRun =
     savedRun !== null &&

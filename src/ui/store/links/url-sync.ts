@@ -30,7 +30,7 @@ import type { LinkResolver, LinkTarget } from './link-target.ts';
 import type { RunHashWriter } from './link-writer.ts';
 import { FIELDS_AFFECTING_URL, loadRunEncoder, writeLessonHash } from './linked-state.ts';
 import { linkText } from './text.ts';
-import { fromViewParams, toViewParams } from './view-params.ts';
+import { toViewParams } from './view-params.ts';
 import { createVisitedRuns } from './visited-runs.ts';
 
 type State = NoticeState & ViewState & RunState & WelcomeState & LessonState;
@@ -351,7 +351,7 @@ export function createUrlSync({
     const url = environment.getFullUrl();
     if (!isFirstLink) rememberCurrentRun();
     const visitedRun = visitedRuns.get(hash);
-    const target = visitedRun ?? (await resolveLink(hash));
+    const target = await resolveLink(hash, visitedRun);
     if (!isCurrent()) return;
     if (target.kind === 'nothing') {
       followUrl(() => setState({ page: 'run' }));
@@ -372,7 +372,7 @@ export function createUrlSync({
       entryKind = 'lesson';
       return showLinkNotice(target.warning);
     }
-    const { storedRun, viewState } = target;
+    const { storedRun } = target;
     followUrl(() => setState({ page: 'run' }));
     entryKind = 'run';
     // A link opens paused, so that the recipient sees exactly what the sender saw.
@@ -385,7 +385,7 @@ export function createUrlSync({
     }
     if (!isCurrent()) return;
     if (problem !== '') return reportBrokenLink(linkText.cannotOpen(problem), { hash, url }, isFirstLink);
-    if (viewState !== null) setState(fromViewParams(viewState, getState()));
+    setState(target.viewIn(getState()));
     if (target.needsSummary) setState({ sharedCommands: getState().run?.commands ?? null });
     showLinkNotice(getState().embedded || !target.getNotice ? target.warning : target.getNotice(getState()));
   }

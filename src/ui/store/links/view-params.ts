@@ -1,16 +1,8 @@
-/** Converts between the view state and a link's view parameters. Default values are left out of the link. */
+/** Converts the view state to a link's view parameters. Default values are left out of the link. */
 import type { LinkViewState } from '../../../formats/link/index.ts';
-import type { RunState } from '../run/state.ts';
-import { PANEL_DESTINATIONS } from '../view/panel-destinations.ts';
-import type { PanelDestination, Selection, ViewState } from '../view/state.ts';
+import type { Selection, ViewState } from '../view/state.ts';
 import { selectShowsSteps } from '../view/step-mode.ts';
 import { NO_SERVER } from '../../geometry/server-ids.ts';
-
-/**
- * The values of `tab`. Any other value, such as `inspect` in old links, opens Details. A link never opens the editor
- * for a scenario's notes, because the notes could give away the answer to a question.
- */
-const TABS: readonly PanelDestination[] = ['why', 'events', 'safety', 'settings', 'network', 'options', 'rules'];
 
 export function toViewParams(state: ViewState): LinkViewState {
   const { historyView, viewIfOnlyOneFits, panelTab, settingsSection, selection, viewpointServer, selectedRule } = state;
@@ -24,20 +16,6 @@ export function toViewParams(state: ViewState): LinkViewState {
     ...(selectionParam && { selection: selectionParam }),
     ...(viewpointServer !== NO_SERVER && { viewAsServer: viewpointServer }),
     ...(selectedRule !== '' && { rule: selectedRule }),
-  };
-}
-
-/** Ignores references to anything that doesn't exist in this run. */
-export function fromViewParams(params: LinkViewState, state: RunState): Partial<ViewState> {
-  const { view, tab, selection = '', viewAsServer = NO_SERVER, rule = '' } = params;
-  return {
-    historyView: view === 'space-time' ? 'spaceTime' : 'timeline',
-    viewIfOnlyOneFits: view === 'logs' ? 'logs' : 'cluster',
-    ...PANEL_DESTINATIONS[TABS.find((candidateTab) => candidateTab === tab) ?? 'details'],
-    selection: readSelection(selection, state) ?? { kind: 'none' },
-    viewpointServer: viewAsServer <= state.serverCount ? viewAsServer : NO_SERVER,
-    selectedRule: rule,
-    isPanelOverSteps: tab !== undefined || selection !== '',
   };
 }
 
@@ -60,27 +38,3 @@ function selectionText(selection: Selection): string | undefined {
       return `e${selection.event}`;
   }
 }
-
-/** Returns null if the run has no such item. An entry is identified by its server and index in the current logs. */
-function readSelection(text: string, { serverCount, logs, recordedEnd, network }: RunState): Selection | null {
-  const client = Number(/^C(\d+)$/i.exec(text)?.[1]);
-  if (client >= 1 && client <= network.clients.length) return { kind: 'client', client };
-  const [, server, otherServer, index] = /^S(\d+)(?:-S(\d+)|:(\d+))?$/i.exec(text) ?? [];
-  const [, letter, number] = /^([me])(\d+)$/i.exec(text) ?? [];
-  if (letter?.toLowerCase() === 'm') return { kind: 'message', message: Number(number) };
-  if (letter !== undefined)
-    return Number(number) < recordedEnd.events ? { kind: 'event', event: Number(number) } : null;
-  if (server === undefined || !isServer(Number(server), serverCount)) return null;
-  const from = Number(server);
-  if (otherServer !== undefined) {
-    const to = Number(otherServer);
-    return isServer(to, serverCount) && to !== from ? { kind: 'link', from, to } : null;
-  }
-  if (index === undefined) return { kind: 'server', server: from };
-  // `logs.rows` has a row per server, which starts at log index `logs.first` and holds positions in `logs.entries`.
-  const entryPosition = logs.rows[from]?.[Number(index) - logs.first] ?? -1;
-  const entry = logs.entries[entryPosition];
-  return entry === undefined ? null : { kind: 'entry', server: from, index: entry.index, term: entry.term };
-}
-
-const isServer = (id: number, serverCount: number) => id >= 1 && id <= serverCount;
