@@ -55,7 +55,7 @@ test('on a low phone, each slide of Figure 8 shows its picture with its text', a
       await expectAccessible(page);
       await button(page, 'Show answer').click();
     }
-    await button(page, 'Next').click();
+    await button(page, slide < 18 ? 'Next' : 'Finish').click();
   }
   await expect(button(page, 'Back to slide 18')).toBeVisible();
 });

@@ -96,7 +96,12 @@ export function lessonFromScenario(
       ...((slide.figure ?? decidingSlide.figure) && { figure: decidingSlide.figure }),
       showEventsSinceMarker: findFirstMarkerToShow(focus, shownSteps.slice(0, position + 1)),
     };
-    const speakerNotes = replacesDecidingSlide ? story[decidingStep]!.note : '';
+    // The notes that the answer's slide stands for
+    const mergedEnd = (shownSteps[position + 1] ?? story.length) + Number(replacesDecidingSlide);
+    const speakerNotes = story
+      .slice(i + 1, mergedEnd)
+      .map(({ note }) => note)
+      .join(' ');
     return [{ ...lessonStep, speakerNotes, question: { ...question, answerSlide } }];
   });
   return {

@@ -77,12 +77,13 @@ function needsCommands(panels: readonly Panel[], cells: readonly Cell[]): boolea
 const cellsIn = (panels: readonly Panel[]): readonly Cell[] =>
   panels.flatMap(({ servers }) => servers.flatMap(({ cells }) => cells));
 
-export function planGrid({ panels, colorTerms, sequence }: Story, mayShowCommands = true): PanelGrid {
+/** By default, entries show their commands only if the story needs them. */
+export function planGrid({ panels, colorTerms, sequence }: Story, withCommands?: boolean): PanelGrid {
   const [coloring, cells] = [coloringOf(colorTerms), cellsIn(panels)];
   const servers = panels.flatMap((panel) => panel.servers);
   const hasClients = sequence.parties.some((party) => party < 0);
   const showsCommands =
-    mayShowCommands &&
+    withCommands ??
     (hasClients ||
       needsCommands(
         panels,

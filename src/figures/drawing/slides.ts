@@ -202,8 +202,8 @@ const MIN_ROW_PITCH = 25;
 /** With fewer servers on a page, there would be little to compare. */
 const MIN_SERVERS_PER_PAGE = 3;
 
-function gridWithin(story: Story, width: number): PanelGrid {
-  const grid = planGrid(story);
+function gridWithin(story: Story, width: number, withCommands?: true): PanelGrid {
+  const grid = planGrid(story, withCommands);
   return widthOfGrid(grid) <= width ? grid : planGrid(story, false);
 }
 
@@ -213,7 +213,7 @@ const MIN_SHEET_WIDTH = 240;
 
 /** Draws one log panel, with its messages below it. All panels of a story have the same width. */
 export function drawPanelSheet(story: Story, section: number, width: number): Block {
-  const [grid, panel] = [gridWithin(story, width), story.panels[section]!];
+  const [grid, panel] = [gridWithin(story, width, true), story.panels[section]!];
   const size = Math.max(widthOfGrid(grid), MIN_SHEET_WIDTH);
   const logs = beside([drawServerNames(grid), drawLogs(panel, grid)]);
   const centered = { ...logs, width: size, shapes: [at((size - widthOfGrid(grid)) / 2, 0, logs)] };

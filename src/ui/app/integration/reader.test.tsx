@@ -67,6 +67,11 @@ describe.each([
     await user.click(button('Try your own steps from here'));
     await waitUntil(() => expect(stepsPanel()).toHaveTextContent('B restarts without its vote.'));
     await waitUntil(() => expect(stepsPanel()).not.toHaveTextContent('B votes again'));
+    await user.click(button('Write'));
+    await user.click(button('Back to the story'));
+    await expectHeadline('(b)');
+    await user.click(button('Try your own steps from here'));
+    await waitUntil(() => expect(stepsPanel()).toHaveTextContent('Write x=1'));
     await user.click(button('Back to the story'));
     await expectHeadline('(b)');
     await user.click(button('Next'));
@@ -77,7 +82,7 @@ describe.each([
 test('the story ends with its figure, which has every caption', async () => {
   await renderApp(`${linkOf(STORY)}?slide=3`);
   await expectHeadline('(c)');
-  await user.click(button('Next'));
+  await user.click(button('Finish'));
   await waitUntil(() =>
     expect(within(screen.getByRole('group', { name: 'Figure' })).getByRole('img')).toHaveAccessibleName(
       /A wins term 1.*B votes again in term 1/,
@@ -103,6 +108,27 @@ test('an author who reloads at the start of a story stays in the editor', async 
   await reload();
   await waitUntil(() => expect(stepsPanel()).toHaveTextContent('B votes again in term 1.'));
   expect(isInReader()).toBe(false);
+});
+
+test('the address bar’s link keeps the author in the editor, and shows others that caption’s slide', async () => {
+  const startLink = await completeLink();
+  await press('Escape', 'End');
+  await advanceTime(1000);
+  const { hash } = window.location;
+  await reload();
+  await waitUntil(() => expect(stepsPanel()).toBeVisible());
+  await renderApp(hash, { emptyStorage: true });
+  await expectHeadline('(c) B votes again');
+  await press('Home');
+  await expectHeadline('(a)');
+  expect(window.location.hash).toBe(startLink);
+});
+
+test('an answer also tells the notes that have no slide of their own', async () => {
+  await renderApp('#split-vote?slide=4', { reducedMotion: true });
+  await waitUntil(() => expect(region('Story')).not.toHaveTextContent('called a split vote'));
+  await user.click(button('Show answer'));
+  expect(region('Story')).toHaveTextContent(/called a split vote.*randomly chosen.*no data was lost/);
 });
 
 test('reading and closing a story keeps the stored run', async () => {

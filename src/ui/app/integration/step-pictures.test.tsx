@@ -70,7 +70,7 @@ test('the Playground leads to the reader, whose picture doesn’t answer the ope
   expect(picture()).not.toHaveTextContent('no majority');
   await press('ArrowRight');
   await pictureIsComplete();
-  expect(region('Story')).toHaveTextContent('Correct answer');
+  expect(region('Story')).toHaveTextContent('so far only S1 has it');
 });
 
 describe('the paging keys', () => {

@@ -28,11 +28,14 @@ export type StoryReader = ReturnType<typeof createStoryReader>;
 export function createStoryReader({ store, notices, pages, runs, runSerializer, scenarios, lessons }: Dependencies) {
   const { getState, setState } = store;
 
-  /** `run` must have a story, and `link` may name one of its slides. Resolves with '', or with an error message. */
+  /** `run` must have a story, and `link` is the link to its start. It may name a slide, and a linked run may be at a caption.
+ Resolves with '', or with an error message. */
   async function open(run: StoredRun, link: string, openMode: LessonOpenMode): Promise<string> {
     const { storyLink: hash, slide = 1 } = splitSlideLink(link);
+    const linkedEvents = openMode === 'pushHistoryEntry' ? 0 : (run.events ?? 0);
+    const isAtCaption = linkedEvents > run.run.options.servers;
     const { lesson: openLesson, page } = getState();
-    if (openLesson?.reader?.hash === hash && page === 'run') {
+    if (openLesson?.reader?.hash === hash && page === 'run' && !isAtCaption) {
       lessons.actions.goToLessonStep(slide - 1);
       return '';
     }
@@ -58,7 +61,11 @@ export function createStoryReader({ store, notices, pages, runs, runSerializer, 
         exitPage: isFromLink || page === 'run' ? 'learn' : page,
       } as const;
       const origin = { isFromScenario: true, sourceScenario: scenario, sourceRun: run, reader };
-      return await lessons.start(lesson, slide - 1, origin, needsOpenRun ? 'initialLoad' : openMode);
+      const lessonRun = isAtCaption ? (await lessons.actions.fetchLessonRuns(lesson))?.['scenario'] : undefined;
+      const step = lessonRun
+        ? lesson.steps.findIndex(({ id }) => lessonRun.momentOf(id)?.events === linkedEvents)
+        : slide - 1;
+      return await lessons.start(lesson, step, origin, needsOpenRun ? 'initialLoad' : openMode);
     } finally {
       setState({ isOpeningStory: false });
     }

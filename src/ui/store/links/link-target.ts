@@ -7,6 +7,7 @@ import type { ParsedLink, LinkViewState, PageLinkTarget, SharedRun } from '../..
 import { scenarioOfLink } from '../../../formats/link/linked-scenario.ts';
 import { PLAN_SECTION_PREFIX } from '../../../formats/link/page-paths.ts';
 import { isTaskLink, readLink } from '../../../formats/link/reader.ts';
+import { writeRunLink } from '../../../formats/link/writer.ts';
 import { closestMatch } from '../../../formats/scenario/values/suggestions.ts';
 import { defaultRun, SIMULATOR_VERSION } from '../../../sim/index.ts';
 import { deepEqual } from '../deep-equal.ts';
@@ -118,20 +119,34 @@ export function createLinkResolver({
   /** A story opens in the reader, unless its link asks for a moment or a view, or has more than the story's commands. */
   function toReaderOrPlayground(target: LinkTarget, hash: string, slide: number | undefined): LinkTarget {
     if (target.kind !== 'run') return target;
-    const { storedRun, viewState, warning } = target;
+    const { storedRun, viewState } = target;
     const { run, at, events = Infinity, scenario } = storedRun;
     const isAtStart = at === 0 && events <= run.options.servers && deepEqual(viewState ?? {}, {});
     // An embed chooses between its own slides and its player.
     const wantsReader = isAtStart && (slide !== undefined || !environment.isEmbeddedPage());
     const isStory = scenario?.story.length && !storedRun.showsText && deepEqual(scenario.commands, run.commands);
-    if (!wantsReader || !isStory) return withSavedExtras(target, previousRun);
+    return wantsReader && isStory ? toReader(target, hash) : withSavedExtras(target, previousRun);
+  }
 
-    return {
-      kind: 'lesson',
-      warning,
-      open: async (isFirstLink) =>
-        (await loadReader()).open(storedRun, hash, isFirstLink ? 'initialLoad' : 'keepHistoryEntry'),
-    };
+  const toReader = ({ storedRun, warning }: RunTarget, hash: string): LinkTarget => ({
+    kind: 'lesson',
+    warning,
+    open: async (isFirstLink) =>
+      (await loadReader()).open(storedRun, hash, isFirstLink ? 'initialLoad' : 'keepHistoryEntry'),
+  });
+
+  /**
+   * Authors also send the link in their address bar, which is usually at a caption. Its recipient gets that caption's
+   * slide, but the author, whose browser has the run, stays in the Playground. Returns the hash of the story's start.
+   */
+  async function findStartOfReadableStory(target: LinkTarget, sharedRun: SharedRun): Promise<string | null> {
+    const { run, story, moment, viewState } = sharedRun;
+    const start = { events: run.options.servers, now: 0 };
+    const isAtCaption = typeof story === 'object' && story.some((step) => deepEqual(step.moment, moment));
+    if (target.kind !== 'run' || !isAtCaption || moment.events <= start.events || !deepEqual(viewState, {}))
+      return null;
+    if (environment.isEmbeddedPage() || deepEqual(previousRun.get()?.run, target.storedRun.run)) return null;
+    return (await writeRunLink({ ...sharedRun, moment: start })).slice('#'.length);
   }
 
   async function resolve(hash: string): Promise<LinkTarget> {
@@ -165,8 +180,13 @@ export function createLinkResolver({
           open: (isFirstLink) => lessons.openAt(lesson, step, isFirstLink ? 'initialLoad' : 'keepHistoryEntry'),
         };
       }
-      case 'run':
-        return toReaderOrPlayground(await resolveRunLink(link), hash, link.slide);
+      case 'run': {
+        const target = await resolveRunLink(link);
+        const startHash = await findStartOfReadableStory(target, link.sharedRun);
+        return startHash === null
+          ? toReaderOrPlayground(target, hash, link.slide)
+          : toReader(target as RunTarget, startHash);
+      }
       case 'steps': {
         const loaded = await scenarios.loadTextRun(link.text);
         // The Text tab shows each error at its line.

@@ -84,12 +84,14 @@ export function createDetour({
       if (lesson && !presenting && !embedded) {
         const source = lesson.reader?.source;
         const { at, events } = run;
-        if (!(await switchTo(source ? { ...source, at, events } : run, true))) return;
+        const kept = source && keptRuns.get(pictureOf(lesson))?.end;
+        if (!(await switchTo(kept ?? (source ? { ...source, at, events } : run), true))) return;
+        whatIfStart = source ? run : null;
         setState({ placeToReturnTo: { lesson, run: null, isSelfStudy: true }, isScenarioStarted: true });
         // The captions of the later steps would be false after the reader's own. Undo brings those steps back.
         const laterCommands = source?.run.commands.slice(run.run.commands.length) ?? [];
         const [nextStepId] = laterCommands.flatMap(({ name, args }) => (name === 'step' ? args.id : []));
-        if (nextStepId !== undefined) await stepActions.deleteStep(nextStepId, true);
+        if (nextStepId !== undefined && !kept) await stepActions.deleteStep(nextStepId, true);
         return;
       }
       const placeToReturnTo = { lesson, run: runSerializer.getCurrent(), startEvents: run.events };

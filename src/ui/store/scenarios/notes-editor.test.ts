@@ -81,6 +81,7 @@ test('a note belongs to the branch where it was written, and is included in save
 
   const { hash } = (await actions.fetchLink('moment'))!;
   const receiver = await startTestStore((environment) => (environment.hash = hash.replace(/^#/, '')));
+  await leaveReader(receiver);
   expect(receiver.state().scenario).toMatchObject({ branch, story: [{ note: 'S1 is down' }] });
   expect([getCurrentStoryStepIndex(receiver.state()), countEventsSharedWithScenario(receiver.state())]).toEqual([
     0,

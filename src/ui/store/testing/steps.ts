@@ -2,6 +2,7 @@
 import { expect } from 'vitest';
 import type { StepInput } from '../../../sim/steps/definitions.ts';
 import { flushPromises } from './environment.ts';
+import { leaveReader } from './scenarios.ts';
 import { startTestStore, type TestStore } from './test-store.ts';
 
 export async function take({ actions }: TestStore, step: StepInput, note = ''): Promise<void> {
@@ -24,5 +25,7 @@ export async function reload({ environment }: TestStore): Promise<TestStore> {
 
 export async function openLinkOf({ actions }: TestStore): Promise<TestStore> {
   const { hash } = (await actions.fetchLink('moment'))!;
-  return startTestStore((environment) => (environment.hash = hash.slice(1)));
+  const page = await startTestStore((environment) => (environment.hash = hash.slice(1)));
+  await leaveReader(page);
+  return page;
 }

@@ -12,10 +12,11 @@ import { Button, icons } from '../../kit/controls/index.ts';
 import { asTyped } from '../../kit/jsx/shown-text.ts';
 import { actions, type OpenLesson, useStore } from '../../store/index.ts';
 import { previousSlidePosition } from '../../store/presentation/slide-positions.ts';
-import { answerQuestion, goBack, hasOpenQuestion, isPlayingTowardSlide } from './navigation.ts';
+import { answerQuestion, goBack, hasOpenQuestion, isAtEnd, isPlayingTowardSlide } from './navigation.ts';
 import styles from './reader.module.css';
 import { ReaderPanel } from './ReaderCard.tsx';
 import { readerText } from './text.ts';
+import { useRealBug } from './use-real-bug.ts';
 
 interface Props {
   readonly story: OpenLesson;
@@ -34,8 +35,20 @@ interface Props {
 export function SlidePanel({ story, slide, text, warning, violation, onNext, children }: Props): ReactNode {
   const isMoving = isPlayingTowardSlide(story);
   const playing = useStore((state) => state.playing);
-  const nextLabel = isMoving ? readerText.skipAhead : hasOpenQuestion(story) ? readerText.showAnswer : readerText.next;
-  const announcement = [text.headline, text.caption, hasOpenQuestion(story) ? slide.question!.text : '', violation];
+  const nextLabel = isMoving
+    ? readerText.skipAhead
+    : hasOpenQuestion(story)
+      ? readerText.showAnswer
+      : isAtEnd(story)
+        ? readerText.finish
+        : readerText.next;
+  const bug = useRealBug(story);
+  const announcement = [
+    text.headline,
+    text.caption,
+    hasOpenQuestion(story) ? slide.question!.text : slide.kind === 'answer' && slide.caption,
+    violation,
+  ];
   const buttons = (
     <>
       <Button variant="quiet" className={styles.tryOwnSteps} onClick={() => actions.startDetour('run')}>
@@ -62,6 +75,7 @@ export function SlidePanel({ story, slide, text, warning, violation, onNext, chi
       ) : (
         <SlideText {...{ story, slide, text }} />
       )}
+      {bug && slide.step === 0 && <p className={styles.remark}>{readerText.realBug.introduction}</p>}
       {violation !== '' && (
         <p className={styles.warning}>
           <AuthorText text={violation} />
@@ -91,7 +105,12 @@ function SlideText({ story, slide: { kind, question }, text }: Pick<Props, 'stor
   if (kind === 'answer' && answer?.kind === 'choice') {
     // A rule's id would be a button that opens the rule, which the reader can't show.
     const explained = answers.map((option) => ({ ...option, because: withoutRuleIds(option.because ?? '') }));
-    return <OptionFeedback question={{ text: question.text, answers: explained }} option={answer.option} />;
+    return (
+      <>
+        <OptionFeedback question={{ text: question.text, answers: explained }} option={answer.option} />
+        {caption}
+      </>
+    );
   }
   const correctAnswer = correctAnswerText(question.prompt);
   if (kind === 'answer')
@@ -100,6 +119,9 @@ function SlideText({ story, slide: { kind, question }, text }: Pick<Props, 'stor
         {!`${text.headline}.`.includes(correctAnswer) && (
           <AnswerVerdict isCorrect hasBoldLabel label={questionText.correctAnswer} text={correctAnswer} />
         )}
+        <p>
+          <AuthorText text={withoutRuleIds(question.because)} />
+        </p>
         {caption}
       </>
     );

@@ -1,6 +1,6 @@
 /** The last page of the reader: the story's figure, as Share exports it. This module loads on demand. */
 import { type ReactNode, useCallback, useMemo, useRef, useState } from 'react';
-import { loadRealBug } from '../../../content/scenarios/loader.ts';
+
 import { drawFigure, type FigureChoice } from '../../../figures/drawing/figure.ts';
 import type { Block } from '../../../figures/drawing/shapes.ts';
 import { alternativeTextOf } from '../../../figures/output/alternative-text.ts';
@@ -20,6 +20,7 @@ import styles from './reader.module.css';
 import { ReaderHeadline, ReaderPanel } from './ReaderCard.tsx';
 import { RealBugFacts } from './RealBugFacts.tsx';
 import { readerText } from './text.ts';
+import { useRealBug } from './use-real-bug.ts';
 
 type Kind = keyof typeof readerText.figureKinds;
 
@@ -53,9 +54,10 @@ interface Props {
 
 const KINDS = (['story', 'pair'] as const).map((value) => ({ value, label: readerText.figureKinds[value] }));
 
-export function WholeStory({ story: { lesson, position, reader }, onClose, renderFrame }: Props): ReactNode {
+export function WholeStory({ story, onClose, renderFrame }: Props): ReactNode {
+  const { lesson, position, reader } = story;
   const { run, scenario, branches } = reader!.source;
-  const [bug] = useAsyncResult(useCallback(async () => (await loadRealBug(scenario.name)) ?? null, [scenario]));
+  const bug = useRealBug(story);
   // A real bug's slides have shown the run without the rule, so its story ends with the comparison.
   const [chosenKind, setKind] = useState<Kind>();
   const kind = chosenKind ?? (bug ? 'pair' : 'story');

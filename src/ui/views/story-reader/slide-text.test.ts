@@ -18,9 +18,9 @@ test('the first sentence is the headline, even if a projected slide has no room 
   expect(textOf(`${LONG}. That is unsafe.`)).toEqual({ headline: LONG, caption: 'That is unsafe.' });
 });
 
-test('the sentences stay in their order, although a projected slide has the last one as its headline', () => {
+test('a headline from a later sentence leaves the note in its order', () => {
   const note = 'S5 loses term 2. S5 then wins term 3.';
-  expect(textOf(note)).toEqual({ headline: 'S5 loses term 2', caption: 'S5 then wins term 3.' });
+  expect(textOf(note)).toEqual({ headline: 'S5 then wins term 3', caption: note });
 });
 
 test('a sentence that is too long for any headline stays whole, under a heading', () => {

@@ -9,11 +9,14 @@ const MAX_HEADLINE_LENGTH = 150;
 /** Returns the slide's text. The story's title is the headline only if nothing else can be, because the bar has it too. */
 export function readerTextOf({ title, steps }: Lesson, slide: Slide): Pick<Slide, 'headline' | 'caption'> {
   const { kind, headline, caption, question } = slide;
-  if (kind === 'answer') return { headline, caption: withoutRuleIds(caption) };
-  const note = withoutRuleIds(steps[slide.step]!.text);
-  if (headline === title && note === '' && question) return { headline: question.text, caption: '' };
-  // The text is right below the headline here, so a headline from a later sentence would put the events out of order.
-  return headline === title || note.indexOf(headline) > 0
-    ? splitAfterFirstSentence(note, title || `Slide ${slide.step + 1}`, MAX_HEADLINE_LENGTH)
-    : { headline, caption: withoutRuleIds(caption) };
+  const { text, speakerNotes = '' } = steps[slide.step]!;
+  // An answer's slide stands for the notes up to the outcome, which a presenter tells aloud.
+  if (kind === 'answer') return { headline, caption: withoutRuleIds(speakerNotes).replace(`${headline}.`, '').trim() };
+  const note = withoutRuleIds(text);
+  if (headline === title)
+    return note === '' && question
+      ? { headline: question.text, caption: '' }
+      : splitAfterFirstSentence(note, title || `Slide ${slide.step + 1}`, MAX_HEADLINE_LENGTH);
+  // The headline describes the picture. If it is a later sentence, only the whole note has the events in their order.
+  return { headline, caption: note.indexOf(headline) > 0 && question === null ? note : withoutRuleIds(caption) };
 }

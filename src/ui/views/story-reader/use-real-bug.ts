@@ -1,0 +1,11 @@
+import { useCallback } from 'react';
+import type { RealBug } from '../../../content/real-bugs/index.ts';
+import { loadRealBug } from '../../../content/scenarios/loader.ts';
+import { useAsyncResult } from '../../components/page/use-async-result.ts';
+import type { OpenLesson } from '../../store/index.ts';
+
+/** Null if the story is not a real bug, and undefined until that is known. */
+export function useRealBug({ reader }: OpenLesson): RealBug | null | undefined {
+  const { name } = reader!.source.scenario;
+  return useAsyncResult(useCallback(async () => (await loadRealBug(name)) ?? null, [name]))[0];
+}
