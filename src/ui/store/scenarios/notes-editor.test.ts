@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { whyQuestionIncomplete } from '../../../formats/multiple-choice.ts';
 import { readStoredRun } from '../run/stored-run-reader.ts';
 import { flushPromises } from '../testing/environment.ts';
+import { leaveReader } from '../testing/scenarios.ts';
 import { startTestStore } from '../testing/test-store.ts';
 import { getCurrentStoryStepIndex } from '../run/story.ts';
 import { countEventsSharedWithScenario } from '../../../formats/scenario/story-on-branch.ts';
