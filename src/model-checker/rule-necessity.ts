@@ -132,6 +132,8 @@ const NECESSITIES: Readonly<Record<DisabledRuleId, NecessityFactory>> = {
     },
   ),
   commitsByCount: violates('leaderCompleteness', 14, { term: 4, writes: 2 }),
+  comparesLengthFirst: violates('leaderCompleteness', 11, { term: 3, writes: 3 }),
+  dropsUncommitted: violates('leaderCompleteness', 6, { term: 2, writes: 1 }),
   installsOlder: violates(
     'applyOrder',
     12,
@@ -268,6 +270,16 @@ const NECESSITIES: Readonly<Record<DisabledRuleId, NecessityFactory>> = {
     'livenessOnly',
     'A new voter can block all commits until its log has caught up.',
     'added-behind',
+  ),
+  needsEveryone: notSearchable(
+    'livenessOnly',
+    'While any server is down, no leader is elected and no entry is committed.',
+    AVAILABILITY_COUNTEREXAMPLES,
+  ),
+  inheritedNeedsEveryone: notSearchable(
+    'livenessOnly',
+    'While any server is down, a leader with an entry from an earlier term may be unable to commit anything.',
+    AVAILABILITY_COUNTEREXAMPLES,
   ),
 };
 

@@ -13,6 +13,9 @@ import type { StepInput } from '../../sim/steps/definitions.ts';
 import { addressOf } from '../../sim/steps/messages.ts';
 import { type Branches, shownHistory } from '../branches/branch.ts';
 import { playSteps, tryStep } from './steps.ts';
+import { WRONG_FIXES } from '../../raft/disabled-rules/wrong-fixes.ts';
+
+const LISTED_RULES = DISABLED_RULE_IDS.filter((id) => !(id in WRONG_FIXES));
 
 const WEIGHTS = {
   elect: 7,
@@ -151,7 +154,7 @@ function randomCluster(seed: number, random: RandomSource): Run {
     noop: oneIn(2, random),
     sessions: oneIn(4, random),
     maxEntries: pickRandom([1, 64, 64], random),
-    disabledRules: oneIn(5, random) ? [pickRandom(DISABLED_RULE_IDS, random)] : [],
+    disabledRules: oneIn(5, random) ? [pickRandom(LISTED_RULES, random)] : [],
     settings: { ...base.options.settings, ...(oneIn(2, random) && pickRandom(faults, random)) },
   };
   return { ...base, clock: 'manual', options };

@@ -122,6 +122,11 @@ export const CANDIDATE_RULE_TEXT: RuleNarrations = {
         (me, votes, voterCount) =>
           richText`${serverRef(me)} has only ${votes} of ${voterCount} votes, which is not a majority. ${disabledRuleNote('halfIsEnough')}`,
       ),
+      ...textFromFacts(
+        ['majority', 'of'],
+        (me, votes, voterCount) =>
+          richText`${serverRef(me)} has ${votes} of ${voterCount} votes, but waits for every server. ${disabledRuleNote('needsEveryone')}`,
+      ),
     ],
     outcomesExplainedWhenDisabled: ['countsVote', 'becomesLeader'],
   },
@@ -140,6 +145,12 @@ export const CANDIDATE_RULE_TEXT: RuleNarrations = {
       (me, term, nextIndex) =>
         richText`As the new leader of term ${termRef(term)}, ${serverRef(me)} sets nextIndex to ${nextIndex} and matchIndex to 0 for every follower.`,
     ),
+    whenDisabled: textFromFacts(
+      ['from'],
+      (me, from) =>
+        richText`${serverRef(me)} deletes its entries from index ${from} on. ${disabledRuleNote('dropsUncommitted')}`,
+    ),
+    outcomesExplainedWhenDisabled: ['becomesLeader'],
   },
   // No-op entry
   'EL-6': {

@@ -11,6 +11,8 @@ import {
   SAFETY_COUNTEREXAMPLES,
   writeAndReplicate,
 } from '../../raft/testing/safety-counterexamples.ts';
+import { AVAILABILITY_COUNTEREXAMPLES } from '../../raft/testing/availability-counterexamples.ts';
+import { WRONG_FIXES } from '../../raft/disabled-rules/wrong-fixes.ts';
 import { logToNotation } from '../../raft/testing/logs.ts';
 import { overridesDisabling } from '../../raft/disabled-rules/overrides.ts';
 import { randomArgs, randomCommand } from '../../sim/random-runs/random-commands.ts';
@@ -30,6 +32,7 @@ import { sentencesOf } from './event-sentence.ts';
 type ScriptedRun = Pick<SafetyCounterexample, 'disabledRule' | 'setup' | 'run'>;
 /** Runs for the disabled rules that have no safety counterexample. Each id names the resulting bug. */
 const EXTRA_RUNS: readonly ScriptedRun[] = [
+  ...AVAILABILITY_COUNTEREXAMPLES.filter(({ disabledRule }) => disabledRule in WRONG_FIXES),
   {
     disabledRule: 'wantsLongerLog',
     setup: { servers: 3, logs: ['1', '1', ''] },

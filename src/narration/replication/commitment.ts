@@ -125,8 +125,13 @@ export const COMMITMENT_RULE_TEXT: RuleNarrations = {
         (me, to, copies, voterCount) =>
           richText`${serverRef(me)} counts replicas of entry ${to} on only ${copies} of ${voterCount} servers, which is not a majority. ${disabledRuleNote('halfIsEnough')}`,
       ),
+      ...textFromFacts(
+        ['index', 'majority'],
+        (me, index, copies) =>
+          richText`${replicaCountText(me, copies, index)}, but waits for every server. ${disabledRuleNote('needsEveryone')}`,
+      ),
     ],
-    outcomesExplainedWhenDisabled: ['commits'],
+    outcomesExplainedWhenDisabled: ['commits', 'countsReplica', 'cannotCommitOlderTerm'],
   },
   // Indirect commit
   'CM-2': {

@@ -5,6 +5,7 @@
 import type { RuleId } from '../../raft/catalog/index.ts';
 import type { DisabledRule } from '../../raft/disabled-rules/define.ts';
 import { DISABLED_RULE_IDS, DISABLED_RULES, type DisabledRuleId } from '../../raft/disabled-rules/index.ts';
+import { WRONG_FIXES } from '../../raft/disabled-rules/wrong-fixes.ts';
 
 interface DisabledRuleDescription {
   /** What servers do instead, as a sentence without a period. */
@@ -206,6 +207,22 @@ const DESCRIPTIONS: Readonly<Record<DisabledRuleId, DisabledRuleDescription>> = 
     label: 'A restarted server votes immediately, although a lease may depend on it',
     help: 'A restarted server does not remember when it last heard from a leader, so it waits for the minimum election timeout before it votes.',
   },
+  needsEveryone: {
+    label: 'Every decision needs all servers',
+    help: 'A majority is enough to elect a leader and to commit an entry. Otherwise, one crashed server stops the whole cluster.',
+  },
+  comparesLengthFirst: {
+    label: 'A voter compares the lengths of logs before their last terms',
+    help: 'A voter compares the last terms first, because an isolated leader can append any number of entries that are never committed.',
+  },
+  dropsUncommitted: {
+    label: 'A new leader deletes the entries after its commitIndex',
+    help: 'A new leader keeps its whole log, because the previous leader may have committed an entry without telling it.',
+  },
+  inheritedNeedsEveryone: {
+    label: 'A leader commits an entry from an earlier term only once every server stores it',
+    help: 'Committing an entry from the current term also commits all earlier entries. Otherwise, one crashed server can block every commit.',
+  },
 };
 
 export interface DisabledRuleText extends Omit<DisabledRule, 'replacement'>, DisabledRuleDescription {
@@ -217,6 +234,8 @@ export function disabledRuleText(id: DisabledRuleId): DisabledRuleText {
   return { id, ...disabledRule, ...DESCRIPTIONS[id] };
 }
 
-/** Returns the ways in which a rule can be disabled. Most rules have none. */
-export const waysToDisableRule = (rule: RuleId): readonly DisabledRuleText[] =>
-  DISABLED_RULE_IDS.filter((id) => DISABLED_RULES[id].rule === rule).map(disabledRuleText);
+/** Returns the ways in which a rule can be disabled. Most rules have none. A wrong fix is listed only while it is in use. */
+export const waysToDisableRule = (rule: RuleId, inUse: readonly DisabledRuleId[] = []): readonly DisabledRuleText[] =>
+  DISABLED_RULE_IDS.filter(
+    (id) => DISABLED_RULES[id].rule === rule && (!(id in WRONG_FIXES) || inUse.includes(id)),
+  ).map(disabledRuleText);

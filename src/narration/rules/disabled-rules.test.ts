@@ -19,4 +19,6 @@ test('a rule lists the ways in which it can be disabled', () => {
     'wantsLongerLog',
   ]);
   expect(waysToDisableRule('PS-4')).toEqual([]);
+  expect(waysToDisableRule('EL-5')).toEqual([]);
+  expect(waysToDisableRule('EL-5', ['dropsUncommitted'])).toHaveLength(1);
 });

@@ -47,6 +47,8 @@ export const SYMPTOMS = {
       'overlapsChanges',
       'changesBeforeCommit',
       'countsRemovedLeader',
+      'comparesLengthFirst',
+      'dropsUncommitted',
     ],
   },
   divergence: {
@@ -93,6 +95,8 @@ export const SYMPTOMS = {
       'stepsDownEarly',
       'skipsCatchUp',
       'learnerCampaigns',
+      'needsEveryone',
+      'inheritedNeedsEveryone',
     ],
   },
 } as const satisfies Record<string, Symptom>;

@@ -11,6 +11,7 @@ import type { DisabledRule } from './define.ts';
 import { DISABLED_FIGURE_2_RULES } from './figure-2.ts';
 import { DISABLED_MEMBERSHIP_RULES } from './membership.ts';
 import { DISABLED_SNAPSHOT_RULES } from './snapshots.ts';
+import { WRONG_FIXES } from './wrong-fixes.ts';
 import { QUORUM_RULES, type QuorumRules } from '../core/quorum.ts';
 
 /** The order of this table is the canonical one (see `sortDisabledRules`). */
@@ -20,6 +21,7 @@ export const DISABLED_RULES = {
   ...DISABLED_AVAILABILITY_RULES,
   ...DISABLED_MEMBERSHIP_RULES,
   ...DISABLED_CLIENT_RULES,
+  ...WRONG_FIXES,
 } as const satisfies Record<string, DisabledRule>;
 
 export type DisabledRuleId = keyof typeof DISABLED_RULES;

@@ -7,7 +7,7 @@ import { READ_INDEX_RULES } from '../clients/read-index.ts';
 import { CLIENT_REQUEST_RULES } from '../clients/requests.ts';
 import { QUORUM_RULES } from '../core/quorum.ts';
 import { overridesOf, type RuleOverrides, type RuleReplacement } from '../core/rules.ts';
-import { CANDIDATE_RULES } from '../elections/candidate.ts';
+import { CANDIDATE_RULES, NEW_LEADER_RULES } from '../elections/candidate.ts';
 import { PRE_VOTE_RULES } from '../elections/prevote.ts';
 import { REQUEST_VOTE_RULES } from '../elections/voter.ts';
 import { CATCH_UP_RULES } from '../membership/catch-up.ts';
@@ -29,6 +29,7 @@ const RULE_GROUPS = {
   commit: COMMIT_RULES,
   term: TERM_RULES,
   candidate: CANDIDATE_RULES,
+  newLeader: NEW_LEADER_RULES,
   replication: REPLICATION_RULES,
   requestVote: REQUEST_VOTE_RULES,
   electionTimer: ELECTION_TIMER_RULES,

@@ -5,7 +5,7 @@
 import { NO_PENDING_REQUESTS } from '../core/client-responses.ts';
 import { allVotersIn, configurationOf, membersOf, union } from '../core/configuration.ts';
 import { changeLog, changeTermAndVote, isLogDurable, isTermDurable, sendAfterTermWrite } from '../core/durability.ts';
-import { append, lastIndex, NOOP } from '../core/log.ts';
+import { append, lastIndex, NOOP, truncate } from '../core/log.ts';
 import {
   type PreVoteRequest,
   requestVoteRequest,
@@ -50,6 +50,8 @@ export const countsDuplicateVotes = (options: Pick<Options, 'ruleOverrides'>): b
   timesCounted(activeRules(CANDIDATE_RULES, options).voteAfterResponse(Vote.granted, true)) > 1;
 
 export const NEW_LEADER_RULES = {
+  /** A new leader keeps its whole log, because an entry after its commitIndex may be committed too (§5.4). */
+  lastKeptIndex: (lastLogIndex: Index, _commitIndex: Index): Index => lastLogIndex,
   /** nextIndex is "initialized to leader last log index + 1" (rule EL-5). */
   initialNextIndex: (lastLogIndex: Index): Index => lastLogIndex + 1,
   /** matchIndex is "initialized to 0" (EL-5). */
@@ -141,7 +143,10 @@ function becomeLeader(context: StepContext): void {
   const { server, options } = context;
   const rules = activeRules(NEW_LEADER_RULES, options);
   const { id } = server;
-  const { currentTerm, log } = server.persistent;
+  const { log: oldLog } = server.persistent;
+  const lastKeptIndex = rules.lastKeptIndex(lastIndex(oldLog), server.volatile.commitIndex);
+  if (lastKeptIndex < lastIndex(oldLog)) changeLog(context, truncate(oldLog, lastKeptIndex));
+  const { currentTerm, log } = context.server.persistent;
   const lastLogIndex = lastIndex(log);
   report.becameLeader(context);
   // With CheckQuorum, a leader uses its election timer to check that it still hears from a majority.
@@ -151,7 +156,7 @@ function becomeLeader(context: StepContext): void {
     changeLog(context, append(log, currentTerm, NOOP));
   }
 
-  const members = union(membersOf(server, options), [id]);
+  const members = union(membersOf(context.server, options), [id]);
   const nextIndex = perServerArray(members, rules.initialNextIndex(lastLogIndex));
   const matchIndex = perServerArray(members, rules.initialMatchIndex(lastLogIndex));
   // `sentIndex` is not in Figure 2. It is the highest index sent to each follower, which keeps a reply from triggering

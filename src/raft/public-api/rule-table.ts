@@ -65,6 +65,7 @@ const RULE_BY_RELEASED_NAME = {
   restartsTimerOnVote: ruleAt(REQUEST_VOTE_RULES, 'resetsElectionTimer'),
   ballot: ruleAt(CANDIDATE_RULES, 'voteAfterResponse'),
   quorum: ruleAt(QUORUM_RULES, 'quorumSize'),
+  lastKeptIndex: ruleAt(NEW_LEADER_RULES, 'lastKeptIndex'),
   initialNextIndex: ruleAt(NEW_LEADER_RULES, 'initialNextIndex'),
   initialMatchIndex: ruleAt(NEW_LEADER_RULES, 'initialMatchIndex'),
   termOfPreVote: ruleAt(PRE_VOTE_RULES, 'termOfGrantedPreVote'),

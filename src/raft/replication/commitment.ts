@@ -25,8 +25,13 @@ export const COMMIT_RULES = {
   /**
    * The commit rule: "log[N].term == currentTerm". A majority of replicas doesn't protect an older entry (Figure 8).
    */
-  isFromCurrentTerm: (log: Log, index: Index, currentTerm: Term, _commitIndex: Index): boolean =>
-    termAt(log, index) === currentTerm,
+  isFromCurrentTerm: (
+    log: Log,
+    index: Index,
+    currentTerm: Term,
+    _commitIndex: Index,
+    _matchIndex?: readonly Index[],
+  ): boolean => termAt(log, index) === currentTerm,
   /** The leader counts its own replica only up to the last index on its disk. */
   ownMatchIndex: (durableIndex: Index, _lastLogIndex: Index): Index => durableIndex,
 };
@@ -54,7 +59,7 @@ export function advanceCommitIndex(context: StepContext, increase: MatchIncrease
 
   const quorum = quorumOfServer(server, options);
   const n = highestIndexOnQuorum(quorum, role.matchIndex, commitIndex);
-  if (n > commitIndex && rules.isFromCurrentTerm(log, n, currentTerm, commitIndex)) {
+  if (n > commitIndex && rules.isFromCurrentTerm(log, n, currentTerm, commitIndex, role.matchIndex)) {
     report.commitIndexAdvanced(context, quorum, n);
     commitAndApply(context, n);
     // A configuration that has just taken effect may need fewer replicas, which later entries may already have.

@@ -6,7 +6,7 @@
 import { timeoutNowRequest } from '../core/messages.ts';
 import type { DisabledRuleId } from '../disabled-rules/index.ts';
 import type { Cluster, ClusterSetup } from './cluster.ts';
-import { writeAndReplicate } from './safety-counterexamples.ts';
+import { tryElect, writeAndReplicate } from './safety-counterexamples.ts';
 
 export interface AvailabilityCounterexample {
   readonly disabledRule: DisabledRuleId;
@@ -30,6 +30,26 @@ export const AVAILABILITY_COUNTEREXAMPLES: readonly AvailabilityCounterexample[]
       cluster.replicate(1, 3);
     },
     reachesGoal: (cluster) => cluster.clientResponses.get(1)?.status === 'applied',
+  },
+  {
+    disabledRule: 'needsEveryone',
+    setup: { servers: 3 },
+    run: (cluster) => {
+      tryElect(cluster, 1, { voters: [2, 3] });
+      cluster.crash(3);
+      writeAndReplicate(cluster, 1, { to: [2] });
+    },
+    reachesGoal: (cluster) => cluster.server(1).volatile.commitIndex > 0,
+  },
+  {
+    disabledRule: 'inheritedNeedsEveryone',
+    setup: { servers: 3, logs: ['1', '1', ''] },
+    run: (cluster) => {
+      cluster.crash(3);
+      cluster.elect(1, { voters: [2] });
+      writeAndReplicate(cluster, 1, { to: [2] });
+    },
+    reachesGoal: (cluster) => cluster.server(1).volatile.commitIndex > 0,
   },
   {
     // S2's snapshot extends past the leader's matchIndex for S2.

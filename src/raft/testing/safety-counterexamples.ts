@@ -134,6 +134,27 @@ export const SAFETY_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
     },
   },
   {
+    disabledRule: 'comparesLengthFirst',
+    violates: 'Leader Completeness',
+    setup: { servers: 3, logs: ['1 1', '', ''] },
+    run: (cluster) => {
+      tryElect(cluster, 2, { voters: [3] });
+      writeAndReplicate(cluster, 2, { to: [3] });
+      tryElect(cluster, 1, { voters: [3] });
+      tryElect(cluster, 1, { voters: [3] });
+    },
+  },
+  {
+    disabledRule: 'dropsUncommitted',
+    violates: 'Leader Completeness',
+    setup: THREE_SERVERS,
+    run: (cluster) => {
+      tryElect(cluster, 1, { voters: [2] });
+      writeAndReplicate(cluster, 1, { to: [2] });
+      tryElect(cluster, 2, { voters: [3] });
+    },
+  },
+  {
     disabledRule: 'comparesTerm',
     violates: 'Leader Completeness',
     setup: THREE_SERVERS,

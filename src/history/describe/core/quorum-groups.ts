@@ -87,3 +87,9 @@ export function majorityShortfallFacts(
   const agreedCount = reportedFacts[countFact] ?? 0;
   return agreedCount < majorityOf({ length: groupSize }) ? { [countFact]: agreedCount, of: groupSize } : undefined;
 }
+
+/** Returns the count and the group's size if a majority agreed, but the server wanted more. */
+export function ignoredMajorityFacts(event: ServerTransition, facts: Facts, count = 0): Facts | undefined {
+  const { voterCount, needed } = quorumGroupOf(event, facts, facts['index']);
+  return count < needed && 2 * count > voterCount ? { majority: count, of: voterCount } : undefined;
+}

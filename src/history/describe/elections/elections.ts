@@ -12,7 +12,7 @@ import {
   PRE_VOTE_START_RULE,
 } from '../../../raft/catalog/ids.ts';
 import type { RuleId } from '../../../raft/catalog/index.ts';
-import { lastIndex, lastTerm } from '../../../raft/core/log.ts';
+import { lastIndex, lastTerm, termAt } from '../../../raft/core/log.ts';
 import type { RequestVoteRequest, RequestVoteResponse } from '../../../raft/core/messages.ts';
 import type { Facts } from '../../../raft/core/reports.ts';
 import { activeRules } from '../../../raft/core/rules.ts';
@@ -23,7 +23,13 @@ import { voteDenialReasonOf } from '../../../raft/elections/reports.ts';
 import { REQUEST_VOTE_RULES } from '../../../raft/elections/voter.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';
 import { ignoredMessageOutcomes, type MessageDelivery, rejectionByRules } from '../core/delivery.ts';
-import { majorityShortfallFacts, quorumGroupOf, type QuorumTally, voteCountFields } from '../core/quorum-groups.ts';
+import {
+  ignoredMajorityFacts,
+  majorityShortfallFacts,
+  quorumGroupOf,
+  type QuorumTally,
+  voteCountFields,
+} from '../core/quorum-groups.ts';
 import type { RuleReportReaders } from '../core/rule-reader.ts';
 import {
   didRuleTakeEffect,
@@ -261,7 +267,9 @@ export const ELECTION_FACT_READERS: RuleReportReaders = {
   'EL-3': {
     findViolation: (context, reportedFacts) =>
       duplicateVoteFacts(context, reportedFacts) ??
-      (didRuleTakeEffect(context, 'EL-3') ? majorityShortfallFacts(context, reportedFacts, 'votes') : undefined),
+      (didRuleTakeEffect(context, 'EL-3')
+        ? majorityShortfallFacts(context, reportedFacts, 'votes')
+        : ignoredMajorityFacts(context, reportedFacts, reportedFacts['votes'])),
   },
   // A candidate that times out starts a new election.
   'EL-4': {
@@ -276,6 +284,15 @@ export const ELECTION_FACT_READERS: RuleReportReaders = {
       currentTerm: after.persistent.currentTerm,
       nextIndex: lastIndex(before.persistent.log) + 1,
     }),
+    findViolation(context) {
+      const { before, after } = context;
+      const from = before.volatile.commitIndex + 1;
+      const term = termAt(before.persistent.log, from);
+      const hasDeleted = from <= lastIndex(before.persistent.log) && termAt(after.persistent.log, from) !== term;
+      return hasDeleted && didRuleTakeEffect(context, 'EL-5') && from > after.persistent.log.base.index
+        ? { from }
+        : undefined;
+    },
   },
   // A new leader appends a no-op.
   'EL-6': { tookEffect: newestEntryFacts },

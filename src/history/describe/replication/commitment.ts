@@ -13,6 +13,7 @@ import { sessionOutcomes } from '../clients/sessions.ts';
 import { type MessageDelivery, rejectionByRules } from '../core/delivery.ts';
 import {
   groupField,
+  ignoredMajorityFacts,
   majorityShortfallFacts,
   nonVoterField,
   quorumGroupOf,
@@ -148,8 +149,14 @@ export const COMMITMENT_FACT_READERS: RuleReportReaders = {
       return term === currentTerm ? undefined : { term, currentTerm };
     },
     findViolation: (context, reportedFacts) => {
-      if (!didRuleTakeEffect(context, COMMIT_RULE)) return undefined;
-      const { to = 0, copies = 0 } = reportedFacts;
+      const { to = 0, copies = 0, index = 0 } = reportedFacts;
+      if (!didRuleTakeEffect(context, COMMIT_RULE)) {
+        // The paper's rule would have committed an entry of the leader's own term that is on a majority.
+        const { log, currentTerm } = context.after.persistent;
+        if (index === 0 || termAt(log, index) !== currentTerm) return undefined;
+        const isIgnored = 'currentTerm' in reportedFacts || ignoredMajorityFacts(context, reportedFacts, copies);
+        return isIgnored ? { index, majority: copies } : undefined;
+      }
       const shortfall = majorityShortfallFacts(context, reportedFacts, 'copies', to);
       if (shortfall !== undefined) return { to, ...shortfall };
       const { currentTerm } = context.after.persistent;

@@ -61,7 +61,7 @@ export function RuleLine({ rule, count, firings, highlightedEvent, isOpen, disab
       ? 'tookEffect'
       : undefined;
   const { tookEffect: allowedCount = 0, rejected: rejectedCount = 0 } = count ?? {};
-  const waysToDisable = waysToDisableRule(id);
+  const waysToDisable = waysToDisableRule(id, disabledRules);
   const activeWaysToDisable = waysToDisable.filter((way) => disabledRules.includes(way.id));
   return (
     <li
