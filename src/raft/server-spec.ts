@@ -1,5 +1,6 @@
 /** Builds a server in any state from a short description, for use in programs, exercises and tests. */
-import { membersOf, union } from './core/configuration.ts';
+import { union } from './core/configuration.ts';
+import { membersOf } from './core/replication-targets.ts';
 import { append, emptyLog, lastIndex, type Log } from './core/log.ts';
 import { bootServer } from './persistence/recovery.ts';
 import {

@@ -11,16 +11,10 @@ import {
   isDisabledRuleId,
   DISABLED_RULE_IDS,
   type DisabledRuleId,
-  conflictingDisabledRule,
 } from '../raft/disabled-rules/index.ts';
-import {
-  type RunSettings,
-  settingProblem,
-  SETTINGS,
-  type Settings,
-  settingsProblem,
-  toRunSettings,
-} from './settings/settings.ts';
+import { conflictingDisabledRule } from '../raft/disabled-rules/conflicts.ts';
+import { settingsProblem } from './settings/contradictions.ts';
+import { type RunSettings, settingProblem, SETTINGS, type Settings, toRunSettings } from './settings/settings.ts';
 import { findLogMatchingViolation } from './starting-logs/log-matching.ts';
 import { MAX_RUN_TIME, SECOND } from './util/time.ts';
 import { OPTION_IDS, PAPER_OPTION_IDS, pickOnByDefaultOptions } from './settings/options.ts';

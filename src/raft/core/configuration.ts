@@ -3,8 +3,7 @@
  * `voters` is C_new. A log's `base` is its snapshot, or else index 0.
  */
 import { configurationEntryUpTo, type Entry, type Log, lastConfigurationEntry } from './log.ts';
-import { leaderExtrasOf } from './state.ts';
-import type { Configuration, Index, Leader, Options, Server, ServerId } from './types.ts';
+import type { Configuration, Index, Options, Server, ServerId } from './types.ts';
 
 const NO_SERVERS: readonly ServerId[] = [];
 
@@ -30,20 +29,6 @@ export const activeConfigurationIndex = (server: Server, options: Options): Inde
 
 function activeConfigurationEntry({ persistent: { log }, volatile }: Server, options: Options): Entry | null {
   return takesEffectAtApply(options) ? configurationEntryUpTo(log, volatile.lastApplied) : lastConfigurationEntry(log);
-}
-
-/**
- * A fast path for the common case, called for every message: the server still uses the initial configuration and is a
- * voter in it. `false` only means that the caller has to look up the configuration.
- */
-export function isVoterInUnchangedConfiguration({ id, persistent }: Server, { voters }: Options): boolean {
-  const { base } = persistent.log;
-  if (lastConfigurationEntry(persistent.log) !== null || base.index !== 0 || voters[id - 1] !== id) return false;
-  const { lastConfig } = base;
-  return (
-    lastConfig === undefined ||
-    (lastConfig.voters === voters && lastConfig.outgoing.length + lastConfig.learners.length === 0)
-  );
 }
 
 /** Returns the index of the latest configuration entry, even if it is not in effect yet. */
@@ -89,29 +74,6 @@ export const votersAmong = (configuration: Configuration, servers: readonly Serv
 /** Returns the number of servers that are in exactly one of the two lists. */
 export const countDifferences = (a: readonly ServerId[], b: readonly ServerId[]): number =>
   2 * union(a, b).length - a.length - b.length;
-
-/**
- * Returns the servers that a leader replicates to: the voters (rule LR-3), the learners (rule LN-1), and new servers
- * that are catching up before they join (rule MC-7).
- */
-export function replicationTargetsOf(server: Server, leader: Leader, options: Options): readonly ServerId[] {
-  const members = isVoterInUnchangedConfiguration(server, options) ? votersOf(options) : membersOf(server, options);
-  return union(members, leaderExtrasOf(leader).catchUp?.servers ?? NO_SERVERS);
-}
-
-/** Whether `id` is among `replicationTargetsOf`. A leader checks this for every reply, hence the fast path. */
-export function isReplicationTarget(server: Server, leader: Leader, id: ServerId, options: Options): boolean {
-  if (isVoterInUnchangedConfiguration(server, options) && options.voters[id - 1] === id) return true;
-  return replicationTargetsOf(server, leader, options).includes(id);
-}
-
-/** Returns a leader's voters and learners. If `takesEffectAtApply`, includes those of a change not yet applied. */
-export function membersOf(server: Server, options: Options): readonly ServerId[] {
-  const latestMembers = membersIn(latestConfiguration(server.persistent.log, options));
-  return takesEffectAtApply(options)
-    ? union(latestMembers, membersIn(configurationOf(server, options)))
-    : latestMembers;
-}
 
 /** Whether this is C_old,new, the configuration of joint consensus. */
 export const isJoint = ({ outgoing }: Configuration): boolean => outgoing.length > 0;

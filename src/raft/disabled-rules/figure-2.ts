@@ -5,7 +5,6 @@
  * faulty function.
  */
 import { lastIndex, termAt } from '../core/log.ts';
-import { createPersistentState } from '../core/state.ts';
 import { NO_INDEX, NOBODY, Vote } from '../core/types.ts';
 import { repeatedVote, timesCounted } from '../core/votes.ts';
 import type { DisabledRule } from './define.ts';
@@ -17,7 +16,7 @@ export const DISABLED_FIGURE_2_RULES = {
     replacement: {
       group: 'recovery',
       functions: {
-        recoveredState: ({ currentTerm, log }) => createPersistentState(currentTerm, NOBODY, log),
+        recoveredState: ({ currentTerm, log }) => ({ currentTerm, votedFor: NOBODY, log }),
       },
     },
   },
@@ -32,7 +31,7 @@ export const DISABLED_FIGURE_2_RULES = {
     replacement: {
       group: 'recovery',
       functions: {
-        recoveredState: ({ votedFor, log }) => createPersistentState(0, votedFor, log),
+        recoveredState: ({ votedFor, log }) => ({ currentTerm: 0, votedFor, log }),
       },
     },
   },
@@ -43,8 +42,11 @@ export const DISABLED_FIGURE_2_RULES = {
     replacement: {
       group: 'recovery',
       functions: {
-        recoveredState: ({ currentTerm, votedFor, log }) =>
-          createPersistentState(currentTerm, votedFor, log.length === 0 ? log : { ...log, length: log.length - 1 }),
+        recoveredState: ({ currentTerm, votedFor, log }) => ({
+          currentTerm,
+          votedFor,
+          log: log.length === 0 ? log : { ...log, length: log.length - 1 },
+        }),
       },
     },
   },

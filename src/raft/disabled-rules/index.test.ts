@@ -5,9 +5,9 @@ import {
   isDisabledRuleId,
   DISABLED_RULE_IDS,
   DISABLED_RULES,
-  conflictingDisabledRule,
   quorumRulesWithDisabledRules,
 } from './index.ts';
+import { conflictingDisabledRule } from './conflicts.ts';
 import { RULES } from '../catalog/index.ts';
 import { activeRules, NO_OVERRIDES } from '../core/rules.ts';
 import { REQUEST_VOTE_RULES } from '../elections/voter.ts';

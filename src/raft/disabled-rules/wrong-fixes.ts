@@ -10,7 +10,7 @@ export const WRONG_FIXES = {
   },
   comparesLengthFirst: {
     rule: 'RV-3',
-    requirementName: 'priority of last log terms over lengths',
+    requirementName: 'priority of last log terms',
     replacement: {
       group: 'requestVote',
       functions: {

@@ -3,7 +3,8 @@
  * user disables a rule, `activeRules` replaces its function with a faulty version.
  */
 import { NO_PENDING_REQUESTS } from '../core/client-responses.ts';
-import { allVotersIn, configurationOf, membersOf, union } from '../core/configuration.ts';
+import { allVotersIn, configurationOf, union } from '../core/configuration.ts';
+import { membersOf } from '../core/replication-targets.ts';
 import { changeLog, changeTermAndVote, isLogDurable, isTermDurable, sendAfterTermWrite } from '../core/durability.ts';
 import { append, lastIndex, NOOP, truncate } from '../core/log.ts';
 import {

@@ -3,7 +3,7 @@
  * log could block commits.
  */
 import { NEW_SERVER_CATCH_UP_RULE } from '../catalog/ids.ts';
-import { membersOf } from '../core/configuration.ts';
+import { membersOf } from '../core/replication-targets.ts';
 import { lastIndex } from '../core/log.ts';
 import { reportRejected, reportTookEffect, type RuleReport } from '../core/reports.ts';
 import { activeRules } from '../core/rules.ts';

@@ -6,16 +6,15 @@
 import {
   countDifferences,
   finalConfiguration,
-  isVoterInUnchangedConfiguration,
   isJoint,
   isVoterIn,
   latestConfiguration,
   latestConfigurationIndex,
   membersIn,
-  replicationTargetsOf,
   takesEffectAtApply,
   union,
 } from '../core/configuration.ts';
+import { isVoterInUnchangedConfiguration, replicationTargetsOf } from '../core/replication-targets.ts';
 import { changeLog } from '../core/durability.ts';
 import { append, lastIndex, sameConfiguration, termAt } from '../core/log.ts';
 import { reporterOf, reportRejected, reportTookEffect, type RuleReport } from '../core/reports.ts';

@@ -4,7 +4,7 @@
  * Besides nextIndex and matchIndex, a leader keeps `sentIndex`: for each follower, the index up to which it last sent
  * the log, acknowledged or not.
  */
-import { isReplicationTarget, replicationTargetsOf } from '../core/configuration.ts';
+import { isReplicationTarget, replicationTargetsOf } from '../core/replication-targets.ts';
 import { sendAfterTermWrite } from '../core/durability.ts';
 import { entriesFrom, lastIndex, termAt } from '../core/log.ts';
 import { type AppendEntriesRequest, type AppendEntriesResponse, withRound } from '../core/messages.ts';

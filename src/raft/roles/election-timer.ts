@@ -5,11 +5,11 @@
 import {
   configurationAt,
   configurationOf,
-  isVoterInUnchangedConfiguration,
   isVoterIn,
   latestConfigurationIndex,
   takesEffectAtApply,
 } from '../core/configuration.ts';
+import { isVoterInUnchangedConfiguration } from '../core/replication-targets.ts';
 import { activeRules } from '../core/rules.ts';
 import { emitEffect, type StepContext } from '../core/step-context.ts';
 import { CLEAR_ELECTION_TIMER, SET_ELECTION_TIMER } from '../core/timers.ts';

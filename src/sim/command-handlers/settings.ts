@@ -3,7 +3,8 @@
  * latency, an option is a protocol feature such as PreVote, and a rule is a part of Raft that the user can turn off.
  */
 import { NOBODY } from '../../raft/core/types.ts';
-import { conflictingDisabledRule, sortDisabledRules } from '../../raft/disabled-rules/index.ts';
+import { sortDisabledRules } from '../../raft/disabled-rules/index.ts';
+import { conflictingDisabledRule } from '../../raft/disabled-rules/conflicts.ts';
 import { usesLeases, withoutLease } from '../../raft/replication/heartbeat-rounds.ts';
 import { overridesDisabling } from '../../raft/disabled-rules/overrides.ts';
 import { applySettingToClients, ensureClient, rescheduleAutomaticOperations } from '../clients/workload.ts';
@@ -21,7 +22,8 @@ import {
   presetNamed,
 } from '../settings/options.ts';
 import { optionsRequiredBy, readModeOf } from '../settings/read-modes.ts';
-import { findSetting, formatSetting, settingsProblem } from '../settings/settings.ts';
+import { settingsProblem } from '../settings/contradictions.ts';
+import { findSetting, formatSetting } from '../settings/settings.ts';
 import type { SimNode } from '../state/node.ts';
 import type { World } from '../state/world.ts';
 import { atApplySwitchRejection } from './at-apply-guard.ts';

@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { DEFAULT_SETTINGS, findSetting, formatSetting, SETTINGS } from '../index.ts';
 import { SETTING_HELP } from './help.ts';
-import { settingProblem, settingsProblem } from './settings.ts';
+import { settingsProblem } from './contradictions.ts';
+import { settingProblem } from './settings.ts';
 
 describe.each(SETTINGS)('the setting $id', (setting) => {
   test('has text, a range, and a default within it', () => {

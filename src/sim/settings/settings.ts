@@ -251,13 +251,3 @@ export function toRunSettings(settings: Partial<Settings>): RunSettings {
   );
   return Object.fromEntries(storedEntries.map(([{ id }, value]) => [id, value])) as unknown as RunSettings;
 }
-
-/** Returns an error message if the settings contradict each other, otherwise null. */
-export function settingsProblem(settings: Pick<Settings, 'electionTimeoutMin' | 'electionTimeoutMax'>): string | null {
-  const { electionTimeoutMin, electionTimeoutMax } = settings;
-  if (electionTimeoutMin <= electionTimeoutMax) return null;
-  return (
-    `The minimum election timeout (${electionTimeoutMin / MS} ms) must not be longer than ` +
-    `the maximum election timeout (${electionTimeoutMax / MS} ms).`
-  );
-}

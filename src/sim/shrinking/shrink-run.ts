@@ -2,7 +2,8 @@
  * Shrinks a failing run to one that is easier to understand. It uses delta debugging: it removes large groups of commands
  * first and single commands last, and keeps each change after which the run still fails.
  */
-import { DEFAULT_SETTINGS, type SettingId, settingsProblem, toRunSettings } from '../settings/settings.ts';
+import { settingsProblem } from '../settings/contradictions.ts';
+import { DEFAULT_SETTINGS, type SettingId, toRunSettings } from '../settings/settings.ts';
 import type { Run } from '../state/types.ts';
 
 export interface ShrinkOptions {

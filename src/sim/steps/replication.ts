@@ -1,5 +1,5 @@
 /** The steps that write, replicate and read. */
-import { replicationTargetsOf } from '../../raft/core/configuration.ts';
+import { replicationTargetsOf } from '../../raft/core/replication-targets.ts';
 import { lastIndex } from '../../raft/core/log.ts';
 import { activeRules } from '../../raft/core/rules.ts';
 import type { Index, Leader, ServerId } from '../../raft/core/types.ts';

@@ -57,24 +57,3 @@ export function connectWorker<Api, ErrorKind extends string = never>(
     crash,
   };
 }
-
-/** A client that starts its worker with the first request, and starts a new one after a crash or `close`. */
-export function connectWorkerOnDemand<Api, ErrorKind extends string = never>(
-  startWorker: () => WorkerLike,
-  onCrash?: () => void,
-): RpcClient<Api, ErrorKind> {
-  let client: RpcClient<Api, ErrorKind> | null = null;
-  return {
-    request(request) {
-      client ??= connectWorker<Api, ErrorKind>(startWorker(), () => {
-        client = null;
-        onCrash?.();
-      });
-      return client.request(request);
-    },
-    close() {
-      client?.close();
-      client = null;
-    },
-  };
-}

@@ -1,5 +1,6 @@
 import { describe, expect, expectTypeOf, onTestFinished, test, vi } from 'vitest';
-import { connectWorker, connectWorkerOnDemand } from './client.ts';
+import { connectWorker } from './client.ts';
+import { connectWorkerOnDemand } from './on-demand-client.ts';
 import { createRpcHandler, lazyMethods, RpcError, type RpcMethods } from './server.ts';
 import { connectOverChannel } from './testing/channel.ts';
 import { FakeWorker } from './testing/fake-worker.ts';

@@ -2,7 +2,7 @@
  * The data of one event that rule readers inspect, and helpers for writing those readers. A reader is a function that
  * returns the facts, or named values, that a rule's explanation mentions.
  */
-import { replicationTargetsOf } from '../../../raft/core/configuration.ts';
+import { replicationTargetsOf } from '../../../raft/core/replication-targets.ts';
 import type { Facts, RuleReport } from '../../../raft/core/reports.ts';
 import { lastIndex, type Log } from '../../../raft/core/log.ts';
 import { isCatchUpStep } from '../../../raft/membership/catch-up.ts';

@@ -2,7 +2,7 @@
  * Describes log replication at the leader (§5.3): heartbeats, and the responses that move nextIndex and matchIndex. An
  * outcome describes one thing that a server did in an event.
  */
-import { replicationTargetsOf } from '../../../raft/core/configuration.ts';
+import { replicationTargetsOf } from '../../../raft/core/replication-targets.ts';
 import type { AppendEntriesResponse } from '../../../raft/core/messages.ts';
 import type { Facts } from '../../../raft/core/reports.ts';
 import type { Index, Leader, Server } from '../../../raft/core/types.ts';

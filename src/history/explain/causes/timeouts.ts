@@ -3,7 +3,7 @@
  * search for a fault in the time since the server last heard from the server that it was waiting for. A separation is a
  * command that cut the link between two servers or stopped one of them.
  */
-import { membersOf } from '../../../raft/core/configuration.ts';
+import { membersOf } from '../../../raft/core/replication-targets.ts';
 import { NOBODY, type ServerId } from '../../../raft/core/types.ts';
 import { configurationStepOf } from '../../../raft/membership/changes.ts';
 import { isQuorumLoss, recentRespondersOf } from '../../../raft/roles/check-quorum.ts';

@@ -1,5 +1,6 @@
 /** Finds the leaders and what they need in order to commit, using the global state that no single server can see. */
-import { allVotersIn, replicationTargetsOf } from '../../../raft/core/configuration.ts';
+import { allVotersIn } from '../../../raft/core/configuration.ts';
+import { replicationTargetsOf } from '../../../raft/core/replication-targets.ts';
 import { entryAt, lastIndex, termAt } from '../../../raft/core/log.ts';
 import { type Leader, NOBODY, type ServerId } from '../../../raft/core/types.ts';
 import { QUORUM_RULES, type QuorumRules } from '../../../raft/core/quorum.ts';

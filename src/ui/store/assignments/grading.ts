@@ -17,7 +17,8 @@ import {
 import { findOlderRows, matchBatch } from '../../../grading/students.ts';
 import type { FoundSubmission, GradeRow, SubmittedFile } from '../../../grading/types.ts';
 import type { GradingApi, GradingErrorKind } from '../../../workers/grading/protocol.ts';
-import { connectWorkerOnDemand, type RpcClient } from '../../../workers/rpc/client.ts';
+import type { RpcClient } from '../../../workers/rpc/client.ts';
+import { connectWorkerOnDemand } from '../../../workers/rpc/on-demand-client.ts';
 import type { WorkerLike } from '../../../workers/rpc/port.ts';
 import { gradingText as text } from './grading-text.ts';
 import type { SavedAssignment, SavedAssignments } from './saved-assignments.ts';

@@ -5,7 +5,7 @@
 import { create } from 'zustand';
 import type { ExperimentSetting, TrialScenario } from '../../../content/experiment/types.ts';
 import type { ExperimentApi } from '../../../workers/experiment/protocol.ts';
-import { connectWorkerOnDemand } from '../../../workers/rpc/client.ts';
+import { connectWorkerOnDemand } from '../../../workers/rpc/on-demand-client.ts';
 import type { WorkerLike } from '../../../workers/rpc/port.ts';
 import { type TrialSeries, createTrialSeries, withTrials } from './results.ts';
 

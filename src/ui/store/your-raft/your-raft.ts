@@ -15,7 +15,8 @@ import type {
   QuotedFinding,
   ObservedRunReport,
 } from '../../../workers/log-viewer/protocol.ts';
-import { connectWorkerOnDemand, type RpcClient } from '../../../workers/rpc/client.ts';
+import type { RpcClient } from '../../../workers/rpc/client.ts';
+import { connectWorkerOnDemand } from '../../../workers/rpc/on-demand-client.ts';
 import type { WorkerLike } from '../../../workers/rpc/port.ts';
 import { loadWhenAvailable } from '../../kit/downloads/missing-parts.ts';
 import { type LogProblem, logProblems } from './problems.ts';
