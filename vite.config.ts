@@ -3,6 +3,7 @@ import react from '@vitejs/plugin-react';
 import type { BuildEnvironmentOptions, Rolldown, UserConfig } from 'vite';
 import { defineConfig } from 'vitest/config';
 import { articles } from './src/dev/articles/plugin.ts';
+import { essay } from './src/dev/essay/plugin.ts';
 import { serviceWorker } from './src/dev/build/service-worker.ts';
 import { chunkLoader } from './src/dev/build/chunk-loader.ts';
 import {
@@ -62,6 +63,7 @@ const hostedBuild: UserConfig = {
     downloadPlan,
     dropSchemaDescriptions,
     joinPage(licenses.collector),
+    essay(licenses.collector),
     licenses.writer,
     linkPreview,
     manualPlugin(),

@@ -45,7 +45,9 @@ export function createStepwiseEngine(board: StepwiseBoard, startWorld: World): B
     observesCrashes: board.actions.includes('crash'),
     // A message must not vanish from the picture just because it can no longer have an effect.
     observesDeliveries: true,
-    excludesStep: ({ choice }) => (isSetUp && !isAllowed(board, choice)) || (isSearching && isUseless(choice)),
+    excludesStep: (step) =>
+      (isSetUp && (!isAllowed(board, step.choice) || (board.separatesLeaders === true && isHiddenMessage(step)))) ||
+      (isSearching && isUseless(step.choice)),
   });
   const space = new StateSpace(model);
   const endsAtGoal = (steps: readonly ModelStep[]): boolean =>
@@ -109,6 +111,13 @@ export function createStepwiseEngine(board: StepwiseBoard, startWorld: World): B
       return followStepCodes(space, outcome.steps, state).playedSteps.map(({ choice }) => moveIdOf(choice));
     },
   };
+}
+
+/** If its own vote is enough, a server is already the leader when it sends RequestVote. */
+function isHiddenMessage({ choice, before }: ModelStep): boolean {
+  const isLeader = (id: number): boolean => before.servers[id - 1]!.volatile.role.name === 'leader';
+  if (!('rpc' in choice) || !isLeader(choice.rpc.from)) return false;
+  return isLeader(choice.rpc.to) || choice.rpc.message.type === 'RequestVoteRequest';
 }
 
 /**

@@ -49,6 +49,8 @@ export interface StepwiseBoard extends BoardBase {
   readonly setupMoves?: readonly MoveId[];
   /** The student accepts or rejects each request to these servers. The board refuses a wrong decision, and says why. */
   readonly decidesFor?: readonly ServerId[];
+  /** A leader then sends only AppendEntries, and none to another leader. */
+  readonly separatesLeaders?: boolean;
   /** Set if hints count toward a score. The board then doesn't point out dead ends by itself. */
   readonly isScored?: boolean;
 }

@@ -55,4 +55,22 @@ await withPage(`${repositoryRoot}/dist`, { width: 1200, height: 630 }, async (pa
   await page.getByRole('gridcell').first().waitFor();
   await page.screenshot({ path: `${repositoryRoot}/public/preview.png` });
 });
-console.log('Saved the pictures in docs/images, and public/preview.png.');
+await withPage(`${repositoryRoot}/dist`, { width: 1200, height: 630 }, async (page, url) => {
+  await page.goto(`${url}invent-raft.html`);
+  for (const name of ['S2 stops waiting', 'Sell a seat at S2'])
+    await page.locator('.hero').getByRole('button', { name }).click();
+  await page.getByText('You sold seat 1 twice').waitFor();
+  // The essay's image is its title above the first board's two tickets.
+  await page.evaluate(() => {
+    const [title, ...tickets] = [...document.querySelectorAll('h1, .hero .ticket')];
+    const row = document.createElement('div');
+    const question = Object.assign(document.createElement('p'), { textContent: 'Can you sell one seat twice?' });
+    row.append(...tickets);
+    row.style.cssText = 'display: flex; gap: 12px; zoom: 1.6; rotate: -3deg';
+    document.body.replaceChildren(title ?? '', row, question);
+    document.body.style.cssText =
+      'display: grid; place-content: center; justify-items: center; gap: 18px; height: 315px; zoom: 2; font-size: 22px; background: var(--headline); color: var(--headline-ink)';
+  });
+  await page.screenshot({ path: `${repositoryRoot}/public/invent-raft.png` });
+});
+console.log('Saved the pictures in docs/images, and the link previews in public.');

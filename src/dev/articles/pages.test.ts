@@ -2,7 +2,7 @@ import { gzipSync } from 'node:zlib';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { LESSONS } from '../../content/lessons/index.ts';
 import { CHAPTERS } from './book.ts';
-import { renderArticles } from './pages.tsx';
+import { render as renderArticles } from './pages.tsx';
 
 test('the book has every lesson once, and starts with the core course', () => {
   expect(CHAPTERS.map(({ id }) => id).sort()).toEqual(LESSONS.map(({ id }) => id).sort());

@@ -5,21 +5,25 @@ import type { Plugin } from 'vite';
 import { ARTICLES_FOLDER } from '../../content/lessons/article-path.ts';
 import { bundleForNode } from '../build/import-bundled.ts';
 import { knownSiteUrl } from '../build/link-preview.ts';
-import type { ArticleOptions } from './pages.tsx';
 
 const WORKER_CODE = `
   const { parentPort, workerData: { moduleUrl, options } } = require('node:worker_threads');
-  import(moduleUrl).then((pages) => pages.renderArticles(options)).then((files) => parentPort.postMessage(files));`;
+  import(moduleUrl).then((pages) => pages.render(options)).then((files) => parentPort.postMessage(files));`;
 
-/** Rendering takes seconds, so it has a thread of its own while the rest of the site is built. */
-async function renderInThread(onlyPath?: string): Promise<Map<string, string>> {
-  const { moduleUrl, css } = await bundleForNode('src/dev/articles/pages.tsx', []);
+/**
+ * Calls the `render` function of a file. That takes seconds, so it has a thread of its own while the rest of the site
+ * is built. `root` leads from the rendered pages to the site's root.
+ */
+export async function renderInThread<Result>(file: string, root: string, onlyPath?: string): Promise<Result> {
+  const { moduleUrl, css } = await bundleForNode(file, []);
   // The app's build has the same fonts under the same names.
-  const styles = css.replaceAll('url(/assets/', 'url(../assets/');
-  const options: ArticleOptions = { styles, siteUrl: knownSiteUrl(), ...(onlyPath && { onlyPath }) };
+  const options = { styles: css.replaceAll('url(/assets/', `url(${root}assets/`), siteUrl: knownSiteUrl(), onlyPath };
   const worker = new Worker(WORKER_CODE, { eval: true, execArgv: [], workerData: { moduleUrl, options } });
-  return (await once(worker, 'message'))[0] as Map<string, string>;
+  return (await once(worker, 'message'))[0] as Result;
 }
+
+const renderArticles = (onlyPath?: string): Promise<Map<string, string>> =>
+  renderInThread('src/dev/articles/pages.tsx', '../', onlyPath);
 
 export function articles(): Plugin {
   let files: Promise<Map<string, string>>;
@@ -28,14 +32,14 @@ export function articles(): Plugin {
     configureServer({ middlewares }) {
       middlewares.use(`/${ARTICLES_FOLDER}/`, ({ url = '' }, response, next) => {
         const path = `${ARTICLES_FOLDER}/${url.replace(/^\/|\?.*/g, '') || 'index.html'}`;
-        void renderInThread(path).then((pages) => {
+        void renderArticles(path).then((pages) => {
           if (pages.has(path)) response.writeHead(200, { 'content-type': 'text/html' }).end(pages.get(path));
           else next();
         }, next);
       });
     },
     buildStart() {
-      if (this.environment.mode === 'build') files = renderInThread();
+      if (this.environment.mode === 'build') files = renderArticles();
     },
     generateBundle: {
       // Run late, so that the articles have time to render.

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { join } from 'node:path';
 import { build, type Plugin } from 'vite';
 import { type PrecacheManifest, RELAY_FILE } from '../../workers/service-worker/precache.ts';
-import { PREVIEW_IMAGE } from './link-preview.ts';
+import { ESSAY_PREVIEW_IMAGE, PREVIEW_IMAGE } from './link-preview.ts';
 import { siteFiles } from './site-files.ts';
 
 export function serviceWorker(): Plugin {
@@ -24,8 +24,8 @@ export function serviceWorker(): Plugin {
         const files = siteFiles(bundle, publicFolder)
           // This file says whether the server offers live polls, so it must not come from the offline cache.
           .filter(([path]) => path !== RELAY_FILE)
-          // Only other sites show this image.
-          .filter(([path]) => path !== PREVIEW_IMAGE)
+          // Only other sites show these images.
+          .filter(([path]) => path !== PREVIEW_IMAGE && path !== ESSAY_PREVIEW_IMAGE)
           // The page is cached under the site's root URL, whose relative path is ''.
           .map(([path, content]) => [path === 'index.html' ? '' : path, integrityOf(content)] as const)
           .sort(([a], [b]) => (a < b ? -1 : 1));

@@ -1,6 +1,6 @@
 /** The entry point of the service worker. The build replaces `BUILD` with the list of files to cache. */
 import { type PrecacheManifest, createPrecache } from './precache.ts';
-import { COMPLETE_COPY_MESSAGE, isLocalSite, SKIP_WAITING_MESSAGE } from './protocol.ts';
+import { COMPLETE_COPY_MESSAGE, isLocalSite, KEEP_USED_FILES_MESSAGE, SKIP_WAITING_MESSAGE } from './protocol.ts';
 
 declare const BUILD: PrecacheManifest;
 
@@ -19,6 +19,7 @@ worker.addEventListener('fetch', (event) => {
 });
 worker.addEventListener('message', (event) => {
   if (event.data === SKIP_WAITING_MESSAGE) void worker.skipWaiting();
+  if (event.data === KEEP_USED_FILES_MESSAGE) event.waitUntil(precache.keepUsedFiles());
   if (event.data === COMPLETE_COPY_MESSAGE) event.waitUntil(completeCopy(event.ports[0]!));
 });
 

@@ -38,6 +38,8 @@ export const EXCLUDED_KEYS = [
   'teachersNote',
   'hintSeen',
   'tourOffered',
+  // The moves and choices in "Invent Raft", which take minutes to repeat.
+  'essay',
   // These describe this browser's backups.
   'lastBackup',
   'backedUpVersions',

@@ -14,6 +14,7 @@ import styles from './logs.module.css';
 import { MessageArrows } from './MessageArrows.tsx';
 import { PartitionLines } from './PartitionLines.tsx';
 import { PictureLogRow } from './PictureLogRow.tsx';
+import { LogWordingContext } from './wording.ts';
 
 /**
  * The servers' logs, one above the other as in the paper. `hidesAnswerSpoilers` omits anything that would give away the
@@ -65,7 +66,13 @@ function Titles({ layout: { rows, columns, fieldColumns, margin }, highlightedIn
   );
   return (
     <>
-      <PictureText x={margin + 4} y={y - 3} text="Index" size={MIN_TEXT_SIZE} tone="muted" />
+      <PictureText
+        x={margin + 4}
+        y={y - 3}
+        text={useContext(LogWordingContext)?.indexTitle ?? 'Index'}
+        size={MIN_TEXT_SIZE}
+        tone="muted"
+      />
       {indexes
         .filter((index) => highlightedIndexes.includes(index))
         .map((index) => (

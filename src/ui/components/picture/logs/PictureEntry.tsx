@@ -8,6 +8,7 @@ import { HidesTermsContext } from '../parts/focus.ts';
 import { PictureText } from '../parts/PictureText.tsx';
 import { TermColor } from '../parts/TermColor.tsx';
 import styles from './logs.module.css';
+import { LogWordingContext } from './wording.ts';
 
 interface PictureEntryProps {
   readonly look: EntryLook;
@@ -30,7 +31,8 @@ export function PictureEntry({ commands = [], box, ...shape }: PictureEntryProps
   const { look, term } = shape;
   const tone = look === 'committed' ? 'onTerm' : look === 'deleted' ? 'danger' : 'ink';
   const hidesTerm = useContext(HidesTermsContext);
-  const texts = term === undefined ? [] : placeEntryTexts(term, commands, box, hidesTerm);
+  const placeTexts = useContext(LogWordingContext)?.placeEntryTexts ?? placeEntryTexts;
+  const texts = term === undefined ? [] : placeTexts(term, commands, box, hidesTerm);
   return (
     <TermColor term={term ?? 0}>
       <EntryShape {...shape} {...rectOf(box)} scale={1.8} />

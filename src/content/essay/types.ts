@@ -1,0 +1,54 @@
+/**
+ * "Invent Raft" is an essay in which three servers sell concert seats. A seat is a log index, a booking is an entry, and
+ * applying an entry sends a ticket. Its text marks **bold** and _italic_ words.
+ */
+import type { MoveId, StepwiseBoard } from '../../board/types.ts';
+import type { DisabledRuleId } from '../../raft/index.ts';
+
+/** A board whose goal is to sell a seat twice, which violates State Machine Safety. It starts from a new cluster. */
+export interface SaleBoard extends Pick<StepwiseBoard, 'actions' | 'bounds' | 'maxMoves' | 'solution'> {
+  readonly disabledRules: readonly DisabledRuleId[];
+  readonly setupMoves: readonly MoveId[];
+  /** The reader doesn't know terms yet, so two leaders exchange no messages, whose results would depend on them. */
+  readonly hidesTerms?: boolean;
+  /** The goal is a ticket for the first booking instead. */
+  readonly isRescue?: boolean;
+}
+
+/** A search of every run from a new cluster. */
+export type SaleSearch = Pick<SaleBoard, 'disabledRules' | 'bounds'>;
+
+export interface Exercise {
+  readonly board: SaleBoard;
+  /** Shown until the first move. */
+  readonly tip: string;
+}
+
+export interface Fix {
+  readonly text: string;
+  /** `stuck` sells nothing while a server is down. */
+  readonly verdict: 'holds' | 'broken' | 'stuck' | 'safeButStuck';
+  /** What is off in place of the section's rule. It is missing if the fix changes nothing in the board's solution. */
+  readonly disabledRules?: readonly DisabledRuleId[];
+  /** Precedes the replay of the reader's moves. For a wrong fix, it replaces a replay that would not show the fix. */
+  readonly opening?: string;
+  /** The run in which the fix fails. It starts like the section's board, except for `start`. */
+  readonly failure?: {
+    readonly start?: Partial<Pick<SaleBoard, 'setupMoves' | 'actions' | 'bounds'>>;
+    readonly note: string;
+    readonly panels: readonly { readonly moves: readonly MoveId[]; readonly caption: string }[];
+  };
+  /** The bounds of a search from a new cluster that finds no attack. */
+  readonly searchBounds?: SaleSearch['bounds'];
+  readonly paragraphs: readonly string[];
+  readonly encore?: Exercise & { readonly before: string; readonly after: string };
+}
+
+export interface Section extends Exercise {
+  readonly id: string;
+  readonly title: string;
+  readonly before: readonly string[];
+  /** The last paragraph asks for a fix. */
+  readonly after: readonly string[];
+  readonly fixes: readonly Fix[];
+}

@@ -1,0 +1,24 @@
+import { expect, test } from 'vitest';
+import { SECTIONS } from '../../content/essay/sections.ts';
+import { render } from './page.ts';
+
+test(
+  'the page is whole, has its own preview, and its main path has under 2,800 words',
+  { tags: ['slow'] },
+  async () => {
+    const html = await render({ styles: 'url(english.woff2)', siteUrl: 'https://example.org/' });
+    expect(html).toContain('"og:image" content="https://example.org/invent-raft.png"');
+    expect(html.match(/<details class="fix"/g)).toHaveLength(3 * SECTIONS.length);
+    const body = html.slice(html.indexOf('<body>'));
+    expect(body).not.toMatch(/undefined|NaN|\*\*|<script/);
+    // The main path leaves out pictures, buttons, the wrong fixes' outcomes, and the solutions for readers without scripts.
+    const text = body
+      .replaceAll(/<svg.*?<\/svg>|<button.*?<\/button>|<details class="solution">.*?<\/details>/gs, '')
+      .replaceAll(/(data-verdict="(?!holds).*?<\/summary>).*?<\/details>/gs, '$1')
+      .replaceAll(/<\/?(var|text-run|i)\b[^>]*>/g, '')
+      .replaceAll(/<[^>]*>/g, ' ');
+    const wordCount = text.match(/\S*[a-z]\S*/gi)!.length;
+    expect(wordCount).toBeGreaterThan(1500);
+    expect(wordCount).toBeLessThan(2800);
+  },
+);

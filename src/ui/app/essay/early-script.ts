@@ -1,0 +1,27 @@
+import { KEY_PREFIX } from '../../store/storage/keys.ts';
+
+export const STORAGE_KEY = `${KEY_PREFIX}essay`;
+export const CONTROLS = 'button, [role=button], input';
+
+/**
+ * Runs before the first paint. It applies the app's appearance, reopens the reader's choices before the browser restores
+ * the scroll position, and marks the control that the reader has tapped in an island that isn't alive yet.
+ */
+export const EARLY_SCRIPT = `{
+const root = document.documentElement;
+const read = (key) => { try { return JSON.parse(localStorage.getItem(key)) ?? {}; } catch { return {}; } };
+const { theme, reducedMotion } = read('${KEY_PREFIX}preferences'), { fixes } = read('${STORAGE_KEY}');
+root.className = 'js';
+if (theme === 'light' || theme === 'dark') root.dataset.theme = theme;
+if (reducedMotion === true) root.dataset.motion = 'reduced';
+document.addEventListener('readystatechange', () => {
+  for (const fix of document.querySelectorAll('.fix'))
+    if (typeof fixes?.[fix.id] === 'boolean') { fix.dataset.tried = ''; fix.open = fixes[fix.id]; }
+}, { once: true });
+addEventListener('click', ({ target }) => {
+  const control = target.closest('[data-island] :is(${CONTROLS}):not([data-action])');
+  if (!control) return;
+  control.closest('[data-island]').querySelector('[data-tapped]')?.removeAttribute('data-tapped');
+  control.dataset.tapped = '';
+});
+}`;

@@ -1,0 +1,116 @@
+/** The entry point of "Invent Raft". The page is complete without it, and it must not import the app or its store. */
+import { createStore } from 'zustand/vanilla';
+import { ESSAY_RULES } from '../../../content/essay/rules.ts';
+import type { EssayApi } from '../../../workers/essay/protocol.ts';
+import { connectWorkerOnDemand } from '../../../workers/rpc/on-demand-client.ts';
+import { KEEP_USED_FILES_MESSAGE } from '../../../workers/service-worker/protocol.ts';
+import type { AsyncEssayApi, BoardMoves } from '../../views/essay/context.ts';
+import { STORAGE_KEY } from './early-script.ts';
+
+const fixes = [...document.querySelectorAll<HTMLDetailsElement>('.fix')];
+const triedFixes = () => fixes.filter(({ dataset }) => 'tried' in dataset);
+
+/** The worker stops at a move that is not possible, so any list will do. */
+function readStoredMoves(): BoardMoves {
+  try {
+    const { moves } = JSON.parse(localStorage.getItem(STORAGE_KEY)!) as { readonly moves: BoardMoves };
+    return Object.fromEntries(Object.entries(moves).filter(([, list]) => Array.isArray(list)));
+  } catch {
+    return {};
+  }
+}
+const boardMoves = createStore(readStoredMoves);
+
+function save(): void {
+  const isOpenById = Object.fromEntries(triedFixes().map(({ id, open }) => [id, open]));
+  try {
+    localStorage.setItem(STORAGE_KEY, JSON.stringify({ moves: boardMoves.getState(), fixes: isOpenById }));
+  } catch {
+    // Without storage, the reader's progress lasts until the page is closed.
+  }
+}
+boardMoves.subscribe(save);
+
+function showProgress(): void {
+  for (const fix of fixes) if (fix.open) fix.dataset['tried'] = '';
+  const isFound = fixes
+    .filter(({ dataset }) => dataset['verdict'] === 'holds')
+    .map((fix) => triedFixes().includes(fix));
+  document.getElementById('found')!.textContent = String(isFound.filter(Boolean).length);
+  document.querySelectorAll('.progress i').forEach((pip, i) => pip.toggleAttribute('data-found', isFound[i]));
+}
+showProgress();
+for (const fix of fixes) for (const listener of [showProgress, save]) fix.addEventListener('toggle', listener);
+
+const ACTIONS: Readonly<Record<string, (button: HTMLElement) => unknown>> = {
+  tryAnotherFix(button) {
+    const fix = button.closest('details')!;
+    const choices = fix.parentElement!;
+    fix.open = false;
+    (choices.querySelector(':scope > :not([data-tried])') ?? fix)
+      .querySelector('summary')!
+      .focus({ preventScroll: true });
+    choices.scrollIntoView({ block: 'center' });
+  },
+  async copyLink(button) {
+    const link = location.href.split('#')[0]!;
+    try {
+      await navigator.clipboard.writeText(link);
+      button.textContent = 'Link copied';
+    } catch {
+      prompt('Copy this link:', link);
+    }
+  },
+  saveCard() {
+    const lines = ESSAY_RULES.map(({ name, detail, formula }, i) => `${i + 1}. ${name} ${detail}\n   ${formula}\n`);
+    const href = URL.createObjectURL(new Blob([`My rules of Raft\n\n${lines.join('\n')}`], { type: 'text/plain' }));
+    Object.assign(document.createElement('a'), { href, download: 'my-raft-rules.txt' }).click();
+  },
+};
+addEventListener('click', ({ target }) => {
+  const button = (target as Element).closest<HTMLElement>('[data-action]');
+  if (button) ACTIONS[button.dataset['action']!]!(button);
+});
+
+/** The page then shows the solutions that it has for readers without scripts. */
+function reportFailure(): void {
+  document.getElementById('load-failed')!.hidden = false;
+  document.documentElement.className = '';
+}
+
+const worker = connectWorkerOnDemand<EssayApi>(
+  () => new Worker(new URL('../../../workers/essay/entry.ts', import.meta.url), { type: 'module' }),
+);
+const method = (type: keyof EssayApi) => async (params: object) => {
+  const reply = await worker.request({ type, ...params } as never);
+  if (reply?.ok) return reply.value;
+  reportFailure();
+  throw new Error(reply?.error.message ?? 'The worker has stopped.');
+};
+const METHODS = ['getView', 'solve', 'isDeadEnd', 'replay', 'search'] as const;
+const api = Object.fromEntries(METHODS.map((type) => [type, method(type)])) as AsyncEssayApi;
+
+// The worker downloads beside the islands' code, and prepares the first board.
+const islands = document.querySelectorAll<HTMLElement>('[data-island]');
+const workerStarted = api.getView({ ...JSON.parse(islands[0]!.dataset['island']!), moves: [] });
+const mounting = import('./mount.ts');
+
+const observer = new IntersectionObserver(
+  (entries) => {
+    for (const { target } of entries.filter(({ isIntersecting }) => isIntersecting)) {
+      observer.unobserve(target);
+      mounting.then(({ mountIsland }) => mountIsland(target as HTMLElement, { api, boardMoves })).catch(reportFailure);
+    }
+  },
+  { rootMargin: '600px' },
+);
+for (const island of islands) observer.observe(island);
+
+async function keepOfflineCopy(): Promise<void> {
+  if (!import.meta.env.PROD) return;
+  // A new worker keeps the page's files by itself.
+  const { active } = await navigator.serviceWorker.register('./sw.js', { updateViaCache: 'none' });
+  active?.postMessage(KEEP_USED_FILES_MESSAGE);
+}
+// Where the browser has no service workers, the page works online.
+Promise.all([workerStarted, mounting]).then(() => keepOfflineCopy().catch(() => undefined), reportFailure);

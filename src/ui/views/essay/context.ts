@@ -1,0 +1,18 @@
+import { createContext } from 'react';
+import type { StoreApi } from 'zustand';
+import type { MoveId } from '../../../board/types.ts';
+import type { EssayApi } from '../../../workers/essay/protocol.ts';
+
+export type AsyncEssayApi = {
+  readonly [Type in keyof EssayApi]: (params: Parameters<EssayApi[Type]>[0]) => Promise<ReturnType<EssayApi[Type]>>;
+};
+
+/** The reader's moves, by the id of the board. */
+export type BoardMoves = Readonly<Record<string, readonly MoveId[]>>;
+
+export interface EssayEnvironment {
+  readonly api: AsyncEssayApi;
+  readonly boardMoves: StoreApi<BoardMoves>;
+}
+
+export const EssayContext = createContext<EssayEnvironment>(null!);

@@ -1,0 +1,32 @@
+/** The parts of "Invent Raft" that respond. The build renders each into the page, and the browser renders it again. */
+import type { ReactNode } from 'react';
+import { Checker } from './Checker.tsx';
+import { EssayContext, type EssayEnvironment } from './context.ts';
+import { FailureControls, type FailureControlsProps } from './FailureControls.tsx';
+import { FixReplay, type FixReplayProps, loadReplay } from './FixReplay.tsx';
+import { PlayableBoard, type PlayableBoardProps } from './PlayableBoard.tsx';
+
+export type Island =
+  | ({ readonly kind: 'board' } & PlayableBoardProps)
+  | ({ readonly kind: 'replay' } & FixReplayProps)
+  | ({ readonly kind: 'failure' } & FailureControlsProps)
+  | { readonly kind: 'checker' };
+
+async function loadContent(island: Island, environment: EssayEnvironment): Promise<ReactNode> {
+  switch (island.kind) {
+    case 'board': {
+      const moves = environment.boardMoves.getState()[island.id] ?? [];
+      return <PlayableBoard {...island} firstView={await environment.api.getView({ board: island.board, moves })} />;
+    }
+    case 'replay':
+      return <FixReplay {...island} firstReplay={await loadReplay(island, environment)} />;
+    case 'failure':
+      return <FailureControls {...island} />;
+    case 'checker':
+      return <Checker />;
+  }
+}
+
+export const loadIsland = async (island: Island, environment: EssayEnvironment): Promise<ReactNode> => (
+  <EssayContext value={environment}>{await loadContent(island, environment)}</EssayContext>
+);
