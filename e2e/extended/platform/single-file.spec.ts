@@ -53,6 +53,7 @@ test('the single-file build runs, writes, shows Learn and exports a scenario wit
 
   await cluster.goToPage('Learn');
   await expect(page.getByRole('link', { name: /^Why replicate a service/ })).toBeVisible();
+  await expect(page.getByText('Invent Raft')).toHaveCount(0);
   await page.keyboard.press('Escape');
 
   await expect(cluster.server(5)).toBeVisible();

@@ -1,11 +1,13 @@
 import { sum } from 'd3';
 import { useId } from 'react';
+import { ESSAY_PATH } from '../../../content/essay/path.ts';
 import { FINAL_QUIZ_ID } from '../../../content/quiz/final-quiz.ts';
 import { type CoreCourse, coreCourseOf, RECAP_ID } from '../../../content/lessons/sequences.ts';
-import { Button, icons } from '../../kit/controls/index.ts';
+import { Button, buttonClassName, cx, icons } from '../../kit/controls/index.ts';
 import { actions, type LessonCatalog, useStore } from '../../store/index.ts';
 import { countCompletedLessons, suggestNextLesson } from '../../store/lessons/completion.ts';
 import { PageLink } from '../../components/page/PageLink.tsx';
+import { HAS_STATIC_PAGES } from '../../components/page/SiteLink.tsx';
 import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import { CardList } from './CardList.tsx';
 import { LessonCard } from './LessonCard.tsx';
@@ -24,6 +26,18 @@ export function CourseContent({ catalog }: { readonly catalog: LessonCatalog }) 
   const lessonsPerColumn = Math.ceil(lessons.length / 2);
   return (
     <CardList>
+      {HAS_STATIC_PAGES && (
+        <div className={cx(styles.quiz, styles.essay)}>
+          <icons.Pencil />
+          <div>
+            <h2>{text.essay.title}</h2>
+            <p className={styles.hint}>{text.essay.detail}</p>
+          </div>
+          <a className={buttonClassName()} href={ESSAY_PATH}>
+            {text.essay.action}
+          </a>
+        </div>
+      )}
       <CourseProgress course={course} />
       {/* Each column is its own list, so that unfolding a card moves only that column. */}
       <section className={styles.columns} aria-label={learnText.lessons}>

@@ -22,6 +22,11 @@ export const learnText = {
   tour: '2-minute tour',
 
   course: {
+    essay: {
+      title: 'Invent Raft',
+      detail: 'New to Raft? Find its six rules yourself, in 20 minutes.',
+      action: 'Play the essay',
+    },
     continue: 'Continue',
     next: (number: number, title: string) => `Lesson ${number}: ${title}`,
     complete: 'You have completed the course. Your recap shows what to revisit and what to do next.',

@@ -1,5 +1,7 @@
 import { type ReactNode, useId } from 'react';
+import { ESSAY_PATH } from '../../../content/essay/path.ts';
 import { PageLink } from '../../components/page/PageLink.tsx';
+import { HAS_STATIC_PAGES } from '../../components/page/SiteLink.tsx';
 import { startTour } from '../../components/tour/start-tour.ts';
 import { cx, IconButton, icons } from '../../kit/controls/index.ts';
 import { RoleGlyph } from '../../kit/glyphs/index.ts';
@@ -7,7 +9,7 @@ import { actions } from '../../store/index.ts';
 import { welcomeText } from './text.ts';
 import styles from './Welcome.module.css';
 
-/** Tells a first-time visitor what the app is, and offers four ways to start. It replaces the side panel. */
+/** Tells a first-time visitor what the app is, and offers ways to start. It replaces the side panel. */
 export function Welcome() {
   const headingId = useId();
   return (
@@ -18,9 +20,14 @@ export function Welcome() {
         </h2>
         <p className={styles.introduction}>{welcomeText.introduction}</p>
         <div className={styles.choices}>
+          {HAS_STATIC_PAGES && (
+            <a href={ESSAY_PATH} data-control-id="essay" className={cx(styles.choice, styles.primary)}>
+              <ChoiceLabel icon={<icons.Pencil />} {...welcomeText.essay} />
+            </a>
+          )}
           <button
             type="button"
-            className={cx(styles.choice, styles.primary)}
+            className={cx(styles.choice, !HAS_STATIC_PAGES && styles.primary)}
             data-control-id="tour"
             onClick={startTour}
           >
