@@ -1,17 +1,21 @@
-// Measures how quickly a board responds: every board in Node, and the longest level of Break it in the page.
+// Measures how quickly a board responds: every board in Node, and in the page the longest level of Break it and
+// the boards of "Invent Raft".
 import { withBuilds } from '../harness/app-runner.mjs';
 import { runInNode } from '../harness/node-runner.mjs';
 import { limitRow } from '../harness/limit-row.mjs';
+import { median } from '../harness/median.mjs';
+import { DESKTOP } from '../page/devices.mjs';
 
-export const title = 'Tasks and Break it';
+export const title = 'Tasks, Break it and Invent Raft';
 
 const TARGET_MS = { move: 100, hint: 1000 };
 
 export async function measure() {
   const { boardCount, move, hint } = await runInNode('board/board');
-  const { own: inPage } = await withBuilds(undefined, (measureBuilds) =>
-    measureBuilds('Playing level 12', { viewport: { width: 1440, height: 900 } }, playLastLevel),
-  );
+  const { inPage, essayTimes } = await withBuilds(undefined, async (measureBuilds) => ({
+    inPage: (await measureBuilds('Playing level 12', DESKTOP, playLastLevel)).own,
+    essayTimes: (await measureBuilds('Playing Invent Raft', { ...DESKTOP, reducedMotion: 'reduce' }, playEssay)).own,
+  }));
   return [
     limitRow(`Slowest move on ${boardCount} boards, without drawing (${move.board})`, move.ms, TARGET_MS.move, ' ms'),
     limitRow(`Slowest hint (${hint.board})`, hint.ms, TARGET_MS.hint, ' ms'),
@@ -22,7 +26,31 @@ export async function measure() {
       ' ms',
     ),
     limitRow('Level 12 in Chromium: slowest hint', inPage.hint, TARGET_MS.hint, ' ms'),
+    limitRow(
+      `Invent Raft in Chromium: median of ${essayTimes.length} moves`,
+      median(essayTimes),
+      TARGET_MS.move,
+      ' ms',
+    ),
+    limitRow('Invent Raft in Chromium: slowest move', Math.max(...essayTimes), TARGET_MS.move, ' ms'),
   ];
+}
+
+/**
+ * Wins each section's board with Show me, which also has to find the move. Without animation, its result is drawn first.
+ * @param {import('playwright').Page} page
+ * @param {{ url: string }} site
+ */
+async function playEssay(page, { url }) {
+  await page.goto(`${url}invent-raft.html`);
+  const times = [];
+  for (const island of await page.locator('.island-board:visible').all()) {
+    await island.scrollIntoViewIfNeeded();
+    await island.and(page.locator(':not([data-island])')).waitFor();
+    const button = island.getByRole('button', { name: /^(Show me|Next move)$/ });
+    while (await button.isVisible()) times.push(await button.evaluate(timeClick));
+  }
+  return times;
 }
 
 /**
@@ -57,7 +85,8 @@ async function playLastLevel(page, { url }) {
  * @param {Element} element
  */
 async function timeClick(element) {
-  const text = () => element.ownerDocument.querySelector('[aria-label="What happened"]')?.textContent;
+  const essayStatus = element.closest('.board')?.querySelector('[role=status]');
+  const text = () => (essayStatus ?? element.ownerDocument.querySelector('[aria-label="What happened"]'))?.textContent;
   const [before, start] = [text(), performance.now()];
   element.dispatchEvent(new MouseEvent('click', { bubbles: true }));
   while (text() === before || text()?.includes('Looking for')) await new Promise(requestAnimationFrame);

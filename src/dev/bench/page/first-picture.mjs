@@ -6,7 +6,7 @@ import { startSlowProxy } from './slow-network.mjs';
 
 export const title = 'First picture on a phone, 150 ms per request, 1.6 Mbit/s, gzip, 4x CPU throttling';
 
-const LINKS = ['', '#figure-8', '#lesson/log-matching'];
+const LINKS = ['', '#figure-8', '#lesson/log-matching', 'invent-raft.html'];
 
 /** @param {import('../harness/options.mjs').BenchOptions} options */
 export function measure({ otherBuild, rounds }) {
