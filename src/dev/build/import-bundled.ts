@@ -19,6 +19,8 @@ export async function bundleForNode(file: string, plugins: Plugin[]): Promise<No
     css: { modules: CSS_MODULES },
     // Otherwise the module would choose React's slower development version at run time.
     define: { 'process.env.NODE_ENV': '"production"' },
+    // That version lacks the JSX functions that the development server would compile for.
+    oxc: { jsx: { development: false } },
     ssr: { noExternal: true },
     build: {
       ssr: file,
