@@ -6,9 +6,9 @@ const find = (query: string): readonly string[] => findRules(query).map(({ id })
 
 test.each([
   ['election restriction', ['votesForAnyLog']],
-  ['“Forgets its vote”', ['forgetsVote']],
+  ['“Forgets its vote”', ['forgetsVote', 'forgetsVoteOnStepDown']],
   ['stale reads', ['readsBeforeCommit', 'readsUnconfirmed', 'leasesWithoutStickiness', 'votesAfterRestart']],
-  ['votedFor', ['forgetsVote']],
+  ['votedFor', ['forgetsVote', 'forgetsVoteOnStepDown']],
   ['paxos', []],
   [' ', DISABLED_RULE_IDS],
 ])('“%s” finds its rules', (query, ids) => expect(find(query).toSorted()).toEqual(ids.toSorted()));
