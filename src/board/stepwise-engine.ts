@@ -19,6 +19,7 @@ import { applyManualCommand, simplifyWorldForSearch } from '../model-checker/rep
 import { replaySteps } from '../model-checker/replay/replay.ts';
 import type { SearchTarget } from '../model-checker/search-target.ts';
 import type { ModelCheckBounds } from '../model-checker/types.ts';
+import { lastIndex } from '../raft/index.ts';
 import type { World } from '../sim/index.ts';
 import { STEPWISE_GOALS } from './goals.ts';
 import { describeMove, isAllowed, messageOptions, moveIdOf, serverOptions } from './stepwise-options.ts';
@@ -46,7 +47,7 @@ export function createStepwiseEngine(board: StepwiseBoard, startWorld: World): B
     // A message must not vanish from the picture just because it can no longer have an effect.
     observesDeliveries: true,
     excludesStep: (step) =>
-      (isSetUp && (!isAllowed(board, step.choice) || (board.separatesLeaders === true && isHiddenMessage(step)))) ||
+      (isSetUp && (!isAllowed(board, step.choice) || isHiddenMessage(board, step))) ||
       (isSearching && isUseless(step.choice)),
   });
   const space = new StateSpace(model);
@@ -113,11 +114,15 @@ export function createStepwiseEngine(board: StepwiseBoard, startWorld: World): B
   };
 }
 
-/** If its own vote is enough, a server is already the leader when it sends RequestVote. */
-function isHiddenMessage({ choice, before }: ModelStep): boolean {
-  const isLeader = (id: number): boolean => before.servers[id - 1]!.volatile.role.name === 'leader';
-  if (!('rpc' in choice) || !isLeader(choice.rpc.from)) return false;
-  return isLeader(choice.rpc.to) || choice.rpc.message.type === 'RequestVoteRequest';
+function isHiddenMessage({ separatesLeaders, hidesGaps }: StepwiseBoard, { choice, before }: ModelStep): boolean {
+  if (!('rpc' in choice)) return false;
+  const { from, to, message } = choice.rpc;
+  const [sender, receiver] = [before.servers[from - 1]!, before.servers[to - 1]!];
+  if (hidesGaps && message.type === 'AppendEntriesRequest' && message.entries.length > 0)
+    if (message.prevLogIndex > lastIndex(receiver.persistent.log)) return true;
+  if (!separatesLeaders || sender.volatile.role.name !== 'leader') return false;
+  // If its own vote is enough, a server is already the leader when it sends RequestVote.
+  return receiver.volatile.role.name === 'leader' || message.type === 'RequestVoteRequest';
 }
 
 /**

@@ -51,6 +51,8 @@ export interface StepwiseBoard extends BoardBase {
   readonly decidesFor?: readonly ServerId[];
   /** A leader then sends only AppendEntries, and none to another leader. */
   readonly separatesLeaders?: boolean;
+  /** Offers no entries that would leave a gap. Without the consistency check, they would land at the wrong index. */
+  readonly hidesGaps?: boolean;
   /** Set if hints count toward a score. The board then doesn't point out dead ends by itself. */
   readonly isScored?: boolean;
 }

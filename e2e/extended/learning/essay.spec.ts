@@ -49,7 +49,7 @@ test('a reader on a phone sells a seat twice, and tries fixes', async ({ page, c
     await page.getByRole('button', { name: 'Close' }).click();
     await page.getByRole('button', { name: 'Try another fix' }).click();
     await page.keyboard.press('Enter');
-    await expect(page.getByText('stops your attack at move 1: S3 stops waiting')).toBeVisible();
+    await expect(page.getByText('Move 1 now goes differently: S3 stops waiting')).toBeVisible();
     await expect(page.getByRole('banner')).toContainText('Your rules: 1 of 6');
   });
 

@@ -145,13 +145,18 @@ test.each([
 test('on the first board, a copy is all that the leader can deliver', () =>
   expect(viewOf(SECTIONS[0]!.board, readMoves('13')).result).toBe('S3 adds Ana to its list.'));
 
+test('no board offers a copy that would put a booking into the wrong seat', () => {
+  const movesOf = (text: string) => viewOf(SECTIONS[0]!.board, readMoves(text)).moves;
+  expect([movesOf('12 t2 w2 23').length, movesOf('13 w1 13').length]).toEqual([3, 3]);
+});
+
 test('a fifth move breaks the first rule, and begins with the second board', () => {
   const [{ fixed }, { board }] = [fixNamed('majority B'), SECTIONS[1]!];
   const moves = [...board.setupMoves.slice(fixed.setupMoves.length), ...board.solution];
   expect(viewOf({ ...fixed, maxMoves: 5 }, moves)).toMatchObject({ isSolved: true, moves: { length: 5 } });
 });
 
-test('rejecting lower terms is enough, even if the old leader ignores the replies', () =>
+test('rejecting lower terms is enough while the old leader keeps its own term', () =>
   expect(
     hasNoAttack({ ...fixNamed('terms C').fixed, disabledRules: ['ignoresTermOfReplies', ...disabledRulesAfter(2)] }),
   ).toBe(true));

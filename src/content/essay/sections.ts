@@ -37,7 +37,7 @@ export const SECTIONS: readonly Section[] = [
     },
     tip: 'S1 has sold seat 1, but its copies are still on their way.',
     after: [
-      'Two people can get one seat without a single crash. Each server keeps its own list of bookings, and Ana’s has not reached the others. To them, a slow leader looks exactly like a dead one.',
+      'Two people can get one seat without a single crash. Each server keeps its own list of bookings, and a copy can arrive late. To the others, a slow leader looks exactly like a dead one.',
       'Choose a fix, and watch it being tested. A wrong choice costs nothing. **What should the servers do differently?**',
     ],
     fixes: [
@@ -144,7 +144,7 @@ export const SECTIONS: readonly Section[] = [
         opening:
           'Raft calls the number a **term**. A candidate takes the next term, every message carries its sender’s term, and each server remembers the highest that it has seen.',
         paragraphs: [
-          'S1 never has to be told. Two servers elected S2, and S1 needs one of them for its second copy. Both reject it. S1 also steps down when it sees their higher term, so that it stops wasting its buyers’ time.',
+          'S1 never has to be told. Two servers elected S2, and S1 needs one of them for its second copy. Both reject it. S1 also steps down when it sees their higher term, or it would pass for that term’s leader.',
         ],
       },
     ],
@@ -186,7 +186,7 @@ export const SECTIONS: readonly Section[] = [
           },
           tip: 'You can restart one server.',
           after:
-            'So a server saves its vote to disk before it answers, as it does with its term and its list. Then this board has no attack either.',
+            'So a server saves its vote, its term and its list to disk before it answers. Then one term, three bookings and one restart allow no attack.',
         },
       },
       {
@@ -278,7 +278,7 @@ export const SECTIONS: readonly Section[] = [
           ],
         },
         paragraphs: [
-          'Messages can arrive out of order. Both lists came from the same leader in the same term, so S2 could not tell that the empty one was older.',
+          'Messages can arrive out of order. Both lists came from the same leader in the same term, so your second rule let the older one through.',
         ],
       },
     ],
@@ -287,7 +287,7 @@ export const SECTIONS: readonly Section[] = [
     id: 'election-restriction',
     title: 'The leader who missed a sale',
     before: [
-      'Ana has her ticket. Her booking is on S1 and S2, as your first rule demands. S3 has not received it, and nothing on your card stops S3 from asking for votes. Sell her seat again.',
+      'Ana has her ticket. Her booking is on S1 and S2, as your first rule demands. S3 has not received it, and none of your rules stops S3 from asking for votes. Sell her seat again.',
     ],
     board: {
       disabledRules: disabledRulesAfter(4),
@@ -381,7 +381,7 @@ export const SECTIONS: readonly Section[] = [
         verdict: 'holds',
         disabledRules: [],
         paragraphs: [
-          'Ana’s booking can still be erased. But she has no ticket, so no promise is broken. This attack is a three-server version of **Figure 8**, the best-known picture in the Raft paper.',
+          'Ana’s booking can still be erased. But she has no ticket, so no promise is broken. This attack is a three-server version of **Figure 8**, a famous picture in the Raft paper.',
         ],
         encore: {
           before: 'Ana has waited long enough. For once, help the servers.',

@@ -82,7 +82,7 @@ function Failure({ section, ruleIndex, fix, name }: FixProps): ReactNode {
   });
   const isBroken = fix.verdict === 'broken';
   const title = !isBroken
-    ? `With one server down, fix ${name} sells nothing`
+    ? `With one server down, fix ${name} gets stuck`
     : `${fix.disabledRules ? `The checker broke fix ${name}` : `Fix ${name} fails`}, in ${movesText(count)}`;
   return (
     <div className="frame failure">
@@ -108,7 +108,7 @@ function Choice(props: FixProps): ReactNode {
   const fixedBoard = withFix(section.board, ruleIndex, fix);
   const holds = verdict === 'holds';
   const search = searchBounds
-    ? `From a new cluster, the checker tries every order of events, up to ${limitsText({ bounds: searchBounds })}, with one message at a time. It finds no double sale.`
+    ? `From a new cluster, the checker tries every order of events, up to ${limitsText({ bounds: searchBounds })}, with no crashes or held-up messages. It finds no double sale.`
     : `The checker tries every order of this board’s moves, up to ${limitsText(fixedBoard)}, and finds no attack.`;
   return (
     <details className="fix" id={`${section.id}-${name.toLowerCase()}`} data-verdict={verdict}>

@@ -91,7 +91,7 @@ function describeCopy({ leaderId, entries, prevLogIndex }: AppendEntriesRequest,
       : `S${is.id} adds ${namesOf(added)} to its list.`;
   if (erased.length > 0) return `S${is.id} erases ${namesOf(erased)} from its list.`;
   const mistaken = entries.find((entry, i) => !includesBooking(bookingsOf(is), prevLogIndex + i + 1, buyerOf(entry)));
-  if (mistaken) return `S${is.id} takes ${buyerOf(mistaken)}’s booking for one that it already has, and says yes.`;
+  if (mistaken) return `S${is.id} mistakes ${buyerOf(mistaken)}’s booking for one that it already has, and says yes.`;
   const { commitIndex } = is.volatile;
   if (commitIndex > was.volatile.commitIndex) return `S${is.id} hears “sold up to seat ${commitIndex}”.`;
   return `S${is.id} hears from S${leaderId}, and has nothing to add to its list.`;

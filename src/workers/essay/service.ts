@@ -30,6 +30,7 @@ const toStepwiseBoard = (board: SaleBoard): StepwiseBoard => ({
   kind: 'stepwise',
   goal: board.isRescue ? FIRST_TICKET : DOUBLE_SALE,
   separatesLeaders: board.hidesTerms === true,
+  hidesGaps: board.disabledRules.includes('appendsUnchecked'),
 });
 
 export function openSale(board: SaleBoard): BoardGame {

@@ -7,7 +7,7 @@ import { EssayContext } from './context.ts';
 import { RunPlayer } from './RunPlayer.tsx';
 import { limitsText, movesText } from './text.ts';
 
-const LIMITS = `three servers, up to ${limitsText({ bounds: FINAL_BOUNDS })}, one message at a time`;
+const LIMITS = `three servers, up to ${limitsText({ bounds: FINAL_BOUNDS })}, and no held-up messages`;
 
 /** The finished card. Turning off a rule starts a search. */
 export function Checker(): ReactNode {

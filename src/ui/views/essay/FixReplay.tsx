@@ -45,7 +45,7 @@ export function FixReplay({ firstReplay, ...props }: FixReplayProps & { readonly
   const whose = isOwn ? 'your' : 'the';
   const verdict = after.isSolved
     ? `**Fix ${fixName} does not stop ${whose} attack.**`
-    : `**Fix ${fixName} stops ${whose} attack** at move ${effect.moves.length}: ${effect.result}`;
+    : `**Fix ${fixName} stops ${whose} attack.** Move ${effect.moves.length} now goes differently: ${effect.result}`;
   if (!holds)
     return (
       <p>
