@@ -28,9 +28,12 @@ export type StoryReader = ReturnType<typeof createStoryReader>;
 export function createStoryReader({ store, notices, pages, runs, runSerializer, scenarios, lessons }: Dependencies) {
   const { getState, setState } = store;
 
-  /** `run` must have a story, and `link` is the link to its start. It may name a slide, and a linked run may be at a caption.
- Resolves with '', or with an error message. */
-  async function open(run: StoredRun, link: string, openMode: LessonOpenMode): Promise<string> {
+  /**
+   * `run` must have a story, and `link` is the link to its start. It may name a slide, and a linked run may be at a
+   * caption. Gives up once `isCurrent` returns false. Resolves with '', or with an error message.
+   */
+  async function open(run: StoredRun, link: string, openMode: LessonOpenMode, isCurrent = () => true): Promise<string> {
+    if (!isCurrent()) return '';
     const { storyLink: hash, slide = 1 } = splitSlideLink(link);
     const linkedEvents = openMode === 'pushHistoryEntry' ? 0 : (run.events ?? 0);
     const isAtCaption = linkedEvents > run.run.options.servers;
@@ -52,6 +55,7 @@ export function createStoryReader({ store, notices, pages, runs, runSerializer, 
         if (problem !== '') return lessonText.cannotOpen(problem);
       }
       const lesson = await (scenario.text ? lessons.loadFileAsLesson(scenario) : lessons.actions.fetchToldStory());
+      if (!isCurrent()) return '';
       if (lesson === null) return lessonText.simulationStopped;
       const { text: file } = lesson.runs['scenario'] as { readonly text: string };
       const reader = {
@@ -67,7 +71,7 @@ export function createStoryReader({ store, notices, pages, runs, runSerializer, 
         : slide - 1;
       return await lessons.start(lesson, step, origin, needsOpenRun ? 'initialLoad' : openMode);
     } finally {
-      setState({ isOpeningStory: false });
+      if (isCurrent()) setState({ isOpeningStory: false });
     }
   }
 

@@ -38,8 +38,15 @@ export type LinkTarget =
       readonly contents: Partial<ViewState> | null;
       readonly warning: string;
     }
-  /** `open` opens the lesson, and resolves with an error message, or '' on success. `isFirstLink` is true on page load. */
-  | { readonly kind: 'lesson'; readonly open: (isFirstLink: boolean) => Promise<string>; readonly warning?: string }
+  | {
+      readonly kind: 'lesson';
+      /**
+       * Resolves with an error message, or '' on success. `isFirstLink` is true on page load, and `isCurrent` returns
+       * false once another link has been requested.
+       */
+      readonly open: (isFirstLink: boolean, isCurrent: () => boolean) => Promise<string>;
+      readonly warning?: string;
+    }
   | {
       readonly kind: 'run';
       readonly storedRun: StoredRun;
@@ -131,8 +138,8 @@ export function createLinkResolver({
   const toReader = ({ storedRun, warning }: RunTarget, hash: string): LinkTarget => ({
     kind: 'lesson',
     warning,
-    open: async (isFirstLink) =>
-      (await loadReader()).open(storedRun, hash, isFirstLink ? 'initialLoad' : 'keepHistoryEntry'),
+    open: async (isFirstLink, isCurrent) =>
+      (await loadReader()).open(storedRun, hash, isFirstLink ? 'initialLoad' : 'keepHistoryEntry', isCurrent),
   });
 
   /**

@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { startTestStore, type TestStore } from '../testing/test-store.ts';
 import { eventually } from '../testing/eventually.ts';
 
@@ -204,4 +204,45 @@ test('Back to a page ends a presentation', async () => {
   expect(state()).toMatchObject({ page: 'run', presenting: true });
   environment.goBack();
   await eventually(() => expect(state()).toMatchObject({ page: 'teach', presenting: false }));
+});
+
+describe('a story that is still opening', () => {
+  /** Returns a link that contains the run, which must be open before its slides can be made. */
+  async function storyLink(): Promise<string> {
+    const { actions } = await startTestStore();
+    await actions.openScenarioText('elect S1: S1 leads.\nwrite: S1 appends an entry.');
+    return (await actions.fetchLink('start'))!.hash.slice('#'.length);
+  }
+
+  /** Opens the story over a run with a crash, and calls `interrupt` as soon as the story's run has replaced that one. */
+  async function interruptStory(interrupt: (testStore: TestStore) => void): Promise<TestStore> {
+    const link = await storyLink();
+    const testStore = await openLink(CLUSTER);
+    const { actions, store, state, environment } = testStore;
+    await actions.command('crash', { server: 1 });
+    await environment.advance(600);
+    await eventually(() => expect(environment.hash).not.toBe(CLUSTER));
+    await new Promise<void>((resolve) => {
+      const unsubscribe = store.subscribe(({ scenario }) => scenario && (unsubscribe(), resolve()));
+      environment.navigateToHash(link);
+    });
+    expect(state().lesson).toBeNull();
+    interrupt(testStore);
+    // The story's slides are ready by the time that the same story has opened in another store.
+    const other = await openLink(link);
+    await eventually(() => expect(other.state().lesson).not.toBeNull());
+    await environment.advance(600);
+    return testStore;
+  }
+
+  test('gives way to a newer link', async () => {
+    const { state, environment } = await interruptStory(({ environment }) => environment.navigateToHash('help'));
+    expect(state()).toMatchObject({ page: 'help', lesson: null, isOpeningStory: false });
+    expect(environment.hash).toBe('help');
+  });
+
+  test('gives way to Back, which restores the old run', async () => {
+    const { state } = await interruptStory(({ environment }) => environment.goBack());
+    expect(state()).toMatchObject({ lesson: null, scenario: null, run: { seed: 3, commands: [{ name: 'crash' }] } });
+  });
 });

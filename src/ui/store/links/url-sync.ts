@@ -121,6 +121,8 @@ export function createUrlSync({
 
   let cancelPendingWrite = () => {};
   subscribe((state, previousState) => {
+    // The story's run is replacing the one that the hash leads to.
+    if (state.isOpeningStory) openRunHash = null;
     if (FIELDS_AFFECTING_URL.every((key) => state[key] === previousState[key])) return;
     cancelPendingWrite();
     // The link must not replace a run that the user has started to work on.
@@ -289,7 +291,7 @@ export function createUrlSync({
     browserHash = hash;
     if (!isFirstLink && hash === syncedHash) return;
     // An open dialog belongs to the previous link. Close it now, because the user may open one while this link loads.
-    setState({ dialog: 'none' });
+    setState({ dialog: 'none', isOpeningStory: false });
     abandonMissingLink();
     brokenLinkNotice.stopKeepingUrl();
     syncedHash = hash;
@@ -366,8 +368,9 @@ export function createUrlSync({
     if (target.kind === 'page') return openPage(target, isFirstLink);
     if (target.kind === 'problem') return reportBrokenLink(target.problem, { hash, url }, isFirstLink);
     if (target.kind === 'lesson') {
-      const problem = await target.open(isFirstLink);
-      if (problem !== '') return void (isCurrent() && reportBrokenLink(problem, { hash, url }, isFirstLink));
+      const problem = await target.open(isFirstLink, isCurrent);
+      if (!isCurrent()) return;
+      if (problem !== '') return reportBrokenLink(problem, { hash, url }, isFirstLink);
       openRunHash = hash;
       entryKind = 'lesson';
       return showLinkNotice(target.warning);
