@@ -122,3 +122,16 @@ test('shares the open page, and opens the model checker without its previous que
   expect(useStore.getState().page).toBe('modelChecker');
   expect(useStore.getState().initialModelCheck).toEqual({});
 });
+
+test('in the reader, offers no action that changes the run, and opens a rule in the Playground', async () => {
+  await renderApp('#split-vote');
+  await waitUntil(() => expect(button('Whole story')).toBeVisible());
+  await press('/');
+  await fill(field(), 'add a server');
+  expect(search().queryByRole('option', { name: /^Add a server\s*Action/ })).toBeNull();
+  await fill(field(), 'export');
+  expect(search().getByRole('option', { name: /^Export or embed this run\s*Action/ })).toBeVisible();
+  await fill(field(), 'rv-3');
+  await press('Enter');
+  await waitUntil(() => expect(panel('Settings')).toHaveTextContent('Source: §5.4.1'));
+});

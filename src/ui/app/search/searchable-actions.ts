@@ -34,7 +34,8 @@ const openModelChecker = (preset: State['initialModelCheck']) => () => actions.o
 
 /** Returns each available action once. `isMac` decides whether shortcuts show the Command key or Ctrl. */
 export function searchableActions(isMac: boolean): readonly SearchableAction[] {
-  const hasPanel = useStore.getState().lesson === null;
+  const { lesson } = useStore.getState();
+  const hasPanel = lesson === null;
   const uiActions = UI_ACTIONS.flatMap((uiAction): readonly SearchableAction[] => {
     const { action: id, chords, group, commands, scope, isHiddenInSearch } = uiAction;
     if (typeof id !== 'string' || commands || isHiddenInSearch || (scope === 'sidePanel' && !hasPanel)) return [];
@@ -82,7 +83,7 @@ export function searchableActions(isMac: boolean): readonly SearchableAction[] {
     shortcutKey: '',
     run: () => triggerShortcut({ run: ({ command }) => command('setReadMode', { mode: id }) }),
   }));
-  return [
+  const allActions = [
     ...commandActions,
     ...uiActions,
     ...readModes,
@@ -90,7 +91,12 @@ export function searchableActions(isMac: boolean): readonly SearchableAction[] {
     ...otherActions,
     ...(canKeepOfflineCopy() ? [downloadForOfflineUse] : []),
   ];
+  return lesson?.reader ? allActions.filter(worksInReader) : allActions;
 }
+
+/** The reader never changes its run, and has none of the Playground's views. */
+const worksInReader = ({ id, runsWithoutOpeningPlayground }: SearchableAction): boolean =>
+  runsWithoutOpeningPlayground || ['present', 'qrCode', 'export', 'animation', 'tour', 'smallCluster'].includes(id);
 
 const showSeed: SearchableAction = {
   id: 'seed',

@@ -49,6 +49,12 @@ const actionEntry = ({
   },
 });
 
+/** An open story takes the Playground's place, so this closes it. */
+async function openPlayground(): Promise<void> {
+  if (useStore.getState().lesson?.reader) await actions.closeReader(PLAYGROUND_PAGE);
+  else actions.setPage(PLAYGROUND_PAGE);
+}
+
 function open({ kind, id }: EntryText): void {
   const [, name = '', part] = id.split('/');
   if (kind === 'manual') window.open(id);
@@ -56,10 +62,9 @@ function open({ kind, id }: EntryText): void {
   else if (kind === 'step') void actions.openLesson(name, { stepId: part! });
   else if (kind === 'scenario') void actions.openScenario(name);
   else if (kind === 'question') actions.setPage('quiz', `${name}/${part ?? 1}`);
-  else if (kind === 'rule') {
-    actions.setPage(PLAYGROUND_PAGE);
-    actions.openRule(name as RuleId);
-  } else if (kind !== 'page') actions.setPage('help', id);
+  else if (kind === 'rule') void openPlayground().then(() => actions.openRule(name as RuleId));
+  else if (kind !== 'page') actions.setPage('help', id);
+  else if (name === PLAYGROUND_PAGE) void openPlayground();
   else if (name === 'modelChecker') actions.openModelChecker();
   else if (name === 'editor') void actions.openStoryText();
   else actions.setPage(name as State['page'], part);
