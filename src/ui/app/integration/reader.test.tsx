@@ -146,6 +146,15 @@ test('reading and closing a story keeps the stored run', async () => {
   expect(localStorage.getItem('raftarium.run')).toBe(stored);
 });
 
+test('saving a story as a scenario keeps it open', async () => {
+  await renderApp(`${await completeLink()}?slide=2`);
+  await expectHeadline('(b)');
+  const { actions } = await import('../../store/index.ts');
+  const result = await act(() => actions.saveRunAsScenario('A copy', 'update'));
+  expect(result).toMatchObject({ ok: true, saved: { text: expect.stringContaining('B votes again in term 1.') } });
+  expect(isInReader()).toBe(true);
+});
+
 test('a question hides its answer until the reader chooses an option', async () => {
   await renderApp('#figure-8?slide=11');
   await waitUntil(() => expect(region('Story')).toHaveTextContent('Will entry 2 be safe then?'));

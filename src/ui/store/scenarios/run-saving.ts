@@ -68,7 +68,9 @@ export function createRunSaving({ store, unsavedRuns, scenarios, savedScenarios 
         : await savedScenarios.addScenario(title, text);
       if (problem !== '') return { ok: false, problem };
       const saved = { name, text };
-      if (hasAllNotes && store.getState().scenario === scenario && keepsContents(scenario, text)) markSaved(saved);
+      // A lesson or a story closes if its scenario changes.
+      const isEditable = store.getState().scenario === scenario && !scenario?.isFromLesson;
+      if (hasAllNotes && isEditable && keepsContents(scenario, text)) markSaved(saved);
       return { ok: true, saved, previousText: previous ? previous.text : null };
     },
     /** Saves what the Text tab shows, even if it has errors. This replaces any scenario of that name. */
