@@ -59,3 +59,14 @@ test('on a low phone, each slide of Figure 8 shows its picture with its text', a
   }
   await expect(button(page, 'Back to slide 18')).toBeVisible();
 });
+
+test('an embed of a link that contains its run opens at the slide that the link names', async ({ page }) => {
+  await page.goto(`${STORY_LINK}?slide=4`);
+  await button(page, 'Try your own steps from here').click();
+  await expect(page.getByRole('complementary', { name: 'Steps' })).toContainText('B keeps both entries.');
+  await page.keyboard.press('s');
+  const field = page.getByRole('textbox', { name: 'Link' });
+  await expect(field).toHaveValue(/#1/);
+  await page.goto(`./?embed${new URL(await field.inputValue()).hash}?slide=3`);
+  await expect(page.getByText('Step 3 of 4')).toBeVisible();
+});

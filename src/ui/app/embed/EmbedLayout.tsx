@@ -1,6 +1,7 @@
 import { useEffect, useLayoutEffect, useState } from 'react';
 import { disabledRulesSummary } from '../../../narration/rules/disabled-rules.ts';
 import { StatusHeadline } from '../../components/headline/StatusHeadline.tsx';
+import { whenState } from '../../components/loading/state-condition.ts';
 import { RedrawnWithNames } from '../../components/text/RedrawnWithNames.tsx';
 import { loadWhenAvailable } from '../../kit/downloads/missing-parts.ts';
 import { asTyped } from '../../kit/jsx/shown-text.ts';
@@ -60,6 +61,8 @@ export function EmbedLayout() {
     let stopPlayback = () => {};
     // By the first paint, the URL's hash has set a view and a time. The embed's query parameters then override them.
     void afterFirstPaint().then(async () => {
+      // A link to a slide opens its story's run first, and the slide later.
+      await whenState(({ isOpeningStory }) => !isOpeningStory);
       const isSharedQuestion = useStore.getState().lesson?.sharedLinkHash !== undefined;
       if (isSharedQuestion && needsPlayer(attributes, window.innerHeight)) await actions.leaveLessonOnceStepIsReached();
       const state = useStore.getState();
