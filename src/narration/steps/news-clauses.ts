@@ -81,7 +81,7 @@ function causeOf({ outcome, servers }: NewsOf<'action'>): string {
   if (denial !== null) return denialText(denial, servers.length);
   switch (outcome.what) {
     case 'rejectsEntries':
-      return denialText('newerTerm', servers.length);
+      return outcome.isLogMismatch ? 'the consistency check fails' : denialText('newerTerm', servers.length);
     case 'cannotCommitOlderTerm':
       return `entry ${outcome.index} is from an earlier term`;
     case 'stepsDownAfterRemoval':

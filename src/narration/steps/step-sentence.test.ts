@@ -619,3 +619,11 @@ describe('a sentence neither repeats nor contradicts itself', () => {
     );
   });
 });
+
+test('a rejection by the consistency check is not blamed on a higher term', () => {
+  // S3 lacks entry 1, and is a candidate in the term that S2 wins.
+  const steps = [elect(1), WRITE, replicate(2), timeout(3), elect(2, 1), message('deliver', 2, 3)];
+  const sentence = says(steps, { disabledRules: ['forgetsVoteOnStepDown'] });
+  expect(sentence).toContain('rejects S2’s AppendEntries, because the consistency check fails');
+  expect(sentence).toContain('forgets its vote');
+});
