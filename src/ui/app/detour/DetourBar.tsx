@@ -40,7 +40,9 @@ export function DetourBar() {
       <p>
         {lesson && (
           <AuthorText
-            text={`${lesson.lesson.title} · Step ${lesson.position.step + 1} of ${lesson.lesson.steps.length}`}
+            text={[lesson.lesson.title, `Step ${lesson.position.step + 1} of ${lesson.lesson.steps.length}`]
+              .filter(Boolean)
+              .join(' · ')}
           />
         )}
       </p>
