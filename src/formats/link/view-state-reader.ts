@@ -7,7 +7,6 @@ import type { LinkViewState } from './types.ts';
 interface FieldReader {
   /** Describes the valid values, for an error message. */
   readonly allowedValuesText: string;
-
   /** Returns undefined for an invalid value. */
   read(text: string): LinkViewState[keyof LinkViewState] | undefined;
 }

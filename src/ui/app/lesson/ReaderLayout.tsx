@@ -1,5 +1,4 @@
 import { type ReactNode, useMemo, useState } from 'react';
-
 import { warningOf } from '../../components/slide/violation.ts';
 import { actionsInGroup } from '../../components/ui-actions/table.ts';
 import { hasBottomSheet } from '../../geometry/frame-layout.ts';
@@ -16,7 +15,6 @@ import { goBack, goForward, isAtEnd, isPlayingTowardSlide } from '../../views/st
 import { ReaderHeadline, WholeStoryButton } from '../../views/story-reader/ReaderCard.tsx';
 import { readerTextOf } from '../../views/story-reader/slide-text.ts';
 import { SlidePanel } from '../../views/story-reader/SlidePanel.tsx';
-
 import { LoadingPlaceholder } from '../frame/Frame.tsx';
 import { PlaygroundFrame } from '../frame/PlaygroundFrame.tsx';
 import { type Shortcut, shortcuts } from '../keyboard/shortcuts.ts';

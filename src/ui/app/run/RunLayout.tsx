@@ -1,7 +1,6 @@
 import { useEffect, useLayoutEffect } from 'react';
 import { selectStepWithOpenQuestion } from '../../hooks/use-scenario-story.ts';
 import { RedrawnWithNames } from '../../components/text/RedrawnWithNames.tsx';
-
 import { lazyComponent } from '../../kit/lazy-component.tsx';
 import { loadDeferredSlices, selectShowsSteps, useStore } from '../../store/index.ts';
 import { RunHeadline } from '../../views/headline/RunHeadline.tsx';
@@ -9,7 +8,6 @@ import { applyStoredPanelWidth } from '../../views/side-panel/panel-width.ts';
 import { PlaybackControls } from '../../views/playback-controls/PlaybackControls.tsx';
 import { Welcome } from '../../views/welcome/Welcome.tsx';
 import { SidePanel } from '../frame/deferred-views.ts';
-
 import { Frame, LoadingPlaceholder } from '../frame/Frame.tsx';
 import { PlaygroundFrame } from '../frame/PlaygroundFrame.tsx';
 

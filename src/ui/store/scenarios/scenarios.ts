@@ -7,7 +7,6 @@ import {
   unchangedText,
 } from '../../../formats/scenario/exported-story.ts';
 import type { InvalidScenario, ScenarioPreview, PlayedScenario } from '../../../workers/simulation/protocol.ts';
-
 import type { Runs } from '../lifecycle/runs.ts';
 import type { Notices } from '../notices/notices.ts';
 import type { LessonRestrictions } from '../run/lesson-restrictions.ts';

@@ -11,7 +11,6 @@ import { useStoreFields } from '../../hooks/use-store-fields.ts';
 import { Button } from '../../kit/controls/index.ts';
 import { asTyped } from '../../kit/jsx/shown-text.ts';
 import { actions, type State, useStore } from '../../store/index.ts';
-
 import { CurrentItem } from './CurrentItem.tsx';
 import { deleteRow, moveThroughSteps, selectCanDelete, selectListsRows, type StepItem, useStepItems } from './items.ts';
 import styles from './StepList.module.css';

@@ -5,7 +5,6 @@ import { OptionButtons } from '../../components/question/OptionCards.tsx';
 import { questionText } from '../../components/question/text.ts';
 import { TickOrCross } from '../../components/question/TickOrCross.tsx';
 import { AuthorText } from '../../components/text/SubscriptText.tsx';
-
 import { Button, icons } from '../../kit/controls/index.ts';
 import { actions, selectShowsSteps, useStore } from '../../store/index.ts';
 import { moveThroughSteps } from './items.ts';
@@ -18,7 +17,6 @@ export function StepQuestion({ question }: { readonly question: ScenarioQuestion
   const [reveal, setReveal] = useState<{ readonly chosenOption: number | null } | null>(null);
   const root = useRef<HTMLDivElement>(null);
   const resultMessage = useRef<HTMLParagraphElement>(null);
-
   useEffect(() => {
     root.current?.scrollIntoView({ block: 'nearest' });
     // The option that had the focus is gone once it is chosen.

@@ -99,7 +99,6 @@ export const selectHasLaterSteps = ({ stepRows, eventCount }: State): boolean =>
 export function tryOwnSteps(): void {
   const { stepRows, eventCount } = useStore.getState();
   const next = stepRows.find(({ id, end }) => id !== null && end.events > eventCount);
-
   if (next) void actions.deleteStep(next.id!, true);
 }
 

@@ -59,7 +59,6 @@ export function StoryButtons(): ReactNode {
       )}
       <Button
         variant="primary"
-
         aria-label={step ? storyText.next : undefined}
         unavailable={!nextStep}
         onClick={() => nextStep && showStoryStep(nextStep)}

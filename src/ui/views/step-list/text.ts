@@ -3,7 +3,6 @@ import { pluralize } from '../../../narration/index.ts';
 /** The text for reading a scenario. */
 export const storyText = {
   region: 'Scenario',
-
   /** The position among the steps that have a note or a question. */
   stepCounter: (stepNumber: number, total: number) => `Step ${stepNumber} of ${total}`,
   introduction: 'What this scenario shows',
@@ -14,7 +13,6 @@ export const storyText = {
   previous: 'Previous step',
   next: 'Next step',
   shortNext: 'Next',
-
   tryOwnSteps: 'Try your own steps from here',
   back: 'Back to the scenario',
   read: 'Read as slides',

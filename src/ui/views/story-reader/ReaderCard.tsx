@@ -2,7 +2,6 @@
 import { type ReactNode, useEffect, useRef } from 'react';
 import { Button, icons } from '../../kit/controls/index.ts';
 import { SubscriptText } from '../../components/text/SubscriptText.tsx';
-
 import styles from './reader.module.css';
 import { readerText } from './text.ts';
 

@@ -15,7 +15,6 @@ import { useSize } from '../../hooks/use-size.ts';
 import { Button, ToggleGroup } from '../../kit/controls/index.ts';
 import { asTyped } from '../../kit/jsx/shown-text.ts';
 import { actions, type OpenLesson, useStore } from '../../store/index.ts';
-
 import styles from './reader.module.css';
 import { ReaderHeadline, ReaderPanel } from './ReaderCard.tsx';
 import { RealBugFacts } from './RealBugFacts.tsx';
