@@ -205,7 +205,7 @@ test.each(BOARDS)('in random play, $name is won exactly when its tickets say so'
       // The message that travels is the one that was selected.
       if (target.kind === 'message') {
         const traveler = view.scenes[0]!.messages.find(({ onBoard }) => onBoard === 'traveling');
-        expect(traveler!.name).toBe(messages.find((message) => message.id === target.message)!.name);
+        expect(traveler!.kind).toBe(messages.find((message) => message.id === target.message)!.kind);
       }
       const seatCount = new Set(view.tickets.map(({ seat }) => seat)).size;
       expect(view.isSolved, view.moves.join(' ')).toBe(

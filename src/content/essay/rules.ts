@@ -57,7 +57,7 @@ export const ESSAY_RULES: readonly EssayRule[] = [
   },
   {
     name: 'Count copies only of this term’s bookings.',
-    detail: 'Older ones get their tickets along with these.',
+    detail: 'When one has two, all earlier seats get their tickets too.',
     formula: 'log[N].term = currentTerm',
     source: 'Leaders',
     disabledRules: ['commitsByCount'],

@@ -91,8 +91,8 @@ export const SECTIONS: readonly Section[] = [
     id: 'terms',
     title: 'The leader who was not told',
     before: [
-      'In four moves, the checker cannot break your first rule. Give it a fifth, and it wins. Here is how that attack begins.',
-      'S1 has booked seat 1 for Ana, and needs a second copy before it sends her ticket. Until then, her booking is dashed. Meanwhile, S2 has stopped waiting, and has won an election with S3’s vote. Nobody has told S1.',
+      'In four moves, the checker cannot break your first rule. Give it a fifth, and it wins. Its first two moves are already on this board.',
+      'S1 has booked seat 1 for Ana, and needs a second copy before it sends her ticket. Until then, her booking is dashed. Meanwhile, S2 has stopped waiting, and has won an election with S3’s vote. Nobody has told S1. A leader with nothing new to copy sends an _update_.',
     ],
     board: {
       disabledRules: disabledRulesAfter(1),
@@ -220,7 +220,7 @@ export const SECTIONS: readonly Section[] = [
     title: 'Lists that disagree',
     before: [
       'Old leaders leave old bookings behind. S1 booked Ana in term 1, and never got a second copy, so seat 1 went to Ben. Now S3 leads term 3, and has booked seat 2 for Cy.',
-      'To save work, a leader copies only its new bookings. It also sends updates, such as “sold up to seat 1”. A server that hears this sends those tickets too, in case the leader crashed before it could.',
+      'To save work, a leader copies only its new bookings. Its messages also bring news, such as “sold up to seat 1”. A server that hears this sends those tickets too, in case the leader crashed before it could.',
     ],
     board: {
       disabledRules: disabledRulesAfter(3),
@@ -247,7 +247,7 @@ export const SECTIONS: readonly Section[] = [
         paragraphs: ['S1’s list has the right length, but the wrong contents.'],
       },
       {
-        text: 'Each message names the seat and term of the booking before it. Reject the message unless you have that booking.',
+        text: 'Each message says what it follows: “after seat 1, term 2”. Reject it unless you have that booking.',
         verdict: 'holds',
         disabledRules: [],
         paragraphs: [
@@ -278,7 +278,7 @@ export const SECTIONS: readonly Section[] = [
           ],
         },
         paragraphs: [
-          'Messages can arrive out of order. Both lists came from the same leader in the same term, so your second rule let the older one through.',
+          'Messages can arrive out of order. Both lists came from the same leader in the same term, so your second rule let the older one through. S2 should erase only what conflicts with the leader’s list.',
         ],
       },
     ],
@@ -325,7 +325,7 @@ export const SECTIONS: readonly Section[] = [
         text: 'Knowing of fewer tickets.',
         verdict: 'broken',
         failure: {
-          note: 'Only S1 knows that Ana has a ticket.',
+          note: 'Ana’s booking is solid because she has a ticket, but only S1 knows that.',
           panels: [
             panel('t3 32', 'S2 and S3 **both know of no tickets**, so S3 gets the vote.'),
             panel('w3 32', 'S3 books Ben, and copies the booking to S2. **Ben gets a ticket for seat 1.**'),
@@ -394,7 +394,7 @@ export const SECTIONS: readonly Section[] = [
           },
           tip: 'All six rules are on. S1 needs a booking from term 3.',
           after:
-            'Once Ana has her ticket, two lists end in term 3. A candidate that lacks her booking is behind both of them, and needs a vote from one. The new booking protects everything before it.',
+            'Once Ana has her ticket, two lists end in term 3. A candidate that lacks her booking is behind both of them, and needs a vote from one. The new booking protects everything before it. Raft’s new leaders don’t wait for a buyer: they add an empty booking.',
         },
       },
       {

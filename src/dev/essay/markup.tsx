@@ -22,7 +22,7 @@ import { createEssayService } from '../../workers/essay/service.ts';
 const service = createEssayService();
 const environment = { api: service as unknown as AsyncEssayApi, boardMoves: createStore(() => ({})) };
 
-const VERDICTS = { holds: 'Holds', broken: 'Broken', stuck: 'Stuck', safeButStuck: 'Safe, but stuck' };
+const VERDICTS = { holds: 'Holds so\u00a0far', broken: 'Broken', stuck: 'Stuck', safeButStuck: 'Safe, but stuck' };
 const NEXT_STEPS = [
   ['./#learn', 'Take the course'],
   ['./#write-raft', 'Write Raft in code'],
@@ -35,6 +35,14 @@ const Paragraphs = ({ texts }: { readonly texts: readonly string[] }): ReactNode
       <Markup text={text} />
     </p>
   ));
+
+/** It would give away the solution of the board above it, so the style sheet unfolds it when that board is won. */
+const Explanation = ({ texts }: { readonly texts: readonly string[] }): ReactNode => (
+  <details className="explanation">
+    <summary>Skip the board, and read what happens</summary>
+    <Paragraphs texts={texts} />
+  </details>
+);
 
 /** `renderEssay` fills in each island, whose content is asynchronous. */
 const islands: Island[] = [];
@@ -113,7 +121,8 @@ function Choice(props: FixProps): ReactNode {
   return (
     <details className="fix" id={`${section.id}-${name.toLowerCase()}`} data-verdict={verdict}>
       <summary>
-        <b className="letter">{name}</b> <span>{fix.text}</span> <b className="verdict">{VERDICTS[verdict]}</b>
+        <b className="letter">{name}</b> <span>{fix.text}</span>{' '}
+        <b className="verdict">{holds && ruleIndex === SECTIONS.length - 1 ? 'Holds' : VERDICTS[verdict]}</b>
       </summary>
       {opening && <Paragraphs texts={[opening]} />}
       {(holds || !opening) && fix.disabledRules && (
@@ -129,11 +138,12 @@ function Choice(props: FixProps): ReactNode {
       {!holds && searchBounds && <p>{search}</p>}
       {fix.failure && <Failure {...props} />}
       <Paragraphs texts={holds ? [...fix.paragraphs, search] : fix.paragraphs} />
+      {verdict === 'broken' && fix.disabledRules && <p>None of the later rules would stop this attack.</p>}
       {encore && (
         <>
           <Paragraphs texts={[encore.before]} />
           <Board id={`${section.id}-encore`} board={encore.board} tip={encore.tip} />
-          <Paragraphs texts={[encore.after]} />
+          <Explanation texts={[encore.after]} />
         </>
       )}
       {holds && <RuleCard rules={ESSAY_RULES} foundCount={ruleIndex + 1} />}
@@ -154,7 +164,8 @@ function EssaySection({ section, index }: { readonly section: Section; readonly 
           <Board id={id} board={board} tip={tip} />
         </>
       )}
-      <Paragraphs texts={after} />
+      {index > 0 && after.length > 1 && <Explanation texts={after.slice(0, 1)} />}
+      <Paragraphs texts={index > 0 ? after.slice(-1) : after} />
       <div className="choices">
         {fixes.map((fix, i) => (
           <Choice key={fix.text} section={section} ruleIndex={index} fix={fix} name={'ABC'[i]!} />

@@ -61,7 +61,7 @@ function describeAction(played: PlayedMove): string {
   if (request.type === 'RequestVoteRequest') return describeVote(request, was, is);
   if (isLeader(is)) return `S${is.id} is a leader too, so it ignores S${id}’s message.`;
   const isRejected = delivery.firedRules.some(isLogMismatch);
-  return isRejected ? describeMismatch(request, was) : describeCopy(request, was, is);
+  return isRejected ? describeMismatch(request, was) : describeCopy(board, request, was, is);
 }
 
 function describeVote({ candidateId, term }: RequestVoteRequest, was: Server, { id, persistent }: Server): string {
@@ -83,7 +83,12 @@ function describeMismatch({ leaderId, prevLogIndex, prevLogTerm }: AppendEntries
   return `S${server.id} rejects the message, because ${reason}. S${leaderId} has to back up and try again.`;
 }
 
-function describeCopy({ leaderId, entries, prevLogIndex }: AppendEntriesRequest, was: Server, is: Server): string {
+function describeCopy(
+  { hidesTerms }: SaleBoard,
+  { leaderId, entries, prevLogIndex }: AppendEntriesRequest,
+  was: Server,
+  is: Server,
+): string {
   const [erased, added] = [bookingsOnlyIn(was, is), bookingsOnlyIn(is, was)];
   if (added.length > 0)
     return erased.length > 0
@@ -91,7 +96,8 @@ function describeCopy({ leaderId, entries, prevLogIndex }: AppendEntriesRequest,
       : `S${is.id} adds ${namesOf(added)} to its list.`;
   if (erased.length > 0) return `S${is.id} erases ${namesOf(erased)} from its list.`;
   const mistaken = entries.find((entry, i) => !includesBooking(bookingsOf(is), prevLogIndex + i + 1, buyerOf(entry)));
-  if (mistaken) return `S${is.id} mistakes ${buyerOf(mistaken)}’s booking for one that it already has, and says yes.`;
+  if (mistaken)
+    return `S${is.id} already has a booking for that seat${hidesTerms ? '' : ' and term'}, so it mistakes ${buyerOf(mistaken)}’s for a duplicate, and says yes.`;
   const { commitIndex } = is.volatile;
   if (commitIndex > was.volatile.commitIndex) return `S${is.id} hears “sold up to seat ${commitIndex}”.`;
   return `S${is.id} hears from S${leaderId}, and has nothing to add to its list.`;

@@ -74,12 +74,18 @@ function relabel(scene: Scene, tickets: readonly Ticket[], recentEvents: readonl
       conflictingApplication: null,
       deletedEntries: showsErased ? erasedAt(i + 1, recentEvents) : [],
     })),
-    messages: scene.messages.map((message) => ({ ...message, name: MESSAGE_NAMES[message.kind] ?? 'Reply' })),
+    messages: scene.messages.map((message) => ({ ...message, name: nameOf(message, scene.messages) })),
     marks:
       doubleSales.length > 0
         ? doubleSales.filter((mark, i) => doubleSales.findIndex(({ server }) => server === mark.server) === i)
         : (scene.marks ?? []),
   };
+}
+
+/** Two messages between the same servers cover both arrows, so each names its receiver. */
+function nameOf({ kind, from, to }: SceneMessage, messages: readonly SceneMessage[]): string {
+  const name = MESSAGE_NAMES[kind] ?? 'Reply';
+  return messages.some((other) => other.from === to && other.to === from) ? `To S${to}: ${name}` : name;
 }
 
 /** The latest come first, because a cell shows only one. */

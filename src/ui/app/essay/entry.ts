@@ -5,6 +5,7 @@ import type { EssayApi } from '../../../workers/essay/protocol.ts';
 import { connectWorkerOnDemand } from '../../../workers/rpc/on-demand-client.ts';
 import { KEEP_USED_FILES_MESSAGE } from '../../../workers/service-worker/protocol.ts';
 import type { AsyncEssayApi, BoardMoves } from '../../views/essay/context.ts';
+import { prefersReducedMotion } from '../../views/essay/reduced-motion.ts';
 import { STORAGE_KEY } from './early-script.ts';
 
 const fixes = [...document.querySelectorAll<HTMLDetailsElement>('.fix')];
@@ -40,7 +41,17 @@ function showProgress(): void {
   document.querySelectorAll('.progress i').forEach((pip, i) => pip.toggleAttribute('data-found', isFound[i]));
 }
 showProgress();
-for (const fix of fixes) for (const listener of [showProgress, save]) fix.addEventListener('toggle', listener);
+for (const fix of fixes) {
+  for (const listener of [showProgress, save]) fix.addEventListener('toggle', listener);
+  fix.querySelector('summary')!.addEventListener('click', () => fix.open || showOnlyOutcomeOf(fix));
+}
+
+/** Closes the section's other outcomes, and scrolls so that this one begins on the screen. */
+function showOnlyOutcomeOf(fix: HTMLDetailsElement): void {
+  const choices = fix.parentElement!;
+  for (const other of fixes) if (other.parentElement === choices) other.open = false;
+  requestAnimationFrame(() => choices.scrollIntoView({ behavior: prefersReducedMotion() ? 'instant' : 'smooth' }));
+}
 
 const ACTIONS: Readonly<Record<string, (button: HTMLElement) => unknown>> = {
   tryAnotherFix(button) {

@@ -72,7 +72,8 @@ export function Checker(): ReactNode {
               start(target.checked ? offIndexes.filter((other) => other !== i) : [...offIndexes, i])
             }
           />
-          <span className="visually-hidden">{`Rule ${i + 1} `}</span>On
+          <span className="visually-hidden">{`Rule ${i + 1} `}</span>
+          {offIndexes.includes(i) ? 'Off' : 'On'}
         </label>
       )),
     },
@@ -101,7 +102,7 @@ export function Checker(): ReactNode {
               note={`${progress ? 'Your device has' : 'It'} explored ${states}: ${LIMITS}.`}
             />
             <div className="foot">
-              <p>That is evidence, within those limits. The paper argues the general case in §5.4.3.</p>
+              <p>{isDone && 'That is evidence, within those limits. The paper argues the general case in §5.4.3.'}</p>
               <button type="button" onClick={() => start(offIndexes)}>
                 Run it on my device
               </button>

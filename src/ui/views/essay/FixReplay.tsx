@@ -73,7 +73,7 @@ export function FixReplay({ firstReplay, ...props }: FixReplayProps & { readonly
           <Banner
             tone="holds"
             title="With the fix"
-            note={isCutShort ? `move ${after.moves.length + 1} is impossible` : 'the same moves'}
+            note={isCutShort ? 'the same moves, as far as they go' : 'the same moves'}
             view={after}
           />
           <Lists scene={after.scenes.at(-1)!} />

@@ -4,6 +4,7 @@ import type { SaleBoard } from '../../../content/essay/types.ts';
 import type { SaleView } from '../../../workers/essay/protocol.ts';
 import type { Scene } from '../../../workers/simulation/scene/types.ts';
 import { EssayContext } from './context.ts';
+import { prefersReducedMotion } from './reduced-motion.ts';
 
 /** The same as `--travel-time` in essay.css. */
 const TRAVEL_MS = 400;
@@ -17,9 +18,6 @@ interface Sale {
   /** Calls take effect in order, and each ends the animation of the previous one. */
   play(nextMoves: NextMoves): void;
 }
-
-const prefersReducedMotion = (): boolean =>
-  document.documentElement.dataset['motion'] === 'reduced' || matchMedia('(prefers-reduced-motion: reduce)').matches;
 
 export function useSale(board: SaleBoard, firstView: SaleView, onMove?: (view: SaleView) => void): Sale {
   const { api } = use(EssayContext);

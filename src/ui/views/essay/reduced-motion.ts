@@ -1,0 +1,2 @@
+export const prefersReducedMotion = (): boolean =>
+  document.documentElement.dataset['motion'] === 'reduced' || matchMedia('(prefers-reduced-motion: reduce)').matches;
