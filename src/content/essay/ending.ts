@@ -9,7 +9,7 @@ export const ESSAY_TEXT = {
   endingTitle: 'You have invented Raft',
   vocabulary: [
     'Diego Ongaro and John Ousterhout published Raft in 2014. Their paper says _log_ for list, _entry_ for booking, _index_ for seat, and _committed_ for a booking that is cleared for a ticket. Sending the ticket is _applying_ the entry. A server that neither leads nor asks for votes is a _follower_. A request for a vote is _RequestVote_, and copies and updates are both _AppendEntries_.',
-    '“No seat is sold twice” is _State Machine Safety_. Put any commands in place of the bookings, and the servers carry out the same commands in the same order. The paper’s Figure 2 fits the core algorithm on one page, and your card paraphrases it. **Turn off any rule**, and your own device runs the checker.',
+    '“No seat is sold twice” is _State Machine Safety_. Put any commands in place of the bookings, and the servers carry out the same commands in the same order. The paper’s Figure 2 fits the core algorithm on one page, and your rules paraphrase it. **Turn off any rule**, and your own device runs the checker.',
   ],
   leftOut: [
     'Your rules aim to stop a double sale. They do not make sure that a seat is sold at all: candidates can split the votes again and again. Raft makes that unlikely with random waits, called _election timeouts_, and a leader sends regular updates, called _heartbeats_, so that the others keep waiting.',

@@ -8,7 +8,7 @@ const panel = (moves: string, caption: string) => ({ moves: readMoves(moves), ca
 const S1_LEADS = 't1 12 13';
 const TWO_LEADERS = `${S1_LEADS} w1 t2 23`;
 const ANA_HAS_TICKET = readMoves(`${S1_LEADS} w1 12`);
-const NO_SEATS_SOLD = 'It starts again, with empty lists.';
+const NO_SEATS_SOLD = 'This run starts with empty lists.';
 
 const FIGURE_8: SaleBoard = {
   disabledRules: disabledRulesAfter(5),
@@ -134,17 +134,17 @@ export const SECTIONS: readonly Section[] = [
           ],
         },
         paragraphs: [
-          'The old leader learns the higher number from the reply. By then, its message has done the damage.',
+          'The old leader learns the higher number from the reply. By then, its message has done the damage. Stepping down is needed, but it is not enough.',
         ],
       },
       {
-        text: 'Number the elections. Every server rejects messages with a lower number.',
+        text: 'Do the same as B, and let every server reject messages with a lower number.',
         verdict: 'holds',
         disabledRules: [],
         opening:
           'Raft calls the number a **term**. A candidate takes the next term, every message carries its sender’s term, and each server remembers the highest that it has seen.',
         paragraphs: [
-          'S1 never has to be told. Two servers elected S2, and S1 needs one of them for its second copy. Both reject it. S1 also steps down when it sees their higher term, or it would pass for that term’s leader.',
+          'S1 never has to be told. Two servers elected S2, and S1 needs one of them for its second copy. Both reject it. Their replies carry the higher term, so S1 steps down.',
         ],
       },
     ],
@@ -186,7 +186,7 @@ export const SECTIONS: readonly Section[] = [
           },
           tip: 'You can restart one server.',
           after:
-            'So a server saves its vote, its term and its list to disk before it answers. Then one term, three bookings and one restart allow no attack.',
+            'So a server saves its vote, its term and its list to disk before it answers. Then the checker finds no attack, with one term, three bookings and one restart.',
         },
       },
       {
@@ -287,7 +287,7 @@ export const SECTIONS: readonly Section[] = [
     id: 'election-restriction',
     title: 'The leader who missed a sale',
     before: [
-      'Ana has her ticket. Her booking is on S1 and S2, as your first rule demands. S3 has not received it, and none of your rules stops S3 from asking for votes. Sell her seat again.',
+      'Ana has her ticket. Her booking is on S1 and S2, as your first rule demands. Only S1 knows about the ticket. S3 has not received the booking, and none of your rules stops S3 from asking for votes. Sell her seat again.',
     ],
     board: {
       disabledRules: disabledRulesAfter(4),
@@ -299,7 +299,7 @@ export const SECTIONS: readonly Section[] = [
     tip: 'Seat 1 still looks free to one server.',
     after: [
       'Every server obeys every rule. The server that votes for S3 even holds Ana’s booking.',
-      'That vote is your chance. A ticket needs two servers, and so does an election. With only three, some server belongs to both pairs. It must reject a candidate who is behind. **But what does “behind” mean?**',
+      'The election is your chance. A ticket needs two servers, and so does an election. With only three, some server belongs to both pairs. It must reject a candidate who is behind. **But what does “behind” mean?**',
     ],
     fixes: [
       {
@@ -394,7 +394,7 @@ export const SECTIONS: readonly Section[] = [
           },
           tip: 'All six rules are on. S1 needs a booking from term 3.',
           after:
-            'Once Ana has her ticket, two lists end in term 3. A candidate that lacks her booking is behind both of them, and needs a vote from one. The new booking protects everything before it. Raft’s new leaders don’t wait for a buyer: they add an empty booking.',
+            'Once Ana has her ticket, two lists end in term 3. A candidate that lacks her booking is behind both of them, and needs a vote from one. The new booking protects everything before it. Raft’s new leaders don’t wait for a buyer: they add a placeholder.',
         },
       },
       {

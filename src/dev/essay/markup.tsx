@@ -16,7 +16,7 @@ import { type Island, loadIsland } from '../../ui/views/essay/islands.tsx';
 import { Markup } from '../../ui/views/essay/Markup.tsx';
 import type { PlayableBoardProps } from '../../ui/views/essay/PlayableBoard.tsx';
 import { Lists } from '../../ui/views/essay/SalePicture.tsx';
-import { limitsText, movesText } from '../../ui/views/essay/text.ts';
+import { limitsText, MESSAGE_LIMIT, movesText } from '../../ui/views/essay/text.ts';
 import { createEssayService } from '../../workers/essay/service.ts';
 
 const service = createEssayService();
@@ -116,7 +116,7 @@ function Choice(props: FixProps): ReactNode {
   const fixedBoard = withFix(section.board, ruleIndex, fix);
   const holds = verdict === 'holds';
   const search = searchBounds
-    ? `From a new cluster, the checker tries every order of events, up to ${limitsText({ bounds: searchBounds })}, with no crashes or held-up messages. It finds no double sale.`
+    ? `From a new cluster, the checker tries every order of events, up to ${limitsText({ bounds: searchBounds })}, and finds no double sale. ${MESSAGE_LIMIT} Nobody crashes.`
     : `The checker tries every order of this board’s moves, up to ${limitsText(fixedBoard)}, and finds no attack.`;
   return (
     <details className="fix" id={`${section.id}-${name.toLowerCase()}`} data-verdict={verdict}>
@@ -138,7 +138,9 @@ function Choice(props: FixProps): ReactNode {
       {!holds && searchBounds && <p>{search}</p>}
       {fix.failure && <Failure {...props} />}
       <Paragraphs texts={holds ? [...fix.paragraphs, search] : fix.paragraphs} />
-      {verdict === 'broken' && fix.disabledRules && <p>None of the later rules would stop this attack.</p>}
+      {verdict === 'broken' && fix.disabledRules && (
+        <p>This fix is to blame: the attack works even with all of Raft’s other rules.</p>
+      )}
       {encore && (
         <>
           <Paragraphs texts={[encore.before]} />

@@ -52,7 +52,7 @@ export interface OpenReader {
   readonly hash: string;
   /** The story's complete run, which the Playground can open. */
   readonly source: StoredRun & { readonly scenario: OpenScenario };
-  /** The scenario file that the slides were made from. */
+  /** The story as a scenario file. */
   readonly file: string;
   /** The page that closing the reader leads to. */
   readonly exitPage: ViewState['page'];

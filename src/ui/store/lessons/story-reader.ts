@@ -1,9 +1,11 @@
 /** Opens and closes the reader. This module loads on demand. */
 import { splitSlideLink } from '../../../formats/link/slide-link.ts';
+import { runTitle } from '../../../narration/state/run-title.ts';
 import type { RunSerializer } from '../lifecycle/run-serializer.ts';
 import type { Runs } from '../lifecycle/runs.ts';
 import type { Notices } from '../notices/notices.ts';
 import type { PageActions } from '../playback/pages.ts';
+import type { RunState } from '../run/state.ts';
 import type { StoredRun } from '../run/stored-run.ts';
 import type { Scenarios } from '../scenarios/scenarios.ts';
 import { scenarioText } from '../scenarios/text.ts';
@@ -14,12 +16,12 @@ import type { LessonState } from './state.ts';
 import { lessonText } from './text.ts';
 
 interface Dependencies {
-  readonly store: SliceStore<ViewState & LessonState>;
+  readonly store: SliceStore<ViewState & RunState & LessonState>;
   readonly notices: Notices;
   readonly pages: Pick<PageActions, 'setPage'>;
   readonly runs: Pick<Runs, 'load' | 'switchTo'>;
   readonly runSerializer: Pick<RunSerializer, 'getCurrent'>;
-  readonly scenarios: Pick<Scenarios, 'loadRun'>;
+  readonly scenarios: Pick<Scenarios, 'loadRun' | 'actions'>;
   readonly lessons: LessonPlayer;
 }
 
@@ -54,10 +56,11 @@ export function createStoryReader({ store, notices, pages, runs, runSerializer, 
           : runs.switchTo(run, { playing: false, addHistoryEntry: false }));
         if (problem !== '') return lessonText.cannotOpen(problem);
       }
+      const file = scenario.text || (await scenarios.actions.fetchScenarioText(runTitle(getState())));
       const lesson = await (scenario.text ? lessons.loadFileAsLesson(scenario) : lessons.actions.fetchToldStory());
       if (!isCurrent()) return '';
       if (lesson === null) return lessonText.simulationStopped;
-      const { text: file } = lesson.runs['scenario'] as { readonly text: string };
+
       const reader = {
         hash,
         file,

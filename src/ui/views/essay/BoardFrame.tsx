@@ -3,17 +3,20 @@ import { type MouseEvent, type ReactNode, useEffect, useRef } from 'react';
 interface Props {
   readonly label: string;
   readonly isBusy: boolean;
+  /** Set for a board that opens in place of something higher. */
+  readonly scrollsIntoView?: boolean;
   readonly children: ReactNode;
 }
 
 /** Keeps the focus in a board whose buttons come and go. It binds no keys, so they still scroll the page. */
-export function BoardFrame({ label, isBusy, children }: Props): ReactNode {
+export function BoardFrame({ label, isBusy, scrollsIntoView = false, children }: Props): ReactNode {
   const root = useRef<HTMLDivElement>(null);
   const hadFocus = useRef(false);
   const focus = (): void => root.current!.focus({ preventScroll: true });
   useEffect(() => {
     if (hadFocus.current && document.activeElement === document.body) focus();
   });
+  useEffect(() => void (scrollsIntoView && root.current!.scrollIntoView()), [scrollsIntoView]);
   return (
     <div
       ref={root}

@@ -5,9 +5,9 @@ import { RuleCard } from '../../components/rule-card/RuleCard.tsx';
 import { Banner } from './Banner.tsx';
 import { EssayContext } from './context.ts';
 import { RunPlayer } from './RunPlayer.tsx';
-import { limitsText, movesText } from './text.ts';
+import { limitsText, MESSAGE_LIMIT, movesText } from './text.ts';
 
-const LIMITS = `three servers, up to ${limitsText({ bounds: FINAL_BOUNDS })}, and no held-up messages`;
+const LIMITS = `three servers, up to ${limitsText({ bounds: FINAL_BOUNDS })}`;
 
 /** The finished card. Turning off a rule starts a search. */
 export function Checker(): ReactNode {
@@ -42,7 +42,7 @@ export function Checker(): ReactNode {
       title: 'In Figure 2',
       cells: ESSAY_RULES.map(({ formula, source }) => (
         <span key={formula} className="formula">
-          <b translate="no">{formula}</b> <small>{source}</small>
+          <b translate="no">{formula}</b> <small>{`Under ${source}`}</small>
         </span>
       )),
     },
@@ -99,7 +99,7 @@ export function Checker(): ReactNode {
             <Banner
               tone={isDone ? 'holds' : undefined}
               title={title}
-              note={`${progress ? 'Your device has' : 'It'} explored ${states}: ${LIMITS}.`}
+              note={`${progress ? 'Your device has' : 'It'} explored ${states}: ${LIMITS}. ${MESSAGE_LIMIT}`}
             />
             <div className="foot">
               <p>{isDone && 'That is evidence, within those limits. The paper argues the general case in §5.4.3.'}</p>

@@ -22,7 +22,7 @@ export function RunPlayer({ board, title, firstView, onClose }: Props): ReactNod
   const count = view.moves.length;
   const isAtEnd = count === solution.length;
   return (
-    <BoardFrame label={title} isBusy={scene !== view.scenes.at(-1)}>
+    <BoardFrame label={title} isBusy={scene !== view.scenes.at(-1)} scrollsIntoView={onClose !== undefined}>
       <Banner
         tone={view.isSolved ? 'broken' : undefined}
         title={title}

@@ -42,7 +42,7 @@ interface ToldRun {
 /** Tells the run from its scenario file, as the command line does. */
 async function tellRun({ lesson, title }: SlideStory): Promise<ToldRun> {
   const state = useStore.getState();
-  const ownRun = state.lesson?.isFromScenario ? lesson?.runs['scenario'] : undefined;
+  const ownRun = state.lesson?.isFromScenario && !state.lesson.reader ? lesson?.runs['scenario'] : undefined;
   const source =
     ownRun && 'text' in ownRun ? ownRun.text : await actions.fetchScenarioText(state.lesson ? title : runTitle(state));
   const reply = requireReply(await actions.fetchRangeData({ type: 'tellScenario', text: source }));
