@@ -97,6 +97,7 @@ function SlideText({ story, slide: { kind, question }, text }: Pick<Props, 'stor
   const { answer } = story.position;
   const caption = text.caption !== '' && (
     <p>
+      {kind === 'answer' && <b>{readerText.whatHappens} </b>}
       <AuthorText text={text.caption} />
     </p>
   );

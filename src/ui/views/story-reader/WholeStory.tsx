@@ -4,6 +4,9 @@ import { type ReactNode, useCallback, useMemo, useRef, useState } from 'react';
 import { drawFigure, type FigureChoice } from '../../../figures/drawing/figure.ts';
 import type { Block } from '../../../figures/drawing/shapes.ts';
 import { alternativeTextOf } from '../../../figures/output/alternative-text.ts';
+import { withoutRuleIds } from '../../../formats/prose.ts';
+import { disabledRuleText } from '../../../narration/rules/disabled-rule-text.ts';
+import { disabledRulesSummary } from '../../../narration/rules/disabled-rules.ts';
 import { ExportStatus } from '../../components/file-export/ExportStatus.tsx';
 import { fileExportText } from '../../components/file-export/text.ts';
 import { requireReply, useExportJob } from '../../components/file-export/use-export-job.ts';
@@ -11,6 +14,7 @@ import { BlockPicture } from '../../components/figure/BlockPicture.tsx';
 import { exportFileName } from '../../components/image-export/files.ts';
 import { useAsyncResult } from '../../components/page/use-async-result.ts';
 import { AboutScenario } from '../../components/scenario-preview/AboutScenario.tsx';
+import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import { useSize } from '../../hooks/use-size.ts';
 import { Button, ToggleGroup } from '../../kit/controls/index.ts';
 import { asTyped } from '../../kit/jsx/shown-text.ts';
@@ -56,6 +60,7 @@ const KINDS = (['story', 'pair'] as const).map((value) => ({ value, label: reade
 export function WholeStory({ story, onClose, renderFrame }: Props): ReactNode {
   const { lesson, position, reader } = story;
   const { run, scenario, branches } = reader!.source;
+  const rulesOff = run.options.disabledRules ?? [];
   const bug = useRealBug(story);
   // A real bug's slides have shown the run without the rule, so its story ends with the comparison.
   const [chosenKind, setKind] = useState<Kind>();
@@ -79,10 +84,26 @@ export function WholeStory({ story, onClose, renderFrame }: Props): ReactNode {
   );
   return renderFrame({
     headline: <ReaderHeadline text={readerText.wholeStory} />,
-    picture: <FittedFigure figure={figure}>{bug && <RealBugFacts bug={bug} />}</FittedFigure>,
+    picture: (
+      <FittedFigure key={kind} figure={figure}>
+        {bug && <RealBugFacts bug={bug} />}
+        {bug === null && rulesOff.length > 0 && (
+          <div className={styles.facts}>
+            {rulesOff.map((id) => (
+              <section key={id}>
+                <h2>{disabledRulesSummary([id])}</h2>
+                <p>
+                  <SubscriptText text={readerText.rule(withoutRuleIds(disabledRuleText(id).help))} />
+                </p>
+              </section>
+            ))}
+          </div>
+        )}
+      </FittedFigure>
+    ),
     panel: (
       <ReaderPanel textKey="" buttons={buttons}>
-        {Boolean(run.options.disabledRules?.length) && (
+        {rulesOff.length > 0 && (
           <ToggleGroup label={readerText.figureKind} choices={KINDS} value={kind} onChange={setKind} />
         )}
         {scenario.name !== '' && bug === null && <AboutScenario name={scenario.name} showsGoal />}

@@ -11,7 +11,10 @@ export function readerTextOf({ title, steps }: Lesson, slide: Slide): Pick<Slide
   const { kind, headline, caption, question } = slide;
   const { text, speakerNotes = '' } = steps[slide.step]!;
   // An answer's slide stands for the notes up to the outcome, which a presenter tells aloud.
-  if (kind === 'answer') return { headline, caption: withoutRuleIds(speakerNotes).replace(`${headline}.`, '').trim() };
+  if (kind === 'answer') {
+    const notes = withoutRuleIds(speakerNotes);
+    return { headline, caption: notes.startsWith(`${headline}.`) ? notes.slice(headline.length + 1).trim() : notes };
+  }
   const note = withoutRuleIds(text);
   if (headline === title)
     return note === '' && question

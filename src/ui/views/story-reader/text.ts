@@ -3,6 +3,8 @@ export const readerText = {
   text: 'Text',
   back: 'Back',
   next: 'Next',
+  whatHappens: 'In the run:',
+  rule: (text: string) => `In Raft: ${text}`,
   finish: 'Finish',
   showAnswer: 'Show answer',
   skipAhead: 'Skip ahead',
