@@ -76,10 +76,7 @@ const scenarios = readdirSync(libraryFolder, { recursive: true, encoding: 'utf8'
     title: readFileSync(join(libraryFolder, path), 'utf8').split(/\r?\n/)[0]!,
   }));
 
-/** A phone first shows only the step's picture and text. */
-async function showFullCluster(page: Page): Promise<void> {
-  if (page.viewportSize()!.width === SIZES.at(-1)!.width)
-    await page.getByRole('button', { name: 'Full cluster' }).dispatchEvent('click');
+async function waitForPlayground(page: Page): Promise<void> {
   const restingStage = new StepsPage(page).stage.and(page.locator('[aria-busy=false]'));
   await expect(page.getByRole('heading', { name: 'Latest key event' }).or(restingStage)).toBeAttached();
 }
@@ -88,19 +85,23 @@ const testWithSharedPage = createTestWithSharedPage();
 
 for (const folder of new Set(scenarios.map((scenario) => scenario.folder)))
   testWithSharedPage(
-    `no scenario in ${folder} ends with clipped, overlapping, covered or tiny text`,
+    `no scenario in ${folder} starts or ends with clipped, overlapping, covered or tiny text`,
     async ({ page }) => {
       test.slow();
       const problems: string[] = [];
       for (const { name, title } of scenarios.filter((scenario) => scenario.folder === folder)) {
         await page.goto(`./#${name}`);
+        await expect(page.getByRole('heading', { level: 2, name: title.replaceAll('_', '') })).toBeAttached();
+        await expect(page.getByRole('group', { name: 'Picture', exact: true })).toHaveAttribute('aria-busy', 'false');
+        for (const problem of await findTextProblems(page)) problems.push(`#${name} in the reader: ${problem}`);
+        await page.goto(`./#${name}?view=cluster`);
         // The heading draws C_old with a subscript instead of the underscore.
         await expect(
           page.getByRole('heading', { level: 1 }).filter({ hasText: title.replaceAll('_', '') }),
         ).toBeAttached();
         await page.keyboard.press('End');
         await expect(page.getByRole('button', { name: 'Next step', exact: true })).toBeDisabled();
-        problems.push(...(await problemsAtEverySize(page, `#${name}`, showFullCluster)));
+        problems.push(...(await problemsAtEverySize(page, `#${name}`, waitForPlayground)));
       }
       expect(problems).toEqual([]);
     },

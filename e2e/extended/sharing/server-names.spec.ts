@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from 'playwright/test';
 import { writeRunLink } from '../../../src/formats/link/writer.ts';
+import type { LinkViewState } from '../../../src/formats/link/types.ts';
 import { readScenario, runScenario } from '../../../src/formats/scenario/index.ts';
 import { textOfPages } from '../../support/pdf.ts';
 import { Presentation } from '../../support/presentation.ts';
@@ -8,7 +9,7 @@ import { chooseOutput } from '../../support/share.ts';
 import { StepsPage } from '../../support/steps.ts';
 import { expect, test } from '../../support/test.ts';
 
-async function linkTo([a, b, c]: readonly string[]): Promise<string> {
+async function linkTo([a, b, c]: readonly string[], viewState: LinkViewState = { view: 'cluster' }): Promise<string> {
   const parsed = readScenario(`servers: ${a} ${b} ${c}
     elect ${a}
     write bucket=S3
@@ -23,7 +24,7 @@ async function linkTo([a, b, c]: readonly string[]): Promise<string> {
   if (!parsed.ok) throw new Error(parsed.problems[0]!.problem);
   const { run, end, story, panels, serverNames } = runScenario(parsed.scenario);
   const texts = { title: 'Amazon S3', story, panels: panels!, serverNames };
-  return writeRunLink({ run, branches: null, moment: end, end, viewState: {}, ...texts });
+  return writeRunLink({ run, branches: null, moment: end, end, viewState, ...texts });
 }
 
 const textsOf = (page: Page): Promise<string[]> =>
@@ -101,7 +102,7 @@ test('Step by step, Live and the side panel have the author’s names, and other
 
 test('Share, its files, Present and the embed have the author’s names', async ({ page }) => {
   await page.addInitScript(() => void (window.print = () => undefined));
-  const link = await linkTo(NAMES);
+  const link = await linkTo(NAMES, {});
   await page.goto(`./${link}`);
   await page.getByRole('button', { name: 'Share', exact: true }).click();
   const dialog = page.getByRole('dialog');

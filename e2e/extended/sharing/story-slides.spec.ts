@@ -41,7 +41,7 @@ test('a story’s figure is on its slides, with large text, and in its PDF', asy
 
   await test.step('the preview and the PDF', async () => {
     await page.getByRole('dialog').getByRole('button', { name: 'Next' }).click();
-    await expect(figureOf(page)).toContainText('Rejection');
+    await expect(page.getByRole('dialog').getByRole('img', { name: /^Rejection/ })).toContainText('Rejection');
     await chooseOutput(page, 'Slides');
     const saveButton = page.getByRole('button', { name: 'PDF', exact: true });
     const [file] = await Promise.all([page.waitForEvent('download'), saveButton.click()]);
