@@ -24,6 +24,8 @@ const plannedChunks = (onBoards = readLessonsThatOpenOnBoard()): readonly Planne
   ['page', 'deferred-slices', '#'],
   // A shared run's hash starts with a digit.
   ['worker', 'scenarios', `#${NOT_A_PAGE}(?!cluster(\\?|$))[a-z]`],
+  // Listing the topic of every scenario would make the page larger, so this has only the best-known links.
+  ['page', 'scenarios/topics/safety.ts', '#figure-8'],
   ['page', 'story-slides', LIBRARY_STORY],
   // A board can be set up only after the lesson's runs have been played.
   ...groups(onBoards, ({ topic }) => topic).map(([topic, lessons]): PlannedChunk => [
@@ -31,6 +33,7 @@ const plannedChunks = (onBoards = readLessonsThatOpenOnBoard()): readonly Planne
     `syllabus/${topic}/index.ts`,
     patternOf(lessons),
   ]),
+  ['page', 'picture', `#lesson/|${LIBRARY_STORY}`],
   ['page', 'lesson', '#lesson/'],
   ['page', 'reader', LIBRARY_STORY],
   ['worker', 'boards', patternOf(onBoards.filter(({ firstBoard }) => firstBoard !== 'steps'))],

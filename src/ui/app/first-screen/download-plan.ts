@@ -17,8 +17,8 @@ export function startPlannedDownloads(): void {
   void downloadInOrder();
   // A second step keeps the network busy.
   void downloadInOrder();
-  // A lesson has the most steps, and two of them often end together.
-  if (window.location.hash.startsWith('#lesson/')) void downloadInOrder();
+  // A link has more steps, and two of them often end together.
+  if (window.location.hash) void downloadInOrder();
 }
 
 const fillHttpCache = async (url: string): Promise<unknown> => (await fetch(url)).blob();
