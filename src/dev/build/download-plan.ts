@@ -27,15 +27,14 @@ const plannedChunks = (onBoards = readLessonsThatOpenOnBoard()): readonly Planne
   // Listing the topic of every scenario would make the page larger, so this has only the best-known links.
   ['page', 'scenarios/topics/safety.ts', '#figure-8'],
   ['page', 'story-slides', LIBRARY_STORY],
+  ['page', 'reader', LIBRARY_STORY],
   // A board can be set up only after the lesson's runs have been played.
   ...groups(onBoards, ({ topic }) => topic).map(([topic, lessons]): PlannedChunk => [
     'page',
     `syllabus/${topic}/index.ts`,
     patternOf(lessons),
   ]),
-  ['page', 'picture', `#lesson/|${LIBRARY_STORY}`],
   ['page', 'lesson', '#lesson/'],
-  ['page', 'reader', LIBRARY_STORY],
   ['worker', 'boards', patternOf(onBoards.filter(({ firstBoard }) => firstBoard !== 'steps'))],
   ['worker', 'tasks', patternOf(onBoards.filter(({ firstBoard }) => firstBoard === 'steps'))],
   ['page', 'cluster', `^$|(?!${LIBRARY_STORY})#${NOT_A_PAGE}(?!lesson/)`],
@@ -70,7 +69,8 @@ export const downloadPlan: Plugin = {
         const files = takeUnlistedFiles(
           withSource?.fileName ?? findChunk(chunkFiles[owner], name),
           bundle,
-          listedFiles,
+          // A lesson needs some of the reader's files too, and lists them with its own.
+          name === 'reader' ? new Set(listedFiles) : listedFiles,
         );
         if (files.length === 0)
           throw new Error(
