@@ -9,6 +9,7 @@ import '../../design/tokens.css';
 import '../../ui/kit/base.css';
 import { PREVIEW_IMAGE } from '../build/link-preview.ts';
 import './article.css';
+import './print.css';
 import { Article, BOOK_DESCRIPTION, Contents } from './Article.tsx';
 import { BOOK_TITLE, CHAPTERS } from './book.ts';
 import { type DocumentOptions, renderDocument } from './document.ts';

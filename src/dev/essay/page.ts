@@ -5,6 +5,7 @@ import '../../design/tokens.css';
 import { EARLY_SCRIPT } from '../../ui/app/essay/early-script.ts';
 import '../../ui/kit/base.css';
 import { type DocumentOptions, renderDocument } from '../articles/document.ts';
+import '../articles/print.css';
 import { hashSource } from '../build/content-security-policy.ts';
 import { ESSAY_PREVIEW_IMAGE } from '../build/link-preview.ts';
 import { renderEssay } from './markup.tsx';
