@@ -4,6 +4,7 @@ import { ESSAY_RULES } from '../../../content/essay/rules.ts';
 import type { EssayApi } from '../../../workers/essay/protocol.ts';
 import { connectWorkerOnDemand } from '../../../workers/rpc/on-demand-client.ts';
 import { KEEP_USED_FILES_MESSAGE } from '../../../workers/service-worker/protocol.ts';
+import { saveFile } from '../../components/image-export/files.ts';
 import type { AsyncEssayApi, BoardMoves } from '../../views/essay/context.ts';
 import { prefersReducedMotion } from '../../views/essay/reduced-motion.ts';
 import { STORAGE_KEY } from './early-script.ts';
@@ -74,8 +75,7 @@ const ACTIONS: Readonly<Record<string, (button: HTMLElement) => unknown>> = {
   },
   saveCard() {
     const lines = ESSAY_RULES.map(({ name, detail, formula }, i) => `${i + 1}. ${name} ${detail}\n   ${formula}\n`);
-    const href = URL.createObjectURL(new Blob([`My rules of Raft\n\n${lines.join('\n')}`], { type: 'text/plain' }));
-    Object.assign(document.createElement('a'), { href, download: 'my-raft-rules.txt' }).click();
+    saveFile(new Blob([`My rules of Raft\n\n${lines.join('\n')}`], { type: 'text/plain' }), 'my-raft-rules.txt');
   },
 };
 addEventListener('click', ({ target }) => {
