@@ -188,11 +188,7 @@ const PAGE_GROUPS: readonly Group[] = [
   // Every scenario shows its notes in one of these.
   {
     name: 'step-list',
-    files: [
-      'src/ui/views/step-list/LiveStepList.tsx',
-
-      'src/ui/views/step-list/forms.module.css',
-    ],
+    files: ['src/ui/views/step-list/LiveStepList.tsx', 'src/ui/views/step-list/forms.module.css'],
   },
   // The words for what a step did.
   {

@@ -26,11 +26,11 @@ const WholeStory = lazyComponent(async () => (await import('../../views/story-re
 export function ReaderLayout(): ReactNode {
   const story = useStore((state) => state.lesson);
   // Going to any slide closes the whole story.
-  const [stepBehindWhole, setStepBehindWhole] = useState<OpenLesson['sharedLinkHash']>();
-  const showsWhole = stepBehindWhole !== undefined && stepBehindWhole === story?.sharedLinkHash;
-  if (stepBehindWhole !== undefined && !showsWhole) setStepBehindWhole(undefined);
+  const [hashBehindWhole, setHashBehindWhole] = useState<OpenLesson['sharedLinkHash']>();
+  const showsWhole = hashBehindWhole !== undefined && hashBehindWhole === story?.sharedLinkHash;
+  if (hashBehindWhole !== undefined && !showsWhole) setHashBehindWhole(undefined);
   if (!story?.reader) return <LoadingPlaceholder />;
-  const closeWhole = (): void => setStepBehindWhole(undefined);
+  const closeWhole = (): void => setHashBehindWhole(undefined);
   return (
     <div className={styles.page}>
       <LessonHeader openLesson={story} />
@@ -45,7 +45,7 @@ export function ReaderLayout(): ReactNode {
         <StorySlide
           key={story.reader.hash}
           story={story}
-          onShowWhole={() => setStepBehindWhole(story.sharedLinkHash)}
+          onShowWhole={() => setHashBehindWhole(story.sharedLinkHash)}
         />
       )}
     </div>

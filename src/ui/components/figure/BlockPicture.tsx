@@ -14,7 +14,6 @@ export const BlockPicture = ({ block: { width, height, shapes }, scale = 1, labe
     viewBox={`0 0 ${width} ${height}`}
     width={width * scale}
     height={height * scale}
-
     {...(label === undefined ? { 'aria-hidden': true } : { role: 'img', 'aria-label': label, 'data-picture': '' })}
   >
     <Shapes shapes={shapes} />
