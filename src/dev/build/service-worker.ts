@@ -1,7 +1,7 @@
 /** A Vite plugin that builds `src/workers/service-worker` into `sw.js`, with the hash of every file in the build. */
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
-import { build, type Plugin } from 'vite';
+import { build, type Plugin, type Rolldown } from 'vite';
 import { type PrecacheManifest, RELAY_FILE } from '../../workers/service-worker/precache.ts';
 import { ESSAY_PREVIEW_IMAGE, PREVIEW_IMAGE } from './link-preview.ts';
 import { siteFiles } from './site-files.ts';
@@ -30,11 +30,17 @@ export function serviceWorker(): Plugin {
           .map(([path, content]) => [path === 'index.html' ? '' : path, integrityOf(content)] as const)
           .sort(([a], [b]) => (a < b ? -1 : 1));
         const version = createHash('sha256').update(JSON.stringify(files)).digest('hex').slice(0, 16);
-        this.emitFile({ type: 'asset', fileName: 'sw.js', source: await bundleWorker(root, { version, files }) });
+        const unreportedFiles = files.flatMap(([path], index) => (isUnreported(path, bundle) ? index : []));
+        const source = await bundleWorker(root, { version, files, unreportedFiles });
+        this.emitFile({ type: 'asset', fileName: 'sw.js', source });
       },
     },
   };
 }
+
+/** The workers' scripts are assets of the bundle instead of chunks. The icons and the web manifest aren't in the bundle. */
+const isUnreported = (path: string, bundle: Rolldown.OutputBundle): boolean =>
+  path.endsWith('.js') ? bundle[path]?.type === 'asset' : path !== '' && !(path in bundle);
 
 const integrityOf = (content: Buffer) => `sha256-${createHash('sha256').update(content).digest('base64')}`;
 

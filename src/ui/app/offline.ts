@@ -1,6 +1,7 @@
 /** Decides when to download the whole site for offline use, and offers updates of that copy to the user. */
 import { isLocalSite } from '../../workers/service-worker/protocol.ts';
 import { whenState } from '../components/loading/state-condition.ts';
+import { reportLoadedFiles } from '../components/offline/loaded-files.ts';
 import {
   canKeepOfflineCopy,
   completeCopy,
@@ -26,6 +27,7 @@ export async function maintainOfflineCopy(whenInstalled: Promise<unknown>): Prom
     await registration.update().catch(() => actions.showNotice(CHECK_FAILED_TEXT, undefined, 'offlineCopy'));
     return;
   }
+  reportLoadedFiles(registration);
   // The next visit starts by reading the stored run, so even a partial copy needs that code.
   void import('../store/run/stored-run-reader.ts').catch(() => undefined);
   const isInstalledApp = window.matchMedia('(display-mode: standalone)').matches;

@@ -1,6 +1,6 @@
 /** The entry point of the service worker. The build replaces `BUILD` with the list of files to cache. */
 import { type PrecacheManifest, createPrecache } from './precache.ts';
-import { COMPLETE_COPY_MESSAGE, isLocalSite, KEEP_USED_FILES_MESSAGE, SKIP_WAITING_MESSAGE } from './protocol.ts';
+import { COMPLETE_COPY_MESSAGE, isLocalSite, SKIP_WAITING_MESSAGE } from './protocol.ts';
 
 declare const BUILD: PrecacheManifest;
 
@@ -19,7 +19,7 @@ worker.addEventListener('fetch', (event) => {
 });
 worker.addEventListener('message', (event) => {
   if (event.data === SKIP_WAITING_MESSAGE) void worker.skipWaiting();
-  if (event.data === KEEP_USED_FILES_MESSAGE) event.waitUntil(precache.keepUsedFiles());
+  if (Array.isArray(event.data)) event.waitUntil(precache.keepReportedFiles(event.data));
   if (event.data === COMPLETE_COPY_MESSAGE) event.waitUntil(completeCopy(event.ports[0]!));
 });
 
@@ -34,7 +34,7 @@ async function activate(): Promise<void> {
   await precache.deleteOldCaches();
   await worker.clients.claim();
   // The page's requests wait until the worker is active, so the files are cached in the background.
-  if (await precache.isPartial()) void precache.keepUsedFiles();
+  if (await precache.isPartial()) void precache.keepUnreportedFiles();
   // The previous version may have completed its copy after this version was installed without files.
   else void precache.complete().catch(() => undefined);
 }

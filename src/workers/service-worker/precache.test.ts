@@ -11,6 +11,7 @@ const manifestFor = (version: string): PrecacheManifest => ({
     [`assets/a-${version}.js`, `hash of script a of ${version}`],
     ['icon.svg', 'hash of the icon'],
   ],
+  unreportedFiles: [2],
 });
 
 let storedCaches: Map<string, Map<string, Response>>;
@@ -105,12 +106,25 @@ test('a first install downloads only the page, and keeps the files that the page
   httpCache.set(`${SCOPE}assets/a-1.js`, 'script a of 1');
   const precache = precacheOf('1');
   await precache.install();
-  await precache.keepUsedFiles();
+  await precache.keepUnreportedFiles();
+  await precache.keepReportedFiles([`${SCOPE}assets/a-1.js?retry`, `${SCOPE}icon.svg`, 'first-paint']);
   expect(requestedUrls).toEqual([SCOPE]);
   isOnline = false;
   expect(await get(precache, SCOPE)).toBe('the page of 1');
   expect(await get(precache, `${SCOPE}assets/a-1.js`)).toBe('script a of 1');
   await expect(get(precache, `${SCOPE}icon.svg`)).rejects.toThrow();
+});
+
+test('without a report, only the files that a page can’t report are looked up in the HTTP cache', async () => {
+  publish('1');
+  httpCache = new Map(serverFiles);
+  const precache = precacheOf('1');
+  await precache.install();
+  await precache.keepUnreportedFiles();
+  await precache.keepReportedFiles(['http://host/copy/assets/a-1.js']);
+  isOnline = false;
+  expect(await get(precache, `${SCOPE}icon.svg`)).toBe('the icon');
+  await expect(get(precache, `${SCOPE}assets/a-1.js`)).rejects.toThrow();
 });
 
 test('a partial copy keeps a script that the page loads later, unless it has the wrong content', async () => {
@@ -127,7 +141,7 @@ test('a partial copy keeps a script that the page loads later, unless it has the
 test('with a partial copy, the page comes from the server, and an update downloads nothing', async () => {
   publish('1');
   await precacheOf('1').install();
-  await precacheOf('1').keepUsedFiles();
+  await precacheOf('1').keepUnreportedFiles();
   publish('2');
   expect(await get(precacheOf('1'), SCOPE)).toBe('the page of 2');
   requestedUrls = [];
@@ -153,7 +167,8 @@ test('a copy stays partial if the connection is lost before an optional file', a
   httpCache.set(`${SCOPE}assets/a-1.js`, 'script a of 1');
   const precache = precacheOf('1');
   await precache.install();
-  await precache.keepUsedFiles();
+  await precache.keepUnreportedFiles();
+  await precache.keepReportedFiles([`${SCOPE}assets/a-1.js`]);
   isOnline = false;
   await expect(precache.complete()).rejects.toThrow();
   expect(await precache.isPartial()).toBe(true);
@@ -177,7 +192,7 @@ test.each([
 ])('a partial copy shows its cached page if the server %s', async (_, brokenFetch) => {
   publish('1');
   await precacheOf('1').install();
-  await precacheOf('1').keepUsedFiles();
+  await precacheOf('1').keepUnreportedFiles();
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
   onTestFinished(() => void vi.useRealTimers());
   const page = get(createPrecache(manifestFor('1'), { scope: SCOPE, caches, fetch: brokenFetch }), SCOPE);
@@ -240,7 +255,10 @@ test('downloads three files at a time', { tags: ['slow'] }, async () => {
     activeCount--;
     return new Response('');
   };
-  await createPrecache({ version: '1', files }, { scope: SCOPE, caches, fetch: slowFetch }).complete();
+  await createPrecache(
+    { version: '1', files, unreportedFiles: [] },
+    { scope: SCOPE, caches, fetch: slowFetch },
+  ).complete();
   expect(activeCounts).toEqual([1, 2, 3, 3, 3, 3, 3, 3, 3, 3]);
 });
 

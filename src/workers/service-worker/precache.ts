@@ -3,7 +3,7 @@
  * files that the page has used, so that a class that arrives at once doesn't download the whole app.
  */
 import { PACKAGE_POINTER_FILE } from '../../formats/site-package.ts';
-import { isLocalSite, partialCopyFlagName } from './protocol.ts';
+import { isLocalSite, type LoadedFilesMessage, partialCopyFlagName } from './protocol.ts';
 
 /** The description of a build, which the build script generates. */
 export interface PrecacheManifest {
@@ -13,6 +13,8 @@ export interface PrecacheManifest {
    * Each file's path relative to the service worker ('' for the page itself) and the integrity hash of its content.
    */
   readonly files: readonly (readonly [path: string, integrity: string])[];
+  /** The indexes of the files that a page can't report, because its workers or the browser load them. */
+  readonly unreportedFiles: readonly number[];
 }
 
 /** The browser APIs that the cache uses, so that tests can substitute their own. */
@@ -30,8 +32,10 @@ export interface Precache {
    */
   install(): Promise<void>;
   isPartial(): Promise<boolean>;
-  /** Copies the files that the page loaded before this worker took over from the browser's HTTP cache. */
-  keepUsedFiles(): Promise<void>;
+  /** Copies files that a page has loaded from the browser's HTTP cache. */
+  keepReportedFiles(urls: LoadedFilesMessage): Promise<void>;
+  /** Keeps the app's page, and those of the manifest's `unreportedFiles` that are in the HTTP cache. */
+  keepUnreportedFiles(): Promise<void>;
   /** Downloads the files that the copy lacks. If it rejects, the next call continues where it stopped. */
   complete(): Promise<void>;
   deleteOldCaches(): Promise<void>;
@@ -45,6 +49,7 @@ export const RELAY_FILE = 'relay.json';
 const ASSETS_FOLDER = 'assets/';
 /** Browsers open six connections to a host. The cache leaves three of them free for the code that the page is waiting for. */
 const PARALLEL_DOWNLOADS = 3;
+const ONLY_FROM_HTTP_CACHE: RequestInit = { cache: 'only-if-cached', mode: 'same-origin' };
 const MAX_SERVER_WAIT_MS = 4000;
 const FIRST_SERVER_ERROR_STATUS = 500;
 /**
@@ -53,13 +58,15 @@ const FIRST_SERVER_ERROR_STATUS = 500;
 const isRequired = (path: string): boolean => path === '' || /\.(js|css)$/.test(path);
 
 export function createPrecache(
-  { version, files }: PrecacheManifest,
+  { version, files, unreportedFiles }: PrecacheManifest,
   { scope, caches, fetch }: PrecacheEnvironment,
 ): Precache {
   // Copies of the page on the same host share its caches, so the cache name includes the scope.
   const prefix = `raftarium ${scope} `;
   const currentCacheName = prefix + version;
   const integrityByPath = new Map(files);
+  const pathsNotYetReported = new Set(integrityByPath.keys());
+  const fileUrlOf = (url: string) => url.replace(/[?#].*$/s, '').replace(`${scope}index.html`, scope);
   const isPartial = () => caches.has(partialCopyFlagName(scope));
   const markAsPartial = async () => void (await caches.open(partialCopyFlagName(scope)));
 
@@ -84,11 +91,9 @@ export function createPrecache(
       () => false,
     );
 
-  const canFetch = (path: string, init: RequestInit): Promise<boolean> =>
-    fetch(new Request(scope + path, init)).then(
-      ({ ok }) => ok,
-      () => false,
-    );
+  async function copyFromHttpCache(paths: readonly string[]): Promise<void> {
+    for (const path of paths) await cacheFile(path, ONLY_FROM_HTTP_CACHE).catch(() => undefined);
+  }
 
   async function lacksRequiredFiles(): Promise<boolean> {
     const cachedUrls = new Set((await (await caches.open(currentCacheName)).keys()).map(({ url }) => url));
@@ -165,14 +170,14 @@ export function createPrecache(
       }
     },
     isPartial,
-    async keepUsedFiles() {
-      for (const path of integrityByPath.keys()) {
-        // The page is small, and the HTTP cache may have it under another URL, such as index.html.
-        const cache = path === '' ? 'default' : 'only-if-cached';
-        const init = { cache, mode: 'same-origin' } as const;
-        // Most files are unused, and asking the HTTP cache first is the cheapest way to learn that.
-        if (path === '' || (await canFetch(path, init))) await cacheFile(path, init).catch(() => undefined);
-      }
+    keepReportedFiles(urls) {
+      const paths = urls.filter((url) => url.startsWith(scope)).map((url) => fileUrlOf(url).slice(scope.length));
+      return copyFromHttpCache(paths.filter((path) => pathsNotYetReported.delete(path)));
+    },
+    async keepUnreportedFiles() {
+      // The page is small, and the HTTP cache may have it under another URL, such as index.html.
+      await cacheFile('', {}).catch(() => undefined);
+      await copyFromHttpCache(unreportedFiles.map((index) => files[index]![0]));
     },
     async complete() {
       if (await lacksRequiredFiles()) await markAsPartial();
@@ -187,7 +192,7 @@ export function createPrecache(
     },
     respond(request) {
       if (request.method !== 'GET') return null;
-      const url = request.url.replace(/[?#].*$/s, '').replace(`${scope}index.html`, scope);
+      const url = fileUrlOf(request.url);
       // A server can gain or lose its relay without a new build, so this file is never cached.
       if (url === scope + RELAY_FILE) return fetch(request).catch(() => Response.json({ relay: false }));
       // This file names the npm package that the site offers. An update replaces the package, so it is never cached.

@@ -19,5 +19,5 @@ export const partialCopyFlagName = (scope: string): string => `raftarium-partial
 export const isLocalSite = (scope: string): boolean =>
   /^https?:\/\/(localhost|127\.0\.0\.1|\[::1\])(:\d+)?\/$/.test(scope);
 
-/** A static page sends this to an active worker, which otherwise caches only the page's scripts and fonts. */
-export const KEEP_USED_FILES_MESSAGE = 'keepUsedFiles';
+/** The URLs that a page has loaded, for a partial copy to keep. Anything that isn't a file of the build is ignored. */
+export type LoadedFilesMessage = readonly string[];

@@ -3,8 +3,8 @@ import { createStore } from 'zustand/vanilla';
 import { ESSAY_RULES } from '../../../content/essay/rules.ts';
 import type { EssayApi } from '../../../workers/essay/protocol.ts';
 import { connectWorkerOnDemand } from '../../../workers/rpc/on-demand-client.ts';
-import { KEEP_USED_FILES_MESSAGE } from '../../../workers/service-worker/protocol.ts';
 import { saveFile } from '../../components/image-export/files.ts';
+import { reportLoadedFiles } from '../../components/offline/loaded-files.ts';
 import type { AsyncEssayApi, BoardMoves } from '../../views/essay/context.ts';
 import { prefersReducedMotion } from '../../views/essay/reduced-motion.ts';
 import { STORAGE_KEY } from './early-script.ts';
@@ -119,9 +119,7 @@ for (const island of islands) observer.observe(island);
 
 async function keepOfflineCopy(): Promise<void> {
   if (!import.meta.env.PROD) return;
-  // A new worker keeps the page's files by itself.
-  const { active } = await navigator.serviceWorker.register('./sw.js', { updateViaCache: 'none' });
-  active?.postMessage(KEEP_USED_FILES_MESSAGE);
+  reportLoadedFiles(await navigator.serviceWorker.register('./sw.js', { updateViaCache: 'none' }));
 }
 // Where the browser has no service workers, the page works online.
 Promise.all([workerStarted, mounting]).then(() => keepOfflineCopy().catch(() => undefined), reportFailure);
