@@ -68,36 +68,45 @@ export function matchesOf(
   slotOf: SlotFinder,
   progress: Progress,
 ): Iterable<Match> {
-  function reach(position: number, slot?: Slot): void {
-    if (position > progress.position) [progress.position, progress.slots] = [position, []];
-    if (slot && position === progress.position) progress.slots.push(slot);
+  return match({ tokens, slotOf, progress }, pattern, 0, {});
+}
+
+interface LineToMatch {
+  readonly tokens: readonly Token[];
+  readonly slotOf: SlotFinder;
+  readonly progress: Progress;
+}
+
+function reach(progress: Progress, position: number, slot?: Slot): void {
+  if (position > progress.position) [progress.position, progress.slots] = [position, []];
+  if (slot && position === progress.position) progress.slots.push(slot);
+}
+
+function* match(line: LineToMatch, parts: Pattern, start: number, values: Values): Iterable<Match> {
+  const { tokens, slotOf, progress } = line;
+  const [part, ...rest] = parts;
+  reach(progress, start);
+  if (part === undefined) yield { values, end: start };
+  else if (part.kind === 'fixed') yield* match(line, rest, start, { ...values, [part.name]: part.value });
+  else if (part.kind === 'word') {
+    // A line's tokens never have "the".
+    const end = part.word === 'the' ? start : endOfName(tokens, start, part.word);
+    if (end >= 0) yield* match(line, rest, end, values);
+  } else if (part.kind === 'slot') {
+    const slot = slotOf(part.name);
+    reach(progress, start, slot);
+    for (const [value, end] of start < tokens.length ? slot.read(tokens, start, values) : [])
+      yield* match(line, rest, end, { ...values, [part.name]: value });
+  } else if (part.kind === 'either')
+    for (const choice of part.choices) yield* match(line, [...choice, ...rest], start, values);
+  else {
+    const required = parts.findIndex(({ kind }) => kind !== 'optional');
+    const count = required < 0 ? parts.length : required;
+    for (const [i, optional] of parts.slice(0, count).entries())
+      for (const first of match(line, [{ ...optional, kind: 'either' } as Part], start, values))
+        yield* match(line, parts.toSpliced(i, 1), first.end, first.values);
+    yield* match(line, parts.slice(count), start, values);
   }
-  function* match(parts: Pattern, start: number, values: Values): Iterable<Match> {
-    const [part, ...rest] = parts;
-    reach(start);
-    if (part === undefined) yield { values, end: start };
-    else if (part.kind === 'fixed') yield* match(rest, start, { ...values, [part.name]: part.value });
-    else if (part.kind === 'word') {
-      // A line's tokens never have "the".
-      const end = part.word === 'the' ? start : endOfName(tokens, start, part.word);
-      if (end >= 0) yield* match(rest, end, values);
-    } else if (part.kind === 'slot') {
-      const slot = slotOf(part.name);
-      reach(start, slot);
-      for (const [value, end] of start < tokens.length ? slot.read(tokens, start, values) : [])
-        yield* match(rest, end, { ...values, [part.name]: value });
-    } else if (part.kind === 'either')
-      for (const choice of part.choices) yield* match([...choice, ...rest], start, values);
-    else {
-      const required = parts.findIndex(({ kind }) => kind !== 'optional');
-      const count = required < 0 ? parts.length : required;
-      for (const [i, optional] of parts.slice(0, count).entries())
-        for (const first of match([{ ...optional, kind: 'either' } as Part], start, values))
-          yield* match(parts.toSpliced(i, 1), first.end, first.values);
-      yield* match(parts.slice(count), start, values);
-    }
-  }
-  return match(pattern, 0, {});
 }
 
 /** Prints an optional part only if it says one of the `needed` values. Returns null if a slot has no form. */
