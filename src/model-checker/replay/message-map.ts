@@ -50,11 +50,10 @@ export function createMessageMap(world: World): MessageMap {
   return {
     hasInFlight: (modelMessage) => copiesOf(messageKey(modelMessage)).length > 0,
     recordSent({ id }, sentMessages) {
+      const sentKeys = sentMessages.map((message) => messageKey(withoutRound(message)));
       for (const envelope of world.heldMessages) {
         const modelMessage = envelope.sendEventId === id ? toModelMessage(envelope) : null;
-        const matchingMessage =
-          modelMessage &&
-          sentMessages.find((other) => messageKey(withoutRound(other)) === messageKey(withoutRound(modelMessage)));
+        const matchingMessage = modelMessage && sentMessages[sentKeys.indexOf(messageKey(withoutRound(modelMessage)))];
         if (matchingMessage && !isFromEarlierRound(modelMessage))
           keysById.set(envelope.id, messageKey(matchingMessage));
       }
