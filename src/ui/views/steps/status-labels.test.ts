@@ -44,6 +44,12 @@ test('each side of a partition has a count of its running voters, and its server
   expect(labelsIn(withStatusLabels(sceneAfter(...steps, crash(2))))[3]).toBe('2 running here; Can’t hear S1');
 });
 
+test('a side is counted in the configuration that the same label shows, even if the leader has a newer one', () => {
+  const removeS5: StepInput = { name: 'removeServer', args: { server: 5, leader: 0 } };
+  const scene = sceneAfter(elect(1), WRITE, replicate(), removeS5, isolate(4, 5));
+  expect(labelsIn(withStatusLabels(scene))[1]).toBe('Majority: 3 of 5; Configuration: C_old = {S1–5}');
+});
+
 test('a follower says that it is behind in its term, until it has voted in the new one', () => {
   expect(labelsIn(withStatusLabels(sceneAfter(elect(1), replicate(), crash(1), timeout(2))))[2]).toBe(
     'Still in term 1',
