@@ -99,8 +99,11 @@ for (const folder of new Set(scenarios.map((scenario) => scenario.folder)))
         await expect(
           page.getByRole('heading', { level: 1 }).filter({ hasText: title.replaceAll('_', '') }),
         ).toBeAttached();
-        await page.keyboard.press('End');
-        await expect(page.getByRole('button', { name: 'Next step', exact: true })).toBeDisabled();
+        // End does nothing while the scenario is still opening.
+        await expect(async () => {
+          await page.keyboard.press('End');
+          await expect(page.getByRole('button', { name: 'Next step', exact: true })).toBeDisabled({ timeout: 5000 });
+        }).toPass();
         problems.push(...(await problemsAtEverySize(page, `#${name}`, waitForPlayground)));
       }
       expect(problems).toEqual([]);
