@@ -1,16 +1,13 @@
-import { useRef } from 'react';
+import { useState } from 'react';
 import { type State, useStore } from '../store/index.ts';
 
 /**
  * Selects fields of the store by name, as in `useStoreFields('servers', 'currentTime')`. The component renders again when
- * any of them changes.
+ * any of them changes. It must pass the same names in every render.
  */
 export function useStoreFields<Name extends keyof State>(...names: readonly Name[]): Pick<State, Name> {
-  const selected = useRef<Pick<State, Name> | null>(null);
-  return useStore((state) => {
-    const previous = selected.current;
-    if (previous !== null && names.every((name) => state[name] === previous[name])) return previous;
-    selected.current = Object.fromEntries(names.map((name) => [name, state[name]])) as Pick<State, Name>;
-    return selected.current;
-  });
+  const [selectFields] = useState(
+    () => (state: State) => Object.fromEntries(names.map((name) => [name, state[name]])) as Pick<State, Name>,
+  );
+  return useStore(selectFields);
 }
