@@ -1,4 +1,4 @@
-import type { ReactNode } from 'react';
+import { memo, type ReactNode } from 'react';
 import { useShallow } from 'zustand/shallow';
 import { RoleGlyph } from '../../kit/glyphs/index.ts';
 import { withShortNames } from '../../kit/jsx/shown-text.ts';
@@ -31,7 +31,7 @@ interface ServerHeadProps {
  * The background of a server's row in the log table, with its role and id. A click on the id selects the server.
  * Keyboard users do that with the table's row header instead.
  */
-export function ServerHead({ id, glyphSize, children }: ServerHeadProps) {
+export const ServerHead = memo(function ServerHead({ id, glyphSize, children }: ServerHeadProps) {
   const { isSelected, isRoleUnknown, ...glyphProps } = useStore(useShallow(selectServerSummary(id)));
   return (
     <div className={styles.server} data-current={isSelected || undefined}>
@@ -47,4 +47,4 @@ export function ServerHead({ id, glyphSize, children }: ServerHeadProps) {
       {children}
     </div>
   );
-}
+});

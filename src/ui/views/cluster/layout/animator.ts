@@ -120,13 +120,13 @@ export function createClusterAnimator(): ClusterAnimator {
 
   /** Trails and rings need a repaint, which is most of a frame's cost. Playback repaints them only for a visible change. */
   function drawLines(): void {
+    const areRingsCurrent = live.playing && !timerRings.lagsBy(MAX_RING_LAG_PERCENT);
     const looksCurrent =
-      live.playing &&
-      !timerRings.lagsBy(MAX_RING_LAG_PERCENT) &&
+      areRingsCurrent &&
       [...entries.values()].every((entry) => isSameDistance(entry.glyphDistance, entry.trailDistance, MAX_TRAIL_ERROR));
     if (looksCurrent) return;
     entries.forEach(drawTrail);
-    timerRings.draw();
+    if (!areRingsCurrent) timerRings.draw();
   }
 
   function redraw(id: number): void {

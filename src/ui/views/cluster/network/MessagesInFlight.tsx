@@ -43,7 +43,10 @@ export const MessagesInFlight = memo(function MessagesInFlight(props: MessagesIn
   // With the manual clock, every message waits for the user to deliver it, so none is marked as held.
   const { isManualClock, reducedMotion } = useStoreFields('isManualClock', 'reducedMotion');
   const pausedTime = useStore(selectPausedTime);
-  const labeledIds = useMemo(() => chooseLabeledMessages(messages), [messages]);
+  const labeledIds = useMemo(
+    () => (hasRoomForLabels ? chooseLabeledMessages(messages) : null),
+    [messages, hasRoomForLabels],
+  );
   // Messages that don't move line up along their route. If too many do, the oldest are collapsed into a count badge.
   const { routeFractions, collapsedCounts, collapsedIds } = useMemo(() => {
     const stationaryMessages = messages.filter(({ deliverAt }) => reducedMotion || !Number.isFinite(deliverAt));
@@ -156,7 +159,7 @@ export const MessagesInFlight = memo(function MessagesInFlight(props: MessagesIn
                   !collapsedIds.has(id) &&
                   (pausedLayout
                     ? pausedLayout.labels.has(id)
-                    : hasRoomForLabels && (labeledIds.has(id) || id === selectedMessageId))
+                    : labeledIds !== null && (labeledIds.has(id) || id === selectedMessageId))
                 }
                 pausedLabel={pausedLayout?.labels.get(id) ?? null}
                 isSelected={id === selectedMessageId}
