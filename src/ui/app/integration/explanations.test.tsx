@@ -125,3 +125,14 @@ test('each write gets a new value', async () => {
     await user.click(button('Send', dialog()));
   }
 });
+
+test('a closed panel explains nothing during playback, and catches up when it opens', async () => {
+  await openCluster();
+  await press('\\');
+  await user.click(button('Play'));
+  await waitUntil(() => expect(screen.getByRole('heading', { level: 1 })).toHaveTextContent('is the leader'));
+  expect(panel('Details')).not.toHaveTextContent(/Latest key event: S\d/);
+  await press('\\');
+  await waitUntil(() => expect(panel('Details')).toHaveTextContent(/Latest key event: S\d/));
+  expect(button('Pause')).toBeVisible();
+});

@@ -1,7 +1,7 @@
 import { type DOMAttributes, type FocusEvent, type PointerEvent, useMemo, useState } from 'react';
 import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
 import type { EventId } from '../../../../sim/state/types.ts';
-import { actions, type Explanation, useStore } from '../../../store/index.ts';
+import { actions, type Explanation, selectShowsSteps, type State, useStore } from '../../../store/index.ts';
 import { LATEST_EVENT, loadExplanation } from '../../../components/explanation.ts';
 import { type WhySubject, whySubjectOf } from './why-subject.ts';
 
@@ -23,6 +23,9 @@ export interface WhyState extends Answer {
 
 const loadAnswer = ({ query }: WhySubject) => loadExplanation(query);
 
+/** Lessons and Step by step show the explanation in panels of their own. */
+const selectIsPanelClosed = (state: State): boolean => !state.panelOpen && !state.lesson && !selectShowsSteps(state);
+
 /** Loads the explanation that the side panel's "Why?" section shows, unless `isEnabled` is false. */
 export function useWhy(isEnabled: boolean, messageQuestion: WhySubject | null): WhyState {
   // Selecting JSON keeps the query's identity stable for as long as its contents are unchanged.
@@ -31,7 +34,8 @@ export function useWhy(isEnabled: boolean, messageQuestion: WhySubject | null): 
   const selectedEvent = useStore(({ selection }) => (selection.kind === 'event' ? selection.event : null));
   const playing = useStore((state) => state.playing);
   const { isBeingRead, handlers } = useIsBeingRead();
-  const isFrozen = isBeingRead && playing && subject.query === LATEST_EVENT;
+  const isPanelClosed = useStore(selectIsPanelClosed);
+  const isFrozen = (isBeingRead || isPanelClosed) && playing && subject.query === LATEST_EVENT;
   const explanation = useWorkerQuery(loadAnswer, isEnabled ? subject : null, isFrozen);
   // The previous answer stays with its question while the next one is loading.
   const [answer, setAnswer] = useState<Answer>({ ...subject, explanation });
