@@ -22,7 +22,10 @@ export function deploy(folder: string, version: string, editCode = (code: string
       .update(files.get(path || 'index.html')!)
       .digest('base64');
   const serviceWorker = String(files.get('sw.js'))
-    .replaceAll(/(\[`([^`]*)`,`sha256-)[^`]*/g, (_, start: string, path: string) => start + hashOf(path))
+    .replaceAll(
+      /(\[`([^`]*)`,`)([\w+/]+)(?=`\])/g,
+      (_, start: string, path: string, hash: string) => start + hashOf(path).slice(0, hash.length),
+    )
     .replace(/(?<=version:`)[0-9a-f]{16}/, version);
   files.set('sw.js', serviceWorker);
 

@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
 import { build, type Plugin, type Rolldown } from 'vite';
-import { type PrecacheManifest, RELAY_FILE } from '../../workers/service-worker/precache.ts';
+import { HASH_LENGTH, type PrecacheManifest, RELAY_FILE } from '../../workers/service-worker/precache.ts';
 import { ESSAY_PREVIEW_IMAGE, PREVIEW_IMAGE } from './link-preview.ts';
 import { siteFiles } from './site-files.ts';
 
@@ -27,7 +27,7 @@ export function serviceWorker(): Plugin {
           // Only other sites show these images.
           .filter(([path]) => path !== PREVIEW_IMAGE && path !== ESSAY_PREVIEW_IMAGE)
           // The page is cached under the site's root URL, whose relative path is ''.
-          .map(([path, content]) => [path === 'index.html' ? '' : path, integrityOf(content)] as const)
+          .map(([path, content]) => [path === 'index.html' ? '' : path, hashOf(content)] as const)
           .sort(([a], [b]) => (a < b ? -1 : 1));
         const version = createHash('sha256').update(JSON.stringify(files)).digest('hex').slice(0, 16);
         const unreportedFiles = files.flatMap(([path], index) => (isUnreported(path, bundle) ? index : []));
@@ -42,7 +42,7 @@ export function serviceWorker(): Plugin {
 const isUnreported = (path: string, bundle: Rolldown.OutputBundle): boolean =>
   path.endsWith('.js') ? bundle[path]?.type === 'asset' : path !== '' && !(path in bundle);
 
-const integrityOf = (content: Buffer) => `sha256-${createHash('sha256').update(content).digest('base64')}`;
+const hashOf = (content: Buffer): string => createHash('sha256').update(content).digest('base64').slice(0, HASH_LENGTH);
 
 /** Builds one classic script without imports, because not every browser supports module service workers. */
 async function bundleWorker(root: string, manifest: PrecacheManifest): Promise<string> {

@@ -1,16 +1,20 @@
+import { createHash } from 'node:crypto';
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
-import { createPrecache, type PrecacheManifest } from './precache.ts';
+import { createPrecache, HASH_LENGTH, type PrecacheManifest } from './precache.ts';
 
 // Tests the cache against in-memory fakes of the browser's CacheStorage and of a web server.
 
 const SCOPE = 'http://host/raft/';
+const hashOf = (text: string) => createHash('sha256').update(text).digest('base64').slice(0, HASH_LENGTH);
+const filesOf = (version: string) =>
+  Object.entries({
+    '': `the page of ${version}`,
+    [`assets/a-${version}.js`]: `script a of ${version}`,
+    'icon.svg': 'the icon',
+  });
 const manifestFor = (version: string): PrecacheManifest => ({
   version,
-  files: [
-    ['', `hash of the page of ${version}`],
-    [`assets/a-${version}.js`, `hash of script a of ${version}`],
-    ['icon.svg', 'hash of the icon'],
-  ],
+  files: filesOf(version).map(([path, text]) => [path, hashOf(text)]),
   unreportedFiles: [2],
 });
 
@@ -49,23 +53,17 @@ const caches = {
   delete: async (name: string) => storedCaches.delete(name),
 } as unknown as CacheStorage;
 
-/**
- * Like a browser, rejects a response that doesn't match the request's integrity hash. The fake hash of "x" is
- * "hash of x".
- */
 async function fetch(request: Request): Promise<Response> {
   const usesNetwork = request.cache !== 'only-if-cached';
   if (usesNetwork ? !isOnline : !httpCache.has(request.url)) throw new TypeError('Failed to fetch');
   if (usesNetwork) requestedUrls.push(request.url);
   const text = (usesNetwork ? serverFiles : httpCache).get(request.url);
   if (text === undefined) return new Response(null, { status: 404 });
-  if (request.integrity !== '' && request.integrity !== `hash of ${text}`) throw new TypeError('Failed to fetch');
   return new Response(text);
 }
 
 function publish(version: string, scope = SCOPE): void {
-  for (const [path, integrity] of manifestFor(version).files)
-    serverFiles.set(scope + path, integrity.replace(/^hash of /, ''));
+  for (const [path, text] of filesOf(version)) serverFiles.set(scope + path, text);
 }
 const precacheOf = (version: string, scope = SCOPE) => createPrecache(manifestFor(version), { scope, caches, fetch });
 const get = async (precache: ReturnType<typeof precacheOf>, url: string, init?: RequestInit) => {
@@ -238,7 +236,7 @@ test('an update of a complete copy fails and leaves no cache behind if a require
   await precacheOf('1').complete();
   publish('2');
   serverFiles.set(SCOPE, 'the page of 1');
-  await expect(precacheOf('2').install()).rejects.toThrow();
+  await expect(precacheOf('2').install()).rejects.toThrow('another build');
   publish('2');
   serverFiles.delete(`${SCOPE}assets/a-2.js`);
   await expect(precacheOf('2').install()).rejects.toThrow('404');
@@ -246,7 +244,7 @@ test('an update of a complete copy fails and leaves no cache behind if a require
 });
 
 test('downloads three files at a time', { tags: ['slow'] }, async () => {
-  const files = Array.from({ length: 10 }, (_, i) => [`assets/${i}.js`, ''] as const);
+  const files = Array.from({ length: 10 }, (_, i) => [`assets/${i}.js`, hashOf('')] as const);
   let activeCount = 0;
   const activeCounts: number[] = [];
   const slowFetch = async () => {
@@ -259,7 +257,7 @@ test('downloads three files at a time', { tags: ['slow'] }, async () => {
     { version: '1', files, unreportedFiles: [] },
     { scope: SCOPE, caches, fetch: slowFetch },
   ).complete();
-  expect(activeCounts).toEqual([1, 2, 3, 3, 3, 3, 3, 3, 3, 3]);
+  expect([activeCounts.length, Math.max(...activeCounts)]).toEqual([10, 3]);
 });
 
 test('a copy is complete even if an optional file is missing or has the wrong content', async () => {

@@ -10,9 +10,9 @@ export interface PrecacheManifest {
   /** Changes whenever any file changes. */
   readonly version: string;
   /**
-   * Each file's path relative to the service worker ('' for the page itself) and the integrity hash of its content.
+   * Each file's path relative to the service worker ('' for the page itself) and the start of its SHA-256 hash, in base64.
    */
-  readonly files: readonly (readonly [path: string, integrity: string])[];
+  readonly files: readonly (readonly [path: string, hash: string])[];
   /** The indexes of the files that a page can't report, because its workers or the browser load them. */
   readonly unreportedFiles: readonly number[];
 }
@@ -43,6 +43,8 @@ export interface Precache {
   respond(request: Request): Promise<Response> | null;
 }
 
+/** The hashes are most of the service worker's size. This many characters, or 72 bits, tell two builds apart. */
+export const HASH_LENGTH = 12;
 /** The file that says whether the web server has a relay, which forwards the messages of live classroom polls. */
 export const RELAY_FILE = 'relay.json';
 /** Files in this folder have a content hash in their name, so they can be served from any version's cache. */
@@ -64,8 +66,8 @@ export function createPrecache(
   // Copies of the page on the same host share its caches, so the cache name includes the scope.
   const prefix = `raftarium ${scope} `;
   const currentCacheName = prefix + version;
-  const integrityByPath = new Map(files);
-  const pathsNotYetReported = new Set(integrityByPath.keys());
+  const hashByPath = new Map(files);
+  const pathsNotYetReported = new Set(hashByPath.keys());
   const fileUrlOf = (url: string) => url.replace(/[?#].*$/s, '').replace(`${scope}index.html`, scope);
   const isPartial = () => caches.has(partialCopyFlagName(scope));
   const markAsPartial = async () => void (await caches.open(partialCopyFlagName(scope)));
@@ -76,10 +78,10 @@ export function createPrecache(
     const cache = await caches.open(currentCacheName);
     const cachedResponse = await cache.match(url);
     if (cachedResponse) return cachedResponse;
-    // During a deployment a server may have files from two builds. The integrity check rejects those from the wrong
-    // one.
-    const response = await fetch(new Request(url, { ...init, integrity: integrityByPath.get(path)! }));
+    const response = await fetch(new Request(url, init));
     if (!response.ok) throw new Error(`${url}: ${response.status}`);
+    // During a deployment, a server may have files from two builds.
+    if ((await hashOf(response)) !== hashByPath.get(path)) throw new Error(`${url} is from another build.`);
     const storedResponse = response.redirected ? await withoutRedirectFlag(response) : response;
     await cache.put(url, storedResponse.clone());
     return storedResponse;
@@ -101,7 +103,7 @@ export function createPrecache(
   }
 
   async function downloadMissingFiles(): Promise<void> {
-    const queue = [...integrityByPath.keys()];
+    const queue = [...hashByPath.keys()];
     async function downloadQueuedFiles(): Promise<void> {
       for (let path = queue.shift(); path !== undefined; path = queue.shift()) {
         try {
@@ -144,7 +146,7 @@ export function createPrecache(
   async function findUncachedAsset(path: string, request: Request): Promise<Response> {
     const olderResponse = await findInOlderVersions(scope + path);
     if (olderResponse) return olderResponse;
-    return integrityByPath.has(path) ? cacheFile(path, {}).catch(() => fetch(request)) : fetch(request);
+    return hashByPath.has(path) ? cacheFile(path, {}).catch(() => fetch(request)) : fetch(request);
   }
 
   async function findInOlderVersions(url: string): Promise<Response | undefined> {
@@ -199,9 +201,14 @@ export function createPrecache(
       if (url === scope + PACKAGE_POINTER_FILE) return fetch(request).catch(() => Response.json({}));
       if (!url.startsWith(scope)) return null;
       const path = url.slice(scope.length);
-      return integrityByPath.has(path) || path.startsWith(ASSETS_FOLDER) ? findResponse(path, request) : null;
+      return hashByPath.has(path) || path.startsWith(ASSETS_FOLDER) ? findResponse(path, request) : null;
     },
   };
+}
+
+async function hashOf(response: Response): Promise<string> {
+  const digest = await crypto.subtle.digest('SHA-256', await response.clone().arrayBuffer());
+  return btoa(String.fromCharCode(...new Uint8Array(digest))).slice(0, HASH_LENGTH);
 }
 
 /**
