@@ -245,19 +245,22 @@ test('an update of a complete copy fails and leaves no cache behind if a require
 
 test('downloads three files at a time', { tags: ['slow'] }, async () => {
   const files = Array.from({ length: 10 }, (_, i) => [`assets/${i}.js`, hashOf('')] as const);
-  let activeCount = 0;
+  const pendingReplies: (() => void)[] = [];
   const activeCounts: number[] = [];
   const slowFetch = async () => {
-    activeCounts.push(++activeCount);
-    await new Promise((resolve) => setTimeout(resolve));
-    activeCount--;
+    // The server answers the oldest request once three are waiting, however long the hashing takes.
+    await new Promise<void>((reply) => {
+      activeCounts.push(pendingReplies.push(reply));
+      if (activeCounts.length === files.length) for (const pendingReply of pendingReplies) pendingReply();
+      else if (pendingReplies.length >= 3) setTimeout(() => pendingReplies.shift()!());
+    });
     return new Response('');
   };
   await createPrecache(
     { version: '1', files, unreportedFiles: [] },
     { scope: SCOPE, caches, fetch: slowFetch },
   ).complete();
-  expect([activeCounts.length, Math.max(...activeCounts)]).toEqual([10, 3]);
+  expect(activeCounts).toEqual([1, 2, 3, 3, 3, 3, 3, 3, 3, 3]);
 });
 
 test('a copy is complete even if an optional file is missing or has the wrong content', async () => {
