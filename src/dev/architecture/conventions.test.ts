@@ -9,6 +9,7 @@ describe('the source tree', () => {
   const sources = sourceFiles.filter(({ path }) => !isTestFile(path));
   const codeFiles = textFiles.filter(({ path }) => /\.(tsx?|mjs|css)$/.test(path));
   const styleSheets = codeFiles.filter(({ path }) => path.endsWith('.css'));
+  const selectors = styleSheets.flatMap(({ text }) => text.replaceAll(/\/\*.*?\*\//gs, '').match(/[^{}]+\{/g) ?? []);
 
   test('is deterministic in raft, linearizability, sim and history', () => {
     const deterministicSources = sources.filter(({ path }) => /^(raft|linearizability|sim|history)\//.test(path));
@@ -28,11 +29,19 @@ describe('the source tree', () => {
   // After any change inside an element that some :has() tests, Chromium would restyle every descendant with that tag.
   test('selects no common tag as a descendant of a :has()', () => {
     const pattern = /:has\([^{]*\)\s[^{,+]*(?<![\w.'-])(b|span|button|div|li|\*)[,)\s][^{]*\{/;
-    const rulesOf = (text: string) => text.replaceAll(/\/\*.*?\*\//gs, '').match(/[^{}]+\{/g) ?? [];
-    expect(styleSheets.flatMap(({ text }) => rulesOf(text).filter((rule) => pattern.test(rule)))).toEqual([]);
+    expect(selectors.filter((selector) => pattern.test(selector))).toEqual([]);
     expect(
       ['.a:has(.b) > span {', '.a:has(.b) :is(b, i) {', '.a:has(span) .b {'].map((rule) => pattern.test(rule)),
     ).toEqual([true, true, false]);
+  });
+
+  // Chromium tries such a selector on every element. From then on, a new message or entry restyles all its siblings.
+  test('has no :nth-child() or ~ that could select any element', () => {
+    const pattern = /(?<!:has\()> (:is\()?:nth-|~ \*/;
+    expect(selectors.filter((selector) => pattern.test(selector))).toEqual([]);
+    expect(
+      ['.a > :nth-child(2) {', '.a ~ * {', '.a > li:nth-child(2) {', '.a ~ p {'].map((rule) => pattern.test(rule)),
+    ).toEqual([true, true, false, false]);
   });
 
   // Otherwise, forced-colors mode draws a backplate behind the text, in the text's own color.
