@@ -36,6 +36,7 @@ export async function withBuilds(otherBuild, use) {
   const ownSite = await serveSite(`${repositoryRoot}/dist`);
   const otherSite = otherBuild === undefined ? undefined : await serveSite(otherBuild);
   const browser = await launchChromium();
+  let pairCount = 0;
   try {
     return await use(async (name, device, measure) => {
       /** @param {Site} site @param {string} step */
@@ -48,10 +49,12 @@ export async function withBuilds(otherBuild, use) {
         await page.close();
         return result;
       }
-      return {
-        own: await measureSite(ownSite, name),
-        other: otherSite && (await measureSite(otherSite, `${name} (other build)`)),
-      };
+      const measureOwn = () => measureSite(ownSite, name);
+      const measureOther = async () => otherSite && measureSite(otherSite, `${name} (other build)`);
+      // The builds take turns at going first, so that the order favors neither.
+      return pairCount++ % 2 === 0
+        ? { own: await measureOwn(), other: await measureOther() }
+        : { other: await measureOther(), own: await measureOwn() };
     });
   } finally {
     await browser.close();

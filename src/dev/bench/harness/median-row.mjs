@@ -2,25 +2,29 @@
 import { median } from './median.mjs';
 
 /**
- * A lower value is better. Without `max`, the target is the other build's value, because times depend on the machine.
+ * A lower value is better. Without `max`, the target is relative to the other build, because times depend on the machine.
+ * The ratio is the median of the pairs' ratios, so that a change in the machine's load between pairs cancels out.
  * @template T
  * @param {string} metric
  * @param {string} unit
  * @param {readonly { own: T, other: T | undefined }[]} pairs `other` is from the build that `--against` names
  * @param {(measurement: T) => number} valueOf
- * @param {number} [max]
+ * @param {{ max?: number | undefined, maxRatio?: number }} [target]
  * @returns {import('./row.d.ts').BenchRow}
  */
-export function medianRow(metric, unit, pairs, valueOf, max) {
+export function medianRow(metric, unit, pairs, valueOf, { max, maxRatio = 1 } = {}) {
   const format = (/** @type {number} */ number) => `${number.toFixed(unit === '%' ? 1 : 0)}${unit}`;
-  const value = median(pairs.map(({ own }) => valueOf(own)));
+  const values = pairs.map(({ own }) => valueOf(own));
+  const value = median(values);
+  const absoluteTarget = max !== undefined && { target: `<= ${format(max)}`, isTargetMet: value <= max };
   const otherValues = pairs.flatMap(({ other }) => (other === undefined ? [] : valueOf(other)));
-  const reference = otherValues.length > 0 ? median(otherValues) : undefined;
-  const limit = max ?? reference;
+  if (otherValues.length === 0) return { metric, value: format(value), ...absoluteTarget };
+
+  const ratio = median(values.map((own, i) => (own === otherValues[i] ? 1 : own / (otherValues[i] ?? NaN))));
   return {
     metric,
-    value: reference ? `${format(value)} = ${(value / reference).toFixed(2)}x` : format(value),
-    ...(reference !== undefined && { reference: format(reference) }),
-    ...(limit !== undefined && { target: `<= ${format(limit)}`, isTargetMet: value <= limit }),
+    value: Number.isFinite(ratio) ? `${format(value)} = ${ratio.toFixed(2)}x` : format(value),
+    reference: format(median(otherValues)),
+    ...(absoluteTarget || { target: `<= ${maxRatio.toFixed(2)}x`, isTargetMet: ratio <= maxRatio }),
   };
 }

@@ -7,7 +7,7 @@ const rowOf = (own: readonly number[], other?: number, max?: number) =>
     ' ms',
     own.map((value) => ({ own: value, other })),
     Number,
-    max,
+    { max },
   );
 
 test('checks only an absolute target without another build', () => {
@@ -23,5 +23,19 @@ test('compares the median with that of the other build, unless there is an absol
   });
   expect(rowOf([900, 240, 100], 200).isTargetMet).toBe(false);
   expect(rowOf([900, 240, 100], 200, 300).isTargetMet).toBe(true);
-  expect(rowOf([0], 0)).toMatchObject({ value: '0 ms', reference: '0 ms', isTargetMet: true });
+  expect(rowOf([0], 0)).toMatchObject({ value: '0 ms = 1.00x', reference: '0 ms', isTargetMet: true });
+  expect(rowOf([5], 0)).toMatchObject({ value: '5 ms', reference: '0 ms', isTargetMet: false });
+});
+
+test('compares within each pair, and checks that ratio against its target', () => {
+  // Both builds have a median of 30.
+  const pairs = [
+    { own: 10, other: 20 },
+    { own: 30, other: 50 },
+    { own: 40, other: 30 },
+  ];
+  expect([0.59, 0.6].map((maxRatio) => medianRow('dropped', '%', pairs, Number, { maxRatio }))).toMatchObject([
+    { value: '30.0% = 0.60x', reference: '30.0%', target: '<= 0.59x', isTargetMet: false },
+    { target: '<= 0.60x', isTargetMet: true },
+  ]);
 });

@@ -34,12 +34,14 @@ export function measure({ otherBuild }) {
     for (const { name, hash, maxKilobytes, maxRequests } of LINKS) {
       const visits = [await visit(name, hash, 'allow')];
       rows.push(
-        medianRow(`${name}, downloaded`, ' kB', visits, ({ kilobytes }) => kilobytes, maxKilobytes),
+        medianRow(`${name}, downloaded`, ' kB', visits, ({ kilobytes }) => kilobytes, { max: maxKilobytes }),
         medianRow(`${name}, total blocking time`, ' ms', visits, ({ blockingTime }) => blockingTime),
       );
       if (maxRequests === undefined) continue;
       const metric = `${name}, requests without the offline cache`;
-      rows.push(medianRow(metric, '', [await visit(metric, hash, 'block')], ({ requests }) => requests, maxRequests));
+      rows.push(
+        medianRow(metric, '', [await visit(metric, hash, 'block')], ({ requests }) => requests, { max: maxRequests }),
+      );
     }
     return rows;
   });

@@ -39,7 +39,7 @@ export function measure({ otherBuild, rounds }) {
         visits.push(pair);
       }
       for (const { key, label, unit, max } of METRICS)
-        rows.push(medianRow(`${name}, ${label}`, unit, visits, (visit) => visit[key], max));
+        rows.push(medianRow(`${name}, ${label}`, unit, visits, (visit) => visit[key], { max }));
     }
     return rows;
   });
