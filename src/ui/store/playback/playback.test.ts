@@ -51,6 +51,29 @@ describe('between events', { tags: ['slow'] }, () => {
     }
   });
 
+  test('a pause never turns the clock back, even before the worker has caught up', async () => {
+    const { actions, environment, state } = await playSlowly();
+    for (const duration of [150, 250, 350]) {
+      await environment.advance(duration);
+      const shownTime = state().currentTime;
+      actions.pause();
+      expect(state().currentTime).toBeGreaterThanOrEqual(shownTime);
+      await environment.nextFrame();
+      actions.play();
+    }
+  });
+
+  test('a link that is made during playback opens at the time that the clock showed', async () => {
+    const { actions, environment, state } = await playSlowly();
+    for (let round = 0; round < 3; round++) {
+      await environment.advance(100);
+      const { currentTime } = state();
+      const { hash } = (await actions.fetchLink('moment'))!;
+      const receiver = await startTestStore((other) => (other.hash = hash.slice(1)));
+      expect(receiver.state()).toMatchObject({ currentTime, notices: [] });
+    }
+  });
+
   test('a command happens at the playhead, never before it', async () => {
     const { actions, environment, live, state } = await playSlowly();
     for (const server of [1, 2, 3]) {

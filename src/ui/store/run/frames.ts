@@ -139,9 +139,16 @@ export function createFramePublisher({ store, environment, live, notices, sessio
     const currentTime = Math.floor(live.playhead);
     if (mergedFrame !== publishedFrame) {
       if (realTime - publishedAt >= 2 * getInterval()) publish(realTime);
-    } else if (isDue(realTime) && !needsFrame(realTime) && currentTime !== getState().currentTime) {
+    } else if (isDue(realTime) && !needsFrame(realTime) && currentTime > getState().currentTime) {
       publishedAt = realTime;
-      setState({ currentTime, speed: live.reportedSpeed });
+      // No event has happened since the frame, so move it to this time. A pause or a link then finds a consistent state.
+      const end = mergedFrame.recordedEnd;
+      const changes = {
+        eventsAtCurrentTime: 0,
+        recordedEnd: currentTime > end.now ? { ...end, now: currentTime } : end,
+      };
+      publishedFrame = mergedFrame = { ...mergedFrame, ...changes, now: currentTime };
+      setState({ ...changes, currentTime, speed: live.reportedSpeed });
     }
   }
 
