@@ -1,4 +1,4 @@
-import { screen, within } from '@testing-library/react';
+import { act, screen, within } from '@testing-library/react';
 import { describe, expect, test, vi } from 'vitest';
 import { type State, useStore } from '../../store/index.ts';
 import { renderView } from '../../testing/render-view.ts';
@@ -29,6 +29,15 @@ describe('the playback controls', () => {
       run: null,
     });
     expect(buttonNames()).toEqual([play, stepBack, step]);
+  });
+
+  test('have a clock that follows the time, and makes room for another digit', () => {
+    renderView(<PlaybackControls />, { currentTime: 9_998_000 });
+    const clock = screen.getByText('9.998 s').parentElement;
+    expect(clock).toHaveAttribute('data-zeros', '0.000 s');
+    act(() => useStore.setState({ currentTime: 10_002_000 }));
+    expect(clock).toHaveTextContent('10.002 s');
+    expect(clock).toHaveAttribute('data-zeros', '00.000 s');
   });
 
   test('show the actual speed only with Auto, or if the simulation cannot keep up', () => {

@@ -1,9 +1,11 @@
 /** The Play button, the step buttons, the clock display and the speed picker. */
+import { use } from 'react';
 import { formatClock } from '../../../narration/core/numbers.ts';
 import { selectLessonPhase } from '../../components/question/lesson-selectors.ts';
 import { useStoreFields } from '../../hooks/use-store-fields.ts';
 import { Button, icons, IconButton } from '../../kit/controls/index.ts';
 import { actions, type State, useStore } from '../../store/index.ts';
+import { GuestStoreContext } from '../../store/shown-store.ts';
 import { InlineSelect } from './InlineSelect.tsx';
 import { currentSpeedChoice, speedChoices } from './speed-choices.ts';
 import { playbackText } from './text.ts';
@@ -63,12 +65,26 @@ export const NextKeyEventButton = () => (
   </Button>
 );
 
+/** Between events, only the clock changes. It writes its own text, so that React has nothing to render then. */
 export function ClockDisplay() {
-  const text = useStore((state) => `${formatClock(state.currentTime)} s`);
-  // CSS sizes the clock by a hidden copy of the text with all digits 0, so that changing digits don't affect the layout.
+  const { store } = use(GuestStoreContext);
+  const followTime = (digits: HTMLElement) => {
+    const { dataset } = digits.parentElement!;
+    const show = ({ currentTime }: State) => {
+      const text = `${formatClock(currentTime)} s`;
+      if (digits.textContent === text) return;
+      digits.firstChild!.nodeValue = text;
+      // CSS sizes the clock by a hidden copy of the text with all digits 0, so that changing digits don't affect the layout.
+      if (dataset['zeros']?.length !== text.length) dataset['zeros'] = text.replace(/\d/g, '0');
+    };
+    show(store.getState());
+    return store.subscribe(show);
+  };
   return (
-    <span className={styles.clock} data-zeros={text.replace(/\d/g, '0')}>
-      <span translate="no">{text}</span>
+    <span className={styles.clock}>
+      <span ref={followTime} translate="no">
+        0
+      </span>
     </span>
   );
 }
