@@ -25,7 +25,7 @@ const PAGE_GROUPS: readonly Group[] = [
     files: [
       'src/ui/app/main.tsx',
       // Both the live cluster and the lessons use these.
-      'node_modules/zustand/esm/react/shallow.mjs',
+      'src/ui/hooks/use-stable-result.ts',
       'src/narration/membership/quorums.ts',
       'src/narration/state/accessible-names.ts',
       'src/ui/components/clients/client-settings.ts',

@@ -1,7 +1,7 @@
 /** The server rows of the timeline: their order, height, scrolling and headers. */
 import { range } from 'd3';
 import { memo, type ReactNode, useMemo } from 'react';
-import { useShallow } from 'zustand/shallow';
+import { useStableResult } from '../../hooks/use-stable-result.ts';
 import { RoleGlyph } from '../../kit/glyphs/index.ts';
 import { type RowLayout, rowLayout, type ScreenClass, chooseVisibleRows } from '../../geometry/row-layout.ts';
 import { withShortNames } from '../../kit/jsx/shown-text.ts';
@@ -112,7 +112,7 @@ export const RowHeader = memo(function RowHeader({
   showsPartitionSide: boolean;
 }) {
   const { role, membership, status, term, partitionSideLetter, selected, isRoleUnknown } = useStore(
-    useShallow(selectRowHeader(id)),
+    useStableResult(selectRowHeader(id)),
   );
   return (
     <span

@@ -9,7 +9,7 @@ import { LinkFaultLabels, LinkFaults } from './network/LinkFaults.tsx';
 import { MessagesInFlight } from './network/MessagesInFlight.tsx';
 import { GroupAreas, GroupOutlines, groupOutlinesOf } from './membership/group-outlines.tsx';
 import type { ServerGroup } from './membership/groups.ts';
-import { BlockedMessages, NetworkLinks, LostMessages } from './network/links.tsx';
+import { BlockedMessages, linksUsedBy, NetworkLinks, LostMessages } from './network/links.tsx';
 import type { ClusterAnimator } from './layout/animator.ts';
 import { useQuorumReplyCounts } from './servers/use-quorum-reply-counts.ts';
 import { ServerBackdrops, ServerIcons } from './servers/server-layers.tsx';
@@ -43,8 +43,6 @@ export interface ClusterLayersProps extends ClusterViewContent {
   readonly highlightedLinks: readonly LinkShape[];
 }
 
-const EMPTY_MESSAGE_LIST: readonly MessageInFlight[] = [];
-
 /** Draws the cluster in layers: links, timers and messages' lines, servers and labels, messages' glyphs, and clients. */
 export const ClusterLayers = memo(function ClusterLayers(props: ClusterLayersProps) {
   const {
@@ -72,7 +70,7 @@ export const ClusterLayers = memo(function ClusterLayers(props: ClusterLayersPro
             clusterLayout={clusterLayout}
             selected={selection.kind === 'link' ? selection : null}
             highlightedLinks={highlightedLinks}
-            messages={showsGlyphs ? messages : EMPTY_MESSAGE_LIST}
+            busyLinks={showsGlyphs ? linksUsedBy(messages) : ''}
           />
           <LinkFaults linkFaults={linkFaults} />
           <BlockedMessages blocked={blockedMessages} clusterLayout={clusterLayout} />

@@ -50,6 +50,8 @@ const NO_MOVED_SERVERS: ReadonlyMap<number, Point> = new Map();
 /** In a cluster that is too large to be drawn as a ring, only the selected server's messages are drawn. */
 const showsAllMessages = (serverCount: number): boolean => serverCount <= MAX_SERVERS_IN_RING_LAYOUT;
 
+const selectIsLesson = ({ lesson }: State): boolean => lesson !== null;
+
 /** An embed that is narrower than this many pixels has no room for tools. */
 const MIN_EMBED_WIDTH_FOR_TOOLS = 500;
 
@@ -82,12 +84,13 @@ export function ClusterView({ initialSize = DEFAULT_SIZE }: { readonly initialSi
     'disabledRules',
     'runsStudentCode',
   );
-  const { selection, pointerTool, playing, presenting, embedded } = useStoreFields(
+  const { selection, pointerTool, playing, presenting, embedded, isWelcomeOpen } = useStoreFields(
     'selection',
     'pointerTool',
     'playing',
     'presenting',
     'embedded',
+    'isWelcomeOpen',
   );
   // The groups of servers that get an outline: C_old and C_new.
   const groups = useServerGroups(clusterState);
@@ -113,9 +116,8 @@ export function ClusterView({ initialSize = DEFAULT_SIZE }: { readonly initialSi
     ...allMessages.map(({ client = 0 }) => client),
   );
   // The welcome panel of a first visit introduces only the servers, so clients are hidden while it is open.
-  const isWelcomeOpen = useStore((state) => state.isWelcomeOpen);
-  const isLesson = useStore((state) => state.lesson !== null);
   const clientCount = isWelcomeOpen ? 0 : knownClientCount;
+  const isLesson = useStore(selectIsLesson);
   const toolbar = cluster.runsStudentCode
     ? 'none'
     : chooseToolbar(width, height, { presenting, embedded, isWelcomeOpen, pointerTool, isLesson });

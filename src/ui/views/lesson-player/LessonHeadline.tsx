@@ -1,4 +1,4 @@
-import { useShallow } from 'zustand/shallow';
+import { useStableResult } from '../../hooks/use-stable-result.ts';
 import { StatusHeadline } from '../../components/headline/StatusHeadline.tsx';
 import { HIDDEN_STATUS_TEXT } from '../../components/headline/text.ts';
 import { selectCanRevealOutcome } from '../../components/question/lesson-selectors.ts';
@@ -15,7 +15,7 @@ import { lessonPlayerText } from './text.ts';
 export function LessonHeadline() {
   const slide = useStore(selectShownSlide);
   const isStepPictureShown = useStore((state) => state.isStepPictureShown);
-  const headline = useStore(useShallow(lessonHeadline));
+  const headline = useStore(useStableResult(lessonHeadline));
   // A phone shows the runs of a comparison one at a time, so it omits the notice that they are side by side. It also
   // has no room to say why the cluster's status is hidden.
   const isPhoneWithPicture = useLayout() === 'phone' && isStepPictureShown;

@@ -1,5 +1,4 @@
 import { memo } from 'react';
-import { useShallow } from 'zustand/shallow';
 import { IndexPointer } from '../../components/log-entry/IndexPointer.tsx';
 import { createEntryMarksSelector, selectCanRevealOutcome } from '../../components/question/lesson-selectors.ts';
 import { selectHasMembershipChanged } from '../../components/quorum/configuration-names.ts';
@@ -9,7 +8,7 @@ import { configurationText, configurationKnownTo } from '../../../narration/inde
 import { type State, useStore } from '../../store/index.ts';
 import { logOfServer, logRowCells } from '../../geometry/logs/table.ts';
 import { type LogRowLayout, spaceBelowCells } from '../../geometry/logs/rows.ts';
-import { isUnknownInViewAsMode } from '../../geometry/server-ids.ts';
+import { isUnknownInViewAsMode, NO_SERVER } from '../../geometry/server-ids.ts';
 import { EntryCell, CoveredCell, MissingCell } from './cells.tsx';
 import styles from './LogTable.module.css';
 import { IncomingSnapshotBar, LogPrefix, useIncomingSnapshot } from './snapshots.tsx';
@@ -40,10 +39,8 @@ interface LogRowProps {
 /** The height of the triangle that points at nextIndex or matchIndex, in pixels. */
 const POINTER_HEIGHT = 12;
 
-const selectMatchAndNextIndex = (leader: number, id: number) => (state: State) => {
-  const { matchIndex, nextIndex } = (leader !== id ? state.servers[leader] : undefined) ?? {};
-  return [matchIndex?.[id] ?? 0, nextIndex?.[id] ?? 0] as const;
-};
+const selectLeaderIndex = (name: 'matchIndex' | 'nextIndex', leader: number, id: number) => (state: State) =>
+  leader === NO_SERVER || leader === id ? 0 : (state.servers[leader]?.[name]?.[id] ?? 0);
 
 const selectIsOutsideViewpoint = (id: number) => (state: State) => isUnknownInViewAsMode(id, state.viewpointServer);
 
@@ -53,7 +50,8 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
   const { logWindow, first, last, earlierEntriesColumnCount, snapshotIndexes } = visible;
   const progress = useLogProgress(id, logWindow);
   const { commitIndex, lastApplied, status, isCommitUnsafe, isShown: showsCommitAndApplied } = progress;
-  const [matchIndex, nextIndex] = useStore(useShallow(selectMatchAndNextIndex(leader, id)));
+  const matchIndex = useStore(selectLeaderIndex('matchIndex', leader, id));
+  const nextIndex = useStore(selectLeaderIndex('nextIndex', leader, id));
   // The entries that a lesson points out or that the student picked, such as "highlighted 3" and "chosen 4".
   const entryHighlights = useStore(createEntryMarksSelector(id)).split(',');
   const selectedEntry = useStore((state) => (state.selection.kind === 'entry' ? state.selection : null));

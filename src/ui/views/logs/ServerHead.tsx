@@ -1,5 +1,5 @@
 import { memo, type ReactNode } from 'react';
-import { useShallow } from 'zustand/shallow';
+import { useStableResult } from '../../hooks/use-stable-result.ts';
 import { RoleGlyph } from '../../kit/glyphs/index.ts';
 import { withShortNames } from '../../kit/jsx/shown-text.ts';
 import { actions, type State, useStore } from '../../store/index.ts';
@@ -32,7 +32,7 @@ interface ServerHeadProps {
  * Keyboard users do that with the table's row header instead.
  */
 export const ServerHead = memo(function ServerHead({ id, glyphSize, children }: ServerHeadProps) {
-  const { isSelected, isRoleUnknown, ...glyphProps } = useStore(useShallow(selectServerSummary(id)));
+  const { isSelected, isRoleUnknown, ...glyphProps } = useStore(useStableResult(selectServerSummary(id)));
   return (
     <div className={styles.server} data-current={isSelected || undefined}>
       <span

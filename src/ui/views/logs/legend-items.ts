@@ -1,5 +1,5 @@
 /** Finds the symbols and cell styles that the logs currently show, so that the legend explains exactly those. */
-import { useShallow } from 'zustand/shallow';
+import { useStableResult } from '../../hooks/use-stable-result.ts';
 import { findIncomingSnapshot } from '../../components/incoming-snapshot.ts';
 import { selectCanRevealOutcome } from '../../components/question/lesson-selectors.ts';
 import { hasUnsafeCommitIndex } from '../../geometry/logs/cells.ts';
@@ -64,7 +64,7 @@ export function useLegend(source: LegendSource): readonly LegendItem[] {
   const { serverIds, visible, layout } = source;
   // False while a lesson hides conclusions, such as which entry will be deleted, that would reveal its answer.
   const showsAnswerSpoilers = useStore(selectCanRevealOutcome);
-  const rowSymbolsInView = useStore(useShallow(selectRowSymbolsInView(source)));
+  const rowSymbolsInView = useStore(useStableResult(selectRowSymbolsInView(source)));
   const cellItems = new Set<LegendItem>();
   for (const id of serverIds) {
     const snapshotIndex = visible.snapshotIndexes[id] ?? 0;

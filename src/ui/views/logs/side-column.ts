@@ -4,7 +4,7 @@
  */
 import { range } from 'd3';
 import { useMemo } from 'react';
-import { useShallow } from 'zustand/shallow';
+import { useStableResult } from '../../hooks/use-stable-result.ts';
 import { selectLinearizabilityConflict } from '../../components/clients/client-status.ts';
 import { selectCanRevealOutcome } from '../../components/question/lesson-selectors.ts';
 import { configurationName, selectHasMembershipChanged } from '../../components/quorum/configuration-names.ts';
@@ -79,7 +79,7 @@ function configurationCells(membership: State['membership']): SideColumn['cells'
 /** Returns the side column for text of the given size, or null if there is none. */
 export function useSideColumn(fontSize = 13): SideColumn | null {
   const membership = useStore(selectChangedMembership);
-  const storedValues = useStore(useShallow(selectStoredValues));
+  const storedValues = useStore(useStableResult(selectStoredValues));
   return useMemo(() => {
     const kind = membership ? 'configuration' : 'stateMachine';
     const cells = membership

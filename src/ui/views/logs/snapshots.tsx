@@ -1,5 +1,5 @@
 /** Draws the snapshot at the start of a log, and the progress of a snapshot that is arriving. */
-import { useShallow } from 'zustand/shallow';
+import { useStableResult } from '../../hooks/use-stable-result.ts';
 import { findIncomingSnapshot } from '../../components/incoming-snapshot.ts';
 import { EntryBox } from '../../components/log-entry/EntryBox.tsx';
 import { placeLogPrefix } from '../../geometry/logs/snapshots.ts';
@@ -86,7 +86,7 @@ export function LogPrefix({
 }
 
 export const useIncomingSnapshot = (id: number) =>
-  useStore(useShallow((state: State) => findIncomingSnapshot(state, id)));
+  useStore(useStableResult((state: State) => findIncomingSnapshot(state, id)));
 
 /** A progress bar for an incoming snapshot, drawn below the entries that the snapshot covers. */
 export function IncomingSnapshotBar({ id, visible, originIndex }: RowPosition) {

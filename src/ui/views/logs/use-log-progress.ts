@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { useShallow } from 'zustand/shallow';
+import { useStableResult } from '../../hooks/use-stable-result.ts';
 import { hasUnsafeCommitIndex } from '../../geometry/logs/cells.ts';
 import { type LogWindow, type ServerState, type State, useStore } from '../../store/index.ts';
 
@@ -19,7 +19,7 @@ const selectProgress = (id: number) => (state: State) => {
 
 /** Returns a server's log indexes and status. `isCommitUnsafe` means that commitIndex covers an uncommitted entry. */
 export function useLogProgress(id: number, logWindow: LogWindow) {
-  const progress = useStore(useShallow(selectProgress(id)));
+  const progress = useStore(useStableResult(selectProgress(id)));
   const { commitIndex } = progress;
   const isCommitUnsafe = useMemo(() => hasUnsafeCommitIndex(logWindow, id, commitIndex), [logWindow, id, commitIndex]);
   return { ...progress, isCommitUnsafe };

@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { useShallow } from 'zustand/shallow';
+import { useStableResult } from '../../hooks/use-stable-result.ts';
 import { visibleColumnsWithSnapshots, type VisibleColumns } from '../../geometry/logs/snapshots.ts';
 import type { LogColumnLayout } from '../../geometry/logs/cells.ts';
 import { type LogWindow, type State, useStore } from '../../store/index.ts';
@@ -30,7 +30,7 @@ export function useVisibleLogs(
   fontSize = DEFAULT_FONT_SIZE,
   minSnapshotWidth = SNAPSHOT_LABEL_WIDTH * fontSize,
 ): VisibleLogs {
-  const snapshotIndexes = useStore(useShallow(selectSnapshots));
+  const snapshotIndexes = useStore(useStableResult(selectSnapshots));
   return useMemo(
     () => ({
       logWindow,

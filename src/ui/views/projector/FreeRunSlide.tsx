@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { useShallow } from 'zustand/react/shallow';
+import { useStableResult } from '../../hooks/use-stable-result.ts';
 import { disabledRulesSummary } from '../../../narration/rules/disabled-rules.ts';
 import { SlideHeader } from '../../components/slide/SlideHeader.tsx';
 import { SlideSurface } from '../../components/slide/SlideSurface.tsx';
@@ -17,7 +17,7 @@ interface Props {
 
 /** Presents a run without a lesson. The headline is the cluster's status. */
 export function FreeRunSlide({ size, controls, children }: Props) {
-  const { text, detail, isViolation } = useStore(useShallow(runStatusHeadline));
+  const { text, detail, isViolation } = useStore(useStableResult(runStatusHeadline));
   const disabledRulesWarning = useStore((state) => disabledRulesSummary(state.disabledRules));
   // The header shows the first of `detailsLongestFirst` that fits, so '' drops the detail if the warning leaves no room for it.
   return (

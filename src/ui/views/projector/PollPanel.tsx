@@ -1,4 +1,4 @@
-import { useShallow } from 'zustand/react/shallow';
+import { useStableResult } from '../../hooks/use-stable-result.ts';
 import { JoinInstructions } from '../../components/poll/JoinInstructions.tsx';
 import { Button } from '../../kit/controls/index.ts';
 import { actions } from '../../store/index.ts';
@@ -22,7 +22,7 @@ const { poll: text } = projectorText;
  */
 export function PollPanel() {
   const room = usePolls(selectPollRoom);
-  const round = usePolls(useShallow((state) => roundStatusOf(selectQuestion(state))));
+  const round = usePolls(useStableResult((state) => roundStatusOf(selectQuestion(state))));
   const canAskAgain = usePolls((state) => state.isAnswerStillHidden) && !round.isOpen;
   const previousButtonAsksAgain = usePolls((state) => previousButtonStartsNewRound(selectQuestion(state)));
   const isTypingHandCounts = usePolls((state) => state.isTypingHandCounts);

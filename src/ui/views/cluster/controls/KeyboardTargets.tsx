@@ -1,13 +1,13 @@
 import { range, sort } from 'd3';
 import { type KeyboardEvent, memo, useCallback, useEffect, useMemo, useRef, useState } from 'react';
-import { useShallow } from 'zustand/shallow';
+import { useStableResult } from '../../../hooks/use-stable-result.ts';
 import { selectClientAccessibleName } from '../../../components/clients/client-status.ts';
 import { focusAsIfClicked } from '../../../kit/controls/index.ts';
 import { nextInDirection } from '../../../geometry/cluster/hit-testing.ts';
 import { pointBetween, boxCenter, type Point } from '../../../geometry/plane.ts';
 import { timerFractionLeft } from '../../../geometry/cluster/routes.ts';
 import { messageAccessibleName, serverAccessibleName } from '../../../../narration/index.ts';
-import { live, type ServerState, useStore } from '../../../store/index.ts';
+import { live, type ServerState, type State, useStore } from '../../../store/index.ts';
 import { NO_SERVER, isUnknownInViewAsMode } from '../../../geometry/server-ids.ts';
 import { selectPausedTime } from '../../../components/paused-time.ts';
 import { liveTimerOf } from '../../../components/live-timer.ts';
@@ -23,6 +23,8 @@ const ARROW_DIRECTIONS: Readonly<Record<string, Point>> = {
   ArrowUp: { x: 0, y: -1 },
   ArrowDown: { x: 0, y: 1 },
 };
+
+const selectIsPlayingAtAutoSpeed = ({ playing, speedMode }: State): boolean => playing && speedMode.kind === 'auto';
 
 interface KeyboardTargetsProps extends ClusterViewContent {
   readonly messageDisplayMode: MessageDisplayMode;
@@ -40,12 +42,26 @@ export function KeyboardTargets(props: KeyboardTargetsProps) {
   const { selection, animator, onMenu, onEnter } = props;
   const [hasFocus, setHasFocus] = useState(false);
   // At Auto speed a message lasts about a second, so only a user who is already among the buttons can reach it in time.
-  const isPlayingAtAutoSpeed = useStore((state) => state.playing && state.speedMode.kind === 'auto');
+  const isPlayingAtAutoSpeed = useStore(selectIsPlayingAtAutoSpeed);
   const hasMessageButtons = props.messageDisplayMode === 'clickableGlyphs' && (hasFocus || !isPlayingAtAutoSpeed);
   const targets = useNamedTargets(props, hasMessageButtons);
   const [focusedKey, setFocusedKey] = useState('');
-  const keys = targets.map(({ target }) => targetKey(target));
-  const tabStopKey = keys.includes(focusedKey) ? focusedKey : keys[0];
+  const buttons = useMemo(() => {
+    const keys = targets.map(({ target }) => targetKey(target));
+    const tabStopKey = keys.includes(focusedKey) ? focusedKey : keys[0];
+    return targets.map(({ target, name, at, width, height }, i) => (
+      <TargetButton
+        key={keys[i]}
+        {...{ name, width, height, animator }}
+        {...at}
+        keyOfTarget={keys[i]!}
+        messageId={target.kind === 'message' ? target.message : null}
+        isSelected={isSelected(target, selection)}
+        isTabStop={keys[i] === tabStopKey}
+        onFocus={setFocusedKey}
+      />
+    ));
+  }, [targets, focusedKey, selection, animator]);
   const group = useRef<HTMLDivElement>(null);
   // When a number key selects another server, move the focus to it, so that the next key press applies to that server.
   useEffect(() => {
@@ -66,12 +82,12 @@ export function KeyboardTargets(props: KeyboardTargetsProps) {
     } else if (event.key === 'Enter' && target.kind === 'message' && focusedButton.dataset['selected'] !== undefined) {
       onEnter(target);
     } else if (direction && !event.shiftKey) {
-      const buttons = [...event.currentTarget.querySelectorAll<HTMLElement>('button')];
+      const elements = [...event.currentTarget.querySelectorAll<HTMLElement>('button')];
       const centerOf = (element: HTMLElement): Point => {
         const { left, top, width, height } = element.getBoundingClientRect();
         return { x: left + width / 2, y: top + height / 2 };
       };
-      buttons[nextInDirection(centerOf(focusedButton), buttons.map(centerOf), direction)]?.focus();
+      elements[nextInDirection(centerOf(focusedButton), elements.map(centerOf), direction)]?.focus();
     } else return;
     event.preventDefault();
     event.stopPropagation();
@@ -87,18 +103,7 @@ export function KeyboardTargets(props: KeyboardTargetsProps) {
       onFocus={() => setHasFocus(true)}
       onBlur={() => setHasFocus(false)}
     >
-      {targets.map(({ target, name, at, width, height }, i) => (
-        <TargetButton
-          key={keys[i]}
-          {...{ name, width, height, animator }}
-          {...at}
-          keyOfTarget={keys[i]!}
-          messageId={target.kind === 'message' ? target.message : null}
-          isSelected={isSelected(target, selection)}
-          isTabStop={keys[i] === tabStopKey}
-          onFocus={setFocusedKey}
-        />
-      ))}
+      {buttons}
     </div>
   );
 }
@@ -160,7 +165,9 @@ function useNamedTargets(props: KeyboardTargetsProps, hasMessageButtons: boolean
     perspective: { viewpointServer },
   } = props;
   const pausedTime = useStore(selectPausedTime);
-  const targets = [...useServerAndClientTargets(props, pausedTime)];
+  const fixedTargets = useServerAndClientTargets(props, pausedTime);
+  if (!hasMessageButtons && selection.kind !== 'message' && selection.kind !== 'link') return fixedTargets;
+  const targets = [...fixedTargets];
   const visibleMessages =
     viewpointServer === NO_SERVER ? messages : messages.filter(({ from }) => from === viewpointServer);
   for (const message of sort(visibleMessages, ({ deliverAt }) => deliverAt)) {
@@ -192,7 +199,7 @@ function useServerAndClientTargets(
 ): readonly NamedTarget[] {
   const timerFractions = useTimerFractions(pausedTime, cluster.servers);
   const clientNames = useStore(
-    useShallow((state) => clusterLayout.clients.map(({ id }) => selectClientAccessibleName(state, id))),
+    useStableResult((state) => clusterLayout.clients.map(({ id }) => selectClientAccessibleName(state, id))),
   );
   return useMemo(() => {
     const { positions, ring, clients } = clusterLayout;

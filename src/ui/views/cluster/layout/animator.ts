@@ -90,11 +90,12 @@ export function createClusterAnimator(): ClusterAnimator {
     const { message, elements } = entry;
     const routeDistance = distanceTraveled(message);
     if (isSameDistance(routeDistance, entry.glyphDistance, MIN_CHANGE)) return;
+    const wasInFlight = entry.glyphDistance >= 0;
     entry.glyphDistance = routeDistance;
     const isInFlight = routeDistance !== HIDDEN;
     const labelDistance = clampLabelDistance(message, routeDistance);
     const showsLabel = !entry.isLabelCovered && Math.abs(labelDistance - routeDistance) <= MAX_LABEL_LAG;
-    setVisible(elements.glyph, isInFlight);
+    if (!(wasInFlight && isInFlight)) setVisible(elements.glyph, isInFlight);
     if (elements.label) setVisible(elements.label, isInFlight && showsLabel);
     if (!isInFlight) return;
     const usesOwnLayer = usesCompositorLayers && message.fixedFraction === null;

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
-import { useShallow } from 'zustand/shallow';
 import { selectClientsAreNumbered } from '../../../components/clients/client-status.ts';
 import type { Point } from '../../../geometry/plane.ts';
+import { useStoreFields } from '../../../hooks/use-store-fields.ts';
 import { type ServerState, type State, useStore } from '../../../store/index.ts';
 import { NO_SERVER } from '../../../geometry/server-ids.ts';
 import { MAX_LABELED_SERVERS } from '../../../geometry/cluster/ring.ts';
@@ -20,15 +20,27 @@ interface ClusterViewLayoutOptions {
 /** Below this height in pixels, a narrow view has no room for the word "Leader". The crown icon still shows it. */
 const MIN_HEIGHT_FOR_LEADER_LABEL = 250;
 
+const LAYOUT_FIELDS = [
+  'servers',
+  'serverCount',
+  'network',
+  'selection',
+  'viewpointServer',
+  'presenting',
+  'embedded',
+] as const;
+type LayoutState = Pick<State, (typeof LAYOUT_FIELDS)[number]>;
+
 /** Lays out the cluster view for the state in the store. The result keeps its identity until the layout changes. */
 export function useClusterLayout(options: ClusterViewLayoutOptions): ClusterViewLayout {
   const { width, height, toolbar, draggedPositions, groups, clientCount } = options;
-  const serverCount = useStore((state) => state.serverCount);
-  const { cuts, sides } = useStore((state) => state.network);
+  const state = useStoreFields(...LAYOUT_FIELDS);
+  const { servers, serverCount } = state;
+  const { cuts, sides } = state.network;
   const showsClientNumbers = useStore(selectClientsAreNumbered);
-  const showsDetailedLabels = useStore(({ presenting, embedded }) => presenting || embedded);
-  const labeledServers = useStore(useShallow((state) => chooseLabeledServers(state, width, height)));
-  const candidates = useStore(useShallow(({ servers }) => labeledServers.filter((id) => isCandidate(servers[id]))));
+  const showsDetailedLabels = state.presenting || state.embedded;
+  const labeledServers = useSameIds(chooseLabeledServers(state, width, height));
+  const candidates = useSameIds(labeledServers.filter((id) => isCandidate(servers[id])));
   return useMemo(
     () =>
       layOutClusterView({
@@ -65,8 +77,14 @@ export function useClusterLayout(options: ClusterViewLayoutOptions): ClusterView
   );
 }
 
+/** Returns the same array for as long as the ids don't change. */
+function useSameIds(ids: readonly number[]): readonly number[] {
+  const json = JSON.stringify(ids);
+  return useMemo(() => JSON.parse(json) as number[], [json]);
+}
+
 /** Returns the servers that get a label if there is no room for all labels. */
-function chooseLabeledServers(state: State, width: number, height: number): readonly number[] {
+function chooseLabeledServers(state: LayoutState, width: number, height: number): readonly number[] {
   const { servers, serverCount, selection, viewpointServer } = state;
   const isCrowded = serverCount > MAX_LABELED_SERVERS;
   if (!isCrowded && !isCompactWidth(width)) return [];

@@ -31,8 +31,8 @@ interface LinksProps {
   readonly clusterLayout: ClusterViewLayout;
   readonly selected: { readonly from: number; readonly to: number } | null;
   readonly highlightedLinks: readonly LinkShape[];
-  /** The messages whose own lines replace the lines of their links. */
-  readonly messages: readonly Pick<MessageInFlight, 'from' | 'to'>[];
+  /** The links whose lines are replaced by the lines of messages, from `linksUsedBy`. */
+  readonly busyLinks: string;
 }
 
 /** More cut links than this are drawn fainter, with smaller stop signs. */
@@ -44,12 +44,19 @@ const DIRECTION_OFFSET = 5;
 
 const linkKey = (a: number, b: number): string => (a < b ? `${a} ${b}` : `${b} ${a}`);
 
+/** The result is a string, so that it stays equal when a reply takes the place of its request. */
+export const linksUsedBy = (messages: readonly MessageInFlight[]): string =>
+  messages
+    .map(({ from, to }) => linkKey(from, to))
+    .toSorted()
+    .join();
+
 /** Draws working links as thin lines, cut links with stop signs, and a partition as a hatched band. */
 export const NetworkLinks = memo(function NetworkLinks({
   clusterLayout,
   selected,
   highlightedLinks,
-  messages,
+  busyLinks,
 }: LinksProps) {
   const { ring, links, partitionBand } = clusterLayout;
   const { center, rx, ry } = ring;
@@ -61,7 +68,7 @@ export const NetworkLinks = memo(function NetworkLinks({
       highlightedLinks.includes(link) ||
       (selected !== null && linkKey(link.from, link.to) === linkKey(selected.from, selected.to)),
   );
-  const linkKeysWithMessages = new Set(messages.map(({ from, to }) => linkKey(from, to)));
+  const linkKeysWithMessages = new Set(busyLinks.split(','));
   const idleLinks = linksWithState('open').filter(({ from, to }) => !linkKeysWithMessages.has(linkKey(from, to)));
   return (
     <g fill="none">

@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useState } from 'react';
+import { useStoreFields } from '../../../hooks/use-store-fields.ts';
 import { configurationKnownTo } from '../../../../narration/index.ts';
-import { useStore } from '../../../store/index.ts';
 import type { DisplayedCluster } from './status-lines.ts';
 
 /**
@@ -11,7 +11,7 @@ const COUNT_DROP_DELAY_MS = 400;
 
 /** Returns, by server id, how many voters have replied to a leader since its last check; undefined for a non-leader. */
 export function useQuorumReplyCounts(cluster: DisplayedCluster): readonly (number | undefined)[] {
-  const playing = useStore((state) => state.playing);
+  const { playing } = useStoreFields('playing');
   // The counts are kept as a string, so that equal counts compare as equal. '' means that no server has a count.
   const countsText = useMemo(
     () => (cluster.servers.some((server) => server?.respondedServers) ? serializeReplyCounts(cluster) : ''),

@@ -1,5 +1,6 @@
 /** The data for the server labels when the user views the cluster as one server sees it. */
 import { useMemo } from 'react';
+import { useStoreFields } from '../../../hooks/use-store-fields.ts';
 import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
 import { actions, type State, useStore } from '../../../store/index.ts';
 import { NO_SERVER } from '../../../geometry/server-ids.ts';
@@ -17,7 +18,7 @@ const selectBeliefTime = ({ viewpointServer, currentTime }: State): number =>
   viewpointServer === NO_SERVER ? 0 : currentTime;
 
 export function useServerPerspective(): ServerPerspective {
-  const viewpointServer = useStore((state) => state.viewpointServer);
+  const { viewpointServer } = useStoreFields('viewpointServer');
   const beliefsAt = useWorkerQuery(fetchBeliefs, viewpointServer === NO_SERVER ? null : viewpointServer);
   const beliefTime = useStore(selectBeliefTime);
   return useMemo(

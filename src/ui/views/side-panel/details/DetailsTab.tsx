@@ -1,4 +1,4 @@
-import { type ReactNode, useEffect, useRef } from 'react';
+import { memo, type ReactNode, useEffect, useRef } from 'react';
 import { selectLessonPhase, selectCanRevealOutcome } from '../../../components/question/lesson-selectors.ts';
 import { selectShowsIntroduction } from '../../../hooks/use-scenario-story.ts';
 import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
@@ -93,7 +93,7 @@ interface SelectionDataProps {
   readonly messageDetail: MessageDetail | null | undefined;
 }
 
-function SelectionData({ selection, messageDetail }: SelectionDataProps) {
+const SelectionData = memo(function SelectionData({ selection, messageDetail }: SelectionDataProps) {
   const server = useStore(({ servers }) => (selection.kind === 'server' ? servers[selection.server] : undefined));
   const serverCount = useStore((state) => state.serverCount);
   const clientCount = useStore((state) => state.network.clients.length);
@@ -114,7 +114,7 @@ function SelectionData({ selection, messageDetail }: SelectionDataProps) {
     case 'event':
       return <EventDetails id={selection.event} />;
   }
-}
+});
 
 function MoreAboutSelection({ selection }: { selection: Selection }) {
   const server = useStore(({ servers }) => (selection.kind === 'server' ? servers[selection.server] : undefined));

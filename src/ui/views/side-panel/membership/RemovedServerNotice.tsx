@@ -1,4 +1,4 @@
-import { useShallow } from 'zustand/shallow';
+import { useStableResult } from '../../../hooks/use-stable-result.ts';
 import { unawareRemovedServers } from '../../../components/membership/removed-servers.ts';
 import { Button } from '../../../kit/controls/index.ts';
 import { preventsDisruptiveServers, useStore } from '../../../store/index.ts';
@@ -23,7 +23,9 @@ const scrollIntoView = (element: HTMLElement | null): void => element?.scrollInt
 
 /** Warns about removed servers that are still running, and offers ways to stop them from disrupting the cluster. */
 export function RemovedServerNotice({ server }: { readonly server?: number }) {
-  const removedIds = useStore(useShallow(unawareRemovedServers)).filter((id) => server === undefined || id === server);
+  const removedIds = useStore(useStableResult(unawareRemovedServers)).filter(
+    (id) => server === undefined || id === server,
+  );
   const options = useStore((state) => state.network.options);
   const { checkQuorum, stickiness } = options;
   const { runCommand, rejection } = useCommand();
