@@ -5,7 +5,7 @@ import type { RunCommand, SimEvent } from '../../sim/state/types.ts';
 import { decodeStep } from '../../sim/steps/definitions.ts';
 import { expandStep } from '../../sim/steps/expand.ts';
 import { commandTitle } from '../../sim/steps/titles.ts';
-import { timeText } from '../../sim/util/time.ts';
+import { MS, timeText } from '../../sim/util/time.ts';
 import type { History } from '../record/history.ts';
 import type { Moment } from '../record/moment.ts';
 import { eventsFrom, worldAt } from '../record/replay.ts';
@@ -46,7 +46,8 @@ export function listStepRows(history: History): readonly StepRow[] {
     const previous = actions[i - 1];
     const row = rowOf(history, action, previous !== undefined && isSkipped(previous));
     const followsLiveTime = command.name === 'step' && !isClockManualAtStart && start.now > (previous?.command.at ?? 0);
-    const title = `Run live until ${timeText(start.now)}`;
+    // The clock rounds down too.
+    const title = `Run live until ${timeText(start.now - (start.now % MS))}`;
     const rows = followsLiveTime ? [{ ...PLAIN_ROW, name: 'live', title, end: start }, row] : [row];
     rowCache.set(lastCommand, rows);
     return rows;

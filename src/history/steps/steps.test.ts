@@ -322,7 +322,7 @@ test('a step can follow a live run, and the run can go on live', () => {
   advance(shownHistory(branches), 400_000);
   tryStep(branches, WRITE);
   issueOnBranch(branches, 'setClock', { clock: 'auto' });
-  advance(shownHistory(branches), 800_000);
+  advance(shownHistory(branches), 800_900);
   tryStep(branches, READ);
   expect(transcriptOf(branches)).toMatchInlineSnapshot(`
     [
