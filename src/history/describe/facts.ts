@@ -84,13 +84,14 @@ export function ruleReportsWithFacts(event: SimEvent, outcomes: readonly EventOu
  * the paper's rule would have decided the same event differently.
  */
 function violatedRulesIn(context: RuleContext): readonly DescribedReport[] {
-  return VIOLABLE_RULES.flatMap((rule) => {
+  const violations: DescribedReport[] = [];
+  for (const rule of VIOLABLE_RULES) {
     const report = reportOf(context, rule);
     const facts = RULE_READERS[rule]!.findViolation!(context, report?.facts ?? {});
-    return facts === undefined
-      ? []
-      : [{ rule, verdict: report?.verdict ?? 'tookEffect', facts, isViolated: true as const }];
-  });
+    if (facts !== undefined)
+      violations.push({ rule, verdict: report?.verdict ?? 'tookEffect', facts, isViolated: true });
+  }
+  return violations;
 }
 
 const VIOLABLE_RULES = (Object.keys(RULE_READERS) as RuleId[]).filter(

@@ -26,8 +26,15 @@ export interface MessageMap {
 
 /** Fields that only the search or only the simulator fills in. They are ignored when matching messages. */
 const IGNORED_FIELDS = ['command', 'data', 'request', 'replacedLog'];
-const messageKey = (modelMessage: ModelMessage): string =>
-  JSON.stringify(modelMessage, (key, value) => (IGNORED_FIELDS.includes(key) ? undefined : value));
+function messageKey(modelMessage: ModelMessage): string {
+  const key =
+    keyCache.get(modelMessage) ??
+    JSON.stringify(modelMessage, (name, value) => (IGNORED_FIELDS.includes(name) ? undefined : value));
+  keyCache.set(modelMessage, key);
+  return key;
+}
+
+const keyCache = new WeakMap<ModelMessage, string>();
 
 export function createMessageMap(world: World): MessageMap {
   const keysById = new Map<MessageId, string>();

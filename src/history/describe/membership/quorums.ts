@@ -38,17 +38,19 @@ export const JOINT_QUORUM_FACT_READERS: RuleReportReaders = {
 
 /** Whether the rules count the voters of C_old during joint consensus, either separately or merged with C_new. */
 const countsOldVoters = ({ options }: RuleContext): boolean =>
-  countedVoters(activeRules(QUORUM_RULES, options)).includes(OLD_VOTER);
+  sampleGroups(activeRules(QUORUM_RULES, options)).some((group) => group.includes(OLD_VOTER));
 
 /** Applies the rules to a sample joint configuration, in which C_old is only `OLD_VOTER` and C_new is only S2. */
-const countedVoters = (rules: QuorumRules): readonly ServerId[] =>
-  rules.quorumGroups({ voters: [2], outgoing: [OLD_VOTER], learners: [] }).flat();
+const sampleGroups = (rules: QuorumRules): readonly (readonly ServerId[])[] =>
+  rules.quorumGroups({ voters: [2], outgoing: [OLD_VOTER], learners: [] });
 const OLD_VOTER = 1;
 
 /**
  * Recounts the event's votes, responses or replicas with the published rule. Returns facts only if the outcome differs.
  */
 function recount(context: RuleContext, publishedRule: keyof QuorumRules): Facts | undefined {
+  const rulesInUse = activeRules(QUORUM_RULES, context.options);
+  if (rulesInUse === QUORUM_RULES) return undefined;
   const tally = replicaTally(context) ?? responseTally(context) ?? voteTally(context);
   if (tally === null) return undefined;
   const configuration = configurationUsedFor(context, tally.index);
@@ -57,7 +59,6 @@ function recount(context: RuleContext, publishedRule: keyof QuorumRules): Facts 
       quorumIn(configuration, context.before.id, rules),
       (id) => tally.valuesByServer[id]! >= tally.threshold,
     );
-  const rulesInUse = activeRules(QUORUM_RULES, context.options);
   const publishedCount = count({ ...rulesInUse, [publishedRule]: QUORUM_RULES[publishedRule] });
   if (hasQuorum(count(rulesInUse)) === hasQuorum(publishedCount)) return undefined;
   // `enough: 1` means that the published rule finds a quorum where the server found none.
