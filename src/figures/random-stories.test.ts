@@ -12,7 +12,7 @@ import { detailsOf } from './drawing/columns.ts';
 import { drawFigure } from './drawing/figure.ts';
 import { PANEL_LAYOUTS } from './drawing/panels-figure.ts';
 import { drawSequenceFigure } from './drawing/sequence-figure.ts';
-import { type Block, overlap } from './drawing/shapes.ts';
+import { type Block, type Box, overlap } from './drawing/shapes.ts';
 import { rowText } from './output/alternative-text.ts';
 import type { ScenarioSource } from './story/from-scenario.ts';
 import { tellRulePair } from './story/rule-pair.ts';
@@ -36,8 +36,15 @@ function randomSource(seed: number): StorySource {
   return { title: `Story ${seed}`, serverNames: NAMES[seed % NAMES.length], history, notes };
 }
 
+type SequenceFigure = ReturnType<typeof drawSequenceFigure>;
+
+interface Point {
+  readonly x: number;
+  readonly y: number;
+}
+
 /** Points along the lines of messages. Their paths have only absolute commands. */
-function pointsOnMessages({ shapes }: Block): readonly (readonly [number, number])[] {
+function pointsOnMessages({ shapes }: Block): readonly Point[] {
   const isMessage = (path: PlacedPath) => path.strokeWidth === 1.6 && path.stroke !== 'ink-2' && !path.d.includes('q');
   return flatten(shapes).flatMap((shape) => {
     if (shape.kind !== 'path' || !isMessage(shape)) return [];
@@ -47,24 +54,26 @@ function pointsOnMessages({ shapes }: Block): readonly (readonly [number, number
       const [fromX, fromY] = [x, y];
       [x, y] = command === 'H' ? [numbers[0]!, y] : [numbers.at(-2)!, numbers.at(-1)!];
       const count = command === 'M' ? 0 : Math.ceil(Math.hypot(x - fromX, y - fromY) / 5);
-      return Array.from(
-        { length: count },
-        (_, i) => [shape.x + fromX + ((x - fromX) * i) / count, shape.y + fromY + ((y - fromY) * i) / count] as const,
-      );
+      return Array.from({ length: count }, (_, i) => ({
+        x: shape.x + fromX + ((x - fromX) * i) / count,
+        y: shape.y + fromY + ((y - fromY) * i) / count,
+      }));
     });
   });
 }
+
+const hasPointInside = ({ left, right, top, bottom }: Box, points: readonly Point[]) =>
+  points.some(({ x, y }) => y > top && y < bottom && x > left && x < right);
 
 function overlapsIn(block: Block): readonly string[] {
   const texts = textsIn(block.shapes).toSorted((a, b) => a.top - b.top);
   const points = pointsOnMessages(block);
   return texts.flatMap((text, i) => {
-    const inner = { ...text, left: text.left + 0.1, right: text.right - 0.1 };
+    const inner = { top: text.top, bottom: text.bottom, left: text.left + 0.1, right: text.right - 0.1 };
     const later = texts.slice(i + 1, i + 80).find((other) => overlap(inner, other));
     return [
       later && `“${text.text}” covers “${later.text}”`,
-      points.some(([x, y]) => x > text.left && x < text.right && y > text.top && y < text.bottom) &&
-        `a message crosses “${text.text}”`,
+      hasPointInside(text, points) && `a message crosses “${text.text}”`,
       (text.left < 0 || text.top < 0 || text.right > block.width + 0.1 || text.bottom > block.height) &&
         `“${text.text}” is outside`,
       text.size < 13 && `“${text.text}” is too small`,
@@ -73,8 +82,7 @@ function overlapsIn(block: Block): readonly string[] {
 }
 
 /** A message's name is on its own arrow, and a note is nearer to its own lifeline than to any other. */
-function strayLabelsIn(story: Story, width: number): readonly string[] {
-  const { body, xs } = drawSequenceFigure(story, width);
+function strayLabelsIn(story: Story, { body, xs }: SequenceFigure): readonly string[] {
   const { rows, parties } = story.sequence;
   const [texts, points] = [textsIn(body.shapes), pointsOnMessages(body)];
   return rows.flatMap(({ subject, marks }, i) => {
@@ -94,7 +102,7 @@ function strayLabelsIn(story: Story, width: number): readonly string[] {
       }),
     );
     if (subject?.kind !== 'arrow' || subject.part === 'arrival') return problems;
-    const lineXs = points.flatMap(([x, pointY]) => (Math.abs(pointY - y) < 0.1 ? x : []));
+    const lineXs = points.filter((point) => Math.abs(point.y - y) < 0.1).map(({ x }) => x);
     const name = own.find(({ text, isBold }) => isBold && text === subject.name);
     const isOnArrow =
       name &&
@@ -144,8 +152,7 @@ function falsehoodsIn(
 }
 
 /** The shape at the bottom of each lifeline is that of its server's last role. */
-function falseLifelinesIn(story: Story): readonly string[] {
-  const { body, xs } = drawSequenceFigure(story, 672);
+function falseLifelinesIn(story: Story, { body, xs }: SequenceFigure): readonly string[] {
   const ends = flatten(body.shapes).flatMap((shape) => {
     const [, left, right = left, bottom] =
       (shape.kind === 'path' && /^M([\d.]+) [\d.]+(?:H([\d.]+))?V([\d.]+)(?:H[\d.]+Z)?$/.exec(shape.d)) || [];
@@ -202,6 +209,7 @@ function wrongNamesIn(source: StorySource): readonly string[] {
 
 function faultsIn(source: StorySource | ScenarioSource): readonly string[] {
   const story = storyOf(source);
+  const wideFigure = drawSequenceFigure(story, 672);
   const layout = PANEL_LAYOUTS[source.history.end.events % 3]!;
   return [
     ...overlapsIn(drawFigure({ kind: 'sequence', story })),
@@ -211,10 +219,10 @@ function faultsIn(source: StorySource | ScenarioSource): readonly string[] {
           drawFigure({ kind: 'pair', story: tellRulePair('scenario' in source ? source : asScenario(source)) }),
         ).map((problem) => `pair: ${problem}`)
       : []),
-    ...strayLabelsIn(story, 672),
-    ...strayLabelsIn(story, 360),
+    ...strayLabelsIn(story, wideFigure),
+    ...strayLabelsIn(story, drawSequenceFigure(story, 360)),
     ...falsehoodsIn(story, source),
-    ...falseLifelinesIn(story),
+    ...falseLifelinesIn(story, wideFigure),
     ...(source.serverNames ? wrongNamesIn(source) : []),
     ...missingMessagesIn(story, source),
   ];

@@ -10,7 +10,7 @@ export function findFileCycles(imports: readonly SourceImport[]): string[] {
   for (const anImport of importsBetweenSourceFiles(imports)) {
     if (!anImport.typeOnly) addEdge(graph, anImport.from, anImport.to, anImport);
   }
-  return describeCycles(graph, [...graph.keys()]);
+  return describeCycles(graph, nodesThatReachCycles(graph));
 }
 
 /**
@@ -35,6 +35,13 @@ const importsBetweenSourceFiles = (imports: readonly SourceImport[]): SourceImpo
 
 function addEdge(graph: ImportGraph, from: string, to: string, anImport: SourceImport): void {
   graph.set(from, (graph.get(from) ?? new Map()).set(to, anImport));
+}
+
+/** Repeatedly drops the nodes that import no remaining node, which is much faster than a search from each node. */
+function nodesThatReachCycles(graph: ImportGraph, nodes = [...graph.keys()]): string[] {
+  const remaining = new Set(nodes);
+  const kept = nodes.filter((node) => [...graph.get(node)!.keys()].some((next) => remaining.has(next)));
+  return kept.length === nodes.length ? kept : nodesThatReachCycles(graph, kept);
 }
 
 /** The shortest cycle through each of `starts`. A cycle is reported once, as the imports that form it. */

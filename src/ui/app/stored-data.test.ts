@@ -370,11 +370,11 @@ describe.each(Object.entries(RELEASES))('data stored in %s', (_, release) => {
   );
 });
 
-describe.each(Object.entries(BACKUPS))('the backup in %s', (path, file) => {
+describe.each(Object.entries(BACKUPS))('the backup in %s', async (path, file) => {
   const release = RELEASES[path.replace('backups/', '')]!;
   const keys = Object.keys(release.localStorage).filter((key) => sectionOf(key.replace('raftarium.', '')));
+  const read = await readBackup(new Blob([file]));
   test.each(keys)('restores %s', async (key) => {
-    const read = await readBackup(new Blob([file]));
     if (!read.ok) throw new Error(read.problem);
     const storage = new FakeStorage();
     writeSnapshot(() => storage, mergeBackup(new Map(), read.backup, false).changes);
