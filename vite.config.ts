@@ -21,8 +21,10 @@ import { searchIndex } from './src/dev/build/search-index.ts';
 import { singleFile } from './src/dev/build/single-file.ts';
 import { sitePackage } from './src/dev/package/plugin.ts';
 import { manualPlugin, manualSections } from './src/dev/manual/plugin.ts';
+import { TEST_ALIASES } from './src/dev/testing/bundled-layers.mjs';
 import { fastExports } from './src/dev/testing/fast-exports.ts';
 import { fastImports } from './src/dev/testing/fast-imports.ts';
+import { fastSpreads } from './src/dev/testing/fast-spreads.mjs';
 import { filesWithOnlySlowTests, filesWithSlowTests } from './src/dev/testing/slow-files.ts';
 import { V8_OPTIONS } from './src/dev/setup/v8-options.mjs';
 
@@ -101,14 +103,18 @@ const singleFileBuild: UserConfig = {
   worker: { format: 'iife', plugins: () => [licenses.collector], rolldownOptions: oneChunk },
 };
 
+/** The tests in these folders share little code with the others. */
+const TOOL_FOLDERS = 'dev|your-raft';
+
 export default defineConfig(({ command, mode }) => {
   const { plugins, build, ...rest } = mode === 'single' ? singleFileBuild : hostedBuild;
+  // `src/dev/test.mjs` uses these modes, after it has bundled the lower layers.
   const isFullTestRun = mode === 'fast' || mode === 'slow';
   // A project loads this file again without the mode, so it can't inherit what depends on the mode.
-  const testPlugins = [fastImports({ usesBundle: isFullTestRun }), fastExports];
-  const testFiles = (ending: string): { include: string[]; exclude: string[] } => ({
+  const testPlugins = [fastImports({ usesBundle: isFullTestRun }), fastExports, fastSpreads];
+  const testFiles = (ending: string, ...excluded: string[]): { include: string[]; exclude: string[] } => ({
     include: mode === 'slow' ? filesWithSlowTests(ending) : [`src/**/*${ending}`],
-    exclude: mode === 'fast' ? filesWithOnlySlowTests(ending) : [],
+    exclude: [...excluded, ...(mode === 'fast' ? filesWithOnlySlowTests(ending) : [])],
   });
   return {
     ...rest,
@@ -127,7 +133,16 @@ export default defineConfig(({ command, mode }) => {
     test: {
       // `maxWorkers: 0` makes a project follow the top-level value, which the command line can override.
       projects: [
-        { extends: true, plugins: testPlugins, test: { name: 'node', maxWorkers: 0, ...testFiles('.test.ts') } },
+        {
+          extends: true,
+          plugins: testPlugins,
+          test: { name: 'visualizer', maxWorkers: 0, ...testFiles('.test.ts', `src/@(${TOOL_FOLDERS})/**`) },
+        },
+        {
+          extends: true,
+          plugins: testPlugins,
+          test: { name: 'tools', maxWorkers: 0, ...testFiles('.test.ts', `src/!(${TOOL_FOLDERS})/**`) },
+        },
         {
           extends: true,
           plugins: testPlugins,
@@ -142,14 +157,12 @@ export default defineConfig(({ command, mode }) => {
         },
       ],
       setupFiles: ['src/dev/testing/setup.ts'],
-      globalSetup: isFullTestRun ? ['src/dev/testing/bundled-layers.ts'] : [],
       // Test files share their modules, because reloading them for each file would take longer than the tests.
       isolate: false,
       execArgv: V8_OPTIONS,
       // Otherwise each use of React or TypeScript goes through a proxy.
       deps: { interopDefault: false },
-      // Node would load this package's UMD build, whose named exports it can't find.
-      alias: { 'opentype.js': 'opentype.js/dist/opentype.mjs' },
+      alias: TEST_ALIASES,
       // Vitest empties other style sheets, but figures read their colors from this one.
       css: { include: [/tokens\.css\?raw$/] },
       restoreMocks: true,

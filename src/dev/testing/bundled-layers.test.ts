@@ -3,6 +3,6 @@ import { expect, test } from 'vitest';
 import * as sim from '../../sim/index.ts';
 
 // Without the bundle, every other test would still pass.
-test.runIf(process.env['npm_lifecycle_event'] === 'test:unit')('Node, not Vitest, loads the simulator', () =>
+test.runIf(process.env['npm_lifecycle_event'] === 'test')('Node, not Vitest, loads the simulator', () =>
   expect(isModuleNamespaceObject(sim)).toBe(true),
 );

@@ -5,7 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import type { Plugin } from 'vite';
-import { bundledPathOf } from './bundled-layers.ts';
+import { bundledPathOf } from './bundled-layers.mjs';
 
 export const fastImports = ({ usesBundle }: { usesBundle: boolean }): Plugin => ({
   name: 'fast-imports',

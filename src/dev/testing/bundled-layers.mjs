@@ -4,33 +4,43 @@
  */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { build, normalizePath, type Plugin } from 'vite';
-import type { TestProject } from 'vitest/node';
+import { build, normalizePath } from 'vite';
 import { repositoryRoot } from '../setup/install.mjs';
+import { fastSpreads } from './fast-spreads.mjs';
 
 const SOURCE_FOLDER = normalizePath(join(repositoryRoot, 'src/'));
 /** Vitest leaves the files in `node_modules` to Node. */
 const BUNDLE_FOLDER = normalizePath(join(repositoryRoot, 'node_modules/.cache/bundled-layers/'));
 
-/** No bundled module imports any of these, so no module exists twice. */
-const NOT_BUNDLED = /^(your-raft\/)?(ui(?!\/geometry\/)|cli|dev)\/|\/testing\/|(\.test|\.d|workers\/[^/]+\/entry)\.ts$/;
-const isBundled = (name: string): boolean => name.endsWith('.ts') && !NOT_BUNDLED.test(name);
+/** Node would load this package's UMD build, whose named exports it can't find. */
+export const TEST_ALIASES = { 'opentype.js': 'opentype.js/dist/opentype.mjs' };
 
-/** Returns a module's file in the bundle, or the same path if the module isn't bundled. */
-export function bundledPathOf(path: string): string {
+const NOT_BUNDLED = /^(your-raft\/)?(ui(?!\/geometry\/)|cli|dev)\/|\/testing\/|(\.test|\.d|workers\/[^/]+\/entry)\.ts$/;
+/** @param {string} name a path relative to `src` */
+const isBundled = (name) => name.endsWith('.ts') && !NOT_BUNDLED.test(name);
+
+/**
+ * Returns a module's file in the bundle, or the same path if the module isn't bundled.
+ * @param {string} path
+ */
+export function bundledPathOf(path) {
   const name = path.slice(SOURCE_FOLDER.length);
   return path.startsWith(SOURCE_FOLDER) && isBundled(name) ? `${BUNDLE_FOLDER}${name}.mjs` : path;
 }
 
-/** Tests wait for the dynamic imports that Vitest loads, but couldn't wait for those that Node loads. */
-const staticImports: Plugin = {
+/**
+ * Tests wait for the dynamic imports that Vitest loads, but couldn't wait for those that Node loads.
+ * @type {import('vite').Plugin}
+ */
+const staticImports = {
   name: 'static-imports',
   enforce: 'post',
   transform: {
     filter: { id: /\.ts$/, code: 'import(' },
     handler(code) {
-      const imports: string[] = [];
-      const body = code.replaceAll(/\bimport\(("[^"]+")\)/g, (_, path: string) => {
+      /** @type {string[]} */
+      const imports = [];
+      const body = code.replaceAll(/\bimport\(("[^"]+")\)/g, (_, path) => {
         const name = `lazyModule${imports.length}`;
         imports.push(`import * as ${name} from ${path};`);
         return `Promise.resolve(${name})`;
@@ -41,15 +51,26 @@ const staticImports: Plugin = {
   },
 };
 
-/** Vitest calls this before the first test. */
-export async function setup(project: TestProject): Promise<void> {
+/** @type {import('vite').Plugin} */
+const rejectDuplicateModules = {
+  name: 'reject-duplicate-modules',
+  buildEnd() {
+    for (const path of this.getModuleIds())
+      if (path.startsWith(SOURCE_FOLDER) && /\.tsx?$/.test(path) && bundledPathOf(path) === path)
+        this.error(
+          `${this.getModuleInfo(path)?.importers[0]} imports ${path}, so tests would load that module twice. Change NOT_BUNDLED.`,
+        );
+  },
+};
+
+export async function bundleLayers() {
   const names = readdirSync(SOURCE_FOLDER, { recursive: true, encoding: 'utf8' }).map(normalizePath).filter(isBundled);
   await build({
     root: repositoryRoot,
     configFile: false,
     logLevel: 'warn',
-    plugins: [staticImports],
-    resolve: { alias: project.vite.config.resolve.alias },
+    plugins: [staticImports, fastSpreads, rejectDuplicateModules],
+    resolve: { alias: TEST_ALIASES },
     build: {
       ssr: true,
       outDir: BUNDLE_FOLDER,

@@ -1,0 +1,42 @@
+// `npm test`, and `npm run test:extended` with `--extended`. Both install missing packages, so they work in a fresh clone.
+import { runInParallel } from './setup/in-parallel.mjs';
+import { installMissingPackages, requireSupportedNode } from './setup/install.mjs';
+import { V8_OPTIONS } from './setup/v8-options.mjs';
+
+/** Vitest's configuration can give the V8 options only to its workers. */
+const VITEST = `node ${V8_OPTIONS.join(' ')} node_modules/vitest/vitest.mjs run`;
+const FAST_TESTS = `${VITEST} --mode=fast --tagsFilter="not slow" --maxWorkers=50%`;
+
+const options = process.argv.slice(2);
+if (options.some((option) => option !== '--extended')) {
+  console.error('This script runs all tests. To select some, use `npx vitest run` or `npx playwright test -c e2e`.');
+  process.exit(2);
+}
+requireSupportedNode();
+installMissingPackages();
+// The type checker is a Go program, so GOGC trades memory for fewer collections. Bundling changes `process.env`.
+const env = { GOGC: '400', ...process.env };
+const { bundleLayers } = await import('./testing/bundled-layers.mjs');
+
+if (options.includes('--extended')) {
+  await bundleLayers();
+  await run([
+    `${VITEST} --mode=slow --tagsFilter=slow`,
+    'playwright test -c e2e --project=extended --project=cross-browser',
+  ]);
+} else {
+  await Promise.all([run(['npm run format:check', 'npm run lint']), bundleLayers()]);
+  if (process.exitCode) process.exit();
+  // One Vitest run would give every worker tests of every kind, so each would load and optimize all of the code.
+  await run(
+    [`${FAST_TESTS} --project=visualizer`],
+    ['npm run types -- --checkers 1', `${FAST_TESTS} --project="!visualizer"`, 'npm run test:e2e'],
+  );
+}
+
+/** @param {readonly (readonly string[])[]} sequences */
+async function run(...sequences) {
+  const failedCommands = await runInParallel(sequences, env);
+  for (const command of failedCommands) console.error(`Failed: ${command}`);
+  if (failedCommands.length > 0) process.exitCode = 1;
+}
