@@ -1,6 +1,5 @@
-import { availableParallelism } from 'node:os';
 import react from '@vitejs/plugin-react';
-import type { BuildEnvironmentOptions, Rolldown, UserConfig } from 'vite';
+import type { BuildEnvironmentOptions, PluginOption, Rolldown, UserConfig } from 'vite';
 import { defineConfig } from 'vitest/config';
 import { articles } from './src/dev/articles/plugin.ts';
 import { essay } from './src/dev/essay/plugin.ts';
@@ -21,12 +20,7 @@ import { searchIndex } from './src/dev/build/search-index.ts';
 import { singleFile } from './src/dev/build/single-file.ts';
 import { sitePackage } from './src/dev/package/plugin.ts';
 import { manualPlugin, manualSections } from './src/dev/manual/plugin.ts';
-import { TEST_ALIASES } from './src/dev/testing/bundled-layers.mjs';
-import { fastExports } from './src/dev/testing/fast-exports.ts';
-import { fastImports } from './src/dev/testing/fast-imports.ts';
-import { fastSpreads } from './src/dev/testing/fast-spreads.mjs';
-import { filesWithOnlySlowTests, filesWithSlowTests } from './src/dev/testing/slow-files.ts';
-import { V8_OPTIONS } from './src/dev/setup/v8-options.mjs';
+import { testConfig } from './src/dev/testing/config.ts';
 
 /** jsPDF imports these on demand, for features that the PDF export doesn't use. */
 const UNUSED_PACKAGES = ['canvg', 'dompurify', 'html2canvas'];
@@ -103,74 +97,16 @@ const singleFileBuild: UserConfig = {
   worker: { format: 'iife', plugins: () => [licenses.collector], rolldownOptions: oneChunk },
 };
 
-/** The tests in these folders share little code with the others. */
-const TOOL_FOLDERS = 'dev|your-raft';
-
 export default defineConfig(({ command, mode }) => {
   const { plugins, build, ...rest } = mode === 'single' ? singleFileBuild : hostedBuild;
-  // `src/dev/test.mjs` uses these modes, after it has bundled the lower layers.
-  const isFullTestRun = mode === 'fast' || mode === 'slow';
-  // A project loads this file again without the mode, so it can't inherit what depends on the mode.
-  const testPlugins = [fastImports({ usesBundle: isFullTestRun }), fastExports, fastSpreads];
-  const testFiles = (ending: string, ...excluded: string[]): { include: string[]; exclude: string[] } => ({
-    include: mode === 'slow' ? filesWithSlowTests(ending) : [`src/**/*${ending}`],
-    exclude: [...excluded, ...(mode === 'fast' ? filesWithOnlySlowTests(ending) : [])],
-  });
+  const sourcePlugins = (): PluginOption => [react(), manualSections({ hasManual: mode !== 'single' })];
   return {
     ...rest,
-    plugins: [
-      react(),
-      inlineIcon,
-      manualSections({ hasManual: mode !== 'single' }),
-      versionTag,
-      licenses.collector,
-      plugins,
-    ],
+    plugins: [sourcePlugins(), inlineIcon, versionTag, licenses.collector, plugins],
     // The development server keeps readable class names.
     ...(command === 'build' && { css: { modules: CSS_MODULES } }),
     base: './',
     build: { target: 'es2022', ...build },
-    test: {
-      // `maxWorkers: 0` makes a project follow the top-level value, which the command line can override.
-      projects: [
-        {
-          extends: true,
-          plugins: testPlugins,
-          test: { name: 'visualizer', maxWorkers: 0, ...testFiles('.test.ts', `src/@(${TOOL_FOLDERS})/**`) },
-        },
-        {
-          extends: true,
-          plugins: testPlugins,
-          test: { name: 'tools', maxWorkers: 0, ...testFiles('.test.ts', `src/!(${TOOL_FOLDERS})/**`) },
-        },
-        {
-          extends: true,
-          plugins: testPlugins,
-          test: {
-            name: 'dom',
-            maxWorkers: 0,
-            ...testFiles('.test.tsx'),
-            setupFiles: ['src/ui/testing/setup.ts'],
-            environment: 'happy-dom',
-            environmentOptions: { happyDOM: { width: 1440, height: 900 } },
-          },
-        },
-      ],
-      setupFiles: ['src/dev/testing/setup.ts'],
-      // Test files share their modules, because reloading them for each file would take longer than the tests.
-      isolate: false,
-      execArgv: V8_OPTIONS,
-      // Otherwise each use of React or TypeScript goes through a proxy.
-      deps: { interopDefault: false },
-      alias: TEST_ALIASES,
-      // Vitest empties other style sheets, but figures read their colors from this one.
-      css: { include: [/tokens\.css\?raw$/] },
-      restoreMocks: true,
-      maxWorkers: availableParallelism(),
-      // No test asserts on speed, so the timeout is long enough for a slow machine.
-      testTimeout: 120_000,
-      hookTimeout: 120_000,
-      tags: [{ name: 'slow', description: 'Deep searches and long random runs. `npm run test:extended` runs them.' }],
-    },
+    test: testConfig(mode, sourcePlugins),
   };
 });

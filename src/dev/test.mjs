@@ -3,7 +3,7 @@ import { runInParallel } from './setup/in-parallel.mjs';
 import { installMissingPackages, requireSupportedNode } from './setup/install.mjs';
 import { V8_OPTIONS } from './setup/v8-options.mjs';
 
-/** Vitest's configuration can give the V8 options only to its workers. */
+/** Vitest's configuration can give the V8 options only to worker processes. */
 const VITEST = `node ${V8_OPTIONS.join(' ')} node_modules/vitest/vitest.mjs run`;
 const FAST_TESTS = `${VITEST} --mode=fast --tagsFilter="not slow" --maxWorkers=50%`;
 

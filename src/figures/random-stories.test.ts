@@ -11,7 +11,7 @@ import { findMessage } from '../sim/steps/messages.ts';
 import { detailsOf } from './drawing/columns.ts';
 import { drawFigure } from './drawing/figure.ts';
 import { PANEL_LAYOUTS } from './drawing/panels-figure.ts';
-import { drawSequenceFigure } from './drawing/sequence-figure.ts';
+import { drawSequenceFigure, type SequenceFigure } from './drawing/sequence-figure.ts';
 import { type Block, type Box, overlap } from './drawing/shapes.ts';
 import { rowText } from './output/alternative-text.ts';
 import type { ScenarioSource } from './story/from-scenario.ts';
@@ -35,8 +35,6 @@ function randomSource(seed: number): StorySource {
   );
   return { title: `Story ${seed}`, serverNames: NAMES[seed % NAMES.length], history, notes };
 }
-
-type SequenceFigure = ReturnType<typeof drawSequenceFigure>;
 
 interface Point {
   readonly x: number;

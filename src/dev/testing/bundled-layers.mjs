@@ -28,6 +28,10 @@ export function bundledPathOf(path) {
   return path.startsWith(SOURCE_FOLDER) && isBundled(name) ? `${BUNDLE_FOLDER}${name}.mjs` : path;
 }
 
+/** @param {string} path */
+const layerFolderOf = (path) =>
+  path.startsWith(SOURCE_FOLDER) ? /^(your-raft\/)?[^/]+/.exec(path.slice(SOURCE_FOLDER.length))?.[0] : undefined;
+
 /**
  * Tests wait for the dynamic imports that Vitest loads, but couldn't wait for those that Node loads.
  * @type {import('vite').Plugin}
@@ -77,15 +81,16 @@ export async function bundleLayers() {
       copyPublicDir: false,
       sourcemap: true,
       rolldownOptions: {
-        // One large chunk would load faster, but Vitest would parse its source map for each frame of each failure.
         input: Object.fromEntries(names.map((name) => [name, SOURCE_FOLDER + name])),
         treeshake: false,
-        preserveEntrySignatures: 'strict',
+        preserveEntrySignatures: 'allow-extension',
         checks: { bundlerTimings: false },
         output: {
           entryFileNames: '[name].mjs',
           chunkFileNames: '[name]-[hash].mjs',
           topLevelVar: false,
+          // With one large chunk, Vitest would parse its whole source map for each frame of each failure.
+          codeSplitting: { includeDependenciesRecursively: false, groups: [{ name: layerFolderOf }] },
         },
       },
     },
