@@ -52,7 +52,11 @@ describe('the layer check', () => {
 
 describe('the cycle checks', () => {
   test('find a cycle between files through a re-export and a dynamic import', () => {
-    const files = { 'a.ts': `import './b.ts';`, 'b.ts': `export * from './c.ts';`, 'c.ts': `await import('./b.ts');` };
+    const files = {
+      'a.ts': `import './b.ts';`,
+      'b.ts': `import './d.ts'; export * from './c.ts';`,
+      'c.ts': `await import('./b.ts');`,
+    };
     expect(findFileCycles(importsIn(files))).toEqual(['b.ts -> c.ts, c.ts -> b.ts']);
   });
 
