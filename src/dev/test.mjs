@@ -15,28 +15,23 @@ if (options.some((option) => option !== '--extended')) {
 requireSupportedNode();
 installMissingPackages();
 // The type checker is a Go program, so GOGC trades memory for fewer collections. Bundling changes `process.env`.
-const env = { GOGC: '400', ...process.env };
+const env = { GOGC: '400', ...process.env, RAFTARIUM_BUNDLED: 'true' };
+/** @param {readonly (readonly string[])[]} sequences */
+const run = (...sequences) => runInParallel(sequences, env);
 const { bundleLayers } = await import('./testing/bundled-layers.mjs');
 
 if (options.includes('--extended')) {
   await bundleLayers();
-  await run([
+  process.exitCode = await run([
     `${VITEST} --mode=slow --tagsFilter=slow`,
     'playwright test -c e2e --project=extended --project=cross-browser',
   ]);
 } else {
-  await Promise.all([run(['npm run format:check', 'npm run lint']), bundleLayers()]);
-  if (process.exitCode) process.exit();
+  const [status] = await Promise.all([run(['npm run format:check', 'npm run lint']), bundleLayers()]);
+  if (status !== 0) process.exit(status);
   // One Vitest run would give every worker tests of every kind, so each would load and optimize all of the code.
-  await run(
+  process.exitCode = await run(
     [`${FAST_TESTS} --project=visualizer`],
     ['npm run types -- --checkers 1', `${FAST_TESTS} --project="!visualizer"`, 'npm run test:e2e'],
   );
-}
-
-/** @param {readonly (readonly string[])[]} sequences */
-async function run(...sequences) {
-  const failedCommands = await runInParallel(sequences, env);
-  for (const command of failedCommands) console.error(`Failed: ${command}`);
-  if (failedCommands.length > 0) process.exitCode = 1;
 }

@@ -7,7 +7,7 @@ import { PassThrough } from 'node:stream';
  * ends at its first failure.
  * @param {readonly (readonly string[])[]} sequences
  * @param {NodeJS.ProcessEnv} env
- * @returns {Promise<string[]>} the commands that failed
+ * @returns {Promise<number>} the exit code, which is 1 if any command failed
  */
 export async function runInParallel(sequences, env) {
   const runs = sequences.map((commands, i) => {
@@ -15,7 +15,9 @@ export async function runInParallel(sequences, env) {
     return { output, failure: runUntilFailure(commands, env, i === 0 ? null : output).finally(() => output.end()) };
   });
   for (const { output } of runs) for await (const data of output) process.stdout.write(data);
-  return (await Promise.all(runs.map(({ failure }) => failure))).filter((command) => command !== null);
+  const failedCommands = (await Promise.all(runs.map(({ failure }) => failure))).filter((command) => command !== null);
+  for (const command of failedCommands) console.error(`Failed: ${command}`);
+  return failedCommands.length > 0 ? 1 : 0;
 }
 
 /**

@@ -1,4 +1,4 @@
-/** Vitest's configuration. `test.mjs` uses the modes `fast` and `slow`, after it has bundled the lower layers. */
+/** Vitest's configuration. The modes `fast` and `slow` select the files of the two suites. */
 import { availableParallelism } from 'node:os';
 import type { PluginOption } from 'vite';
 import type { TestProjectInlineConfiguration, TestUserConfig } from 'vitest/config';
@@ -33,7 +33,8 @@ export function testConfig(mode: string, sourcePlugins: () => PluginOption): Tes
   const project = (ending: string, { exclude = [], ...options }: ProjectConfig): TestProjectInlineConfiguration => ({
     plugins: [
       sourcePlugins(),
-      fastImports({ usesBundle: mode === 'fast' || mode === 'slow' }),
+      // Only `test.mjs` updates the bundle, so any other run would test outdated code.
+      fastImports({ usesBundle: 'RAFTARIUM_BUNDLED' in process.env }),
       fastExports,
       fastSpreads,
     ],
