@@ -68,7 +68,9 @@ export class Presentation {
    * Lists the text that is too small for the back row: under 26 px on screen, or under 24 px for numbers in SVG glyphs.
    */
   async findSmallText(): Promise<SmallText[]> {
-    return this.page.evaluate(() => {
+    return this.page.evaluate(async () => {
+      // When a header grows, the picture below it is measured in one frame and laid out in the next.
+      for (let i = 0; i < 3; i++) await new Promise(requestAnimationFrame);
       const smallTexts: SmallText[] = [];
       const walker = document.createTreeWalker(document.querySelector('[data-presentation]')!, NodeFilter.SHOW_TEXT);
       for (let node = walker.nextNode(); node; node = walker.nextNode()) {
