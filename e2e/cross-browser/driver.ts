@@ -13,6 +13,20 @@ export interface BrowserDriver {
 
 export const WINDOW_SIZE = { width: 1440, height: 900 };
 
+/** WebDriver's actions for a click on the center of the box. */
+export function clickActions({ x, y, width, height }: DOMRect): readonly object[] {
+  const actions = [
+    { type: 'pointerMove', x: Math.round(x + width / 2), y: Math.round(y + height / 2) },
+    ...['pointerDown', 'pointerUp'].map((type) => ({ type, button: 0 })),
+  ];
+  return [{ type: 'pointer', id: 'mouse', actions }];
+}
+
+export function typingActions(text: string): readonly object[] {
+  const actions = text.split('').flatMap((value) => ['keyDown', 'keyUp'].map((type) => ({ type, value })));
+  return [{ type: 'key', id: 'keyboard', actions }];
+}
+
 /** The text of the first matching element, or '' if there is none. */
 export const textAt = (browser: BrowserDriver, xpath: string): Promise<string> =>
   browser.evaluate(`document.evaluate(${JSON.stringify(xpath)}, document, null, XPathResult.STRING_TYPE).stringValue`);

@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { expect } from 'playwright/test';
 import { freePort } from '../support/free-port.ts';
-import { type BrowserDriver, findOrInstall, WINDOW_SIZE } from './driver.ts';
+import { type BrowserDriver, clickActions, findOrInstall, typingActions, WINDOW_SIZE } from './driver.ts';
 
 /** The key under which WebDriver returns the id of an element. */
 const ELEMENT_ID = 'element-6066-11e4-a52e-4f735466cecf';
@@ -49,16 +49,9 @@ export async function launchWebKit(): Promise<BrowserDriver | undefined> {
         // The driver considers an SVG group not interactable, although the mouse can click it.
         const script = 'return arguments[0].getBoundingClientRect().toJSON()';
         const box = await request<DOMRect>('POST', `${session}/execute/sync`, { script, args: [element] });
-        const actions = [
-          { type: 'pointerMove', x: Math.round(box.x + box.width / 2), y: Math.round(box.y + box.height / 2) },
-          ...['pointerDown', 'pointerUp'].map((type) => ({ type, button: 0 })),
-        ];
-        await request('POST', `${session}/actions`, { actions: [{ type: 'pointer', id: 'mouse', actions }] });
+        await request('POST', `${session}/actions`, { actions: clickActions(box) });
       },
-      type(text) {
-        const actions = text.split('').flatMap((value) => ['keyDown', 'keyUp'].map((type) => ({ type, value })));
-        return request('POST', `${session}/actions`, { actions: [{ type: 'key', id: 'keyboard', actions }] });
-      },
+      type: (text) => request('POST', `${session}/actions`, { actions: typingActions(text) }),
       evaluate: (expression) =>
         request('POST', `${session}/execute/sync`, { script: `return ${expression}`, args: [] }),
       close: () => request('DELETE', session).finally(stop),
