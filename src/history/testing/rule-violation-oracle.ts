@@ -75,7 +75,7 @@ function sameServer(a: Server, b: Server): boolean {
     volatileA.commitIndex === volatileB.commitIndex &&
     volatileA.lastApplied === volatileB.lastApplied &&
     volatileA.leaderId === volatileB.leaderId &&
-    JSON.stringify(volatileA.role) === JSON.stringify(volatileB.role)
+    (volatileA.role === volatileB.role || JSON.stringify(volatileA.role) === JSON.stringify(volatileB.role))
   );
 }
 

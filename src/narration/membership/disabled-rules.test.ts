@@ -48,9 +48,9 @@ function* randomEvents(seed: number, disabledRule: DisabledRuleId): Generator<Si
   }
 }
 
-function checkReports(disabledRule: DisabledRuleId, runCount: number): void {
+function checkReports(disabledRule: DisabledRuleId, firstSeed: number, lastSeed: number): void {
   let reportCount = 0;
-  for (let seed = 1; seed <= runCount || (reportCount === 0 && seed <= 200); seed++) {
+  for (let seed = firstSeed; seed <= lastSeed || (reportCount === 0 && seed <= 200); seed++) {
     for (const event of randomEvents(seed, disabledRule)) {
       const row = describeEvent(event);
       const violations = row.firedRules.filter((firing) => firing.isViolated);
@@ -75,9 +75,9 @@ function checkReports(disabledRule: DisabledRuleId, runCount: number): void {
 }
 
 test.each(MEMBERSHIP_RULES)('%s: reports the rule as violated exactly when a server deviates from it', (rule) =>
-  checkReports(rule, 12),
+  checkReports(rule, 1, 12),
 );
 
 test.each(MEMBERSHIP_RULES)('%s: the same holds in more runs', { tags: ['slow'] }, (rule) =>
-  checkReports(rule, scaledCaseCount(30)),
+  checkReports(rule, 13, scaledCaseCount(30)),
 );

@@ -22,6 +22,7 @@ export const zeroOrRandom = (max: number, random: RandomSource): number => rando
 
 /** Picks one of the keys of `weights`, each with a probability that is proportional to its whole-number weight. */
 export function pickWeighted<Key extends string>(weights: Readonly<Record<Key, number>>, random: RandomSource): Key {
-  const keys = Object.entries<number>(weights).flatMap(([key, weight]) => Array<Key>(weight).fill(key as Key));
-  return pickRandom(keys, random);
+  const keys = Object.keys(weights) as Key[];
+  let rest = random(keys.reduce((total, key) => total + weights[key], 0) - 1);
+  return keys.find((key) => (rest -= weights[key]) < 0)!;
 }
