@@ -36,6 +36,6 @@ export const textAt = (browser: BrowserDriver, xpath: string): Promise<string> =
  * package.
  */
 export function findOrInstall(names: readonly string[], debianPackage: string): string | undefined {
-  if (findOnPath(names).length === 0) installDebianPackages([debianPackage], { recommended: false });
+  if (findOnPath(names).length === 0) installDebianPackages([debianPackage]);
   return findOnPath(names)[0];
 }

@@ -1,6 +1,6 @@
 // `npm test`, and `npm run test:extended` with `--extended`. Both install missing packages, so they work in a fresh clone.
 import { runInParallel } from './setup/in-parallel.mjs';
-import { installMissingPackages, requireSupportedNode } from './setup/install.mjs';
+import { installMissingPackages, missingPackages, requireSupportedNode } from './setup/install.mjs';
 import { V8_OPTIONS } from './setup/v8-options.mjs';
 
 /** Vitest's configuration can give the V8 options only to worker processes. */
@@ -13,21 +13,23 @@ if (options.some((option) => option !== '--extended')) {
   process.exit(2);
 }
 requireSupportedNode();
-installMissingPackages();
 // The type checker is a Go program, so GOGC trades memory for fewer collections. Bundling changes `process.env`.
 const env = { GOGC: '400', ...process.env, RAFTARIUM_BUNDLED: 'true' };
 /** @param {readonly (readonly string[])[]} sequences */
 const run = (...sequences) => runInParallel(sequences, env);
+// npm uses only one core.
+const browserInstall = missingPackages().length > 0 && run(['node src/dev/browser/install-early.mjs']);
+installMissingPackages();
 const { bundleLayers } = await import('./testing/bundled-layers.mjs');
 
 if (options.includes('--extended')) {
-  await bundleLayers();
+  await Promise.all([bundleLayers(), browserInstall]);
   process.exitCode = await run([
     `${VITEST} --mode=slow --tagsFilter=slow`,
     'playwright test -c e2e --project=extended --project=cross-browser',
   ]);
 } else {
-  const [status] = await Promise.all([run(['npm run format:check', 'npm run lint']), bundleLayers()]);
+  const [status] = await Promise.all([run(['npm run format:check', 'npm run lint']), bundleLayers(), browserInstall]);
   if (status !== 0) process.exit(status);
   // One Vitest run would give every worker tests of every kind, so each would load and optimize all of the code.
   process.exitCode = await run(

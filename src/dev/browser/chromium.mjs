@@ -20,11 +20,15 @@ export const CHROMIUM_ARGUMENTS = [
   '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost, EXCLUDE [::1]',
 ];
 
+const FONTS_PACKAGE = 'fonts-liberation';
+
+/** It is half the download of the whole browser and runs the tests faster. Older Debian releases lack it. */
+export const installHeadlessShell = () => installDebianPackages(['chromium-headless-shell', FONTS_PACKAGE]);
+
 /** The ways to install Chromium, in the order in which they are tried. */
 const INSTALLERS = [
-  // The headless shell is half the download of the whole browser and runs the tests faster. Older Debian releases lack it.
-  () => installDebianPackages(['chromium-headless-shell']),
-  () => installDebianPackages(['chromium']),
+  installHeadlessShell,
+  () => installDebianPackages(['chromium', FONTS_PACKAGE]),
   () =>
     spawnSync('npx playwright install --only-shell chromium', { cwd: repositoryRoot, shell: true, stdio: 'inherit' }),
 ];
@@ -77,7 +81,7 @@ async function canLaunch(executablePath) {
   }
 }
 
-function systemBrowsers() {
+export function systemBrowsers() {
   if (process.platform === 'darwin') {
     return ['Google Chrome', 'Chromium', 'Microsoft Edge'].map(
       (app) => `/Applications/${app}.app/Contents/MacOS/${app}`,

@@ -16,9 +16,8 @@ export function findOnPath(names) {
 /**
  * Installs packages with apt-get when running as root on Debian or a derivative, as in a CI container. Does nothing elsewhere.
  * @param {readonly string[]} packages
- * @param {{ recommended?: boolean }} [options] whether to install the packages that they recommend, such as fonts
  */
-export function installDebianPackages(packages, { recommended = true } = {}) {
+export function installDebianPackages(packages) {
   if (!existsSync('/etc/debian_version') || process.getuid?.() !== 0) return;
   console.log(`Installing ${packages.join(', ')} with apt-get ...`);
   /** @type {import('node:child_process').SpawnSyncOptions} */
@@ -30,5 +29,5 @@ export function installDebianPackages(packages, { recommended = true } = {}) {
   /** @param {string[]} args */
   const aptGet = (...args) => spawnSync('flock', ['/var/lib/apt', 'apt-get', '-qq', ...args], spawnOptions);
   aptGet('update');
-  aptGet('install', '-y', `--${recommended ? '' : 'no-'}install-recommends`, ...packages);
+  aptGet('install', '-y', '--no-install-recommends', ...packages);
 }

@@ -26,7 +26,7 @@ export type ToolchainName = keyof typeof TOOLCHAINS;
  */
 export function requireToolchain(name: ToolchainName, context: Pick<TestContext, 'skip'>): string {
   const { find, debianPackage } = TOOLCHAINS[name];
-  if (find() === undefined) installDebianPackages([debianPackage], { recommended: false });
+  if (find() === undefined) installDebianPackages([debianPackage]);
   const path = find();
   if (path !== undefined) return path;
   const problem = `This test needs ${name} (on Debian, the package ${debianPackage}).`;
