@@ -2,10 +2,12 @@
  * Links that released versions created, with their expected contents. Never change or remove a case, because such links
  * may be in books, emails or slides. When you change the link format, add a case in the new format.
  */
+import { deflateRawSync, inflateRawSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { advanceToMoment, createHistory } from '../../history/index.ts';
 import { stateHash } from '../../sim/index.ts';
 import { type ParsedLink, readLink, writeRunLink } from './index.ts';
+import { wrapBytes } from './payload/envelope.ts';
 import { toReleasedRun } from '../released-run.ts';
 
 const ONE_VOTE_RUN = {
@@ -416,7 +418,11 @@ const REPRODUCIBLE_RUN_LINKS = RELEASED_LINKS.filter(
 ).map(([hash]) => hash);
 test.each(REPRODUCIBLE_RUN_LINKS.map((hash) => [hash.slice(0, 40), hash]))('writes %s unchanged', async (_, hash) => {
   const parsed = await readLink(hash);
-  expect(parsed.kind === 'run' && (await writeRunLink(parsed.sharedRun))).toBe(hash);
+  const payload = Buffer.from(hash.slice(10), 'base64url');
+  expect(wrapBytes(payload)).toBe(hash);
+  // A Node that uses the system's zlib compresses the same text to other bytes.
+  const recompressed = wrapBytes(deflateRawSync(inflateRawSync(payload)));
+  expect(parsed.kind === 'run' && (await writeRunLink(parsed.sharedRun))).toBe(recompressed);
 });
 
 /** Links that version 1.1 recorded in Step by step, with the state hash that it showed for the linked moment. */
