@@ -36,7 +36,7 @@ export async function launchFirefox(): Promise<BrowserDriver | undefined> {
   const port = await freePort();
   const args = ['--headless', '--profile', profile, `--remote-debugging-port=${port}`, 'about:blank'];
   const firefox = spawn(path, args, { stdio: 'ignore' });
-  // A test that times out never calls `close`.
+  // If the launch fails or the test times out, `close` may never be called.
   process.once('exit', () => firefox.kill());
 
   const send = await connect(port);

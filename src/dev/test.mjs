@@ -17,7 +17,7 @@ requireSupportedNode();
 const env = { GOGC: '400', ...process.env, RAFTARIUM_BUNDLED: 'true' };
 /** @param {readonly (readonly string[])[]} sequences */
 const run = (...sequences) => runInParallel(sequences, env);
-// npm uses only one core.
+// `npm ci` leaves a core mostly idle, so Chromium installs at the same time.
 const browserInstall = missingPackages().length > 0 && run(['node src/dev/browser/install-early.mjs']);
 installMissingPackages();
 const { bundleLayers } = await import('./testing/bundled-layers.mjs');

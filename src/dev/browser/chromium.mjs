@@ -22,7 +22,7 @@ export const CHROMIUM_ARGUMENTS = [
 
 const FONTS_PACKAGE = 'fonts-liberation';
 
-/** It is half the download of the whole browser and runs the tests faster. Older Debian releases lack it. */
+/** The shell is half the download of the whole browser and runs the tests faster. Older Debian releases lack it. */
 export const installHeadlessShell = () => installDebianPackages(['chromium-headless-shell', FONTS_PACKAGE]);
 
 /** The ways to install Chromium, in the order in which they are tried. */
