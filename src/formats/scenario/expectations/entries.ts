@@ -1,12 +1,12 @@
 /** Expectations about single entries and single keys. */
 import * as v from 'valibot';
 import type { Entry } from '../../../raft/core/log.ts';
-import { toArray, type World } from '../../../sim/index.ts';
-import { clientCommandText } from '../../../sim/state/command-text.ts';
+import type { World } from '../../../sim/index.ts';
 import { commitsAt, highestCommittedIndex } from '../../../sim/state/commits.ts';
 import { applyEntry, EMPTY_STATE_MACHINE, type StateMachine } from '../../../sim/state/state-machine.ts';
 import { booleanSchema, recordSchema, textSchema } from '../values/schemas.ts';
-import { normalizeWrite, writeSchema } from './clients.ts';
+import { writeOf, writeSchema } from './clients.ts';
+import { entriesWithCompacted } from './compacted-entries.ts';
 import { defineExpectation } from './define.ts';
 import { describeMismatch, entryName, INDEX_PATTERN, joinFailures, valueText } from './helpers.ts';
 import { perServerExpectation, serverLog } from './servers.ts';
@@ -25,21 +25,19 @@ const entriesSchema = (id: string) =>
 
 function checkEntries(expected: Readonly<Record<string, boolean>>, entries: readonly Entry[], subject: string): string {
   const failures = Object.entries(expected).map(([name, isExpected]) => {
-    const isFound = entries.some(({ index, payload }) =>
-      INDEX_PATTERN.test(name)
-        ? index === Number(name)
-        : payload.kind === 'command' && normalizeWrite(clientCommandText(payload.command)) === name,
+    const isFound = entries.some((entry) =>
+      INDEX_PATTERN.test(name) ? entry.index === Number(name) : writeOf(entry) === name,
     );
     return isFound === isExpected ? '' : `${subject} ${isFound ? 'has' : 'doesn’t have'} ${entryName(name)}.`;
   });
   return joinFailures(failures);
 }
 
-/** If a safety violation left several committed entries at an index, the first one counts. */
-const committedEntries = ({ ghostState }: World): readonly Entry[] =>
+/** The committed entries at each index, of which there are several only after a safety violation. */
+const committedByIndex = ({ ghostState }: World): readonly (readonly Entry[])[] =>
   Array.from({ length: ghostState ? highestCommittedIndex(ghostState) : 0 }, (_, i) =>
-    commitsAt(ghostState!, i + 1),
-  ).flatMap(([first]) => first?.entry ?? []);
+    commitsAt(ghostState!, i + 1).map(({ entry }) => entry),
+  );
 
 export const isCommitted = defineExpectation({
   id: 'isCommitted',
@@ -47,22 +45,15 @@ export const isCommitted = defineExpectation({
     entriesSchema('isCommitted'),
     v.description('Whether the entry with this index or this write is committed, even if no server knows it.'),
   ),
-  check: ({ world }, expected) => checkEntries(expected, committedEntries(world), 'The committed log'),
+  check: ({ world }, expected) => checkEntries(expected, committedByIndex(world).flat(), 'The committed log'),
 });
 
 export const hasEntry = perServerExpectation(
   'hasEntry',
   'Whether each server has the entry with this index or this write, in its log or its snapshot.',
   entriesSchema('hasEntry'),
-  (node, expected, name, { world: { ghostState } }) => {
-    const { base, entries, length } = serverLog(node);
-    const compacted = ghostState ? toArray(ghostState.committedRecords).slice(0, base.index) : [];
-    return checkEntries(
-      expected,
-      [...compacted.map(({ entry }) => entry), ...entries.slice(0, length)],
-      `${name}’s log`,
-    );
-  },
+  (node, expected, name, history) =>
+    checkEntries(expected, entriesWithCompacted(history, node.id, serverLog(node)), `${name}’s log`),
 );
 
 const valuesSchema = (id: string) =>
@@ -88,7 +79,9 @@ export const value = defineExpectation({
   check: ({ world }, expected) =>
     checkValues(
       expected,
-      committedEntries(world).reduce((machine, entry) => applyEntry(machine, entry), EMPTY_STATE_MACHINE),
+      committedByIndex(world)
+        .flatMap(([first]) => first ?? [])
+        .reduce((machine, entry) => applyEntry(machine, entry), EMPTY_STATE_MACHINE),
       (key) => `Committed value of ${key}`,
     ),
 });

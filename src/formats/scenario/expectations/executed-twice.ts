@@ -6,9 +6,9 @@ import type { RequestId } from '../../../raft/core/types.ts';
 import { type EventId, toArray } from '../../../sim/index.ts';
 import { allTerms, findCreatedEntry } from '../../../sim/state/ghost.ts';
 import { listSchema } from '../values/schemas.ts';
-import { executionsOf, writeSchema } from './clients.ts';
+import { executionsOf, writeOf, writeSchema } from './clients.ts';
 import { defineExpectation } from './define.ts';
-import { joinFailures } from './helpers.ts';
+import { describeMismatch, joinFailures } from './helpers.ts';
 
 const MAX_WRITES = 100;
 
@@ -16,16 +16,21 @@ export const executedTwice = defineExpectation({
   id: 'executedTwice',
   schema: v.pipe(
     listSchema('“executedTwice”', writeSchema, MAX_WRITES),
-    v.description('For each of these writes, a server has executed one client operation more than once.'),
+    v.description(
+      'For each of these writes, a server has executed one client operation more than once. With an empty list, no server has done that for any write.',
+    ),
   ),
   check(history, writes) {
     const { ghostState } = history.world;
     const applied = ghostState === null ? [] : toArray(ghostState.firstApplications).map(({ entry }) => entry);
+    const isRepeated = (write: string): boolean => shareOperation(history, executionsOf(write, applied));
+    if (writes.length === 0) {
+      const repeated = [...new Set(applied.flatMap((entry) => writeOf(entry) ?? []))].filter(isRepeated);
+      return describeMismatch('Writes that were executed twice', 'none', repeated.join(', ') || 'none');
+    }
     return joinFailures(
       writes.map((write) =>
-        shareOperation(history, executionsOf(write, applied))
-          ? ''
-          : `Executions of ${write}: expected two for a single request, got at most one for each.`,
+        isRepeated(write) ? '' : `Executions of ${write}: expected two for a single request, got at most one for each.`,
       ),
     );
   },
