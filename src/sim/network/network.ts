@@ -8,6 +8,7 @@ import { messageIdsIn } from '../commands/step.ts';
 import type { SimClient } from '../state/clients.ts';
 import { clientOfEnvelope, type Envelope, type MessageFate } from '../state/envelope.ts';
 import type { SimNode } from '../state/node.ts';
+import { connectedGroups } from './connected-groups.ts';
 import { degradeLink, findDegradedLink } from './degraded-links.ts';
 import {
   ScheduledKind,
@@ -294,11 +295,6 @@ export function partitionSides(world: World): readonly (readonly ServerId[])[] {
   const ids = world.nodes.map(({ id }) => id);
   const areConnected = (a: ServerId, b: ServerId) =>
     world.cutLinks[linkIndex(world, a, b)] === LINK_OPEN || world.cutLinks[linkIndex(world, b, a)] === LINK_OPEN;
-  const sides: ServerId[][] = [];
-  for (const id of ids) {
-    const connectedSides = sides.filter((side) => side.some((other) => areConnected(id, other)));
-    const mergedSide = [...connectedSides.flat(), id].sort((a, b) => a - b);
-    sides.splice(0, sides.length, ...sides.filter((side) => !connectedSides.includes(side)), mergedSide);
-  }
-  return sides.length < 2 ? [] : sides.sort((a, b) => a[0]! - b[0]!);
+  const sides = connectedGroups(ids, areConnected);
+  return sides.length < 2 ? [] : sides;
 }

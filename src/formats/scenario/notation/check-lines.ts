@@ -46,15 +46,15 @@ const FIELDS: Readonly<Record<ExpectationName, readonly [slots: string, otherWor
   overwrittenAfterMajority: ['boolean'],
   splitVote: ['boolean'],
   value: ['key value'],
-  clients: ['words'],
+  clients: ['outcomes'],
   response: ['client value'],
   lastRead: ['value', 'read'],
   waiting: ['clients'],
   executed: ['entry number'],
   executedTwice: ['entries'],
   linearizable: ['boolean'],
-  fires: ['words'],
-  rejects: ['words'],
+  fires: ['rules'],
+  rejects: ['rules'],
   holds: ['properties'],
   breaks: ['properties', 'violates'],
 };
@@ -68,69 +68,124 @@ const IS = '(is|are|=|equals)';
 const NOT = '(is not|are not|isn’t|aren’t|is no longer)';
 const LACKS = '(lacks|lack|(has|have) lost|(does not|do not|doesn’t|don’t) have)';
 
+/** What an example has in each slot. */
+const SAMPLES: Readonly<Record<string, string>> = {
+  each: 'S1',
+  other: 'S2',
+  role: 'leader',
+  membership: 'voter',
+  number: '3',
+  term: '2',
+  serverOrNone: 'S1',
+  servers: 'S3',
+  configuration: 'S1 S2 S3',
+  log: '1 1 2',
+  entry: 'x=1',
+  entries: 'x+1',
+  boolean: 'true',
+  pairs: 'x=1',
+  key: 'x',
+  value: '1',
+  client: 'C1',
+  clients: 'C1',
+  outcomes: 'done pending',
+  rules: 'RV-3',
+  properties: 'electionSafety',
+};
+
+function fieldExamples(name: ExpectationName): string | readonly [string, string] {
+  if (name === 'holds' || name === 'breaks') return PROPERTY_EXAMPLES;
+  const keys = slotsOf(name)
+    .slice(0, -1)
+    .map((slot, i) => ` ${i === 0 ? 'of' : 'for'} ${SAMPLES[slot]}`);
+  const start = `check ${name}${keys.join('')} is`;
+  const last = slotsOf(name).at(-1)!;
+  const opposite = last === 'boolean' ? 'false' : last === 'serverOrNone' && 'none';
+  return opposite ? [`${start} ${SAMPLES[last]}`, `${start} ${opposite}`] : `${start} ${SAMPLES[last]}`;
+}
+
 function fieldPhrase(name: ExpectationName): Phrase<Meaning> {
   const [first, second, third] = slotsOf(name).map((slot) => `{${slot}}`);
   const field = `(${[name, FIELDS[name][1]].filter(Boolean).join('|')})`;
   if (second === undefined)
     return phrase(
       [name],
-      'check leader is S1',
+      fieldExamples(name),
       first === '{properties}' ? `${field} ${first}` : `${field} (${IS} ${first}|${first})`,
     );
   const value = third ? `for ${second} (${IS} ${third}|${third})` : `(${IS} ${second}|${second})`;
   const byServer = first === '{each}' ? [`{each} ['s|has|have] ${field} ${value}`] : [];
-  const example = third
-    ? 'check nextIndex of S1 for S2 is 3'
-    : name === 'log'
-      ? 'check log of S1 is 1 1 2'
-      : 'check term of S1 is 3';
-  return phrase([name], example, `${field} (of|at|on) ${first} ${value}`, ...byServer);
+  return phrase([name], fieldExamples(name), `${field} (of|at|on) ${first} ${value}`, ...byServer);
 }
 
-const CHECK_PHRASES: readonly Phrase<Meaning>[] = [
+const PROPERTY_EXAMPLES = ['check holds electionSafety', 'check breaks electionSafety'] as const;
+
+export const CHECK_PHRASES: readonly Phrase<Meaning>[] = [
   phrase(
     ['role', 'currentTerm'],
-    'check S1 is leader in term 3',
+    ['check S1 is leader in term 3', 'check S1 is not leader'],
     `{each} ${IS} [a] {role} [(in|of|at|for) term {number}]`,
     `{each} ${IS} (in|at) term {number}`,
   ),
-  phrase(['notRole'], 'check S1 is not leader', `{each} ${NOT} [a] {role}`, `{each} ${IS} (up|running) {role=down}`),
+  phrase(
+    ['notRole'],
+    ['check S1 is not leader', 'check S1 is running'],
+    `{each} ${NOT} [a] {role}`,
+    `{each} ${IS} (up|running) {role=down}`,
+  ),
   phrase(
     ['membership'],
-    'check S3 is learner',
+    ['check S3 is learner', 'check S3 is removed'],
     `{each} ${IS} [a] {membership}`,
     `{each} (${IS} removed|${NOT} [a] member) {membership=none}`,
   ),
   phrase(
     ['votedFor'],
-    'check S2 voted for S1',
+    ['check S2 voted for S1', 'check S2 has not voted'],
     '{each} [has|have] (voted|votes|vote) for {serverOrNone}',
     '{each} (has|have) not voted {serverOrNone=null}',
   ),
   phrase(['votes'], 'check S1 has 2 votes', '{each} (has|have) {number} (votes|vote)'),
-  phrase(['leader'], 'check no leader', '([there is] no leader|nobody is leader) {serverOrNone=null}'),
-  phrase(['leaders'], 'check leader of term 2 is S1', `leader (of|in) term {term} ${IS} {serverOrNone}`),
+  phrase(
+    ['leader'],
+    ['check S1 is leader', 'check no leader'],
+    '([there is] no leader|nobody is leader) {serverOrNone=null}',
+  ),
+  phrase(
+    ['leaders'],
+    ['check leader of term 2 is S1', 'check leader of term 2 is none'],
+    `leader (of|in) term {term} ${IS} {serverOrNone}`,
+  ),
   phrase(
     ['isCommitted'],
-    'check entry 2 is committed',
+    ['check entry 2 is committed', 'check entry 2 is not committed'],
     `{eachEntry} (${IS} committed {boolean=true}|(${NOT} committed|${IS} uncommitted) {boolean=false})`,
   ),
-  phrase(['committed'], 'check nothing is committed', 'nothing is committed {log=empty}'),
+  phrase(
+    ['committed'],
+    ['check nothing is committed', 'check entry 2 is committed'],
+    'nothing is committed {log=empty}',
+  ),
   phrase(
     ['hasEntry'],
-    'check S2 has entry 2',
+    ['check S2 has entry 2', 'check S2 lacks entry 2'],
     `{each} ((has|have|stores) {boolean=true}|${LACKS} {boolean=false}) {eachEntry}`,
   ),
   phrase(['lastRead'], 'check read returns 1', '[last] read (returns|returned|gets|sees) {value}'),
   phrase(['response'], 'check C1 gets 1', '{client} (gets|got|reads|receives) {value}'),
-  phrase(['waiting'], 'check C1 is waiting', `{clients} ${IS} waiting`, 'no client is waiting {clients=empty}'),
+  phrase(
+    ['waiting'],
+    ['check C1 is waiting', 'check no client is waiting'],
+    `{clients} ${IS} waiting`,
+    'no client is waiting {clients=empty}',
+  ),
   phrase(
     ['linearizable'],
-    'check not linearizable',
+    ['check linearizable', 'check not linearizable'],
     `[history] [is] (linearizable {boolean=true}|not linearizable {boolean=false})`,
   ),
-  phrase(['breaks'], 'check breaks electionSafety', `{properties} ${IS} (violated|broken)`),
-  phrase(['holds'], 'check holds electionSafety', '{properties} (holds|hold)', '(safe|no violation) {properties=all}'),
+  phrase(['breaks'], PROPERTY_EXAMPLES, `{properties} ${IS} (violated|broken)`),
+  phrase(['holds'], PROPERTY_EXAMPLES, '{properties} (holds|hold)', '(safe|no violation) {properties=all}'),
   ...FIELD_NAMES.map(fieldPhrase),
   phrase(['value'], 'check x is 3', `{key} ${IS} {value}`),
   phrase(
@@ -154,7 +209,7 @@ export function readCheckLine(allTokens: readonly Token[], cast: Cast): ParseRes
   const tokens = allTokens.filter(({ word }, i) => !FILLERS.includes(word) || allTokens[i - 1]?.word === '=');
   const slotOf = checkSlots(cast);
   const match = matchPhrase(CHECK_PHRASES, tokens, () => slotOf);
-  if (match.ok) return { ok: true, checks: match.phrase.meaning.flatMap((name) => toExpectations(name, match.values)) };
+  if (match.ok) return toChecks(match.phrase.meaning, match.values);
   const token = tokens[match.position];
   const startsWithServer = slotOf('each').read(tokens, 0, {})[0]?.[1] === match.position;
   const isUnknownField =
@@ -174,6 +229,19 @@ export function readCheckLine(allTokens: readonly Token[], cast: Cast): ParseRes
     ok: false,
     problem: `${start}Write a line such as ${examples}. The fields are ${formatList(FIELD_NAMES, 'and')}.`,
   };
+}
+
+/** These expectations are about the items that they list, so an empty list would check nothing. */
+export const isEmptyCheck = ({ name, value }: ScenarioExpectation): boolean =>
+  ['holds', 'breaks', 'fires', 'rejects'].includes(name) && Array.isArray(value) && value.length === 0;
+
+function toChecks(meaning: Meaning, values: Values): ParseResult<{ checks: readonly FileExpect[] }> {
+  const name = meaning[0]!;
+  if (!isEmptyCheck({ name, value: values[slotsOf(name).at(-1)!] }))
+    return { ok: true, checks: meaning.flatMap((each) => toExpectations(each, values)) };
+  if (name === 'breaks') return toChecks(['holds'], { properties: 'all' });
+  const example = name === 'holds' ? PROPERTY_EXAMPLES.join('” or “') : String(fieldExamples(name));
+  return { ok: false, problem: `This line would check nothing. Name what it is about, as in “${example}”.` };
 }
 
 function toExpectations(name: ExpectationName, values: Values): readonly FileExpect[] {
@@ -198,6 +266,7 @@ const keyText = (slot: string, key: unknown): string =>
 
 /** Returns what follows "check", once for each server or other key. */
 export function printExpectation({ name, value }: ScenarioExpectation, cast: Cast): readonly string[] {
+  if (isEmptyCheck({ name, value })) return [];
   const [pattern] = (name === 'role' ? CHECK_PHRASES[0]! : fieldPhrase(name)).patterns;
   const flatten = ([slot, ...rest]: readonly string[], part: unknown): readonly Values[] =>
     rest.length === 0

@@ -108,7 +108,8 @@ export function checkSlots(cast: Cast): SlotFinder {
     boolean: BOOLEAN,
     client: CLIENT,
     clients: listSlot(CLIENT),
-    words: listSlot(VALUE),
+    outcomes: listSlot(VALUE),
+    rules: listSlot(VALUE),
   };
   return (name) => slots[name] ?? INTEGER;
 }

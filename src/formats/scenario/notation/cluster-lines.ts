@@ -11,6 +11,7 @@ import { writeCluster } from '../file/cluster.ts';
 import type { FileCluster } from '../file/types.ts';
 import { unknownNameMessage } from '../values/suggestions.ts';
 import { namesUpTo } from './cast.ts';
+import { countProblem, firstNamesProblem } from './new-names.ts';
 import { compilePattern, matchesOf, type Progress, type Slot } from './patterns.ts';
 import { KEYWORDS, SERVER_NOUNS } from './server-slots.ts';
 import { quote, type Token } from './tokens.ts';
@@ -26,9 +27,10 @@ export function readServers(allTokens: readonly Token[]): ParseResult<{ names: S
       problem: `A cluster has from 1 to ${MAX_SERVER_ID} servers. Write “servers: 3” or “servers: A B C”.`,
     };
   const keyword = names.find((name) => KEYWORDS.has(name.toLowerCase()));
-  const problem = keyword
-    ? `“${keyword}” has a meaning of its own, so it can’t be a server’s name. Write “servers: 3” or “servers: A B C”.`
-    : serverNamesProblem(names);
+  const keywordProblem =
+    keyword &&
+    `“${keyword}” has a meaning of its own, so it can’t be a server’s name. Write “servers: 3” or “servers: A B C”.`;
+  const problem = countProblem(names) || keywordProblem || serverNamesProblem(names) || firstNamesProblem(names);
   return problem === '' ? { ok: true, names } : { ok: false, problem };
 }
 

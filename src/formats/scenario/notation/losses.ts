@@ -7,6 +7,7 @@ import { UNTITLED } from '../file/writer.ts';
 import { readMetadata } from '../metadata.ts';
 import { runScenarioWithHistory } from '../runner/runner.ts';
 import type { Scenario, ScenarioExpectation } from '../types.ts';
+import { isEmptyCheck } from './check-lines.ts';
 import { printScenes } from './printer.ts';
 import { readScenario } from './read.ts';
 
@@ -55,6 +56,7 @@ function contentsOf(scenario: Scenario): Readonly<Record<string, unknown>> {
 
 /** An expectation about several servers or properties is one line for each. */
 function singleChecksOf({ name, value }: ScenarioExpectation): readonly string[] {
+  if (isEmptyCheck({ name, value })) return [];
   const split = (path: string, part: unknown): readonly string[] =>
     isRecord(part)
       ? Object.entries(part).flatMap(([key, own]) => split(`${path} ${key}`, own))

@@ -15,7 +15,8 @@ export function explainMismatch(
   firstWords: readonly string[] = [],
 ): string {
   const token = tokens[position];
-  const form = `Write it like “${withServerNames(phrase.example, names)}”.`;
+  const examples = `“${phrase.example}”${phrase.opposite ? ` or “${phrase.opposite}”` : ''}`;
+  const form = `Write it like ${withServerNames(examples, names)}.`;
   if (token === undefined) return `The line ends too early. ${form}`;
   const text = valueForErrorMessage(token.text);
   const suggestion = position === 0 && closestMatch(token.text, firstWords);

@@ -101,7 +101,8 @@ describe('a line that could be misread is rejected', () => {
     ['write x=1,5', /“5” is not understood/],
     ['partition A from B', /where C is.*“partition A from B from the rest”/],
     ['partition A and B', /where C is/],
-    ['isolate A and B', /can still reach each other/],
+    ['isolate B and C', /can still reach each other.*“partition B and C from the rest”/],
+    ['C replicates to B losing replies', /“deliver from C to B” and then “drop from B to C”/],
     ['replicate to B losing responses', /losing client responses/],
     ['replicate to 2', /There is no server “2”/],
     ['run for 500', /needs a unit/],
@@ -111,7 +112,8 @@ describe('a line that could be misread is rejected', () => {
     ['elect A with', /ends too early. Write it like “elect A with B”/],
     ['add C', /C exists already/],
     ['add C1', /is not understood|no server/],
-    ['cut between A and B\nreconnect A', /only undoes “isolate”/],
+    ['crash A\nreconnect A', /A is not isolated.*“restart A”/],
+    ['turn off preVot', /“turn off preVote”/],
     ['elect A\nA is leader', /write “check A is leader”/],
     ['elect A\nstart B', /must come before the first step/],
     ['elect A\noptions: preVote', /must come before the first step/],
@@ -140,7 +142,7 @@ describe('a line that could be misread is rejected', () => {
     ['alice alan', /both be drawn as “al”/],
     ['leader follower', /meaning of its own/],
     ['52', /from 1 to 51/],
-    ['3 servers', /meaning of its own/],
+    ['3 servers', /“servers: 3”/],
   ])('servers: %s, and nothing after it', (names, problem) =>
     expect(problemsOf(`servers: ${names}\nelect X`)).toEqual([expect.stringMatching(problem)]),
   );
@@ -211,6 +213,7 @@ describe('the start', () => {
     ['start C in term 1 with an empty log', 'check C has not voted'],
     ['start C having voted for B', 'check A has 2 votes'],
     ['C is down', 'check log of C is 1 3 3'],
+    ['A is down', 'check A is down\ncheck log of B is 1 3 3'],
   ])('reaches %j beside a leader', (lines, checks) =>
     expect(problemsOf(`${ABC}start A as leader in term 3 with log 1 3 3\n${lines}\n${checks}`)).toEqual([]),
   );
@@ -220,6 +223,7 @@ describe('the start', () => {
     ['start A as leader in term 3\nstart B and C with log 1 2', /^2: A can’t win. B and C don’t vote for it/],
     ['start A as leader in term 3\nstart B with log 2 3', /^3: B has entries of term 3/],
     ['start A as leader\nstart B as leader', /^3: Only one server/],
+    ['start A as leader\nstart A down', /^3: .*write “crash A”/],
     ['start A in term 1 with log 2', /^2: .*A/],
     ['start A in term 1\nstart A in term 2', /^3: Line 2 already gives the term of A/],
   ])('rejects %j', (lines, problem) => expect(problemsOf(ABC + lines)).toEqual([expect.stringMatching(problem)]));

@@ -12,8 +12,9 @@ import { MAX_ENDINGS } from '../file/schema.ts';
 import { stepKindOf } from '../file/steps.ts';
 import type { FileCluster, FileExpect } from '../file/types.ts';
 import { UNTITLED } from '../file/writer.ts';
-import { isCaptionAmbiguous } from './captions.ts';
-import { type Cast, firstCast, type LineStep, namesUpTo } from './cast.ts';
+import { isCaptionAmbiguous, isCaptionPartOfCheck } from './captions.ts';
+import { type Cast, firstCast, namesUpTo } from './cast.ts';
+import type { LineStep } from './links.ts';
 import { readCheckLine } from './check-lines.ts';
 import { readClusterLine, readServers } from './cluster-lines.ts';
 import { findSourceLines, type SourceLine, STEP_FIELDS } from './source-lines.ts';
@@ -169,16 +170,13 @@ function readLine(draft: Draft, line: SourceLine): string {
   if (tokens.length === 0) return 'A caption needs a step before its colon. For a caption alone, write “panel: …”.';
   if (/^ending( \w)?$/.test(words)) return addEnding(draft, line);
   if (/^final (check|expect)\b/.test(words)) return addFinalCheck(draft, line);
-  if (/^(check|expect|assert)\b/.test(words)) {
-    const read = readCheckLine(tokens.slice(1), draft.cast);
-    if (tokens.length === 1 && text !== '') return 'Leave out the colon after “check”, which starts a caption.';
-    if (read.ok) addSteps(draft, line, [], read.checks);
-    return problemOf(read);
-  }
+  if (/^(check|expect|assert)\b/.test(words)) return addCheck(draft, line);
   if (tokens[0]!.word === 'start' && hasBegun)
     return `“start” must come before the first step. After a crash, write “restart ${draft.cast.names[0]}”, and for an election “time out ${draft.cast.names[0]}”.`;
   if (!hasBegun && isStartLine(tokens, draft.cast)) {
     const read = readStartLine(tokens, draft.cast, line.number, draft.starts);
+    // After "start A as leader", "A is down" can only mean that A crashes.
+    if (!read.ok && readStepLine(tokens, draft.cast).ok) return addStepLine(draft, line);
     if (read.ok) draft.starts = read.starts;
     draft.startLines.push(line);
     addSteps(draft, line, [], []);
@@ -191,6 +189,18 @@ function readLine(draft: Draft, line: SourceLine): string {
     );
   }
   return addStepLine(draft, line);
+}
+
+function addCheck(draft: Draft, line: SourceLine): string {
+  const { text } = line;
+  const tokens = line.tokens.slice(1);
+  if (tokens.length === 0 && text !== '') return 'Leave out the colon after “check”, which starts a caption.';
+  const readCheck = (words: readonly Token[]): ReturnType<typeof readCheckLine> => readCheckLine(words, draft.cast);
+  if (text !== '' && isCaptionPartOfCheck(tokens, text, readCheck))
+    return `The colon makes “${valueForErrorMessage(text)}” a caption, which is not checked. Write the whole fact before the colon, as in ${withServerNames('“check not linearizable”, “check x=1 is not committed” or “check S1 is leader in term 3”', draft.names)}.`;
+  const read = readCheck(tokens);
+  if (read.ok) addSteps(draft, line, [], read.checks);
+  return problemOf(read);
 }
 
 function addStepLine(draft: Draft, line: SourceLine): string {

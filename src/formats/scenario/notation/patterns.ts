@@ -4,7 +4,7 @@
  * `{name}` is a slot, and `{name=value}` sets a value without a word. `(a|b)` reads either, and prints the first that it
  * can. `[a]` is optional, and neighboring optional parts can come in any order.
  */
-import { endOfName, type Token } from './tokens.ts';
+import { endOfName, spellingOf, type Token } from './tokens.ts';
 
 export type Values = Readonly<Record<string, unknown>>;
 
@@ -50,6 +50,13 @@ export function compilePattern(source: string): Pattern {
   return readChoices()[0]!;
 }
 
+/** The words that the pattern spells out, in lowercase. */
+export const wordsOf = (pattern: Pattern): readonly string[] =>
+  pattern.flatMap((part) => {
+    if (part.kind === 'word') return spellingOf(part.word);
+    return 'choices' in part ? part.choices.flatMap(wordsOf) : [];
+  });
+
 /** The furthest token that a pattern got to, and the slots that it tried there. */
 export interface Progress {
   position: number;
@@ -78,7 +85,7 @@ interface LineToMatch {
 }
 
 function reach(progress: Progress, position: number, slot?: Slot): void {
-  if (position > progress.position) [progress.position, progress.slots] = [position, []];
+  if (position > progress.position) Object.assign(progress, { position, slots: [] });
   if (slot && position === progress.position) progress.slots.push(slot);
 }
 
@@ -139,16 +146,18 @@ export interface Phrase<Meaning> {
   readonly meaning: Meaning;
   /** A line that works, with the servers S1, S2 and S3. */
   readonly example: string;
+  /** A line that says the opposite. An error offers both, because a line that is not understood can mean either. */
+  readonly opposite?: string;
   readonly patterns: readonly Pattern[];
 }
 
 export const phrase = <Meaning>(
   meaning: Meaning,
-  example: string,
+  examples: string | readonly [example: string, opposite: string],
   ...patterns: readonly string[]
 ): Phrase<Meaning> => ({
   meaning,
-  example,
+  ...(typeof examples === 'string' ? { example: examples } : { example: examples[0], opposite: examples[1] }),
   patterns: patterns.map(compilePattern),
 });
 

@@ -44,17 +44,33 @@ function readServer(
   if (isNumbered && !/\d$/.test(first.text) && findName(names, first.text + second.text))
     return [findName(names, first.text + second.text), start + 2];
   if (findName(names, first.text)) return [findName(names, first.text), start + 1];
-  const isNew = mayBeNew && !KEYWORDS.has(first.word) && serverNamesProblem([first.text]) === '';
+  const isKeyword = KEYWORDS.has(first.word) || first.word === 'through';
+  const isNew = mayBeNew && !isKeyword && serverNamesProblem([first.text]) === '';
   return isNew ? [first.text, start + 1] : null;
 }
 
+/** Splits a name that counts up, such as n3 or B, into its series and its place in that. */
+function placeInSeries(name: string): readonly [series: string, place: number] | undefined {
+  const number = numberIn(name);
+  if (number !== undefined) return [nameKey(name.slice(0, -number.length)), Number(number)];
+  const [, prefix = '', letter] = /^(.*[_-])?(\p{L})$/u.exec(name) ?? [];
+  if (letter === undefined) return undefined;
+  return [`${prefix} ${letter === letter.toLowerCase() ? 'a' : 'A'}`, letter.codePointAt(0)!];
+}
+
+/** n1-n4 has the servers whose names lie between its ends. Names that don't count up are in the story's own order. */
 function readRange(names: ServerNames, token: Token | undefined): readonly ServerId[] {
-  const [first = 0, last = 0, more] = (token?.word ? token.text : '')
-    .split(/[-–]|\.\./)
-    .map((end) => findName(names, end));
-  return more === undefined && first > 0
-    ? Array.from({ length: Math.max(0, last - first + 1) }, (_, i) => first + i)
-    : [];
+  const ends = (token?.word ? token.text : '').split(/[-–]|\.\./).map((end) => findName(names, end));
+  if (ends.length !== 2 || ends.includes(0)) return [];
+  const [first, last] = ends as [ServerId, ServerId];
+  const ids = names.map((_, i) => i + 1);
+  const [from, to] = ends.map((id) => placeInSeries(names[id - 1]!));
+  if (from === undefined || from[0] !== to?.[0]) return ids.filter((id) => id >= first && id <= last);
+  if (from[1] > to[1] && first > last) return [];
+  return ids.filter((id) => {
+    const [series, place = 0] = placeInSeries(names[id - 1]!) ?? [];
+    return series === from[0] && place >= Math.min(from[1], to[1]) && place <= Math.max(from[1], to[1]);
+  });
 }
 
 /** Returns the list and each of its beginnings, longest first. Braces around it count only for the whole list. */

@@ -2,7 +2,8 @@
 import type { ServerId, Term } from '../../../raft/core/types.ts';
 import type { ParseResult } from '../../../sim/util/validation.ts';
 import type { FileExpect, FileServer } from '../file/types.ts';
-import type { Cast, LineStep } from './cast.ts';
+import type { Cast } from './cast.ts';
+import type { LineStep } from './links.ts';
 import { checkSlots } from './check-slots.ts';
 import { explainMismatch } from './mismatch.ts';
 import { matchPhrase, phrase } from './patterns.ts';
@@ -69,8 +70,10 @@ export function readStartLine(
     cast.names.flatMap((_, i) => (earlier.has(i + 1) ? [] : i + 1))) {
     const known = earlier.get(id);
     const [repeated] = stated.find(([name]) => known && name in known) ?? [];
+    const name = cast.names[id - 1]!;
+    const advice = repeated === 'role' && role === 'down' ? ` To crash it after the start, write “crash ${name}”.` : '';
     if (repeated)
-      return { ok: false, problem: `Line ${known!.line} already gives the ${repeated} of ${cast.names[id - 1]}.` };
+      return { ok: false, problem: `Line ${known!.line} already gives the ${repeated} of ${name}.${advice}` };
     starts.set(id, { ...known, ...Object.fromEntries(stated), line });
   }
   return { ok: true, starts };

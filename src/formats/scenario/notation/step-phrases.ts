@@ -2,13 +2,13 @@
  * The ways to write each step. A step is printed with the first pattern that reads back as the same step.
  *
  * A slot has the name of the step's parameter. With `*`, it takes a list, and the line is one step for each item. The other
- * slots are `count` (repeats the step), `term` and `voters` (add a check), and `new` (names an added server).
+ * slots are `count` (repeats the step), `new` (names an added server), and `term`, `voters` and `result`, which add checks.
  */
 import { type Phrase, phrase } from './patterns.ts';
 
 const ALL = '(everyone|all [servers|followers|others]|others|followers)';
 const IN_TERM = '[(in|for|at|of) term {term}]';
-const WITH_VOTES = `[(with|via|by) [(votes|vote) (from|of)] ({via} ['s (votes|vote)]|${ALL})]`;
+const WITH_VOTES = `[(with|via|by) ({via}|[(votes|vote) (from|of)] ({voters} ['s (votes|vote)]|${ALL}))]`;
 const REPEATED = '[again|twice {count=2}|{count} times]';
 const REQUEST = '[(at|to|on|through) {target}] [(by|from) {client}]';
 const CLIENT = '({client}|[a] client)';
@@ -51,7 +51,7 @@ export const STEP_PHRASES: readonly Phrase<string>[] = [
     'time out S1',
     `time out {server*} ${IN_TERM} ${REPEATED}`,
     `timeout {server*} ${IN_TERM} ${REPEATED}`,
-    `{server*} ((times|time) out|(starts|start) [an] election|(becomes|become) [a] (candidate|candidates)) ${IN_TERM} ${REPEATED}`,
+    `{server*} ((times|time) out|(starts|start) [an] election|(becomes|become) [a] (candidate|candidates) {result=candidate}) ${IN_TERM} ${REPEATED}`,
   ),
   phrase(
     'write',
@@ -59,7 +59,7 @@ export const STEP_PHRASES: readonly Phrase<string>[] = [
     `(write|propose|put|submit|append) {key} = {value} ${REQUEST}`,
     `(write|propose|append) [the next value of {key}|[an] entry|{count} (entries|entry|times)] ${REQUEST} [again]`,
     `${CLIENT} (writes|proposes|puts|submits) [{key} = {value}] [(at|to|on|through) {target}]`,
-    '{target} (appends|writes|proposes) ({key} = {value}|[an] entry|{count} entries)',
+    '{target} (appends {result=appended}|writes|proposes) ({key} = {value}|[an] entry|{count} entries)',
     `{op=increment} increment {key} ${REQUEST}`,
     `{op=increment} ${CLIENT} increments {key} [(at|on) {target}]`,
     `{op=delete} delete {knownKey} ${REQUEST}`,
@@ -127,10 +127,10 @@ export const STEP_PHRASES: readonly Phrase<string>[] = [
   phrase('healOneWay', 'heal from S1 to S2', `heal ${ONE_WAY}`),
   phrase('flakyLink', 'lose 30% from S1 to S2', 'lose {loss} from {from} to {to}'),
   phrase('slowLink', 'slow from S1 to S2 by 100 ms', 'slow [link] from {from} to {to} by {by}'),
-  phrase('cutClient', 'cut C1 from S1', 'cut {client} from {servers}', 'reconnect {client}'),
+  phrase('cutClient', ['cut C1 from S1', 'reconnect C1'], 'cut {client} from {servers}', 'reconnect {client}'),
   phrase(
     'addServer',
-    'add S6 as learner',
+    ['add S6 as learner', 'add S6'],
     `add ({new*}|[a] [new] server) [as [a] {as}] ${BY_LEADER}`,
     `add [a] {as} [{new*}] ${BY_LEADER}`,
     '{leader} adds {new*} [as [a] {as}]',
@@ -181,31 +181,39 @@ export const STEP_PHRASES: readonly Phrase<string>[] = [
   phrase('changeClientSetting', 'set retries of C2 to 1', 'set {setting} of {client} to {value}'),
   phrase(
     'setOption',
-    'turn on preVote',
+    ['turn on preVote', 'turn off preVote'],
     'turn {state} {option}',
     '(turn|set) {option} [to|=] {state}',
     '(enable {state=on}|disable {state=off}) {option}',
   ),
-  phrase('setRule', 'turn off rule commitsByCount', 'turn {state} rule {rule}'),
+  phrase('setRule', ['turn off rule commitsByCount', 'turn on rule commitsByCount'], 'turn {state} rule {rule}'),
   phrase('setPreset', 'set preset to etcd', 'set preset to {preset}'),
   phrase('setReadMode', 'set reads to lease', 'set (reads|readMode) to {mode}'),
 ];
 
-/** Lines that could mean two things, or that seem to do what they don't. Each has its explanation in place of a name. */
-export const REJECTED_PHRASES: readonly Phrase<string>[] = [
+/** Explains why a line is rejected. `listed` gives the names of the servers in one of its slots. */
+type Rejection = (listed: (slot: string) => string | undefined) => string;
+
+/** Lines that could mean two things, or that seem to do what they don't. */
+export const REJECTED_PHRASES: readonly Phrase<Rejection>[] = [
   phrase(
-    'It is unclear which responses are lost. For the clients’, write “losing client responses”. For a follower’s, write “deliver from S1 to S2” and then “drop from S2 to S1”.',
+    (listed) => {
+      const leader = listed('server') ?? 'LEADER';
+      const follower = listed('servers') ?? 'FOLLOWER';
+      return `It is unclear which responses are lost. For the clients’, write “losing client responses”. For a follower’s, write “deliver from ${leader} to ${follower}” and then “drop from ${follower} to ${leader}”.`;
+    },
     '',
     '(replicate|{server} replicates) [from {server}] [to {servers}] losing (responses|replies|response|reply)',
   ),
   phrase(
-    'It is unclear whether these servers can still reach each other. Isolate each on a line of its own, or write “partition S1 and S2 from the rest”.',
+    (listed) =>
+      `It is unclear whether these servers can still reach each other. Isolate each on a line of its own, or write “partition ${listed('servers')} from the rest”.`,
     '',
     '(isolate|disconnect) {servers}',
     '{servers} are (isolated|disconnected|partitioned)',
   ),
   phrase(
-    'It is unclear whether this is a key or a value. Write both, as in “write x=1”.',
+    () => 'It is unclear whether this is a key or a value. Write both, as in “write x=1”.',
     '',
     '(write|propose|put|append) {word} [(at|to|on) {server}]',
   ),

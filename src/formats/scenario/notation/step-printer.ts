@@ -3,7 +3,8 @@ import type { ServerId } from '../../../raft/core/types.ts';
 import { defaultOf } from '../../../sim/commands/params.ts';
 import { deepEqual } from '../../../sim/util/deep-equal.ts';
 import type { ServerNames } from '../../server-names.ts';
-import { type Cast, castAfter, type LineStep } from './cast.ts';
+import { type Cast, castAfter } from './cast.ts';
+import type { LineStep } from './links.ts';
 import { printPattern, type Values } from './patterns.ts';
 import { ALL_STEP_PHRASES, paramsOf, readStepLine, stepSlots } from './step-reader.ts';
 import { splitCaption, tokenize } from './tokens.ts';
@@ -19,9 +20,9 @@ const withDefaults = ({ name, args }: LineStep): Values =>
     ]),
   );
 
-/** While no link has a fault, a partition of one server from all others is `isolate`. */
-function simplest(step: LineStep, { names, isolated }: Cast): LineStep {
-  if (step.name !== 'partition' || isolated?.length !== 0) return step;
+/** While no link is cut, a partition of one server from all others is `isolate`. */
+function simplest(step: LineStep, { names, links }: Cast): LineStep {
+  if (step.name !== 'partition' || links.cuts.length > 0) return step;
   const [first, second, third] = step.args['sides'] as readonly (readonly ServerId[])[];
   const isolates =
     first!.length === 1 && third === undefined && (second === undefined || second.length === names.length - 1);

@@ -5,10 +5,12 @@ import { type CommandArgs, type CommandParam, SERVER_PARAM } from '../../../sim/
 import { canBeStep, MAX_STEPS, STEP_DEFINITIONS } from '../../../sim/steps/definitions.ts';
 import { plural } from '../../../sim/util/english.ts';
 import type { ParseResult } from '../../../sim/util/validation.ts';
-import { nameKey, type ServerNames, serverNameOf, serverNamesProblem, withServerNames } from '../../server-names.ts';
+import { nameKey, type ServerNames, serverNameOf, serverNamesProblem } from '../../server-names.ts';
 import type { FileExpect } from '../file/types.ts';
-import { type Cast, castAfter, type LineStep } from './cast.ts';
+import { type Cast, castAfter } from './cast.ts';
+import { isolationSteps, type LineStep, reconnectionSteps, withIsolated } from './links.ts';
 import { explainMismatch } from './mismatch.ts';
+import { newNamesProblem } from './new-names.ts';
 import { matchPhrase, type Phrase, phrase, type Slot, type SlotFinder, type Values } from './patterns.ts';
 import { namesText, serverListSlot, type ServerRef, serverSlot, type Sides, sidesSlot } from './server-slots.ts';
 import { OTHER_WORDS, REJECTED_PHRASES, STEP_PHRASES } from './step-phrases.ts';
@@ -85,15 +87,33 @@ export interface StepLine {
 export function readStepLine(tokens: readonly Token[], cast: Cast): ParseResult<StepLine> {
   const isDoLine = tokens[0]?.word === 'do';
   const match = matchPhrase(isDoLine ? DO_PHRASES : STEP_PHRASES, tokens, stepSlots(cast, isDoLine));
-  const line = match.ok ? toStepLine(match.phrase.meaning, match.values, cast) : null;
-  if (typeof line === 'string') return { ok: false, problem: line };
-  if (line !== null) return { ok: true, ...line };
-  const rejected = matchPhrase(REJECTED_PHRASES, tokens, stepSlots(cast));
-  if (rejected.ok) return { ok: false, problem: withServerNames(rejected.phrase.meaning, cast.names) };
-  return {
-    ok: false,
-    problem: explainMismatch(match as Extract<typeof match, { ok: false }>, tokens, cast.names, FIRST_WORDS),
-  };
+  if (match.ok) {
+    const { meaning } = match.phrase;
+    const line =
+      strayWordProblem(meaning, match.values, tokens, cast) || toStepLine(meaning, match.values, cast, isDoLine);
+    return typeof line === 'string' ? { ok: false, problem: line } : { ok: true, ...line };
+  }
+  const rejected = matchPhrase(REJECTED_PHRASES, tokens, () => stepSlots(cast)('isolate'));
+  if (!rejected.ok) return { ok: false, problem: explainMismatch(match, tokens, cast.names, FIRST_WORDS) };
+  const listed = (slot: string): string | undefined =>
+    slot in rejected.values ? namesText(cast.names, [rejected.values[slot]].flat() as ServerId[]) : undefined;
+  return { ok: false, problem: rejected.phrase.meaning(listed) };
+}
+
+function strayWordProblem(name: string, values: Values, tokens: readonly Token[], { names }: Cast): string {
+  if (!['addServer', 'replaceServer', 'changeMembership'].includes(name)) return '';
+  const listed = ['new', 'new*', 'voters', 'learners'].flatMap((slot) => values[slot]);
+  const problem = newNamesProblem(
+    tokens,
+    listed.filter((server) => typeof server === 'string'),
+    names,
+  );
+  const next = serverNameOf(names, names.length + 1);
+  const advice =
+    name === 'addServer'
+      ? `Write only the name of each server, as in “add ${next}”.`
+      : `Write only the servers’ names here. The next new one would be ${next}.`;
+  return problem && `${problem} ${advice}`;
 }
 
 /** The words that a line usually starts with, for suggestions. */
@@ -102,8 +122,8 @@ const FIRST_WORDS = [
 ];
 
 /** Returns a string if the line is rejected. */
-function toStepLine(name: string, values: Values, cast: Cast): StepLine | string {
-  const { term, count = 1, knownKey, new: replacement = [], 'new*': added, ...others } = values;
+function toStepLine(name: string, values: Values, cast: Cast, isDoLine: boolean): StepLine | string {
+  const { term, result, count = 1, knownKey, new: replacement = [], 'new*': added, ...others } = values;
   // To the simulator, 0 means all entries.
   if (others['upTo'] === 0) return 'The first entry has index 1.';
   const newRefs = [replacement, added ?? []].flat() as readonly ServerRef[];
@@ -130,25 +150,39 @@ function toStepLine(name: string, values: Values, cast: Cast): StepLine | string
   }
   const repeats = Array.isArray(added) ? added.length : (count as number);
   if (repeats < 1 || repeats * argLists.length > MAX_STEPS) return `A line must have from 1 to ${MAX_STEPS} steps.`;
-  const step =
-    name === 'partition'
+  const isolated = name === 'isolate' && !isDoLine ? (others['server'] as ServerId) : undefined;
+  const steps = isolated
+    ? isolationSteps(cast.links, isolated, names)
+    : name === 'partition'
       ? toPartition(others['sides'] as Sides | undefined, cast)
       : name === 'reconnect'
-        ? toReconnection(others['server'] as ServerId, cast)
-        : null;
-  if (typeof step === 'string') return step;
-  const steps = step
-    ? [step]
-    : Array.from({ length: repeats }, () => argLists.map((args) => ({ name, args: args as CommandArgs }))).flat();
+        ? reconnectionSteps(cast.links, others['server'] as ServerId, names)
+        : Array.from({ length: repeats }, () => argLists.map((args) => ({ name, args: args as CommandArgs }))).flat();
+  if (typeof steps === 'string') return steps;
 
-  const voters = name === 'campaign' ? ((others['voters'] ?? []) as readonly ServerId[]) : [];
-  const checks = [
-    ...(term === undefined
-      ? []
-      : argLists.map(({ server }) => ({ currentTerm: { [`S${server as ServerId}`]: term } }))),
-    ...voters.map((voter) => ({ votedFor: { [`S${voter}`]: others['server'] } })),
-  ];
-  return { steps, checks, cast: steps.reduce((before, next) => castAfter(before, next, names), cast) };
+  const after = steps.reduce((before, next) => castAfter(before, next, names), cast);
+  return {
+    steps,
+    checks: argLists.flatMap((args) =>
+      statedResults({ term, result, voters: members.length > 0 ? [] : others['voters'] }, args, cast),
+    ),
+    cast: isolated ? { ...after, links: withIsolated(after.links, isolated) } : after,
+  };
+}
+
+/** The checks of what a line says about the result of its step, whose arguments are `args`. */
+function statedResults({ term, result, voters = [] }: Values, args: Values, { names }: Cast): readonly FileExpect[] {
+  const { server, target, key, value } = args;
+  const subject = `S${(server ?? target) as ServerId}`;
+  const checks: FileExpect[] = [];
+  if (term !== undefined) checks.push({ currentTerm: { [subject]: term } });
+  for (const voter of voters as readonly ServerId[]) checks.push({ votedFor: { [`S${voter}`]: server } });
+  // The only server of a cluster wins its election immediately.
+  if (result === 'candidate' && names.length > 1) checks.push({ role: { [subject]: 'candidate' } });
+  if (result === 'appended') checks.push({ role: { [subject]: 'leader' } });
+  if (result === 'appended' && value !== undefined)
+    checks.push({ hasEntry: { [subject]: { [`${key as string}=${value as string}`]: true } } });
+  return checks;
 }
 
 const byNumber = (a: string, b: string): number => a.length - b.length || Number(a > b) - Number(a < b);
@@ -171,23 +205,14 @@ const idOf = (server: ServerRef, names: ServerNames, knownCount: number): Server
       ) + 1;
 
 /** The simulator puts the unlisted servers on a further side, which the author may not expect. */
-function toPartition(typed: Sides | undefined, { names }: Cast): LineStep | string {
+function toPartition(typed: Sides | undefined, { names }: Cast): readonly LineStep[] | string {
   if (typed === undefined) return 'A partition needs its sides.';
   const { sides, hasRest } = typed;
   const unlisted = names.flatMap((_, i) => (sides.flat().includes(i + 1) ? [] : i + 1));
   const isClear = hasRest || (sides.length === 1 ? unlisted.length > names.length / 2 : unlisted.length === 0);
-  if (isClear) return { name: 'partition', args: { sides } };
+  if (isClear) return [{ name: 'partition', args: { sides } }];
   const listed = sides.map((side) => namesText(names, side)).join(' from ');
   if (unlisted.length === 0)
     return `All servers are on one side. Put “from” between the sides, as in “partition ${names[0]} from the rest”.`;
   return `The line doesn’t say where ${namesText(names, unlisted)} ${plural(unlisted.length, 'is', 'are')}. Name every server, or write “partition ${listed} from the rest”.`;
-}
-
-function toReconnection(server: ServerId, { names, isolated }: Cast): LineStep | string {
-  const name = names[server - 1]!;
-  if (isolated === null)
-    return `“reconnect” only undoes “isolate”. Write “heal” for all links, or name one, as in “heal between ${name} and ${names[server % names.length]}”.`;
-  if (!isolated.includes(server)) return `${name} is not isolated. After a crash, write “restart ${name}”.`;
-  const sides = isolated.flatMap((other) => (other === server ? [] : [[other]]));
-  return sides.length === 0 ? { name: 'healAll', args: {} } : { name: 'partition', args: { sides } };
 }

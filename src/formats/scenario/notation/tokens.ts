@@ -5,6 +5,7 @@ export interface Token {
   readonly text: string;
   /** The spelling by which it is compared. It is '' for quoted text, which is never a keyword. */
   readonly word: string;
+  readonly followsComma?: boolean;
 }
 
 export interface SplitLine {
@@ -53,11 +54,12 @@ export const spellingOf = (text: string): string =>
 /** Leaves out commas, backticks, a final period and "the". */
 export function tokenize(code: string): readonly Token[] {
   const visible = code.replaceAll(/\p{Cf}/gu, '').replace(/(?<!\.)[.;。]\s*$/, '');
-  const tokens = Array.from(visible.matchAll(TOKEN), ({ 0: text, groups }): Token => {
+  const tokens = Array.from(visible.matchAll(TOKEN), ({ 0: text, index, groups }): Token => {
     if (groups!['quoted'] !== undefined) return { text: unquote(text), word: '' };
     return {
       text,
       word: Object.hasOwn(SYMBOLS, text) ? SYMBOLS[text]! : spellingOf(text),
+      followsComma: /[,，、]/.test(visible.slice(0, index).trimEnd().slice(-1)),
     };
   });
   return tokens.filter(({ word }, i) => word !== 'the' || tokens[i - 1]?.word === '=');

@@ -1,0 +1,71 @@
+import { expect, test } from 'vitest';
+import { problemsOf, scenarioOf } from './testing/stories.ts';
+
+const story = (servers: string, line: string) => `servers: ${servers}\n${line}`;
+
+test.each([
+  ['3', 'add a replica', 'a'],
+  ['A B C', 'add a replica', 'a'],
+  ['3', 'Add A Peer', 'A'],
+  ['3', 'add a node D', 'a'],
+  ['ann bob', 'add a spare', 'a'],
+  ['3', 'add two peers', 'two'],
+  ['3', 'add 2', '2'],
+  ['3', 'add hosts', 'hosts'],
+  ['3', 'add another', 'another'],
+  ['3', 'add fresh machine', 'machine'],
+  ['A B C', 'add witness D', 'witness'],
+  ['A B C', 'add D quickly', 'quickly'],
+  ['A B C', 'add D and replicate', 'replicate'],
+  ['A B C', 'add D, then wait', 'then'],
+  ['A B C', 'A adds a member', 'a'],
+  ['A B C', 'replace C with another', 'another'],
+  ['A B C', 'change voters to A and B only', 'only'],
+  ['A B C', 'change voters to A B D jointly', 'jointly'],
+  ['ann bob cy', 'change voters to ann and bob only', 'only'],
+])('with the servers %s, “%s” is rejected for its word “%s”', (servers, line, word) =>
+  expect(problemsOf(story(servers, line))).toEqual([expect.stringContaining(`2: “${word}” doesn’t look like a new`)]),
+);
+
+test.each([
+  ['3', 'add a server', undefined],
+  ['3', 'add a server as learner', undefined],
+  ['3', 'add 4', undefined],
+  ['X Y', 'add a b', 'X Y a b'],
+  ['X Y', 'add a as learner', 'X Y a'],
+  ['X Y', 'add a and dave', 'X Y a dave'],
+  ['A B', 'add dave', 'A B dave'],
+  ['A B', 'add node dave', 'A B dave'],
+  ['A B', 'add dave erin', 'A B dave erin'],
+  ['A B', 'add D, witness', 'A B D witness'],
+  ['A B', 'change voters to A, B and witness', 'A B witness'],
+  ['A B', 'change voters to A B Dave', 'A B Dave'],
+  ['ann bob', 'change voters to ann bob cy', 'ann bob cy'],
+  ['primary backup', 'add replica', 'primary backup replica'],
+  ['one two', 'add four', 'one two four'],
+  ['5 6', 'add 1', '5 6 1'],
+  ['0 1 2', '', '0 1 2'],
+  ['one two six', '', 'one two six'],
+  ['A B replica', '', 'A B replica'],
+  ['write read spare', '', 'write read spare'],
+])('with the servers %s, “%s” gives the names %s', (servers, line, names) =>
+  expect(scenarioOf(story(servers, line)).serverNames?.join(' ')).toBe(names),
+);
+
+test.each([
+  ['5 peers', '“servers: 5”'],
+  ['five replicas', '“servers: 5”'],
+  ['3 (A, B, C)', '“servers: 3”'],
+  ['A B C (3)', '“servers: 3”'],
+  ['peers A B C', '“peers” doesn’t look like'],
+  ['A, B and C only', '“only” doesn’t look like'],
+])('“servers: %s” is rejected', (servers, problem) =>
+  expect(problemsOf(story(servers, 'run'))).toEqual([expect.stringContaining(problem)]),
+);
+
+test('an ending doesn’t have the servers that an earlier ending added', () => {
+  const start = 'servers: A B C\nelect A\nending\nadd D\nending\n';
+  expect(problemsOf(`${start}crash D`)).toEqual([expect.stringMatching(/^6: There is no server “D”/)]);
+  expect(problemsOf(`${start}add D\ncrash D`)).toEqual([]);
+  expect(problemsOf(`${start}add E`)).toEqual([expect.stringMatching(/^6: An earlier ending calls this new server D/)]);
+});
