@@ -3,6 +3,7 @@ import { impossibleStartWarning } from '../../narration/safety/impossible-logs.t
 import { matchesCheckName } from '../../formats/scenario/check-names.ts';
 import { versionNotice } from '../../formats/scenario/file/version.ts';
 import { isNotation } from '../../formats/scenario/notation/detect.ts';
+import type { ScenarioRunOptions } from '../../formats/scenario/runner/run-state.ts';
 import { runScenarioWithHistory, type ScenarioFailure, type Scenario } from '../../formats/scenario/index.ts';
 import type { LinkPosition } from '../../formats/link/types.ts';
 import { advanceToMoment, createHistory, forkHistory, type History, type Moment } from '../../history/index.ts';
@@ -25,13 +26,15 @@ export interface PlayedInput {
   readonly history: History;
   /** Failed steps, failed expectations and unexpected safety violations. */
   readonly failures: readonly ScenarioFailure[];
+  /** Warnings about expectations that hold. Only `findCaveat` finds them. */
+  readonly caveats?: readonly ScenarioFailure[];
   /** A warning about the input, such as a different simulator version. '' if there is none. */
   readonly notice: string;
   /** Whether a link has stopped a scenario before its end, so that its later expectations don't count. */
   readonly hasStoppedBeforeScenarioEnd: boolean;
 }
 
-export interface PlayOverrides {
+export interface PlayOverrides extends Pick<ScenarioRunOptions, 'findCaveat'> {
   readonly seed?: number | undefined;
   /** Replaces the initial protocol options: these are turned on, and all others are turned off. */
   readonly enabledOptions?: readonly OptionId[] | undefined;
@@ -63,12 +66,12 @@ export function playInput(source: ReplayInput, overrides: PlayOverrides = {}): P
       ? playScenario({ ...source.scenario, initialRun: run }, source.position, overrides)
       : playRun(source, run, overrides);
   if (until !== undefined) playUntil(playResult.history, { events: Infinity, now: until }, overrides);
-  const { failures, history, notice, hasStoppedBeforeScenarioEnd } = playResult;
+  const { failures, history, notice } = playResult;
   const expectations = assignment ?? (source.kind === 'scenario' ? source.scenario : undefined);
   const warning = impossibleStartWarning(run);
   const suggestsCheck = source.kind === 'scenario' && assignment === undefined && isNotation(source.text);
   return {
-    history,
+    ...playResult,
     failures: [
       ...failures,
       ...unexpectedViolations(history, expectations).map((violation) => violationFailure(violation, suggestsCheck)),
@@ -76,17 +79,17 @@ export function playInput(source: ReplayInput, overrides: PlayOverrides = {}): P
     notice: [versionNotice(initialRun.simulatorVersion), warning && `Warning: ${warning}`, notice]
       .filter(Boolean)
       .join(' '),
-    hasStoppedBeforeScenarioEnd,
   };
 }
 
 function playScenario(scenario: Scenario, position: LinkPosition | undefined, overrides: PlayOverrides): PlayedInput {
-  const { until, maxEvents, shouldStop: isOutOfTime = () => false } = overrides;
-  const { result, history } = runScenarioWithHistory(
-    scenario,
-    maxEvents === undefined ? { isOutOfTime } : { maxEvents, isOutOfTime },
-  );
-  const playedToEnd = { history, failures: result.failures, notice: '', hasStoppedBeforeScenarioEnd: false };
+  const { until, maxEvents, findCaveat, shouldStop: isOutOfTime = () => false } = overrides;
+  const { result, history, caveats } = runScenarioWithHistory(scenario, {
+    isOutOfTime,
+    ...(maxEvents !== undefined && { maxEvents }),
+    ...(findCaveat && { findCaveat }),
+  });
+  const playedToEnd = { history, failures: result.failures, caveats, notice: '', hasStoppedBeforeScenarioEnd: false };
   if (position === undefined) return playedToEnd;
   const { end } = history;
   // With a manual clock, time doesn't pass by itself, so a link to a time after the scenario's end stops at that end.

@@ -1,6 +1,8 @@
 /** `check`: runs scenarios and checks them against their expectations. */
+import { findCaveat } from '../../../formats/scenario/notation/caveats.ts';
+import { isNotation } from '../../../formats/scenario/notation/detect.ts';
 import type { ReplayInput } from '../../../grading/replay/input.ts';
-import { playInput } from '../../../grading/replay/playback.ts';
+import { type PlayedInput, playInput } from '../../../grading/replay/playback.ts';
 import { inputsOfEndings, mergeFailures } from '../../endings.ts';
 import { EXIT_CODES } from '../../exit-codes.ts';
 import { readSourceToEndOfRecording } from '../../input.ts';
@@ -9,7 +11,7 @@ import { expandFolder, readDocument } from '../../stories.ts';
 import type { Terminal } from '../../terminal.ts';
 import { gradeCommand } from './grade.ts';
 import { checkExportOptions, EXPORT_OPTIONS } from './grades-file.ts';
-import { printRunResult, printUnreadable } from './run-result.ts';
+import { formatFailure, printRunResult, printUnreadable } from './run-result.ts';
 
 export const checkHelp = `Check scenarios against their expectations, or grade homework.
 
@@ -114,9 +116,24 @@ async function checkSource(name: string, terminal: Terminal): Promise<number> {
   return Math.max(...exitCodes);
 }
 
-/** Prints one result for each ending, or the failures of all of them together. */
+/** Prints the result, and then the caveats of a story's checks. */
 function checkEndings(name: string, label: string, whole: ReplayInput, terminal: Terminal): number {
-  const endings = inputsOfEndings(whole).map((input) => ({ ...playInput(input), input }));
+  const story = whole.kind === 'scenario' && isNotation(whole.text) ? whole.text : '';
+  const endings = inputsOfEndings(whole).map((input) => ({ ...playInput(input, story ? { findCaveat } : {}), input }));
+  const exitCode = printEndings(name, label, endings, terminal);
+  const caveats = mergeFailures(endings.map((ending) => ending.caveats ?? []));
+  for (const line of new Set(caveats.map((caveat) => formatFailure(name, story, caveat))))
+    terminal.err(`Note: ${line}`);
+  return exitCode;
+}
+
+/** Prints one result for each ending, or the failures of all of them together. */
+function printEndings(
+  name: string,
+  label: string,
+  endings: readonly (PlayedInput & { readonly input: ReplayInput })[],
+  terminal: Terminal,
+): number {
   const failures = mergeFailures(endings.map((ending) => ending.failures));
   const homeworkFailures = null;
   if (failures.length > 0 || endings.length === 1)

@@ -86,11 +86,12 @@ describe('waits', () => {
 
   test('"when" stops waiting at the event that makes the condition true', () => {
     const untilElected = { when: { condition: 'leaderElected', within: 2000 } };
-    const { result, history } = runSteps(AUTO_CLUSTER, [{ ...untilElected, ...CRASH }]);
+    const played = runSteps(AUTO_CLUSTER, [{ ...untilElected, ...CRASH }]);
+    const { result, history } = played;
     const crashCommand = result.run.commands[0]!;
     expect(history.world.nodes.some(({ server }) => server.volatile.role.name === 'leader')).toBe(true);
     expect(history.world.events).toBe(result.end.events);
-    expect(events({ result, history }).at(-2)!.at).toBe(crashCommand.at);
+    expect(events(played).at(-2)!.at).toBe(crashCommand.at);
   });
 
   test('"when" can match the event of the previous action, but not an event that an earlier wait matched', () => {

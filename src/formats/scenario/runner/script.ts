@@ -34,6 +34,8 @@ export interface ScenarioWithHistory {
   readonly result: ScenarioResult;
   /** Positioned at the end of the run. */
   readonly history: History;
+  /** Warnings about expectations that hold, each with its place. Empty without the option `findCaveat`. */
+  readonly caveats: readonly ScenarioFailure[];
 }
 
 /** Returns '' on success, and otherwise the reason for the failure. */
@@ -43,7 +45,7 @@ type ActionRunner = (state: ScenarioRunState, action: StepAction) => string;
 export function runScript(
   scenario: Scenario,
   runAction: ActionRunner,
-  options: ScenarioRunOptions,
+  { findCaveat, ...options }: ScenarioRunOptions,
 ): ScenarioWithHistory {
   const state = createRunState(scenario, options);
   const { history } = state;
@@ -51,16 +53,22 @@ export function runScript(
   const marks: NonNullable<ScenarioResult['panels']>['marks'][number][] = [];
   const markers: Record<string, Moment> = {};
   const failures: ScenarioFailure[] = [];
-  const reportIfProblem = (step: number, problem: string, subpath: ScenarioFailure['path'] = []) => {
+  const caveats: ScenarioFailure[] = [];
+  const reportIfProblem = (step: number, problem: string, subpath: ScenarioFailure['path'] = [], list = failures) => {
     if (problem === NO_PROBLEM) return;
     const path = step === END_OF_SCENARIO ? subpath : [...pathOfStep(scenario, step), ...subpath];
-    failures.push({ step, path, problem: failurePrefix(step) + problem, event: history.world.events - 1 });
+    list.push({ step, path, problem: failurePrefix(step) + problem, event: history.world.events - 1 });
   };
   const checkExpectations = (step: number, expectations: readonly ScenarioExpectation[]) => {
     // Expectations that rely on a skipped step would only repeat its failure.
     for (const { name, value } of state.skipsSteps ? [] : expectations) {
       for (const [key, part] of splitByKey(value)) {
-        reportIfProblem(step, checkExpectation(history, { name, value: part }), ['expect', name, ...key]);
+        const expectation = { name, value: part };
+        const subpath = ['expect', name, ...key];
+        const problem = checkExpectation(history, expectation);
+        reportIfProblem(step, problem, subpath);
+        if (problem === NO_PROBLEM && findCaveat)
+          reportIfProblem(step, findCaveat(history, expectation, scenario), subpath, caveats);
       }
     }
   };
@@ -103,6 +111,7 @@ export function runScript(
   return {
     result: { run: history.end.run, end: endMoment(history), ...names, story, ...panels, markers, failures },
     history,
+    caveats,
   };
 }
 
