@@ -23,8 +23,12 @@ const SUCCESSORS: ByRevision = {
     'several-copies/server-failures': ['network-failures'],
     'several-copies/service-goes-on': ['network-failures'],
     'a-majority/two-survived': [],
+    'one-leader-per-term/candidates': [],
     'one-leader-per-term/split-vote': ['random-timeouts'],
     'figure-8-rule/b': ['rule-on'],
+    'safety-and-liveness/two-guarantees': [],
+    'safety-and-liveness/timing-requirement': [],
+    'lost-promises/two-values': [],
   },
 };
 

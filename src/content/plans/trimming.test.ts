@@ -105,25 +105,80 @@ test('a copy of Class 1 from f075d518 still fits its class, and states Log Match
 
 test.each([
   ['several-copies', 'service-goes-on', 'network-failures'],
-  ['one-leader-per-term', 'candidates', 'followers'],
+  ['one-leader-per-term', 'candidates', 'random-timeouts'],
   ['one-leader-per-term', 'split-vote', 'random-timeouts'],
   ['figure-8-rule', 'b', 'rule-on'],
-  ['lost-promises', 'two-values', 'vote-lost'],
+  ['safety-and-liveness', 'two-guarantees', 'split-vote'],
+  ['safety-and-liveness', 'timing-requirement', 'split-vote'],
+  ['lost-promises', 'two-values', 'summary'],
 ])('a plan of version 1.1 that kept only %s/%s shows only %s', (id, kept, shown) =>
   expect(shownIds({ ...keeping(id, 3, kept), revision: 3 })).toEqual([shown]),
 );
 
-test.each(['one-class', 'two-classes'])('a copy of %s from version 1.1 still fits, and lacks no concept', (planId) => {
-  const { lessonIds, skippedSteps, classMinutes } = LESSON_PLANS.find(({ id }) => id === planId)!;
-  const releasedSkips: Record<string, readonly string[]> = {
-    ...skippedSteps,
-    'one-leader-per-term': ['followers', 'no-winner', 'leader-crashes'],
-    'safety-and-liveness': ['which-setting'],
-  };
-  const lessons = lessonIds.map((id) => {
-    const item = { kind: 'lesson', id, skippedSteps: releasedSkips[id] ?? [], revision: 3 } as const;
-    return trimLesson(findLesson(id)!, currentSkippedSteps(findLesson(id)!, item));
+test.each([
+  [
+    'one-leader-per-term',
+    ['followers', 's3-is-asked-twice', 'no-winner'],
+    ['random-timeouts', 'who-leads', 'all-follow', 'leader-crashes', 'new-votes'],
+  ],
+  ['safety-and-liveness', ['slow-network', 'which-setting'], ['split-vote', 'which-is-which']],
+  ['lost-promises', ['vote-lost', 'entry-lost'], ['what-is-removed', 'summary', 'volatile-state']],
+  ['safety-and-liveness', ['split-vote'], ['slow-network', 'which-setting', 'which-is-which']],
+  ['safety-and-liveness', ['two-guarantees', 'which-setting'], ['split-vote', 'slow-network', 'which-is-which']],
+])('a plan of version 1.1 that trims %s by %j shows %j', (id, skippedSteps, shown) =>
+  expect(shownIds({ kind: 'lesson', id, skippedSteps, revision: 3 })).toEqual(shown),
+);
+
+/** By revision, the tasks that it made by merging slides and questions. An earlier plan can't have skipped them as tasks. */
+const TASKS_FROM_MERGED_STEPS: Readonly<Record<number, readonly string[]>> = {
+  2: ['down', 'one-is-lost', 'three-down', 'first-timeout', 'wrong-ones', 'vote-lost', 'entry-lost'],
+  3: ['elect-two-leaders', 'lose-the-suffix', 'execute-twice', 'block-the-write', 'trade-leadership'],
+};
+
+const RELEASED_STEPS = LESSONS.flatMap((lesson) =>
+  Array.from({ length: CONTENT_REVISION }, (_, i) => i + 1).flatMap((revision) =>
+    releasedStepIds(lesson.id, revision).map((id) => ({ lesson, revision, id })),
+  ),
+);
+
+test('a skipped task of any revision stays skipped, although all other steps are kept', () => {
+  const returned = RELEASED_STEPS.filter(({ lesson, revision, id }) => {
+    const shown = shownIds({ kind: 'lesson', id: lesson.id, skippedSteps: [id], revision });
+    const laterTasks = Object.entries(TASKS_FROM_MERGED_STEPS).flatMap(([made, ids]) =>
+      revision < Number(made) ? ids : [],
+    );
+    return findSuccessors(lesson, id, revision)
+      .map((index) => lesson.steps[index]!)
+      .some((step) => step.task && !laterTasks.includes(step.id) && shown.includes(step.id));
   });
-  expect(totalTime(lessons.map(teachingTimeOf)).minutes).toBeLessThan(classMinutes);
-  expect(findMissingConcepts(lessons).flat()).toEqual([]);
+  expect(returned.map(({ lesson, revision, id }) => `${lesson.id}/${id} of revision ${revision}`)).toEqual([]);
 });
+
+test('an item that keeps one step of any revision still has a step', () => {
+  const emptied = RELEASED_STEPS.filter(({ lesson, revision, id }) => {
+    const item = { ...keeping(lesson.id, revision, id), revision };
+    return currentSkippedSteps(lesson, item).length === lesson.steps.length;
+  });
+  expect(emptied.map(({ lesson, revision, id }) => `${lesson.id}/${id} of revision ${revision}`)).toEqual([]);
+});
+
+test.each(['one-class', 'two-classes'])(
+  'a copy of %s from version 1.1 still fits, and lacks only what its skipped task introduces',
+  (planId) => {
+    const { lessonIds, skippedSteps, classMinutes } = LESSON_PLANS.find(({ id }) => id === planId)!;
+    const releasedSkips: Record<string, readonly string[]> = {
+      ...skippedSteps,
+      'one-leader-per-term': ['followers', 'no-winner', 'leader-crashes'],
+      'safety-and-liveness': ['which-setting'],
+    };
+    const lessons = lessonIds.map((id) => {
+      const item = { kind: 'lesson', id, skippedSteps: releasedSkips[id] ?? [], revision: 3 } as const;
+      return trimLesson(findLesson(id)!, currentSkippedSteps(findLesson(id)!, item));
+    });
+    expect(totalTime(lessons.map(teachingTimeOf)).minutes).toBeLessThan(classMinutes);
+    const { introduces } = findLesson('one-leader-per-term')!.steps.find(({ id }) => id === 'followers')!.slide!;
+    const missingConcepts = findMissingConcepts(lessons).flatMap((list) => list.map(({ concept }) => concept));
+    expect(lessons.flatMap(({ steps }) => steps.map(({ id }) => id))).not.toContain('followers');
+    expect(missingConcepts.filter((concept) => !introduces!.includes(concept))).toEqual([]);
+  },
+);

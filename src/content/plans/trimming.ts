@@ -3,6 +3,7 @@ import type { TrimmableItem } from '../../formats/plan/types.ts';
 import { runNameOfStep } from '../lessons/player.ts';
 import { CONTENT_REVISION, findSuccessors, releasedStepIds } from '../lessons/released-steps.ts';
 import { slidesOf } from '../lessons/slides.ts';
+import { findStepIndex } from '../lessons/step-ids.ts';
 import type { Lesson, LessonStep } from '../lessons/types.ts';
 
 /**
@@ -23,10 +24,20 @@ export function currentSkippedSteps(lesson: Lesson, item: TrimmableItem): readon
   if (item.kind !== 'lesson' || skippedSteps.length === 0) return skippedSteps;
   const revision = item.revision ?? inferRevision(lesson.id, skippedSteps, item.includesNewSteps ? 2 : 1);
   if (revision >= CONTENT_REVISION) return skippedSteps;
-  const keptIndexes = releasedStepIds(lesson.id, revision)
-    .filter((id) => !skippedSteps.includes(id))
-    .flatMap((id) => findSuccessors(lesson, id, revision));
+  const keptIds = releasedStepIds(lesson.id, revision).filter((id) => !skippedSteps.includes(id));
+  const successors = keptIds.flatMap((id) => findSuccessors(lesson, id, revision));
+  // An item without any step couldn't be presented.
+  const keptIndexes = successors.length > 0 ? successors : keptIds.flatMap((id) => findNearestSlide(lesson, id));
   return lesson.steps.filter((_, i) => !keptIndexes.includes(i)).map(({ id }) => id);
+}
+
+/** Returns the index of the step without a task or a question that is nearest to a removed step, if there is one. */
+function findNearestSlide(lesson: Lesson, removedId: string): readonly number[] {
+  const position = findStepIndex(lesson, removedId);
+  return lesson.steps
+    .flatMap(({ task, question }, i) => (task || question || needsPreviousStep(lesson, i) ? [] : i))
+    .sort((a, b) => Math.abs(a - position) - Math.abs(b - position))
+    .slice(0, 1);
 }
 
 /** Returns the first revision, from `earliest` on, that has all of these steps, or else the current one. */
