@@ -15,7 +15,7 @@ import { type StoredRun, toStoredRun } from '../run/stored-run.ts';
 import { createSliceEvent, type SliceStore } from '../slice.ts';
 import { storeText } from '../text.ts';
 import type { ViewState } from '../view/state.ts';
-import { selectShowsSteps } from '../view/step-mode.ts';
+import { selectShowsSteps, STEPS_VIEW } from '../view/step-mode.ts';
 import type { PreviousRun } from './previous-run.ts';
 import type { RunSerializer } from './run-serializer.ts';
 import type { LifecycleState } from './state.ts';
@@ -82,7 +82,7 @@ export function createRuns({
     player.pause();
     if (!isEdit) replaceEvent.emit();
     // The mode decides which views the first screen downloads, and the user may switch it while the page loads.
-    if (isFirstRun && isStepByStep) setState({ isStepByStep });
+    if (isFirstRun && isStepByStep) setState(showsText ? STEPS_VIEW : { isStepByStep });
     openedRun = storedRun;
     // The run is replayed by this version of the simulator, so warn if it came from another version.
     const notice = versionNotice(storedRun.run.simulatorVersion);
@@ -92,7 +92,11 @@ export function createRuns({
       openedRun = previousOpenedRun;
       return problem;
     }
-    setState({ ...VIEW_OF_NEW_RUN, ...(!isEdit && { showsText }), ...(!isFirstRun && { isStepByStep }) });
+    setState({
+      ...VIEW_OF_NEW_RUN,
+      ...(!isEdit && { showsText }),
+      ...(!isFirstRun && (showsText && !isEdit ? STEPS_VIEW : { isStepByStep })),
+    });
     notices.dismissAll(({ topic }) => topic === 'startingLogs');
     if (notice !== '') notices.show('info', notice);
     const { reducedMotion, embedded } = getState();

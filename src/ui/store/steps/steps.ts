@@ -19,7 +19,7 @@ import type { UncaptionedPanel } from '../../../figures/story/uncaptioned-panels
 import type { SliceStore } from '../slice.ts';
 import type { State } from '../state.ts';
 import { storeText } from '../text.ts';
-import { selectShowsSteps } from '../view/step-mode.ts';
+import { selectShowsSteps, STEPS_VIEW } from '../view/step-mode.ts';
 import { type ListedRun, liveNotesOf, withCaptionsMoved } from './captions.ts';
 import type { StartChanges } from './start-options.ts';
 
@@ -187,7 +187,7 @@ export function createSteps({
       const { isManualClock, reducedMotion } = getState();
       playback.pause();
       setState({ isStepByStep, isPanelOverSteps: false, pointerTool: 'select', partitionSide: [] });
-      if (isStepByStep) setState({ historyView: 'timeline', viewpointServer: 0, selection: { kind: 'none' } });
+      if (isStepByStep) setState({ ...STEPS_VIEW, selection: { kind: 'none' } });
       else if (!isManualClock && !reducedMotion) playback.play();
     },
     /** Opens an empty cluster. As in the paper's figures, a new leader appends no entry of its own. */
@@ -195,7 +195,7 @@ export function createSteps({
       const run = defaultRun(environment.randomSeed());
       const start = { ...run, options: { ...run.options, noop: false }, clock: 'manual' } as const;
       await runs.switchToPrebuiltRun({ ...toStoredRun(start), events: run.options.servers });
-      setState({ page: 'run' });
+      setState({ ...STEPS_VIEW, page: 'run' });
     },
     /** Plays the steps again from a changed start. Resolves with '', or with the reason why nothing changed. */
     changeStart: (changes: StartChanges): Promise<string> => queueStartChange(changes),

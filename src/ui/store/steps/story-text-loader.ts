@@ -2,6 +2,7 @@
 import { loadWhenAvailable } from '../../kit/downloads/missing-parts.ts';
 import type { SavedScenario } from '../storage/saved-scenarios.ts';
 import type { State } from '../state.ts';
+import { STEPS_VIEW } from '../view/step-mode.ts';
 import type { StoryText, StoryTextDependencies } from './story-text.ts';
 
 export function createStoryTextLoader(dependencies: StoryTextDependencies) {
@@ -18,8 +19,7 @@ export function createStoryTextLoader(dependencies: StoryTextDependencies) {
   return {
     load,
     actions: {
-      showText: (showsText: boolean): void =>
-        store.setState({ showsText, isStepByStep: true, isNotesEditorOpen: false }),
+      showText: (showsText: boolean): void => store.setState({ ...STEPS_VIEW, showsText, isNotesEditorOpen: false }),
       /** Opens any text, readable or not, in the Text tab. Without a text, opens a short story to start from. */
       openStoryText: async (text?: string, savedAs?: SavedScenario): Promise<void> =>
         (await load()).open(text, savedAs),

@@ -1,6 +1,13 @@
 import { NO_SERVER } from '../../geometry/server-ids.ts';
 import type { ViewState } from './state.ts';
 
+/** Closes the views of the run that would take the place of Step by step. */
+export const STEPS_VIEW = {
+  isStepByStep: true,
+  historyView: 'timeline',
+  viewpointServer: NO_SERVER,
+} as const satisfies Partial<ViewState>;
+
 /** Whether Step by step is on the screen. Any other view of the run takes its place until that view is closed. */
 export const selectShowsSteps = (state: ViewState & { readonly lesson?: unknown }): boolean =>
   state.isStepByStep &&
