@@ -17,6 +17,7 @@ import {
   type MessagePattern,
 } from '../../focus.ts';
 import { STORY_LIMITS } from '../../scenario/file/limits.ts';
+import { withStorableTexts } from '../../scenario/file/storable-text.ts';
 import type { SlideFields } from '../../scenario/slide-fields.ts';
 import { linkMessages } from '../messages.ts';
 import type { SharedRun } from '../types.ts';
@@ -31,7 +32,7 @@ type Story = NonNullable<SharedRun['story']>;
 /** Returns one object for each step, or `NO_SLIDES` if no step has a headline or a focus. */
 export function encodeSlides(story: Story): unknown {
   if (typeof story === 'string' || !story.some(({ headline, focus }) => headline ?? focus)) return NO_SLIDES;
-  return story.map(({ headline, focus }) => ({ headline, focus }));
+  return story.map(withStorableTexts).map(({ headline, focus }) => ({ headline, focus }));
 }
 
 /** Adds the headlines and focuses to the steps. Throws `InvalidLinkError`. */
@@ -39,7 +40,7 @@ export function withDecodedSlides(story: Story, raw: unknown): Story {
   if (raw === NO_SLIDES) return story;
   if (typeof story === 'string' || !isList(raw) || !raw.every(isSlide))
     throw new InvalidLinkError(linkMessages.invalidRun);
-  return story.map((step, i) => ({ ...step, ...(raw[i] as SlideFields) }));
+  return story.map((step, i) => withStorableTexts({ ...step, ...(raw[i] as SlideFields) }));
 }
 
 type Check = (value: unknown) => boolean;

@@ -4,6 +4,7 @@
  */
 import { OWN_STEP } from '../../scenario/deciding-step.ts';
 import { STORY_LIMITS } from '../../scenario/file/limits.ts';
+import { withStorableTexts } from '../../scenario/file/storable-text.ts';
 import type { ScenarioAnswer } from '../../scenario/types.ts';
 import { type Moment, parseMoment } from '../../../history/index.ts';
 import { InvalidLinkError } from './errors.ts';
@@ -31,7 +32,7 @@ const UNTIL_VALUES = ['', 'end', OWN_STEP];
 export function encodeStory(story: Story): unknown {
   // A string is the name of a library scenario, whose notes and questions need not be stored.
   if (typeof story === 'string') return story;
-  return story.map(({ moment, note, question }, i) => {
+  return story.map(withStorableTexts).map(({ moment, note, question }, i) => {
     const previousMoment = story[i - 1]?.moment ?? RUN_START;
     const offsets = [moment.events - previousMoment.events, moment.now - previousMoment.now];
     if (question === null) return [...offsets, note];
@@ -54,7 +55,8 @@ export function decodeStory(raw: unknown): Story {
   if (!isList(raw)) throw new InvalidLinkError(linkMessages.invalidRun);
   if (raw.length > MAX_NOTES) throw new InvalidLinkError(linkMessages.tooManyNotes(MAX_NOTES));
   const steps: SharedStep[] = [];
-  for (const step of raw) steps.push(decodeStep(step, steps.at(-1)?.moment ?? RUN_START));
+  // A text that a file couldn't have is repaired, because the link's run is still useful.
+  for (const step of raw) steps.push(withStorableTexts(decodeStep(step, steps.at(-1)?.moment ?? RUN_START)));
   if (steps.flatMap(textsOf).join('').length > MAX_TOTAL_TEXT_LENGTH)
     throw new InvalidLinkError(linkMessages.tooMuchText(MAX_TOTAL_TEXT_LENGTH));
   return steps;
@@ -66,7 +68,7 @@ const textsOf = ({ note, question }: SharedStep): readonly string[] =>
 function decodeStep(raw: unknown, previousMoment: Moment): SharedStep {
   if (!isList(raw)) throw new InvalidLinkError(linkMessages.invalidRun);
   const [events, time, rawNote, questionText, until, ...answers] = raw;
-  const note = readText(rawNote, STORY_LIMITS.note);
+  const note = requireText(rawNote);
   const moment = parseMoment({
     events: previousMoment.events + requireInteger(events),
     now: previousMoment.now + requireInteger(time),
@@ -77,7 +79,7 @@ function decodeStep(raw: unknown, previousMoment: Moment): SharedStep {
   if (answers.length > STORY_LIMITS.answerCount)
     throw new InvalidLinkError(linkMessages.tooManyAnswers(STORY_LIMITS.answerCount));
   const question = {
-    text: readText(questionText, STORY_LIMITS.question),
+    text: requireText(questionText),
     answers: answers.map(decodeAnswer),
     until: UNTIL_VALUES.find((_, position) => position === until) ?? '',
   } as const;
@@ -87,15 +89,13 @@ function decodeStep(raw: unknown, previousMoment: Moment): SharedStep {
 function decodeAnswer(raw: unknown): ScenarioAnswer {
   const [answer, isRight, explanation] = isList(raw) ? raw : [raw, 0, ''];
   return {
-    text: readText(answer, STORY_LIMITS.answer),
+    text: requireText(answer),
     right: isRight === 1,
-    because: readText(explanation, STORY_LIMITS.explanation),
+    because: requireText(explanation),
   };
 }
 
-/** Shortens a text that a file couldn't have, because the link's run is still useful. */
-function readText(value: unknown, maxLength: number): string {
+function requireText(value: unknown): string {
   if (typeof value !== 'string') throw new InvalidLinkError(linkMessages.textExpected);
-  // The cut must not leave half of a surrogate pair.
-  return value.length <= maxLength ? value : `${value.slice(0, maxLength - 1).replace(/\p{Cs}$/u, '')}…`;
+  return value;
 }

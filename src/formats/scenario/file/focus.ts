@@ -156,3 +156,11 @@ export function writeFocus(focus: Focus): unknown {
     return id === CLIENT ? 'client' : serverName(id as number);
   });
 }
+
+/** Whether a file accepts the focus at a step after which the cluster has this many servers. */
+export function isStorableFocus(focus: Focus, serverCount: number): boolean {
+  const parsed = v.safeParse(focusSchema, writeFocus(focus));
+  const problems: string[] = [];
+  if (parsed.success) readFocus(parsed.output, serverCount, [], (_, problem) => problems.push(problem));
+  return parsed.success && problems.length === 0;
+}

@@ -14,6 +14,11 @@ export interface RunPosition {
   readonly eventsAtTime: number;
 }
 
+export type RecordedNote = RunPosition &
+  Pick<ScenarioStep, 'note'> &
+  Partial<Pick<ScenarioStep, 'question'>> &
+  SlideFields;
+
 export interface ScenarioRecording {
   readonly run: Run;
   /** How far the run has been simulated. The scenario ends here. */
@@ -21,10 +26,7 @@ export interface ScenarioRecording {
   readonly title: string;
   readonly serverNames?: ServerNames | undefined;
   /** Notes and questions to show at given positions. */
-  readonly notes?: readonly (RunPosition &
-    Pick<ScenarioStep, 'note'> &
-    Partial<Pick<ScenarioStep, 'question'>> &
-    SlideFields)[];
+  readonly notes?: readonly RecordedNote[];
   readonly hasAutomaticPanels?: boolean;
   /** The ends of the steps that are marked or unmarked as panels. */
   readonly panelMarks?: readonly (RunPosition & { readonly isPanel: boolean })[];

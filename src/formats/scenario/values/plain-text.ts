@@ -15,6 +15,11 @@ export function toPlainText(text: string): string {
   });
 }
 
+/**
+ * Matches control characters and lone surrogates. Format characters are allowed, because they join emoji and letters.
+ */
+export const CONTROL_CHARACTER = /(?!\n)[\p{Cc}\p{Cs}]/u;
+
 /** Returns the character's Unicode notation, such as U+200B. */
 export const codePointLabel = (character: string): string =>
   `U+${character.codePointAt(0)!.toString(16).toUpperCase().padStart(4, '0')}`;

@@ -11,7 +11,7 @@ import type { Micros } from '../../../sim/index.ts';
 import { isRecord, valueForErrorMessage } from '../../../sim/util/validation.ts';
 import { formerName, alternateName, standardName } from '../../former-names.ts';
 import { unknownNameMessage } from './suggestions.ts';
-import { codePointLabel } from './plain-text.ts';
+import { codePointLabel, CONTROL_CHARACTER } from './plain-text.ts';
 
 export const MAX_DURATION_MS = MAX_RUN_TIME / 1000;
 /** An upper bound for indexes and counts in a file. */
@@ -101,11 +101,6 @@ function namesSchema(keywords: readonly string[]): v.GenericSchema {
   const formerNames = keywords.flatMap((keyword) => formerName(keyword) ?? []);
   return formerNames.length === 0 ? standardSchema : v.union([standardSchema, markDeprecated(v.picklist(formerNames))]);
 }
-
-/**
- * Matches control characters and lone surrogates. Format characters are allowed, because they join emoji and letters.
- */
-const CONTROL_CHARACTER = /(?!\n)[\p{Cc}\p{Cs}]/u;
 
 export function multilineTextSchema(label: string, max: number) {
   const schema = v.pipe(

@@ -13,6 +13,7 @@ import { DISABLED_RULE_IDS } from '../../../raft/disabled-rules/index.ts';
 import { CHECKS, OPTIONS, PRESETS, SETTINGS } from '../../../sim/index.ts';
 import { READ_MODE_IDS } from '../../../sim/settings/read-modes.ts';
 import type { RpcMethods } from '../../rpc/server.ts';
+import { readScenario } from '../../../formats/scenario/notation/read.ts';
 import { toRecording } from '../queries/scenario-export.ts';
 import { EMPTY_STORY, playText } from '../story-text/played-text.ts';
 import type { StoryTextApi } from '../story-text/types.ts';
@@ -46,7 +47,9 @@ export function createStoryTextMethods(context: MethodContext): RpcMethods<Story
       const recording = toRecording(currentHistory(requireSession(context)), options);
       const run = withoutEmptyRecording(recordReadableScenario(recording, { mayEndEarly: true }));
       if (!run.isStepByStep) return { text: writeScenario(run), isRecording: true, isReadable: true };
-      return { ...kept, text: typed.isStepByStep && !isBlank ? update(text, typed, run) : printStory(run) };
+      const updated = typed.isStepByStep && !isBlank ? update(text, typed, run) : printStory(run);
+      // The notation can't say everything that JSON can, such as a headline whose caption is only a space.
+      return { ...kept, text: updated, isReadable: kept.isReadable && readScenario(updated).ok };
     },
     getStoryWords: () => ({
       examples: STEP_PHRASES.map(({ example }) => example),

@@ -1,10 +1,15 @@
 /** Exports the shown branch as the text of a scenario file. This module is loaded on demand. */
+import type { ExportedNote } from '../../../formats/scenario/exported-story.ts';
+import { isStorableFocus } from '../../../formats/scenario/file/focus.ts';
+import { STORY_LIMITS } from '../../../formats/scenario/file/limits.ts';
 import { recordReadableScenario } from '../../../formats/scenario/file/readable-recorder.ts';
-import type { RunPosition, ScenarioRecording } from '../../../formats/scenario/file/recorder.ts';
+import type { RecordedNote, RunPosition, ScenarioRecording } from '../../../formats/scenario/file/recorder.ts';
+import { toStorableLine, withStorableTexts } from '../../../formats/scenario/file/storable-text.ts';
 import { writeScenario } from '../../../formats/scenario/file/writer.ts';
 import { endMoment, type History, type Moment, worldAt } from '../../../history/index.ts';
 import { listActions } from '../../../history/steps/actions.ts';
 import { momentAfterAction } from '../../../history/record/action-extent.ts';
+import type { World } from '../../../sim/index.ts';
 import type { ExportOptions } from '../story-text/types.ts';
 
 export const exportScenario = (history: History, options: ExportOptions): string =>
@@ -12,12 +17,15 @@ export const exportScenario = (history: History, options: ExportOptions): string
 
 export function toRecording(history: History, params: ExportOptions): ScenarioRecording {
   const actions = listActions(history);
-  function atEndOfStep<Fields>(stepId: number, fields: Fields): readonly (RunPosition & Fields)[] {
+  /** The list is empty if the branch lacks the step. */
+  function endOfStep(stepId: number): readonly Moment[] {
     const step = actions.find(({ command }) => command.name === 'step' && command.args.id === stepId);
-    return step === undefined ? [] : [{ ...positionOf(history, momentAfterAction(history, step)), ...fields }];
+    return step === undefined ? [] : [momentAfterAction(history, step)];
   }
-  const notes = params.notes.flatMap(({ moment, stepId, ...text }) =>
-    stepId === undefined ? { ...positionOf(history, moment), ...text } : atEndOfStep(stepId, text),
+  const notes = params.notes.flatMap(({ stepId, ...note }) =>
+    (stepId === undefined ? [note.moment] : endOfStep(stepId)).map((moment) =>
+      recordNote(history, { ...note, moment }),
+    ),
   );
   const { isAutomatic = false, marks = [] } = params.panels ?? {};
   // `end` is the world at the end of the branch. A branch is frozen while a lesson hides its later events.
@@ -26,17 +34,28 @@ export function toRecording(history: History, params: ExportOptions): ScenarioRe
   const visibleRun = history.isFrozen ? { ...run, commands: run.commands.slice(0, nextCommandIndex) } : run;
   return {
     run: visibleRun,
-    end: positionOf(history, endMoment(history)),
-    title: params.title,
+    end: positionOf(worldAt(history, endMoment(history))),
+    title: toStorableLine(params.title, STORY_LIMITS.title),
     serverNames: params.serverNames,
     notes,
     hasAutomaticPanels: isAutomatic,
-    panelMarks: marks.flatMap(({ stepId, isPanel }) => atEndOfStep(stepId, { isPanel })),
+    panelMarks: marks.flatMap(({ stepId, isPanel }) =>
+      endOfStep(stepId).map((moment) => ({ ...positionOf(worldAt(history, moment)), isPanel })),
+    ),
   };
 }
 
-/** Converts a moment to a time and the number of events that have happened at exactly that time. */
-function positionOf(history: History, moment: Moment): RunPosition {
-  const { now, eventsAtCurrentTime } = worldAt(history, moment);
-  return { at: now, eventsAtTime: eventsAtCurrentTime };
+/** A focus can name a server that an edit has since removed. The slide then chooses its own picture. */
+function recordNote(history: History, { moment, focus, ...texts }: ExportedNote): RecordedNote {
+  const world = worldAt(history, moment);
+  return {
+    ...positionOf(world),
+    ...withStorableTexts(texts),
+    ...(focus && isStorableFocus(focus, world.nodes.length) && { focus }),
+  };
 }
+
+const positionOf = ({ now, eventsAtCurrentTime }: World): RunPosition => ({
+  at: now,
+  eventsAtTime: eventsAtCurrentTime,
+});
