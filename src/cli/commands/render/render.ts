@@ -113,21 +113,21 @@ async function drawStory(
   if (notice !== '') terminal.err(notice);
   const source = await storyTextOf(input);
   const parsed = readScenario(source);
-  if (!parsed.ok) throw beyondScenarioLimits(parsed.problems);
+  if (!parsed.ok)
+    throw new UsageError(
+      `The run can’t be drawn, because it doesn’t fit in a scenario file. ${parsed.problems[0]!.problem}`,
+    );
   const played = endingsOf(parsed.scenario).map((ending) => runScenarioWithHistory(ending));
   const failures = mergeFailures(played.map(({ result }) => result.failures));
   if (failures.length > 0) {
-    if (input.kind === 'run') throw beyondScenarioLimits(failures);
+    // A recorded run has no steps or expectations that could be wrong, but its replay stops at a limit.
+    if (input.kind === 'run') throw new UsageError(`The run is too long for a figure. ${failures[0]!.problem}`);
     for (const failure of failures) terminal.err(formatFailure(name, input.text, failure));
     return null;
   }
   const choice = chooseFigure(storySourceOf(parsed.scenario, played[0]!), style);
   return writeSvg(choice, { theme: style.theme, source, fonts: FONTS });
 }
-
-/** A recorded run has no steps or expectations that could be wrong, but a scenario has lower limits than a run. */
-const beyondScenarioLimits = ([first]: readonly { readonly problem: string }[]): UsageError =>
-  new UsageError(`The run is too long for a figure. ${first!.problem}`);
 
 function readOutputName(name: string | undefined): string {
   if (name === undefined)

@@ -29,6 +29,8 @@ import type { OpenScenario, RunState } from '../run/state.ts';
 import type { StoredRun } from '../run/stored-run.ts';
 import { getCurrentStoryStepIndex } from '../run/story.ts';
 import type { Scenarios } from '../scenarios/scenarios.ts';
+import { scenarioText } from '../scenarios/text.ts';
+import type { ToldStory } from '../scenarios/told-story.ts';
 import { whyAnyQuestionIncomplete } from '../scenarios/notes-editor.ts';
 import type { SliceStore } from '../slice.ts';
 import type { ViewState } from '../view/state.ts';
@@ -61,7 +63,7 @@ interface Dependencies extends BoardDependencies {
   readonly player: Pick<Player, 'pauseAndRequest' | 'play' | 'endGuidedPlayback'>;
   readonly runSerializer: Pick<RunSerializer, 'getCurrent'>;
   readonly runs: Pick<Runs, 'load' | 'switchTo'>;
-  readonly scenarios: Pick<Scenarios, 'load' | 'markCompleted' | 'actions'>;
+  readonly scenarios: Pick<Scenarios, 'load' | 'loadTextRun' | 'markCompleted' | 'actions'>;
   readonly progress: ProgressTracker;
 }
 
@@ -267,16 +269,19 @@ export function createLessonPlayer({
     return start(lesson, answer ? { ...position, phase: 'explaining', answer } : position, SYLLABUS_ORIGIN, openMode);
   }
 
-  /** Returns the open lesson, or else the story of the current branch. Returns null if nothing has happened. */
-  const fetchToldStory = async (): Promise<Lesson | null> =>
-    getState().lesson?.lesson ??
-    (await import('../scenarios/told-story.ts')).loadToldStory(getState(), { session, scenarios });
+  /** Returns the open lesson, or else the story of the current branch. */
+  async function tellStory(): Promise<ToldStory> {
+    const lesson = getState().lesson?.lesson;
+    if (lesson) return { ok: true, lesson };
+    return (await import('../scenarios/told-story.ts')).loadToldStory(getState(), { session, scenarios });
+  }
 
   /** The file's whole story, even if the user has acted since. */
-  async function loadFileAsLesson({ name, text }: OpenScenario): Promise<Lesson | null> {
+  async function tellFile({ name, text }: OpenScenario): Promise<ToldStory> {
     const loaded = await scenarios.load(name === '' ? { text } : { scenario: name });
+    if (loaded === null) return { ok: false, problem: scenarioText.noWorker };
     const { lessonFromScenario } = await import('../../../content/lessons/from-scenario.ts');
-    return loaded && lessonFromScenario(loaded, loaded.text, loaded.result);
+    return { ok: true, lesson: lessonFromScenario(loaded, loaded.text, loaded.result) };
   }
 
   /** Opens the run's story as a lesson, at the current note. With `toldStory`, opens that one at its start. */
@@ -284,7 +289,11 @@ export function createLessonPlayer({
     const { scenario, branches, bookmarks } = getState();
     const hasStory = Boolean(scenario?.story.length);
     const sourceRun = branches.length > 1 || bookmarks.length > 0 || !hasStory ? runSerializer.getCurrent() : null;
-    const lesson = toldStory ?? (await (hasStory && scenario?.text ? loadFileAsLesson(scenario) : fetchToldStory()));
+    const told: ToldStory = toldStory
+      ? { ok: true, lesson: toldStory }
+      : await (hasStory && scenario?.text ? tellFile(scenario) : tellStory());
+    if (!told.ok) return notices.show('problem', lessonText.noSlides(told.problem));
+    const { lesson } = told;
     if (lesson === null) return notices.show('info', lessonText.noNotes(whyAnyQuestionIncomplete(scenario)));
     // Not every note becomes a lesson step, and a panel without a caption does.
     const reached = toldStory ? undefined : scenario?.story[getCurrentStoryStepIndex(getState())]?.moment;
@@ -356,7 +365,11 @@ export function createLessonPlayer({
     openPlan: async (plan: Plan, firstItem = 0): Promise<boolean> =>
       (await import('./open-plan.ts')).openPlan({ notices, play: scenarios.load, openPlanLesson }, plan, firstItem),
     openScenarioAsLesson,
-    fetchToldStory,
+    /** Like `tellStory`, but resolves with null if there are no slides. */
+    async fetchToldStory(): Promise<Lesson | null> {
+      const told = await tellStory();
+      return told.ok ? told.lesson : null;
+    },
     /** Simulates the runs of a lesson without opening it. Resolves with null if the simulation has stopped. */
     fetchLessonRuns: (lesson: Lesson): Promise<LoadedLessonRuns | null> => loadLessonRuns(lesson, scenarios),
     /** Closes the lesson, and leaves its run open for the user to explore. */
@@ -403,7 +416,8 @@ export function createLessonPlayer({
     openPlanLesson,
     open,
     start,
-    loadFileAsLesson,
+    tellStory,
+    tellFile,
     jumpTo,
     /** Resolves when the run has reached the lesson's position or is playing toward it. */
     whenSettled: driver.whenSettled,

@@ -32,7 +32,8 @@ export function createStoryReader({ store, notices, pages, runs, runSerializer, 
 
   /**
    * `run` must have a story, and `link` is the link to its start. It may name a slide, and a linked run may be at a
-   * caption. Gives up once `isCurrent` returns false. Resolves with '', or with an error message.
+   * caption. A linked run that can't become slides opens in the Playground. Gives up once `isCurrent` returns false.
+   * Resolves with '', or with an error message.
    */
   async function open(run: StoredRun, link: string, openMode: LessonOpenMode, isCurrent = () => true): Promise<string> {
     if (!isCurrent()) return '';
@@ -57,9 +58,17 @@ export function createStoryReader({ store, notices, pages, runs, runSerializer, 
         if (problem !== '') return lessonText.cannotOpen(problem);
       }
       const file = scenario.text || (await scenarios.actions.fetchScenarioText(runTitle(getState())));
-      const lesson = await (scenario.text ? lessons.loadFileAsLesson(scenario) : lessons.actions.fetchToldStory());
+      const told = await (scenario.text ? lessons.tellFile(scenario) : lessons.tellStory());
       if (!isCurrent()) return '';
-      if (lesson === null) return lessonText.simulationStopped;
+      const lesson = told.ok ? told.lesson : null;
+      if (lesson === null) {
+        const problem = lessonText.noSlides(told.ok ? lessonText.noCaptions : told.problem);
+        if (!needsOpenRun) return problem;
+        // The link's run is open, and the Playground can show any run.
+        setState({ page: 'run' });
+        notices.show('problem', problem, 'story');
+        return '';
+      }
 
       const reader = {
         hash,

@@ -12,6 +12,8 @@ export const lessonText = {
     missingPart === ''
       ? 'This run has no notes or questions to present.'
       : `Your question is incomplete. ${missingPart}`,
+  noSlides: (reason: string) => `This run cannot be shown as slides. ${reason}`,
+  noCaptions: 'It has no caption and no complete question.',
   exampleRunUnavailable:
     'The example run cannot be opened because the simulation has stopped. Restart the simulation and try again.',
   unknownQuizItem: (id: string) => `There is no quiz question named “${id}”. Open the quiz to see all questions.`,

@@ -88,7 +88,7 @@ export function createRunHashWriter({ queries, scenarios }: Dependencies): RunHa
 
   async function linkToStart(state: State, branches: StoredBranches | null, viewState: LinkViewState): Promise<string> {
     const hasDefaultView = deepEqual(viewState, {});
-    const isPlain = hasOneBranch(state) && hasDefaultView && !state.scenario?.serverNames;
+    const isPlain = hasOneBranch(state) && hasDefaultView && !state.scenario?.serverNames && !hasStory(state);
     const shortLink = isPlain ? shortLinkToCluster(state.run!) : null;
     if (shortLink !== null) return shortLink;
     if (await isUnmodifiedLibraryScenario(state)) return writeScenarioLink(state.scenario!.name, null, viewState);

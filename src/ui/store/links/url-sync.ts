@@ -372,7 +372,8 @@ export function createUrlSync({
       if (!isCurrent()) return;
       if (problem !== '') return reportBrokenLink(problem, { hash, url }, isFirstLink);
       openRunHash = hash;
-      entryKind = 'lesson';
+      // A story that can't become slides opens as a run.
+      entryKind = getState().lesson === null ? 'run' : 'lesson';
       return showLinkNotice(target.warning);
     }
     const { storedRun } = target;

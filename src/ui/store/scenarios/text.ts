@@ -5,5 +5,7 @@ export const scenarioText = {
   removed: { note: 'The caption was removed.', question: 'The question was removed.' },
   notesOnOtherBranch: 'The notes and questions that you wrote on another branch do not apply to this branch.',
   restore: 'Restore',
+  notAScenario: (problem: string) => `It doesn’t fit in a scenario file. ${problem}`,
+  tooLongToReplay: 'It is too long to be replayed up to its last caption.',
   noWorker: 'The simulation has stopped. Restart it and try again.',
 } as const;

@@ -1,26 +1,45 @@
 /** The story that Share and Present tell about the open run. This module loads on demand. */
 import { lessonFromScenario } from '../../../content/lessons/from-scenario.ts';
 import type { Lesson } from '../../../content/lessons/types.ts';
+import { isBefore } from '../../../history/record/moment.ts';
+import type { ParseResult } from '../../../sim/util/validation.ts';
 import type { WorkerSession } from '../run/session.ts';
 import type { RunState } from '../run/state.ts';
 import { captionsOnBranch } from './captions.ts';
 import type { Scenarios } from './scenarios.ts';
+import { scenarioText } from './text.ts';
 import { runTitle } from '../../../narration/state/run-title.ts';
 import { loadUncaptionedPanels } from './uncaptioned-panels.ts';
 
 interface Dependencies {
   readonly session: Pick<WorkerSession, 'request'>;
-  readonly scenarios: Pick<Scenarios, 'load' | 'actions'>;
+  readonly scenarios: Pick<Scenarios, 'load' | 'loadTextRun' | 'actions'>;
 }
 
-/** Returns the current branch's captions and other panels as a lesson, or null if it has none. */
-export async function loadToldStory(state: RunState, { session, scenarios }: Dependencies): Promise<Lesson | null> {
+/** The lesson is null if the run has nothing to tell. A problem says why a story can't become slides. */
+export type ToldStory = ParseResult<{ readonly lesson: Lesson | null }>;
+
+/** Returns the current branch's captions and other panels as a lesson. */
+export async function loadToldStory(state: RunState, { session, scenarios }: Dependencies): Promise<ToldStory> {
   const { scenario } = state;
   const notes = await loadUncaptionedPanels(state, session);
-  if (captionsOnBranch(state).length + notes.length === 0) return null;
+  const captions = captionsOnBranch(state);
+  if (captions.length + notes.length === 0) return { ok: true, lesson: null };
   const text = await scenarios.actions.fetchScenarioText(runTitle(state), notes);
+  if (text === '') return { ok: false, problem: scenarioText.noWorker };
   const loaded = await scenarios.load(
     scenario?.name && text === scenario.text ? { scenario: scenario.name } : { text },
   );
-  return loaded && lessonFromScenario(loaded, loaded.text, loaded.result);
+  if (loaded === null) return { ok: false, problem: await findLoadingProblem(text, scenarios) };
+  const { failures, end } = loaded.result;
+  // The replay of a very long run stops at a limit.
+  if (failures.length > 0 && captions.some(({ moment }) => isBefore(end, moment)))
+    return { ok: false, problem: scenarioText.tooLongToReplay };
+  return { ok: true, lesson: lessonFromScenario(loaded, loaded.text, loaded.result) };
+}
+
+async function findLoadingProblem(text: string, scenarios: Dependencies['scenarios']): Promise<string> {
+  const loaded = await scenarios.loadTextRun(text);
+  const problem = 'problems' in loaded ? loaded.problems[0]!.problem : scenarioText.noWorker;
+  return problem === scenarioText.noWorker ? problem : scenarioText.notAScenario(problem);
 }

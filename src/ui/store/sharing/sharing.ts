@@ -13,7 +13,7 @@ import type { BaseUrlActions } from './base-url.ts';
 import { isLocalUrl } from './local-url.ts';
 
 export interface ShareLink {
-  /** The full URL. */
+  /** The full URL, or '' if there is a `problem`. */
   readonly url: string;
   /** The URL's hash, including the `#`. */
   readonly hash: string;
@@ -26,6 +26,8 @@ export interface ShareLink {
   readonly isTooLong: boolean;
   /** Whether the link points to this machine or to a file, so that other people can't open it. */
   readonly isLocal: boolean;
+  /** Set if the run exceeds a limit of links, so that this one wouldn't open. */
+  readonly problem?: string;
 }
 
 /** Some chat apps limit a message to this many characters. */
@@ -41,6 +43,11 @@ interface Dependencies {
   readonly writeRunHash: RunHashWriter;
 }
 
+async function findLinkProblem(hash: string): Promise<string> {
+  const link = await (await import('../../../formats/link/reader.ts')).readLink(hash);
+  return link.kind === 'unreadable' ? link.problem : '';
+}
+
 export type SharingActions = ReturnType<typeof createSharing>;
 
 export function createSharing({ store, baseUrl, session, runSerializer, writeRunHash }: Dependencies) {
@@ -54,6 +61,7 @@ export function createSharing({ store, baseUrl, session, runSerializer, writeRun
       if (run === null) return null;
       const hash = `#${await writeRunHash({ state, branches: await runSerializer.fetchBranches(), opensAt })}`;
       const url = baseUrl.getShareBaseUrl() + hash;
+      const problem = await findLinkProblem(hash);
       const omitsCommands = opensAt === 'withoutCommands' || opensAt === 'lessonStep' || opensAt === 'page';
       return {
         url,
@@ -63,6 +71,7 @@ export function createSharing({ store, baseUrl, session, runSerializer, writeRun
         otherBranchCount: omitsCommands ? 0 : branches.length - 1,
         isTooLong: url.length > MAX_LINK_LENGTH,
         isLocal: isLocalUrl(url),
+        ...(problem !== '' && { url: '', isTooLong: true, problem }),
       };
     },
     /**

@@ -83,9 +83,9 @@ export function QrCodeDialog({ onClose }: { readonly onClose: () => void }) {
       <div className={styles.codeLayout}>
         <div className={styles.large} aria-busy={isLoading}>
           {code && <QrPicture code={code} label={shareText.qrCode} />}
-          {!code && url !== '' && (
+          {!code && (url !== '' || link?.problem) && (
             <>
-              <p>{isFileUrl ? shareText.noQrCodeForFile : shareText.tooLongForQrCode}</p>
+              <p>{link?.problem ?? (isFileUrl ? shareText.noQrCodeForFile : shareText.tooLongForQrCode)}</p>
               <DownloadFallback />
             </>
           )}

@@ -68,6 +68,12 @@ test('offers the scenario file when the link is too long', () => {
   expect(fileButton()).toBeVisible();
 });
 
+test('says why a link would not open, and offers the scenario file', () => {
+  const link = shareLink('', { isTooLong: true, problem: 'It has too many notes.' });
+  expect(renderLinkNote(link)).toHaveTextContent('It has too many notes. Send the scenario file instead.');
+  expect(screen.getByRole('button', { name: shareText.scenario })).toBeVisible();
+});
+
 test('disables copying while there is no link', () => {
   expect(renderLinkNote(null, true)).toHaveTextContent(shareText.creating);
   const linkState = { url: '', link: null, isLoading: false, rebuild: noop };

@@ -118,9 +118,10 @@ export const shareText = {
   noLink: 'There is no run yet.',
   /** Describes what the link contains. */
   describeLink: (
-    { url, hash, serverCount, commandCount, otherBranchCount, isTooLong }: ShareLink,
+    { url, hash, serverCount, commandCount, otherBranchCount, isTooLong, problem }: ShareLink,
     opensAt: LinkStart,
   ) => {
+    if (problem) return opensAt === 'page' ? problem : `${problem} Send the scenario file instead.`;
     const length = countText(url.length, 'character', 'characters');
     if (opensAt === 'page') {
       if (isTooLong) return `At ${length}, this link is too long for some chat apps.`;
