@@ -11,6 +11,7 @@ import { isBefore } from '../history/index.ts';
 import { messageOfError } from '../sim/util/error-message.ts';
 import { timeText } from '../sim/util/time.ts';
 import { UsageError } from './options.ts';
+import { placeAtLine } from './story-position.ts';
 import type { Terminal } from './terminal.ts';
 
 /** The limit is high because traces and runs printed by tests can be very long. */
@@ -103,9 +104,8 @@ function parseText(name: string, text: string): ReplayInput {
   if (!isSvg(text)) return requireInput(parseReplayInput(name, text));
   const story = readEmbeddedStory(text);
   if (!story.ok) throw new UsageError(`${name}: ${story.problem}`);
-  const lines = text.slice(0, story.offset).split('\n');
-  const blanks = '\n'.repeat(lines.length - 1) + ' '.repeat(lines.at(-1)!.length);
-  const input = requireInput(parseReplayInput(name, blanks + story.text));
+  const line = text.slice(0, story.offset).split('\n').length;
+  const input = requireInput(parseReplayInput(name, placeAtLine(story.text, line)));
   return input.kind === 'scenario' ? { ...input, embeddedText: story.text } : input;
 }
 

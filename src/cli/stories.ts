@@ -2,41 +2,53 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { findLibraryScenario } from '../content/scenarios/index.ts';
-import { type CodeBlock, findCodeBlocks } from '../formats/scenario/notation/markdown.ts';
-import { type InputProblems, parseReplayInput, type ReplayInput } from '../grading/replay/input.ts';
+import {
+  type DocumentBlocks,
+  findStoryBlocks,
+  type StoryBlock,
+} from '../formats/scenario/notation/markdown-stories.ts';
+import { formatProblem, type InputProblems, parseReplayInput, type ReplayInput } from '../grading/replay/input.ts';
 import { decodeLeniently } from '../grading/submissions/text.ts';
 import { messageOfError } from '../sim/util/error-message.ts';
 import { readFileBytes, readTextFile, resolveUserPath, statUserPath } from './input.ts';
 import { UsageError } from './options.ts';
+import { asCodeBlockAtLine } from './story-position.ts';
+import type { Terminal } from './terminal.ts';
 
 export const MARKDOWN_EXTENSION = /\.(md|markdown|mdx)$/i;
 
-export interface DocumentStory {
-  /** The name after "```raft", or else the block's position among the stories, from 1. */
-  readonly id: string;
+export interface DocumentStory extends Pick<StoryBlock, 'id' | 'isPlain'> {
   /** The line of the opening fence. */
   readonly line: number;
   /** Its problems have the document's positions, and its figure contains nothing else of the document. */
   readonly input: ReplayInput | InputProblems;
 }
 
-const storyBlocksIn = (text: string): readonly CodeBlock[] =>
-  findCodeBlocks(text).filter(({ language }) => language === 'raft');
+function printSkippedBlocks(name: string, { skipped }: DocumentBlocks, terminal: Terminal): void {
+  for (const reason of skipped) terminal.err(`Note: ${formatProblem(name, reason)}`);
+}
 
-/** Returns an empty list unless `name` is a Markdown file with `raft` code blocks. Throws `UsageError`. */
-export async function readDocument(name: string): Promise<readonly DocumentStory[]> {
+/**
+ * Returns an empty list unless `name` is a Markdown file with `raft` code blocks. Prints a note for each block that it
+ * skips. Throws `UsageError`.
+ */
+export async function readDocument(name: string, terminal: Terminal): Promise<readonly DocumentStory[]> {
   if (!MARKDOWN_EXTENSION.test(name) || statUserPath(resolveUserPath(name))?.isFile() !== true) return [];
-  return storyBlocksIn(await readTextFile(name)).map(({ name: blockName, start, lines, code }, i) => {
+  const blocks = findStoryBlocks(await readTextFile(name));
+  if ('problem' in blocks) throw new UsageError(formatProblem(name, blocks));
+  printSkippedBlocks(name, blocks, terminal);
+  return blocks.stories.map(({ id, isPlain, start, lines, code }) => {
     const problem = `${name}:${start}:1: The code block is empty.`;
     // The code keeps its lines and columns, without the marks of the quotes that it is in.
     const placed = code.map((text, row) => text.padStart(lines[row]!.length)).join('\n');
     const input =
       code.join('').trim() === ''
         ? { problems: [problem] }
-        : parseReplayInput(name, `${'\n'.repeat(start - 1)}~~~~~~~~raft\n${placed}`);
+        : parseReplayInput(name, asCodeBlockAtLine(placed, start + 1));
     const embeddedText = `${code.join('\n')}\n`;
     return {
-      id: blockName || String(i + 1),
+      id,
+      isPlain,
       line: start,
       input: 'scenario' in input ? { ...input, embeddedText } : input,
     };
@@ -44,11 +56,11 @@ export async function readDocument(name: string): Promise<readonly DocumentStory
 }
 
 /** Returns the stories, scenario files and documents in a folder and below it, or `name` itself if it is no folder. */
-export async function expandFolder(name: string): Promise<readonly string[]> {
+export async function expandFolder(name: string, terminal: Terminal): Promise<readonly string[]> {
   if (name === '' || statUserPath(resolveUserPath(name))?.isDirectory() !== true || findLibraryScenario(name))
     return [name];
   const found: string[] = [];
-  for (const file of filesIn(name)) if (await hasStory(file)) found.push(file);
+  for (const file of filesIn(name)) if (await hasStory(file, terminal)) found.push(file);
   if (found.length > 0) return found;
   throw new UsageError(`${name} has no .raft file, no scenario file, and no Markdown file with a “raft” code block.`);
 }
@@ -64,11 +76,15 @@ function filesIn(folder: string): readonly string[] {
   }
 }
 
-async function hasStory(name: string): Promise<boolean> {
+/** A document without a story is not read again, so this names its skipped blocks. */
+async function hasStory(name: string, terminal: Terminal): Promise<boolean> {
   const isDocument = MARKDOWN_EXTENSION.test(name);
   if (!isDocument && !/\.json$/i.test(name)) return /\.raft$/i.test(name);
   if (statUserPath(resolveUserPath(name))?.isFile() !== true) return false;
   const text = decodeLeniently(await readFileBytes(name));
-  if (isDocument) return storyBlocksIn(text).length > 0;
-  return /(?<!\\)["“]raftarium["”]\s*:\s*\d/.test(text) && !/"assignment"\s*:/.test(text);
+  if (!isDocument) return /(?<!\\)["“]raftarium["”]\s*:\s*\d/.test(text) && !/"assignment"\s*:/.test(text);
+  const blocks = findStoryBlocks(text);
+  if ('problem' in blocks || blocks.stories.length > 0) return true;
+  printSkippedBlocks(name, blocks, terminal);
+  return false;
 }

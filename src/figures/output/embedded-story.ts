@@ -1,4 +1,5 @@
 /** The scenario inside an exported SVG, with which the figure can be opened or drawn again. */
+import { MAX_TEXT_LENGTH } from '../../formats/scenario/file/limits.ts';
 import type { ParseResult } from '../../sim/util/validation.ts';
 import { element, escapeXml, unescapeXml, UNWRITABLE_CHARACTER } from './xml.ts';
 
@@ -8,6 +9,7 @@ const NAMESPACE = 'urn:raftarium:story';
 const ESCAPE_SIGN = '␛';
 const TO_ESCAPE = new RegExp(`${UNWRITABLE_CHARACTER.source}|${ESCAPE_SIGN}`, 'gu');
 const ESCAPED = new RegExp(`${ESCAPE_SIGN}([0-9a-f]{4})`, 'g');
+const MAX_ESCAPED_LENGTH = MAX_TEXT_LENGTH * `${ESCAPE_SIGN}0000`.length;
 
 /** SVGO removes `metadata`, and any unknown element without a prefix. So this element has one, and goes in the root. */
 export function storyElement(source: string): string {
@@ -23,8 +25,8 @@ const SVG_START = /^(?:\s|<\?[^>]*>|<!--(?:-?[^-])*-->|<!DOCTYPE[^>[]*(?:\[[^\]]
 /** `text` is a file, or its beginning. */
 export const isSvg = (text: string): boolean => SVG_START.test(text);
 
-/** A comment, a CDATA section, a tag or text. */
-const XML_TOKEN = /<!--[^]*?(?:-->|$)|<!\[CDATA\[([^]*?)(?:\]\]>|$)|<[^>]*>?|([^<]+)/g;
+/** A comment, a CDATA section, a tag, or text with a limited number of references, which are slow to decode. */
+const XML_TOKEN = /<!--[^]*?(?:-->|$)|<!\[CDATA\[([^]*?)(?:\]\]>|$)|<[^>]*>?|((?:&?[^<&]+|&){1,1000})/g;
 /** An editor may change the prefix, and move its declaration to another element. */
 const STORY_START = /^<(?:[\w.-]+:)?story[\s>]/;
 
@@ -38,6 +40,11 @@ export function readEmbeddedStory(svg: string): ParseResult<{ readonly text: str
       stories.push(story);
       story = null;
     } else if (story) story.text += cdata ?? unescapeXml(text ?? '');
+    if (story && story.text.length > MAX_ESCAPED_LENGTH)
+      return {
+        ok: false,
+        problem: `A story can have at most ${MAX_TEXT_LENGTH} characters, but the one in this SVG has more.`,
+      };
   }
   const [first] = stories;
   if (story) return { ok: false, problem: 'The SVG is incomplete: it ends in the middle of its story.' };

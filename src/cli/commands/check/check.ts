@@ -97,13 +97,13 @@ async function unlessUnreadable(name: string, terminal: Terminal, check: () => P
 
 async function checkArgument(argument: string, terminal: Terminal): Promise<number> {
   let exitCode: number = EXIT_CODES.success;
-  for (const name of await expandFolder(argument))
+  for (const name of await expandFolder(argument, terminal))
     exitCode = Math.max(exitCode, await unlessUnreadable(name, terminal, () => checkSource(name, terminal)));
   return exitCode;
 }
 
 async function checkSource(name: string, terminal: Terminal): Promise<number> {
-  const stories = await readDocument(name);
+  const stories = await readDocument(name, terminal);
   if (stories.length === 0) return checkEndings(name, name, await readSourceToEndOfRecording(name, terminal), terminal);
   const exitCodes = stories.map(({ id, input }) => {
     const label = `${name}, block ${id}`;

@@ -11,6 +11,7 @@ import { tellRulePair } from '../../../figures/story/rule-pair.ts';
 import { endingsOf } from '../../../formats/scenario/endings.ts';
 import { versionNotice } from '../../../formats/scenario/file/version.ts';
 import { readScenario, runScenarioWithHistory } from '../../../formats/scenario/index.ts';
+import { SAFE_BLOCK_NAME } from '../../../formats/scenario/notation/markdown-stories.ts';
 import type { ReplayInput } from '../../../grading/replay/input.ts';
 import { messageOfError } from '../../../sim/util/error-message.ts';
 import { mergeFailures } from '../../endings.ts';
@@ -37,8 +38,6 @@ interface PlannedFigure {
   readonly place?: string;
 }
 
-const SAFE_NAME = /^[\p{L}\p{N}_-]{1,60}$/u;
-
 export async function renderCommand(args: readonly string[], terminal: Terminal): Promise<number> {
   const { positionals: names, values } = readOptions(args, ['output', 'kind', 'layout', 'theme'], terminal);
   const [name] = names;
@@ -50,8 +49,8 @@ export async function renderCommand(args: readonly string[], terminal: Terminal)
     throw new UsageError(`--layout arranges panels, so it can’t be combined with --kind ${kind}.`);
   const theme = readChoice('--theme', values['theme'] ?? 'light', THEMES);
   const style = { kind, layout, theme };
-  const stories = await readDocument(name);
-  const figures = stories.length > 0 ? figuresOfDocument(name, stories, values['output']) : [];
+  const stories = await readDocument(name, terminal);
+  const figures = stories.length > 0 ? figuresOfDocument(name, stories, terminal, values['output']) : [];
   if (figures.length === 0) figures.push({ output: readOutputName(values['output']), input: await readSource(name) });
 
   const svgs: (string | null)[] = [];
@@ -76,9 +75,18 @@ export async function renderCommand(args: readonly string[], terminal: Terminal)
   return EXIT_CODES.success;
 }
 
-/** `output` is a folder, or the file for a document's only story. */
-function figuresOfDocument(name: string, stories: readonly DocumentStory[], output = dirname(name)): PlannedFigure[] {
+/** `output` is a folder, or the file for a document's only story, or for its only plain one. */
+function figuresOfDocument(
+  name: string,
+  allStories: readonly DocumentStory[],
+  terminal: Terminal,
+  output = dirname(name),
+): PlannedFigure[] {
   const isFile = output === STANDARD_OUTPUT || (/\.(svg|png|pdf)$/i.test(output) && output !== dirname(name));
+  const plainStories = allStories.filter(({ isPlain }) => isPlain);
+  const stories = isFile && plainStories.length === 1 ? plainStories : allStories;
+  for (const { line } of allStories.filter((story) => !stories.includes(story)))
+    terminal.err(`Note: ${name}:${line}:1: This block is skipped. To draw every block, give -o a directory.`);
   if (isFile && stories.length > 1)
     throw new UsageError(`${name} has ${stories.length} stories. Give -o a directory, or leave it out.`);
   const problems: string[] = [];
@@ -88,7 +96,7 @@ function figuresOfDocument(name: string, stories: readonly DocumentStory[], outp
     const first = stories.find((other) => other.id.toLowerCase() === id.toLowerCase())!;
     if (first.line !== line)
       problems.push(`${place}: The block in line ${first.line} is also named “${id}”. Rename one of them.`);
-    if (!isFile && !SAFE_NAME.test(id))
+    if (!isFile && !SAFE_BLOCK_NAME.test(id))
       problems.push(
         `${place}: “${id}” can’t be part of a file’s name. After “raft”, write up to 60 letters, digits, “-” and “_”.`,
       );

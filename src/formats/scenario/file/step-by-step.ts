@@ -72,7 +72,7 @@ export function reportMisplacedSteps(file: unknown, report: ProblemReporter): bo
     if (replacement !== undefined)
       problems.push([path, `With "clock": "steps", “do” can’t be “${verb}”. Use ${replacement}.`]);
     if (verb !== '' && ++actionCount === MAX_STEPS + 1)
-      problems.push([path, `With "clock": "steps", at most ${MAX_STEPS} steps can have “do”.`]);
+      problems.push([path, `A story can have at most ${MAX_STEPS} steps, and this is step ${actionCount}.`]);
   }
   for (const problem of problems) report(...problem);
   return problems.length > 0;

@@ -11,13 +11,20 @@ export interface CodeBlock {
   readonly lines: readonly string[];
   /** The same lines, without the fence's indentation and the marks of quotes. */
   readonly code: readonly string[];
+  readonly isInAdmonition: boolean;
 }
 
 const FENCE = /^( {0,3})(`{3,}(?=[^`]*$)|~{3,})(.*)$/;
 const QUOTE = /^ {0,3}> ?/;
 const LIST_ITEM = /^ {0,3}(?:[-*+]|\d{1,9}[.)])(?: {1,4}(?=\S)| |$)/;
+/** Starts an admonition of MkDocs, or a collapsible block, a content tab or a definition, which are indented alike. */
+const ADMONITION = /^ {0,3}(?:!!! ?\w|\?\?\?\+? ?[\w"]|===[!+]{0,2} +"|: +\S)/;
+const ADMONITION_INDENT = 4;
 const [RAW_HTML, END_OF_RAW_HTML] = [/^ {0,3}<(?:!--|pre[\s>]|pre$)/i, /-->|<\/pre>/i];
 const MAX_DEPTH = 20;
+
+/** A number is the width of a list item's marker. */
+type Container = 'quote' | 'admonition' | number;
 
 export const splitLines = (text: string): readonly string[] => text.split(/\r\n?|[\n\u2028\u2029]/);
 
@@ -33,24 +40,34 @@ const withPlainMargin = (line: string): string =>
       .replaceAll('\u00A0', ' '),
   );
 
+/** Returns the line without the container's margin, or null if the container has ended. */
+function enterContainer(line: string, container: Container, isInBlock: boolean): string | null {
+  if (container === 'quote') return QUOTE.test(line) ? line.replace(QUOTE, '') : null;
+  const width = container === 'admonition' ? ADMONITION_INDENT : container;
+  const continues = line.trim() === '' || indentOf(line) >= width || (isInBlock && container !== 'admonition');
+  return continues ? outdent(line, width) : null;
+}
+
 /**
  * Follows CommonMark, so a fence in indented code, in an HTML comment or in a longer fence starts no block. There are two
  * exceptions for pasted text: all of it may be indented, and the code in a list item need not be.
+ * CommonMark takes the contents of an admonition for indented code, so `entersAdmonitions` only adds blocks.
  */
-export function findCodeBlocks(text: string): readonly CodeBlock[] {
+export function findCodeBlocks(text: string, { entersAdmonitions = false } = {}): readonly CodeBlock[] {
   if (!/```|~~~/.test(text)) return [];
   const lines = splitLines(text);
   const plainLines = lines.map(withPlainMargin);
   const margin = plainLines.reduce((least, line) => (line.trim() ? Math.min(least, indentOf(line)) : least), Infinity);
   const blocks: CodeBlock[] = [];
-  /** The quotes and the widths of the list items that the line is in. */
-  const containers: ('quote' | number)[] = [];
+  /** The containers that the line is in, outermost first. */
+  const containers: Container[] = [];
   let open: { fence: string; indent: number; lines: string[]; code: string[] } | 'html' | null = null;
   for (const [i, plain] of plainLines.entries()) {
     let rest = outdent(plain, margin);
     for (const [depth, container] of containers.entries()) {
-      if (container === 'quote' ? QUOTE.test(rest) : open || rest.trim() === '' || indentOf(rest) >= container) {
-        rest = container === 'quote' ? rest.replace(QUOTE, '') : outdent(rest, container);
+      const inner = enterContainer(rest, container, open !== null);
+      if (inner !== null) {
+        rest = inner;
         continue;
       }
       [containers.length, open] = [depth, null];
@@ -77,8 +94,10 @@ export function findCodeBlocks(text: string): readonly CodeBlock[] {
         start: i + 1,
         lines: open.lines,
         code: open.code,
+        isInAdmonition: containers.includes('admonition'),
       });
-    }
+    } else if (entersAdmonitions && containers.length < MAX_DEPTH && ADMONITION.test(rest))
+      containers.push('admonition');
   }
   return blocks;
 }
