@@ -479,3 +479,8 @@ test('an unsaved run that was stored under two ids is listed once, and can be di
   await actions.discardUnsavedRun(copies[0]!);
   expect(await listCopies()).toEqual([]);
 });
+
+test.each(['c5dc288', '9dcba91c', '28ec8f70', 'f075d518', 'bc8abee12', '2cdb12ebc', '43cebf0b5'])(
+  'the release %s has a sample',
+  (commit) => expect(Object.keys(RELEASES)).toContain(`./testing/releases/${commit}.json`),
+);
