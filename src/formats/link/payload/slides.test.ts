@@ -32,5 +32,6 @@ test.each<object>([
   { focus: { views: ['logs'], entries: [{}] } },
   { focus: { views: ['logs'], constructor: [] } },
 ])('rejects %j', (fields) => {
-  expect(() => decodePayload(encodeStory({ ...NOTE, ...fields }))).toThrow(InvalidLinkError);
+  const payload = (JSON.parse(encodeStory(NOTE)) as unknown[]).concat([[fields]]);
+  expect(() => decodePayload(JSON.stringify(payload))).toThrow(InvalidLinkError);
 });
