@@ -51,3 +51,10 @@ test.each([
   ['<!-- A page of Markdown -->\n# Notes <!-- a --> <svg></svg>', false],
   ['<html><svg></svg></html>', false],
 ])('recognizes whether %j is an SVG', (text, expected) => expect(isSvg(text)).toBe(expected));
+
+test.each([
+  [900_000, true],
+  [20_000_000, false],
+])('looks for the root element after a comment of %i characters', (length, expected) =>
+  expect(isSvg(`<!--${'x'.repeat(length)}--><svg>`)).toBe(expected),
+);

@@ -22,8 +22,8 @@ export function storyElement(source: string): string {
 /** Before the root element, there may be an XML declaration, comments and a document type. */
 const SVG_START = /^(?:\s|<\?[^>]*>|<!--(?:-?[^-])*-->|<!DOCTYPE[^>[]*(?:\[[^\]]*\]\s*)?>)*<(?:[\w.-]+:)?svg[\s/>]/;
 
-/** `text` is a file, or its beginning. */
-export const isSvg = (text: string): boolean => SVG_START.test(text);
+/** `text` is a file, or its beginning. The pattern would overflow the stack in a comment of many megabytes. */
+export const isSvg = (text: string): boolean => SVG_START.test(text.slice(0, MAX_TEXT_LENGTH));
 
 /** A comment, a CDATA section, a tag, or text with a limited number of references, which are slow to decode. */
 const XML_TOKEN = /<!--[^]*?(?:-->|$)|<!\[CDATA\[([^]*?)(?:\]\]>|$)|<[^>]*>?|((?:&?[^<&]+|&){1,1000})/g;
