@@ -1,4 +1,5 @@
 /** Shares the run as a link, and fetches the data for exported files. */
+import { readLink } from '../../../formats/link/reader.ts';
 import { actionsAmong } from '../../../sim/steps/recorded.ts';
 import type { RangeExportApi, SimulationApi, SimulationParams } from '../../../workers/simulation/protocol.ts';
 import type { RpcValue } from '../../../workers/rpc/types.ts';
@@ -43,11 +44,6 @@ interface Dependencies {
   readonly writeRunHash: RunHashWriter;
 }
 
-async function findLinkProblem(hash: string): Promise<string> {
-  const link = await (await import('../../../formats/link/reader.ts')).readLink(hash);
-  return link.kind === 'unreadable' ? link.problem : '';
-}
-
 export type SharingActions = ReturnType<typeof createSharing>;
 
 export function createSharing({ store, baseUrl, session, runSerializer, writeRunHash }: Dependencies) {
@@ -61,7 +57,7 @@ export function createSharing({ store, baseUrl, session, runSerializer, writeRun
       if (run === null) return null;
       const hash = `#${await writeRunHash({ state, branches: await runSerializer.fetchBranches(), opensAt })}`;
       const url = baseUrl.getShareBaseUrl() + hash;
-      const problem = await findLinkProblem(hash);
+      const parsed = await readLink(hash);
       const omitsCommands = opensAt === 'withoutCommands' || opensAt === 'lessonStep' || opensAt === 'page';
       return {
         url,
@@ -71,7 +67,7 @@ export function createSharing({ store, baseUrl, session, runSerializer, writeRun
         otherBranchCount: omitsCommands ? 0 : branches.length - 1,
         isTooLong: url.length > MAX_LINK_LENGTH,
         isLocal: isLocalUrl(url),
-        ...(problem !== '' && { url: '', isTooLong: true, problem }),
+        ...(parsed.kind === 'unreadable' && { url: '', isTooLong: true, problem: parsed.problem }),
       };
     },
     /**
