@@ -1,4 +1,5 @@
 /** Shares the run as a link, and fetches the data for exported files. */
+import { readLink } from '../../../formats/link/reader.ts';
 import { actionsAmong } from '../../../sim/steps/recorded.ts';
 import type { RangeExportApi, SimulationApi, SimulationParams } from '../../../workers/simulation/protocol.ts';
 import type { RpcValue } from '../../../workers/rpc/types.ts';
@@ -13,7 +14,7 @@ import type { BaseUrlActions } from './base-url.ts';
 import { isLocalUrl } from './local-url.ts';
 
 export interface ShareLink {
-  /** The full URL. */
+  /** The full URL, or '' if there is a `problem`. */
   readonly url: string;
   /** The URL's hash, including the `#`. */
   readonly hash: string;
@@ -26,6 +27,8 @@ export interface ShareLink {
   readonly isTooLong: boolean;
   /** Whether the link points to this machine or to a file, so that other people can't open it. */
   readonly isLocal: boolean;
+  /** Set if the run exceeds a limit of links, so that this one wouldn't open. */
+  readonly problem?: string;
 }
 
 /** Some chat apps limit a message to this many characters. */
@@ -54,6 +57,7 @@ export function createSharing({ store, baseUrl, session, runSerializer, writeRun
       if (run === null) return null;
       const hash = `#${await writeRunHash({ state, branches: await runSerializer.fetchBranches(), opensAt })}`;
       const url = baseUrl.getShareBaseUrl() + hash;
+      const parsed = await readLink(hash);
       const omitsCommands = opensAt === 'withoutCommands' || opensAt === 'lessonStep' || opensAt === 'page';
       return {
         url,
@@ -63,6 +67,7 @@ export function createSharing({ store, baseUrl, session, runSerializer, writeRun
         otherBranchCount: omitsCommands ? 0 : branches.length - 1,
         isTooLong: url.length > MAX_LINK_LENGTH,
         isLocal: isLocalUrl(url),
+        ...(parsed.kind === 'unreadable' && { url: '', isTooLong: true, problem: parsed.problem }),
       };
     },
     /**
