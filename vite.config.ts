@@ -22,10 +22,7 @@ import { sitePackage } from './src/dev/package/plugin.ts';
 import { manualPlugin, manualSections } from './src/dev/manual/plugin.ts';
 import { testConfig } from './src/dev/testing/config.ts';
 
-/**
- * jsPDF imports these on demand, for features that the PDF export doesn't use. The overrides in `package.json` install an
- * empty package in place of them and of jsPDF's polyfills.
- */
+/** jsPDF imports these on demand, for features that the PDF export doesn't use. */
 const UNUSED_PACKAGES = ['canvg', 'dompurify', 'html2canvas'];
 
 const groupedChunks = (groups: Rolldown.CodeSplittingGroup[]): Rolldown.RolldownOptions => ({
