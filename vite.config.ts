@@ -5,9 +5,8 @@ import { articles } from './src/dev/articles/plugin.ts';
 import { essay } from './src/dev/essay/plugin.ts';
 import { serviceWorker } from './src/dev/build/service-worker.ts';
 import { chunkLoader } from './src/dev/build/chunk-loader.ts';
-import { checkChunkFiles, compileHints, PAGE_CHUNKS, scriptsToPreload, WORKER_CHUNKS } from './src/dev/build/chunks.ts';
+import { checkChunkFiles, compileHints, PAGE_CHUNKS, WORKER_CHUNKS } from './src/dev/build/chunks.ts';
 import { contentSecurityPolicy } from './src/dev/build/content-security-policy.ts';
-import { CSS_MODULES } from './src/dev/build/css-modules.ts';
 import { downloadPlan } from './src/dev/build/download-plan.ts';
 import { firstScreen } from './src/dev/build/first-screen.ts';
 import { inlineIcon } from './src/dev/build/inline-icon.ts';
@@ -15,7 +14,6 @@ import { joinPage } from './src/dev/build/join-page.ts';
 import { createLicenseNotices } from './src/dev/build/license-notices.mjs';
 import { versionTag } from './src/dev/build/version.mjs';
 import { linkPreview } from './src/dev/build/link-preview.ts';
-import { dropSchemaDescriptions } from './src/dev/build/schema-descriptions.ts';
 import { searchIndex } from './src/dev/build/search-index.ts';
 import { singleFile } from './src/dev/build/single-file.ts';
 import { sitePackage } from './src/dev/package/plugin.ts';
@@ -27,11 +25,9 @@ const UNUSED_PACKAGES = ['canvg', 'dompurify', 'html2canvas'];
 
 const groupedChunks = (groups: Rolldown.CodeSplittingGroup[]): Rolldown.RolldownOptions => ({
   external: UNUSED_PACKAGES,
-  // A number is shorter than its export and import.
-  optimization: { inlineConst: { mode: 'all' } },
   // `npm start` shows the build's warnings, and this one is only about its speed.
   checks: { bundlerTimings: false },
-  output: { codeSplitting: { groups }, chunkFileNames: 'assets/[name]-[hash:7].js' },
+  output: { codeSplitting: { groups } },
 });
 
 const oneChunk: BuildEnvironmentOptions['rolldownOptions'] = {
@@ -52,7 +48,6 @@ const hostedBuild: UserConfig = {
     contentSecurityPolicy,
     firstScreen,
     downloadPlan,
-    dropSchemaDescriptions,
     joinPage(licenses.collector),
     essay(licenses.collector),
     licenses.writer,
@@ -71,12 +66,12 @@ const hostedBuild: UserConfig = {
     // Search's index is the largest file.
     chunkSizeWarningLimit: 1300,
     // Every supported browser has modulepreload.
-    modulePreload: { polyfill: false, resolveDependencies: scriptsToPreload },
+    modulePreload: { polyfill: false },
     rolldownOptions: groupedChunks(PAGE_CHUNKS),
   },
   worker: {
     format: 'es',
-    plugins: () => [dropSchemaDescriptions, licenses.collector],
+    plugins: () => [licenses.collector],
     rolldownOptions: groupedChunks(WORKER_CHUNKS),
   },
 };
@@ -97,14 +92,12 @@ const singleFileBuild: UserConfig = {
   worker: { format: 'iife', plugins: () => [licenses.collector], rolldownOptions: oneChunk },
 };
 
-export default defineConfig(({ command, mode }) => {
+export default defineConfig(({ mode }) => {
   const { plugins, build, ...rest } = mode === 'single' ? singleFileBuild : hostedBuild;
   const sourcePlugins = (): PluginOption => [react(), manualSections({ hasManual: mode !== 'single' })];
   return {
     ...rest,
     plugins: [sourcePlugins(), inlineIcon, versionTag, licenses.collector, plugins],
-    // The development server keeps readable class names.
-    ...(command === 'build' && { css: { modules: CSS_MODULES } }),
     base: './',
     build: { target: 'es2022', ...build },
     test: testConfig(mode, sourcePlugins),

@@ -10,7 +10,7 @@ const BUILD_FOLDER = join(import.meta.dirname, '../../dist');
  * name, and the old files are gone. The version is in the `data-version` attribute of `<html>`.
  */
 export function deploy(folder: string, version: string, editCode = (code: string): string => code): void {
-  const rename = (text: string): string => text.replaceAll(/(-[\w-]{7,8})(\.(js|css))\b/g, `$1${version}$2`);
+  const rename = (text: string): string => text.replaceAll(/(-[\w-]{8})(\.(js|css))\b/g, `$1${version}$2`);
   const files = new Map<string, string | Buffer>();
   for (const [path, content] of readFiles(BUILD_FOLDER)) {
     const text = /\.(js|html)$/.test(path) && editCode(rename(String(content)));

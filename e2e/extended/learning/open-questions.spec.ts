@@ -50,7 +50,7 @@ test('neither the picture nor the full cluster shows the replica counts while a 
 });
 
 test('a link to a question reveals nothing about the run while the lesson panel is still loading', async ({ page }) => {
-  const script = /\/lesson-[\w-]{7,8}\.js/;
+  const script = /\/lesson-[\w-]{8}\.js/;
   let releaseScript = () => {};
   const scriptReleased = new Promise<void>((resolve) => (releaseScript = resolve));
   await page.route(script, (route) => scriptReleased.then(() => route.continue()));

@@ -18,7 +18,7 @@ interface Group {
 const PAGE_GROUPS: readonly Group[] = [
   // The page's entry point imports these three groups, and the browser runs each of them in its own task.
   // The store comes first and takes React itself, so that it can open a link while the other two download.
-  { name: 'store', files: ['src/ui/store/instance.ts'] },
+  { name: 'store', files: ['src/ui/store/instance.ts', 'src/content/lessons/tour-id.ts'] },
   { name: 'react-dom', files: [createRequire(import.meta.url).resolve('react-dom/client')] },
   {
     name: 'app',
@@ -335,16 +335,3 @@ export const compileHints: Plugin = {
     },
   },
 };
-
-const STARTUP_SCRIPT = /\/(index|rolldown-runtime|react-dom|store|app)-[\w-]{7,8}\.js$/;
-const RARELY_AWAITED_SCRIPT =
-  /\/(print-job|file-kinds|run-until|presenter|Dialogs|NotesWindow|DetourBar|ReplacedRunBar)-/;
-
-/**
- * Chooses the scripts that download in parallel with a dynamically imported one. Their names make the importer larger, so
- * this leaves out those that have loaded at startup, and those that a user rarely waits for.
- */
-export function scriptsToPreload(script: string, dependencies: string[]): string[] {
-  if (STARTUP_SCRIPT.test(script)) return dependencies;
-  return RARELY_AWAITED_SCRIPT.test(script) ? [] : dependencies.filter((path) => !STARTUP_SCRIPT.test(path));
-}

@@ -107,7 +107,7 @@ function takeUnlistedFiles(file: string, bundle: Rolldown.OutputBundle, listedFi
 }
 
 function findChunk(files: readonly string[], name: string): string {
-  const file = files.find((candidate) => new RegExp(`/${name}-[\\w-]{7,8}\\.js$`).test(candidate));
+  const file = files.find((candidate) => new RegExp(`/${name}-[\\w-]{8}\\.js$`).test(candidate));
   if (!file) throw new Error(`src/dev/build/download-plan.ts lists the chunk ${name}, which the build doesn't have.`);
   return file;
 }

@@ -1,6 +1,5 @@
 import { build, type Plugin } from 'vite';
 import { repositoryRoot } from '../setup/install.mjs';
-import { CSS_MODULES } from './css-modules.ts';
 
 interface NodeBundle {
   /** A `data:` URL that Node can import. */
@@ -16,7 +15,6 @@ export async function bundleForNode(file: string, plugins: Plugin[]): Promise<No
     configFile: false,
     logLevel: 'warn',
     plugins,
-    css: { modules: CSS_MODULES },
     // Otherwise the module would choose React's slower development version at run time.
     define: { 'process.env.NODE_ENV': '"production"' },
     // That version lacks the JSX functions that the development server would compile for.

@@ -1,7 +1,6 @@
 import react from '@vitejs/plugin-react';
 import { build, type Plugin, type ResolvedConfig, type Rolldown } from 'vite';
 import { repositoryRoot } from '../setup/install.mjs';
-import { CSS_MODULES } from './css-modules.ts';
 
 interface SeparateBuild {
   readonly input: string;
@@ -30,7 +29,6 @@ export async function buildSeparately(
     logLevel: 'warn',
     base,
     plugins: [react(), ...plugins],
-    css: { modules: CSS_MODULES },
     worker: { format: 'es', plugins: () => workerPlugins, rolldownOptions: { checks } },
     build: {
       write: false,

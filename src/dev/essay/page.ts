@@ -11,19 +11,6 @@ import { ESSAY_PREVIEW_IMAGE } from '../build/link-preview.ts';
 import { renderEssay } from './markup.tsx';
 import './essay.css';
 
-/** Only tests read `data-draws`, and the lists have a description of their own. */
-const withoutUnusedAttributes = (markup: string): string =>
-  markup.replaceAll(/ data-draws="[^"]*"|<rect role="img" aria-label="Logs[^>]*><\/rect>/g, '');
-
-/** A message's route is nearly straight, and all of its points would be a fifth of the page. */
-const withFewerPoints = (markup: string): string =>
-  markup.replaceAll(/(?:[\d.]+,[\d.]+L){12,}/g, (points) =>
-    points
-      .split(/(?<=L)/)
-      .filter((_, i) => i % 8 === 0)
-      .join(''),
-  );
-
 export async function render(options: DocumentOptions): Promise<string> {
   const font = /url\(([^)]*english[^)]*)\)/.exec(options.styles)?.[1];
   return renderDocument(
@@ -34,7 +21,7 @@ export async function render(options: DocumentOptions): Promise<string> {
       image: ESSAY_PREVIEW_IMAGE,
       policy: `script-src 'self' ${hashSource(EARLY_SCRIPT)}; worker-src 'self'; `,
       head: `<link rel="preload" as="font" type="font/woff2" crossorigin href="${font}"><script>${EARLY_SCRIPT}</script>`,
-      body: withFewerPoints(withoutUnusedAttributes(await renderEssay())),
+      body: await renderEssay(),
     },
     options,
   );
