@@ -6,7 +6,7 @@ import { whyUnsupported } from '../supported-checks.ts';
 import { maxNewServersAllowedBy } from '../model.ts';
 import type { ModelCheckBounds, ModelCheckQuery, QueryGoal } from '../types.ts';
 import { type SearchTarget, requireServer, UnsupportedQueryError } from '../search-target.ts';
-import type { claimTarget } from './claim.ts';
+import { claimTarget } from './claim.ts';
 import { avoidCondition, conditionTarget } from './conditions.ts';
 import { voteTarget, electionWinTarget } from './elections.ts';
 import {
@@ -23,20 +23,11 @@ import { staleReadTarget } from './stale-read.ts';
 import { type SafetyGhostState, safetyObserver } from './safety-observer.ts';
 import { argOf } from '../../sim/commands/params.ts';
 
-/**
- * `query` must come from `resolveQuery`. Throws `UnsupportedQueryError`. A caller that supports claims passes
- * `claimTarget`, so that boards don't download them.
- */
-export function targetForQuery(
-  world: World,
-  query: ModelCheckQuery,
-  bounds: ModelCheckBounds,
-  targetForClaim?: typeof claimTarget,
-): SearchTarget {
+/** `query` must come from `resolveQuery`. Throws `UnsupportedQueryError`. */
+export function targetForQuery(world: World, query: ModelCheckQuery, bounds: ModelCheckBounds): SearchTarget {
   const reason = whyUnsupported(query);
   if (reason !== null) throw new UnsupportedQueryError(reason);
-  const target =
-    query.kind === 'claim' && targetForClaim ? targetForClaim(world, query.claim) : targetForGoal(world, query, bounds);
+  const target = targetForGoal(world, query, bounds);
   const restrictedTarget =
     query.downServers === undefined ? target : withServersKeptDown(target, world, query.downServers, bounds);
   return query.excludedCondition === undefined
@@ -95,7 +86,7 @@ function targetForGoal(world: World, goal: QueryGoal, bounds: ModelCheckBounds):
     case 'logs':
       return logsTarget(world, goal.logs, bounds);
     case 'claim':
-      throw new UnsupportedQueryError('Only the model checker can check a claim.');
+      return claimTarget(world, goal.claim);
   }
 }
 

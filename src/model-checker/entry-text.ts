@@ -1,5 +1,0 @@
-/** This is apart from `text.ts`, which boards don't download. */
-import type { Index, Term } from '../raft/index.ts';
-
-export const entryText = (index: Index, term?: Term): string =>
-  term === undefined ? `entry ${index}` : `entry ${index} of term ${term}`;
