@@ -7,12 +7,12 @@ import { proseToPlainText } from '../../../formats/prose.ts';
 import { disabledRulesSummary } from '../../../narration/rules/disabled-rules.ts';
 import { icons } from '../../kit/controls/index.ts';
 import { ServerShape } from '../../kit/glyphs/index.ts';
-import { lazyComponent } from '../../kit/lazy-component.tsx';
 import { type BoardState, hasReplayEnded, isAnimating, isPlayingByItself } from '../../store/board/session.ts';
 import { SubscriptText } from '../text/SubscriptText.tsx';
 import styles from './Board.module.css';
 import { BoardButtons, type BoardButtonsProps } from './BoardButtons.tsx';
 import { BoardPicture } from './BoardPicture.tsx';
+import { ReplayMoves, ReplayPanels, replayAnnouncement } from './Replay.tsx';
 import {
   type BoardMessage,
   boardText,
@@ -26,10 +26,6 @@ import {
 } from './text.ts';
 
 const CROWN_RADIUS = 17;
-
-const ReplayPanels = lazyComponent(async () => (await import('./Replay.tsx')).ReplayPanels);
-const ReplayMoves = lazyComponent(async () => (await import('./Replay.tsx')).ReplayMoves);
-const ReplayAnnouncement = lazyComponent(async () => (await import('./Replay.tsx')).ReplayAnnouncement);
 
 interface Props extends Omit<BoardButtonsProps, 'hasIdea'> {
   readonly task: TaskText;
@@ -52,10 +48,6 @@ export function Board({ task, introduction, children, ...buttonProps }: Props): 
   const text = useRef<HTMLDivElement>(null);
   useEffect(() => goal.current!.focus({ preventScroll: true }), [session]);
   useEffect(() => void text.current!.scrollTo(0, 0), [view, state.note]);
-  const hasMoved = state.moves.length > 0;
-  useEffect(() => {
-    if (hasMoved) for (const part of [ReplayPanels, ReplayMoves, ReplayAnnouncement]) void part.preload();
-  }, [hasMoved]);
   const progress = view?.stages.at(replay ? -1 : state.stage)!.progress;
   function undoOnShortcut({ key, ctrlKey, metaKey, shiftKey, target }: KeyboardEvent): void {
     if (target instanceof HTMLTextAreaElement) return;
@@ -63,11 +55,9 @@ export function Board({ task, introduction, children, ...buttonProps }: Props): 
   }
   const limits = limitsOf(board, state.moves);
   const rulesOff = disabledRulesSummary(view?.stages.at(-1)!.scene.disabledRules ?? []);
-  const announcement = replay ? (
-    <ReplayAnnouncement state={state} board={board} />
-  ) : (
-    joinMessages(note?.tone === 'hint' ? [note] : [result, isSolved ? { ...note!, lead: `${title}.` } : note])
-  );
+  const announcement = replay
+    ? replayAnnouncement(state, board)
+    : joinMessages(note?.tone === 'hint' ? [note] : [result, isSolved ? { ...note!, lead: `${title}.` } : note]);
   return (
     <div onKeyDown={undoOnShortcut} className={styles.board} data-look={look} data-replay={replay ? '' : undefined}>
       <div className={styles.card}>

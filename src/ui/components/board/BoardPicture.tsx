@@ -68,7 +68,10 @@ export function BoardPicture({ session, minScale }: Props): ReactNode {
     return { ...cardHeading(view!.stages.at(-1)!.scene, target), rows };
   }
   const controls: StageControls = {
-    hasCard: (target) => optionsFor(target).length > (quickMoveFor(target) ? 1 : 0),
+    hasCard(target) {
+      if (target.kind === 'link' && !links) return false;
+      return optionsFor(target).length > (quickMoveFor(target) ? 1 : 0);
+    },
     quickActionFor(target) {
       const option = quickMoveFor(target);
       if (!option) return null;
@@ -88,7 +91,6 @@ export function BoardPicture({ session, minScale }: Props): ReactNode {
       scene={view?.stages[stage]!.scene}
       isAnimating={isAnimating(state)}
       travelMs={TRAVEL_MS}
-      editorParts={links?.editorParts}
       controls={controls}
       cardFor={cardFor}
       minScale={minScale}

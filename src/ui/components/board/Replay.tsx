@@ -57,14 +57,14 @@ function captionsOf(state: BoardState): readonly Caption[] {
   return [captionOf(plan.effectCount, plan.effectResults), ...(off === on ? [] : [current])];
 }
 
-export function ReplayAnnouncement({ state, board }: { readonly state: BoardState; readonly board: Board }): ReactNode {
+export function replayAnnouncement(state: BoardState, board: Board): string {
   const sentences = labels
     .sides(board)
     .flatMap((title, side) => [
       `${title}.`,
       ...captionsOf(state).map(({ count, results }) => `${labels.move(count)} ${results[side]}`),
     ]);
-  return <>{sentences.join(' ')}</>;
+  return sentences.join(' ');
 }
 
 export function ReplayPanels({

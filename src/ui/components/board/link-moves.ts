@@ -1,14 +1,10 @@
-/** Lets the student select a board's links. Few boards have such moves, so this loads on demand. */
+/** The card of a board's link. Few boards have such moves, so this loads on demand. */
 import type { MoveOption } from '../../../board/types.ts';
 import type { NetworkState } from '../../store/index.ts';
 import { commandsForLink, type LinkCommand } from '../commands/available-commands.ts';
-import type { EditorParts } from '../picture/cluster/ClusterPicture.tsx';
 import type { LinkTarget } from '../picture/types.ts';
 import type { CardContent } from '../stage/ActionCard.tsx';
 import { cutAndHealCard } from '../stage/link-card.ts';
-import { LinkTargets } from '../stage/LinkTargets.tsx';
-
-export const editorParts: EditorParts = { LinkLayer: LinkTargets, ClientButton: () => null };
 
 export function cardFor(
   link: LinkTarget,

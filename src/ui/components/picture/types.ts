@@ -2,7 +2,7 @@ import type { Index, ServerId } from '../../../raft/core/types.ts';
 import type { MessageId } from '../../../sim/state/types.ts';
 import type { Scene } from '../../../workers/simulation/scene/types.ts';
 
-/** Something in a picture that the user can click, to inspect it or to answer a question. Only a stage with `editorParts` has clients and links. */
+/** Something in a picture that the user can click, to inspect it or to answer a question. Only a stage has clients and links. */
 export type PictureTarget =
   | { readonly kind: 'server'; readonly server: ServerId }
   | { readonly kind: 'entry'; readonly server: ServerId; readonly index: Index }

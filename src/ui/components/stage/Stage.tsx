@@ -46,7 +46,6 @@ interface Props {
   readonly travelMs: number;
   /** The fewest screen pixels for each of the picture's units. */
   readonly minScale?: number | undefined;
-  readonly editorParts?: ClusterStage['editorParts'];
   /** Takes the place of the `StageView` of the logs. */
   readonly LogsView?: ComponentType<StageViewProps>;
   /** Replaces the scene's views. Its element has `data-view`. */
@@ -72,7 +71,6 @@ export function Stage({
   isAnimating,
   travelMs,
   minScale = MIN_SCALE,
-  editorParts,
   LogsView = StageView,
   picture,
   children,
@@ -141,12 +139,7 @@ export function Stage({
               {name === 'logs' ? (
                 <LogsView scene={scene} name={name} minScale={minScale} />
               ) : (
-                <StageView
-                  scene={scene}
-                  name={name}
-                  minScale={minScale}
-                  editorParts={i === 0 ? editorParts : undefined}
-                />
+                <StageView scene={scene} name={name} minScale={minScale} />
               )}
             </TargetContext>
           ))}
@@ -181,11 +174,10 @@ export interface StageViewProps {
   readonly scene: Scene;
   readonly name: FocusView;
   readonly minScale: number;
-  readonly editorParts?: ClusterStage['editorParts'];
 }
 
 /** A view scrolls if its content doesn't fit at the smallest scale. */
-export const StageView = memo(function StageView({ scene, name, minScale, editorParts }: StageViewProps): ReactNode {
+export const StageView = memo(function StageView({ scene, name, minScale }: StageViewProps): ReactNode {
   const element = useRef<HTMLDivElement>(null);
   const { width, height } = useSize(element, { width: 0, height: 0 });
   const [minWidth, minHeight] = COMFORTABLE_SIZES[name] ?? DEFAULT_COMFORTABLE_SIZE;
@@ -195,7 +187,7 @@ export const StageView = memo(function StageView({ scene, name, minScale, editor
     return { ...part, focus: { ...part.focus, views: [name] } };
   }, [scene, name]);
   const [clusterHeight, setClusterHeight] = useState(0);
-  const clusterStage = useMemo(() => ({ onHeight: setClusterHeight, editorParts }), [editorParts]);
+  const clusterStage = useMemo((): ClusterStage => ({ onHeight: setClusterHeight }), []);
   const visibleHeight = Math.floor(height / scale);
   const hasManyLogs = name === 'logs' && scene.servers.length > MAX_ROWS_WITHOUT_SCROLLING;
   const pictureHeight = hasManyLogs ? Math.max(visibleHeight, minLogsHeight(scene)) : visibleHeight;

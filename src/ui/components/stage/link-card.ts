@@ -4,6 +4,7 @@ import { icons } from '../../kit/controls/index.ts';
 import { actions, type NetworkState } from '../../store/index.ts';
 import { commandsForLink, type LinkCommand } from '../commands/available-commands.ts';
 import { findCommand } from '../commands/command-state.ts';
+import { linkStatus } from '../picture/cluster/description.ts';
 import type { LinkTarget } from '../picture/types.ts';
 import { commandAction } from '../selection-actions/common-actions.ts';
 import type { ActionContext } from '../selection-actions/selection-action.ts';
@@ -12,14 +13,6 @@ import type { CardAction, CardContent, CardRow } from './ActionCard.tsx';
 import type { CardParts } from './card-actions.ts';
 
 const ON_THE_CARD: ReadonlySet<CommandName> = new Set(['cut', 'cutOneWay', 'healLink', 'healOneWay']);
-
-export function linkStatus({ from, to }: LinkTarget, { cuts, degradedLinks }: NetworkState): string {
-  const isOnLink = (ends: readonly number[]): boolean => ends.includes(from) && ends.includes(to);
-  const [cut, otherCut] = cuts.filter(isOnLink);
-  if (otherCut) return 'Cut in both directions';
-  if (cut) return `Cut from S${cut[0]} to S${cut[1]}`;
-  return degradedLinks.some((link) => isOnLink([link.from, link.to])) ? 'Flaky or slow' : 'No fault';
-}
 
 /** The part of the card that a task's board has too. `run` carries out one of the `offered` commands. */
 export function cutAndHealCard(

@@ -1,12 +1,9 @@
 import { type ReactNode, useMemo } from 'react';
 import type { Scene } from '../../../workers/simulation/scene/types.ts';
 import { crashOrRestart, cutOrHeal } from '../../components/commands/tools.ts';
-import type { EditorParts } from '../../components/picture/cluster/ClusterPicture.tsx';
-import { WaitingClientButton } from '../../components/picture/cluster/WaitingClientButton.tsx';
 import type { PictureTarget } from '../../components/picture/types.ts';
 import { sceneForView } from '../../components/picture/view-scene.ts';
 import { ActionMenu } from '../../components/selection-actions/ActionMenu.tsx';
-import { LinkTargets } from '../../components/stage/LinkTargets.tsx';
 import { Stage, type StageControls } from '../../components/stage/Stage.tsx';
 import { selectHasStoryToRead } from '../../hooks/use-scenario-story.ts';
 import { lazyComponent } from '../../kit/lazy-component.tsx';
@@ -23,8 +20,6 @@ import type { AnimatedStepView } from './use-step-view.ts';
 import type { VoterChoice } from './use-voter-choice.ts';
 
 const StepFigure = lazyComponent(async () => (await import('./StepFigure.tsx')).StepFigure);
-
-const EDITOR_PARTS: EditorParts = { LinkLayer: LinkTargets, ClientButton: WaitingClientButton };
 
 interface Props {
   readonly view: AnimatedStepView;
@@ -84,7 +79,6 @@ export function StepStage({ view, choice, onChooseVoters, onlyView, minScale, sh
       isAnimating={!view.isSettled && !choice}
       travelMs={view.travelMs}
       minScale={minScale}
-      editorParts={EDITOR_PARTS}
       LogsView={StepLogs}
       picture={
         showsFigure &&

@@ -1,4 +1,4 @@
-import { type ComponentType, createContext, memo, useContext, useLayoutEffect } from 'react';
+import { createContext, memo, useContext, useLayoutEffect } from 'react';
 import type { ServerState } from '../../../../workers/simulation/frame/types.ts';
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
 import { newPath } from '../../../geometry/paths.ts';
@@ -19,26 +19,14 @@ import { BoardMessage, BoardRoute } from './board-messages.tsx';
 import styles from './cluster.module.css';
 import { describeCluster } from './description.ts';
 import { type ClusterDrawing, drawCluster } from './drawing.ts';
+import { LinkTargets } from './LinkTargets.tsx';
 import { MessageArrow } from './MessageArrow.tsx';
 import { Network } from './Network.tsx';
-import type { DrawnWaitingClient } from './loose-buttons.ts';
-
-/** What only Step by step draws. It is passed in so that lessons don't download it. */
-export interface EditorParts {
-  /** Makes the links selectable. It is drawn above them, and below the servers and messages. */
-  readonly LinkLayer: ComponentType<LinkLayerProps>;
-  readonly ClientButton: ComponentType<DrawnWaitingClient>;
-}
-
-export interface LinkLayerProps {
-  readonly drawing: ClusterDrawing;
-  readonly network: Scene['network'];
-}
+import { WaitingClientButton } from './WaitingClientButton.tsx';
 
 export interface ClusterStage {
   /** A stage can scroll, so it receives the height that the cluster needs, in the picture's units. */
   onHeight(height: number): void;
-  readonly editorParts: EditorParts | undefined;
 }
 
 export const ClusterStageContext = createContext<ClusterStage | null>(null);
@@ -61,7 +49,7 @@ const Cluster = memo(function Cluster({ isRaised, ...props }: PictureViewProps &
     <>
       <Description text={describeCluster(props, drawing)} width={width} height={height} />
       <Network scene={scene} drawing={drawing} />
-      {stage?.editorParts && <stage.editorParts.LinkLayer drawing={drawing} network={scene.network} />}
+      {isRaised && <LinkTargets drawing={drawing} network={scene.network} />}
       {scene.servers.map((server) => (
         <Server key={server.id} scene={scene} server={server} drawing={drawing} isRaised={isRaised} />
       ))}
@@ -77,9 +65,9 @@ const Cluster = memo(function Cluster({ isRaised, ...props }: PictureViewProps &
         const Message = placedMessage.message.onBoard ? BoardMessage : MessageArrow;
         return <Message key={placedMessage.message.id} {...placedMessage} />;
       })}
-      {drawing.waitingClients.map(
-        (drawn) => stage?.editorParts && <stage.editorParts.ClientButton key={drawn.waiting.client} {...drawn} />,
-      )}
+      {drawing.waitingClients.map((drawn) => (
+        <WaitingClientButton key={drawn.waiting.client} {...drawn} />
+      ))}
       {drawing.labels.map((label, i) => (
         <Label key={i} label={label} />
       ))}

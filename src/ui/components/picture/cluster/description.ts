@@ -1,9 +1,10 @@
 /** Describes the cluster picture for screen readers. Only the servers that it is about (its `focus`) get details. */
+import type { Scene } from '../../../../workers/simulation/scene/types.ts';
 import { describeWaitingClient } from '../parts/client-text.ts';
 import { describeMessage } from '../parts/message-text.ts';
 import { isServerInFocus } from '../parts/focus.ts';
 import { describeServer } from '../parts/server-text.ts';
-import type { PictureViewProps } from '../types.ts';
+import type { LinkTarget, PictureViewProps } from '../types.ts';
 import type { ClusterDrawing } from './drawing.ts';
 import { networkFaults, partitionLabelLines } from './faults.ts';
 import { clientLabelLines, type ClusterLabelLine, serverDetailLines } from './label-lines.ts';
@@ -37,4 +38,12 @@ export function describeCluster(
     ...scene.messages.map(describeMessage),
   ];
   return `${sentences.join('. ')}.`;
+}
+
+export function linkStatus({ from, to }: LinkTarget, { cuts, degradedLinks }: Scene['network']): string {
+  const isOnLink = (ends: readonly number[]): boolean => ends.includes(from) && ends.includes(to);
+  const [cut, otherCut] = cuts.filter(isOnLink);
+  if (otherCut) return 'Cut in both directions';
+  if (cut) return `Cut from S${cut[0]} to S${cut[1]}`;
+  return degradedLinks.some((link) => isOnLink([link.from, link.to])) ? 'Flaky or slow' : 'No fault';
 }

@@ -21,7 +21,7 @@ export interface LogsOverlayProps {
   readonly layout: LogsLayout;
 }
 
-/** What only Step by step draws on the logs. It is passed in so that lessons don't download it. */
+/** Step by step's marks and controls. They need both this layout and the app's state, which a picture must not read. */
 export const LogsOverlayContext = createContext<((props: LogsOverlayProps) => ReactNode) | null>(null);
 
 /**

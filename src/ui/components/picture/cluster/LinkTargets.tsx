@@ -1,15 +1,21 @@
 import { cross, greatest, least, min } from 'd3';
 import { type KeyboardEvent, type MouseEvent, type ReactNode, useContext, useMemo, useRef, useState } from 'react';
-import { pointOnRoute, pointsAlong, type Route, routePath } from '../../geometry/picture/cluster/routes.ts';
-import { distance, distanceToBox, distanceToSegment, type Point } from '../../geometry/plane.ts';
-import { focusAsIfClicked, moveRovingFocus } from '../../kit/controls/index.ts';
-import type { LinkLayerProps } from '../picture/cluster/ClusterPicture.tsx';
-import type { ClusterDrawing } from '../picture/cluster/drawing.ts';
-import { TargetContext } from '../picture/parts/Target.tsx';
-import type { LinkTarget } from '../picture/types.ts';
-import { actionText } from '../selection-actions/text.ts';
-import { linkStatus } from './link-card.ts';
+import type { Scene } from '../../../../workers/simulation/scene/types.ts';
+import { pointOnRoute, pointsAlong, type Route, routePath } from '../../../geometry/picture/cluster/routes.ts';
+import { distance, distanceToBox, distanceToSegment, type Point } from '../../../geometry/plane.ts';
+import { focusAsIfClicked } from '../../../kit/focus/focus-source.ts';
+import { moveRovingFocus } from '../../../kit/focus/roving-focus.ts';
+import { actionText } from '../../selection-actions/text.ts';
+import { TargetContext } from '../parts/Target.tsx';
+import type { LinkTarget } from '../types.ts';
+import { linkStatus } from './description.ts';
+import type { ClusterDrawing } from './drawing.ts';
 import styles from './LinkTargets.module.css';
+
+interface Props {
+  readonly drawing: ClusterDrawing;
+  readonly network: Scene['network'];
+}
 
 interface SelectableLink {
   readonly target: LinkTarget;
@@ -29,7 +35,7 @@ const MAX_USEFUL_CLEARANCE = 20;
  * Lets the user select the links between servers, if the stage offers that. The pointer selects the nearest link, so
  * links can respond in a wide strip although they cross. Together, they are one tab stop.
  */
-export function LinkTargets({ drawing, network }: LinkLayerProps): ReactNode {
+export function LinkTargets({ drawing, network }: Props): ReactNode {
   const handler = useContext(TargetContext)!;
   const group = useRef<SVGGElement>(null);
   const [hovered, setHovered] = useState(-1);
