@@ -7,9 +7,10 @@ import { type ModelCheckQuery, startModelCheck } from '../../model-checker/index
 import { type AppendEntriesRequest, lastIndex, type Server } from '../../raft/index.ts';
 import { createRandomSource, pickRandom } from '../../sim/random-runs/random-source.ts';
 import { createEssayService, openSale, startSaleSearch } from '../../workers/essay/service.ts';
-import { failureBoard, readMoves, withFix } from './moves.ts';
+import { readMoves } from './moves.ts';
 import { disabledRulesAfter, ESSAY_RULES, FINAL_BOUNDS, FINAL_STATE_COUNT } from './rules.ts';
 import { SECTIONS } from './sections.ts';
+import { failureOf, FIXES, fixNamed } from './testing/boards.ts';
 import type { SaleBoard } from './types.ts';
 
 const service = createEssayService();
@@ -20,14 +21,6 @@ const serversAfter = (board: SaleBoard, moves: readonly MoveId[]): readonly Serv
 /** Whether a complete search of the board's moves finds no attack. */
 const hasNoAttack = (board: SaleBoard): boolean => openSale({ ...board, solution: [] }).isDeadEnd([]);
 
-const FIXES = SECTIONS.flatMap(({ id, board, fixes }, index) =>
-  fixes.map((fix, i) => ({ name: `${id} ${'ABC'[i]}`, board, index, fix, fixed: withFix(board, index, fix) })),
-);
-const fixNamed = (name: string) => FIXES.find((each) => each.name === name)!;
-const failureOf = (name: string): SaleBoard => {
-  const { board, index, fix } = fixNamed(name);
-  return failureBoard(board, index, fix);
-};
 const BOARDS = [
   ...SECTIONS.map(({ id, board }) => ({ name: id, board })),
   ...FIXES.flatMap(({ name, fix }) => (fix.encore ? { name: `${name}, encore`, board: fix.encore.board } : [])),

@@ -1,0 +1,181 @@
+/** Runs the essay's scripts on a small page that has the same structure as the built one. */
+import { act, fireEvent, screen, waitFor } from '@testing-library/react';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { boardOf } from '../../../content/essay/testing/boards.ts';
+import type { EssayApi } from '../../../workers/essay/protocol.ts';
+import { createEssayService } from '../../../workers/essay/service.ts';
+import { createRpcHandler } from '../../../workers/rpc/server.ts';
+import { FakeWorker } from '../../../workers/rpc/testing/fake-worker.ts';
+import { resetPageModules } from '../../testing/module-registry.ts';
+import { button } from '../../testing/playground.ts';
+import { EARLY_SCRIPT } from './early-script.ts';
+
+const ISLAND = { kind: 'board', id: 'majority', board: boardOf('majority'), tip: 'A tip.' };
+const VERDICTS = { a: 'broken', b: 'holds', c: 'stuck' };
+
+function choicesOf(section: string): string {
+  const fixes = Object.entries(VERDICTS).map(
+    ([letter, verdict]) =>
+      `<details class="fix" id="${section}-${letter}" data-verdict="${verdict}">
+        <summary tabindex="0"></summary><button data-action="tryAnotherFix"></button>
+      </details>`,
+  );
+  return `<div>${fixes.join('')}</div>`;
+}
+
+const PAGE = `
+  <p class="progress"><span id="found"></span><i></i><i></i></p>
+  <p id="load-failed" role="alert" hidden></p>
+  <div data-island='${JSON.stringify(ISLAND)}'>${'<button></button>'.repeat(9)}</div>
+  ${choicesOf('first')}${choicesOf('second')}
+  <button data-action="copyLink" aria-label="Copy"></button><button data-action="saveCard" aria-label="Save"></button>`;
+
+const root = document.documentElement;
+let revealIsland: () => void;
+let serve: FakeWorker<EssayApi>['serve'];
+
+beforeEach(() => {
+  serve = createRpcHandler<EssayApi>(createEssayService());
+  vi.stubGlobal(
+    'Worker',
+    class extends FakeWorker<EssayApi> {
+      override serve = serve;
+    },
+  );
+  vi.stubGlobal(
+    'IntersectionObserver',
+    class {
+      constructor(report: (entries: readonly object[]) => void) {
+        const target = document.querySelector('[data-island]');
+        revealIsland = () => report([{ target, isIntersecting: true }]);
+      }
+      observe(): void {}
+      unobserve(): void {}
+    },
+  );
+  const listeners = vi.spyOn(window, 'addEventListener');
+  return () => listeners.mock.calls.forEach((call) => window.removeEventListener(...call));
+});
+
+afterEach(() => {
+  document.body.innerHTML = '';
+  for (const name of ['class', 'data-theme', 'data-motion']) root.removeAttribute(name);
+  localStorage.clear();
+  vi.unstubAllGlobals();
+  resetPageModules();
+});
+
+/** `stored` has the values in the browser's storage, by their names. */
+async function openEssay(stored: Readonly<Record<string, unknown>> = {}): Promise<void> {
+  for (const [name, value] of Object.entries(stored)) localStorage.setItem(`raftarium.${name}`, JSON.stringify(value));
+  document.body.innerHTML = PAGE;
+  new Function(EARLY_SCRIPT)();
+  document.dispatchEvent(new Event('readystatechange'));
+  resetPageModules();
+  await import('./entry.ts');
+  await vi.dynamicImportSettled();
+}
+
+const storedProgress = (): unknown => JSON.parse(localStorage.getItem('raftarium.essay')!);
+const idsOf = (selector: string): readonly string[] => [...document.querySelectorAll(selector)].map(({ id }) => id);
+const summaryOf = (id: string): HTMLElement => document.querySelector(`#${id} summary`)!;
+const progress = () => [
+  document.getElementById('found')!.textContent,
+  ...[...document.querySelectorAll('.progress i')].map((pip) => pip.hasAttribute('data-found')),
+];
+
+async function showBoard(): Promise<void> {
+  await act(async () => revealIsland());
+  await screen.findByRole('group', { name: 'Board: A tip.' });
+}
+
+test.each([
+  [
+    { theme: 'dark', reducedMotion: true },
+    { theme: 'dark', motion: 'reduced' },
+  ],
+  [{ theme: 'light', reducedMotion: false }, { theme: 'light' }],
+  [{ theme: 'system' }, {}],
+])('the page takes its appearance from the app’s preferences %j', async (preferences, appearance) => {
+  await openEssay({ preferences });
+  expect({ ...root.dataset }).toEqual(appearance);
+  expect(root).toHaveClass('js');
+});
+
+test('the stored choices are restored, and only a tried fix that holds counts as a rule', async () => {
+  await openEssay({ essay: { fixes: { 'first-a': true, 'second-b': false } } });
+  expect(idsOf('.fix[open]')).toEqual(['first-a']);
+  expect(idsOf('[data-tried]')).toEqual(['first-a', 'second-b']);
+  expect(progress()).toEqual(['1', false, true]);
+});
+
+test('choosing a fix closes only the others of its section, and is stored', async () => {
+  await openEssay();
+  expect(progress()).toEqual(['0', false, false]);
+  for (const id of ['first-b', 'second-a', 'first-c']) fireEvent.click(summaryOf(id));
+  expect(idsOf('.fix[open]')).toEqual(['first-c', 'second-a']);
+  expect(progress()).toEqual(['1', true, false]);
+  expect(storedProgress()).toEqual({ moves: {}, fixes: { 'first-b': false, 'first-c': true, 'second-a': true } });
+});
+
+test.each([
+  [false, 'smooth'],
+  [true, 'instant'],
+])('with reduced motion set to %s, the scrolling to an outcome is %s', async (reducedMotion, behavior) => {
+  await openEssay({ preferences: { reducedMotion } });
+  const scroll = vi.spyOn(document.getElementById('first-a')!.parentElement!, 'scrollIntoView');
+  fireEvent.click(summaryOf('first-a'));
+  await waitFor(() => expect(scroll.mock.calls).toEqual([[{ behavior }]]));
+});
+
+test('Try another fix closes the outcome, and moves the focus to the first untried fix', async () => {
+  await openEssay({ essay: { fixes: { 'first-a': false, 'first-b': true } } });
+  fireEvent.click(document.querySelector('#first-b button')!);
+  expect(idsOf('.fix[open]')).toEqual([]);
+  expect(summaryOf('first-c')).toHaveFocus();
+});
+
+test('a board continues from its stored moves, and stores the next one', async () => {
+  await openEssay({ essay: { moves: { majority: ['timeout-3'], damaged: 3 } } });
+  await showBoard();
+  expect(screen.getByRole('status')).toHaveTextContent('Move 1: S3 stops waiting.');
+  await act(async () => fireEvent.click(button('Sell a seat at S3')));
+  await waitFor(() => expect(storedProgress()).toEqual({ moves: { majority: ['timeout-3', 'write-3'] }, fixes: {} }));
+});
+
+test('the last tap before a board responds is played from its start, and keeps the focus', async () => {
+  await openEssay({ essay: { moves: { majority: ['timeout-3'] } } });
+  const controls = document.querySelectorAll<HTMLElement>('[data-island] button');
+  fireEvent.click(controls[4]!);
+  fireEvent.click(controls[5]!);
+  controls[5]!.focus();
+  await showBoard();
+  await waitFor(() => expect(storedProgress()).toMatchObject({ moves: { majority: ['timeout-2'] } }));
+  expect(button('Sell a seat at S2')).toHaveFocus();
+});
+
+test('if the worker fails, the page says so and shows the solutions', async () => {
+  serve = () => Promise.resolve({ ok: false, error: { kind: 'internal', message: 'Broken.' } });
+  await openEssay();
+  expect(await screen.findByRole('alert')).toBeVisible();
+  expect(root).not.toHaveClass('js');
+});
+
+test('the copied link leads to the start of the essay', async () => {
+  await openEssay();
+  window.history.replaceState(null, '', '/invent-raft.html#terms');
+  fireEvent.click(button('Copy'));
+  await waitFor(() => expect(button('Copy')).toHaveTextContent('Link copied'));
+  expect(await navigator.clipboard.readText()).toBe(`${window.location.origin}/invent-raft.html`);
+  window.history.replaceState(null, '', '/');
+});
+
+test('the saved card numbers the six rules, each with its formula', async () => {
+  await openEssay();
+  const createUrl = vi.spyOn(URL, 'createObjectURL');
+  vi.spyOn(HTMLAnchorElement.prototype, 'click').mockReturnValue();
+  fireEvent.click(button('Save'));
+  expect(await (createUrl.mock.calls[0]![0] as Blob).text()).toMatch(
+    /^My rules of Raft\n\n1\. Two of three\. Two votes .*\n {3}votes ≥ 2.*\n6\. Count copies.*currentTerm\n$/s,
+  );
+});

@@ -1,0 +1,339 @@
+import { act, fireEvent, render, screen, within } from '@testing-library/react';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { createStore } from 'zustand/vanilla';
+import { readMoves } from '../../../content/essay/moves.ts';
+import { FINAL_BOUNDS } from '../../../content/essay/rules.ts';
+import { boardOf, encoreOf, failureOf, fixNamed } from '../../../content/essay/testing/boards.ts';
+import type { SaleBoard } from '../../../content/essay/types.ts';
+import type { SearchProgress } from '../../../workers/essay/protocol.ts';
+import { createEssayService } from '../../../workers/essay/service.ts';
+import { button, queryButton } from '../../testing/playground.ts';
+import type { AsyncEssayApi, BoardMoves, EssayEnvironment } from './context.ts';
+import { type Island, loadIsland } from './islands.tsx';
+import { Markup } from './Markup.tsx';
+
+const service = createEssayService();
+const TRAVEL_MS = 400;
+
+beforeEach(() => void vi.useFakeTimers({ toFake: ['setTimeout'] }));
+afterEach(() => {
+  vi.useRealTimers();
+  delete document.documentElement.dataset['motion'];
+});
+
+async function renderIsland(
+  island: Island,
+  ownMoves = '',
+  search?: AsyncEssayApi['search'],
+): Promise<EssayEnvironment> {
+  const environment: EssayEnvironment = {
+    api: {
+      getView: async (params) => service.getView(params),
+      solve: async (params) => service.solve(params),
+      isDeadEnd: async (params) => service.isDeadEnd(params),
+      replay: async (params) => service.replay(params),
+      search: search ?? (async (params) => service.search(params)),
+    },
+    boardMoves: createStore((): BoardMoves => ({ board: readMoves(ownMoves) })),
+  };
+  const content = await loadIsland(island, environment);
+  await act(async () => render(content));
+  return environment;
+}
+
+const renderBoard = (board: SaleBoard, ownMoves = '', isFirst = false): Promise<EssayEnvironment> =>
+  renderIsland({ kind: 'board', id: 'board', board, tip: 'A tip.', isFirst }, ownMoves);
+
+const wait = (durationMs: number) => act(() => vi.advanceTimersByTimeAsync(durationMs));
+/** A picture has a wide and a narrow version, so this presses the first button with the name. */
+const tap = (name: string | RegExp) => act(async () => fireEvent.click(screen.getAllByRole('button', { name })[0]!));
+
+/** Presses each button, and waits until its messages have arrived. */
+async function choose(...names: readonly (string | RegExp)[]): Promise<void> {
+  for (const name of names) {
+    await tap(name);
+    await wait(2 * TRAVEL_MS);
+  }
+}
+
+const status = (): string => screen.getByRole('status').textContent;
+const banners = (): readonly HTMLElement[] => [...document.querySelectorAll<HTMLElement>('.banner')];
+const bannerText = (i = 0): string => banners()[i]!.querySelector('p')!.textContent.replaceAll(/\s/g, ' ').trim();
+const tones = () => banners().map(({ dataset }) => dataset['tone']);
+const labelsOf = (elements: readonly Element[]) => elements.map((element) => element.getAttribute('aria-label'));
+const tickets = (i = 0) => labelsOf(within(banners()[i]!).queryAllByRole('img'));
+const emptySlotCount = (): number => document.querySelectorAll('.unsold').length;
+const lists = () => labelsOf(screen.getAllByRole('img', { name: /^Lists of bookings/ }));
+const isBusy = (): boolean => document.querySelector('.board')!.getAttribute('aria-busy') === 'true';
+const serverButtons = (): readonly string[] =>
+  [...document.querySelectorAll('.moves button')].map(
+    (element) => `${element.textContent}${element.getAttribute('aria-disabled') === 'true' ? ' (unavailable)' : ''}`,
+  );
+
+test('text marks bold and italic words', () => {
+  const { container } = render(<Markup text="A **sold** seat, a _term_ and **more**." />);
+  const marked = [...container.querySelectorAll('b, i')].map((part) => `${part.localName} ${part.textContent}`);
+  expect(container.textContent).toBe('A sold seat, a term and more.');
+  expect(marked).toEqual(['b sold', 'i term', 'b more']);
+});
+
+describe('a board', () => {
+  test('is won with a second ticket, stores its moves, and starts again', async () => {
+    const { boardMoves } = await renderBoard(boardOf('majority'), '', true);
+    expect(bannerText()).toMatch(/^Ana has seat 1\. Sell it again\. You control the network/);
+    expect([status(), tickets(), emptySlotCount()]).toEqual(['A tip.', ['Ana’s ticket for seat 1'], 1]);
+    expect(tones()).toEqual([undefined]);
+    expect(document.body).toHaveTextContent('A copy arrives only if you tap it.');
+    expect(button('Undo')).toHaveAttribute('aria-disabled', 'true');
+    expect(serverButtons()).toEqual(['Sell a seat at S1', 'S2 stops waiting', 'S3 stops waiting']);
+
+    await choose('S3 stops waiting');
+    expect(status()).toBe('Move 1: S3 stops waiting. S3 is now a leader.');
+    expect(document.body).not.toHaveTextContent('A copy arrives only if you tap it.');
+    expect(button('Undo')).toHaveAttribute('aria-disabled', 'false');
+
+    await choose('Sell a seat at S3');
+    expect([bannerText(), ...tones()]).toEqual(['You sold seat 1 twice, in 2 moves', 'broken']);
+    expect(status()).toBe('Move 2: S3 books seat 1 for Ben. S3 sends Ben a ticket.');
+    expect([tickets(), emptySlotCount()]).toEqual([['Ana’s ticket for seat 1', 'Ben’s ticket for seat 1'], 0]);
+    expect(document.querySelector('.moves')).toHaveTextContent(/^Now read on, and repair it\.$/);
+    expect(boardMoves.getState()).toEqual({ board: readMoves('t3 w3') });
+
+    await choose('Undo');
+    expect(boardMoves.getState()).toEqual({ board: readMoves('t3') });
+    await choose('Show me', 'Start again');
+    expect([status(), boardMoves.getState()]).toEqual(['A tip.', { board: [] }]);
+    expect(button('Show me')).toBeInTheDocument();
+  });
+
+  test('names the seat that was sold twice', async () => {
+    await renderBoard(boardOf('majority'), '12 w1 t2 w2');
+    expect(bannerText()).toBe('You sold seat 2 twice, in 4 moves');
+  });
+
+  test('of a rescue is won with Ana’s ticket', async () => {
+    await renderBoard(encoreOf('commit-rule B'), '13 13 w1');
+    expect([bannerText(), emptySlotCount()]).toEqual([expect.stringMatching(/^Get Ana her ticket\./), 1]);
+    await choose(/^Deliver .*from S1 to S3/);
+    expect([bannerText(), ...tones()]).toEqual(['Ana has her ticket, after 4 moves', 'holds']);
+    expect(document.querySelector('.moves')).toHaveTextContent('Sold, and only once.');
+  });
+
+  test('says why a button is unavailable, until the next move', async () => {
+    await renderBoard(boardOf('terms'), 'w1 w1');
+    expect(bannerText()).toMatch(/^Sell seat 1 twice\./);
+    expect(serverButtons()).toEqual([1, 2, 3].map((id) => `Sell a seat at S${id} (unavailable)`));
+    await choose('Sell a seat at S3');
+    expect(status()).toBe('Only a leader can sell a seat.');
+    await choose('Sell a seat at S1');
+    expect(status()).toBe('This board goes up to three bookings.');
+    await choose('Undo');
+    expect(status()).toBe('Move 1: S1 books seat 2 for Ben.');
+  });
+
+  test('offers a restart instead of a sale at each server that doesn’t lead', async () => {
+    await renderBoard(encoreOf('votes A'));
+    expect(serverButtons()).toEqual(['Sell a seat at S1', 'Restart S2', 'Restart S3']);
+    expect(document.body).not.toHaveTextContent('A copy arrives only if you tap it.');
+  });
+
+  test('warns of a dead end, which Show me undoes before it makes one move', async () => {
+    const { boardMoves } = await renderBoard(boardOf('majority'), '12');
+    expect(status()).toBe('Move 1: S2 adds Ana to its list.');
+    await choose(/^Deliver .*from S1 to S3/);
+    expect(status()).toBe('Move 2: S3 adds Ana to its list. That is a dead end on this board. Undo it.');
+    await choose('Show me');
+    expect(status()).toBe('Move 2: S3 stops waiting. S3 is now a leader.');
+    await choose('Next move');
+    expect(boardMoves.getState()).toEqual({ board: readMoves('12 t3 w3') });
+  });
+
+  test('shows a move’s result once its message and the reply have arrived, and undoes it immediately', async () => {
+    await renderBoard(boardOf('terms'));
+    await tap(/^Deliver .*from S1 to S3/);
+    await wait(2 * TRAVEL_MS - 1);
+    expect([isBusy(), status(), tickets()]).toEqual([true, 'A tip.', []]);
+    await wait(1);
+    expect([isBusy(), tickets()]).toEqual([false, ['Ana’s ticket for seat 1']]);
+    await choose('Sell a seat at S2');
+    await tap('Undo');
+    expect([isBusy(), status()]).toEqual([false, expect.stringMatching(/^Move 1: S3 adds Ana/)]);
+  });
+
+  test('ends an animation at the next tap, and makes both moves in order', async () => {
+    await renderBoard(boardOf('terms'));
+    await tap(/^Deliver .*from S1 to S3/);
+    await tap('Sell a seat at S2');
+    await wait(TRAVEL_MS);
+    expect([isBusy(), status()]).toEqual([false, 'Move 2: S2 books seat 1 for Ben.']);
+  });
+
+  test.each([
+    ['the app’s setting', () => void (document.documentElement.dataset['motion'] = 'reduced')],
+    ['the system’s', () => void vi.spyOn(window, 'matchMedia').mockReturnValue({ matches: true } as MediaQueryList)],
+  ])('animates nothing with reduced motion in %s', async (_, reduceMotion) => {
+    reduceMotion();
+    await renderBoard(boardOf('terms'));
+    await tap(/^Deliver .*from S1 to S3/);
+    expect([isBusy(), tickets()]).toEqual([false, ['Ana’s ticket for seat 1']]);
+  });
+
+  test('keeps the focus when the focused button disappears', async () => {
+    await renderBoard(boardOf('majority'), 't2');
+    act(() => button('Sell a seat at S2').focus());
+    await choose('Sell a seat at S2');
+    expect(screen.getByRole('group', { name: 'Board: A tip.' })).toHaveFocus();
+  });
+
+  test.each([
+    ['terms', '13 w2', ['S1', 'seat 1, Ana, has a ticket. S2', 'seat 1, Ben, no ticket. S3', 'Ana, has a ticket.']],
+    ['majority', '', ['seat 1, Ana, has a ticket. S2', 'no bookings. S3', 'no bookings.']],
+    [
+      'election-restriction',
+      't3 32 w3 32',
+      ['Ana, term 1, has a ticket. S2', 'Ben, term 2, has a ticket. Erased: Ana. S3'],
+    ],
+  ])('%s, after “%s”, describes its lists', async (id, moves, parts) => {
+    await renderBoard(boardOf(id), moves);
+    expect(lists()[0]).toMatch(new RegExp(parts.join('.*')));
+  });
+
+  test.each([
+    ['terms', false],
+    ['election-restriction', true],
+  ])('%s draws a booking’s term: %s', async (id, hasTerm) => {
+    await renderBoard(boardOf(id));
+    const { textContent } = document.querySelector('.lists')!;
+    expect(textContent).toMatch(/Seat.*Ana/);
+    expect(/Ana\s*term\s1/.test(textContent)).toBe(hasTerm);
+  });
+});
+
+describe('the replay of a fix', () => {
+  function renderReplay(name: string, ownMoves: string): Promise<EssayEnvironment> {
+    const { board, fixed, fix } = fixNamed(name);
+    const holds = fix.verdict === 'holds';
+    return renderIsland({ kind: 'replay', id: 'board', board, fixedBoard: fixed, fixName: 'X', holds }, ownMoves);
+  }
+  const verdict = (): string => document.querySelector('p')!.textContent;
+
+  test('uses the solution until the reader has won, and then the reader’s moves', async () => {
+    const { boardMoves } = await renderReplay('majority B', 't3');
+    expect(verdict()).toBe(
+      'Fix X stops the attack. Move 1 now goes differently: S2 stops waiting, and asks for votes.',
+    );
+    expect(bannerText(0)).toBe('The attack without the fix');
+
+    await act(async () => boardMoves.setState({ board: readMoves('t3 w3') }));
+    expect(verdict()).toMatch(/^Fix X stops your attack\. Move 1 now goes differently: S3 stops waiting/);
+    expect([bannerText(0), bannerText(1)]).toEqual([
+      'Your 2 moves without the fix',
+      'With the fix the same moves, as far as they go',
+    ]);
+    expect(tones()).toEqual(['broken', 'holds']);
+    expect([tickets(0).length, tickets(1).length]).toEqual([2, 0]);
+    expect(banners()[1]).toHaveTextContent('No ticket yet');
+    expect(banners()[0]).not.toHaveTextContent('No ticket yet');
+    expect(lists().map((text) => text!.includes('Ben, has a ticket'))).toEqual([true, false]);
+
+    await act(async () => boardMoves.setState({ board: [] }));
+    expect(verdict()).toMatch(/^Fix X stops your attack/);
+  });
+
+  test('has all the moves if the fix leaves them possible', async () => {
+    await renderReplay('consistency B', '');
+    expect(bannerText(1)).toBe('With the fix the same moves');
+  });
+
+  test('leaves a wrong fix to the checker, without pictures', async () => {
+    await renderReplay('terms B', 'w2 23 13');
+    expect(verdict()).toMatch(/^Fix X stops .* Now it is the checker’s turn\.$/);
+    expect(banners()).toEqual([]);
+  });
+
+  test('admits that a wrong fix doesn’t stop the reader’s attack', async () => {
+    const board = boardOf('majority');
+    await renderIsland({ kind: 'replay', id: 'board', board, fixedBoard: board, fixName: 'X', holds: false }, 't2 w2');
+    expect(verdict()).toBe('Fix X does not stop your attack. Now it is the checker’s turn.');
+  });
+});
+
+test('a failing run plays one move at a time, in both directions', async () => {
+  await renderIsland({ kind: 'failure', board: failureOf('majority A'), title: 'A run' });
+  expect(button('Play it move by move')).not.toHaveFocus();
+  await choose('Play it move by move');
+  expect([bannerText(), status(), ...tones()]).toEqual(['A run Move 0 of 2', 'This is the start.', undefined]);
+  expect(serverButtons()).toEqual(['Back (unavailable)', 'Next move']);
+  expect(button('Next move')).toHaveFocus();
+
+  await choose('Next move', 'Next move');
+  expect([bannerText(), ...tones()]).toEqual(['A run Move 2 of 2', 'broken']);
+  expect(serverButtons()).toEqual(['Back', 'Play from the start']);
+  await choose('Back');
+  expect(status()).toBe('Move 1: S2 stops waiting. S2 is now a leader.');
+  await choose('Next move', 'Play from the start');
+  expect(status()).toBe('This is the start.');
+
+  await choose('Close');
+  expect(button('Play it move by move')).toHaveFocus();
+});
+
+describe('the checker', () => {
+  const toggleRule = (rule: number) =>
+    act(async () => fireEvent.click(screen.getByRole('checkbox', { name: new RegExp(`^Rule ${rule}`) })));
+  const switches = (): string =>
+    screen
+      .getAllByRole<HTMLInputElement>('checkbox')
+      .map(({ checked, parentElement }) => `${checked ? '☑' : '☐'}${parentElement!.textContent.split(' ').at(-1)}`)
+      .join(' ');
+
+  /** Each slice of a search waits for `reply`. */
+  async function renderWithPendingSearches() {
+    const pending: ((progress: SearchProgress) => void)[] = [];
+    const search = vi.fn<AsyncEssayApi['search']>(() => new Promise((resolve) => pending.push(resolve)));
+    await renderIsland({ kind: 'checker' }, '', search);
+    return { search, reply: (progress: SearchProgress) => act(async () => pending.shift()!(progress)) };
+  }
+
+  test('finds the attack without a rule, and shows its end', async () => {
+    await renderIsland({ kind: 'checker' });
+    await tap(/4 moves$/);
+    expect(switches()).toBe('☐Off ☑On ☑On ☑On ☑On ☑On');
+    expect(screen.getAllByRole('status')[0]).toHaveTextContent('Found an attack of 4 moves.Show the result');
+    expect(bannerText()).toBe('The checker sells a seat twice, in 4 moves Move 4 of 4');
+    expect(queryButton('Close')).toBeNull();
+  });
+
+  test('reports the stored result, and then the progress of a search on the device', async () => {
+    const { search, reply } = await renderWithPendingSearches();
+    expect(bannerText()).toMatch(/^With all six rules, the checker finds no way .* It explored 247,114 states/);
+    expect(bannerText()).toContain('three servers, up to four terms, two bookings and one restart.');
+    expect([status(), ...tones()]).toEqual(['', 'holds']);
+
+    await tap('Run it on my device');
+    await reply({ stateCount: 3000, isDone: false });
+    expect([status(), ...tones()]).toEqual(['Searching…', undefined]);
+    expect(bannerText()).toMatch(/^The checker is searching… Your device has explored 3,000 states/);
+    expect(document.body).not.toHaveTextContent('That is evidence');
+
+    await reply({ stateCount: 5000, isDone: true });
+    expect([status(), ...tones()]).toEqual(['No attack found.Show the result', 'holds']);
+    expect(document.body).toHaveTextContent('That is evidence');
+    expect(search.mock.calls).toEqual([1, 1].map((id) => [{ id, disabledRules: [], bounds: FINAL_BOUNDS }]));
+  });
+
+  test('searches without every rule that is off, and ignores the result of a replaced search', async () => {
+    const { search, reply } = await renderWithPendingSearches();
+    for (const rule of [4, 6, 4]) await toggleRule(rule);
+    expect(switches()).toBe('☑On ☑On ☑On ☑On ☑On ☐Off');
+    await tap(/11 moves$/);
+    expect(search.mock.calls.map(([{ id, disabledRules }]) => [id, ...disabledRules])).toEqual([
+      [1, 'appendsUnchecked'],
+      [2, 'appendsUnchecked', 'commitsByCount'],
+      [3, 'commitsByCount'],
+      [4, 'appendsUnchecked'],
+    ]);
+    await reply({ stateCount: 1, isDone: true });
+    expect(status()).toBe('Searching…');
+  });
+});
