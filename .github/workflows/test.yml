@@ -22,7 +22,7 @@ jobs:
         node: [20, 24]
         script: [test, 'test:extended']
     runs-on: ubuntu-latest
-    timeout-minutes: 30
+    timeout-minutes: 60
     # When run as root on Debian, the tests install the browsers they need.
     container:
       image: node:${{ matrix.node }}-bookworm

@@ -22,12 +22,10 @@ export const CHROMIUM_ARGUMENTS = [
 
 const FONTS_PACKAGE = 'fonts-liberation';
 
-/** The shell is half the download of the whole browser and runs the tests faster. Older Debian releases lack it. */
-export const installHeadlessShell = () => installDebianPackages(['chromium-headless-shell', FONTS_PACKAGE]);
-
 /** The ways to install Chromium, in the order in which they are tried. */
 const INSTALLERS = [
-  installHeadlessShell,
+  // The shell is half the download of the whole browser and runs the tests faster. Older Debian releases lack it.
+  () => installDebianPackages(['chromium-headless-shell', FONTS_PACKAGE]),
   () => installDebianPackages(['chromium', FONTS_PACKAGE]),
   () =>
     spawnSync('npx playwright install --only-shell chromium', { cwd: repositoryRoot, shell: true, stdio: 'inherit' }),
@@ -81,7 +79,7 @@ async function canLaunch(executablePath) {
   }
 }
 
-export function systemBrowsers() {
+function systemBrowsers() {
   if (process.platform === 'darwin') {
     return ['Google Chrome', 'Chromium', 'Microsoft Edge'].map(
       (app) => `/Applications/${app}.app/Contents/MacOS/${app}`,

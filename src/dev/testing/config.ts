@@ -4,54 +4,46 @@ import type { PluginOption } from 'vite';
 import type { TestProjectInlineConfiguration, TestUserConfig } from 'vitest/config';
 import type { ProjectConfig } from 'vitest/node';
 import { V8_OPTIONS } from '../setup/v8-options.mjs';
-import { TEST_ALIASES } from './bundled-layers.mjs';
-import { fastExports } from './fast-exports.ts';
-import { fastImports } from './fast-imports.ts';
-import { fastSpreads } from './fast-spreads.mjs';
 import { filesWithOnlySlowTests, filesWithSlowTests } from './slow-files.ts';
-
-/** The tests in these folders share little code with the others. */
-const TOOL_FOLDERS = 'dev|your-raft';
 
 const SHARED_OPTIONS = {
   setupFiles: ['src/dev/testing/setup.ts'],
   // Test files share their modules, because reloading them for each file would take longer than the tests.
   isolate: false,
+  execArgv: V8_OPTIONS,
   // Otherwise each use of React or TypeScript goes through a proxy.
   deps: { interopDefault: false },
-  alias: TEST_ALIASES,
+  // Node would load this package's UMD build, whose named exports it can't find.
+  alias: { 'opentype.js': 'opentype.js/dist/opentype.mjs' },
   // Vitest empties other style sheets, but figures read their colors from this one.
   css: { include: [/tokens\.css\?raw$/] },
   restoreMocks: true,
   // No test asserts on speed, so the timeout is long enough for a slow machine.
   testTimeout: 120_000,
   hookTimeout: 120_000,
-  tags: [{ name: 'slow', description: 'Deep searches and long random runs. `npm run test:extended` runs them.' }],
+  tags: [
+    {
+      name: 'slow',
+      description: 'Deep searches and long random runs. `npm run test:extended` runs them.',
+      timeout: 600_000,
+    },
+  ],
 } satisfies ProjectConfig;
 
 export function testConfig(mode: string, sourcePlugins: () => PluginOption): TestUserConfig {
-  const project = (ending: string, { exclude = [], ...options }: ProjectConfig): TestProjectInlineConfiguration => ({
-    plugins: [
-      sourcePlugins(),
-      // Only `test.mjs` updates the bundle, so any other run would test outdated code.
-      fastImports({ usesBundle: 'RAFTARIUM_BUNDLED' in process.env }),
-      fastExports,
-      fastSpreads,
-    ],
+  const project = (ending: string, options: ProjectConfig): TestProjectInlineConfiguration => ({
+    plugins: [sourcePlugins()],
     test: {
       ...SHARED_OPTIONS,
-      // Threads receive their modules faster, but can only inherit the V8 options.
-      ...(mode === 'fast' ? { pool: 'threads' } : { execArgv: V8_OPTIONS }),
       ...options,
       include: mode === 'slow' ? filesWithSlowTests(ending) : [`src/**/*${ending}`],
-      exclude: [...exclude, ...(mode === 'fast' ? filesWithOnlySlowTests(ending) : [])],
+      exclude: mode === 'fast' ? filesWithOnlySlowTests(ending) : [],
     },
   });
   return {
     maxWorkers: availableParallelism(),
     projects: [
-      project('.test.ts', { name: 'visualizer', exclude: [`src/@(${TOOL_FOLDERS})/**`] }),
-      project('.test.ts', { name: 'tools', exclude: [`src/!(${TOOL_FOLDERS})/**`] }),
+      project('.test.ts', { name: 'node' }),
       project('.test.tsx', {
         name: 'dom',
         setupFiles: [...SHARED_OPTIONS.setupFiles, 'src/ui/testing/setup.ts'],
