@@ -94,6 +94,11 @@ const PAGE_GROUPS: readonly Group[] = [
       'src/formats/multiple-choice.ts',
       'src/formats/prose.ts',
       'src/formats/scenario/file/limits.ts',
+      // Several topics and the quiz share these runs, which would otherwise need their own requests.
+      'src/content/lessons/syllabus/first-steps/committed-on-two-servers.json?raw',
+      'src/content/lessons/syllabus/first-steps/follower-catch-up.json?raw',
+      'src/content/lessons/syllabus/first-steps/three-replicas.json?raw',
+      'src/content/lessons/syllabus/safety/uncommitted-on-four-servers.json?raw',
     ],
   },
   {
