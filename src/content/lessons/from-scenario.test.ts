@@ -9,9 +9,10 @@ import { parseValidScenario } from '../../formats/scenario/testing/scenarios.ts'
 import { findLibraryScenario, SCENARIO_LIBRARY } from '../scenarios/index.ts';
 import type { Moment } from '../../history/index.ts';
 import { isBefore } from '../../history/record/moment.ts';
-import { lessonFromScenario } from './from-scenario.ts';
+import { lessonFromQuestion, lessonFromScenario } from './from-scenario.ts';
 import { type Slide, slidesOf } from './slides.ts';
 import { stepMarker } from './step-marker.ts';
+import type { Lesson } from './types.ts';
 
 // Converts a library scenario to the lesson that is used to present it, and resolves the lesson's markers to moments.
 
@@ -154,4 +155,109 @@ test('the timeline of a stale read begins before the write that the read missed'
   const beforeWrite = steps[write - 1]!.startMarker;
   expect(steps[write]!.question!.answerSlide!.showEventsSinceMarker).toBe(beforeWrite);
   expect(steps[write + 1]!.slide!.showEventsSinceMarker).toBe(beforeWrite);
+});
+
+describe('a scenario’s own steps', () => {
+  const ANSWERS = [
+    { text: 'No.', because: 'Not this.' },
+    { text: 'Yes, it wins.', right: true, because: 'It has the votes.' },
+    { text: 'Later.' },
+  ];
+  const ask = (fields: object = {}): object => ({ question: 'Will S1 win?', answers: ANSWERS, ...fields });
+
+  function play(steps: readonly object[], fields: object = {}) {
+    const text = JSON.stringify({ raftarium: 1, title: 'Mine', ...fields, steps });
+    const scenario = parseValidScenario(text);
+    return { text, scenario, result: runScenarioWithHistory(scenario).result };
+  }
+  function lessonOf(steps: readonly object[], fields: object = {}): Lesson {
+    const { text, scenario, result } = play(steps, fields);
+    return lessonFromScenario({ ...scenario, isUsersOwn: true }, text, result)!;
+  }
+  const notes = (count: number): readonly object[] =>
+    Array.from({ length: count }, (_, i) => ({ after: 10, note: `Note ${i}.` }));
+
+  test('make no lesson without a note or a question', () => expect(lessonOf([{ do: 'timeout S1' }])).toBeNull());
+
+  test('keep the scenario’s description and its text', () => {
+    const fields = { goal: 'A goal.', misconception: 'A myth.', minutes: 7 };
+    const lesson = lessonOf(notes(1), { ...fields, sections: ['§5.2'] });
+    expect(lesson).toMatchObject({ ...fields, title: 'Mine', paperSections: ['§5.2'] });
+    expect(lesson.runs).toEqual({ scenario: { text: expect.stringContaining('Note 0.') } });
+  });
+
+  test('each start at their own moment, and show the events since the previous one', () =>
+    expect(lessonOf(notes(3)).steps).toMatchObject([
+      { text: 'Note 0.', startMarker: stepMarker(0), slide: { showEventsSinceMarker: 'start' } },
+      { text: 'Note 1.', startMarker: stepMarker(1), slide: { showEventsSinceMarker: stepMarker(0) } },
+      { text: 'Note 2.', startMarker: stepMarker(2), slide: { showEventsSinceMarker: stepMarker(1) } },
+    ]));
+
+  test.each([
+    ['Yes, it wins.', 'Answer: Yes, it wins'],
+    ['It wins, because two of the three servers have not voted in this term', 'The answer'],
+  ])('the correct option “%s” has the headline “%s”', (text, headline) => {
+    const answers = ANSWERS.with(1, { text, right: true, because: 'It has the votes.' });
+    const { question } = lessonOf([{ do: 'timeout S1', ask: ask({ answers }) }]).steps[0]!;
+    expect(question).toMatchObject({
+      text: 'Will S1 win?',
+      because: 'It has the votes.',
+      prompt: { answers: answers.map((answer) => ({ text: answer.text })) },
+      answerSlide: { headline, caption: 'It has the votes.', showEventsSinceMarker: stepMarker(0) },
+    });
+  });
+
+  test.each([
+    [undefined, stepMarker(1), 'cluster'],
+    ['later', 'later', 'votes'],
+    ['end', 'end', 'replicas'],
+  ])('a question until %s plays to %s, and its answer shows that step’s %s', (until, marker, view) => {
+    const { question } = lessonOf([
+      { do: 'timeout S1', ask: ask({ until }) },
+      { after: 10, note: 'Next.', focus: 'cluster' },
+      { after: 10, note: 'Later.', focus: 'votes', label: 'later' },
+      { after: 10, note: 'Last.', focus: 'replicas' },
+    ]).steps[0]!;
+    expect(question).toMatchObject({ playUntilMarker: marker, answerSlide: { focus: { views: [view] } } });
+    expect(question!.answerSlide!.figure).toBeUndefined();
+  });
+
+  test('the last question plays to the end', () =>
+    expect(lessonOf([{ do: 'timeout S1', ask: ask() }]).steps[0]!.question!.playUntilMarker).toBe('end'));
+
+  test('an answer stands for the merged notes up to the deciding step, and has that step’s headline', () => {
+    const { steps } = lessonOf([
+      { do: 'timeout S1', note: 'S1 asks.', ask: ask({ until: 'wins' }) },
+      { after: 1, note: 'S1 waits.', shorten: 'merge' },
+      { after: 100, note: 'S1 wins.', shorten: 'merge', label: 'wins' },
+      { after: 10, note: 'S1 leads.', shorten: 'merge' },
+    ]);
+    expect(steps).toMatchObject([
+      { text: 'S1 asks.', speakerNotes: 'S1 waits. S1 wins.', question: { answerSlide: { headline: 'S1 wins' } } },
+      { text: 'S1 leads.' },
+    ]);
+  });
+
+  test.each([
+    ['steps', undefined, true],
+    ['steps', 'cluster', true],
+    ['steps', 'votes', undefined],
+    [undefined, undefined, undefined],
+  ])('with the clock %s and the focus %s, the run jumps to the slide: %s', (clock, focus, jumps) => {
+    const { steps } = lessonOf([{ do: 'crash S1', note: 'Down.', focus }], { cluster: { clock } });
+    expect(steps[0]!.jumpsToStartMarker).toBe(jumps);
+  });
+
+  test('a linked question withholds its solution, and its run ends at the question', () => {
+    const { run, story } = play([...notes(1), { after: 10, do: 'timeout S1', ask: ask() }]).result;
+    const { steps, runs } = lessonFromQuestion({ title: 'Mine', serverNames: ['A', 'B', 'C'], run, story });
+    expect(steps.map(({ question }) => question)).toMatchObject([
+      undefined,
+      { isSolutionWithheld: true, playUntilMarker: stepMarker(1) },
+    ]);
+    expect(runs['asked']).toMatchObject({
+      serverNames: ['A', 'B', 'C'],
+      markers: { [stepMarker(0)]: story[0]!.moment, [stepMarker(1)]: story[1]!.moment },
+    });
+  });
 });

@@ -27,10 +27,10 @@ async function copyLink(): Promise<string> {
 }
 
 /** The link that Share writes for the story, which has the run instead of the text. */
-async function completeLink(): Promise<string> {
+async function completeLink(lines: readonly string[] = STORY): Promise<string> {
   await renderApp('#scenario-editor');
   const { actions } = await import('../../store/index.ts');
-  await act(() => actions.openScenarioText(STORY.join('\n')));
+  await act(() => actions.openScenarioText(lines.join('\n')));
   return copyLink();
 }
 
@@ -61,7 +61,7 @@ describe.each([
     expect(await copyLink()).toBe(link);
   });
 
-  test('opens a copy without the later steps, and returns to the same slide', async () => {
+  test('opens a copy without the later steps, and returns to the same slide', { tags: ['slow'] }, async () => {
     await renderApp(`${await getLink()}?slide=2`);
     await expectHeadline('(b)');
     await user.click(button('Try your own steps from here'));
@@ -96,6 +96,7 @@ test('the story ends with its figure, which has every caption', async () => {
 
 test.each([linkOf(['elect S1', 'write']), '#figure-8?at=0.012', '#figure-8?view=cluster', '#figure-8?tab=events'])(
   '%s opens in the Playground',
+  { tags: ['slow'] },
   async (link) => {
     await renderApp(link);
     await waitUntil(() => expect(screen.getByRole('radio', { name: 'Live' })).toBeInTheDocument());
@@ -103,7 +104,7 @@ test.each([linkOf(['elect S1', 'write']), '#figure-8?at=0.012', '#figure-8?view=
   },
 );
 
-test('an author who reloads at the start of a story stays in the editor', async () => {
+test('an author who reloads at the start of a story stays in the editor', { tags: ['slow'] }, async () => {
   await completeLink();
   await press('Escape');
   await advanceTime(1000);
@@ -130,10 +131,10 @@ test('an answer also tells the notes that have no slide of their own', async () 
   await renderApp('#split-vote?slide=4', { reducedMotion: true });
   await waitUntil(() => expect(region('Story')).not.toHaveTextContent('called a split vote'));
   await user.click(button('Show answer'));
-  expect(region('Story')).toHaveTextContent(/called a split vote.*randomly chosen.*no data was lost/);
+  expect(region('Story')).toHaveTextContent(/In the run: .*called a split vote.*randomly chosen.*no data was lost/);
 });
 
-test('reading and closing a story keeps the stored run', async () => {
+test('reading and closing a story keeps the stored run', { tags: ['slow'] }, async () => {
   await renderApp('#cluster?seed=3');
   await press('w');
   await advanceTime(3000);
@@ -148,13 +149,22 @@ test('reading and closing a story keeps the stored run', async () => {
   expect(localStorage.getItem('raftarium.run')).toBe(stored);
 });
 
-test('saving a story as a scenario keeps it open', async () => {
+test('saving a story as a scenario keeps it open', { tags: ['slow'] }, async () => {
   await renderApp(`${await completeLink()}?slide=2`);
   await expectHeadline('(b)');
   const { actions } = await import('../../store/index.ts');
   const result = await act(() => actions.saveRunAsScenario('A copy', 'update'));
   expect(result).toMatchObject({ ok: true, saved: { text: expect.stringContaining('B votes again in term 1.') } });
   expect(isInReader()).toBe(true);
+});
+
+test('the whole story of a shared run says where its other endings are', async () => {
+  await renderApp(
+    await completeLink(['elect S1: S1 leads.', 'ending', 'crash S1: Down.', 'ending', 'write: Written.']),
+  );
+  await expectHeadline('S1 leads');
+  await user.click(button('Whole story'));
+  await waitUntil(() => expect(region('Story')).toHaveTextContent('This story has other endings.'));
 });
 
 test('a question hides its answer until the reader chooses an option', async () => {
@@ -183,17 +193,21 @@ test('a story about timing plays to its next slide, and Next skips the animation
   await waitUntil(() => expect(isInReader()).toBe(true));
   await advanceTime(500);
   await user.click(button(/^(Next|Show answer)$/));
-  expect(button('Pause')).toBeVisible();
+  expect(region('Story')).toHaveTextContent('The run is playing to the next slide.');
+  expect(within(region('Story')).getByRole('status')).toBeEmptyDOMElement();
+  await user.click(button('Pause'));
+  await user.click(button('Play'));
   await user.click(button('Skip ahead'));
   await waitUntil(() => expect(queryButton('Pause')).toBeNull());
 });
 
 test('with reduced motion, a story about timing doesn’t play', async () => {
-  await renderApp('#split-vote', { reducedMotion: true });
+  await renderApp('#normal-election', { reducedMotion: true });
   await waitUntil(() => expect(isInReader()).toBe(true));
-  await user.click(button('Next'));
-  expect(queryButton('Pause')).toBeNull();
-  expect(window.location.hash).toBe('#split-vote?slide=2');
+  await advanceTime(500);
+  await user.click(button(/^(Next|Show answer)$/));
+  expect(queryButton('Skip ahead')).toBeNull();
+  expect(region('Story')).not.toHaveTextContent('The run is playing');
 });
 
 test('a scenario is completed at its last slide', async () => {

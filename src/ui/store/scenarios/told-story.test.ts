@@ -119,3 +119,11 @@ test('a Live run names a message that the user drops', async () => {
     'S1’s RequestVote to S2 is lost.',
   );
 });
+
+test('a library scenario keeps its own slides, instead of those of a user’s story', async () => {
+  const { actions } = await startTestStore();
+  await actions.openScenario('three-servers');
+  const { steps } = (await actions.fetchToldStory())!;
+  await actions.closeReader('run');
+  expect((await actions.fetchToldStory())!.steps).toEqual(steps);
+});

@@ -2,12 +2,17 @@ import { expect, test } from 'vitest';
 import { lessonFromQuestion } from '../../../content/lessons/from-scenario.ts';
 import { splitAfterFirstSentence } from '../../../content/lessons/scenario-slides.ts';
 import { slidesOf } from '../../../content/lessons/slides.ts';
+import type { Lesson } from '../../../content/lessons/types.ts';
 import { defaultRun } from '../../../sim/index.ts';
 import { readerTextOf } from './slide-text.ts';
 
-function textOf(note: string, title = 'A story') {
+function lessonWith(note: string, title: string): Lesson {
   const story = [{ moment: { events: 5, now: 0 }, note, question: null }];
-  const lesson = lessonFromQuestion({ title, run: defaultRun(1), story });
+  return lessonFromQuestion({ title, run: defaultRun(1), story });
+}
+
+function textOf(note: string, title = 'A story') {
+  const lesson = lessonWith(note, title);
   return readerTextOf(lesson, slidesOf(lesson)[0]!);
 }
 
@@ -27,6 +32,20 @@ test('a sentence that is too long for any headline stays whole, under a heading'
   const note = `${LONG} ${LONG}.`;
   expect(textOf(note)).toEqual({ headline: 'A story', caption: note });
   expect(textOf(note, '')).toEqual({ headline: 'Slide 1', caption: note });
+});
+
+test('a note loses its rule ids, which the reader can’t open', () =>
+  expect(textOf('S1 votes. Its log is older (RV-3).').caption).toBe('Its log is older.'));
+
+test.each([
+  ['S1 wins. It has two votes.', 'It has two votes.'],
+  ['S2 votes. S1 wins.', 'S2 votes. S1 wins.'],
+  ['S1 wins again.', 'S1 wins again.'],
+])('an answer under the headline “S1 wins” tells the notes “%s” as “%s”', (speakerNotes, caption) => {
+  const lesson = lessonWith('S1 asks.', 'A story');
+  const answer = { ...slidesOf(lesson)[0]!, kind: 'answer', headline: 'S1 wins' } as const;
+  const steps = lesson.steps.map((step) => ({ ...step, speakerNotes }));
+  expect(readerTextOf({ ...lesson, steps }, answer)).toEqual({ headline: 'S1 wins', caption });
 });
 
 test.each([

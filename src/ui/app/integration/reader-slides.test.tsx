@@ -1,0 +1,148 @@
+/** What the reader shows on each kind of slide. `reader.test.tsx` has its links, and its place in the app. */
+import { readFileSync } from 'node:fs';
+import { screen, within } from '@testing-library/react';
+import { expect, test, vi } from 'vitest';
+import { REAL_BUGS } from '../../../content/real-bugs/index.ts';
+import { findLibraryScenario } from '../../../content/scenarios/index.ts';
+import { parseValidScenario } from '../../../formats/scenario/testing/scenarios.ts';
+import { press } from '../../testing/input.ts';
+import { button, headline, queryButton, region } from '../../testing/playground.ts';
+import { renderApp, user, waitUntil } from '../../testing/render-app.tsx';
+import { textOf } from '../../testing/render-view.ts';
+
+const QUESTION = [
+  'question: What happens to x=1?',
+  '  wrong: It is lost.',
+  '  because: A majority has it.',
+  '  right: It stays.',
+  '  because: The election restriction protects it.',
+];
+
+const text = (): string => textOf(screen.getByRole('group', { name: 'Text' }));
+const announcement = (): string => within(region('Story')).getByRole('status').textContent;
+const figure = (): HTMLElement => screen.getByRole('group', { name: 'Figure' });
+const expectFigure = (name: RegExp) =>
+  waitUntil(() => expect(within(figure()).getByRole('img')).toHaveAccessibleName(name));
+
+async function openStory(link: string): Promise<void> {
+  await renderApp(link);
+  await waitUntil(() => expect(region('Story')).toBeInTheDocument());
+}
+const openText = (...lines: readonly string[]) => openStory(`#steps/${lines.map(encodeURIComponent).join('/')}`);
+
+test('a question is a slide before its answer, forward and backward', async () => {
+  await openText(
+    'elect S1: S1 leads. It has every vote.',
+    'write',
+    'replicate: All have x=1. S1 is about to crash.',
+    ...QUESTION,
+    'crash S1: S1 is down.',
+  );
+  expect(headline()).toMatch(/S1 leads$/);
+  expect(announcement()).toBe('S1 leads It has every vote.');
+  expect(button('Back')).toHaveAttribute('aria-disabled', 'true');
+  expect(text()).not.toContain('our model of a reported bug');
+
+  await user.click(button('Next'));
+  expect(text()).toMatch(/^S1 is about to crash\. What happens to x=1\? .*It is lost\..*It stays\./);
+  expect(announcement()).toBe('All have x=1 S1 is about to crash. What happens to x=1?');
+  expect(button('Back')).not.toHaveAttribute('aria-disabled', 'true');
+
+  await user.click(button('Show answer'));
+  expect(headline()).toMatch(/Answer: It stays$/);
+  expect(text()).toMatch(/^The election restriction protects it\. Answer/);
+  expect(announcement()).toBe('Answer: It stays The election restriction protects it.');
+
+  await user.click(button('Back'));
+  await user.click(button(/It is lost/));
+  expect(text()).toMatch(/^Not quite\. Correct answer: It stays\..*Your answer: It is lost\. A majority has it\./);
+  await user.click(button('Back'));
+  await user.click(button(/It stays/));
+  expect(text()).toMatch(/^Correct.*The election restriction protects it\./);
+
+  await user.click(button('Next'));
+  expect(headline()).toMatch(/S1 is down$/);
+  expect(button('Finish')).toBeInTheDocument();
+  await press('ArrowLeft');
+  expect(headline()).toMatch(/Answer: It stays$/);
+});
+
+test('a story that ends with a question is finished only after its answer', async () => {
+  await openText('elect S1', 'write', 'replicate', ...QUESTION);
+  expect(headline()).toMatch(/What happens to x=1\?$/);
+  expect(within(region('Story')).queryByRole('heading')).toBeNull();
+  await user.click(button('Show answer'));
+  await user.click(button('Finish'));
+  await waitUntil(() => expect(headline()).toBe('Whole story'));
+  expect(text()).toBe('');
+  expect(screen.queryByRole('radio')).toBeNull();
+  await press('Escape');
+  expect(headline()).toMatch(/Answer: It stays$/);
+});
+
+test('a story about timing plays to a question, and to an answer that names the correct option', async () => {
+  await openStory('#three-servers');
+  await user.click(button('Next'));
+  await user.click(button('Skip ahead'));
+  while (queryButton('Show answer') === null) await press('ArrowRight');
+  await user.click(button('Show answer'));
+  expect(button('Skip ahead')).toBeInTheDocument();
+  await user.click(button('Skip ahead'));
+  await waitUntil(() => expect(headline()).toMatch(/^S2 times out and wins/));
+  expect(text()).toMatch(/^Correct answer: They can elect a leader and commit new writes\. Two of the three/);
+
+  await user.click(button('Whole story'));
+  await waitUntil(() => expect(text()).toContain(parseValidScenario(findLibraryScenario('three-servers')!.text).goal));
+});
+
+test('a story without a rule explains that rule, can compare both runs, and saves either figure', async () => {
+  await openText(
+    'rule off: votesTwice',
+    'servers: 3',
+    'time out S1',
+    'time out S3',
+    'elect S1 with S2: S1 wins.',
+    'elect S3 with S2: S3 wins too.',
+  );
+  expect(text()).toMatch(/^Rule off: one-vote-per-term rule/);
+  await user.click(button('Next'));
+  await waitUntil(() => expect(text()).toMatch(/Election Safety is violated/));
+  expect(announcement()).toBe('S3 wins too S1 and S3 were both elected leader in term 1.');
+  expect(text()).toMatch(/^S1 and S3 were both elected leader in term 1\. Election Safety is violated · Rule off/);
+  await user.click(button('Whole story'));
+  await expectFigure(/S1 wins\..*S3 wins too\./);
+  expect(textOf(figure())).toMatch(/In Raft: .*vote/);
+  expect(screen.getByRole('radio', { name: 'The story' })).toBeChecked();
+  expect(button('Back to slide 2')).toBeInTheDocument();
+
+  vi.stubGlobal('fetch', (fontUrl: string) => new Response(readFileSync(`.${fontUrl}`)));
+  const click = vi.spyOn(HTMLAnchorElement.prototype, 'click').mockReturnValue();
+  await user.click(button('Save figure'));
+  await waitUntil(() =>
+    expect(click.mock.contexts).toMatchObject([{ download: expect.stringMatching(/figure\.svg$/) }]),
+  );
+  await user.click(screen.getByRole('radio', { name: 'Without and with the rule' }));
+  await expectFigure(/with the rule/i);
+  await user.click(button('Save figure'));
+  await waitUntil(() =>
+    expect(click.mock.contexts[1]).toHaveProperty('download', expect.stringMatching(/rule-pair\.svg$/)),
+  );
+});
+
+test('a real bug says that it is a model, and ends with its sources and the comparison', async () => {
+  const bug = REAL_BUGS.find(({ name }) => name === 'ccf-forgotten-vote')!;
+  await openStory(`#${bug.name}`);
+  await waitUntil(() => expect(text()).toContain('This is our model of a reported bug.'));
+  await user.click(button('Next'));
+  expect(text()).not.toContain('This is our model of a reported bug.');
+
+  await user.click(button('Whole story'));
+  await expectFigure(/with the rule/i);
+  expect(screen.getByRole('radio', { name: 'Without and with the rule' })).toBeChecked();
+  expect(textOf(figure())).toContain(
+    `What went wrong in ${bug.implementation} ${bug.whatWentWrong} The report on GitHub The fix on GitHub How our model differs ${bug.modelDifferences}`,
+  );
+  expect(textOf(figure())).not.toContain('In Raft:');
+  expect(screen.getByRole('link', { name: 'The report on GitHub' })).toHaveAttribute('href', bug.reportUrl);
+  expect(screen.getByRole('link', { name: 'The fix on GitHub' })).toHaveAttribute('href', bug.fixUrl);
+});

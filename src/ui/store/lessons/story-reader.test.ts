@@ -1,0 +1,90 @@
+import { expect, test } from 'vitest';
+import { eventually } from '../testing/eventually.ts';
+import { startTestStore, type TestStore } from '../testing/test-store.ts';
+
+const linkOf = (...lines: readonly string[]): string => `steps/${lines.map(encodeURIComponent).join('/')}`;
+const STORY = linkOf(
+  'elect S1: First.',
+  'write: Second.',
+  'replicate: Third.',
+  'crash S1: Fourth.',
+  'elect S2: Fifth.',
+);
+
+const expectSlide = ({ state }: TestStore, text: string): Promise<unknown> =>
+  eventually(() => {
+    const { lesson, position } = state().lesson!;
+    expect(lesson.steps[position.step]!.text).toBe(text);
+  });
+
+const openLink = (hash: string): Promise<TestStore> => startTestStore((environment) => (environment.hash = hash));
+
+test.each([
+  ['', 'First.'],
+  ['?slide=1', 'First.'],
+  ['?slide=4', 'Fourth.'],
+  ['?slide=99', 'Fifth.'],
+])('a story’s link that ends with “%s” opens on the slide “%s”', async (parameter, text) => {
+  const page = await openLink(STORY + parameter);
+  await expectSlide(page, text);
+  expect(page.state().lesson!.reader!.hash).toBe(STORY);
+  expect(page.state().isOpeningStory).toBe(false);
+});
+
+test('changing the open story’s link shows that slide, without opening the story again', async () => {
+  const page = await openLink(STORY);
+  await expectSlide(page, 'First.');
+  const { lesson } = page.state().lesson!;
+  page.environment.navigateToHash(`${STORY}?slide=4`);
+  await expectSlide(page, 'Fourth.');
+  expect(page.state().lesson!.sharedLinkHash).toBe(`${STORY}?slide=4`);
+  page.environment.goBack();
+  await expectSlide(page, 'First.');
+  expect(page.state().lesson!.lesson).toBe(lesson);
+});
+
+test('changing the link to another story opens that story', async () => {
+  const page = await openLink(STORY);
+  await expectSlide(page, 'First.');
+  page.environment.navigateToHash(`${linkOf('elect S2: One.', 'write: Two.')}?slide=2`);
+  await expectSlide(page, 'Two.');
+  expect(page.environment.historyEntries).toEqual([STORY]);
+});
+
+test('closing a linked story leads to Learn, and leaves its complete run in the Playground', async () => {
+  const page = await openLink(STORY);
+  await expectSlide(page, 'First.');
+  await page.actions.closeReader();
+  expect(page.state()).toMatchObject({ page: 'learn', lesson: null, scenario: { story: { length: 5 } } });
+});
+
+test.each([
+  ['run', undefined, 'learn'],
+  ['teach', undefined, 'teach'],
+  ['teach', 'run', 'run'],
+] as const)('a story from the page %s that is closed toward %s ends on %s', async (from, toward, end) => {
+  const { actions, state, environment } = await startTestStore();
+  actions.setPage(from);
+  const entryCount = environment.historyEntries.length;
+  await actions.openScenario('three-servers');
+  expect(state()).toMatchObject({ page: 'run', lesson: { position: { step: 0 }, reader: { hash: 'three-servers' } } });
+  expect(environment.historyEntries).toHaveLength(entryCount + 1);
+  await actions.closeReader(toward);
+  expect(state().page).toBe(end);
+});
+
+test('the Playground’s story opens on its first slide, wherever the run is', async () => {
+  const page = await startTestStore();
+  await page.actions.openScenarioText('elect S1: First.\nwrite: Second.');
+  await page.actions.goToEnd();
+  await page.actions.openRunInReader('a-link');
+  await expectSlide(page, 'First.');
+  expect(page.state().lesson!.reader).toMatchObject({ hash: 'a-link', file: expect.stringContaining('Second.') });
+});
+
+test('a scenario that doesn’t exist is reported, and opens nothing', async () => {
+  const { actions, state } = await startTestStore();
+  await actions.openScenario('no-such-story');
+  expect(state().lesson).toBeNull();
+  expect(state().notices).toMatchObject([{ severity: 'problem', text: expect.stringContaining('no-such-story') }]);
+});
