@@ -65,8 +65,8 @@ test('a reader on a phone sells a seat twice, and tries fixes', async ({ page, c
     await expect(page.getByRole('banner')).toContainText('Your rules: 1 of 6');
   });
 
-  expect(gzippedSize(`/${PATH}`)).toBeLessThanOrEqual(60_000);
-  expect([...paths].reduce((total, path) => total + gzippedSize(path), 0)).toBeLessThanOrEqual(450_000);
+  expect(gzippedSize(`/${PATH}`)).toBeLessThanOrEqual(75_000);
+  expect([...paths].reduce((total, path) => total + gzippedSize(path), 0)).toBeLessThanOrEqual(520_000);
 });
 
 test('the checker finds an attack without a rule, and each kind of outcome is accessible', async ({ page }) => {

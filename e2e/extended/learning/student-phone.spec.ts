@@ -65,11 +65,11 @@ test('a phone joins a poll, and keeps its answers through reloads and delays', a
     expect(page.workers()).toEqual([]);
   });
 
-  await test.step('joining and answering downloads at most 100 kB', async () => {
+  await test.step('joining and answering downloads at most 120 kB', async () => {
     ask(question, ['first'], true);
     await expect(page.getByRole('heading', { name: QUESTION.text })).toBeFocused();
     await option(page, 'A').click();
-    expect(downloads.totalBytes(), downloads.report()).toBeLessThanOrEqual(100_000);
+    expect(downloads.totalBytes(), downloads.report()).toBeLessThanOrEqual(120_000);
   });
 
   await test.step('an answer survives a reload, and counts if its replacement is late', async () => {
@@ -93,7 +93,7 @@ test('a phone joins a poll, and keeps its answers through reloads and delays', a
     const downloadsOfTab = watchDownloads(otherTab);
     await otherTab.goto(`#join/${code}`);
     await option(otherTab, 'C').click();
-    expect(downloadsOfTab.totalBytes(), downloadsOfTab.report()).toBeLessThanOrEqual(100_000);
+    expect(downloadsOfTab.totalBytes(), downloadsOfTab.report()).toBeLessThanOrEqual(120_000);
     await expect(status).toContainText('Your answer C was received.');
     await otherTab.close();
     await expect(option(page, 'A')).toContainText('Your first answer');

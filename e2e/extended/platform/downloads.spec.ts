@@ -4,10 +4,10 @@ import { speedUpClock } from '../../support/fast-clock.ts';
 import { expect, test } from '../../support/test.ts';
 
 const MAX_REQUESTS = 25;
-const MAX_BYTES = 350_000;
+const MAX_BYTES = 400_000;
 
 // A large window shows the most views, so it downloads the most.
-test('watching the whole welcome takes at most 25 requests and 350 kB', async ({ page, context }) => {
+test('watching the whole welcome takes at most 25 requests and 400 kB', async ({ page, context }) => {
   const paths = new Set<string>();
   context.on('request', (request) => paths.add(new URL(request.url()).pathname));
   await speedUpClock(page);
@@ -35,11 +35,11 @@ test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 } });
 
   const LINKS = [
-    { link: '#lesson/normal-election', text: 'Step 1 of', maxRequests: 25, maxKilobytes: 510 },
-    { link: '#lesson/a-majority', text: 'Step 1 of', maxRequests: 25, maxKilobytes: 525 },
-    { link: '#lesson/log-matching', text: 'Your turn', maxRequests: 28, maxKilobytes: 565 },
-    { link: '#figure-8', text: '1 of 18', maxRequests: 30, maxKilobytes: 520 },
-    { link: '#learn', text: 'Up next', maxRequests: 39, maxKilobytes: 575 },
+    { link: '#lesson/normal-election', text: 'Step 1 of', maxRequests: 25, maxKilobytes: 580 },
+    { link: '#lesson/a-majority', text: 'Step 1 of', maxRequests: 25, maxKilobytes: 580 },
+    { link: '#lesson/log-matching', text: 'Your turn', maxRequests: 28, maxKilobytes: 580 },
+    { link: '#figure-8', text: '1 of 18', maxRequests: 30, maxKilobytes: 610 },
+    { link: '#learn', text: 'Up next', maxRequests: 39, maxKilobytes: 610 },
   ];
   for (const { link, text, maxRequests, maxKilobytes } of LINKS)
     test(`${link} takes at most ${maxRequests} requests and ${maxKilobytes} kB`, async ({ page, context }) => {

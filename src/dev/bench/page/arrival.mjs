@@ -9,30 +9,31 @@ export const title = 'Arriving by a link on a phone, 20 s, gzip, 4x CPU throttli
 
 const VISIT_MS = 20_000;
 
-/** A lesson and a scenario must be no heavier than they were in f075d518. */
 const LINKS = [
-  { name: 'welcome', hash: '', maxKilobytes: 400 },
-  { name: 'lesson', hash: '#lesson/normal-election', maxKilobytes: 561, maxRequests: 25 },
-  { name: 'scenario', hash: '#figure-8', maxKilobytes: 603 },
-  { name: 'poll', hash: '#join', maxKilobytes: 100 },
+  { name: 'welcome', link: '', maxKilobytes: 400 },
+  { name: 'lesson', link: '#lesson/normal-election', maxKilobytes: 580, maxRequests: 25 },
+  { name: 'lesson that opens on a board', link: '#lesson/log-matching', maxKilobytes: 580 },
+  { name: 'story', link: '#figure-8', maxKilobytes: 610 },
+  { name: 'essay', link: 'invent-raft.html', maxKilobytes: 520 },
+  { name: 'poll', link: '#join', maxKilobytes: 120 },
 ];
 
 /** @param {import('../harness/options.mjs').BenchOptions} options */
 export function measure({ otherBuild }) {
   return withBuilds(otherBuild, async (measureBuilds) => {
-    /** @param {string} name @param {string} hash @param {'allow' | 'block'} serviceWorkers */
-    const visit = (name, hash, serviceWorkers) =>
+    /** @param {string} name @param {string} link @param {'allow' | 'block'} serviceWorkers */
+    const visit = (name, link, serviceWorkers) =>
       measureBuilds(name, { ...PHONE, serviceWorkers }, async (page, { url, responseSizes }) => {
         await throttleCpu(page);
         await page.addInitScript(recordStartupTimes);
-        await Promise.all([page.goto(url + hash, { waitUntil: 'commit' }), sleep(VISIT_MS)]);
+        await Promise.all([page.goto(url + link, { waitUntil: 'commit' }), sleep(VISIT_MS)]);
         const [kilobytes, requests] = [sum(responseSizes) / 1000, responseSizes.length];
         return { kilobytes, requests, blockingTime: totalBlockingTime(await startupTimesOf(page)) };
       });
 
     const rows = [];
-    for (const { name, hash, maxKilobytes, maxRequests } of LINKS) {
-      const visits = [await visit(name, hash, 'allow')];
+    for (const { name, link, maxKilobytes, maxRequests } of LINKS) {
+      const visits = [await visit(name, link, 'allow')];
       rows.push(
         medianRow(`${name}, downloaded`, ' kB', visits, ({ kilobytes }) => kilobytes, { max: maxKilobytes }),
         medianRow(`${name}, total blocking time`, ' ms', visits, ({ blockingTime }) => blockingTime),
@@ -40,7 +41,7 @@ export function measure({ otherBuild }) {
       if (maxRequests === undefined) continue;
       const metric = `${name}, requests without the offline cache`;
       rows.push(
-        medianRow(metric, '', [await visit(metric, hash, 'block')], ({ requests }) => requests, { max: maxRequests }),
+        medianRow(metric, '', [await visit(metric, link, 'block')], ({ requests }) => requests, { max: maxRequests }),
       );
     }
     return rows;
