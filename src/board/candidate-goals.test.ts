@@ -1,4 +1,7 @@
-/** Compares each goal that an author is offered with what its sentence says, in positions that nearly meet it. */
+/**
+ * Compares each goal that an author is offered with what its sentence says, in positions that nearly meet it.
+ * @module-tag slow
+ */
 import { describe, expect, test } from 'vitest';
 import { taskGoalSentences } from '../formats/assignment/goals.ts';
 import { failureMessagesOf, runSteps } from '../formats/scenario/testing/scenarios.ts';

@@ -1,6 +1,7 @@
 /**
  * Saved steps, captions and tasks must keep their results. This records everything that random steps produce, so that
  * a change is never an accident. To see one, compare `test-results/recorded-steps` before and after it.
+ * @module-tag slow
  */
 import { createHash } from 'node:crypto';
 import { mkdirSync, writeFileSync } from 'node:fs';

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { describe, expect, test } from 'vitest';
 import { runSteps } from '../formats/scenario/testing/scenarios.ts';
 import { mergeGoals } from '../formats/task/merged-goal.ts';
@@ -37,7 +38,7 @@ test.each<readonly [number, string, TaskGoal]>([
   [5, FIGURE_8, { overwrittenAfterMajority: true }],
   [5, SPLIT_VOTE, { splitVote: true }],
   [3, 'elect S1, crash S1, elect S2', { currentLeader: 'S2', currentTerm: { S2: 2 } }],
-])('on %i servers, “%s” suggests a goal that needs its steps', { tags: ['slow'] }, (servers, steps, goal) => {
+])('on %i servers, “%s” suggests a goal that needs its steps', (servers, steps, goal) => {
   const { goals, suggestedTexts } = suggestGoals(materialOf(servers, steps));
   expect(mergeGoals(goals.flatMap((each) => (suggestedTexts.includes(each.text) ? each.goal : [])))).toEqual(goal);
 });
@@ -47,7 +48,7 @@ describe('the search for a shortcut', () => {
     expect(shortcutFor(materialOf(3, THREE_LOGS), { currentLeader: 'S2' }).shortcut).toEqual(['Elect S2']);
   });
 
-  test('leaves out the author’s moves to find a long one', { tags: ['slow'] }, () => {
+  test('leaves out the author’s moves to find a long one', () => {
     expect(shortcutFor(materialOf(5, FIGURE_8), { overwritten: true }).shortcut).toHaveLength(5);
   });
 

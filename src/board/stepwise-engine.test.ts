@@ -66,7 +66,7 @@ describe('setup moves', () => {
   });
 });
 
-describe('a search', () => {
+describe('a search', { tags: ['slow'] }, () => {
   test('returns the fewest further moves, if the limit allows them', () => {
     const engine = engineOf({ goal: S2_WINS });
     const moves = splitMoves('timeout-1 deliver-1-3 timeout-2');

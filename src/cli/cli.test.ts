@@ -216,7 +216,7 @@ describe('swarm', () => {
     );
   });
 
-  test('adds a combined run for every tenth seed, unless --only selects one kind', async () => {
+  test('adds a combined run for every tenth seed, unless --only selects one kind', { tags: ['slow'] }, async () => {
     const counts = async (...args: string[]) =>
       (await callCli('swarm', '--seeds', '10', ...args)).out.match(/\d+/g)!.map(Number);
     const [basic, combined] = [await counts('--only', 'basic'), await counts('--only', 'combined')];

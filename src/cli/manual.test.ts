@@ -48,7 +48,7 @@ function outputPattern(shownOutput: string): RegExp {
   return new RegExp(`^${literals.join('.*')}$`, 's');
 }
 
-describe('the commands in the manual', () => {
+describe('the commands in the manual', { tags: ['slow'] }, () => {
   const files = examplesMarkedAs('file');
   let folder: TempFolder;
 

@@ -217,7 +217,7 @@ test.each([
   // S2 doesn't need the votes of S1, S4 and S5.
   ['figure-7/six-logs', 'timeout-1 deliver-1-4', 4],
   ['figure-7/six-logs', 'timeout-5 timeout-2 deliver-2-3', 2],
-])('%s can still be solved after %s, in %i moves', (name, text, distance) => {
+])('%s can still be solved after %s, in %i moves', { tags: ['slow'] }, (name, text, distance) => {
   const [game, moves] = [openBoard(BOARDS.get(name)!), splitMoves(text)];
   expect(game.isDeadEnd(moves)).toBe(false);
   const hinted = game.solve(moves);
@@ -234,7 +234,7 @@ test.each([
   ['log-matching/build-logs', 'deliver-1-3'],
   ['log-matching/build-logs', 'deliver-1-2'],
   ['figure-7/six-logs', 'timeout-6'],
-])('%s is at a dead end after %s', (name, moves) => {
+])('%s is at a dead end after %s', { tags: ['slow'] }, (name, moves) => {
   expect(openBoard(BOARDS.get(name)!).isDeadEnd(splitMoves(moves))).toBe(true);
 });
 

@@ -191,23 +191,27 @@ describe('the core course', async () => {
   const wrongOption = options!.find((text) => !correctTexts!.includes(text))!;
   const total = course.items.length;
 
-  test('withholds points for Show me and for wrong answers only if the instructor chose that', async () => {
-    const wrongOption = course.items[questionIndex]!.options!.find(
-      (text) => !course.items[questionIndex]!.correct!.includes(text),
-    )!;
-    const link = await handIn(
-      course,
-      work({ [taskIndex]: { help: 'showMe' }, [questionIndex]: { entry: optionCode(wrongOption) } }),
-    );
-    const lostItems = async (scoring: Scoring) => {
-      const { marks, reason } = await gradeLink(stored({ ...course, scoring }), link);
-      expect(reason).not.toContain('don’t reach');
-      return [...marks!].flatMap((mark, i) => (mark === '0' ? i : []));
-    };
-    expect(await lostItems({})).toEqual([]);
-    expect(await lostItems({ hidesShowMe: true })).toEqual([taskIndex]);
-    expect(await lostItems({ needsRightAnswers: true })).toEqual([questionIndex]);
-  });
+  test(
+    'withholds points for Show me and for wrong answers only if the instructor chose that',
+    { tags: ['slow'] },
+    async () => {
+      const wrongOption = course.items[questionIndex]!.options!.find(
+        (text) => !course.items[questionIndex]!.correct!.includes(text),
+      )!;
+      const link = await handIn(
+        course,
+        work({ [taskIndex]: { help: 'showMe' }, [questionIndex]: { entry: optionCode(wrongOption) } }),
+      );
+      const lostItems = async (scoring: Scoring) => {
+        const { marks, reason } = await gradeLink(stored({ ...course, scoring }), link);
+        expect(reason).not.toContain('don’t reach');
+        return [...marks!].flatMap((mark, i) => (mark === '0' ? i : []));
+      };
+      expect(await lostItems({})).toEqual([]);
+      expect(await lostItems({ hidesShowMe: true })).toEqual([taskIndex]);
+      expect(await lostItems({ needsRightAnswers: true })).toEqual([questionIndex]);
+    },
+  );
 
   test('gives every point for the lessons’ solutions, in a link that has room for any moves', async () => {
     expect(await grade(course, work({}))).toMatchObject({ status: 'passed', score: total, notes: [] });

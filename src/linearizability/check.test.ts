@@ -132,7 +132,7 @@ describe('linearization points', () => {
     expect(checkHistory(sequential(put('1'), put('2'), get('1'), get('2'))).points).toEqual([4, null, null, 34]));
 });
 
-describe('long histories', { timeout: 60_000 }, () => {
+describe('long histories', { tags: ['slow'] }, () => {
   test.each([
     ['register', 10, 15],
     ['appends', 50, 5],

@@ -26,7 +26,7 @@ import { scaledCaseCount } from '../dev/testing/cases.ts';
 
 const options = { ...defaultOptions(3), noop: false };
 
-test('a step is deterministic and never mutates earlier states', () => {
+test('a step is deterministic and never mutates earlier states', { tags: ['slow'] }, () => {
   fc.assert(
     fc.property(randomSteps, anyOptions, (steps, randomOptions) => {
       const cluster = randomRun(steps, 3, randomOptions);

@@ -34,7 +34,7 @@ describe('a run is deterministic', () => {
     expect(replayedWorld.events).toBe(world.events);
   });
 
-  test.each(SEEDS)('replaying from any checkpoint gives the same final state (seed %i)', (seed) => {
+  test.each(SEEDS)('replaying from any checkpoint gives the same final state (seed %i)', { tags: ['slow'] }, (seed) => {
     const history = randomCommandHistory(seed + 20);
     advance(history, history.world.now + 90_000 * MS);
     expect(history.checkpoints.length).toBeGreaterThan(1);

@@ -1,4 +1,7 @@
-/** Checks what the availability scenarios say about options, by replaying them with every combination and with other seeds. */
+/**
+ * Checks what the availability scenarios say about options, by replaying them with every combination and with other seeds.
+ * @module-tag slow
+ */
 import { describe, expect, test } from 'vitest';
 import { DISABLED_RULE_IDS, type DisabledRuleId, DISABLED_RULES } from '../../raft/disabled-rules/index.ts';
 import { advanceTo, createWorld, executeCommand, type OptionId, type World } from '../../sim/index.ts';

@@ -5,6 +5,7 @@
  * C_old and C_new as one group, and `newMembersDecide` counts only C_new. `overlapsChanges` starts a change before
  * the previous one is committed, and `skipsCatchUp` adds a voter before it has caught up. A scenario file lists its
  * disabled rules in `unsafe`.
+ * @module-tag slow
  */
 import { describe, expect, test } from 'vitest';
 import { DISABLED_RULE_IDS, type DisabledRuleId, DISABLED_RULES } from '../../raft/disabled-rules/index.ts';

@@ -266,31 +266,35 @@ describe('undo and redo', () => {
     expect(state(branches)).toEqual(after);
   });
 
-  test.each([1, 2, 3])('undoing every command of a random run restores each earlier state (seed %i)', (seed) => {
-    const branches = createBranches(randomCommandHistory(seed, 25));
-    const { commands } = shownHistory(branches).world.run;
-    const end = state(branches);
-    for (let keptCommandCount = commands.length - 1; keptCommandCount >= 0; keptCommandCount--) {
-      undo(branches);
-      // Replay up to the command: to time `at`, and then through the events that precede it at that time.
-      const { at, eventsAtTime } = commands[keptCommandCount]!;
-      const replayedWorld = createWorld({
-        ...shownHistory(branches).world.run,
-        commands: commands.slice(0, keptCommandCount),
-      });
-      advanceTo(replayedWorld, at - 1);
-      while (replayedWorld.now < at || replayedWorld.eventsAtCurrentTime < eventsAtTime)
-        if (advanceTo(replayedWorld, at, 1) === 0) break;
-      const { world } = shownHistory(branches);
-      expect(world.events).toBe(replayedWorld.events);
-      // With the manual clock, undo also reverts the time that the command took, so the hashes differ.
-      if (!world.isClockManual) expect(stateHash(world)).toBe(stateHash(replayedWorld));
-    }
-    expect(shownHistory(branches).world.run.commands).toEqual([]);
-    while (redo(branches));
-    seek(shownHistory(branches), endMoment(shownHistory(branches)));
-    expect([state(branches), branchTree(branches)]).toEqual([end, [[1, 0, '']]]);
-  });
+  test.each([1, 2, 3])(
+    'undoing every command of a random run restores each earlier state (seed %i)',
+    { tags: ['slow'] },
+    (seed) => {
+      const branches = createBranches(randomCommandHistory(seed, 25));
+      const { commands } = shownHistory(branches).world.run;
+      const end = state(branches);
+      for (let keptCommandCount = commands.length - 1; keptCommandCount >= 0; keptCommandCount--) {
+        undo(branches);
+        // Replay up to the command: to time `at`, and then through the events that precede it at that time.
+        const { at, eventsAtTime } = commands[keptCommandCount]!;
+        const replayedWorld = createWorld({
+          ...shownHistory(branches).world.run,
+          commands: commands.slice(0, keptCommandCount),
+        });
+        advanceTo(replayedWorld, at - 1);
+        while (replayedWorld.now < at || replayedWorld.eventsAtCurrentTime < eventsAtTime)
+          if (advanceTo(replayedWorld, at, 1) === 0) break;
+        const { world } = shownHistory(branches);
+        expect(world.events).toBe(replayedWorld.events);
+        // With the manual clock, undo also reverts the time that the command took, so the hashes differ.
+        if (!world.isClockManual) expect(stateHash(world)).toBe(stateHash(replayedWorld));
+      }
+      expect(shownHistory(branches).world.run.commands).toEqual([]);
+      while (redo(branches));
+      seek(shownHistory(branches), endMoment(shownHistory(branches)));
+      expect([state(branches), branchTree(branches)]).toEqual([end, [[1, 0, '']]]);
+    },
+  );
 });
 
 describe('branches', () => {

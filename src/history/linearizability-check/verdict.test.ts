@@ -64,29 +64,36 @@ test.each<[ReadModeId, number, string[]]>([
   ['log', 0, []],
   ['any', 0, ['stale']],
   ['log', 3, ['appliedTwice']],
-])('the incremental check agrees with a full check for read mode %s with %i retries', (readMode, retries, causes) => {
-  const causeKinds = new Set();
-  for (const seed of [1, 2, 3, 4]) {
-    const completeHistory = scriptedHistory(automaticClientsScript(readMode, retries), seed);
-    const growingHistory = createHistory(completeHistory.end.run);
-    for (let to = 0; to <= completeHistory.end.now; to += 9 * MS) {
-      advance(growingHistory, to);
-      checkLinearizability(growingHistory);
+])(
+  'the incremental check agrees with a full check for read mode %s with %i retries',
+  { tags: ['slow'] },
+  (readMode, retries, causes) => {
+    const causeKinds = new Set();
+    for (const seed of [1, 2, 3, 4]) {
+      const completeHistory = scriptedHistory(automaticClientsScript(readMode, retries), seed);
+      const growingHistory = createHistory(completeHistory.end.run);
+      for (let to = 0; to <= completeHistory.end.now; to += 9 * MS) {
+        advance(growingHistory, to);
+        checkLinearizability(growingHistory);
+      }
+      for (const history of [completeHistory, growingHistory]) {
+        expect(checkLinearizability(history).kind).toBe(fullCheck(history));
+        expectValidLinearization(history);
+        const { linearizabilityConflict } = history;
+        if (linearizabilityConflict === null) continue;
+        causeKinds.add(linearizabilityConflict.cause?.kind);
+        seek(history, momentAfter(history, linearizabilityConflict.event));
+        expect([checkLinearizability(history).kind, fullCheck(history)]).toEqual([
+          'notLinearizable',
+          'notLinearizable',
+        ]);
+        seek(history, momentAfter(history, linearizabilityConflict.event - 1));
+        expect([checkLinearizability(history).kind, fullCheck(history)]).toEqual(['linearizable', 'linearizable']);
+      }
     }
-    for (const history of [completeHistory, growingHistory]) {
-      expect(checkLinearizability(history).kind).toBe(fullCheck(history));
-      expectValidLinearization(history);
-      const { linearizabilityConflict } = history;
-      if (linearizabilityConflict === null) continue;
-      causeKinds.add(linearizabilityConflict.cause?.kind);
-      seek(history, momentAfter(history, linearizabilityConflict.event));
-      expect([checkLinearizability(history).kind, fullCheck(history)]).toEqual(['notLinearizable', 'notLinearizable']);
-      seek(history, momentAfter(history, linearizabilityConflict.event - 1));
-      expect([checkLinearizability(history).kind, fullCheck(history)]).toEqual(['linearizable', 'linearizable']);
-    }
-  }
-  expect([...causeKinds]).toEqual(causes);
-});
+    expect([...causeKinds]).toEqual(causes);
+  },
+);
 
 test('a fork inherits the linearization of its past, without later responses', () => {
   const history = scriptedHistory(automaticClientsScript('log', 0));

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { beforeAll, describe, expect, test } from 'vitest';
 import { MS } from '../../sim/util/time.ts';
 import {

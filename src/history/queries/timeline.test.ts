@@ -210,7 +210,7 @@ test('lists each advance of a leader’s commitIndex', () => {
   );
 });
 
-test('samples a crowded range evenly, and keeps the final state of each server', () => {
+test('samples a crowded range evenly, and keeps the final state of each server', { tags: ['slow'] }, () => {
   // Elections happen constantly, so each track has hundreds of segments.
   const history = createHistory(
     runWith({ electionTimeoutMin: 30 * MS, electionTimeoutMax: 45 * MS, latency: 20 * MS }),

@@ -78,7 +78,7 @@ describe('the event list', () => {
     expect(eventsAtS2.matchingCount).toBe(eventsAtS2.rows.length);
   });
 
-  test('includes every event, however old', () => {
+  test('includes every event, however old', { tags: ['slow'] }, () => {
     const history = settledHistory();
     issueCommand(history, 'write', WRITE);
     advance(history, 120_000 * MS);
@@ -91,7 +91,7 @@ describe('the event list', () => {
     for (const id of [-1, 0.5, NaN, history.world.events]) expect(eventById(history, id)).toBeUndefined();
   });
 
-  test('recomputes evicted events exactly', () => {
+  test('recomputes evicted events exactly', { tags: ['slow'] }, () => {
     const history = createHistory(runWith({ loss: 20, diskLatency: 2 * MS }));
     const originalRows: EventRow[] = [];
     for (let i = 0; i < 3000; i++) {
@@ -101,7 +101,7 @@ describe('the event list', () => {
     expect(listEvents(history, { filter: 'all', limit: 1e6 }).rows.toReversed()).toEqual(originalRows);
   });
 
-  test('returns the requested rows when paging far back', () => {
+  test('returns the requested rows when paging far back', { tags: ['slow'] }, () => {
     const history = settledHistory();
     advance(history, 150_000 * MS);
     const startId = history.world.events - 2000;

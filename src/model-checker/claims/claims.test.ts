@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { describe, expect, test } from 'vitest';
 import { defaultOptions, type DisabledRuleId, serverFromSpec } from '../../raft/index.ts';
 import type { CommitGhostState } from '../engine/setup/commit-ghost.ts';
@@ -11,7 +12,7 @@ import type { ServerSpec } from '../../raft/server-spec.ts';
 
 const initialCluster = { servers: 3 };
 
-describe('invariant claims', { tags: ['slow'] }, () => {
+describe('invariant claims', () => {
   // `extendedBounds` gives the bounds to test with, and `CommitGhostState` records each term's leader and the committed
   // entries.
   const invariants = Object.entries(INVARIANT_CLAIMS);

@@ -157,7 +157,7 @@ describe('entries', () => {
     expect(isReachable(FIGURE_8, 'entry 1 be overwritten')).toBe(false);
   });
 
-  test('a committed entry is overwritten only with a disabled rule', () => {
+  test('a committed entry is overwritten only with a disabled rule', { tags: ['slow'] }, () => {
     const world = withCommittedEntry();
     expect(isReachable(world, 'a committed entry be overwritten', { term: 2 })).toBe(false);
     // Disable the election restriction.

@@ -242,7 +242,7 @@ test.each(RUNS)(
   },
 );
 
-test('no rule is reported as violated in random runs of correct Raft', () => {
+test('no rule is reported as violated in random runs of correct Raft', { tags: ['slow'] }, () => {
   expect.hasAssertions();
   for (let seed = 1; seed <= 8; seed++) {
     const random = createRandomSource(seed);

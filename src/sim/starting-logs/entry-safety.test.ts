@@ -101,7 +101,7 @@ function classifyByModelChecking(logs: readonly string[], entries: readonly { in
   });
 }
 
-test('the classification agrees with the model checker for three servers', () => {
+test('the classification agrees with the model checker for three servers', { tags: ['slow'] }, () => {
   const log = fc.constantFrom(...shortLogs(3));
   const logs = fc
     .tuple(log, log, log)

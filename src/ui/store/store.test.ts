@@ -50,7 +50,7 @@ describe('the first ten seconds', () => {
 });
 
 describe('playback speed', () => {
-  test('at 100x no slice of the state changes more than about twelve times a second', async () => {
+  test('at 100x no slice of the state changes more than about twelve times a second', { tags: ['slow'] }, async () => {
     const { store, actions, environment, advanceUntil } = await startTestStore();
     await advanceUntil((currentState) => findLeader(currentState) !== null);
     actions.setSpeed(100);
@@ -83,7 +83,7 @@ describe('playback speed', () => {
     expect(state().speedMode).toEqual({ kind: 'auto' });
   });
 
-  test('a machine that is too slow reports the speed that it achieves', async () => {
+  test('a machine that is too slow reports the speed that it achieves', { tags: ['slow'] }, async () => {
     const { state, actions, environment } = await startTestStore();
     actions.setSpeed(100);
     const serve = environment.worker.serve!;

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { describe, expect, test } from 'vitest';
 import { findLibraryScenario } from '../../../content/scenarios/index.ts';
 import { scaledCaseCount } from '../../../dev/testing/cases.ts';
@@ -76,7 +77,7 @@ describe('the command line has the same scenario text as the page', () => {
     expect((await textOfBoth(await linkOf(page))).match(/"note"/g)).toHaveLength(2);
   });
 
-  test('for random runs, and that text plays without a failure', { tags: ['slow'] }, async () => {
+  test('for random runs, and that text plays without a failure', async () => {
     for (let seed = 1; seed <= scaledCaseCount(10); seed++)
       for (const sharedRun of [randomSteps(seed, 30), randomBranchedRun(seed, 8, 2)]) {
         const parsed = readScenario(await textOfBoth(await writeRunLink(sharedRun)));

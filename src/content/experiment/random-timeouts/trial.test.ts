@@ -13,7 +13,7 @@ function medianDowntimeMs(id: string, trials: number): number {
   return durations.sort((a, b) => a - b)[Math.ceil(trials / 2) - 1]! / MS;
 }
 
-describe('elections take as long as the paper has measured (Figure 16)', () => {
+describe('elections take as long as the paper has measured (Figure 16)', { tags: ['slow'] }, () => {
   // `docs/performance.md` has the full comparison, with more trials.
   test.each(['150-175', '150-200', '150-300'])('%s ms: the median is within 10%% of the published one', (id) => {
     const publishedMedianMs = settingOf(id).publishedCurve.find(({ fraction }) => fraction === 0.5)!.time / MS;

@@ -134,6 +134,7 @@ const REASONS: readonly (readonly [DisabledRuleId, string])[] = [
 
 test.each(REASONS)(
   'with disabled rule %s, the conflict is explained by the reason "%s"',
+  { tags: ['slow'] },
   (disabledRule, reason) => {
     const history = firstViolatingRun(disabledRule);
     const conflicts = toArray(history.world.violations).flatMap((violation) => conflictsOf(history, violation));
@@ -155,5 +156,4 @@ test.each(REASONS)(
     });
     expect(reasons).toContain(reason);
   },
-  60_000,
 );

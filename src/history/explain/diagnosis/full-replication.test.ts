@@ -20,7 +20,7 @@ const fullyReplicatedEntries = (world: World) => {
   return entries.slice(0, length).filter(({ index, term }) => isOnEveryServer(world, index, term));
 };
 
-test('an entry reported as being on every server is never lost in random runs', { timeout: 60_000 }, () => {
+test('an entry reported as being on every server is never lost in random runs', { tags: ['slow'] }, () => {
   let uncommittedCount = 0;
   for (let seed = 1; seed <= scaledCaseCount(30); seed++) {
     const termsByIndex = new Map<number, number>();

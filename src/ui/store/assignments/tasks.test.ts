@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { expect, test } from 'vitest';
 import { describeTask } from '../../../content/homework/task.ts';
 import { taskWithSolution } from '../../../grading/testing/task.ts';
@@ -54,7 +55,7 @@ test('a solution that still works gets no warning, and Show me doesn’t replace
   expect(record()).toMatchObject({ outcome: 'solved', solution });
 });
 
-test('a hint never undoes a move just because its search found nothing', { tags: ['slow'] }, async () => {
+test('a hint never undoes a move just because its search found nothing', async () => {
   // The goal is still within reach, but further away than a search looks.
   const task = taskWithSolution(`write-1 replicate-1-3 ${'write-1 '.repeat(11)}replicate-1-2`);
   const actions = [...task.rules.actions, { name: 'crash' }, { name: 'restart' }] as const;

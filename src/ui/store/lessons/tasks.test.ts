@@ -1,4 +1,7 @@
-/** A lesson's boards in a full store: what they say about mistakes, and what they keep. */
+/**
+ * A lesson's boards in a full store: what they say about mistakes, and what they keep.
+ * @module-tag slow
+ */
 import { expect, test } from 'vitest';
 import { findLesson } from '../../../content/lessons/index.ts';
 import { eventually } from '../testing/eventually.ts';

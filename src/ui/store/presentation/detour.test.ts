@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { expect, test } from 'vitest';
 import { crash } from '../../../history/testing/steps.ts';
 import { pollsOf } from '../poll/instructor/polls.ts';

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { expect, test } from 'vitest';
 import { pollsOf } from '../poll/instructor/polls.ts';
 import { TEST_LESSON } from '../testing/lessons.ts';

@@ -1,4 +1,7 @@
-/** Tests the components that display worker query results. The results are passed as props, so no worker is needed. */
+/**
+ * Tests the components that display worker query results. The results are passed as props, so no worker is needed.
+ * @module-tag slow
+ */
 import { screen } from '@testing-library/react';
 import type { ReactElement } from 'react';
 import { describe, expect, test } from 'vitest';

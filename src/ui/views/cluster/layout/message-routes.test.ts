@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { range } from 'd3';
 import { describe, expect, test } from 'vitest';
 import { distance, distanceToSegment, segmentIntersectsBox } from '../../../geometry/plane.ts';

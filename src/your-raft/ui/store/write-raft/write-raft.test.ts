@@ -85,7 +85,7 @@ test('doesn’t report a vote that the code didn’t cast', async () => {
   expect(state().event?.sentence).toMatch(/^S\d receives RequestVote from S\d\.$/);
 });
 
-test('takes any number of commands in the past', async () => {
+test('takes any number of commands in the past', { tags: ['slow'] }, async () => {
   const { cluster, play } = await openPage();
   await play(SOLUTION);
   for (let i = 0; i < 40; i++) {
