@@ -31,3 +31,22 @@ test.each([
   [['a;b'], 'looks like'],
   [['abcdefghijklm'], 'up to 12'],
 ])('the names %j are refused', (names, cause) => expect(serverNamesProblem(names)).toContain(cause));
+
+test.each([
+  [['n1', 'n2', 'n3', 'n4'], '{n1–n4}'],
+  [['0', '1', '2', '3'], '{0–3}'],
+  [['A', 'B'], '{A–D}'],
+  [['n1', 'n3', 'n4', 'n2'], '{n1, n3, n4, n2}'],
+  [['n1', 'n3', 'n2', 'n4'], '{n1, n3, n2, n4}'],
+  [['n4', 'n3', 'n2', 'n1'], '{n4, n3, n2, n1}'],
+  [['A', 'B', 'C', 'E'], '{A–C, E}'],
+  [['a1', 'b2', 'c3', 'd4'], '{a1, b2, c3, d4}'],
+  [['alice', 'bob', 'eve'], '{alice, bob, eve, S4}'],
+])('with the names %j, the first four servers are %s', (names, text) =>
+  expect(withServerNames('{S1–4}', names)).toBe(text),
+);
+
+test('a range with short names counts up only if the full names do', () => {
+  expect(withServerNames('S1–3', ['node-1'], shortServerName)).toBe('n1–n3');
+  expect(withServerNames('S1–3', ['north-1', 'node-2', 'node-3'], shortServerName)).toBe('n1, n2, n3');
+});

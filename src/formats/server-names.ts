@@ -12,12 +12,18 @@ const MAX_NAME_LENGTH = 12;
 export const nameKey = (name: string): string => name.toLowerCase().replaceAll(/[ _-]/g, '');
 
 export function serverNameOf(names: ServerNames, id: ServerId): string {
-  const [last = 'S0', distance] = [names.at(-1), id - names.length];
+  const distance = id - names.length;
   if (distance <= 0) return names[id - 1]!;
-  const [, prefix, number] = /^(.*?)(\d+)$/.exec(last) ?? [];
-  const letter = last.length === 1 ? String.fromCharCode(last.charCodeAt(0) + distance) : '';
-  const next = number ? `${prefix}${Number(number) + distance}` : /^[a-z]$/i.test(letter) ? letter : `S${id}`;
+  const next = countOn(names.at(-1) ?? 'S0', distance) ?? `S${id}`;
   return names.some((name) => nameKey(name) === nameKey(next)) ? `new${id}` : next;
+}
+
+/** Adds `distance` to a name that is a letter or ends in a number. Returns null if that gives no name. */
+function countOn(name: string, distance: number): string | null {
+  const [, prefix, number] = /^(.*?)(\d+)$/.exec(name) ?? [];
+  if (number) return `${prefix}${Number(number) + distance}`;
+  const letter = name.length === 1 ? String.fromCharCode(name.charCodeAt(0) + distance) : '';
+  return /^[a-z]$/i.test(letter) ? letter : null;
 }
 
 /** For a place with room for only "S1": `node-1` is drawn as n1, `node-a` as na, and `alice` as al. */
@@ -52,6 +58,20 @@ export const isServerNames = (value: unknown): value is ServerNames =>
 /** A server or a range such as S1–3, but not the key or the value of a write. */
 const SERVERS_IN_TEXT = /S(?<![\p{L}\d_]S|=[\w./-]*S)([1-9]\d?)(?:–([1-9]\d?))?(?![\p{L}\d_]|[\w./-]*\+?=)/gu;
 
+/** Only names that count up can be a range: "n1–n3", but "n1, n3, n2" and "A–C, E". */
+function rangeText(names: ServerNames, first: ServerId, last: ServerId, shorten: (name: string) => string): string {
+  const runs: string[][] = [];
+  for (let id = first; id <= last; id++) {
+    const name = serverNameOf(names, id);
+    const run = runs.at(-1);
+    if (run && countOn(run.at(-1)!, 1) === name) run.push(name);
+    else runs.push([name]);
+  }
+  return runs
+    .flatMap((run) => (run.length > 2 ? `${shorten(run[0]!)}–${shorten(run.at(-1)!)}` : run.map(shorten)))
+    .join(', ');
+}
+
 /** Puts the names into text that the product wrote. Never pass the author's own text, or the result again. */
 export const withServerNames = (
   text: string,
@@ -60,6 +80,7 @@ export const withServerNames = (
 ): string =>
   names === undefined
     ? text
-    : text.replaceAll(SERVERS_IN_TEXT, (_, first: string, last?: string) =>
-        (last ? [first, last] : [first]).map((id) => shorten(serverNameOf(names, Number(id)))).join('–'),
+    : text.replaceAll(
+        SERVERS_IN_TEXT,
+        (range, first: string, last: string = first) => rangeText(names, Number(first), Number(last), shorten) || range,
       );
