@@ -1,10 +1,8 @@
 /** The author's names for the servers, in the command line's text. Files and JSON keep S1. */
 import { type ServerNames, withServerNames } from '../formats/server-names.ts';
-import type { ReplayInput } from '../grading/replay/input.ts';
 import type { Terminal } from './terminal.ts';
 
-export const serverNamesOf = (input: ReplayInput): ServerNames | undefined =>
-  (input.kind === 'scenario' ? input.scenario : input.sharedRun)?.serverNames;
+export { serverNamesOf } from '../grading/replay/input.ts';
 
 /** Don't give it a title, a path or a link. */
 export const namingTerminal = (terminal: Terminal, names: ServerNames | undefined): Terminal => ({

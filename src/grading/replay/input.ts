@@ -1,6 +1,7 @@
 /** Reads the text of a file that can be replayed: a scenario, a trace or a run. */
 import type { LinkPosition, SharedRun } from '../../formats/link/types.ts';
 import { readScenario, type Scenario, type TextProblem } from '../../formats/scenario/index.ts';
+import type { ServerNames } from '../../formats/server-names.ts';
 import type { Moment } from '../../history/index.ts';
 import { parseRun, type Run } from '../../sim/index.ts';
 import { fromReleasedRun } from '../../formats/released-run.ts';
@@ -29,6 +30,9 @@ export type ReplayInput =
       /** All contents of the link, including its story. */
       readonly sharedRun?: SharedRun;
     };
+
+export const serverNamesOf = (input: ReplayInput): ServerNames | undefined =>
+  (input.kind === 'scenario' ? input.scenario : input.sharedRun)?.serverNames;
 
 export interface InputProblems {
   readonly problems: readonly string[];

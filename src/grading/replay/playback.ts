@@ -1,4 +1,5 @@
 /** Simulates an input to its end, or to a given time. The input is a scenario or a run. */
+import { withServerNames } from '../../formats/server-names.ts';
 import { impossibleStartWarning } from '../../narration/safety/impossible-logs.ts';
 import { matchesCheckName } from '../../formats/scenario/check-names.ts';
 import { versionNotice } from '../../formats/scenario/file/version.ts';
@@ -19,7 +20,7 @@ import {
   violationSentence,
 } from '../../sim/index.ts';
 import { nameOfCheck } from '../../sim/checks/index.ts';
-import type { ReplayInput } from './input.ts';
+import { type ReplayInput, serverNamesOf } from './input.ts';
 
 export interface PlayedInput {
   readonly history: History;
@@ -65,7 +66,7 @@ export function playInput(source: ReplayInput, overrides: PlayOverrides = {}): P
   if (until !== undefined) playUntil(playResult.history, { events: Infinity, now: until }, overrides);
   const { failures, history, notice, hasStoppedBeforeScenarioEnd } = playResult;
   const expectations = assignment ?? (source.kind === 'scenario' ? source.scenario : undefined);
-  const warning = impossibleStartWarning(run);
+  const warning = withServerNames(impossibleStartWarning(run), serverNamesOf(source));
   const suggestsCheck = source.kind === 'scenario' && assignment === undefined && isNotation(source.text);
   return {
     history,

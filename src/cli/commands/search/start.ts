@@ -20,7 +20,7 @@ import { chooseEnding } from '../../endings.ts';
 import { readSource } from '../../input.ts';
 import { UsageError, type ParsedArguments, readDuration, readNumber, readRules } from '../../options.ts';
 import { playInput } from '../../../grading/replay/playback.ts';
-import { serverNamesOf } from '../../server-names.ts';
+import { namingTerminal, serverNamesOf } from '../../server-names.ts';
 import { logsError, readLogs } from '../../starting-logs.ts';
 import type { Terminal } from '../../terminal.ts';
 import { describeFailure } from '../check/run-result.ts';
@@ -55,7 +55,7 @@ function worldAtMoment(name: string, input: ReplayInput, at: string | undefined,
   const source = input.kind === 'scenario' && until !== undefined ? { ...input, position: undefined } : input;
   // If nothing says where to stop, the search starts right after the last command of the run.
   if (source.kind === 'run' && source.end === null && until === undefined) {
-    warn(impossibleStartWarning(source.run), terminal);
+    warn(impossibleStartWarning(source.run), namingTerminal(terminal, serverNamesOf(source)));
     return worldAfterLastUserAction(source.run);
   }
   const { history, failures, notice } = playInput(source, { until });
