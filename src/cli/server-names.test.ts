@@ -23,6 +23,26 @@ test('search reads and prints the author’s names, and its link keeps them', as
   expect((await callCli('run', /http\S+/.exec(out)![0])).out).toMatch(/Leaders: node-0 in term 1 .*node-1 in term 2/);
 });
 
+test.each([['run'], ['check'], ['search', '--can', 'Can n2 win an election?']])(
+  '%s uses the author’s names in the warning about starting logs',
+  async (command, ...options) => {
+    const start = 'servers: n1 n2 n3\nstart n1 and n2 in term 2 with log 1\nstart n3 in term 2 with log 2\nelect n1';
+    const { out } = await callCli(command, folder.writeFile('logs.raft', start), ...options);
+    expect(out).toContain('n3’s entry 1 is from term 2');
+  },
+);
+
+test('run prints keys and values as typed, even if they look like servers', async () => {
+  const steps = ['write S3=S2', 'replicate', 'read S3', 'delete S3', 'replicate', 'read S3', 'increment S3'];
+  const { out } = await callCli(
+    'run',
+    folder.writeFile('keys.raft', ['servers: A B C', 'elect A', ...steps].join('\n')),
+  );
+  for (const text of ['A appends S3=S2', 'Read S3', 'reads S3=S2 from A', 'A appends “del S3”', 'A appends S3+1'])
+    expect(out).toContain(text);
+  expect(out).toContain('C1 finds no value for “S3” at A');
+});
+
 test.each([
   [['A', 'B'], 'Can B lose a vote to server A?', 'Can S2 lose a vote to S1?'],
   [['0', '1', '2'], 'Can node 1 win without entry 2?', 'Can S2 win without entry 2?'],

@@ -8,6 +8,10 @@ test.each([
     'B’s log, {A–C}, +D, A–B, nextIndex[B] = 1, votedFor = A',
   ],
   ['S1 writes x=S3, S2=1, S2+=1, y=my-S3 and S3.key=2', 'A writes x=S3, S2=1, S2+=1, y=my-S3 and S3.key=2'],
+  ['S1 stores del S3, get S2, S3+1 and del my-S3 for S2', 'A stores del S3, get S2, S3+1 and del my-S3 for B'],
+  ['C1 reads S3 from S1. Read S2. The next value of S3', 'C1 reads S3 from A. Read S2. The next value of S3'],
+  ['“S3” is “S2”, as part of “Elect S3”', '“S3” is “S2”, as part of “Elect C”'],
+  ['S1 can’t get S3’s vote, and S2 gets S1 to resend', 'A can’t get C’s vote, and B gets A to resend'],
   ['AWS3, S3a, S0 and S100', 'AWS3, S3a, S0 and S100'],
 ])('“%s” becomes “%s”', (text, named) => expect(withServerNames(text, ['A', 'B', 'C'])).toBe(named));
 

@@ -55,8 +55,17 @@ export const isServerNames = (value: unknown): value is ServerNames =>
   value.every((name) => typeof name === 'string') &&
   serverNamesProblem(value) === '';
 
-/** A server or a range such as S1–3, but not the key or the value of a write. */
-const SERVERS_IN_TEXT = /S(?<![\p{L}\d_]S|=[\w./-]*S)([1-9]\d?)(?:–([1-9]\d?))?(?![\p{L}\d_]|[\w./-]*\+?=)/gu;
+/** A key or a value in a command, such as `x=S3`, `S3+1` or `del S3`, or in quotes by itself. */
+const KEYS_AND_VALUES: readonly RegExp[] = [
+  /=[\w./-]+/,
+  /(?<![\w./-])[\w./-]+(?:\+1|(?=\+?=))/,
+  /\b(?:del|get|set|[Rr]eads?|[Vv]alue of) [\w.-]+(?![\w.’-])/,
+  /“[\w./-]+”/,
+];
+const SERVER_OR_RANGE = /(?<![\p{L}\d_])S([1-9]\d?)(?:–([1-9]\d?))?(?![\p{L}\d_])/u;
+
+/** Only a server or a range, such as S1–3, has captures. */
+const SERVERS_IN_TEXT = new RegExp([...KEYS_AND_VALUES, SERVER_OR_RANGE].map(({ source }) => source).join('|'), 'gu');
 
 /** Only names that count up can be a range: "n1–n3", but "n1, n3, n2" and "A–C, E". */
 function rangeText(names: ServerNames, first: ServerId, last: ServerId, shorten: (name: string) => string): string {
@@ -80,7 +89,6 @@ export const withServerNames = (
 ): string =>
   names === undefined
     ? text
-    : text.replaceAll(
-        SERVERS_IN_TEXT,
-        (range, first: string, last: string = first) => rangeText(names, Number(first), Number(last), shorten) || range,
+    : text.replaceAll(SERVERS_IN_TEXT, (found, first?: string, last = first) =>
+        first ? rangeText(names, Number(first), Number(last), shorten) || found : found,
       );

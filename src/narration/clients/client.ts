@@ -6,7 +6,7 @@ import { readModeOf } from '../../sim/settings/read-modes.ts';
 import { pluralize } from '../../sim/util/english.ts';
 import { formatDuration } from '../core/numbers.ts';
 import { serverRef, richText } from '../core/parts.ts';
-import { commandName } from '../core/names.ts';
+import { commandName, dataText } from '../core/names.ts';
 import { NO_RULE, rejectionReason, type OutcomeReasons, actionReason } from '../core/sentence.ts';
 
 const attemptText = (attempt: number): string =>
@@ -51,12 +51,12 @@ export const CLIENT_REASONS = {
   // `session` is set only if the client's session, or its failure to open one, affected the outcome.
   clientFinishesWrite: ({ outcome, result, session }) => {
     const reasons = {
-      done: `The leader applied the command${result === '' ? '' : ` and returned ${result}`}.`,
+      done: `The leader applied the command${result === '' ? '' : ` and returned ${dataText(result)}`}.`,
       unknown: 'The client never received a definite result.',
       gaveUp: 'Every server that the client contacted rejected the command, so it had no effect.',
     };
     const sessionReasons = {
-      repeated: `The command was executed only once, and the leader returned the saved response${result === '' ? '' : ` (${result})`}.`,
+      repeated: `The command was executed only once, and the leader returned the saved response${result === '' ? '' : ` (${dataText(result)})`}.`,
       expired: `The client’s session has expired, ${outcome === 'unknown' ? 'and an earlier attempt may have been' : 'so the command was not'} executed.`,
       none: 'The client could not open a session for the command.',
     };

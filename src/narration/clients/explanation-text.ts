@@ -3,7 +3,7 @@ import { NOBODY } from '../../raft/core/ids.ts';
 import type { ServerId } from '../../raft/core/types.ts';
 import type { OperationWait, PendingOperationDiagnosis, StaleReadDiagnosis } from '../../history/explain/types.ts';
 import type { Micros } from '../../sim/state/types.ts';
-import { valueText } from '../core/names.ts';
+import { valueText, dataText } from '../core/names.ts';
 import { noLeaseText } from './no-lease.ts';
 import { formatDue } from '../core/numbers.ts';
 import { type RichText, serverRef, richText } from '../core/parts.ts';
@@ -88,7 +88,7 @@ export const CLIENT_EXPLANATION_TEXT = {
       : [richText`The client will time out ${formatDue(timeoutAt - now)}.`]),
   ],
   staleReadTitle: ({ response: { client, key } }: StaleReadDiagnosis): RichText =>
-    richText`C${client}’s read of ${key} is stale`,
+    richText`C${client}’s read of ${dataText(key)} is stale`,
   whyStale: ({ server, response, newerOperation, newLeader }: StaleReadDiagnosis): readonly RichText[] => [
     richText`Before this read began, C${newerOperation.client} knew from its own ${newerOperation.isRead ? 'read' : 'write'} that ${valueText(response.key, newerOperation.value)}.`,
     richText`The newer value reflects the log through entry ${newerOperation.index}, but ${serverRef(server)} had ${response.index === 0 ? 'not applied any entries' : `applied its log only through entry ${response.index}`}.`,

@@ -29,9 +29,15 @@ export function commandName(command: string): string {
   return command.includes(' ') ? `“${command}”` : command;
 }
 
+/** A key or a value outside a command. One that looks like a server is quoted, which also keeps it from being renamed. */
+export const dataText = (text: string): string =>
+  text.replaceAll(/[\w./-]+/g, (word) => (/\bS\d+\b/.test(word) ? `“${word}”` : word));
+
 /** Describes a value that was read: "x is 2". */
 export const valueText = (key: string, value: string | null): string =>
-  value === null ? `${key} has no value` : `${key} is ${value === '' ? 'an empty string' : value}`;
+  value === null
+    ? `${dataText(key)} has no value`
+    : `${dataText(key)} is ${value === '' ? 'an empty string' : dataText(value)}`;
 
 /** A count against a quorum: "2 of the 3 votes it needs", "the 3 votes it needs", "4 votes, more than the 3 it needs". */
 export function quorumProgressText(count: number, quorumSize: number, noun: string): string {

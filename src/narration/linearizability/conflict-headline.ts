@@ -6,6 +6,7 @@ import { NOBODY } from '../../raft/core/ids.ts';
 import type { DisabledRuleId } from '../../raft/disabled-rules/index.ts';
 import type { LinearizabilityConflict, OperationBar } from '../../history/client-verdict.ts';
 import { clientCommandText } from '../../sim/state/command-text.ts';
+import { dataText } from '../core/names.ts';
 
 /** Formats the operation's request: "x=2", "n+1". */
 export const requestText = ({ op, key, value }: OperationBar): string =>
@@ -15,7 +16,7 @@ export const requestText = ({ op, key, value }: OperationBar): string =>
 const LEASE_RULES: readonly DisabledRuleId[] = ['leasesWithoutStickiness', 'votesAfterRestart'];
 
 const resultText = ({ key, value }: OperationBar): string =>
-  value === null ? `no value for ${key}` : `${key}=${value}`;
+  value === null ? `no value for ${dataText(key)}` : `${key}=${value}`;
 
 export function conflictHeadline({
   offendingOperation: wrongOperation,
@@ -24,11 +25,12 @@ export function conflictHeadline({
   cause,
 }: LinearizabilityConflict): string {
   // The cause is unknown (null), a write that was applied twice, or a stale read.
-  if (cause === null) return `The operations on ${wrongOperation.key} are not linearizable`;
+  if (cause === null) return `The operations on ${dataText(wrongOperation.key)} are not linearizable`;
   if (cause.kind === 'appliedTwice')
     return `C${cause.write.client}’s write ${requestText(cause.write)} was executed twice`;
   const staleReadText = `Stale read: C${wrongOperation.client} got ${resultText(wrongOperation)}`;
-  if (newerValue !== null) return `${staleReadText}, but ${wrongOperation.key} was already ${newerValue}`;
+  if (newerValue !== null)
+    return `${staleReadText}, but ${dataText(wrongOperation.key)} was already ${dataText(newerValue)}`;
   if (missedOperation === null) return staleReadText;
   return `${staleReadText} after ${missedOperation.op === 'get' ? `C${missedOperation.client} had read ${resultText(missedOperation)}` : `the write ${requestText(missedOperation)} had completed`}`;
 }

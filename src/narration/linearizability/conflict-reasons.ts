@@ -2,6 +2,7 @@
 import type { LinearizabilityConflict, AnomalyCause } from '../../history/client-verdict.ts';
 import { disabledRuleName } from '../../sim/commands/settings.ts';
 import { commandSentence } from '../../sim/index.ts';
+import { dataText } from '../core/names.ts';
 import { requestText } from './conflict-headline.ts';
 import { formatClock } from '../core/numbers.ts';
 import { disabledRuleText } from '../rules/disabled-rule-text.ts';
@@ -23,9 +24,9 @@ export function whyNotLinearizable({
   missedOperation,
 }: LinearizabilityConflict): string {
   if (involvesInitialWrite)
-    return `The starting logs contain writes to ${offendingOperation.key}. Each of those writes is complete once a server has applied it, so every later result must reflect it.`;
+    return `The starting logs contain writes to ${dataText(offendingOperation.key)}. Each of those writes is complete once a server has applied it, so every later result must reflect it.`;
   if (operationCount === 1)
-    return `No ordering of the writes to ${offendingOperation.key} produces this result if each write takes effect at most once.`;
+    return `No ordering of the writes to ${dataText(offendingOperation.key)} produces this result if each write takes effect at most once.`;
   const mainReason =
     missedOperation === null
       ? 'Each operation must take effect once, at some point between its request and its response. No choice of those points explains all the results.'

@@ -1,5 +1,6 @@
 /** Text for a client's operation: the labels of its bar in the timeline, its card, and its accessible name. */
 import type { OperationBar } from '../../history/client-verdict.ts';
+import { dataText } from '../core/names.ts';
 import { requestText } from './conflict-headline.ts';
 import { formatClock } from '../core/numbers.ts';
 
@@ -17,7 +18,7 @@ const timesSentText = ({ retries = 0 }: OperationBar): string =>
 function outcomeLabels(bar: OperationBar): readonly string[] {
   const { op, key, value, outcome, server } = bar;
   const request = requestText(bar);
-  const action = op === 'get' ? `Read ${key}` : op === 'delete' ? `Delete ${key}` : `Write ${request}`;
+  const action = op === 'get' ? `Read ${key}` : op === 'delete' ? `Delete ${dataText(key)}` : `Write ${request}`;
   const place = server === undefined ? '' : ` at S${server}`;
   const withResult = (result: string) => [`${action}${place}: ${result}`, `${action}: ${result}`];
   switch (outcome) {
@@ -53,12 +54,13 @@ const UNANSWERED_PHRASES = {
 export function operationSentence({
   client,
   op,
-  key,
+  key: typedKey,
   value,
   outcome,
   sessionExpired: isSessionExpired,
 }: OperationBar): string {
-  const valueText = value === '' ? 'an empty string' : (value ?? 'no value');
+  const key = dataText(typedKey);
+  const valueText = value === '' ? 'an empty string' : dataText(value ?? 'no value');
   const [action, result] = {
     set: [
       outcome === 'done' ? `sets ${key} to ${valueText}` : `tries to set ${key} to ${valueText}`,

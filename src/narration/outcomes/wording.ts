@@ -6,7 +6,7 @@ import { NO_CLIENT } from '../../sim/state/types.ts';
 import { serverNames } from '../../sim/util/english.ts';
 import { formatClock, shortEntryRange } from '../core/numbers.ts';
 import { type RichText, richText, serverRef, termRef } from '../core/parts.ts';
-import { commandName, configurationName, entryRangeText, valueText } from '../core/names.ts';
+import { commandName, configurationName, entryRangeText, valueText, dataText } from '../core/names.ts';
 
 type ActionKind = ActionOutcome['what'];
 
@@ -317,7 +317,7 @@ export const OUTCOME_WORDING = {
     },
   },
   clientGetsReadResult: { clause: ({ key, value }) => [`receives a response saying that ${valueText(key, value)}`] },
-  clientAbandonsRead: { clause: ({ key }) => [`gives up on reading ${key}`] },
+  clientAbandonsRead: { clause: ({ key }) => [`gives up on reading ${dataText(key)}`] },
 } satisfies { readonly [What in ActionKind]: Wording<ActionOutcome<What>> };
 
 export const isAction = (outcome: EventOutcome): outcome is ActionOutcome => outcome.what in OUTCOME_WORDING;

@@ -5,7 +5,7 @@ import type { VoteDenialReason } from '../../raft/elections/reports.ts';
 import { messageName } from '../../sim/network/message-name.ts';
 import { DENIAL_TEXT, denialText } from '../../sim/steps/denial-text.ts';
 import { formatList, plural, pluralize, shortServerNames } from '../../sim/util/english.ts';
-import { commandName, entryRangeText } from '../core/names.ts';
+import { commandName, entryRangeText, dataText } from '../core/names.ts';
 import { plainText } from '../core/parts.ts';
 import { clausesOf, clientNameIn, isAction } from '../outcomes/wording.ts';
 import type { Clause } from './sentences.ts';
@@ -185,7 +185,7 @@ function readClause({ count, attempts, first, overlapsCommit }: NewsOf<'reads'>)
   const { key, value, from } = first;
   const result =
     value === null
-      ? `finds no value for ${key} at S${from}`
+      ? `finds no value for ${dataText(key)} at S${from}`
       : `${overlapsCommit ? 'gets' : 'reads'} ${key}=${value} from S${from}`;
   return { subject: overlapsCommit ? `${client}’s read, which began before that commit,` : client, predicate: result };
 }

@@ -1,6 +1,7 @@
 /** The status text that is shown next to a client. */
 import { greatest } from 'd3';
 import type { LinearizabilityConflict } from '../../../history/client-verdict.ts';
+import { dataText } from '../../../narration/core/names.ts';
 import type { ClientStatus } from '../../../sim/index.ts';
 import type { ClientOperationState, State } from '../../store/index.ts';
 import { withoutDemoWrites } from '../../store/run/demo-run.ts';
@@ -56,8 +57,8 @@ export function wrongResponseLine(
   return currentValue === null
     ? ['stale']
     : [
-        `stale: ${wrongOperation.key} is now ${currentValue}`,
-        `stale: ${wrongOperation.key} is ${currentValue}`,
+        `stale: ${dataText(wrongOperation.key)} is now ${dataText(currentValue)}`,
+        `stale: ${dataText(wrongOperation.key)} is ${dataText(currentValue)}`,
         'stale',
       ];
 }
@@ -112,10 +113,10 @@ function sessionStatusLine({
 }
 
 function readStatusLine({ state, target, command, result, remark }: OperationStatus): LineVariants | undefined {
-  const key = /^get (\S+)$/.exec(command)?.[1];
-  if (key === undefined) return undefined;
+  const key = dataText(/^get (\S+)$/.exec(command)?.[1] ?? '');
+  if (key === '') return undefined;
   if (remark === 'noValue') return [`read ${key}: no value`, `${key} has no value`, 'no value'];
-  const value = result || '“”';
+  const value = result ? dataText(result) : '“”';
   if (state === 'done') return [`read of ${key} returned ${value}`, `read ${key}: ${value}`, `got ${value}`, 'done'];
   if (state === 'unknown' || state === 'gaveUp')
     return [`read of ${key} got no response`, `read ${key}: no response`, 'no response'];

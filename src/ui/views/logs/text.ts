@@ -1,4 +1,5 @@
 /** The text of the view that shows all servers' logs as a table, including its text for screen readers. */
+import { dataText } from '../../../narration/core/names.ts';
 import type { IncomingSnapshot } from '../../components/incoming-snapshot.ts';
 import { ENTRY_LABELS, entryStateText } from '../../components/log-entry/text.ts';
 import type { LogEntryData } from '../../geometry/logs/cells.ts';
@@ -40,7 +41,7 @@ export const logsText = {
   sideColumns: { configuration: 'Config', stateMachine: 'State' },
   longValue: 'long value',
   voterCount: (count: number) => pluralize(count, 'voter', 'voters'),
-  noValue: (key: string) => `no ${key}`,
+  noValue: (key: string) => `no ${dataText(key)}`,
   stateMachineValue: (text: string) => `Its state machine has ${text}.`,
   usesConfiguration: (members: string) => `Its configuration is ${members}.`,
   usesLatestConfiguration: 'Each server uses its latest configuration',

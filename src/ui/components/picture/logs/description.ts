@@ -1,5 +1,6 @@
 /** Describes the logs in a scene as text, for the picture's footer and for screen readers. */
 import { range } from 'd3';
+import { dataText } from '../../../../narration/core/names.ts';
 import { formatList, shortServerSet } from '../../../../narration/index.ts';
 import type { ServerState } from '../../../../workers/simulation/frame/types.ts';
 import type { AppliedLogEntry, LogDetails } from '../../../../workers/simulation/scene/log-details.ts';
@@ -44,7 +45,7 @@ export function clientFooterLines(scene: Scene, hidesAnswerSpoilers: boolean): r
     const { command, result } = selectLatestOperation(scene, client)!;
     const text =
       result && resultProblem.startsWith('Stale')
-        ? `C${client}’s read of ${command.replace('get ', '')} returned the stale value ${result}`
+        ? `C${client}’s read of ${dataText(command.replace('get ', ''))} returned the stale value ${dataText(result)}`
         : result && resultProblem === 'Executed twice'
           ? `C${client}’s ${command} was executed twice and returned ${result}`
           : `Client C${client}: ${status}. ${resultProblem}`;

@@ -1,5 +1,6 @@
 import { range } from 'd3';
 import { LeaderStateTable } from '../../../components/fields/LeaderStateTable.tsx';
+import { asTyped } from '../../../kit/jsx/shown-text.ts';
 import type { ServerState } from '../../../store/index.ts';
 import { PanelNote, PanelTable } from '../shared/parts.tsx';
 import { sidePanelText } from '../shared/text.ts';
@@ -43,9 +44,9 @@ export function StateMachineTable({ server, previousServer }: ServerWithPrevious
         const changed = previousValues.get(key) !== value;
         return (
           <tr key={key} data-changed={changed || undefined}>
-            <td translate="no">{key}</td>
+            <td translate="no">{asTyped(key)}</td>
             <td>
-              <span translate="no">{value}</span>
+              <span translate="no">{asTyped(value)}</span>
               {changed && ` ${sidePanelText.changed}`}
             </td>
           </tr>

@@ -1,4 +1,5 @@
 import type { MouseEvent } from 'react';
+import { dataText } from '../../../../narration/core/names.ts';
 import { useWorkerQuery, NO_ARGUMENTS } from '../../../hooks/use-worker-query.ts';
 import { Button } from '../../../kit/controls/index.ts';
 import { focusAsIfClicked } from '../../../kit/focus/focus-source.ts';
@@ -13,7 +14,7 @@ const labels = {
   checking: 'Checking linearizability…',
   undecided: 'Linearizability is undecided',
   stepLimitReached: (key: string) =>
-    `The checker reached its step limit on key ${key} before finding either a valid order or a violation.`,
+    `The checker reached its step limit on key ${dataText(key)} before finding either a valid order or a violation.`,
   noResponses: 'No client responses yet',
   linearizable: 'The client history is linearizable',
   linearizableNote: 'A single server that executes one operation at a time could have returned the same responses.',
