@@ -1,7 +1,7 @@
 /** Draws the logs of one panel, on a grid that all panels of a figure share. */
-import { type ServerNames, withServerNames } from '../../formats/server-names.ts';
+import type { ServerNames } from '../../formats/server-names.ts';
 import { boundariesIn, partitionText } from '../story/network.ts';
-import type { Arrow, Cell, Panel, PanelServer, Story } from '../story/types.ts';
+import { type Arrow, type Cell, nameOfParty, type Panel, type PanelServer, type Story } from '../story/types.ts';
 import type { LegendContents } from './frame.ts';
 import {
   arrowhead,
@@ -132,9 +132,7 @@ const rowY = ({ serverIds, rowPitch }: PanelGrid, id: number): number =>
 const heightOfGrid = ({ serverIds, rowPitch }: PanelGrid): number => HEADER_HEIGHT + serverIds.length * rowPitch;
 
 export function drawServerNames(grid: PanelGrid): Block {
-  const names = grid.serverIds.map((id) =>
-    textLine(withServerNames(`S${id}`, grid.serverNames), { size: 14, isBold: true }),
-  );
+  const names = grid.serverIds.map((id) => textLine(nameOfParty(id, grid.serverNames), { size: 14, isBold: true }));
   return {
     width: widest(names) + 10,
     height: heightOfGrid(grid),
@@ -240,7 +238,9 @@ export function drawFacts(
   const partition = partitionText(serverIds, { sides, serverNames });
   const lines = messages.map(({ name, details, from, to, part, isLost, holdup }) => {
     const fate = isLost ? 'lost' : part === 'departure' ? (holdup ?? 'in flight') : holdup ? 'arrives late' : '';
-    const text = [withServerNames(`S${from} to S${to}`, serverNames), ...details, fate].filter(Boolean).join(', ');
+    const text = [`${nameOfParty(from, serverNames)} to ${nameOfParty(to, serverNames)}`, ...details, fate]
+      .filter(Boolean)
+      .join(', ');
     const oneLine = beside([textLine(name, BOLD), textLine(text, MUTED)], 5);
     return oneLine.width <= width ? oneLine : stack([paragraph(name, width, BOLD), paragraph(text, width, MUTED)]);
   });

@@ -50,13 +50,13 @@ function tellEnding(scenario: Scenario, omitsSharedSteps: boolean, options: Scen
   const sharedCount = fork
     ? steps.slice(0, fork.sharedCount).filter(({ action }) => action !== null).length
     : items.length;
-  const verdict = conflictIn(history, history.end.events)?.verdict;
+  const verdict = conflictIn(history, history.end.events, serverNames)?.verdict;
   return [
     omitsSharedSteps ? '' : named(disabledRulesSummary(rulesEverDisabled(result.run))),
     omitsSharedSteps ? '' : items.slice(0, sharedCount).join('\n'),
     fork ? `**${omitsSharedSteps ? 'Or' : 'Either'}:**` : '',
     items.slice(sharedCount).join('\n'),
-    verdict ? `**${named(verdict.headline)}.** ${named(verdict.detail)}` : '',
+    verdict ? `**${escaped(verdict.headline)}.** ${escaped(verdict.detail)}` : '',
     tableOfLogs(history.end, (id) => escaped(serverNameOf(serverNames ?? [], id))),
   ];
 }

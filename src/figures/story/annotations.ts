@@ -1,7 +1,8 @@
 /** The notes that say what a server did in an event, and the tags that show the state which decides the story. */
+import { withServerNames } from '../../formats/server-names.ts';
 import type { EventOutcome } from '../../history/describe/outcome.ts';
 import { stateLostIn } from '../../history/steps/restart.ts';
-import { valueText } from '../../narration/core/names.ts';
+import { dataText, valueText } from '../../narration/core/names.ts';
 import { shortEntryRange } from '../../narration/core/numbers.ts';
 import { plainText } from '../../narration/core/parts.ts';
 import { clausesOf, isAction } from '../../narration/outcomes/wording.ts';
@@ -12,12 +13,12 @@ import { timesCounted } from '../../raft/core/votes.ts';
 import { messageTerm } from '../../sim/network/message-kind.ts';
 import { readKey, stateMachineAt } from '../../sim/state/state-machine.ts';
 import { CLIENT, EventMark, type SimEvent } from '../../sim/state/types.ts';
-import type { World } from '../../sim/state/world.ts';
 import { shortServerSet } from '../../sim/util/english.ts';
 import { entriesLost, entryName, sameLog } from './cells.ts';
 import type { Conflict } from './conflict.ts';
 import { ballotOf, type Emphasis } from './emphasis.ts';
-import type { Annotation } from './types.ts';
+import type { Replay } from './replay.ts';
+import { type Annotation, type Named, nameOfParty } from './types.ts';
 
 const COMMAND_NOTES: Readonly<Record<string, string>> = {
   crash: 'crashes',
@@ -28,7 +29,11 @@ const COMMAND_NOTES: Readonly<Record<string, string>> = {
 };
 
 /** The notes that every row has, even a band. */
-export function essentialNotes(event: SimEvent, outcomes: readonly EventOutcome[], end: World): readonly Annotation[] {
+export function essentialNotes(
+  event: SimEvent,
+  outcomes: readonly EventOutcome[],
+  replay: Replay,
+): readonly Annotation[] {
   const [before, after] = [event.before!.persistent.log, event.after!.persistent.log];
   const commandName = event.rejection === null ? (event.command?.name ?? '') : '';
   const { vote = null, term = null } = commandName === 'restart' ? stateLostIn(event) : {};
@@ -36,20 +41,20 @@ export function essentialNotes(event: SimEvent, outcomes: readonly EventOutcome[
   const [first, last] = [lost[0], lost.at(-1)];
   const hasName = lost.length === 1 && first!.payload.kind !== 'noop';
   const forgotten = term === null ? vote !== null && 'its vote' : `term ${term}`;
-  const lostText = first && (hasName ? entryName(end, before, first) : shortEntryRange(first.index, last!.index));
+  const lostText = first && (hasName ? entryName(replay, before, first) : shortEntryRange(first.index, last!.index));
   const notes: readonly Annotation[] = [
     ['action', COMMAND_NOTES[commandName] ?? ''],
     ['forgetting', forgotten ? `forgets ${forgotten}` : ''],
     ...outcomes.map((outcome): Annotation => [
       outcome.what === 'skipsCommand' ? 'skip' : 'action',
-      essentialNote(outcome, event),
+      essentialNote(outcome, event, replay),
     ]),
     ['loss', lostText ? `loses ${lostText}` : ''],
   ];
   return notes.filter(([, text]) => text !== '');
 }
 
-function essentialNote(outcome: EventOutcome, event: SimEvent): string {
+function essentialNote(outcome: EventOutcome, event: SimEvent, replay: Replay): string {
   switch (outcome.what) {
     case 'compacts':
       return 'takes a snapshot';
@@ -64,7 +69,7 @@ function essentialNote(outcome: EventOutcome, event: SimEvent): string {
     case 'forgetsVote':
     case 'abortsChange':
     case 'abortsTransfer':
-      return outcomeNote(outcome);
+      return outcomeNote(outcome, replay);
     case 'servesRead':
       return outcome.servedBy === 'lease' ? 'uses its lease' : '';
     case 'skipsCommand':
@@ -77,13 +82,14 @@ function essentialNote(outcome: EventOutcome, event: SimEvent): string {
 }
 
 /** The words that the event list has for an outcome, or ''. */
-export const outcomeNote = (outcome: EventOutcome): string =>
-  isAction(outcome) ? clausesOf(outcome, {}).map(plainText).join(' and ') : '';
+export const outcomeNote = (outcome: EventOutcome, { serverNames }: Named): string =>
+  isAction(outcome) ? withServerNames(clausesOf(outcome, {}).map(plainText).join(' and '), serverNames) : '';
 
 /** What a server did instead of granting its vote or storing the entries, and why. */
 export function denialOf(
   outcomes: readonly EventOutcome[],
   { after }: SimEvent,
+  { serverNames }: Named,
 ): readonly [verb: string, reason: string] | null {
   for (const outcome of outcomes) {
     if (outcome.what === 'rejectsEntries' && outcome.isLogMismatch) return ['rejects it', 'log mismatch'];
@@ -92,9 +98,9 @@ export function denialOf(
     const { currentTerm, votedFor } = after!.persistent;
     const reasons = {
       hearsLeader: 'a leader may be active',
-      votedFor: votedFor === after!.id ? 'voted for itself' : `voted for S${votedFor}`,
+      votedFor: votedFor === after!.id ? 'voted for itself' : `voted for ${nameOfParty(votedFor, serverNames)}`,
       newerTerm: `already in term ${currentTerm}`,
-      logNotUpToDate: `S${outcome.candidate}’s log is out of date`,
+      logNotUpToDate: `${nameOfParty(outcome.candidate, serverNames)}’s log is out of date`,
     };
     return ['denies', reasons[outcome.reason]];
   }
@@ -109,12 +115,17 @@ const READ_WAITS = {
 } as const;
 
 /** What the receiver does with a message that has its own arrow, unless its mark or its drawn reply shows that. */
-export function arrivalNote(event: SimEvent, outcomes: readonly EventOutcome[], isReplyDrawn: boolean): string {
+export function arrivalNote(
+  event: SimEvent,
+  outcomes: readonly EventOutcome[],
+  isReplyDrawn: boolean,
+  replay: Replay,
+): string {
   const { before, after, envelope } = event;
   const has = (what: EventOutcome['what']): boolean => outcomes.some((outcome) => outcome.what === what);
   const { currentTerm } = before!.persistent;
   const oldTerm = messageTerm(envelope!) < currentTerm ? `: already in term ${currentTerm}` : '';
-  const denial = denialOf(outcomes, event);
+  const denial = denialOf(outcomes, event, replay);
   if (before!.volatile.role.name === 'leader' && after!.volatile.role.name !== 'leader') {
     if (has('stepsDownAfterRemoval')) return '';
     if (has('deniesVote')) return `steps down, ${denial!.join(': ')}`;
@@ -162,9 +173,14 @@ export const showsCommitIndex = ({ before, after, marks }: SimEvent): boolean =>
     (sameLog(before!.persistent.log, after!.persistent.log) || (marks & EventMark.violation) !== 0));
 
 /** The state that a message with its own arrow changes, or that a reader would expect it to change. */
-export function arrivalTags(event: SimEvent, outcomes: readonly EventOutcome[]): readonly Annotation[] {
+export function arrivalTags(
+  event: SimEvent,
+  outcomes: readonly EventOutcome[],
+  { serverNames }: Named,
+): readonly Annotation[] {
   const { from, body } = event.envelope!;
-  const [before, after] = [event.before!.volatile, event.after!.volatile];
+  const before = event.before!.volatile;
+  const after = event.after!.volatile;
   const read = outcomes.find((outcome) => outcome.what === 'queuesRead');
   if (from === CLIENT) return read?.waitsFor === 'round' ? [['progress', `readIndex = ${read.readIndex}`]] : [];
   const commitText = `commitIndex ${after.commitIndex < before.commitIndex ? 'falls to' : '='} ${after.commitIndex}`;
@@ -182,11 +198,11 @@ export function arrivalTags(event: SimEvent, outcomes: readonly EventOutcome[]):
   if (value === undefined) return commitTags;
   const old = before.role[field][from]!;
   const verb = value === old ? 'is still' : field === 'matchIndex' && value < old ? 'falls to' : '=';
-  return [['progress', `${field}[S${from}] ${verb} ${value}`], ...commitTags];
+  return [['progress', `${field}[${nameOfParty(from, serverNames)}] ${verb} ${value}`], ...commitTags];
 }
 
 interface StoryFacts {
-  readonly end: World;
+  readonly replay: Replay;
   readonly emphasis: Emphasis;
   readonly conflict: Conflict | null;
 }
@@ -209,7 +225,12 @@ export function essentialTags(
     (votedFor !== before!.persistent.votedFor && facts.emphasis.ballots.has(ballotOf(server, currentTerm)));
   return [
     ...(isWatched && concernsVote
-      ? [['votedFor', `votedFor = ${votedFor === NOBODY ? 'none' : `S${votedFor}`}`] as const]
+      ? [
+          [
+            'votedFor',
+            `votedFor = ${votedFor === NOBODY ? 'none' : nameOfParty(votedFor, facts.replay.serverNames)}`,
+          ] as const,
+        ]
       : []),
     ...valueTags(event, outcomes, facts.emphasis),
     ...conflictTags(event, facts),
@@ -232,18 +253,23 @@ function valueTags(
     const value = valueIn(after!);
     const isUnchanged =
       outcomes.some(({ what }) => what === 'skipsCommand') && value !== null && value === valueIn(before!);
-    return [['value', isUnchanged ? `${key} is still ${value}` : valueText(String(key), value)]];
+    return [
+      ['value', isUnchanged ? `${dataText(String(key))} is still ${dataText(value)}` : valueText(String(key), value)],
+    ];
   });
 }
 
-function conflictTags({ id, after, beforeCompaction }: SimEvent, { conflict, end }: StoryFacts): readonly Annotation[] {
+function conflictTags(
+  { id, after, beforeCompaction }: SimEvent,
+  { conflict, replay }: StoryFacts,
+): readonly Annotation[] {
   if (!conflict?.ringedEvents.includes(id)) return [];
   if (!conflict.violation) return [['conflict', 'executed again']];
   const { check, index, facts } = conflict.violation;
   const { persistent, volatile } = beforeCompaction ?? after!;
   const entry = entryAt(persistent.log, index);
   if (check === 'stateMachineSafety' && entry && facts['snapshot'] !== 1)
-    return [['conflict', `applies ${entryName(end, persistent.log, entry)}`]];
+    return [['conflict', `applies ${entryName(replay, persistent.log, entry)}`]];
   if (check === 'applyOrder') return [['conflict', `lastApplied = ${volatile.lastApplied}`]];
   return check === 'commitRule' ? [['commitIndex', `commitIndex = ${volatile.commitIndex}`]] : [];
 }
@@ -256,17 +282,19 @@ const SHOWS_CONFIGURATION: readonly EventOutcome['what'][] = [
 
 /** Names the voters that a candidate or a leader counts on, unless the last such tag named the same ones. */
 export function createConfigurationTagger({
-  options,
-}: World): (event: SimEvent, outcomes: readonly EventOutcome[]) => readonly Annotation[] {
-  let shown = shortServerSet(options.voters);
+  start,
+  serverNames,
+}: Replay): (event: SimEvent, outcomes: readonly EventOutcome[]) => readonly Annotation[] {
+  let shown = shortServerSet(start.options.voters);
   return (event, outcomes) => {
     const isKept = outcomes.some(({ what }) => what === 'keepsConfiguration');
     if (!isKept && !outcomes.some(({ what }) => SHOWS_CONFIGURATION.includes(what))) return [];
     const { voters, outgoing } = configurationOf(event.after!, event.options);
     const text = [outgoing, voters].flatMap((ids) => (ids.length > 0 ? shortServerSet(ids) : [])).join(' and ');
-    if (isKept) return [['configuration', text === '' ? 'still no voters' : `voters still ${text}`]];
+    const named = withServerNames(text, serverNames);
+    if (isKept) return [['configuration', text === '' ? 'still no voters' : `voters still ${named}`]];
     if (text === shown) return [];
     shown = text;
-    return [['configuration', `voters ${text}`]];
+    return [['configuration', `voters ${named}`]];
   };
 }

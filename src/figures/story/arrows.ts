@@ -1,5 +1,6 @@
 /** Names a message and its key fields. */
-import { valueText } from '../../narration/core/names.ts';
+import type { ServerNames } from '../../formats/server-names.ts';
+import { dataText, valueText } from '../../narration/core/names.ts';
 import { formatEntryRange, shortEntryRange } from '../../narration/core/numbers.ts';
 import { STATE_TEXT } from '../../narration/state/state-text.ts';
 import { messageKind } from '../../sim/network/message-kind.ts';
@@ -10,7 +11,7 @@ import { EventMark, NO_MESSAGE, type SimEvent } from '../../sim/state/types.ts';
 import { showsCommitIndex } from './annotations.ts';
 import type { Emphasis } from './emphasis.ts';
 import type { Replay } from './replay.ts';
-import type { Arrow } from './types.ts';
+import { type Arrow, nameOfParty } from './types.ts';
 
 type Label = readonly [name: string, ...details: (string | false)[]];
 
@@ -18,15 +19,15 @@ type Label = readonly [name: string, ...details: (string | false)[]];
 export function arrowOf(
   envelope: Envelope,
   arrival: SimEvent | undefined,
-  { requests }: Replay,
+  { requests, serverNames }: Replay,
   emphasis: Emphasis,
 ): Omit<Arrow, 'part'> {
   const { id, from, to, body, duplicateOf } = envelope;
   const [name, ...details] =
     body.type === 'ClientRequest'
-      ? requestLabel(requests.get(body.request)!, emphasis.requests.get(body.request) ?? 0)
+      ? requestLabel(requests.get(body.request)!, emphasis.requests.get(body.request) ?? 0, serverNames)
       : body.type === 'ClientResponse'
-        ? responseLabel(body, requests.get(body.request)!, from)
+        ? responseLabel(body, requests.get(body.request)!, from, serverNames)
         : serverLabel(envelope, arrival);
   return {
     kind: 'arrow',
@@ -35,6 +36,7 @@ export function arrowOf(
     to: to || -clientOfEnvelope(envelope),
     name: duplicateOf === NO_MESSAGE ? name : `${name} (copy)`,
     details: details.filter((detail) => detail !== false),
+    serverNames,
     isReply: body.type.endsWith('Response'),
     ...(body.type === 'ClientResponse' && body.answer.status === 'notLeader' && { isRejection: true }),
   };
@@ -79,7 +81,11 @@ function serverLabel(envelope: Envelope, arrival: SimEvent | undefined): Label {
   }
 }
 
-function requestLabel({ command, retries, sequenceNum, needsSession }: SimOperation, redirector: number): Label {
+function requestLabel(
+  { command, retries, sequenceNum, needsSession }: SimOperation,
+  redirector: number,
+  names: ServerNames | undefined,
+): Label {
   const { op, key } = command;
   const isRetry = retries > 0 && op !== 'get';
   const action =
@@ -88,22 +94,31 @@ function requestLabel({ command, retries, sequenceNum, needsSession }: SimOperat
     isRetry ? `Retry ${clientCommandText(command)}` : action,
     needsSession && 'asks for a session',
     sequenceNum > 0 ? `serial ${sequenceNum}` : isRetry && !needsSession && 'no session',
-    redirector > 0 && `redirected by S${redirector}`,
+    redirector > 0 && `redirected by ${nameOfParty(redirector, names)}`,
   ];
 }
 
-function responseLabel({ answer, result, remark }: ClientResponse, operation: SimOperation, server: number): Label {
+function responseLabel(
+  { answer, result, remark }: ClientResponse,
+  operation: SimOperation,
+  server: number,
+  names: ServerNames | undefined,
+): Label {
   const { op, key } = operation.command;
   if (answer.status === 'unknown') return ['Outcome unknown'];
   if (answer.status === 'notLeader')
-    return ['Rejected', answer.leaderId > 0 && answer.leaderId !== server && `try S${answer.leaderId}`];
+    return [
+      'Rejected',
+      answer.leaderId > 0 && answer.leaderId !== server && `try ${nameOfParty(answer.leaderId, names)}`,
+    ];
   if (remark === 'expired') return ['Session expired'];
   if (operation.needsSession) return ['Session opened'];
   const hasValue = op === 'get' || op === 'increment';
   return [
     hasValue ? valueText(String(key), remark === 'noValue' ? null : result) : 'OK',
     // A delete returns the value that it has removed.
-    op === 'delete' && (result === '' ? `${key} had no value` : `${key} was ${result}`),
+    op === 'delete' &&
+      (result === '' ? `${dataText(String(key))} had no value` : `${dataText(String(key))} was ${dataText(result)}`),
     remark === 'repeated' && 'saved response',
   ];
 }

@@ -116,7 +116,7 @@ export class BandRows {
     const [sender, shown] = [sheet.markOf(row, from), sheet.shownOf(from)];
     sender.server ??= shown.server;
     if (isAboutVotes) sender.state ??= shown.look;
-    const [verb, reason] = denialOf(outcomes, event) ?? ['', ''];
+    const [verb, reason] = denialOf(outcomes, event, this.source.replay) ?? ['', ''];
     // A band would otherwise claim that the replies arrive.
     const isMute = isRequest && network.cuts.some(([sender, receiver]) => sender === to && receiver === from);
     const answer = isMute ? 'can’t reply' : reason && (isWon ? verb : `${verb}: ${reason}`);

@@ -1,7 +1,7 @@
 /** Turns a server's state into what a figure draws of it. */
 import { configurationAt, isJoint, membersIn } from '../../raft/core/configuration.ts';
 import { type Entry, entryAt, lastIndex, type Log, sameEntry } from '../../raft/core/log.ts';
-import type { Index, Server } from '../../raft/core/types.ts';
+import type { Index, Server, ServerId } from '../../raft/core/types.ts';
 import { formatEntryRange } from '../../narration/core/numbers.ts';
 import { isFromStartingLogs } from '../../sim/analysis/commitment.ts';
 import { clientCommandText } from '../../sim/state/command-text.ts';
@@ -9,7 +9,8 @@ import { findCommit } from '../../sim/state/commits.ts';
 import type { ServerStatus } from '../../sim/state/node.ts';
 import type { EventId } from '../../sim/state/types.ts';
 import type { World } from '../../sim/state/world.ts';
-import type { Cell, ServerLook } from './types.ts';
+import type { Replay } from './replay.ts';
+import { type Cell, nameOfParty, type ServerLook } from './types.ts';
 
 export const lookOf = ({ persistent, volatile }: Server, status: ServerStatus): ServerLook => ({
   role: status === 'down' ? 'follower' : volatile.role.name,
@@ -33,19 +34,20 @@ export function entriesLost(before: Log, after: Log): readonly Entry[] {
 }
 
 /** A configuration is named by how it differs from the one before it. */
-export function entryName(end: World, log: Log, { index, payload }: Entry): string {
+export function entryName({ end, serverNames }: Replay, log: Log, { index, payload }: Entry): string {
   if (payload.kind === 'noop') return 'no-op';
   if (payload.kind === 'command')
     return payload.command['op'] === 'register' ? 'session' : clientCommandText(payload.command);
-  const [next, previous] = [payload.configuration, configurationAt(log, index - 1, end.options)];
+  const next = payload.configuration;
+  const previous = configurationAt(log, index - 1, end.options);
   if (isJoint(next)) return 'C_old,new';
-  const [nextMembers, previousMembers] = [membersIn(next), membersIn(previous)];
   // A new server has no configuration to compare its first one with.
-  const known = previousMembers.length > 0 ? previous : { ...previous, voters: end.options.voters };
+  const known = membersIn(previous).length > 0 ? previous : { ...previous, voters: end.options.voters };
+  const nameOf = (id: ServerId): string => nameOfParty(id, serverNames);
   const changes = [
-    ...next.voters.filter((id) => !known.voters.includes(id)).map((id) => `+S${id}`),
-    ...next.learners.filter((id) => !known.learners.includes(id)).map((id) => `learner S${id}`),
-    ...membersIn(known).flatMap((id) => (nextMembers.includes(id) ? [] : `−S${id}`)),
+    ...next.voters.filter((id) => !known.voters.includes(id)).map((id) => `+${nameOf(id)}`),
+    ...next.learners.filter((id) => !known.learners.includes(id)).map((id) => `learner ${nameOf(id)}`),
+    ...membersIn(known).flatMap((id) => (membersIn(next).includes(id) ? [] : `−${nameOf(id)}`)),
   ];
   return changes.length === 1 && !isJoint(previous) ? changes[0]! : 'C_new';
 }
@@ -55,7 +57,7 @@ export const isCommittedBy = ({ ghostState }: World, entry: Entry, event: EventI
 
 /** The log's snapshot and its entries from `firstIndex` to `last`, as they were after `event`. */
 export function cellsOf(
-  end: World,
+  replay: Replay,
   log: Log,
   event: EventId,
   firstIndex: Index,
@@ -67,12 +69,12 @@ export function cellsOf(
   for (let index = Math.max(firstIndex, base + 1); index <= last; index++) {
     const entry = entryAt(log, index);
     if (entry === undefined) continue;
-    const look = isCommittedBy(end, entry, event)
+    const look = isCommittedBy(replay.end, entry, event)
       ? 'committed'
-      : isFromStartingLogs(end, entry)
+      : isFromStartingLogs(replay.end, entry)
         ? 'unknown'
         : 'uncommitted';
-    cells.push({ index, term: entry.term, text: entryName(end, log, entry), look });
+    cells.push({ index, term: entry.term, text: entryName(replay, log, entry), look });
   }
   return cells;
 }

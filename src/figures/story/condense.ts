@@ -1,8 +1,10 @@
 /** Merges rows that repeat each other, and says how much time passes by itself. */
+import type { ServerNames } from '../../formats/server-names.ts';
 import { formatCount } from '../../narration/core/numbers.ts';
 import type { Micros } from '../../sim/state/types.ts';
 import { MS, SECOND } from '../../sim/util/time.ts';
 import type { DraftMark, DraftRow } from './draft-rows.ts';
+import { nameOfParty } from './types.ts';
 
 /** Two elections that fail are a split vote, which is worth seeing. */
 const MIN_MERGED_ELECTIONS = 3;
@@ -14,12 +16,12 @@ export const durationText = (time: Micros): string =>
     ? `${Math.round(time / MS)} ms`
     : `${time < 10 * SECOND ? Math.round(time / (100 * MS)) / 10 : formatCount(Math.round(time / SECOND))} s`;
 
-export const condenseRows = (rows: readonly DraftRow[]): readonly DraftRow[] =>
+export const condenseRows = (rows: readonly DraftRow[], names: ServerNames | undefined): readonly DraftRow[] =>
   withPauses(
     mergeRuns(
       mergeRuns(rows, isFailedElection, mergeElections),
       ({ subject }) => subject?.kind === 'link',
-      mergeLinkChanges,
+      (run) => mergeLinkChanges(run, names),
     ),
   );
 
@@ -41,11 +43,13 @@ function mergeRuns(
 const MAX_LINK_ROWS = 2;
 const MAX_NAMED_LINKS = 12;
 
-function mergeLinkChanges(run: readonly DraftRow[]): readonly DraftRow[] {
+function mergeLinkChanges(run: readonly DraftRow[], serverNames: ServerNames | undefined): readonly DraftRow[] {
   const links = run.flatMap(({ subject }) => (subject?.kind === 'link' ? subject : []));
   const { isCut } = links[0]!;
   if (run.length <= MAX_LINK_ROWS || links.some((link) => link.isCut !== isCut)) return run;
-  const names = links.map(({ from, to, isOneWay }) => `S${from}${isOneWay ? ' to ' : '–'}S${to}`);
+  const names = links.map(({ from, to, isOneWay }) =>
+    [from, to].map((id) => nameOfParty(id, serverNames)).join(isOneWay ? ' to ' : '–'),
+  );
   const text = `${links.length} links ${isCut ? 'cut' : 'healed'}${links.length > MAX_NAMED_LINKS ? '' : `: ${names.join(', ')}`}`;
   return [{ ...run[0]!, lastEvent: run.at(-1)!.lastEvent, subject: { kind: 'remark', text } }];
 }

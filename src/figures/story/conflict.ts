@@ -1,4 +1,5 @@
 /** Chooses the one violation that a figure states. */
+import { type ServerNames, withServerNames } from '../../formats/server-names.ts';
 import type { LinearizabilityConflict } from '../../history/client-verdict.ts';
 import { conflictDetail, conflictHeadline } from '../../narration/linearizability/conflict-headline.ts';
 import type { Index } from '../../raft/core/types.ts';
@@ -26,6 +27,7 @@ export interface Conflict {
 export function chooseConflict(
   violations: readonly Violation[],
   history: LinearizabilityConflict | null,
+  names: ServerNames | undefined,
 ): Conflict | null {
   const violation =
     violations.find(({ check }) => check === 'stateMachineSafety') ??
@@ -34,13 +36,14 @@ export function chooseConflict(
   if (violation !== undefined) {
     const { check, event, conflictingEvent } = violation;
     const property = checkOf(check).label;
-    const verdict = { isViolation: true, headline: `${property} is violated`, detail: violationSentence(violation) };
+    const detail = withServerNames(violationSentence(violation), names);
+    const verdict = { isViolation: true, headline: `${property} is violated`, detail };
     const ringedEvents = conflictingEvent === NO_EVENT ? [event] : [conflictingEvent, event];
     return { property, verdict, event, ringedEvents, index: violation.index, violation, operationIds: [] };
   }
   if (history === null) return null;
   const repetition = history.cause?.kind === 'appliedTwice' ? history.cause : null;
-  const detail = `${conflictHeadline(history)}. ${conflictDetail(history)}`;
+  const detail = withServerNames(`${conflictHeadline(history)}. ${conflictDetail(history)}`, names);
   return {
     property: 'Linearizability',
     verdict: { isViolation: true, headline: 'Not linearizable', detail },

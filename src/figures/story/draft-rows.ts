@@ -2,8 +2,8 @@
 import { lastIndex, type Log } from '../../raft/core/log.ts';
 import type { Index, Server } from '../../raft/core/types.ts';
 import type { EventId, Micros } from '../../sim/state/types.ts';
-import type { World } from '../../sim/state/world.ts';
 import { cellsOf } from './cells.ts';
+import type { Replay } from './replay.ts';
 import type { Annotation, AnnotationTopic, LogEnd, Mark, Party, Row, RowSubject, ServerLook } from './types.ts';
 
 export interface DraftMark {
@@ -39,7 +39,7 @@ const SHOWN_ENTRIES = 3;
 /** The starting logs are shown whole, up to this many entries. */
 const SHOWN_STARTING_ENTRIES = 15;
 
-export function finishRows(drafts: readonly DraftRow[], end: World): readonly Row[] {
+export function finishRows(drafts: readonly DraftRow[], replay: Replay): readonly Row[] {
   const namedEntries = new Set<string>();
 
   function logEndOf(log: Log, { lastEvent, firstEvent }: DraftRow, conflictIndex = 0): LogEnd {
@@ -49,7 +49,7 @@ export function finishRows(drafts: readonly DraftRow[], end: World): readonly Ro
       conflictIndex > lastIndex(log) - SHOWN_STARTING_ENTRIES ? conflictIndex || Infinity : Infinity,
     );
     const firstIndex = wanted <= Math.max(2, log.base.index + 2) ? 1 : wanted;
-    const cells = cellsOf(end, log, lastEvent, firstIndex);
+    const cells = cellsOf(replay, log, lastEvent, firstIndex);
     const newest = cells.at(-1);
     const isNamed = ({ index, term, text, look }: LogEnd['cells'][number]): boolean =>
       index === conflictIndex ||
@@ -93,6 +93,7 @@ export function finishRows(drafts: readonly DraftRow[], end: World): readonly Ro
       lastEvent,
       subject: isSolo ? null : label && subject?.kind === 'band' ? { ...subject, label } : subject,
       marks,
+      serverNames: replay.serverNames,
       ...(operation && { operation }),
     };
   });

@@ -1,32 +1,50 @@
 /** The rows for faults of the network, and the order of servers that keeps each side of a partition together. */
-import { withServerNames } from '../../formats/server-names.ts';
+import { type ServerNames, withServerNames } from '../../formats/server-names.ts';
 import type { ServerId } from '../../raft/core/types.ts';
 import { serversText } from '../../sim/util/english.ts';
 import type { Network } from './replay.ts';
-import type { LinkChange, PartitionChange, Party, Row, RowSubject, Sides } from './types.ts';
+import {
+  type LinkChange,
+  nameOfParty,
+  type PartitionChange,
+  type Party,
+  type Row,
+  type RowSubject,
+  type Sides,
+} from './types.ts';
 
 export const sideOf = (sides: Sides, server: ServerId): number => sides.findIndex((side) => side.includes(server));
 
-export function networkChanges(before: Network, after: Network): readonly RowSubject[] {
+export function networkChanges(
+  before: Network,
+  after: Network,
+  serverNames: ServerNames | undefined,
+): readonly RowSubject[] {
   if (before === after) return [];
   const isLeftOver = ({ from, to }: LinkChange): boolean => sideOf(before.sides, from) !== sideOf(before.sides, to);
-  const cuts = linksOnlyIn(after, before, true).map((cut) =>
+  const cuts = linksOnlyIn(after, before, true, serverNames).map((cut) =>
     isLeftOver(cut) ? { ...cut, text: `still ${cut.text}` } : cut,
   );
   const partition = {
     kind: 'partition',
     sides: after.sides,
+    serverNames,
     ...(cuts.some(isLeftOver) && { leavesCuts: true }),
   } as const;
   return [
     ...(before.sides.join(' ') === after.sides.join(' ') ? [] : [partition]),
-    ...linksOnlyIn(before, after, false),
+    ...linksOnlyIn(before, after, false, serverNames),
     ...cuts,
   ];
 }
 
 /** Leaves out a cut that has become part of a partition. */
-export function linksOnlyIn({ cuts }: Network, other: Network, isCut: boolean): readonly LinkChange[] {
+export function linksOnlyIn(
+  { cuts }: Network,
+  other: Network,
+  isCut: boolean,
+  names: ServerNames | undefined,
+): readonly LinkChange[] {
   const has = (list: Network['cuts'], a: ServerId, b: ServerId): boolean =>
     list.some(([from, to]) => from === a && to === b);
   const own = cuts.filter(
@@ -34,7 +52,9 @@ export function linksOnlyIn({ cuts }: Network, other: Network, isCut: boolean): 
   );
   return own.flatMap(([from, to]) => {
     const isOneWay = !has(own, to, from);
-    const ends = isOneWay ? `from S${from} to S${to}` : `between S${from} and S${to}`;
+    const sender = nameOfParty(from, names);
+    const receiver = nameOfParty(to, names);
+    const ends = isOneWay ? `from ${sender} to ${receiver}` : `between ${sender} and ${receiver}`;
     return isOneWay || from < to
       ? { kind: 'link', from, to, isOneWay, isCut, text: `${isCut ? 'cut' : 'healed'} ${ends}` }
       : [];

@@ -61,7 +61,7 @@ export function buildPanels(
           id,
           state: lookOf(server, status),
           cells: cellsOf(
-            replay.end,
+            replay,
             log,
             section.end - 1,
             firstIndex,
@@ -75,7 +75,7 @@ export function buildPanels(
       messages: messages.slice(-MAX_MESSAGES),
       remarks: [
         ...(omittedCount > 0 ? [`and ${omittedCount} more`] : []),
-        ...linksOnlyIn(network, HEALTHY_NETWORK, true)
+        ...linksOnlyIn(network, HEALTHY_NETWORK, true, replay.serverNames)
           .slice(0, MAX_MESSAGES)
           .map(({ text }) => text),
       ],

@@ -1,4 +1,5 @@
 /** Plays a run again, and keeps what a figure needs to know about each event. */
+import type { ServerNames } from '../../formats/server-names.ts';
 import type { ServerId } from '../../raft/core/types.ts';
 import { STEP_MECHANICS } from '../../sim/commands/step.ts';
 import { processNextEvent } from '../../sim/event-loop.ts';
@@ -11,7 +12,7 @@ import { isCut, nodeOf, stepContaining, type World } from '../../sim/state/world
 import { decodeStep, type ParsedStep, parseStep } from '../../sim/steps/definitions.ts';
 import { findMessage } from '../../sim/steps/messages.ts';
 import { createWorld } from '../../sim/world-factory.ts';
-import type { Sides } from './types.ts';
+import type { Named, Sides } from './types.ts';
 
 export interface Network {
   readonly sides: Sides;
@@ -37,7 +38,7 @@ export interface PlayedEvent {
   readonly heldMessage: Envelope | null;
 }
 
-export interface Replay {
+export interface Replay extends Named {
   /** Event i is at position i. */
   readonly events: readonly PlayedEvent[];
   readonly start: World;
@@ -46,11 +47,13 @@ export interface Replay {
   readonly requests: ReadonlyMap<number, SimOperation>;
 }
 
-export function replayRun(run: Run, eventCount: number): Replay {
+export function replayRun(run: Run, eventCount: number, serverNames?: ServerNames): Replay {
   const world = createWorld(run);
   const events: PlayedEvent[] = [];
   const requests = new Map<number, SimOperation>();
-  let [network, step, hasChosenCommand] = [HEALTHY_NETWORK, null as ParsedStep | null, false];
+  let network = HEALTHY_NETWORK;
+  let step: ParsedStep | null = null;
+  let hasChosenCommand = false;
   while (world.events < eventCount) {
     const next = run.commands[world.nextCommandIndex];
     const parsed = next?.name === 'step' && next.args.state === 'played' && parseStep(decodeStep(next.args.action));
@@ -60,8 +63,10 @@ export function replayRun(run: Run, eventCount: number): Replay {
     const event = processNextEvent(world);
     if (event === null) break;
     const name = event.rejection === null ? event.command?.name : undefined;
-    if (name === 'step') [step, hasChosenCommand] = [nextStep, false];
-    else if (stepContaining(world, world.nextCommandIndex - 1) === undefined) step = null;
+    if (name === 'step') {
+      step = nextStep;
+      hasChosenCommand = false;
+    } else if (stepContaining(world, world.nextCommandIndex - 1) === undefined) step = null;
     const isChosen: boolean = name !== undefined && (step === null || (name === step.name && !hasChosenCommand));
     hasChosenCommand ||= isChosen;
     if (name !== undefined && !STEP_MECHANICS.has(name)) network = networkOf(world, network);
@@ -81,7 +86,7 @@ export function replayRun(run: Run, eventCount: number): Replay {
       heldMessage: name === 'step' ? toDelay : (copy ?? null),
     });
   }
-  return { events, start: createWorld(run), end: world, requests };
+  return { events, start: createWorld(run), end: world, requests, serverNames };
 }
 
 function networkOf(world: World, previous: Network): Network {

@@ -1,7 +1,8 @@
 /** Turns a run's events into the rows of a sequence figure. Every change of a role, a term or a log is in some row. */
+import { withServerNames } from '../../formats/server-names.ts';
 import { STEP_MECHANICS } from '../../sim/commands/step.ts';
 import type { Envelope } from '../../sim/state/envelope.ts';
-import { CLIENT, EventMark } from '../../sim/state/types.ts';
+import { CLIENT, EventMark, type SimEvent } from '../../sim/state/types.ts';
 import { commandTitle } from '../../sim/steps/titles.ts';
 import { arrivalNote, arrivalTags, outcomeNote } from './annotations.ts';
 import { ArrowRows } from './arrow-rows.ts';
@@ -12,7 +13,7 @@ import { type Caption, isArrival } from './emphasis.ts';
 import { networkChanges } from './network.ts';
 import { HEALTHY_NETWORK, type PlayedEvent } from './replay.ts';
 import { type Change, isNews, type RowSource, Sheet } from './sheet.ts';
-import type { Row } from './types.ts';
+import type { Named, Remark, Row } from './types.ts';
 
 interface Collection extends RowSource {
   readonly sheet: Sheet;
@@ -29,7 +30,8 @@ export function buildRows(source: RowSource, captions: readonly Caption[]): read
     const sheet = new Sheet(source);
     const bands = new BandRows(source, sheet);
     collect({ ...source, sheet, bands, arrows: new ArrowRows(source, sheet) }, captions);
-    if (bands.strayMessages.length === 0) return finishRows(condenseRows(sheet.rows), source.replay.end);
+    if (bands.strayMessages.length === 0)
+      return finishRows(condenseRows(sheet.rows, source.replay.serverNames), source.replay);
     for (const message of bands.strayMessages) source.emphasis.messages.set(message.id, message);
   }
 }
@@ -38,7 +40,7 @@ function collect(collection: Collection, captions: readonly Caption[]): void {
   const {
     sheet,
     arrows,
-    replay: { events },
+    replay: { events, serverNames },
   } = collection;
   for (const played of events) {
     const { event, network } = played;
@@ -50,7 +52,7 @@ function collect(collection: Collection, captions: readonly Caption[]): void {
       if (previous) arrows.depart(previous, wasSentOnPurpose);
       sheet.endSection();
     }
-    const networkRows = networkChanges(previous?.network ?? HEALTHY_NETWORK, network);
+    const networkRows = networkChanges(previous?.network ?? HEALTHY_NETWORK, network, serverNames);
     for (const subject of networkRows) sheet.add(played, subject);
     if (event.rejection !== null) continue;
     const sectionEnd = captions[sheet.section]?.end ?? Infinity;
@@ -64,7 +66,7 @@ function collect(collection: Collection, captions: readonly Caption[]): void {
 }
 
 function drawServerEvent(collection: Collection, played: PlayedEvent, sectionEnd: number): void {
-  const { sheet, arrows, bands } = collection;
+  const { sheet, arrows, bands, replay } = collection;
   const { event } = played;
   const change = sheet.changeIn(played);
   // A leader that steps down in this event has sent its requests first.
@@ -76,14 +78,14 @@ function drawServerEvent(collection: Collection, played: PlayedEvent, sectionEnd
     const isReplyDrawn = arrows.drawsReply(event, sectionEnd);
     sheet.draw(arrows.arrive(played), {
       ...change,
-      notes: [['arrival', arrivalNote(event, change.outcomes, isReplyDrawn)], ...change.notes],
-      tags: [...arrivalTags(event, change.outcomes), ...change.tags],
+      notes: [['arrival', arrivalNote(event, change.outcomes, isReplyDrawn, replay)], ...change.notes],
+      tags: [...arrivalTags(event, change.outcomes, replay), ...change.tags],
     });
   } else if (message && message.from !== CLIENT) bands.receive(change, message);
   else drawLocalEvent(collection, change);
 }
 
-function drawLocalEvent({ sheet, arrows, bands }: Collection, change: Change): void {
+function drawLocalEvent({ sheet, arrows, bands, replay }: Collection, change: Change): void {
   const { event, outcomes, isChosen, step } = change;
   const start = outcomes.find((outcome) => outcome.what === 'startsElection' || outcome.what === 'startsPreVote');
   if (start) return bands.startElection(change, start);
@@ -94,8 +96,8 @@ function drawLocalEvent({ sheet, arrows, bands }: Collection, change: Change): v
     ? step === null || arrows.sentIn(event.id).length > 0
     : SILENT_COMMANDS.includes(name);
   const needsNote = isChosen && !isExplained && !isNews(change);
-  const note = needsNote ? (outcomes.map(outcomeNote).find(Boolean) ?? '') : '';
-  if (needsNote && note === '') sheet.add(change, { kind: 'remark', text: commandTitle(event.command!) });
+  const note = needsNote ? (outcomes.map((outcome) => outcomeNote(outcome, replay)).find(Boolean) ?? '') : '';
+  if (needsNote && note === '') sheet.add(change, commandRemark(event, replay));
   if (!isNews(change) && note === '') return;
   const last = sheet.rows.at(-1);
   const sharesRow =
@@ -106,8 +108,13 @@ function drawLocalEvent({ sheet, arrows, bands }: Collection, change: Change): v
   sheet.draw(sharesRow ? last : sheet.add(change, null), { ...change, notes: [['action', note], ...change.notes] });
 }
 
+const commandRemark = ({ command }: SimEvent, { serverNames }: Named): Remark => ({
+  kind: 'remark',
+  text: withServerNames(commandTitle(command!), serverNames),
+});
+
 /** Draws an event that changes no server. */
-function drawOtherEvent({ sheet, arrows, emphasis }: Collection, played: PlayedEvent): void {
+function drawOtherEvent({ sheet, arrows, emphasis, replay }: Collection, played: PlayedEvent): void {
   const { event, step, isChosen, isLive, heldMessage } = played;
   const { command, envelope, lossReason, operation, id, marks } = event;
   const name = command?.name ?? '';
@@ -123,5 +130,5 @@ function drawOtherEvent({ sheet, arrows, emphasis }: Collection, played: PlayedE
     const note = operation.outcome === 'unknown' && operation.readMode === null ? 'outcome unknown' : 'gives up';
     sheet.markOf(sheet.add(played, null, operation), -operation.client).notes.push(['action', note]);
   } else if (isChosen && !STEP_MECHANICS.has(name) && !SILENT_COMMANDS.includes(name))
-    sheet.add(played, { kind: 'remark', text: commandTitle(command!) });
+    sheet.add(played, commandRemark(event, replay));
 }

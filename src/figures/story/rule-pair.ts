@@ -2,6 +2,7 @@
 import { runScenarioWithHistory } from '../../formats/scenario/runner/runner.ts';
 import { failurePrefix } from '../../formats/scenario/runner/script.ts';
 import type { Scenario, ScenarioStep } from '../../formats/scenario/types.ts';
+import { withServerNames } from '../../formats/server-names.ts';
 import { deviatesFromRaft } from '../../history/explain/causes/rule-deviations.ts';
 import type { History } from '../../history/record/history.ts';
 import { worldAt, worldAtTime } from '../../history/record/replay.ts';
@@ -12,7 +13,6 @@ import { rulesEverDisabled } from '../../sim/analysis/rules-ever-disabled.ts';
 import { formatList, plural, pluralize } from '../../sim/util/english.ts';
 import { MS } from '../../sim/util/time.ts';
 import type { ScenarioSource } from './from-scenario.ts';
-import { nameServersIn } from './named.ts';
 import { colorTermsOf, conflictIn, headingOf, type Telling, tellSequence } from './tell.ts';
 import type { RulePair, Sequence, Verdict } from './types.ts';
 
@@ -71,7 +71,12 @@ export function tellRulePair({
     const limit =
       isClockManual || scenario.isStepByStep ? own.end.events : worldAtTime(own, now + TIME_AFTER_VIOLATION).events;
     const sections = lastSteps.map((i) => ({ end: Math.min(limit, ends[i] ?? limit), text: '' }));
-    return tellSequence(own, sections, sections.at(-1)?.end ?? limit, other?.emphasis);
+    return tellSequence(
+      { history: own, serverNames: scenario.serverNames },
+      sections,
+      sections.at(-1)?.end ?? limit,
+      other?.emphasis,
+    );
   }
   const without = tell(original);
   const withRules = tell(replayed, without);
@@ -82,7 +87,7 @@ export function tellRulePair({
   const holds = (detail: string): Verdict => ({
     isViolation: false,
     headline: without.conflict ? `${without.conflict.property} holds` : 'No safety property is violated',
-    detail,
+    detail: withServerNames(detail, scenario.serverNames),
   });
   const parties = [...new Set([...without.sequence.parties, ...withRules.sequence.parties])].sort(
     (a, b) => Number(a > 0) - Number(b > 0),
@@ -90,7 +95,7 @@ export function tellRulePair({
   const actionCount = scenario.steps.slice(0, stepCount).filter(({ action }) => action !== null).length;
   const actions = scenario.isStepByStep ? pluralize(actionCount, 'step', 'steps') : 'actions';
   const { subtitle, warnings } = headingOf(title, withRules.replay);
-  const pair: RulePair = {
+  return {
     title,
     subtitle: `The same ${actions}, without and with ${formatList(names, 'and')}. ${subtitle}`.trim(),
     warnings,
@@ -112,7 +117,6 @@ export function tellRulePair({
     ),
     colorTerms: colorTermsOf(without.replay),
   };
-  return nameServersIn(pair, scenario.serverNames);
 }
 
 /** Says how the last step went. */

@@ -52,7 +52,7 @@ export class Sheet {
   constructor(source: RowSource) {
     const { start, events } = source.replay;
     this.source = source;
-    this.configurationTags = createConfigurationTagger(start);
+    this.configurationTags = createConfigurationTagger(source.replay);
     for (const { id, server } of start.nodes)
       this.shown.set(id, { look: lookOf(server, 'up'), log: server.persistent.log, server });
     if (!start.run.initial?.length || events.length === 0) return;
@@ -125,8 +125,9 @@ export class Sheet {
 
   changeIn(played: PlayedEvent): Change {
     const { event, status, isChosen } = played;
-    const { replay, emphasis, conflict } = this.source;
-    const [server, previous] = [event.after!, this.shown.get(event.server)];
+    const { replay, conflict } = this.source;
+    const server = event.after!;
+    const previous = this.shown.get(event.server);
     const { log } = server.persistent;
     const outcomes = event.marks !== 0 || isChosen || event.timer !== 'heartbeat' ? outcomesOf(event) : [];
     const ringed =
@@ -143,11 +144,8 @@ export class Sheet {
       outcomes,
       showsState: !previous || !sameLook(previous.look, lookOf(server, status)) || ringed === 'state',
       showsLog: (previous !== undefined && !sameLog(previous.log, log)) || turnsSolid || ringed === 'log',
-      notes: previous ? essentialNotes(event, outcomes, replay.end) : [['action', 'new server']],
-      tags: [
-        ...this.configurationTags(event, outcomes),
-        ...essentialTags(event, outcomes, { end: replay.end, emphasis, conflict }),
-      ],
+      notes: previous ? essentialNotes(event, outcomes, replay) : [['action', 'new server']],
+      tags: [...this.configurationTags(event, outcomes), ...essentialTags(event, outcomes, this.source)],
     };
   }
 

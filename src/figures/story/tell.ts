@@ -1,7 +1,7 @@
 /** Tells a run as a story: its heading, its sequence figure and its log panels. */
 import { proseToPlainText } from '../../formats/prose.ts';
 import type { StoryStep } from '../../formats/scenario/types.ts';
-import type { ServerNames } from '../../formats/server-names.ts';
+import { type ServerNames, withServerNames } from '../../formats/server-names.ts';
 import { updateLinearization } from '../../history/linearizability-check/verdict.ts';
 import type { History } from '../../history/record/history.ts';
 import { disabledRulesSummary, rulesEverDisabled } from '../../narration/rules/disabled-rules.ts';
@@ -13,7 +13,6 @@ import { toArray } from '../../sim/util/append-only-list.ts';
 import type { ParseResult } from '../../sim/util/validation.ts';
 import { chooseConflict, type Conflict } from './conflict.ts';
 import { type Caption, chooseEmphasis, type Emphasis } from './emphasis.ts';
-import { nameServersIn } from './named.ts';
 import { orderParties } from './network.ts';
 import { panelLabel } from './panel-label.ts';
 import { buildPanels } from './panels.ts';
@@ -48,7 +47,7 @@ export function tellStory(source: StorySource): ParseResult<{ readonly story: St
   const eventCount = Math.min(source.eventCount ?? Infinity, history.end.events);
   if (eventCount > MAX_FIGURE_EVENTS) return tooLong(MAX_FIGURE_EVENTS, 'events');
   const captions = notes.map(({ moment, note }) => ({ end: moment.events, text: proseToPlainText(note) }));
-  const { replay, conflict, emphasis, sequence } = tellSequence(history, captions, eventCount, { showsClients });
+  const { replay, conflict, emphasis, sequence } = tellSequence(source, captions, eventCount, { showsClients });
   if (sequence.rows.length > MAX_FIGURE_ROWS) return tooLong(MAX_FIGURE_ROWS, 'rows');
   const panels = buildPanels(replay, sequence, conflict);
   const hasEntries = panels.some(({ servers }) => servers.some(({ cells }) => cells.length > 0));
@@ -62,7 +61,7 @@ export function tellStory(source: StorySource): ParseResult<{ readonly story: St
     colorTerms: colorTermsOf(replay),
     hasRuleOff: rulesOffIn(replay).length > 0,
   };
-  return { ok: true, story: nameServersIn(story, source.serverNames) };
+  return { ok: true, story };
 }
 
 const tooLong = (limit: number, noun: string): { readonly ok: false; readonly problem: string } => ({
@@ -70,24 +69,25 @@ const tooLong = (limit: number, noun: string): { readonly ok: false; readonly pr
   problem: `The run is too long for a figure, which has at most ${formatCount(limit)} ${noun}.`,
 });
 
-export function conflictIn(history: History, eventCount: number): Conflict | null {
+export function conflictIn(history: History, eventCount: number, serverNames?: ServerNames): Conflict | null {
   updateLinearization(history);
   const { end, linearizabilityConflict } = history;
   return chooseConflict(
     toArray(end.violations).filter(({ event }) => event < eventCount),
     linearizabilityConflict !== null && linearizabilityConflict.event < eventCount ? linearizabilityConflict : null,
+    serverNames,
   );
 }
 
 /** `shared` is the emphasis of the other half of a rule pair. */
 export function tellSequence(
-  history: History,
+  { history, serverNames }: Pick<StorySource, 'history' | 'serverNames'>,
   captions: readonly Caption[],
   eventCount: number,
   shared?: Partial<Emphasis>,
 ): Telling {
-  const replay = replayRun(history.end.run, eventCount);
-  const conflict = conflictIn(history, eventCount);
+  const replay = replayRun(history.end.run, eventCount, serverNames);
+  const conflict = conflictIn(history, eventCount, serverNames);
   const emphasis = chooseEmphasis(replay, captions, conflict, shared);
   const rows = buildRows({ replay, emphasis, conflict }, captions);
   const texts = captions.map(({ text }) => text);
@@ -101,7 +101,7 @@ export function tellSequence(
     [...rows.flatMap(({ operation }) => operation?.client ?? []), ...replay.end.nodes.map(({ id }) => id)],
     rows,
   );
-  const sequence = { parties, initialServerCount: replay.start.nodes.length, sections, rows };
+  const sequence = { parties, initialServerCount: replay.start.nodes.length, sections, rows, serverNames };
   return { replay, conflict, emphasis, sequence };
 }
 
@@ -116,6 +116,7 @@ export function headingOf(title: string, replay: Replay): Heading {
     // The figure itself shows the starting terms and logs.
     subtitle: startDifferences({ ...replay.start.run, initial: [] }, false)
       .filter((text) => !unsafeModes.includes(text))
+      .map((text) => withServerNames(text, replay.serverNames))
       .join(' · '),
     warnings: [
       disabledRulesSummary(rulesOffIn(replay)),

@@ -1,5 +1,5 @@
 /** What a figure says, as plain data without positions. */
-import { type ServerNames, withServerNames } from '../../formats/server-names.ts';
+import { type ServerNames, serverNameOf } from '../../formats/server-names.ts';
 import type { Index, RoleName, ServerId, Term } from '../../raft/core/types.ts';
 import type { ServerStatus } from '../../sim/state/node.ts';
 import type { EventId, MessageId } from '../../sim/state/types.ts';
@@ -7,11 +7,11 @@ import type { EventId, MessageId } from '../../sim/state/types.ts';
 /** The owner of a lifeline: a server's id, or the negative of a client's. */
 export type Party = number;
 
-export const nameOfParty = (party: Party, names?: ServerNames): string =>
-  party < 0 ? `C${-party}` : withServerNames(`S${party}`, names);
+export const nameOfParty = (party: Party, names: ServerNames = []): string =>
+  party < 0 ? `C${-party}` : serverNameOf(names, party);
 
-/** A part whose servers are ids, which become text only when it is drawn. */
-interface Named {
+/** Has the author's names, for the servers that are still ids. */
+export interface Named {
   readonly serverNames?: ServerNames | undefined;
 }
 

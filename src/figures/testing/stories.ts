@@ -8,6 +8,7 @@ import { exportScenario } from '../../workers/simulation/queries/scenario-export
 import type { ScenarioSource } from '../story/from-scenario.ts';
 import { textWidth } from '../drawing/font-metrics.ts';
 import type { Box, PathShape, Shape, TextShape } from '../drawing/shapes.ts';
+import { rowText } from '../output/alternative-text.ts';
 import { type StorySource, tellStory } from '../story/tell.ts';
 import type { Story } from '../story/types.ts';
 
@@ -43,6 +44,13 @@ export function storyOf(source: StorySource): Story {
   if (!told.ok) throw new Error(told.problem);
   return told.story;
 }
+
+/** Tells a story that is written as text, with one line in each argument. */
+export const storyOfLines = (...lines: readonly string[]): Story => storyOf(scenarioSourceOf(lines.join('\n')));
+
+/** Each row of that story's sequence figure, in words. */
+export const rowTextsOf = (...lines: readonly string[]): readonly string[] =>
+  storyOfLines(...lines).sequence.rows.map(rowText);
 
 export type PlacedText = TextShape & Box;
 /** The path's data is relative to (x, y). */
