@@ -54,7 +54,6 @@ export class BandRows {
     this.wonRounds = new Set(source.replay.events.flatMap(({ event }) => roundWonIn(event) ?? []).map(keyOf));
   }
 
-  /** The attempts of one Elect step share a band, which shows the last one. */
   startElection(change: Change, { what, term }: EventOutcomeOf<'startsElection' | 'startsPreVote'>): void {
     const round: Round = { name: what === 'startsPreVote' ? 'PreVote' : 'RequestVote', hub: change.event.server, term };
     const attempt = this.latestRows.get(keyOf({ ...round, term: term - 1 }));
@@ -63,10 +62,9 @@ export class BandRows {
       attempt !== undefined &&
       attempt === this.sheet.rows.at(-1) &&
       this.source.replay.events[attempt.firstEvent]!.step === change.step;
-    const row = isRetry ? attempt : this.open(change, round);
-    this.latestRows.set(keyOf(round), row);
-    [row.subject, row.round!.soloNote] = [bandOf(round), 'times out'];
-    for (const mark of row.marks.values()) mark.notes = [];
+    const row = this.open(change, round);
+    row.round!.soloNote = 'times out';
+    row.round!.isRetry = isRetry;
     this.sheet.draw(row, { ...change, showsState: true });
   }
 

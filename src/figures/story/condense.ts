@@ -4,7 +4,7 @@ import { formatCount } from '../../narration/core/numbers.ts';
 import type { Micros } from '../../sim/state/types.ts';
 import { MS, SECOND } from '../../sim/util/time.ts';
 import type { DraftMark, DraftRow } from './draft-rows.ts';
-import { nameOfParty } from './types.ts';
+import { nameOfParty, type Party } from './types.ts';
 
 /** Two elections that fail are a split vote, which is worth seeing. */
 const MIN_MERGED_ELECTIONS = 3;
@@ -19,11 +19,33 @@ export const durationText = (time: Micros): string =>
 export const condenseRows = (rows: readonly DraftRow[], names: ServerNames | undefined): readonly DraftRow[] =>
   withPauses(
     mergeRuns(
-      mergeRuns(rows, isFailedElection, mergeElections),
+      mergeRuns(withLastAttempts(rows), isFailedElection, mergeElections),
       ({ subject }) => subject?.kind === 'link',
       (run) => mergeLinkChanges(run, names),
     ),
   );
+
+/** An attempt of an Elect step gives way to the next one, if that shows all of its servers again. */
+function withLastAttempts(rows: readonly DraftRow[]): readonly DraftRow[] {
+  const kept: DraftRow[] = [];
+  for (const row of rows) {
+    const attempt = kept.at(-1)!;
+    const isReplaced = row.round?.isRetry === true && [...attempt.marks.keys()].every((party) => row.marks.has(party));
+    if (isReplaced) kept[kept.length - 1] = replaceAttempt(attempt, row);
+    else kept.push(row);
+  }
+  return kept;
+}
+
+/** Keeps the tags that are still true, such as the candidate's voters. */
+function replaceAttempt(attempt: DraftRow, next: DraftRow): DraftRow {
+  const marks = Array.from(next.marks, ([party, mark]): [Party, DraftMark] => {
+    const earlier = attempt.marks.get(party);
+    const tags = [...(earlier?.tags ?? [])].filter(([topic]) => topic === 'configuration');
+    return [party, { ...earlier, ...mark, tags: new Map([...tags, ...mark.tags]) }];
+  });
+  return { ...next, firstEvent: attempt.firstEvent, startTime: attempt.startTime, marks: new Map(marks) };
+}
 
 /** Passes each run of consecutive rows of one kind within a section to `merge`. */
 function mergeRuns(

@@ -20,6 +20,15 @@ export interface DraftMark {
   conflictIndex?: Index;
 }
 
+/** What a band is about. */
+export interface DraftRound {
+  readonly topic: 'votes' | 'entries' | 'other';
+  /** What its hub does if no other server takes part. */
+  soloNote: string;
+  /** Set if the previous row is an earlier attempt of the same Elect step. */
+  isRetry?: boolean;
+}
+
 export interface DraftRow extends Pick<Row, 'section' | 'firstEvent' | 'operation'> {
   readonly position: number;
   lastEvent: EventId;
@@ -28,8 +37,7 @@ export interface DraftRow extends Pick<Row, 'section' | 'firstEvent' | 'operatio
   endTime: Micros;
   readonly isLive: boolean;
   subject: RowSubject | null;
-  /** For a band: what it is about, and what its hub does if no other server takes part. */
-  round?: { readonly topic: 'votes' | 'entries' | 'other'; soloNote: string };
+  round?: DraftRound;
   readonly marks: Map<Party, DraftMark>;
 }
 

@@ -18,7 +18,7 @@ import {
 import { defaultRun } from '../../sim/index.ts';
 import type { StepInput } from '../../sim/steps/definitions.ts';
 import { rowText } from '../output/alternative-text.ts';
-import { asScenario, scenarioSourceOf, sourceOf, type StoryLine, storyOf } from '../testing/stories.ts';
+import { asScenario, rowTextsOf, scenarioSourceOf, sourceOf, type StoryLine, storyOf } from '../testing/stories.ts';
 import { boundariesIn } from './network.ts';
 import { panelLabel } from './panel-label.ts';
 import { tellRulePair } from './rule-pair.ts';
@@ -494,3 +494,16 @@ test('the verdict of two leaders is a violation', () =>
     isViolation: true,
     headline: 'Election Safety is violated',
   }));
+
+test('the attempts of an Elect step are one band only if the last one shows all of their servers', () => {
+  const start = ['servers: 3', 'options: no noop', 'elect S1 with S2', 'elect S3'];
+  expect(rowTextsOf(...start).slice(1)).toEqual([
+    'election among S3, S1 and S2. S3: leader in term 2. S1: follower in term 2. S2: follower in term 2.',
+  ]);
+  expect(rowTextsOf(...start, 'deliver from S1 to S2').slice(1, 5)).toEqual([
+    'election among S3, S1 and S2. S3: candidate in term 1, 1 of 3 votes. S1: denies: voted for itself, leader in term 1. S2: denies: voted for S1, follower in term 1.',
+    'S3: times out, candidate in term 2.',
+    'Heartbeat from S1 to S2, term 1, sent.',
+    'election among S3, S1 and S2. S3: leader in term 2. S1: follower in term 2. S2: follower in term 2.',
+  ]);
+});
