@@ -52,7 +52,9 @@ export function drawRow(measured: MeasuredRow, columns: Columns): DrawnRow {
   const { row, marks } = measured;
   const { subject } = row;
   const space = createRowSpace(columns, measured);
-  const [background, stateYs, boxes] = [[] as Shape[], new Map<Party, number>(), new Map<Party, Box>()];
+  const background: Shape[] = [];
+  const stateYs = new Map<Party, number>();
+  const boxes = new Map<Party, Box>();
   for (const sized of marks)
     boxes.set(
       sized.mark.party,
@@ -127,13 +129,23 @@ function drawMark(
   return outer;
 }
 
-/** Votes point to the candidate. Entries point away from the leader, with an arrowhead only at the outermost followers. */
-function drawBand(
-  space: RowSpace,
-  { hub, label, direction }: Band,
-  boxes: ReadonlyMap<Party, Box>,
-  columns: Columns,
-): Shape {
+/**
+ * The arrowheads of one link in a band. `beyond` has the servers on its far side from the hub, the nearest first. Votes
+ * point to the candidate, but a request whose reply hasn't arrived points to its voter. Entries point to the outermost
+ * follower that got any, and replies by themselves point to the leader.
+ */
+function arrowheadsOf(
+  { direction, exchanges }: Band,
+  beyond: readonly Party[],
+): { readonly inward: boolean; readonly outward: boolean } {
+  const own = beyond.map((party) => exchanges.find((exchange) => exchange.party === party));
+  if (direction === 'toHub') return { inward: own.some((exchange) => exchange?.toHub), outward: !own[0]?.toHub };
+  const lastReceiver = own.findLastIndex((exchange) => exchange?.fromHub);
+  return { inward: lastReceiver < 0, outward: lastReceiver === 0 };
+}
+
+function drawBand(space: RowSpace, band: Band, boxes: ReadonlyMap<Party, Box>, columns: Columns): Shape {
+  const { hub, label } = band;
   const parties = columns.parties.filter((party) => boxes.has(party));
   const hubPosition = parties.indexOf(hub);
   const links = parties
@@ -157,16 +169,17 @@ function drawBand(
       ? pathData`M${left + 1} 0H${gap.left}M${gap.right} 0H${right - 1}`
       : pathData`M${left + 1} 0H${right - 1}`;
     space.shapes.push(path(d, { stroke: 'ink-2', strokeWidth: 1 }));
-    const pointsLeft =
-      direction === 'toHub' ? i === hubPosition : direction === 'fromHub' && i === 0 && hubPosition > 0;
-    const pointsRight =
-      direction === 'toHub'
-        ? i + 1 === hubPosition
-        : direction === 'fromHub' && i === links.length - 1 && hubPosition <= i;
-    if (pointsLeft || pointsRight)
-      space.shapes.push(arrowhead(pointsLeft ? left : right, 0, pointsLeft ? -1 : 1, 'ink-2', 7));
+    const isLeftOfHub = i < hubPosition;
+    const { inward, outward } = arrowheadsOf(
+      band,
+      isLeftOfHub ? parties.slice(0, i + 1).toReversed() : parties.slice(i + 1),
+    );
+    const pointsAtHub = inward && (i === hubPosition || i + 1 === hubPosition);
+    if (isLeftOfHub ? outward : pointsAtHub) space.shapes.push(arrowhead(left, 0, -1, 'ink-2', 7));
+    if (isLeftOfHub ? pointsAtHub : outward) space.shapes.push(arrowhead(right, 0, 1, 'ink-2', 7));
   }
-  const [first, last] = [boxes.get(parties[0]!)!, boxes.get(parties.at(-1)!)!];
+  const first = boxes.get(parties[0]!)!;
+  const last = boxes.get(parties.at(-1)!)!;
   const box = grow({ left: first.left, right: last.right, ...space.extent() }, BAND_PADDING + 2, BAND_PADDING - 1);
   space.occupy(box);
   return rectangle(box, 7, { fill: 'sunken' });

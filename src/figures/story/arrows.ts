@@ -42,8 +42,12 @@ export function arrowOf(
   };
 }
 
+/** A message on one line: "RequestVote(term 2)". */
+export const labelText = ({ name, details }: Pick<Arrow, 'name' | 'details'>): string =>
+  details.length === 0 ? name : `${name}(${details.join(', ')})`;
+
 /** Has the fields that decide what the receiver does. */
-function serverLabel(envelope: Envelope, arrival: SimEvent | undefined): Label {
+export function serverLabel(envelope: Envelope, arrival?: SimEvent): Label {
   const { body } = envelope;
   const name = STATE_TEXT.nameParts.message[messageKind(envelope)];
   const term = 'term' in body && `term ${body.term}`;

@@ -5,10 +5,11 @@ import { messageTerm } from '../../sim/network/message-kind.ts';
 import type { Envelope } from '../../sim/state/envelope.ts';
 import { EventMark, type SimEvent } from '../../sim/state/types.ts';
 import { denialOf, tallyTag } from './annotations.ts';
+import { requestOf } from './band-messages.ts';
 import type { DraftRow } from './draft-rows.ts';
 import type { PlayedEvent } from './replay.ts';
 import { type Change, isNews, type RowSource, type Sheet } from './sheet.ts';
-import type { Band } from './types.ts';
+import type { Annotation, Band } from './types.ts';
 
 const ROUND_KINDS = {
   RequestVote: { label: 'election', direction: 'toHub', topic: 'votes' },
@@ -26,9 +27,9 @@ interface Round {
 
 const keyOf = ({ name, hub, term }: Round): string => `${name} ${hub} ${term}`;
 
-function bandOf({ name, hub, term }: Round): Band {
-  const { label, direction, topic } = ROUND_KINDS[name];
-  return { kind: 'band', label, hub, direction, ...(topic === 'votes' && { request: `${name}(term ${term})` }) };
+function bandOf({ name, hub }: Round): Band {
+  const { label, direction } = ROUND_KINDS[name];
+  return { kind: 'band', label, hub, direction, exchanges: [] };
 }
 
 /** These steps are about their round of AppendEntries, even if it changes nothing. */
@@ -50,7 +51,8 @@ export class BandRows {
   private readonly wonRounds: ReadonlySet<string>;
 
   constructor(source: RowSource, sheet: Sheet) {
-    [this.source, this.sheet] = [source, sheet];
+    this.source = source;
+    this.sheet = sheet;
     this.wonRounds = new Set(source.replay.events.flatMap(({ event }) => roundWonIn(event) ?? []).map(keyOf));
   }
 
@@ -81,55 +83,74 @@ export class BandRows {
 
   /** Draws the arrival of a message that has no arrow, if it matters. */
   receive(change: Change, message: Envelope): void {
-    const { sheet } = this;
-    const { event, step, isLive, outcomes, network } = change;
-    const { from, to, body, sendEventId } = message;
     const round = this.roundOf(message);
-    const [isAboutVotes, isWon] = [ROUND_KINDS[round.name].topic === 'votes', this.wonRounds.has(keyOf(round))];
     const latest = this.latestRows.get(keyOf(round));
+    const canJoin = latest !== undefined && this.canJoin(latest, round, change, message);
+    const isStray = !canJoin && this.hasSenderChanged(message) && !this.source.emphasis.messages.has(message.id);
+    if (isNews(change) || (!isStray && this.takesPart(round, change, message, canJoin))) {
+      if (isStray) this.strayMessages.push(message);
+      this.drawArrival(canJoin ? latest : this.open(change, round), round, change, message);
+    } else if (message.to === round.hub && latest?.section === this.sheet.section && latest.marks.has(message.from))
+      // The reply changes nothing that the figure shows, but it has arrived by the next caption.
+      latest.round!.messages.push(message);
+  }
+
+  private canJoin(row: DraftRow, { hub }: Round, change: Change, { from, to, sendEventId }: Envelope): boolean {
     // A response must not seem to rest on a replica that came after it.
-    const hasResponded = to !== round.hub && latest?.marks.get(round.hub)?.tags.has('value') === true;
-    const canJoin =
-      latest !== undefined &&
+    const hasResponded = to !== hub && row.marks.get(hub)?.tags.has('value') === true;
+    return (
       !hasResponded &&
-      this.keepsOrderOfSteps(latest, change) &&
-      sheet.isOpenTo(latest, to) &&
-      sheet.precedesLaterRows(latest, from, sendEventId);
-    const tally = isAboutVotes && to === round.hub && !isWon ? tallyTag(event.after!, event) : [];
+      this.keepsOrderOfSteps(row, change) &&
+      this.sheet.isOpenTo(row, to) &&
+      this.sheet.precedesLaterRows(row, from, sendEventId)
+    );
+  }
+
+  /** Whether a message is part of a band although it is no news. */
+  private takesPart(round: Round, { event, step, isLive }: Change, { body }: Envelope, canJoin: boolean): boolean {
+    if (!body.type.endsWith('Request')) return canJoin && this.tallyIn(round, event).length > 0;
+    if (ROUND_KINDS[round.name].topic !== 'votes') return !isLive && REPLICATING_STEPS.includes(step?.name ?? '');
     // That a rival denies its vote goes without saying, unless the step is only about asking.
     const isRival = event.after!.volatile.role.name === 'candidate' && step?.name !== 'campaign';
-    const isRequest = body.type.endsWith('Request');
-    const takesPart = !isRequest
-      ? canJoin && tally.length > 0
-      : isAboutVotes
-        ? canJoin || !(isLive || isRival)
-        : !isLive && REPLICATING_STEPS.includes(step?.name ?? '');
-    if (!isNews(change) && !takesPart) return;
-    if (!canJoin && this.hasSenderChanged(message) && !this.source.emphasis.messages.has(message.id)) {
-      if (!isNews(change)) return;
-      this.strayMessages.push(message);
-    }
+    return canJoin || !(isLive || isRival);
+  }
 
-    const row = canJoin ? latest : this.open(change, round);
-    const [sender, shown] = [sheet.markOf(row, from), sheet.shownOf(from)];
+  /** Only an election that is never won needs its count of votes. */
+  private tallyIn(round: Round, event: SimEvent): readonly Annotation[] {
+    const countsVote = ROUND_KINDS[round.name].topic === 'votes' && event.server === round.hub;
+    return countsVote && !this.wonRounds.has(keyOf(round)) ? tallyTag(event.after!, event) : [];
+  }
+
+  private drawArrival(row: DraftRow, round: Round, change: Change, message: Envelope): void {
+    const { sheet } = this;
+    const { event, outcomes } = change;
+    const isAboutVotes = ROUND_KINDS[round.name].topic === 'votes';
+    const sender = sheet.markOf(row, message.from);
+    const shown = sheet.shownOf(message.from);
     sender.server ??= shown.server;
     if (isAboutVotes) sender.state ??= shown.look;
-    const [verb, reason] = denialOf(outcomes, event, this.source.replay) ?? ['', ''];
-    // A band would otherwise claim that the replies arrive.
-    const isMute = isRequest && network.cuts.some(([sender, receiver]) => sender === to && receiver === from);
-    const answer = isMute ? 'can’t reply' : reason && (isWon ? verb : `${verb}: ${reason}`);
+    row.round!.messages.push(message);
     // A new leader's no-op entry starts its first round of replication.
     const appendsNoop = isAboutVotes && change.showsLog && !this.source.conflict?.ringedEvents.includes(event.id);
     sheet.draw(row, {
       ...change,
       showsState: change.showsState || isAboutVotes,
       showsLog: change.showsLog && !appendsNoop,
-      notes: [['denial', answer], ...change.notes],
-      tags: [...tally, ...change.tags],
+      notes: [['denial', this.answerTo(message, round, change)], ...change.notes],
+      tags: [...this.tallyIn(round, event), ...change.tags],
     });
     if (outcomes.some(({ what }) => what === 'learnsCommit'))
-      row.marks.get(to)!.spareTag = ['commitIndex', `commitIndex = ${event.after!.volatile.commitIndex}`];
+      row.marks.get(message.to)!.spareTag = ['commitIndex', `commitIndex = ${event.after!.volatile.commitIndex}`];
     if (appendsNoop) this.append({ ...change, showsState: false, notes: [], tags: [] });
+  }
+
+  /** Returns '' if the receiver does what the request asks. */
+  private answerTo({ from, to, body }: Envelope, round: Round, { event, outcomes, network }: Change): string {
+    // A band would otherwise claim that the replies arrive.
+    const isMute = network.cuts.some(([sender, receiver]) => sender === to && receiver === from);
+    if (isMute && body.type.endsWith('Request')) return 'can’t reply';
+    const denial = denialOf(outcomes, event, this.source.replay) ?? [''];
+    return this.wonRounds.has(keyOf(round)) ? denial[0] : denial.join(': ');
   }
 
   /** A step's events never move above a row of an earlier step. */
@@ -140,18 +161,18 @@ export class BandRows {
 
   private open(played: PlayedEvent, round: Round): DraftRow {
     const row = this.sheet.add(played, bandOf(round));
-    row.round = { topic: ROUND_KINDS[round.name].topic, soloNote: '' };
+    row.round = { topic: ROUND_KINDS[round.name].topic, soloNote: '', messages: [] };
     this.latestRows.set(keyOf(round), row);
     return row;
   }
 
   /** InstallSnapshot is part of replication too. A reply belongs to the round of its request. */
   private roundOf(message: Envelope): Round {
-    const { from, to, body, sendEventId } = message;
+    const { from, to, body } = message;
     const name =
       (Object.keys(ROUND_KINDS) as Round['name'][]).find((kind) => body.type.startsWith(kind)) ?? 'AppendEntries';
     const isRequest = body.type.endsWith('Request');
-    const request = isRequest ? message : (this.source.replay.events[sendEventId]!.event.envelope ?? message);
+    const request = requestOf(message, this.source.replay);
     return { name, hub: isRequest === (name !== 'ReadIndex') ? from : to, term: messageTerm(request) };
   }
 

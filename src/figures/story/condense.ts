@@ -3,8 +3,8 @@ import type { ServerNames } from '../../formats/server-names.ts';
 import { formatCount } from '../../narration/core/numbers.ts';
 import type { Micros } from '../../sim/state/types.ts';
 import { MS, SECOND } from '../../sim/util/time.ts';
-import type { DraftMark, DraftRow } from './draft-rows.ts';
-import { nameOfParty, type Party } from './types.ts';
+import type { DraftMark, DraftRound, DraftRow } from './draft-rows.ts';
+import { nameOfParty, type Party, type Remark } from './types.ts';
 
 /** Two elections that fail are a split vote, which is worth seeing. */
 const MIN_MERGED_ELECTIONS = 3;
@@ -90,27 +90,19 @@ function mergeElections(run: readonly DraftRow[]): readonly DraftRow[] {
   const timeoutCount = run.slice(0, end).filter(({ round }) => round!.soloNote !== '').length;
   return end < 0 || timeoutCount < MIN_MERGED_ELECTIONS
     ? run
-    : [mergedRow(run.slice(0, end), timeoutCount), ...run.slice(end)];
+    : [...mergedRows(run.slice(0, end), timeoutCount), ...run.slice(end)];
 }
 
-function mergedRow(group: readonly DraftRow[], timeoutCount: number): DraftRow {
+/** The servers may be on different sides of a partition, so no band joins them. */
+function mergedRows(group: readonly DraftRow[], timeoutCount: number): readonly DraftRow[] {
   const marks = new Map<number, DraftMark>(
     group.flatMap((row) => Array.from(row.marks, ([party, mark]) => [party, { ...mark, notes: [], tags: new Map() }])),
   );
-  const last = group.reduce((a, b) => (a.lastEvent > b.lastEvent ? a : b));
-  return {
-    ...group[0]!,
-    lastEvent: last.lastEvent,
-    endTime: last.endTime,
-    subject: {
-      kind: 'band',
-      label: `${timeoutCount} timeouts, no winner yet`,
-      hub: [...marks.keys()][0]!,
-      direction: 'none',
-    },
-    round: { topic: 'votes', soloNote: `times out ${timeoutCount} times` },
-    marks,
-  };
+  const { lastEvent, endTime } = group.reduce((a, b) => (a.lastEvent > b.lastEvent ? a : b));
+  const round: DraftRound = { topic: 'votes', soloNote: `times out ${timeoutCount} times`, messages: [] };
+  const row: DraftRow = { ...group[0]!, lastEvent, endTime, subject: null, round, marks };
+  const remark: Remark = { kind: 'remark', text: `${timeoutCount} timeouts, no winner yet` };
+  return marks.size === 1 ? [row] : [{ ...row, subject: remark, marks: new Map() }, row];
 }
 
 function withPauses(rows: readonly DraftRow[]): readonly DraftRow[] {

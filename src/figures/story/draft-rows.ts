@@ -1,7 +1,9 @@
 /** Rows that later events can still join, and how they become a figure's rows. */
 import { lastIndex, type Log } from '../../raft/core/log.ts';
 import type { Index, Server } from '../../raft/core/types.ts';
+import type { Envelope } from '../../sim/state/envelope.ts';
 import type { EventId, Micros } from '../../sim/state/types.ts';
+import { finishBand } from './band-messages.ts';
 import { cellsOf } from './cells.ts';
 import type { Replay } from './replay.ts';
 import type { Annotation, AnnotationTopic, LogEnd, Mark, Party, Row, RowSubject, ServerLook } from './types.ts';
@@ -27,6 +29,8 @@ export interface DraftRound {
   soloNote: string;
   /** Set if the previous row is an earlier attempt of the same Elect step. */
   isRetry?: boolean;
+  /** The messages that have arrived in the band. */
+  readonly messages: Envelope[];
 }
 
 export interface DraftRow extends Pick<Row, 'section' | 'firstEvent' | 'operation'> {
@@ -94,12 +98,15 @@ export function finishRows(drafts: readonly DraftRow[], replay: Replay): readonl
     for (const { log } of marks)
       for (const { index, term, text } of log?.cells ?? [])
         if (log!.namedIndexes.includes(index)) namedEntries.add(`${index} ${term} ${text}`);
-    const label = subject?.kind === 'band' && round?.topic === 'entries' && !hasLogs ? 'heartbeats' : null;
     return {
       section,
       firstEvent,
       lastEvent,
-      subject: isSolo ? null : label && subject?.kind === 'band' ? { ...subject, label } : subject,
+      subject: isSolo
+        ? null
+        : subject?.kind === 'band'
+          ? finishBand(subject, round!.messages, hasLogs, replay)
+          : subject,
       marks,
       serverNames: replay.serverNames,
       ...(operation && { operation }),

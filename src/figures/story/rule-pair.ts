@@ -135,5 +135,5 @@ function endingOf(
 const contentsOf = ({ rows }: Sequence, section: number): string =>
   JSON.stringify(
     rows.filter((row) => row.section === section).map(({ subject, marks }) => [subject, marks]),
-    (key, value: unknown) => (['isConflict', 'message', 'namedIndexes'].includes(key) ? undefined : value),
+    (key, value: unknown) => (['isConflict', 'message', 'namedIndexes', 'exchanges'].includes(key) ? undefined : value),
   );

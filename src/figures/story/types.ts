@@ -73,14 +73,21 @@ export interface Mark {
   readonly isConflict?: true;
 }
 
+/** The messages of a band that have arrived, between its hub and one other server. Each text names them, or is ''. */
+export interface Exchange {
+  readonly party: ServerId;
+  readonly fromHub: string;
+  readonly toHub: string;
+}
+
 /** A round of messages between one server and the others that have a mark in the row. */
 export interface Band {
   readonly kind: 'band';
   readonly label: string;
-  /** Names the hub's request, if that is the same for all participants. */
-  readonly request?: string;
   readonly hub: ServerId;
-  readonly direction: 'toHub' | 'fromHub' | 'none';
+  /** The direction of the messages that matter: votes go to the hub, and entries come from it. */
+  readonly direction: 'toHub' | 'fromHub';
+  readonly exchanges: readonly Exchange[];
 }
 
 /** One message. If it bends around other rows, it has one row for its departure and one for its arrival. */

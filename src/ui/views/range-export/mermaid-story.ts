@@ -1,4 +1,5 @@
 /** Writes the rows of a story's sequence figure as a Mermaid sequence diagram. */
+import { labelText } from '../../../figures/story/arrows.ts';
 import { partitionText } from '../../../figures/story/network.ts';
 import {
   type Arrow,
@@ -53,9 +54,7 @@ function linesOf({ subject, marks }: Row, noteOverAll: (text: string) => readonl
     case 'arrow':
       return [...arrowLines(subject), ...notes];
     case 'band':
-      return subject.direction === 'none'
-        ? [...noteOverAll(subject.label), ...notes]
-        : [...bandLines(subject, marks), ...notes];
+      return [...bandLines(subject), ...notes];
     case 'partition':
       return noteOverAll(partitionText(null, subject));
     default:
@@ -81,8 +80,9 @@ function noteText({ state, log, notes, tags }: Mark, hasNoArrow: boolean): strin
 }
 
 /** Mermaid's arrows are horizontal, so a message that bends is a note where it leaves and an arrow where it ends. */
-function arrowLines({ from, to, name, details, isReply, isLost, part, holdup, serverNames }: Arrow): readonly string[] {
-  const label = details.length === 0 ? name : `${name}(${details.join(', ')})`;
+function arrowLines(arrow: Arrow): readonly string[] {
+  const { from, to, isReply, isLost, part, holdup, serverNames } = arrow;
+  const label = labelText(arrow);
   if (part === 'departure') return noteOver(from, `${label} for ${nameOfParty(to, serverNames)}: ${holdup ?? 'sent'}`);
   const remark = isLost ? ', lost' : part === 'arrival' ? ', sent earlier' : '';
   return [
@@ -90,14 +90,11 @@ function arrowLines({ from, to, name, details, isReply, isLost, part, holdup, se
   ];
 }
 
-/** One arrow for each request. */
-function bandLines({ hub, label, request }: Band, marks: readonly Mark[]): readonly string[] {
-  return marks.flatMap(({ party, log }) => {
-    const last = log?.cells.at(-1);
-    const text =
-      last && request === undefined
-        ? `replicate up to ${last.look === 'snapshot' ? 'entry' : `${last.text} at`} ${last.index}`
-        : (request ?? label);
-    return party === hub ? [] : `${nameOfParty(hub)}->>${nameOfParty(party)}: ${wrappedLabel(text)}`;
-  });
+/** One arrow for each server: the hub's message to it or, if none arrives in this band, its message to the hub. */
+function bandLines({ hub, exchanges }: Band): readonly string[] {
+  return exchanges.map(({ party, fromHub, toHub }) =>
+    fromHub === ''
+      ? `${nameOfParty(party)}-->>${nameOfParty(hub)}: ${wrappedLabel(toHub)}`
+      : `${nameOfParty(hub)}->>${nameOfParty(party)}: ${wrappedLabel(fromHub)}`,
+  );
 }

@@ -1,0 +1,49 @@
+/** Names the messages that a band stands for. */
+import type { Index, ServerId } from '../../raft/core/types.ts';
+import type { Envelope } from '../../sim/state/envelope.ts';
+import { labelText, serverLabel } from './arrows.ts';
+import { entryName } from './cells.ts';
+import type { Replay } from './replay.ts';
+import type { Band, Exchange } from './types.ts';
+
+/** Returns the message itself if it is a request, and otherwise the request that it answers. */
+export const requestOf = (message: Envelope, { events }: Replay): Envelope =>
+  message.body.type.endsWith('Request') ? message : (events[message.sendEventId]!.event.envelope ?? message);
+
+/** The last index that a request carries, as an entry or in a snapshot, or 0. */
+function lastIndexIn({ body }: Envelope): Index {
+  if (body.type === 'InstallSnapshotRequest') return body.lastIncludedIndex;
+  return body.type === 'AppendEntriesRequest' ? (body.entries.at(-1)?.index ?? 0) : 0;
+}
+
+function messageText(message: Envelope, replay: Replay): string {
+  const { body, sendEventId } = message;
+  const entry = body.type === 'AppendEntriesRequest' ? body.entries.at(-1) : undefined;
+  const { beforeCompaction, after } = replay.events[sendEventId]!.event;
+  const sender = beforeCompaction ?? after;
+  if (entry && sender) return `replicate up to ${entryName(replay, sender.persistent.log, entry)} at ${entry.index}`;
+  const [name, ...details] = serverLabel(message);
+  return labelText({ name, details: details.filter((detail) => detail !== false) });
+}
+
+/** `messages` are those that have arrived in the band. Of several on one link, the one that reaches furthest is named. */
+export function finishBand(band: Band, messages: readonly Envelope[], hasLogs: boolean, replay: Replay): Band {
+  const { hub, label } = band;
+  const sorted = messages.toSorted((a, b) => lastIndexIn(a) - lastIndexIn(b));
+  function textOf(sender: ServerId, receiver: ServerId): string {
+    const message = sorted.findLast(({ from, to }) => from === sender && to === receiver);
+    return message ? messageText(message, replay) : '';
+  }
+  const parties = new Set(messages.map(({ from, to }) => (from === hub ? to : from)));
+  const isIdle =
+    label === 'replication' && !hasLogs && messages.every((message) => lastIndexIn(requestOf(message, replay)) === 0);
+  return {
+    ...band,
+    label: isIdle ? 'heartbeats' : label,
+    exchanges: Array.from(parties, (party): Exchange => ({
+      party,
+      fromHub: textOf(hub, party),
+      toHub: textOf(party, hub),
+    })),
+  };
+}
