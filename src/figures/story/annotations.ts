@@ -3,20 +3,20 @@ import { withServerNames } from '../../formats/server-names.ts';
 import type { EventOutcome } from '../../history/describe/outcome.ts';
 import { stateLostIn } from '../../history/steps/restart.ts';
 import { dataText, valueText } from '../../narration/core/names.ts';
-import { shortEntryRange } from '../../narration/core/numbers.ts';
 import { plainText } from '../../narration/core/parts.ts';
 import { clausesOf, isAction } from '../../narration/outcomes/wording.ts';
 import { configurationOf } from '../../raft/core/configuration.ts';
 import { entryAt } from '../../raft/core/log.ts';
-import { NOBODY, type Server } from '../../raft/core/types.ts';
+import { type Index, NOBODY, type Server } from '../../raft/core/types.ts';
 import { timesCounted } from '../../raft/core/votes.ts';
 import { messageTerm } from '../../sim/network/message-kind.ts';
 import { readKey, stateMachineAt } from '../../sim/state/state-machine.ts';
 import { CLIENT, EventMark, type SimEvent } from '../../sim/state/types.ts';
 import { shortServerSet } from '../../sim/util/english.ts';
-import { entriesLost, entryName, sameLog } from './cells.ts';
+import { distinctEntryName, type EntryInLog, sameLog } from './cells.ts';
 import type { Conflict } from './conflict.ts';
 import { ballotOf, type Emphasis } from './emphasis.ts';
+import { lostEntriesText } from './losses.ts';
 import type { Replay } from './replay.ts';
 import { type Annotation, type Named, nameOfParty } from './types.ts';
 
@@ -34,14 +34,10 @@ export function essentialNotes(
   outcomes: readonly EventOutcome[],
   replay: Replay,
 ): readonly Annotation[] {
-  const [before, after] = [event.before!.persistent.log, event.after!.persistent.log];
   const commandName = event.rejection === null ? (event.command?.name ?? '') : '';
   const { vote = null, term = null } = commandName === 'restart' ? stateLostIn(event) : {};
-  const lost = entriesLost(before, after);
-  const [first, last] = [lost[0], lost.at(-1)];
-  const hasName = lost.length === 1 && first!.payload.kind !== 'noop';
   const forgotten = term === null ? vote !== null && 'its vote' : `term ${term}`;
-  const lostText = first && (hasName ? entryName(replay, before, first) : shortEntryRange(first.index, last!.index));
+  const lostText = lostEntriesText(replay, event.before!.persistent.log, event.after!.persistent.log);
   const notes: readonly Annotation[] = [
     ['action', COMMAND_NOTES[commandName] ?? ''],
     ['forgetting', forgotten ? `forgets ${forgotten}` : ''],
@@ -259,17 +255,24 @@ function valueTags(
   });
 }
 
-function conflictTags(
-  { id, after, beforeCompaction }: SimEvent,
-  { conflict, replay }: StoryFacts,
-): readonly Annotation[] {
-  if (!conflict?.ringedEvents.includes(id)) return [];
+function entryAfter({ after, beforeCompaction }: SimEvent, index: Index): EntryInLog | undefined {
+  const log = (beforeCompaction ?? after)?.persistent.log;
+  const entry = log && entryAt(log, index);
+  return entry && { log, entry };
+}
+
+function conflictTags(event: SimEvent, { conflict, replay }: StoryFacts): readonly Annotation[] {
+  if (!conflict?.ringedEvents.includes(event.id)) return [];
   if (!conflict.violation) return [['conflict', 'executed again']];
   const { check, index, facts } = conflict.violation;
-  const { persistent, volatile } = beforeCompaction ?? after!;
-  const entry = entryAt(persistent.log, index);
-  if (check === 'stateMachineSafety' && entry && facts['snapshot'] !== 1)
-    return [['conflict', `applies ${entryName(replay, persistent.log, entry)}`]];
+  const { volatile } = event.beforeCompaction ?? event.after!;
+  const applied = entryAfter(event, index);
+  if (check === 'stateMachineSafety' && applied && facts['snapshot'] !== 1) {
+    const [rival] = conflict.ringedEvents.flatMap((id) =>
+      id === event.id ? [] : entryAfter(replay.events[id]!.event, index),
+    );
+    return [['conflict', `applies ${distinctEntryName(replay, applied, rival)}`]];
+  }
   if (check === 'applyOrder') return [['conflict', `lastApplied = ${volatile.lastApplied}`]];
   return check === 'commitRule' ? [['commitIndex', `commitIndex = ${volatile.commitIndex}`]] : [];
 }

@@ -2,7 +2,7 @@
 import { configurationAt, isJoint, membersIn } from '../../raft/core/configuration.ts';
 import { type Entry, entryAt, lastIndex, type Log, sameEntry } from '../../raft/core/log.ts';
 import type { Index, Server, ServerId } from '../../raft/core/types.ts';
-import { formatEntryRange } from '../../narration/core/numbers.ts';
+import { formatCount } from '../../narration/core/numbers.ts';
 import { isFromStartingLogs } from '../../sim/analysis/commitment.ts';
 import { clientCommandText } from '../../sim/state/command-text.ts';
 import { findCommit } from '../../sim/state/commits.ts';
@@ -21,16 +21,9 @@ export const lookOf = ({ persistent, volatile }: Server, status: ServerStatus): 
 export const sameLook = (a: ServerLook, b: ServerLook): boolean =>
   a.role === b.role && a.term === b.term && a.status === b.status;
 
-export const sameLog = (a: Log, b: Log): boolean =>
-  a === b || (a.base.index === b.base.index && a.length === b.length && entriesLost(a, b).length === 0);
-
-/** The entries of `before` that `after` has neither kept nor compacted. */
-export function entriesLost(before: Log, after: Log): readonly Entry[] {
-  if (before.entries === after.entries && before.length <= after.length) return [];
-  return before.entries.slice(0, before.length).filter((entry) => {
-    const kept = entryAt(after, entry.index);
-    return entry.index > after.base.index && (kept === undefined || !sameEntry(kept, entry));
-  });
+export function sameLog(a: Log, b: Log): boolean {
+  if (a.base.index !== b.base.index || a.length !== b.length) return false;
+  return a.entries === b.entries || a.entries.slice(0, a.length).every((entry, i) => sameEntry(entry, b.entries[i]!));
 }
 
 /** A configuration is named by how it differs from the one before it. */
@@ -52,6 +45,17 @@ export function entryName({ end, serverNames }: Replay, log: Log, { index, paylo
   return changes.length === 1 && !isJoint(previous) ? changes[0]! : 'C_new';
 }
 
+export interface EntryInLog {
+  readonly log: Log;
+  readonly entry: Entry;
+}
+
+/** Adds the entry's term if it would otherwise have the same name as `rival`, the other entry at its index. */
+export function distinctEntryName(replay: Replay, { log, entry }: EntryInLog, rival: EntryInLog | undefined): string {
+  const name = entryName(replay, log, entry);
+  return rival && entryName(replay, rival.log, rival.entry) === name ? `${name} from term ${entry.term}` : name;
+}
+
 export const isCommittedBy = ({ ghostState }: World, entry: Entry, event: EventId): boolean =>
   (findCommit(ghostState!, entry)?.event ?? Infinity) <= event;
 
@@ -64,8 +68,9 @@ export function cellsOf(
   last = lastIndex(log),
 ): readonly Cell[] {
   const { index: base, term } = log.base;
+  // A snapshot always has a range, because a single number would look like an entry's term.
   const cells: Cell[] =
-    base > 0 && base >= firstIndex ? [{ index: base, term, text: formatEntryRange(base), look: 'snapshot' }] : [];
+    base > 0 && base >= firstIndex ? [{ index: base, term, text: `1–${formatCount(base)}`, look: 'snapshot' }] : [];
   for (let index = Math.max(firstIndex, base + 1); index <= last; index++) {
     const entry = entryAt(log, index);
     if (entry === undefined) continue;

@@ -1,5 +1,6 @@
 /** Plays a run again, and keeps what a figure needs to know about each event. */
 import type { ServerNames } from '../../formats/server-names.ts';
+import { type Log, snapshotOf } from '../../raft/core/log.ts';
 import type { ServerId } from '../../raft/core/types.ts';
 import { STEP_MECHANICS } from '../../sim/commands/step.ts';
 import { processNextEvent } from '../../sim/event-loop.ts';
@@ -45,12 +46,17 @@ export interface Replay extends Named {
   readonly end: World;
   /** Each request that a client sent, in order, as the state of its operation at that time. */
   readonly requests: ReadonlyMap<number, SimOperation>;
+  /** For each snapshot, by its `snapshotKey`, the log that it was taken of. */
+  readonly compactedLogs: ReadonlyMap<string, Log>;
 }
+
+export const snapshotKey = (log: Log): string => `${log.base.index} ${log.base.term} ${snapshotOf(log)?.data}`;
 
 export function replayRun(run: Run, eventCount: number, serverNames?: ServerNames): Replay {
   const world = createWorld(run);
   const events: PlayedEvent[] = [];
   const requests = new Map<number, SimOperation>();
+  const compactedLogs = new Map<string, Log>();
   let network = HEALTHY_NETWORK;
   let step: ParsedStep | null = null;
   let hasChosenCommand = false;
@@ -73,6 +79,8 @@ export function replayRun(run: Run, eventCount: number, serverNames?: ServerName
     if (event.operation !== null)
       for (const operation of world.clients.pendingOperations)
         if (!requests.has(operation.request)) requests.set(operation.request, operation);
+    if (event.beforeCompaction !== null)
+      compactedLogs.set(snapshotKey(event.after!.persistent.log), event.beforeCompaction.persistent.log);
     const copy =
       name === 'duplicate' ? messagesInFlight(world).find(({ id }) => id === event.firstSentMessageId) : null;
     const status = event.after === null ? 'up' : nodeOf(world, event.server).status;
@@ -86,7 +94,7 @@ export function replayRun(run: Run, eventCount: number, serverNames?: ServerName
       heldMessage: name === 'step' ? toDelay : (copy ?? null),
     });
   }
-  return { events, start: createWorld(run), end: world, requests, serverNames };
+  return { events, start: createWorld(run), end: world, requests, compactedLogs, serverNames };
 }
 
 function networkOf(world: World, previous: Network): Network {

@@ -1,0 +1,33 @@
+/** Finds the entries that a server loses in an event, including those that a snapshot stands for. */
+import { shortEntryRange } from '../../narration/core/numbers.ts';
+import { entryAt, lastIndex, type Log, sameEntry } from '../../raft/core/log.ts';
+import type { Index } from '../../raft/core/types.ts';
+import { distinctEntryName, type EntryInLog } from './cells.ts';
+import { type Replay, snapshotKey } from './replay.ts';
+
+/** Returns the entries from `first` on, by their indexes. The log that a snapshot was taken of has its entries. */
+function entriesOf({ compactedLogs }: Replay, log: Log, first: Index): ReadonlyMap<Index, EntryInLog> {
+  const entries = new Map<Index, EntryInLog>();
+  let source: Log | undefined = log;
+  for (let index = lastIndex(log); index >= first; index--) {
+    while (source && index <= source.base.index) source = compactedLogs.get(snapshotKey(source));
+    const entry = source && entryAt(source, index);
+    if (entry) entries.set(index, { log: source!, entry });
+  }
+  return entries;
+}
+
+/** Names the entries of `before` that `after` has neither in its log nor in its snapshot. Returns '' if there are none. */
+export function lostEntriesText(replay: Replay, before: Log, after: Log): string {
+  if (before.entries === after.entries && before.base === after.base && before.length <= after.length) return '';
+  const first = Math.min(before.base.index, after.base.index) + 1;
+  const kept = entriesOf(replay, after, first);
+  const lost = [...entriesOf(replay, before, first)].filter(
+    ([index, { entry }]) => !kept.has(index) || !sameEntry(kept.get(index)!.entry, entry),
+  );
+  if (lost.length === 0) return '';
+  const [last, newest] = lost[0]!;
+  return lost.length === 1 && newest.entry.payload.kind !== 'noop'
+    ? distinctEntryName(replay, newest, kept.get(last))
+    : shortEntryRange(lost.at(-1)![0], last);
+}
