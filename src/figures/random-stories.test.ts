@@ -5,7 +5,6 @@ import { worldAt } from '../history/record/replay.ts';
 import { listActions } from '../history/steps/actions.ts';
 import { listStepRows } from '../history/steps/rows.ts';
 import { playRandomSteps } from '../history/testing/random-steps.ts';
-import { lastIndex, termAt } from '../raft/core/log.ts';
 import { decodeStep, parseStep } from '../sim/steps/definitions.ts';
 import { findMessage } from '../sim/steps/messages.ts';
 import { detailsOf } from './drawing/columns.ts';
@@ -17,7 +16,8 @@ import { rowText } from './output/alternative-text.ts';
 import type { ScenarioSource } from './story/from-scenario.ts';
 import { tellRulePair } from './story/rule-pair.ts';
 import type { StorySource } from './story/tell.ts';
-import { NEW_SERVER, type ServerLook, type Story } from './story/types.ts';
+import type { Story } from './story/types.ts';
+import { falsehoodsIn } from './testing/falsehoods.ts';
 import { asScenario, flatten, type PlacedPath, scenarioSourceOf, storyOf, textsIn } from './testing/stories.ts';
 
 const CAPTIONS = [
@@ -112,43 +112,6 @@ function strayLabelsIn(story: Story, { body, xs }: SequenceFigure): readonly str
   });
 }
 
-/** Reads the rows from top to bottom, as a reader does, and compares what they show with the run. */
-function falsehoodsIn(
-  { sequence: { rows } }: Story,
-  { history, eventCount = history.end.events }: StorySource,
-): readonly string[] {
-  const { nodes } = worldAt(history, { events: eventCount, now: 0 });
-  const [looks, logEnds] = [new Map<number, ServerLook>(), new Map<number, string>()];
-  const problems = rows.flatMap(({ subject, marks }, i) => {
-    const sender =
-      subject?.kind === 'arrow' && subject.part !== 'arrival' && subject.from > 0
-        ? (looks.get(subject.from) ?? NEW_SERVER)
-        : null;
-    for (const { party, state, log } of marks) {
-      if (state) looks.set(party, state);
-      if (log) logEnds.set(party, `${log.cells.at(-1)?.index ?? 0} ${log.cells.at(-1)?.term ?? 0}`);
-    }
-    if (subject?.kind !== 'arrow' || sender === null) return [];
-    const sendsAsLeader = /^(AppendEntries|Heartbeat|InstallSnapshot$)/.test(subject.name);
-    const isFalse =
-      sender.status === 'down' ||
-      (sendsAsLeader && (sender.role !== 'leader' || subject.details[0] !== `term ${sender.term}`));
-    return isFalse ? `row ${i}: a ${sender.status} ${sender.role} of term ${sender.term} sends ${subject.name}` : [];
-  });
-  for (const {
-    id,
-    status,
-    server: { persistent, volatile },
-  } of nodes) {
-    const truth = { role: status === 'down' ? 'follower' : volatile.role.name, term: persistent.currentTerm, status };
-    const end = `${lastIndex(persistent.log)} ${termAt(persistent.log, lastIndex(persistent.log))}`;
-    if (JSON.stringify(looks.get(id) ?? NEW_SERVER) !== JSON.stringify(truth))
-      problems.push(`S${id} ends in a false state`);
-    if ((logEnds.get(id) ?? '0 0') !== end) problems.push(`S${id} ends with a false log`);
-  }
-  return problems;
-}
-
 /** The shape at the bottom of each lifeline is that of its server's last role. */
 function falseLifelinesIn(story: Story, { body, xs }: SequenceFigure): readonly string[] {
   const ends = flatten(body.shapes).flatMap((shape) => {
@@ -219,7 +182,7 @@ function faultsIn(source: StorySource | ScenarioSource): readonly string[] {
       : []),
     ...strayLabelsIn(story, wideFigure),
     ...strayLabelsIn(story, drawSequenceFigure(story, 360)),
-    ...falsehoodsIn(story, source),
+    ...falsehoodsIn(source),
     ...falseLifelinesIn(story, wideFigure),
     ...(source.serverNames ? wrongNamesIn(source) : []),
     ...missingMessagesIn(story, source),
@@ -230,7 +193,7 @@ const seedsFrom = (first: number, count: number) => Array.from({ length: count }
 const faultsOfSeeds = (seeds: readonly number[]) =>
   seeds.flatMap((seed) => faultsIn(randomSource(seed)).map((fault) => `${seed}: ${fault}`));
 
-describe('a figure has no overlapping or stray label, no missing message and no false lifeline', () => {
+describe('a figure has no overlapping or stray label, no missing message and no false statement', () => {
   test('in a few random stories', () => expect(faultsOfSeeds(seedsFrom(1, 8))).toEqual([]));
 
   test.for([9, 109, 209, 309])('in 100 random stories from seed %i', { tags: ['slow'] }, (first) =>
