@@ -9,7 +9,7 @@ import { isClientMessage } from '../../sim/steps/draft.ts';
 import { inCausalOrder } from '../describe/causal-order.ts';
 import { leaderRoleIn, recipientsOf } from '../describe/core/rule-context.ts';
 import { outcomesOf } from '../describe/event-row.ts';
-import type { EventOutcome } from '../describe/outcome.ts';
+import type { EventOutcome, EventOutcomeOf } from '../describe/outcome.ts';
 import { becameLeader } from '../explain/lookup/events.ts';
 import { decisiveEventIn, denialReasonOf, summarizeElection } from './elections.ts';
 import { type ActionNews, isAside, isStepDown, type LossNews, type NewsOf, type StepNews } from './news.ts';
@@ -180,11 +180,15 @@ function actionNews(outcome: EventOutcome, event: SimEvent): NewsOf<'action'> {
   const news = { event: id, kind: 'action', servers: server === CLIENT ? [] : [server], outcome } as const;
   switch (outcome.what) {
     case 'storesEntries':
-      return { ...news, ...onlyCommandIn((beforeCompaction ?? after!).persistent.log, outcome) };
+      return {
+        ...news,
+        ...onlyCommandIn((beforeCompaction ?? after!).persistent.log, outcome),
+        ...sharedCommandTerm(event, outcome),
+      };
     case 'deletesEntries': {
       // One no-op often replaces another, so only its index tells them apart.
       const { command } = onlyCommandIn(before!.persistent.log, outcome);
-      return command ? { ...news, command } : news;
+      return command ? { ...news, command, ...sharedCommandTerm(event, outcome) } : news;
     }
     case 'installsSnapshot':
       return (marks & EventMark.truncate) === 0 ? news : { ...news, discardsEntries: true };
@@ -211,6 +215,17 @@ function onlyCommandIn(log: Log, range: { firstIndex: number; lastIndex: number 
   const hasShortName =
     payload?.kind === 'noop' || (payload?.kind === 'command' && payload.command['op'] !== 'register');
   return entry && hasShortName ? { command: entryText(entry) } : {};
+}
+
+/** Only their terms tell an entry from its replacement if both have the same command. */
+function sharedCommandTerm(
+  { before, beforeCompaction, after }: SimEvent,
+  { what, firstIndex }: EventOutcomeOf<'storesEntries' | 'deletesEntries'>,
+): Pick<ActionNews, 'entryTerm'> {
+  const deleted = entryAt(before!.persistent.log, firstIndex);
+  const stored = entryAt((beforeCompaction ?? after!).persistent.log, firstIndex);
+  if (!deleted || !stored || entryText(deleted) === '' || entryText(deleted) !== entryText(stored)) return {};
+  return { entryTerm: (what === 'deletesEntries' ? deleted : stored).term };
 }
 
 /** Responses reach their clients last, so a read would seem to miss the commits that followed or overlapped it. */

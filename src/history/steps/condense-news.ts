@@ -76,7 +76,7 @@ function joinBatches(news: readonly StepNews[]): readonly StepNews[] {
 function groupKey(news: StepNews): string | null {
   switch (news.kind) {
     case 'action': {
-      const { outcome, command, isAbridged, discardsEntries } = news;
+      const { outcome, command, entryTerm, isAbridged, discardsEntries } = news;
       if (isAbridged) return isAbout(news, 'storesEntries', 'deletesEntries') ? outcome.what : null;
       const denial = denialReasonOf(outcome);
       if (denial !== null) return `${outcome.what} ${denial}`;
@@ -84,7 +84,9 @@ function groupKey(news: StepNews): string | null {
       if (outcome.what === 'learnsCommit' || outcome.what === 'installsSnapshot')
         return `${outcome.what} ${outcome.lastIndex} ${discardsEntries}`;
       const isRange = outcome.what === 'storesEntries' || outcome.what === 'deletesEntries';
-      return isRange ? `${outcome.what} ${outcome.firstIndex} ${outcome.lastIndex} ${command}` : null;
+      return isRange
+        ? `${outcome.what} ${outcome.firstIndex} ${outcome.lastIndex} ${command} ${command && entryTerm}`
+        : null;
     }
     case 'writes': {
       const { outcome, isIncrement } = news.writes[0]!;

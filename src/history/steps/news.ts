@@ -25,6 +25,8 @@ export interface ActionNews {
   readonly outcome: EventOutcome;
   /** If the outcome is about one entry, its command, or '' for a no-op. */
   readonly command?: string;
+  /** That entry's term, if one entry replaces another with the same command. */
+  readonly entryTerm?: Term;
   /** Set if this also stands for later outcomes of its kind, so that its indexes don't apply. */
   readonly isAbridged?: true;
   /** Set for a snapshot that replaces entries which it doesn't contain. */

@@ -69,10 +69,11 @@ function sendingClauses(
   return [...send('a heartbeat', ofHeartbeat), ...send('entries', ofEntries)];
 }
 
-function entriesIn({ outcome, command, isAbridged }: NewsOf<'action'>): string | undefined {
+function entriesIn({ outcome, command, entryTerm, isAbridged }: NewsOf<'action'>): string | undefined {
   if (isAbridged) return outcome.what === 'deletesEntries' ? 'old entries' : 'new entries';
   if (command === undefined) return undefined;
-  return command === '' ? 'a no-op' : commandName(command);
+  if (command === '') return 'a no-op';
+  return entryTerm === undefined ? commandName(command) : `${commandName(command)} from term ${entryTerm}`;
 }
 
 /** Only a refusal needs its cause. */
