@@ -271,7 +271,8 @@ function lossState(event: SimEvent, { events, topic, main, delayedIds }: NewsSou
   // An election's leftover messages no longer matter.
   if (topic === 'votes' && isElectionMessage(event)) return null;
   const newer = events.findLast(({ server, sentMessageCount }) => server === from && sentMessageCount > 0);
-  if (event.lossReason !== 'dropped' || newer === undefined) return 'waiting';
+  if (event.lossReason !== 'dropped') return 'waiting';
+  if (newer === undefined) return 'dropped';
   // Nothing is missing if a leader has sent its entries again.
   const sendsSomethingElse =
     newer.command?.name === 'transfer' || (newer.envelope?.from === to && newer.envelope.body.type.endsWith('Request'));

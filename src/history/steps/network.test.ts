@@ -175,6 +175,6 @@ test('a run from the manual clock keeps its older messages as delayed ones', () 
 
 test('a request that a reply replaces is named', () => {
   expect(transcriptOf(play([elect(1), timeout(2), message('deliver', 1, 2)])).at(-1)).toMatch(
-    /S2’s earlier RequestVote to S1 is lost, because a newer message replaces it\.$/,
+    /The simulator drops S2’s earlier RequestVote to S1, because it keeps only the newest message on a link between steps\.$/,
   );
 });

@@ -43,10 +43,13 @@ export interface RestartNews {
   readonly missing: LostState;
 }
 
-/** `replaced` messages were waiting on a link on which their sender then sent another. */
+/**
+ * The simulator itself drops two kinds of waiting messages: `replaced` ones, whose sender has sent another on their link,
+ * and other `dropped` ones, such as those of a server that crashes.
+ */
 export interface LossNews {
   readonly kind: 'losses';
-  readonly state: 'waiting' | 'replaced' | 'delayed' | 'new';
+  readonly state: 'waiting' | 'dropped' | 'replaced' | 'delayed' | 'new';
   readonly count: number;
   /** The first few of them. */
   readonly messages: readonly MessageSummary[];
@@ -99,6 +102,6 @@ export const isStepDown = (outcome: EventOutcome): boolean =>
 
 /** The loss of a message that the step was not about. */
 export const isAside = (news: StepNews): boolean =>
-  news.kind === 'losses' && (news.state === 'waiting' || news.state === 'replaced');
+  news.kind === 'losses' && news.state !== 'delayed' && news.state !== 'new';
 
 export const isWin = (news: StepNews): news is NewsOf<'election'> => news.kind === 'election' && news.role === 'leader';

@@ -136,22 +136,22 @@ function restartClauses({ server, term, lastIndex, missing }: NewsOf<'restart'>)
   ];
 }
 
+const ONLY_NEWEST_WAITS = 'because it keeps only the newest message on a link between steps';
+
 function lossClause({ state, count, messages }: NewsOf<'losses'>): Clause {
-  const adjective = ({ delayed: 'delayed ', replaced: 'earlier ', waiting: '', new: '' } as const)[state];
-  const isNamed = count <= (state === 'waiting' ? 1 : 2);
+  const adjective = ({ delayed: 'delayed ', replaced: 'earlier ', waiting: '', dropped: '', new: '' } as const)[state];
+  const isNamed = count <= (state === 'waiting' || state === 'dropped' ? 1 : 2);
   const names = messages.map((message) => messageName(message, adjective));
   const newMessages = messages[0]!.kind === 'clientAnswer' ? 'responses to clients' : 'messages';
   const subject =
     isNamed && new Set(names).size === count
       ? formatList(names, 'and')
       : `${count} ${state === 'new' ? newMessages : `${adjective || 'waiting '}messages`}`;
-  const cause =
-    state === 'replaced' ? `, because ${plural(count, 'a newer message replaces it', 'newer ones replace them')}` : '';
-  return {
-    subject,
-    predicate: `${plural(count, 'is', 'are')} lost${cause}`,
-    ...(state !== 'new' && { place: 'alone' }),
-  };
+  // Raft has no such rules, so these sentences name the simulator.
+  if (state === 'dropped') return { subject: 'the simulator', predicate: `drops ${subject}`, place: 'alone' };
+  if (state === 'replaced')
+    return { subject: 'the simulator', predicate: `drops ${subject}, ${ONLY_NEWEST_WAITS}`, place: 'alone' };
+  return { subject, predicate: `${plural(count, 'is', 'are')} lost`, ...(state !== 'new' && { place: 'alone' }) };
 }
 
 const WRITE_RESULTS = {

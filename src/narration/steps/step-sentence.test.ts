@@ -627,3 +627,10 @@ test('a rejection by the consistency check is not blamed on a higher term', () =
   expect(sentence).toContain('rejects S2’s AppendEntries, because the consistency check fails');
   expect(sentence).toContain('forgets its vote');
 });
+
+test('a message that only the simulator drops is not simply lost', () => {
+  const lastRowAfter = (last: StepInput) => transcriptOf(playSteps(manualRun(2), [timeout(1), last])).at(-1);
+  expect(lastRowAfter(crash(1))).toBe('Crash S1: S1 is down. The simulator drops S1’s RequestVote to S2.');
+  expect(lastRowAfter(crash(2))).toBe('Crash S2: S2 is down. S1’s RequestVote to S2 is lost.');
+  expect(lastRowAfter(timeout(1))).toMatch(/ The simulator drops S1’s earlier RequestVote to S2, because it keeps /);
+});

@@ -32,7 +32,7 @@ export const stepsText = {
   all: 'All',
   noFollower: (leader: number) => `S${leader} can’t reach any follower.`,
   deliver: 'Deliver',
-  delayHelp: 'Otherwise, the next message on this link replaces it.',
+  delayHelp: 'Otherwise, the simulator drops it for the next message on this link.',
   retry: 'Retry',
   retryAt: 'Retry at',
   retryHelp: (request: string) => `Sends ${request} to the leader.`,
