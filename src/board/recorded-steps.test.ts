@@ -15,7 +15,7 @@ import { previewElection } from '../history/steps/election-preview.ts';
 import { listStepRows } from '../history/steps/rows.ts';
 import { listStoryRows } from '../history/steps/story-rows.ts';
 import { playRandomSteps } from '../history/testing/random-steps.ts';
-import { chooseNotes } from '../narration/steps/key-steps.ts';
+import { captionTexts, groupRows } from '../narration/steps/key-steps.ts';
 import { stepCaption, stepSentence } from '../narration/steps/step-sentence.ts';
 import { remediesFor } from '../narration/steps/wait-text.ts';
 import { stateHash } from '../sim/index.ts';
@@ -101,7 +101,11 @@ function record(seed: number) {
     stepCaption(row.summary!),
     remediesFor(row.summary!),
   ]);
-  return { steps, sentences: [...sentences, ...previews, ...chooseNotes(listStoryRows(history)!)], goals };
+  const notes = groupRows(listStoryRows(history)!).map((rows) => ({
+    moment: rows.at(-1)!.end,
+    note: captionTexts(rows).join(' '),
+  }));
+  return { steps, sentences: [...sentences, ...previews, ...notes], goals };
 }
 
 test.each([1, 11, 21, 31, 41, 51])('random steps have their recorded results, from seed %i', async (firstSeed) => {

@@ -4,7 +4,7 @@ import { type Caption, isAutomaticStory } from '../../formats/scenario/panel-cho
 import type { ScenarioResult, StoryStep } from '../../formats/scenario/types.ts';
 import { type ServerNames, withServerNames } from '../../formats/server-names.ts';
 import type { StoryRow } from '../../history/steps/story-rows.ts';
-import { chooseNotes } from '../../narration/steps/key-steps.ts';
+import { captionTexts, groupRows } from '../../narration/steps/key-steps.ts';
 
 export type UncaptionedPanel = Pick<StoryStep, 'moment' | 'note'>;
 
@@ -16,8 +16,8 @@ export function choosePanels(
   marks: ReadonlyMap<number, boolean>,
   serverNames?: ServerNames,
 ): readonly UncaptionedPanel[] {
-  const automaticNotes = chooseNotes(rows.filter(({ end }) => end.events > automaticStart));
-  const automaticEnds = new Set(automaticNotes.map(({ moment }) => moment.events));
+  const groups = groupRows(rows.filter(({ end }) => end.events > automaticStart));
+  const automaticEnds = new Set(groups.map((group) => group.at(-1)!.end.events));
   const sortedCaptions = captions.toSorted((a, b) => a.moment.events - b.moment.events);
   const panels: UncaptionedPanel[] = [];
   for (const { end } of rows) {
@@ -35,7 +35,7 @@ export function choosePanels(
 
 /** If the text is too long for a note, its beginning is left out. */
 export function textOfRows(rows: readonly StoryRow[], serverNames?: ServerNames): string {
-  const texts = chooseNotes(rows).map(({ note }) => withServerNames(note, serverNames));
+  const texts = captionTexts(rows).map((text) => withServerNames(text, serverNames));
   while (texts.length > 1 && texts.join(' ').length > STORY_LIMITS.note) texts.shift();
   return texts.join(' ');
 }

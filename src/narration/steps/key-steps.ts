@@ -1,9 +1,9 @@
 /** Tells a run that has no captions, as the paper's Figure 8 does: each note has a cause and what follows from it. */
-import type { Moment } from '../../history/index.ts';
 import type { StoryRow } from '../../history/steps/story-rows.ts';
 import type { SummarizedAction } from '../../history/steps/summary.ts';
 import { EventMark } from '../../sim/state/types.ts';
 import { stepCaption } from './step-sentence.ts';
+import { stepWordingOf } from './step-wording.ts';
 
 const MAX_ROWS_PER_NOTE = 4;
 
@@ -34,8 +34,8 @@ const isConclusion = ({ marks, summary }: StoryRow): boolean =>
   (marks & EventMark.violation) !== 0 ||
   summary.news.some((news) => news.kind === 'reads' && news.first.what === 'clientGetsReadResult');
 
-/** Every row that has a text is in one of the notes, in its order. */
-export function chooseNotes(rows: readonly StoryRow[]): readonly { readonly moment: Moment; readonly note: string }[] {
+/** Each note is a group of rows. Every row that has a text is in one of them, in its order. */
+export function groupRows(rows: readonly StoryRow[]): readonly (readonly StoryRow[])[] {
   const groups: StoryRow[][] = [];
   for (const row of rows.filter((candidate) => rowText(candidate) !== '' || isConclusion(candidate))) {
     const group = groups.at(-1);
@@ -47,8 +47,18 @@ export function chooseNotes(rows: readonly StoryRow[]): readonly { readonly mome
     if (isComplete) groups.push([row]);
     else group.push(row);
   }
-  return groups.map((group) => ({
-    moment: group.at(-1)!.end,
-    note: group.map(rowText).filter(Boolean).join(' ') || 'A safety property is violated.',
-  }));
+  return groups;
+}
+
+/** A text such as "No log changes." is about one step, and would seem to be about all of them. */
+const isQuiet = (row: StoryRow): boolean => rowText(row) === stepWordingOf(row.summary.action).quiet;
+
+/** The texts of one caption, with one text for each group of rows. */
+export function captionTexts(rows: readonly StoryRow[]): readonly string[] {
+  const groups = groupRows(rows);
+  const texts = groups.flatMap((group) => {
+    const text = group.flatMap((row) => (isQuiet(row) ? [] : rowText(row) || [])).join(' ');
+    return text || (group.some(isConclusion) ? 'A safety property is violated.' : []);
+  });
+  return texts.length > 0 || groups.length === 0 ? texts : [rowText(groups.at(-1)!.at(-1)!)];
 }
