@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { rowText } from '../output/alternative-text.ts';
 import { rowTextsOf, storyOfLines } from '../testing/stories.ts';
 
 const lossesIn = (...lines: readonly string[]): readonly string[] =>
@@ -31,23 +32,20 @@ test.each([
 test('taking a snapshot loses nothing, and losing the disk also loses the snapshot’s entries', () => {
   const steps = ['elect S1', 'write', 'write', 'replicate', 'snapshot S1', 'write'];
   expect(lossesIn(...steps)).toEqual([]);
-  expect(lossesIn(...steps, 'crash S1', 'restart S1 with an empty disk')).toEqual(['S1 loses entries 1–3']);
+  expect(lossesIn(...steps, 'crash S1', 'restart S1 losing everything')).toEqual(['S1 loses entries 1–3']);
 });
 
 test('a snapshot of one entry doesn’t look like an entry of term 1', () =>
   expect(rowTextsOf('servers: 1', 'elect S1', 'snapshot S1').at(-1)).toContain('log ends with snapshot 1–1'));
 
 test('an entry and its replacement have their terms only if they have the same command', () => {
-  const replace = (command: string): readonly string[] => {
-    const steps = ['elect S1', 'write x=1', 'elect S2 with S3', `write ${command}`, 'replicate'];
-    const { panels } = storyOfLines('servers: 3', 'options: no noop', ...steps);
-    return [...lossesIn(...steps), /S1 [^,;]*deletes [^,;]*/.exec(panels.at(-1)!.caption)![0]];
+  const replace = (command: string): string => {
+    const start = ['servers: 3', 'options: no noop', 'elect S1', 'write x=1', 'elect S2 with S3'];
+    const { sequence } = storyOfLines(...start, `write ${command}: Appended.`, 'replicate to S1');
+    return `${sequence.rows.map(rowText).join(' ')} ${sequence.sections.at(-1)!.caption}`;
   };
-  expect(replace('x=1')).toEqual([
-    'S1 loses x=1 from term 1',
-    expect.stringMatching(/deletes x=1 from term 1 and stores x=1 from term 2$/),
-  ]);
-  expect(replace('x=2')).toEqual(['S1 loses x=1', expect.stringMatching(/deletes x=1( and stores x=2)?$/)]);
+  expect(replace('x=1')).toMatch(/loses x=1 from term 1,.* deletes x=1 from term 1 and stores x=1 from term 2\b/);
+  expect(replace('x=2')).toMatch(/loses x=1,.* deletes x=1 and stores x=2\b(?! from)/);
 });
 
 test('starting entries with the same command are told apart by their terms', () => {

@@ -188,7 +188,7 @@ test('a replica that comes after a response is drawn after it', () => {
   const steps = [elect(1), replicate(), WRITE, replicate(2), crash(1), elect(2), READ];
   const { rows } = tell(steps, { noop: true, disabledRules: ['readsBeforeCommit'] }).sequence;
   expect(rows.slice(-3).map(rowText).join('\n')).toMatchInlineSnapshot(`
-    "heartbeats among S2 and S3. S2: x has no value. S3: rejects it: log mismatch.
+    "replication among S2 and S3. S2: x has no value. S3: rejects it: log mismatch.
     x has no value from S2 to C1.
     replication among S2 and S3. S2: log ends with entry 3 (no-op, term 2, committed). S3: log ends with entry 3 (no-op, term 2, committed)."
   `);

@@ -64,7 +64,7 @@ test('clients, rounds, delays and losses have short labels', () => {
       Note over S1,S3: partition: S1, S3 | S2
       C1->>S1: Read x
       Note over S1: waits for a majority, readIndex = 1
-      S1->>S3: heartbeats
+      S1->>S3: Heartbeat(term 1)
       Note over S1: x is 1
       Note over S3: commitIndex = 1
       S1-->>C1: x is 1
