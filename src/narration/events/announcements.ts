@@ -2,6 +2,7 @@
 import { EventMark } from '../../sim/state/types.ts';
 import type { EventRow } from '../../history/describe/types.ts';
 import { plainText } from '../core/parts.ts';
+import type { ActorAt } from './actor.ts';
 import { sentenceOf, joinHeadlineAndReason } from './event-sentence.ts';
 import { pluralize } from '../../sim/util/english.ts';
 
@@ -28,10 +29,11 @@ const otherEvents = (count: number): string => `${pluralize(count, 'other event'
  * Describes the most important of the newest events (`rows`), and says how many others there were. `skippedCount` is the
  * number of further new events that are not in `rows`.
  */
-export function announcementOf(rows: readonly EventRow[], skippedCount: number): string {
+export function announcementOf(rows: readonly EventRow[], skippedCount: number, actorAt?: ActorAt): string {
   const [topRow] = [...rows].sort((a, b) => priorityRankOf(a) - priorityRankOf(b) || b.id - a.id);
   const otherCount = rows.length - 1 + skippedCount;
   if (topRow === undefined) return skippedCount === 0 ? '' : otherEvents(skippedCount);
-  if (otherCount === 0) return plainText(joinHeadlineAndReason(sentenceOf(topRow)));
-  return `${plainText(sentenceOf(topRow).headline)}. ${otherEvents(otherCount)}`;
+  const sentence = sentenceOf(topRow, actorAt?.(topRow.at));
+  if (otherCount === 0) return plainText(joinHeadlineAndReason(sentence));
+  return `${plainText(sentence.headline)}. ${otherEvents(otherCount)}`;
 }

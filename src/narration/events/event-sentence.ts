@@ -12,6 +12,7 @@ import { fillTemplate } from '../core/rule-templates.ts';
 import type { OutcomeReason, Sentence, SentenceContext } from '../core/sentence.ts';
 import { NO_RULE } from '../core/sentence.ts';
 import { clausesOf, clientNameIn, isAction } from '../outcomes/wording.ts';
+import type { Actor } from './actor.ts';
 import { REASONS, RULE_TEXT } from './features.ts';
 import { simulationSentence } from './simulation.ts';
 
@@ -32,22 +33,22 @@ const COMMANDS_DESCRIBED_BY_EFFECT: ReadonlySet<CommandName> = new Set([
   'changeMembership',
 ]);
 
-/** Describes the most relevant outcome of the event. */
-export function sentenceOf(row: EventRow): Sentence {
+/** Describes the most relevant outcome of the event. `actor` is who gave its command, if it has one. */
+export function sentenceOf(row: EventRow, actor: Actor = 'user'): Sentence {
   const [firstOutcome] = row.outcomes;
   if (firstOutcome === undefined)
     return { headline: nothingChanges(row.server), reason: [], rule: NO_RULE, mark: 'hollow' };
   const stepDown = row.outcomes.find(
     (outcome): outcome is ActionOutcome => outcome.what === 'adoptsTerm' && outcome.previousRole === 'leader',
   );
-  const sentence = sentenceOfOutcome(firstOutcome, row);
+  const sentence = sentenceOfOutcome(firstOutcome, row, actor);
   if (
     firstOutcome.what === 'userCommand' &&
     firstOutcome.rejection === null &&
     COMMANDS_DESCRIBED_BY_EFFECT.has(firstOutcome.name)
   ) {
     // The effect of the command is more informative than its general description.
-    const [, effect] = sentencesOf(row);
+    const [, effect] = sentencesOf(row, actor);
     return effect === undefined
       ? sentence
       : { ...sentence, reason: richText`${effect.headline}.`, rule: effect.rule || sentence.rule };
@@ -58,12 +59,12 @@ export function sentenceOf(row: EventRow): Sentence {
   // If it also deletes entries, the headline mentions both.
   return firstOutcome.what === 'deletesEntries'
     ? { ...sentence, headline: headlineOf([stepDown, firstOutcome], row.server) }
-    : sentenceOfOutcome(stepDown, row);
+    : sentenceOfOutcome(stepDown, row, actor);
 }
 
 /** Describes every outcome of the event, the most relevant first. */
-export const sentencesOf = (row: EventRow): readonly Sentence[] =>
-  row.outcomes.map((outcome) => sentenceOfOutcome(outcome, row));
+export const sentencesOf = (row: EventRow, actor: Actor = 'user'): readonly Sentence[] =>
+  row.outcomes.map((outcome) => sentenceOfOutcome(outcome, row, actor));
 
 /** Joins the headline and the reason, with a colon if the result is one sentence with no other colon. */
 export function joinHeadlineAndReason({ headline, reason }: Sentence): RichText {
@@ -88,9 +89,9 @@ const nothingChanges = (subjectServer: ServerId): RichText =>
 /**
  * Describes one outcome. If a rule that decides the outcome was violated, the rule's text replaces the normal reason.
  */
-function sentenceOfOutcome(outcome: EventOutcome, row: EventRow): Sentence {
+function sentenceOfOutcome(outcome: EventOutcome, row: EventRow, actor: Actor): Sentence {
   const { server: subjectServer, firedRules: ruleReports } = row;
-  const defaultSentence = normalSentence(outcome, row);
+  const defaultSentence = normalSentence(outcome, row, actor);
   // Of the user's commands, only a restart involves a rule.
   if (outcome.what === 'userCommand' && outcome.name !== 'restart') return defaultSentence;
   const disabledRule = ruleReports.find(
@@ -107,8 +108,12 @@ function sentenceOfOutcome(outcome: EventOutcome, row: EventRow): Sentence {
   };
 }
 
-function normalSentence(outcome: EventOutcome, { server, firedRules: ruleReports, kind }: EventRow): Sentence {
-  if (!isAction(outcome)) return simulationSentence(outcome, server);
+function normalSentence(
+  outcome: EventOutcome,
+  { server, firedRules: ruleReports, kind }: EventRow,
+  actor: Actor,
+): Sentence {
+  if (!isAction(outcome)) return simulationSentence(outcome, server, actor);
   // TypeScript cannot tell that the function for `outcome.what` accepts `outcome`.
   const giveReason = REASONS[outcome.what] as (
     outcome: EventOutcome,

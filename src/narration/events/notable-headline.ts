@@ -18,6 +18,5 @@ export function notableHeadlineOf(row: EventRow): string | null {
   const outcomes = row.outcomes.filter((outcome) => !isManualClockCommand(outcome));
   const marks = outcomes.length < row.outcomes.length ? row.marks & ~EventMark.userAction : row.marks;
   if ((marks & NOTABLE_MARKS) === 0 || outcomes.length === 0) return null;
-  // The reader of an export didn't perform the actions, so "You crash S3" becomes "Action: crash S3".
-  return plainText(sentenceOf({ ...row, outcomes }).headline).replace(/^You /, 'Action: ');
+  return plainText(sentenceOf({ ...row, outcomes }, 'unnamed').headline);
 }

@@ -4,30 +4,28 @@
  */
 import type { ActionOutcome, EventOutcome, EventOutcomeOf } from '../../history/describe/outcome.ts';
 import type { ServerId } from '../../raft/core/types.ts';
-import { FIRST_CLIENT } from '../../sim/commands/params.ts';
-import {
-  commandDefinition,
-  commandRejectionText,
-  commandSentence,
-  isFault,
-  messageName,
-  violationSentence,
-} from '../../sim/index.ts';
+import { argOf, FIRST_CLIENT } from '../../sim/commands/params.ts';
+import { commandDefinition, commandRejectionText, isFault, messageName, violationSentence } from '../../sim/index.ts';
 import { CLIENT, type LossReason, type MessageKind } from '../../sim/state/types.ts';
 import { type RichText, serverRef, richText, type TextPart } from '../core/parts.ts';
 import { NO_RULE, type Sentence, type SentenceRule } from '../core/sentence.ts';
 import { violationText } from '../safety/violation-text.ts';
+import { actionText, type Actor } from './actor.ts';
 import { commandConsequence } from './command-consequences.ts';
 
-export function simulationSentence(outcome: Exclude<EventOutcome, ActionOutcome>, server: ServerId): Sentence {
+export function simulationSentence(
+  outcome: Exclude<EventOutcome, ActionOutcome>,
+  server: ServerId,
+  actor: Actor,
+): Sentence {
   switch (outcome.what) {
     case 'userCommand':
-      return describeCommand(outcome);
+      return describeCommand(outcome, actor);
     case 'lost': {
       const { from, to, message, lossReason, client = FIRST_CLIENT } = outcome;
       return {
         headline: richText`${MESSAGE_NAMES[message](from, client)} is lost`,
-        reason: LOSS_REASONS[lossReason](endpointName(from, client), endpointName(to, client)),
+        reason: LOSS_REASONS[lossReason](endpointName(from, client), endpointName(to, client), actor),
         rule: LOSS_LABELS[lossReason],
         mark: 'fault',
       };
@@ -57,18 +55,19 @@ export function simulationSentence(outcome: Exclude<EventOutcome, ActionOutcome>
   }
 }
 
-function describeCommand(command: EventOutcomeOf<'userCommand'>): Sentence {
+function describeCommand(command: EventOutcomeOf<'userCommand'>, actor: Actor): Sentence {
   const { name, args, rejection, message, stepTitle } = command;
   // A run contains only registered commands with valid arguments.
-  const { label, subject } = commandDefinition(name);
+  const { label, subject, sentence, action } = commandDefinition(name);
   const consequence = commandConsequence(command);
   if (rejection !== null) {
     const headline = richText`The action “${label}” has no effect`;
     return { headline, reason: richText`${commandRejectionText(rejection)}`, rule: 'you', mark: 'hollow' };
   }
-  const action = commandSentence(name, args, message && messageName(message)).slice(0, -1);
+  const target = message ? messageName(message) : `message m${argOf(args, 'message')}`;
+  const text = sentence?.(args).slice(0, -1) ?? actionText(actor, action(args, target));
   return {
-    headline: richText`${action}${stepTitle === undefined ? '' : ` as part of “${stepTitle}”`}`,
+    headline: richText`${text}${stepTitle === undefined ? '' : ` as part of “${stepTitle}”`}`,
     reason: consequence === '' ? [] : [consequence],
     rule: 'you',
     mark: isFault(name, args) ? 'fault' : subject === 'client' ? 'solid' : 'userAction',
@@ -101,11 +100,13 @@ const MESSAGE_NAMES: Readonly<Record<MessageKind, (from: ServerId, client: numbe
   clientAnswer: (from, client) => richText`The response from ${serverRef(from)} to C${client}`,
 };
 
-const LOSS_REASONS: Readonly<Record<LossReason, (from: TextPart | RichText, to: TextPart | RichText) => RichText>> = {
+const LOSS_REASONS: Readonly<
+  Record<LossReason, (from: TextPart | RichText, to: TextPart | RichText, actor: Actor) => RichText>
+> = {
   loss: (_, to) => richText`The network drops the message before it reaches ${to}.`,
   cut: (from, to) => richText`The link from ${from} to ${to} is cut.`,
   down: (_, to) => richText`The recipient, ${to}, is down.`,
-  dropped: (_, to) => richText`You drop the message before it reaches ${to}.`,
+  dropped: (_, to, actor) => richText`${actionText(actor, ['drop', 'the message'])} before it reaches ${to}.`,
 };
 
 const LOSS_LABELS: Readonly<Record<LossReason, SentenceRule>> = {

@@ -2,6 +2,7 @@
 import type { EventRow } from '../../history/describe/types.ts';
 import { plainText } from '../core/parts.ts';
 import { fillTemplate } from '../core/rule-templates.ts';
+import type { Actor } from './actor.ts';
 import { sentenceOf, sentencesOf, joinHeadlineAndReason } from './event-sentence.ts';
 import { RULE_TEXT } from './features.ts';
 
@@ -14,8 +15,8 @@ const MAX_LENGTH = 140;
  * Says what the event did, followed by `stateNote`, a sentence about the cluster's state. If `stateNote` is '', the
  * reason for the event follows instead, provided that the text stays within `MAX_LENGTH`.
  */
-export function stepText(row: EventRow, stateNote: string): string {
-  const sentence = sentenceOf(row);
+export function stepText(row: EventRow, stateNote: string, actor?: Actor): string {
+  const sentence = sentenceOf(row, actor);
   const appendNote = appendNoteFor(row);
   const fullText = joinSentences(plainText(joinHeadlineAndReason(sentence)), appendNote);
   if (stateNote === '' && fullText.length <= MAX_LENGTH) return fullText;

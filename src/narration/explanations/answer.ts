@@ -13,6 +13,7 @@ import { NOBODY } from '../../raft/core/ids.ts';
 import { formatClock } from '../core/numbers.ts';
 import { lowercaseFirst, type RichText, richText, serverRef, termRef } from '../core/parts.ts';
 import type { Sentence, SentenceRule } from '../core/sentence.ts';
+import type { Actor } from '../events/actor.ts';
 import {
   COMMANDS_FORCING_NORMAL_EVENTS,
   joinHeadlineAndReason,
@@ -88,7 +89,7 @@ export function answerOf(explanation: Explanation): Answer {
 }
 
 /** Describes one of the events that decided an entry's fate. */
-export const laterEventSentence = (row: EventRow): Sentence => sentenceAbout(row, ENTRY_OUTCOMES);
+export const laterEventSentence = (row: EventRow, actor?: Actor): Sentence => sentenceAbout(row, ENTRY_OUTCOMES, actor);
 
 /** The headline of a diagnosis is left out if it would only repeat the question. */
 function needsHeadline({ query, diagnosis }: Explanation): boolean {
@@ -148,13 +149,13 @@ const withOpening = (opening: RichText, { sentences, rule }: Fact): Fact => ({
 });
 
 /** Describes the first of these outcomes that the event has, or otherwise the main thing that the server did. */
-export function sentenceAbout(row: EventRow, kinds: OutcomeKinds = []): Sentence {
+export function sentenceAbout(row: EventRow, kinds: OutcomeKinds = [], actor?: Actor): Sentence {
   const position = kinds.map((kind) => row.outcomes.findIndex(({ what }) => what === kind)).find((i) => i >= 0);
-  if (position !== undefined) return sentencesOf(row)[position]!;
+  if (position !== undefined) return sentencesOf(row, actor)[position]!;
   const outcomes = row.outcomes.filter(
     (outcome) => outcome.what !== 'userCommand' || !COMMANDS_FORCING_NORMAL_EVENTS.has(outcome.name),
   );
-  return sentenceOf(outcomes.length === 0 ? row : { ...row, outcomes });
+  return sentenceOf(outcomes.length === 0 ? row : { ...row, outcomes }, actor);
 }
 
 function datedFact(row: EventRow, kinds?: OutcomeKinds): Fact {

@@ -9,6 +9,7 @@ import type { Micros } from '../../sim/state/types.ts';
 import type { EventRow } from '../../history/describe/types.ts';
 import { LEADER_CONTACT_OUTCOMES } from '../core/rule-templates.ts';
 import { NO_RULE } from '../core/sentence.ts';
+import type { Actor, ActorAt } from '../events/actor.ts';
 import { RULE_TEXT } from '../events/features.ts';
 import { diagnosisText } from './absence.ts';
 import type { Sentence, SentenceMark, SentenceRule } from '../core/sentence.ts';
@@ -24,8 +25,8 @@ export interface CauseSentence {
   readonly mark: SentenceMark;
 }
 
-export function causalChainText(causes: readonly CausalLink[]): readonly CauseSentence[] {
-  return causes.map((link, i) => causeSentence(link, findEffect(link, causes.slice(i + 1))));
+export function causalChainText(causes: readonly CausalLink[], actorAt?: ActorAt): readonly CauseSentence[] {
+  return causes.map((link, i) => causeSentence(link, findEffect(link, causes.slice(i + 1)), actorAt?.(link.row.at)));
 }
 
 /**
@@ -54,8 +55,8 @@ function findEffect({ row, linkKind }: CausalLink, laterLinks: readonly CausalLi
 /**
  * Describes one step of a chain. `next` is the step that it caused, and the sentence covers what mattered for `next`.
  */
-export function causeSentence(link: CausalLink, next?: CausalLink): CauseSentence {
-  const sentence = next === undefined ? sentenceOf(link.row) : relevantSentence(link.row, next.row);
+export function causeSentence(link: CausalLink, next?: CausalLink, actor?: Actor): CauseSentence {
+  const sentence = next === undefined ? sentenceOf(link.row, actor) : relevantSentence(link.row, next.row, actor);
   const { headline, rule, mark } = sentence;
   const { laggingServer } = link;
   if (laggingServer !== undefined)
@@ -78,12 +79,12 @@ export function causeSentence(link: CausalLink, next?: CausalLink): CauseSentenc
 }
 
 /** Returns the title of an explanation: what has not happened if the query is about that, and otherwise the event. */
-export function explanationTitle(explanation: Explanation): RichText {
+export function explanationTitle(explanation: Explanation, actorAt?: ActorAt): RichText {
   const { event, diagnosis, query } = explanation;
   const asksWhyNotHappened = event === null || !['event', 'role', 'message'].includes(query.about);
   if (diagnosis !== null && asksWhyNotHappened) return diagnosisText(diagnosis, explanation.now).headline;
   if (event === null && query.about === 'client') return EXPLANATION_TEXT.noRequestsTitle(query.client);
-  return event === null ? EXPLANATION_TEXT.question(query) : sentenceOf(event).headline;
+  return event === null ? EXPLANATION_TEXT.question(query) : sentenceOf(event, actorAt?.(event.at)).headline;
 }
 
 /** Returns the query as a question: "Why is there no leader?" */
@@ -130,8 +131,8 @@ const CAUSES_BY_OUTCOME: Partial<Record<EventOutcomeKind, readonly EventOutcomeK
 };
 
 /** An event has one sentence per outcome. Chooses the sentence about the outcome that led to the event in `next`. */
-function relevantSentence(row: EventRow, next: EventRow): Sentence {
-  const defaultSentence = sentenceOf(row);
+function relevantSentence(row: EventRow, next: EventRow, actor: Actor | undefined): Sentence {
+  const defaultSentence = sentenceOf(row, actor);
   const nextOutcome = next.outcomes.find(({ what }) => what !== 'userCommand');
   const [firstOutcome] = row.outcomes;
   if (nextOutcome === undefined || firstOutcome?.what === 'violates') return defaultSentence;
@@ -154,7 +155,7 @@ function relevantSentence(row: EventRow, next: EventRow): Sentence {
     ...causeKinds.map((what) => row.outcomes.findIndex((outcome) => outcome.what === what)),
   ].find((index) => index >= 0);
   if (outcomeIndex === undefined) return defaultSentence;
-  const sentence = sentencesOf(row)[outcomeIndex]!;
+  const sentence = sentencesOf(row, actor)[outcomeIndex]!;
   // An event that the user triggered keeps the user's action as its headline.
   return row.outcomes[0]?.what === 'userCommand'
     ? { ...defaultSentence, reason: richText`${sentence.headline}.` }

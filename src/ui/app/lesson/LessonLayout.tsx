@@ -7,7 +7,6 @@ import { whenIdle } from '../../components/loading/idle.ts';
 import { selectCanRevealOutcome, selectLesson, selectLessonPhase } from '../../components/question/lesson-selectors.ts';
 import { hasBottomSheet } from '../../geometry/frame-layout.ts';
 import { useLayout } from '../../hooks/use-screen.ts';
-import { attributeToLesson } from '../../store/run/attribution.ts';
 import { preloadDeferredParts } from '../../views/lesson-player/deferred-parts.ts';
 import { LessonHeader } from '../../views/lesson-player/LessonHeader.tsx';
 import { LessonHeadline } from '../../views/lesson-player/LessonHeadline.tsx';
@@ -102,7 +101,10 @@ function OutcomeAnnouncement() {
     const ids = Array.from({ length: Math.max(0, eventCount - firstEventId) }, (_, i) => firstEventId + i);
     void Promise.all(ids.map(actions.fetchEvent)).then(async (rows) => {
       const { eventHeadline } = await import('../../store/commentary/announcement-text.ts');
-      if (isCurrent) setAnnouncedSentences(withoutRepeats(rows.filter((row) => row !== null).map(eventHeadline)));
+      if (isCurrent)
+        setAnnouncedSentences(
+          withoutRepeats(rows.filter((row) => row !== null).map((row) => eventHeadline(useStore.getState(), row))),
+        );
     });
     return () => {
       isCurrent = false;
@@ -116,7 +118,7 @@ function OutcomeAnnouncement() {
           <h2>{lessonPlayerText.eventsSinceAnswer}</h2>
           <ol>
             {announcedSentences.map((sentence, i) => (
-              <li key={i}>{attributeToLesson(useStore.getState(), sentence)}.</li>
+              <li key={i}>{sentence}.</li>
             ))}
           </ol>
         </>

@@ -2,7 +2,7 @@ import { stepText } from '../../../narration/events/step-text.ts';
 import { commitUnknownToLeaderText } from '../../../narration/state/replication-headline.ts';
 import { useWorkerQuery } from '../../hooks/use-worker-query.ts';
 import { actions, useStore } from '../../store/index.ts';
-import { attributeToLesson } from '../../store/run/attribution.ts';
+import { actorAt } from '../../store/run/attribution.ts';
 
 /** Describes the event that the user stepped to. Returns '' if the user isn't stepping, or after a safety violation. */
 export function useSteppedEventText(): string {
@@ -11,7 +11,5 @@ export function useSteppedEventText(): string {
   const unknownCommit = useStore((state) => (isStepping ? commitUnknownToLeaderText(state) : ''));
   const eventFilter = isStepping ? 'all' : null;
   const latestEvent = useWorkerQuery(actions.fetchLatestEvent, eventFilter);
-  return latestEvent
-    ? attributeToLesson(useStore.getState(), stepText(latestEvent, unknownCommit), latestEvent.at)
-    : '';
+  return latestEvent ? stepText(latestEvent, unknownCommit, actorAt(useStore.getState(), latestEvent.at)) : '';
 }

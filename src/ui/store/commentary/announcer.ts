@@ -43,7 +43,7 @@ export function createAnnouncer({ store, environment, frames, lessonRestrictions
   async function announcePolitely(getText: (texts: typeof AnnouncementText, state: State) => string): Promise<void> {
     const state = getState();
     announcementText ??= await import('./announcement-text.ts');
-    const text = announcementText.attributeToLesson(getState(), getText(announcementText, state));
+    const text = getText(announcementText, state);
     const { announcements } = getState();
     // A live region stays silent if its text doesn't change, so add a no-break space to repeat an announcement.
     setState({ announcements: { ...announcements, polite: text === announcements.polite ? `${text}\u00a0` : text } });
@@ -106,7 +106,7 @@ export function createAnnouncer({ store, environment, frames, lessonRestrictions
     const omittedCount =
       announcementLevel === 'all' ? frame.events - announcedEventCount - pendingEvents.length : skippedCount;
     const rows = pendingEvents;
-    void announcePolitely((texts) => texts.announcementOf(rows, Math.max(0, omittedCount)));
+    void announcePolitely((texts, state) => texts.eventsAnnouncement(state, rows, Math.max(0, omittedCount)));
     announcedAt = realTime;
     clearPending(frame);
   });

@@ -25,7 +25,7 @@ import { type PlacedStroke, placePreVoteMarks } from '../../geometry/timeline/st
 import type { TimelineScale } from '../../geometry/timeline/viewport.ts';
 import { MessageShape } from '../../kit/glyphs/index.ts';
 import { type TimelineMessage, useStore } from '../../store/index.ts';
-import { attributeToLesson } from '../../store/run/attribution.ts';
+import { actorAt } from '../../store/run/attribution.ts';
 import { getLeftEdgeTime, getTimelineOrigin, useTimelineViewport } from '../../store/viewports/timeline.ts';
 import { EDGE_INSET } from '../timeline/fixed-layers.tsx';
 import { placeMessages, type TimelineLayerProps } from '../timeline/overlays.tsx';
@@ -134,7 +134,7 @@ export const Annotations = memo(function Annotations(props: Props) {
   const eventLabels = chainEvents
     .filter(({ at }) => isInView(at))
     .flatMap((row) => {
-      const text = attributeToLesson(useStore.getState(), plainText(sentenceOf(row).headline), row.at);
+      const text = plainText(sentenceOf(row, actorAt(useStore.getState(), row.at)).headline);
       return labelOnRow(row, text, row === causalChain!.event ? 'strong' : 'normal');
     });
   const labels = place([...eventLabels, ...labelsOf(chainGlyphs, glyphSize)]);

@@ -6,7 +6,7 @@ import type { TimelineScale } from '../../geometry/timeline/viewport.ts';
 import { plainText, sentenceOf, joinHeadlineAndReason } from '../../../narration/index.ts';
 import type { Micros } from '../../../sim/state/types.ts';
 import { actions, type TimelineEvent, useStore } from '../../store/index.ts';
-import { attributeToLesson } from '../../store/run/attribution.ts';
+import { actorAt } from '../../store/run/attribution.ts';
 import { type RovingCell, useSparseRovingGrid } from '../../hooks/use-roving-grid.ts';
 import { RowHeader, type ServerRows, useShowsSideLetters } from '../../components/timeline/server-rows.tsx';
 import { getLeftEdgeTime, getTimelineOrigin, panTimeline } from '../../store/viewports/timeline.ts';
@@ -67,11 +67,7 @@ export const EventGrid = memo(function EventGrid({ events, rows: { ids, layout }
     const description = descriptionsByEventId.get(timelineEvent.event);
     return description
       ? spaceTimeText.describedEvent(
-          attributeToLesson(
-            useStore.getState(),
-            plainText(joinHeadlineAndReason(sentenceOf(description))),
-            description.at,
-          ),
+          plainText(joinHeadlineAndReason(sentenceOf(description, actorAt(useStore.getState(), description.at)))),
           description.at,
         )
       : spaceTimeText.event(timelineEvent.event, timelineEvent.server, timelineEvent.at);

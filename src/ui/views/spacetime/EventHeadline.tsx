@@ -4,7 +4,7 @@ import { StatusHeadline } from '../../components/headline/StatusHeadline.tsx';
 import { useEventRow } from '../../hooks/use-event-row.ts';
 import { plainText, sentenceOf } from '../../../narration/index.ts';
 import { type State, useStore } from '../../store/index.ts';
-import { attributeToLesson } from '../../store/run/attribution.ts';
+import { actorAt } from '../../store/run/attribution.ts';
 import { spaceTimeText } from './text.ts';
 
 const selectTerm = (server: number) => (state: State) => state.servers[server]?.currentTerm ?? state.headline.term;
@@ -17,9 +17,7 @@ export function EventHeadline({ event, placeholder }: { readonly event: number; 
   return (
     <StatusHeadline
       term={term}
-      text={spaceTimeText.title(
-        attributeToLesson(useStore.getState(), plainText(sentenceOf(eventRow).headline), eventRow.at),
-      )}
+      text={spaceTimeText.title(plainText(sentenceOf(eventRow, actorAt(useStore.getState(), eventRow.at)).headline))}
       detail={spaceTimeText.subtitle}
     />
   );

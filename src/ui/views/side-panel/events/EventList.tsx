@@ -14,7 +14,7 @@ import type { EventId } from '../../../../sim/state/types.ts';
 import type { EventRow } from '../../../../history/describe/types.ts';
 import { SubscriptText } from '../../../components/text/SubscriptText.tsx';
 import { actions, type EventListState, NO_EVENT, useStore } from '../../../store/index.ts';
-import { attributePartsToLesson, isLessonActing } from '../../../store/run/attribution.ts';
+import { actorAt } from '../../../store/run/attribution.ts';
 import { EventButton, TabScrollArea } from '../shared/parts.tsx';
 import styles from './EventsTab.module.css';
 
@@ -123,10 +123,11 @@ function areLinePropsEqual(a: LineProps, b: LineProps): boolean {
 }
 
 const EventLine = memo(function EventLine({ line, selected, isTabStop, onFocus }: LineProps) {
-  const { row, sentence, eventIds } = line;
+  const { row, eventIds } = line;
+  const actor = actorAt(useStore.getState(), row.at);
+  const sentence = actor === 'user' ? line.sentence : sentenceOf(row, actor);
   // `sentence.rule` is a rule id, a key of `labels.causes`, or ''. Only a rule id has a text.
   const rule = ruleText(sentence.rule);
-  const state = useStore.getState();
   return (
     <div role="row" aria-selected={selected} className={styles.line}>
       <div role="gridcell" className={styles.eventCell}>
@@ -141,12 +142,12 @@ const EventLine = memo(function EventLine({ line, selected, isTabStop, onFocus }
         >
           <span className="visually-hidden">{labels.mark[sentence.mark]}</span>
           <b>
-            <NarrationText parts={attributePartsToLesson(state, sentence.headline, row.at)} />
+            <NarrationText parts={sentence.headline} />
             {eventIds.length > 1 && labels.times(eventIds.length)}
           </b>
           {sentence.reason.length > 0 && (
             <span className={styles.reason}>
-              <NarrationText parts={attributePartsToLesson(state, sentence.reason, row.at)} />
+              <NarrationText parts={sentence.reason} />
             </span>
           )}
           {rule && (
@@ -160,8 +161,8 @@ const EventLine = memo(function EventLine({ line, selected, isTabStop, onFocus }
         <div role="gridcell" className={styles.chipCell}>
           {rule === undefined ? (
             <span className={styles.chip}>
-              {sentence.rule === 'you' && isLessonActing(state, row.at)
-                ? labels[state.scenario?.isFromLesson ? 'lesson' : 'scenario']
+              {sentence.rule === 'you' && (actor === 'lesson' || actor === 'scenario')
+                ? labels[actor]
                 : causeLabel(sentence.rule)}
             </span>
           ) : (

@@ -28,7 +28,7 @@ import {
   NO_EVENT,
   selectSelectedEventId,
 } from '../../../store/index.ts';
-import { attributePartsToLesson } from '../../../store/run/attribution.ts';
+import { actorAt } from '../../../store/run/attribution.ts';
 import { PanelNote, PanelSection, TallyButton, TabScrollArea, SelectionTitle } from '../shared/parts.tsx';
 import { LinearizabilitySection } from './LinearizabilitySection.tsx';
 import { LINEARIZABILITY_STATUS, CheckMark } from './CheckMark.tsx';
@@ -185,7 +185,7 @@ function ViolationDetails({ violation }: { violation: Violation }) {
 function EventCard({ event, number }: { event: EventId; number: number }) {
   const row = useEventRow(event);
   const isSelected = useStore(selectSelectedEventId) === event;
-  const sentence = row && sentenceOf(withoutViolation(row));
+  const sentence = row && sentenceOf(withoutViolation(row), actorAt(useStore.getState(), row.at));
   return (
     <button
       type="button"
@@ -195,13 +195,7 @@ function EventCard({ event, number }: { event: EventId; number: number }) {
     >
       <span className={styles.number}>{number}</span>
       <span className={styles.text}>
-        <b>
-          {sentence ? (
-            <NarrationText parts={attributePartsToLesson(useStore.getState(), sentence.headline, row.at)} />
-          ) : (
-            labels.event(formatCount(event + 1))
-          )}
-        </b>
+        <b>{sentence ? <NarrationText parts={sentence.headline} /> : labels.event(formatCount(event + 1))}</b>
         {sentence && sentence.reason.length > 0 && (
           <span>
             <NarrationText parts={sentence.reason} showsTermsInCircles />

@@ -1,4 +1,5 @@
 import { useState, type ReactNode } from 'react';
+import type { ActorAt } from '../../../../narration/events/actor.ts';
 import { NarrationText } from '../../../components/text/NarrationText.tsx';
 import {
   formatClock,
@@ -13,7 +14,7 @@ import type { EventId, Micros } from '../../../../sim/state/types.ts';
 import type { EventRow } from '../../../../history/describe/types.ts';
 import { actions, type Explanation, type CausalLink, useStore } from '../../../store/index.ts';
 import { LinkButton, EventButton, PanelSection } from '../shared/parts.tsx';
-import { attributePartsToLesson } from '../../../store/run/attribution.ts';
+import { actorAt } from '../../../store/run/attribution.ts';
 import styles from './why.module.css';
 
 const labels = {
@@ -31,8 +32,10 @@ function countHiddenSteps(causeCount: number): number {
   return excess > 1 ? excess : 0;
 }
 
+const currentActorAt: ActorAt = (time) => actorAt(useStore.getState(), time);
+
 /** A step that says what happened, but not why. */
-const headlineStep = (row: EventRow, { headline, mark } = sentenceAbout(row)) => ({
+const headlineStep = (row: EventRow, { headline, mark } = sentenceAbout(row, [], currentActorAt(row.at))) => ({
   row,
   mark,
   text: [...headline, '.'],
@@ -56,10 +59,10 @@ export function CausalChain({ causes, currentEvent, onJump, showsOnlyHeadlines =
   const hiddenCount =
     isExpanded || causes.some(({ linkKind }) => linkKind === 'client') ? 0 : countHiddenSteps(causes.length);
   const steps = [
-    ...causalChainText(causes).map((sentence, i) =>
+    ...causalChainText(causes, currentActorAt).map((sentence, i) =>
       showsOnlyHeadlines ? headlineStep(causes[i]!.row) : { ...sentence, row: causes[i]!.row },
     ),
-    ...laterEvents.map((row) => headlineStep(row, laterEventSentence(row))),
+    ...laterEvents.map((row) => headlineStep(row, laterEventSentence(row, currentActorAt(row.at)))),
   ];
   if (steps.length === 0) return null;
   return (
@@ -80,7 +83,7 @@ export function CausalChain({ causes, currentEvent, onJump, showsOnlyHeadlines =
             isExplained={i === steps.length - 1}
             onJump={() => onJump(row.id)}
           >
-            <NarrationText parts={attributePartsToLesson(useStore.getState(), parts, row.at)} />
+            <NarrationText parts={parts} />
           </Step>
         );
       })}
@@ -128,7 +131,7 @@ interface EventStepProps extends Pick<StepProps, 'isCurrent'> {
 
 /** A step that shows only the event's headline. */
 function EventStep({ row, onJump, ...flags }: EventStepProps) {
-  const { headline, mark: iconShape } = sentenceOf(row);
+  const { headline, mark: iconShape } = sentenceOf(row, currentActorAt(row.at));
   return (
     <Step timeText={formatClock(row.at)} iconShape={iconShape} onJump={() => onJump(row.id)} {...flags}>
       <NarrationText parts={headline} />

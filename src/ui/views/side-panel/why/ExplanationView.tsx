@@ -6,7 +6,7 @@ import { catalogRuleOf } from '../../../../narration/rules/disabled-rules.ts';
 import type { EventId } from '../../../../sim/state/types.ts';
 import type { RuleId } from '../../../../raft/catalog/index.ts';
 import { type Explanation, useStore } from '../../../store/index.ts';
-import { attributePartsToLesson } from '../../../store/run/attribution.ts';
+import { actorAt } from '../../../store/run/attribution.ts';
 import { CausalChain, Consequences } from './CausalChain.tsx';
 import { AnswerText } from './AnswerText.tsx';
 import styles from './why.module.css';
@@ -27,12 +27,13 @@ export function ExplanationView({ explanation, question, showsEffects = true, cu
   const { now, event, causes, diagnosis, entryFate } = explanation;
   const answer = answerOf(explanation);
   const { rule } = answer;
-  const title = question === undefined ? explanationTitle(explanation) : [question];
+  const title =
+    question === undefined ? explanationTitle(explanation, (time) => actorAt(useStore.getState(), time)) : [question];
   return (
     <div className={styles.explanation} key={event?.id}>
       <div>
         <h3 className={styles.question}>
-          <NarrationText parts={attributePartsToLesson(useStore.getState(), title, event?.at)} />
+          <NarrationText parts={title} />
         </h3>
         <AnswerText answer={answer} asOf={diagnosis === null ? null : now} />
         <CausalChain

@@ -5,13 +5,13 @@ import { focusAsIfClicked } from '../../../kit/focus/focus-source.ts';
 import type { EventRow } from '../../../../history/describe/types.ts';
 import { sentenceOf } from '../../../../narration/index.ts';
 import { actions, useStore } from '../../../store/index.ts';
-import { attributePartsToLesson } from '../../../store/run/attribution.ts';
+import { actorAt } from '../../../store/run/attribution.ts';
 import { LinkButton } from '../shared/parts.tsx';
 import styles from './why.module.css';
 
 /** What just happened, and the Raft rule that fired (applied). Selecting the event shows its causes and effects. */
 export function LatestEvent({ title, row }: { readonly title: string; readonly row: EventRow }) {
-  const { reason, rule } = sentenceOf(row);
+  const { reason, rule } = sentenceOf(row, actorAt(useStore.getState(), row.at));
   const firedRule = row.firedRules.find((candidate) => candidate.rule === rule);
   const reasonText = <NarrationText parts={reason} />;
   const selectEvent = ({ currentTarget }: MouseEvent) => {
@@ -22,7 +22,7 @@ export function LatestEvent({ title, row }: { readonly title: string; readonly r
   return (
     <div className={styles.explanation}>
       <h3 className={styles.question}>
-        <NarrationText parts={attributePartsToLesson(useStore.getState(), [title], row.at)} />
+        <NarrationText parts={[title]} />
       </h3>
       {firedRule ? (
         <RuleCard rule={firedRule.rule} isSummary>

@@ -1,5 +1,6 @@
 import { answerOf, explanationTitle, plainText } from '../../../../narration/index.ts';
 import { actions, useStore, NO_EVENT } from '../../../store/index.ts';
+import { actorAt } from '../../../store/run/attribution.ts';
 import { LinkButton, PanelNote } from '../shared/parts.tsx';
 import { usePanelAnchor } from '../shared/use-panel-anchor.ts';
 import { LATEST_EVENT } from '../../../components/explanation.ts';
@@ -32,7 +33,10 @@ export function WhySection({ why }: { readonly why: WhyState }) {
   if (explanation === undefined) return null;
   const hasAnswer = explanation !== null && answerOf(explanation).sentences.length > 0;
   const isAboutLatestEvent = query === LATEST_EVENT;
-  const title = isAboutLatestEvent && hasAnswer ? `${question}: ${plainText(explanationTitle(explanation))}` : question;
+  const title =
+    isAboutLatestEvent && hasAnswer
+      ? `${question}: ${plainText(explanationTitle(explanation, (time) => actorAt(useStore.getState(), time)))}`
+      : question;
   // The latest event normally gets only a summary, with its causes a click away. It is explained in full if a safety
   // property is violated, or during a presentation, which can't show a selected event.
   const eventToSummarize =
