@@ -16,7 +16,8 @@ import { rowText } from './output/alternative-text.ts';
 import type { ScenarioSource } from './story/from-scenario.ts';
 import { tellRulePair } from './story/rule-pair.ts';
 import type { StorySource } from './story/tell.ts';
-import type { Story } from './story/types.ts';
+import { nameOfParty, type Story } from './story/types.ts';
+import { type DrawnSequence, readSequence } from './testing/drawn-sequence.ts';
 import { falsehoodsIn } from './testing/falsehoods.ts';
 import { asScenario, flatten, type PlacedPath, scenarioSourceOf, storyOf, textsIn } from './testing/stories.ts';
 
@@ -112,27 +113,55 @@ function strayLabelsIn(story: Story, { body, xs }: SequenceFigure): readonly str
   });
 }
 
-/** The shape at the bottom of each lifeline is that of its server's last role. */
-function falseLifelinesIn(story: Story, { body, xs }: SequenceFigure): readonly string[] {
-  const ends = flatten(body.shapes).flatMap((shape) => {
-    const [, left, right = left, bottom] =
-      (shape.kind === 'path' && /^M([\d.]+) [\d.]+(?:H([\d.]+))?V([\d.]+)(?:H[\d.]+Z)?$/.exec(shape.d)) || [];
-    return shape.kind === 'path' && Math.abs(Number(bottom) - body.height) < 0.1
-      ? { ...shape, center: shape.x + (Number(left) + Number(right)) / 2 }
-      : [];
+const LIFELINES = { leader: 'thick', candidate: 'hollow', preCandidate: 'hollow', follower: 'thin' } as const;
+
+/** The shapes of each row say what the story says. */
+function falseShapesIn({ sequence: { rows, parties } }: Story, drawn: DrawnSequence): readonly string[] {
+  return rows.flatMap(({ subject, marks }, i) => {
+    const arrow = subject?.kind === 'arrow' ? subject : null;
+    const ends = arrow !== null && arrow.part !== 'departure';
+    const isRight = arrow !== null && parties.indexOf(arrow.from) < parties.indexOf(arrow.to);
+    const expected = {
+      roles: marks.flatMap(({ party, state }) => {
+        if (state === undefined) return [];
+        const { status, role, term } = state;
+        return `S${party} ${status === 'down' ? status : `${status === 'up' ? '' : 'paused '}${role} ${term}`}`;
+      }),
+      cells: marks
+        .flatMap(({ log }) => log?.cells ?? [])
+        .map(({ look, term, text }) => `${look} ${look === 'snapshot' ? text : term}`),
+      rings: marks.flatMap(({ party, isConflict }) => (isConflict ? `S${party}` : [])),
+      lines: arrow?.part === 'whole' ? [arrow.isReply ? 'dashed' : 'solid'] : [],
+      crossCount: ends && arrow.isLost ? 1 : 0,
+      arrowheads: arrow && (ends && !arrow.isLost ? [`${isRight ? '→' : '←'} ${nameOfParty(arrow.to)}`] : []),
+    };
+    const actual = {
+      roles: drawn.roles(i),
+      cells: drawn.cells(i),
+      rings: drawn.rings(i),
+      lines: drawn.lines(i),
+      crossCount: drawn.crosses(i).length,
+      arrowheads: arrow && drawn.arrowheads(i),
+    };
+    return JSON.stringify(actual) === JSON.stringify(expected) ? [] : `row ${i} is drawn as ${JSON.stringify(actual)}`;
   });
-  return story.panels.at(-1)!.servers.flatMap(({ id, state: { role, status } }) => {
-    const line = ends.find(({ center }) => Math.abs(center - xs[story.sequence.parties.indexOf(id)]!) < 0.1);
-    const drawn = line?.dashes
-      ? 'stopped'
-      : line?.fill === 'surface'
-        ? 'candidate'
-        : line?.fill
-          ? 'leader'
-          : line && 'follower';
-    return drawn === (status !== 'up' ? 'stopped' : role === 'preCandidate' ? 'candidate' : role)
-      ? []
-      : `S${id}’s lifeline ends as ${drawn}`;
+}
+
+/** At the end of each section, a lifeline shows its server's role, and zigzags separate the sides of a partition. */
+function falseLifelinesIn({ panels }: Story, { body }: SequenceFigure, drawn: DrawnSequence): readonly string[] {
+  return panels.flatMap(({ servers, sides }, i) => {
+    const y = body.sections.get(i)!.bottom - 0.5;
+    const zigzagCount = drawn.zigzags(y).length;
+    return [
+      ...servers.flatMap(({ id, state: { role, status } }) => {
+        const look = drawn.lifeline(id, y).join();
+        const expected = status === 'up' ? LIFELINES[role] : status === 'down' ? 'dotted' : 'dashed';
+        return look === expected ? [] : `S${id}’s lifeline ends section ${i} as “${look}”`;
+      }),
+      ...((sides.length === 0 ? zigzagCount === 0 : zigzagCount >= sides.length - 1)
+        ? []
+        : [`section ${i} has ${zigzagCount} zigzags`]),
+    ];
   });
 }
 
@@ -171,6 +200,7 @@ function wrongNamesIn(source: StorySource): readonly string[] {
 function faultsIn(source: StorySource | ScenarioSource): readonly string[] {
   const story = storyOf(source);
   const wideFigure = drawSequenceFigure(story, 672);
+  const drawn = readSequence(wideFigure, story.sequence.parties);
   const layout = PANEL_LAYOUTS[source.history.end.events % 3]!;
   return [
     ...overlapsIn(drawFigure({ kind: 'sequence', story })),
@@ -183,7 +213,8 @@ function faultsIn(source: StorySource | ScenarioSource): readonly string[] {
     ...strayLabelsIn(story, wideFigure),
     ...strayLabelsIn(story, drawSequenceFigure(story, 360)),
     ...falsehoodsIn(source),
-    ...falseLifelinesIn(story, wideFigure),
+    ...falseShapesIn(story, drawn),
+    ...falseLifelinesIn(story, wideFigure, drawn),
     ...(source.serverNames ? wrongNamesIn(source) : []),
     ...missingMessagesIn(story, source),
   ];
@@ -207,3 +238,7 @@ describe('a figure has no overlapping or stray label, no missing message and no 
     expect(faults).toEqual([]);
   });
 });
+
+test.for([9, 29, 49])('every statement is true in 20 more random stories from seed %i', (first) =>
+  expect(seedsFrom(first, 20).flatMap((seed) => falsehoodsIn(randomSource(seed)))).toEqual([]),
+);

@@ -67,3 +67,20 @@ test('a page that begins in the middle of a story shows the terms so far, and na
   expect(texts.slice(0, 4)).toEqual(['S1', 'S2', 'S3', '1']);
   expect(texts.join(' ')).toContain('AppendEntries is lost');
 });
+
+test('a page begins with each server’s latest term, and the pages of a section are numbered from 1', () => {
+  const steps = [1, 1, 2].flatMap((id) => [timeout(id), 'Timed out.']);
+  const story = tellingOf(sourceOf([...steps, timeout(3), 'Last.']));
+  expect(textsOf(planSlides(story, 'sequence', 680).pagesOf(3, 130)[0]!).slice(3, 6)).toEqual(['2', '1', '(d)']);
+  const pages = planSlides(storyOf(3), 'sequence', 680).pagesOf(0, 200);
+  expect(pages.map((page) => textsOf(page).at(-1))).toEqual(pages.map((_, i) => `Page ${i + 1} of ${pages.length}`));
+});
+
+test('only the slide with the violation explains it, and a question’s legend doesn’t say what is committed', () => {
+  const steps = [elect(1, 2), WRITE, 'One.', elect(3, 2), 'Two.'];
+  const story = tellingOf(sourceOf(steps, { disabledRules: ['votesTwice'] }));
+  const textOf = (section: number, explainsEntries: boolean): string =>
+    planSlides(story, 'sequence', 680, explainsEntries).pagesOf(section, 600).flatMap(textsOf).join(' ');
+  expect([0, 1].map((section) => textOf(section, true).includes('both elected'))).toEqual([false, true]);
+  expect([true, false].map((explains) => textOf(0, explains).includes('Not committed'))).toEqual([true, false]);
+});

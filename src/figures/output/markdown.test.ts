@@ -72,3 +72,25 @@ test('the author’s text is neither markup nor renamed', () =>
   expect(markdownOf('servers: A B C\nelect A: <b>Amazon S3</b> *is* [x](y), @team')).toContain(
     '*\\<b\\>Amazon S3\\</b\\> \\*is\\* \\[x\\](y), @<!-- -->team*',
   ));
+
+test('the table has each server’s role, term, log and commitIndex at the end', () => {
+  const steps = 'elect A\nwrite\nreplicate to B\nsnapshot A\nelect B with A\nwrite\ncrash C';
+  expect(markdownOf(`servers: A B C\n${steps}`).match(/^\| [ABC] .*/gm)).toEqual([
+    '| A | follower | 2 | (snapshot up to 2) | 2 |',
+    '| B | leader | 2 | 1 1 2 2 | 0 |',
+    '| C | down | 1 | empty | – |',
+  ]);
+});
+
+test('each caption follows its own step, and the violation follows the last one', () => {
+  const text =
+    'title: Two\nservers: A B C\nrule off: votesTwice\nelect A with B: First.\nwrite\nelect C with B: Third.';
+  const [title, rule, steps, verdict] = markdownOf(text).split('\n\n');
+  expect([title, rule]).toEqual(['### Two', 'Rule off: one-vote-per-term rule']);
+  expect(steps!.split('\n')).toEqual([
+    expect.stringMatching(/^1\. \*\*Elect A with B\.\*\* A wins term 1 .* \*First\.\*$/),
+    '2. **Write x=1.** A appends x=1 as entry 2. C1 waits for the result.',
+    expect.stringMatching(/^3\. \*\*Elect C with B\.\*\* C wins term 1 .* \*Third\.\*$/),
+  ]);
+  expect(verdict).toBe('**Election Safety is violated.** A and C were both elected leader in term 1.');
+});

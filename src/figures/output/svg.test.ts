@@ -5,11 +5,12 @@ import { FONTS } from '../../cli/commands/render/fonts.ts';
 import { type Theme, THEMES } from '../../design/colors.ts';
 import { paletteOf } from '../../design/palette.ts';
 import { readScenario, runScenarioWithHistory } from '../../formats/scenario/index.ts';
-import type { FigureKind } from '../drawing/figure.ts';
+import { drawFigure, type FigureKind } from '../drawing/figure.ts';
 import { MEASURED_CHARACTERS, textWidth } from '../drawing/font-metrics.ts';
 import { storySourceOf } from '../story/from-scenario.ts';
 import { tellRulePair } from '../story/rule-pair.ts';
 import { tellStory } from '../story/tell.ts';
+import { flatten, storyOfLines } from '../testing/stories.ts';
 import { writeSvg } from './svg.ts';
 
 const SOURCE = JSON.stringify({
@@ -88,4 +89,39 @@ test.each(['regular', 'bold'] as const)('the measured widths are the advances of
     expect(index, character).not.toBe(0);
     expect(textWidth(character, font.unitsPerEm, weight === 'bold'), character).toBe(advanceWidth);
   }
+});
+
+test.each(THEMES)('the %s file has each shape of the drawing, in its place and with its paint', (theme) => {
+  const story = storyOfLines('servers: 3', 'elect S1', 'deliver from S1 to S2', 'deliver from S2 to S1: A caption.');
+  const choice = { kind: 'sequence', story } as const;
+  const { width, height, shapes } = drawFigure(choice);
+  const document = parser.parseFromString(writeSvg(choice, { theme, source: '', fonts: FONTS }), 'image/svg+xml');
+  const colorOf = paletteOf(theme);
+  const written = [...document.querySelectorAll('svg > path, g > path, g[fill]')].map((node) => {
+    const place = [0, 0];
+    for (let parent: typeof node | null = node; parent; parent = parent.parentElement) {
+      const [, ...offsets] = /translate\((\S+) (\S+)\)/.exec(parent.getAttribute('transform') ?? '') ?? [];
+      for (const [i, offset] of offsets.entries()) place[i]! += Number(offset);
+    }
+    const glyphs = [...node.querySelectorAll('use')];
+    const paint = ['d', 'fill', 'stroke', 'stroke-width', 'stroke-dasharray'].map((name) => node.getAttribute(name));
+    const text = glyphs.map((use) => `${use.getAttribute('xlink:href')![1]}${use.getAttribute('x')}`).join();
+    return [...place, ...paint, text];
+  });
+  expect(written).toEqual(
+    flatten(shapes).map((shape) => {
+      if (shape.kind === 'path') {
+        const { x, y, d, fill, stroke, strokeWidth, dashes = null } = shape;
+        const paint = [fill ? colorOf(fill) : 'none', stroke ? colorOf(stroke) : null, strokeWidth?.toString() ?? null];
+        return [expect.closeTo(x, 1), expect.closeTo(y, 1), d, ...paint, dashes, ''];
+      }
+      const { left, top, size, text, isBold, color } = shape;
+      const glyphs = [...text].flatMap((character, i) =>
+        character === ' ' ? [] : `${isBold ? 'b' : 'r'}${textWidth(text.slice(0, i), 1000, isBold)}`,
+      );
+      const place = [expect.closeTo(left, 1), expect.closeTo(top + 0.72 * size, 1)];
+      return [...place, null, colorOf(color), null, null, null, glyphs.join()];
+    }),
+  );
+  expect(document.querySelector('svg')!.getAttribute('viewBox')).toBe(`0 0 ${width} ${height}`);
 });

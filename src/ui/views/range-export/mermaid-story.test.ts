@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { sourceOf, storyOf } from '../../../figures/testing/stories.ts';
+import { findLibraryScenario } from '../../../content/scenarios/index.ts';
+import { sourceOf, storyOf, storyOfLines } from '../../../figures/testing/stories.ts';
 import { crash, elect, isolate, message, READ, replicate, restart, WRITE } from '../../../history/testing/steps.ts';
 import { mermaidStory } from './mermaid-story.ts';
 
@@ -85,3 +86,38 @@ test('the author’s names are aliases of the participants, and captions stay as
     expect(code).toContain(line);
   expect(code).not.toMatch(/partition: .*S\d/);
 });
+
+const messagesOf = (...lines: readonly string[]): readonly string[] =>
+  mermaidStory(storyOfLines(...lines))
+    .replaceAll('<br/>', ' ')
+    .match(/S\d--?>>S\d.*/g)!;
+
+test.each([
+  [
+    'a heartbeat to a longer log',
+    ['start S2 in term 2 with log 1 1 1 1', 'write x=9', 'replicate to S2 up to entry 2'],
+    'Heartbeat(term 2)',
+  ],
+  [
+    'entries to a longer log',
+    ['start S2 in term 2 with log 1 1 1 1', 'write x=9', 'replicate to S2'],
+    'replicate up to x=9 at 3',
+  ],
+  ['some of its entries', ['write x=8', 'write x=9', 'replicate to S2 up to entry 3'], 'replicate up to x=8 at 3'],
+  [
+    'a snapshot',
+    ['write', 'replicate to S3', 'snapshot S1', 'replicate to S2'],
+    'InstallSnapshot(term 2, snapshot 1–3, last chunk)',
+  ],
+])('a round names what the leader sent, if that is %s', (_, lines, label) => {
+  const start = ['servers: 3', 'options: no noop', 'start S1 as leader in term 2 with log 1 1'];
+  expect(messagesOf(...start, ...lines).at(-1)).toBe(`S1->>S2: ${label}`);
+});
+
+test('a round in which only the reply arrives doesn’t repeat the request', () =>
+  expect(messagesOf(findLibraryScenario('leader-commit-no-minimum')!.text)).toEqual([
+    'S1->>S2: RequestVote(term 2)',
+    'S1->>S2: replicate up to x=9 at 2',
+    'S2-->>S1: Success(term 2, to entry 2)',
+    'S1->>S3: Heartbeat(term 2)',
+  ]));

@@ -1,0 +1,194 @@
+import { describe, expect, test } from 'vitest';
+import { findLibraryScenario } from '../../content/scenarios/index.ts';
+import { rowText } from '../output/alternative-text.ts';
+import { tellRulePair } from '../story/rule-pair.ts';
+import { type DrawnSequence, readSequence } from '../testing/drawn-sequence.ts';
+import { flatten, type PlacedText, scenarioSourceOf, storyOfLines, textsIn } from '../testing/stories.ts';
+import { drawFigure } from './figure.ts';
+import { drawSequenceFigure, type SequenceFigure } from './sequence-figure.ts';
+
+function draw(...lines: readonly string[]): DrawnSequence & SequenceFigure & { readonly last: number } {
+  const story = storyOfLines(...lines);
+  const figure = drawSequenceFigure(story, 672);
+  return { ...figure, ...readSequence(figure, story.sequence.parties), last: story.sequence.rows.length - 1 };
+}
+
+const wordsOf = (texts: readonly PlacedText[]): string => texts.map(({ text }) => text).join(' ');
+
+const LED = ['servers: 3', 'options: no noop', 'elect S1'];
+const TWO_LEADERS = [
+  'servers: 3',
+  'rule off: forgetsVote',
+  'elect S1 with S2: One.',
+  'crash S2',
+  'restart S2: Two.',
+  'elect S3 with S2: Three.',
+];
+
+describe('a band', () => {
+  test('points to a candidate only once a vote has arrived', () => {
+    const { arrowheads } = draw(findLibraryScenario('split-vote')!.text);
+    // In the first two bands, the replies are still in flight.
+    expect([2, 3, 4].map(arrowheads)).toEqual([['→ S2'], ['→ S4'], ['← S1']]);
+  });
+
+  test.each([
+    [['elect S3'], ['→ S3', '← S3']],
+    [['elect S5'], ['→ S5']],
+    [
+      ['elect S3', 'replicate'],
+      ['← S1', '→ S5'],
+    ],
+    [['elect S1', 'replicate to S2 and S4'], ['→ S4']],
+  ])('after %j has the arrowheads %j', (steps, expected) => {
+    const { arrowheads } = draw(...steps);
+    expect(arrowheads(steps.length - 1)).toEqual(expected);
+  });
+
+  test('with only an acknowledgment points to the leader', () => {
+    const text = findLibraryScenario('leader-commit-no-minimum')!.text;
+    const row = storyOfLines(text).sequence.rows.findIndex((candidate) => rowText(candidate).includes('applies x=9'));
+    expect(draw(text).arrowheads(row)).toEqual(['← S1']);
+  });
+});
+
+test('a request is solid, a reply is dashed, and a lost message ends in a cross before its receiver', () => {
+  const { lines, arrowheads, crosses, texts } = draw(
+    'servers: 3',
+    'time out S1',
+    'deliver from S1 to S3',
+    'drop from S3 to S1: Lost.',
+  );
+  expect([lines(1), arrowheads(1), crosses(1)]).toEqual([['solid'], ['→ S3'], []]);
+  expect([lines(2), arrowheads(2), crosses(2)]).toEqual([['dashed'], [], ['S1']]);
+  expect(wordsOf(texts(2))).toMatch(/^Vote granted term 1 lost/);
+});
+
+test('a message that never arrives names its receiver and its holdup, and one that bends keeps its line style', () => {
+  const steps = [
+    'write',
+    'delay from S1 to S3',
+    'deliver from S1 to S2',
+    'delay from S2 to S1',
+    'deliver delayed from S2 to S1: Late.',
+  ];
+  const { texts, body } = draw(...LED, ...steps);
+  expect(wordsOf(texts(2))).toBe('AppendEntries term 1, entry 1, to S3 delayed');
+  expect(wordsOf(texts(4))).toBe('Success term 1, to entry 1 delayed');
+  const ways = flatten(body.shapes).flatMap((shape) =>
+    shape.kind === 'path' && shape.d.includes('Q') && shape.stroke === 'ink' ? shape : [],
+  );
+  expect(ways.map(({ dashes }) => dashes !== undefined)).toEqual([false, true]);
+});
+
+test.each([
+  [['cut from S1 to S2'], ['→ S2'], ['S1|S2']],
+  [['cut from S3 to S2'], ['← S2'], ['S2|S3']],
+  [['cut between S1 and S2'], ['→ S2', '← S1'], ['S1|S2']],
+  [['cut between S1 and S2', 'heal from S2 to S1'], ['← S1'], []],
+])('a link after %j has the arrowheads %j and the zigzags %j', (steps, heads, cuts) => {
+  const { arrowheads, zigzags, body, last } = draw('servers: 3', ...steps);
+  expect([arrowheads(last), zigzags(body.rows.get(last)!.y)]).toEqual([heads, cuts]);
+});
+
+test('a partition’s zigzag runs between its sides until it heals', () => {
+  const { zigzags, body } = draw('crash S5', 'partition S1 and S3 from the rest', 'restart S5', 'heal', 'crash S5');
+  expect([0, 2, 4].map((row) => zigzags(body.rows.get(row)!.top + 1))).toEqual([[], ['S3|S2'], []]);
+});
+
+test('a client’s bar lasts from its request to the response, and a new server’s lifeline begins when it starts', () => {
+  const { lifeline, body } = draw(...LED, 'increment x: Sent.', 'replicate: Done.', 'add S4', 'increment x: Waits.');
+  const ends = Array.from(body.sections.values(), ({ bottom }) => bottom - 2);
+  expect([2, ...ends].map((y) => lifeline(-1, y).includes('bar'))).toEqual([false, true, false, true]);
+  expect(ends.map((y) => lifeline(4, y).join())).toEqual(['', '', 'thin']);
+});
+
+test('a log has its left-out entries, its terms and its newest commands, or says that it is empty', () => {
+  const { texts, last } = draw(...LED, 'write 4 entries: Four.', 'write', 'crash S1', 'restart S1 losing everything');
+  expect(wordsOf(texts(2))).toBe('1–2 1 1 1 x=5 appends');
+  expect(wordsOf(texts(last))).toContain('empty log');
+});
+
+test('the names are above their lifelines, and each caption is beside its section', () => {
+  const { names, xs, body } = draw('servers: A B C', 'elect A: First.', 'isolate B', 'read x: Second.');
+  const middles = textsIn(names.shapes).map(({ text, left, right }) => [text, Math.round((left + right) / 2)]);
+  expect(middles).toEqual(['C1', 'A', 'C', 'B'].map((name, i) => [name, Math.round(xs[i]!)]));
+  const margin = textsIn(body.shapes).filter(({ left }) => left > xs.at(-1)! + 20);
+  const captions = Array.from(body.sections.values(), (span) =>
+    wordsOf(margin.filter(({ top }) => span.top < top && top < span.bottom)),
+  );
+  expect(captions).toEqual(['(a) First.', '(b) Second.']);
+});
+
+test('a term has one color in its roles and entries, which no other term has', () => {
+  const { body } = draw(...LED, 'write', 'replicate', 'elect S2', 'write', 'replicate');
+  const shapes = flatten(body.shapes);
+  const fills = shapes.flatMap((shape, i) => {
+    const next = shapes[i + 1];
+    return shape.kind === 'path' && /^t\d/.test(shape.fill ?? '') && next?.kind === 'text'
+      ? `${next.text} ${shape.fill}`
+      : [];
+  });
+  expect([...new Set(fills)]).toEqual(['1 t1', '2 t2']);
+});
+
+test('only the warning, the violation and the wrong response are red', () => {
+  const lines = [
+    'title: Stale',
+    'servers: 3',
+    'options: reads leader',
+    'elect S1',
+    'write',
+    'replicate',
+    'read',
+    'elect S2 with S3',
+    'write',
+    'replicate to S3',
+    'read x at S1: Read.',
+  ];
+  const texts = textsIn(drawFigure({ kind: 'sequence', story: storyOfLines(...lines) }).shapes);
+  expect(texts[0]).toMatchObject({ text: 'Stale', color: 'ink' });
+  expect(texts.filter(({ text, isBold }) => text === 'x is 1' && isBold).at(-1)!.color).toBe('danger');
+  expect(wordsOf(texts.filter(({ color }) => color === 'danger'))).toMatch(
+    /^Unsafe read mode: Local read \(leader\) x is 1 Not linearizable Stale read: C1 got x=1 after the write x=2 /,
+  );
+});
+
+test.each([
+  [['elect S1'], 'Leader Follower Round of messages Not committed'],
+  [['time out S1'], 'Candidate'],
+  [['options: preVote', 'time out S1'], 'Pre-candidate'],
+  [['servers: 1', 'elect S1', 'snapshot S1'], 'Leader Committed Snapshot of these entries'],
+  [['start S1 in term 1 with log 1', 'crash S1'], 'Follower Starting entry, may be committed'],
+  [
+    ['elect S1', 'write 4 entries', 'replicate: Done.'],
+    'Leader Follower Round of messages Committed 1–2: entries that are not drawn',
+  ],
+  [
+    ['elect S1', 'replicate', 'remove S2', 'replicate'],
+    'Leader Follower Round of messages Committed + adds a voter, − removes a server',
+  ],
+])('the legend after %j is “%s”', (lines, legend) =>
+  expect(wordsOf(textsIn(draw(...lines).footer.shapes)).replace('(a) Done. ', '')).toBe(
+    `${legend} Bold numbers are terms`,
+  ),
+);
+
+test('a rule pair has the run without the rule on the left, and tints the first section that differs', () => {
+  const { shapes, width } = drawFigure({ kind: 'pair', story: tellRulePair(scenarioSourceOf(TWO_LEADERS.join('\n'))) });
+  const texts = textsIn(shapes);
+  const headlines = texts.filter(({ text }) => /^(With|Election Safety)/.test(text));
+  expect(headlines.map(({ text, left, color }) => [text, left < width / 2, color])).toEqual([
+    ['Without the rule', true, 'danger'],
+    ['Election Safety is violated', true, 'danger'],
+    ['With the rule', false, 'safe'],
+    ['Election Safety holds', false, 'safe'],
+  ]);
+  expect(texts.filter(({ text }) => text.includes('forgets')).map(({ left }) => left < width / 2)).toEqual([true]);
+  const tint = flatten(shapes).find((shape) => shape.kind === 'path' && shape.fill === 'selected-tint')!;
+  const [, top, , bottom] =
+    tint.kind === 'path' ? tint.d.match(/-?[\d.]+/g)!.map((value) => tint.y + Number(value)) : [];
+  const tinted = wordsOf(texts.filter((text) => text.top > top! && text.bottom < bottom!));
+  expect(tinted).toMatch(/^crashes .*forgets.* crashes .*restarts/);
+  expect(tinted).not.toMatch(/times out|Vote granted/);
+});
