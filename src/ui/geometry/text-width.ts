@@ -1,3 +1,5 @@
+import { renamer, shownText } from '../kit/jsx/shown-text.ts';
+
 const BOLD_WIDTH_FACTOR = 1.06;
 
 /** The room for one digit of a log's term or index, in pixels. */
@@ -9,8 +11,17 @@ export const DIGIT_WIDTH = 9;
  */
 export function textWidth(text: string, fontSize: number, bold = false): number {
   let width = 0;
-  for (const letter of text) width += letterWidth(letter);
+  for (const letter of withListedRanges(text)) width += letterWidth(letter);
   return width * fontSize * (bold ? BOLD_WIDTH_FACTOR : 1);
+}
+
+/** A short name is about as wide as "S1", but a range becomes a list if the story's names don't count up. */
+function withListedRanges(text: string): string {
+  if (renamer === null) return text;
+  return text.replaceAll(/S\d+–\d+/g, (range) => {
+    const shown = shownText(range, true);
+    return shown.includes(',') ? shown : range;
+  });
 }
 
 function letterWidth(letter: string): number {
