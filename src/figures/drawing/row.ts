@@ -132,7 +132,7 @@ function drawMark(
 /**
  * The arrowheads of one link in a band. `beyond` has the servers on its far side from the hub, the nearest first. Votes
  * point to the candidate, but a request whose reply hasn't arrived points to its voter. Entries point to the outermost
- * follower that got any, and replies by themselves point to the leader.
+ * followers, and a band of only replies points to the leader.
  */
 function arrowheadsOf(
   { direction, exchanges }: Band,
@@ -140,8 +140,8 @@ function arrowheadsOf(
 ): { readonly inward: boolean; readonly outward: boolean } {
   const own = beyond.map((party) => exchanges.find((exchange) => exchange.party === party));
   if (direction === 'toHub') return { inward: own.some((exchange) => exchange?.toHub), outward: !own[0]?.toHub };
-  const lastReceiver = own.findLastIndex((exchange) => exchange?.fromHub);
-  return { inward: lastReceiver < 0, outward: lastReceiver === 0 };
+  const hasOnlyReplies = exchanges.every(({ fromHub }) => fromHub === '');
+  return { inward: hasOnlyReplies, outward: !hasOnlyReplies && beyond.length === 1 };
 }
 
 function drawBand(space: RowSpace, band: Band, boxes: ReadonlyMap<Party, Box>, columns: Columns): Shape {

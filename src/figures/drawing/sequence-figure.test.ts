@@ -48,7 +48,9 @@ describe('a band', () => {
   test('with only an acknowledgment points to the leader', () => {
     const text = findLibraryScenario('leader-commit-no-minimum')!.text;
     const row = storyOfLines(text).sequence.rows.findIndex((candidate) => rowText(candidate).includes('applies x=9'));
-    expect(draw(text).arrowheads(row)).toEqual(['← S1']);
+    const { arrowheads, texts } = draw(text);
+    expect(arrowheads(row)).toEqual(['← S1']);
+    expect(wordsOf(texts(row))).toContain('replies');
   });
 });
 

@@ -74,11 +74,11 @@ test('the author’s text is neither markup nor renamed', () =>
   ));
 
 test('the table has each server’s role, term, log and commitIndex at the end', () => {
-  const steps = 'elect A\nwrite\nreplicate to B\nsnapshot A\nelect B with A\nwrite\ncrash C';
+  const steps = 'elect A\nwrite\nreplicate to B\nsnapshot A\nelect B with A\nwrite\ntime out C\ncrash C';
   expect(markdownOf(`servers: A B C\n${steps}`).match(/^\| [ABC] .*/gm)).toEqual([
     '| A | follower | 2 | (snapshot up to 2) | 2 |',
     '| B | leader | 2 | 1 1 2 2 | 0 |',
-    '| C | down | 1 | empty | – |',
+    '| C | down | 2 | empty | – |',
   ]);
 });
 

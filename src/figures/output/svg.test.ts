@@ -106,21 +106,22 @@ test.each(THEMES)('the %s file has each shape of the drawing, in its place and w
     const glyphs = [...node.querySelectorAll('use')];
     const paint = ['d', 'fill', 'stroke', 'stroke-width', 'stroke-dasharray'].map((name) => node.getAttribute(name));
     const text = glyphs.map((use) => `${use.getAttribute('xlink:href')![1]}${use.getAttribute('x')}`).join();
-    return [...place, ...paint, text];
+    const [, scale] = /scale\((.*)\)/.exec(node.getAttribute('transform') ?? '') ?? [];
+    return [...place, ...paint, text, scale];
   });
   expect(written).toEqual(
     flatten(shapes).map((shape) => {
       if (shape.kind === 'path') {
         const { x, y, d, fill, stroke, strokeWidth, dashes = null } = shape;
         const paint = [fill ? colorOf(fill) : 'none', stroke ? colorOf(stroke) : null, strokeWidth?.toString() ?? null];
-        return [expect.closeTo(x, 1), expect.closeTo(y, 1), d, ...paint, dashes, ''];
+        return [expect.closeTo(x, 1), expect.closeTo(y, 1), d, ...paint, dashes, '', undefined];
       }
       const { left, top, size, text, isBold, color } = shape;
       const glyphs = [...text].flatMap((character, i) =>
         character === ' ' ? [] : `${isBold ? 'b' : 'r'}${textWidth(text.slice(0, i), 1000, isBold)}`,
       );
       const place = [expect.closeTo(left, 1), expect.closeTo(top + 0.72 * size, 1)];
-      return [...place, null, colorOf(color), null, null, null, glyphs.join()];
+      return [...place, null, colorOf(color), null, null, null, glyphs.join(), String(size / 1000)];
     }),
   );
   expect(document.querySelector('svg')!.getAttribute('viewBox')).toBe(`0 0 ${width} ${height}`);

@@ -6,10 +6,6 @@ import { entryName } from './cells.ts';
 import type { Replay } from './replay.ts';
 import type { Band, Exchange } from './types.ts';
 
-/** Returns the message itself if it is a request, and otherwise the request that it answers. */
-export const requestOf = (message: Envelope, { events }: Replay): Envelope =>
-  message.body.type.endsWith('Request') ? message : (events[message.sendEventId]!.event.envelope ?? message);
-
 /** The last index that a request carries, as an entry or in a snapshot, or 0. */
 function lastIndexIn({ body }: Envelope): Index {
   if (body.type === 'InstallSnapshotRequest') return body.lastIncludedIndex;
@@ -26,6 +22,11 @@ function messageText(message: Envelope, replay: Replay): string {
   return labelText({ name, details: details.filter((detail) => detail !== false) });
 }
 
+function replicationLabel(hub: ServerId, messages: readonly Envelope[], hasLogs: boolean): string {
+  if (messages.every(({ to }) => to === hub)) return 'replies';
+  return hasLogs || messages.some((message) => lastIndexIn(message) > 0) ? 'replication' : 'heartbeats';
+}
+
 /** `messages` are those that have arrived in the band. Of several on one link, the one that reaches furthest is named. */
 export function finishBand(band: Band, messages: readonly Envelope[], hasLogs: boolean, replay: Replay): Band {
   const { hub, label } = band;
@@ -35,11 +36,9 @@ export function finishBand(band: Band, messages: readonly Envelope[], hasLogs: b
     return message ? messageText(message, replay) : '';
   }
   const parties = new Set(messages.map(({ from, to }) => (from === hub ? to : from)));
-  const isIdle =
-    label === 'replication' && !hasLogs && messages.every((message) => lastIndexIn(requestOf(message, replay)) === 0);
   return {
     ...band,
-    label: isIdle ? 'heartbeats' : label,
+    label: label === 'replication' ? replicationLabel(hub, messages, hasLogs) : label,
     exchanges: Array.from(parties, (party): Exchange => ({
       party,
       fromHub: textOf(hub, party),

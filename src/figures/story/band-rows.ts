@@ -5,7 +5,6 @@ import { messageTerm } from '../../sim/network/message-kind.ts';
 import type { Envelope } from '../../sim/state/envelope.ts';
 import { EventMark, type SimEvent } from '../../sim/state/types.ts';
 import { denialOf, tallyTag } from './annotations.ts';
-import { requestOf } from './band-messages.ts';
 import type { DraftRow } from './draft-rows.ts';
 import type { PlayedEvent } from './replay.ts';
 import { type Change, isNews, type RowSource, type Sheet } from './sheet.ts';
@@ -168,11 +167,11 @@ export class BandRows {
 
   /** InstallSnapshot is part of replication too. A reply belongs to the round of its request. */
   private roundOf(message: Envelope): Round {
-    const { from, to, body } = message;
+    const { from, to, body, sendEventId } = message;
     const name =
       (Object.keys(ROUND_KINDS) as Round['name'][]).find((kind) => body.type.startsWith(kind)) ?? 'AppendEntries';
     const isRequest = body.type.endsWith('Request');
-    const request = requestOf(message, this.source.replay);
+    const request = isRequest ? message : (this.source.replay.events[sendEventId]!.event.envelope ?? message);
     return { name, hub: isRequest === (name !== 'ReadIndex') ? from : to, term: messageTerm(request) };
   }
 

@@ -88,3 +88,9 @@ test('the violation of a repeated write is about its second entry', () => {
   const { history } = scenarioSourceOf([...LED, ...steps].join('\n'));
   expect(conflictIn(history, history.end.events)).toMatchObject({ property: 'Linearizability', index: 3 });
 });
+
+test('a repeated AppendEntries that only advances commitIndex has its leaderCommit', () => {
+  const steps = ['write', 'write', 'deliver from S1 to S2', 'drop from S2 to S1', 'replicate to S3'];
+  const arrows = arrowsOf(...LED, ...steps, 'heartbeat S1 without delivering', 'deliver from S1 to S2');
+  expect(arrows.at(-1)).toBe('1 2 AppendEntries(term 1, entries 1–2, leaderCommit 2)');
+});

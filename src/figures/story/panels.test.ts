@@ -37,19 +37,20 @@ test('a panel marks the servers and the index of its violation', () => {
   expect(servers[1]!.conflictIndex).toBeUndefined();
 });
 
-test('of two violations, a figure states the first', () => {
-  const { panels } = storyOfLines(
-    'servers: 3',
-    'rule off: votesTwice',
-    'elect S1 with S2',
-    'elect S3 with S2',
-    'time out S1',
-    'time out S2',
-    'ask S3 to vote for S1',
-    'ask S3 to vote for S2',
-  );
-  expect(panels.flatMap(({ violation }) => violation?.detail ?? [])).toEqual([
-    'S1 and S3 were both elected leader in term 1.',
+test('of several broken properties, a figure states State Machine Safety, and otherwise the first', () => {
+  const headlineAfter = (...steps: readonly string[]): readonly string[] =>
+    storyOfLines(
+      'servers: 3',
+      'options: no noop',
+      'rule off: votesTwice',
+      'elect S1 with S2',
+      'elect S3 with S2',
+      ...steps,
+    ).panels.flatMap(({ violation }) => violation?.headline ?? []);
+  const writes = ['write x=1 at S1', 'write x=2 at S3'];
+  expect(headlineAfter(...writes)).toEqual(['Election Safety is violated']);
+  expect(headlineAfter(...writes, 'replicate from S1 to S2', 'replicate from S3 to S2')).toEqual([
+    'State Machine Safety is violated',
   ]);
 });
 
