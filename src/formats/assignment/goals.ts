@@ -1,5 +1,4 @@
 /** States the expectations of an assignment as sentences for students. Each must be true exactly when its check passes. */
-import { dataText } from '../../narration/core/names.ts';
 import { RULE_NAMES, type RuleId } from '../../raft/catalog/names.ts';
 import { checkOf } from '../../sim/checks/index.ts';
 import { isEarlyCheck } from '../../sim/checks/severity.ts';
@@ -95,13 +94,9 @@ const DESCRIPTIONS: Readonly<Record<ExpectationName, Describe<never>>> = {
     (server, kind) =>
       `${server} is ${kind === 'none' ? 'not a member' : `a ${kind}`} in the cluster’s configuration, committed or not.`,
   ),
-  value: forEachKey<string | null>(
-    (key, value) => `The committed entries leave ${dataText(key)} with ${valueText(value)}.`,
-  ),
+  value: forEachKey<string | null>((key, value) => `The committed entries leave ${key} with ${valueText(value)}.`),
   valueAt: forEachKey<Record<string, string | null>>((server, values) =>
-    Object.entries(values).map(
-      ([key, value]) => `${server}’s key-value store has ${valueText(value)} for ${dataText(key)}.`,
-    ),
+    Object.entries(values).map(([key, value]) => `${server}’s key-value store has ${valueText(value)} for ${key}.`),
   ),
   lastRead: (value: string | null) => `The last read returns ${valueText(value)}.`,
   log: forEachKey<string>((server, terms) =>

@@ -3,7 +3,6 @@ import { findViolation } from '../../../board/game.ts';
 import { describeStepsNearMiss } from '../../../board/steps-near-miss.ts';
 import type { RecordedPosition, StepsBoard } from '../../../board/types.ts';
 import type { Focus } from '../../../formats/focus.ts';
-import { dataText } from '../../../narration/core/names.ts';
 import type { SceneMessage } from '../scene/messages.ts';
 import type { Scene, ServerNote } from '../scene/types.ts';
 import { buildStepView, focusFor } from '../steps/view.ts';
@@ -66,9 +65,7 @@ function markStaleRead({ linearizability, serverNotes }: Scene): Partial<Scene> 
   if (linearizability?.kind !== 'notLinearizable') return {};
   const { offendingOperation: read, missedOperation: missed, cause } = linearizability.conflict;
   if (cause?.kind !== 'stale' || !missed?.server) return {};
-  const [stale, newer] = [read, missed].map(({ key, value }) =>
-    value === null ? `no ${dataText(key)}` : `${key}=${value}`,
-  );
+  const [stale, newer] = [read, missed].map(({ key, value }) => (value === null ? `no ${key}` : `${key}=${value}`));
   const notes: Record<number, readonly ServerNote[]> = { ...serverNotes };
   const addNote = (server: number, text: string, tone: 'safe' | 'danger') =>
     (notes[server] = [{ text, tone, isBold: true }, ...(notes[server] ?? [])]);
