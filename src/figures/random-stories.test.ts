@@ -5,7 +5,6 @@ import { worldAt } from '../history/record/replay.ts';
 import { listActions } from '../history/steps/actions.ts';
 import { listStepRows } from '../history/steps/rows.ts';
 import { playRandomSteps } from '../history/testing/random-steps.ts';
-import { lastIndex, termAt } from '../raft/core/log.ts';
 import { decodeStep, parseStep } from '../sim/steps/definitions.ts';
 import { findMessage } from '../sim/steps/messages.ts';
 import { detailsOf } from './drawing/columns.ts';
@@ -17,7 +16,9 @@ import { rowText } from './output/alternative-text.ts';
 import type { ScenarioSource } from './story/from-scenario.ts';
 import { tellRulePair } from './story/rule-pair.ts';
 import type { StorySource } from './story/tell.ts';
-import { NEW_SERVER, type ServerLook, type Story } from './story/types.ts';
+import { nameOfParty, type Story } from './story/types.ts';
+import { type DrawnSequence, readSequence } from './testing/drawn-sequence.ts';
+import { falsehoodsIn } from './testing/falsehoods.ts';
 import { asScenario, flatten, type PlacedPath, scenarioSourceOf, storyOf, textsIn } from './testing/stories.ts';
 
 const CAPTIONS = [
@@ -112,64 +113,55 @@ function strayLabelsIn(story: Story, { body, xs }: SequenceFigure): readonly str
   });
 }
 
-/** Reads the rows from top to bottom, as a reader does, and compares what they show with the run. */
-function falsehoodsIn(
-  { sequence: { rows } }: Story,
-  { history, eventCount = history.end.events }: StorySource,
-): readonly string[] {
-  const { nodes } = worldAt(history, { events: eventCount, now: 0 });
-  const [looks, logEnds] = [new Map<number, ServerLook>(), new Map<number, string>()];
-  const problems = rows.flatMap(({ subject, marks }, i) => {
-    const sender =
-      subject?.kind === 'arrow' && subject.part !== 'arrival' && subject.from > 0
-        ? (looks.get(subject.from) ?? NEW_SERVER)
-        : null;
-    for (const { party, state, log } of marks) {
-      if (state) looks.set(party, state);
-      if (log) logEnds.set(party, `${log.cells.at(-1)?.index ?? 0} ${log.cells.at(-1)?.term ?? 0}`);
-    }
-    if (subject?.kind !== 'arrow' || sender === null) return [];
-    const sendsAsLeader = /^(AppendEntries|Heartbeat|InstallSnapshot$)/.test(subject.name);
-    const isFalse =
-      sender.status === 'down' ||
-      (sendsAsLeader && (sender.role !== 'leader' || subject.details[0] !== `term ${sender.term}`));
-    return isFalse ? `row ${i}: a ${sender.status} ${sender.role} of term ${sender.term} sends ${subject.name}` : [];
+const LIFELINES = { leader: 'thick', candidate: 'hollow', preCandidate: 'hollow', follower: 'thin' } as const;
+
+/** The shapes of each row say what the story says. */
+function falseShapesIn({ sequence: { rows, parties } }: Story, drawn: DrawnSequence): readonly string[] {
+  return rows.flatMap(({ subject, marks }, i) => {
+    const arrow = subject?.kind === 'arrow' ? subject : null;
+    const ends = arrow !== null && arrow.part !== 'departure';
+    const isRight = arrow !== null && parties.indexOf(arrow.from) < parties.indexOf(arrow.to);
+    const expected = {
+      roles: marks.flatMap(({ party, state }) => {
+        if (state === undefined) return [];
+        const { status, role, term } = state;
+        return `S${party} ${status === 'down' ? status : `${status === 'up' ? '' : 'paused '}${role} ${term}`}`;
+      }),
+      cells: marks
+        .flatMap(({ log }) => log?.cells ?? [])
+        .map(({ look, term, text }) => `${look} ${look === 'snapshot' ? text : term}`),
+      rings: marks.flatMap(({ party, isConflict }) => (isConflict ? `S${party}` : [])),
+      lines: arrow?.part === 'whole' ? [arrow.isReply ? 'dashed' : 'solid'] : [],
+      crossCount: ends && arrow.isLost ? 1 : 0,
+      arrowheads: arrow && (ends && !arrow.isLost ? [`${isRight ? '→' : '←'} ${nameOfParty(arrow.to)}`] : []),
+    };
+    const actual = {
+      roles: drawn.roles(i),
+      cells: drawn.cells(i),
+      rings: drawn.rings(i),
+      lines: drawn.lines(i),
+      crossCount: drawn.crosses(i).length,
+      arrowheads: arrow && drawn.arrowheads(i),
+    };
+    return JSON.stringify(actual) === JSON.stringify(expected) ? [] : `row ${i} is drawn as ${JSON.stringify(actual)}`;
   });
-  for (const {
-    id,
-    status,
-    server: { persistent, volatile },
-  } of nodes) {
-    const truth = { role: status === 'down' ? 'follower' : volatile.role.name, term: persistent.currentTerm, status };
-    const end = `${lastIndex(persistent.log)} ${termAt(persistent.log, lastIndex(persistent.log))}`;
-    if (JSON.stringify(looks.get(id) ?? NEW_SERVER) !== JSON.stringify(truth))
-      problems.push(`S${id} ends in a false state`);
-    if ((logEnds.get(id) ?? '0 0') !== end) problems.push(`S${id} ends with a false log`);
-  }
-  return problems;
 }
 
-/** The shape at the bottom of each lifeline is that of its server's last role. */
-function falseLifelinesIn(story: Story, { body, xs }: SequenceFigure): readonly string[] {
-  const ends = flatten(body.shapes).flatMap((shape) => {
-    const [, left, right = left, bottom] =
-      (shape.kind === 'path' && /^M([\d.]+) [\d.]+(?:H([\d.]+))?V([\d.]+)(?:H[\d.]+Z)?$/.exec(shape.d)) || [];
-    return shape.kind === 'path' && Math.abs(Number(bottom) - body.height) < 0.1
-      ? { ...shape, center: shape.x + (Number(left) + Number(right)) / 2 }
-      : [];
-  });
-  return story.panels.at(-1)!.servers.flatMap(({ id, state: { role, status } }) => {
-    const line = ends.find(({ center }) => Math.abs(center - xs[story.sequence.parties.indexOf(id)]!) < 0.1);
-    const drawn = line?.dashes
-      ? 'stopped'
-      : line?.fill === 'surface'
-        ? 'candidate'
-        : line?.fill
-          ? 'leader'
-          : line && 'follower';
-    return drawn === (status !== 'up' ? 'stopped' : role === 'preCandidate' ? 'candidate' : role)
-      ? []
-      : `S${id}’s lifeline ends as ${drawn}`;
+/** At the end of each section, a lifeline shows its server's role, and zigzags separate the sides of a partition. */
+function falseLifelinesIn({ panels }: Story, { body }: SequenceFigure, drawn: DrawnSequence): readonly string[] {
+  return panels.flatMap(({ servers, sides }, i) => {
+    const y = body.sections.get(i)!.bottom - 0.5;
+    const zigzagCount = drawn.zigzags(y).length;
+    return [
+      ...servers.flatMap(({ id, state: { role, status } }) => {
+        const look = drawn.lifeline(id, y).join();
+        const expected = status === 'up' ? LIFELINES[role] : status === 'down' ? 'dotted' : 'dashed';
+        return look === expected ? [] : `S${id}’s lifeline ends section ${i} as “${look}”`;
+      }),
+      ...((sides.length === 0 ? zigzagCount === 0 : zigzagCount >= sides.length - 1)
+        ? []
+        : [`section ${i} has ${zigzagCount} zigzags`]),
+    ];
   });
 }
 
@@ -208,6 +200,7 @@ function wrongNamesIn(source: StorySource): readonly string[] {
 function faultsIn(source: StorySource | ScenarioSource): readonly string[] {
   const story = storyOf(source);
   const wideFigure = drawSequenceFigure(story, 672);
+  const drawn = readSequence(wideFigure, story.sequence.parties);
   const layout = PANEL_LAYOUTS[source.history.end.events % 3]!;
   return [
     ...overlapsIn(drawFigure({ kind: 'sequence', story })),
@@ -219,8 +212,9 @@ function faultsIn(source: StorySource | ScenarioSource): readonly string[] {
       : []),
     ...strayLabelsIn(story, wideFigure),
     ...strayLabelsIn(story, drawSequenceFigure(story, 360)),
-    ...falsehoodsIn(story, source),
-    ...falseLifelinesIn(story, wideFigure),
+    ...falsehoodsIn(source),
+    ...falseShapesIn(story, drawn),
+    ...falseLifelinesIn(story, wideFigure, drawn),
     ...(source.serverNames ? wrongNamesIn(source) : []),
     ...missingMessagesIn(story, source),
   ];
@@ -230,7 +224,7 @@ const seedsFrom = (first: number, count: number) => Array.from({ length: count }
 const faultsOfSeeds = (seeds: readonly number[]) =>
   seeds.flatMap((seed) => faultsIn(randomSource(seed)).map((fault) => `${seed}: ${fault}`));
 
-describe('a figure has no overlapping or stray label, no missing message and no false lifeline', () => {
+describe('a figure has no overlapping or stray label, no missing message and no false statement', () => {
   test('in a few random stories', () => expect(faultsOfSeeds(seedsFrom(1, 8))).toEqual([]));
 
   test.for([9, 109, 209, 309])('in 100 random stories from seed %i', { tags: ['slow'] }, (first) =>
@@ -244,3 +238,7 @@ describe('a figure has no overlapping or stray label, no missing message and no 
     expect(faults).toEqual([]);
   });
 });
+
+test.for([9, 29, 49])('every statement is true in 20 more random stories from seed %i', (first) =>
+  expect(seedsFrom(first, 20).flatMap((seed) => falsehoodsIn(randomSource(seed)))).toEqual([]),
+);

@@ -8,6 +8,10 @@ test.each([
     'B’s log, {A–C}, +D, A–B, nextIndex[B] = 1, votedFor = A',
   ],
   ['S1 writes x=S3, S2=1, S2+=1, y=my-S3 and S3.key=2', 'A writes x=S3, S2=1, S2+=1, y=my-S3 and S3.key=2'],
+  ['S1 stores del S3, get S2, S3+1 and del my-S3 for S2', 'A stores del S3, get S2, S3+1 and del my-S3 for B'],
+  ['C1 reads S3 from S1. Read S2. The next value of S3', 'C1 reads S3 from A. Read S2. The next value of S3'],
+  ['“S3” is “S2”, as part of “Elect S3”', '“S3” is “S2”, as part of “Elect C”'],
+  ['S1 can’t get S3’s vote, and S2 gets S1 to resend', 'A can’t get C’s vote, and B gets A to resend'],
   ['AWS3, S3a, S0 and S100', 'AWS3, S3a, S0 and S100'],
 ])('“%s” becomes “%s”', (text, named) => expect(withServerNames(text, ['A', 'B', 'C'])).toBe(named));
 
@@ -31,3 +35,22 @@ test.each([
   [['a;b'], 'looks like'],
   [['abcdefghijklm'], 'up to 12'],
 ])('the names %j are refused', (names, cause) => expect(serverNamesProblem(names)).toContain(cause));
+
+test.each([
+  [['n1', 'n2', 'n3', 'n4'], '{n1–n4}'],
+  [['0', '1', '2', '3'], '{0–3}'],
+  [['A', 'B'], '{A–D}'],
+  [['n1', 'n3', 'n4', 'n2'], '{n1, n3, n4, n2}'],
+  [['n1', 'n3', 'n2', 'n4'], '{n1, n3, n2, n4}'],
+  [['n4', 'n3', 'n2', 'n1'], '{n4, n3, n2, n1}'],
+  [['A', 'B', 'C', 'E'], '{A–C, E}'],
+  [['a1', 'b2', 'c3', 'd4'], '{a1, b2, c3, d4}'],
+  [['alice', 'bob', 'eve'], '{alice, bob, eve, S4}'],
+])('with the names %j, the first four servers are %s', (names, text) =>
+  expect(withServerNames('{S1–4}', names)).toBe(text),
+);
+
+test('a range with short names counts up only if the full names do', () => {
+  expect(withServerNames('S1–3', ['node-1'], shortServerName)).toBe('n1–n3');
+  expect(withServerNames('S1–3', ['north-1', 'node-2', 'node-3'], shortServerName)).toBe('n1, n2, n3');
+});

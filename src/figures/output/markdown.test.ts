@@ -19,7 +19,7 @@ test('has the steps with their results, the violation, the logs and the text', (
     6. **Write x=2.** n1 appends x=2 as entry 3. C2 waits for the result.
     7. **Replicate to n2.** n2 stores entries 2 and 3, n1 advances commitIndex to 3, and the writes x=1 and x=2 succeed. *n2 stores both entries, so n1 commits them.*
     8. **Deliver delayed from n1 to n2.** n2 deletes x=2. Entry 2 does not conflict with the request, so n2 should have kept it. The check for conflicts before truncation is turned off. *The old request arrives, and n2 deletes entry 3.*
-    9. **Elect n2 with n3.** n2 wins term 30 with a vote from n3, then appends a no-op. n2’s earlier acknowledgment to n1 is lost, because a newer message replaces it. *n2 wins without the committed entry.*
+    9. **Elect n2 with n3.** n2 wins term 30 with a vote from n3, then appends a no-op. The simulator drops n2’s earlier acknowledgment to n1, because it keeps only the newest message on a link between steps. *n2 wins without the committed entry.*
 
     **Leader Completeness is violated.** n2 has become leader of term 30 without entry 3, which was committed in term 29.
 
@@ -72,3 +72,25 @@ test('the author’s text is neither markup nor renamed', () =>
   expect(markdownOf('servers: A B C\nelect A: <b>Amazon S3</b> *is* [x](y), @team')).toContain(
     '*\\<b\\>Amazon S3\\</b\\> \\*is\\* \\[x\\](y), @<!-- -->team*',
   ));
+
+test('the table has each server’s role, term, log and commitIndex at the end', () => {
+  const steps = 'elect A\nwrite\nreplicate to B\nsnapshot A\nelect B with A\nwrite\ntime out C\ncrash C';
+  expect(markdownOf(`servers: A B C\n${steps}`).match(/^\| [ABC] .*/gm)).toEqual([
+    '| A | follower | 2 | (snapshot up to 2) | 2 |',
+    '| B | leader | 2 | 1 1 2 2 | 0 |',
+    '| C | down | 2 | empty | – |',
+  ]);
+});
+
+test('each caption follows its own step, and the violation follows the last one', () => {
+  const text =
+    'title: Two\nservers: A B C\nrule off: votesTwice\nelect A with B: First.\nwrite\nelect C with B: Third.';
+  const [title, rule, steps, verdict] = markdownOf(text).split('\n\n');
+  expect([title, rule]).toEqual(['### Two', 'Rule off: one-vote-per-term rule']);
+  expect(steps!.split('\n')).toEqual([
+    expect.stringMatching(/^1\. \*\*Elect A with B\.\*\* A wins term 1 .* \*First\.\*$/),
+    '2. **Write x=1.** A appends x=1 as entry 2. C1 waits for the result.',
+    expect.stringMatching(/^3\. \*\*Elect C with B\.\*\* C wins term 1 .* \*Third\.\*$/),
+  ]);
+  expect(verdict).toBe('**Election Safety is violated.** A and C were both elected leader in term 1.');
+});

@@ -1,8 +1,10 @@
 /** Merges rows that repeat each other, and says how much time passes by itself. */
+import type { ServerNames } from '../../formats/server-names.ts';
 import { formatCount } from '../../narration/core/numbers.ts';
 import type { Micros } from '../../sim/state/types.ts';
 import { MS, SECOND } from '../../sim/util/time.ts';
-import type { DraftMark, DraftRow } from './draft-rows.ts';
+import type { DraftMark, DraftRound, DraftRow } from './draft-rows.ts';
+import { nameOfParty, type Party, type Remark } from './types.ts';
 
 /** Two elections that fail are a split vote, which is worth seeing. */
 const MIN_MERGED_ELECTIONS = 3;
@@ -14,14 +16,36 @@ export const durationText = (time: Micros): string =>
     ? `${Math.round(time / MS)} ms`
     : `${time < 10 * SECOND ? Math.round(time / (100 * MS)) / 10 : formatCount(Math.round(time / SECOND))} s`;
 
-export const condenseRows = (rows: readonly DraftRow[]): readonly DraftRow[] =>
+export const condenseRows = (rows: readonly DraftRow[], names: ServerNames | undefined): readonly DraftRow[] =>
   withPauses(
     mergeRuns(
-      mergeRuns(rows, isFailedElection, mergeElections),
+      mergeRuns(withLastAttempts(rows), isFailedElection, mergeElections),
       ({ subject }) => subject?.kind === 'link',
-      mergeLinkChanges,
+      (run) => mergeLinkChanges(run, names),
     ),
   );
+
+/** An attempt of an Elect step gives way to the next one, if that shows all of its servers again. */
+function withLastAttempts(rows: readonly DraftRow[]): readonly DraftRow[] {
+  const kept: DraftRow[] = [];
+  for (const row of rows) {
+    const attempt = kept.at(-1)!;
+    const isReplaced = row.round?.isRetry === true && [...attempt.marks.keys()].every((party) => row.marks.has(party));
+    if (isReplaced) kept[kept.length - 1] = replaceAttempt(attempt, row);
+    else kept.push(row);
+  }
+  return kept;
+}
+
+/** Keeps the tags that are still true, such as the candidate's voters. */
+function replaceAttempt(attempt: DraftRow, next: DraftRow): DraftRow {
+  const marks = Array.from(next.marks, ([party, mark]): [Party, DraftMark] => {
+    const earlier = attempt.marks.get(party);
+    const tags = [...(earlier?.tags ?? [])].filter(([topic]) => topic === 'configuration');
+    return [party, { ...earlier, ...mark, tags: new Map([...tags, ...mark.tags]) }];
+  });
+  return { ...next, firstEvent: attempt.firstEvent, startTime: attempt.startTime, marks: new Map(marks) };
+}
 
 /** Passes each run of consecutive rows of one kind within a section to `merge`. */
 function mergeRuns(
@@ -41,11 +65,13 @@ function mergeRuns(
 const MAX_LINK_ROWS = 2;
 const MAX_NAMED_LINKS = 12;
 
-function mergeLinkChanges(run: readonly DraftRow[]): readonly DraftRow[] {
+function mergeLinkChanges(run: readonly DraftRow[], serverNames: ServerNames | undefined): readonly DraftRow[] {
   const links = run.flatMap(({ subject }) => (subject?.kind === 'link' ? subject : []));
   const { isCut } = links[0]!;
   if (run.length <= MAX_LINK_ROWS || links.some((link) => link.isCut !== isCut)) return run;
-  const names = links.map(({ from, to, isOneWay }) => `S${from}${isOneWay ? ' to ' : '–'}S${to}`);
+  const names = links.map(({ from, to, isOneWay }) =>
+    [from, to].map((id) => nameOfParty(id, serverNames)).join(isOneWay ? ' to ' : '–'),
+  );
   const text = `${links.length} links ${isCut ? 'cut' : 'healed'}${links.length > MAX_NAMED_LINKS ? '' : `: ${names.join(', ')}`}`;
   return [{ ...run[0]!, lastEvent: run.at(-1)!.lastEvent, subject: { kind: 'remark', text } }];
 }
@@ -64,27 +90,19 @@ function mergeElections(run: readonly DraftRow[]): readonly DraftRow[] {
   const timeoutCount = run.slice(0, end).filter(({ round }) => round!.soloNote !== '').length;
   return end < 0 || timeoutCount < MIN_MERGED_ELECTIONS
     ? run
-    : [mergedRow(run.slice(0, end), timeoutCount), ...run.slice(end)];
+    : [...mergedRows(run.slice(0, end), timeoutCount), ...run.slice(end)];
 }
 
-function mergedRow(group: readonly DraftRow[], timeoutCount: number): DraftRow {
+/** The servers may be on different sides of a partition, so no band joins them. */
+function mergedRows(group: readonly DraftRow[], timeoutCount: number): readonly DraftRow[] {
   const marks = new Map<number, DraftMark>(
     group.flatMap((row) => Array.from(row.marks, ([party, mark]) => [party, { ...mark, notes: [], tags: new Map() }])),
   );
-  const last = group.reduce((a, b) => (a.lastEvent > b.lastEvent ? a : b));
-  return {
-    ...group[0]!,
-    lastEvent: last.lastEvent,
-    endTime: last.endTime,
-    subject: {
-      kind: 'band',
-      label: `${timeoutCount} timeouts, no winner yet`,
-      hub: [...marks.keys()][0]!,
-      direction: 'none',
-    },
-    round: { topic: 'votes', soloNote: `times out ${timeoutCount} times` },
-    marks,
-  };
+  const { lastEvent, endTime } = group.reduce((a, b) => (a.lastEvent > b.lastEvent ? a : b));
+  const round: DraftRound = { topic: 'votes', soloNote: `times out ${timeoutCount} times`, messages: [] };
+  const row: DraftRow = { ...group[0]!, lastEvent, endTime, subject: null, round, marks };
+  const remark: Remark = { kind: 'remark', text: `${timeoutCount} timeouts, no winner yet` };
+  return marks.size === 1 ? [row] : [{ ...row, subject: remark, marks: new Map() }, row];
 }
 
 function withPauses(rows: readonly DraftRow[]): readonly DraftRow[] {

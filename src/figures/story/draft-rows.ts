@@ -1,9 +1,11 @@
 /** Rows that later events can still join, and how they become a figure's rows. */
 import { lastIndex, type Log } from '../../raft/core/log.ts';
 import type { Index, Server } from '../../raft/core/types.ts';
+import type { Envelope } from '../../sim/state/envelope.ts';
 import type { EventId, Micros } from '../../sim/state/types.ts';
-import type { World } from '../../sim/state/world.ts';
+import { finishBand } from './band-messages.ts';
 import { cellsOf } from './cells.ts';
+import type { Replay } from './replay.ts';
 import type { Annotation, AnnotationTopic, LogEnd, Mark, Party, Row, RowSubject, ServerLook } from './types.ts';
 
 export interface DraftMark {
@@ -20,6 +22,17 @@ export interface DraftMark {
   conflictIndex?: Index;
 }
 
+/** What a band is about. */
+export interface DraftRound {
+  readonly topic: 'votes' | 'entries' | 'other';
+  /** What its hub does if no other server takes part. */
+  soloNote: string;
+  /** Set if the previous row is an earlier attempt of the same Elect step. */
+  isRetry?: boolean;
+  /** The messages that have arrived in the band. */
+  readonly messages: Envelope[];
+}
+
 export interface DraftRow extends Pick<Row, 'section' | 'firstEvent' | 'operation'> {
   readonly position: number;
   lastEvent: EventId;
@@ -28,8 +41,7 @@ export interface DraftRow extends Pick<Row, 'section' | 'firstEvent' | 'operatio
   endTime: Micros;
   readonly isLive: boolean;
   subject: RowSubject | null;
-  /** For a band: what it is about, and what its hub does if no other server takes part. */
-  round?: { readonly topic: 'votes' | 'entries' | 'other'; soloNote: string };
+  round?: DraftRound;
   readonly marks: Map<Party, DraftMark>;
 }
 
@@ -39,7 +51,7 @@ const SHOWN_ENTRIES = 3;
 /** The starting logs are shown whole, up to this many entries. */
 const SHOWN_STARTING_ENTRIES = 15;
 
-export function finishRows(drafts: readonly DraftRow[], end: World): readonly Row[] {
+export function finishRows(drafts: readonly DraftRow[], replay: Replay): readonly Row[] {
   const namedEntries = new Set<string>();
 
   function logEndOf(log: Log, { lastEvent, firstEvent }: DraftRow, conflictIndex = 0): LogEnd {
@@ -49,7 +61,7 @@ export function finishRows(drafts: readonly DraftRow[], end: World): readonly Ro
       conflictIndex > lastIndex(log) - SHOWN_STARTING_ENTRIES ? conflictIndex || Infinity : Infinity,
     );
     const firstIndex = wanted <= Math.max(2, log.base.index + 2) ? 1 : wanted;
-    const cells = cellsOf(end, log, lastEvent, firstIndex);
+    const cells = cellsOf(replay, log, lastEvent, firstIndex);
     const newest = cells.at(-1);
     const isNamed = ({ index, term, text, look }: LogEnd['cells'][number]): boolean =>
       index === conflictIndex ||
@@ -86,13 +98,17 @@ export function finishRows(drafts: readonly DraftRow[], end: World): readonly Ro
     for (const { log } of marks)
       for (const { index, term, text } of log?.cells ?? [])
         if (log!.namedIndexes.includes(index)) namedEntries.add(`${index} ${term} ${text}`);
-    const label = subject?.kind === 'band' && round?.topic === 'entries' && !hasLogs ? 'heartbeats' : null;
     return {
       section,
       firstEvent,
       lastEvent,
-      subject: isSolo ? null : label && subject?.kind === 'band' ? { ...subject, label } : subject,
+      subject: isSolo
+        ? null
+        : subject?.kind === 'band'
+          ? finishBand(subject, round!.messages, hasLogs, replay)
+          : subject,
       marks,
+      serverNames: replay.serverNames,
       ...(operation && { operation }),
     };
   });

@@ -1,5 +1,5 @@
 /** What a figure says, as plain data without positions. */
-import { type ServerNames, withServerNames } from '../../formats/server-names.ts';
+import { type ServerNames, serverNameOf } from '../../formats/server-names.ts';
 import type { Index, RoleName, ServerId, Term } from '../../raft/core/types.ts';
 import type { ServerStatus } from '../../sim/state/node.ts';
 import type { EventId, MessageId } from '../../sim/state/types.ts';
@@ -7,11 +7,11 @@ import type { EventId, MessageId } from '../../sim/state/types.ts';
 /** The owner of a lifeline: a server's id, or the negative of a client's. */
 export type Party = number;
 
-export const nameOfParty = (party: Party, names?: ServerNames): string =>
-  party < 0 ? `C${-party}` : withServerNames(`S${party}`, names);
+export const nameOfParty = (party: Party, names: ServerNames = []): string =>
+  party < 0 ? `C${-party}` : serverNameOf(names, party);
 
-/** A part whose servers are ids, which become text only when it is drawn. */
-interface Named {
+/** Has the author's names, for the servers that are still ids. */
+export interface Named {
   readonly serverNames?: ServerNames | undefined;
 }
 
@@ -73,14 +73,21 @@ export interface Mark {
   readonly isConflict?: true;
 }
 
+/** The messages of a band that have arrived, between its hub and one other server. Each text names them, or is ''. */
+export interface Exchange {
+  readonly party: ServerId;
+  readonly fromHub: string;
+  readonly toHub: string;
+}
+
 /** A round of messages between one server and the others that have a mark in the row. */
 export interface Band {
   readonly kind: 'band';
   readonly label: string;
-  /** Names the hub's request, if that is the same for all participants. */
-  readonly request?: string;
   readonly hub: ServerId;
-  readonly direction: 'toHub' | 'fromHub' | 'none';
+  /** The direction of the messages that matter: votes go to the hub, and entries come from it. */
+  readonly direction: 'toHub' | 'fromHub';
+  readonly exchanges: readonly Exchange[];
 }
 
 /** One message. If it bends around other rows, it has one row for its departure and one for its arrival. */

@@ -5,7 +5,7 @@ import type { VoteDenialReason } from '../../raft/elections/reports.ts';
 import { messageName } from '../../sim/network/message-name.ts';
 import { DENIAL_TEXT, denialText } from '../../sim/steps/denial-text.ts';
 import { formatList, plural, pluralize, shortServerNames } from '../../sim/util/english.ts';
-import { commandName, entryRangeText } from '../core/names.ts';
+import { commandName, entryRangeText, dataText } from '../core/names.ts';
 import { plainText } from '../core/parts.ts';
 import { clausesOf, clientNameIn, isAction } from '../outcomes/wording.ts';
 import type { Clause } from './sentences.ts';
@@ -69,10 +69,11 @@ function sendingClauses(
   return [...send('a heartbeat', ofHeartbeat), ...send('entries', ofEntries)];
 }
 
-function entriesIn({ outcome, command, isAbridged }: NewsOf<'action'>): string | undefined {
+function entriesIn({ outcome, command, entryTerm, isAbridged }: NewsOf<'action'>): string | undefined {
   if (isAbridged) return outcome.what === 'deletesEntries' ? 'old entries' : 'new entries';
   if (command === undefined) return undefined;
-  return command === '' ? 'a no-op' : commandName(command);
+  if (command === '') return 'a no-op';
+  return entryTerm === undefined ? commandName(command) : `${commandName(command)} from term ${entryTerm}`;
 }
 
 /** Only a refusal needs its cause. */
@@ -135,22 +136,22 @@ function restartClauses({ server, term, lastIndex, missing }: NewsOf<'restart'>)
   ];
 }
 
+const ONLY_NEWEST_WAITS = 'because it keeps only the newest message on a link between steps';
+
 function lossClause({ state, count, messages }: NewsOf<'losses'>): Clause {
-  const adjective = ({ delayed: 'delayed ', replaced: 'earlier ', waiting: '', new: '' } as const)[state];
-  const isNamed = count <= (state === 'waiting' ? 1 : 2);
+  const adjective = ({ delayed: 'delayed ', replaced: 'earlier ', waiting: '', dropped: '', new: '' } as const)[state];
+  const isNamed = count <= (state === 'waiting' || state === 'dropped' ? 1 : 2);
   const names = messages.map((message) => messageName(message, adjective));
   const newMessages = messages[0]!.kind === 'clientAnswer' ? 'responses to clients' : 'messages';
   const subject =
     isNamed && new Set(names).size === count
       ? formatList(names, 'and')
       : `${count} ${state === 'new' ? newMessages : `${adjective || 'waiting '}messages`}`;
-  const cause =
-    state === 'replaced' ? `, because ${plural(count, 'a newer message replaces it', 'newer ones replace them')}` : '';
-  return {
-    subject,
-    predicate: `${plural(count, 'is', 'are')} lost${cause}`,
-    ...(state !== 'new' && { place: 'alone' }),
-  };
+  // Raft has no such rules, so these sentences name the simulator.
+  if (state === 'dropped') return { subject: 'the simulator', predicate: `drops ${subject}`, place: 'alone' };
+  if (state === 'replaced')
+    return { subject: 'the simulator', predicate: `drops ${subject}, ${ONLY_NEWEST_WAITS}`, place: 'alone' };
+  return { subject, predicate: `${plural(count, 'is', 'are')} lost`, ...(state !== 'new' && { place: 'alone' }) };
 }
 
 const WRITE_RESULTS = {
@@ -185,7 +186,7 @@ function readClause({ count, attempts, first, overlapsCommit }: NewsOf<'reads'>)
   const { key, value, from } = first;
   const result =
     value === null
-      ? `finds no value for ${key} at S${from}`
+      ? `finds no value for ${dataText(key)} at S${from}`
       : `${overlapsCommit ? 'gets' : 'reads'} ${key}=${value} from S${from}`;
   return { subject: overlapsCommit ? `${client}’s read, which began before that commit,` : client, predicate: result };
 }
