@@ -2,8 +2,6 @@
 import { type ServerNames, withServerNames } from '../formats/server-names.ts';
 import type { Terminal } from './terminal.ts';
 
-export { serverNamesOf } from '../grading/replay/input.ts';
-
 /** Don't give it a title, a path or a link. */
 export const namingTerminal = (terminal: Terminal, names: ServerNames | undefined): Terminal => ({
   ...terminal,

@@ -2,12 +2,11 @@
 import { isNotation } from '../../../formats/scenario/notation/detect.ts';
 import { locateFailure } from '../../../formats/scenario/notation/read.ts';
 import { withServerNames } from '../../../formats/server-names.ts';
-import { formatProblem, type ReplayInput } from '../../../grading/replay/input.ts';
+import { formatProblem, type ReplayInput, serverNamesOf } from '../../../grading/replay/input.ts';
 import type { PlayedInput } from '../../../grading/replay/playback.ts';
 import type { GradingFailure } from '../../../grading/run-assignment/prepared.ts';
 import { checkClientLinearizability, VERDICT_LABELS } from '../../client-report.ts';
 import { EXIT_CODES } from '../../exit-codes.ts';
-import { serverNamesOf } from '../../server-names.ts';
 import { stateHashText } from '../../summary.ts';
 import type { Terminal } from '../../terminal.ts';
 

@@ -9,7 +9,7 @@ import {
   judgeLogs,
 } from '../../../narration/safety/impossible-logs.ts';
 import type { ServerNames } from '../../../formats/server-names.ts';
-import type { ReplayInput } from '../../../grading/replay/input.ts';
+import { type ReplayInput, serverNamesOf } from '../../../grading/replay/input.ts';
 import { worldAfterLastUserAction } from '../../../model-checker/index.ts';
 import { MAX_SEARCH_SERVERS } from '../../../model-checker/limits.ts';
 import { buildRun } from '../../../model-checker/problems.ts';
@@ -20,7 +20,7 @@ import { chooseEnding } from '../../endings.ts';
 import { readSource } from '../../input.ts';
 import { UsageError, type ParsedArguments, readDuration, readNumber, readRules } from '../../options.ts';
 import { playInput } from '../../../grading/replay/playback.ts';
-import { namingTerminal, serverNamesOf } from '../../server-names.ts';
+import { namingTerminal } from '../../server-names.ts';
 import { logsError, readLogs } from '../../starting-logs.ts';
 import type { Terminal } from '../../terminal.ts';
 import { describeFailure } from '../check/run-result.ts';
