@@ -1,4 +1,7 @@
-/** Checks that apply to every board, so a new task or level is tested as soon as it is added. */
+/**
+ * Checks that apply to every board, so a new task or level is tested as soon as it is added.
+ * @module-tag slow
+ */
 import fc from 'fast-check';
 import { afterAll, describe, expect, test } from 'vitest';
 import { openBoard } from '../board/any-board.ts';

@@ -1,4 +1,7 @@
-/** Checks what "Invent Raft" says about its boards, its fixes and its searches. */
+/**
+ * Checks what "Invent Raft" says about its boards, its fixes and its searches.
+ * @module-tag slow
+ */
 import { describe, expect, test } from 'vitest';
 import type { MoveId } from '../../board/types.ts';
 import { scaledCaseCount } from '../../dev/testing/cases.ts';

@@ -1,4 +1,7 @@
-/** Tests that each result is about exactly the entry, term and servers that the query names. */
+/**
+ * Tests that each result is about exactly the entry, term and servers that the query names.
+ * @module-tag slow
+ */
 import { describe, expect, test } from 'vitest';
 import { scriptedHistory, type ScriptStep } from '../../history/testing/scripted-runs.ts';
 import { isStale } from '../../sim/clients/stale-reads.ts';

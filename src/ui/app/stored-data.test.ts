@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { runInNewContext } from 'node:vm';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { LEVELS } from '../../content/break-it/levels.ts';

@@ -51,7 +51,7 @@ test('JSON’s “isolate” still heals a cut between other servers, also when 
   expect(hashesOf(printStory(scenarioOf(json)))).toEqual(hashesOf(json));
 });
 
-test('“isolate” and “reconnect” change only their own server’s links', () => {
+test('“isolate” and “reconnect” change only their own server’s links', { tags: ['slow'] }, () => {
   const random = createRandomSource(1);
   const counts = { isolate: 0, reconnect: 0 };
   for (let i = 0; i < scaledCaseCount(25); i++) {

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { act, screen, within } from '@testing-library/react';
 import { describe, expect, test } from 'vitest';
 import { press } from '../../testing/input.ts';

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { fireEvent, screen } from '@testing-library/react';
 import { describe, expect, test } from 'vitest';
 import { type LogWindow, type State, useStore } from '../../store/index.ts';

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { screen } from '@testing-library/react';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { OPTION_HELP, SETTING_HELP } from '../../../narration/index.ts';
