@@ -30,6 +30,7 @@ const RUNS_PER_TEST = 10;
 const GOALS: Record<(typeof EXPECTATIONS)[number]['id'], unknown> = {
   log: { S1: '1', S2: '' },
   leader: 'S1',
+  hasLeader: true,
   currentLeader: 'S1',
   leaders: { 1: 'S1', 2: 'S2' },
   role: { S1: 'leader', S2: 'follower' },

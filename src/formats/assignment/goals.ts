@@ -125,6 +125,7 @@ const DESCRIPTIONS: Readonly<Record<ExpectationName, Describe<never>>> = {
   overwritten: (isOverwritten: boolean) => `${isOverwritten ? 'An' : 'No'} entry has been overwritten.`,
   overwrittenAfterMajority: (isOverwritten: boolean) =>
     `${isOverwritten ? 'An' : 'No'} entry that was stored on a majority has been overwritten.`,
+  hasLeader: (hasLeader: boolean) => `${hasLeader ? 'A' : 'No'} running server is a leader.`,
   splitVote: (isSplit: boolean) =>
     `The vote in the latest term is ${isSplit ? 'split: it has several candidates, and too few votes are left for any of them to win' : 'not split'}.`,
   store: forEachKey<Record<string, string>>((server, contents) => {

@@ -30,14 +30,30 @@ export const leader = defineExpectation({
     v.nullable(serverSchema('The leader')),
     v.description('The running leader with the highest term, even if it is deposed, or null if there is none.'),
   ),
-  check({ world }, expectedLeader) {
-    const leaders = world.nodes.filter(({ status, server }) => {
-      return status === 'up' && server.volatile.role.name === 'leader';
-    });
-    leaders.sort((a, b) => b.server.persistent.currentTerm - a.server.persistent.currentTerm);
-    return describeMismatch('Leader', expectedLeader ?? 'none', serverNameOrNone(leaders[0]?.id ?? NOBODY));
+  check: ({ world }, expectedLeader) =>
+    describeMismatch('Leader', expectedLeader ?? 'none', serverNameOrNone(runningLeadersOf(world)[0] ?? NOBODY)),
+});
+
+export const hasLeader = defineExpectation({
+  id: 'hasLeader',
+  schema: v.pipe(
+    booleanSchema('“hasLeader”'),
+    v.description('Whether any running server is a leader, even a deposed one.'),
+  ),
+  check({ world }, expected) {
+    const [first] = runningLeadersOf(world);
+    return expected === (first !== undefined)
+      ? ''
+      : describeMismatch('Leader', expected ? 'any server' : 'none', serverNameOrNone(first ?? NOBODY));
   },
 });
+
+/** The one with the highest term comes first. */
+const runningLeadersOf = ({ nodes }: World): readonly ServerId[] =>
+  nodes
+    .filter(({ status, server }) => status === 'up' && server.volatile.role.name === 'leader')
+    .sort((a, b) => b.server.persistent.currentTerm - a.server.persistent.currentTerm)
+    .map(({ id }) => id);
 
 export const currentLeader = defineExpectation({
   id: 'currentLeader',

@@ -21,6 +21,7 @@ const atTheEnd = (problem: string) => [`At the end: ${problem}`];
 const CASES: Record<ExpectationName, readonly [matching: unknown, mismatching: unknown, problem: string]> = {
   log: [{ S1: '1 1', S3: '' }, { S2: '1 1' }, 'S2’s log: expected “1 1”, got “1”.'],
   leader: ['S1', null, 'Leader: expected none, got S1.'],
+  hasLeader: [true, false, 'Leader: expected none, got S1.'],
   currentLeader: ['S1', 'S2', 'Current leader: expected S2, got S1.'],
   currentCommitIndex: [{ S1: 1, S2: 0 }, { S2: 1 }, 'S2’s commitIndex: expected 1, got 0.'],
   committedMembers: ['S1-S3', 'S1 S2', 'Committed voters: expected S1 S2, got S1 S2 S3.'],

@@ -6,6 +6,7 @@ import {
   committed,
   committedMembers,
   currentLeader,
+  hasLeader,
   leader,
   leaders,
   learners,
@@ -39,6 +40,7 @@ import { fires, rejects } from './rules.ts';
 export const EXPECTATIONS = [
   log,
   leader,
+  hasLeader,
   currentLeader,
   // The first leader of each term.
   leaders,

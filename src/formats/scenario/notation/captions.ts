@@ -21,12 +21,21 @@ export function isCaptionAmbiguous(
   return isOnlyServers || isAssignment || isAmount || changesMeaning(step, words, read);
 }
 
-const DENIAL = '(?:false|no|not|not yet|no longer|never|off|violated|broken|fails|0)';
-/** A sentence can start with such a word, as in "No entry is lost." or "No, it is only on A." */
-const DENIALS: readonly RegExp[] = [
-  new RegExp(String.raw`^${DENIAL}[.!]?\s*(?:$|[#(])`, 'i'),
-  new RegExp(String.raw`^${DENIAL}\s*(?:[,;–—]|- )`),
-];
+/** A caption with one of these words contradicts a check without any, but may agree with one that has such a word too. */
+const NEGATIVE_WORD =
+  /^(?:no|not|never|none|nothing|nobody|\w+n't|lacks?|lost|uncommitted|false|off|breaks|violate[sd]|broken|fails|0)$/;
+const LONGER_DENIAL = /^(?:not yet|not any ?more|no longer)$/;
+
+/** Whether the caption only says that the check is false. A sentence such as "No entry is lost." says more. */
+function isDenial(check: readonly Token[], caption: string): boolean {
+  const plain = caption.replaceAll(/["“”'‘’*_`]/g, '');
+  // "No, it is only on A." answers a question.
+  const [start = ''] = plain.split(/^\p{Ll}/u.test(plain) ? /[#(,;–—]| - / : /[#(]/);
+  const phrase = start.trim().replace(/[.!]$/, '').toLowerCase();
+  if (/(?:^|\bbe |\bis )false$/.test(phrase) || /^false\b/.test(plain)) return true;
+  if (check.some(({ word }) => NEGATIVE_WORD.test(word))) return false;
+  return NEGATIVE_WORD.test(phrase) || LONGER_DENIAL.test(phrase) || check.some(({ word }) => phrase === `not ${word}`);
+}
 
 /** Whether the caption was probably meant as part of its check, as in "check linearizable: false". */
 export function isCaptionPartOfCheck(
@@ -34,10 +43,9 @@ export function isCaptionPartOfCheck(
   caption: string,
   read: (tokens: readonly Token[]) => ParseResult<object>,
 ): boolean {
-  const { code } = splitCaption(caption);
+  const code = splitCaption(caption).code.replace(/^term\s*=?\s*(?=\d)/i, 'in term ');
   const words = code.length <= MAX_ARGUMENTS_LENGTH ? tokenize(code) : [];
-  const completions = words[0]?.word === 'term' ? [...tokenize('in'), ...words] : words;
-  return changesMeaning(check, completions, read) || DENIALS.some((denial) => denial.test(caption));
+  return changesMeaning(check, words, read) || isDenial(check, caption);
 }
 
 function changesMeaning(

@@ -16,6 +16,7 @@ const CAVEAT_FINDERS: Readonly<Partial<Record<ExpectationName, CaveatFinder>>> =
   breaks: onlyStricterViolation,
   leader: pausedLeader,
   currentLeader: pausedLeader,
+  hasLeader: (history, expected: boolean) => (expected ? undefined : pausedLeader(history, null)),
   notRole: pausedServer,
   isCommitted: ({ world }, expected: ByKey<boolean>) => otherCase(keysWith(expected, false), writesIn(world)),
   executed: ({ world }, expected: ByKey<number>) => otherCase(keysWith(expected, 0), writesIn(world)),
@@ -41,8 +42,10 @@ function uncheckedLinearizability(
   properties: readonly string[],
   { steps, expect }: Scenario,
 ): string | undefined {
-  const isChecked = [...steps.flatMap((step) => step.expect), ...expect].some(({ name }) => name === 'linearizable');
-  if (properties.length < CHECKS.length || isChecked || linearizable.check(history, false) !== '') return undefined;
+  const isAnnounced = [...steps.flatMap((step) => step.expect), ...expect].some(
+    ({ name, value }) => name === 'linearizable' && value === false,
+  );
+  if (properties.length < CHECKS.length || isAnnounced || linearizable.check(history, false) !== '') return undefined;
   return 'This check leaves out linearizability, and the client history is not linearizable. To check that too, add “check linearizable” or “check not linearizable”.';
 }
 

@@ -55,6 +55,8 @@ const CHECKS: readonly (readonly [string, StoryName, StoryName])[] = [
   ['B has not voted', 'candidate', 'leader'],
   ['A has 1 vote', 'candidate', 'leader'],
   ['no leader', 'crashed', 'leader'],
+  ['there is a leader', 'leader', 'crashed'],
+  ['hasLeader is false', 'candidate', 'deposed'],
   ['nobody is leader', 'candidate', 'leader'],
   ['leader in term 2 is B', 'deposed', 'leader'],
   ['x=1 is committed', 'committed', 'written'],
@@ -176,6 +178,13 @@ describe('the text after a check’s colon', () => {
     'x=1 is committed: not yet',
     'x=1 is not committed: false',
     'safe: no (two leaders)',
+    'linearizable: "false"',
+    'linearizable: **no**',
+    'linearizable: should be false',
+    'linearizable: false as expected',
+    'x=1 is committed: not committed',
+    'x=1 is committed: not anymore',
+    'A is leader: term=7',
     'A is leader: in term 7',
     'A is leader: term 7',
     'log of A is 1: 1',
@@ -191,6 +200,8 @@ describe('the text after a check’s colon', () => {
   test.each([
     ['x=1 is committed', 'No entry is lost.'],
     ['x=2 is not committed', 'No, A never had it.'],
+    ['x=2 is not committed', 'Not yet.'],
+    ['A is leader', 'False alarm.'],
     ['linearizable', 'true'],
     ['x is 1', 'x=1'],
     ['A has 3 votes', 'A, B and C'],
@@ -215,7 +226,8 @@ test('JSON’s empty lists have no line', () => {
 
 describe('an error’s examples', () => {
   test.each([
-    ['there is a leader', '“check A is leader”'],
+    ['there is some leader', '“check there is a leader”'],
+    ['B is missing entry 3', '“check A lacks x=1”'],
     ['history is linearisable', '“check linearizable”'],
     ['x=1 is not comitted', '“check entry 2 is not committed”'],
     ['B does not has x=1', '“check B lacks entry 2”'],
@@ -236,6 +248,7 @@ describe('a check that means less than it seems to', () => {
   test.each([
     [STORIES.staleRead, 'safe', /leaves out linearizability/, STORIES.read],
     [STORIES.staleRead, 'safe', /leaves out linearizability/, `${STORIES.staleRead}check not linearizable\n`],
+    [STORIES.staleRead.replace('isolate', 'check linearizable\nisolate'), 'safe', /leaves out/, STORIES.read],
     [STORIES.earlyCommit, 'breaks stateMachineSafety', /write “check breaks commitRule”/, STORIES.lostEntry],
     [STORIES.committed, 'X=1 is not committed', /about X=1.*Did you mean x=1\?/, `${STORIES.committed}write X=1\n`],
     [STORIES.committed, 'B lacks X=1', /Did you mean x=1\?/, LEADER],

@@ -35,6 +35,7 @@ const FIELDS: Readonly<Record<ExpectationName, readonly [slots: string, otherWor
   valueAt: ['each key value'],
   mismatches: ['each number'],
   leader: ['serverOrNone'],
+  hasLeader: ['boolean'],
   currentLeader: ['serverOrNone'],
   leaders: ['term serverOrNone'],
   members: ['configuration', 'voters|configuration|config'],
@@ -148,9 +149,10 @@ export const CHECK_PHRASES: readonly Phrase<Meaning>[] = [
   phrase(['votes'], 'check S1 has 2 votes', '{each} (has|have) {number} (votes|vote)'),
   phrase(
     ['leader'],
-    ['check S1 is leader', 'check no leader'],
+    ['check no leader', 'check there is a leader'],
     '([there is] no leader|nobody is leader) {serverOrNone=null}',
   ),
+  phrase(['hasLeader'], 'check there is a leader', 'there is a leader {boolean=true}'),
   phrase(
     ['leaders'],
     ['check leader of term 2 is S1', 'check leader of term 2 is none'],
@@ -211,15 +213,18 @@ export function readCheckLine(allTokens: readonly Token[], cast: Cast): ParseRes
   const match = matchPhrase(CHECK_PHRASES, tokens, () => slotOf);
   if (match.ok) return toChecks(match.phrase.meaning, match.values);
   const token = tokens[match.position];
-  const startsWithServer = slotOf('each').read(tokens, 0, {})[0]?.[1] === match.position;
+  const endOfServers = slotOf('each').read(tokens, 0, {})[0]?.[1] ?? NaN;
+  // Many checks continue with "is" or "has", so the examples of one of them would be arbitrary.
+  const endOfSubject = endOfServers + Number(/^(is|are|has|have)$/.test(tokens[endOfServers]?.word ?? ''));
   const isUnknownField =
-    token !== undefined && (startsWithServer || (match.position === 0 && /^\p{L}{3,}$/u.test(token.word)));
+    token !== undefined &&
+    (endOfSubject === match.position || (match.position === 0 && /^\p{L}{3,}$/u.test(token.word)));
   if (!isUnknownField && match.position > 0) return { ok: false, problem: explainMismatch(match, tokens, cast.names) };
   const cause = !isUnknownField && token && slotOf('each').explain!(token);
   if (cause) return { ok: false, problem: cause };
   const suggestion = token && closestMatch(token.text, FIELD_NAMES);
   const examples = withServerNames(
-    '“check S1 is leader”, “check x is 1”, “check entry 2 is committed” or “check FIELD of S1 is VALUE”',
+    '“check S1 is leader”, “check S1 has entry 2”, “check S1 lacks x=1”, “check x is 1”, “check entry 2 is committed” or “check FIELD of S1 is VALUE”',
     cast.names,
   );
   const start = token

@@ -26,6 +26,7 @@ test.each([
   ['elect A\nisolate B\nadd D\ncut from C to D\nreconnect B', 'CD'],
   ['elect A\npartition A and B from C\nadd D\nisolate B', 'AB AC BA BC BD CA CB CD DB DC'],
   ['elect A\nisolate B\nadd D\ncut from C to D\nisolate A', 'AB AC AD BA BC BD CA CB CD DA DB'],
+  ['elect A\nreplicate\nisolate A\nadd D as learner\nisolate B\nreconnect B', 'AB AC BA CA CD DC'],
 ])('%j leaves the cuts %j', (lines, cuts) => {
   expect(problemsOf(`servers: A B C\n${lines}`)).toEqual([]);
   expect(cutsOf(`servers: A B C\n${lines}`).join(' ')).toBe(cuts);
@@ -36,6 +37,7 @@ test('“reconnect” leaves a client cut off', () =>
 
 test.each([
   ['partition A and B from the rest\nisolate C\nreconnect C', /^4: It is unclear which side of the partition C joins/],
+  ['elect A\nisolate A\nadd F at A\nisolate B\nreconnect B', /^6: It is unclear which side/],
   ['isolate A\nreconnect B', /^3: B is not isolated/],
   ['cut between A and C\nisolate B\nisolate B', /^4: B is already isolated/],
 ])('%j is rejected', (lines, problem) =>

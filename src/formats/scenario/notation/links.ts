@@ -101,13 +101,17 @@ export const withIsolated = (links: Links, server: ServerId): Links => ({
   isolated: [...new Set([...links.isolated, server])],
 });
 
-/** Adds the servers after the first `oldCount`. */
-export function withNewServers(links: Links, oldCount: number, count: number): Links {
+/** Adds the servers after the first `oldCount`. Unless a line names an isolated `leader`, they don't join such a server. */
+export function withNewServers(links: Links, oldCount: number, count: number, leader: ServerId = 0): Links {
   if (links.cuts.length === 0 || count === oldCount) return links;
   const added = serversUpTo(count).slice(oldCount);
-  const newCuts = directionsAmong(serversUpTo(count)).filter(
-    (direction) => touches(direction, added) && touches(direction, links.isolated),
-  );
+  const newDirections = directionsAmong(serversUpTo(count)).filter((direction) => touches(direction, added));
+  if (links.isolated.includes(leader)) {
+    const newCuts = newDirections.filter((direction) => direction.some((end) => end <= oldCount && end !== leader));
+    const isolated = links.isolated.filter((server) => server !== leader);
+    return { ...links, cuts: [...links.cuts, ...newCuts], isolated, hasPartition: true };
+  }
+  const newCuts = newDirections.filter((direction) => touches(direction, links.isolated));
   return { ...links, cuts: [...links.cuts, ...newCuts], unplaced: [...links.unplaced, ...added] };
 }
 
@@ -128,12 +132,14 @@ export function reconnectionSteps(links: Links, server: ServerId, names: ServerN
   const peers = serversUpTo(names.length).filter((other) => other !== server && !stillIsolated.includes(other));
   const isCut = cutTester(links);
   const cutPeers = peers.filter((peer) => isCut(server, peer) || isCut(peer, server));
+  if (peers.length === 0) return 'All other servers are isolated too. To restore every link, write “heal”.';
   if (cutPeers.length === 0) return `${name} is not isolated. After a crash, write “restart ${name}”.`;
   if (links.hasPartition && sidesAmong(links, peers).length > 1)
     return `It is unclear which side of the partition ${name} joins. Give the new sides with “partition”, or write “heal” to end the partition.`;
   const hasOtherCuts = links.cuts.some((cut) => !touches(cut, [server, ...stillIsolated]));
-  if (!hasOtherCuts && stillIsolated.length > 0)
+  // A partition would cut a new server off from an isolated leader that has added it.
+  if (!hasOtherCuts && stillIsolated.length > 0 && links.unplaced.length === 0)
     return [{ name: 'partition', args: { sides: stillIsolated.map((other) => [other]) } }];
-  if (!hasOtherCuts && !links.hasOtherFaults) return [{ name: 'healAll', args: {} }];
+  if (!hasOtherCuts && stillIsolated.length === 0 && !links.hasOtherFaults) return [{ name: 'healAll', args: {} }];
   return cutPeers.map((peer) => ({ name: 'healLink', args: { a: server, b: peer } }));
 }

@@ -16,7 +16,7 @@ export function explainMismatch(
 ): string {
   const token = tokens[position];
   const examples = `“${phrase.example}”${phrase.opposite ? ` or “${phrase.opposite}”` : ''}`;
-  const form = `Write it like ${withServerNames(examples, names)}.`;
+  const form = `Write it like ${withServerNames(examples.replaceAll('S6', `S${names.length + 1}`), names)}.`;
   if (token === undefined) return `The line ends too early. ${form}`;
   const text = valueForErrorMessage(token.text);
   const suggestion = position === 0 && closestMatch(token.text, firstWords);

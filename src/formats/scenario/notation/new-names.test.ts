@@ -16,6 +16,9 @@ test.each([
   ['3', 'add fresh machine', 'machine'],
   ['A B C', 'add witness D', 'witness'],
   ['A B C', 'add D quickly', 'quickly'],
+  ['A B C', 'add D, immediately', 'immediately'],
+  ['A B C', 'add D, nonvoting', 'nonvoting'],
+  ['ann bob', 'add dave first', 'first'],
   ['A B C', 'add D and replicate', 'replicate'],
   ['A B C', 'add D, then wait', 'then'],
   ['A B C', 'A adds a member', 'a'],
@@ -39,6 +42,10 @@ test.each([
   ['A B', 'add dave erin', 'A B dave erin'],
   ['A B', 'add D, witness', 'A B D witness'],
   ['A B', 'change voters to A, B and witness', 'A B witness'],
+  ['A B', 'change voters to A B witness', 'A B witness'],
+  ['A B', 'add slow', 'A B slow'],
+  ['slow f1', '', 'slow f1'],
+  ['1 2 witness', '', '1 2 witness'],
   ['A B', 'change voters to A B Dave', 'A B Dave'],
   ['ann bob', 'change voters to ann bob cy', 'ann bob cy'],
   ['primary backup', 'add replica', 'primary backup replica'],
@@ -57,10 +64,16 @@ test.each([
   ['five replicas', '“servers: 5”'],
   ['3 (A, B, C)', '“servers: 3”'],
   ['A B C (3)', '“servers: 3”'],
+  ['3 east 2 west', '“servers: 3”'],
+  ['alice bob only', '“only” doesn’t look like'],
   ['peers A B C', '“peers” doesn’t look like'],
   ['A, B and C only', '“only” doesn’t look like'],
 ])('“servers: %s” is rejected', (servers, problem) =>
   expect(problemsOf(story(servers, 'run'))).toEqual([expect.stringContaining(problem)]),
+);
+
+test.each(['change voters to A-D', 'add D-E', 'add learners d-e'])('“%s” is not read as one server', (line) =>
+  expect(problemsOf(story('A B C', line))).toEqual([expect.stringMatching(/^2: .* is a range/)]),
 );
 
 test('an ending doesn’t have the servers that an earlier ending added', () => {

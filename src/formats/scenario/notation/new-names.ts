@@ -8,15 +8,20 @@ import type { Token } from './tokens.ts';
 import { INTEGER } from './value-slots.ts';
 
 const NOUNS: readonly string[] = [...SERVER_NOUNS, 'host', 'instance', 'machine'];
-const COMMON_WORDS: ReadonlySet<string> = new Set([
-  ...STEP_PHRASES.flatMap(({ patterns }) => patterns.flatMap(wordsOf)).filter(({ length }) => length > 1),
-  ...NOUNS.map((noun) => `${noun}s`),
-  ...'also another back both but except instead later more now or some then too total'.split(' '),
+/** These words don't name a server even among names such as alice and bob. */
+const NEVER_NAMES: readonly string[] = ['only', 'instead', 'too', ...NOUNS.map((noun) => `${noun}s`)];
+const FUNCTION_WORDS: ReadonlySet<string> = new Set([
+  ...NEVER_NAMES,
+  ...'also another back both but except first later more nonvoting now some then total'.split(' '),
 ]);
+const STEP_WORDS: ReadonlySet<string> = new Set(
+  STEP_PHRASES.flatMap(({ patterns }) => patterns.flatMap(wordsOf)).filter((word) => !NOUNS.includes(word)),
+);
 
 const isLetter = (text: string): boolean => /^\p{L}$/u.test(text);
 const isDigits = (text: string): boolean => /^\d+$/.test(text);
 const isWord = (text: string): boolean => /^\p{L}{2,}$/u.test(text);
+const isAdverb = (text: string): boolean => /^[a-z]{5,}ly$/.test(text);
 const isLowercaseWord = (text: string): boolean => /^\p{Ll}{2,}$/u.test(text);
 const numberOf = (text: string): number | undefined =>
   INTEGER.read([{ text, word: text.toLowerCase() }], 0, {})[0]?.[0] as number | undefined;
@@ -24,23 +29,28 @@ const isNumberWord = (text: string): boolean => isWord(text) && numberOf(text) !
 
 /** For `servers: …`. Returns '' unless the first or the last of the names seems to be the number of servers. */
 export function countProblem(names: ServerNames): string {
-  const [number, otherNumber] = names.filter((name) => numberOf(name) !== undefined);
-  if (number === undefined || otherNumber !== undefined || names.length === 1) return '';
-  const count = numberOf(number)!;
-  const isCount = count > 0 && (number === names[0] || count === names.length - 1);
-  return isCount ? `Give either the number of servers, as in “servers: ${count}”, or only their names.` : '';
+  const [first, second] = names.map(numberOf);
+  const last = numberOf(names.at(-1)!);
+  const endsWithCount = last === names.length - 1 && names.slice(0, -1).every((name) => numberOf(name) === undefined);
+  const count = endsWithCount ? last : second === undefined && names.length > 1 && first;
+  return count ? `Give either the number of servers, as in “servers: ${count}”, or only their names.` : '';
 }
 
 /** For `servers: …`. Returns '' if all of the names seem to be meant as names. */
 export function firstNamesProblem(names: ServerNames): string {
-  const stray = names.find((name) => COMMON_WORDS.has(name.toLowerCase()) && !NOUNS.includes(name));
-  return stray === undefined || names.every(isWord)
+  const isStray = (word: string): boolean =>
+    names.every(isWord) ? NEVER_NAMES.includes(word) : FUNCTION_WORDS.has(word);
+  const stray = names.find((name) => isStray(name.toLowerCase()));
+  return stray === undefined
     ? ''
     : `“${stray}” doesn’t look like a server’s name. Write only the names, as in “servers: A B C”.`;
 }
 
 /** For a step that adds the servers `added`. Returns '' if all of them seem to be meant as names. */
 export function newNamesProblem(tokens: readonly Token[], added: readonly string[], known: ServerNames): string {
+  const range = added.find((name) => /^(?:\p{Lu}-\p{Lu}|\p{Ll}-\p{Ll})$/u.test(name) && name[0]! < name[2]!);
+  if (range !== undefined) return `“${range}” is a range, which can’t include a new server.`;
+  const hasWordNames = known.some(isLowercaseWord);
   const isListed = (token: Token | undefined): token is Token =>
     token !== undefined && [...added, ...known].some((name) => nameKey(name) === nameKey(token.text));
   const stray = tokens.find(({ text, word, followsComma }, i) => {
@@ -51,10 +61,11 @@ export function newNamesProblem(tokens: readonly Token[], added: readonly string
     if (!added.includes(text)) return false;
     if (isNumberWord(text)) return !known.some(isNumberWord);
     if (isDigits(text)) return Number(text) <= known.length && !known.some(isDigits) && !isAfterNoun(tokens, i);
-    if (COMMON_WORDS.has(word) && !NOUNS.includes(word)) return true;
-    const neighbors = [previous, next].filter(isListed).map((neighbor) => neighbor.text);
-    if (NOUNS.includes(word) && neighbors.some((neighbor) => added.includes(neighbor))) return true;
-    return isLowercaseWord(text) && !known.some(isLowercaseWord) && !neighbors.every(isLowercaseWord);
+    if (FUNCTION_WORDS.has(word) || isAdverb(text)) return true;
+    if (STEP_WORDS.has(word) && isWord(text) && added.length > 1 && !hasWordNames) return true;
+    const newNeighbors = [previous, next].flatMap((neighbor) => added.filter((name) => name === neighbor?.text));
+    if (NOUNS.includes(word)) return newNeighbors.length > 0 || previous?.word === 'a';
+    return isLowercaseWord(text) && !hasWordNames && !newNeighbors.every(isLowercaseWord);
   });
   return stray === undefined ? '' : `“${valueForErrorMessage(stray.text)}” doesn’t look like a new server’s name.`;
 }

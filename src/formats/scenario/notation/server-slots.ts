@@ -58,18 +58,18 @@ function placeInSeries(name: string): readonly [series: string, place: number] |
   return [`${prefix} ${letter === letter.toLowerCase() ? 'a' : 'A'}`, letter.codePointAt(0)!];
 }
 
-/** n1-n4 has the servers whose names lie between its ends. Names that don't count up are in the story's own order. */
+/** n1-n4 has the servers whose names lie between its ends. If they don't count up, the story's own order decides. */
 function readRange(names: ServerNames, token: Token | undefined): readonly ServerId[] {
   const ends = (token?.word ? token.text : '').split(/[-–]|\.\./).map((end) => findName(names, end));
   if (ends.length !== 2 || ends.includes(0)) return [];
   const [first, last] = ends as [ServerId, ServerId];
   const ids = names.map((_, i) => i + 1);
   const [from, to] = ends.map((id) => placeInSeries(names[id - 1]!));
-  if (from === undefined || from[0] !== to?.[0]) return ids.filter((id) => id >= first && id <= last);
-  if (from[1] > to[1] && first > last) return [];
+  if (from === undefined || from[0] !== to?.[0] || from[1] > to[1])
+    return ids.filter((id) => id >= first && id <= last);
   return ids.filter((id) => {
     const [series, place = 0] = placeInSeries(names[id - 1]!) ?? [];
-    return series === from[0] && place >= Math.min(from[1], to[1]) && place <= Math.max(from[1], to[1]);
+    return series === from[0] && place >= from[1] && place <= to[1];
   });
 }
 

@@ -23,7 +23,9 @@ const MEANINGS = [
   ['elect B with everyone for term 4', 'elect server=S2 / currentTerm:S2:4'],
   ['elect B with C’s vote', 'elect server=S2 via=S3 / votedFor:S3:S2'],
   ['B is elected by votes of C and A', 'elect server=S2 via=S3,S1 / votedFor:S3:S2 / votedFor:S1:S2'],
-  ['B becomes the new leader with C', 'elect server=S2 via=S3'],
+  ['B becomes the new leader with C', 'elect server=S2 via=S3 / votedFor:S3:S2'],
+  ['B wins with votes from B and C', 'elect server=S2 via=S3 / votedFor:S2:S2 / votedFor:S3:S2'],
+  ['B wins with everyone', 'elect server=S2 / votedFor:S1:S2 / votedFor:S3:S2'],
   ['B wins term 2 with the vote of C', 'elect server=S2 via=S3 / currentTerm:S2:2 / votedFor:S3:S2'],
   ['ask C to vote for B in term 2', 'campaign server=S2 via=S3 attempts=1 / currentTerm:S2:2'],
   ['ask C to vote for B retrying if needed', 'campaign server=S2 via=S3'],
@@ -34,7 +36,7 @@ const MEANINGS = [
   ['time out B 3 times', 'timeout server=S2 / timeout server=S2 / timeout server=S2'],
   ['timeout B and C in term 1', 'timeout server=S2 / timeout server=S3 / currentTerm:S2:1 / currentTerm:S3:1'],
   ['B starts an election again', 'timeout server=S2'],
-  ['B becomes a candidate', 'timeout server=S2 / role:S2:candidate'],
+  ['B becomes a candidate', 'timeout server=S2 / notRole:S2:follower'],
   ['put y=2 through B from C2', 'write key=y value=2 target=S2 client=C2'],
   ['propose an entry on C', 'write target=S3'],
   ['write the next value of y', 'write key=y'],
@@ -155,14 +157,19 @@ test.each([
   [AHEAD, 'S1 appends x=7', 'S2 appends x=7', 'S2’s role'],
   [AHEAD, 'S2 proposes x=1', 'S2 appends x=1', 'S2’s role'],
   [`${AHEAD}transfer from S1 to S3 without delivering\n`, 'write x=7', 'S1 appends x=7', 'S1’s log doesn’t have x=7'],
-  ['options: preVote\n', 'S2 times out', 'S2 becomes a candidate', 'expected candidate, got preCandidate'],
+  [AHEAD, 'elect S3 with S2, S4 and S5', 'S3 is elected by S2, S4 and S5', 'S2’s votedFor'],
+  [`${AHEAD}crash S1\nisolate S5\n`, 'S2 wins with votes from everyone', 'S3 wins with votes from everyone', 'S2'],
+  [`${AHEAD}crash S1\nrestart S1\n`, 'elect S3 with everyone', 'S3 wins with votes from everyone', 'S1’s votedFor'],
+  [`${AHEAD}demote S5\nreplicate\nreplicate\n`, 'S2 becomes a candidate', 'S5 becomes a candidate', 'S5'],
 ])('a line that states a result checks it: case %#', (start, trueLine, falseLine, problem) => {
   expect(problemsOf(start + trueLine)).toEqual([]);
   expect(problemsOf(start + falseLine)[0]).toContain(problem);
 });
 
-test('the only server can become a candidate, although it wins immediately', () =>
-  expect(problemsOf('servers: 1\nS1 becomes a candidate')).toEqual([]));
+test.each(['servers: 1', 'preset: etcd'])(
+  'with “%s”, a server that becomes a candidate may be in another role',
+  (start) => expect(problemsOf(`${start}\nS1 becomes a candidate`)).toEqual([]),
+);
 
 test.each([
   ['servers: n1 n2 n4\nadd n3', 'n1-n4', 'S1 S2 S3 S4'],
@@ -172,6 +179,8 @@ test.each([
   ['servers: n2 n10 n1', 'n1..n2', 'S1 S3'],
   ['servers: A C B L', 'A-C', 'S1 S2 S3'],
   ['servers: a L b', 'a-b', 'S1 S3'],
+  ['servers: X Y Z A B', 'Y-A', 'S2 S3 S4'],
+  ['servers: L A B', 'L-B', 'S1 S2 S3'],
   ['servers: L a b', 'L-b', 'S1 S2 S3'],
   ['servers: zoe bob amy', 'zoe-amy', 'S1 S2 S3'],
 ])('with %j, the range %s is %s', (start, range, servers) => {

@@ -8,7 +8,9 @@ import { type Phrase, phrase } from './patterns.ts';
 
 const ALL = '(everyone|all [servers|followers|others]|others|followers)';
 const IN_TERM = '[(in|for|at|of) term {term}]';
-const WITH_VOTES = `[(with|via|by) ({via}|[(votes|vote) (from|of)] ({voters} ['s (votes|vote)]|${ALL}))]`;
+/** Only `elect A with B` just asks B. Every other form says that B has voted for A. */
+const VOTERS = `[(votes|vote) (from|of)] ({voters} ['s (votes|vote)]|${ALL} {result=unanimous})`;
+const WITH_VOTES = `[(with|via|by) ${VOTERS}]`;
 const REPEATED = '[again|twice {count=2}|{count} times]';
 const REQUEST = '[(at|to|on|through) {target}] [(by|from) {client}]';
 const CLIENT = '({client}|[a] client)';
@@ -35,7 +37,7 @@ export const STEP_PHRASES: readonly Phrase<string>[] = [
   phrase(
     'elect',
     'elect S1 with S2',
-    `elect {server} [[as] leader] ${WITH_VOTES} ${IN_TERM} [again]`,
+    `elect {server} [[as] leader] [(with|via) ({via}|${ALL})|(with|via|by) ${VOTERS}] ${IN_TERM} [again]`,
     `{server} (becomes [new] leader|(is|gets) (elected|reelected) [[as] leader]|wins [election]) ${WITH_VOTES} ${IN_TERM} [again]`,
     `{server} wins term {term} ${WITH_VOTES}`,
   ),
@@ -211,6 +213,11 @@ export const REJECTED_PHRASES: readonly Phrase<Rejection>[] = [
     '',
     '(isolate|disconnect) {servers}',
     '{servers} are (isolated|disconnected|partitioned)',
+  ),
+  phrase(
+    (listed) => `To cut only that link, write “cut between ${listed('server')} and ${listed('to')}”.`,
+    '',
+    '(isolate|disconnect) {server} from {to}',
   ),
   phrase(
     () => 'It is unclear whether this is a key or a value. Write both, as in “write x=1”.',

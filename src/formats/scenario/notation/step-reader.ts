@@ -7,7 +7,7 @@ import { plural } from '../../../sim/util/english.ts';
 import type { ParseResult } from '../../../sim/util/validation.ts';
 import { nameKey, type ServerNames, serverNameOf, serverNamesProblem } from '../../server-names.ts';
 import type { FileExpect } from '../file/types.ts';
-import { type Cast, castAfter } from './cast.ts';
+import { type Cast, castAfter, certainVotersOf } from './cast.ts';
 import { isolationSteps, type LineStep, reconnectionSteps, withIsolated } from './links.ts';
 import { explainMismatch } from './mismatch.ts';
 import { newNamesProblem } from './new-names.ts';
@@ -93,7 +93,7 @@ export function readStepLine(tokens: readonly Token[], cast: Cast): ParseResult<
       strayWordProblem(meaning, match.values, tokens, cast) || toStepLine(meaning, match.values, cast, isDoLine);
     return typeof line === 'string' ? { ok: false, problem: line } : { ok: true, ...line };
   }
-  const rejected = matchPhrase(REJECTED_PHRASES, tokens, () => stepSlots(cast)('isolate'));
+  const rejected = matchPhrase(REJECTED_PHRASES, tokens, () => stepSlots(cast)('transfer'));
   if (!rejected.ok) return { ok: false, problem: explainMismatch(match, tokens, cast.names, FIRST_WORDS) };
   const listed = (slot: string): string | undefined =>
     slot in rejected.values ? namesText(cast.names, [rejected.values[slot]].flat() as ServerId[]) : undefined;
@@ -103,6 +103,9 @@ export function readStepLine(tokens: readonly Token[], cast: Cast): ParseResult<
 function strayWordProblem(name: string, values: Values, tokens: readonly Token[], { names }: Cast): string {
   if (!['addServer', 'replaceServer', 'changeMembership'].includes(name)) return '';
   const listed = ['new', 'new*', 'voters', 'learners'].flatMap((slot) => values[slot]);
+  // "add B back" gets the advice for a server that exists, but the article in "add a replica" is not the server A.
+  const addsExisting = name === 'addServer' && listed.some((server) => typeof server === 'number');
+  if (addsExisting && !tokens.some(({ text }) => text === 'a')) return '';
   const problem = newNamesProblem(
     tokens,
     listed.filter((server) => typeof server === 'string'),
@@ -146,7 +149,9 @@ function toStepLine(name: string, values: Values, cast: Cast, isDoLine: boolean)
       argLists = argLists.flatMap((args) => (value as ServerId[]).map((id) => ({ ...args, [slot.slice(0, -1)]: id })));
     else if (members.length > 0 && Array.isArray(value))
       argLists[0]![slot] = value.map((server) => idOf(server, names, cast.names.length));
-    else for (const args of argLists) args[slot === 'voters' ? 'via' : slot] = value;
+    else if (slot === 'voters')
+      argLists[0]!['via'] = withoutCandidate(value as ServerId[], others['server'] as ServerId);
+    else for (const args of argLists) args[slot] = value;
   }
   const repeats = Array.isArray(added) ? added.length : (count as number);
   if (repeats < 1 || repeats * argLists.length > MAX_STEPS) return `A line must have from 1 to ${MAX_STEPS} steps.`;
@@ -170,15 +175,24 @@ function toStepLine(name: string, values: Values, cast: Cast, isDoLine: boolean)
   };
 }
 
+/** A line may count the candidate's own vote, which needs no message. An empty list would mean all voters. */
+function withoutCandidate(voters: readonly ServerId[], candidate: ServerId): readonly ServerId[] {
+  const others = voters.filter((voter) => voter !== candidate);
+  return others.length > 0 ? others : voters;
+}
+
 /** The checks of what a line says about the result of its step, whose arguments are `args`. */
-function statedResults({ term, result, voters = [] }: Values, args: Values, { names }: Cast): readonly FileExpect[] {
+function statedResults({ term, result, voters = [] }: Values, args: Values, cast: Cast): readonly FileExpect[] {
   const { server, target, key, value } = args;
   const subject = `S${(server ?? target) as ServerId}`;
   const checks: FileExpect[] = [];
   if (term !== undefined) checks.push({ currentTerm: { [subject]: term } });
-  for (const voter of voters as readonly ServerId[]) checks.push({ votedFor: { [`S${voter}`]: server } });
-  // The only server of a cluster wins its election immediately.
-  if (result === 'candidate' && names.length > 1) checks.push({ role: { [subject]: 'candidate' } });
+  for (const voter of result === 'unanimous'
+    ? certainVotersOf(cast, server as ServerId)
+    : (voters as readonly ServerId[]))
+    checks.push({ votedFor: { [`S${voter}`]: server } });
+  // With PreVote, the server is a pre-candidate first. A cluster's only server wins immediately.
+  if (result === 'candidate') checks.push({ notRole: { [subject]: 'follower' } });
   if (result === 'appended') checks.push({ role: { [subject]: 'leader' } });
   if (result === 'appended' && value !== undefined)
     checks.push({ hasEntry: { [subject]: { [`${key as string}=${value as string}`]: true } } });
