@@ -222,6 +222,16 @@ describe('the start', () => {
   );
 
   test.each([
+    ['A B C', 'C', 'replicate to B / replicate to B'],
+    ['A B C D', 'D', 'replicate to B and C / replicate to B and C'],
+    ['A B C D', 'C and D', 'replicate to B'],
+    ['A B C D E', 'C, D and E', 'replicate to B'],
+  ])('replicates twice only if a majority has the leader’s log: %s, without %s', (servers, behind, rounds) => {
+    const steps = printed(`start A as leader\nstart ${behind} with an empty log`, `servers: ${servers}\n`).split(' / ');
+    expect(steps.filter((step) => step.startsWith('replicate')).join(' / ')).toBe(rounds);
+  });
+
+  test.each([
     ['start A as leader in term 3 with log 1 2', /^2: .*“options: no noop”/],
     ['start A as leader in term 3\nstart B and C with log 1 2', /^2: A can’t win. B and C don’t vote for it/],
     ['start A as leader in term 3\nstart B with log 2 3', /^3: B has entries of term 3/],
