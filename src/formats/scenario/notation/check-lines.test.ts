@@ -227,6 +227,7 @@ test('JSON’s empty lists have no line', () => {
 describe('an error’s examples', () => {
   test.each([
     ['there is some leader', '“check there is a leader”'],
+    ['no property is violated', '“check safe”'],
     ['B is missing entry 3', '“check A lacks x=1”'],
     ['history is linearisable', '“check linearizable”'],
     ['x=1 is not comitted', '“check entry 2 is not committed”'],

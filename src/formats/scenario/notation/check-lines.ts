@@ -214,17 +214,19 @@ export function readCheckLine(allTokens: readonly Token[], cast: Cast): ParseRes
   if (match.ok) return toChecks(match.phrase.meaning, match.values);
   const token = tokens[match.position];
   const endOfServers = slotOf('each').read(tokens, 0, {})[0]?.[1] ?? NaN;
-  // Many checks continue with "is" or "has", so the examples of one of them would be arbitrary.
+  // Many checks start with "no" or continue with "is" or "has", so the examples of one of them would be arbitrary.
   const endOfSubject = endOfServers + Number(/^(is|are|has|have)$/.test(tokens[endOfServers]?.word ?? ''));
   const isUnknownField =
     token !== undefined &&
-    (endOfSubject === match.position || (match.position === 0 && /^\p{L}{3,}$/u.test(token.word)));
+    (endOfSubject === match.position ||
+      (match.position === 1 && tokens[0]!.word === 'no') ||
+      (match.position === 0 && /^\p{L}{3,}$/u.test(token.word)));
   if (!isUnknownField && match.position > 0) return { ok: false, problem: explainMismatch(match, tokens, cast.names) };
   const cause = !isUnknownField && token && slotOf('each').explain!(token);
   if (cause) return { ok: false, problem: cause };
   const suggestion = token && closestMatch(token.text, FIELD_NAMES);
   const examples = withServerNames(
-    '“check S1 is leader”, “check S1 has entry 2”, “check S1 lacks x=1”, “check x is 1”, “check entry 2 is committed” or “check FIELD of S1 is VALUE”',
+    '“check S1 is leader”, “check S1 has entry 2”, “check S1 lacks x=1”, “check x is 1”, “check entry 2 is committed”, “check no leader”, “check safe” or “check FIELD of S1 is VALUE”',
     cast.names,
   );
   const start = token

@@ -111,7 +111,7 @@ describe('a line that could be misread is rejected', () => {
     ['elct A', /Did you mean “elect”/],
     ['elect A with', /ends too early. Write it like “elect A with B”/],
     ['add C', /C exists already/],
-    ['add C back', /“promote C”/],
+    ['add C back as a learner', /“promote C”/],
     ['add a follower', /“add D”/],
     ['isolate C from A', /“cut between C and A”/],
     ['add C1', /is not understood|no server/],

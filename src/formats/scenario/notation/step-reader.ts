@@ -105,7 +105,8 @@ function strayWordProblem(name: string, values: Values, tokens: readonly Token[]
   const listed = ['new', 'new*', 'voters', 'learners'].flatMap((slot) => values[slot]);
   // "add B back" gets the advice for a server that exists, but the article in "add a replica" is not the server A.
   const addsExisting = name === 'addServer' && listed.some((server) => typeof server === 'number');
-  if (addsExisting && !tokens.some(({ text }) => text === 'a')) return '';
+  const hasArticle = tokens.some(({ text }, i) => text === 'a' && /^adds?$/.test(tokens[i - 1]?.word ?? ''));
+  if (addsExisting && !hasArticle) return '';
   const problem = newNamesProblem(
     tokens,
     listed.filter((server) => typeof server === 'string'),
