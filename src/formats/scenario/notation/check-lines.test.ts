@@ -217,6 +217,12 @@ test.each(['holds none', 'nothing holds', 'holds {}', 'fires none', 'rejects is 
   (check) => expect(problemsOf(`${ABC}check ${check}`)).toEqual([expect.stringMatching(/^2: .*would check nothing/)]),
 );
 
+test.each(['commitIndex of A is not 3', 'not safe', 'C does not have 3 votes', 'electionSafety is not violated'])(
+  '“check %s” is rejected without an example of its opposite',
+  (check) =>
+    expect(problemsOf(`${ABC}check ${check}`)).toEqual([expect.stringMatching(/^2: This check can’t be negated/)]),
+);
+
 test('JSON’s empty lists have no line', () => {
   const file = { raftarium: 1, title: 'T', cluster: { clock: 'steps' }, steps: [{ do: 'run' }] };
   const scenario = scenarioOf(JSON.stringify({ ...file, expect: { breaks: [], fires: [] } }));

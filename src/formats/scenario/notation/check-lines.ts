@@ -205,6 +205,9 @@ const FIXED_VALUES: Readonly<Record<string, unknown>> = {
   all: CHECKS.map(({ id }) => id),
 };
 const FILLERS: readonly string[] = ['that', 'still', 'now', 'also', 'both', 'yet'];
+const NEGATIONS: readonly string[] = ['not', 'do', 'does', 'did', "don't", "doesn't", "didn't"];
+const NEGATION_PROBLEM =
+  'This check can’t be negated. State what is true instead: give the actual value, or name a property after “check holds” or “check breaks”.';
 
 /** `allTokens` are the words after "check". */
 export function readCheckLine(allTokens: readonly Token[], cast: Cast): ParseResult<{ checks: readonly FileExpect[] }> {
@@ -212,6 +215,12 @@ export function readCheckLine(allTokens: readonly Token[], cast: Cast): ParseRes
   const slotOf = checkSlots(cast);
   const match = matchPhrase(CHECK_PHRASES, tokens, () => slotOf);
   if (match.ok) return toChecks(match.phrase.meaning, match.values);
+  const affirmedTokens = tokens.filter(({ word }) => !NEGATIONS.includes(word));
+  const isNegated = tokens.some(({ word }) => /^not$|n't$/.test(word));
+  const affirmed = isNegated && matchPhrase(CHECK_PHRASES, affirmedTokens, () => slotOf);
+  // The examples for an entry include its negation.
+  if (affirmed && affirmed.ok && !affirmed.phrase.meaning.includes('hasEntry'))
+    return { ok: false, problem: NEGATION_PROBLEM };
   const token = tokens[match.position];
   const endOfServers = slotOf('each').read(tokens, 0, {})[0]?.[1] ?? NaN;
   // Many checks start with "no" or continue with "is" or "has", so the examples of one of them would be arbitrary.
