@@ -122,11 +122,9 @@ export const writeSchema = lenientSchema(
 );
 export const normalizeWrite = (text: string): string => text.trim().replace(/ ?([=+]) ?/, '$1');
 
-/** Returns the entry's write as `writeSchema` has it, or undefined if the entry has none. */
-export const writeOf = ({ payload }: Entry): string | undefined =>
-  payload.kind === 'command' && ['set', 'delete', 'increment'].includes(payload.command.op as string)
-    ? normalizeWrite(clientCommandText(payload.command))
-    : undefined;
+/** Returns the entry's command, spaced as `writeSchema` has a write, or undefined if the entry has none. */
+export const commandTextOf = ({ payload }: Entry): string | undefined =>
+  payload.kind === 'command' ? normalizeWrite(clientCommandText(payload.command)) : undefined;
 
 export const executed = defineExpectation({
   id: 'executed',
@@ -157,7 +155,7 @@ export function executionsOf(write: string, log: readonly Entry[]): readonly Ent
   return log.filter((entry) => {
     machine = applyEntry(machine, entry);
     // `remark` is '' unless the command was a duplicate, its session had expired, or it read a key without a value.
-    return machine.remark === '' && writeOf(entry) === write;
+    return machine.remark === '' && commandTextOf(entry) === write;
   });
 }
 

@@ -5,7 +5,7 @@ import type { World } from '../../../sim/index.ts';
 import { commitsAt, highestCommittedIndex } from '../../../sim/state/commits.ts';
 import { applyEntry, EMPTY_STATE_MACHINE, type StateMachine } from '../../../sim/state/state-machine.ts';
 import { booleanSchema, recordSchema, textSchema } from '../values/schemas.ts';
-import { writeOf, writeSchema } from './clients.ts';
+import { commandTextOf, writeSchema } from './clients.ts';
 import { entriesWithCompacted } from './compacted-entries.ts';
 import { defineExpectation } from './define.ts';
 import { describeMismatch, entryName, INDEX_PATTERN, joinFailures, valueText } from './helpers.ts';
@@ -26,7 +26,7 @@ const entriesSchema = (id: string) =>
 function checkEntries(expected: Readonly<Record<string, boolean>>, entries: readonly Entry[], subject: string): string {
   const failures = Object.entries(expected).map(([name, isExpected]) => {
     const isFound = entries.some((entry) =>
-      INDEX_PATTERN.test(name) ? entry.index === Number(name) : writeOf(entry) === name,
+      INDEX_PATTERN.test(name) ? entry.index === Number(name) : commandTextOf(entry) === name,
     );
     return isFound === isExpected ? '' : `${subject} ${isFound ? 'has' : 'doesn’t have'} ${entryName(name)}.`;
   });

@@ -6,7 +6,7 @@ import type { RequestId } from '../../../raft/core/types.ts';
 import { type EventId, toArray } from '../../../sim/index.ts';
 import { allTerms, findCreatedEntry } from '../../../sim/state/ghost.ts';
 import { listSchema } from '../values/schemas.ts';
-import { executionsOf, writeOf, writeSchema } from './clients.ts';
+import { commandTextOf, executionsOf, writeSchema } from './clients.ts';
 import { defineExpectation } from './define.ts';
 import { describeMismatch, joinFailures } from './helpers.ts';
 
@@ -25,7 +25,8 @@ export const executedTwice = defineExpectation({
     const applied = ghostState === null ? [] : toArray(ghostState.firstApplications).map(({ entry }) => entry);
     const isRepeated = (write: string): boolean => shareOperation(history, executionsOf(write, applied));
     if (writes.length === 0) {
-      const repeated = [...new Set(applied.flatMap((entry) => writeOf(entry) ?? []))].filter(isRepeated);
+      const commands = new Set(applied.flatMap((entry) => commandTextOf(entry) ?? []));
+      const repeated = [...commands].filter((command) => v.is(writeSchema, command) && isRepeated(command));
       return describeMismatch('Writes that were executed twice', 'none', repeated.join(', ') || 'none');
     }
     return joinFailures(
