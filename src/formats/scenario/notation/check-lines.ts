@@ -10,7 +10,15 @@ import { closestMatch } from '../values/suggestions.ts';
 import type { Cast } from './cast.ts';
 import { checkSlots } from './check-slots.ts';
 import { explainMismatch } from './mismatch.ts';
-import { matchPhrase, type Phrase, phrase, printPattern, type Values } from './patterns.ts';
+import {
+  matchPhrase,
+  type Phrase,
+  phrase,
+  type PhraseMatch,
+  printPattern,
+  type SlotFinder,
+  type Values,
+} from './patterns.ts';
 import type { Token } from './tokens.ts';
 
 /** The slots of each expectation's keys and value, and the words for it besides its name. */
@@ -215,12 +223,23 @@ export function readCheckLine(allTokens: readonly Token[], cast: Cast): ParseRes
   const slotOf = checkSlots(cast);
   const match = matchPhrase(CHECK_PHRASES, tokens, () => slotOf);
   if (match.ok) return toChecks(match.phrase.meaning, match.values);
+  return { ok: false, problem: isNegatedCheck(tokens, slotOf) ? NEGATION_PROBLEM : explainCheck(match, tokens, cast) };
+}
+
+/** Whether the line only negates a check that has no negative form. */
+function isNegatedCheck(tokens: readonly Token[], slotOf: SlotFinder): boolean {
+  if (!tokens.some(({ word }) => /^not$|n't$/.test(word))) return false;
   const affirmedTokens = tokens.filter(({ word }) => !NEGATIONS.includes(word));
-  const isNegated = tokens.some(({ word }) => /^not$|n't$/.test(word));
-  const affirmed = isNegated && matchPhrase(CHECK_PHRASES, affirmedTokens, () => slotOf);
-  // The examples for an entry include its negation.
-  if (affirmed && affirmed.ok && !affirmed.phrase.meaning.includes('hasEntry'))
-    return { ok: false, problem: NEGATION_PROBLEM };
+  const affirmed = matchPhrase(CHECK_PHRASES, affirmedTokens, () => slotOf);
+  return affirmed.ok && !affirmed.phrase.meaning.includes('hasEntry');
+}
+
+function explainCheck(
+  match: Extract<PhraseMatch<Meaning>, { ok: false }>,
+  tokens: readonly Token[],
+  cast: Cast,
+): string {
+  const slotOf = checkSlots(cast);
   const token = tokens[match.position];
   const endOfServers = slotOf('each').read(tokens, 0, {})[0]?.[1] ?? NaN;
   // Many checks start with "no" or continue with "is" or "has", so the examples of one of them would be arbitrary.
@@ -230,9 +249,9 @@ export function readCheckLine(allTokens: readonly Token[], cast: Cast): ParseRes
     (endOfSubject === match.position ||
       (match.position === 1 && tokens[0]!.word === 'no') ||
       (match.position === 0 && /^\p{L}{3,}$/u.test(token.word)));
-  if (!isUnknownField && match.position > 0) return { ok: false, problem: explainMismatch(match, tokens, cast.names) };
+  if (!isUnknownField && match.position > 0) return explainMismatch(match, tokens, cast.names);
   const cause = !isUnknownField && token && slotOf('each').explain!(token);
-  if (cause) return { ok: false, problem: cause };
+  if (cause) return cause;
   const suggestion = token && closestMatch(token.text, FIELD_NAMES);
   const examples = withServerNames(
     '“check S1 is leader”, “check S1 has entry 2”, “check S1 lacks x=1”, “check x is 1”, “check entry 2 is committed”, “check no leader”, “check safe” or “check FIELD of S1 is VALUE”',
@@ -241,10 +260,7 @@ export function readCheckLine(allTokens: readonly Token[], cast: Cast): ParseRes
   const start = token
     ? `“${valueForErrorMessage(token.text)}” can’t be checked.${suggestion ? ` Did you mean “${suggestion}”?` : ''} `
     : '';
-  return {
-    ok: false,
-    problem: `${start}Write a line such as ${examples}. The fields are ${formatList(FIELD_NAMES, 'and')}.`,
-  };
+  return `${start}Write a line such as ${examples}. The fields are ${formatList(FIELD_NAMES, 'and')}.`;
 }
 
 /** These expectations are about the items that they list, so an empty list would check nothing. */

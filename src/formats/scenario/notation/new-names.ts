@@ -56,7 +56,7 @@ export function newNamesProblem(tokens: readonly Token[], added: readonly string
   const stray = tokens.find(({ text, word, followsComma }, i) => {
     const previous = followsComma ? undefined : tokens[i - 1];
     const next = tokens[i + 1]?.followsComma ? undefined : tokens[i + 1];
-    if (word === 'a' && /^adds?$/.test(previous?.word ?? ''))
+    if (word === 'a' && followsAdd(tokens, i) && !followsComma)
       return next !== undefined && !isLetter(next.text) && (isListed(next) || isNounBeforeName(tokens, i + 1));
     if (!added.includes(text)) return false;
     if (isNumberWord(text)) return !known.some(isNumberWord);
@@ -69,6 +69,9 @@ export function newNamesProblem(tokens: readonly Token[], added: readonly string
   });
   return stray === undefined ? '' : `“${valueForErrorMessage(stray.text)}” doesn’t look like a new server’s name.`;
 }
+
+export const followsAdd = (tokens: readonly Token[], position: number): boolean =>
+  /^adds?$/.test(tokens[position - 1]?.word ?? '');
 
 const isAfterNoun = (tokens: readonly Token[], position: number): boolean =>
   SERVER_NOUNS.some((noun) => [noun, `${noun}s`].includes(tokens[position - 1]?.word ?? ''));

@@ -10,7 +10,7 @@ import type { FileExpect } from '../file/types.ts';
 import { type Cast, castAfter, certainVotersOf } from './cast.ts';
 import { isolationSteps, type LineStep, reconnectionSteps, withIsolated } from './links.ts';
 import { explainMismatch } from './mismatch.ts';
-import { newNamesProblem } from './new-names.ts';
+import { followsAdd, newNamesProblem } from './new-names.ts';
 import { matchPhrase, type Phrase, phrase, type Slot, type SlotFinder, type Values } from './patterns.ts';
 import { namesText, serverListSlot, type ServerRef, serverSlot, type Sides, sidesSlot } from './server-slots.ts';
 import { OTHER_WORDS, REJECTED_PHRASES, STEP_PHRASES } from './step-phrases.ts';
@@ -93,6 +93,7 @@ export function readStepLine(tokens: readonly Token[], cast: Cast): ParseResult<
       strayWordProblem(meaning, match.values, tokens, cast) || toStepLine(meaning, match.values, cast, isDoLine);
     return typeof line === 'string' ? { ok: false, problem: line } : { ok: true, ...line };
   }
+  // The rejected phrases need single servers in the slots `server` and `to`, as a transfer has.
   const rejected = matchPhrase(REJECTED_PHRASES, tokens, () => stepSlots(cast)('transfer'));
   if (!rejected.ok) return { ok: false, problem: explainMismatch(match, tokens, cast.names, FIRST_WORDS) };
   const listed = (slot: string): string | undefined =>
@@ -105,7 +106,7 @@ function strayWordProblem(name: string, values: Values, tokens: readonly Token[]
   const listed = ['new', 'new*', 'voters', 'learners'].flatMap((slot) => values[slot]);
   // "add B back" gets the advice for a server that exists, but the article in "add a replica" is not the server A.
   const addsExisting = name === 'addServer' && listed.some((server) => typeof server === 'number');
-  const hasArticle = tokens.some(({ text }, i) => text === 'a' && /^adds?$/.test(tokens[i - 1]?.word ?? ''));
+  const hasArticle = tokens.some(({ text }, i) => text === 'a' && followsAdd(tokens, i));
   if (addsExisting && !hasArticle) return '';
   const problem = newNamesProblem(
     tokens,
