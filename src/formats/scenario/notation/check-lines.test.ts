@@ -235,6 +235,7 @@ test('JSON’s empty lists have no line', () => {
 describe('an error’s examples', () => {
   test.each([
     ['there is some leader', '“check there is a leader”'],
+    ['there is not a leader', '“check no leader”'],
     ['no property is violated', '“check safe”'],
     ['B is missing entry 3', '“check A lacks x=1”'],
     ['history is linearisable', '“check linearizable”'],

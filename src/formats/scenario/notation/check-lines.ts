@@ -231,7 +231,7 @@ function isNegatedCheck(tokens: readonly Token[], slotOf: SlotFinder): boolean {
   if (!tokens.some(({ word }) => /^not$|n't$/.test(word))) return false;
   const affirmedTokens = tokens.filter(({ word }) => !NEGATIONS.includes(word));
   const affirmed = matchPhrase(CHECK_PHRASES, affirmedTokens, () => slotOf);
-  return affirmed.ok && !affirmed.phrase.meaning.includes('hasEntry');
+  return affirmed.ok && !affirmed.phrase.meaning.some((name) => name === 'hasEntry' || name === 'hasLeader');
 }
 
 function explainCheck(
