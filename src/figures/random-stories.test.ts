@@ -26,7 +26,7 @@ interface Point {
 
 /** Points along the lines of messages. Their paths have only absolute commands. */
 function pointsOnMessages({ shapes }: Block): readonly Point[] {
-  const isMessage = (path: PlacedPath) => path.strokeWidth === 1.6 && path.stroke !== 'ink-2' && !path.d.includes('q');
+  const isMessage = (path: PlacedPath) => path.strokeWidth === 1.6 && path.stroke !== 'ink-2' && !/[a-z]/.test(path.d);
   return flatten(shapes).flatMap((shape) => {
     if (shape.kind !== 'path' || !isMessage(shape)) return [];
     let [x, y] = [0, 0];
@@ -70,17 +70,22 @@ function strayLabelsIn(story: Story, { body, xs }: SequenceFigure): readonly str
     const { top, bottom, y } = body.rows.get(i)!;
     const own = texts.filter((text) => text.top >= top && text.bottom <= bottom);
     const problems = marks.flatMap(({ party, notes, tags }) =>
-      [notes.map(([, text]) => text).join(', '), ...tags.map(([, text]) => text)].filter(Boolean).flatMap((whole) => {
-        const isNearest = ({ left, right }: (typeof own)[number]) => {
-          const distances = xs.map((x) => Math.max(0, left - x, x - right));
-          return distances.every(
-            (distance, n) => parties[n] === party || distance > distances[parties.indexOf(party)]!,
-          );
-        };
-        return own.some((text) => whole.startsWith(text.text) && isNearest(text))
-          ? []
-          : `“${whole}” is not at ${party}`;
-      }),
+      [
+        notes[0]?.[1].startsWith('loses') ? '' : notes.map(([, text]) => text).join(', '),
+        ...tags.map(([, text]) => text),
+      ]
+        .filter(Boolean)
+        .flatMap((whole) => {
+          const isNearest = ({ left, right }: (typeof own)[number]) => {
+            const distances = xs.map((x) => Math.max(0, left - x, x - right));
+            return distances.every(
+              (distance, n) => parties[n] === party || distance > distances[parties.indexOf(party)]!,
+            );
+          };
+          return own.some((text) => whole.startsWith(text.text) && isNearest(text))
+            ? []
+            : `“${whole}” is not at ${party}`;
+        }),
     );
     if (subject?.kind !== 'arrow' || subject.part === 'arrival') return problems;
     const lineXs = points.filter((point) => Math.abs(point.y - y) < 0.1).map(({ x }) => x);
@@ -103,16 +108,20 @@ function falseShapesIn({ sequence: { rows, parties } }: Story, drawn: DrawnSeque
     const arrow = subject?.kind === 'arrow' ? subject : null;
     const ends = arrow !== null && arrow.part !== 'departure';
     const isRight = arrow !== null && parties.indexOf(arrow.from) < parties.indexOf(arrow.to);
+    // A row with little room leaves out the entries that are only context.
+    const cellChoices = [true, false].map((hasContext) =>
+      marks
+        .flatMap(({ log }) => log?.cells.filter(({ index }) => hasContext || index >= log.firstNeeded) ?? [])
+        .map(({ look, term, label }) => (look === 'snapshot' || label === 'none' ? look : `${look} ${term}`)),
+    );
     const expected = {
       roles: marks.flatMap(({ party, state }) => {
         if (state === undefined) return [];
         const { status, role, term } = state;
         return `S${party} ${status === 'down' ? status : `${status === 'up' ? '' : 'paused '}${role} ${term}`}`;
       }),
-      cells: marks
-        .flatMap(({ log }) => log?.cells ?? [])
-        .map(({ look, term, text }) => `${look} ${look === 'snapshot' ? text : term}`),
-      rings: marks.flatMap(({ party, isConflict }) => (isConflict ? `S${party}` : [])),
+      cells: cellChoices.find((cells) => cells.join() === drawn.cells(i).join()),
+      ringCount: marks.filter(({ conflictIndex }) => conflictIndex !== undefined).length,
       lines: arrow?.part === 'whole' ? [arrow.isReply ? 'dashed' : 'solid'] : [],
       crossCount: ends && arrow.isLost ? 1 : 0,
       arrowheads: arrow && (ends && !arrow.isLost ? [`${isRight ? '→' : '←'} ${nameOfParty(arrow.to)}`] : []),
@@ -120,7 +129,7 @@ function falseShapesIn({ sequence: { rows, parties } }: Story, drawn: DrawnSeque
     const actual = {
       roles: drawn.roles(i),
       cells: drawn.cells(i),
-      rings: drawn.rings(i),
+      ringCount: drawn.rings(i).length,
       lines: drawn.lines(i),
       crossCount: drawn.crosses(i).length,
       arrowheads: arrow && drawn.arrowheads(i),

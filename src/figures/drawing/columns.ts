@@ -3,7 +3,9 @@ import { boundariesIn } from '../still/sides.ts';
 import type { Party, Sides } from '../still/types.ts';
 import { partitionText } from '../story/network.ts';
 import { type Arrow, nameOfParty, type Row, type Sequence } from '../story/types.ts';
-import { LIFELINE_REACH, type MarkStyle, type SizedMark, sizeMarks } from './marks.ts';
+import { linkCard } from './link-map.ts';
+import type { LogStyle } from './log-end.ts';
+import { LIFELINE_REACH, type SizedMark, sizeMarks } from './marks.ts';
 import { BOLD, compactWidth, textLine } from './text.ts';
 
 /** The way down of a message that bends, beside its receiver. */
@@ -65,8 +67,8 @@ export const arrowLabelWidth = (arrow: Arrow): number =>
     ...detailsOf(arrow).map((detail) => compactWidth(`${detail},`, 96)),
   );
 
-export function measureSequence({ parties, rows, serverNames }: Sequence, style: MarkStyle): Measurements {
-  const { minGap, bandGap, slant } = style.isNarrow ? NARROW_SPACING : USUAL_SPACING;
+export function measureSequence({ parties, rows, serverNames }: Sequence, style: LogStyle): Measurements {
+  const { minGap, slant } = style.isNarrow ? NARROW_SPACING : USUAL_SPACING;
   const marks = rows.map((row) => sizeMarks(row, style));
   const channels = channelsOf(rows, marks, parties, slant);
   let sides: Sides = [];
@@ -86,6 +88,35 @@ export function measureSequence({ parties, rows, serverNames }: Sequence, style:
     const nameRoom = ((nameWidths[i - 1] ?? 0) + (nameWidths[i] ?? 0)) / 2;
     return i === 0 || i === parties.length ? Math.max(18, nameRoom) : Math.max(minGap, nameRoom + NAME_GAP);
   });
+  return { rows: measured, gaps: widenedFor(measured, gaps, parties, style) };
+}
+
+/** Gives `style` to each row for which `width` still has room. The rows that a channel passes stay as they are. */
+export function withRoomierRows(
+  { rows, gaps }: Measurements,
+  parties: readonly Party[],
+  style: LogStyle,
+  width: number,
+): Measurements {
+  const roomier = rows.map((measured) => {
+    if (measured.channels.length > 0 || measured.row.marks.length === 0) return measured;
+    const candidate = { ...measured, marks: sizeMarks(measured.row, style) };
+    const needed = widenedFor([candidate], gaps, parties, style);
+    if (widthOfGaps(needed) > Math.max(width, widthOfGaps(gaps))) return measured;
+    gaps = needed;
+    return candidate;
+  });
+  return { rows: roomier, gaps };
+}
+
+function widenedFor(
+  measured: readonly MeasuredRow[],
+  least: readonly number[],
+  parties: readonly Party[],
+  { isNarrow }: LogStyle,
+): readonly number[] {
+  const { bandGap } = isNarrow ? NARROW_SPACING : USUAL_SPACING;
+  const gaps = [...least];
   const spans: (readonly [first: number, last: number, width: number])[] = [];
   for (const row of measured) {
     const [lefts, rights] = [-1, 1].map((side) => parties.map((party) => reachOf(row, party, side)));
@@ -100,7 +131,8 @@ export function measureSequence({ parties, rows, serverNames }: Sequence, style:
       gaps[i] = Math.max(gaps[i]!, shapes, a.all + b.all + (isEdge ? 0 : 7));
     });
     const span = labelSpanOf(row, parties);
-    if (span === null) continue;
+    if (span === null || (isNarrow && row.row.subject?.kind === 'band' && row.row.subject.direction === 'fromHub'))
+      continue;
     const [first, last, width] = span;
     spans.push([first, last, width + rights![first - 1]!.shapes + lefts![last]!.shapes + 2 * LABEL_INSET]);
   }
@@ -108,7 +140,7 @@ export function measureSequence({ parties, rows, serverNames }: Sequence, style:
     const spanned = gaps.slice(first, last + 1);
     gaps.splice(first, spanned.length, ...levelUp(spanned, width));
   }
-  return { rows: measured, gaps };
+  return gaps;
 }
 
 const NO_REACH = { shapes: 0, all: 0 };
@@ -117,8 +149,14 @@ const NO_REACH = { shapes: 0, all: 0 };
 function reachOf({ row: { subject }, marks, channels }: MeasuredRow, party: Party, side: number): typeof NO_REACH {
   const isLostHere = subject?.kind === 'arrow' && subject.isLost === true && subject.to === party;
   const { reach = LIFELINE_REACH, textReach = 0 } = marks.find(({ mark }) => mark.party === party) ?? {};
+  // An arrow that ends at a wide log must clearly pass the neighboring lifeline.
+  const isReceiver =
+    subject?.kind === 'arrow' &&
+    subject.to === party &&
+    Math.abs(Math.max(0, subject.from) - party) > 1 &&
+    reach > MIN_CHANNEL_DISTANCE + LANE_WIDTH;
   const shapes = Math.max(
-    reach,
+    reach + (isReceiver && side === Math.sign(subject.from - party) ? LOSS_ROOM : 0),
     ...channels.flatMap((channel) => (channel.arrow.to === party && channel.side === side ? channel.far + 4 : [])),
   );
   return {
@@ -148,10 +186,13 @@ function labelSpanOf(
     }
     case 'band': {
       const gap = gapToward(subject.hub, marks.find(({ party }) => party !== subject.hub)!.party);
-      return OPTIONAL_LABELS.includes(subject.label) ? null : [gap, gap, compactWidth(subject.label, 80) + 14];
+      return OPTIONAL_LABELS.includes(subject.label) || (subject.label === 'heartbeats' && marks.some(({ log }) => log))
+        ? null
+        : [gap, gap, compactWidth(subject.label, 80) + 14];
     }
-    case 'partition':
     case 'link':
+      return [channels.length > 0 ? parties.length - 1 : 1, parties.length - 1, linkCard(subject, 0).width];
+    case 'partition':
     case 'remark':
     case 'pause': {
       const text = subject.kind === 'partition' ? partitionText(parties, subject) : subject.text;

@@ -89,10 +89,10 @@ test('the legend names only what the figure draws', () => {
   const legendOf = (...steps: Parameters<typeof sourceOf>[0]) =>
     textsOf({ kind: 'sequence', story: storyOf(sourceOf(steps)) })
       .map(({ text }) => text)
-      .filter((text) => /ommitted|Candidate/.test(text));
+      .filter((text) => /committed|candidate/.test(text));
   expect([legendOf(elect(1)), legendOf(elect(1), WRITE), legendOf(elect(1), WRITE, replicate())]).toEqual([
     [],
-    ['Not committed'],
-    ['Committed'],
+    ['not committed'],
+    ['committed, known or not'],
   ]);
 });

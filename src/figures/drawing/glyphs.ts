@@ -1,18 +1,17 @@
 /** The marks that all figures share: roles, log entries, tags, arrows and partitions. */
 import type { ColorToken } from '../../design/colors.ts';
 import { ENTRY_PAINTS, type EntryState } from '../../design/entry-looks.ts';
-import { outlinePath, type RoleOutline } from '../../design/role-outlines.ts';
+import type { RoleOutline } from '../../design/role-outlines.ts';
 import { distinctTermColorSlot } from '../../design/term-colors.ts';
 import type { Term } from '../../raft/core/types.ts';
 import type { ServerLook } from '../still/types.ts';
-import type { Cell, Verdict } from '../story/types.ts';
+import type { Verdict } from '../story/types.ts';
 import {
   at,
   beside,
   type Block,
   type Box,
   boxAt,
-  grow,
   type Paint,
   path,
   pathData,
@@ -21,7 +20,7 @@ import {
   type Shape,
   stack,
 } from './shapes.ts';
-import { BOLD, paragraph, textLine } from './text.ts';
+import { BOLD, paragraph } from './text.ts';
 
 export interface TermColors {
   readonly fill: ColorToken;
@@ -65,28 +64,6 @@ export function roleLook(
   };
 }
 
-/** The shape is the role, and the number is the term. */
-export function roleGlyph(look: ServerLook, colors: TermColors, number = String(look.term)): Block {
-  const { status } = look;
-  const { outline, paint, textColor } = roleLook(look, colors);
-  const text = textLine(status === 'down' ? '' : number, { isBold: true, color: textColor });
-  const radius = Math.max(number === '' ? 7.5 : 9.5, text.width / 2 + 2.5);
-  const [width, height] = [
-    2 * radius * (outline === 'diamond' ? 1.36 : 1.05),
-    2 * radius * (outline === 'circle' ? 1.05 : 1.3),
-  ];
-  const shapes = [
-    path(outlinePath(outline, radius), paint),
-    status === 'down'
-      ? cross(0, 0, 0.68 * radius, 'danger')
-      : at(-text.width / 2, (outline === 'crown' ? 1 : 0) - text.height / 2, text),
-  ];
-  const glyph = { width, height, shapes: [at(width / 2, height / 2 + (outline === 'crown' ? 1 : 0), { shapes })] };
-  if (status !== 'paused') return glyph;
-  const bars = path(pathData`M${width + 2.5} ${height / 2 - 5}v10m4.5 0v-10`, { stroke: 'ink', strokeWidth: 2.2 });
-  return { width: width + 18, height, shapes: [at(9, 0, { shapes: [...glyph.shapes, bars] })] };
-}
-
 export function entryPaint(state: EntryState, { fill, line }: TermColors): Paint {
   const { fillOpacity, strokeWidth, dashes } = ENTRY_PAINTS[state];
   return {
@@ -95,27 +72,6 @@ export function entryPaint(state: EntryState, { fill, line }: TermColors): Paint
     ...(strokeWidth > 0 && { stroke: line, strokeWidth }),
     ...(dashes && { dashes: dashes.join(' ') }),
   };
-}
-
-export function cellLabel({ term, text, look }: Cell, isNamed: boolean, colors: TermColors): Block {
-  if (look === 'snapshot') return textLine(text);
-  const color = look === 'committed' ? colors.on : 'ink';
-  return beside([textLine(String(term), { isBold: true, color }), textLine(isNamed ? text : '', { color })], 4);
-}
-
-export function cellGlyph(
-  cell: Cell,
-  label: Block,
-  colors: TermColors,
-  width = Math.max(15, label.width + 9),
-  height = 19,
-): Block {
-  const box = boxAt(0, 0, { width, height });
-  const paint: Paint =
-    cell.look === 'snapshot' ? { fill: 'hair', stroke: 'ink-2', strokeWidth: 1.3 } : entryPaint(cell.look, colors);
-  // A lifeline must not show through a tint.
-  const backing = paint.fillOpacity ? [rectangle(box, 3, { fill: 'surface' })] : [];
-  return { width, height, shapes: [...backing, rectangle(box, 3, paint), centered(label, box)] };
 }
 
 const TAG_PADDING = 5;
@@ -129,9 +85,6 @@ export function tagGlyph(text: string, maxWidth = Infinity): Block {
     shapes: [rectangle(box, 3, { fill: 'hi', stroke: 'hi-line', strokeWidth: 0.9 }), centered(label, box)],
   };
 }
-
-export const RING_GAP = 3.5;
-export const ring = (box: Box): PathShape => rectangle(grow(box, RING_GAP), 6, { stroke: 'danger', strokeWidth: 2.2 });
 
 /** The tip is at (x, y). `direction` is 1 for right and -1 for left. */
 export const arrowhead = (x: number, y: number, direction: number, fill: ColorToken, size = 9): PathShape =>

@@ -4,7 +4,7 @@ import { NEW_SERVER } from '../story/types.ts';
 import { type Channel, channelX, type Columns, xOf, zigzagXs } from './columns.ts';
 import { type Coloring, HIGHLIGHT, messagePaint, zigzag } from './glyphs.ts';
 import { LIFELINE_REACH } from './marks.ts';
-import type { DrawnRow } from './row.ts';
+import { type DrawnRow, ZIGZAG_ROOM } from './row.ts';
 import { type Box, path, pathData, rectangle, type Shape } from './shapes.ts';
 
 /** The rows from `first` on that are shown, with the height of each one's line, between `top` and `bottom`. */
@@ -13,6 +13,8 @@ export interface Window {
   readonly rows: readonly DrawnRow[];
   readonly first: number;
   readonly ys: readonly number[];
+  /** Where text interrupts everything that runs down. */
+  readonly breaks: readonly Pick<Box, 'top' | 'bottom'>[];
   readonly top: number;
   readonly bottom: number;
 }
@@ -24,9 +26,10 @@ const yOf = ({ first, ys, top, bottom }: Window, row: number, offset = 0): numbe
   row < first ? top : row - first < ys.length ? ys[row - first]! + offset : bottom;
 
 function labelsIn(window: Window): readonly Box[] {
-  return window.ys.flatMap((y, i) =>
+  const labels = window.ys.flatMap((y, i) =>
     window.rows[window.first + i]!.labels.map((box) => ({ ...box, top: box.top + y, bottom: box.bottom + y })),
   );
+  return [...labels, ...window.breaks.map((span) => ({ ...span, left: -Infinity, right: Infinity }))];
 }
 
 /** Returns a function that removes the labels at `x` from a stretch. */
@@ -124,8 +127,8 @@ function drawPartitions(window: Window, labels: readonly Box[]): readonly Shape[
   return changes.flatMap(({ drawn, i }, n) => {
     const next = changes[n + 1];
     const stretch: Stretch = [
-      yOf(window, i, drawn.bottom - 2),
-      next ? yOf(window, next.i, next.drawn.top + 2) : window.bottom,
+      yOf(window, i, drawn.bottom - 2 - ZIGZAG_ROOM),
+      next ? yOf(window, next.i, next.drawn.top + 2 + ZIGZAG_ROOM) : window.bottom,
     ];
     return zigzagXs(window.columns, drawn.sides).flatMap((x) =>
       interrupter(labels, x)(stretch).map(([from, to]) => zigzag(x, from, to - from, true)),
@@ -158,14 +161,20 @@ function wayOf(window: Window, channel: Channel): string {
   ];
   const corner = Math.min(CORNER, (bottom - top) / 2);
   const lean = ((bottomX - topX) * corner) / (bottom - top);
+  const xAt = (y: number): number => topX + ((bottomX - topX) * (y - top)) / (bottom - top);
+  const jumps = window.breaks
+    .filter((span) => top < span.top && span.bottom <= bottom)
+    .map((span) => pathData`L${xAt(span.top)} ${span.top}M${xAt(span.bottom)} ${span.bottom}`)
+    .join('');
   const start =
     departure < first
       ? pathData`M${topX} ${top}`
       : pathData`M${xOf(columns, arrow.from) - side * LIFELINE_REACH} ${top}H${topX + side * corner}Q${topX} ${top} ${topX + lean} ${top + corner}`;
-  if (arrival >= first + ys.length) return start + pathData`L${bottomX} ${bottom}`;
+  if (arrival >= first + ys.length) return start + jumps + pathData`L${bottomX} ${bottom}`;
   const endX = rows[arrival]!.arrowEnd;
   return (
     start +
+    jumps +
     pathData`L${bottomX - lean} ${bottom - corner}Q${bottomX} ${bottom} ${bottomX - side * Math.min(corner, Math.abs(endX - bottomX))} ${bottom}H${endX}`
   );
 }

@@ -1,16 +1,16 @@
 /** Two sequence figures side by side, with the same columns and the same heights of sections. */
 import type { RulePair } from '../story/types.ts';
-import { measureSequence, widthOfGaps } from './columns.ts';
-import { legendBlock } from './frame.ts';
+
+import { legendBlock } from './sequence-legend.ts';
 import { coloringOf, verdictBlock } from './glyphs.ts';
-import type { Naming } from './marks.ts';
+
 import {
   drawBody,
   drawNames,
   type HeadedBlock,
   heightOfRows,
-  legendOfSequences,
-  markStylesFor,
+  logStylesOf,
+  measureToFit,
   PHONE_WIDTH,
   planSequence,
 } from './sequence.ts';
@@ -24,14 +24,13 @@ export function drawRulePair({ halves, firstDifference, colorTerms }: RulePair, 
   // On a phone, the second figure goes below the first.
   const isStacked = width < PHONE_WIDTH;
   const room = isStacked ? width : (width - GUTTER) / 2;
-  const namings: readonly Naming[] = isStacked ? ['all', 'leader', 'none'] : ['all', 'leader'];
-  const candidates = markStylesFor(width, coloring, namings).map((style) => {
-    const measurements = halves.map(({ sequence }) => measureSequence(sequence, style));
-    return { measurements, gaps: measurements[0]!.gaps.map((gap, i) => Math.max(gap, measurements[1]!.gaps[i]!)) };
-  });
-  const { measurements, gaps } =
-    candidates.find((candidate) => widthOfGaps(candidate.gaps) <= room) ?? candidates.at(-1)!;
-  const plans = halves.map(({ sequence }, i) => planSequence(sequence, { ...measurements[i]!, gaps }, room, coloring));
+  const styles = logStylesOf(coloring).filter(({ isNarrow }) => isStacked || !isNarrow);
+  const measurements = measureToFit(
+    halves.map(({ sequence }) => sequence),
+    room,
+    styles,
+  );
+  const plans = halves.map(({ sequence }, i) => planSequence(sequence, measurements[i]!, room, coloring));
   const halfWidth = plans[0]!.columns.width;
   const fullWidth = isStacked ? halfWidth : 2 * halfWidth + GUTTER;
   const heightOf = (section: number): number =>
@@ -73,7 +72,7 @@ export function drawRulePair({ halves, firstDifference, colorTerms }: RulePair, 
         GUTTER,
       )
     : { width: fullWidth, height, shapes };
-  const legend = legendOfSequences(halves.map(({ sequence }) => sequence));
+  const legend = { coloring, rows: halves.flatMap(({ sequence }) => sequence.rows) };
   const heads = plans.map((plan, i) => stack([titles[i]!, drawNames(plan)], 8));
   const headers = (isStacked ? heads : [beside(heads, GUTTER)]).map((block, i) => {
     const top = i * (columns[0]!.height + GUTTER);

@@ -94,7 +94,10 @@ export function drawPanels(story: Story, layout: PanelLayout, preferredWidth: nu
     };
   });
   const legend = legendOfItems(
-    [...legendItems(stills, stillLayout), textLine('A bold number is a term. Arcs are the last messages.', MUTED)],
+    [
+      ...legendItems(stills, stillLayout),
+      textLine('A number in a shape is a term. Arcs are the last messages.', MUTED),
+    ],
     width,
   );
   const figure = stack([...rows, legend], ROW_GAP);

@@ -1,7 +1,7 @@
 /** Draws one row of a sequence figure. Its shapes reserve their room first, and each label then takes a free place. */
-import type { Party } from '../still/types.ts';
+import type { Party, Sides } from '../still/types.ts';
 import { partitionText } from '../story/network.ts';
-import type { Arrow, Band, LinkChange } from '../story/types.ts';
+import type { Arrow, Band, LinkChange, Mark } from '../story/types.ts';
 import {
   arrowLabelWidth,
   channelX,
@@ -13,8 +13,10 @@ import {
   xOf,
   zigzagXs,
 } from './columns.ts';
-import { arrowhead, cross, messagePaint, ring, tagGlyph, zigzag } from './glyphs.ts';
-import { LIFELINE_REACH, type SizedMark } from './marks.ts';
+import { arrowhead, cross, messagePaint, tagGlyph } from './glyphs.ts';
+import { linkCard } from './link-map.ts';
+
+import { LIFELINE_REACH, RING_REACH, type SizedMark } from './marks.ts';
 import { createRowSpace, type Place, type RowSpace } from './row-space.ts';
 import {
   at,
@@ -29,6 +31,7 @@ import {
   type Shape,
   stack,
 } from './shapes.ts';
+import { markShapes } from './still/log-marks.ts';
 import { BOLD, compactWidth, MUTED, paragraph, textLine, type TextStyle } from './text.ts';
 
 export interface DrawnRow extends MeasuredRow {
@@ -48,6 +51,8 @@ export interface DrawnRow extends MeasuredRow {
 
 const ROW_PADDING = 4.5;
 const BAND_PADDING = 4;
+/** A partition's line is recognizable even if a caption comes right after its start or before its end. */
+export const ZIGZAG_ROOM = 9;
 
 export function drawRow(measured: MeasuredRow, columns: Columns): DrawnRow {
   const { row, marks } = measured;
@@ -63,14 +68,12 @@ export function drawRow(measured: MeasuredRow, columns: Columns): DrawnRow {
     );
   function reachOf(party: Party): number {
     const own = marks.find(({ mark }) => mark.party === party);
-    return own?.mark.state && own.isStateOnLine && !own.mark.isConflict
-      ? own.state.width / 2
-      : (own?.reach ?? LIFELINE_REACH);
+    return own?.mark.state && own.isStateOnLine && !own.isRinged ? own.state.width / 2 : (own?.reach ?? LIFELINE_REACH);
   }
   let arrowEnd = 0;
   switch (subject?.kind) {
     case 'band':
-      background.push(drawBand(space, subject, boxes, columns));
+      background.push(drawBand(space, subject, row.marks, boxes, columns, reachOf));
       break;
     case 'arrow':
       arrowEnd = drawArrow(space, subject, measured, columns, reachOf);
@@ -93,10 +96,11 @@ export function drawRow(measured: MeasuredRow, columns: Columns): DrawnRow {
   }
   for (const sized of marks) annotate(space, sized, boxes.get(sized.mark.party)!, measured, columns);
   const { top, bottom } = space.extent();
+  const zigzagRoom = (sides: Sides): number => (subject?.kind === 'partition' && sides.length > 0 ? ZIGZAG_ROOM : 0);
   return {
     ...measured,
-    top: top - ROW_PADDING,
-    bottom: bottom + ROW_PADDING,
+    top: top - ROW_PADDING - zigzagRoom(measured.previousSides),
+    bottom: bottom + ROW_PADDING + zigzagRoom(measured.sides),
     background,
     shapes: space.shapes,
     labels: space.labels,
@@ -107,14 +111,14 @@ export function drawRow(measured: MeasuredRow, columns: Columns): DrawnRow {
 
 function drawMark(
   space: RowSpace,
-  { mark, state, log, isStateOnLine }: SizedMark,
+  { mark, state, log, cellHeight, isStateOnLine, isRinged }: SizedMark,
   x: number,
   isInBand: boolean,
   stateYs: Map<Party, number>,
 ): Box {
   const block = stack([state, log], 2, 'middle');
 
-  const top = isStateOnLine ? -state.height / 2 : log.height / 2 - block.height;
+  const top = isStateOnLine ? -state.height / 2 : cellHeight / 2 - block.height;
   const box =
     block.height > 0
       ? boxAt(x - block.width / 2, top, block)
@@ -123,35 +127,49 @@ function drawMark(
   if (block.height === 0 && isInBand)
     space.shapes.push(rectangle(grow(box, 1, -3.5), 4.5, { fill: 'ink-2', stroke: 'surface', strokeWidth: 1 }));
   space.shapes.push(at(box.left, box.top, block));
-  if (log.height > 0) space.labels.push(boxAt(x - log.width / 2, box.bottom - log.height, log));
-  if (mark.isConflict) space.shapes.push(ring(box));
-  const outer = mark.isConflict ? grow(box, 4.5) : box;
+  if (log.height > 0) space.labels.push(grow(boxAt(x - log.width / 2, box.bottom - log.height, log), 0, 2.5));
+  if (isRinged) space.shapes.push(...markShapes('violation', grow(box, 1)));
+  const outer = isRinged ? grow(box, RING_REACH) : mark.conflictIndex ? grow(box, 0, 3) : box;
   space.occupy(outer);
   return outer;
 }
 
 /**
  * The arrowheads of one link in a band. `beyond` has the servers on its far side from the hub, the nearest first. Votes
- * point to the candidate, but a request whose reply hasn't arrived points to its voter. Entries point to the outermost
+ * point to the candidate, but a request that brings no vote points to its voter. Entries point to the outermost
  * followers, and a band of only replies points to the leader.
  */
 function arrowheadsOf(
   { direction, exchanges }: Band,
+  marks: readonly Mark[],
   beyond: readonly Party[],
 ): { readonly inward: boolean; readonly outward: boolean } {
-  const own = beyond.map((party) => exchanges.find((exchange) => exchange.party === party));
-  if (direction === 'toHub') return { inward: own.some((exchange) => exchange?.toHub), outward: !own[0]?.toHub };
+  const votes = beyond.map(
+    (party) =>
+      exchanges.some((exchange) => exchange.party === party && exchange.toHub !== '') &&
+      !marks.some((mark) => mark.party === party && mark.notes.some(([topic]) => topic === 'denial')),
+  );
+  if (direction === 'toHub') return { inward: votes.includes(true), outward: !votes[0] };
   const hasOnlyReplies = exchanges.every(({ fromHub }) => fromHub === '');
   return { inward: hasOnlyReplies, outward: !hasOnlyReplies && beyond.length === 1 };
 }
 
-function drawBand(space: RowSpace, band: Band, boxes: ReadonlyMap<Party, Box>, columns: Columns): Shape {
+function drawBand(
+  space: RowSpace,
+  band: Band,
+  marks: readonly Mark[],
+  boxes: ReadonlyMap<Party, Box>,
+  columns: Columns,
+  reachOf: (party: Party) => number,
+): Shape {
   const { hub, label } = band;
   const parties = columns.parties.filter((party) => boxes.has(party));
   const hubPosition = parties.indexOf(hub);
-  const links = parties
-    .slice(1)
-    .map((party, i) => ({ i, left: boxes.get(parties[i]!)!.right + 3, right: boxes.get(party)!.left - 3 }));
+  const links = parties.slice(1).map((party, i) => ({
+    i,
+    left: xOf(columns, parties[i]!) + reachOf(parties[i]!) + 3,
+    right: xOf(columns, party) - reachOf(party) - 3,
+  }));
   const nearHub = links.toSorted((a, b) => Math.abs(a.i + 0.4 - hubPosition) - Math.abs(b.i + 0.4 - hubPosition));
   const [place] = [textLine(label, MUTED), paragraph(label, compactWidth(label, 80), MUTED, 'middle')].flatMap(
     (block) =>
@@ -173,6 +191,7 @@ function drawBand(space: RowSpace, band: Band, boxes: ReadonlyMap<Party, Box>, c
     const isLeftOfHub = i < hubPosition;
     const { inward, outward } = arrowheadsOf(
       band,
+      marks,
       isLeftOfHub ? parties.slice(0, i + 1).toReversed() : parties.slice(i + 1),
     );
     const pointsAtHub = inward && (i === hubPosition || i + 1 === hubPosition);
@@ -259,43 +278,27 @@ function arrowLabelPlace(space: RowSpace, arrow: Arrow, near: number, far: numbe
       .filter(([a, b]) => b - a >= arrowLabelWidth(arrow));
     return (alignment === 'start' ? stretches : stretches.toReversed()).map(placeIn);
   });
-  const places = [...between!, ...across!];
+  // Beyond the next lifeline, a client's request could be taken for that one's message.
+  const places = arrow.from < 0 ? [...between!.filter(({ x }) => x === left), ...across!] : [...between!, ...across!];
   return places.find((place) => space.isFree(place, () => true)) ?? places[0] ?? placeIn([left, right]);
 }
 
-function drawLink(space: RowSpace, { from, to, isOneWay, isCut, text }: LinkChange, columns: Columns): void {
-  const direction = Math.sign(xOf(columns, to) - xOf(columns, from));
-  const [start, end] = [xOf(columns, from) + direction * 6, xOf(columns, to) - direction * 6];
-  const middle = (xOf(columns, to) + columns.xs[columns.parties.indexOf(to) - direction]!) / 2;
-  // The arrows of a cut link end at the cut.
-  const ways = isCut
-    ? [
-        [start, middle - direction * 7],
-        [end, middle + direction * 7],
-      ]
-    : [
-        [start, end],
-        [end, start],
-      ];
-  for (const [tail, tip] of ways.slice(0, isOneWay ? 1 : 2))
-    space.shapes.push(
-      path(pathData`M${tail!} 0H${tip!}`, { stroke: 'ink-2', strokeWidth: 1 }),
-      arrowhead(tip!, 0, Math.sign(tip! - tail!), 'ink-2', 7),
-    );
-  if (isCut) space.shapes.push(zigzag(middle, -9, 18, true));
-  space.occupy({ left: Math.min(start, end), right: Math.max(start, end), top: -9, bottom: 9 });
-  putRemark(space, columns, text, BOLD, [middle], -9);
+/** The card goes in the middle of the servers, as far as the channels allow. */
+function drawLink(space: RowSpace, change: LinkChange, columns: Columns): void {
+  const [left, right] = space
+    .stretches(0, columns.width, 0, false)
+    .reduce((a, b) => (a[1] - a[0] > b[1] - b[0] ? a : b));
+  const block = linkCard(change, right - left);
+  const center = (columns.xs[columns.parties.findIndex((party) => party > 0)]! + columns.xs.at(-1)!) / 2;
+  space.put({
+    block,
+    x: Math.max(left, Math.min(center - block.width / 2, right - block.width)),
+    y: -block.height / 2,
+  });
 }
 
-/** Centers text on the first of `xs`, or else on the figure, as far as the channels allow. It ends at `bottom`, if given. */
-function putRemark(
-  space: RowSpace,
-  columns: Columns,
-  text: string,
-  style: TextStyle,
-  xs: readonly number[],
-  bottom?: number,
-): void {
+/** Centers text on the first of `xs`, or else on the figure, as far as the channels allow. */
+function putRemark(space: RowSpace, columns: Columns, text: string, style: TextStyle, xs: readonly number[]): void {
   const center = xs[0] ?? (columns.xs[0]! + columns.xs.at(-1)!) / 2;
   const placesIn = (avoidsLines: boolean, minWidth: number): readonly Place[] =>
     space
@@ -306,7 +309,7 @@ function putRemark(
         return {
           block,
           x: Math.max(left, Math.min(center - block.width / 2, right - block.width)),
-          y: (bottom ?? block.height / 2) - block.height,
+          y: -block.height / 2,
         };
       })
       .sort((a, b) => Math.abs(a.x + a.block.width / 2 - center) - Math.abs(b.x + b.block.width / 2 - center));
@@ -317,7 +320,7 @@ function putRemark(
 /** A note goes beside its mark or under it. Tags go under it. */
 function annotate(
   space: RowSpace,
-  { mark, textReach }: SizedMark,
+  { mark, note: text, loss, textReach }: SizedMark,
   box: Box,
   { row, marks }: MeasuredRow,
   columns: Columns,
@@ -344,7 +347,7 @@ function annotate(
     }
     space.put({ block: blocks.at(-1)!, x: left(blocks.at(-1)!), y: bottom });
   }
-  const text = mark.notes.map(([, note]) => note).join(', ');
+
   if (text !== '') {
     const inward = x < columns.width / 2 ? 1 : -1;
     const places = [inward, -inward].flatMap((side) =>
@@ -363,6 +366,7 @@ function annotate(
     if (place) space.put(place);
     else putUnder((width) => paragraph(text, width, {}, 'middle'));
   }
+  if (loss.height > 0) putUnder(() => loss);
   for (const [, tag] of mark.tags) putUnder((width) => tagGlyph(tag, width));
 }
 

@@ -32,8 +32,8 @@ const TWO_LEADERS = [
 describe('a band', () => {
   test('points to a candidate only once a vote has arrived', () => {
     const { arrowheads } = draw(findLibraryScenario('split-vote')!.text);
-    // In the first two bands, the replies are still in flight.
-    expect([2, 3, 4].map(arrowheads)).toEqual([['→ S2'], ['→ S4'], ['← S1']]);
+    // In the first two bands, the replies are still in flight. In the third, S4 denies its vote.
+    expect([2, 3, 4].map(arrowheads)).toEqual([['→ S2'], ['→ S4'], ['← S1', '→ S4']]);
   });
 
   test.each([
@@ -88,13 +88,25 @@ test('a message that never arrives names its receiver and its holdup, and one th
 });
 
 test.each([
-  [['cut from S1 to S2'], ['→ S2'], ['S1|S2']],
-  [['cut from S3 to S2'], ['← S2'], ['S2|S3']],
-  [['cut between S1 and S2'], ['→ S2', '← S1'], ['S1|S2']],
-  [['cut between S1 and S2', 'heal from S2 to S1'], ['← S1'], []],
-])('a link after %j has the arrowheads %j and the zigzags %j', (steps, heads, cuts) => {
-  const { arrowheads, zigzags, body, last } = draw('servers: 3', ...steps);
-  expect([arrowheads(last), zigzags(body.rows.get(last)!.y)]).toEqual([heads, cuts]);
+  [['cut from S1 to S2'], ['S1 S2'], ['S2']],
+  [['cut from S3 to S2'], ['S3 S2'], ['S2']],
+  [['cut between S1 and S3'], ['S1 S3'], []],
+  [['cut between S1 and S2: Cut.', 'heal from S2 to S1'], ['S1 S2'], ['S2']],
+  [['cut between S1 and S2: Cut.', 'heal'], [], []],
+])('the map after %j has the cut links %j and arrowheads at %j', (steps, cuts, heads) => {
+  const { texts, body, last } = draw('servers: 3', ...steps);
+  const names = texts(last).filter(({ text }) => /^S\d$/.test(text));
+  const nameNear = (x: number, y: number) =>
+    names.toSorted((a, b) => Math.hypot(a.x + 7 - x, a.y - y) - Math.hypot(b.x + 7 - x, b.y - y))[0]!.text;
+  const paths = flatten(body.shapes).flatMap((shape) =>
+    shape.kind === 'path' && shape.y > body.rows.get(last)!.top ? shape : [],
+  );
+  const endsOf = ({ d, x, y }: (typeof paths)[number]) =>
+    Array.from(d.matchAll(/[ML](-?[\d.]+) (-?[\d.]+)/g), ([, dx, dy]) => nameNear(x + Number(dx), y + Number(dy))).join(
+      ' ',
+    );
+  expect(paths.filter(({ stroke, dashes }) => stroke === 'danger' && dashes).map(endsOf)).toEqual(cuts);
+  expect(paths.filter(({ fill }) => fill === 'danger').map(endsOf)).toEqual(heads);
 });
 
 test('a partition’s zigzag runs between its sides until it heals', () => {
@@ -109,9 +121,15 @@ test('a client’s bar lasts from its request to the response, and a new server�
   expect(ends.map((y) => lifeline(4, y).join())).toEqual(['', '', 'thin']);
 });
 
-test('a log has its left-out entries, its terms and its newest commands, or says that it is empty', () => {
-  const { texts, last } = draw(...LED, 'write 4 entries: Four.', 'write', 'crash S1', 'restart S1 losing everything');
-  expect(wordsOf(texts(2))).toBe('1–2 1 1 1 x=5 appends');
+test('a log has its left-out entries, its indexes, terms and commands, or says that it is empty', () => {
+  const { texts, last } = draw(
+    ...LED,
+    'write 4 entries: Four.',
+    'write: Five.',
+    'crash S1',
+    'restart S1 losing everything',
+  );
+  expect(wordsOf(texts(2))).toBe('… 4 1 x=4 5 1 x=5 appends (b) Five.');
   expect(wordsOf(texts(last))).toContain('empty log');
 });
 
@@ -161,23 +179,21 @@ test('only the warning, the violation and the wrong response are red', () => {
 });
 
 test.each([
-  [['elect S1'], 'Leader Follower Round of messages Not committed'],
-  [['time out S1'], 'Candidate'],
-  [['options: preVote', 'time out S1'], 'Pre-candidate'],
-  [['servers: 1', 'elect S1', 'snapshot S1'], 'Leader Committed Snapshot of these entries'],
-  [['start S1 in term 1 with log 1', 'crash S1'], 'Follower Starting entry, may be committed'],
+  [['elect S1: Wins.'], 'leader follower round of messages'],
+  [['time out S1'], 'candidate'],
+  [['options: preVote', 'time out S1'], 'pre-candidate'],
+  [['servers: 1', 'elect S1', 'snapshot S1'], 'leader committed'],
+  [['start S1 in term 1 with log 1', 'crash S1'], 'follower commitment unknown'],
   [
     ['elect S1', 'write 4 entries', 'replicate: Done.'],
-    'Leader Follower Round of messages Committed 1–2: entries that are not drawn',
+    'leader follower round of messages committed, known or not commitIndex (what the server knows) … earlier entries',
   ],
   [
-    ['elect S1', 'replicate', 'remove S2', 'replicate'],
-    'Leader Follower Round of messages Committed + adds a voter, − removes a server',
+    ['start S1 as leader', 'cut between S1 and S2', 'write: One.'],
+    'leader follower committed not committed no-op cut link',
   ],
 ])('the legend after %j is “%s”', (lines, legend) =>
-  expect(wordsOf(textsIn(draw(...lines).footer.shapes)).replace('(a) Done. ', '')).toBe(
-    `${legend} Bold numbers are terms`,
-  ),
+  expect(wordsOf(textsIn(draw(...lines).footer.shapes)).split(' Number inside')[0]).toBe(legend),
 );
 
 test('a rule pair has the run without the rule on the left, and tints the first section that differs', () => {
@@ -195,7 +211,7 @@ test('a rule pair has the run without the rule on the left, and tints the first 
   const [, top, , bottom] =
     tint.kind === 'path' ? tint.d.match(/-?[\d.]+/g)!.map((value) => tint.y + Number(value)) : [];
   const tinted = wordsOf(texts.filter((text) => text.top > top! && text.bottom < bottom!));
-  expect(tinted).toMatch(/^crashes .*forgets.* crashes .*restarts/);
+  expect(tinted).toMatch(/^1 crashes .*forgets.* crashes .*restarts/);
   expect(tinted).not.toMatch(/times out|Vote granted/);
 });
 

@@ -1,19 +1,21 @@
-/** A whole sequence figure, with its captions in the right margin or, if that leaves too little room, below it. */
+/** A whole sequence figure, with its captions in the right margin or, if that leaves too little room, below their sections. */
 import { partsOf, type Section, sectionsOf, type SequencePart, type Story } from '../story/types.ts';
-import { type Measurements, widthOfGaps } from './columns.ts';
-import { legendBlock } from './frame.ts';
-import { type Coloring, coloringOf, VERDICT_INDENT, verdictBlock } from './glyphs.ts';
-import type { Naming } from './marks.ts';
+import { widthOfGaps } from './columns.ts';
+import { coloringOf, VERDICT_INDENT, verdictBlock } from './glyphs.ts';
+
+import { legendBlock } from './sequence-legend.ts';
 import {
   drawBody,
   drawNames,
   type Header,
-  legendOfSequences,
+  heightOfRows,
+  logStylesOf,
   measureToFit,
   PHONE_WIDTH,
   planSequence,
   SECTION_PADDING,
   type SequenceBody,
+  type SequencePlan,
   type Span,
 } from './sequence.ts';
 import { at, beside, type Block, BREAK_PAINT, EMPTY_BLOCK, hairline, stack, widened, widest } from './shapes.ts';
@@ -26,7 +28,7 @@ export interface SequenceFigure {
   readonly body: SequenceBody;
   /** Their places count from the top of `names`. */
   readonly headers: readonly Header[];
-  /** The captions that are not in the margin, and the legend. */
+  /** The legend. */
   readonly footer: Block;
 }
 
@@ -35,6 +37,9 @@ const CAPTION_GAP = 10;
 const MIN_WIDTH_FOR_MARGIN = 520;
 /** The margin widens to keep a typical caption within this many lines. */
 const CAPTION_LINES = 3;
+/** The names of the lifelines are repeated after this height, and at the end of a figure that is higher. */
+const NAMES_INTERVAL = 800;
+const CAPTION_PADDING = 5;
 
 export const labelWidthOf = (sections: readonly Section[]): number =>
   Math.max(VERDICT_INDENT, widest(sections.map(({ label }) => textLine(label, BOLD))) + 5);
@@ -45,18 +50,6 @@ function captionBlock({ label, caption, violation }: Section, labelWidth: number
       ? EMPTY_BLOCK
       : beside([widened(textLine(label, BOLD), labelWidth), paragraph(caption, width - labelWidth)], 0, 'start');
   return stack([text, violation ? verdictBlock(violation, width) : EMPTY_BLOCK], 4);
-}
-
-/** Gives all parts the same lifelines. */
-function measureParts(
-  parts: readonly SequencePart[],
-  width: number,
-  coloring: Coloring,
-  namings: readonly Naming[],
-): readonly Measurements[] {
-  const each = parts.map(({ sequence }) => measureToFit(sequence, width, coloring, namings));
-  const gaps = each[0]!.gaps.map((_, i) => Math.max(...each.map((measurements) => measurements.gaps[i]!)));
-  return each.map(({ rows }) => ({ rows, gaps }));
 }
 
 /** The lifelines end above it, and start again below it. */
@@ -74,54 +67,32 @@ export function drawSequenceFigure(
   width: number,
 ): SequenceFigure {
   const parts = partsOf(story);
+  const sequences = parts.map(({ sequence }) => sequence);
   const sections = parts.flatMap(sectionsOf);
-  const [coloring, labelWidth] = [coloringOf(story.colorTerms), labelWidthOf(sections)];
+  const coloring = coloringOf(story.colorTerms);
+  const styles = logStylesOf(coloring);
+  const labelWidth = labelWidthOf(sections);
   const hasText = sections.some(({ caption, violation }) => caption !== '' || violation);
   const roomBesideMargin = width - MIN_CAPTION_WIDTH - CAPTION_GAP;
   const compact =
-    hasText && width >= MIN_WIDTH_FOR_MARGIN
-      ? measureParts(parts, roomBesideMargin, coloring, ['all', 'leader'])
-      : null;
+    hasText && width >= MIN_WIDTH_FOR_MARGIN ? measureToFit(sequences, roomBesideMargin, styles.slice(0, 1)) : null;
   const hasMargin = compact !== null && widthOfGaps(compact[0]!.gaps) <= roomBesideMargin;
-  const indent = hasText && !hasMargin ? labelWidth : 0;
   const marginWidth = hasMargin
     ? marginWidthOf(sections, labelWidth, width - CAPTION_GAP - widthOfGaps(compact[0]!.gaps))
     : 0;
-  const room = width - indent - (hasMargin ? marginWidth + CAPTION_GAP : 0);
-  const plans = (hasMargin ? compact : measureParts(parts, room, coloring, ['all', 'leader', 'none'])).map(
-    (measurements, i) => planSequence(parts[i]!.sequence, measurements, room, coloring),
+  const room = width - (hasMargin ? marginWidth + CAPTION_GAP : 0);
+  const plans = (hasMargin ? compact : measureToFit(sequences, room, styles)).map((measurements, i) =>
+    planSequence(parts[i]!.sequence, measurements, room, coloring),
   );
   const { columns } = plans[0]!;
   const fullWidth = width - room + columns.width;
+  const names = widened(drawNames(plans[0]!), fullWidth);
   // On a phone, the captions stay readable even if the lifelines scroll sideways.
-  const listWidth = width < PHONE_WIDTH ? width : fullWidth;
-  const captionOf = (section: Section): Block => captionBlock(section, labelWidth, hasMargin ? marginWidth : listWidth);
-  const bodies = parts.map(({ sequence, first, end }, part): SequenceBody => {
-    const captions = sequence.sections.map(captionOf);
-    const rowsBefore = (section: number): number => sequence.rows.filter((row) => row.section < section).length;
-    const body = drawBody(plans[part]!, (i) => (hasMargin ? captions[i]!.height : 16) + 2 * SECTION_PADDING + 6, {
-      sections: [first, end - 1],
-      rows: [rowsBefore(first), rowsBefore(end)],
-    });
-    const lastRowYs = new Map(Array.from(body.rows, ([i, { y }]) => [sequence.rows[i]!.section, y]));
-    const sideShapes = Array.from(body.sections, ([i, span]) =>
-      hasMargin
-        ? at(fullWidth - marginWidth, captionY(span, captions[i]!, lastRowYs.get(i)), captions[i]!)
-        : at(0, span.top + SECTION_PADDING + 3, textLine(sequence.sections[i]!.label, BOLD)),
-    );
-    const hairlines = [...body.sections.values()].slice(1).map(({ top }) => hairline(0, top, fullWidth, top));
-    return { ...body, width: fullWidth, shapes: [...hairlines, at(indent, 0, body), ...sideShapes] };
+  const captionWidth = hasMargin ? marginWidth : width < PHONE_WIDTH ? width : fullWidth;
+  const bodies = parts.map((part, i) => {
+    const captions = part.sequence.sections.map((section) => captionBlock(section, labelWidth, captionWidth));
+    return drawPart(part, plans[i]!, captions, names, hasMargin ? fullWidth - marginWidth : null);
   });
-  const list =
-    hasMargin || !hasText
-      ? EMPTY_BLOCK
-      : stack([...new Map(sections.map((section) => [section.label, section])).values()].map(captionOf), 4);
-  const listBlock =
-    list.height === 0
-      ? list
-      : { ...list, height: list.height + 8, shapes: [hairline(0, 0, fullWidth, 0), at(0, 8, list)] };
-  const lifelineNames = drawNames(plans[0]!);
-  const names = { width: fullWidth, height: lifelineNames.height, shapes: [at(indent, 0, lifelineNames)] };
   const blocks = parts.flatMap(({ heading }, i) => [heading ? endingHeading(heading, names) : EMPTY_BLOCK, bodies[i]!]);
   let y = 0;
   const headers = parts.map(({ heading }, i): Header => {
@@ -131,10 +102,54 @@ export function drawSequenceFigure(
   return {
     headers,
     names: parts[0]!.heading ? EMPTY_BLOCK : names,
-    xs: columns.xs.map((x) => indent + x),
+    xs: columns.xs,
     body: story.fork ? { ...bodies[0]!, ...stack(blocks) } : bodies[0]!,
-    footer: stack([listBlock, legendBlock(legendOfSequences(parts.map(({ sequence }) => sequence)), fullWidth)], 8),
+    footer: legendBlock({ coloring, rows: parts.flatMap(({ sequence }) => sequence.rows) }, fullWidth),
   };
+}
+
+/** `marginX` is where the captions start, or null if they go below their sections. */
+function drawPart(
+  { sequence, first, end }: SequencePart,
+  plan: SequencePlan,
+  captions: readonly Block[],
+  names: Block,
+  marginX: number | null,
+): SequenceBody {
+  const { width } = names;
+  const rowsBefore = (section: number): number => sequence.rows.filter((row) => row.section < section).length;
+  const rowCount = rowsBefore(end);
+  let namesY = 0;
+  function footerOf(section: number, y: number): Block {
+    const isLast = section === end - 1;
+    const repeatsNames = isLast
+      ? y > NAMES_INTERVAL
+      : y - namesY > NAMES_INTERVAL &&
+        heightOfRows(plan.rows.slice(rowsBefore(section + 1), rowCount)) > NAMES_INTERVAL / 2;
+    if (repeatsNames) namesY = y;
+    const caption = marginX === null ? captions[section]! : EMPTY_BLOCK;
+    const padded = {
+      width,
+      height: caption.height && caption.height + 2 * CAPTION_PADDING,
+      shapes: [at(0, CAPTION_PADDING, caption)],
+    };
+    return stack([repeatsNames ? { ...names, height: names.height + 2 } : EMPTY_BLOCK, padded]);
+  }
+  const body = drawBody(
+    plan,
+    (i) => (marginX === null ? 0 : captions[i]!.height) + 2 * SECTION_PADDING + 6,
+    { sections: [first, end - 1], rows: [rowsBefore(first), rowCount] },
+    footerOf,
+  );
+  const lastRowYs = new Map(Array.from(body.rows, ([i, { y }]) => [sequence.rows[i]!.section, y]));
+  const margin =
+    marginX === null
+      ? []
+      : Array.from(body.sections, ([i, span]) =>
+          at(marginX, captionY(span, captions[i]!, lastRowYs.get(i)), captions[i]!),
+        );
+  const hairlines = [...body.sections.values()].slice(1).map(({ top }) => hairline(0, top, width, top));
+  return { ...body, width, shapes: [...hairlines, ...body.shapes, ...margin] };
 }
 
 function marginWidthOf(sections: readonly Section[], labelWidth: number, room: number): number {

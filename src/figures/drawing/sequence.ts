@@ -1,19 +1,18 @@
 /** Arranges the rows of a sequence figure in sections, below the names of the lifelines. */
-import { formatEntryRange } from '../../narration/core/numbers.ts';
 import { nameOfParty, type Sequence } from '../story/types.ts';
 import {
   type Columns,
+  type Measurements,
   measureSequence,
   NAME_STYLE,
-  type Measurements,
   placeColumns,
   widthOfGaps,
+  withRoomierRows,
   xOf,
 } from './columns.ts';
-import type { LegendContents } from './frame.ts';
 import { centered, type Coloring } from './glyphs.ts';
 import { drawChannels, drawLifelines } from './lifelines.ts';
-import type { MarkStyle, Naming } from './marks.ts';
+import type { LogStyle } from './log-end.ts';
 import { type DrawnRow, drawRow } from './row.ts';
 import { at, type Block, rectangle, type Shape } from './shapes.ts';
 import { textLine } from './text.ts';
@@ -63,26 +62,38 @@ export function planSequence(
 /** A narrower figure is for a phone. */
 export const PHONE_WIDTH = 480;
 
-/** The styles to try for a figure, in order. One that may leave out all commands is made narrow on a phone. */
-export function markStylesFor(width: number, coloring: Coloring, namings: readonly Naming[]): readonly MarkStyle[] {
-  const usual = namings.map((naming) => ({ coloring, naming }));
-  const mayBeNarrow = width < PHONE_WIDTH && namings.includes('none');
-  return mayBeNarrow ? usual.flatMap((style) => [style, { ...style, isNarrow: true }]) : usual;
-}
+const ALL_LABELS = ['named', 'command'] as const;
 
-/** Uses the first style with which the lifelines fit. If there is none, the one that takes the least width. */
+/** The ways to fit logs between lifelines, the best first. The entries that the story names lose their commands last. */
+const LOG_FITS: readonly Omit<LogStyle, 'coloring'>[] = [
+  { labels: ALL_LABELS, lineWidth: 300 },
+  { labels: ALL_LABELS, lineWidth: 300, omitsContext: true },
+  { labels: ALL_LABELS, lineWidth: 180, omitsContext: true, isStacked: true },
+  { labels: ALL_LABELS, lineWidth: 105, omitsContext: true, isStacked: true, isNarrow: true },
+  { labels: ['named'], lineWidth: 56, omitsContext: true, isStacked: true, isNarrow: true },
+  { labels: [], lineWidth: 56, omitsContext: true, isNarrow: true },
+  { labels: [], lineWidth: 40, omitsContext: true, isNarrow: true },
+];
+
+export const logStylesOf = (coloring: Coloring): readonly LogStyle[] => LOG_FITS.map((fit) => ({ ...fit, coloring }));
+
+/** Gives all sequences the same lifelines, with the first style that lets them fit, or else the last one. */
 export function measureToFit(
-  sequence: Sequence,
+  sequences: readonly Sequence[],
   width: number,
-  coloring: Coloring,
-  namings: readonly Naming[],
-): Measurements {
-  let measurements: Measurements | undefined;
-  for (const style of markStylesFor(width, coloring, namings)) {
-    measurements = measureSequence(sequence, style);
-    if (widthOfGaps(measurements.gaps) <= width) break;
+  styles: readonly LogStyle[],
+): readonly Measurements[] {
+  for (let i = 0; ; i++) {
+    const each = sequences.map((sequence) => measureSequence(sequence, styles[i]!));
+    let gaps: readonly number[] = each[0]!.gaps.map((_, n) => Math.max(...each.map((own) => own.gaps[n]!)));
+    if (widthOfGaps(gaps) > width && i < styles.length - 1) continue;
+    for (const style of styles.slice(0, i).toReversed())
+      for (const [n, { rows }] of each.entries()) {
+        each[n] = withRoomierRows({ rows, gaps }, sequences[n]!.parties, style, width);
+        gaps = each[n].gaps;
+      }
+    return each.map(({ rows }) => ({ rows, gaps }));
   }
-  return measurements!;
 }
 
 export const heightOfRows = (rows: readonly DrawnRow[]): number =>
@@ -107,15 +118,22 @@ interface Range {
   readonly rows: readonly [first: number, end: number];
 }
 
-/** A section is at least as high as `minHeightOf` says. */
-export function drawBody(plan: SequencePlan, minHeightOf: (section: number) => number, range?: Range): SequenceBody {
+/** A section is at least as high as `minHeightOf` says. `footerOf` gives the block that interrupts the lifelines below it. */
+export function drawBody(
+  plan: SequencePlan,
+  minHeightOf: (section: number) => number,
+  range?: Range,
+  footerOf?: (section: number, y: number) => Block,
+): SequenceBody {
   const { sequence, columns, rows, coloring } = plan;
-  const [[firstSection, lastSection], [first, end]] = [
-    range?.sections ?? [0, sequence.sections.length - 1],
-    range?.rows ?? [0, rows.length],
-  ];
-  const [sectionSpans, rowSpans] = [new Map<number, Span>(), new Map<number, Span & { y: number }>()];
-  let [y, next] = [0, first];
+  const [firstSection, lastSection] = range?.sections ?? [0, sequence.sections.length - 1];
+  const [first, end] = range?.rows ?? [0, rows.length];
+  const sectionSpans = new Map<number, Span>();
+  const rowSpans = new Map<number, Span & { y: number }>();
+  const footers: Shape[] = [];
+  const breaks: Span[] = [];
+  let y = 0;
+  let next = first;
   for (let section = firstSection; section <= lastSection; section++) {
     const top = y;
     for (y += SECTION_PADDING; next < end && rows[next]!.row.section === section; next++) {
@@ -124,9 +142,13 @@ export function drawBody(plan: SequencePlan, minHeightOf: (section: number) => n
     }
     y = Math.max(y + SECTION_PADDING, top + minHeightOf(section));
     sectionSpans.set(section, { top, bottom: y });
+    const footer = footerOf?.(section, y);
+    if (!footer?.height) continue;
+    footers.push(at(0, y, footer));
+    breaks.push({ top: y, bottom: (y += footer.height) });
   }
   const ys = Array.from(rowSpans.values(), (span) => span.y);
-  const window = { columns, rows, first, ys, top: 0, bottom: y };
+  const window = { columns, rows, first, ys, breaks, top: 0, bottom: y };
   const layer = (name: 'background' | 'shapes'): readonly Shape[] =>
     ys.flatMap((rowY, i) => (rows[first + i]![name].length > 0 ? at(0, rowY, { shapes: rows[first + i]![name] }) : []));
   return {
@@ -137,21 +159,9 @@ export function drawBody(plan: SequencePlan, minHeightOf: (section: number) => n
       ...drawLifelines(window, sequence.initialServerCount, coloring),
       ...drawChannels(window),
       ...layer('shapes'),
+      ...footers,
     ],
     sections: sectionSpans,
     rows: rowSpans,
-  };
-}
-
-export function legendOfSequences(sequences: readonly Sequence[]): LegendContents {
-  const rows = sequences.flatMap((sequence) => sequence.rows);
-  const marks = rows.flatMap((row) => row.marks);
-  const hiddenCount = marks.find(({ log }) => log?.hiddenCount)?.log!.hiddenCount;
-  return {
-    states: marks.flatMap(({ state }) => (state && state.status === 'up' ? state : [])),
-    cells: marks.flatMap(({ log }) => log?.cells ?? []),
-    hasBands: rows.some(({ subject }) => subject?.kind === 'band'),
-    hiddenRange: hiddenCount ? formatEntryRange(hiddenCount) : undefined,
-    remark: 'Bold numbers are terms',
   };
 }

@@ -36,7 +36,7 @@ test.each([3, 5, 9])('with %i servers, the pages of a section fit, and have all 
       expect(pages.flatMap(textsOf)).toEqual(expect.arrayContaining(expected[kind]));
       expect(pages.flatMap(textsOf)).not.toContain('Read x');
       // A still has a legend only if its rows leave room for one.
-      for (const page of pages) expect(textsOf(page)).toContain(kind === 'sequence' ? 'Leader' : 'term');
+      for (const page of pages) expect(textsOf(page)).toContain(kind === 'sequence' ? 'leader' : 'term');
     }
 });
 
@@ -83,5 +83,5 @@ test('only the slide with the violation explains it, and a question’s legend d
   const textOf = (section: number, explainsEntries: boolean): string =>
     planSlides(story, 'sequence', 680, explainsEntries).pagesOf(section, 600).flatMap(textsOf).join(' ');
   expect([0, 1].map((section) => textOf(section, true).includes('both elected'))).toEqual([false, true]);
-  expect([true, false].map((explains) => textOf(0, explains).includes('Not committed'))).toEqual([true, false]);
+  expect([true, false].map((explains) => textOf(0, explains).includes('not committed'))).toEqual([true, false]);
 });

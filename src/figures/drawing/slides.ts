@@ -2,15 +2,16 @@
 import type { Row, Section, Sequence, Story } from '../story/types.ts';
 import { xOf } from './columns.ts';
 import { type Growth, growthOf } from './film/growth.ts';
-import { legendBlock, type LegendContents } from './frame.ts';
-import { coloringOf, roleGlyph } from './glyphs.ts';
+import { coloringOf } from './glyphs.ts';
+import { roleGlyph } from './marks.ts';
 import type { DrawnRow } from './row.ts';
 import { labelWidthOf } from './sequence-figure.ts';
+import { legendBlock, type LegendContents } from './sequence-legend.ts';
 import {
   drawBody,
   drawNames,
   heightOfRows,
-  legendOfSequences,
+  logStylesOf,
   measureToFit,
   planSequence,
   SECTION_PADDING,
@@ -38,10 +39,11 @@ export function planSlides(
   return planSequenceSlides(story, width, sequenceLegendOf(story, explainsEntries));
 }
 
-export function sequenceLegendOf({ sequence }: Story, explainsEntries: boolean): LegendContents {
-  const contents = legendOfSequences([sequence]);
-  return explainsEntries ? contents : { ...contents, cells: [] };
-}
+export const sequenceLegendOf = ({ sequence, colorTerms }: Story, explainsEntries: boolean): LegendContents => ({
+  rows: sequence.rows,
+  coloring: coloringOf(colorTerms),
+  hidesCommitment: !explainsEntries,
+});
 
 const explanationOf = ({ violation }: Section, width: number): Block =>
   violation ? paragraph(violation.detail, width, { isBold: true, color: 'danger' }) : EMPTY_BLOCK;
@@ -80,7 +82,7 @@ function planWithLabels(
   width: number,
 ): { readonly plan: SequencePlan; readonly indent: number } {
   const [coloring, indent] = [coloringOf(colorTerms), labelWidthOf(sequence.sections) + 8];
-  const measurements = measureToFit(sequence, width - indent, coloring, ['all', 'leader', 'none']);
+  const measurements = measureToFit([sequence], width - indent, logStylesOf(coloring))[0]!;
   return { plan: planSequence(sequence, measurements, width - indent, coloring), indent };
 }
 

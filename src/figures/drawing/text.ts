@@ -37,7 +37,8 @@ export function textLine(text: string, { size = TEXT_SIZE, isBold = false, color
 /** Control characters become spaces, because neither XML nor a font has them. */
 const onOneLine = (text: string): string => text.replaceAll(/[\s\p{Cc}\p{Cs}\ufffe\uffff]+/gu, ' ').trim();
 
-const BEFORE_NUMBER = /(?<=\b(?:term|entry|index)) (?=\d)/g;
+/** A number stays with its noun, and a short set of servers stays together. */
+const UNBROKEN_SPACE = /(?<=\b(?:term|entry|index|readIndex)) (?=\d)|(?<=\{[^{}]{1,9},) (?=[^{}]{1,9}\})/g;
 const NO_BREAK_SPACE = '\u00a0';
 
 export function paragraph(
@@ -48,7 +49,7 @@ export function paragraph(
 ): Block {
   const { size = TEXT_SIZE, isBold = false } = style;
   const lines = breakLines(
-    onOneLine(text).replaceAll(BEFORE_NUMBER, NO_BREAK_SPACE),
+    onOneLine(text).replaceAll(UNBROKEN_SPACE, NO_BREAK_SPACE),
     (line) => textWidth(line, size, isBold) <= maxWidth + 0.01,
   );
   return stack(
@@ -62,7 +63,7 @@ export function paragraph(
 export function compactWidth(text: string, preferredWidth: number, { isBold = false }: TextStyle = {}): number {
   const longestWord = Math.max(
     ...text
-      .replaceAll(BEFORE_NUMBER, NO_BREAK_SPACE)
+      .replaceAll(UNBROKEN_SPACE, NO_BREAK_SPACE)
       .split(' ')
       .map((word) => textWidth(word, TEXT_SIZE, isBold)),
   );

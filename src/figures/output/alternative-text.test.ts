@@ -36,10 +36,10 @@ test('a row names its servers, their roles and the ends of their logs', () => {
   ];
   expect(rowTextsOf('servers: A B C', 'options: no noop, preVote', ...steps).slice(1)).toEqual([
     'election among B and C. B: leader in term 1. C: follower in term 1.',
-    'B: appends, log ends with entry 1 (x=7, term 1).',
-    'replication among B and C. B: log ends with entry 1 (x=7, term 1, committed). C: log ends with entry 1 (x=7, term 1, committed).',
+    'B: appends, log ends with entry 1 (x=7, term 1), commitIndex = 0.',
+    'replication among B and C. B: log ends with entry 1 (x=7, term 1, committed), commitIndex = 1. C: log ends with entry 1 (x=7, term 1, committed), commitIndex = 0.',
     'C: crashes.',
-    'C: restarts, forgets term 1, loses x=7, follower in term 0, empty log.',
+    'C: restarts, forgets term 1, loses x=7, follower in term 0, empty log, commitIndex = 0.',
     'A: times out, pre-candidate in term 0.',
   ]);
 });

@@ -41,6 +41,9 @@ export function markText({ state, log, notes, tags }: Mark): string {
     ...notes.map(([, text]) => text),
     state?.status === 'up' ? `${roleLabel(state).toLowerCase()} in term ${state.term}` : '',
     log ? (lastText ? `log ends with ${lastText}` : 'empty log') : '',
+    log?.commitIndex === undefined || tags.some(([topic]) => topic === 'commitIndex')
+      ? ''
+      : `commitIndex = ${log.commitIndex}`,
     ...tags.map(([, text]) => text),
   ]
     .filter(Boolean)

@@ -39,15 +39,20 @@ export const failsConsistencyCheck = ({ firedRules }: SimEvent): boolean => fire
 const MAX_LOOKBACK = 20;
 
 /** Whether the event is an AppendEntries whose leader's previous one failed the consistency check. */
-export function followsFailedCheck(event: SimEvent, eventAt: EventLookup): boolean {
+export const followsFailedCheck = (event: SimEvent, eventAt: EventLookup): boolean =>
+  failedCheckBefore(event, eventAt) !== null;
+
+/** Returns that previous arrival. */
+export function failedCheckBefore(event: SimEvent, eventAt: EventLookup): SimEvent | null {
   const request = event.envelope?.body;
-  if (request?.type !== 'AppendEntriesRequest') return false;
+  if (request?.type !== 'AppendEntriesRequest') return null;
   // After an InstallSnapshot, the next AppendEntries is no retry.
   const isFromSameLeader = ({ body }: Envelope): boolean => 'leaderId' in body && body.term === request.term;
   let earlier = eventAt(event.previousAtServer);
   for (let i = 0; earlier && i < MAX_LOOKBACK; i++, earlier = eventAt(earlier.previousAtServer))
-    if (isArrival(earlier) && isFromSameLeader(earlier.envelope!)) return failsConsistencyCheck(earlier);
-  return false;
+    if (isArrival(earlier) && isFromSameLeader(earlier.envelope!))
+      return failsConsistencyCheck(earlier) ? earlier : null;
+  return null;
 }
 
 export const isHousekeeping = ({ payload }: Entry): boolean =>

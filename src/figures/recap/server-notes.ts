@@ -101,7 +101,7 @@ function matters(outcome: EventOutcome, world: World): boolean {
 }
 
 /** A repair is routine if it goes back by one entry, or is a new server's. */
-function backtrackingNote(rejectionCount: number, nextIndexes: readonly Index[], isRoutine: boolean): RecapNote {
+export function backtrackingNote(rejectionCount: number, nextIndexes: readonly Index[], isRoutine: boolean): RecapNote {
   const count = pluralize(rejectionCount, 'rejection', 'rejections');
   const withIndexes = nextIndexes.length > 1 ? [`${count}: nextIndex ${nextIndexes[0]} → ${nextIndexes.at(-1)}`] : [];
   return recapNote(

@@ -94,13 +94,9 @@ test.each([
   [1, `${LED}; read x`, 'waits for a commit in its term'],
   [1, `${COMMITTED}; isolate S1; read x`, 'waits for a majority, readIndex = 1'],
   [2, `${COMMITTED}; isolate S2; read x at S2 using follower`, 'asks the leader'],
-  [1, `${COMMITTED}; write x=7; replicate; read x`, 'x is 7'],
-  [1, `${COMMITTED}; read y`, 'y has no value'],
-  [
-    1,
-    'servers: 3; options: checkQuorum, reads lease; elect S1; write x=1; replicate; read x',
-    'uses its lease, x is 1',
-  ],
+  [2, `${COMMITTED}; write x=7; replicate; read x at S2 using any`, 'x is 1'],
+  [2, `${COMMITTED}; write y=1; replicate; read y at S2 using any`, 'y has no value'],
+  [1, 'servers: 3; options: checkQuorum, reads lease; elect S1; write x=1; replicate; read x', 'uses its lease'],
 ])('S%i’s handling of a read in “%s” is noted as “%s”', (server, story, text) =>
   expect(annotationsOf(server, story)).toBe(text),
 );

@@ -5,10 +5,13 @@ import { logDenialText } from '../../narration/core/denial-text.ts';
 import { dataText, valueText } from '../../narration/core/names.ts';
 import { plainText } from '../../narration/core/parts.ts';
 import { clausesOf, isAction } from '../../narration/outcomes/wording.ts';
+import { hasCommittedInOwnTerm } from '../../raft/clients/read-index.ts';
 import { configurationOf } from '../../raft/core/configuration.ts';
 import type { Configuration } from '../../raft/core/extension-state.ts';
-import { entryAt } from '../../raft/core/log.ts';
-import { type Index, NOBODY, type Server } from '../../raft/core/types.ts';
+import { entryAt, lastIndex } from '../../raft/core/log.ts';
+import { NOBODY, type Server } from '../../raft/core/types.ts';
+import { heartbeatRoundsOf, usesLeases } from '../../raft/replication/heartbeat-rounds.ts';
+import { timesCounted } from '../../raft/core/votes.ts';
 import { messageTerm } from '../../sim/network/message-kind.ts';
 import { readKey, stateMachineAt } from '../../sim/state/state-machine.ts';
 import { CLIENT, EventMark, type SimEvent } from '../../sim/state/types.ts';
@@ -16,10 +19,11 @@ import { shortServerSet } from '../../sim/util/english.ts';
 import { COMMAND_NOTES, forgettingText } from '../recap/event-notes.ts';
 import { openTally } from '../recap/tally.ts';
 import { tallyNote } from '../still/notes.ts';
-import { distinctEntryName, type EntryInLog, sameLog } from './cells.ts';
-import type { Conflict } from './conflict.ts';
+import { distinctEntryName, isCommittedBy, sameLog } from './cells.ts';
+import { type Conflict, entryAfter } from './conflict.ts';
 import { ballotOf, type Emphasis } from './emphasis.ts';
 import { lossesIn } from './losses.ts';
+import type { Mentions } from './mentions.ts';
 import type { Replay } from './replay.ts';
 import { type Annotation, type Named, nameOfParty } from './types.ts';
 
@@ -130,7 +134,7 @@ export function arrivalNote(
     if (outcome.what === 'countsHeartbeatResponse' && outcome.isFromEarlierRound) return 'too old to confirm the read';
     if (outcome.what === 'receivesChunk') return `stores chunk ${outcome.chunkNumber}`;
     if (outcome.what === 'queuesRead' && !has('servesRead') && envelope!.from === CLIENT)
-      return `${outcome.noLeaseReason === null ? '' : 'no lease: '}${READ_WAITS[outcome.waitsFor]}`;
+      return isReplyDrawn && outcome.waitsFor === 'round' ? '' : READ_WAITS[outcome.waitsFor];
   }
   if (has('votes') || has('grantsPreVote'))
     return isReplyDrawn ? '' : has('votes') ? 'grants its vote' : 'grants a pre-vote';
@@ -138,6 +142,14 @@ export function arrivalNote(
   const isUsedLate =
     oldTerm !== '' && envelope!.from !== CLIENT && !has('countsPreVote') && envelope!.body.type !== 'ReadIndexRequest';
   return isUsedLate ? `acts on it in term ${currentTerm}` : '';
+}
+
+/** Explains an entry that is filled at a follower before its leader knows that it is committed. */
+export function majorityNote({ id, after }: SimEvent, { replay, mentions }: StoryFacts): string {
+  const { log } = after!.persistent;
+  const last = entryAt(log, lastIndex(log));
+  if (last === undefined || mentions.isQuiet(last) || after!.volatile.role.name === 'leader') return '';
+  return isCommittedBy(replay.end, last, id) && !isCommittedBy(replay.end, last, id - 1) ? 'now on a majority' : '';
 }
 
 /** Counts a vote as often as the candidate did. */
@@ -161,11 +173,19 @@ export function arrivalTags(
   const before = event.before!.volatile;
   const after = event.after!.volatile;
   const read = outcomes.find((outcome) => outcome.what === 'queuesRead');
-  if (from === CLIENT) return read?.waitsFor === 'round' ? [['progress', `readIndex = ${read.readIndex}`]] : [];
+  if (from === CLIENT && read && read.noLeaseReason !== null) return [['lease', 'no lease']];
+  if (from === CLIENT) return read?.waitsFor === 'round' ? [['readIndex', `readIndex = ${read.readIndex}`]] : [];
   const commitText = `commitIndex ${after.commitIndex < before.commitIndex ? 'falls to' : '='} ${after.commitIndex}`;
   const commitTags: readonly Annotation[] = showsCommitIndex(event) ? [['commitIndex', commitText]] : [];
   if (outcomes.some(({ what }) => what === 'ignores')) return commitTags;
   if (body.type === 'RequestVoteResponse' || body.type === 'PreVoteResponse') {
+    const isCountedAgain =
+      body.voteGranted &&
+      'votes' in before.role &&
+      timesCounted(before.role.votes[from]) > 0 &&
+      after.role.name !== before.role.name &&
+      after.role.name !== 'follower';
+    if (isCountedAgain) return [['repeatedVote', `counts ${nameOfParty(from, serverNames)} again`]];
     const [[, old] = []] = tallyTag(event.before!, event);
     return tallyTag(event.after!, event).map(([topic, text]) => [topic, text === old ? `still ${text}` : text]);
   }
@@ -184,6 +204,12 @@ interface StoryFacts {
   readonly replay: Replay;
   readonly emphasis: Emphasis;
   readonly conflict: Conflict | null;
+  readonly mentions: Mentions;
+}
+
+export function isWrongRead(request: number, { replay, conflict }: StoryFacts): boolean {
+  const operation = replay.requests.get(request);
+  return operation?.command['op'] === 'get' && conflict?.operationIds.at(-1) === operation.id;
 }
 
 /** The tags that every row has, even a band. */
@@ -191,6 +217,7 @@ export function essentialTags(
   event: SimEvent,
   outcomes: readonly EventOutcome[],
   facts: StoryFacts,
+  section: number,
 ): readonly Annotation[] {
   const { before, after, server, command } = event;
   const { currentTerm, votedFor } = after!.persistent;
@@ -211,20 +238,21 @@ export function essentialTags(
           ] as const,
         ]
       : []),
-    ...valueTags(event, outcomes, facts.emphasis),
+    ...valueTags(event, outcomes, facts),
     ...conflictTags(event, facts),
+    ...leaseTags(event, facts.mentions, section),
   ];
 }
 
-/** The value of each key that the server responds about. */
+/** The value of a key, if the server's response about it is wrong or skips a duplicate. Any other response says enough. */
 function valueTags(
   { servedRequests, before, after }: SimEvent,
   outcomes: readonly EventOutcome[],
-  { requests }: Emphasis,
+  facts: StoryFacts,
 ): readonly Annotation[] {
   return servedRequests.flatMap(({ request, response }): readonly Annotation[] => {
     const key = request.command['key'];
-    if (!requests.has(request.request) || key === undefined || !('index' in response.answer)) return [];
+    if (!facts.emphasis.requests.has(request.request) || key === undefined || !('index' in response.answer)) return [];
     const valueIn = ({ persistent, volatile }: Server): string | null => {
       const { result, remark } = readKey(stateMachineAt(persistent.log, volatile.lastApplied), String(key));
       return remark === 'noValue' ? null : result;
@@ -232,22 +260,34 @@ function valueTags(
     const value = valueIn(after!);
     const isUnchanged =
       outcomes.some(({ what }) => what === 'skipsCommand') && value !== null && value === valueIn(before!);
-    return [
-      ['value', isUnchanged ? `${dataText(String(key))} is still ${dataText(value)}` : valueText(String(key), value)],
-    ];
+    if (isUnchanged) return [['value', `${dataText(String(key))} is still ${dataText(value)}`]];
+    return isWrongRead(request.request, facts) ? [['value', valueText(String(key), value)]] : [];
   });
 }
 
-function entryAfter({ after, beforeCompaction }: SimEvent, index: Index): EntryInLog | undefined {
-  const log = (beforeCompaction ?? after)?.persistent.log;
-  const entry = log && entryAt(log, index);
-  return entry && { log, entry };
+const LEASE = /\blease/i;
+
+/** A lease is renewed with every round, which matters only where a caption says so. */
+function leaseTags(
+  { before, after, options, command }: SimEvent,
+  mentions: Mentions,
+  section: number,
+): readonly Annotation[] {
+  if (!usesLeases(options) || after!.volatile.role.name !== 'leader' || !hasCommittedInOwnTerm(after!, options))
+    return [];
+  const earlier = heartbeatRoundsOf(before!).leaseUntil;
+  const { leaseUntil } = heartbeatRoundsOf(after!);
+  if (earlier > 0 && leaseUntil === 0 && mentions.has(LEASE)) return [['lease', 'gives up its lease']];
+  return leaseUntil > earlier && command !== null && mentions.has(LEASE, section)
+    ? [['lease', earlier > 0 ? 'renews its lease' : 'gets a lease']]
+    : [];
 }
 
 function conflictTags(event: SimEvent, { conflict, replay }: StoryFacts): readonly Annotation[] {
   if (!conflict?.ringedEvents.includes(event.id)) return [];
   if (!conflict.violation) return [['conflict', 'executed again']];
-  const { check, index, facts } = conflict.violation;
+  const { index } = conflict;
+  const { check, facts } = conflict.violation;
   const { volatile } = event.beforeCompaction ?? event.after!;
   const applied = entryAfter(event, index);
   if (check === 'stateMachineSafety' && applied && facts['snapshot'] !== 1) {

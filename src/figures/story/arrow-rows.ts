@@ -66,6 +66,16 @@ export class ArrowRows {
     return false;
   }
 
+  /** Whether the server executes the client's request that arrives in this event, within the same step and section. */
+  isServedPromptly({ event: { id, envelope }, step }: PlayedEvent, sectionEnd: number): boolean {
+    const { events } = this.source.replay;
+    for (let next = id; next < sectionEnd && events[next]?.step === step; next++) {
+      const served = events[next]!.event.servedRequests.find(({ request }) => request === envelope!.body);
+      if (served) return 'index' in served.response.answer;
+    }
+    return false;
+  }
+
   isUnderway({ id }: Envelope): boolean {
     return this.waiting.has(id) || this.departures.has(id);
   }

@@ -4,6 +4,7 @@ import { dataText, valueText } from '../../narration/core/names.ts';
 import { formatEntryRange, shortEntryRange } from '../../narration/core/numbers.ts';
 import { STATE_TEXT } from '../../narration/state/state-text.ts';
 import { messageKind } from '../../sim/network/message-kind.ts';
+import { readModeOf } from '../../sim/settings/read-modes.ts';
 import { clientCommandText } from '../../sim/state/command-text.ts';
 import { clientOfEnvelope, type ClientResponse, type Envelope } from '../../sim/state/envelope.ts';
 import type { SimOperation } from '../../sim/state/operation.ts';
@@ -27,7 +28,7 @@ export function arrowOf(
   const { id, from, to, body, duplicateOf } = envelope;
   const [name, ...details] =
     body.type === 'ClientRequest'
-      ? requestLabel(requests.get(body.request)!, emphasis.requests.get(body.request) ?? 0, serverNames)
+      ? requestLabel(requests.get(body.request)!, emphasis.requests.get(body.request) ?? 0, requests, serverNames)
       : body.type === 'ClientResponse'
         ? responseLabel(body, requests.get(body.request)!, from, serverNames)
         : serverLabel(
@@ -93,16 +94,26 @@ export function serverLabel(envelope: Envelope, arrival?: SimEvent, showsConsist
 }
 
 function requestLabel(
-  { command, retries, sequenceNum, needsSession }: SimOperation,
+  { command, retries, sequenceNum, needsSession, readMode }: SimOperation,
   redirector: number,
+  requests: Replay['requests'],
   names: ServerNames | undefined,
 ): Label {
   const { op, key } = command;
   const isRetry = retries > 0 && op !== 'get';
   const action =
-    op === 'get' ? `Read ${key}` : op === 'delete' ? `Delete ${key}` : `Write ${clientCommandText(command)}`;
+    op === 'get'
+      ? `Read ${key}`
+      : op === 'delete'
+        ? `Delete ${key}`
+        : op === 'increment' && clientCommandText(command).endsWith('+1')
+          ? `Increment ${key}`
+          : `Write ${clientCommandText(command)}`;
   return [
     isRetry ? `Retry ${clientCommandText(command)}` : action,
+    readMode !== null &&
+      [...requests.values()].some((other) => (other.readMode ?? readMode) !== readMode) &&
+      readModeOf(readMode).label,
     needsSession && 'asks for a session',
     sequenceNum > 0 ? `serial ${sequenceNum}` : isRetry && !needsSession && 'no session',
     redirector > 0 && `redirected by ${nameOfParty(redirector, names)}`,

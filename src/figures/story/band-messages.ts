@@ -3,6 +3,7 @@ import type { Index, ServerId } from '../../raft/core/types.ts';
 import type { Envelope } from '../../sim/state/envelope.ts';
 import { labelText, serverLabel } from './arrows.ts';
 import { entryName } from './cells.ts';
+import type { DraftRound } from './draft-rows.ts';
 import type { Replay } from './replay.ts';
 import type { Band, Exchange } from './types.ts';
 
@@ -27,8 +28,8 @@ function replicationLabel(hub: ServerId, messages: readonly Envelope[], hasLogs:
   return hasLogs || messages.some((message) => lastIndexIn(message) > 0) ? 'replication' : 'heartbeats';
 }
 
-/** `messages` are those that have arrived in the band. Of several on one link, the one that reaches furthest is named. */
-export function finishBand(band: Band, messages: readonly Envelope[], hasLogs: boolean, replay: Replay): Band {
+/** Of several messages on one link, the one that reaches furthest is named. */
+export function finishBand(band: Band, { messages, isForRead }: DraftRound, hasLogs: boolean, replay: Replay): Band {
   const { hub, label } = band;
   const sorted = messages.toSorted((a, b) => lastIndexIn(a) - lastIndexIn(b));
   function textOf(sender: ServerId, receiver: ServerId): string {
@@ -38,7 +39,12 @@ export function finishBand(band: Band, messages: readonly Envelope[], hasLogs: b
   const parties = new Set(messages.map(({ from, to }) => (from === hub ? to : from)));
   return {
     ...band,
-    label: label === 'replication' ? replicationLabel(hub, messages, hasLogs) : label,
+    label:
+      label !== 'replication'
+        ? label
+        : isForRead && !hasLogs
+          ? 'leadership check'
+          : replicationLabel(hub, messages, hasLogs),
     exchanges: Array.from(parties, (party): Exchange => ({
       party,
       fromHub: textOf(hub, party),

@@ -1,11 +1,17 @@
 /** The rows in which a whole round of routine messages is one band. */
 import type { EventOutcomeOf } from '../../history/describe/outcome.ts';
+import { entryAt } from '../../raft/core/log.ts';
+import type { AppendEntriesRequest } from '../../raft/core/messages.ts';
 import type { ServerId, Term } from '../../raft/core/types.ts';
 import { messageTerm } from '../../sim/network/message-kind.ts';
 import type { Envelope } from '../../sim/state/envelope.ts';
-import { EventMark, type SimEvent } from '../../sim/state/types.ts';
-import { denialOf, tallyTag } from './annotations.ts';
+import { type EventId, EventMark, type SimEvent } from '../../sim/state/types.ts';
+import { failedCheckBefore } from '../recap/section.ts';
+import { backtrackingNote } from '../recap/server-notes.ts';
+import { denialOf, showsCommitIndex, tallyTag } from './annotations.ts';
+import { isCommittedBy } from './cells.ts';
 import type { DraftRow } from './draft-rows.ts';
+import { ABOUT_REPAIR } from './mentions.ts';
 import type { PlayedEvent } from './replay.ts';
 import { type Change, isNews, type RowSource, type Sheet } from './sheet.ts';
 import type { Annotation, Band } from './types.ts';
@@ -86,7 +92,14 @@ export class BandRows {
     const latest = this.latestRows.get(keyOf(round));
     const canJoin = latest !== undefined && this.canJoin(latest, round, change, message);
     const isStray = !canJoin && this.hasSenderChanged(message) && !this.source.emphasis.messages.has(message.id);
-    if (isNews(change) || (!isStray && this.takesPart(round, change, message, canJoin))) {
+    // The band's bar must not lag behind what its server knows by the next row.
+    const movesBar = canJoin && latest.marks.has(message.to) && showsCommitIndex(change.event);
+    if (
+      isNews(change) ||
+      change.responds ||
+      movesBar ||
+      (!isStray && this.takesPart(round, change, message, canJoin))
+    ) {
       if (isStray) this.strayMessages.push(message);
       this.drawArrival(canJoin ? latest : this.open(change, round), round, change, message);
     } else if (message.to === round.hub && latest?.section === this.sheet.section && latest.marks.has(message.from))
@@ -96,9 +109,10 @@ export class BandRows {
 
   private canJoin(row: DraftRow, { hub }: Round, change: Change, { from, to, sendEventId }: Envelope): boolean {
     // A response must not seem to rest on a replica that came after it.
-    const hasResponded = to !== hub && row.marks.get(hub)?.tags.has('value') === true;
+    const hasResponded = to !== hub && row.marks.get(hub)?.hasResponded === true;
     return (
       !hasResponded &&
+      row.round!.isForRead === (change.step?.name === 'read') &&
       this.keepsOrderOfSteps(row, change) &&
       this.sheet.isOpenTo(row, to) &&
       this.sheet.precedesLaterRows(row, from, sendEventId)
@@ -135,21 +149,61 @@ export class BandRows {
       ...change,
       showsState: change.showsState || isAboutVotes,
       showsLog: change.showsLog && !appendsNoop,
-      notes: [['denial', this.answerTo(message, round, change)], ...change.notes],
-      tags: [...this.tallyIn(round, event), ...change.tags],
+      notes: [['denial', this.answerTo(message, round, change)], ['repair', this.repairNote(change)], ...change.notes],
+      tags: [...this.tallyIn(round, event), ...this.commitTag(row, change), ...change.tags],
     });
-    if (outcomes.some(({ what }) => what === 'learnsCommit'))
-      row.marks.get(message.to)!.spareTag = ['commitIndex', `commitIndex = ${event.after!.volatile.commitIndex}`];
+    const receiver = row.marks.get(message.to)!;
+    // Its shape no longer says that it is the one that asked.
+    if (isAboutVotes && message.to === round.hub && outcomes.some(({ what }) => what === 'adoptsTerm'))
+      receiver.notes.push(['action', `asks, learns term ${event.after!.persistent.currentTerm}`]);
+    if (!row.round!.isForRead && outcomes.some(({ what }) => what === 'learnsCommit')) receiver.learnsCommit = true;
+    if (
+      !this.wonRounds.has(keyOf(round)) &&
+      outcomes.some((outcome) => 'reason' in outcome && outcome.reason === 'logNotUpToDate')
+    )
+      for (const mark of [sender, receiver]) mark.comparesLogs = true;
     if (appendsNoop) this.append({ ...change, showsState: false, notes: [], tags: [] });
   }
 
   /** Returns '' if the receiver does what the request asks. */
-  private answerTo({ from, to, body }: Envelope, round: Round, { event, outcomes, network }: Change): string {
+  private answerTo({ from, to, body }: Envelope, round: Round, { event, outcomes, network, step }: Change): string {
     // A band would otherwise claim that the replies arrive.
     const isMute = network.cuts.some(([sender, receiver]) => sender === to && receiver === from);
     if (isMute && body.type.endsWith('Request')) return 'can’t reply';
+    const { currentTerm } = event.after!.persistent;
+    if (currentTerm > round.term && outcomes.some(({ what }) => what === 'rejectsEntries'))
+      return `rejects it: already in term ${currentTerm}`;
+    // A log mismatch confirms a read as well as a success does.
+    if (step?.name === 'read') return '';
     const denial = denialOf(outcomes, event, this.source.replay) ?? [''];
     return this.wonRounds.has(keyOf(round)) ? denial[0] : denial.join(': ');
+  }
+
+  /** If the entries were filled already, only the leader's bar would show what the caption is about. */
+  private commitTag({ firstEvent, section }: DraftRow, { event, outcomes }: Change): readonly Annotation[] {
+    const { replay, mentions } = this.source;
+    if (!outcomes.some(({ what }) => what === 'commits') || !mentions.has(/commit ?index/i, section)) return [];
+    const { persistent, volatile } = event.after!;
+    const first = entryAt(persistent.log, event.before!.volatile.commitIndex + 1);
+    return first && isCommittedBy(replay.end, first, firstEvent - 1)
+      ? [['commitIndex', `commitIndex = ${volatile.commitIndex}`]]
+      : [];
+  }
+
+  /** Counts the rejections without arrows that come before an AppendEntries that succeeds. A single one is routine. */
+  private repairNote({ event, step }: Change): string {
+    const { replay, emphasis, mentions } = this.source;
+    if (step?.name === 'read' || (event.marks & EventMark.append) === 0) return '';
+    const eventAt = (id: EventId): SimEvent | undefined => replay.events[id]?.event;
+    const requests = [event];
+    for (
+      let failed;
+      (failed = failedCheckBefore(requests[0]!, eventAt)) && !emphasis.messages.has(failed.envelope!.id);
+    )
+      requests.unshift(failed);
+    if (requests.length <= (mentions.has(ABOUT_REPAIR, this.sheet.section) ? 1 : 2)) return '';
+    const nextIndexes = requests.map(({ envelope }) => (envelope!.body as AppendEntriesRequest).prevLogIndex + 1);
+    return backtrackingNote(requests.length - 1, nextIndexes, false).texts[0]!;
   }
 
   /** A step's events never move above a row of an earlier step. */
@@ -160,7 +214,12 @@ export class BandRows {
 
   private open(played: PlayedEvent, round: Round): DraftRow {
     const row = this.sheet.add(played, bandOf(round));
-    row.round = { topic: ROUND_KINDS[round.name].topic, soloNote: '', messages: [] };
+    row.round = {
+      topic: ROUND_KINDS[round.name].topic,
+      soloNote: '',
+      messages: [],
+      isForRead: played.step?.name === 'read',
+    };
     this.latestRows.set(keyOf(round), row);
     return row;
   }

@@ -59,14 +59,15 @@ test.each([
 });
 
 test.each([
-  [4, 0, [1, 2, 3, 4]],
+  [3, 0, [1, 2, 3]],
   [5, 2, [3, 4, 5]],
 ])('a log of %i entries leaves out %i, and shows %j', (count, hiddenCount, indexes) => {
-  const log = logsOf(1, ...LED, `write ${count} entries`).at(-1)!;
+  const log = logsOf(1, ...LED, `write ${count} entries: Written.`).at(-1)!;
   expect([log.hiddenCount, log.cells.map(({ index }) => index)]).toEqual([hiddenCount, indexes]);
 });
 
-test('a row names the newest entry, and those that no earlier row has named', () => {
-  const logs = logsOf(1, ...LED, 'write: One.', 'write', 'write: Three.', 'write');
-  expect(logs.map(({ namedIndexes }) => namedIndexes)).toEqual([[1], [2, 3], [4]]);
+test('a row has its new entries, and the one before a single new entry if other servers lack it', () => {
+  const logs = logsOf(1, ...LED, 'write: One.', 'write', 'write: Three.', 'write: Four.');
+  expect(logs.map(({ cells }) => cells.map(({ index }) => index))).toEqual([[1], [2, 3], [3, 4]]);
+  expect(logs.map(({ firstNeeded }) => firstNeeded)).toEqual([1, 2, 4]);
 });

@@ -1,14 +1,15 @@
 /** Turns a server's state into what a figure draws of it. */
 import { formatCount } from '../../narration/core/numbers.ts';
 import { configurationAt, isJoint, membersIn } from '../../raft/core/configuration.ts';
-import { type Entry, entryAt, lastIndex, type Log, sameEntry } from '../../raft/core/log.ts';
-import type { Index, Server, ServerId } from '../../raft/core/types.ts';
+import { type Entry, type Log, sameEntry } from '../../raft/core/log.ts';
+import type { Server, ServerId } from '../../raft/core/types.ts';
 import { mayBeCommittedBeforeRun } from '../../sim/analysis/commitment.ts';
 import { clientCommandText } from '../../sim/state/command-text.ts';
 import { findCommit } from '../../sim/state/commits.ts';
 import type { ServerStatus } from '../../sim/state/node.ts';
 import type { EventId } from '../../sim/state/types.ts';
 import type { World } from '../../sim/state/world.ts';
+import { isHousekeeping } from '../recap/section.ts';
 import type { ServerLook } from '../still/types.ts';
 import type { Replay } from './replay.ts';
 import { type Cell, nameOfParty } from './types.ts';
@@ -39,9 +40,9 @@ export function entryName({ end, serverNames }: Replay, log: Log, { index, paylo
   const known = membersIn(previous).length > 0 ? previous : { ...previous, voters: end.options.voters };
   const nameOf = (id: ServerId): string => nameOfParty(id, serverNames);
   const changes = [
-    ...next.voters.filter((id) => !known.voters.includes(id)).map((id) => `+${nameOf(id)}`),
+    ...next.voters.filter((id) => !known.voters.includes(id)).map((id) => `add ${nameOf(id)}`),
     ...next.learners.filter((id) => !known.learners.includes(id)).map((id) => `learner ${nameOf(id)}`),
-    ...membersIn(known).flatMap((id) => (membersIn(next).includes(id) ? [] : `−${nameOf(id)}`)),
+    ...membersIn(known).flatMap((id) => (membersIn(next).includes(id) ? [] : `remove ${nameOf(id)}`)),
   ];
   return changes.length === 1 && !isJoint(previous) ? changes[0]! : 'C_new';
 }
@@ -60,27 +61,32 @@ export function distinctEntryName(replay: Replay, { log, entry }: EntryInLog, ri
 export const isCommittedBy = ({ ghostState }: World, entry: Entry, event: EventId): boolean =>
   (findCommit(ghostState!, entry)?.event ?? Infinity) <= event;
 
-/** The log's snapshot and its entries from `firstIndex` to `last`, as they were after `event`. */
-export function cellsOf(
-  replay: Replay,
-  log: Log,
-  event: EventId,
-  firstIndex: Index,
-  last = lastIndex(log),
-): readonly Cell[] {
-  const { index: base, term } = log.base;
-  // A snapshot always has a range, because a single number would look like an entry's term.
-  const cells: Cell[] =
-    base > 0 && base >= firstIndex ? [{ index: base, term, text: `1–${formatCount(base)}`, look: 'snapshot' }] : [];
-  for (let index = Math.max(firstIndex, base + 1); index <= last; index++) {
-    const entry = entryAt(log, index);
-    if (entry === undefined) continue;
-    const look = isCommittedBy(replay.end, entry, event)
-      ? 'committed'
-      : mayBeCommittedBeforeRun(replay.end, entry, event)
-        ? 'unknown'
-        : 'uncommitted';
-    cells.push({ index, term: entry.term, text: entryName(replay, log, entry), look });
-  }
-  return cells;
+export const kindOf = (entry: Entry): Cell['kind'] =>
+  isHousekeeping(entry) ? 'housekeeping' : entry.payload.kind === 'command' ? 'command' : 'configuration';
+
+/** The entry as it was after `event`. */
+export function cellOf(replay: Replay, { log, entry }: EntryInLog, event: EventId, label: Cell['label']): Cell {
+  const look = isCommittedBy(replay.end, entry, event)
+    ? 'committed'
+    : mayBeCommittedBeforeRun(replay.end, entry, event)
+      ? 'unknown'
+      : 'uncommitted';
+  return {
+    index: entry.index,
+    term: entry.term,
+    kind: kindOf(entry),
+    text: entryName(replay, log, entry),
+    look,
+    label,
+  };
 }
+
+/** A snapshot always has a range, because a single number would look like an entry's term. */
+export const snapshotCellOf = ({ base: { index, term } }: Log): Cell => ({
+  index,
+  term,
+  kind: 'command',
+  text: `1–${formatCount(index)}`,
+  look: 'snapshot',
+  label: 'named',
+});

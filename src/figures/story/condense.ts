@@ -1,11 +1,12 @@
-/** Merges rows that repeat each other, and says how much time passes by itself. */
-import type { ServerNames } from '../../formats/server-names.ts';
+/** Leaves out routine rows, merges those that repeat each other, and says how much time passes by itself. */
 import { formatCount } from '../../narration/core/numbers.ts';
 import type { Micros } from '../../sim/state/types.ts';
 import { MS, SECOND } from '../../sim/util/time.ts';
 import type { Party } from '../still/types.ts';
 import type { DraftMark, DraftRound, DraftRow } from './draft-rows.ts';
-import { nameOfParty, type Remark } from './types.ts';
+import { linksText } from './network.ts';
+import type { RowSource } from './sheet.ts';
+import type { LinkChange, Remark } from './types.ts';
 
 /** Two elections that fail are a split vote, which is worth seeing. */
 const MIN_MERGED_ELECTIONS = 3;
@@ -17,14 +18,43 @@ export const durationText = (time: Micros): string =>
     ? `${Math.round(time / MS)} ms`
     : `${time < 10 * SECOND ? Math.round(time / (100 * MS)) / 10 : formatCount(Math.round(time / SECOND))} s`;
 
-export const condenseRows = (rows: readonly DraftRow[], names: ServerNames | undefined): readonly DraftRow[] =>
-  withPauses(
-    mergeRuns(
-      mergeRuns(withLastAttempts(rows), isFailedElection, mergeElections),
-      ({ subject }) => subject?.kind === 'link',
-      (run) => mergeLinkChanges(run, names),
-    ),
-  );
+export function condenseRows(rows: readonly DraftRow[], source: RowSource): readonly DraftRow[] {
+  const told = withLastAttempts(withoutRoutine(rows, source));
+  const merged = mergeRuns(told, isFailedElection, mergeElections);
+  return withPauses(mergeRuns(merged, ({ subject }) => subject?.kind === 'link', mergeLinkChanges));
+}
+
+/** Leaves out the rounds that only carry quiet entries, a PreVote that an election follows, and a last read's side effects. */
+function withoutRoutine(rows: readonly DraftRow[], { mentions, replay }: RowSource): readonly DraftRow[] {
+  const isAboutPreVote = mentions.has(/pre-?(vot|candidate)/i);
+  const lastResponse = rows.findLast(({ operation }) => operation?.isRead && operation.isFinished);
+  function isRoutine(row: DraftRow, next: DraftRow | undefined): boolean {
+    const { round, subject, marks, firstEvent, position } = row;
+    if (subject?.kind !== 'band') return false;
+    const all = [...marks.values()];
+    if (subject.label === 'PreVote')
+      return (
+        !isAboutPreVote &&
+        marks.get(subject.hub)?.state?.role === 'candidate' &&
+        all.every(({ tags, log }) => tags.size === 0 && !log) &&
+        next?.section === row.section &&
+        next.subject?.kind === 'band' &&
+        next.subject.label === 'election' &&
+        next.subject.hub === subject.hub
+      );
+    const hasOnlyLogs = all.every(
+      ({ state, notes, tags, conflictIndex }) =>
+        !state && notes.length + tags.size === 0 && conflictIndex === undefined,
+    );
+    if (!hasOnlyLogs || round!.topic !== 'entries') return false;
+    if (!round!.isForRead) return all.some(({ log }) => log) && !round!.hasStoryEntries;
+    const followsResponse = rows[position - 1] === lastResponse && lastResponse?.section === row.section;
+    return followsResponse && replay.events[firstEvent]!.step === replay.events.findLast(({ step }) => step)!.step;
+  }
+  const kept = new Set(rows.filter((row, i) => !isRoutine(row, rows[i + 1])));
+  const sectionsWithRows = new Set(Array.from(kept, ({ section }) => section));
+  return rows.filter((row) => kept.has(row) || !sectionsWithRows.has(row.section));
+}
 
 /** An attempt of an Elect step gives way to the next one, if that shows all of its servers again. */
 function withLastAttempts(rows: readonly DraftRow[]): readonly DraftRow[] {
@@ -63,18 +93,12 @@ function mergeRuns(
   return runs.flatMap((run) => (run.length > 1 ? merge(run) : run));
 }
 
-const MAX_LINK_ROWS = 2;
-const MAX_NAMED_LINKS = 12;
-
-function mergeLinkChanges(run: readonly DraftRow[], serverNames: ServerNames | undefined): readonly DraftRow[] {
-  const links = run.flatMap(({ subject }) => (subject?.kind === 'link' ? subject : []));
-  const { isCut } = links[0]!;
-  if (run.length <= MAX_LINK_ROWS || links.some((link) => link.isCut !== isCut)) return run;
-  const names = links.map(({ from, to, isOneWay }) =>
-    [from, to].map((id) => nameOfParty(id, serverNames)).join(isOneWay ? ' to ' : '–'),
-  );
-  const text = `${links.length} links ${isCut ? 'cut' : 'healed'}${links.length > MAX_NAMED_LINKS ? '' : `: ${names.join(', ')}`}`;
-  return [{ ...run[0]!, lastEvent: run.at(-1)!.lastEvent, subject: { kind: 'remark', text } }];
+function mergeLinkChanges(run: readonly DraftRow[]): readonly DraftRow[] {
+  const changes = run.map(({ subject }) => subject as LinkChange);
+  const { earlier } = changes[0]!;
+  const last = changes.at(-1)!;
+  const text = linksText(earlier, last.network, last.serverNames);
+  return text === '' ? run : [{ ...run[0]!, lastEvent: run.at(-1)!.lastEvent, subject: { ...last, earlier, text } }];
 }
 
 const isFailedElection = ({ round, subject, marks }: DraftRow): boolean =>
@@ -82,7 +106,8 @@ const isFailedElection = ({ round, subject, marks }: DraftRow): boolean =>
   subject?.kind === 'band' &&
   marks.get(subject.hub)?.state?.role !== 'leader' &&
   [...marks.values()].every(
-    ({ log, tags, conflictIndex }) => !log && !tags.has('votedFor') && conflictIndex === undefined,
+    ({ log, comparesLogs, tags, conflictIndex }) =>
+      (!log || comparesLogs) && !tags.has('votedFor') && conflictIndex === undefined,
   );
 
 /** The last election stays as it is, to show why they fail. */

@@ -1,13 +1,14 @@
 /** Rows that later events can still join, and how they become a figure's rows. */
-import { lastIndex, type Log } from '../../raft/core/log.ts';
+import type { Log } from '../../raft/core/log.ts';
 import type { Index, Server } from '../../raft/core/types.ts';
 import type { Envelope } from '../../sim/state/envelope.ts';
 import type { EventId, Micros } from '../../sim/state/types.ts';
 import type { Party, ServerLook } from '../still/types.ts';
 import { finishBand } from './band-messages.ts';
-import { cellsOf } from './cells.ts';
-import type { Replay } from './replay.ts';
-import type { Annotation, AnnotationTopic, LogEnd, Mark, Row, RowSubject } from './types.ts';
+import type { EntryInLog } from './cells.ts';
+import { LogEnds } from './log-ends.ts';
+import type { RowSource } from './sheet.ts';
+import type { Annotation, AnnotationTopic, Mark, Row, RowSubject } from './types.ts';
 
 export interface DraftMark {
   state?: ServerLook;
@@ -17,8 +18,13 @@ export interface DraftMark {
   notes: Annotation[];
   /** A later tag replaces an earlier one with the same topic. */
   readonly tags: Map<AnnotationTopic, string>;
-  /** Shown only if the row has no log, because it would otherwise say nothing. */
-  spareTag?: Annotation;
+  lostEntries?: readonly EntryInLog[];
+  hasResponded?: true;
+  learnsCommit?: boolean;
+  /** Set for a candidate, and for a voter whose log is more up to date. */
+  comparesLogs?: true;
+  /** Set if the caption is about logs, although none changes in its section. */
+  illustratesCaption?: true;
   /** The index that the violation is about, or 0. */
   conflictIndex?: Index;
 }
@@ -30,6 +36,10 @@ export interface DraftRound {
   soloNote: string;
   /** Set if the previous row is an earlier attempt of the same Elect step. */
   isRetry?: boolean;
+  /** Set if it is part of a Read step. */
+  readonly isForRead?: boolean;
+  /** Set if it stores or commits an entry that is not quiet. */
+  hasStoryEntries?: boolean;
   /** The messages that have arrived in the band. */
   readonly messages: Envelope[];
 }
@@ -46,36 +56,18 @@ export interface DraftRow extends Pick<Row, 'section' | 'firstEvent' | 'operatio
   readonly marks: Map<Party, DraftMark>;
 }
 
-/** A log shows this many entries, or one more if only that one would be left out. */
-const SHOWN_ENTRIES = 3;
+/** A read's tags give way if their section would have more than this many. */
+const MAX_TAGS = 2;
 
-/** The starting logs are shown whole, up to this many entries. */
-const SHOWN_STARTING_ENTRIES = 15;
-
-export function finishRows(drafts: readonly DraftRow[], replay: Replay): readonly Row[] {
-  const namedEntries = new Set<string>();
-
-  function logEndOf(log: Log, { lastEvent, firstEvent }: DraftRow, conflictIndex = 0): LogEnd {
-    const isStart = firstEvent < 0;
-    const wanted = Math.min(
-      lastIndex(log) + 1 - (isStart ? SHOWN_STARTING_ENTRIES : SHOWN_ENTRIES),
-      conflictIndex > lastIndex(log) - SHOWN_STARTING_ENTRIES ? conflictIndex || Infinity : Infinity,
-    );
-    const firstIndex = wanted <= Math.max(2, log.base.index + 2) ? 1 : wanted;
-    const cells = cellsOf(replay, log, lastEvent, firstIndex);
-    const newest = cells.at(-1);
-    const isNamed = ({ index, term, text, look }: LogEnd['cells'][number]): boolean =>
-      index === conflictIndex ||
-      (look !== 'unknown' &&
-        ((text === newest!.text && text !== 'no-op' && text !== 'session') ||
-          index === newest!.index ||
-          !namedEntries.has(`${index} ${term} ${text}`)));
-    return { hiddenCount: firstIndex - 1, cells, namedIndexes: cells.filter(isNamed).map(({ index }) => index) };
-  }
-
-  return drafts.map((draft): Row => {
+export function finishRows(drafts: readonly DraftRow[], source: RowSource): readonly Row[] {
+  const { replay } = source;
+  const logEnds = new LogEnds(source);
+  limitTags(drafts);
+  illustrateCaptions(drafts, source);
+  const logsByRow = drafts.map((draft) => logEnds.of(draft));
+  return drafts.map((draft, i): Row => {
     const { section, firstEvent, lastEvent, subject, round, operation } = draft;
-    const hasLogs = [...draft.marks.values()].some(({ log }) => log !== undefined);
+    const changesLogs = [...draft.marks.values()].some(({ log }) => log !== undefined);
     const isSolo = round !== undefined && draft.marks.size === 1;
     const reasons = new Set<string>();
     // Only the first of several voters with the same reason gives it.
@@ -84,33 +76,52 @@ export function finishRows(drafts: readonly DraftRow[], replay: Replay): readonl
       topic === 'denial' && reasons.size === reasons.add(text).size ? text.split(':')[0]! : text,
     ];
     const marks = [...draft.marks].map(([party, mark]): Mark => {
-      const { state, server, conflictIndex, spareTag } = mark;
-      // Every participant's log counts toward the majority, even if it hasn't changed.
-      const log = mark.log ?? (hasLogs && round?.topic === 'entries' ? server?.persistent.log : undefined);
+      const { state, conflictIndex, lostEntries } = mark;
+      const log = logsByRow[i]!.get(party);
       return {
         party,
         ...(state && { state }),
-        ...(log && { log: logEndOf(log, draft, conflictIndex) }),
+        ...(log && { log: logEnds.needsCommitIndex ? log : { ...log, commitIndex: undefined } }),
+        ...(lostEntries && { lostCells: logEnds.lostCellsOf(mark, draft) }),
         notes: isSolo && round.soloNote !== '' ? [['action', round.soloNote], ...mark.notes] : mark.notes.map(shorten),
-        tags: [...new Map([...(spareTag && !hasLogs ? [spareTag] : []), ...mark.tags])],
-        ...(conflictIndex !== undefined && { isConflict: true }),
+        tags: [...mark.tags],
+        ...(conflictIndex !== undefined && { conflictIndex }),
       };
     });
-    for (const { log } of marks)
-      for (const { index, term, text } of log?.cells ?? [])
-        if (log!.namedIndexes.includes(index)) namedEntries.add(`${index} ${term} ${text}`);
     return {
       section,
       firstEvent,
       lastEvent,
-      subject: isSolo
-        ? null
-        : subject?.kind === 'band'
-          ? finishBand(subject, round!.messages, hasLogs, replay)
-          : subject,
+      subject: isSolo ? null : subject?.kind === 'band' ? finishBand(subject, round!, changesLogs, replay) : subject,
       marks,
       serverNames: replay.serverNames,
       ...(operation && { operation }),
     };
   });
+}
+
+/** The last reads of a section keep their tags, because its caption is about them. */
+function limitTags(drafts: readonly DraftRow[]): void {
+  const all = drafts.flatMap(({ section, marks }) => Array.from(marks.values(), ({ tags }) => ({ section, tags })));
+  const counts: number[] = [];
+  for (const { section, tags } of all) counts[section] = (counts[section] ?? 0) + tags.size;
+  for (const { section, tags } of all)
+    for (const topic of ['readIndex', 'value'] as const)
+      if (counts[section]! > MAX_TAGS && tags.delete(topic)) counts[section]!--;
+}
+
+const ABOUT_LOGS = /\b(entry|entries|logs?|commit ?index)\b|\b(has|have|lacks?|without) \w+=/i;
+
+/** A caption about logs gets those of its section's last row that has a running server. */
+function illustrateCaptions(drafts: readonly DraftRow[], { mentions }: RowSource): void {
+  const sectionsWithLogs = new Set<number>();
+  const lastMarks = new Map<number, readonly DraftMark[]>();
+  for (const { section, marks } of drafts) {
+    const running = [...marks.values()].filter(({ server, state }) => server && state?.status !== 'down');
+    if (running.some(({ log, comparesLogs }) => log || comparesLogs)) sectionsWithLogs.add(section);
+    if (running.length > 0) lastMarks.set(section, running);
+  }
+  for (const [section, marks] of lastMarks)
+    if (!sectionsWithLogs.has(section) && mentions.has(ABOUT_LOGS, section))
+      for (const mark of marks) mark.illustratesCaption = true;
 }

@@ -25,7 +25,9 @@ test.each([
 );
 
 test('the request that opens a session is left out', () =>
-  expect(arrowsOf('servers: 3', 'options: sessions', 'elect S1', 'increment x')).toEqual(['-1 1 Write x+1(serial 1)']));
+  expect(arrowsOf('servers: 3', 'options: sessions', 'elect S1', 'increment x')).toEqual([
+    '-1 1 Increment x(serial 1)',
+  ]));
 
 test('a client whose write gets no response doesn’t know its outcome', () => {
   const lines = [...LED, 'read x by C2', 'isolate S1', 'write by C1', 'crash S2', 'crash S3', 'run for 5 s'];
@@ -79,7 +81,7 @@ test('a leader says why it doesn’t execute a retry, and one that does execute 
     'S1: duplicate, not executed',
   );
   const { rows } = storyOfLines(...LED, ...steps).sequence;
-  const ringed = rows.flatMap(({ marks }) => marks.filter(({ isConflict }) => isConflict));
+  const ringed = rows.flatMap(({ marks }) => marks.filter(({ conflictIndex }) => conflictIndex !== undefined));
   expect(ringed).toMatchObject([{ party: 1, tags: expect.arrayContaining([['conflict', 'executed again']]) }]);
 });
 

@@ -18,6 +18,8 @@ const CUES: readonly (readonly [words: RegExp, types: RegExp])[] = [
   [/\b(reply|acknowledgment|rejection)\b/, /^(?!Client).*Response$/],
 ];
 
+const ABOUT_REPLIES = /\b(repl(y|ies)|acknowledg\w+|matchIndex)\b/i;
+
 /** A note that names more servers is about a whole round. */
 const MAX_NAMED_SERVERS = 2;
 
@@ -74,6 +76,7 @@ export function chooseEmphasis(
       .slice(captions[i - 1]?.end ?? 0, end)
       .flatMap(({ event, step }) => (step === null ? event : []));
     for (const message of messagesNamedIn(text, section)) add(message);
+    if (ABOUT_REPLIES.test(text)) for (const message of singleExchangeBefore(end, replay)) add(message);
   });
   const newestByLink = new Map<string, MessageId>();
   for (const { event, step } of events) {
@@ -109,6 +112,14 @@ function isActedOn({ event: { command }, isChosen, step, isLive }: PlayedEvent):
   return step !== null || isLive || command!.name === 'duplicate';
 }
 
+/** The request and the reply of the Replicate step that ends there, if it has no other messages. */
+function singleExchangeBefore(end: number, { events, startEnd }: Replay): readonly Envelope[] {
+  const step = events[end - 1]?.step;
+  if (step?.name !== 'replicate' || end <= startEnd) return [];
+  const messages = events.flatMap(({ event, step: own }) => (own === step && isArrival(event) ? event.envelope! : []));
+  return messages.length === 2 ? messages : [];
+}
+
 const deposesLeader = ({ before, after }: SimEvent): boolean =>
   before!.volatile.role.name === 'leader' && after!.persistent.currentTerm > before!.persistent.currentTerm;
 
@@ -124,8 +135,8 @@ function doubleBallotsIn(events: readonly PlayedEvent[]): ReadonlySet<Ballot> {
   return ballots;
 }
 
-const isCommanded = ({ events }: Replay, { invokeEventId }: SimOperation): boolean =>
-  events[invokeEventId]!.event.command !== null;
+const isCommanded = ({ events, startEnd }: Replay, { invokeEventId }: SimOperation): boolean =>
+  invokeEventId >= startEnd && events[invokeEventId]!.event.command !== null;
 
 function needsClients(replay: Replay, messages: Emphasis['messages'], conflict: Conflict | null): boolean {
   const isAboutClient = (operation: SimOperation): boolean =>

@@ -109,5 +109,6 @@ function joinEndings(films: readonly StoryFilm[], sharedCount: number): StoryFil
 const rowsOf = ({ rows }: Sequence, section: number): string =>
   JSON.stringify(
     rows.filter((row) => row.section === section).map(({ subject, marks }) => [subject, marks]),
-    (key, value: unknown) => (key === 'isConflict' || key === 'neverArrives' ? undefined : value),
+    (key, value: unknown) =>
+      ['conflictIndex', 'label', 'commitIndex', 'neverArrives'].includes(key) ? undefined : value,
   );

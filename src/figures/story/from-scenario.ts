@@ -1,6 +1,6 @@
 /** Finds the captions and the end of a scenario's story. The page and the command line both start here. */
 import type { ScenarioWithHistory } from '../../formats/scenario/runner/script.ts';
-import type { Scenario } from '../../formats/scenario/types.ts';
+import type { Scenario, ScenarioExpectation } from '../../formats/scenario/types.ts';
 import { listStoryRows } from '../../history/steps/story-rows.ts';
 import { EventMark } from '../../sim/state/types.ts';
 import type { StorySource } from './tell.ts';
@@ -19,13 +19,17 @@ interface Part {
 
 const WHOLE: Part = { hasStep: () => true, hasEvent: () => true };
 
+export const checksOf = (scenario: Scenario): readonly ScenarioExpectation[] =>
+  [...scenario.steps, scenario].flatMap(({ expect }) => expect);
+
 export function storySourceOf(
   scenario: Scenario,
   { result, history }: ScenarioWithHistory,
   part = WHOLE,
 ): ScenarioSource {
-  const checked = new Set([scenario, ...scenario.steps].flatMap(({ expect }) => expect.map(({ name }) => name)));
-  const source = { checked, scenario, history, title: scenario.title, serverNames: scenario.serverNames };
+  const checks = checksOf(scenario);
+  const { title, serverNames, startActionCount } = scenario;
+  const source = { checks, scenario, history, title, serverNames, startActionCount };
   const rows =
     listStoryRows(
       history,

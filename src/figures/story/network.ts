@@ -2,54 +2,61 @@
 import { type ServerNames, withServerNames } from '../../formats/server-names.ts';
 import type { ServerId } from '../../raft/core/types.ts';
 import { serversText } from '../../sim/util/english.ts';
-import { boundariesIn, sideOf } from '../still/sides.ts';
+import { boundariesIn, cutLinksOf, hasCut, sideOf } from '../still/sides.ts';
 import type { Network, Party, Sides } from '../still/types.ts';
-import { type LinkChange, nameOfParty, type PartitionChange, type Row, type RowSubject } from './types.ts';
+import { nameOfParty, type PartitionChange, type Row, type RowSubject } from './types.ts';
+
+const MAX_NAMED_LINKS = 12;
 
 export function networkChanges(
   before: Network,
   after: Network,
+  servers: readonly ServerId[],
   serverNames: ServerNames | undefined,
 ): readonly RowSubject[] {
   if (before === after) return [];
-  const isLeftOver = ({ from, to }: LinkChange): boolean => sideOf(before.sides, from) !== sideOf(before.sides, to);
-  const cuts = linksOnlyIn(after, before, true, serverNames).map((cut) =>
-    isLeftOver(cut) ? { ...cut, text: `still ${cut.text}` } : cut,
-  );
-  const partition = {
-    kind: 'partition',
-    sides: after.sides,
-    serverNames,
-    ...(cuts.some(isLeftOver) && { leavesCuts: true }),
-  } as const;
+  const leavesCuts = after.cuts.some(([from, to]) => isAcross(before, from, to));
+  const partition = { kind: 'partition', sides: after.sides, serverNames, ...(leavesCuts && { leavesCuts }) } as const;
+  const text = linksText(before, after, serverNames);
   return [
     ...(before.sides.join(' ') === after.sides.join(' ') ? [] : [partition]),
-    ...linksOnlyIn(before, after, false, serverNames),
-    ...cuts,
+    ...(text === '' ? [] : [{ kind: 'link', earlier: before, network: after, servers, serverNames, text } as const]),
   ];
 }
 
-/** Leaves out a cut that has become part of a partition. */
-function linksOnlyIn(
-  { cuts }: Network,
-  other: Network,
-  isCut: boolean,
-  names: ServerNames | undefined,
-): readonly LinkChange[] {
-  const has = (list: Network['cuts'], a: ServerId, b: ServerId): boolean =>
-    list.some(([from, to]) => from === a && to === b);
-  const own = cuts.filter(
-    ([from, to]) => !has(other.cuts, from, to) && (isCut || sideOf(other.sides, from) === sideOf(other.sides, to)),
-  );
-  return own.flatMap(([from, to]) => {
-    const isOneWay = !has(own, to, from);
-    const sender = nameOfParty(from, names);
-    const receiver = nameOfParty(to, names);
-    const ends = isOneWay ? `from ${sender} to ${receiver}` : `between ${sender} and ${receiver}`;
-    return isOneWay || from < to
-      ? { kind: 'link', from, to, isOneWay, isCut, text: `${isCut ? 'cut' : 'healed'} ${ends}` }
-      : [];
-  });
+const isAcross = ({ sides }: Network, a: ServerId, b: ServerId): boolean => sideOf(sides, a) !== sideOf(sides, b);
+
+/** Names the single links that have changed. A cut that has become part of a partition has not. */
+export function linksText(before: Network, after: Network, names: ServerNames | undefined): string {
+  function clause(verb: string, cuts: Network['cuts']): string | [] {
+    const changed = { sides: [], cuts };
+    const links = cutLinksOf(changed).map(([from, to]) => {
+      const [sender, receiver] = [from, to].map((id) => nameOfParty(id, names));
+      return hasCut(changed, to, from)
+        ? { long: `between ${sender} and ${receiver}`, short: `${sender}–${receiver}` }
+        : { long: `from ${sender} to ${receiver}`, short: `${sender} to ${receiver}` };
+    });
+    if (links.length <= 1) return links[0] ? `${verb} ${links[0].long}` : [];
+    const list = links.length > MAX_NAMED_LINKS ? '' : `: ${links.map(({ short }) => short).join(', ')}`;
+    return `${links.length} links ${verb}${list}`;
+  }
+  const newCuts = after.cuts.filter((link) => !hasCut(before, ...link));
+  return [
+    clause(
+      'healed',
+      before.cuts.filter((link) => !hasCut(after, ...link) && !isAcross(after, ...link)),
+    ),
+    clause(
+      'still cut',
+      newCuts.filter((link) => isAcross(before, ...link)),
+    ),
+    clause(
+      'cut',
+      newCuts.filter((link) => !isAcross(before, ...link)),
+    ),
+  ]
+    .flat()
+    .join('; ');
 }
 
 /** Names the sides, unless zigzags between the servers in `order` show them. */

@@ -38,6 +38,8 @@ export interface Replay extends Named {
   readonly events: readonly PlayedEvent[];
   readonly start: World;
   readonly end: World;
+  /** The number of events that only reach the state of the story's `start` lines. */
+  readonly startEnd: number;
   /** Each request that a client sent, in order, as the state of its operation at that time. */
   readonly requests: ReadonlyMap<number, SimOperation>;
   /** For each snapshot, by its `snapshotKey`, the log that it was taken of. */
@@ -46,7 +48,7 @@ export interface Replay extends Named {
 
 export const snapshotKey = (log: Log): string => `${log.base.index} ${log.base.term} ${snapshotOf(log)?.data}`;
 
-export function replayRun(run: Run, eventCount: number, serverNames?: ServerNames): Replay {
+export function replayRun(run: Run, eventCount: number, serverNames?: ServerNames, startActionCount = 0): Replay {
   const world = createWorld(run);
   const events: PlayedEvent[] = [];
   const requests = new Map<number, SimOperation>();
@@ -88,7 +90,9 @@ export function replayRun(run: Run, eventCount: number, serverNames?: ServerName
       heldMessage: name === 'step' ? toDelay : (copy ?? null),
     });
   }
-  return { events, start: createWorld(run), end: world, requests, compactedLogs, serverNames };
+  const steps = events.filter(({ event }) => event.command?.name === 'step');
+  const startEnd = startActionCount === 0 ? 0 : (steps[startActionCount]?.event.id ?? events.length);
+  return { events, start: createWorld(run), startEnd, end: world, requests, compactedLogs, serverNames };
 }
 
 function networkOf(world: World, previous: Network): Network {

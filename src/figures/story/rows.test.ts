@@ -60,7 +60,7 @@ describe('an arrow', () => {
     ],
     [
       ['increment x', 'replicate', 'delete x', 'replicate'],
-      ['Write x+1', 'x is 1', 'Delete x', 'OK(x was 1)'],
+      ['Increment x', 'x is 1', 'Delete x', 'OK(x was 1)'],
     ],
     [
       ['write', 'replicate losing client responses', 'retry C1'],
@@ -97,16 +97,13 @@ describe('an arrow', () => {
 
 test.each([
   [['elect S1'], ['election']],
-  [
-    ['options: preVote', 'elect S1'],
-    ['PreVote', 'election'],
-  ],
+  [['options: preVote', 'elect S1'], ['election']],
   [
     ['elect S1', 'replicate', 'replicate'],
     ['election', 'replication'],
   ],
   [
-    ['elect S1', 'replicate: Done.', 'replicate'],
+    ['elect S1', 'write', 'replicate: Done.', 'replicate'],
     ['election', 'replication', 'heartbeats'],
   ],
 ])('the steps %j have the bands %j', (steps, labels) => {
@@ -124,7 +121,7 @@ test.each([
     ['cut from S3 to S1.', 'healed from S3 to S1.'],
   ],
   [
-    ['cut between S1 and S2', 'heal from S2 to S1'],
+    ['cut between S1 and S2: Cut.', 'heal from S2 to S1'],
     ['cut between S1 and S2.', 'healed from S2 to S1.'],
   ],
   [
@@ -133,7 +130,7 @@ test.each([
   ],
   [
     ['cut between S1 and S2', 'cut from S4 to S3', 'cut between S1 and S5: Cut.', 'heal'],
-    ['3 links cut: S1–S2, S4 to S3, S1–S5.', '3 links healed: S1–S2, S1–S5, S4 to S3.'],
+    ['3 links cut: S1–S2, S1–S5, S4 to S3.', '3 links healed: S1–S2, S1–S5, S4 to S3.'],
   ],
   [['set the clock speed of S2 to 50%'], ['Set S2’s clock to run at 50% of normal speed.']],
   [['run for 20 ms'], ['in the next 20 ms.']],

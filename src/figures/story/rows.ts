@@ -1,11 +1,11 @@
-/** Turns a run's events into the rows of a sequence figure. Every change of a role, a term or a log is in some row. */
+/** Turns a run's events into the rows of a sequence figure. Every change of a role or a term, and every client's entry, is in some row. */
 import { withServerNames } from '../../formats/server-names.ts';
 import { STEP_MECHANICS } from '../../sim/commands/step.ts';
 import type { Envelope } from '../../sim/state/envelope.ts';
 import { CLIENT, EventMark, type SimEvent } from '../../sim/state/types.ts';
 import { commandTitle } from '../../sim/steps/titles.ts';
 import { isArrival } from '../recap/section.ts';
-import { arrivalNote, arrivalTags, outcomeNote } from './annotations.ts';
+import { arrivalNote, arrivalTags, isWrongRead, majorityNote, outcomeNote } from './annotations.ts';
 import { ArrowRows } from './arrow-rows.ts';
 import { BandRows } from './band-rows.ts';
 import { condenseRows, durationText } from './condense.ts';
@@ -14,7 +14,7 @@ import type { Caption } from './emphasis.ts';
 import { networkChanges } from './network.ts';
 import { HEALTHY_NETWORK, type PlayedEvent } from './replay.ts';
 import { type Change, isNews, type RowSource, Sheet } from './sheet.ts';
-import type { Named, Remark, Row } from './types.ts';
+import type { Annotation, Named, Remark, Row } from './types.ts';
 
 interface Collection extends RowSource {
   readonly sheet: Sheet;
@@ -31,8 +31,7 @@ export function buildRows(source: RowSource, captions: readonly Caption[]): read
     const sheet = new Sheet(source);
     const bands = new BandRows(source, sheet);
     collect({ ...source, sheet, bands, arrows: new ArrowRows(source, sheet) }, captions);
-    if (bands.strayMessages.length === 0)
-      return finishRows(condenseRows(sheet.rows, source.replay.serverNames), source.replay);
+    if (bands.strayMessages.length === 0) return finishRows(condenseRows(sheet.rows, source), source);
     for (const message of bands.strayMessages) source.emphasis.messages.set(message.id, message);
   }
 }
@@ -41,9 +40,10 @@ function collect(collection: Collection, captions: readonly Caption[]): void {
   const {
     sheet,
     arrows,
-    replay: { events, serverNames },
+    replay: { events, serverNames, startEnd },
   } = collection;
-  for (const played of events) {
+  for (let event = 0; event < startEnd; event++) arrows.send(event);
+  for (const played of events.slice(startEnd)) {
     const { event, network } = played;
     const previous = events[event.id - 1];
     while (event.id >= (captions[sheet.section]?.end ?? Infinity)) {
@@ -53,7 +53,7 @@ function collect(collection: Collection, captions: readonly Caption[]): void {
       if (previous) arrows.depart(previous, wasSentOnPurpose);
       sheet.endSection();
     }
-    const networkRows = networkChanges(previous?.network ?? HEALTHY_NETWORK, network, serverNames);
+    const networkRows = networkChanges(previous?.network ?? HEALTHY_NETWORK, network, sheet.servers, serverNames);
     for (const subject of networkRows) sheet.add(played, subject);
     if (event.rejection !== null) continue;
     const sectionEnd = captions[sheet.section]?.end ?? Infinity;
@@ -67,7 +67,7 @@ function collect(collection: Collection, captions: readonly Caption[]): void {
 }
 
 function drawServerEvent(collection: Collection, played: PlayedEvent, sectionEnd: number): void {
-  const { sheet, arrows, bands, replay } = collection;
+  const { sheet, arrows, bands } = collection;
   const { event } = played;
   const change = sheet.changeIn(played);
   // A leader that steps down in this event has sent its requests first.
@@ -75,15 +75,36 @@ function drawServerEvent(collection: Collection, played: PlayedEvent, sectionEnd
     arrows.send(event.id, ({ body }) => 'leaderId' in body);
   if (change.showsState || change.showsLog) arrows.depart(played, ({ from }) => from === event.server);
   const message = isArrival(event) ? event.envelope! : null;
-  if (message && arrows.isUnderway(message)) {
-    const isReplyDrawn = arrows.drawsReply(event, sectionEnd);
-    sheet.draw(arrows.arrive(played), {
-      ...change,
-      notes: [['arrival', arrivalNote(event, change.outcomes, isReplyDrawn, replay)], ...change.notes],
-      tags: [...arrivalTags(event, change.outcomes, replay), ...change.tags],
-    });
-  } else if (message && message.from !== CLIENT) bands.receive(change, message);
+  if (message && arrows.isUnderway(message)) drawArrival(collection, change, message, sectionEnd);
+  else if (message && message.from !== CLIENT) bands.receive(change, message);
   else drawLocalEvent(collection, change);
+}
+
+function drawArrival(collection: Collection, change: Change, message: Envelope, sectionEnd: number): void {
+  const { sheet, arrows, replay, emphasis, mentions } = collection;
+  const { event } = change;
+  const isReplyDrawn =
+    message.from === CLIENT ? arrows.isServedPromptly(change, sectionEnd) : arrows.drawsReply(event, sectionEnd);
+  const isWrong = message.body.type === 'ClientRequest' && isWrongRead(message.body.request, collection);
+  // In a story about clients, the servers' bookkeeping is routine.
+  const matters = ([topic, text]: Annotation): boolean => {
+    if (topic === 'readIndex') return isWrong || !isReplyDrawn || mentions.has(/\breadIndex|read index/);
+    if (!emphasis.showsClients || text.includes('falls')) return true;
+    return topic === 'progress'
+      ? mentions.has(/(match|next) ?index/i)
+      : topic !== 'commitIndex' || mentions.has(/commit|appl/i, sheet.section);
+  };
+  const tags = arrivalTags(event, change.outcomes, replay).filter(matters);
+  sheet.draw(arrows.arrive(change), {
+    ...change,
+    showsLog: change.showsLog || isWrong,
+    notes: [
+      ['arrival', arrivalNote(event, change.outcomes, isReplyDrawn, replay)],
+      ['commitIndex', majorityNote(event, collection)],
+      ...change.notes,
+    ],
+    tags: [...tags, ...change.tags],
+  });
 }
 
 function drawLocalEvent({ sheet, arrows, bands, replay }: Collection, change: Change): void {
@@ -96,7 +117,8 @@ function drawLocalEvent({ sheet, arrows, bands, replay }: Collection, change: Ch
   const isExplained = STEP_MECHANICS.has(name)
     ? step === null || arrows.sentIn(event.id).length > 0
     : SILENT_COMMANDS.includes(name);
-  const needsNote = isChosen && !isExplained && !isNews(change);
+  const needsNote =
+    isChosen && !isExplained && !isNews({ ...change, tags: change.tags.filter(([topic]) => topic !== 'lease') });
   const note = needsNote ? (outcomes.map((outcome) => outcomeNote(outcome, replay)).find(Boolean) ?? '') : '';
   if (needsNote && note === '') sheet.add(change, commandRemark(event, replay));
   if (!isNews(change) && note === '') return;

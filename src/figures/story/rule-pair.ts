@@ -72,7 +72,13 @@ export function tellRulePair({
       isClockManual || scenario.isStepByStep ? own.end.events : worldAtTime(own, now + TIME_AFTER_VIOLATION).events;
     const sections = lastSteps.map((i) => ({ end: Math.min(limit, ends[i] ?? limit), text: '' }));
     return tellSequence(
-      { history: own, serverNames: scenario.serverNames },
+      // The captions are not drawn, but they say what the story is about.
+      {
+        title: [title, ...notes.map(({ note }) => note)].join('\n'),
+        history: own,
+        serverNames: scenario.serverNames,
+        startActionCount: scenario.startActionCount,
+      },
       sections,
       sections.at(-1)?.end ?? limit,
       other?.emphasis,
@@ -92,7 +98,9 @@ export function tellRulePair({
   const parties = [...new Set([...without.sequence.parties, ...withRules.sequence.parties])].sort(
     (a, b) => Number(a > 0) - Number(b > 0),
   );
-  const actionCount = scenario.steps.slice(0, stepCount).filter(({ action }) => action !== null).length;
+  const actionCount =
+    scenario.steps.slice(0, stepCount).filter(({ action }) => action !== null).length -
+    (scenario.startActionCount ?? 0);
   const actions = scenario.isStepByStep ? pluralize(actionCount, 'step', 'steps') : 'actions';
   const { subtitle, warnings } = headingOf(title, withRules.replay);
   return {
@@ -135,5 +143,5 @@ function endingOf(
 const contentsOf = ({ rows }: Sequence, section: number): string =>
   JSON.stringify(
     rows.filter((row) => row.section === section).map(({ subject, marks }) => [subject, marks]),
-    (key, value: unknown) => (['isConflict', 'message', 'namedIndexes', 'exchanges'].includes(key) ? undefined : value),
+    (key, value: unknown) => (['conflictIndex', 'message', 'label', 'exchanges'].includes(key) ? undefined : value),
   );

@@ -9,7 +9,7 @@ test('keys and values stay as typed, even if they look like servers', () => {
   expect(panels.at(-1)!.still.rows[0]!.entries.map(({ texts }) => texts[0])).toEqual(['S3=S2', 'del S3', 'S3+1']);
   expect(
     sequence.rows.flatMap(({ subject }) => (subject?.kind === 'arrow' ? [subject.name, ...subject.details] : [])),
-  ).toEqual(['Write S3=S2', 'OK', 'Read S3', '“S3” is “S2”', 'Delete S3', 'OK', '“S3” was “S2”', 'Write S3+1']);
+  ).toEqual(['Write S3=S2', 'OK', 'Read S3', '“S3” is “S2”', 'Delete S3', 'OK', '“S3” was “S2”', 'Increment S3']);
   expect(panels.map(({ caption }) => caption).join(' ')).toContain('A appends “del S3”');
 });
 
@@ -24,7 +24,7 @@ test.each([
     `add ${added}`,
     'replicate',
   );
-  expect(rows.at(-1)).toContain(`(+${added}, term 1, committed), ${tag}.`);
+  expect(rows.at(-1)).toContain(`(add ${added}, term 1, committed), commitIndex = 2, ${tag}.`);
 });
 
 test.each([

@@ -1,16 +1,18 @@
 /** The rows of a sequence figure while they are being collected, and what they show of each server so far. */
 import { outcomesOf } from '../../history/describe/event-row.ts';
 import type { EventOutcome } from '../../history/describe/outcome.ts';
-import { entryAt, type Log } from '../../raft/core/log.ts';
+import { entryAt, lastIndex, type Log } from '../../raft/core/log.ts';
 import type { Server, ServerId } from '../../raft/core/types.ts';
 import type { SimOperation } from '../../sim/state/operation.ts';
-import { type EventId, NO_EVENT } from '../../sim/state/types.ts';
+import { type EventId, NO_EVENT, type SimEvent } from '../../sim/state/types.ts';
 import type { Party, ServerLook } from '../still/types.ts';
 import { createConfigurationTagger, essentialNotes, essentialTags } from './annotations.ts';
 import { isCommittedBy, lookOf, sameLog, sameLook } from './cells.ts';
 import type { Conflict } from './conflict.ts';
 import type { DraftMark, DraftRow } from './draft-rows.ts';
 import type { Emphasis } from './emphasis.ts';
+import { lossesIn } from './losses.ts';
+import type { Mentions } from './mentions.ts';
 import type { PlayedEvent, Replay } from './replay.ts';
 import { type Annotation, NEW_SERVER, type RowSubject } from './types.ts';
 
@@ -18,6 +20,7 @@ export interface RowSource {
   readonly replay: Replay;
   readonly emphasis: Emphasis;
   readonly conflict: Conflict | null;
+  readonly mentions: Mentions;
 }
 
 /** One event at a server, and what the figure has to say about it. */
@@ -25,6 +28,8 @@ export interface Change extends PlayedEvent {
   readonly outcomes: readonly EventOutcome[];
   readonly showsState: boolean;
   readonly showsLog: boolean;
+  /** Whether the server executes a request that is drawn. */
+  readonly responds: boolean;
   readonly notes: readonly Annotation[];
   readonly tags: readonly Annotation[];
 }
@@ -36,8 +41,6 @@ interface Shown {
   readonly look: ServerLook;
   readonly log: Log;
   readonly server: Server;
-  /** The last row with the server's log. */
-  readonly logRow?: DraftRow | undefined;
 }
 
 export class Sheet {
@@ -51,18 +54,22 @@ export class Sheet {
   private firstOpenPosition = 0;
 
   constructor(source: RowSource) {
-    const { start, events } = source.replay;
+    const { start, events, startEnd } = source.replay;
     this.source = source;
     this.configurationTags = createConfigurationTagger(source.replay);
     for (const { id, server } of start.nodes)
       this.shown.set(id, { look: lookOf(server, 'up'), log: server.persistent.log, server });
-    if (!start.run.initial?.length || events.length === 0) return;
-    const row = this.add({ ...events[0]!, event: { ...events[0]!.event, id: NO_EVENT } }, null);
-    for (const [party, { look, log }] of this.shown) {
-      if (!sameLook(look, NEW_SERVER)) this.markOf(row, party).state = look;
-      if (log.length > 0) this.markOf(row, party).log = log;
-    }
-    this.firstOpenPosition = 1;
+    for (const {
+      event: { server, after },
+      status,
+    } of events.slice(0, startEnd))
+      if (after) this.shown.set(server, { look: lookOf(after, status), log: after.persistent.log, server: after });
+    if (events.length > 0 && (startEnd > 0 || start.run.initial?.length)) this.drawStart(events[0]!);
+  }
+
+  /** The servers so far. */
+  get servers(): readonly ServerId[] {
+    return [...this.shown.keys()];
   }
 
   /** `operation` is the client operation that the row belongs to. */
@@ -133,29 +140,37 @@ export class Sheet {
     const outcomes = event.marks !== 0 || isChosen || event.timer !== 'heartbeat' ? outcomesOf(event) : [];
     const ringed =
       conflict?.ringedEvents.includes(event.id) && (conflict.violation?.check === 'electionSafety' ? 'state' : 'log');
-    const committed = outcomes.some(({ what }) => what === 'commits')
-      ? entryAt(log, server.volatile.commitIndex)
-      : undefined;
-    const turnsSolid =
-      committed !== undefined &&
-      isCommittedBy(replay.end, committed, event.id) &&
-      !isCommittedBy(replay.end, committed, previous?.logRow?.lastEvent ?? NO_EVENT);
+    const commits = outcomes.some(({ what }) => what === 'commits');
+    // Its commitIndex may have changed without a row.
+    if (previous && sameLog(previous.log, log)) this.shown.set(event.server, { ...previous, server });
     return {
       ...played,
       outcomes,
       showsState: !previous || !sameLook(previous.look, lookOf(server, status)) || ringed === 'state',
-      showsLog: (previous !== undefined && !sameLog(previous.log, log)) || turnsSolid || ringed === 'log',
+      showsLog: (previous !== undefined && !sameLog(previous.log, log)) || commits || ringed === 'log',
+      responds: event.servedRequests.some(
+        ({ request, response }) => this.source.emphasis.requests.has(request.request) && 'index' in response.answer,
+      ),
       notes: previous ? essentialNotes(event, outcomes, replay) : [['action', 'new server']],
-      tags: [...this.configurationTags(event, outcomes), ...essentialTags(event, outcomes, this.source)],
+      tags: [...this.configurationTags(event, outcomes), ...essentialTags(event, outcomes, this.source, this.section)],
     };
   }
 
-  draw(row: DraftRow, { event, status, showsState, showsLog, notes, tags }: Change): void {
+  draw(row: DraftRow, { event, status, showsState, showsLog, responds, notes, tags }: Change): void {
     const { id, at, server: party } = event;
-    const { conflict } = this.source;
-    const [server, mark, previous] = [event.after!, this.markOf(row, party), this.shown.get(party)];
-    const [look, { log }] = [lookOf(server, status), server.persistent];
-    [row.lastEvent, row.endTime, mark.server] = [id, at, server];
+    const { conflict, replay } = this.source;
+    const server = event.after!;
+    const mark = this.markOf(row, party);
+    const previous = this.shown.get(party);
+    const look = lookOf(server, status);
+    const { log } = server.persistent;
+    row.lastEvent = id;
+    row.endTime = at;
+    mark.server = server;
+    if (responds) mark.hasResponded = true;
+    if (row.round) row.round.hasStoryEntries ||= responds || this.changesStoryEntries(event, row.firstEvent);
+    if (notes.some(([topic]) => topic === 'loss'))
+      mark.lostEntries = [...lossesIn(replay, [event])[0]!.entries, ...(mark.lostEntries ?? [])];
     if (showsState) mark.state = look;
     if (showsLog) mark.log = log;
     // Only the server's latest answer in a band counts.
@@ -169,8 +184,40 @@ export class Sheet {
       look,
       server,
       log: showsLog || !previous ? log : previous.log,
-      logRow: showsLog ? row : previous?.logRow,
     });
+  }
+
+  private drawStart(first: PlayedEvent): void {
+    const { replay, mentions } = this.source;
+    const row = this.add({ ...first, event: { ...first.event, id: NO_EVENT } }, null);
+    const logs = Array.from(this.shown.values(), ({ log }) => log);
+    const hasLogs = logs.some(
+      (log) => log.length !== logs[0]!.length || !log.entries.slice(0, log.length).every(mentions.isQuiet),
+    );
+    row.lastEvent = replay.startEnd - 1;
+    for (const [party, { look, log, server }] of this.shown) {
+      if (sameLook(look, NEW_SERVER) && log.length === 0) continue;
+      Object.assign(this.markOf(row, party), { state: look, server, ...(hasLogs && { log }) });
+      if (look.status === 'down') this.markOf(row, party).notes.push(['action', 'down']);
+    }
+    this.firstOpenPosition = 1;
+  }
+
+  /** Whether the server stores an entry that is not quiet or such an entry is committed since `firstEvent`. */
+  private changesStoryEntries({ id, before, after }: SimEvent, firstEvent: EventId): boolean {
+    const { replay, mentions } = this.source;
+    const { log } = after!.persistent;
+    for (let index = lastIndex(log); index > log.base.index; index--) {
+      const entry = entryAt(log, index)!;
+      if (mentions.isQuiet(entry)) continue;
+      const learnsCommit = before!.volatile.commitIndex < index && index <= after!.volatile.commitIndex;
+      return (
+        index > lastIndex(before!.persistent.log) ||
+        (learnsCommit && (entry.term === after!.persistent.currentTerm || mentions.hasEntry(entry, this.section))) ||
+        isCommittedBy(replay.end, entry, id) !== isCommittedBy(replay.end, entry, firstEvent - 1)
+      );
+    }
+    return false;
   }
 
   private involve(row: DraftRow, party: Party): void {

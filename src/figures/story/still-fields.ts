@@ -43,11 +43,7 @@ const LEASE_FIELD: StoryField = {
   },
 };
 
-/** `named` has the variables that the story's checks and captions name. */
-export function chooseFields(
-  { replay, emphasis, sequence }: Telling,
-  named: ReadonlySet<string>,
-): readonly StoryField[] {
+export function chooseFields({ replay, emphasis, sequence, mentions }: Telling): readonly StoryField[] {
   const { serverNames, requests, events } = replay;
   const operations = [...emphasis.requests.keys()].map((request) => requests.get(request)!);
   const keys = operations.flatMap(({ command: { op, key } }) =>
@@ -71,7 +67,7 @@ export function chooseFields(
   };
   return [
     ...[...new Set(keys)].slice(0, MAX_KEYS).map(valueField),
-    ...(forgets || emphasis.ballots.size > 0 || named.has('votedFor') ? [votedFor] : []),
+    ...(forgets || emphasis.ballots.size > 0 || mentions.has(/votedFor/) ? [votedFor] : []),
     ...(events.some(({ event }) => event.marks & EventMark.configurationChange) ? [voters] : []),
     ...(operations.some(({ readMode }) => readMode === 'lease') ? [LEASE_FIELD] : []),
   ];

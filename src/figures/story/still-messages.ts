@@ -71,7 +71,9 @@ export function sectionMessagesOf({ sections, rows, serverNames }: Sequence): re
         return [
           ...arrows.filter(({ to }) => to === server).flatMap(fateNote),
           ...[...notes, ...tags].flatMap(([topic, text]) =>
-            topic === 'progress' || (topic === 'arrival' && !hasResult) ? recapNote('other', 'event', text) : [],
+            topic === 'progress' || topic === 'readIndex' || topic === 'lease' || (topic === 'arrival' && !hasResult)
+              ? recapNote('other', 'event', text)
+              : [],
           ),
         ];
       },

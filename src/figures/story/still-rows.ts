@@ -8,7 +8,7 @@ import { memberStatusIn } from '../../sim/analysis/configuration.ts';
 import { highestCommittedIndex } from '../../sim/state/commits.ts';
 import type { SimNode } from '../../sim/state/node.ts';
 import type { World } from '../../sim/state/world.ts';
-import { isHousekeeping, type PlayedSection } from '../recap/section.ts';
+import type { PlayedSection } from '../recap/section.ts';
 import {
   hasRoutineRetry,
   lossNote,
@@ -19,7 +19,7 @@ import {
   wrongApplicationMarks,
 } from '../still/notes.ts';
 import type { Note, Recap, ServerRecap, Still, StillEntry, StillRow, TextForms } from '../still/types.ts';
-import { type EntryInLog, lookOf } from './cells.ts';
+import { type EntryInLog, kindOf, lookOf } from './cells.ts';
 import { lossesIn } from './losses.ts';
 import type { Replay } from './replay.ts';
 import type { StoryField } from './still-fields.ts';
@@ -31,6 +31,8 @@ interface StillRowSource
   extends Pick<PlayedSection, 'events' | 'world'>, Pick<SectionMessages, 'notesAt'>, Pick<Still, 'indexes'> {
   readonly replay: Replay;
   readonly recap: Recap;
+  /** Whether the section's caption makes even a routine rejection worth a note. */
+  readonly isAboutRepair: boolean;
   /** The index to ring at each server. */
   readonly rings: ReadonlyMap<ServerId, Index>;
   readonly fields: readonly StoryField[];
@@ -55,7 +57,9 @@ export function stillRowOf(node: SimNode, source: StillRowSource): StillRow {
       const entry = entryAt(log, index);
       return entry ? { ...toEntry({ log, entry }, source), index } : [];
     });
-  const notes = actionNotes(own, replay);
+  const notes = actionNotes(own, replay).filter(
+    ({ topic, tone }) => source.isAboutRepair || topic !== 'rejection' || tone !== 'routine',
+  );
   return {
     ...own,
     ...look,
@@ -80,7 +84,7 @@ const toEntry = ({ log, entry }: EntryInLog, { world, textsOf }: StillRowSource)
   term: entry.term,
   texts: textsOf(log, entry),
   look: isCommitted(world, entry) ? 'committed' : mayBeCommittedBeforeRun(world, entry) ? 'unknown' : 'uncommitted',
-  kind: isHousekeeping(entry) ? 'housekeeping' : entry.payload.kind === 'command' ? 'command' : 'configuration',
+  kind: kindOf(entry),
 });
 
 const actionNotes = (recap: ServerRecap, { serverNames }: Replay): readonly Note[] =>

@@ -91,7 +91,9 @@ test('the shared steps have the ring of an ending’s violation', () => {
     scenarioSourceOf([...shared, 'ending', 'crash S3', 'ending', 'elect S3 with S2'].join('\n')),
   );
   const rows = told.ok ? told.story.fork!.parts[0]!.sequence.rows : [];
-  expect(rows.some(({ section, marks }) => section === 0 && marks.some(({ isConflict }) => isConflict))).toBe(true);
+  expect(
+    rows.some(({ section, marks }) => section === 0 && marks.some(({ conflictIndex }) => conflictIndex !== undefined)),
+  ).toBe(true);
 });
 
 test('a rule pair keeps a rule on that a step turns off, and counts the steps up to the violation', () => {

@@ -1,5 +1,5 @@
 /** The still of each section of a story, and the clip that leads to it. */
-import type { Index, ServerId } from '../../raft/core/ids.ts';
+import type { Index } from '../../raft/core/ids.ts';
 import { type Entry, entryAt, lastIndex, type Log } from '../../raft/core/log.ts';
 import { isCommitted, isFromStartingLogs } from '../../sim/analysis/commitment.ts';
 import { processNextEvent } from '../../sim/event-loop.ts';
@@ -15,10 +15,10 @@ import { recapOf } from '../recap/recap.ts';
 import { configurationEntryName } from '../recap/section.ts';
 import { type Arc, type Network, type Recap, type Still, type TextForms, USUAL_WORDING } from '../still/types.ts';
 import { entryName } from './cells.ts';
+import { ABOUT_REPAIR } from './mentions.ts';
 import { HEALTHY_NETWORK } from './replay.ts';
 import { chooseFields } from './still-fields.ts';
 import { clientRowsOf, sectionMessagesOf } from './still-messages.ts';
-import { laterConflictNote, ringsOf } from './still-rings.ts';
 import { stillRowOf } from './still-rows.ts';
 import type { Telling } from './tell.ts';
 
@@ -31,15 +31,12 @@ export interface StoryStills {
   clipOf(section: number): Clip<Still>;
 }
 
-/** `checked` has the names of the story's checks. */
-export function stillsOf(telling: Telling, checked: ReadonlySet<string>): StoryStills {
-  const { replay, sequence, conflict } = telling;
+export function stillsOf(telling: Telling): StoryStills {
+  const { replay, sequence, conflict, mentions } = telling;
   const { sections, parties } = sequence;
-  // A variable or a command has the same name in any language.
-  const named = new Set([...checked, ...sections.flatMap(({ caption }) => caption.split(/[^\w=]+/))]);
-  const fields = chooseFields(telling, named);
+  const fields = chooseFields(telling);
   const messages = sectionMessagesOf(sequence);
-  const textsOf = entryTextsIn(telling, named);
+  const textsOf = entryTextsIn(telling);
   const networkAfter = (count: number): Network => replay.events[count - 1]?.network ?? HEALTHY_NETWORK;
   const eventsBetween = (start: number, end: number): readonly SimEvent[] =>
     replay.events.slice(start, end).map(({ event }) => event);
@@ -64,26 +61,41 @@ export function stillsOf(telling: Telling, checked: ReadonlySet<string>): StoryS
 
   const recaps = sections.map((_, i) => recapAt(i, worlds[i + 1]!));
   const showsCommitIndex =
-    named.has('commitIndex') ||
+    mentions.has(/\bcommit ?index/i) ||
     [...replay.requests.values()].some(({ readMode }) => readMode !== null) ||
     recaps.some(({ needsCommitIndex }) => needsCommitIndex) ||
     worlds.some(hasUninformedLeader);
 
   /** Only the still at the section's end has its single messages and its violation. */
   function stillAt(section: number, world: World): Still {
-    const [earlier, isEnd] = [worlds[section]!, world === worlds[section + 1]];
+    const earlier = worlds[section]!;
+    const isEnd = world === worlds[section + 1];
     const isViolation = isEnd && sections[section]!.violation !== undefined;
     // The first section has no earlier picture to differ from.
     const earlierTexts =
       section === 0 ? [] : earlier.nodes.map((node) => fields.map(({ textOf }) => textOf(node, earlier)));
     const events = eventsBetween(earlier.events, world.events);
     const recap = isEnd ? recaps[section]! : recapAt(section, world);
-    const rings = isViolation && conflict?.violation ? ringsOf(conflict.violation, world) : new Map<ServerId, Index>();
+    const ringed = isViolation ? (conflict!.violation?.servers ?? []) : [];
+    const rings = new Map(ringed.map((id) => [id, conflict!.index]));
     const indexes = chooseIndexes(world, [...rings.values()]);
     const { arcs, notesAt } = isEnd
       ? messages[section]!
       : { arcs: messages[section - 1]?.arcs.filter(isUnderway) ?? [], notesAt: () => [] };
-    const source = { replay, world, events, recap, indexes, rings, fields, earlierTexts, textsOf, notesAt };
+    const isAboutRepair = mentions.has(ABOUT_REPAIR, section);
+    const source = {
+      replay,
+      isAboutRepair,
+      world,
+      events,
+      recap,
+      indexes,
+      rings,
+      fields,
+      earlierTexts,
+      textsOf,
+      notesAt,
+    };
     const isFree = ({ from, to }: Arc): boolean => arcs.every((arc) => arc.from !== from || arc.to !== to);
     const still: Still = {
       rows: parties.flatMap((id) => world.nodes[id - 1] ?? []).map((node) => stillRowOf(node, source)),
@@ -94,9 +106,7 @@ export function stillsOf(telling: Telling, checked: ReadonlySet<string>): StoryS
       network: networkAfter(world.events),
       healedSides: recap.healedSides,
       elapsed: section === 0 ? '' : recap.elapsed,
-      remarks: [...rings.values()].some((index) => index > conflict!.index)
-        ? [laterConflictNote(rings, world, replay)]
-        : [],
+      remarks: [],
       wording: USUAL_WORDING,
     };
     return showsCommitIndex ? still : withoutCommitIndex(still);
@@ -162,14 +172,11 @@ const hasUninformedLeader = (world: World): boolean =>
   });
 
 /** The commands of the starting logs are made up, so they are shown only if a caption has one or a client could read them. */
-function entryTextsIn(
-  { replay, emphasis }: Telling,
-  named: ReadonlySet<string>,
-): (log: Log, entry: Entry) => TextForms {
+function entryTextsIn({ replay, emphasis, mentions }: Telling): (log: Log, entry: Entry) => TextForms {
   return (log, entry) => {
     const name = entryName(replay, log, entry);
-    if (entry.payload.kind === 'configuration') return [name.replace(/^\+/, 'add ').replace(/^−/, 'remove '), name];
-    return isFromStartingLogs(replay.end, entry) && !emphasis.showsClients && !named.has(name) ? [] : [name];
+    if (entry.payload.kind === 'configuration') return [name, name.replace(/^add /, '+').replace(/^remove /, '−')];
+    return isFromStartingLogs(replay.end, entry) && !emphasis.showsClients && mentions.isMadeUp(entry) ? [] : [name];
   };
 }
 

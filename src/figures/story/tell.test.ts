@@ -35,7 +35,9 @@ const transcriptOf = ({ rows, sections }: Sequence) =>
         .map(
           (row) =>
             rowText(row) +
-            row.marks.map(({ party, isConflict }) => (isConflict ? ` [ring at S${party}]` : '')).join(''),
+            row.marks
+              .map(({ party, conflictIndex }) => (conflictIndex !== undefined ? ` [ring at S${party}]` : ''))
+              .join(''),
         ),
       `${label} ${violation?.headline ?? ''}`.trim(),
     ])
@@ -158,13 +160,12 @@ test('a duplicate command is not executed with sessions, and is without them', (
   const story = tell(RETRY, { sessions: true });
   expect(transcriptOf(story.sequence)).toMatchInlineSnapshot(`
     "election among S1, S2 and S3. S1: leader in term 1. S2: follower in term 1. S3: follower in term 1.
-    replication among S1, S2 and S3. S1: log ends with entry 1 (session, term 1, committed). S2: log ends with entry 1 (session, term 1, committed). S3: log ends with entry 1 (session, term 1, committed).
-    Write x+1 from C1 to S1, serial 1. S1: log ends with entry 2 (x+1, term 1).
-    replication among S1, S2 and S3. S1: log ends with entry 2 (x+1, term 1, committed), x is 1. S2: log ends with entry 2 (x+1, term 1, committed). S3: log ends with entry 2 (x+1, term 1, committed).
+    Increment x from C1 to S1, serial 1. S1: log ends with entry 2 (x+1, term 1), commitIndex = 1.
+    replication among S1, S2 and S3. S1: log ends with entry 2 (x+1, term 1, committed), commitIndex = 2. S2: log ends with entry 2 (x+1, term 1, committed), commitIndex = 1. S3: log ends with entry 2 (x+1, term 1, committed), commitIndex = 1.
     x is 1 from S1 to C1, lost.
     (a)
-    Retry x+1 from C1 to S1, serial 1. S1: log ends with entry 3 (x+1, term 1).
-    replication among S1, S2 and S3. S1: duplicate, not executed, log ends with entry 3 (x+1, term 1, committed), x is still 1. S2: log ends with entry 3 (x+1, term 1, committed). S3: log ends with entry 3 (x+1, term 1, committed).
+    Retry x+1 from C1 to S1, serial 1. S1: log ends with entry 3 (x+1, term 1), commitIndex = 2.
+    replication among S1, S2 and S3. S1: duplicate, not executed, log ends with entry 3 (x+1, term 1, committed), commitIndex = 3, x is still 1. S2: log ends with entry 3 (x+1, term 1, committed), commitIndex = 2. S3: log ends with entry 3 (x+1, term 1, committed), commitIndex = 2.
     x is 1 from S1 to C1, saved response.
     (b)"
   `);
@@ -193,12 +194,12 @@ test('a stale response is wrong, and the panel has the partition and the read', 
 });
 
 test('a replica that comes after a response is drawn after it', () => {
-  const steps = [elect(1), replicate(), WRITE, replicate(2), crash(1), elect(2), READ];
+  const steps = [elect(1), replicate(), WRITE, replicate(2), crash(1), elect(2), READ, crash(3)];
   const { rows } = tell(steps, { noop: true, disabledRules: ['readsBeforeCommit'] }).sequence;
-  expect(rows.slice(-3).map(rowText).join('\n')).toMatchInlineSnapshot(`
-    "replication among S2 and S3. S2: x has no value. S3: rejects it: log mismatch.
+  expect(rows.slice(-4, -1).map(rowText).join('\n')).toMatchInlineSnapshot(`
+    "leadership check among S2 and S3. S2: x has no value.
     x has no value from S2 to C1.
-    replication among S2 and S3. S2: log ends with entry 3 (no-op, term 2, committed). S3: log ends with entry 3 (no-op, term 2, committed)."
+    replication among S2 and S3. S2: log ends with entry 3 (no-op, term 2, committed), commitIndex = 3. S3: log ends with entry 3 (no-op, term 2, committed), commitIndex = 1."
   `);
 });
 
@@ -283,12 +284,12 @@ test('configurations, snapshots and one-way cuts are named', () => {
   ];
   expect(transcriptOf(tell(steps).sequence)).toMatchInlineSnapshot(`
     "election among S1, S2 and S3. S1: leader in term 1. S2: follower in term 1. S3: follower in term 1.
-    replication among S1, S2 and S3. S1: log ends with entry 1 (x=1, term 1, committed). S2: log ends with entry 1 (x=1, term 1, committed). S3: log ends with entry 1 (x=1, term 1, committed).
+    replication among S1, S2 and S3. S1: log ends with entry 1 (x=1, term 1, committed), commitIndex = 1. S2: log ends with entry 1 (x=1, term 1, committed), commitIndex = 0. S3: log ends with entry 1 (x=1, term 1, committed), commitIndex = 0.
     cut from S1 to S3.
-    S1: appends, log ends with entry 2 (−S2, term 1), voters {S1, S3}.
-    S1: takes a snapshot, log ends with entry 2 (−S2, term 1).
+    S1: appends, log ends with entry 2 (remove S2, term 1), commitIndex = 1, voters {S1, S3}.
+    S1: takes a snapshot, log ends with entry 2 (remove S2, term 1), commitIndex = 1.
     healed from S1 to S3.
-    replication among S1 and S3. S1: log ends with entry 2 (−S2, term 1, committed). S3: log ends with entry 2 (−S2, term 1, committed)."
+    replication among S1 and S3. S1: log ends with entry 2 (remove S2, term 1, committed), commitIndex = 2. S3: log ends with entry 2 (remove S2, term 1, committed), commitIndex = 1."
   `);
 });
 
@@ -346,10 +347,9 @@ describe('what a step did', () => {
 test('a new session doesn’t widen the log by naming the earlier ones again', () => {
   const writes = [1, 2].map((client): StepInput => ({ name: 'write', args: { client } }));
   const logs = tell([elect(1), ...writes], { sessions: true }).sequence.rows.flatMap(({ marks }) =>
-    marks.flatMap(({ log }) => (log?.cells.at(-1)?.index === 3 ? [log.namedIndexes] : [])),
+    marks.flatMap(({ log }) => log?.cells.filter(({ text }) => text === 'session').map(({ label }) => label) ?? []),
   );
-  expect(logs.flat()).toContain(3);
-  expect(logs.flat()).not.toContain(1);
+  expect(new Set(logs)).toEqual(new Set(['none']));
 });
 
 test('the servers change their order only to keep a side of a partition together', () => {
@@ -376,7 +376,6 @@ describe('a run without steps', () => {
     const history = createHistory(defaultRun(1, 3));
     advanceToMoment(history, { events: Infinity, now: 5_000_000 });
     expect(storyOf({ title: '', history, notes: [] }).sequence.rows.map(({ subject }) => subject?.kind)).toEqual([
-      'band',
       'band',
     ]);
     expect(transcriptOf(tell([crash(2), crash(3), LET_IT_RUN, LET_IT_RUN]).sequence)).toMatchInlineSnapshot(`
@@ -475,7 +474,7 @@ test('healing one link of a partition doesn’t end it, and an old reply doesn�
   const text = transcriptOf(
     tell([elect(1), WRITE, replicate(), ...old, isolate(1), READ, heal, message('deliver', 2, 1, 'delayed')]).sequence,
   );
-  expect(text).toMatch(/partition partly heals.*still cut from S1 to S2.*too old to confirm the read/is);
+  expect(text).toMatch(/partition partly heals.*still cut: S1 to S2.*too old to confirm the read/is);
   expect(transcriptOf(tell([elect(1), isolate(1), HEAL]).sequence)).toMatch(/partition heals/i);
 });
 

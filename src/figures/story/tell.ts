@@ -1,6 +1,6 @@
 /** Tells a run as a story: its heading, its sequence figure and its log panels. */
 import { proseToPlainText } from '../../formats/prose.ts';
-import type { StoryStep } from '../../formats/scenario/types.ts';
+import type { Scenario, ScenarioExpectation, StoryStep } from '../../formats/scenario/types.ts';
 import { type ServerNames, withServerNames } from '../../formats/server-names.ts';
 import { updateLinearization } from '../../history/linearizability-check/verdict.ts';
 import type { History } from '../../history/record/history.ts';
@@ -12,12 +12,14 @@ import { allTerms } from '../../sim/state/ghost.ts';
 import { toArray } from '../../sim/util/append-only-list.ts';
 import type { ParseResult } from '../../sim/util/validation.ts';
 import { cutLinksOf } from '../still/sides.ts';
-import { chooseConflict, type Conflict } from './conflict.ts';
+import { chooseConflict, type Conflict, expectedProperties, isAboutHousekeeping, laterConflict } from './conflict.ts';
 import { type Caption, chooseEmphasis, type Emphasis } from './emphasis.ts';
+import { findMentions } from './mentions.ts';
 import { orderParties } from './network.ts';
 import { panelLabel } from './panel-label.ts';
 import { type Replay, replayRun } from './replay.ts';
 import { buildRows } from './rows.ts';
+import type { RowSource } from './sheet.ts';
 import { stillsOf, type StoryStills } from './stills.ts';
 import type { Heading, Section, Sequence, Story } from './types.ts';
 
@@ -26,6 +28,7 @@ const MAX_FIGURE_ROWS = 3000;
 const MAX_CUT_LINKS_IN_PANELS = 2;
 
 export interface StorySource {
+  readonly startActionCount?: Scenario['startActionCount'];
   readonly title: string;
   readonly serverNames?: ServerNames | undefined;
   readonly history: History;
@@ -34,15 +37,11 @@ export interface StorySource {
   readonly eventCount?: number;
   /** Shows the clients even if nothing in this run needs them. */
   readonly showsClients?: boolean;
-  /** The names of the story's checks. */
-  readonly checked?: ReadonlySet<string>;
+  readonly checks?: readonly ScenarioExpectation[];
 }
 
 /** A sequence, and what it was made from. */
-export interface Telling {
-  readonly replay: Replay;
-  readonly conflict: Conflict | null;
-  readonly emphasis: Emphasis;
+export interface Telling extends RowSource {
   readonly sequence: Sequence;
 }
 
@@ -64,7 +63,7 @@ export function filmStory(source: StorySource): ParseResult<StoryFilm> {
   const telling = tellSequence(source, captions, eventCount, { showsClients });
   const { replay, conflict, emphasis, sequence } = telling;
   if (sequence.rows.length > MAX_FIGURE_ROWS) return tooLong(MAX_FIGURE_ROWS, 'rows');
-  const { stills, clipOf } = stillsOf(telling, source.checked ?? new Set());
+  const { stills, clipOf } = stillsOf(telling);
   const panels = sequence.sections.map((section, i) => ({ ...section, still: stills[i]! }));
   const hasEntries = stills.some(({ rows }) =>
     rows.some(({ snapshot, entries }) => snapshot || entries.some(({ kind }) => kind !== 'housekeeping')),
@@ -88,27 +87,54 @@ const tooLong = (limit: number, noun: string): { readonly ok: false; readonly pr
   problem: `The run is too long for a figure, which has at most ${formatCount(limit)} ${noun}.`,
 });
 
-export function conflictIn(history: History, eventCount: number, serverNames?: ServerNames): Conflict | null {
+export function conflictIn(
+  history: History,
+  eventCount: number,
+  serverNames?: ServerNames,
+  expected: readonly string[] = [],
+): Conflict | null {
   updateLinearization(history);
   const { end, linearizabilityConflict } = history;
   return chooseConflict(
     toArray(end.violations).filter(({ event }) => event < eventCount),
     linearizabilityConflict !== null && linearizabilityConflict.event < eventCount ? linearizabilityConflict : null,
     serverNames,
+    expected,
+  );
+}
+
+/** Two different commands, or a wrong response, show the harm better than a no-op does. */
+function conflictToState(
+  { history, checks = [] }: Pick<StorySource, 'history' | 'checks'>,
+  replay: Replay,
+  captions: readonly Caption[],
+): Conflict | null {
+  const { events, serverNames } = replay;
+  const expected = expectedProperties(checks);
+  const first = conflictIn(history, events.length, serverNames, expected);
+  if (first === null || !isAboutHousekeeping(first, replay)) return first;
+  const sectionEnd = captions.find(({ end }) => end > first.event)?.end ?? events.length;
+  return (
+    laterConflict(first, replay, sectionEnd) ??
+    (expected.length > 0 ? first : conflictIn(history, events.length, serverNames, ['linearizability']))
   );
 }
 
 /** `shared` is the emphasis of the other half of a rule pair. */
 export function tellSequence(
-  { history, serverNames }: Pick<StorySource, 'history' | 'serverNames'>,
+  source: Omit<StorySource, 'notes'>,
   captions: readonly Caption[],
   eventCount: number,
   shared?: Partial<Emphasis>,
 ): Telling {
-  const replay = replayRun(history.end.run, eventCount, serverNames);
-  const conflict = conflictIn(history, eventCount, serverNames);
+  const { title, history, serverNames, startActionCount, checks = [] } = source;
+  const played = replayRun(history.end.run, eventCount, serverNames, startActionCount);
+  // The start is one row, so no caption can be inside it.
+  const replay = { ...played, startEnd: Math.min(played.startEnd, captions[0]?.end ?? Infinity) };
+  const conflict = conflictToState(source, replay, captions);
+  const mentions = findMentions(replay, title, captions, checks);
   const emphasis = chooseEmphasis(replay, captions, conflict, shared);
-  const rows = buildRows({ replay, emphasis, conflict }, captions);
+  const rows = buildRows({ replay, emphasis, conflict, mentions }, captions);
   const texts = captions.map(({ text }) => text);
   const sections: Section[] = captions.map(({ end, text }, i) => ({ label: panelLabel(i, texts), caption: text, end }));
   const lastEnd = captions.at(-1)?.end ?? 0;
@@ -121,11 +147,14 @@ export function tellSequence(
     rows,
   );
   const sequence = { parties, initialServerCount: replay.start.nodes.length, sections, rows, serverNames };
-  return { replay, conflict, emphasis, sequence };
+  return { replay, conflict, emphasis, mentions, sequence };
 }
 
 const rulesOffIn = ({ end }: Replay): ReturnType<typeof rulesEverDisabled> =>
   rulesEverDisabled(end.run, end.nextCommandIndex);
+
+/** A figure shows every client and every retry that matters, and a step can exceed both settings. */
+const SHOWN_SETTINGS = /^(Retry limit|Number of clients):/;
 
 export function headingOf(title: string, replay: Replay): Heading {
   const usedModes = new Set(Array.from(replay.requests.values(), ({ readMode }) => readMode));
@@ -134,7 +163,7 @@ export function headingOf(title: string, replay: Replay): Heading {
     title,
     // The figure itself shows the starting terms and logs.
     subtitle: startDifferences({ ...replay.start.run, initial: [] }, false)
-      .filter((text) => !unsafeModes.includes(text))
+      .filter((text) => !unsafeModes.includes(text) && !SHOWN_SETTINGS.test(text))
       .map((text) => withServerNames(text, replay.serverNames))
       .join(' · '),
     warnings: [

@@ -2,7 +2,7 @@
 import { serverNameOf, type ServerNames } from '../../formats/server-names.ts';
 import type { Index, ServerId, Term } from '../../raft/core/types.ts';
 import type { EventId, MessageId } from '../../sim/state/types.ts';
-import type { Party, ServerLook, Sides, Still } from '../still/types.ts';
+import type { Network, Party, ServerLook, Sides, Still, StillEntry } from '../still/types.ts';
 
 export const nameOfParty = (party: Party, names: ServerNames = []): string =>
   party < 0 ? `C${-party}` : serverNameOf(names, party);
@@ -15,13 +15,13 @@ export interface Named {
 export const NEW_SERVER: ServerLook = { role: 'follower', term: 0, status: 'up' };
 
 /** A log entry, or the snapshot that ends at `index`. */
-export interface Cell {
-  readonly index: Index;
-  readonly term: Term;
-  /** Such as "x=1", "no-op" or "+S5". A snapshot has its range of indexes. */
+export interface Cell extends Pick<StillEntry, 'index' | 'term' | 'kind'> {
+  /** Such as "x=1", "no-op" or "add S5". A snapshot has its range of indexes. */
   readonly text: string;
   /** Whether an entry of the starting logs was committed before the run is `unknown`. */
   readonly look: 'committed' | 'uncommitted' | 'unknown' | 'snapshot';
+  /** What its box says. A `named` entry keeps its command longer than others if there is little room. */
+  readonly label: 'named' | 'command' | 'term' | 'none';
 }
 
 /** The end of a log. */
@@ -29,8 +29,10 @@ export interface LogEnd {
   /** The number of entries before `cells` that no cell stands for. */
   readonly hiddenCount: number;
   readonly cells: readonly Cell[];
-  /** The indexes of the cells whose text matters in this row. */
-  readonly namedIndexes: readonly Index[];
+  /** The cells before this index are only context, which gives way if there is little room. */
+  readonly firstNeeded: Index;
+  /** The server's, if the row shows it as a bar. */
+  readonly commitIndex?: Index | undefined;
 }
 
 /** A few words beside a mark. */
@@ -45,7 +47,11 @@ export type AnnotationTopic =
   | 'skip'
   | 'votedFor'
   | 'tally'
+  | 'repeatedVote'
   | 'progress'
+  | 'readIndex'
+  | 'repair'
+  | 'lease'
   | 'commitIndex'
   | 'configuration'
   | 'value'
@@ -56,12 +62,14 @@ export interface Mark {
   readonly party: Party;
   readonly state?: ServerLook;
   readonly log?: LogEnd;
+  /** The entries that its notes say it loses. */
+  readonly lostCells?: readonly Cell[];
   /** What the party did, such as "steps down". */
   readonly notes: readonly Annotation[];
   /** The state that decides the story, such as "votedFor = S1". */
   readonly tags: readonly Annotation[];
-  /** Set for the two events that contradict each other in the violation. */
-  readonly isConflict?: true;
+  /** Set for the two events that contradict each other in the violation: the index that it is about, or 0. */
+  readonly conflictIndex?: Index;
 }
 
 /** The messages of a band that have arrived, between its hub and one other server. Each text names them, or is ''. */
@@ -101,13 +109,13 @@ export interface Arrow extends Named {
   readonly isWrong?: true;
 }
 
-/** A cut or a repair of one link. */
-export interface LinkChange {
+/** Cuts or repairs of single links, and the network after them. */
+export interface LinkChange extends Named {
   readonly kind: 'link';
-  readonly from: ServerId;
-  readonly to: ServerId;
-  readonly isOneWay: boolean;
-  readonly isCut: boolean;
+  readonly servers: readonly ServerId[];
+  readonly network: Network;
+  /** The network before them. */
+  readonly earlier: Network;
   readonly text: string;
 }
 

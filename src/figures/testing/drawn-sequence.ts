@@ -7,7 +7,7 @@ import { flatten, type PlacedPath, type PlacedText } from './stories.ts';
 export interface DrawnSequence {
   /** Such as "S1 leader 2", "S2 down" or "S3 paused follower 1". */
   roles(row: number): readonly string[];
-  /** Such as "committed 2" for an entry of term 2, or "snapshot 1–3". */
+  /** Such as "committed 2" for an entry of term 2, "committed" for a quiet one, or "snapshot". */
   cells(row: number): readonly string[];
   /** Such as "→ S2" for an arrowhead that points right, at S2. */
   arrowheads(row: number): readonly string[];
@@ -51,12 +51,9 @@ function roleOf(outline: PlacedPath): string {
   return outline.dashes ? 'down' : 'follower';
 }
 
-/** A tinted entry is on a blank box. */
-const isBacking = ({ stroke, fillOpacity }: PlacedPath): boolean => !stroke && !fillOpacity;
-
 function cellLookOf({ fill, fillOpacity, dashes }: PlacedPath): string {
   if (dashes) return 'uncommitted';
-  return fill === 'hair' ? 'snapshot' : fillOpacity ? 'unknown' : 'committed';
+  return fill === 'ink-2' ? 'snapshot' : fillOpacity ? 'unknown' : 'committed';
 }
 
 function lifelineLookOf({ fill, dashes }: PlacedPath): string {
@@ -70,6 +67,7 @@ export function readSequence({ body, xs }: SequenceFigure, parties: readonly Par
   const allTexts = shapes.filter((shape) => shape.kind === 'text');
   const nameAt = (column: number): string => `${parties[column]! < 0 ? 'C' : 'S'}${Math.abs(parties[column]!)}`;
   const nameOver = (x: number): string => nameAt(xs.findIndex((lineX) => Math.abs(lineX - x) < 0.1));
+  const nameNear = (x: number): string => nameOver(xs.reduce((a, b) => (Math.abs(a - x) < Math.abs(b - x) ? a : b)));
   const nameAhead = (x: number, isRight: boolean): string =>
     nameAt(isRight ? xs.findIndex((lineX) => lineX > x) : xs.findLastIndex((lineX) => lineX < x));
   const isIn = (row: number, y: number): boolean => body.rows.get(row)!.top <= y && y < body.rows.get(row)!.bottom;
@@ -85,28 +83,28 @@ export function readSequence({ body, xs }: SequenceFigure, parties: readonly Par
   return {
     texts,
     roles: (row) =>
-      pathsIn(row, /^M0,.*Z$/).map((outline) => {
-        const isPaused = pathsIn(row, /v10m/).some(({ x }) => x < outline.x && outline.x - x < 25);
-        return [nameOver(outline.x), isPaused && 'paused', roleOf(outline), textAfter(outline)]
-          .filter(Boolean)
-          .join(' ');
-      }),
+      pathsIn(row, /^M0,.*Z$/)
+        .filter(({ stroke }) => stroke && stroke !== 'surface')
+        .map((outline) => {
+          const isPaused = pathsIn(row, /v5\.6m/).some(({ x }) => x < outline.x && outline.x - x < 25);
+          return [nameOver(outline.x), isPaused && 'paused', roleOf(outline), textAfter(outline)]
+            .filter(Boolean)
+            .join(' ');
+        }),
     cells: (row) =>
-      pathsIn(row, /a3 3 /).flatMap((box) =>
-        box.fill === 'hi' || isBacking(box) ? [] : `${cellLookOf(box)} ${textAfter(box)}`,
-      ),
+      pathsIn(row, /^M[\d.]+ 0H[\d.]+[aV]/).flatMap((box) => {
+        if (!/^(t\d|ink-2)/.test(box.fill ?? '') || box.stroke === 'danger') return [];
+        const look = cellLookOf(box);
+        return look === 'snapshot' || boxOf(box).right - box.x < 10 ? look : `${look} ${textAfter(box)}`;
+      }),
     arrowheads: (row) =>
       pathsIn(row, /^M[^a-z]+l[^a-z]+v[^a-z]+Z$/).map((head) => {
         const [tip, , toTail] = numbersIn(head);
         return `${toTail! < 0 ? '→' : '←'} ${nameAhead(head.x + tip!, toTail! < 0)}`;
       }),
-    crosses: (row) =>
-      pathsIn(row, /l11 11m/).map((cross) => {
-        const distances = xs.map((x) => Math.abs(x - cross.x - numbersIn(cross)[0]! - 5.5));
-        return nameAt(distances.indexOf(Math.min(...distances)));
-      }),
+    crosses: (row) => pathsIn(row, /l11 11m/).map((cross) => nameNear(cross.x + numbersIn(cross)[0]! + 5.5)),
     rings: (row) =>
-      pathsIn(row, /a6 6 /).flatMap((ring) => (ring.stroke === 'danger' ? nameOver(middleOf(boxOf(ring))) : [])),
+      pathsIn(row, /a6 6 /).flatMap((ring) => (ring.stroke === 'danger' ? nameNear(middleOf(boxOf(ring))) : [])),
     lines: (row) =>
       pathsIn(row, /^M[\d.]+ 0H[\d.]+$/).flatMap(({ strokeWidth, dashes }) =>
         strokeWidth === 1.6 ? (dashes ? 'dashed' : 'solid') : [],

@@ -10,6 +10,7 @@ import type { Envelope } from '../../sim/state/envelope.ts';
 import type { SimEvent } from '../../sim/state/types.ts';
 import { shortServerSet } from '../../sim/util/english.ts';
 import { rowText } from '../output/alternative-text.ts';
+import { isHousekeeping } from '../recap/section.ts';
 import type { ServerLook, StillRow } from '../still/types.ts';
 import type { StorySource } from '../story/tell.ts';
 import {
@@ -45,7 +46,7 @@ function statesDuring(run: RunFacts, { firstEvent, lastEvent }: Row, server: Ser
 
 function isTrueCell(
   run: RunFacts,
-  cell: Omit<Cell, 'text'> & { readonly text: string | undefined },
+  cell: Pick<Cell, 'index' | 'term' | 'look'> & { readonly text: string | undefined },
   { server, entries }: ServerFacts,
   event: number,
 ): boolean {
@@ -61,9 +62,15 @@ function isTrueCell(
   );
 }
 
-function isTrueLog(run: RunFacts, { hiddenCount, cells }: LogEnd, facts: ServerFacts, event: number): boolean {
+function isTrueLog(
+  run: RunFacts,
+  { hiddenCount, cells, commitIndex }: LogEnd,
+  facts: ServerFacts,
+  event: number,
+): boolean {
   const firstIndexOf = ({ look, index }: Cell): number => (look === 'snapshot' ? 1 : index);
   return (
+    (commitIndex === undefined || commitIndex === facts.server.volatile.commitIndex) &&
     (cells.at(-1)?.index ?? 0) === lastIndex(facts.server.persistent.log) &&
     cells.every((cell, i) => firstIndexOf(cell) === (cells[i - 1]?.index ?? hiddenCount) + 1) &&
     cells.every((cell) => isTrueCell(run, cell, facts, event))
@@ -236,6 +243,9 @@ function missingLosses(run: RunFacts, rows: readonly Row[]): Findings {
 /** At the end of a section, the rows so far and the panel both show each server as it is. */
 function falseSectionEnds(run: RunFacts, { label, end, still }: Panel, shown: Shown): Findings {
   const truth = run.after(end - 1);
+  const lastStep = run.events.findLast(({ command }) => command?.name === 'step');
+  const endsWithRead =
+    lastStep !== undefined && lastStep.id < end && /"title":"Read/.test(JSON.stringify(lastStep.command));
   const findings = [...truth.servers].flatMap(([id, facts]): Findings => {
     const panelServer = still.rows.find((server) => server.id === id);
     // A new server has no shape until it has booted.
@@ -243,9 +253,11 @@ function falseSectionEnds(run: RunFacts, { label, end, still }: Panel, shown: Sh
       return [run.events.slice(0, end).some(({ server }) => server === id) && 'is missing'];
     const surviving = truth.surviving.get(id)!;
     const { index = 0, term = 0 } = shown.logs.get(id)?.cells.at(-1) ?? {};
+    // No-ops and sessions need no row, and neither does what a last read replicates on the side.
+    const isMissingEntries = !facts.entries.slice(index).every(isHousekeeping) && !endsWithRead;
     return [
       !isDeepStrictEqual(lookIn(shown, id), facts.look) && 'is left in a false state',
-      (index !== facts.entries.length || term !== (facts.entries.at(-1)?.term ?? 0)) && 'is left with a false log',
+      (isMissingEntries || term !== (facts.entries[index - 1]?.term ?? 0)) && 'is left with a false log',
       !isDeepStrictEqual(panelServer.state, surviving.look) && 'has a false state in the panel',
       !hasTrueLog(run, panelServer, surviving, end - 1) && 'has a false log in the panel',
     ].map((finding) => finding && `S${id} ${finding}`);

@@ -19,6 +19,8 @@ export interface Scenario extends ScenarioMetadata {
   /** Set if each action is a step from `sim/steps`. No step waits then, and the run starts with the manual clock. */
   readonly isStepByStep?: true;
   readonly hasAutomaticPanels?: true;
+  /** The number of actions at the beginning that only reach the state of a story’s `start` lines. */
+  readonly startActionCount?: number;
   readonly serverNames?: ServerNames;
   /** With a `fork`, the shared steps and then those of the chosen ending. */
   readonly steps: readonly ScenarioStep[];

@@ -26,11 +26,7 @@ test.each<[string, string, readonly ScriptStep[]]>([
     'S5 read from its local state and had not applied entry 2.',
     [['partition', { sides: [[5]] }], writeX('1', 1), 50, readX('any', 5), 30],
   ],
-  [
-    'C1’s write x+1 was executed twice',
-    'The request arrived twice and was appended as entries 3 and 4.',
-    RETRIED_INCREMENT_SCRIPT,
-  ],
+  ['C1’s write x+1 was executed twice', 'The same request was appended as entries 3 and 4.', RETRIED_INCREMENT_SCRIPT],
 ])('%s', (headline, detail, steps) => {
   const finding = checkLinearizability(scriptedHistory(steps));
   const texts = finding.kind === 'notLinearizable' && [

@@ -38,8 +38,7 @@ export function conflictHeadline({
 /** Describes the cause in the past tense, because the run may have continued since. */
 export function conflictDetail({ cause }: LinearizabilityConflict): string {
   if (cause === null) return 'A single copy of the data could not have returned these results.';
-  if (cause.kind === 'appliedTwice')
-    return `The request arrived twice and was appended as entries ${cause.entries.join(' and ')}.`;
+  if (cause.kind === 'appliedTwice') return `The same request was appended as entries ${cause.entries.join(' and ')}.`;
   const { server, newLeader, missingIndex, reason } = cause;
   const isLease = reason?.kind === 'lease' || (reason?.kind === 'rule' && LEASE_RULES.includes(reason.rule));
   const action = isLease ? 'relied on its lease' : 'read from its local state';

@@ -239,7 +239,9 @@ export interface RangeExportApi {
   tellRun(params: RunToTell): ParseResult<{ readonly story: Story }>;
   /** The clip that leads to one panel of that story, or null if the run is too long. */
   getPanelClip(params: RunToTell & { readonly section: number }): Clip<Still> | null;
-  tellOpenRun(params: Omit<StorySource, 'history'>): ParseResult<{ readonly story: Story }>;
+  tellOpenRun(
+    params: Omit<StorySource, 'history'> & { readonly typedText: string | undefined },
+  ): ParseResult<{ readonly story: Story }>;
 }
 
 export interface WithViewport {

@@ -29,7 +29,11 @@ const SAMPLE = { width: 17, height: 12 };
 const MAX_SAMPLE_COLORS = 2;
 const SAMPLE_BOX = boxAt(0, 0, SAMPLE);
 const SAMPLE_COLORS: TermColors = { fill: 'ink-2', on: 'surface', line: 'ink-2' };
-const ENTRY_NAMES = { committed: 'committed', uncommitted: 'not committed', unknown: 'commitment unknown' } as const;
+export const ENTRY_NAMES = {
+  committed: 'committed',
+  uncommitted: 'not committed',
+  unknown: 'commitment unknown',
+} as const;
 const MARK_NAMES: readonly (readonly [LogMark['kind'], string])[] = [
   ...POINTER_KINDS.map((kind) => [kind, kind] as const),
   ['failed', 'consistency check fails'],

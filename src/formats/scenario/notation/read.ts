@@ -45,7 +45,19 @@ export function readScenario(text: string): ReadScenarioResult {
   const parsed = parseScenarioText(text);
   const result = readParsedScenario(parsed);
   if (!('parts' in parsed)) return result;
-  if (result.ok) return parsed.hasTitle ? result : { ok: true, scenario: { ...result.scenario, title: '' } };
+  if (result.ok) {
+    const { title, steps } = result.scenario;
+    const startStepCount = parsed.parts[0]!.steps.findLastIndex(({ line }) => parsed.startLines.includes(line)) + 1;
+    const startActionCount = steps.slice(0, startStepCount).filter(({ action }) => action !== null).length;
+    return {
+      ok: true,
+      scenario: {
+        ...result.scenario,
+        title: parsed.hasTitle ? title : '',
+        ...(startActionCount > 0 && { startActionCount }),
+      },
+    };
+  }
   return {
     ok: false,
     problems: result.problems.map((found) => ({ ...found, problem: withServerNames(found.problem, parsed.names) })),

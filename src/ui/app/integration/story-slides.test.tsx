@@ -115,5 +115,5 @@ test('a run that is too long for a figure has a plain picture', async () => {
   ];
   await present(steps, { clock: undefined, servers: 5 });
   expect(drawnText()).toContain('S5');
-  expect(drawnText()).not.toContain('Bold numbers');
+  expect(drawnText()).not.toContain('Number inside');
 });

@@ -1,6 +1,6 @@
 /** A story's figure in the page, where it can scroll, unlike on a projected slide. */
 import { type CSSProperties, type ReactNode, type RefObject, useEffect, useMemo, useRef } from 'react';
-import { legendBlock } from '../../../figures/drawing/frame.ts';
+import { legendBlock } from '../../../figures/drawing/sequence-legend.ts';
 import { EMPTY_BLOCK } from '../../../figures/drawing/shapes.ts';
 import { drawSequenceSheet, sequenceLegendOf } from '../../../figures/drawing/slides.ts';
 import { planStillSlides, readableHeightOf } from '../../../figures/drawing/still-slides.ts';

@@ -146,10 +146,12 @@ function withoutSpoilers(story: Story, isQuestion: boolean): Story {
   const toCell = (cell: Cell): Cell => (isQuestion && cell.look !== 'snapshot' ? { ...cell, look: 'unknown' } : cell);
   const isShown = ([topic]: Annotation): boolean => topic !== 'conflict' && !(isQuestion && topic === 'commitIndex');
   const rows = sequence.rows.map((row) => {
-    const marks = row.marks.map(({ isConflict: _, log, tags, ...mark }) => ({
+    const marks = row.marks.map(({ conflictIndex: _, log, lostCells, tags, ...mark }) => ({
       ...mark,
+      notes: mark.notes.filter(isShown),
       tags: tags.filter(isShown),
-      ...(log && { log: { ...log, cells: log.cells.map(toCell) } }),
+      ...(log && { log: { ...log, cells: log.cells.map(toCell), ...(isQuestion && { commitIndex: undefined }) } }),
+      ...(lostCells && { lostCells: lostCells.map(toCell) }),
     }));
     if (row.subject?.kind !== 'arrow') return { ...row, marks };
     const { isWrong: _, ...subject } = row.subject;

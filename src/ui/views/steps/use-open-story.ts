@@ -29,6 +29,7 @@ export function useOpenStory(): ParseResult<{ readonly story: Story }> | null | 
         await actions.fetchRangeData({
           type: 'tellOpenRun',
           title: '',
+          typedText: scenario?.typedText,
           serverNames: scenario?.serverNames,
           notes,
           eventCount,

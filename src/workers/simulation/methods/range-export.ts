@@ -87,7 +87,8 @@ export function createRangeExportMethods(context: MethodContext): RpcMethods<Ran
       return film.ok ? film.clipOf(section) : null;
     },
 
-    tellOpenRun: async (source) => (await loadFigures()).tellStory({ ...source, history: getHistory() }),
+    tellOpenRun: async ({ typedText, ...source }) =>
+      (await loadFigures()).tellTypedRun({ ...source, history: getHistory() }, typedText),
     getSceneAt({ query, moment }) {
       const history = getHistory();
       const isRecorded = moment.events <= history.end.events && moment.now <= history.end.now;

@@ -1,7 +1,8 @@
 /** Works out what the figures of a story say. This module is loaded on demand. */
 import { storyAsMarkdown } from '../../../figures/output/markdown.ts';
 import { tellEndings } from '../../../figures/story/endings.ts';
-import { type ScenarioSource, storySourceOf } from '../../../figures/story/from-scenario.ts';
+import { checksOf, type ScenarioSource, storySourceOf } from '../../../figures/story/from-scenario.ts';
+import { type StorySource, tellStory } from '../../../figures/story/tell.ts';
 import type { Story } from '../../../figures/story/types.ts';
 import { tellWholeFilm, type WholeFilm } from '../../../figures/story/whole-film.ts';
 import { readScenario } from '../../../formats/scenario/notation/read.ts';
@@ -10,7 +11,7 @@ import { runScenarioWithHistory } from '../../../formats/scenario/runner/runner.
 import type { ParseResult } from '../../../sim/util/validation.ts';
 
 export { tellRulePair } from '../../../figures/story/rule-pair.ts';
-export { filmStory, tellStory } from '../../../figures/story/tell.ts';
+export { filmStory } from '../../../figures/story/tell.ts';
 
 export function tellMarkdown(text: string, options: ScenarioRunOptions): string | null {
   const parsed = readScenario(text);
@@ -20,6 +21,14 @@ export function tellMarkdown(text: string, options: ScenarioRunOptions): string 
 export function tellScenario(text: string, options: ScenarioRunOptions): ParseResult<{ readonly story: Story }> {
   const source = playStory(text, options);
   return source.ok ? tellEndings(source, options) : source;
+}
+
+/** A run doesn't record its story's `start` lines and checks, so they come from the text, if that has no errors. */
+export function tellTypedRun(source: StorySource, text: string | undefined): ParseResult<{ readonly story: Story }> {
+  const parsed = text === undefined ? null : readScenario(text);
+  if (!parsed?.ok) return tellStory(source);
+  const { title, startActionCount } = parsed.scenario;
+  return tellStory({ ...source, title, startActionCount, checks: checksOf(parsed.scenario) });
 }
 
 export function tellFilm(text: string, options: ScenarioRunOptions): ParseResult<WholeFilm> {
