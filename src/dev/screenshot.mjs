@@ -3,9 +3,17 @@ import { buildApp } from './build/app.mjs';
 import { installMissingPackages, requireSupportedNode, repositoryRoot } from './setup/install.mjs';
 import { withPage } from './browser/with-page.mjs';
 
+/** S1 and S2 are partitioned from the others, and the new leader S4 is replicating its second write. */
+const LIVE_PARTITION = '#1AACMdH2GizbUMdcx1TGAQiUr01RDQwMQKDcwrDA0RHAqDY0MDU1BnFxDI31jE1MdI7gyY0MzEDvVxAJEhYCETEyMIFpDQFpNTYyUdKKB2nXMwMIgy2JB9jkqFCQWlWSWZObnKcUCAA';
+
 requireSupportedNode();
 installMissingPackages();
 await buildApp();
+await withPage(`${repositoryRoot}/dist`, { width: 1366, height: 700 }, async (page, url) => {
+  await page.goto(url + LIVE_PARTITION, { waitUntil: 'networkidle' });
+  await page.getByRole('gridcell').first().waitFor();
+  await page.screenshot({ path: `${repositoryRoot}/docs/images/live.png` });
+});
 await withPage(`${repositoryRoot}/dist`, { width: 1366, height: 657 }, async (page, url) => {
   await page.goto(`${url}#lesson/the-whole-log/lose-a-write`);
   const board = page.getByRole('group', { name: 'Board' });

@@ -24,9 +24,11 @@ function drawingFaultsIn(source: StorySource): readonly string[] {
   const sections = sectionFactsOf(source, story);
   return [700, 360].flatMap((width) => {
     const figure = drawFigure({ kind: 'panels', story }, width);
-    const [panels, slides] = [stillsIn(figure.shapes), planSlides(story, 'panels', width)];
+    const panels = stillsIn(figure.shapes);
+    const slides = planSlides(story, 'panels', width);
     const faults = story.panels.flatMap(({ still, label }, i) => {
-      const [section, pages] = [sections[i]!, slides.pagesOf(i, SLIDE_HEIGHT)];
+      const section = sections[i]!;
+      const pages = slides.pagesOf(i, SLIDE_HEIGHT);
       const onPages = pages.flatMap(({ shapes }) => stillsIn(shapes));
       for (const parts of [panels[i]!, onPages.flat()])
         expect(partsNamed(parts, 'server')).toHaveLength(section.run.after(section.end - 1).servers.size);

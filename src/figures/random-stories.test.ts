@@ -29,10 +29,12 @@ function pointsOnMessages({ shapes }: Block): readonly Point[] {
   const isMessage = (path: PlacedPath) => path.strokeWidth === 1.6 && path.stroke !== 'ink-2' && !/[a-z]/.test(path.d);
   return flatten(shapes).flatMap((shape) => {
     if (shape.kind !== 'path' || !isMessage(shape)) return [];
-    let [x, y] = [0, 0];
+    let x = 0;
+    let y = 0;
     return [...shape.d.matchAll(/([MHLQ])([^MHLQ]+)/g)].flatMap(([, command, list]) => {
       const numbers = list!.split(' ').map(Number);
-      const [fromX, fromY] = [x, y];
+      const fromX = x;
+      const fromY = y;
       [x, y] = command === 'H' ? [numbers[0]!, y] : [numbers.at(-2)!, numbers.at(-1)!];
       const count = command === 'M' ? 0 : Math.ceil(Math.hypot(x - fromX, y - fromY) / 5);
       return Array.from({ length: count }, (_, i) => ({
@@ -65,7 +67,8 @@ function overlapsIn(block: Block): readonly string[] {
 /** A message's name is on its own arrow, and a note is nearer to its own lifeline than to any other. */
 function strayLabelsIn(story: Story, { body, xs }: SequenceFigure): readonly string[] {
   const { rows, parties } = story.sequence;
-  const [texts, points] = [textsIn(body.shapes), pointsOnMessages(body)];
+  const texts = textsIn(body.shapes);
+  const points = pointsOnMessages(body);
   return rows.flatMap(({ subject, marks }, i) => {
     const { top, bottom, y } = body.rows.get(i)!;
     const own = texts.filter((text) => text.top >= top && text.bottom <= bottom);
@@ -82,7 +85,9 @@ function strayLabelsIn(story: Story, { body, xs }: SequenceFigure): readonly str
               (distance, n) => parties[n] === party || distance > distances[parties.indexOf(party)]!,
             );
           };
-          return own.some((text) => whole.startsWith(text.text) && isNearest(text))
+          return own.some(
+            (text) => whole.split(/_(?:old|new)/).some((part) => part.startsWith(text.text)) && isNearest(text),
+          )
             ? []
             : `“${whole}” is not at ${party}`;
         }),
@@ -185,7 +190,8 @@ function missingMessagesIn({ sequence: { rows } }: Story, { history }: StorySour
 
 /** No S1 is drawn with the names n0, n1 and so on, and the names S0, S1 tell the same story as those. */
 function wrongNamesIn(source: StorySource): readonly string[] {
-  const [withS, story] = [storyOf({ ...source, serverNames: ['S0'] }), storyOf({ ...source, serverNames: ['n0'] })];
+  const withS = storyOf({ ...source, serverNames: ['S0'] });
+  const story = storyOf({ ...source, serverNames: ['n0'] });
   const figures = (['sequence', 'panels'] as const).map((kind) => drawFigure({ kind, story }));
   const texts = [
     ...figures.flatMap(({ shapes }) => textsIn(shapes).map(({ text }) => text)),

@@ -37,7 +37,9 @@ export interface Measurements {
 }
 
 export const NAME_STYLE = { size: 14, isBold: true } as const;
-const [NAME_GAP, MIN_CHANNEL_DISTANCE, LANE_WIDTH] = [14, 30, 11];
+const NAME_GAP = 14;
+const MIN_CHANNEL_DISTANCE = 30;
+const LANE_WIDTH = 11;
 /** `bandGap` is between two marks of a band, and `slant` is how far a channel leans. */
 const USUAL_SPACING = { minGap: 44, bandGap: 15, slant: 16 };
 const NARROW_SPACING = { minGap: 0, bandGap: 11, slant: 0 };
@@ -45,7 +47,8 @@ const NARROW_SPACING = { minGap: 0, bandGap: 11, slant: 0 };
 const OPTIONAL_LABELS: readonly string[] = ['election', 'replication'];
 export const LABEL_INSET = 8;
 
-const [LOSS_DISTANCE, LOSS_ROOM] = [24, 20];
+const LOSS_DISTANCE = 24;
+const LOSS_ROOM = 20;
 
 /** How far before its receiver a lost message ends. It arrives from `side`. */
 export const lossDistanceOf = ({ to, part }: Arrow, channels: readonly Channel[], side: number): number =>
@@ -123,7 +126,8 @@ function widenedFor(
     const boundaries = boundariesIn(parties, row.sides);
     const isBand = row.row.subject?.kind === 'band';
     gaps.forEach((_, i) => {
-      const [a, b] = [rights![i - 1] ?? NO_REACH, lefts![i] ?? NO_REACH];
+      const a = rights![i - 1] ?? NO_REACH;
+      const b = lefts![i] ?? NO_REACH;
       const isEdge = i === 0 || i === parties.length;
       const shapes = boundaries.includes(i - 1)
         ? 2 * Math.max(a.shapes, b.shapes) + 16
@@ -175,7 +179,8 @@ function labelSpanOf(
   switch (subject?.kind) {
     case 'arrow': {
       if (subject.part === 'arrival') return null;
-      const [first, last] = [gapToward(subject.from, subject.to), gapToward(subject.to, subject.from)];
+      const first = gapToward(subject.from, subject.to);
+      const last = gapToward(subject.to, subject.from);
       // A label can cross a lifeline, but not a channel.
       const end = channels.some(({ arrow }) => arrow.message !== subject.message) ? first : last;
       return [
@@ -255,7 +260,8 @@ function channelsOf(
 /** Raises the smallest values until the sum is at least `total`. */
 function levelUp(values: readonly number[], total: number): readonly number[] {
   const sorted = values.toSorted((a, b) => b - a);
-  let [rest, count] = [total, values.length];
+  let rest = total;
+  let count = values.length;
   for (const value of sorted) if (value > rest / count && count > 1) [rest, count] = [rest - value, count - 1];
   return values.map((value) => Math.max(value, rest / count));
 }

@@ -9,7 +9,8 @@ const LONG_CAPTION = 'The leader is elected. '.repeat(20);
 
 test('a long caption stays longer, and doesn’t move the rows', () => {
   const { frames, ...size } = drawFilm(filmOfLines('elect S1: Short.', `crash S2: ${LONG_CAPTION}`), 2);
-  const [short, long] = [frames.findLast((frame) => wordsOf(frame).includes('Short.'))!, frames.at(-1)!];
+  const short = frames.findLast((frame) => wordsOf(frame).includes('Short.'))!;
+  const long = frames.at(-1)!;
   expect(short.duration).toBeLessThan(3);
   expect(long.duration).toBeGreaterThan(LONG_CAPTION.split(' ').length / 5);
   const [first, second] = [short, long].map(({ sprites }) => sprites.find(({ name }) => name.startsWith('server:1'))!);

@@ -86,7 +86,8 @@ export function drawFilm({ story, clips }: WholeFilm, framesPerSecond: number): 
 
 /** A file has no fixed height, so the clients and the remarks take nothing from the rows. */
 function layOutRows(story: Story): StillLayout {
-  const [stills, order] = [story.panels.map(({ still }) => still), serverOrderOf(story)];
+  const stills = story.panels.map(({ still }) => still);
+  const order = serverOrderOf(story);
   const pitch = Math.max(ROWS.minPitch, Math.min(ROWS.maxPitch, Math.floor(ROWS.height / order.length)));
   const height = HEADER_HEIGHT + order.length * pitch + LEGEND_LINE_HEIGHT;
   const room = { width: WIDTH, order, colorTerms: story.colorTerms };

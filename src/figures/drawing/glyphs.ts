@@ -103,7 +103,8 @@ export const HIGHLIGHT: Paint = { stroke: 'hi', strokeWidth: 8 };
 export function zigzag(x: number, y: number, length: number, isVertical: boolean, depth = 3.2): PathShape {
   const count = Math.max(2, Math.round(length / (1.875 * depth)));
   const pointAt = (i: number): string => {
-    const [along, across] = [(i * length) / count, i % 2 === 0 ? -depth : depth];
+    const along = (i * length) / count;
+    const across = i % 2 === 0 ? -depth : depth;
     return isVertical ? pathData`${x + across} ${y + along}` : pathData`${x + along} ${y + across}`;
   };
   return path(`M${Array.from({ length: count + 1 }, (_, i) => pointAt(i)).join('L')}`, {

@@ -87,7 +87,8 @@ export function drawLifelines(window: Window, initialServerCount: number, colori
       return look ? { look, y: yOf(window, i, stateYs.get(party)) } : [];
     });
     if (party <= initialServerCount) changes.unshift({ look: NEW_SERVER, y: top });
-    const [withoutLabels, withoutPauses] = [interrupter(labels, x), interrupter(labels, x, party > 0 ? pauses : [])];
+    const withoutLabels = interrupter(labels, x);
+    const withoutPauses = interrupter(labels, x, party > 0 ? pauses : []);
     return [
       ...changes.flatMap(({ look, y }, i) =>
         withoutPauses([y, changes[i + 1]?.y ?? bottom]).map((piece) => lifeline(x, piece, look, coloring)),
@@ -153,12 +154,10 @@ export function drawChannels(window: Window): readonly Shape[] {
 function wayOf(window: Window, channel: Channel): string {
   const { columns, rows, first, ys } = window;
   const { arrow, departure, arrival, side, near, far } = channel;
-  const [top, bottom, topX, bottomX] = [
-    yOf(window, departure),
-    yOf(window, arrival),
-    channelX(columns, channel, far),
-    channelX(columns, channel, near),
-  ];
+  const top = yOf(window, departure);
+  const bottom = yOf(window, arrival);
+  const topX = channelX(columns, channel, far);
+  const bottomX = channelX(columns, channel, near);
   const corner = Math.min(CORNER, (bottom - top) / 2);
   const lean = ((bottomX - topX) * corner) / (bottom - top);
   const xAt = (y: number): number => topX + ((bottomX - topX) * (y - top)) / (bottom - top);

@@ -220,7 +220,8 @@ function drawArrow(
   const start =
     part === 'arrival' ? channelX(columns, channel!, channel!.near) : xOf(columns, from) + direction * LIFELINE_REACH;
   const end = part === 'departure' ? channelX(columns, channel!, channel!.far) : tip;
-  const [left, right] = [Math.min(start, end), Math.max(start, end)];
+  const left = Math.min(start, end);
+  const right = Math.max(start, end);
   const lineEnd = end - direction * (isLost ? 0 : 7);
   // The whole way of a message that bends is one path, which the figure draws.
   if (part === 'whole') space.shapes.push(path(pathData`M${start} 0H${lineEnd}`, messagePaint(isReply, color)));
@@ -228,10 +229,8 @@ function drawArrow(
   space.occupy({ left, right, top: -3, bottom: 3 });
   if (isLost && part !== 'departure') space.occupy({ left: tip - 6, right: tip + 6, top: -6, bottom: 6 });
   if (part !== 'arrival') {
-    const [near, far] = [
-      direction > 0 ? left + LABEL_INSET - 2 : right - LABEL_INSET + 2,
-      direction > 0 ? right : left,
-    ];
+    const near = direction > 0 ? left + LABEL_INSET - 2 : right - LABEL_INSET + 2;
+    const far = direction > 0 ? right : left;
     space.put(arrowLabelPlace(space, arrow, near, far - direction * (isLost ? 9 : 2)));
   }
   const below =
@@ -271,7 +270,8 @@ function arrowLabelPlace(space: RowSpace, arrow: Arrow, near: number, far: numbe
           );
     return { block, x: alignment === 'start' ? left : right - block.width, y: -3 - block.height };
   };
-  const [left, right] = [Math.min(near, far), Math.max(near, far)];
+  const left = Math.min(near, far);
+  const right = Math.max(near, far);
   const [between, across] = [true, false].map((avoidsLines) => {
     const stretches = space
       .stretches(left, right, -10, avoidsLines)

@@ -32,7 +32,8 @@ export interface SequenceFigure {
   readonly footer: Block;
 }
 
-const [MIN_CAPTION_WIDTH, MAX_CAPTION_WIDTH] = [190, 330];
+const MIN_CAPTION_WIDTH = 190;
+const MAX_CAPTION_WIDTH = 330;
 const CAPTION_GAP = 10;
 const MIN_WIDTH_FOR_MARGIN = 520;
 /** The margin widens to keep a typical caption within this many lines. */

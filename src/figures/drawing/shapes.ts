@@ -114,7 +114,8 @@ export type Alignment = keyof typeof ALIGNMENTS;
 
 /** Puts blocks below each other. Empty ones take no room. */
 export function stack(blocks: readonly Block[], gap = 0, alignment: Alignment = 'start'): Block {
-  const [shown, width] = [blocks.filter(({ height }) => height > 0), widest(blocks)];
+  const shown = blocks.filter(({ height }) => height > 0);
+  const width = widest(blocks);
   let y = 0;
   const shapes = shown.map((block) =>
     at(ALIGNMENTS[alignment] * (width - block.width), (y += block.height + gap) - block.height - gap, block),

@@ -81,7 +81,8 @@ function planWithLabels(
   sequence: Sequence,
   width: number,
 ): { readonly plan: SequencePlan; readonly indent: number } {
-  const [coloring, indent] = [coloringOf(colorTerms), labelWidthOf(sequence.sections) + 8];
+  const coloring = coloringOf(colorTerms);
+  const indent = labelWidthOf(sequence.sections) + 8;
   const measurements = measureToFit([sequence], width - indent, logStylesOf(coloring))[0]!;
   return { plan: planSequence(sequence, measurements, width - indent, coloring), indent };
 }
@@ -98,7 +99,8 @@ export function drawSequenceSheet(
   width: number,
 ): { readonly names: Block; readonly body: SequenceBody; growthOf(section: number): Growth } {
   const { plan, indent } = planWithLabels(story, story.sequence, width - 2 * GAP);
-  const [names, body] = [drawNames(plan), drawBody(plan, () => EMPTY_SECTION_HEIGHT)];
+  const names = drawNames(plan);
+  const body = drawBody(plan, () => EMPTY_SECTION_HEIGHT);
   const fullWidth = indent + body.width + 2 * GAP;
   return {
     growthOf: (section) => growthOf(plan, body, section, indent, 0),
@@ -116,7 +118,8 @@ function planSequenceSlides(story: Story, width: number, contents: LegendContent
   const sequence = withArrivalsNamed(story.sequence);
   const { plan, indent } = planWithLabels(story, sequence, width);
   const { rows, coloring } = plan;
-  const [fullWidth, names] = [indent + plan.columns.width, drawNames(plan)];
+  const fullWidth = indent + plan.columns.width;
+  const names = drawNames(plan);
   const positionOf = (isReached: (row: DrawnRow) => boolean): number =>
     rows.some(isReached) ? rows.findIndex(isReached) : rows.length;
 
@@ -147,7 +150,8 @@ function planSequenceSlides(story: Story, width: number, contents: LegendContent
     let start = first;
     const fits = (from: number): boolean => statesBefore(from).height + bodyOf(from).height + below.height <= height;
     while (start > 0 && fits(start - 1)) start--;
-    const [body, states] = [bodyOf(start), fits(start) ? statesBefore(start) : EMPTY_BLOCK];
+    const body = bodyOf(start);
+    const states = fits(start) ? statesBefore(start) : EMPTY_BLOCK;
     const tint = {
       left: 0,
       right: fullWidth,
@@ -173,10 +177,8 @@ function planSequenceSlides(story: Story, width: number, contents: LegendContent
     pagesOf(section, pageHeight) {
       const text = explanationOf(sequence.sections[section]!, fullWidth - 16);
       const explanation = { ...text, height: text.height && text.height + GAP };
-      const [first, end] = [
-        positionOf(({ row }) => row.section >= section),
-        positionOf(({ row }) => row.section > section),
-      ];
+      const first = positionOf(({ row }) => row.section >= section);
+      const end = positionOf(({ row }) => row.section > section);
       const legendWith = (number: Block): Block =>
         beside([legendBlock(contents, fullWidth - (number.width && number.width + 12)), number], 12, 'end');
       const roomAbove = (legend: Block): number => pageHeight - names.height - legend.height;

@@ -50,7 +50,8 @@ export function shareOfRoute({ waypoints }: Flight, time: Seconds, stop: number)
     0,
     waypoints.findLastIndex(([start]) => start <= time),
   );
-  const [[start, from], [end, to]] = [waypoints[position]!, waypoints[position + 1] ?? waypoints[position]!];
+  const [start, from] = waypoints[position]!;
+  const [end, to] = waypoints[position + 1] ?? waypoints[position]!;
   const shareOf = (progress: Progress): number => (progress === MIDWAY ? stop : progress);
   return mix(shareOf(from), shareOf(to), ease(shareBetween(start, end, time)));
 }

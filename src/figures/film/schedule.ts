@@ -112,7 +112,8 @@ function timeEvents(section: FilmedSection, trips: readonly Trip[]): Timing {
   }
 
   events.forEach((event, i) => {
-    const [trip, previous] = [tripsByEnd.get(event), events[i - 1]];
+    const trip = tripsByEnd.get(event);
+    const previous = events[i - 1];
     now += (event.at - (previous?.at ?? start.now)) * waitingRate;
     if (trip) now = Math.max(now, fly(trip));
     else if (changesPicture(event, section)) {

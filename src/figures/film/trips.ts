@@ -2,7 +2,7 @@
 import { STEP_MECHANICS } from '../../sim/commands/step.ts';
 import { handlesOrLosesMessage } from '../../sim/network/message-end.ts';
 import { messageKind } from '../../sim/network/message-kind.ts';
-import { messagesInFlight, messagesQueuedWhilePaused, scheduledMessages } from '../../sim/network/network.ts';
+import { unendedMessages } from '../../sim/network/network.ts';
 import { clientOfEnvelope, type Envelope } from '../../sim/state/envelope.ts';
 import { CLIENT, EventMark, type MessageKind, type SimEvent } from '../../sim/state/types.ts';
 import type { World } from '../../sim/state/world.ts';
@@ -109,7 +109,8 @@ export function chooseTrips(section: FilmedSection): readonly Trip[] {
 
   function matters(trip: Trip): boolean {
     const { message, fate, end } = trip;
-    const [sending, isRoutine] = [senderEventOf(trip), ROUTINE_KINDS.has(messageKind(message))];
+    const sending = senderEventOf(trip);
+    const isRoutine = ROUTINE_KINDS.has(messageKind(message));
     if (inStill.has(trip) || section.isSingledOut(message)) return true;
     // A step drops the messages that it doesn't need.
     if (fate === 'waits' || end?.lossReason === 'dropped') return false;
@@ -160,14 +161,8 @@ const endedTrips = (events: readonly SimEvent[]): readonly Trip[] =>
     fate: end.lossReason === null ? 'arrives' : end.lossReason === 'cut' ? 'blocked' : 'lost',
   }));
 
-/** A message that is scheduled but not in flight was sent on a cut link. */
-function pendingTrips(world: World): readonly Trip[] {
-  const underway = new Set([
-    ...messagesInFlight(world),
-    ...world.nodes.flatMap((node) => messagesQueuedWhilePaused(world, node)),
-  ]);
-  return [...new Set([...scheduledMessages(world), ...underway])].map((message) => ({
-    message,
-    fate: underway.has(message) ? 'waits' : 'blocked',
+const pendingTrips = (world: World): readonly Trip[] =>
+  unendedMessages(world).map(({ envelope, status }) => ({
+    message: envelope,
+    fate: status === 'lost' ? 'blocked' : 'waits',
   }));
-}

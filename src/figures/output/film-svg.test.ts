@@ -34,7 +34,8 @@ const placeOf = (use: Element): readonly number[] => ['x', 'y'].map((name) => Nu
 test('plays every frame, to within a pixel', () => {
   let time = 0;
   for (const { sprites, duration } of frames) {
-    const [expected, shown] = [sprites.filter(({ shapes }) => shapes.length > 0), shownAt(time)];
+    const expected = sprites.filter(({ shapes }) => shapes.length > 0);
+    const shown = shownAt(time);
     expect(shown.length).toBe(expected.length);
     const wrong = expected.filter(({ x, y, scale = 1, opacity = 1 }, i) => {
       const track = shown[i]!;

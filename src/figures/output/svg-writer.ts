@@ -31,7 +31,8 @@ const SQUARE_RUN = new RegExp(`(${SQUARE_CHARACTER.source}+)`, 'u');
 
 export function createSvgWriter({ theme, source, fonts }: SvgOptions): SvgWriter {
   const colorOf = paletteOf(theme);
-  const [regular, bold] = [parse(fonts.regular), parse(fonts.bold)];
+  const regular = parse(fonts.regular);
+  const bold = parse(fonts.bold);
   const glyphPaths = new Map<string, string>();
   const idsByMarkup = new Map<string, string>();
 
@@ -39,7 +40,8 @@ export function createSvgWriter({ theme, source, fonts }: SvgOptions): SvgWriter
     let position = 0;
     const uses = Array.from(text, (character) => {
       const glyph = font.charToGlyph(character);
-      const [id, start] = [`${isBold ? 'b' : 'r'}${glyph.index}`, position];
+      const id = `${isBold ? 'b' : 'r'}${glyph.index}`;
+      const start = position;
       position += glyph.advanceWidth;
       if (character === ' ') return '';
       if (!glyphPaths.has(id))

@@ -3,6 +3,7 @@ import { drawFigure, type FigureChoice } from '../drawing/figure.ts';
 import { createSvgWriter, type SvgOptions } from './svg-writer.ts';
 
 export function writeSvg(choice: FigureChoice, options: SvgOptions): string {
-  const [figure, { write, finish }] = [drawFigure(choice), createSvgWriter(options)];
+  const figure = drawFigure(choice);
+  const { write, finish } = createSvgWriter(options);
   return finish(choice, figure, [figure.shapes.map(write).join('')]);
 }

@@ -30,7 +30,8 @@ export function tracksOf(
     let lastDepth = -1;
     for (const { name, shapes, x, y, scale = 1, opacity = 1 } of sprites) {
       if (shapes.length === 0) continue;
-      const [drawing, known] = [drawingOf(shapes), earlier.get(name)];
+      const drawing = drawingOf(shapes);
+      const known = earlier.get(name);
       // The order of tracks is fixed, so a sprite that passes in front of another needs a new one.
       const continues = known?.track.drawing === drawing && known.depth > lastDepth;
       const track: Track = continues ? known.track : { drawing, poses: [], end: time };
@@ -59,7 +60,8 @@ export function keyPoses(
   tolerance: number,
 ): readonly Pose[] {
   if (poses.length < 3) return poses;
-  const [first, last] = [poses[0]!, poses.at(-1)!];
+  const first = poses[0]!;
+  const last = poses.at(-1)!;
   const errors = poses.map((pose) => {
     const share = shareBetween(first.time, last.time, pose.time);
     return Math.max(...properties.map((name) => Math.abs(pose[name] - mix(first[name], last[name], share))));

@@ -21,7 +21,8 @@ export function forgettingText(event: SimEvent): string {
 }
 
 export function eventNotes(event: SimEvent, outcomes: readonly EventOutcome[]): readonly RecapNote[] {
-  const [status, forgetting] = [COMMAND_NOTES[event.command?.name ?? ''], forgettingText(event)];
+  const status = COMMAND_NOTES[event.command?.name ?? ''];
+  const forgetting = forgettingText(event);
   return [
     ...(status ? [recapNote('status', status === 'crashes' ? 'fault' : 'event', status)] : []),
     ...(status === 'restarts' && event.after!.volatile.commitIndex < event.before!.volatile.commitIndex

@@ -53,7 +53,8 @@ function gainNote(events: readonly SimEvent[], section: PlayedSection): TimedNot
   let gain: { event: SimEvent; verb: string; first: Index } | undefined;
   for (const event of events) {
     if ((event.marks & EventMark.append) === 0) continue;
-    const [before, log] = [event.before!.persistent.log, logAfter(event)];
+    const before = event.before!.persistent.log;
+    const log = logAfter(event);
     let first = lastIndex(log) + 1;
     while (first - 1 > log.base.index && termAt(before, first - 1) !== termAt(log, first - 1)) first--;
     if (first > lastIndex(log)) continue;
@@ -76,7 +77,8 @@ function commitNote({ status }: SimNode, allEvents: readonly SimEvent[], section
     .filter(({ before, after }) => before!.volatile.commitIndex !== after!.volatile.commitIndex);
   const event = events.at(-1);
   if (event === undefined) return null;
-  const [log, { commitIndex }] = [logAfter(event), event.after!.volatile];
+  const log = logAfter(event);
+  const { commitIndex } = event.after!.volatile;
   if (commitIndex < event.before!.volatile.commitIndex)
     return { event, note: recapNote('commit', 'fault', `commitIndex falls to ${commitIndex}`) };
   const covered = entriesBetween(log, events[0]!.before!.volatile.commitIndex + 1, commitIndex);

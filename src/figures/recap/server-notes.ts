@@ -31,14 +31,16 @@ export function serverNotesOf(node: SimNode, events: readonly SimEvent[], sectio
   const logNotes = logNotesOf(node, events, section);
   /** The nextIndex of each AppendEntries that has failed the consistency check, and of the one that then passed. */
   let backtracking: Index[] = [];
-  let [rejectionCount, electionCount] = [0, 0];
+  let rejectionCount = 0;
+  let electionCount = 0;
   for (const event of events) {
     const { before, after, envelope } = event;
     const outcomes = outcomesOf(event);
     const has = (kind: EventOutcome['what']): boolean => outcomes.some(({ what }) => what === kind);
     if (before!.persistent.currentTerm !== after!.persistent.currentTerm) {
       for (const topic of TOPICS_OF_ONE_TERM) notes.delete(topic);
-      [backtracking, rejectionCount] = [[], 0];
+      backtracking = [];
+      rejectionCount = 0;
     }
     if (after!.volatile.role.name === 'follower') electionCount = 0;
     if (has(event.options.preVote ? 'startsPreVote' : 'startsElection') && ++electionCount > MAX_ROUTINE_ATTEMPTS)

@@ -24,7 +24,8 @@ export class ArrowRows {
   private readonly departures = new Map<MessageId, DraftRow>();
 
   constructor(source: RowSource, sheet: Sheet) {
-    [this.source, this.sheet] = [source, sheet];
+    this.source = source;
+    this.sheet = sheet;
     for (const { event } of source.replay.events)
       if (isArrival(event) && source.emphasis.messages.has(event.envelope!.id))
         this.arrivals.set(event.envelope!.id, event);

@@ -1,17 +1,12 @@
 /** The rows in which a whole round of routine messages is one band. */
 import type { EventOutcomeOf } from '../../history/describe/outcome.ts';
-import { entryAt } from '../../raft/core/log.ts';
-import type { AppendEntriesRequest } from '../../raft/core/messages.ts';
 import type { ServerId, Term } from '../../raft/core/types.ts';
 import { messageTerm } from '../../sim/network/message-kind.ts';
 import type { Envelope } from '../../sim/state/envelope.ts';
-import { type EventId, EventMark, type SimEvent } from '../../sim/state/types.ts';
-import { failedCheckBefore } from '../recap/section.ts';
-import { backtrackingNote } from '../recap/server-notes.ts';
-import { denialOf, showsCommitIndex, tallyTag } from './annotations.ts';
-import { isCommittedBy } from './cells.ts';
+import { EventMark, type SimEvent } from '../../sim/state/types.ts';
+import { showsCommitIndex, tallyTag } from './annotations.ts';
+import { answerTo, commitTag, repairNote } from './band-notes.ts';
 import type { DraftRow } from './draft-rows.ts';
-import { ABOUT_REPAIR } from './mentions.ts';
 import type { PlayedEvent } from './replay.ts';
 import { type Change, isNews, type RowSource, type Sheet } from './sheet.ts';
 import type { Annotation, Band } from './types.ts';
@@ -42,7 +37,8 @@ const REPLICATING_STEPS: readonly string[] = ['replicate', 'read', 'retry'];
 
 function roundWonIn({ marks, before, after, server: hub }: SimEvent): Round | null {
   if ((marks & EventMark.roleChange) === 0) return null;
-  const [role, term] = [after!.volatile.role.name, after!.persistent.currentTerm];
+  const role = after!.volatile.role.name;
+  const term = after!.persistent.currentTerm;
   if (role === 'leader') return { name: 'RequestVote', hub, term };
   return role === 'candidate' && before!.volatile.role.name === 'preCandidate' ? { name: 'PreVote', hub, term } : null;
 }
@@ -149,8 +145,12 @@ export class BandRows {
       ...change,
       showsState: change.showsState || isAboutVotes,
       showsLog: change.showsLog && !appendsNoop,
-      notes: [['denial', this.answerTo(message, round, change)], ['repair', this.repairNote(change)], ...change.notes],
-      tags: [...this.tallyIn(round, event), ...this.commitTag(row, change), ...change.tags],
+      notes: [
+        ['denial', answerTo(message, change, this.source.replay, !this.wonRounds.has(keyOf(round)))],
+        ['repair', repairNote(row, change, this.source)],
+        ...change.notes,
+      ],
+      tags: [...this.tallyIn(round, event), ...commitTag(row, change, this.source), ...change.tags],
     });
     const receiver = row.marks.get(message.to)!;
     // Its shape no longer says that it is the one that asked.
@@ -163,47 +163,6 @@ export class BandRows {
     )
       for (const mark of [sender, receiver]) mark.comparesLogs = true;
     if (appendsNoop) this.append({ ...change, showsState: false, notes: [], tags: [] });
-  }
-
-  /** Returns '' if the receiver does what the request asks. */
-  private answerTo({ from, to, body }: Envelope, round: Round, { event, outcomes, network, step }: Change): string {
-    // A band would otherwise claim that the replies arrive.
-    const isMute = network.cuts.some(([sender, receiver]) => sender === to && receiver === from);
-    if (isMute && body.type.endsWith('Request')) return 'can’t reply';
-    const { currentTerm } = event.after!.persistent;
-    if (currentTerm > round.term && outcomes.some(({ what }) => what === 'rejectsEntries'))
-      return `rejects it: already in term ${currentTerm}`;
-    // A log mismatch confirms a read as well as a success does.
-    if (step?.name === 'read') return '';
-    const denial = denialOf(outcomes, event, this.source.replay) ?? [''];
-    return this.wonRounds.has(keyOf(round)) ? denial[0] : denial.join(': ');
-  }
-
-  /** If the entries were filled already, only the leader's bar would show what the caption is about. */
-  private commitTag({ firstEvent, section }: DraftRow, { event, outcomes }: Change): readonly Annotation[] {
-    const { replay, mentions } = this.source;
-    if (!outcomes.some(({ what }) => what === 'commits') || !mentions.has(/commit ?index/i, section)) return [];
-    const { persistent, volatile } = event.after!;
-    const first = entryAt(persistent.log, event.before!.volatile.commitIndex + 1);
-    return first && isCommittedBy(replay.end, first, firstEvent - 1)
-      ? [['commitIndex', `commitIndex = ${volatile.commitIndex}`]]
-      : [];
-  }
-
-  /** Counts the rejections without arrows that come before an AppendEntries that succeeds. A single one is routine. */
-  private repairNote({ event, step }: Change): string {
-    const { replay, emphasis, mentions } = this.source;
-    if (step?.name === 'read' || (event.marks & EventMark.append) === 0) return '';
-    const eventAt = (id: EventId): SimEvent | undefined => replay.events[id]?.event;
-    const requests = [event];
-    for (
-      let failed;
-      (failed = failedCheckBefore(requests[0]!, eventAt)) && !emphasis.messages.has(failed.envelope!.id);
-    )
-      requests.unshift(failed);
-    if (requests.length <= (mentions.has(ABOUT_REPAIR, this.sheet.section) ? 1 : 2)) return '';
-    const nextIndexes = requests.map(({ envelope }) => (envelope!.body as AppendEntriesRequest).prevLogIndex + 1);
-    return backtrackingNote(requests.length - 1, nextIndexes, false).texts[0]!;
   }
 
   /** A step's events never move above a row of an earlier step. */

@@ -124,7 +124,8 @@ const deposesLeader = ({ before, after }: SimEvent): boolean =>
   before!.volatile.role.name === 'leader' && after!.persistent.currentTerm > before!.persistent.currentTerm;
 
 function doubleBallotsIn(events: readonly PlayedEvent[]): ReadonlySet<Ballot> {
-  const [candidates, ballots] = [new Map<Ballot, ServerId>(), new Set<Ballot>()];
+  const candidates = new Map<Ballot, ServerId>();
+  const ballots = new Set<Ballot>();
   for (const { event } of events) {
     if ((event.marks & (EventMark.vote | EventMark.termChange)) === 0 || !event.after?.persistent.votedFor) continue;
     const { currentTerm, votedFor } = event.after.persistent;
@@ -167,7 +168,8 @@ function chooseRequests(replay: Replay, conflict: Conflict | null): ReadonlyMap<
   }
   const attempts = [...replay.requests.values()];
   const lastRequests = new Map(attempts.map(({ id, request }) => [id, request]));
-  const [chosen, previousServers] = [new Map<number, ServerId>(), new Map<number, ServerId>()];
+  const chosen = new Map<number, ServerId>();
+  const previousServers = new Map<number, ServerId>();
   for (const attempt of attempts) {
     const { id, request, needsSession, pendingStep, contactedServer, target } = attempt;
     const isShown = isCommanded(replay, attempt) || conflict?.operationIds.includes(id) === true;

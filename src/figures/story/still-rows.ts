@@ -108,7 +108,8 @@ function lossNotes(id: ServerId, source: StillRowSource): readonly Note[] {
 const valuesOf = (node: SimNode, { fields, earlierTexts, world }: StillRowSource): StillRow['values'] =>
   Object.fromEntries(
     fields.map(({ id, textOf, changesByItself }, position) => {
-      const [text, earlier] = [textOf(node, world), earlierTexts[node.id - 1]?.[position]];
+      const text = textOf(node, world);
+      const earlier = earlierTexts[node.id - 1]?.[position];
       const earlierText = !changesByItself && text && earlier && earlier !== text ? earlier : null;
       return [id, { texts: [text || '–'], isEmpty: text === '', earlierText }];
     }),

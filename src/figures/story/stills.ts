@@ -115,7 +115,8 @@ export function stillsOf(telling: Telling): StoryStills {
   const stills = sections.map((_, i) => stillAt(i, worlds[i + 1]!));
 
   function clipOf(section: number): Clip<Still> {
-    const [start, end] = [advanced(worlds[section]!, openingEnd), worlds[section + 1]!];
+    const start = advanced(worlds[section]!, openingEnd);
+    const end = worlds[section + 1]!;
     const hasArrow = ({ id }: Envelope, isIn: (position: number) => boolean): boolean =>
       sequence.rows.some(
         ({ subject, section: position }) => subject?.kind === 'arrow' && subject.message === id && isIn(position),

@@ -314,7 +314,8 @@ describe('what a step did', () => {
   });
 
   test('a request’s receiver says what it did, whether its reply is before or after the caption', () => {
-    const [request, reply] = [message('deliver', 1, 2), message('deliver', 2, 1)];
+    const request = message('deliver', 1, 2);
+    const reply = message('deliver', 2, 1);
     const notesAt2 = (...rest: readonly StoryLine[]) =>
       notesAt(tell([elect(1), timeout(2), ...rest]).panels[0]!.still, 2);
     expect(notesAt2(request, 'One.', reply, 'Two.')).toEqual(['rejects S1: stale term']);

@@ -32,7 +32,8 @@ export function falseStatesIn(facts: FilmedFacts): readonly string[] {
   if (!isAscending(times) || !isAscending([start, ...times.map((time) => countAt(facts, time)), end]))
     return ['the states are out of order'];
   return times.flatMap((time) => {
-    const [count, parts] = [countAt(facts, time), partsAt(facts, time)];
+    const count = countAt(facts, time);
+    const parts = partsAt(facts, time);
     const { servers, sides } = run.after(count - 1);
     const still = clip.pictures[cueIndexAt(facts, time)]!;
     // A request for a vote keeps its arrow while the reply flies.
@@ -69,7 +70,8 @@ export const falseFlightsIn = (facts: FilmedFacts): readonly string[] =>
 
 function falseTrip(facts: FilmedFacts, { message, waypoints, fate, to }: Flight): readonly (string | false)[] {
   const { run, clip } = facts;
-  const [[departure], [arrival, progress]] = [waypoints[0]!, waypoints.at(-1)!];
+  const [departure] = waypoints[0]!;
+  const [arrival, progress] = waypoints.at(-1)!;
   const end = endOf(facts, message);
   const isDrawnAt = (time: Seconds): boolean => partsNamed(partsAt(facts, time), `flight:${message}`).length > 0;
   const isInFlightAfter = (event: number): boolean => run.after(event).inFlight.some(({ id }) => id === message);
@@ -103,7 +105,8 @@ function falseCargo(facts: FilmedFacts, { message, waypoints, to }: Flight): rea
   const [arrival] = waypoints.at(-1)!;
   const before = partsAt(facts, Math.max(0, arrival - INSTANT));
   return partsNamed(before, `cargo:${message}`).flatMap((cargo) => {
-    const [index, term] = [Number(cargo.name.split(':').at(-1)), parseInt(wordsIn([cargo]))];
+    const index = Number(cargo.name.split(':').at(-1));
+    const term = parseInt(wordsIn([cargo]));
     const end = endOf(facts, message)!;
     const isStoredAfter = (event: number): boolean =>
       facts.run.after(event).servers.get(to)!.entries[index - 1]?.term === term;

@@ -156,7 +156,8 @@ function claimsAbout(section: SectionFacts, id: ServerId): readonly Claim[] {
   }
   const appends = received('AppendEntriesRequest');
   const checks = appends.flatMap(({ envelope, before }) => {
-    const [{ body, from }, { log, currentTerm }] = [envelope!, before!.persistent];
+    const { body, from } = envelope!;
+    const { log, currentTerm } = before!.persistent;
     if (body.type !== 'AppendEntriesRequest') return [];
     const fails = body.prevLogIndex >= log.base.index && termAt(log, body.prevLogIndex) !== body.prevLogTerm;
     return { ...body, from, fails, isStale: body.term < currentTerm };

@@ -298,3 +298,15 @@ export function partitionSides(world: World): readonly (readonly ServerId[])[] {
   const sides = connectedGroups(ids, areConnected);
   return sides.length < 2 ? [] : sides;
 }
+
+/** Every message that hasn't ended. One that is `lost` was sent on a cut link, and is still scheduled. */
+export function unendedMessages(
+  world: World,
+): readonly { readonly envelope: Envelope; readonly status: 'inFlight' | 'queued' | 'lost' }[] {
+  const inFlight = new Set(messagesInFlight(world));
+  const queued = new Set(world.nodes.flatMap((node) => messagesQueuedWhilePaused(world, node)));
+  return [...new Set([...scheduledMessages(world), ...queued])].map((envelope) => ({
+    envelope,
+    status: inFlight.has(envelope) ? 'inFlight' : queued.has(envelope) ? 'queued' : 'lost',
+  }));
+}

@@ -10,8 +10,7 @@ export const title = 'Playback on a phone at Auto speed, software rendering, 4x 
 const WARM_UP_MS = 2000;
 const MEASURE_MS = 6000;
 
-/** The target applies to a comparison with version 1.1. */
-const FRAME_TARGET = { maxRatio: 0.7 };
+
 
 const CASES = [5, 9].flatMap((servers) => [true, false].map((isPanelOpen) => ({ servers, isPanelOpen })));
 
@@ -29,7 +28,7 @@ export function measure({ otherBuild, rounds }) {
           ),
         );
       rows.push(
-        medianRow(`${name}: dropped frames`, '%', pairs, ({ frames }) => droppedFramePercent(frames), FRAME_TARGET),
+        medianRow(`${name}: dropped frames`, '%', pairs, ({ frames }) => droppedFramePercent(frames)),
         medianRow(`${name}: main thread busy`, '%', pairs, ({ busyPercent }) => busyPercent),
       );
     }

@@ -50,7 +50,8 @@ export function framesOf(schedule: Schedule, stillAt: (cue: number) => Still, la
 
   const framesOfFlight = memoize((flight: Flight): Frames => {
     const cue = Math.max(1, cueAt(schedule, arrivalOf(flight)));
-    const [before, after] = [shotAt(cue - 1), shotAt(cue)];
+    const before = shotAt(cue - 1);
+    const after = shotAt(cue);
     const landing = entriesOnlyIn(after, before, flight.to)
       .filter(({ index, term }) => flight.storedTerms[index - flight.firstIndex] === term)
       .map((entry) => {
@@ -73,7 +74,8 @@ export function framesOf(schedule: Schedule, stillAt: (cue: number) => Still, la
     const sprites = new Map<string, Sprite>(shotAt(current).parts);
     if (current === lastCue) return [...sprites.values()];
     for (let cue = cueAt(schedule, time - CHANGE_TIME) + 1; cue <= current; cue++) {
-      const [{ effects, deletedAt }, share] = [changesAt(cue), (time - cues[cue]!.time) / CHANGE_TIME];
+      const { effects, deletedAt } = changesAt(cue);
+      const share = (time - cues[cue]!.time) / CHANGE_TIME;
       for (const [name, effect] of effects)
         if (sprites.has(name)) sprites.set(name, effect(shotAt(current).parts.get(name)!, share));
       for (const sprite of deletedAt(share)) sprites.set(sprite.name, sprite);

@@ -84,10 +84,8 @@ function titleShapes({ wording, fields }: Still, columns: readonly LogColumn[], 
   const { laneWidth, roleWidth, logsLeft } = layout;
   const above = (block: Block, left: number, room: number): Shape => at(left + (room - block.width) / 2, 0, block);
   const indexes = (wording.indexTitle === '' ? [] : columns).map((column, i) => {
-    const [number, named] = [
-      textLine(rangeTitle(column), MUTED),
-      textLine(`${wording.indexTitle} ${rangeTitle(column)}`, MUTED),
-    ];
+    const number = textLine(rangeTitle(column), MUTED);
+    const named = textLine(`${wording.indexTitle} ${rangeTitle(column)}`, MUTED);
     // The title of a narrow first column reaches over the servers' names.
     const namedLeft = logsLeft + Math.min((column.width - named.width) / 2, column.width - named.width - 4);
     return i === 0 && namedLeft >= laneWidth + roleWidth + 4

@@ -122,7 +122,8 @@ function fitLabel(
   const fits = (labelWidth: number, padding: number): boolean => labelWidth + 2 * padding <= width + 0.01;
   for (const text of [...texts, '']) {
     const labels = labelsOf(term, text, height, terms, color);
-    const [larger, smallest] = [isStacked && text !== '' ? [] : labels.slice(0, -1), labels.at(-1)!];
+    const larger = isStacked && text !== '' ? [] : labels.slice(0, -1);
+    const smallest = labels.at(-1)!;
     // A narrow 1 must not get a larger size than the terms beside it.
     const label = larger.find((each) => fits(Math.max(each.width, DIGIT_ASPECT * each.height), 2 * PADDING));
     if (label || fits(smallest.width, PADDING)) return label ?? smallest;

@@ -31,7 +31,8 @@ export function valueShapes(
   size: Size,
   isQuiet: boolean,
 ): readonly Shape[] {
-  const [box, width] = [boxAt(0, 0, size), size.width - PADDING];
+  const box = boxAt(0, 0, size);
+  const width = size.width - PADDING;
 
   const style = isEmpty || isQuiet ? MUTED : BOLD;
   const fits = (block: Block): boolean => block.width <= width && block.height <= size.height + 2;

@@ -17,7 +17,8 @@ export const HEADER_HEIGHT = 20;
 export const MIN_PITCH = 19;
 export const LEGEND_LINE_HEIGHT = 19;
 export const PANEL_CELL_HEIGHT = 24;
-const [MAX_PITCH, MAX_CELL_HEIGHT] = [78, 44];
+const MAX_PITCH = 78;
+const MAX_CELL_HEIGHT = 44;
 const MIN_PITCHES = { forLegend: 27, forNotesBelow: 37, forLabels: 58 };
 
 /** A panel's pitch is provisional, until its notes are placed. */

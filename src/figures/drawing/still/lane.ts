@@ -64,7 +64,8 @@ export function arcShapes(
   stop: number,
 ): readonly Shape[] {
   const line: Paint = { stroke: 'ink-2', strokeWidth: 1.4, ...(isReply && { dashes: '4.5 3' }) };
-  const [[endX, endY], [x, y]] = [route.pointAt(1), route.pointAt(stop)];
+  const [endX, endY] = route.pointAt(1);
+  const [x, y] = route.pointAt(stop);
   const direction = endX < route.pointAt(0.9)[0] ? -1 : 1;
   const head = arrowhead(endX + direction * HEAD_LENGTH, endY, direction, 'ink-2', HEAD_LENGTH + 1);
   if (fate === 'arrived') return [path(route.pathTo(1), line), head];
@@ -83,7 +84,8 @@ export function arcShapes(
 }
 
 export function cutShapes(route: Route, isOneWay: boolean): readonly Shape[] {
-  const [[endX, endY], [x, y]] = [route.pointAt(1), route.pointAt(0.5)];
+  const [endX, endY] = route.pointAt(1);
+  const [x, y] = route.pointAt(0.5);
   return [
     path(route.pathTo(1), { stroke: 'danger', strokeWidth: 1.2, dashes: '1.2 2.6' }),
     at(x, y, {
@@ -131,7 +133,8 @@ function routeBetween({ from, to }: Link, lane: Lane, start: number, end: number
 
 /** The share of its route at which a message stops: at the partition's `line`, or else near the row that is its own. */
 function stopOf(arc: Link & Pick<Arc, 'isReply'>, { ys, pitch }: Lane, line: number | undefined): number {
-  const [from, to] = [ys.get(arc.from), ys.get(arc.to)];
+  const from = ys.get(arc.from);
+  const to = ys.get(arc.to);
   if (from === undefined || to === undefined || arc.from < 0) return 0.5;
   // Beside a server's row, a response would seem to go to that server.
   if (arc.to < 0) return 1 - DETOUR_TURN;
@@ -166,7 +169,8 @@ export function laneParts(still: Still, lane: Lane): readonly StillPart[] {
   const links = [...drawnCuts.map(([from, to]) => ({ from, to })), ...arcs];
 
   function routeOf(link: (typeof links)[number]): Route {
-    const [from, to] = [ys.get(link.from), ys.get(link.to)];
+    const from = ys.get(link.from);
+    const to = ys.get(link.to);
     if (from === undefined) return straight(left + 2, x, to! - 4);
     if (to === undefined) return straight(x + 4, left + HEAD_LENGTH, from + 4);
     // The routes between the same two rows are nested, so that each has its own direction.

@@ -138,7 +138,8 @@ export function fitColumns(
     .toSorted((a, b) => a.first - b.first)
     .map((column) => {
       const { first, last, isFolded } = column;
-      const [left, pitch] = [right, (1 - share) * widths.get(column)! + share * column.widths.ample];
+      const left = right;
+      const pitch = (1 - share) * widths.get(column)! + share * column.widths.ample;
       right += pitch;
       return {
         first,
@@ -164,7 +165,8 @@ export function withSpareColumns(
   room: number,
   cellHeight: number,
 ): readonly LogColumn[] {
-  const [left, index] = [widthOfColumns(columns), (columns.at(-1)?.last ?? 0) + 1];
+  const left = widthOfColumns(columns);
+  const index = (columns.at(-1)?.last ?? 0) + 1;
   const width = Math.min(usualWidth(cellHeight), room - left) - COLUMN_GAP;
   if (width < MIN_SPARE_WIDTH) return columns;
   const extended = [...columns, { first: index, last: index, isFolded: false, left, width, hidesTexts: false }];

@@ -77,7 +77,9 @@ export const hasRoomForHops = ({ pitch, cellHeight, notes }: StillLayout): boole
 
 /** An arrow along the top of some entries, which hops from each x to the next, or else has a dot at each. */
 export function backtrackingShapes(xs: readonly number[], top: number, hasHops: boolean): readonly Shape[] {
-  const [start, end, y] = [xs[0]!, xs.at(-1)!, hasHops ? top + 1 : top - 0.5];
+  const start = xs[0]!;
+  const end = xs.at(-1)!;
+  const y = hasHops ? top + 1 : top - 0.5;
   const line: Paint = { stroke: 'hi-line', strokeWidth: 1.5 };
   const solid: Paint = { fill: 'hi-line', stroke: 'surface', strokeWidth: 0.6 };
   if (!hasHops)

@@ -114,7 +114,8 @@ function formsOf({ notes, tally, state }: RowNotes, room: Size, style: EntryStyl
   const items = notes.map((source) => ({ source, phrases: phrasesOf(source, room, style, size) }));
   if (tally) {
     const source = tallyNote(tally);
-    const [diamonds, texts] = [drawTally(tally, style.coloring(state.term)), phrasesOf(source, room, style, size)];
+    const diamonds = drawTally(tally, style.coloring(state.term));
+    const texts = phrasesOf(source, room, style, size);
     const phrases = [...texts.map((text) => [...diamonds, ...text]), ...(diamonds.length > 1 ? [diamonds] : [])];
     // The election comes after a restart, but before anything else that a leader's notes say.
     items.splice(Number(notes[0]?.texts[0] === 'restarts'), 0, {

@@ -108,7 +108,8 @@ function drawLog(
 
 function entryArea(placed: PlacedRow, column: LogColumn): NonNullable<StillPart['selects']> {
   const { pitch, cellHeight } = placed.layout;
-  const [box, margin] = [boxOf(placed, column), COLUMN_GAP / 2];
+  const box = boxOf(placed, column);
+  const margin = COLUMN_GAP / 2;
   // The area for a finger reaches at most to the entries of the next rows.
   const reach = Math.min(pitch - cellHeight, (TOUCH_HEIGHT - cellHeight) / 2);
   return {
@@ -143,7 +144,8 @@ function markParts(placed: PlacedRow, textHeights: TextHeights): Iterable<StillP
 function fieldParts(placed: PlacedRow, { id, title }: StillField): readonly StillPart[] {
   const { row, columns, layout, top } = placed;
   const { logsLeft, cellHeight, pitch } = layout;
-  const [name, value] = [`field:${id}:${row.id}`, row.values[id]!];
+  const name = `field:${id}:${row.id}`;
+  const value = row.values[id]!;
   if (id === layout.labeledField) {
     const mark = row.marks.find(({ kind }) => kind === id);
     const box = mark && markedBox(placed, mark);
@@ -160,7 +162,8 @@ function fieldParts(placed: PlacedRow, { id, title }: StillField): readonly Stil
 
 function serverBox({ id }: StillRow, layout: StillLayout): Box {
   const { laneWidth, logsLeft, cellHeight, pitch } = layout;
-  const [y, reach] = [rowY(layout, id), Math.min(pitch, cellHeight + 8) / 2];
+  const y = rowY(layout, id);
+  const reach = Math.min(pitch, cellHeight + 8) / 2;
   return { left: laneWidth - 1, top: y - reach, right: logsLeft - 4, bottom: y + reach };
 }
 

@@ -5,7 +5,9 @@ import type { TermColors } from '../glyphs.ts';
 import { at, beside, type Block, path, pathData } from '../shapes.ts';
 import { MUTED, textLine } from '../text.ts';
 
-const [PITCH, HEIGHT, RADIUS] = [13, 15, 4.2];
+const PITCH = 13;
+const HEIGHT = 15;
+const RADIUS = 4.2;
 const STROKE_ROOM = 5;
 /** With more voters, only the tally's text is shown. */
 const MAX_DIAMONDS = 9;

@@ -13,9 +13,9 @@ import {
 import type { Entry } from '../../../raft/core/log.ts';
 import type { Command, Index, ServerId, Term } from '../../../raft/core/types.ts';
 import { entryText } from '../../../sim/index.ts';
-import { messageKind, messageTerm, summarizeMessage } from '../../../sim/network/message-kind.ts';
 import { handlesOrLosesMessage } from '../../../sim/network/message-end.ts';
-import { messagesInFlight, messagesQueuedWhilePaused, scheduledMessages } from '../../../sim/network/network.ts';
+import { messageKind, messageTerm, summarizeMessage } from '../../../sim/network/message-kind.ts';
+import { unendedMessages } from '../../../sim/network/network.ts';
 import { clientOfEnvelope, type Envelope } from '../../../sim/state/envelope.ts';
 import {
   CLIENT,
@@ -104,7 +104,7 @@ export function sceneMessages(
   { focus, showEventsSince, messageIds }: SceneQuery,
 ): { readonly messages: readonly SceneMessage[]; readonly hasOmittedMessages: boolean } {
   if (!focus.messages?.length) return { messages: [], hasOmittedMessages: false };
-  const sightings = [...pendingSightings(history), ...endedSightings(history, showEventsSince)].filter(
+  const sightings = [...unendedMessages(history.world), ...endedSightings(history, showEventsSince)].filter(
     ({ envelope }) => messageIds?.includes(envelope.id) ?? true,
   );
   sightings.sort((a, b) => lastActivity(b) - lastActivity(a) || b.envelope.id - a.envelope.id);
@@ -139,7 +139,7 @@ export function messagesMatchingFocus(
   since: Moment,
 ): readonly (readonly [Sighting, MessagePattern])[] {
   if (!focus.messages?.length) return [];
-  return [...pendingSightings(history), ...endedSightings(history, since)].flatMap((sighting) => {
+  return [...unendedMessages(history.world), ...endedSightings(history, since)].flatMap((sighting) => {
     const pattern = focus.messages!.find(
       (other) => matchesPattern(sighting.envelope, other, focus) && meetsCondition(sighting, other.only),
     );
@@ -148,16 +148,6 @@ export function messagesMatchingFocus(
 }
 
 const lastActivity = ({ envelope, endEvent }: Sighting): number => endEvent?.id ?? envelope.sendEventId;
-
-function pendingSightings({ world }: History): readonly Sighting[] {
-  const inFlight = new Set(messagesInFlight(world));
-  const queued = new Set(world.nodes.flatMap((node) => messagesQueuedWhilePaused(world, node)));
-  // A message that is scheduled, but neither in flight nor queued, was sent on a cut link.
-  return [...new Set([...scheduledMessages(world), ...queued])].map((envelope) => ({
-    envelope,
-    status: inFlight.has(envelope) ? 'inFlight' : queued.has(envelope) ? 'queued' : 'lost',
-  }));
-}
 
 function endedSightings(history: History, since: Moment): readonly Sighting[] {
   return recentEvents(history, since)
