@@ -2,7 +2,7 @@
 import { findLibraryScenario } from './scenarios/index.ts';
 import { type Lesson, LESSONS, tour } from './lessons/index.ts';
 
-interface LessonDownload {
+export interface LessonDownload {
   readonly lesson: Lesson;
   /** The library's scenarios that the lesson plays, by their names. */
   readonly scenarioTexts: Readonly<Record<string, string>>;

@@ -55,6 +55,8 @@ test.describe('on a phone', () => {
       const sizes = [...paths].map((path) => [path, gzippedSize(path)] as const);
       const report = sizes.join('\n');
       const totalBytes = sizes.reduce((total, [, size]) => total + size, 0);
+      // A lesson's file has the results of its scenarios.
+      if (link.startsWith('#lesson/')) expect(report).not.toContain('/scenarios-');
       expect(sizes.length, report).toBeLessThanOrEqual(maxRequests);
       expect(totalBytes, report).toBeLessThanOrEqual(maxKilobytes * 1000);
     });

@@ -275,11 +275,12 @@ const WORKER_GROUPS: readonly Group[] = [
       'src/workers/simulation/frame/message-fields.ts',
     ],
   },
-  // Lessons, scenarios and boards all need scenes and expectations, but a board reads no scenario file.
+  // Lessons, scenarios and boards all need scenes and expectations, but a lesson or a board reads no scenario file.
   {
     name: 'lessons',
     files: [
       'src/formats/scenario/expectations/index.ts',
+      'src/formats/server-names.ts',
       'src/sim/default-run.ts',
       'src/workers/simulation/methods/lessons.ts',
       'src/workers/simulation/scene/journeys.ts',

@@ -22,11 +22,12 @@ const runChunks = (onBoards: readonly OutlinedLesson[]): readonly PlannedChunk[]
   ['page', 'deferred-slices', '#'],
   ['page', 'link-formats', '#(?!lesson/)'],
   // A shared run's hash starts with a digit.
-  ['worker', 'scenarios', `#${NOT_A_PAGE}(?!cluster(\\?|$))[a-z]`],
+  ['worker', 'lessons', `#${NOT_A_PAGE}(?!cluster(\\?|$))[a-z]`],
+  ['worker', 'scenarios', `#${NOT_A_PAGE}(?!cluster(\\?|$)|lesson/)[a-z]`],
   // Listing the topic of every scenario would make the page larger, so this has only the best-known links.
   ['page', 'scenarios/topics/safety.ts', '#figure-8'],
   ['page', 'story-slides', LIBRARY_STORY],
-  // A board can be set up only after the lesson's runs have been played.
+  // A board can be set up only after the lesson's runs have arrived.
   ...onBoards.map((lesson): PlannedChunk => ['page', lessonModuleId(lesson.id), patternOf([lesson])]),
 ];
 

@@ -1,6 +1,6 @@
 /**
- * A Vite plugin that gives each lesson a file with its data and its scenarios, so that opening it downloads no other
- * lesson. These files are copies, because the pages that list all lessons would otherwise need fifty requests.
+ * A Vite plugin that gives each lesson a file with its data, its scenarios and their results, so that opening it downloads
+ * no other lesson. These files are copies, because the pages that list all lessons would otherwise need fifty requests.
  */
 import { join } from 'node:path';
 import type { Plugin } from 'vite';
@@ -15,12 +15,14 @@ function loaderCode(downloads: LessonDownloads): string {
   const loaders = downloads.map(({ lesson: { id } }) => `['${id}', () => import('${lessonModuleId(id)}')]`);
   return `
     import { addScenarioTexts } from '../scenarios/loader.ts';
+    import { addPlayedLesson } from '../../ui/store/scenarios/runner.ts';
     const loaders = new Map([${loaders.join()}]);
     export async function loadLesson(id) {
       if (!loaders.has(id)) return undefined;
-      const { lesson, scenarioTexts } = (await loaders.get(id)()).default;
-      addScenarioTexts(scenarioTexts);
-      return lesson;
+      const download = (await loaders.get(id)()).default;
+      addScenarioTexts(download.scenarioTexts);
+      addPlayedLesson(download);
+      return download.lesson;
     }`;
 }
 
@@ -35,8 +37,9 @@ export function lessonFiles(): Plugin {
       async handler(id) {
         if (LESSON_MODULE.test(id))
           return `export default ${JSON.stringify(downloads.find(({ lesson }) => lessonModuleId(lesson.id) === id))};`;
-        const source = join(id, '../../lesson-downloads.ts');
-        downloads = (await importBundled<{ LESSON_DOWNLOADS: LessonDownloads }>(source, [])).LESSON_DOWNLOADS;
+        const source = join(id, '../../../workers/simulation/played-lessons.ts');
+        const { playLessons } = await importBundled<{ playLessons: () => Promise<LessonDownloads> }>(source, []);
+        downloads = await playLessons();
         return loaderCode(downloads);
       },
     },

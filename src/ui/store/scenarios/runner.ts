@@ -1,4 +1,5 @@
 /** Asks the worker to validate and simulate scenarios, and caches the results for built-in ones. */
+import type { LessonRunSource } from '../../../content/lessons/types.ts';
 import type { ScenarioResult, TextProblem } from '../../../formats/scenario/index.ts';
 import type {
   ScenarioPreview,
@@ -7,6 +8,7 @@ import type {
   PlayedScenario,
   InvalidScenario,
 } from '../../../workers/simulation/protocol.ts';
+import type { PlayedLesson } from '../../../workers/simulation/played-lessons.ts';
 import type { PlayedEnding } from '../../../workers/simulation/story-text/types.ts';
 import type { WorkerSession } from '../run/session.ts';
 import type { OpenScenario } from '../run/state.ts';
@@ -17,6 +19,16 @@ import { scenarioText } from './text.ts';
 /** The result of simulating a scenario's text, or the problems in that text. */
 export type ScenarioOutcome = PlayedScenario | InvalidScenario;
 type Problems = readonly TextProblem[];
+
+const builtResultsByText = new Map<string, PlayedScenario>();
+
+/** In the hosted build, a lesson's file brings the results of its runs. */
+export function addPlayedLesson({ lesson, scenarioTexts, playedRuns }: PlayedLesson): void {
+  for (const [name, played] of Object.entries(playedRuns)) {
+    const source = lesson.runs[name] as LessonRunSource;
+    builtResultsByText.set('text' in source ? source.text : scenarioTexts[source.scenario]!, played);
+  }
+}
 
 export function createScenarioRunner(session: Pick<WorkerSession, 'request' | 'connect'>) {
   /** Keyed by the scenario's text. */
@@ -38,7 +50,9 @@ export function createScenarioRunner(session: Pick<WorkerSession, 'request' | 'c
     async playCached(text: string): Promise<PlayedScenario | null> {
       const cachedResult = resultsByText.get(text);
       if (cachedResult !== undefined) return cachedResult;
-      const outcome = await play(text);
+      // Even with a built result, the caller goes on to ask the worker for the run's scenes.
+      session.connect();
+      const outcome = builtResultsByText.get(text) ?? (await play(text));
       if (!('result' in outcome)) return null;
       resultsByText.set(text, outcome);
       return outcome;
