@@ -38,6 +38,7 @@ export function Article({
       <section className="rule">
         <h2>The rule: {rule.name}</h2>
         <Paragraph text={rule.detail} />
+        <Paragraph text={rule.inEssay} />
       </section>
       {realBugsOfLesson(lesson.id).map(({ name, title, whatWentWrong }) => (
         <p key={name}>

@@ -104,6 +104,7 @@ const PAGE_GROUPS: readonly Group[] = [
       'src/ui/components/fields/server-fields.ts',
       'src/ui/components/page/PageLoadStatus.tsx',
       'src/ui/components/page/SiteLink.tsx',
+      'src/content/essay/course.ts',
       'src/content/lessons/article-path.ts',
       'src/ui/components/page/use-async-result.ts',
       'src/ui/components/question/AnswerFeedback.tsx',

@@ -1,6 +1,7 @@
 /** @module-tag slow */
 import { screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
+import { RULES_IN_COURSE } from '../../../content/essay/course.ts';
 import { LESSON_PLANS, LESSONS, SYLLABUS_TOPICS } from '../../../content/lessons/index.ts';
 import { coreCourseOf } from '../../../content/lessons/sequences.ts';
 import { SCENARIO_LIBRARY } from '../../../content/scenarios/index.ts';
@@ -118,4 +119,34 @@ test('Saved scenarios lists only what the user has saved, and starts or edits it
   await user.click(link('Saved scenarios'));
   await user.click(button('Start Raft: 5 servers'));
   expect(clock()).toBe('0.000 s');
+});
+
+/** The essay stores whether each chosen fix is still unfolded. */
+function essayWith(ruleCount: number): string {
+  const fixes = Object.fromEntries(RULES_IN_COURSE.slice(0, ruleCount).map(({ fixId }) => [fixId, false]));
+  return JSON.stringify({ moves: {}, fixes: { ...fixes, 'commit-rule-a': true } });
+}
+
+test('after the essay, Learn marks what it covered and suggests a new lesson, but completes none', async () => {
+  localStorage.setItem('raftarium.essay', essayWith(6));
+  await renderApp('#learn');
+  expect(screen.getByRole('heading', { name: 'Invent Raft' }).parentElement).toHaveTextContent('Done');
+  expect(lessonCards()[0]).toHaveAccessibleName(/Mostly covered by Invent Raft$/);
+  expect(lessonCards()[2]).toHaveAccessibleName(/min Up next$/);
+  expect(lessonCards()[9]).toHaveAccessibleName(/Steps 4 and 9 repeat Invent Raft$/);
+  expect(document.body).toHaveTextContent('0 of 13 lessons done');
+  await user.click(lessonCards()[6]!);
+  expect(document.body).toHaveTextContent('This task repeats section 5 of Invent Raft.');
+});
+
+test.each([
+  ['lacks one rule', essayWith(5), 'Continue the essay'],
+  ['has unreadable progress', '{', 'Play the essay'],
+])('if the essay %s, the course starts with lesson 1', async (_, stored, action) => {
+  localStorage.setItem('raftarium.essay', stored);
+  await renderApp('#learn');
+  expect(link(action)).toBeVisible();
+  expect(lessonCards()[0]).toHaveAccessibleName(/min Up next$/);
+  expect(lessonCards()[9]).toHaveAccessibleName(/min$/);
+  expect(localStorage.getItem('raftarium.essay')).toBe(stored);
 });

@@ -82,6 +82,7 @@ test('the tour’s steps can be skipped, and it leads to Step by step', async ()
     await user.click(screen.getByRole('menuitem', { name: 'Skip' }));
   }
   await waitUntil(() => expect(lesson()).toHaveTextContent('You know the controls'));
+  expect(screen.getByRole('link', { name: 'Play Invent Raft' })).toHaveAttribute('href', 'invent-raft.html');
   await user.click(button('Step by step', lesson()));
   await expectEmptySteps();
 });

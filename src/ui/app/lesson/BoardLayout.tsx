@@ -1,3 +1,4 @@
+import { findRepeatedSection } from '../../../content/essay/course.ts';
 import { Board } from '../../components/board/Board.tsx';
 import { boardText } from '../../components/board/text.ts';
 import { currentLessonStep } from '../../components/question/lesson-selectors.ts';
@@ -35,13 +36,14 @@ export function BoardLayout({
   const step = currentLessonStep(openLesson);
   const { id, text, task } = step;
   const offersDetour = useStore((state) => state.placeToReturnTo === null);
+  const essaySection = useStore((state) => findRepeatedSection(openLesson.lesson.id, id, state.triedEssayFixes));
   const layout = useLayout();
   const board = (
     <Board
       key={id}
       session={session}
       task={task!}
-      introduction={text}
+      introduction={essaySection ? `${lessonPlayerText.repeatsEssay(essaySection)} ${text}` : text}
       doneLabel={lessonPlayerText.next}
       onLeave={leaveBoard}
       commands={[

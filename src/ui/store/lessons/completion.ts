@@ -1,7 +1,8 @@
 /** Computes the user's progress in a lesson and in a list of lessons. Step numbers in this file start at 1. */
+import { isCoveredByEssay } from '../../../content/essay/course.ts';
 import { findStepIndex } from '../../../content/lessons/step-ids.ts';
 import type { Lesson, LessonStep } from '../../../content/lessons/types.ts';
-import type { LessonProgress } from './state.ts';
+import type { LessonProgress, LessonState } from './state.ts';
 import { findTaskRecord } from './task-records.ts';
 
 export interface LessonCompletion {
@@ -41,6 +42,15 @@ export function suggestNextLesson<Item extends Pick<Lesson, 'id'>>(
     .map((id) => lessons.findIndex((lesson) => lesson.id === id))
     .findLast((index) => index >= 0);
   return [...lessons.slice(latestIndex), ...lessons].find(({ id }) => !progress.lessons[id]?.done) ?? null;
+}
+
+/** Like `suggestNextLesson`, but a lesson that "Invent Raft" has covered comes last, unless the user has started it. */
+export function suggestCourseLesson(
+  lessons: readonly Lesson[],
+  { progress, triedEssayFixes }: Pick<LessonState, 'progress' | 'triedEssayFixes'>,
+): Lesson | null {
+  const preferred = lessons.filter(({ id }) => id in progress.lessons || !isCoveredByEssay(id, triedEssayFixes));
+  return suggestNextLesson(preferred, progress) ?? suggestNextLesson(lessons, progress);
 }
 
 export interface LessonResults {

@@ -41,7 +41,11 @@ export function createProgressTracker({ store, storage }: Dependencies) {
 
   return {
     /** Reads the stored progress into the state. Another tab may have changed it since the last call. */
-    load: (): void => setState({ progress: storage.load(STORAGE_KEY, parseProgress) ?? getState().progress }),
+    load: (): void =>
+      setState({
+        progress: storage.load(STORAGE_KEY, parseProgress) ?? getState().progress,
+        triedEssayFixes: storage.load('essay', parseTriedFixes) ?? [],
+      }),
     /** Returns the id of the step to resume at, or '' for the first step. */
     getResumeStep: (lesson: string): string => readLatestProgress().lessons[lesson]?.step ?? '',
     recordStep: (lesson: string, step: string, hasEnded: boolean, answer: LessonAnswer | null = null): void =>
@@ -92,6 +96,9 @@ export function parseProgress(value: unknown): LessonProgress | null {
 
 const fieldsOf = (value: unknown): Record<string, unknown> =>
   typeof value === 'object' && value !== null ? (value as Record<string, unknown>) : {};
+
+/** The essay owns this data, so the app never rejects it. */
+const parseTriedFixes = (value: unknown): readonly string[] => Object.keys(fieldsOf(fieldsOf(value)['fixes']));
 
 function isLessonEntry(value: unknown): boolean {
   const { step, done } = fieldsOf(value);

@@ -19,6 +19,8 @@ export interface LessonState {
   /** Whether a story's run is open, but must stay hidden until its slides are ready. */
   readonly isOpeningStory: boolean;
   readonly progress: LessonProgress;
+  /** The ids of the fixes that the user has chosen in "Invent Raft". They complete no lesson and no homework. */
+  readonly triedEssayFixes: readonly string[];
 }
 
 export const initialLessonState: LessonState = {
@@ -26,6 +28,7 @@ export const initialLessonState: LessonState = {
   film: null,
   isOpeningStory: false,
   progress: { lessons: {}, answers: [] },
+  triedEssayFixes: [],
 };
 
 export interface PlayheadState {

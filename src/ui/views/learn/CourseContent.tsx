@@ -1,11 +1,12 @@
 import { sum } from 'd3';
-import { useId } from 'react';
+import { type ReactNode, useId } from 'react';
+import { countFoundRules, isEssayDone } from '../../../content/essay/course.ts';
 import { ESSAY_PATH } from '../../../content/essay/path.ts';
 import { FINAL_QUIZ_ID } from '../../../content/quiz/final-quiz.ts';
 import { type CoreCourse, coreCourseOf, RECAP_ID } from '../../../content/lessons/sequences.ts';
 import { Button, buttonClassName, cx, icons } from '../../kit/controls/index.ts';
 import { actions, type LessonCatalog, useStore } from '../../store/index.ts';
-import { countCompletedLessons, suggestNextLesson } from '../../store/lessons/completion.ts';
+import { countCompletedLessons, suggestCourseLesson } from '../../store/lessons/completion.ts';
 import { PageLink } from '../../components/page/PageLink.tsx';
 import { HAS_STATIC_PAGES } from '../../components/page/SiteLink.tsx';
 import { SubscriptText } from '../../components/text/SubscriptText.tsx';
@@ -22,22 +23,11 @@ const { writeRaft } = learnText.recap;
 export function CourseContent({ catalog }: { readonly catalog: LessonCatalog }) {
   const course = coreCourseOf(catalog);
   const { id, lessons } = course;
-  const suggestedLesson = useStore(({ progress }) => suggestNextLesson(lessons, progress));
+  const suggestedLesson = useStore((state) => suggestCourseLesson(lessons, state));
   const lessonsPerColumn = Math.ceil(lessons.length / 2);
   return (
     <CardList>
-      {HAS_STATIC_PAGES && (
-        <div className={cx(styles.quiz, styles.essay)}>
-          <icons.Pencil />
-          <div>
-            <h2>{text.essay.title}</h2>
-            <p className={styles.hint}>{text.essay.detail}</p>
-          </div>
-          <a className={buttonClassName()} href={ESSAY_PATH}>
-            {text.essay.action}
-          </a>
-        </div>
-      )}
+      {HAS_STATIC_PAGES && <EssayCard />}
       <CourseProgress course={course} />
       {/* Each column is its own list, so that unfolding a card moves only that column. */}
       <section className={styles.columns} aria-label={learnText.lessons}>
@@ -72,9 +62,30 @@ export function CourseContent({ catalog }: { readonly catalog: LessonCatalog }) 
   );
 }
 
+function EssayCard(): ReactNode {
+  const triedFixes = useStore((state) => state.triedEssayFixes);
+  const foundCount = countFoundRules(triedFixes);
+  const isDone = isEssayDone(triedFixes);
+  const unfinishedText = foundCount > 0 ? text.essay.started(foundCount) : text.essay.notStarted;
+  const { detail, action } = isDone ? text.essay.done : unfinishedText;
+  return (
+    <div className={cx(styles.quiz, styles.essay)}>
+      {isDone ? <icons.Check /> : <icons.Pencil />}
+      <div>
+        <h2>{text.essay.title}</h2>
+        {isDone && <b className={styles.done}>{learnText.done}</b>}
+        <p className={styles.hint}>{detail}</p>
+      </div>
+      <a className={buttonClassName()} href={ESSAY_PATH}>
+        {action}
+      </a>
+    </div>
+  );
+}
+
 function CourseProgress({ course: { id, lessons } }: { readonly course: CoreCourse }) {
   const progress = useStore((state) => state.progress);
-  const nextLesson = suggestNextLesson(lessons, progress);
+  const nextLesson = useStore((state) => suggestCourseLesson(lessons, state));
   const doneCount = countCompletedLessons(lessons, progress);
   const isStarted = lessons.some((lesson) => lesson.id in progress.lessons);
   const minutes = sum(lessons, (lesson) => lesson.minutes);

@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import { findRepeatedSection, isCoveredByEssay } from '../../../content/essay/course.ts';
 import { AppLink } from '../../components/page/PageLink.tsx';
 import { icons } from '../../kit/controls/index.ts';
 import type { Lesson } from '../../../content/lessons/types.ts';
@@ -27,6 +28,7 @@ export function LessonCard({ catalog, lesson, sequenceId, subtitle, isSuggested 
   const progress = useStore((state) => state.progress);
   const { isDone, resumeStepNumber, stepCount } = completionOf(lesson, progress);
   const { missedReviewCount } = resultsOf(lesson, progress);
+  const essayNote = useStore(({ triedEssayFixes }) => describeEssayOverlap(lesson, triedEssayFixes));
   const scenarios = SCENARIO_LISTINGS.filter((listing) => lessonsOfScenario(listing, catalog.lessons).includes(lesson));
   // A user who comes back from one of the scenarios often wants to try the next.
   const [isUnfolded, setUnfolded] = useState(() => {
@@ -52,6 +54,12 @@ export function LessonCard({ catalog, lesson, sequenceId, subtitle, isSuggested 
               <span>
                 <SubscriptText text={subtitle} />
               </span>{' '}
+              {!isDone && essayNote && (
+                <span className={styles.essayNote}>
+                  <icons.Pencil />
+                  {essayNote}
+                </span>
+              )}{' '}
               {isDone && (
                 <b className={styles.done}>
                   <icons.Check />
@@ -88,4 +96,11 @@ export function LessonCard({ catalog, lesson, sequenceId, subtitle, isSuggested 
       {isUnfolded && <ScenarioList scenarios={scenarios} />}
     </li>
   );
+}
+
+function describeEssayOverlap({ id, steps }: Lesson, triedFixes: readonly string[]): string {
+  const { covered, repeats } = learnText.course.essay;
+  if (isCoveredByEssay(id, triedFixes)) return covered;
+  const stepNumbers = steps.flatMap((step, i) => (findRepeatedSection(id, step.id, triedFixes) ? i + 1 : []));
+  return stepNumbers.length > 0 ? repeats(stepNumbers) : '';
 }

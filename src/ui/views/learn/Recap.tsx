@@ -80,7 +80,7 @@ function AttackCard({ attack, course }: { readonly attack: CourseAttack; readonl
   const index = course.lessons.findIndex(({ id }) => id === lessonId);
   const lesson = course.lessons[index]!;
   const { task } = lesson.steps.find(({ id }) => id === stepId)!;
-  const { name: ruleName, detail } = ruleOf(lesson)!;
+  const { name: ruleName, detail, inEssay } = ruleOf(lesson)!;
   const ownSolution = outcome === 'solved' ? solution : undefined;
   async function open(): Promise<void> {
     await actions.openLesson(lessonId, { stepId, sequenceId: course.id });
@@ -100,6 +100,7 @@ function AttackCard({ attack, course }: { readonly attack: CourseAttack; readonl
           {ruleName}
         </h2>
         <p>{detail}</p>
+        {inEssay && <p>{inEssay}</p>}
         <p className={styles.source}>
           {`Lesson ${index + 1}`}
           <Button

@@ -24,8 +24,12 @@ export const learnText = {
   course: {
     essay: {
       title: 'Invent Raft',
-      detail: 'New to Raft? Find its six rules yourself, in 20 minutes.',
-      action: 'Play the essay',
+      notStarted: { detail: 'New to Raft? Find its six rules yourself, in 20 minutes.', action: 'Play the essay' },
+      started: (count: number) => ({ detail: `You have found ${count} of its 6 rules.`, action: 'Continue the essay' }),
+      done: { detail: 'You found all six rules. The course builds on them.', action: 'Open the essay' },
+      covered: 'Mostly covered by Invent Raft',
+      repeats: (steps: readonly number[]) =>
+        steps.length === 1 ? `Step ${steps[0]} repeats Invent Raft` : `Steps ${steps.join(' and ')} repeat Invent Raft`,
     },
     continue: 'Continue',
     next: (number: number, title: string) => `Lesson ${number}: ${title}`,

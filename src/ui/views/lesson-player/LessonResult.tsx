@@ -1,22 +1,17 @@
 import type { ReactNode } from 'react';
-import { SYLLABUS_OUTLINE } from '../../../content/lessons/outline.ts';
 import { ruleOf } from '../../../content/lessons/rules.ts';
-import { coreCourseOf } from '../../../content/lessons/sequences.ts';
 import type { Lesson } from '../../../content/lessons/types.ts';
 import { AnswerVerdict } from '../../components/question/AnswerVerdict.tsx';
-import { RuleCard } from '../../components/rule-card/RuleCard.tsx';
 import { Prose } from '../../components/text/Prose.tsx';
 import { useStore } from '../../store/index.ts';
 import { findTaskRecord } from '../../store/lessons/task-records.ts';
 import { lessonPlayerText } from './text.ts';
 import styles from './LessonPanel.module.css';
 
-/** The tasks that the student worked on, and the lesson's rule. The rules of the core course are numbered. */
+/** The tasks that the student worked on, and the lesson's rule. */
 export function LessonResult({ lesson }: { readonly lesson: Lesson }): ReactNode {
   const progress = useStore((state) => state.progress);
   const rule = ruleOf(lesson);
-  const { lessonIds } = coreCourseOf(SYLLABUS_OUTLINE);
-  const number = lessonIds.indexOf(lesson.id) + 1;
   return (
     <>
       {lesson.steps.map(({ id, task }) => {
@@ -32,10 +27,13 @@ export function LessonResult({ lesson }: { readonly lesson: Lesson }): ReactNode
         );
       })}
       {rule && (
-        <RuleCard
-          rules={[{ name: `${rule.name}.`, detail: <Prose text={rule.detail} isInsideControl /> }]}
-          place={number > 0 ? { number, total: lessonIds.length } : undefined}
-        />
+        <section className={styles.rule} aria-label={lessonPlayerText.rule}>
+          <h3>{lessonPlayerText.rule}</h3>
+          <p>
+            <b>{`${rule.name}.`}</b> <Prose text={rule.detail} isInsideControl />
+          </p>
+          {rule.inEssay && <p>{rule.inEssay}</p>}
+        </section>
       )}
     </>
   );

@@ -1,5 +1,8 @@
-import { useEffect, useRef, useState } from 'react';
-import { Button } from '../../kit/controls/index.ts';
+import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { isEssayDone } from '../../../content/essay/course.ts';
+import { ESSAY_PATH } from '../../../content/essay/path.ts';
+import { HAS_STATIC_PAGES } from '../../components/page/SiteLink.tsx';
+import { Button, buttonClassName } from '../../kit/controls/index.ts';
 import { lazyComponent } from '../../kit/lazy-component.tsx';
 import { TOUR_ID } from '../../../content/lessons/tour-id.ts';
 import { SYLLABUS_OUTLINE } from '../../../content/lessons/outline.ts';
@@ -47,8 +50,7 @@ export function LessonSummary({ openLesson, children }: LessonPhaseProps) {
       {isInSyllabus && <LessonResult lesson={lesson} />}
       {isUnassigned && courseEnding && <CourseEndingText {...courseEnding} />}
       {!isFromScenario && <ReviewQuestions lessonQuizIds={lesson.quizItemIds} />}
-      {lesson.id === TOUR_ID && <h3 className={styles.question}>{lessonPlayerText.tourEnd.title}</h3>}
-      {lesson.id === TOUR_ID && <p className={styles.text}>{lessonPlayerText.tourEnd.next}</p>}
+      {lesson.id === TOUR_ID && <TourEnding />}
       {isFromScenario && lesson.goal !== '' && (
         <p className={styles.text}>
           <b>{lessonPlayerText.goal}</b> <Prose text={lesson.goal} />
@@ -81,6 +83,28 @@ export function LessonSummary({ openLesson, children }: LessonPhaseProps) {
           <Button onClick={() => actions.goToLessonStep(0)}>{lessonPlayerText.restart}</Button>
         )}
       </StepFooter>
+    </>
+  );
+}
+
+function TourEnding(): ReactNode {
+  const offersEssay = useStore(({ triedEssayFixes }) => HAS_STATIC_PAGES && !isEssayDone(triedEssayFixes));
+  const { title, next, essay } = lessonPlayerText.tourEnd;
+  return (
+    <>
+      <h3 className={styles.question}>{title}</h3>
+      <p className={styles.text}>{next}</p>
+      {offersEssay && (
+        <div className={styles.quiz}>
+          <h3>{essay.title}</h3>
+          <p className={styles.text}>{essay.detail}</p>
+          <p>
+            <a className={buttonClassName()} href={ESSAY_PATH}>
+              {essay.action}
+            </a>
+          </p>
+        </div>
+      )}
     </>
   );
 }

@@ -105,6 +105,8 @@ export const lessonPlayerText = {
   skip: 'Skip task',
 
   goal: 'Lesson goal:',
+  rule: 'This lesson’s rule',
+  repeatsEssay: (section: number) => `This task repeats section ${section} of Invent Raft.`,
   realBug: 'Real bug:',
   outcomes: { solved: 'You solved', shown: 'You watched a solution', skipped: 'Still to try' },
   handIn: 'Hand in',
@@ -117,6 +119,11 @@ export const lessonPlayerText = {
   restart: 'Restart lesson',
   tourEnd: {
     title: 'You know the controls',
+    essay: {
+      title: 'New to Raft?',
+      detail: 'Find its six rules yourself, in a 20-minute game. The core course builds on them.',
+      action: 'Play Invent Raft',
+    },
     next: 'Start the core course to learn how Raft keeps the logs the same. Or try Step by step, where time waits and you choose each election, write and crash. In the Playground, the timeline goes back to any moment.',
   },
   courseEnd: {

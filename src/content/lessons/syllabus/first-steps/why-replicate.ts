@@ -134,7 +134,7 @@ export const whyReplicate: Lesson = {
       slide: {
         headline: 'Servers crash, and the network is unreliable',
         caption:
-          'Messages can be lost, delayed, duplicated or reordered, and a partition can split the servers. Raft is a consensus algorithm: it makes them agree despite failures.',
+          'Raft is a consensus algorithm: servers agree despite crashes, a partition, and lost, late, duplicated or reordered messages. It doesn’t tolerate Byzantine faults, such as lying.',
         introduces: ['partition'],
         focus: { views: ['cluster'] },
         showEventsSinceMarker: 'connected',
