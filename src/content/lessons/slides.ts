@@ -115,6 +115,7 @@ function describeRunSwitch(lesson: Lesson, step: number): string {
   const followsBoard = [step - 1, earlierStep].some((i) => lesson.steps[i]?.task?.board);
   if (earlierStep === step - 1 && !followsBoard) return '';
   if (lesson.steps[step]!.slide?.comparison) return 'Two runs side by side';
+  if (followsBoard && lesson.followsOneFigure) return 'Back to the paper’s figure';
   if (earlierStep < 0) return followsBoard ? 'A new example' : 'A different run';
   return lesson.steps[earlierStep]!.task?.board ? 'A new example' : `Back to the run of step ${earlierStep + 1}`;
 }

@@ -58,6 +58,8 @@ export interface Lesson {
   readonly hides?: Pick<Focus, 'hidesTerms' | 'hidesIndexes' | 'hidesCommitLabels'>;
   /** The lesson's runs, by names that are local to the lesson. The lesson starts in the first run. */
   readonly runs: Readonly<Record<string, LessonRunSource | InlineLessonRun>>;
+  /** Whether all of the runs show one figure of the paper, so that none is labeled as a new example. */
+  readonly followsOneFigure?: true;
   readonly steps: readonly LessonStep[];
   /** The ids of the quiz questions that the lesson covers. They are asked at its end, and again two lessons later. */
   readonly quizItemIds: readonly string[];

@@ -20,9 +20,9 @@ interface Props extends ArticleSection {
   readonly number: number;
 }
 
-/** One step of a lesson. An answer or a solution is folded, but what it teaches follows in the running text. */
+/** One step of a lesson. An answer and a solution's moves are folded, but what they teach follows in the running text. */
 export function Section(props: Props): ReactNode {
-  const { step, slide, scene, lessonId, number, notice } = props;
+  const { step, slide, scene, lessonId, number, notice, solution } = props;
   const { id, text, question, task, more, relatedPage } = step;
   const link = (
     <a className="try" href={`../#lesson/${lessonId}/${id}`} aria-describedby={id}>
@@ -42,6 +42,11 @@ export function Section(props: Props): ReactNode {
         {task ? <Task {...props} task={task} link={link} /> : <Paragraph text={text} />}
         {question && <Question {...props} question={question} />}
         <div className="explanation">
+          {solution && (
+            <ReservedColorTermsContext value={solution.scene.reservedColorTerms}>
+              <ArticleFigure scene={solution.scene} notice="After the task" />
+            </ReservedColorTermsContext>
+          )}
           <Paragraph label={task ? 'The result:' : 'The explanation:'} text={(task ?? question)?.because} />
           <Paragraph label="The fix:" text={[task?.rule, task?.reason].filter(Boolean).join(' ')} />
         </div>
@@ -135,7 +140,6 @@ function Task({
               </li>
             ))}
           </ol>
-          <ArticleFigure scene={solution!.scene} />
         </ReservedColorTermsContext>
       </Folded>
     </div>
@@ -145,7 +149,7 @@ function Task({
 interface FigureProps {
   readonly scene: Scene;
   readonly hidesAnswerSpoilers?: boolean;
-  /** Says that the picture doesn't continue the previous one. */
+  /** Says how the picture relates to the previous one. */
   readonly notice?: string;
 }
 

@@ -39,10 +39,25 @@ test('an answer and a solution are folded, and a rule that is off is named', asy
   const html = (await render('lessons/log-matching.html')).get('lessons/log-matching.html')!;
   const unfolded = textOf(unfoldedPartOf(html));
   for (const text of ['Rule off: consistency check', 'Task: Make two logs agree']) expect(unfolded).toContain(text);
-  for (const text of ['Answer:', 'Deliver S2’s RequestVote to S3.', 'Log Matching is violated']) {
+  for (const text of ['Answer:', 'Deliver S2’s RequestVote to S3.']) {
     expect(textOf(html)).toContain(text);
     expect(unfolded).not.toContain(text);
   }
+});
+
+test('a task’s result follows an unfolded picture of the final position', async () => {
+  const html = (await render('lessons/log-matching.html')).get('lessons/log-matching.html')!;
+  const [start, end] = textOf(unfoldedPartOf(html)).split('The result:')[0]!.split('After the task');
+  expect(start).not.toContain('Log Matching is violated');
+  expect(end).toContain('Log Matching is violated');
+});
+
+test.each([
+  ['figure-8-rule', false],
+  ['one-leader-per-term', true],
+])('whether %s labels a picture as a new example: %s', async (id, hasLabel) => {
+  const path = `lessons/${id}.html`;
+  expect((await render(path)).get(path)!.includes('A new example')).toBe(hasLabel);
 });
 
 describe('every article', { tags: ['slow'] }, () => {

@@ -58,7 +58,10 @@ export async function sectionsOf(lesson: Lesson): Promise<readonly ArticleSectio
   const sections = (await Promise.all(lesson.steps.map(sectionOf))).filter(
     ({ step, solution }) => solution || !step.task,
   );
-  return sections.map((section, i) => ({ ...section, notice: noticeFor(section.slide, sections.slice(0, i)) }));
+  return sections.map((section, i) => ({
+    ...section,
+    notice: lesson.followsOneFigure ? '' : noticeFor(section.slide, sections.slice(0, i)),
+  }));
 }
 
 function noticeFor(

@@ -31,6 +31,7 @@ export const figure7: Lesson = {
     'for the first task: a voter compares the last terms first and the log lengths second. Watch for the ' +
     'misconception that the longer log is more up-to-date. Allow 7 minutes. Next: Fast log backtracking.',
   runs: { main: { scenario: 'figure-7' } },
+  followsOneFigure: true,
   steps: [
     {
       id: 'six-logs',
@@ -147,7 +148,7 @@ export const figure7: Lesson = {
     },
     {
       id: 'one-too-many',
-      text: 'In this new example, S4 has an extra, uncommitted entry at index 11. S1’s heartbeat has prevLogIndex 10 and no entries.',
+      text: 'Back in the paper’s run, S4 has an extra, uncommitted entry at index 11. S1’s heartbeat has prevLogIndex 10 and no entries.',
       more: 'Starting from prevLogIndex 10, S2 rejects one request, S3 rejects six and S7 rejects seven. S7 then replaces everything after index 3. A nextIndex that is too high or too low just costs extra messages. The paper describes a faster way to move back and calls it optional, because failures are rare.',
       startMarker: 'b-repaired',
       jumpsToStartMarker: true,

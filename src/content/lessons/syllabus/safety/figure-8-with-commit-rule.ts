@@ -21,6 +21,7 @@ export const figure8WithCommitRule: Lesson = {
     ruleDisabled: { scenario: 'figure-8' },
     ownTermEntry: { scenario: 'figure-8-own-term' },
   },
+  followsOneFigure: true,
   steps: [
     {
       id: 'a',
