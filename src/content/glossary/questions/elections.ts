@@ -257,9 +257,15 @@ export const questions: readonly GlossaryEntry[] = [
   },
   {
     name: 'What if a candidate does not get enough votes?',
-    aliases: ['candidate times out', 'RequestVote is rejected or gets no reply', 'retry the election'],
+    aliases: [
+      'candidate times out',
+      'RequestVote is rejected or gets no reply',
+      'retry the election',
+      'does a candidate need to become a follower after an election failure',
+      'candidate loses the election',
+    ],
     definition:
-      'It remains a candidate until it hears from a leader, sees a higher term or times out. After a timeout, it increments its term again and starts a new election.',
+      'It remains a candidate. It becomes a follower only if it hears from the leader of its term or sees a higher term. Otherwise it times out, increments its term and starts a new election. Some implementations also step down after a majority of denials, which Raft does not require.',
     section: '§5.2',
     links: ['lesson/split-vote/still-candidates'],
   },

@@ -35,6 +35,11 @@ test.each([
     'what happens to an entry if the leader crashes after copying it to only one follower',
     'glossary/what-if-the-leader-crashes-before-an-entry-reaches-a-majority',
   ],
+  [
+    'why does candidate need to become follower after election failure',
+    'glossary/what-if-a-candidate-does-not-get-enough-votes',
+  ],
+  ['what does a candidate do after it loses', 'glossary/what-if-a-candidate-does-not-get-enough-votes'],
   ['when does a term end', 'glossary/when-does-a-term-end'],
   ['can elections fail forever', 'lesson/safety-and-liveness/slow-network'],
   ['follower is behind', 'glossary/how-does-a-follower-that-is-behind-catch-up'],
