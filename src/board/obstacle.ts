@@ -6,11 +6,37 @@ import { formatList, pluralize } from '../sim/util/english.ts';
 import type { RecordedPosition, StepwiseBoard } from './types.ts';
 
 /** The sentence is in the past tense, so that it stays true after further moves. */
-export function describeObstacle(board: StepwiseBoard, { history, lastEvents, moves }: RecordedPosition): string {
+export function describeObstacle(board: StepwiseBoard, position: RecordedPosition): string {
+  const { history, lastEvents, moves } = position;
+  const unwantedCommit = describeUnwantedCommit(board, position);
+  if (unwantedCommit) return `Move ${moves.length} ${unwantedCommit}.`;
   const effect = lastEvents.flatMap((event) => effectOf(event, board, history.world) ?? [])[0] ?? 'changed no log';
   const movesLeft = (board.maxMoves ?? 0) - moves.length;
   const limit = movesLeft > 0 ? [`left only ${pluralize(movesLeft, 'more move', 'more moves')}`] : [];
   return `Move ${moves.length} ${formatList([effect, ...limit], 'and')}.`;
+}
+
+/** A goal can need a server's commitIndex to stay behind. No number of further moves makes up for raising it. */
+function describeUnwantedCommit(
+  { goal }: StepwiseBoard,
+  { history, waitingMessages }: RecordedPosition,
+): string | null {
+  if (typeof goal === 'string' || goal.kind !== 'expect') return null;
+  const limits = (goal.expect.commitIndex ?? {}) as Readonly<Record<string, unknown>>;
+  for (const { id, server } of history.world.nodes) {
+    const limit = limits[`S${id}`];
+    if (typeof limit !== 'number') continue;
+    const index = limit + 1;
+    if (server.volatile.commitIndex >= index) return `made S${id} apply entry ${index}`;
+    const request = waitingMessages.find(({ to }) => to === id)?.message;
+    if (
+      request?.type === 'AppendEntriesRequest' &&
+      request.leaderCommit >= index &&
+      lastIndex(server.persistent.log) < index
+    )
+      return `made the next request to S${id} carry leaderCommit ${request.leaderCommit}, so S${id} can’t store entry ${index} without applying it`;
+  }
+  return null;
 }
 
 function effectOf(event: SimEvent, { bounds }: StepwiseBoard, { nodes }: World): string | null {

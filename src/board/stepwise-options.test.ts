@@ -45,10 +45,10 @@ describe('the moves at a server', () => {
     [ELECT_S1, 'timeout-1', 'A leader has no election timer.'],
     [ELECT_S1, 'timeout-2', undefined],
     ['timeout-2 timeout-2', 'timeout-2', 'This task has no terms after term 2.'],
-    ['timeout-1', 'write-1', 'Only a leader accepts writes.'],
+    ['timeout-1', 'write-1', 'Only a leader accepts writes, and this task’s client doesn’t retry.'],
     [ELECT_S1, 'write-1', undefined],
     [`${ELECT_S1} write-1`, 'write-1', 'This task allows only 1 write.'],
-    [`${ELECT_S1} write-1`, 'write-2', 'Only a leader accepts writes.'],
+    [`${ELECT_S1} write-1`, 'write-2', 'Only a leader accepts writes, and this task’s client doesn’t retry.'],
     ['crash-1', 'crash-2', undefined],
     ['crash-1 crash-2', 'crash-3', 'This task allows only 2 crashes.'],
   ])('after %s, %s is disabled with the reason %s', (moves, id, reason) => {

@@ -81,7 +81,7 @@ function whyImpossible({ bounds }: StepwiseBoard, { server }: ModelNode, action:
   const isLeader = server.volatile.role.name === 'leader';
   if (action === 'timeout')
     return isLeader ? 'A leader has no election timer.' : `This task has no terms after term ${bounds.term}.`;
-  if (action === 'write' && !isLeader) return 'Only a leader accepts writes.';
+  if (action === 'write' && !isLeader) return 'Only a leader accepts writes, and this task’s client doesn’t retry.';
   const limit =
     action === 'write'
       ? pluralize(bounds.writes ?? 0, 'write', 'writes')

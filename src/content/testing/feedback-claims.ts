@@ -143,6 +143,10 @@ export function findFalseClaims(text: string, board: Board, position: RecordedPo
     'made S# a leader in term #': (id, term) => is(id).term === term && is(id).leader,
     '\\(the last one in this task\\)': () =>
       board.kind === 'stepwise' && after.some(({ term }) => term === board.bounds.term),
+    'made S# apply entry #': (id, index) => is(id).commitIndex >= index,
+    'made the next request to S# carry leaderCommit #': (_, index) => leaders[0]!.commitIndex === index,
+    'so S# can’t store entry # without applying it': (id, index) =>
+      is(id).terms.length < index && leaders[0]!.commitIndex >= index,
     'used the only restart': () => board.kind === 'stepwise' && board.bounds.crashes === 1,
     'changed no log': () => after.every(({ id, terms }) => String(terms) === String(was(id).terms)),
   };

@@ -65,11 +65,7 @@ test.each([
     'timeout-1 timeout-2 deliver-1-3 deliver-2-3 restart-3',
     /S2 sends its request to S3 again\.$/,
   ],
-  [
-    'an-ordered-log/apply-everywhere',
-    'write-1 deliver-1-3',
-    /S2 a new request\. The old one, with leaderCommit 0, is lost\.$/,
-  ],
+  ['an-ordered-log/apply-everywhere', 'write-1 deliver-1-3', /S1’s new request to S2 replaces the one that waited\.$/],
 ])('%s explains a waiting request that changes by itself', async (name, moves, ending) => {
   expect((await lastStageOf(name, moves)).result).toMatch(ending);
   expect((await lastStageOf(name, moves.replace(/ \S+$/, ''))).result).not.toMatch(ending);
@@ -94,15 +90,11 @@ test('on a slow network, the timeline has one vote’s round trip, and the timer
   expect(servers[request!.from - 1]!.timer!.until).toBeLessThan(reply!.ended!.at);
 });
 
-test('a request that a newer one has replaced is drawn as a second, lost message, beside the reply', async () => {
+test('a request that replaces another shows the new leaderCommit', async () => {
   const { messages } = (await lastStageOf('an-ordered-log/apply-everywhere', 'write-1 deliver-1-3')).scene;
   expect(
     messages.filter(({ to }) => to !== 3).map(({ to, status, chosenFields }) => [to, status, chosenFields]),
-  ).toEqual([
-    [2, 'lost', [['leaderCommit', 0]]],
-    [1, 'delivered', []],
-    [2, 'inFlight', [['leaderCommit', 1]]],
-  ]);
+  ).toEqual([[2, 'inFlight', [['leaderCommit', 1]]]]);
 });
 
 test.each(['ask-a-majority/skip-the-heartbeats', 'stale-read/read-from-a-follower', 'new-leader-waits/read-too-early'])(
@@ -118,3 +110,20 @@ test.each(['ask-a-majority/skip-the-heartbeats', 'stale-read/read-from-a-followe
     expect(view.value!.violation!.text).toBe('C1 read x=1 after x=2 had succeeded.');
   },
 );
+
+test('a board draws no request as lost that the student didn’t drop', async () => {
+  const { scene } = await lastStageOf('an-ordered-log/apply-everywhere', 'write-1 deliver-1-2');
+  expect(scene.messages.map(({ onBoard }) => onBoard)).toEqual(['waiting', 'waiting']);
+});
+
+test.each([
+  [
+    'write-1 deliver-1-2',
+    'Move 2 made the next request to S3 carry leaderCommit 1, so S3 can’t store entry 1 without applying it.',
+  ],
+  ['write-1 deliver-1-3 deliver-1-3', 'Move 3 made S3 apply entry 1.'],
+  ['deliver-1-2', 'Move 1 changed no log and left only 2 more moves.'],
+])('after %s, the obstacle is what conflicts with the goal', async (moves, obstacle) => {
+  const query = { setup: BOARDS.get('an-ordered-log/apply-everywhere')!, moves: moves.split(' ') };
+  expect(await boardMethods.getBoardView({ ...query, focus: { views: ['cluster'] } })).toMatchObject({ obstacle });
+});

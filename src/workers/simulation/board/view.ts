@@ -16,7 +16,7 @@ import { describeEvent, endMoment, type Moment, momentAfter, seek } from '../../
 import { type Envelope, NO_EVENT, NO_MESSAGE, type SimEvent } from '../../../sim/index.ts';
 import { buildScene } from '../scene/builder.ts';
 import { deliveriesIn, type Journey, keyJourneysIn, toEndedMessage, toStageMessage } from '../scene/journeys.ts';
-import { matchesPattern, type SceneMessage, toSceneMessage } from '../scene/messages.ts';
+import { matchesPattern, type SceneMessage } from '../scene/messages.ts';
 import type { SceneTimeline, TimedMessage } from '../scene/timeline-types.ts';
 import type { Scene } from '../scene/types.ts';
 import { describeViolation, markComparedEntries, markViolation, markVotes } from './marks.ts';
@@ -110,8 +110,8 @@ export function buildBoardView(
   });
   // Nobody can move in a replay, so it shows the last message that arrived instead of those that wait.
   const lastArrivals = (journeys.at(-1)?.arrivals ?? []).map((event) => toEndedMessage(history, event));
-  // A message can't change. Where the picture shows leaderCommit, it draws the reply that has raised it, and each
-  // request that a newer one has replaced.
+  // A message can't change. Where the picture shows leaderCommit, the result names each request that a newer one
+  // has replaced.
   const replaced = stillWaiting.filter(
     (old) =>
       !isSolved &&
@@ -120,15 +120,8 @@ export function buildBoardView(
         ({ id, message }) => id === old.id && leaderCommitOf(message) !== leaderCommitOf(old.message),
       ),
   );
-  const lostMessages = replaced.map((old) => {
-    const envelope = envelopeOf({ ...old, id: -old.id });
-    return toSceneMessage(history, { envelope, status: 'lost' }, patternOf(envelope)!);
-  });
   const replacedNote = replaced
-    .map(
-      ({ from, to, message }) =>
-        ` S${from} sends S${to} a new request. The old one, with leaderCommit ${leaderCommitOf(message)}, is lost.`,
-    )
+    .map(({ from, to }) => ` S${from}’s new request to S${to} replaces the one that waited.`)
     .join('');
   const messages = isReplay
     ? drawsCluster
@@ -136,11 +129,7 @@ export function buildBoardView(
       : []
     : isSolved
       ? []
-      : [
-          ...lostMessages,
-          ...(replaced.length > 0 ? lastArrivals : []),
-          ...drawWaiting(drawsCluster ? waitingMessages : chooseForLogs()),
-        ];
+      : drawWaiting(drawsCluster ? waitingMessages : chooseForLogs());
   const lastMove = moves.at(-1)?.id;
   const result = lastMove
     ? position.describe(lastEvents) +

@@ -5,7 +5,7 @@ import type { ServerId } from '../../../../raft/core/types.ts';
 import type { SceneMessage } from '../../../../workers/simulation/scene/messages.ts';
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
 import type { PartitionBand } from '../../../geometry/cluster/partition.ts';
-import { findPlaceAtBandEnd, withSidesTogether } from '../../../geometry/picture/cluster/bands.ts';
+import { withSidesTogether } from '../../../geometry/picture/cluster/bands.ts';
 import {
   type ClusterLabelRequest,
   placeClusterLabels,
@@ -14,6 +14,7 @@ import {
 import {
   clientPosition,
   type ClusterLayout,
+  layOutBelowClient,
   layOutCluster,
   withScrollingGrid,
 } from '../../../geometry/picture/cluster/layout.ts';
@@ -82,19 +83,18 @@ export function drawCluster(
   ];
   const hasLongLinks = scene.needsLongLinks && clientIds.length === 0 && !scene.focus.fields?.length;
   const fittedLayout = layOutCluster(scene.servers.length, width, height, clientIds.length > 0, hasLongLinks);
+  const hasOwnClient = isRaised && !scene.needsLongLinks && scene.focus.clients?.length === 1;
+  const belowClient = hasOwnClient ? layOutBelowClient(scene.servers.length, width, height) : null;
   const homeLayout =
     canScroll && fittedLayout.shape === 'grid'
       ? withScrollingGrid(fittedLayout, networkFaults(scene.network, fittedLayout).notes.length > 0 ? NOTES_HEIGHT : 0)
-      : fittedLayout;
+      : (belowClient ?? fittedLayout);
   const layout = scene.needsLongLinks || isRaised ? withSidesTogether(homeLayout, scene.network.sides) : homeLayout;
   const { partitionBands, links: faults, notes } = networkFaults(scene.network, layout);
   const reachesBothSides =
     isRaised && clientIds.length === 1 && !scene.network.clients[clientIds[0]! - 1]?.cutFrom?.length;
-  const placeOnBand = reachesBothSides && partitionBands.length === 1 && findPlaceAtBandEnd(partitionBands[0]!, layout);
-  const frame = { ...layout.frame, right: layout.frame.right + spareWidth };
-  const clients = placeOnBand
-    ? new Map([[clientIds[0]!, placeOnBand]])
-    : clientPositions(clientIds.slice(0, CORNER_COUNT), layout, spareWidth);
+  const frame = { ...layout.frame, top: fittedLayout.frame.top, right: layout.frame.right + spareWidth };
+  const clients = clientPositions(clientIds.slice(0, CORNER_COUNT), fittedLayout, spareWidth);
   const hasRings = Boolean(isRaised || scene.focus.fields?.includes('electionTimer'));
   const endpoints = endpointsOf(layout, clients, hasRings);
   const surroundings = {
@@ -139,14 +139,11 @@ export function drawCluster(
       ? { ...request, detachedLines: details.map((line) => ({ ...line, text: `S${server.id}: ${line.text}` })) }
       : request;
   });
-  const clientRequests = [...clients].flatMap(([id, { x, y }]) => {
-    const reach =
-      reachesBothSides && partitionBands.length > 0 && !placeOnBand ? [{ text: 'Reaches all servers' }] : [];
+  const clientRequests = [...clients].flatMap(([id, { y }]) => {
+    const reach = reachesBothSides && partitionBands.length > 0 ? [{ text: 'Reaches all servers' }] : [];
     const lines = [...clientLabelLines(scene, id, hidesAnswerSpoilers), ...reach];
     if (lines.length === 0) return [];
-    const direction = placeOnBand
-      ? { x: x > layout.center.x ? 1 : -1, y: 0 }
-      : { x: 0, y: y < layout.center.y ? 1 : -1 };
+    const direction = belowClient ? { x: 1, y: 0 } : { x: 0, y: y < layout.center.y ? 1 : -1 };
     const request = symbolRequest(`C${id}`, lines, direction);
     return { ...request, detachedLines: lines.map((line) => ({ ...line, text: `C${id}: ${line.text}` })) };
   });
@@ -247,11 +244,12 @@ function messageRequest(group: readonly DrawnMessage[], { hasOmittedMessages }: 
     const text = `${appliesToAll ? '' : `${length} `}${MESSAGE_STATUS_LABELS[status]}`;
     return [{ text, tone: status === 'lost' ? 'danger' : 'muted' }];
   });
+  const isNamedOnPill = group.length === 1 && Boolean(group[0]!.pill?.name);
   const tone = toneOfMessage(messages[0]!);
   const textLines = texts.map((text) => ({ text, isBold: true, tone }) as const);
   return {
     subject: { kind: 'routes', routes: group.map(labeledPartOfRoute) },
-    lines: [...textLines, ...statusLines],
+    lines: [...textLines.slice(isNamedOnPill ? 1 : 0), ...statusLines],
     // Far from its pill, a name would seem to belong to another link.
     ...(!(group[0]!.pill && fields.length === 0) && {
       detachedLines: [

@@ -5,15 +5,9 @@ import { elect, manualRun, playSteps, WRITE } from '../../../../history/testing/
 import type { StepInput } from '../../../../sim/steps/definitions.ts';
 import type { Scene } from '../../../../workers/simulation/scene/types.ts';
 import { buildStepView } from '../../../../workers/simulation/steps/view.ts';
+import { CLIENT_SIZE } from '../../../geometry/picture/cluster/layout.ts';
 import { SERVER_DISC_RADII } from '../../../geometry/picture/server.ts';
-import {
-  boxAround,
-  boxContains,
-  boxesOverlap,
-  distance,
-  distanceToBox,
-  distanceToSegment,
-} from '../../../geometry/plane.ts';
+import { boxAround, boxContains, boxesOverlap, distance, distanceToBox } from '../../../geometry/plane.ts';
 import { type ClusterDrawing, drawCluster } from './drawing.ts';
 
 /** The cluster's share of Step by step, in the picture's units. */
@@ -130,7 +124,14 @@ test('on a running board, a partition regroups the servers, and the client is on
     },
   ]);
   const scene = { ...split, messages: [], needsLongLinks: false, focus: { ...split.focus, clients: [1] } };
-  const { partitionBands, linkFaults, clients } = draw(scene, 'laptop');
-  expect([partitionBands.length, linkFaults.length]).toEqual([1, 0]);
-  expect(distanceToSegment(clients.get(1)!, partitionBands[0]!.a, partitionBands[0]!.b)).toBeCloseTo(0);
+  const connected = { ...scene, network: sceneAfter(4, [elect(1)]).network };
+  for (const size of ['phone', 'laptop'] as const) {
+    const { partitionBands, linkFaults, clients, layout, labels } = draw(scene, size);
+    expect([partitionBands.length, linkFaults.length]).toEqual([1, 0]);
+    expect(clients).toEqual(draw(connected, size).clients);
+    const { bottom } = boxAround(clients.get(1)!, CLIENT_SIZE);
+    for (const { y } of [partitionBands[0]!.a, partitionBands[0]!.b, ...layout.positions])
+      expect(y).toBeGreaterThan(bottom);
+    expect(labels.flatMap(({ lines }) => lines.map(({ text }) => text))).toContain('Reaches all servers');
+  }
 });

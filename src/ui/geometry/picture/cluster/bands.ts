@@ -1,8 +1,8 @@
 /** Finds the bands (thick lines between groups of servers) that show a partition in the cluster picture. */
 import { greatest, sort } from 'd3';
-import { boxAround, boxContains, distance, distanceToBox, type Point, pointBetween } from '../../plane.ts';
+import { distance, type Point, pointBetween } from '../../plane.ts';
 import { clipSegment, type PartitionBand, regroupSides, separatingBand } from '../../cluster/partition.ts';
-import { CLIENT_SIZE, type ClusterLayout } from './layout.ts';
+import type { ClusterLayout } from './layout.ts';
 
 const MAX_SIDES = 3;
 /**
@@ -28,21 +28,6 @@ export function withSidesTogether(layout: ClusterLayout, sides: readonly (readon
   const positions = regroupSides(layout.positions, layout.shape === 'grid' ? [] : sides, hasBands);
   return positions === layout.positions ? layout : { ...layout, positions };
 }
-
-/** Returns a place for a client that belongs to neither side, unless the servers leave no room for one. */
-export const findPlaceAtBandEnd = (
-  { a, b }: PartitionBand,
-  { frame, positions, radius }: ClusterLayout,
-): Point | undefined =>
-  [0, 1, 0.05, 0.95, 0.1, 0.9]
-    .map((fraction) => pointBetween(a, b, fraction))
-    .find((point) => {
-      const box = boxAround(point, CLIENT_SIZE);
-      return (
-        boxContains(frame, box) &&
-        positions.every((server) => distanceToBox(server, box) > MIN_CLEARANCE_RADII * radius)
-      );
-    });
 
 function bandsAround(side: readonly number[], layout: ClusterLayout): readonly PartitionBand[] {
   const { positions, radius, frame, shape } = layout;

@@ -65,6 +65,26 @@ export function layOutCluster(
   return { ...shared, ...ring(serverCount, width, height, hasLongLinks) };
 }
 
+const CLIENT_ROW_HEIGHT = CLIENT_SIZE.height + 24;
+
+/**
+ * In a narrow picture, a client in a corner seems to be on one side of a partition. This layout starts below a row for
+ * the client. It is null if the picture is wide, or too short for that row.
+ */
+export function layOutBelowClient(serverCount: number, width: number, height: number): ClusterLayout | null {
+  const remainingHeight = height - CLIENT_ROW_HEIGHT;
+  if (width >= LARGE_PICTURE.width || remainingHeight < LARGE_PICTURE.height) return null;
+  const { frame, center, positions, ...rest } = layOutCluster(serverCount, width, remainingHeight, false);
+  if (rest.shape !== 'ring') return null;
+  const moveDown = ({ x, y }: Point): Point => ({ x, y: y + CLIENT_ROW_HEIGHT });
+  return {
+    ...rest,
+    frame: { ...frame, top: frame.top + CLIENT_ROW_HEIGHT, bottom: frame.bottom + CLIENT_ROW_HEIGHT },
+    center: moveDown(center),
+    positions: positions.map(moveDown),
+  };
+}
+
 type Arrangement = Pick<ClusterLayout, 'shape' | 'radius' | 'positions' | 'hasRoomForTerms'>;
 
 function ring(serverCount: number, width: number, height: number, hasLongLinks: boolean): Arrangement {
