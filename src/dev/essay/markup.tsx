@@ -20,7 +20,11 @@ import { limitsText, MESSAGE_LIMIT, movesText } from '../../ui/views/essay/text.
 import { createEssayService } from '../../workers/essay/service.ts';
 
 const service = createEssayService();
-const environment = { api: service as unknown as AsyncEssayApi, boardMoves: createStore(() => ({})) };
+const environment = {
+  api: service as unknown as AsyncEssayApi,
+  boardMoves: createStore(() => ({})),
+  boardOutcomes: createStore(() => ({})),
+};
 
 const VERDICTS = { holds: 'Holds so\u00a0far', broken: 'Broken', stuck: 'Stuck', safeButStuck: 'Safe, but stuck' };
 const NEXT_STEPS = [

@@ -115,7 +115,11 @@ test('choosing a fix closes only the others of its section, and is stored', asyn
   for (const id of ['first-b', 'second-a', 'first-c']) fireEvent.click(summaryOf(id));
   expect(idsOf('.fix[open]')).toEqual(['first-c', 'second-a']);
   expect(progress()).toEqual(['1', true, false]);
-  expect(storedProgress()).toEqual({ moves: {}, fixes: { 'first-b': false, 'first-c': true, 'second-a': true } });
+  expect(storedProgress()).toEqual({
+    moves: {},
+    fixes: { 'first-b': false, 'first-c': true, 'second-a': true },
+    outcomes: {},
+  });
 });
 
 test.each([
@@ -140,7 +144,8 @@ test('a board continues from its stored moves, and stores the next one', async (
   await showBoard();
   expect(screen.getByRole('status')).toHaveTextContent('Move 1: S3 stops waiting.');
   await act(async () => fireEvent.click(button('Sell a seat at S3')));
-  await waitFor(() => expect(storedProgress()).toEqual({ moves: { majority: ['timeout-3', 'write-3'] }, fixes: {} }));
+  const moves = { majority: ['timeout-3', 'write-3'] };
+  await waitFor(() => expect(storedProgress()).toEqual({ moves, fixes: {}, outcomes: { majority: 'unaided' } }));
 });
 
 test('the last tap before a board responds is played from its start, and keeps the focus', async () => {

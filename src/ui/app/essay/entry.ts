@@ -5,33 +5,28 @@ import type { EssayApi } from '../../../workers/essay/protocol.ts';
 import { connectWorkerOnDemand } from '../../../workers/rpc/on-demand-client.ts';
 import { saveFile } from '../../components/image-export/files.ts';
 import { reportLoadedFiles } from '../../components/offline/loaded-files.ts';
-import type { AsyncEssayApi, BoardMoves } from '../../views/essay/context.ts';
+import type { AsyncEssayApi } from '../../views/essay/context.ts';
 import { prefersReducedMotion } from '../../views/essay/reduced-motion.ts';
 import { STORAGE_KEY } from './early-script.ts';
+import { readStoredMoves, readStoredOutcomes } from './stored-progress.ts';
 
 const fixes = [...document.querySelectorAll<HTMLDetailsElement>('.fix')];
 const triedFixes = () => fixes.filter(({ dataset }) => 'tried' in dataset);
 
-/** The worker stops at a move that is not possible, so any list will do. */
-function readStoredMoves(): BoardMoves {
-  try {
-    const { moves } = JSON.parse(localStorage.getItem(STORAGE_KEY)!) as { readonly moves: BoardMoves };
-    return Object.fromEntries(Object.entries(moves).filter(([, list]) => Array.isArray(list)));
-  } catch {
-    return {};
-  }
-}
 const boardMoves = createStore(readStoredMoves);
+const boardOutcomes = createStore(readStoredOutcomes);
 
 function save(): void {
   const isOpenById = Object.fromEntries(triedFixes().map(({ id, open }) => [id, open]));
+  const progress = { moves: boardMoves.getState(), fixes: isOpenById, outcomes: boardOutcomes.getState() };
   try {
-    localStorage.setItem(STORAGE_KEY, JSON.stringify({ moves: boardMoves.getState(), fixes: isOpenById }));
+    localStorage.setItem(STORAGE_KEY, JSON.stringify(progress));
   } catch {
     // Without storage, the reader's progress lasts until the page is closed.
   }
 }
 boardMoves.subscribe(save);
+boardOutcomes.subscribe(save);
 
 function showProgress(): void {
   for (const fix of fixes) if (fix.open) fix.dataset['tried'] = '';
@@ -100,6 +95,7 @@ const method = (type: keyof EssayApi) => async (params: object) => {
 };
 const METHODS = ['getView', 'solve', 'isDeadEnd', 'replay', 'search'] as const;
 const api = Object.fromEntries(METHODS.map((type) => [type, method(type)])) as AsyncEssayApi;
+const environment = { api, boardMoves, boardOutcomes };
 
 // The worker downloads beside the islands' code, and prepares the first board.
 const islands = document.querySelectorAll<HTMLElement>('[data-island]');
@@ -110,7 +106,7 @@ const observer = new IntersectionObserver(
   (entries) => {
     for (const { target } of entries.filter(({ isIntersecting }) => isIntersecting)) {
       observer.unobserve(target);
-      mounting.then(({ mountIsland }) => mountIsland(target as HTMLElement, { api, boardMoves })).catch(reportFailure);
+      mounting.then(({ mountIsland }) => mountIsland(target as HTMLElement, environment)).catch(reportFailure);
     }
   },
   { rootMargin: '600px' },

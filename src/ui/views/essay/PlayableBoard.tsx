@@ -5,7 +5,7 @@ import type { SaleView } from '../../../workers/essay/protocol.ts';
 import { TargetContext, type TargetHandler } from '../../components/picture/parts/Target.tsx';
 import { Banner } from './Banner.tsx';
 import { BoardFrame } from './BoardFrame.tsx';
-import { EssayContext } from './context.ts';
+import { type BoardOutcomes, EssayContext } from './context.ts';
 import { Markup } from './Markup.tsx';
 import { SalePicture } from './SalePicture.tsx';
 import { limitsText, movesText, resultText, ticketsToShow } from './text.ts';
@@ -48,8 +48,13 @@ export function PlayableBoard({
   isFirst,
   firstView,
 }: PlayableBoardProps & { readonly firstView: SaleView }): ReactNode {
-  const { api, boardMoves } = use(EssayContext);
-  const { view, scene, play } = useSale(board, firstView, ({ moves }) => boardMoves.setState({ [id]: moves }));
+  const { api, boardMoves, boardOutcomes } = use(EssayContext);
+  const recordFirstOutcome = (outcome: BoardOutcomes[string]): void =>
+    boardOutcomes.setState((outcomes) => ({ [id]: outcomes[id] ?? outcome }));
+  const { view, scene, play } = useSale(board, firstView, (next) => {
+    boardMoves.setState({ [id]: next.moves });
+    if (next.isSolved) recordFirstOutcome('unaided');
+  });
   /** It replaces the status for as long as its view is shown. */
   const [note, setNote] = useState<{ readonly view: SaleView; readonly text: string } | null>(null);
   const [deadEnd, setDeadEnd] = useState<SaleView | null>(null);
@@ -66,6 +71,7 @@ export function PlayableBoard({
   const makeMove = (move: MoveOption['id']): void => play((played) => [...played, move]);
   function showNextMove(): void {
     setGuided(true);
+    recordFirstOutcome('helped');
     play(async (played) => {
       const solution = await api.solve({ board, moves: played });
       const keptCount = solution.findIndex((move, i) => move !== played[i]);

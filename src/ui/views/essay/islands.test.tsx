@@ -35,6 +35,7 @@ async function renderIsland(
       search: search ?? (async (params) => service.search(params)),
     },
     boardMoves: createStore((): BoardMoves => ({ board: readMoves(ownMoves) })),
+    boardOutcomes: createStore(() => ({})),
   };
   const content = await loadIsland(island, environment);
   await act(async () => render(content));
