@@ -9,7 +9,7 @@ import { deepEqual } from '../../store/deep-equal.ts';
 import { sceneQueryAtSlideMarker } from '../../store/lessons/slide-queries.ts';
 import type { OpenLesson } from '../../store/lessons/state.ts';
 import { actions, useStore } from '../../store/shown-store.ts';
-import { useClipClock } from '../film/clock.ts';
+import { useClipClock } from '../film/clip-clock.ts';
 import { useAsyncResult } from '../page/use-async-result.ts';
 import type { Staging } from '../picture/staging.ts';
 import { selectCanRevealOutcome } from '../question/lesson-selectors.ts';

@@ -64,7 +64,10 @@ export function drawScene(
   };
   const stillFor = (staged: StagedScene): Still =>
     withShownNames(
-      stillOf(sceneForView(staged.scene, 'logs'), { ...options, hidesAnswerSpoilers: staged.hidesAnswerSpoilers }),
+      adapt(
+        stillOf(sceneForView(staged.scene, 'logs'), { ...options, hidesAnswerSpoilers: staged.hidesAnswerSpoilers }),
+        staged.scene,
+      ),
     );
   const own = layOutStills(named, stillRoom);
   const layout =
