@@ -29,7 +29,16 @@ import { describeStepwiseResult } from './result-text.ts';
 /** Expanding a state costs about one unit for each pair of servers, so this is 30,000 states of three servers. */
 const WORK_AT_FULL_EFFORT = 270_000;
 
-export function createStepwiseEngine(board: StepwiseBoard, startWorld: World): BoardEngine {
+interface StepwiseEngine extends BoardEngine {
+  /** The search behind hints and dead ends, with the number of states that it has seen. */
+  searchAfter(
+    moves: readonly MoveId[],
+    maxSteps: number,
+    effort: number,
+  ): Pick<BreadthFirstSearch, 'outcome' | 'stateCount'>;
+}
+
+export function createStepwiseEngine(board: StepwiseBoard, startWorld: World): StepwiseEngine {
   const { setupMoves = [], servers } = board;
   const prepared = simplifyWorldForSearch(startWorld);
   const { world } = prepared;
@@ -79,11 +88,12 @@ export function createStepwiseEngine(board: StepwiseBoard, startWorld: World): B
     isSearching = true;
     const outcome = search.advance(expander);
     isSearching = false;
-    return { state, outcome };
+    return { state, outcome, stateCount: search.stateCount };
   }
 
   return {
     searchHorizon: 10,
+    searchAfter,
     describe: describeStepwiseResult,
     play(moves) {
       const { playedSteps, state } = follow(moves, setup.state);

@@ -89,7 +89,7 @@ function whyImpossible({ bounds }: StepwiseBoard, { server }: ModelNode, action:
   return `This task allows only ${limit}.`;
 }
 
-const isSameMessage = (a: ModelMessage, b: ModelMessage): boolean =>
+export const isSameMessage = (a: ModelMessage, b: ModelMessage): boolean =>
   a.to === b.to && a.from === b.from && JSON.stringify(a.message) === JSON.stringify(b.message);
 
 export function messageOptions(

@@ -43,19 +43,16 @@ test('a reader on a phone sells a seat twice, and tries fixes', async ({ page, c
   await test.step('in translation, a wrong fix fails and the right one stops the reader’s own attack', async () => {
     await imitateTranslation(page);
     await page.getByText('Wait much longer').click();
-    await page.getByRole('button', { name: 'Play it move by move' }).click();
-    await page.getByRole('button', { name: 'Next move' }).click();
-    await page.getByText('S2 is now a leader').filter({ visible: true }).waitFor();
-    await page.getByRole('button', { name: 'Close' }).click();
+    await expect(page.getByText('The checker broke fix A')).toBeInViewport({ timeout: 20_000 });
     await page.getByRole('button', { name: 'Try another fix' }).click();
     await page.keyboard.press('Enter');
-    await expect(page.getByText('Move 1 now goes differently: S3 stops waiting')).toBeVisible();
+    await expect(page.getByText('Move 1 now goes differently: S3 stops waiting')).toBeInViewport({ timeout: 20_000 });
     await expect(page.getByRole('banner')).toContainText('Your rules: 1 of 6');
   });
 
   await test.step('the keyboard delivers a message, and a reload keeps the moves and choices', async () => {
     const second = boardsOf(page).nth(1);
-    await second.getByRole('button', { name: /^Deliver Copy from S1 to S3/ }).focus();
+    await second.getByRole('button', { name: /^Copy S1→S3/ }).focus();
     await page.locator('#terms [data-island]:visible').waitFor({ state: 'detached' });
     await page.keyboard.press('Enter');
     await expect(second.getByRole('status')).toContainText('S1 sends Ana a ticket');
@@ -78,6 +75,36 @@ test('the checker finds an attack without a rule, and each kind of outcome is ac
   await expect(page.getByRole('group', { name: 'The checker sells a seat twice, in 8 moves' })).toBeVisible();
   await expectAccessible(page);
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
+});
+
+test('on a phone, a dead end and the way out are on the first screen', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.goto(PATH);
+  const board = boardsOf(page).first();
+  await board.getByRole('button', { name: /S1→S2/ }).click();
+  await expect(board).toContainText('Move 1');
+  await board.getByRole('button', { name: /S1→S3/ }).click();
+  await expect(board.getByRole('status')).toContainText('Dead end');
+  await expect(board).toBeInViewport({ ratio: 1 });
+  await board.getByRole('button', { name: 'Start again' }).click();
+  await winFirstBoard(page);
+  expect(await page.evaluate(() => scrollY)).toBe(0);
+});
+
+test('a fix links to the limits, and its card keeps the restart board’s answer until it is skipped', async ({
+  page,
+}) => {
+  await page.goto(PATH);
+  const fix = page.locator('#votes-a');
+  await fix.getByText('vote only for the first').click();
+  const link = fix.getByRole('link', { name: 'within its limits' });
+  await link.click();
+  await expect(page.locator('#limits')).toBeInViewport();
+  await page.getByRole('button', { name: 'Back to the text' }).click();
+  await expect(link).toBeInViewport();
+  await expect(fix.getByText('Save it to disk')).toBeHidden();
+  await fix.getByText('Skip the board').click();
+  await expect(fix.getByText('Save it to disk')).toBeVisible();
 });
 
 test('if its scripts fail to load, the page says so and shows the solutions', async ({ page, pageErrors }) => {

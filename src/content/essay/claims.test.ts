@@ -3,17 +3,24 @@
  * @module-tag slow
  */
 import { describe, expect, test } from 'vitest';
+import { createStepwiseEngine } from '../../board/stepwise-engine.ts';
 import type { MoveId } from '../../board/types.ts';
 import { scaledCaseCount } from '../../dev/testing/cases.ts';
 import { ELECTIONS_ONLY } from '../../model-checker/bounds.ts';
 import { type ModelCheckQuery, startModelCheck } from '../../model-checker/index.ts';
 import { type AppendEntriesRequest, lastIndex, type Server } from '../../raft/index.ts';
 import { createRandomSource, pickRandom } from '../../sim/random-runs/random-source.ts';
-import { createEssayService, openSale, startSaleSearch } from '../../workers/essay/service.ts';
-import { readMoves } from './moves.ts';
+import {
+  createEssayService,
+  newCluster,
+  openSale,
+  startSaleSearch,
+  toStepwiseBoard,
+} from '../../workers/essay/service.ts';
+import { readMoves, stuckBoard } from './moves.ts';
 import { disabledRulesAfter, ESSAY_RULES, FINAL_BOUNDS, FINAL_STATE_COUNT } from './rules.ts';
 import { SECTIONS } from './sections.ts';
-import { failureOf, FIXES, fixNamed } from './testing/boards.ts';
+import { encoreOf, failureOf, FIXES, fixNamed } from './testing/boards.ts';
 import type { SaleBoard } from './types.ts';
 
 const service = createEssayService();
@@ -147,7 +154,9 @@ test('no board offers a copy that would put a booking into the wrong seat', () =
 });
 
 test('a fifth move breaks the first rule, and begins with the second board', () => {
-  const [{ fixed }, { board }] = [fixNamed('majority B'), SECTIONS[1]!];
+  const { fixed } = fixNamed('majority B');
+  const { board, givenMoveCount } = SECTIONS[1]!;
+  expect(givenMoveCount).toBe(board.setupMoves.length - fixed.setupMoves.length);
   const moves = [...board.setupMoves.slice(fixed.setupMoves.length), ...board.solution];
   expect(viewOf({ ...fixed, maxMoves: 5 }, moves)).toMatchObject({ isSolved: true, moves: { length: 5 } });
 });
@@ -157,14 +166,54 @@ test('rejecting lower terms is enough while the old leader keeps its own term', 
     hasNoAttack({ ...fixNamed('terms C').fixed, disabledRules: ['ignoresTermOfReplies', ...disabledRulesAfter(2)] }),
   ).toBe(true));
 
-test('saving the vote stops the attack with a restart', () =>
-  expect(hasNoAttack({ ...fixNamed('votes A').fix.encore!.board, disabledRules: disabledRulesAfter(3) })).toBe(true));
+describe('the restart board', () => {
+  const board = encoreOf('votes A');
+  const { goal: _, ...untilDoubleSale } = board;
+
+  test('saving the vote stops both the second leader and the double sale', () => {
+    for (const each of [board, untilDoubleSale])
+      expect(hasNoAttack({ ...each, disabledRules: disabledRulesAfter(3) })).toBe(true);
+  });
+
+  test('moves that won it in version 1.2, where it went on to a double sale, still win it', () => {
+    const released = openSale({
+      ...untilDoubleSale,
+      setupMoves: readMoves('t1 t3 12'),
+      actions: ['write', 'restart'],
+      bounds: { term: 1, writes: 3, crashes: 1 },
+      solution: [],
+    });
+    for (const opening of ['r2 32 w1 12 w3 32', 'w1 12 r2', 'w1 w1', '32 r2', '31 12', 'r2 12', 'w1 12 r1 31']) {
+      const moves = released.solve(readMoves(opening));
+      expect(moves.join()).toContain(readMoves(opening).join());
+      expect(viewOf(board, moves).isSolved, opening).toBe(true);
+    }
+    expect(viewOf(board, readMoves('r2 32 w1 12 w3 32')).moves).toEqual(readMoves('r2 32'));
+    expect(viewOf(board, readMoves('w1 12 r2'))).toMatchObject({ isSolved: false, moves: { length: 3 } });
+  });
+});
+
+test.each(FIXES)('the search of $name has the stated size and result', ({ name, fix, fixed }) => {
+  const { verdict, searchBounds } = fix;
+  function search() {
+    if (verdict === 'holds' && searchBounds) {
+      const { stateCount, result } = startSaleSearch({ ...fixed, bounds: searchBounds }).advance(Infinity);
+      return { stateCount, outcome: result };
+    }
+    const board = verdict === 'holds' ? fixed : verdict === 'broken' ? failureOf(name) : stuckBoard(failureOf(name));
+    const maxMoves = (!board.goal && board.maxMoves) || 100;
+    return createStepwiseEngine(toStepwiseBoard(board), newCluster(board)).searchAfter([], maxMoves, 30);
+  }
+  const { stateCount, outcome } = search();
+  expect(`${outcome?.kind} ${stateCount}`).toBe(`${verdict === 'broken' ? 'found' : 'none'} ${fix.stateCount}`);
+});
 
 test('a new leader that erases its inherited bookings has erased Ana’s by the start of the last board', () =>
   expect(lastIndex(serversAfter(fixNamed('commit-rule A').fixed, [])[0]!.persistent.log)).toBe(0));
 
 test.each(['13 13 w1 13', 'w1 12 12'])('after the rescue %s, no candidate can win without Ana’s booking', (text) => {
-  const [{ board }, moves] = [fixNamed('commit-rule B').fix.encore!, readMoves(text)];
+  const board = encoreOf('commit-rule B');
+  const moves = readMoves(text);
   const canLoseIt = (count: number) =>
     canHappen(board, moves.slice(0, count), { kind: 'entryLost', index: 1, term: 1 });
   expect(viewOf(board, moves).tickets[0]).toMatchObject({ buyer: 'Ana' });
@@ -174,7 +223,7 @@ test.each(['13 13 w1 13', 'w1 12 12'])('after the rescue %s, no candidate can wi
 test('the solutions and the failing runs have their recorded sentences', { tags: ['slow'] }, async () => {
   const runs = [
     ...BOARDS,
-    ...FIXES.flatMap(({ name, fix }) => (fix.failure?.start ? { name, board: failureOf(name) } : [])),
+    ...FIXES.flatMap(({ name, fix }) => (fix.failure?.start?.bounds ? { name, board: failureOf(name) } : [])),
   ];
   const transcripts = runs.map(({ name, board }) => [
     `# ${name}`,
@@ -191,7 +240,10 @@ test.each(BOARDS)('in random play, $name is won exactly when its tickets say so'
       let options;
       (options = view.options.filter(({ disabledReason }) => !disabledReason)).length > 0 && view.moves.length < 10;
     ) {
-      const { servers, messages } = view.scenes.at(-1)!;
+      const { servers, resting } = view.scenes.at(-1)!;
+      const messages = resting.filter(({ state }) => state === 'waiting');
+      const deliveries = messages.map(({ from, to }) => `deliver-${from}-${to}`);
+      expect(deliveries).toEqual(options.flatMap(({ id, target }) => (target.kind === 'message' ? id : [])));
       const isBetweenLeaders = messages.some(({ from, to }) =>
         [from, to].every((id) => servers[id - 1]!.role === 'leader'),
       );
@@ -199,14 +251,14 @@ test.each(BOARDS)('in random play, $name is won exactly when its tickets say so'
       const { id, target } = pickRandom(options, random);
       view = viewOf(board, [...view.moves, id]);
       // The message that travels is the one that was selected.
-      if (target.kind === 'message') {
-        const traveler = view.scenes[0]!.messages.find(({ onBoard }) => onBoard === 'traveling');
-        expect(traveler!.kind).toBe(messages.find((message) => message.id === target.message)!.kind);
-      }
+      if (target.kind === 'message') expect(view.scenes[0]!.traveling).toEqual(messages[deliveries.indexOf(id)]);
       const seatCount = new Set(view.tickets.map(({ seat }) => seat)).size;
-      expect(view.isSolved, view.moves.join(' ')).toBe(
-        board.isRescue ? seatCount > 0 : seatCount < view.tickets.length,
-      );
+      const isWon = {
+        doubleSale: seatCount < view.tickets.length,
+        firstTicket: seatCount > 0,
+        secondLeader: view.scenes.at(-1)!.servers[2]!.role === 'leader',
+      };
+      expect(view.isSolved, view.moves.join(' ')).toBe(isWon[board.goal ?? 'doubleSale']);
       expect(view.result).not.toMatch(board.hidesTerms ? /undefined|term|^$/ : /undefined|^$/);
     }
     expect(viewOf(board, service.solve({ board, moves: view.moves })).isSolved).toBe(true);

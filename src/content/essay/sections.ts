@@ -1,14 +1,15 @@
 /** The six sections of "Invent Raft". `claims.test.ts` checks what they say. */
 import { readMoves } from './moves.ts';
 import { disabledRulesAfter } from './rules.ts';
-import type { SaleBoard, Section } from './types.ts';
+import type { Panel, SaleBoard, Section } from './types.ts';
 
-const panel = (moves: string, caption: string) => ({ moves: readMoves(moves), caption });
+const panel = (moves: string, caption: string): Panel => ({ moves: readMoves(moves), caption });
 
 const S1_LEADS = 't1 12 13';
 const TWO_LEADERS = `${S1_LEADS} w1 t2 23`;
 const ANA_HAS_TICKET = readMoves(`${S1_LEADS} w1 12`);
 const NO_SEATS_SOLD = 'This run starts with empty lists.';
+const TERM_NOTE = 'The pictures call each election’s number a term.';
 
 const FIGURE_8: SaleBoard = {
   disabledRules: disabledRulesAfter(5),
@@ -33,9 +34,10 @@ export const SECTIONS: readonly Section[] = [
       bounds: { term: 5, writes: 3 },
       maxMoves: 4,
       hidesTerms: true,
+      hidesUpdates: true,
       solution: readMoves('t2 w2'),
     },
-    tip: 'S1 has sold seat 1, but its copies are still on their way.',
+    tip: '**Hold Ana’s copies back:** leave them untapped, and they don’t arrive. What if S2 stops waiting?',
     after: [
       'Two people can get one seat without a single crash. Each server keeps its own list of bookings, and a copy can arrive late. To the others, a slow leader looks exactly like a dead one.',
       'Choose a fix, and watch it being tested. A wrong choice costs nothing. **What should the servers do differently?**',
@@ -44,6 +46,7 @@ export const SECTIONS: readonly Section[] = [
       {
         text: 'Wait much longer before taking over.',
         verdict: 'broken',
+        stateCount: 13,
         failure: {
           note: 'The same moves work, only later.',
           panels: [
@@ -58,7 +61,9 @@ export const SECTIONS: readonly Section[] = [
       {
         text: 'Before taking over or sending a ticket, get a yes from one other server.',
         verdict: 'holds',
+        stateCount: 373,
         disabledRules: [],
+        replayNote: 'Ana’s ticket now waits for a yes.',
         opening:
           'Taking over is now an **election**. A candidate needs two votes, counting its own. A ticket needs two copies of the booking, counting the leader’s.',
         paragraphs: [
@@ -68,6 +73,7 @@ export const SECTIONS: readonly Section[] = [
       {
         text: 'Before taking over or sending a ticket, get a yes from both other servers.',
         verdict: 'stuck',
+        stateCount: 380,
         disabledRules: ['needsEveryone'],
         failure: {
           start: {
@@ -102,7 +108,8 @@ export const SECTIONS: readonly Section[] = [
       hidesTerms: true,
       solution: readMoves('13 w2 23'),
     },
-    tip: 'Each leader needs one more copy of its booking. S3 can give it.',
+    tip: '**Tap a message to deliver it.** Each leader needs a booking, and a copy of it on S3.',
+    givenMoveCount: 2,
     after: [
       'S3 says yes to both leaders. It voted for S2, but nothing in S1’s copy shows that S1 has been replaced. **How do you stop an old leader?**',
     ],
@@ -110,8 +117,10 @@ export const SECTIONS: readonly Section[] = [
       {
         text: 'The winner of an election tells the old leader to stop.',
         verdict: 'broken',
+        stateCount: 18,
         failure: {
-          note: 'The new message arrives too late.',
+          start: { hasLateStop: true },
+          note: 'S2 has won, and tells S1 to stop. That message is slow too.',
           panels: [
             panel('13', 'S2’s “stop” is **still on its way** to S1. Ana gets a ticket for seat 1.'),
             panel('w2 23', 'S2 books Ben, and copies the booking to S3. **Ben gets a ticket for seat 1.**'),
@@ -122,10 +131,11 @@ export const SECTIONS: readonly Section[] = [
       {
         text: 'Number the elections. A leader steps down when it hears a higher number.',
         verdict: 'broken',
+        stateCount: 212,
         disabledRules: ['acceptsOldLeader'],
         failure: {
           start: { actions: ['timeout', 'write'], bounds: { term: 3, writes: 3 } },
-          note: 'The pictures call each election’s number a term.',
+          note: TERM_NOTE,
           panels: [
             panel('w2 23', 'S2 leads term 2, and copies Ben’s booking to S3. **Ben gets a ticket for seat 1.**'),
             panel('13', 'S1’s old copy arrives, and **S3 replaces Ben with Ana**. S1 steps down when S3 replies.'),
@@ -140,7 +150,9 @@ export const SECTIONS: readonly Section[] = [
       {
         text: 'Do the same as B, and let every server reject messages with a lower number.',
         verdict: 'holds',
+        stateCount: 61,
         disabledRules: [],
+        replayNote: TERM_NOTE,
         opening:
           'Raft calls the number a **term**. A candidate takes the next term, every message carries its sender’s term, and each server remembers the highest that it has seen.',
         paragraphs: [
@@ -162,7 +174,7 @@ export const SECTIONS: readonly Section[] = [
       bounds: { term: 1, writes: 3 },
       solution: readMoves('12 32 w1 12 w3 32'),
     },
-    tip: 'Get two leaders first. Then let each of them sell a seat.',
+    tip: 'Deliver requests until two servers lead. Then let each sell a seat, and copy it.',
     after: [
       'Both candidates can win term 1, and then neither one’s messages look old. **How do you get one winner at most?**',
     ],
@@ -170,28 +182,31 @@ export const SECTIONS: readonly Section[] = [
       {
         text: 'In each term, vote only for the first candidate to ask. A candidate asks itself first.',
         verdict: 'holds',
+        stateCount: 123,
         disabledRules: ['forgetsVote'],
         paragraphs: [
           'Two winners would need four votes, and there are only three. So each term has **at most one leader**.',
         ],
         encore: {
           before:
-            'But that board had no crashes. A server that restarts loses whatever was only in its memory. S2 has just voted for S1. Try again.',
+            'But that board had no crashes. A server that restarts loses whatever was only in its memory. S1 has just won with S2’s vote.',
           board: {
             disabledRules: ['forgetsVote', ...disabledRulesAfter(3)],
             setupMoves: readMoves('t1 t3 12'),
             actions: ['write', 'restart'],
             bounds: { term: 1, writes: 3, crashes: 1 },
-            solution: readMoves('r2 32 w1 12 w3 32'),
+            goal: 'secondLeader',
+            solution: readMoves('r2 32'),
           },
-          tip: 'You can restart one server.',
+          tip: 'S3 still needs a vote. You can restart one server.',
           after:
-            'So a server saves its vote, its term and its list to disk before it answers. Then the checker finds no attack, with one term, three bookings and one restart.',
+            'Two leaders can sell a seat twice, as before. So a server saves its vote, term and list to disk before it answers.',
         },
       },
       {
         text: 'Wait a random time before asking for votes, so that one candidate is first.',
         verdict: 'broken',
+        stateCount: 178,
         failure: {
           note: 'One day, two servers draw almost the same time.',
           panels: [
@@ -204,8 +219,9 @@ export const SECTIONS: readonly Section[] = [
       {
         text: 'Vote for the first to ask, but switch to a higher-numbered server: S3 beats S1.',
         verdict: 'broken',
+        stateCount: 178,
         failure: {
-          note: 'The requests arrive in the wrong order.',
+          note: 'S1’s request will arrive before S3’s.',
           panels: [
             panel('12 32', 'S2 votes for S1, and then switches to S3. But **S1 has already won**.'),
             panel('w1 12 w3 32', 'Ana gets a ticket for seat 1 from S1. **Ben gets a ticket for seat 1** from S3.'),
@@ -237,6 +253,7 @@ export const SECTIONS: readonly Section[] = [
       {
         text: 'Reject a copy that would leave a gap in the list.',
         verdict: 'broken',
+        stateCount: 12,
         failure: {
           note: 'There never is a gap.',
           panels: [
@@ -249,6 +266,7 @@ export const SECTIONS: readonly Section[] = [
       {
         text: 'Each message says what it follows: “after seat 1, term 2”. Reject it unless you have that booking.',
         verdict: 'holds',
+        stateCount: 67,
         disabledRules: [],
         paragraphs: [
           'After a rejection, the leader backs up and sends more of its list. The other server erases only from the first booking that conflicts with the leader’s, so S1 ends up replacing Ana with Ben.',
@@ -258,8 +276,10 @@ export const SECTIONS: readonly Section[] = [
       {
         text: 'Always send the whole list, which replaces the other server’s list.',
         verdict: 'broken',
+        stateCount: 4014,
         disabledRules: ['truncatesAlways'],
-        opening: '**Fix C stops that attack**, because S3’s list would replace S1’s. Now it is the checker’s turn.',
+        opening:
+          '**Fix C stops the board’s attack**, because S3’s list would replace S1’s. So the checker found another.',
         failure: {
           start: {
             setupMoves: readMoves(S1_LEADS),
@@ -305,6 +325,7 @@ export const SECTIONS: readonly Section[] = [
       {
         text: 'A shorter list. If the lengths are equal, a lower term on the last booking.',
         verdict: 'broken',
+        stateCount: 47_414,
         disabledRules: ['comparesLengthFirst'],
         failure: {
           start: { setupMoves: readMoves(S1_LEADS), bounds: { term: 3, writes: 4 } },
@@ -324,6 +345,7 @@ export const SECTIONS: readonly Section[] = [
       {
         text: 'Knowing of fewer tickets.',
         verdict: 'broken',
+        stateCount: 235,
         failure: {
           note: 'Ana’s booking is solid because she has a ticket, but only S1 knows that.',
           panels: [
@@ -338,6 +360,7 @@ export const SECTIONS: readonly Section[] = [
       {
         text: 'A lower term on the last booking. If the terms are equal, a shorter list.',
         verdict: 'holds',
+        stateCount: 353_886,
         disabledRules: [],
         searchBounds: { term: 3, writes: 4 },
         paragraphs: [
@@ -363,9 +386,10 @@ export const SECTIONS: readonly Section[] = [
       {
         text: 'Erase them, unless it knows that they have tickets.',
         verdict: 'broken',
+        stateCount: 140,
         disabledRules: ['dropsUncommitted'],
         opening:
-          '**Fix A stops that attack**, because S1 would have erased Ana’s booking when it won term 3. Now it is the checker’s turn.',
+          '**Fix A stops the board’s attack**, because S1 would have erased Ana’s booking when it won term 3. So the checker found another.',
         failure: {
           start: { setupMoves: ANA_HAS_TICKET, bounds: { term: 2, writes: 2 } },
           note: 'It starts like section 5: Ana has her ticket, and only S1 knows.',
@@ -379,6 +403,7 @@ export const SECTIONS: readonly Section[] = [
       {
         text: 'Send their tickets only when a later booking from its own term has two copies.',
         verdict: 'holds',
+        stateCount: 749,
         disabledRules: [],
         paragraphs: [
           'Ana’s booking can still be erased. But she has no ticket, so no promise is broken. This attack is a three-server version of **Figure 8**, a famous picture in the Raft paper.',
@@ -389,7 +414,7 @@ export const SECTIONS: readonly Section[] = [
             ...FIGURE_8,
             disabledRules: [],
             actions: ['write'],
-            isRescue: true,
+            goal: 'firstTicket',
             solution: readMoves('13 13 w1 13'),
           },
           tip: 'All six rules are on. S1 needs a booking from term 3.',
@@ -400,6 +425,7 @@ export const SECTIONS: readonly Section[] = [
       {
         text: 'Send their tickets only when all three servers have a copy.',
         verdict: 'safeButStuck',
+        stateCount: 26,
         disabledRules: ['inheritedNeedsEveryone'],
         searchBounds: { term: 4, writes: 2 },
         failure: {

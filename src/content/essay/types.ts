@@ -11,8 +11,12 @@ export interface SaleBoard extends Pick<StepwiseBoard, 'actions' | 'bounds' | 'm
   readonly setupMoves: readonly MoveId[];
   /** The reader doesn't know terms yet, so two leaders exchange no messages, whose results would depend on them. */
   readonly hidesTerms?: boolean;
-  /** The goal is a ticket for the first booking instead. */
-  readonly isRescue?: boolean;
+  /** The reader doesn't know updates yet, and no attack needs one. */
+  readonly hidesUpdates?: boolean;
+  /** Draws a “Stop” from the new leader to the old one. It never arrives, so the engine needs no such message. */
+  readonly hasLateStop?: boolean;
+  /** Replaces the double sale: a ticket for the first booking, or a second winner of one term. */
+  readonly goal?: 'firstTicket' | 'secondLeader';
 }
 
 /** A search of every run from a new cluster. */
@@ -22,21 +26,33 @@ export interface Exercise {
   readonly board: SaleBoard;
   /** Shown until the first move. */
   readonly tip: string;
+  /** The number of setup moves that the text counts as a part of the attack. */
+  readonly givenMoveCount?: number | undefined;
+}
+
+/** Some moves of a run, and what they come to. */
+export interface Panel {
+  readonly moves: readonly MoveId[];
+  readonly caption: string;
 }
 
 export interface Fix {
   readonly text: string;
   /** `stuck` sells nothing while a server is down. */
   readonly verdict: 'holds' | 'broken' | 'stuck' | 'safeButStuck';
+  /** The number of states in the search that supports the verdict. */
+  readonly stateCount: number;
   /** What is off in place of the section's rule. It is missing if the fix changes nothing in the board's solution. */
   readonly disabledRules?: readonly DisabledRuleId[];
-  /** Precedes the replay of the reader's moves. For a wrong fix, it replaces a replay that would not show the fix. */
+  /** The first paragraph of the outcome. For a wrong fix, it replaces a replay that would not show the fix. */
   readonly opening?: string;
+  /** Explains what is new in the picture of a fix that holds. */
+  readonly replayNote?: string;
   /** The run in which the fix fails. It starts like the section's board, except for `start`. */
   readonly failure?: {
-    readonly start?: Partial<Pick<SaleBoard, 'setupMoves' | 'actions' | 'bounds'>>;
+    readonly start?: Partial<Pick<SaleBoard, 'setupMoves' | 'actions' | 'bounds' | 'hasLateStop'>>;
     readonly note: string;
-    readonly panels: readonly { readonly moves: readonly MoveId[]; readonly caption: string }[];
+    readonly panels: readonly Panel[];
   };
   /** The bounds of a search from a new cluster that finds no attack. */
   readonly searchBounds?: SaleSearch['bounds'];

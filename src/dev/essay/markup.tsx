@@ -16,8 +16,9 @@ import { type Island, loadIsland } from '../../ui/views/essay/islands.tsx';
 import { Markup } from '../../ui/views/essay/Markup.tsx';
 import type { PlayableBoardProps } from '../../ui/views/essay/PlayableBoard.tsx';
 import { Lists } from '../../ui/views/essay/SalePicture.tsx';
-import { limitsText, MESSAGE_LIMIT, movesText } from '../../ui/views/essay/text.ts';
+import { effectText } from '../../ui/views/essay/text.ts';
 import { createEssayService } from '../../workers/essay/service.ts';
+import { SearchLimits, SearchResult, situationsText } from './searches.tsx';
 
 const service = createEssayService();
 const environment = {
@@ -83,68 +84,92 @@ interface FixProps {
   readonly name: string;
 }
 
-function Failure({ section, ruleIndex, fix, name }: FixProps): ReactNode {
+/** An island that plays a run. It is empty until then, because stills take its place without scripts. */
+const Run = (island: Island): ReactNode => <div className="run" data-island={JSON.stringify(island)} />;
+
+const replayOf = ({ section: { id, board }, ruleIndex, fix, name }: FixProps): Extract<Island, { kind: 'replay' }> => ({
+  kind: 'replay',
+  id,
+  board,
+  fixedBoard: withFix(board, ruleIndex, fix),
+  fixName: name,
+  holds: fix.verdict === 'holds',
+});
+
+function Failure(props: FixProps): ReactNode {
+  const { section, ruleIndex, fix, name } = props;
   const board = failureBoard(section.board, ruleIndex, fix);
   let count = 0;
   const panels = fix.failure!.panels.map(({ moves, caption }) => {
     const erasedSince = count;
     count += moves.length;
-    const range = moves.length > 1 ? `Moves ${erasedSince + 1}–${count}.` : `Move ${count}.`;
+    const range = moves.length > 1 ? `Moves ${erasedSince + 1}–${count}:` : `Move ${count}:`;
     return { range, caption, view: service.getView({ board, moves: board.solution.slice(0, count), erasedSince }) };
   });
-  const isBroken = fix.verdict === 'broken';
-  const title = !isBroken
-    ? `With one server down, fix ${name} gets stuck`
-    : `${fix.disabledRules ? `The checker broke fix ${name}` : `Fix ${name} fails`}, in ${movesText(count)}`;
+  const { note } = fix.failure!;
+  const ending =
+    fix.verdict === 'broken'
+      ? ({ tone: 'broken', title: `The checker broke fix\u00a0${name}` } as const)
+      : ({ tone: 'stuck', title: `With one server down, fix\u00a0${name} gets stuck` } as const);
   return (
-    <div className="frame failure">
-      <Banner tone={isBroken ? 'broken' : 'stuck'} title={title} note={fix.failure!.note} view={panels.at(-1)!.view} />
-      <ol className="panels">
-        {panels.map(({ range, caption, view }) => (
-          <li key={range}>
-            <p>
-              <span className="range">{range}</span> <Markup text={caption} />
-            </p>
-            <Lists scene={view.scenes.at(-1)!} />
-          </li>
-        ))}
-      </ol>
-      <Live kind="failure" board={board} title={title} />
-    </div>
+    <>
+      <Run
+        kind="failure"
+        board={board}
+        title={`The checker attacks fix\u00a0${name}`}
+        intro={note}
+        captions={Object.fromEntries(
+          panels.map(({ range, caption, view }) => [view.moves.length, `**${range}** ${caption}`]),
+        )}
+        ending={{ ...ending, note: `${situationsText(fix)} tried` }}
+      />
+      {fix.opening ? <Paragraphs texts={[fix.opening]} /> : fix.disabledRules && <Live {...replayOf(props)} />}
+      <SearchResult fix={fix} />
+      <div className="frame failure">
+        <Banner title="The run in short" note={note} view={panels.at(-1)!.view} />
+        <ol className="panels">
+          {panels.map(({ range, caption, view }) => (
+            <li key={range}>
+              <p>
+                <span className="range">{range}</span> <Markup text={caption} />
+              </p>
+              <Lists scene={view.scenes.at(-1)!} />
+            </li>
+          ))}
+        </ol>
+        <p className="foot">A solid booking has a ticket. A dashed one has none.</p>
+      </div>
+      <Paragraphs texts={fix.paragraphs} />
+      <div>
+        <button type="button" className="primary" data-action="tryAnotherFix">
+          Try another fix
+        </button>
+      </div>
+    </>
   );
 }
 
-function Choice(props: FixProps): ReactNode {
+function Success(props: FixProps): ReactNode {
   const { section, ruleIndex, fix, name } = props;
-  const { verdict, opening, searchBounds, encore } = fix;
-  const fixedBoard = withFix(section.board, ruleIndex, fix);
-  const holds = verdict === 'holds';
-  const search = searchBounds
-    ? `From a new cluster, the checker tries every order of events, up to ${limitsText({ bounds: searchBounds })}, and finds no double sale. ${MESSAGE_LIMIT} Nobody crashes.`
-    : `The checker tries every order of this board’s moves, up to ${limitsText(fixedBoard)}, and finds no attack.`;
+  const { opening, paragraphs, encore } = fix;
+  const replay = replayOf(props);
+  const { after, effect } = service.replay({ ...replay, moves: section.board.solution });
+  // If a part of the rule is still off, the rule's detail is the answer to the encore.
+  const rules = ESSAY_RULES.map((rule, i) =>
+    i === ruleIndex && fix.disabledRules!.length > 0
+      ? { ...rule, detail: <span className="encore-answer">{rule.detail}</span> }
+      : rule,
+  );
   return (
-    <details className="fix" id={`${section.id}-${name.toLowerCase()}`} data-verdict={verdict}>
-      <summary>
-        <b className="letter">{name}</b> <span>{fix.text}</span>{' '}
-        <b className="verdict">{holds && ruleIndex === SECTIONS.length - 1 ? 'Holds' : VERDICTS[verdict]}</b>
-      </summary>
-      {opening && <Paragraphs texts={[opening]} />}
-      {(holds || !opening) && fix.disabledRules && (
-        <Live
-          kind="replay"
-          id={section.id}
-          board={section.board}
-          fixedBoard={fixedBoard}
-          fixName={name}
-          holds={holds}
-        />
-      )}
-      {!holds && searchBounds && <p>{search}</p>}
-      {fix.failure && <Failure {...props} />}
-      <Paragraphs texts={holds ? [...fix.paragraphs, search] : fix.paragraphs} />
-      {verdict === 'broken' && fix.disabledRules && (
-        <p>This fix is to blame: the attack works even with all of Raft’s other rules.</p>
-      )}
+    <>
+      <Run {...replay} note={fix.replayNote ?? ''} />
+      <div className="frame run-still">
+        <Banner tone="holds" title={`Fix ${name} stops the attack`} view={after} />
+        <Paragraphs texts={[effectText(effect)]} />
+        <Lists scene={after.scenes.at(-1)!} />
+      </div>
+      <Paragraphs texts={opening ? [opening, ...paragraphs] : paragraphs} />
+      <SearchResult fix={fix} />
       {encore && (
         <>
           <Paragraphs texts={[encore.before]} />
@@ -152,13 +177,28 @@ function Choice(props: FixProps): ReactNode {
           <Explanation texts={[encore.after]} />
         </>
       )}
-      {holds && <RuleCard rules={ESSAY_RULES} foundCount={ruleIndex + 1} />}
+      <RuleCard rules={rules} foundCount={ruleIndex + 1} />
+    </>
+  );
+}
+
+function Choice(props: FixProps): ReactNode {
+  const { section, ruleIndex, fix, name } = props;
+  const { verdict } = fix;
+  const holds = verdict === 'holds';
+  return (
+    <details className="fix" id={`${section.id}-${name.toLowerCase()}`} data-verdict={verdict}>
+      <summary>
+        <b className="letter">{name}</b> <span>{fix.text}</span>{' '}
+        <b className="verdict">{holds && ruleIndex === SECTIONS.length - 1 ? 'Holds' : VERDICTS[verdict]}</b>
+      </summary>
+      {holds ? <Success {...props} /> : <Failure {...props} />}
     </details>
   );
 }
 
 function EssaySection({ section, index }: { readonly section: Section; readonly index: number }): ReactNode {
-  const { id, title, before, board, tip, after, fixes } = section;
+  const { id, title, before, board, tip, givenMoveCount, after, fixes } = section;
   return (
     <section id={id}>
       <h2>
@@ -167,7 +207,7 @@ function EssaySection({ section, index }: { readonly section: Section; readonly 
       {index > 0 && (
         <>
           <Paragraphs texts={before} />
-          <Board id={id} board={board} tip={tip} />
+          <Board id={id} board={board} tip={tip} givenMoveCount={givenMoveCount} />
         </>
       )}
       {index > 0 && after.length > 1 && <Explanation texts={after.slice(0, 1)} />}
@@ -214,6 +254,7 @@ function Essay(): ReactNode {
         {SECTIONS.map((section, index) => (
           <EssaySection key={section.id} section={section} index={index} />
         ))}
+        <SearchLimits />
         <section id="raft">
           <h2 className="finale">{ESSAY_TEXT.endingTitle}</h2>
           <Paragraphs texts={ESSAY_TEXT.vocabulary} />

@@ -14,6 +14,8 @@ const BUYERS = ['Ana', 'Ben', 'Cy', 'Dee'];
 export const buyerOfCommand = (command: string): string => BUYERS[Number(command.at(-1)) - 1]!;
 export const buyerOf = (entry: Entry): string => buyerOfCommand(entryText(entry));
 
+export const isLeader = ({ volatile }: Server): boolean => volatile.role.name === 'leader';
+
 export const bookingsOf = ({ persistent: { log } }: Server): readonly Booking[] =>
   entriesFrom(log, 1, Infinity).map((entry, i) => ({ seat: i + 1, buyer: buyerOf(entry), term: entry.term }));
 

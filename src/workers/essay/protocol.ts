@@ -1,6 +1,7 @@
 import type { MoveId, MoveOption } from '../../board/types.ts';
 import type { SaleBoard, SaleSearch } from '../../content/essay/types.ts';
-import type { Index, ServerId } from '../../raft/index.ts';
+import type { Clip } from '../../figures/film/types.ts';
+import type { Index, ServerId, Term } from '../../raft/index.ts';
 import type { Scene } from '../simulation/scene/types.ts';
 
 export interface SaleQuery {
@@ -28,6 +29,30 @@ export interface Ticket {
   readonly server: ServerId;
 }
 
+export interface SaleMessage {
+  readonly from: ServerId;
+  readonly to: ServerId;
+  readonly term: Term;
+  /** Such as "Copy". */
+  readonly name: string;
+  /** What it carries, in at most two short lines. */
+  readonly lines: readonly string[];
+  /** The reader can't deliver a `late` message. A `delayed` one can be overtaken on its link. */
+  readonly state: 'waiting' | 'late' | 'delayed' | 'reply';
+}
+
+export interface ServerLabel {
+  readonly text: string;
+  readonly kind: 'role' | 'vote' | 'fault';
+}
+
+export interface SaleScene extends Scene {
+  /** Starting with S1's. */
+  readonly labels: readonly (readonly ServerLabel[])[];
+  readonly resting: readonly SaleMessage[];
+  readonly traveling?: SaleMessage;
+}
+
 export interface SaleView {
   /** The moves that were possible. */
   readonly moves: readonly MoveId[];
@@ -38,7 +63,9 @@ export interface SaleView {
   readonly tickets: readonly Ticket[];
   readonly options: readonly MoveOption[];
   /** The stages of the last move. In each but the last, which is the position itself, a message travels. */
-  readonly scenes: readonly Scene[];
+  readonly scenes: readonly SaleScene[];
+  /** The film of the last move. */
+  readonly clip: Clip<SaleScene>;
 }
 
 export interface SaleReplay {

@@ -5,7 +5,7 @@ import { type AppendEntriesRequest, NOBODY, type RequestVoteRequest, type Server
 import { isLogMismatch } from '../../raft/replication/reports.ts';
 import type { SimEvent } from '../../sim/index.ts';
 import { formatList } from '../../sim/util/english.ts';
-import { bookingsOf, bookingsOnlyIn, buyerOf, includesBooking } from './bookings.ts';
+import { bookingsOf, bookingsOnlyIn, buyerOf, includesBooking, isLeader } from './bookings.ts';
 import type { Ticket } from './protocol.ts';
 
 export interface PlayedMove {
@@ -18,7 +18,6 @@ export interface PlayedMove {
   readonly newTickets: readonly Ticket[];
 }
 
-const isLeader = ({ volatile }: Server): boolean => volatile.role.name === 'leader';
 const namesOf = (bookings: readonly { readonly buyer: string }[]): string =>
   formatList(
     bookings.map(({ buyer }) => buyer),
@@ -34,7 +33,8 @@ export function describeSaleMove(played: PlayedMove): string {
 function describeAction(played: PlayedMove): string {
   const { board, move, before, after, events } = played;
   const [verb, id, recipient] = move.split('-');
-  const [old, server] = [before[Number(id) - 1]!, after[Number(id) - 1]!];
+  const old = before[Number(id) - 1]!;
+  const server = after[Number(id) - 1]!;
   const { currentTerm, votedFor } = server.persistent;
   switch (verb) {
     case 'timeout':
@@ -53,7 +53,8 @@ function describeAction(played: PlayedMove): string {
   }
   const delivery = events.find((event) => event.server === Number(recipient) && event.before && event.envelope)!;
   const request = delivery.envelope!.body as RequestVoteRequest | AppendEntriesRequest;
-  const [was, is] = [delivery.before!, after[delivery.server - 1]!];
+  const was = delivery.before!;
+  const is = after[delivery.server - 1]!;
   const isOldRequest = request.term < was.persistent.currentTerm;
   const acceptsOldLeader = request.type === 'AppendEntriesRequest' && board.disabledRules.includes('acceptsOldLeader');
   if (isOldRequest && !acceptsOldLeader)
@@ -89,7 +90,8 @@ function describeCopy(
   was: Server,
   is: Server,
 ): string {
-  const [erased, added] = [bookingsOnlyIn(was, is), bookingsOnlyIn(is, was)];
+  const erased = bookingsOnlyIn(was, is);
+  const added = bookingsOnlyIn(is, was);
   if (added.length > 0)
     return erased.length > 0
       ? `S${is.id} replaces ${namesOf(erased)} with ${namesOf(added)}.`
@@ -113,10 +115,11 @@ function describeRoleChange({ hidesTerms }: SaleBoard, was: Server, is: Server):
 
 function describeTickets({ board, move, before, after, newTickets }: PlayedMove): string {
   const [verb, id, recipient] = move.split('-');
-  const [old, sender] = [before, after].map((servers) => servers[Number(id) - 1]!.volatile);
+  const old = before[Number(id) - 1]!.volatile;
+  const sender = after[Number(id) - 1]!.volatile;
   const matchOf = ({ role }: Server['volatile']): number =>
     role.name === 'leader' ? (role.matchIndex[Number(recipient)] ?? 0) : 0;
-  const hasNewCopy = verb !== 'write' && matchOf(sender!) > Math.max(matchOf(old!), old!.commitIndex);
+  const hasNewCopy = verb !== 'write' && matchOf(sender) > Math.max(matchOf(old), old.commitIndex);
   if (newTickets.length > 0) {
     const { server } = newTickets[0]!;
     const tickets = `${namesOf(newTickets)} ${newTickets.length > 1 ? 'their tickets' : 'a ticket'}`;
@@ -124,7 +127,7 @@ function describeTickets({ board, move, before, after, newTickets }: PlayedMove)
       ? `With that yes, S${server} sends ${tickets}.`
       : `S${server} sends ${tickets}.`;
   }
-  if (!hasNewCopy || sender!.commitIndex > old!.commitIndex) return '';
+  if (!hasNewCopy || sender.commitIndex > old.commitIndex) return '';
   const needsEveryone = board.disabledRules.some(
     (rule) => rule === 'needsEveryone' || rule === 'inheritedNeedsEveryone',
   );

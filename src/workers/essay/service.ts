@@ -15,20 +15,20 @@ import type { EssayApi, SaleView } from './protocol.ts';
 import { buildSaleView } from './view.ts';
 
 const DOUBLE_SALE: ModelCheckQuery = { kind: 'violatesProperty', property: 'stateMachineSafety' };
-const FIRST_TICKET: ModelCheckQuery = {
-  kind: 'condition',
-  condition: { name: 'applies', args: { server: 0, index: 1 } },
+const OTHER_GOALS: Readonly<Record<NonNullable<SaleBoard['goal']>, ModelCheckQuery>> = {
+  firstTicket: { kind: 'condition', condition: { name: 'applies', args: { server: 0, index: 1 } } },
+  secondLeader: { kind: 'violatesProperty', property: 'electionSafety' },
 };
 /** A slice is short, so that the boards stay responsive during a search. */
 const STATES_PER_SLICE = 3000;
 
-const newCluster = ({ disabledRules }: SaleSearch): World =>
+export const newCluster = ({ disabledRules }: SaleSearch): World =>
   worldAfterLastUserAction(buildRun({ servers: 3, disabledRules: sortDisabledRules(disabledRules) }));
 
-const toStepwiseBoard = (board: SaleBoard): StepwiseBoard => ({
+export const toStepwiseBoard = (board: SaleBoard): StepwiseBoard => ({
   ...board,
   kind: 'stepwise',
-  goal: board.isRescue ? FIRST_TICKET : DOUBLE_SALE,
+  goal: board.goal ? OTHER_GOALS[board.goal] : DOUBLE_SALE,
   separatesLeaders: board.hidesTerms === true,
   hidesGaps: board.disabledRules.includes('appendsUnchecked'),
 });
@@ -57,12 +57,13 @@ export function createEssayService(): EssayApi {
   const latestPositions = new Map<BoardGame, RecordedPosition>();
   const getView: EssayApi['getView'] = ({ board, moves, erasedSince }) => {
     const game = gameFor(board);
-    const [latest, position] = [latestPositions.get(game), game.play(moves)];
+    const latest = latestPositions.get(game);
+    const position = game.play(moves);
     const earlierMoves = moves.slice(0, Math.max(0, position.moves.length - 1));
     const previous =
       latest?.moves.map(({ id }) => id).join() === earlierMoves.join() ? latest : game.play(earlierMoves);
     latestPositions.set(game, position);
-    return buildSaleView(board, toStepwiseBoard(board), [previous, position], erasedSince ?? earlierMoves.length);
+    return buildSaleView(board, previous, position, erasedSince ?? earlierMoves.length);
   };
   return {
     getView,
@@ -74,7 +75,8 @@ export function createEssayService(): EssayApi {
       const differsAt = (_: unknown, i: number): boolean =>
         viewAfter(board, i + 1).result !== viewAfter(fixedBoard, i + 1).result;
       const { moves: effectMoves, result } = viewAfter(fixedBoard, moves.findIndex(differsAt) + 1);
-      const [before, after] = [viewAfter(board, Infinity), viewAfter(fixedBoard, Infinity)];
+      const before = viewAfter(board, Infinity);
+      const after = viewAfter(fixedBoard, Infinity);
       return { before, after, effect: { moves: effectMoves, result } };
     },
     search({ id, disabledRules, bounds }) {

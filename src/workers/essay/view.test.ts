@@ -3,14 +3,14 @@ import { readMoves } from '../../content/essay/moves.ts';
 import { boardOf, encoreOf, failureOf } from '../../content/essay/testing/boards.ts';
 import type { SaleBoard } from '../../content/essay/types.ts';
 import type { Scene } from '../simulation/scene/types.ts';
-import type { SaleView } from './protocol.ts';
+import type { SaleScene, SaleView } from './protocol.ts';
 import { createEssayService } from './service.ts';
 
 const service = createEssayService();
 
 const viewAfter = (board: SaleBoard, moves: string, erasedSince?: number): SaleView =>
   service.getView({ board, moves: readMoves(moves), ...(erasedSince !== undefined && { erasedSince }) });
-const sceneAfter = (...args: Parameters<typeof viewAfter>): Scene => viewAfter(...args).scenes.at(-1)!;
+const sceneAfter = (...args: Parameters<typeof viewAfter>): SaleScene => viewAfter(...args).scenes.at(-1)!;
 
 /** Each booking once, however many servers have it. */
 const bookingsIn = ({ logs }: Scene): readonly string[] =>
@@ -64,7 +64,7 @@ test('a server that has sold two seats twice is marked only at the first', () =>
 test('an erased booking is crossed out after its own move, or after any move since `erasedSince`', () => {
   const board = failureOf('terms B');
   const erasedBen = ['S3: seat 1, term 2, Ben'];
-  expect(viewAfter(board, 'w2 23 13').scenes.map(erasedIn)).toEqual([[], [], erasedBen]);
+  expect(viewAfter(board, 'w2 23 13').scenes.map(erasedIn)).toEqual([[], erasedBen, erasedBen]);
   expect(erasedIn(sceneAfter(board, 'w2 23 13 t1'))).toEqual([]);
   expect(erasedIn(sceneAfter(board, 'w2 23 13 t1', 2))).toEqual(erasedBen);
   expect(erasedIn(sceneAfter(board, 'w2 23 13 t1', 3))).toEqual([]);
@@ -89,18 +89,58 @@ test('an erased booking is still crossed out beside three seats', () => {
   ]);
 });
 
+test('a buyer whose booking is gone from the server that sold it is marked where it survives', () =>
+  expect(sceneAfter(boardOf('commit-rule'), '13 13 t2 21 21 21').marks).toEqual([
+    { server: 3, index: 1, kind: 'violation' },
+    { server: 2, index: 1, kind: 'violation' },
+  ]));
+
+const messagesIn = ({ resting }: SaleScene): readonly string[] =>
+  resting.map(({ from, to, name, lines, state }) =>
+    [`${from}→${to} ${name}`, ...lines, ...(state === 'waiting' ? [] : [state])].join(' | '),
+  );
+
 test.each([
-  ['majority', '', ['1→2 Copy', '1→3 Copy']],
-  ['votes', '', ['1→2 Vote?', '1→3 To S3: Vote?', '3→1 To S1: Vote?', '3→2 Vote?']],
-  ['terms', '', ['1→3 Copy', '2→3 Update']],
-])('the messages on the board %s have the essay’s names', (id, moves, names) =>
-  expect(sceneAfter(boardOf(id), moves).messages.map(({ from, to, name }) => `${from}→${to} ${name}`)).toEqual(names),
+  ['majority', '', ['1→2 Copy | Ana, seat 1', '1→3 Copy | Ana, seat 1']],
+  ['majority', 't2', ['1→3 Copy | Ana, seat 1', '1→2 Copy | Ana, seat 1 | late']],
+  ['majority', 't2 w2', ['1→3 Copy | Ana, seat 1', '1→2 Copy | Ana, seat 1 | late']],
+  ['majority', '12 t2', ['1→3 Copy | Ana, seat 1']],
+  ['terms', '', ['1→3 Copy | Ana, seat 1', '2→3 Update | Nothing new', '1→2 Copy | Ana, seat 1 | late']],
+  ['votes', '', ['1→2', '1→3', '3→1', '3→2'].map((link) => `${link} Vote? | For term 1`)],
+  ['consistency', '31', ['3→1 Update | Sold up to 2', '3→2 Copy | Cy, seat 2 | Sold up to 2']],
+  ['commit-rule', '13', ['1→2 Update | After seat 1 | of term 1', '1→3 Copy | Ana, seat 1']],
+])('on the board %s after “%s”, each message says what it carries', (id, moves, texts) =>
+  expect(messagesIn(sceneAfter(boardOf(id), moves))).toEqual(texts),
 );
 
-test('a response travels as a reply', () => {
-  const { messages } = viewAfter(boardOf('terms'), '13').scenes[1]!;
-  expect(messages.filter(({ onBoard }) => onBoard === 'traveling')).toMatchObject([{ from: 3, to: 1, name: 'Reply' }]);
+test.each([
+  ['terms A', '13 w2 23', '2→1 Stop! | late'],
+  ['terms B', 'w2 23', '1→3 Copy | Ana, seat 1 | Sent in term 1'],
+  ['consistency C', 'd12 w1 12', '1→2 Copy | Empty list | delayed'],
+  ['election-restriction A', 'w1 w1 t2 23 w2 23 13 t1', '1→3 Vote? | For term 3 | List of 2'],
+])('the run against %s draws the message that breaks it', (name, moves, text) =>
+  expect(messagesIn(sceneAfter(failureOf(name), moves))).toContain(text),
+);
+
+test.each([
+  ['', boardOf('consistency'), 'Leader; Voted for S3; Leader'],
+  ['', boardOf('votes'), 'Candidate, Voted for itself; ; Candidate, Voted for itself'],
+  ['12 32', boardOf('votes'), 'Leader; Voted for S1 and S3; Leader'],
+  ['', encoreOf('votes A'), 'Leader; Voted for S1; Candidate, Voted for itself'],
+  ['r2', encoreOf('votes A'), 'Leader; Forgot its vote for S1; Candidate, Voted for itself'],
+  ['r2', { ...encoreOf('votes A'), disabledRules: [] }, 'Leader; Voted for S1; Candidate, Voted for itself'],
+  ['r2 32', encoreOf('votes A'), 'Leader; Forgot its vote for S1, Voted for S3; Leader'],
+])('after “%s”, every role and vote has a label (%#)', (moves, board, expected) => {
+  const { labels } = sceneAfter(board, moves);
+  expect(labels.map((own) => own.map(({ text }) => text).join(', ')).join('; ')).toBe(expected);
 });
+
+test.each([
+  ['terms', 'Yes'],
+  ['commit-rule', 'No'],
+])('on the board %s, the reply that travels is “%s”', (id, name) =>
+  expect(viewAfter(boardOf(id), '13').scenes[1]!.traveling).toMatchObject({ from: 3, to: 1, name }),
+);
 
 test('terms are drawn only once the reader knows them, and labels about commits never are', () => {
   const focus = { views: ['cluster', 'logs'], hidesCommitLabels: true };

@@ -1,70 +1,129 @@
-/** Builds the scenes of an ordinary board, and relabels them as a sale of seats. */
-import type { RecordedPosition, StepwiseBoard } from '../../board/types.ts';
+/** Builds the scenes of a board's last move, as a sale of seats. */
+import { isSameMessage } from '../../board/stepwise-options.ts';
+import type { RecordedPosition, WaitingMessage } from '../../board/types.ts';
 import type { SaleBoard } from '../../content/essay/types.ts';
 import type { Focus } from '../../formats/focus.ts';
-import { eventsFrom, type Moment, worldAt } from '../../history/index.ts';
+import { endMoment, eventsFrom, type Moment, momentAfter, seek, worldAt } from '../../history/index.ts';
+import type { Message, Server } from '../../raft/index.ts';
+import { isLogMismatch } from '../../raft/replication/reports.ts';
 import type { LogCell } from '../../sim/analysis/log-cell.ts';
 import type { SimEvent } from '../../sim/index.ts';
-import { buildBoardView } from '../simulation/board/view.ts';
-import type { SceneMessage } from '../simulation/scene/messages.ts';
+import { markComparedEntries } from '../simulation/board/marks.ts';
+import { buildScene } from '../simulation/scene/builder.ts';
+import { deliveriesIn } from '../simulation/scene/journeys.ts';
 import type { Scene, SceneMark } from '../simulation/scene/types.ts';
-import { bookingsOnlyIn, buyerOfCommand, includesBooking, ticketsIn } from './bookings.ts';
-import type { SaleView, Ticket } from './protocol.ts';
+import { bookingsOf, bookingsOnlyIn, buyerOfCommand, includesBooking, isLeader, ticketsIn } from './bookings.ts';
+import { clipOfMove, type Stage } from './clip.ts';
+import { labelsOf } from './labels.ts';
+import { isHiddenUpdate, lateMessages, toSaleMessage } from './messages.ts';
+import type { SaleScene, SaleView, Ticket } from './protocol.ts';
 import { describeSaleMove } from './result-text.ts';
 
-const MESSAGE_NAMES: Partial<Record<SceneMessage['kind'], string>> = {
-  appendEntries: 'Copy',
-  heartbeat: 'Update',
-  requestVote: 'Vote?',
-};
 /** With more seats, a cell has no room for an erased booking beside the new one. */
 const MAX_SEATS_WITH_ERASED = 3;
 
 export function buildSaleView(
   board: SaleBoard,
-  stepwiseBoard: StepwiseBoard,
-  [previous, position]: readonly [RecordedPosition, RecordedPosition],
+  previous: RecordedPosition,
+  position: RecordedPosition,
   erasedSince: number,
 ): SaleView {
-  const { history, isSolved, lastMoveStart, lastEvents, options } = position;
+  const { history, isSolved, lastMoveStart, lastEvents, waitingMessages } = position;
   const moves = position.moves.map(({ id }) => id);
   const events = [...eventsFrom(history, 0)];
   const tickets = ticketsIn(events);
   const oldTickets = ticketsIn(events.filter(({ id }) => id < lastMoveStart.events));
+  const endOfMove = endMoment(history);
   const serversAt = (moment: Moment) => worldAt(history, moment).nodes.map(({ server }) => server);
+  const before = serversAt(lastMoveStart);
+  const after = serversAt(endOfMove);
   const lastMove = position.moves.at(-1);
   const result = lastMove
     ? describeSaleMove({
         board,
         move: lastMove.id,
-        before: serversAt(lastMoveStart),
-        after: serversAt(lastMove.end),
+        before,
+        after,
         events: lastEvents,
         newTickets: tickets.slice(oldTickets.length),
       })
     : '';
-  const recentEvents = events.slice((position.moves[erasedSince - 1]?.end ?? position.start).events);
+  const firstRecentEvent = (position.moves[erasedSince - 1]?.end ?? position.start).events;
+  // With the cluster in its focus, a scene has no recap, whose notes would use Raft's words.
   const focus: Focus = {
     views: ['cluster', 'logs'],
     hidesCommitLabels: true,
     ...(board.hidesTerms && { hidesTerms: true }),
   };
-  const { stages } = buildBoardView(stepwiseBoard, position, previous, focus);
-  const scenes = stages.map(({ scene }, i) =>
-    i < stages.length - 1 ? relabel(scene, oldTickets, []) : relabel(scene, tickets, recentEvents),
-  );
-  return { moves, result, isSolved, tickets, options, scenes };
+
+  function stageAt(moment: Moment, waiting: readonly WaitingMessage[], extras: Partial<SaleScene> = {}): Stage {
+    seek(history, moment);
+    // Resting messages and tickets change only once the move has ended.
+    const isEnd = moment === endOfMove;
+    const servers = isEnd ? after : before;
+    const plain = buildScene(history, { focus, showEventsSince: lastMoveStart });
+    const pastEvents = events.slice(0, moment.events);
+    const repeatsDelayed = (message: WaitingMessage): boolean =>
+      !message.isDelayed && waiting.some((other) => other.isDelayed && isSameMessage(other, message));
+    const shown = waiting.filter((message) => !isHiddenUpdate(board, message) && !repeatsDelayed(message));
+    const scene = {
+      ...relabel(plain, isEnd ? tickets : oldTickets, pastEvents.slice(firstRecentEvent)),
+      labels: plain.servers.map((server) => labelsOf(board, server, pastEvents)),
+      resting: [...shown.map((message) => toSaleMessage(board, servers, message)), ...lateMessages(board, servers)],
+      ...extras,
+    };
+    return { moment, scene };
+  }
+
+  const target = previous.options.find(({ id }) => id === lastMove?.id)?.target;
+  const untouched = previous.waitingMessages.filter(({ id }) => target?.kind !== 'message' || id !== target.message);
+  const deliveries = deliveriesIn(lastEvents).flatMap(({ arrivals }) => arrivals);
+  const travelStages = deliveries.map(({ id, envelope }) => {
+    const { from, to, body } = envelope!;
+    const moment = momentAfter(history, id - 1);
+    const sent = { from, to, message: body as Message, isDelayed: lastMove!.id.startsWith('release') };
+    return stageAt(moment, untouched, { traveling: toSaleMessage(board, before, sent) });
+  });
+  const stages = lastMove && deliveries.length === 0 ? [stageAt(lastMoveStart, untouched)] : travelStages;
+  const mismatches = deliveries.filter(({ firedRules }) => firedRules.some(isLogMismatch));
+  const marks = isSolved
+    ? { marks: markWin(board, tickets, after) }
+    : markComparedEntries(mismatches.map(({ envelope }) => envelope!));
+  // A won board keeps only the messages that the reader has held back.
+  const isHeldBack = (message: WaitingMessage): boolean => untouched.some((old) => isSameMessage(old, message));
+  const end = stageAt(endOfMove, isSolved ? waitingMessages.filter(isHeldBack) : waitingMessages, marks);
+  const hiddenIds = waitingMessages.filter((message) => isHiddenUpdate(board, message)).map(({ id }) => id);
+  return {
+    moves,
+    result,
+    isSolved,
+    tickets,
+    options: position.options.filter(
+      (option) => option.target.kind !== 'message' || !hiddenIds.includes(option.target.message),
+    ),
+    scenes: [...travelStages, end].map(({ scene }) => scene),
+    clip: clipOfMove(stages, end, deliveries),
+  };
 }
 
-/** A booking is drawn as committed if it has a ticket, and the bookings of a seat with two tickets are marked. */
+/** Rings one booking for each buyer of the seat that was sold twice, if possible where the ticket came from. */
+function markWin({ goal }: SaleBoard, tickets: readonly Ticket[], servers: readonly Server[]): readonly SceneMark[] {
+  if (goal === 'secondLeader') return servers.filter(isLeader).map(({ id }) => ({ server: id, kind: 'violation' }));
+  const second = tickets.find(({ seat }, i) => tickets.findIndex((other) => other.seat === seat) < i);
+  return tickets
+    .filter(({ seat }) => seat === second?.seat)
+    .flatMap(({ seat, buyer, server }): SceneMark | [] => {
+      const holder = [servers[server - 1]!, ...servers].find((each) => includesBooking(bookingsOf(each), seat, buyer));
+      return holder ? { server: holder.id, index: seat, kind: 'violation' } : [];
+    });
+}
+
+/** A booking is drawn as committed if it has a ticket. */
 function relabel(scene: Scene, tickets: readonly Ticket[], recentEvents: readonly SimEvent[]): Scene {
   const entries = scene.logs.entries.map(({ isCommitStatusUnknown: _, ...entry }) => {
     const command = buyerOfCommand(entry.command);
     return { ...entry, command, committed: includesBooking(tickets, entry.index, command) };
   });
-  const doubleSales = tickets
-    .filter((ticket) => tickets.some((other) => other !== ticket && other.seat === ticket.seat))
-    .map(({ server, seat }): SceneMark => ({ server, index: seat, kind: 'violation' }));
   const showsErased = scene.logs.longestLogLength <= MAX_SEATS_WITH_ERASED;
   return {
     ...scene,
@@ -74,18 +133,7 @@ function relabel(scene: Scene, tickets: readonly Ticket[], recentEvents: readonl
       conflictingApplication: null,
       deletedEntries: showsErased ? erasedAt(i + 1, recentEvents) : [],
     })),
-    messages: scene.messages.map((message) => ({ ...message, name: nameOf(message, scene.messages) })),
-    marks:
-      doubleSales.length > 0
-        ? doubleSales.filter((mark, i) => doubleSales.findIndex(({ server }) => server === mark.server) === i)
-        : (scene.marks ?? []),
   };
-}
-
-/** Two messages between the same servers cover both arrows, so each names its receiver. */
-function nameOf({ kind, from, to }: SceneMessage, messages: readonly SceneMessage[]): string {
-  const name = MESSAGE_NAMES[kind] ?? 'Reply';
-  return messages.some((other) => other.from === to && other.to === from) ? `To S${to}: ${name}` : name;
 }
 
 /** The latest come first, because a cell shows only one. */

@@ -10,7 +10,8 @@ export const CONTROLS = 'button, [role=button], input';
 export const EARLY_SCRIPT = `{
 const root = document.documentElement;
 const read = (key) => { try { return JSON.parse(localStorage.getItem(key)) ?? {}; } catch { return {}; } };
-const { theme, reducedMotion } = read('${KEY_PREFIX}preferences'), { fixes } = read('${STORAGE_KEY}');
+const { theme, reducedMotion } = read('${KEY_PREFIX}preferences');
+const { fixes } = read('${STORAGE_KEY}');
 root.className = 'js';
 if (theme === 'light' || theme === 'dark') root.dataset.theme = theme;
 if (reducedMotion === true) root.dataset.motion = 'reduced';

@@ -10,14 +10,14 @@ import { resetPageModules } from '../../testing/module-registry.ts';
 import { button } from '../../testing/playground.ts';
 import { EARLY_SCRIPT } from './early-script.ts';
 
-const ISLAND = { kind: 'board', id: 'majority', board: boardOf('majority'), tip: 'A tip.' };
+const ISLAND = { kind: 'board', id: 'majority', board: boardOf('majority'), tip: 'A tip.', isFirst: true };
 const VERDICTS = { a: 'broken', b: 'holds', c: 'stuck' };
 
 function choicesOf(section: string): string {
   const fixes = Object.entries(VERDICTS).map(
     ([letter, verdict]) =>
       `<details class="fix" id="${section}-${letter}" data-verdict="${verdict}">
-        <summary tabindex="0"></summary><button data-action="tryAnotherFix"></button>
+        <summary tabindex="0"></summary><div class="run"></div><button data-action="tryAnotherFix"></button>
       </details>`,
   );
   return `<div>${fixes.join('')}</div>`;
@@ -127,9 +127,9 @@ test.each([
   [true, 'instant'],
 ])('with reduced motion set to %s, the scrolling to an outcome is %s', async (reducedMotion, behavior) => {
   await openEssay({ preferences: { reducedMotion } });
-  const scroll = vi.spyOn(document.getElementById('first-a')!.parentElement!, 'scrollIntoView');
+  const scroll = vi.spyOn(document.querySelector('#first-a .run')!, 'scrollIntoView');
   fireEvent.click(summaryOf('first-a'));
-  await waitFor(() => expect(scroll.mock.calls).toEqual([[{ behavior }]]));
+  await waitFor(() => expect(scroll.mock.calls).toEqual([[{ behavior, block: 'nearest' }]]));
 });
 
 test('Try another fix closes the outcome, and moves the focus to the first untried fix', async () => {

@@ -42,14 +42,18 @@ for (const fix of fixes) {
   fix.querySelector('summary')!.addEventListener('click', () => fix.open || showOnlyOutcomeOf(fix));
 }
 
-/** Closes the section's other outcomes, and scrolls so that this one begins on the screen. */
+/** Closes the section's other outcomes, and scrolls so that this one's run is on the screen. */
 function showOnlyOutcomeOf(fix: HTMLDetailsElement): void {
   const choices = fix.parentElement!;
   for (const other of fixes) if (other.parentElement === choices) other.open = false;
-  requestAnimationFrame(() => choices.scrollIntoView({ behavior: prefersReducedMotion() ? 'instant' : 'smooth' }));
+  const behavior = prefersReducedMotion() ? 'instant' : 'smooth';
+  requestAnimationFrame(() => fix.querySelector('.run')!.scrollIntoView({ behavior, block: 'nearest' }));
 }
 
 const ACTIONS: Readonly<Record<string, (button: HTMLElement) => unknown>> = {
+  // Some browsers don't unfold the target of a link.
+  showLimits: () => (document.getElementById('limits')!.closest('details')!.open = true),
+  goBack: () => history.back(),
   tryAnotherFix(button) {
     const fix = button.closest('details')!;
     const choices = fix.parentElement!;

@@ -15,7 +15,8 @@ export async function mountIsland(element: HTMLElement, environment: EssayEnviro
     environment.boardMoves.setState({ [island.id]: [] });
     content = await loadIsland(island, environment);
   }
-  const [tapped, focused] = [tappedIndex(), controls().indexOf(document.activeElement as HTMLElement)];
+  const tapped = tappedIndex();
+  const focused = controls().indexOf(document.activeElement as HTMLElement);
   delete element.dataset['island'];
   flushSync(() => createRoot(element).render(content));
   controls()[focused]?.focus({ preventScroll: true });

@@ -5,11 +5,13 @@ interface Props {
   readonly isBusy: boolean;
   /** Set for a board that opens in place of something higher. */
   readonly scrollsIntoView?: boolean;
+  /** Reports whether the board reaches the middle of the window. */
+  readonly onViewChange?: (isInView: boolean) => void;
   readonly children: ReactNode;
 }
 
 /** Keeps the focus in a board whose buttons come and go. It binds no keys, so they still scroll the page. */
-export function BoardFrame({ label, isBusy, scrollsIntoView = false, children }: Props): ReactNode {
+export function BoardFrame({ label, isBusy, scrollsIntoView = false, onViewChange, children }: Props): ReactNode {
   const root = useRef<HTMLDivElement>(null);
   const hadFocus = useRef(false);
   const focus = (): void => root.current!.focus({ preventScroll: true });
@@ -17,6 +19,14 @@ export function BoardFrame({ label, isBusy, scrollsIntoView = false, children }:
     if (hadFocus.current && document.activeElement === document.body) focus();
   });
   useEffect(() => void (scrollsIntoView && root.current!.scrollIntoView()), [scrollsIntoView]);
+  useEffect(() => {
+    if (!onViewChange) return undefined;
+    const observer = new IntersectionObserver((entries) => onViewChange(entries.at(-1)!.isIntersecting), {
+      rootMargin: '-35% 0px',
+    });
+    observer.observe(root.current!);
+    return () => observer.disconnect();
+  }, [onViewChange]);
   return (
     <div
       ref={root}

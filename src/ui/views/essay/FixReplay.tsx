@@ -1,11 +1,10 @@
 import { type ReactNode, use, useEffect, useState } from 'react';
 import type { SaleBoard } from '../../../content/essay/types.ts';
-import type { SaleReplay } from '../../../workers/essay/protocol.ts';
-import { Banner } from './Banner.tsx';
+import type { SaleReplay, SaleView } from '../../../workers/essay/protocol.ts';
 import { EssayContext, type EssayEnvironment } from './context.ts';
 import { Markup } from './Markup.tsx';
-import { Lists } from './SalePicture.tsx';
-import { movesText } from './text.ts';
+import { RunPlayer } from './RunPlayer.tsx';
+import { effectText, resultText } from './text.ts';
 
 export interface FixReplayProps {
   /** The id of the board whose moves are replayed. */
@@ -14,9 +13,11 @@ export interface FixReplayProps {
   readonly fixedBoard: SaleBoard;
   readonly fixName: string;
   readonly holds: boolean;
+  /** Explains what is new in the picture. */
+  readonly note?: string;
 }
 
-type Replay = SaleReplay & { readonly isOwn: boolean };
+type Replay = SaleReplay & { readonly isOwn: boolean; readonly start: SaleView };
 
 /** Until the reader has won the board, its solution stands in for their moves. */
 export async function loadReplay(
@@ -25,60 +26,59 @@ export async function loadReplay(
 ): Promise<Replay> {
   const ownMoves = boardMoves.getState()[id] ?? [];
   const { isSolved: isOwn, moves } = await api.getView({ board, moves: ownMoves });
-  return { ...(await api.replay({ board, fixedBoard, moves: isOwn ? moves : board.solution })), isOwn };
+  const replay = await api.replay({ board, fixedBoard, moves: isOwn ? moves : board.solution });
+  return { ...replay, isOwn, start: await api.getView({ board: fixedBoard, moves: [] }) };
+}
+
+/** Says why the attack ends where it does. */
+function conclusionOf({ before, after }: SaleReplay): string {
+  const [verb, id] = before.moves[after.moves.length]?.split('-') ?? [];
+  if (!verb) return 'No seat is sold twice.';
+  return verb === 'write' && after.scenes.at(-1)!.servers[Number(id) - 1]!.role !== 'leader'
+    ? `S${id} is not a leader, so it cannot sell a seat.`
+    : 'The attack’s next move is now impossible.';
 }
 
 /** Plays the reader's attack against a fix. */
 export function FixReplay({ firstReplay, ...props }: FixReplayProps & { readonly firstReplay: Replay }): ReactNode {
   const environment = use(EssayContext);
-  const [{ before, after, effect, isOwn }, setReplay] = useState(firstReplay);
-  const { id, fixName, holds } = props;
+  const [replay, setReplay] = useState(firstReplay);
+  const { before, after, effect, isOwn, start } = replay;
+  const { id, fixedBoard, fixName, holds, note = '' } = props;
   useEffect(() =>
     environment.boardMoves.subscribe((now, old) => {
       if (now[id] !== old[id])
         void loadReplay(props, environment).then(
-          (replay) => replay.isOwn && setReplay(replay),
+          (next) => next.isOwn && setReplay(next),
           () => undefined,
         );
     }),
   );
-  const whose = isOwn ? 'your' : 'the';
-  const verdict = after.isSolved
-    ? `**Fix ${fixName} does not stop ${whose} attack.**`
-    : `**Fix ${fixName} stops ${whose} attack.** Move ${effect.moves.length} now goes differently: ${effect.result}`;
+  const attack = isOwn ? 'your attack' : 'the board’s attack';
+  const success = `Fix ${fixName} stops ${attack}`;
   if (!holds)
     return (
       <p>
-        <Markup text={`${verdict} Now it is the checker’s turn.`} />
+        <Markup
+          text={
+            after.isSolved
+              ? `**Fix ${fixName} does not stop ${attack}.**`
+              : `**${success}, but not the checker’s.** It changes move ${effect.moves.length}: ${effect.result}`
+          }
+        />
       </p>
     );
-  const count = before.moves.length;
-  const isCutShort = after.moves.length < count;
+  const captions = { [after.moves.length]: resultText(after), [effect.moves.length]: effectText(effect) };
+  captions[after.moves.length] += ` **${conclusionOf(replay)}**`;
   return (
-    <>
-      <p>
-        <Markup text={verdict} />
-      </p>
-      <div className="frame comparison">
-        <div>
-          <Banner
-            tone="broken"
-            title={isOwn ? `Your ${movesText(count)}` : 'The attack'}
-            note="without the fix"
-            view={before}
-          />
-          <Lists scene={before.scenes.at(-1)!} />
-        </div>
-        <div>
-          <Banner
-            tone="holds"
-            title="With the fix"
-            note={isCutShort ? 'the same moves, as far as they go' : 'the same moves'}
-            view={after}
-          />
-          <Lists scene={after.scenes.at(-1)!} />
-        </div>
-      </div>
-    </>
+    <RunPlayer
+      key={before.moves.join()}
+      board={{ ...fixedBoard, solution: after.moves }}
+      title={`${isOwn ? 'Your' : 'The'} attack, against fix\u00a0${fixName}`}
+      intro={`The same moves again, with the fix. ${note}`}
+      captions={captions}
+      ending={{ tone: 'holds', title: success }}
+      firstView={start}
+    />
   );
 }

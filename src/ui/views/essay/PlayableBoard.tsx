@@ -1,8 +1,7 @@
 import { type ReactNode, use, useEffect, useState } from 'react';
 import type { MoveOption } from '../../../board/types.ts';
 import type { Exercise, SaleBoard } from '../../../content/essay/types.ts';
-import type { SaleView } from '../../../workers/essay/protocol.ts';
-import { TargetContext, type TargetHandler } from '../../components/picture/parts/Target.tsx';
+import type { SaleMessage, SaleView } from '../../../workers/essay/protocol.ts';
 import { Banner } from './Banner.tsx';
 import { BoardFrame } from './BoardFrame.tsx';
 import { type BoardOutcomes, EssayContext } from './context.ts';
@@ -13,16 +12,32 @@ import { useSale } from './use-sale.ts';
 
 export interface PlayableBoardProps extends Exercise {
   readonly id: string;
-  /** The first board is on the first screen, and says how to play. */
+  /** The first board has to fit on the first screen. */
   readonly isFirst?: boolean;
 }
 
-function titleOf({ isRescue }: SaleBoard, view: SaleView): string {
+function titleOf({ goal }: SaleBoard, view: SaleView, givenMoveCount = 0): string {
   const [ticket] = ticketsToShow(view);
-  const moves = movesText(view.moves.length);
-  if (isRescue) return view.isSolved ? `Ana has her ticket, after ${moves}` : 'Get Ana her ticket.';
+  const ownCount = view.moves.length;
+  const moves = movesText(givenMoveCount + ownCount) + (givenMoveCount > 0 ? `, ${ownCount} of them yours` : '');
+  if (goal === 'firstTicket') return view.isSolved ? `Ana has her ticket, after ${moves}` : 'Get Ana her ticket.';
+  if (goal === 'secondLeader')
+    return view.isSolved ? `Term 1 has two winners, after ${moves}` : 'Make S3 win term 1 too.';
   if (view.isSolved) return `You sold seat ${ticket!.seat} twice, in ${moves}`;
   return ticket ? `${ticket.buyer} has seat\u00a01. Sell\u00a0it\u00a0again.` : 'Sell seat 1 twice.';
+}
+
+const AFTER_WIN = {
+  doubleSale: 'Now read on, and repair it.',
+  firstTicket: 'Sold, and only once.',
+  secondLeader: 'One server voted twice.',
+};
+
+/** On the first board, a dead end has one of two causes. */
+function firstBoardAdvice(board: SaleBoard, { moves }: SaleView): string {
+  return moves.some((move) => move.startsWith('deliver'))
+    ? 'Start again, and hold Ana’s copies back, so that seat 1 looks free.'
+    : `This board allows only ${limitsText(board)}.`;
 }
 
 /** Each server has one button, so that the buttons stay in place. */
@@ -45,13 +60,14 @@ export function PlayableBoard({
   id,
   board,
   tip,
+  givenMoveCount,
   isFirst,
   firstView,
 }: PlayableBoardProps & { readonly firstView: SaleView }): ReactNode {
   const { api, boardMoves, boardOutcomes } = use(EssayContext);
   const recordFirstOutcome = (outcome: BoardOutcomes[string]): void =>
     boardOutcomes.setState((outcomes) => ({ [id]: outcomes[id] ?? outcome }));
-  const { view, scene, play } = useSale(board, firstView, (next) => {
+  const { view, scene, played, play } = useSale(board, firstView, (next) => {
     boardMoves.setState({ [id]: next.moves });
     if (next.isSolved) recordFirstOutcome('unaided');
   });
@@ -68,13 +84,13 @@ export function PlayableBoard({
     );
   }, [api, board, view, moves, isSolved]);
 
-  const makeMove = (move: MoveOption['id']): void => play((played) => [...played, move]);
+  const makeMove = (move: MoveOption['id']): void => play((made) => [...made, move]);
   function showNextMove(): void {
     setGuided(true);
     recordFirstOutcome('helped');
-    play(async (played) => {
-      const solution = await api.solve({ board, moves: played });
-      const keptCount = solution.findIndex((move, i) => move !== played[i]);
+    play(async (made) => {
+      const solution = await api.solve({ board, moves: made });
+      const keptCount = solution.findIndex((move, i) => move !== made[i]);
       return keptCount < 0 ? solution : solution.slice(0, keptCount + 1);
     });
   }
@@ -82,39 +98,39 @@ export function PlayableBoard({
     setGuided(false);
     play(() => []);
   }
-  const handler: TargetHandler = {
-    canPick: () => false,
-    isPicked: () => false,
-    pick: () => undefined,
-    quickActionFor(target) {
-      const option = view.options.find(
-        ({ target: other }) =>
-          target.kind === 'message' && other.kind === 'message' && other.message === target.message,
-      );
-      return option ? { verb: 'Deliver', run: () => makeMove(option.id) } : null;
-    },
-  };
-  const warning = deadEnd === view ? ' **That is a dead end on this board.** Undo it.' : '';
-  const status = note?.view === view ? note.text : moves.length === 0 ? tip : resultText(view) + warning;
+  function deliver({ from, to, state }: SaleMessage): void {
+    if (state === 'waiting') makeMove(`deliver-${from}-${to}`);
+    else setNote({ view, text: `That copy is too slow: on this board, it never reaches S${to}.` });
+  }
+  const isStuck = deadEnd === view;
+  const isRescue = board.goal === 'firstTicket';
+  const advice = isFirst ? firstBoardAdvice(board, view) : 'Undo, or start again.';
+  const warning = isStuck ? ` **Dead end.** ${advice}` : '';
+  const status =
+    note?.view === view
+      ? note.text + (isStuck ? ' **Dead end.** Start again.' : '')
+      : moves.length === 0
+        ? tip
+        : resultText(view) + warning;
   return (
-    <BoardFrame label={`Board: ${tip}`} isBusy={scene !== view.scenes.at(-1)}>
+    <BoardFrame label={`Board: ${tip.replaceAll('**', '')}`} isBusy={scene.traveling !== undefined}>
       <Banner
-        tone={!isSolved ? undefined : board.isRescue ? 'holds' : 'broken'}
-        title={titleOf(board, view)}
-        note={isSolved ? undefined : 'You control the network. A message arrives only if you select it.'}
-        view={view}
-        ticketSlots={board.isRescue ? 1 : 2}
+        tone={!isSolved ? undefined : isRescue ? 'holds' : 'broken'}
+        title={titleOf(board, view, givenMoveCount)}
+        {...(board.goal !== 'secondLeader' && { view, ticketSlots: isRescue ? 1 : 2 })}
       />
-      {isFirst && moves.length === 0 && <p className="how">A copy arrives only if you tap it.</p>}
-      <TargetContext value={handler}>
-        <SalePicture scene={scene} isCompact={isFirst} />
-      </TargetContext>
-      <p className="status" role="status">
+      <SalePicture
+        scene={scene}
+        played={played}
+        isCompact={isFirst}
+        onSelect={view.options.length > 0 ? deliver : undefined}
+      />
+      <p className="status" role="status" data-dead-end={isStuck || undefined}>
         <Markup text={status} />
       </p>
       <div className="moves">
         {isSolved ? (
-          <p>{board.isRescue ? 'Sold, and only once.' : 'Now read on, and repair it.'}</p>
+          <p>{AFTER_WIN[board.goal ?? 'doubleSale']}</p>
         ) : (
           serverButtons(board, view).map(({ move, label, obstacle }, i) => (
             <button
@@ -128,17 +144,29 @@ export function PlayableBoard({
           ))
         )}
       </div>
-      <button
-        type="button"
-        className="undo quiet"
-        aria-disabled={moves.length === 0}
-        onClick={() => play((played) => played.slice(0, -1))}
-      >
-        Undo
-      </button>
-      <button type="button" className={isSolved ? 'show' : 'show quiet'} onClick={isSolved ? startAgain : showNextMove}>
-        {isSolved ? 'Start again' : isGuided ? 'Next move' : 'Show me'}
-      </button>
+      <div className="help">
+        <button
+          type="button"
+          className="quiet"
+          aria-disabled={moves.length === 0}
+          onClick={() => play((made) => made.slice(0, -1))}
+        >
+          Undo
+        </button>
+        <button
+          type="button"
+          className={isStuck ? 'primary' : 'quiet'}
+          aria-disabled={moves.length === 0}
+          onClick={startAgain}
+        >
+          Start again
+        </button>
+        {!isSolved && (
+          <button type="button" className="quiet" onClick={showNextMove}>
+            {isGuided ? 'Next move' : 'Show me'}
+          </button>
+        )}
+      </div>
     </BoardFrame>
   );
 }

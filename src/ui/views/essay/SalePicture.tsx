@@ -1,20 +1,21 @@
-import { memo, type ReactNode } from 'react';
+import { type ReactNode, useMemo } from 'react';
 import { formatList } from '../../../narration/index.ts';
+import type { SaleMessage, SaleScene } from '../../../workers/essay/protocol.ts';
 import type { Scene } from '../../../workers/simulation/scene/types.ts';
+import type { PlayedClip } from '../../components/film/playhead.ts';
 import { describeServer } from '../../components/picture/parts/server-text.ts';
 import { TargetContext } from '../../components/picture/parts/Target.tsx';
 import { Picture } from '../../components/picture/Picture.tsx';
+import { StagingContext } from '../../components/picture/staging.ts';
 import { type StillAdapter, StillAdapterContext } from '../../components/picture/still/StillPicture.tsx';
 import { entryAt } from '../../geometry/logs/cells.ts';
+import { COMPACT_LAYOUT, FULL_LAYOUT } from './network-layout.ts';
+import { BoardNetwork } from './BoardNetwork.tsx';
 
 /** In the units of pictures. */
 const WIDTH = 580;
 
-const HEIGHTS = {
-  wide: { cluster: 440, lists: 330 },
-  narrow: { cluster: 350, lists: 270 },
-  compact: { cluster: 214, lists: 234 },
-};
+const LIST_HEIGHTS = { alone: 270, full: 246, compact: 176 };
 
 const SEAT_WORDING: StillAdapter = {
   adapt: (still) => ({
@@ -46,42 +47,54 @@ interface Props {
   readonly height?: number;
 }
 
-const View = ({ scene, name, height }: Required<Props> & { readonly name: 'cluster' | 'logs' }): ReactNode => (
-  <Picture
-    scene={{ ...scene, focus: { ...scene.focus, views: [name] } }}
-    width={WIDTH}
-    height={height}
-    hidesAnswerSpoilers={false}
-  />
-);
+const onlyLists = (scene: Scene): Scene => ({
+  ...scene,
+  messages: [],
+  serverNotes: {},
+  focus: { ...scene.focus, views: ['logs'] },
+});
 
 /** The servers' lists of bookings. Their description replaces the picture's own, which has Raft's words. */
-export const Lists = ({ scene, height = HEIGHTS.narrow.lists }: Props): ReactNode => (
-  <div className="lists" role="img" aria-label={describeLists(scene)}>
-    <div aria-hidden="true" translate="no">
-      <StillAdapterContext value={SEAT_WORDING}>
-        <TargetContext value={null}>
-          <View scene={{ ...scene, messages: [], serverNotes: {} }} name="logs" height={height} />
-        </TargetContext>
-      </StillAdapterContext>
+export function Lists({ scene, height = LIST_HEIGHTS.alone }: Props): ReactNode {
+  const shown = useMemo(() => onlyLists(scene), [scene]);
+  return (
+    <div className="lists" role="img" aria-label={describeLists(scene)}>
+      <div aria-hidden="true" translate="no">
+        <StillAdapterContext value={SEAT_WORDING}>
+          <TargetContext value={null}>
+            <Picture scene={shown} width={WIDTH} height={height} hidesAnswerSpoilers={false} />
+          </TargetContext>
+        </StillAdapterContext>
+      </div>
     </div>
-  </div>
-);
+  );
+}
 
-/**
- * A picture's layout depends on its height, so there are two versions, and the style sheet shows one. A compact picture
- * fits a phone's first screen.
- */
-export const SalePicture = memo(function SalePicture(props: {
-  readonly scene: Scene;
+interface SalePictureProps {
+  readonly scene: SaleScene;
+  readonly played?: PlayedClip<SaleScene> | undefined;
+  /** Adds a version that fits a phone's first screen. The style sheet shows one of the two. */
   readonly isCompact?: boolean | undefined;
-}) {
-  const { scene, isCompact } = props;
-  const versions = { wide: HEIGHTS.wide, narrow: isCompact ? HEIGHTS.compact : HEIGHTS.narrow };
-  return Object.entries(versions).map(([version, { cluster, lists }]) => (
-    <div key={version} className={`sale-picture ${version}`}>
-      <View scene={scene} name="cluster" height={cluster} />
-      <Lists scene={scene} height={lists} />
-    </div>
-  ));
-});
+  readonly onSelect?: ((message: SaleMessage) => void) | undefined;
+}
+
+export function SalePicture({ isCompact, ...network }: SalePictureProps): ReactNode {
+  const { scene, played } = network;
+  const staging = useMemo(() => ({ ensemble: [], keepsRoomBesideRing: false, played }), [played]);
+  // The lists play the clip by themselves.
+  const lastScene = played?.clip.pictures.at(-1) ?? scene;
+  return (
+    <StagingContext value={staging}>
+      <div className={isCompact ? 'sale-picture wide' : 'sale-picture'}>
+        <BoardNetwork {...network} layout={FULL_LAYOUT} />
+        <Lists scene={lastScene} height={LIST_HEIGHTS.full} />
+      </div>
+      {isCompact && (
+        <div className="sale-picture narrow">
+          <BoardNetwork {...network} layout={COMPACT_LAYOUT} />
+          <Lists scene={lastScene} height={LIST_HEIGHTS.compact} />
+        </div>
+      )}
+    </StagingContext>
+  );
+}

@@ -1,4 +1,4 @@
-import { act, fireEvent, render, screen, within } from '@testing-library/react';
+import { act, cleanup, fireEvent, render, screen, within } from '@testing-library/react';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { createStore } from 'zustand/vanilla';
 import { readMoves } from '../../../content/essay/moves.ts';
@@ -13,10 +13,29 @@ import { type Island, loadIsland } from './islands.tsx';
 import { Markup } from './Markup.tsx';
 
 const service = createEssayService();
-const TRAVEL_MS = 400;
+/** Longer than a clip, and shorter than the time to read a move. */
+const CLIP_MS = 1600;
 
-beforeEach(() => void vi.useFakeTimers({ toFake: ['setTimeout'] }));
-afterEach(() => {
+let reportView: (entries: readonly { isIntersecting: boolean }[]) => void;
+
+beforeEach(() => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'requestAnimationFrame'] });
+  vi.stubGlobal(
+    'IntersectionObserver',
+    class {
+      constructor(report: typeof reportView) {
+        reportView = report;
+      }
+      observe(): void {}
+      disconnect(): void {}
+    },
+  );
+});
+afterEach(async () => {
+  // The page's animation loop must not be left waiting for a fake frame.
+  cleanup();
+  await wait(CLIP_MS);
+  vi.unstubAllGlobals();
   vi.useRealTimers();
   delete document.documentElement.dataset['motion'];
 });
@@ -46,15 +65,22 @@ const renderBoard = (board: SaleBoard, ownMoves = '', isFirst = false): Promise<
   renderIsland({ kind: 'board', id: 'board', board, tip: 'A tip.', isFirst }, ownMoves);
 
 const wait = (durationMs: number) => act(() => vi.advanceTimersByTimeAsync(durationMs));
-/** A picture has a wide and a narrow version, so this presses the first button with the name. */
+/** The first picture has a wide and a narrow version, so this presses the first button with the name. */
 const tap = (name: string | RegExp) => act(async () => fireEvent.click(screen.getAllByRole('button', { name })[0]!));
 
 /** Presses each button, and waits until its messages have arrived. */
 async function choose(...names: readonly (string | RegExp)[]): Promise<void> {
   for (const name of names) {
     await tap(name);
-    await wait(2 * TRAVEL_MS);
+    await wait(CLIP_MS);
   }
+}
+
+const setInView = (isIntersecting: boolean) => act(async () => reportView([{ isIntersecting }]));
+
+/** Leaves time for a short run to play by itself. */
+async function watch(): Promise<void> {
+  for (let i = 0; i < 10; i++) await wait(2 * CLIP_MS);
 }
 
 const status = (): string => screen.getByRole('status').textContent;
@@ -80,17 +106,15 @@ test('text marks bold and italic words', () => {
 
 describe('a board', () => {
   test('is won with a second ticket, stores its moves, and starts again', async () => {
-    const { boardMoves } = await renderBoard(boardOf('majority'), '', true);
-    expect(bannerText()).toMatch(/^Ana has seat 1\. Sell it again\. You control the network/);
+    const { boardMoves, boardOutcomes } = await renderBoard(boardOf('majority'), '', true);
+    expect(bannerText()).toBe('Ana has seat 1. Sell it again.');
     expect([status(), tickets(), emptySlotCount()]).toEqual(['A tip.', ['Ana’s ticket for seat 1'], 1]);
     expect(tones()).toEqual([undefined]);
-    expect(document.body).toHaveTextContent('A copy arrives only if you tap it.');
     expect(button('Undo')).toHaveAttribute('aria-disabled', 'true');
     expect(serverButtons()).toEqual(['Sell a seat at S1', 'S2 stops waiting', 'S3 stops waiting']);
 
     await choose('S3 stops waiting');
     expect(status()).toBe('Move 1: S3 stops waiting. S3 is now a leader.');
-    expect(document.body).not.toHaveTextContent('A copy arrives only if you tap it.');
     expect(button('Undo')).toHaveAttribute('aria-disabled', 'false');
 
     await choose('Sell a seat at S3');
@@ -105,6 +129,29 @@ describe('a board', () => {
     await choose('Show me', 'Start again');
     expect([status(), boardMoves.getState()]).toEqual(['A tip.', { board: [] }]);
     expect(button('Show me')).toBeInTheDocument();
+    expect(boardOutcomes.getState()).toEqual({ board: 'unaided' });
+  });
+
+  test('counts as helped after Show me, even if the reader starts again', async () => {
+    const { boardOutcomes } = await renderBoard(boardOf('majority'));
+    await choose('Show me', 'Start again', 'S3 stops waiting', 'Sell a seat at S3');
+    expect(boardOutcomes.getState()).toEqual({ board: 'helped' });
+  });
+
+  test('counts the moves that the text has made', async () => {
+    await renderIsland({ kind: 'board', id: 'board', board: boardOf('terms'), tip: '', givenMoveCount: 2 }, '13 w2 23');
+    expect(bannerText()).toBe('You sold seat 1 twice, in 5 moves, 3 of them yours');
+  });
+
+  test('says why a late copy can’t be delivered', async () => {
+    await renderBoard(boardOf('majority'), 't2');
+    await choose(/S1→S2/);
+    expect(status()).toBe('That copy is too slow: on this board, it never reaches S2.');
+  });
+
+  test('with a restart stays won after the six moves of version 1.2', async () => {
+    await renderBoard(encoreOf('votes A'), 'r2 32 w1 12 w3 32');
+    expect(bannerText()).toBe('Term 1 has two winners, after 2 moves');
   });
 
   test('names the seat that was sold twice', async () => {
@@ -115,7 +162,7 @@ describe('a board', () => {
   test('of a rescue is won with Ana’s ticket', async () => {
     await renderBoard(encoreOf('commit-rule B'), '13 13 w1');
     expect([bannerText(), emptySlotCount()]).toEqual([expect.stringMatching(/^Get Ana her ticket\./), 1]);
-    await choose(/^Deliver .*from S1 to S3/);
+    await choose(/^Copy S1→S3/);
     expect([bannerText(), ...tones()]).toEqual(['Ana has her ticket, after 4 moves', 'holds']);
     expect(document.querySelector('.moves')).toHaveTextContent('Sold, and only once.');
   });
@@ -125,9 +172,9 @@ describe('a board', () => {
     expect(bannerText()).toMatch(/^Sell seat 1 twice\./);
     expect(serverButtons()).toEqual([1, 2, 3].map((id) => `Sell a seat at S${id} (unavailable)`));
     await choose('Sell a seat at S3');
-    expect(status()).toBe('Only a leader can sell a seat.');
+    expect(status()).toBe('Only a leader can sell a seat. Dead end. Start again.');
     await choose('Sell a seat at S1');
-    expect(status()).toBe('This board goes up to three bookings.');
+    expect(status()).toBe('This board goes up to three bookings. Dead end. Start again.');
     await choose('Undo');
     expect(status()).toBe('Move 1: S1 books seat 2 for Ben.');
   });
@@ -135,14 +182,15 @@ describe('a board', () => {
   test('offers a restart instead of a sale at each server that doesn’t lead', async () => {
     await renderBoard(encoreOf('votes A'));
     expect(serverButtons()).toEqual(['Sell a seat at S1', 'Restart S2', 'Restart S3']);
-    expect(document.body).not.toHaveTextContent('A copy arrives only if you tap it.');
   });
 
   test('warns of a dead end, which Show me undoes before it makes one move', async () => {
-    const { boardMoves } = await renderBoard(boardOf('majority'), '12');
+    const { boardMoves } = await renderBoard(boardOf('majority'), '12', true);
     expect(status()).toBe('Move 1: S2 adds Ana to its list.');
-    await choose(/^Deliver .*from S1 to S3/);
-    expect(status()).toBe('Move 2: S3 adds Ana to its list. That is a dead end on this board. Undo it.');
+    await choose(/^Copy S1→S3/);
+    expect(status()).toBe(
+      'Move 2: S3 adds Ana to its list. Dead end. Start again, and hold Ana’s copies back, so that seat 1 looks free.',
+    );
     await choose('Show me');
     expect(status()).toBe('Move 2: S3 stops waiting. S3 is now a leader.');
     await choose('Next move');
@@ -151,10 +199,10 @@ describe('a board', () => {
 
   test('shows a move’s result once its message and the reply have arrived, and undoes it immediately', async () => {
     await renderBoard(boardOf('terms'));
-    await tap(/^Deliver .*from S1 to S3/);
-    await wait(2 * TRAVEL_MS - 1);
+    await tap(/^Copy S1→S3/);
+    await wait(CLIP_MS / 2);
     expect([isBusy(), status(), tickets()]).toEqual([true, 'A tip.', []]);
-    await wait(1);
+    await wait(CLIP_MS / 2);
     expect([isBusy(), tickets()]).toEqual([false, ['Ana’s ticket for seat 1']]);
     await choose('Sell a seat at S2');
     await tap('Undo');
@@ -163,9 +211,8 @@ describe('a board', () => {
 
   test('ends an animation at the next tap, and makes both moves in order', async () => {
     await renderBoard(boardOf('terms'));
-    await tap(/^Deliver .*from S1 to S3/);
+    await tap(/^Copy S1→S3/);
     await tap('Sell a seat at S2');
-    await wait(TRAVEL_MS);
     expect([isBusy(), status()]).toEqual([false, 'Move 2: S2 books seat 1 for Ben.']);
   });
 
@@ -175,7 +222,7 @@ describe('a board', () => {
   ])('animates nothing with reduced motion in %s', async (_, reduceMotion) => {
     reduceMotion();
     await renderBoard(boardOf('terms'));
-    await tap(/^Deliver .*from S1 to S3/);
+    await tap(/^Copy S1→S3/);
     expect([isBusy(), tickets()]).toEqual([false, ['Ana’s ticket for seat 1']]);
   });
 
@@ -220,63 +267,77 @@ describe('the replay of a fix', () => {
 
   test('uses the solution until the reader has won, and then the reader’s moves', async () => {
     const { boardMoves } = await renderReplay('majority B', 't3');
-    expect(verdict()).toBe(
-      'Fix X stops the attack. Move 1 now goes differently: S2 stops waiting, and asks for votes.',
+    expect([bannerText(), ...tones()]).toEqual(['The attack, against fix X Move 0 of 1', undefined]);
+    await choose('Next move');
+    expect(status()).toBe(
+      'Move 1 now goes differently: S2 stops waiting, and asks for votes. S2 is not a leader, so it cannot sell a seat.',
     );
-    expect(bannerText(0)).toBe('The attack without the fix');
 
     await act(async () => boardMoves.setState({ board: readMoves('t3 w3') }));
-    expect(verdict()).toMatch(/^Fix X stops your attack\. Move 1 now goes differently: S3 stops waiting/);
-    expect([bannerText(0), bannerText(1)]).toEqual([
-      'Your 2 moves without the fix',
-      'With the fix the same moves, as far as they go',
-    ]);
-    expect(tones()).toEqual(['broken', 'holds']);
-    expect([tickets(0).length, tickets(1).length]).toEqual([2, 0]);
-    expect(banners()[1]).toHaveTextContent('No ticket yet');
-    expect(banners()[0]).not.toHaveTextContent('No ticket yet');
-    expect(lists().map((text) => text!.includes('Ben, has a ticket'))).toEqual([true, false]);
+    await choose('Next move');
+    expect(status()).toMatch(/^Move 1 now goes differently: S3 stops waiting/);
+    expect([bannerText(), ...tones()]).toEqual(['Fix X stops your attack Move 1 of 1', 'holds']);
+    expect(banners()[0]).toHaveTextContent('No ticket yet');
 
     await act(async () => boardMoves.setState({ board: [] }));
-    expect(verdict()).toMatch(/^Fix X stops your attack/);
+    expect(bannerText()).toMatch(/^Fix X stops your attack/);
   });
 
   test('has all the moves if the fix leaves them possible', async () => {
     await renderReplay('consistency B', '');
-    expect(bannerText(1)).toBe('With the fix the same moves');
+    await choose('Next move', 'Next move');
+    expect(status()).toMatch(/^Move 2: S1 replaces Ana with Ben and Cy.* No seat is sold twice\.$/);
   });
 
   test('leaves a wrong fix to the checker, without pictures', async () => {
     await renderReplay('terms B', 'w2 23 13');
-    expect(verdict()).toMatch(/^Fix X stops .* Now it is the checker’s turn\.$/);
+    expect(verdict()).toMatch(/^Fix X stops .* but not the checker’s\. It changes move \d: S/);
     expect(banners()).toEqual([]);
   });
 
   test('admits that a wrong fix doesn’t stop the reader’s attack', async () => {
     const board = boardOf('majority');
     await renderIsland({ kind: 'replay', id: 'board', board, fixedBoard: board, fixName: 'X', holds: false }, 't2 w2');
-    expect(verdict()).toBe('Fix X does not stop your attack. Now it is the checker’s turn.');
+    expect(verdict()).toBe('Fix X does not stop your attack.');
   });
 });
 
-test('a failing run plays one move at a time, in both directions', async () => {
-  await renderIsland({ kind: 'failure', board: failureOf('majority A'), title: 'A run' });
-  expect(button('Play it move by move')).not.toHaveFocus();
-  await choose('Play it move by move');
-  expect([bannerText(), status(), ...tones()]).toEqual(['A run Move 0 of 2', 'This is the start.', undefined]);
-  expect(serverButtons()).toEqual(['Back (unavailable)', 'Next move']);
-  expect(button('Next move')).toHaveFocus();
+describe('a failing run', () => {
+  const renderRun = () =>
+    renderIsland({ kind: 'failure', board: failureOf('majority A'), title: 'A run', captions: { 2: 'The end.' } });
 
-  await choose('Next move', 'Next move');
-  expect([bannerText(), ...tones()]).toEqual(['A run Move 2 of 2', 'broken']);
-  expect(serverButtons()).toEqual(['Back', 'Play from the start']);
-  await choose('Back');
-  expect(status()).toBe('Move 1: S2 stops waiting. S2 is now a leader.');
-  await choose('Next move', 'Play from the start');
-  expect(status()).toBe('This is the start.');
+  test('plays by itself, but only in view, and ends on the two tickets', async () => {
+    await renderRun();
+    await setInView(true);
+    await setInView(false);
+    await watch();
+    expect([bannerText(), status(), ...tones()]).toEqual(['A run Move 0 of 2', 'This is the start.', undefined]);
+    expect(serverButtons()).toEqual(['Back (unavailable)', 'Pause', 'Next move']);
+    await setInView(true);
+    await watch();
+    expect([bannerText(), status(), ...tones()]).toEqual(['A run Move 2 of 2', 'The end.', 'broken']);
+    expect(tickets()).toEqual(['Ana’s ticket for seat 1', 'Ben’s ticket for seat 1']);
+    await tap('Play again');
+    expect(status()).toBe('This is the start.');
+  });
 
-  await choose('Close');
-  expect(button('Play it move by move')).toHaveFocus();
+  test('pauses when the reader steps in either direction', async () => {
+    await renderRun();
+    await setInView(true);
+    await choose('Next move', 'Next move', 'Back');
+    await watch();
+    expect(status()).toBe('Move 1: S2 stops waiting. S2 is now a leader.');
+    await choose('Play');
+    expect(status()).toBe('The end.');
+  });
+
+  test('waits for the reader with reduced motion', async () => {
+    document.documentElement.dataset['motion'] = 'reduced';
+    await renderRun();
+    await setInView(true);
+    await watch();
+    expect(status()).toBe('This is the start.');
+  });
 });
 
 describe('the checker', () => {

@@ -2,14 +2,14 @@
 import type { ReactNode } from 'react';
 import { Checker } from './Checker.tsx';
 import { EssayContext, type EssayEnvironment } from './context.ts';
-import { FailureControls, type FailureControlsProps } from './FailureControls.tsx';
 import { FixReplay, type FixReplayProps, loadReplay } from './FixReplay.tsx';
 import { PlayableBoard, type PlayableBoardProps } from './PlayableBoard.tsx';
+import { RunPlayer, type RunProps } from './RunPlayer.tsx';
 
 export type Island =
   | ({ readonly kind: 'board' } & PlayableBoardProps)
   | ({ readonly kind: 'replay' } & FixReplayProps)
-  | ({ readonly kind: 'failure' } & FailureControlsProps)
+  | ({ readonly kind: 'failure' } & RunProps)
   | { readonly kind: 'checker' };
 
 async function loadContent(island: Island, environment: EssayEnvironment): Promise<ReactNode> {
@@ -21,7 +21,7 @@ async function loadContent(island: Island, environment: EssayEnvironment): Promi
     case 'replay':
       return <FixReplay {...island} firstReplay={await loadReplay(island, environment)} />;
     case 'failure':
-      return <FailureControls {...island} />;
+      return <RunPlayer {...island} firstView={await environment.api.getView({ board: island.board, moves: [] })} />;
     case 'checker':
       return <Checker />;
   }

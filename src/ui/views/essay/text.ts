@@ -7,6 +7,9 @@ export const movesText = (count: number): string => pluralize(count, 'move', 'mo
 export const resultText = ({ moves, result }: Pick<SaleView, 'moves' | 'result'>): string =>
   `**Move ${moves.length}:** ${result}`;
 
+export const effectText = ({ moves, result }: Pick<SaleView, 'moves' | 'result'>): string =>
+  `**Move ${moves.length} now goes differently:** ${result}`;
+
 /** What a search from a new cluster leaves out. */
 export const MESSAGE_LIMIT = 'Messages may wait or get lost, but always carry their sender’s latest state.';
 

@@ -60,8 +60,6 @@ export interface SceneMessage extends MessageSummary {
   readonly outcomes: readonly EventOutcome[];
   /** On a board, a message in flight rests on its link until the student sends it on its way. */
   readonly onBoard?: 'waiting' | 'delayed' | 'traveling';
-  /** Replaces the name of the RPC. */
-  readonly name?: string;
 }
 
 /** A message, and what has become of it by the current moment. */

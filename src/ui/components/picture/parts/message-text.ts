@@ -18,7 +18,7 @@ export const drawnMessageName = ({ type, from, to }: SceneMessage): string => `m
 
 /** Returns a message's name, followed by the RPC fields that the slide's author chose to show. */
 export const messageLines = (message: SceneMessage): readonly string[] => [
-  message.name ?? messageName(message),
+  messageName(message),
   ...message.chosenFields.map((field) => fieldText(field, message)),
 ];
 
