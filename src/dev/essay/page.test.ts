@@ -10,7 +10,9 @@ test(
     expect(html).toContain('"og:image" content="https://example.org/invent-raft.png"');
     expect(html.match(/<details class="fix"/g)).toHaveLength(3 * SECTIONS.length);
     const body = html.slice(html.indexOf('<body>'));
-    expect(body).not.toMatch(/undefined|NaN|\*\*|<script/);
+    expect(body).not.toMatch(/undefined|NaN|<script/);
+    // Only an island's props have text that is not rendered yet.
+    expect(body.replaceAll(/data-island="[^"]*"/g, '')).not.toContain('**');
     // The main path leaves out pictures, buttons, the wrong fixes' outcomes, and the solutions for readers without scripts.
     const text = body
       .replaceAll(/<svg.*?<\/svg>|<button.*?<\/button>|<details class="solution">.*?<\/details>/gs, '')

@@ -70,6 +70,15 @@ test('an erased booking is crossed out after its own move, or after any move sin
   expect(erasedIn(sceneAfter(board, 'w2 23 13 t1', 3))).toEqual([]);
 });
 
+test.each([
+  [true, boardOf('commit-rule')],
+  [false, { ...boardOf('commit-rule'), disabledRules: [] }],
+])('an erased booking is drawn as sold only if it has a ticket: %s', (committed, board) =>
+  expect(sceneAfter(board, '13 13 t2 23 23 23').logDetails[2]!.deletedEntries).toMatchObject([
+    { command: 'Ana', committed },
+  ]),
+);
+
 test('the latest erased booking comes first', () => {
   const board: SaleBoard = {
     ...boardOf('commit-rule'),

@@ -131,13 +131,13 @@ function relabel(scene: Scene, tickets: readonly Ticket[], recentEvents: readonl
     logDetails: scene.logDetails.map((details, i) => ({
       ...details,
       conflictingApplication: null,
-      deletedEntries: showsErased ? erasedAt(i + 1, recentEvents) : [],
+      deletedEntries: showsErased ? erasedAt(i + 1, recentEvents, tickets) : [],
     })),
   };
 }
 
 /** The latest come first, because a cell shows only one. */
-const erasedAt = (server: number, events: readonly SimEvent[]): readonly LogCell[] =>
+const erasedAt = (server: number, events: readonly SimEvent[], tickets: readonly Ticket[]): readonly LogCell[] =>
   events
     .flatMap(({ before, after }) => (before?.id === server && after ? bookingsOnlyIn(before, after) : []))
     .toReversed()
@@ -146,7 +146,7 @@ const erasedAt = (server: number, events: readonly SimEvent[]): readonly LogCell
       term,
       command: buyer,
       kind: 'command',
-      committed: false,
+      committed: includesBooking(tickets, seat, buyer),
       isOnMajority: false,
       willBeOverwritten: false,
     }));
