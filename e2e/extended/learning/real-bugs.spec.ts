@@ -40,7 +40,10 @@ test('a lecturer presents a real bug in a plan, and makes a task from an example
     await page.getByPlaceholder(/^Add a lesson/).fill('real bug nats');
     await page.getByRole('option', { name: /^NATS/ }).click();
     await button(page, 'Present').click();
-    await page.getByRole('button', { name: /^Step 2:/ }).click();
+    await page.getByRole('button', { name: /^Step 1: NATS/ }).click();
+    await expect(page.locator('[data-presentation]')).toContainText('Report: github.com/nats-io/nats-server/pull/7600');
+    await page.keyboard.press('o');
+    await page.getByRole('button', { name: /^Step 3:/ }).click();
     await expect(page.getByText('S1 appends an entry that removes S1 itself').first()).toBeVisible();
     await page.keyboard.press('Escape');
   });

@@ -19,6 +19,8 @@ import {
   type ScenarioSimulator,
   standaloneLesson,
 } from './linked-moment.ts';
+import { loadRealBug } from '../scenarios/loader.ts';
+import { withBugTitle } from './bug-title.ts';
 import { planContentText } from './text.ts';
 
 export async function lessonOfItem(item: PlanItem, play: ScenarioSimulator): Promise<Lesson | Problem> {
@@ -66,10 +68,10 @@ async function lessonOfScenario(
     showEventsSinceMarker: 'end',
     focus: { views: ['cluster', 'logs'] },
   };
-  return (
-    lessonFromScenario(scenario, scenario.text, scenario.result, skippedSteps) ??
-    oneStepLesson(scenario.title, finalPicture)
-  );
+  const lesson = lessonFromScenario(scenario, scenario.text, scenario.result, skippedSteps);
+  if (lesson === null) return oneStepLesson(scenario.title, finalPicture);
+  const bug = 'scenario' in source && (await loadRealBug(source.scenario));
+  return bug ? withBugTitle(lesson, bug, skippedSteps) : lesson;
 }
 
 async function lessonOfRun(

@@ -29,7 +29,8 @@ export function figureQueryOf(lesson: Lesson, slide: Slide, runs: LoadedLessonRu
   if (slide.figure === undefined) return null;
   const { storedRun } = runs[slide.runName]!;
   const momentOf = ({ runName, marker }: Slide): Moment => runs[runName]!.momentOf(marker)!;
-  const all = slidesOf(lesson);
+  // A title slide is not a section of the story.
+  const all = slidesOf(lesson).filter(({ marker, figure }) => marker !== 'start' || figure !== undefined);
   const own = all.filter(({ runName }) => runName === slide.runName);
   // A later ending shares the first one's slides up to the fork, where its own first slide begins.
   const fork = own[0] === all[0] ? undefined : runs[slide.runName]!.momentOf(own[0]!.showEventsSinceMarker);
