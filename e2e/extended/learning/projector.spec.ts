@@ -70,6 +70,8 @@ test('a lecturer can use a clicker, the keyboard and the pointer, and the text i
     await page.keyboard.press('Escape');
     await expect(blankScreen).toBeHidden();
     await page.keyboard.press('Escape');
+    await expect(page.getByRole('menu')).toBeHidden();
+    await page.keyboard.press('Escape');
     await expect(cluster.server(2)).toHaveAttribute('aria-pressed', 'false');
   });
 
@@ -96,6 +98,7 @@ test('a lecturer can use a clicker, the keyboard and the pointer, and the text i
     await expect(cluster.server(2)).toHaveAttribute('aria-pressed', 'true');
     await page.keyboard.press('q');
     await expect(ring).toBeHidden();
+    await page.keyboard.press('Escape');
   });
 
   await test.step('the spotlight dims everything except the selection', async () => {
@@ -122,7 +125,7 @@ test('a lecturer can use a clicker, the keyboard and the pointer, and the text i
     await expect(cluster.server(3)).toHaveAccessibleName(/down/);
     await page.keyboard.press('u');
     await expect(cluster.server(3)).not.toHaveAccessibleName(/down/);
-    // The logs appear with the leader's first entry. Hiding them makes room for the labels of the partition's sides.
+    // Hiding the logs makes room for the labels of the partition's sides.
     const logs = presentation.root.getByRole('region', { name: 'Logs' });
     await expect(logs).toBeVisible();
     await page.keyboard.press('g');
@@ -199,11 +202,10 @@ test('the presentation has the expected layout, fits any screen, and cannot be e
   const presentation = new Presentation(page);
   await presentation.startPresenting();
 
-  await test.step('the headline, cluster and timeline have the expected heights, and nothing overflows', async () => {
+  await test.step('the headline and the cluster have the expected heights, and nothing overflows', async () => {
     const heightOf = async (selector: string) => (await presentation.root.locator(selector).boundingBox())?.height ?? 0;
     expect(await heightOf('header')).toBeCloseTo(162, 0);
-    expect(await heightOf('[data-picture="cluster"]')).toBeGreaterThan(580);
-    expect(await heightOf('section[aria-label="Timeline"], [data-picture="timeline"]')).toBeCloseTo(312, 0);
+    expect(await heightOf('[data-picture="cluster"]')).toBeGreaterThan(700);
     for (const size of [
       { width: 1440, height: 900 },
       { width: 1280, height: 720 },

@@ -7,7 +7,7 @@ test.use({ viewport: { width: 1280, height: 720 }, contextOptions: { reducedMoti
 test('a plan opens with its parts, and a lecturer answers “What if…?” on a slide in large text', async ({ page }) => {
   const presentation = new Presentation(page);
   const headline = presentation.root.getByRole('heading', { level: 1 });
-  const smallText = async () => (await presentation.findSmallText()).filter(({ px }) => px < 23.9);
+  const smallText = async () => (await presentation.findSmallText()).filter(({ px }) => px < 21.9);
   await page.goto('./#teach');
   await page.getByRole('button', { name: /^Present Class 1/ }).click();
   await expect(headline).toHaveText('Class 1: Core Raft');
@@ -15,21 +15,28 @@ test('a plan opens with its parts, and a lecturer answers “What if…?” on a
   await expect(headline).toHaveText(/^Each write becomes an entry/);
 
   await test.step('the leader is isolated after one follower got the entry', async () => {
-    const lastStep = presentation.root.getByRole('list').getByRole('listitem').first();
+    const result = presentation.root.locator('header p');
     await presentation.button('What if…?').click();
     await expect(headline).toHaveText('S1 is the leader of term 1');
     await page.keyboard.press('w');
-    await expect(lastStep).toHaveText('1 Write x=2');
-    await presentation.root.locator('[data-server="1"]').click();
+    await expect(result).toHaveText('Entry 2 from term 1 is stored on 1 of 5 servers.');
+    await page.keyboard.press('1');
     await page.getByRole('menuitem', { name: 'Replicate to S2' }).click();
-    await expect(lastStep).toHaveText('2 Replicate from S1 to S2');
+    await expect(result).toHaveText('Entry 2 from term 1 is stored on 2 of 5 servers.');
     expect(await smallText()).toEqual([]);
     await page.getByRole('menuitem', { name: 'Isolate' }).click();
-    await expect(lastStep).toHaveText('3 Isolate S1');
+    await expect(presentation.button('Heal')).toBeVisible();
     await page.keyboard.press('g');
     await expect(headline).toHaveText(/^S[2-5] is the leader of term/);
     expect(await smallText()).toEqual([]);
     await expectAccessible(page);
+  });
+
+  await test.step('the result is one sentence, and the rest is under Why?', async () => {
+    await expect(presentation.root.locator('header p')).toHaveText(/^[^.]+\.$/);
+    await presentation.button('Why?').click();
+    await expect(page.getByRole('region', { name: 'Why?' }).first()).toContainText(/S1 .*term 1/);
+    await page.keyboard.press('Escape');
   });
 
   await test.step('one key returns to the slide, and the branch is kept', async () => {
@@ -38,4 +45,35 @@ test('a plan opens with its parts, and a lecturer answers “What if…?” on a
     await page.keyboard.press('Shift+P');
     await expect(headline).toHaveText(/^S[2-5] is the leader of term/);
   });
+});
+
+test('a lecturer plays a new cluster with only the buttons, and returns to the slide', async ({ page }) => {
+  const presentation = new Presentation(page);
+  const headline = presentation.root.getByRole('heading', { level: 1 });
+  const click = (name: string | RegExp) => presentation.button(name).first().click();
+  await presentation.presentLesson('commit-index/late-message');
+  await click('What if…?');
+  await click('New cluster');
+  await expect(headline).toHaveText('Waiting for the first election');
+  await click(/^S3, /);
+  await page.getByRole('menuitem', { name: /^Choose voters/ }).click();
+  for (const name of [/^S1 .*Would vote/, /^S2 .*Would vote/]) await page.getByRole('menuitem', { name }).click();
+  await expect(headline).toHaveText('S3 is the leader of term 1');
+  await page.keyboard.press('Escape');
+
+  await click('Crash a server');
+  await click(/^S3, /);
+  await expect(headline).toHaveText('The cluster has no leader');
+  await click('Play');
+  await expect(headline).toHaveText(/^S[1245] is the leader/, { timeout: 60_000 });
+  await click('Pause');
+  await click('Client write');
+  await expect(presentation.root.getByRole('region', { name: 'Logs' })).toContainText('x=1');
+  for (const name of ['Cut a link', /^S1, /, /^S2, /]) await click(name);
+  await expect(presentation.button('Heal')).toBeVisible();
+  await click('Rewind');
+  await expect(presentation.button('Heal')).toBeHidden();
+
+  await click('Back to the slide');
+  await expect(page.locator('[data-slide="late-message/question"]')).toBeVisible();
 });

@@ -2,9 +2,9 @@
 import type { ServerId } from '../../raft/core/types.ts';
 
 /**
- * Only a desktop's timeline lists the run's branches. On a phone and in a presentation, the timeline has no time axis.
+ * Only a desktop's timeline lists the run's branches. On a phone, the timeline has no time axis.
  */
-export type ScreenClass = 'desktop' | 'tablet' | 'phone' | 'presentation';
+export type ScreenClass = 'desktop' | 'tablet' | 'phone';
 
 export interface RowLayout {
   readonly screen: ScreenClass;
@@ -33,13 +33,6 @@ const MIN_TIGHT_ROW_HEIGHT = 22;
 const TIGHT_HEIGHT = 240;
 /** This is more height than any timeline needs. */
 const DEFAULT_AVAILABLE_HEIGHT = 300;
-/**
- * These heights refer to a presentation's 540 px layout, before it is scaled up. The smallest row keeps term numbers
- * legible with nine servers.
- */
-const PROJECTOR_TIMELINE_HEIGHT = 156;
-const MAX_PROJECTOR_TIMELINE_HEIGHT = 216;
-const MIN_PROJECTOR_ROW_HEIGHT = 21;
 
 /** Computes the rows for a cluster. */
 export function rowLayout(
@@ -97,15 +90,6 @@ function serverRows(serverCount: number, screen: ScreenClass, availableHeight: n
         MIN_ROW_HEIGHT,
         { headerHeight: 24, axisHeight: 0, gutterWidth: 58 },
         availableHeight,
-      );
-    case 'presentation':
-      return fitRows(
-        screen,
-        count,
-        count <= 5 ? 34 : 26,
-        MIN_PROJECTOR_ROW_HEIGHT,
-        { headerHeight: 26, axisHeight: 0, gutterWidth: 92 },
-        count <= 5 ? PROJECTOR_TIMELINE_HEIGHT : MAX_PROJECTOR_TIMELINE_HEIGHT,
       );
     case 'tablet':
     case 'desktop': {

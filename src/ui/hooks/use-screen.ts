@@ -83,6 +83,5 @@ const SCREEN_CLASS_BY_LAYOUT: Readonly<Record<Layout, ScreenClass>> = {
 
 /** Returns the kind of screen that the timeline's rows are sized for. */
 export function useScreenClass(): ScreenClass {
-  const layout = useLayout();
-  return useStore((state) => state.presenting) ? 'presentation' : SCREEN_CLASS_BY_LAYOUT[layout];
+  return SCREEN_CLASS_BY_LAYOUT[useLayout()];
 }

@@ -155,7 +155,7 @@ export function createAppStore(environment: StoreEnvironment, presentationEnviro
       notices,
       storage,
       player,
-      search: runUntilSearch,
+      search: { ...runUntilSearch, nextKeyEvent: commands.runToNextKeyEvent },
       pages,
       runSerializer,
       runs,

@@ -20,7 +20,7 @@ test('one key leaves a slide for a what-if, the Playground or the model checker,
   expect(screen.getByRole('list', { name: 'Steps' })).toHaveTextContent('Write x=4');
   await press('f');
   await waitUntil(() => expect(isOnDetour()).toBe(false));
-  expect(document.querySelector('[data-presentation]')).toHaveTextContent('Write x=4');
+  expect(document.querySelector('[data-presentation]')).toHaveTextContent('x=4');
   await press('Shift+P');
   await waitUntil(() => expect(isOnQuestionSlide()).toBe(true));
 

@@ -90,11 +90,11 @@ describe('the logs in the projector view', () => {
   const areLogsShown = () => selectProjectorShowsLogs(useStore.getState());
   const emptyLogs = { ...sampleState.logs, longestLogLength: 0 };
 
-  test('appear once they have entries', () => {
-    show({ logs: emptyLogs });
-    expect(areLogsShown()).toBe(false);
-    show({});
+  test('are shown even while they are empty, unless they would scroll', () => {
+    show({ logs: emptyLogs, serverCount: 9 });
     expect(areLogsShown()).toBe(true);
+    show({ serverCount: 10 });
+    expect(areLogsShown()).toBe(false);
   });
 
   test('are toggled with G, which also closes the space-time diagram', () => {

@@ -1,15 +1,16 @@
 /**
  * The shortcuts of the projector view: the presenter's own, plus those for a slide or for the live views (the
- * interactive cluster, logs and timeline). A detour leaves the slide for another page, and later returns to it.
+ * interactive cluster and logs). A detour leaves the slide for another page, and later returns to it.
  */
 import { actions, useStore, type State } from '../../store/index.ts';
 import { pollActions } from '../../store/instructor-polls.ts';
+import { selectPresenterCanUndo } from '../../store/presentation/undo-limit.ts';
 import { selectPresenterControlsRun, toggleProjectorLogs } from '../../views/projector/logs-visibility.ts';
 import { actionsInGroup } from '../../components/ui-actions/table.ts';
-import { filterShortcuts } from './shortcut-variants.ts';
+import { filterShortcuts, overrideShortcut } from './shortcut-variants.ts';
 import { shortcuts, type Shortcut } from './shortcuts.ts';
 import { clickerShortcuts, lastSlideShortcut, slideArrowShortcuts, slideSpaceShortcut } from './slide-shortcuts.ts';
-import { stepShortcuts } from './step-shortcuts.ts';
+import { ownStepShortcuts } from './step-shortcuts.ts';
 import { togglePlanOutline } from '../../views/projector/PlanOutline.tsx';
 import { ignoreUpcomingFullScreenExit } from '../../views/projector/screen.ts';
 
@@ -179,39 +180,23 @@ const slideShortcutsWithHints = withUnboundShortcuts(
   })),
 );
 
-/** The steps that the presenter has taken since leaving the slide. */
-export const selectWhatIfSteps = (
-  state: Pick<State, 'stepRows' | 'placeToReturnTo' | 'eventCount'>,
-): State['stepRows'] =>
-  state.stepRows.filter(
-    ({ id, end }) =>
-      id !== null && end.events > (state.placeToReturnTo?.startEvents ?? 0) && end.events <= state.eventCount,
-  );
+const WHAT_IF_STEPS: readonly Shortcut['action'][] = ['replicateStep', 'readStep', 'runStep'];
 
-const WHAT_IF_ACTIONS: readonly Shortcut['action'][] = [
-  'writeStep',
-  'replicateStep',
-  'readStep',
-  'runStep',
-  'selectServer',
-  'redo',
-  'announce',
-  'showShortcuts',
-];
-
-/** The keys of Step by step. Undo stops at the slide's own cluster. */
+/** A what-if adds keys of Step by step, where a digit also opens the server's card. */
 const whatIfShortcuts = withUnboundShortcuts(
-  presenterShortcuts.filter(({ action }) => action !== 'detourToModelChecker'),
-  stepShortcuts.flatMap((shortcut): Shortcut[] => {
-    if (shortcut.action !== 'undo') return WHAT_IF_ACTIONS.includes(shortcut.action) ? [shortcut] : [];
-    return [
-      {
-        ...shortcut,
-        chords: [...shortcut.chords, 'U'],
-        run: ({ state }) => selectWhatIfSteps(state).length > 0 && actions.undo(),
-      },
-    ];
-  }),
+  ownStepShortcuts.filter(({ action }) => WHAT_IF_STEPS.includes(action)),
+  liveProjectorShortcuts
+    .filter(({ action }) => action !== 'detourToModelChecker')
+    .map(overrideShortcut(['undo'], ({ state }) => selectPresenterCanUndo(state) && actions.undo()))
+    .map(
+      overrideShortcut(['selectServer'], (context, original) => {
+        const server = document.querySelector<HTMLElement>(
+          `[data-presentation] [data-target='server ${context.chord}']`,
+        );
+        if (server === null) original(context);
+        else server.click();
+      }),
+    ),
 );
 
 /** Selects the shortcuts that do something now, for the keyboard shortcuts dialog. */

@@ -3,12 +3,9 @@ import { selectLesson, selectLessonPhase } from '../../components/question/lesso
 import { ScaledSlide } from '../../components/slide/ScaledSlide.tsx';
 import { RedrawnWithNames } from '../../components/text/RedrawnWithNames.tsx';
 import type { ElementSize } from '../../hooks/use-size.ts';
-import { useStoreFields } from '../../hooks/use-store-fields.ts';
 import { recoverFocus } from '../../kit/controls/index.ts';
-import { lazyComponent } from '../../kit/lazy-component.tsx';
 import { actions, type State, useStore } from '../../store/index.ts';
 import { EndingSlide } from '../../views/projector/EndingSlide.tsx';
-import { FreeRunSlide } from '../../views/projector/FreeRunSlide.tsx';
 import { ProjectorExplanationPanel } from '../../views/projector/overlays.tsx';
 import { PlanOutline } from '../../views/projector/PlanOutline.tsx';
 import { PresentedLesson } from '../../views/projector/PresentedLesson.tsx';
@@ -17,7 +14,7 @@ import { ProjectorWindow } from '../../views/projector/ProjectorWindow.tsx';
 import { useWakeLock, useFullScreen, useIdlePointer, useLeaveGuard } from '../../views/projector/screen.ts';
 import { Frame } from '../frame/Frame.tsx';
 import { closeTopLayer, openNotesWindow, selectProjectorShortcuts } from '../keyboard/projector-shortcuts.ts';
-import { LiveViews } from './LiveViews.tsx';
+import { LiveSlide } from './LiveSlide.tsx';
 import styles from './ProjectorLayout.module.css';
 import { TaskControls } from './TaskControls.tsx';
 
@@ -25,10 +22,7 @@ import { TaskControls } from './TaskControls.tsx';
 const selectDimsUnselected = ({ isSpotlightOn, selection: { kind } }: State) =>
   isSpotlightOn && (kind === 'server' || kind === 'message');
 
-const WhatIfSlide = lazyComponent(async () => (await import('./WhatIfSlide.tsx')).WhatIfSlide);
-
 const controls = <PresenterButtons onOpenNotes={openNotesWindow} />;
-const liveViews = <LiveViews />;
 const taskControls = <TaskControls />;
 
 /** The full-screen layout for a class: one slide at a time, controlled with a clicker. */
@@ -51,7 +45,6 @@ export function ProjectorLayout() {
     <ProjectorWindow
       data-presentation=""
       data-lesson={useStore(selectLessonPhase) ?? undefined}
-      data-what-if={useStore((state) => state.isWhatIf) || undefined}
       data-idle={isPointerIdle || undefined}
       data-spotlight={useStore(selectDimsUnselected) || undefined}
       onClickCapture={blockLinks}
@@ -80,15 +73,8 @@ export function ProjectorLayout() {
 
 function CurrentSlide({ size }: { readonly size: ElementSize }) {
   const openLesson = useStore(selectLesson);
-  const { isWhatIf, isPlanOutlineOpen } = useStoreFields('isWhatIf', 'isPlanOutlineOpen');
-  if (isWhatIf && openLesson === null) return <WhatIfSlide missingName="Step by step" size={size} />;
-  // Without a lesson, the slide shows the running simulation.
-  if (openLesson === null)
-    return (
-      <FreeRunSlide size={size} controls={controls}>
-        {liveViews}
-      </FreeRunSlide>
-    );
+  const isPlanOutlineOpen = useStore((state) => state.isPlanOutlineOpen);
+  if (openLesson === null) return <LiveSlide size={size} controls={controls} />;
   if (isPlanOutlineOpen) return <PlanOutline size={size} controls={controls} openLesson={openLesson} />;
   if (openLesson.position.phase === 'ended')
     return <EndingSlide size={size} controls={controls} openLesson={openLesson} />;

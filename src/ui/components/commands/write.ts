@@ -26,6 +26,9 @@ export function sendWrite(server?: number): void {
   const state = useStore.getState();
   const client = state.selection.kind === 'client' ? state.selection.client : 1;
   const target = server ?? selectWriteTarget(state);
+  // Where the presenter chooses each event, a request would otherwise wait on its way to the leader.
+  if (state.presenting && !state.lesson && !state.playing && (state.isWhatIf || state.isManualClock))
+    return void actions.takeStep({ name: 'write', args: { target } });
   // Each write waits until the previous one is in the run, so that quick clicks get different values. A step chooses
   // its own value and client.
   const send = (): Promise<string> =>

@@ -43,6 +43,15 @@ export function headerHeightOf(headline: string, size: ElementSize): number {
   return Math.max(HEADER_HEIGHT[form], HEIGHT_WITHOUT_HEADLINE + lineCount * WRAPPED_HEADLINE_SIZE * LINE_HEIGHT);
 }
 
+/** Whether a warning and a detail take at most two lines in a header with controls. */
+export function fitsBelowHeadline(warning: string, detail: string, size: ElementSize): boolean {
+  const form = slideFormOf(size);
+  const width = size.width - 2 * MARGIN[form] - (form === 'narrow' ? 0 : CONTROLS_WIDTH);
+  return (
+    countLines([{ text: warning && warning + SEPARATOR, isBold: true }, { text: detail }], width, MIN_TEXT_SIZE) <= 2
+  );
+}
+
 /** The dark bar at the top of a slide. The controls have their own space, so they never cover text. */
 export function SlideHeader({
   size,

@@ -91,6 +91,8 @@ export function ActionCard({ title, subtitle, rows, target, surroundings, opensD
   function onKeyDown(event: KeyboardEvent<HTMLElement>): void {
     if (moveRovingFocus(event, ITEMS, 'vertical') || moveRovingFocus(event, ITEMS, 'horizontal')) return;
     const chord = chordOf(event.nativeEvent);
+    // A clicker sends a period to blank the screen.
+    if (chord === '.' && useStore.getState().presenting) return;
     const action = rows.flatMap(({ actions }) => actions).find(({ shortcut }) => shortcut === chord);
     if (chord === 'Esc' || event.key === 'Tab') close();
     else if (action && useStore.getState().characterShortcutsEnabled) choose(action, event.currentTarget);

@@ -3,7 +3,7 @@ import type { LogWindowData } from './cells.ts';
 import { type LogColumns, logColumns } from './columns.ts';
 import { type LogRowLayout, centeredRow } from './rows.ts';
 
-const ROW_HEIGHT = { min: 26, max: 52 };
+const ROW_HEIGHT = { min: 20, max: 52, scrolling: 26 };
 const CELL_SHARE_OF_ROW = 0.76;
 /** The text grows with taller cells, so that with five servers, term numbers are about 48 px tall at 1080p. */
 const UNSCALED_CELL_HEIGHT = 24;
@@ -11,7 +11,7 @@ const UNSCALED_CELL_HEIGHT = 24;
 /** Rows that don't fit at their minimum height scroll. */
 export function projectorLogRows(availableHeight: number, serverCount: number): LogRowLayout {
   const heightPerServer = Math.floor(availableHeight / Math.max(1, serverCount));
-  const rowHeight = Math.max(ROW_HEIGHT.min, Math.min(ROW_HEIGHT.max, heightPerServer));
+  const rowHeight = heightPerServer < ROW_HEIGHT.min ? ROW_HEIGHT.scrolling : Math.min(ROW_HEIGHT.max, heightPerServer);
   return centeredRow(rowHeight, Math.round(CELL_SHARE_OF_ROW * rowHeight));
 }
 

@@ -24,8 +24,8 @@ interface Dependencies {
   readonly notices: Notices;
   readonly view: ViewSlice;
   readonly session: Pick<WorkerSession, 'request'>;
-  readonly playback: Pick<PlaybackActions, 'play' | 'togglePlay'>;
-  readonly search: Pick<TimeSearchActions, 'cancelRunUntilSearch'>;
+  readonly playback: Pick<PlaybackActions, 'play' | 'pause'>;
+  readonly search: Pick<TimeSearchActions, 'cancelRunUntilSearch' | 'nextKeyEvent'>;
   readonly eventList: Pick<EventList, 'refresh'>;
   readonly hint: FirstVisitHintActions;
   readonly lessonRestrictions: Pick<LessonRestrictions, 'whyCommandsBlocked' | 'isLessonOpen'>;
@@ -73,7 +73,8 @@ export function createCommands({
     const minId = annotations.reduce((id, { stepId }) => Math.max(id, stepId), 0) + 1;
     const params = { minId, animates: !reducedMotion, view: view.getViewport(serverCount) };
     const { kind } = getState().selection;
-    const keepsSelection = kind === 'none' || (kind === 'server' && getState().isPanelOverSteps);
+    const keepsSelection =
+      kind === 'none' || (kind === 'server' && (getState().isPanelOverSteps || getState().presenting));
     setState({ isNotesEditorOpen: false, ...(!keepsSelection && { selection: { kind: 'none' } }) });
     const reply = await (step === 'random'
       ? session.request({ type: 'takeRandomStep', ...params })
@@ -91,15 +92,17 @@ export function createCommands({
     view.actions.openPanel('details');
   }
 
+  /** After the last step of the user's own run, time must run again before anything can happen. */
+  function withRunningClock(advance: () => void): void {
+    const state = getState();
+    if (state.playing || lessonRestrictions.isLessonOpen() || state.embedded || !isManualClockIdle(state)) advance();
+    else void command('setClock', { clock: 'auto' }).then(advance);
+  }
+
   return {
     command: command as CommandFunction<Promise<string>>,
-    /** After the last step of a run in the Playground, this first lets time run again. */
-    togglePlay(): void {
-      const state = getState();
-      const isPlayground = !(lessonRestrictions.isLessonOpen() || state.embedded || state.presenting);
-      if (state.playing || !isPlayground || !isManualClockIdle(state)) playback.togglePlay();
-      else void command('setClock', { clock: 'auto' }).then(playback.play);
-    },
+    togglePlay: (): void => withRunningClock(getState().playing ? playback.pause : playback.play),
+    runToNextKeyEvent: (): void => withRunningClock(search.nextKeyEvent),
     /** Resolves with whether the step was possible, and shows a notice if it wasn't. */
     async takeStep(step: StepInput | 'random', { joinsPrevious = false } = {}): Promise<boolean> {
       notices.dismissAll(({ topic }) => topic === 'step');

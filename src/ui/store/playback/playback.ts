@@ -57,7 +57,6 @@ export function createPlayback({ store, notices, player, search }: Dependencies)
   return {
     play,
     pause,
-    togglePlay: (): void => (getState().playing ? pause() : play()),
     setAutoSpeed: (): void => (getState().isManualClock ? setManualSpeed(1) : player.setSpeedMode({ kind: 'auto' })),
     setSpeed: (speed: number): void => setSpeed(Math.min(Math.max(speed, SPEEDS[0]), SPEEDS.at(-1)!)),
     setManualSpeed,

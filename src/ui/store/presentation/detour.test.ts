@@ -4,6 +4,7 @@ import { crash } from '../../../history/testing/steps.ts';
 import { pollsOf } from '../poll/instructor/polls.ts';
 import { countedHands, presentTestLesson, pressClicker, settle, shownSlide } from '../testing/presentation.ts';
 import { openInPlayground } from '../testing/scenarios.ts';
+import { selectPresenterCanUndo } from './undo-limit.ts';
 import { startTestStore } from '../testing/test-store.ts';
 
 test.each([
@@ -106,3 +107,36 @@ test('the live views keep their what-if until their run moves on, and never keep
   await actions.command('crash', { server: 3 });
   expect(await whatIf()).toBe('up');
 });
+
+test('a what-if can undo the presenter’s commands, but not those that led to it', async () => {
+  const { actions, state } = await startTestStore();
+  actions.startPresentation();
+  await actions.command('crash', { server: 1 });
+  await settle();
+  expect(selectPresenterCanUndo(state())).toBe(true);
+  actions.startDetour('run');
+  await settle();
+  expect(selectPresenterCanUndo(state())).toBe(false);
+  await actions.command('crash', { server: 2 });
+  await settle();
+  expect(selectPresenterCanUndo(state())).toBe(true);
+  actions.undo();
+  await settle();
+  expect(selectPresenterCanUndo(state())).toBe(false);
+});
+
+test.each(['togglePlay', 'presentNext'] as const)(
+  'after a step on the projector, %s lets time run again',
+  async (action) => {
+    const { actions, state } = await startTestStore();
+    actions.pause();
+    actions.startPresentation();
+    await settle();
+    await actions.takeStep(crash(2));
+    await settle();
+    expect(state().isManualClock).toBe(true);
+    actions[action]();
+    await settle();
+    expect(state().isManualClock).toBe(false);
+  },
+);

@@ -1,6 +1,6 @@
 /**
  * A detour lets a presenter or a student leave a lesson to experiment. Ending it restores the same slide or run, no matter
- * what was changed in between. A presenter's detour starts as a what-if, which is Step by step on the projector.
+ * what was changed in between. A presenter's detour starts as a what-if, which stays on the projector.
  */
 import { slideAt } from '../../../content/lessons/slides.ts';
 import { commandsBefore } from '../../../formats/commands-before.ts';
@@ -111,7 +111,7 @@ export function createDetour({
         if (nextStepId !== undefined && !kept) await stepActions.deleteStep(nextStepId, true);
         return;
       }
-      const placeToReturnTo = { lesson, run: runSerializer.getCurrent(), startEvents: run.events };
+      const placeToReturnTo = { lesson, run: runSerializer.getCurrent(), startCommands: run.run.commands };
       if (presenting && page === 'run') {
         setState({ placeToReturnTo, isWhatIf: true, isPlanOutlineOpen: false });
         // A slide's run can move on, for example during its animation.
@@ -136,7 +136,15 @@ export function createDetour({
       const pendingProblem = lesson
         ? reopen(lesson)
         : run && runs.switchTo(run, { playing: false, addHistoryEntry: false });
-      setState({ placeToReturnTo: null, presenting: !embedded && !isSelfStudy, isWhatIf: false, dialog: 'none' });
+      setState({
+        placeToReturnTo: null,
+        presenting: !embedded && !isSelfStudy,
+        isWhatIf: false,
+        dialog: 'none',
+        pointerTool: 'select',
+        partitionSide: [],
+        isProjectorExplanationOpen: false,
+      });
       const problem = await pendingProblem;
       if (problem) notices.show('problem', problem);
     },

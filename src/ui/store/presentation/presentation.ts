@@ -22,7 +22,7 @@ import { NOT_PRESENTING, type PresentationState } from './state.ts';
 
 export interface PresenterDependencies {
   readonly store: SliceStore<ViewState & RunState & LessonState & PresentationState>;
-  readonly environment: Pick<StoreEnvironment, 'setTimer'>;
+  readonly environment: Pick<StoreEnvironment, 'setTimer' | 'randomSeed'>;
   readonly session: Pick<WorkerSession, 'request'>;
   readonly notices: Pick<Notices, 'show'>;
   readonly storage: DeviceStorage;
@@ -77,6 +77,8 @@ export function createPresentation(dependencies: Dependencies, browser?: Present
     presentNext: (): void => withPresenter((presenter) => presenter.press('next')),
     presentPrevious: (): void => withPresenter((presenter) => presenter.press('previous')),
     presentLast: (): void => withPresenter((presenter) => presenter.press('last')),
+    /** Replaces the presented run. A what-if can still return to its slide. */
+    presentNewCluster: (): void => withPresenter((presenter) => presenter.openNewCluster()),
     setFigurePage: (figurePage: PresentationState['figurePage']): void => setState({ figurePage }),
     /** Ends the class's voting on the current question, and reveals the answer. */
     revealPresentedAnswer: (): void => withPresenter((presenter) => presenter.press('reveal')),

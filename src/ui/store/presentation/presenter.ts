@@ -15,6 +15,9 @@ import { createProjectorConnection, type ProjectorCommand, type ProjectorConnect
 import { restorePlace, serializePlace } from './reload.ts';
 import { lastSlidePosition } from './slide-positions.ts';
 import { selectIsOnDetour } from './state.ts';
+import { endsOnManualClock } from '../run/position.ts';
+import { toStoredRun } from '../run/stored-run.ts';
+import { defaultRun } from '../../../sim/default-run.ts';
 import { presentationText } from './text.ts';
 
 export type Presenter = ReturnType<typeof createPresenter>;
@@ -134,6 +137,9 @@ export function createPresenter(dependencies: PresenterDependencies, browser = b
   store.subscribe((state, previousState) => {
     if (state.presenting !== previousState.presenting || state.placeToReturnTo !== previousState.placeToReturnTo)
       updateConnection();
+    // A run whose clock is running continues in Live.
+    if (previousState.presenting && !state.presenting && state.lesson === null && !endsOnManualClock(state.run))
+      setState({ isStepByStep: false });
     // A lesson plan exits to the Teach page, where it was started. Its slide stays open, so that the talk can go on.
     const hasExited = previousState.presenting && !state.presenting && state.placeToReturnTo === null;
     if (hasExited && state.lesson?.parentPlan && state.page === 'run') setState({ page: 'teach' });
@@ -176,6 +182,12 @@ export function createPresenter(dependencies: PresenterDependencies, browser = b
         }),
       ),
     press,
+    openNewCluster: (): void =>
+      void enqueue(async () => {
+        const run = toStoredRun(defaultRun(environment.randomSeed()));
+        const problem = await dependencies.runs.switchTo(run, { playing: false, addHistoryEntry: false });
+        if (problem !== '') dependencies.notices.show('problem', problem);
+      }),
     startDetour: (page: 'run' | 'modelChecker'): void =>
       void enqueue(async () => {
         if (isOnDetour()) return;

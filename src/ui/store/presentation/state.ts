@@ -9,8 +9,8 @@ export interface PresentationPlace {
   readonly run: StoredRun | null;
   /** A student has left the lesson player with "Try it yourself", so there is no presentation. */
   readonly isSelfStudy?: true;
-  /** The number of events that had happened when the presenter left the slide. */
-  readonly startEvents?: number;
+  /** The commands that had run when the presenter left the slide. */
+  readonly startCommands?: StoredRun['run']['commands'];
 }
 
 export interface PresentationState {

@@ -30,7 +30,7 @@ export interface ViewState {
   readonly presenting: boolean;
   /** Whether the Teach page or the page for a new assignment has been open since the app loaded. */
   readonly hasVisitedTeach: boolean;
-  /** Whether the presenter has left the slide for Step by step at the projector's size. */
+  /** Whether the presenter has left the slide to act on its cluster. */
   readonly isWhatIf: boolean;
   /** Whether the app is embedded in another page. */
   readonly embedded: boolean;

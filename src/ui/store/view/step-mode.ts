@@ -13,6 +13,6 @@ export const selectShowsSteps = (state: ViewState & { readonly lesson?: unknown 
   state.isStepByStep &&
   state.historyView === 'timeline' &&
   state.viewpointServer === NO_SERVER &&
-  !(state.lesson || state.embedded || (state.presenting && !state.isWhatIf) || state.runsStudentCode);
+  !(state.lesson || state.embedded || state.presenting || state.runsStudentCode);
 
 export const selectShowsText = (state: ViewState): boolean => state.showsText && selectShowsSteps(state);

@@ -14,8 +14,9 @@ const MenuContent = lazyComponent(async () => (await import('./MenuContent.tsx')
 
 /** The bar at the top of every page. On a phone, the bottom navigation has the links to the main pages instead. */
 export function AppBar({ showsNavigation }: { readonly showsNavigation: boolean }) {
+  const isPlayground = useStore((state) => state.page === 'run' && state.lesson === null);
   // A phone has no room for the switch below the cluster.
-  const showsMode = useStore((state) => state.page === 'run' && state.lesson === null) && !showsNavigation;
+  const showsMode = isPlayground && !showsNavigation;
   return (
     <header className={styles.bar}>
       <div className={styles.product}>
@@ -35,6 +36,18 @@ export function AppBar({ showsNavigation }: { readonly showsNavigation: boolean 
         </nav>
       )}
       <div className={styles.tools}>
+        {isPlayground && showsNavigation && (
+          <button
+            type="button"
+            className={styles.item}
+            data-control-id="present"
+            aria-keyshortcuts="F"
+            onClick={actions.startPresentation}
+          >
+            <icons.Screen />
+            <span className={styles.label}>{appBarText.present}</span>
+          </button>
+        )}
         <DialogButton dialog="search" Icon={icons.Search} />
         <DialogButton dialog="share" Icon={icons.Share} />
         <NavigationLink className={styles.item} page="help">

@@ -5,5 +5,6 @@ export const appBarText = {
   searchTooltip: 'Search (press /)',
   share: 'Share',
   shareTooltip: 'Share (press S)',
+  present: 'Present',
   menu: 'Menu',
 } as const;

@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useRef, useState } from 'react';
+import { type ComponentType, useEffect, useMemo, useRef, useState } from 'react';
 import { afterFirstInput } from '../../components/loading/first-input.ts';
 import { afterFirstPaint } from '../../components/loading/first-paint.ts';
 import { whenIdle } from '../../components/loading/idle.ts';
@@ -23,6 +23,7 @@ import styles from './ClusterView.module.css';
 import { useThrottledRoles, useTimerRingLayout } from './servers/server-icons.tsx';
 import { isSelected, runDefaultAction, targetKey, type ClusterTarget } from './controls/targets.ts';
 import { KeyboardTargets } from './controls/KeyboardTargets.tsx';
+import type { TargetCardProps } from './controls/TargetCard.tsx';
 import { useTargetCard } from './controls/use-target-card.ts';
 import { ClusterToolbar } from './controls/ClusterToolbar.tsx';
 import type { PromptEffect } from '../../components/selection-actions/selection-action.ts';
@@ -57,6 +58,8 @@ const MIN_EMBED_WIDTH_FOR_TOOLS = 500;
 
 /** A row of actions needs a view of this size. A lesson keeps more of its view for the drawing. */
 const MIN_SIZE_FOR_ROW = { playground: [340, 228], lesson: [500, 290] } as const;
+/** A column has four buttons of 44 px. */
+const MIN_HEIGHT_FOR_COLUMN = 176;
 
 function chooseToolbar(
   width: number,
@@ -68,11 +71,18 @@ function chooseToolbar(
   // In a corner, a tool's prompt would cover the servers.
   if (page.pointerTool !== 'select') return 'row';
   const [minWidth, minHeight] = MIN_SIZE_FOR_ROW[page.isLesson ? 'lesson' : 'playground'];
-  return width >= minWidth && height >= minHeight ? 'row' : page.isWelcomeOpen ? 'column' : 'menu';
+  if (width >= minWidth && height >= minHeight) return 'row';
+  return page.isWelcomeOpen || (!page.isLesson && height >= MIN_HEIGHT_FOR_COLUMN) ? 'column' : 'menu';
+}
+
+export interface ClusterViewProps {
+  readonly initialSize?: ElementSize | undefined;
+  /** Replaces the card that a click opens. */
+  readonly Card?: ComponentType<TargetCardProps>;
 }
 
 /** The cluster view: servers, links, messages and clients, with the tools for injecting faults. */
-export function ClusterView({ initialSize = DEFAULT_SIZE }: { readonly initialSize?: ElementSize | undefined }) {
+export function ClusterView({ initialSize = DEFAULT_SIZE, Card = TargetCard }: ClusterViewProps) {
   const root = useRef<HTMLElement>(null);
   const { width, height } = useSize(root, initialSize);
   const clusterState = useStoreFields(
@@ -219,7 +229,7 @@ export function ClusterView({ initialSize = DEFAULT_SIZE }: { readonly initialSi
       <p className="visually-hidden">{clusterText.inFlight(messagesInFlight.length)}</p>
       <ClusterToolbar form={toolbar} width={width} />
       {card && (
-        <TargetCard
+        <Card
           key={targetKey(card.target)}
           {...card}
           openMenu={(_, prompt) => openMenu(card.target, card.button, prompt)}

@@ -13,9 +13,9 @@ import { useSideColumn } from './side-column.ts';
 
 /** All lengths are in pixels. This size is assumed until the table's space has been measured. */
 const DEFAULT_SIZE = { width: 500, height: 268 };
-const HEADER_HEIGHT = 26;
-const ROW_LABEL_WIDTH = 82;
-const MARGIN = 14;
+const HEADER_HEIGHT = 22;
+const ROW_LABEL_WIDTH = 66;
+const MARGIN = 7;
 const LABEL_FONT_SIZE = 15;
 const TERM_FONT_SIZE = 17;
 const COMMAND_FONT_SIZE = 13;
@@ -69,7 +69,7 @@ export const ProjectorLogs = memo(function ProjectorLogs() {
             serverIds={serverIds}
             leader={NO_SERVER}
             showsApplied
-            form="line"
+            form="minimal"
           />
         )}
       </div>

@@ -1,3 +1,4 @@
+import type { ReactNode } from 'react';
 import { Button, IconButton, icons } from '../../kit/controls/index.ts';
 import { useMenu } from '../../kit/controls/use-menu.tsx';
 import { actions, useStore } from '../../store/index.ts';
@@ -7,31 +8,68 @@ import { togglePlanOutline } from './PlanOutline.tsx';
 import styles from './projector.module.css';
 import { projectorText } from './text.ts';
 
-/** The buttons in a presentation's header. The two that have only an icon fade out while the pointer is idle. */
+/** The buttons in a presentation's header. Those that have only an icon fade out while the pointer is idle. */
 export function PresenterButtons({ onOpenNotes }: { readonly onOpenNotes: () => void }) {
-  const canShowLogs = useStore((state) => state.lesson === null && state.logs.longestLogLength > 0);
+  const isLive = useStore((state) => state.lesson === null);
   const hasPlan = useStore((state) => state.lesson?.parentPlan !== undefined);
   const { buttonProps, menu } = useMenu(projectorText.more, [
     ...(hasPlan ? [{ label: projectorText.outline.open, run: togglePlanOutline }] : []),
-    ...(canShowLogs ? [{ label: projectorText.logs, run: toggleProjectorLogs }] : []),
+    ...(isLive ? [{ label: projectorText.logs, run: toggleProjectorLogs }] : []),
     { label: projectorText.notes, run: onOpenNotes },
     { label: projectorText.showQrCode, run: () => actions.openDialog('qrCode') },
   ]);
   return (
     <nav className={styles.nav} aria-label={projectorText.presentation}>
-      <ClickerButtons />
+      {isLive ? <LeaveButton /> : <ClickerButtons />}
       <span className={styles.tools}>
-        <Button variant="headline" aria-keyshortcuts="Shift+P" onClick={() => actions.startDetour('run')}>
-          {projectorText.whatIf.start}
-        </Button>
+        {isLive ? (
+          <WhyButton />
+        ) : (
+          <Button variant="headline" aria-keyshortcuts="Shift+P" onClick={() => actions.startDetour('run')}>
+            {projectorText.whatIf.start}
+          </Button>
+        )}
         <IconButton variant="headline" label={projectorText.more} {...buttonProps}>
           <icons.Dots />
         </IconButton>
-        <IconButton variant="headline" label={projectorText.leave} onClick={actions.leavePresentation}>
-          <icons.Cross />
-        </IconButton>
+        {!isLive && (
+          <IconButton variant="headline" label={projectorText.leave} onClick={actions.leavePresentation}>
+            <icons.Cross />
+          </IconButton>
+        )}
       </span>
       {menu}
     </nav>
+  );
+}
+
+/** Ends a what-if, or else the presentation. */
+function LeaveButton(): ReactNode {
+  const place = useStore((state) => state.placeToReturnTo);
+  const { back, backToRun } = projectorText.whatIf;
+  return (
+    <span className={styles.steps}>
+      <Button
+        variant="headline"
+        className={styles.leave}
+        onClick={place ? actions.endDetour : actions.leavePresentation}
+      >
+        {place === null ? projectorText.leave : place.lesson ? back : backToRun}
+      </Button>
+    </span>
+  );
+}
+
+function WhyButton(): ReactNode {
+  const isOpen = useStore((state) => state.isProjectorExplanationOpen);
+  return (
+    <Button
+      variant="headline"
+      aria-expanded={isOpen}
+      aria-keyshortcuts="Y"
+      onClick={() => actions.setProjectorExplanationOpen(!isOpen)}
+    >
+      {projectorText.why}
+    </Button>
   );
 }

@@ -6,13 +6,12 @@ import { actions, type State, useStore } from '../../store/index.ts';
 export const selectPresenterControlsRun = ({ lesson }: State): boolean =>
   lesson === null || (lesson.position.phase !== 'ended' && currentLessonStep(lesson).task?.completedWhen !== undefined);
 
-/** By default, the logs appear once they have entries, unless the run has clients, whose rows need the space. */
-const showsLogsByDefault = ({ logs, linearizabilityVerdict: { clientCount } }: State): boolean =>
-  logs.longestLogLength > 0 && clientCount === 0;
+/** More logs than this would scroll. */
+const MAX_LOGS_BY_DEFAULT = 9;
 
-/** The presenter's choice overrides the default. The logs fit next to the timeline, but not the space-time diagram. */
+/** The presenter's choice overrides the default. The logs fit next to the cluster, but not the space-time diagram. */
 export const selectProjectorShowsLogs = (state: State): boolean =>
-  state.historyView === 'timeline' && (state.projectorLogsOverride ?? showsLogsByDefault(state));
+  state.historyView === 'timeline' && (state.projectorLogsOverride ?? state.serverCount <= MAX_LOGS_BY_DEFAULT);
 
 export function toggleProjectorLogs(): void {
   const showsLogs = !selectProjectorShowsLogs(useStore.getState());

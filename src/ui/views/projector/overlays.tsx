@@ -1,19 +1,13 @@
 /** Elements that are drawn on top of the presentation. */
+import type { ReactNode } from 'react';
+import { SlideText } from '../../components/slide/SlideText.tsx';
+import { shownText } from '../../kit/jsx/shown-text.ts';
 import { IconButton, icons } from '../../kit/controls/index.ts';
-import { formatClock } from '../../../narration/index.ts';
 import { actions, useStore } from '../../store/index.ts';
 import { WhyPanel } from '../side-panel/why/WhyPanel.tsx';
+import { selectLiveHeadline } from './live-headline.ts';
 import styles from './projector.module.css';
 import { projectorText } from './text.ts';
-
-/** The current simulated time, shown above the timeline's row labels. */
-export function ProjectorClock() {
-  return (
-    <p className={styles.clock} translate="no">
-      {useStore(({ currentTime }) => `${formatClock(currentTime)} s`)}
-    </p>
-  );
-}
 
 /** The Why? panel. It covers the right side of the presentation, and playback continues next to it. */
 export function ProjectorExplanationPanel() {
@@ -30,7 +24,20 @@ export function ProjectorExplanationPanel() {
           <icons.Cross />
         </IconButton>
       </div>
+      <FullStatus />
       <WhyPanel />
     </section>
+  );
+}
+
+/** The header of a live run has room for only the first sentence. */
+function FullStatus(): ReactNode {
+  const detail = useStore((state) => (state.lesson === null ? selectLiveHeadline(state).detail : ''));
+  return (
+    detail !== '' && (
+      <p className={styles.status}>
+        <SlideText text={shownText(detail)} />
+      </p>
+    )
   );
 }

@@ -22,10 +22,16 @@ export const projectorText = {
   },
   whatIf: {
     start: 'What if…?',
-    prompt: 'What if…? Select a server to act on it.',
     back: 'Back to the slide',
-    steps: 'Your steps',
-    undo: 'Undo',
+    backToRun: 'Back to the run',
+  },
+  live: {
+    actions: 'Cluster actions',
+    rewind: 'Rewind',
+    rewindHelp: 'Goes to the previous key event',
+    forward: 'Forward',
+    forwardHelp: 'Goes to the next key event',
+    newCluster: 'New cluster',
   },
   outline: {
     open: 'Overview of the plan (O)',

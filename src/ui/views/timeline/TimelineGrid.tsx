@@ -86,7 +86,6 @@ export const TimelineGrid = memo(function TimelineGrid({ rows, tiles, onFocusRin
       role="grid"
       aria-label={timelineText.timeline}
       className={shapeStyles.grid}
-      data-picture="heads"
       style={{ width: layout.gutterWidth }}
     >
       <div role="row" className={shapeStyles.row} style={{ height: layout.headerHeight }}>
@@ -108,11 +107,7 @@ export const TimelineGrid = memo(function TimelineGrid({ rows, tiles, onFocusRin
             onClick={() => actions.select({ kind: 'server', server: id })}
             {...cellProps(i + 1, 0)}
           >
-            <RowHeader
-              id={id}
-              isSmall={layout.screen !== 'presentation' || layout.rowHeight < 30 || ids.length > 5}
-              showsPartitionSide={showsSideLetters}
-            />
+            <RowHeader id={id} isSmall showsPartitionSide={showsSideLetters} />
           </span>
           {renderCells(i + 1)}
         </div>

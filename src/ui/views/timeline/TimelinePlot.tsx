@@ -51,7 +51,7 @@ import {
   EDGE_INSET,
   FutureRows,
   playheadFlagOffset,
-  playheadFlagWidth,
+  PLAYHEAD_FLAG_WIDTH,
   Playhead,
   EdgeTermBullets,
   DimmedRows,
@@ -152,9 +152,9 @@ export const TimelinePlot = memo(function TimelinePlot(props: Props) {
   const flagExtent = useMemo(() => {
     if (pausedTime === null) return null;
     const nowX = (pausedTime - originTime) * scale;
-    const flagX = nowX + playheadFlagOffset(layout, flagMovesAside);
-    return { from: Math.min(nowX - 2, flagX), to: flagX + playheadFlagWidth(layout) };
-  }, [pausedTime, originTime, scale, layout, flagMovesAside]);
+    const flagX = nowX + playheadFlagOffset(flagMovesAside);
+    return { from: Math.min(nowX - 2, flagX), to: flagX + PLAYHEAD_FLAG_WIDTH };
+  }, [pausedTime, originTime, scale, flagMovesAside]);
   const ruler = axisHeight >= MIN_RULER_HEIGHT && (
     <TimeTicks
       originTime={originTime}

@@ -99,17 +99,18 @@ interface Props {
 /** The gap in pixels between the playhead and its flag that leaves room for an event's symbol. */
 const FLAG_GAP = 13;
 /** Returns the x offset of the flag's left edge from the playhead. */
-export const playheadFlagOffset = (layout: RowLayout, flagMovesAside: boolean): number =>
-  flagMovesAside ? FLAG_GAP - 2 : -playheadFlagWidth(layout) / 2;
-export const playheadFlagWidth = ({ screen }: RowLayout): number => (screen === 'presentation' ? 52 : 42);
+export const playheadFlagOffset = (flagMovesAside: boolean): number =>
+  flagMovesAside ? FLAG_GAP - 2 : -PLAYHEAD_FLAG_WIDTH / 2;
+export const PLAYHEAD_FLAG_WIDTH = 42;
 
 /** Draws the playhead at x = 0, as a vertical line with a flag. */
 export const Playhead = memo(function Playhead({ layout, elementRef, flagMovesAside }: Props) {
-  const { headerHeight, screen, axisHeight, height } = layout;
+  const { headerHeight, axisHeight, height } = layout;
   const bottom = headerHeight + allRowsHeight(layout) + (axisHeight > 0 ? 2 : 0);
   const gap = flagMovesAside ? FLAG_GAP : 0;
-  const [x, width] = [playheadFlagOffset(layout, flagMovesAside), playheadFlagWidth(layout)];
-  const flagHeight = screen === 'presentation' ? 22 : 20;
+  const x = playheadFlagOffset(flagMovesAside);
+  const width = PLAYHEAD_FLAG_WIDTH;
+  const flagHeight = 20;
   const y = Math.max(1, (headerHeight - flagHeight) / 2 - 1);
   return (
     <div ref={elementRef} className={styles.nowLine}>

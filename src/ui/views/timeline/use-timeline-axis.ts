@@ -52,7 +52,7 @@ export function useTimelineAxis(
   );
   // A higher zoom level shows a longer time span.
   const zoomLevel = clampZoomLevel(automaticZoomLevel + userZoomSteps);
-  const flagWidth = screen === 'presentation' || screen === 'phone' ? FLAG_WIDTH : 0;
+  const flagWidth = screen === 'phone' ? FLAG_WIDTH : 0;
   const reservedWidth = isDiagram ? DIAGRAM_FUTURE_FRACTION * plotWidth : flagWidth;
   const axis = useMemo(() => timelineScale(zoomLevel, plotWidth, reservedWidth), [zoomLevel, plotWidth, reservedWidth]);
   useEffect(() => publishTimelineAxis(axis, automaticZoomLevel), [axis, automaticZoomLevel]);

@@ -44,7 +44,7 @@ export const ClusterToolbar = memo(function ClusterToolbar({ form, width }: Clus
           aria-label={clusterText.toolbar}
           className={styles.toolbar}
           data-form={form}
-          data-stacked={(form !== 'menu' && width < MIN_WIDTH_FOR_WIDE_BUTTONS) || undefined}
+          data-stacked={form === 'column' || (form === 'row' && width < MIN_WIDTH_FOR_WIDE_BUTTONS) || undefined}
           data-control=""
         >
           {pointerTool !== 'select' ? (
@@ -53,6 +53,11 @@ export const ClusterToolbar = memo(function ClusterToolbar({ form, width }: Clus
             <MoreButton replacesToolbar />
           ) : isWelcomeOpen ? (
             <MainActions />
+          ) : form === 'column' ? (
+            <>
+              <MainActions />
+              <MoreButton replacesToolbar />
+            </>
           ) : (
             <>
               <MainActions />

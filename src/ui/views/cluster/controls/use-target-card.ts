@@ -1,7 +1,7 @@
 import { type RefObject, useCallback, useEffect, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { selectOffersActions } from '../../../components/commands/command-state.ts';
-import { type State, useStore } from '../../../store/index.ts';
+import { useStore } from '../../../store/index.ts';
 import { type ClusterTarget, targetKey } from './targets.ts';
 
 interface TargetCardState {
@@ -10,9 +10,6 @@ interface TargetCardState {
   readonly openCard: (target: ClusterTarget) => void;
   readonly closeCard: () => void;
 }
-
-/** A click in a presentation only points at something. */
-const selectOffersCard = (state: State): boolean => selectOffersActions(state) && !state.presenting;
 
 /** A change to any of these means that the user has turned to something else. */
 const FIELDS_THAT_CLOSE_CARD = ['selection', 'pointerTool', 'dialog', 'page', 'openedRunCount'] as const;
@@ -27,14 +24,14 @@ export function useTargetCard(root: RefObject<HTMLElement | null>): TargetCardSt
     return useStore.subscribe((state, previous) => {
       const hasEnded = target.kind === 'message' && !state.messagesInFlight.some(({ id }) => id === target.message);
       const hasMovedOn = FIELDS_THAT_CLOSE_CARD.some((field) => state[field] !== previous[field]);
-      if (hasEnded || hasMovedOn || !selectOffersCard(state)) closeCard();
+      if (hasEnded || hasMovedOn || !selectOffersActions(state)) closeCard();
     });
   }, [card, closeCard]);
   function openCard(target: ClusterTarget): void {
     // A link gets its button only once its selection is rendered.
     flushSync(closeCard);
     const button = root.current!.querySelector<HTMLElement>(`[data-target="${targetKey(target)}"]`);
-    if (button && selectOffersCard(useStore.getState())) setCard({ target, button });
+    if (button && selectOffersActions(useStore.getState())) setCard({ target, button });
   }
   return { card, openCard, closeCard };
 }

@@ -34,8 +34,9 @@ export function useClusterLayout(options: ClusterViewLayoutOptions): ClusterView
   const showsClientNumbers = useStore(selectClientsAreNumbered);
   const showsDetailedLabels = presenting || embedded;
   const labeledServers = useStore(useStableResult((state) => chooseLabeledServers(state, width, height)));
+  // On a projector, a vote count inside the ring would cover the messages, and the headline has it too.
   const candidates = useStore(
-    useStableResult(({ servers }) => labeledServers.filter((id) => isCandidate(servers[id]))),
+    useStableResult(({ servers }) => labeledServers.filter((id) => !presenting && isCandidate(servers[id]))),
   );
   return useMemo(
     () =>

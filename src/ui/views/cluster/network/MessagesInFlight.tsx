@@ -38,10 +38,10 @@ interface MessagesInFlightProps {
 /** Draws each message in flight as a glyph, with a solid trail behind it and a dotted line ahead. */
 export const MessagesInFlight = memo(function MessagesInFlight(props: MessagesInFlightProps) {
   const { clusterLayout, messages, selectedMessageId, viewpointServer, showsGlyphs, animator } = props;
-  // Phones and large clusters have no room for message labels.
-  const hasRoomForLabels = !clusterLayout.compact && clusterLayout.ring.mode === 'ring';
   // With the manual clock, every message waits for the user to deliver it, so none is marked as held.
-  const { isManualClock, reducedMotion } = useStoreFields('isManualClock', 'reducedMotion');
+  const { isManualClock, reducedMotion, presenting } = useStoreFields('isManualClock', 'reducedMotion', 'presenting');
+  // Phones and large clusters have no room for message labels. A class can't look a message up, so it gets those that fit.
+  const hasRoomForLabels = (presenting || !clusterLayout.compact) && clusterLayout.ring.mode === 'ring';
   const pausedTime = useStore(selectPausedTime);
   const labeledIds = useMemo(
     () => (hasRoomForLabels ? chooseLabeledMessages(messages) : null),

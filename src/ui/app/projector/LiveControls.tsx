@@ -1,0 +1,65 @@
+import type { ReactNode } from 'react';
+import { BarButton } from '../../components/commands/BarButton.tsx';
+import { HealButton } from '../../components/commands/HealButton.tsx';
+import { MainActions, ToolButton } from '../../components/commands/MainActions.tsx';
+import { mainActionText } from '../../components/commands/text.ts';
+import { ToolPrompt } from '../../components/commands/ToolPrompt.tsx';
+import { Button, icons } from '../../kit/controls/index.ts';
+import { actions, useStore } from '../../store/index.ts';
+import { selectPresenterCanUndo } from '../../store/presentation/undo-limit.ts';
+import { RunOverview } from '../../views/playback-controls/RunOverview.tsx';
+import { playbackText } from '../../views/playback-controls/text.ts';
+import { ClockDisplay, SpeedControl } from '../../views/playback-controls/time-controls.tsx';
+import { projectorText } from '../../views/projector/text.ts';
+import styles from './LiveControls.module.css';
+
+const { live: text } = projectorText;
+
+/** One row of buttons acts on the presented cluster, and one moves through time. */
+export function LiveControls(): ReactNode {
+  const tool = useStore((state) => state.pointerTool);
+  const isPlaying = useStore((state) => state.playing);
+  return (
+    <div className={styles.controls}>
+      <div className={styles.row} role="group" aria-label={text.actions}>
+        {tool === 'select' ? <ClusterActions /> : <ToolPrompt tool={tool} canDraw />}
+      </div>
+      <div className={styles.row} role="group" aria-label={playbackText.playback}>
+        <Button variant="primary" className={styles.play} onClick={actions.togglePlay}>
+          {isPlaying ? <icons.Pause /> : <icons.Play />}
+          {isPlaying ? playbackText.pause : playbackText.play}
+        </Button>
+        <BarButton Icon={icons.StepBack} aria-description={text.rewindHelp} onClick={actions.previousKeyEvent}>
+          {text.rewind}
+        </BarButton>
+        <BarButton Icon={icons.StepForward} aria-description={text.forwardHelp} onClick={actions.runToNextKeyEvent}>
+          {text.forward}
+        </BarButton>
+        <RunOverview />
+        <div className={styles.clock}>
+          <ClockDisplay />
+          <SpeedControl />
+        </div>
+      </div>
+    </div>
+  );
+}
+
+function ClusterActions(): ReactNode {
+  const canUndo = useStore(selectPresenterCanUndo);
+  return (
+    <>
+      <MainActions />
+      <ToolButton tool="partition" />
+      <HealButton />
+      <div className={styles.trailing}>
+        <BarButton Icon={icons.Undo} unavailable={!canUndo} onClick={actions.undo}>
+          {mainActionText.undo}
+        </BarButton>
+        <BarButton Icon={icons.Plus} onClick={actions.presentNewCluster}>
+          {text.newCluster}
+        </BarButton>
+      </div>
+    </>
+  );
+}

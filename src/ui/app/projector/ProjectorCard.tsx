@@ -1,0 +1,69 @@
+import { type ReactNode, useMemo, useState } from 'react';
+import { serverMenu } from '../../components/selection-actions/menu-actions.ts';
+import { ACTION_CONTEXT_FIELDS } from '../../components/selection-actions/selection-action.ts';
+import { ActionCard, type CardAction, type CardContent } from '../../components/stage/ActionCard.tsx';
+import { serverHeading } from '../../components/stage/card-parts.ts';
+import { useStoreFields } from '../../hooks/use-store-fields.ts';
+import { useWorkerQuery } from '../../hooks/use-worker-query.ts';
+import { actions, type ServerState, type State, useStore } from '../../store/index.ts';
+import { TargetCard, type TargetCardProps } from '../../views/cluster/controls/TargetCard.tsx';
+import { serverRows, showProblem, stepsToPreview } from '../../views/steps/cards.ts';
+import { stepsText } from '../../views/steps/text.ts';
+import { useVoterChoice, type VoterChoice } from '../../views/steps/use-voter-choice.ts';
+
+/** While the run is paused, a server has its card from Step by step, so that the presenter can choose what happens. */
+export function ProjectorCard(props: TargetCardProps): ReactNode {
+  const { target } = props;
+  const server = useStore(({ playing, servers }) =>
+    !playing && target.kind === 'server' ? servers[target.server] : undefined,
+  );
+  return server ? <PausedServerCard {...props} server={server} /> : <TargetCard {...props} />;
+}
+
+function PausedServerCard({
+  server,
+  button,
+  openMenu,
+  onClose,
+}: TargetCardProps & { readonly server: ServerState }): ReactNode {
+  const context = useStoreFields(...ACTION_CONTEXT_FIELDS, 'run', 'isWhatIf');
+  const [choice, startChoice] = useVoterChoice();
+  const [runAfterReplicating, setRunAfterReplicating] = useState<State['run']>(null);
+  const previewedSteps = useMemo(() => (server.status === 'up' ? stepsToPreview(server) : null), [server]);
+  const previews = useWorkerQuery(actions.fetchStepPreviews, previewedSteps);
+  const onChooseVoters = (): void => startChoice(server.id);
+  const adapt = (action: CardAction): CardAction => ({
+    ...action,
+    ...(action.run === onChooseVoters && { keepsCardOpen: true }),
+    // In a live run, keys such as E and L have their meaning from Live.
+    ...(!context.isWhatIf && { shortcut: undefined }),
+  });
+  const rows = serverRows(server, {
+    ...context,
+    openMenu,
+    showProblem,
+    previews,
+    hasReplicated: context.run === runAfterReplicating,
+    onReplicate: (hasSucceeded) => setRunAfterReplicating(hasSucceeded ? useStore.getState().run : null),
+    onChooseVoters,
+    listMoreActions: () => serverMenu(server.id, useStore.getState()),
+  }).map((row) => ({ ...row, actions: row.actions.map(adapt) }));
+  const content = choice ? voterCard(choice) : { ...serverHeading(server), rows };
+  return <ActionCard {...content} target={button} surroundings={button.parentElement!} onClose={onClose} />;
+}
+
+function voterCard(choice: VoterChoice): CardContent {
+  const voters = Object.entries(choice.notes).map(([id, [note]]): CardAction => ({
+    label: `S${id} ${note?.text ?? ''}`,
+    keepsCardOpen: true,
+    run: () => choice.canAsk(Number(id)) && choice.toggle(Number(id)),
+  }));
+  const endings: readonly CardAction[] = [
+    { label: stepsText.stopAsCandidate, run: () => choice.finish('stop') },
+    { label: stepsText.askEveryone, run: () => choice.finish('askEveryone') },
+  ];
+  return {
+    title: stepsText.choosingVoters(choice.candidate),
+    rows: [...voters.map((voter) => ({ actions: [voter] })), { isFooter: true, actions: endings }],
+  };
+}

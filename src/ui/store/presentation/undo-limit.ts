@@ -1,0 +1,14 @@
+import { commandsBefore } from '../../../formats/commands-before.ts';
+import { deepEqual } from '../deep-equal.ts';
+import type { LifecycleState } from '../lifecycle/state.ts';
+import type { RunState } from '../run/state.ts';
+import type { PresentationState } from './state.ts';
+
+/** In a what-if, the presenter can't undo the commands that led to the slide. */
+export function selectPresenterCanUndo(state: RunState & LifecycleState & PresentationState): boolean {
+  const { run, undoLabel, placeToReturnTo, currentTime, eventsAtCurrentTime } = state;
+  if (run === null || undoLabel === '') return false;
+  if (placeToReturnTo?.startCommands === undefined) return true;
+  const executed = commandsBefore(run, { at: currentTime, eventsAtTime: eventsAtCurrentTime });
+  return !deepEqual(executed.at(-1), placeToReturnTo.startCommands[executed.length - 1]);
+}
