@@ -13,6 +13,16 @@ export const cliInvocation = (): string => process.env['RAFTARIUM_COMMAND'] ?? I
 export const cliInvocationNote = (): string[] =>
   cliInvocation() === INSTALLED_COMMAND ? [] : [`In place of “${INSTALLED_COMMAND}”, type: ${cliInvocation()}`];
 
+/** Returns the command that runs this program with `args`, ready to be pasted into a shell. */
+export const commandWith = (args: readonly string[]): string => [cliInvocation(), ...args.map(quoteArgument)].join(' ');
+
+function quoteArgument(text: string): string {
+  if (/^[\p{L}\d_./:=-]+$/u.test(text)) return text;
+  // cmd has only double quotes, in which a Unix shell still interprets these characters.
+  if (process.platform === 'win32' || !/["$`\\!]/.test(text)) return `"${text}"`;
+  return `'${text.replaceAll("'", String.raw`'\''`)}'`;
+}
+
 /** Returns the URL of the site from which npx got this program. */
 export const ownSiteUrl = (): string | undefined => /\bhttps?:\/\/[^\s"']*\//.exec(cliInvocation())?.[0];
 

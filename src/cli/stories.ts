@@ -1,10 +1,11 @@
 /** Finds the stories that one argument stands for: the `raft` code blocks of a document, or the files in a folder. */
 import { readdirSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { findLibraryScenario } from '../content/scenarios/index.ts';
 import {
   type DocumentBlocks,
   findStoryBlocks,
+  SAFE_BLOCK_NAME,
   type StoryBlock,
 } from '../formats/scenario/notation/markdown-stories.ts';
 import { formatProblem, type InputProblems, parseReplayInput, type ReplayInput } from '../grading/replay/input.ts';
@@ -22,6 +23,18 @@ export interface DocumentStory extends Pick<StoryBlock, 'id' | 'isPlain'> {
   readonly line: number;
   /** Its problems have the document's positions, and its figure contains nothing else of the document. */
   readonly input: ReplayInput | InputProblems;
+}
+
+/** The file of a block's figure is named with this, and then the block's id. */
+export const figurePrefixOf = (document: string): string => `${basename(document).replace(MARKDOWN_EXTENSION, '')}-`;
+
+/** Returns '' if `render` can name a file after the block. */
+export function blockNameProblem(id: string): string {
+  if (SAFE_BLOCK_NAME.test(id)) return '';
+  const advice = /\b(kind|layout|figure)\b/.test(id)
+    ? ' To choose the figure, add a line such as “figure: sequence” to the story.'
+    : '';
+  return `“${id}” can’t be part of a file’s name. After “raft”, write up to 60 letters, digits, “-” and “_”.${advice}`;
 }
 
 function printSkippedBlocks(name: string, { skipped }: DocumentBlocks, terminal: Terminal): void {

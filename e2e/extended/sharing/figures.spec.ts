@@ -132,3 +132,35 @@ test('in Step by step, the figure grows with each step, and a row selects its st
     await expect(rows).toHaveCount(3);
   });
 });
+
+test('a document offers its stories, and Share starts with the figure on the screen', async ({ page }) => {
+  const story = 'servers: 3\nelect S1: One.\nwrite: Two.\nreplicate: Three.\n';
+  await page.goto('./');
+  await expect(page.getByRole('region', { name: 'Logs' })).toBeVisible();
+  await page.evaluate((text) => {
+    const dataTransfer = new DataTransfer();
+    dataTransfer.items.add(new File([text], 'design.md'));
+    window.dispatchEvent(new DragEvent('drop', { dataTransfer }));
+  }, `~~~raft\nelect S2\n~~~\n\n~~~raft logs\n${story}~~~\n`);
+  const blocks = page.getByRole('group', { name: 'Stories in the document' }).getByRole('button');
+  await expect(blocks).toHaveText(['Block 1', 'logs']);
+  await expectAccessible(page);
+  await blocks.last().click();
+  await page.getByRole('button', { name: 'Figure', exact: true }).click();
+  await expect(page.getByRole('group', { name: 'Rows of the figure' })).toBeVisible();
+  async function expectShared(kind: string): Promise<void> {
+    await page.getByRole('button', { name: 'Share', exact: true }).click();
+    await chooseOutput(page, 'Figure');
+    await expect(page.getByRole('combobox', { name: 'Shows' })).toHaveValue(kind);
+  }
+  await expectShared('sequence');
+  await page.keyboard.press('Escape');
+
+  await page.getByRole('textbox', { name: 'Steps as text' }).press('ControlOrMeta+End');
+  await page.keyboard.type('figure: panels row');
+  await expect(page.getByRole('img', { name: /\(c\) Three/ })).toBeVisible();
+  await expectAccessible(page);
+  await expectShared('panels');
+  await expect(page.getByRole('combobox', { name: 'Layout' })).toHaveValue('row');
+  await expect(page.getByRole('dialog').getByRole('img', { name: /\(c\) Three/ })).toBeInViewport({ ratio: 0.99 });
+});

@@ -18,7 +18,10 @@ interface Group {
 const PAGE_GROUPS: readonly Group[] = [
   // The page's entry point imports these three groups, and the browser runs each of them in its own task.
   // The store comes first and takes React itself, so that it can open a link while the other two download.
-  { name: 'store', files: ['src/ui/store/instance.ts', 'src/content/lessons/tour-id.ts'] },
+  {
+    name: 'store',
+    files: ['src/ui/store/instance.ts', 'src/content/lessons/tour-id.ts', 'src/formats/scenario/figure-setting.ts'],
+  },
   { name: 'react-dom', files: [createRequire(import.meta.url).resolve('react-dom/client')] },
   {
     name: 'app',

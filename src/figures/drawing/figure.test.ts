@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
+import { PANEL_LAYOUTS } from '../../formats/scenario/figure-setting.ts';
 import { elect, FIGURE_8, isolate, message, replicate, WRITE } from '../../history/testing/steps.ts';
 import { flatten, sourceOf, storyOf, storyOfLines, textsIn } from '../testing/stories.ts';
 import { drawFigure } from './figure.ts';
-import { defaultPanelLayout, PANEL_LAYOUTS } from './panels-figure.ts';
+import { defaultPanelLayout } from './panels-figure.ts';
 
 /** Figure 8 with a caption after each of these steps. */
 const figure8 = (ends: readonly number[], caption = 'A caption.') =>

@@ -1,14 +1,12 @@
 /** Draws a whole figure of any kind. */
+import type { PanelLayout } from '../../formats/scenario/figure-setting.ts';
 import type { RulePair, Story } from '../story/types.ts';
 import { framed, headingBlock, MARGIN, PART_GAP, USUAL_WIDTH } from './frame.ts';
 import { drawRulePair } from './pair-figure.ts';
-import { defaultPanelLayout, drawPanels, type PanelLayout } from './panels-figure.ts';
+import { defaultPanelLayout, drawPanels } from './panels-figure.ts';
 import { drawSequenceFigure } from './sequence-figure.ts';
 import type { HeadedBlock } from './sequence.ts';
 import { at, stack } from './shapes.ts';
-
-export const FIGURE_KINDS = ['sequence', 'panels', 'pair'] as const;
-export type FigureKind = (typeof FIGURE_KINDS)[number];
 
 export type FigureChoice =
   | { readonly kind: 'sequence'; readonly story: Story }

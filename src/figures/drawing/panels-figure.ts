@@ -1,4 +1,5 @@
 /** Arranges log panels in a row, a grid or a column. Each is a still below its caption. */
+import type { PanelLayout } from '../../formats/scenario/figure-setting.ts';
 import { type Section, serverOrderOf, type Story } from '../story/types.ts';
 import { legendOfItems, MARGIN, USUAL_WIDTH } from './frame.ts';
 import { verdictBlock } from './glyphs.ts';
@@ -21,11 +22,11 @@ import { legendItems } from './still/legend.ts';
 import { leastPanelWidth } from './still/widths.ts';
 import { BOLD, MUTED, paragraph, textLine } from './text.ts';
 
-export const PANEL_LAYOUTS = ['row', 'grid', 'column'] as const;
-export type PanelLayout = (typeof PANEL_LAYOUTS)[number];
-
-const [GUTTER, ROW_GAP] = [16, 9];
+const GUTTER = 16;
+const ROW_GAP = 9;
 const PANEL_WIDTHS = { least: 290, most: 560 };
+const LEGEND_INDENT = 32;
+const LEGEND_NOTE = 'A number in a shape is a term. Arcs are the last messages.';
 
 const panelWidthOf = ({ panels }: Story): number =>
   Math.max(PANEL_WIDTHS.least, Math.min(PANEL_WIDTHS.most, leastPanelWidth(panels.map(({ still }) => still))));
@@ -80,7 +81,8 @@ export function drawPanels(story: Story, layout: PanelLayout, preferredWidth: nu
     });
     const height = Math.max(...blocks.map((block) => block.height));
     const shapes = positions.flatMap((position, i) => {
-      const [x, block] = [margin + i * pitch, blocks[i]!];
+      const x = margin + i * pitch;
+      const block = blocks[i]!;
       places.push({ left: x, top: y + top, bottom: y + top + block.height });
       const divider = hairline(x - GUTTER / 2, top, x - GUTTER / 2, top + height);
       const isBreak = position === firstPanels[0] || (hasLongEnding && firstPanels.includes(position));
@@ -93,14 +95,16 @@ export function drawPanels(story: Story, layout: PanelLayout, preferredWidth: nu
       shapes,
     };
   });
-  const legend = legendOfItems(
-    [
-      ...legendItems(stills, stillLayout),
-      textLine('A number in a shape is a term. Arcs are the last messages.', MUTED),
-    ],
-    width,
-  );
-  const figure = stack([...rows, legend], ROW_GAP);
+  const items = legendItems(stills, stillLayout);
+  const grid = stack(rows, ROW_GAP);
+  const list = stack([...items, paragraph(LEGEND_NOTE, panelWidth - LEGEND_INDENT, MUTED)], 6);
+  const last = places.at(-1)!;
+  const spareHeight = grid.height - last.top - list.height;
+  // The legend takes the place of a missing last panel.
+  const figure =
+    last.left + pitch < width && spareHeight >= 0
+      ? { ...grid, shapes: [...grid.shapes, at(last.left + pitch + LEGEND_INDENT, last.top + spareHeight / 2, list)] }
+      : stack([...rows, legendOfItems([...items, textLine(LEGEND_NOTE, MUTED)], width)], ROW_GAP);
   if (!fork) return figure;
   const targets = firstPanels.map((position) => places[position]!);
   return { ...figure, shapes: [...figure.shapes, ...drawFork(places[firstPanels[0]! - 1], targets)] };
@@ -127,8 +131,10 @@ interface PanelPlace {
 }
 
 /** The room above a row in which an ending starts, and the room on the left if there are several rows. */
-const [FORK_HEIGHT, FORK_MARGIN] = [34, 14];
-const [CORNER, LABEL_CENTER] = [9, 10];
+const FORK_HEIGHT = 34;
+const FORK_MARGIN = 14;
+const CORNER = 9;
+const LABEL_CENTER = 10;
 /** Leaves room for "either" before an arrow in the first column. */
 const MIN_ARROW_X = 86;
 
@@ -148,7 +154,9 @@ function drawFork(source: PanelPlace | undefined, targets: readonly PanelPlace[]
         : pathData`M1 ${turnY + CORNER}`) + pathData`V${lineY(targets.at(-1)!) - CORNER}`;
   const arrowX = ({ left }: PanelPlace): number => Math.max(MIN_ARROW_X, left + LABEL_CENTER);
   const arrows = targets.flatMap((target, i): readonly Shape[] => {
-    const [x, y, previous] = [arrowX(target), lineY(target), targets[i - 1]];
+    const x = arrowX(target);
+    const y = lineY(target);
+    const previous = targets[i - 1];
     const label = textLine(i === 0 ? 'either' : 'or', BOLD);
     const labelX = x - 2 * CORNER - label.width - 5;
     const start =

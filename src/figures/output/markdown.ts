@@ -36,7 +36,8 @@ function tellEnding(scenario: Scenario, omitsSharedSteps: boolean, options: Scen
   const named = (text: string): string => escaped(withServerNames(text, serverNames));
   const rows = withLinesAsTitles(result.run, listStepRows(history));
   const items = rows.map((row, i) => {
-    const [start, end] = [i === 0 ? -1 : rows[i - 1]!.end.events, rows[i + 1] ? row.end.events : Infinity];
+    const start = i === 0 ? -1 : rows[i - 1]!.end.events;
+    const end = rows[i + 1] ? row.end.events : Infinity;
     const notes = result.story.filter(
       ({ moment, note }) => note !== '' && moment.events > start && moment.events <= end,
     );
@@ -64,7 +65,8 @@ function tellEnding(scenario: Scenario, omitsSharedSteps: boolean, options: Scen
 function tableOfLogs({ nodes }: World, nameOf: (id: number) => string): string {
   const rows = nodes.map((node) => {
     const { id, status, server, durable } = node;
-    const [log, isDown] = [serverLog(node), status === 'down'];
+    const log = serverLog(node);
+    const isDown = status === 'down';
     const entries = [log.base.index > 0 && `(snapshot up to ${log.base.index})`, logTermsText(log)]
       .filter(Boolean)
       .join(' ');

@@ -5,7 +5,7 @@ import { FONTS } from '../../cli/commands/render/fonts.ts';
 import { type Theme, THEMES } from '../../design/colors.ts';
 import { paletteOf } from '../../design/palette.ts';
 import { readScenario, runScenarioWithHistory } from '../../formats/scenario/index.ts';
-import { drawFigure, type FigureKind } from '../drawing/figure.ts';
+import { drawFigure, type FigureChoice } from '../drawing/figure.ts';
 import { MEASURED_CHARACTERS, textWidth } from '../drawing/font-metrics.ts';
 import { storySourceOf } from '../story/from-scenario.ts';
 import { tellRulePair } from '../story/rule-pair.ts';
@@ -25,7 +25,7 @@ const STORY_SOURCE = storySourceOf(parsed.scenario, runScenarioWithHistory(parse
 const parser = new new Window().DOMParser();
 
 /** Returns the parsed figure of a story whose title and caption are `text`. */
-function draw(text: string, kind: FigureKind = 'sequence', theme: Theme = 'light') {
+function draw(text: string, kind: FigureChoice['kind'] = 'sequence', theme: Theme = 'light') {
   const source = { ...STORY_SOURCE, title: text, notes: STORY_SOURCE.notes.map((note) => ({ ...note, note: text })) };
   const told = tellStory(source);
   if (!told.ok) throw new Error(told.problem);

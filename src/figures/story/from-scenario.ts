@@ -8,7 +8,12 @@ import { textOfRows, withUncaptionedPanels } from './uncaptioned-panels.ts';
 
 export interface ScenarioSource extends StorySource {
   readonly scenario: Scenario;
+  readonly figureCaptions?: StorySource['notes'];
 }
+
+/** A scenario with many slides can have fewer captions for its sequence figure and its panels. A film keeps the notes. */
+export const withFigureCaptions = (source: ScenarioSource): ScenarioSource =>
+  source.figureCaptions?.length ? { ...source, notes: source.figureCaptions } : source;
 
 /** The part of a scenario to find the captions of: its shared steps, or an ending. */
 interface Part {
@@ -27,9 +32,13 @@ export function storySourceOf(
   { result, history }: ScenarioWithHistory,
   part = WHOLE,
 ): ScenarioSource {
+  const figureCaptions = result.story.flatMap(({ index, moment }) => {
+    const note = scenario.steps[index]?.figureCaption;
+    return note ? { moment, note } : [];
+  });
   const checks = checksOf(scenario);
   const { title, serverNames, startActionCount } = scenario;
-  const source = { checks, scenario, history, title, serverNames, startActionCount };
+  const source = { checks, figureCaptions, scenario, history, title, serverNames, startActionCount };
   const rows =
     listStoryRows(
       history,

@@ -1,4 +1,5 @@
 /** The contents of a link: what to open, at which moment, and in which view. */
+import type { FigureSetting } from '../scenario/figure-setting.ts';
 import type { SlideFields } from '../scenario/slide-fields.ts';
 import type { PanelChoices, ScenarioQuestion, StepCaption } from '../scenario/types.ts';
 import type { StoredBranches, Moment } from '../../history/index.ts';
@@ -97,6 +98,7 @@ export interface SharedRun {
   readonly otherCaptions?: readonly StepCaption[];
   readonly panels?: PanelChoices;
   readonly serverNames?: ServerNames | undefined;
+  readonly figure?: FigureSetting | undefined;
 }
 
 /** The note and question for one moment of a run. */

@@ -6,6 +6,7 @@ import { type BranchId, type BranchInfo, NO_BRANCH } from '../../history/branche
 import type { Moment } from '../../history/record/moment.ts';
 import type { Run, RunCommand } from '../../sim/state/types.ts';
 import type { ServerNames } from '../server-names.ts';
+import type { FigureSetting } from './figure-setting.ts';
 import type { PanelChoices, StepCaption, StoryStep } from './types.ts';
 
 /** The scenario that a run started as. */
@@ -19,6 +20,7 @@ export interface RunScenario {
   /** The captions of steps that the story's branch doesn't play: skipped, undone and deleted ones, and other branches'. */
   readonly otherCaptions?: readonly StepCaption[];
   readonly panels?: PanelChoices;
+  readonly figure?: FigureSetting;
   /** The scenario's own commands. Its story stops applying where a branch's commands differ from these. */
   readonly commands: readonly RunCommand[];
   /** The source text of the scenario; '' if there is none. */

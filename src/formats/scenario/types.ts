@@ -4,6 +4,7 @@
  */
 import type { AnswerOption, MultipleChoiceQuestion } from '../multiple-choice.ts';
 import type { ServerNames } from '../server-names.ts';
+import type { FigureSetting } from './figure-setting.ts';
 import type { NoteShortening, SlideFields } from './slide-fields.ts';
 import type { ScenarioMetadata } from './metadata.ts';
 import type { Moment } from '../../history/index.ts';
@@ -21,6 +22,7 @@ export interface Scenario extends ScenarioMetadata {
   readonly hasAutomaticPanels?: true;
   /** The number of actions at the beginning that only reach the state of a story’s `start` lines. */
   readonly startActionCount?: number;
+  readonly figure?: FigureSetting;
   readonly serverNames?: ServerNames;
   /** With a `fork`, the shared steps and then those of the chosen ending. */
   readonly steps: readonly ScenarioStep[];
@@ -45,6 +47,8 @@ export interface ScenarioStep extends SlideFields {
   /** The text to show after the step, or '' if there is none. */
   readonly note: string;
   readonly shorten?: NoteShortening;
+  /** If any step has one, these replace the notes in a figure. */
+  readonly figureCaption?: string;
   readonly question: ScenarioQuestion | null;
   /** Marks or unmarks the last step of Step by step as a panel. */
   readonly isPanel?: boolean;
@@ -102,6 +106,7 @@ export interface ScenarioResult {
   readonly run: Run;
   readonly end: Moment;
   readonly serverNames?: ServerNames;
+  readonly figure?: FigureSetting;
   readonly story: readonly StoryStep[];
   readonly panels?: PanelChoices<PanelMark & { readonly moment: Moment }>;
   /** The moment just after each labeled step, by label. Steps that were not reached are missing. */

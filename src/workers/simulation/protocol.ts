@@ -7,6 +7,7 @@ import type { Still } from '../../figures/still/types.ts';
 import type { StorySource } from '../../figures/story/tell.ts';
 import type { RulePair, Story } from '../../figures/story/types.ts';
 import type { WholeFilm } from '../../figures/story/whole-film.ts';
+import type { FigureSetting } from '../../formats/scenario/figure-setting.ts';
 import type { ScenarioResult, TextProblem } from '../../formats/scenario/index.ts';
 import type { ScenarioMetadata } from '../../formats/scenario/metadata.ts';
 import type { CheckedTimeRange, LinearizationTail, OperationBar } from '../../history/client-verdict.ts';
@@ -229,7 +230,7 @@ export interface RangeExportApi {
     readonly stepEnds: Readonly<Record<number, number>>;
   };
   /** Plays a scenario file. The reply grows with the number of rows in its figure. */
-  tellScenario(params: { readonly text: string }): ParseResult<{ readonly story: Story }>;
+  tellScenario(params: { readonly text: string }): ParseResult<ToldScenario>;
   /** Returns null if the scenario can't be read. */
   tellMarkdown(params: { readonly text: string }): string | null;
   /** The scenario must have a rule off, and must not be too long for `tellScenario`. */
@@ -402,4 +403,10 @@ export interface SequenceMessage extends MessageSummary {
   readonly sentAt: Micros;
   readonly sendEventId: EventId;
   readonly fate: 'arrived' | 'inFlight' | LossReason;
+}
+
+export interface ToldScenario {
+  readonly story: Story;
+  /** The figure that the scenario asks for. */
+  readonly setting: FigureSetting | undefined;
 }

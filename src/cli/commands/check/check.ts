@@ -1,13 +1,14 @@
 /** `check`: runs scenarios and checks them against their expectations. */
 import { findCaveat } from '../../../formats/scenario/notation/caveats.ts';
 import { isNotation } from '../../../formats/scenario/notation/detect.ts';
-import type { ReplayInput } from '../../../grading/replay/input.ts';
+import { findHints } from '../../../formats/scenario/notation/hints.ts';
+import { formatProblem, type ReplayInput } from '../../../grading/replay/input.ts';
 import { type PlayedInput, playInput } from '../../../grading/replay/playback.ts';
 import { inputsOfEndings, mergeFailures } from '../../endings.ts';
 import { EXIT_CODES } from '../../exit-codes.ts';
 import { readSourceToEndOfRecording } from '../../input.ts';
 import { readOptions, UsageError } from '../../options.ts';
-import { expandFolder, readDocument } from '../../stories.ts';
+import { blockNameProblem, expandFolder, readDocument } from '../../stories.ts';
 import type { Terminal } from '../../terminal.ts';
 import { gradeCommand } from './grade.ts';
 import { checkExportOptions, EXPORT_OPTIONS } from './grades-file.ts';
@@ -107,7 +108,8 @@ async function checkArgument(argument: string, terminal: Terminal): Promise<numb
 async function checkSource(name: string, terminal: Terminal): Promise<number> {
   const stories = await readDocument(name, terminal);
   if (stories.length === 0) return checkEndings(name, name, await readSourceToEndOfRecording(name, terminal), terminal);
-  const exitCodes = stories.map(({ id, input }) => {
+  const exitCodes = stories.map(({ id, line, input }) => {
+    if (blockNameProblem(id)) terminal.err(`Note: ${name}:${line}:1: For the render command, ${blockNameProblem(id)}`);
     const label = `${name}, block ${id}`;
     return 'problems' in input
       ? printUnreadable(label, input.problems, terminal)
@@ -116,11 +118,13 @@ async function checkSource(name: string, terminal: Terminal): Promise<number> {
   return Math.max(...exitCodes);
 }
 
-/** Prints the result, and then the caveats of a story's checks. */
+/** Prints the result, and then the hints about a story's lines and the caveats of its checks. */
 function checkEndings(name: string, label: string, whole: ReplayInput, terminal: Terminal): number {
   const story = whole.kind === 'scenario' && isNotation(whole.text) ? whole.text : '';
   const endings = inputsOfEndings(whole).map((input) => ({ ...playInput(input, story ? { findCaveat } : {}), input }));
   const exitCode = printEndings(name, label, endings, terminal);
+  const hints = whole.kind === 'scenario' ? findHints(whole.text, whole.scenario, endings) : [];
+  for (const hint of hints) terminal.err(`Note: ${formatProblem(name, hint)}`);
   const caveats = mergeFailures(endings.map((ending) => ending.caveats ?? []));
   for (const line of new Set(caveats.map((caveat) => formatFailure(name, story, caveat))))
     terminal.err(`Note: ${line}`);

@@ -50,18 +50,17 @@ describe('a released link', () => {
   test('opens in the reader and is drawn, although its caption has the color codes of a terminal', async () => {
     const link =
       '#1AADULqatbY1BC8IwDIX_SsnFSw6JxSm7K3hQEQUPbQ_dFlTYnHRuMMT_bis7SiD53uORZxgZNdI0kOsL42pdS_lSJz5KgreFTsIgwULOaGG4-0jGfWbZs_ajVBnSoJmIhNNu489_B9CkpiUuonapbTeq0D8gojFMPx_hfBNVt1fV-bFTtifiwuh5s91vDpOiRhVS-ibmxFcSwDn3BQ';
-    const [page, { steps }] = [await openLink(link), await drawnStory(link)];
+    const page = await openLink(link);
+    const { steps } = await drawnStory(link);
     const captions = ['The log says  [32mINFO [0m became leader'];
     expect(steps.flatMap(({ note }) => note || [])).toEqual(captions);
     expect([slideTextsOf(page), noticesOf(page)]).toEqual([captions, []]);
   });
 
   test('has a space for each control character, and keeps line breaks where a file can have them', async () => {
-    const [text, lines, line] = [
-      'a\u000bb\ud800c\r\nd\te\u200d😀\u202e',
-      'a b c\nd e\u200d😀\u202e',
-      'a b c d e\u200d😀\u202e',
-    ];
+    const text = 'a\u000bb\ud800c\r\nd\te\u200d😀\u202e';
+    const lines = 'a b c\nd e\u200d😀\u202e';
+    const line = 'a b c d e\u200d😀\u202e';
     const link = await releasedLink([[3, 0, text, text, 0, [text, 1, text], 'No']], [{ headline: text }]);
     const step = {
       note: lines,

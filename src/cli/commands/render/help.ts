@@ -23,18 +23,22 @@ Options:
                         panels: the logs after each caption
                         pair: a story with a rule off, without the rule and with it
                         film: the logs in motion, in an SVG that plays by itself
-                        (default: sequence or panels, whichever suits the story)
+                        (default: the story's "figure:" line, or else sequence or
+                        panels, whichever suits the story)
   --layout <layout>     Draw panels in a row, grid or column
   --theme <theme>       light or dark (default: light)
+  --check               Write nothing, and fail if a figure is missing or outdated
   -h, --help            Print help
 
 Examples:
   raftarium render figure-8 -o figure-8.svg
   raftarium render story.raft --layout grid --theme dark -o story.svg
   raftarium render story.raft --kind film -o story.svg
+  raftarium render design.md --check
   raftarium render story.json -o - | rsvg-convert -f pdf -o story.pdf
 
 Exit codes:
-  0   The figure was written, even if it shows a safety violation
-  1   A step or an expectation failed, and nothing was written
+  0   The figure was written or is up to date, even if it shows a safety violation
+  1   A step or an expectation failed, and nothing was written. With --check, also if
+      a figure is missing or outdated.
   2   Invalid input`;

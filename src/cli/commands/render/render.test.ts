@@ -69,7 +69,8 @@ test.each([
   ['an expectation', scenarioText({ leader: 'S2' }), /failing\.json:19:15: expect\.leader: /],
   ['a step', scenarioText({}, [{ do: 'restart', server: 'S2' }]), /failing\.json:17:5: steps\[1\]: /],
 ])('names the place and writes nothing if %s fails', async (_, text, message) => {
-  const [failing, existing] = [files.writeFile('failing.json', text), files.writeFile('existing.svg', 'old')];
+  const failing = files.writeFile('failing.json', text);
+  const existing = files.writeFile('existing.svg', 'old');
   for (const name of [existing, files.path('new.svg'), '-'])
     expect(await callCli('render', failing, '-o', name)).toEqual({
       code: 1,

@@ -1,41 +1,21 @@
 /** `render`: draws a story as an SVG figure. This module is loaded on demand. */
 import { mkdirSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
-import { type Theme, THEMES } from '../../../design/colors.ts';
-import { FIGURE_KINDS, type FigureChoice, type FigureKind } from '../../../figures/drawing/figure.ts';
-import { PANEL_LAYOUTS, type PanelLayout } from '../../../figures/drawing/panels-figure.ts';
-import { writeFilmSvg } from '../../../figures/output/film-svg.ts';
-import { writeSvg } from '../../../figures/output/svg.ts';
-import { tellEndings } from '../../../figures/story/endings.ts';
-import { type ScenarioSource, storySourceOf } from '../../../figures/story/from-scenario.ts';
-import { tellRulePair } from '../../../figures/story/rule-pair.ts';
-import { tellWholeFilm } from '../../../figures/story/whole-film.ts';
-import { endingsOf } from '../../../formats/scenario/endings.ts';
-import { versionNotice } from '../../../formats/scenario/file/version.ts';
-import { readScenario, runScenarioWithHistory } from '../../../formats/scenario/index.ts';
-import { SAFE_BLOCK_NAME } from '../../../formats/scenario/notation/markdown-stories.ts';
+import { dirname, join } from 'node:path';
+import { THEMES } from '../../../design/colors.ts';
+import { FIGURE_KINDS, PANEL_LAYOUTS } from '../../../formats/scenario/figure-setting.ts';
 import type { ReplayInput } from '../../../grading/replay/input.ts';
 import { messageOfError } from '../../../sim/util/error-message.ts';
-import { mergeFailures } from '../../endings.ts';
 import { EXIT_CODES } from '../../exit-codes.ts';
 import { readSource, resolveUserPath } from '../../input.ts';
-import { readChoice, readOptions, UsageError } from '../../options.ts';
+import { type ParsedArguments, readChoice, readOptions, UsageError } from '../../options.ts';
 import { refuseToOverwrite, STANDARD_OUTPUT, writeOutput } from '../../output.ts';
-import { type DocumentStory, MARKDOWN_EXTENSION, readDocument } from '../../stories.ts';
+import { blockNameProblem, type DocumentStory, figurePrefixOf, readDocument } from '../../stories.ts';
 import type { Terminal } from '../../terminal.ts';
-import { formatFailure } from '../check/run-result.ts';
-import { FONTS } from './fonts.ts';
-import { storyTextOf } from './story-text.ts';
+import { drawStory, type FigureStyle } from './drawing.ts';
+import { checkFigures, type DrawnFigure, printDocumentNotes } from './freshness.ts';
 
-const KINDS = [...FIGURE_KINDS, 'film'] as const;
 /** An output with such a name is not meant as a directory. */
 const PICTURE_EXTENSION = /\.(svg|a?png|pdf|gif|webp|mp4|webm)$/i;
-
-interface FigureStyle {
-  readonly kind: (typeof KINDS)[number] | undefined;
-  readonly layout: PanelLayout | undefined;
-  readonly theme: Theme;
-}
 
 interface PlannedFigure {
   readonly output: string;
@@ -45,41 +25,59 @@ interface PlannedFigure {
 }
 
 export async function renderCommand(args: readonly string[], terminal: Terminal): Promise<number> {
-  const { positionals: names, values } = readOptions(args, ['output', 'kind', 'layout', 'theme'], terminal);
+  const {
+    positionals: names,
+    values,
+    flags,
+  } = readOptions(args, ['output', 'kind', 'layout', 'theme'], terminal, ['check']);
   const [name] = names;
   if (name === undefined || names.length > 1)
     throw new UsageError('The render command requires exactly one file, link or scenario name. Put links in quotes.');
-  const layout = values['layout'] === undefined ? undefined : readChoice('--layout', values['layout'], PANEL_LAYOUTS);
-  const kind = values['kind'] === undefined ? layout && 'panels' : readChoice('--kind', values['kind'], KINDS);
-  if (layout && kind !== 'panels')
-    throw new UsageError(`--layout arranges panels, so it can’t be combined with --kind ${kind}.`);
-  const theme = readChoice('--theme', values['theme'] ?? 'light', THEMES);
-  const style = { kind, layout, theme };
+  const style = readStyle(values);
+  const isCheck = flags.has('check');
+  if (isCheck && values['output'] === STANDARD_OUTPUT)
+    throw new UsageError('--check compares files, so it can’t be combined with “-o -”. Give -o the figure’s file.');
   const stories = await readDocument(name, terminal);
   const figures = stories.length > 0 ? figuresOfDocument(name, stories, style, terminal, values['output']) : [];
   if (figures.length === 0)
     figures.push({ output: readOutputName(values['output'], style), input: await readSource(name) });
 
-  const svgs: (string | null)[] = [];
+  const drawn: DrawnFigure[] = [];
   for (const { output, input, place } of figures) {
     if (stories.length > 0 || !isFigure(input)) refuseToOverwrite(name, output);
-    svgs.push(
-      await drawStory(name, input, style, terminal).catch((error: unknown) => {
-        throw place && error instanceof UsageError ? new UsageError(`${place}: ${error.lines.join(' ')}`) : error;
-      }),
-    );
+    const svg = await drawStory(name, input, style, terminal).catch((error: unknown) => {
+      throw place && error instanceof UsageError ? new UsageError(`${place}: ${error.lines.join(' ')}`) : error;
+    });
+    if (svg !== null) drawn.push({ output, svg });
   }
-  if (svgs.includes(null)) {
-    terminal.err('No figure was written.');
+  if (drawn.length < figures.length) {
+    terminal.err(`No figure was ${isCheck ? 'compared' : 'written'}.`);
     return EXIT_CODES.failure;
   }
-  for (const [i, { output }] of figures.entries()) {
-    const isOwnName = output !== values['output'];
-    if (isOwnName) createFolder(dirname(output));
-    writeOutput(output, svgs[i]!, terminal);
-    if (isOwnName) terminal.out(`Wrote ${output}`);
+  const hasGeneratedNames = drawn[0]!.output !== values['output'];
+  if (isCheck) {
+    if (hasGeneratedNames) await printDocumentNotes(name, drawn, terminal);
+    return checkFigures(
+      drawn,
+      args.filter((arg) => arg !== '--check'),
+      terminal,
+    );
+  }
+  for (const { output, svg } of drawn) {
+    if (hasGeneratedNames) createFolder(dirname(output));
+    writeOutput(output, svg, terminal);
+    if (hasGeneratedNames) terminal.out(`Wrote ${output}`);
   }
   return EXIT_CODES.success;
+}
+
+function readStyle(values: ParsedArguments['values']): FigureStyle {
+  const layout = values['layout'] === undefined ? undefined : readChoice('--layout', values['layout'], PANEL_LAYOUTS);
+  const kind = values['kind'] === undefined ? layout && 'panels' : readChoice('--kind', values['kind'], FIGURE_KINDS);
+  if (layout && kind !== 'panels')
+    throw new UsageError(`--layout arranges panels, so it can’t be combined with --kind ${kind}.`);
+  const theme = readChoice('--theme', values['theme'] ?? 'light', THEMES);
+  return { kind, layout, theme };
 }
 
 /** `output` is a folder, or the file for a document's only story, or for its only plain one. */
@@ -104,49 +102,13 @@ function figuresOfDocument(
     const first = stories.find((other) => other.id.toLowerCase() === id.toLowerCase())!;
     if (first.line !== line)
       problems.push(`${place}: The block in line ${first.line} is also named “${id}”. Rename one of them.`);
-    if (!isFile && !SAFE_BLOCK_NAME.test(id))
-      problems.push(
-        `${place}: “${id}” can’t be part of a file’s name. After “raft”, write up to 60 letters, digits, “-” and “_”.`,
-      );
+    if (!isFile && blockNameProblem(id)) problems.push(`${place}: ${blockNameProblem(id)}`);
     if ('problems' in input) problems.push(...input.problems);
-    const file = isFile
-      ? readOutputName(output, style)
-      : join(output, `${basename(name).replace(MARKDOWN_EXTENSION, '')}-${id}.svg`);
+    const file = isFile ? readOutputName(output, style) : join(output, `${figurePrefixOf(name)}${id}.svg`);
     return 'problems' in input ? [] : { output: file, input, place };
   });
   if (problems.length > 0) throw new UsageError([...problems, 'No figure was written.']);
   return figures;
-}
-
-/** Returns the SVG, or prints the story's failures and returns null. */
-async function drawStory(
-  name: string,
-  input: ReplayInput,
-  style: FigureStyle,
-  terminal: Terminal,
-): Promise<string | null> {
-  const notice = versionNotice((input.kind === 'run' ? input.run : input.scenario.initialRun).simulatorVersion);
-  if (notice !== '') terminal.err(notice);
-  const source = await storyTextOf(input);
-  const parsed = readScenario(source);
-  if (!parsed.ok)
-    throw new UsageError(
-      `The run can’t be drawn, because it doesn’t fit in a scenario file. ${parsed.problems[0]!.problem}`,
-    );
-  const played = endingsOf(parsed.scenario).map((ending) => runScenarioWithHistory(ending));
-  const failures = mergeFailures(played.map(({ result }) => result.failures));
-  if (failures.length > 0) {
-    // A recorded run has no steps or expectations that could be wrong, but its replay stops at a limit.
-    if (input.kind === 'run') throw new UsageError(`The run is too long for a figure. ${failures[0]!.problem}`);
-    for (const failure of failures) terminal.err(formatFailure(name, input.text, failure));
-    return null;
-  }
-  const { kind, layout, theme } = style;
-  const [story, options] = [storySourceOf(parsed.scenario, played[0]!), { theme, source, fonts: FONTS }];
-  if (kind !== 'film') return writeSvg(chooseFigure(story, kind, layout), options);
-  const film = tellWholeFilm(story);
-  if (!film.ok) throw new UsageError(film.problem);
-  return writeFilmSvg(film, options);
 }
 
 function readOutputName(name: string | undefined, { kind }: FigureStyle): string {
@@ -162,15 +124,6 @@ function readOutputName(name: string | undefined, { kind }: FigureStyle): string
 }
 
 const isFigure = (input: ReplayInput): boolean => input.kind === 'scenario' && input.embeddedText !== undefined;
-
-function chooseFigure(source: ScenarioSource, kind?: FigureKind, layout?: PanelLayout): FigureChoice {
-  const told = tellEndings(source);
-  if (!told.ok) throw new UsageError(told.problem);
-  const { story } = told;
-  if (kind !== 'pair') return { kind: kind ?? story.defaultKind, story, layout };
-  if (story.hasRuleOff) return { kind, story: tellRulePair(source) };
-  throw new UsageError('--kind pair draws a story without a rule and with it, but this story turns no rule off.');
-}
 
 function createFolder(name: string): void {
   try {

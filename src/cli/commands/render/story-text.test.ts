@@ -10,7 +10,7 @@ import { shownHistory } from '../../../history/index.ts';
 import { playRandomSteps } from '../../../history/testing/random-steps.ts';
 import { runTitle } from '../../../narration/state/run-title.ts';
 import { parseRun } from '../../../sim/index.ts';
-import { settle, take } from '../../../ui/store/testing/steps.ts';
+import { reload, settle, take } from '../../../ui/store/testing/steps.ts';
 import { startTestStore, type TestStore } from '../../../ui/store/testing/test-store.ts';
 import { readSource } from '../../input.ts';
 import { storyTextOf } from './story-text.ts';
@@ -58,6 +58,14 @@ describe('the command line has the same scenario text as the page', () => {
     expect(await textOfBoth(await linkOf(page))).toContain('S1 is back.');
     await settle(page.actions.undo());
     expect(await textOfBoth(await linkOf(page))).not.toContain('S1 is back.');
+  });
+
+  test('for a link that chooses its figure, even after an edit and a reload', async () => {
+    const author = await startTestStore();
+    await settle(author.actions.openScenarioText('figure: panels row\nelect S1'));
+    const page = await openLink(await linkOf(author));
+    await take(page, { name: 'crash', args: { server: 1 } }, 'S1 is down.');
+    expect(await textOfBoth(await linkOf(await reload(page)))).toContain('"figure": "panels row"');
   });
 
   test('for a built-in scenario, wherever its link opens', async () => {

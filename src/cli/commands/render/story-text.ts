@@ -34,6 +34,7 @@ export async function storyTextOf(input: ReplayInput): Promise<string> {
       {
         title,
         serverNames: scenario?.serverNames,
+        figure: scenario?.figure,
         notes: notesToExport(state),
         panels: panelsToStore(scenario),
       },

@@ -5,6 +5,7 @@
 import { isBefore, type StoredBranches, type Moment, MAX_BRANCHES, parseMoment } from '../../../history/index.ts';
 import { parseRun, type Run, type RunCommand, SIMULATOR_VERSION } from '../../../sim/index.ts';
 import { parseBranches } from '../../../history/branches/parse.ts';
+import { isFigureSetting } from '../../scenario/figure-setting.ts';
 import { isServerNames } from '../../server-names.ts';
 import { decodeCaptions } from './captions.ts';
 import { BASE_SETTINGS, BASE_OPTIONS } from './codes.ts';
@@ -39,6 +40,7 @@ const FIELDS = [
   'otherCaptions',
   'panels',
   'serverNames',
+  'figure',
 ] as const;
 type FieldName = (typeof FIELDS)[number];
 
@@ -58,6 +60,8 @@ export function decodePayload(text: string): SharedRun {
   if (field('story') === EMPTY && field('slides') !== EMPTY) throw new InvalidLinkError(linkMessages.invalidRun);
   const serverNames = field('serverNames');
   if (serverNames !== EMPTY && !isServerNames(serverNames)) throw new InvalidLinkError(linkMessages.invalidRun);
+  const figure = field('figure');
+  if (figure !== EMPTY && !isFigureSetting(figure)) throw new NewerLinkError(linkMessages.unknownFields);
   const version = requireInteger(field('simulatorVersion'));
   const run = readRun(field);
   // The end of the run is stored as an offset from the linked moment, in events and in time.
@@ -84,6 +88,7 @@ export function decodePayload(text: string): SharedRun {
     ...(field('otherCaptions') !== EMPTY && { otherCaptions: decodeCaptions(field('otherCaptions')) }),
     ...(field('panels') !== EMPTY && { panels: decodePanels(field('panels')) }),
     ...(serverNames !== EMPTY && { serverNames }),
+    ...(figure !== EMPTY && { figure }),
   };
 }
 

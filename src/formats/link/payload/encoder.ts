@@ -18,7 +18,7 @@ import type { SharedRun } from '../types.ts';
 /**
  * The fields, in order: simulator version, seed, server count, 1 for the manual clock, options, settings, initial
  * server states, commands, [events, time] of the linked moment followed by the offsets from there to the end, view
- * state, title, branches, story, the story's slides, other captions, panels, server names. An empty field is 0,
+ * state, title, branches, story, the story's slides, other captions, panels, server names, figure. An empty field is 0,
  * and trailing zeros are omitted.
  */
 export function encodePayload(sharedRun: SharedRun): string {
@@ -44,6 +44,7 @@ export function encodePayload(sharedRun: SharedRun): string {
     otherCaptions.length === 0 ? 0 : encodeCaptions(otherCaptions),
     panels === undefined ? 0 : encodePanels(panels),
     sharedRun.serverNames ?? 0,
+    sharedRun.figure ?? 0,
   ];
   while (fields.at(-1) === 0) fields.pop();
   return JSON.stringify(fields);

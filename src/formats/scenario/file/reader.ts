@@ -67,6 +67,7 @@ function readValue(value: unknown, report: ProblemReporter): Scenario | null {
     initialRun,
     ...(isStepByStep && { isStepByStep }),
     ...(file.panels === 'automatic' && { hasAutomaticPanels: true }),
+    ...(file.figure && { figure: file.figure }),
     ...(file.names?.length && { serverNames: file.names }),
     ...script,
     expect: readExpect(file.expect),

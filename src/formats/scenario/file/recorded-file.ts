@@ -1,7 +1,18 @@
 /** Recognizes the files that `recordScenario` and `recordReadableScenario` write, without loading the scenario reader. */
 import { isRecord } from '../../../sim/util/validation.ts';
 
-const RECORDED_FIELDS = ['$schema', 'raftarium', 'title', 'shows', 'panels', 'names', 'cluster', 'steps', 'endings'];
+const RECORDED_FIELDS = [
+  '$schema',
+  'raftarium',
+  'title',
+  'shows',
+  'panels',
+  'figure',
+  'names',
+  'cluster',
+  'steps',
+  'endings',
+];
 
 /** Whether recording the scenario's run again would keep the file's contents. It would lose comments, conditions and expectations. */
 export function isRecordedScenario(text: string): boolean {
@@ -24,6 +35,7 @@ const isRecordedStep = (step: unknown): boolean =>
   isRecord(step) &&
   !('expect' in step) &&
   !('shorten' in step) &&
+  !('figureCaption' in step) &&
   (!('label' in step) || (isRecord(step['ask']) && step['ask']['until'] === step['label']));
 
 /** A branch has no place for a caption before its first step. */

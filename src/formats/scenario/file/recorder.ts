@@ -5,6 +5,7 @@
 import type { Micros, Run } from '../../../sim/index.ts';
 import type { ServerNames } from '../../server-names.ts';
 import { OWN_STEP } from '../deciding-step.ts';
+import type { FigureSetting } from '../figure-setting.ts';
 import type { SlideFields } from '../slide-fields.ts';
 import type { Scenario, ScenarioStep } from '../types.ts';
 
@@ -25,6 +26,7 @@ export interface ScenarioRecording {
   readonly end: RunPosition;
   readonly title: string;
   readonly serverNames?: ServerNames | undefined;
+  readonly figure?: FigureSetting | undefined;
   /** Notes and questions to show at given positions. */
   readonly notes?: readonly RecordedNote[];
   readonly hasAutomaticPanels?: boolean;
@@ -38,6 +40,7 @@ export function recordScenario({
   end,
   title,
   serverNames,
+  figure,
   notes = [],
   hasAutomaticPanels = false,
   panelMarks = [],
@@ -59,6 +62,7 @@ export function recordScenario({
   return {
     title,
     ...(serverNames && { serverNames }),
+    ...(figure && { figure }),
     goal: '',
     misconception: '',
     correction: '',

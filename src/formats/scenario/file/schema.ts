@@ -17,6 +17,7 @@ import { valueForErrorMessage } from '../../../sim/util/validation.ts';
 import { standardName } from '../../former-names.ts';
 import { EXPECTATIONS } from '../expectations/index.ts';
 import type { ExpectationDefinition } from '../expectations/define.ts';
+import { FIGURE_SETTINGS } from '../figure-setting.ts';
 import { argumentSchemas } from './args.ts';
 import { focusSchema } from './focus.ts';
 import { NOTE_SHORTENINGS } from '../slide-fields.ts';
@@ -160,7 +161,8 @@ const commonFields = {
   ),
   expect: optional(expectSchema),
 };
-const waitFields = {
+/** The fields that a step can't have with `"clock": "steps"`. */
+const timedFields = {
   at: optional(
     withDescription('Waits until this time, in milliseconds.', millisecondsSchema('“at”', 0, MAX_DURATION_MS)),
   ),
@@ -177,24 +179,34 @@ const waitFields = {
     ),
   ),
   when: optional(whenSchema),
+  figureCaption: optional(
+    withDescription(
+      'Ends a panel of the figure. If any step has this, the figure has these captions instead of the notes. Slides and films keep the notes.',
+      multilineTextSchema('“figureCaption”', STORY_LIMITS.note),
+    ),
+  ),
 };
 
-function stepSchemaOf(kinds: readonly StepKind[], waits: v.ObjectEntries): v.GenericSchema {
+function stepSchemaOf(kinds: readonly StepKind[], otherFields: v.ObjectEntries): v.GenericSchema {
   const schemas = kinds.map((kind) =>
     objectSchema(`The step “${standardName(kind.id)}”`, {
-      ...waits,
+      ...otherFields,
       do: withDescription(kind.help ?? COMMAND_HELP[kind.id as CommandName], kindNameSchema(kind.id)),
       ...argumentSchemas(kind),
       ...commonFields,
     }),
   );
-  const withoutAction = objectSchema('A step without “do”', { do: optional(v.never()), ...waits, ...commonFields });
+  const withoutAction = objectSchema('A step without “do”', {
+    do: optional(v.never()),
+    ...otherFields,
+    ...commonFields,
+  });
   const names = kinds.flatMap(({ id }) => [id, ...(STEP_SYNONYMS[id] ?? [])]);
   return variantSchema('A step', 'do', names, [withoutAction, ...schemas], `an action such as ${COMMON_ACTIONS}`);
 }
 
 export const stepSchema = lenientSchema(
-  stepSchemaOf(STEP_KINDS, waitFields),
+  stepSchemaOf(STEP_KINDS, timedFields),
   expandShorthand,
   // The published schema has one list for both kinds of file, so that it describes each command only once.
   v.union([
@@ -354,6 +366,12 @@ const fileFields = {
     withDescription(
       'With "automatic", the steps without a note are grouped into further slides and panels. Default: "captions".',
       keywordSchema('“panels”', ['captions', 'automatic']),
+    ),
+  ),
+  figure: optional(
+    withDescription(
+      'The figure that Share and the render command draw. Default: "sequence" or "panels", whichever suits the story.',
+      keywordSchema('“figure”', FIGURE_SETTINGS),
     ),
   ),
   names: optional(

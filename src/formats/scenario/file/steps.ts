@@ -125,6 +125,7 @@ function readStep(
     action: readAction(step, isStepByStep, serverCount, path, report),
     note: step.note ?? '',
     ...(step.shorten && { shorten: step.shorten }),
+    ...(step.figureCaption && { figureCaption: step.figureCaption }),
     question: step.ask === undefined ? null : readQuestion(step.ask, [...path, 'ask'], report),
     ...(step.panel !== undefined && { isPanel: step.panel }),
     label: step.label ?? '',
@@ -134,7 +135,7 @@ function readStep(
 
 function readSlideFields(step: FileStep, serverCount: number, path: JsonPath, report: ProblemReporter): SlideFields {
   const { headline, focus, note = '', ask } = step;
-  for (const field of ['headline', 'focus', 'shorten']) {
+  for (const field of ['headline', 'focus', 'shorten', 'figureCaption']) {
     if (field in step && note === '' && ask === undefined)
       report(
         [...path, field],

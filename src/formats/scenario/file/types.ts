@@ -2,6 +2,7 @@
  * A scenario file that has passed `schema.ts`, but not yet the semantic checks. Renamed fields have their internal
  * names.
  */
+import type { FigureSetting } from '../figure-setting.ts';
 import type { NoteShortening } from '../slide-fields.ts';
 import type { AnswerOption } from '../../multiple-choice.ts';
 import type { ReadModeId } from '../../../sim/settings/read-modes.ts';
@@ -12,6 +13,7 @@ import type { FileFocus } from './focus.ts';
 
 export interface ScenarioFile extends FileMetadata {
   readonly panels?: 'captions' | 'automatic';
+  readonly figure?: FigureSetting;
   readonly cluster?: FileCluster;
   readonly names?: readonly string[];
   readonly steps: readonly FileStep[];
@@ -62,6 +64,7 @@ export interface FileStep extends FileArgs {
   readonly note?: string;
   readonly ask?: FileQuestion;
   readonly shorten?: NoteShortening;
+  readonly figureCaption?: string;
   readonly headline?: string;
   /** What the step's picture shows. */
   readonly focus?: FileFocus;

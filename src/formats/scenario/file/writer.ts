@@ -35,6 +35,7 @@ export function writeScenario(scenario: Scenario): string {
     // `shows` says whether the scenario's slides show the logs by default.
     ...(shows === 'logs' && { shows }),
     ...(scenario.hasAutomaticPanels && { panels: 'automatic' }),
+    ...(scenario.figure && { figure: scenario.figure }),
     ...(scenario.serverNames && { names: scenario.serverNames }),
     cluster: writeCluster(scenario.initialRun, isStepByStep),
     steps: writeSteps(scenario.steps.slice(0, fork?.sharedCount)),
@@ -53,7 +54,7 @@ function writeStep(step: ScenarioStep, isStepByStep: boolean): object {
           do: standardName(action.verb),
           ...writeArgs(stepKindOf(action.verb, isStepByStep), action.args, isStepByStep),
         }),
-    ...nonEmptyFields({ headline, note, shorten }),
+    ...nonEmptyFields({ headline, note, shorten, figureCaption: step.figureCaption ?? '' }),
     ...(question === null ? {} : { ask: writeQuestion(question) }),
     ...(focus === undefined ? {} : { focus: writeFocus(focus) }),
     ...(isPanel !== undefined && { panel: isPanel }),

@@ -34,7 +34,8 @@ const pairSlot = (key: Slot): Slot => ({
 function entrySlot(pair: Slot): Slot {
   return {
     read(tokens, start) {
-      const [{ text, word }, next] = [tokens[start]!, tokens[start + 1]];
+      const { text, word } = tokens[start]!;
+      const next = tokens[start + 1];
       if (['entry', 'entries', 'index'].includes(word) && next !== undefined)
         return /^[1-9]\d*$/.test(next.text) ? [[next.text, start + 2]] : this.read(tokens, start + 1, {});
       const [write] = pair.read(tokens, start, {});
@@ -47,7 +48,8 @@ function entrySlot(pair: Slot): Slot {
 }
 
 export function checkSlots(cast: Cast): SlotFinder {
-  const [server, servers] = [serverSlot(cast.names), serverListSlot(cast.names)];
+  const server = serverSlot(cast.names);
+  const servers = serverListSlot(cast.names);
   const pair = pairSlot(keySlot(cast, true));
   const entry = entrySlot(pair);
   const everyServer = cast.names.map((_, i) => i + 1);

@@ -49,7 +49,8 @@ function namesIn(tokens: readonly Token[]): ServerNames {
 }
 
 const NUMBER_FIELDS = ['seed', 'maxEntries', 'writeJitter', 'requestVoteWithin', 'simulatorVersion'];
-const [OPTION_IDS, SETTING_IDS] = [OPTIONS.map(({ id }) => id), SETTINGS.map(({ id }) => id)];
+const OPTION_IDS = OPTIONS.map(({ id }) => id);
+const SETTING_IDS = SETTINGS.map(({ id }) => id);
 const SLOTS: Readonly<Record<string, Slot>> = {
   option: choiceSlot(OPTION_IDS),
   isOn: BOOLEAN,

@@ -8,14 +8,15 @@ import { readMetadata } from '../metadata.ts';
 import { runScenarioWithHistory } from '../runner/runner.ts';
 import type { Scenario, ScenarioExpectation } from '../types.ts';
 import { isEmptyCheck } from './check-lines.ts';
-import { printScenes } from './printer.ts';
+import { printPassages } from './printer.ts';
 import { readScenario } from './read.ts';
 
 /** Returns '' if `text` says all that `scenario` does, and otherwise what differs. */
 export function findLoss(scenario: Scenario, text: string): string {
   const read = readScenario(text);
   if (!read.ok) return `Its text would be rejected: ${read.problems[0]!.problem}`;
-  const [before, after] = [contentsOf(scenario), contentsOf(read.scenario)];
+  const before = contentsOf(scenario);
+  const after = contentsOf(read.scenario);
   const changed = Object.keys(before).find((part) => !deepEqual(before[part], after[part]));
   return changed === undefined ? '' : `Its ${changed} would change.`;
 }
@@ -42,13 +43,14 @@ function contentsOf(scenario: Scenario): Readonly<Record<string, unknown>> {
     'final state': endings.map((ending) => stateHash(runScenarioWithHistory(ending).history.end)),
     steps: endings.map((ending) =>
       scenario.isStepByStep
-        ? printScenes(ending).scenes.map(({ code }) => code)
+        ? printPassages(ending).passages.map(({ code }) => code)
         : ending.steps.map(({ wait, action }) => [wait, action]),
     ),
     'captions or questions': collect(({ note, question, headline, focus, shorten, isPanel, label }) =>
       [note, question, headline, focus, shorten, isPanel, label].filter((value) => value || value === false),
     ),
     panels: scenario.hasAutomaticPanels,
+    figure: scenario.figure,
     checks: collect(({ expect }) => expect.flatMap(singleChecksOf)),
     'final checks': scenario.expect.flatMap(singleChecksOf).sort(),
   };

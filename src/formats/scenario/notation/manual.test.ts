@@ -2,12 +2,14 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { isDisabledRuleId } from '../../../raft/disabled-rules/index.ts';
-import { readScenario } from './read.ts';
+import { parseScenarioText, readScenario } from './read.ts';
 import { findCodeBlocks } from './markdown.ts';
 import { EXAMPLE_STORIES, hashesOf, problemsOf } from './testing/stories.ts';
 
 const page = readFileSync(new URL('../../../../docs/stories.md', import.meta.url), 'utf8');
-const stories = findCodeBlocks(page).map(({ lines }) => lines.join('\n'));
+const stories = findCodeBlocks(page)
+  .filter(({ language }) => language !== 'sh')
+  .map(({ lines }) => lines.join('\n'));
 const section = (title: string) =>
   new RegExp(`^## ${title}\\n.*?(?=^## )`, 'ms').exec(page)![0].replaceAll(/```.*?```/gs, '');
 const codeIn = (text: string) => Array.from(text.matchAll(/`([^`]+)`/g), ([, code]) => code!);
@@ -58,3 +60,24 @@ test('the examples keep their results', () =>
       "two-promotions.raft 64bc3a80",
     ]
   `));
+
+test('the folder’s README has the steps of its example', () => {
+  const readme = readFileSync(new URL('README.md', import.meta.url), 'utf8');
+  const [story, steps] = findCodeBlocks(readme).map(({ code }) => code.join('\n'));
+  expect(parseScenarioText(story!)).toHaveProperty('value.steps', JSON.parse(steps!));
+});
+
+test('leasesWithoutStickiness causes a stale read only with “no stickiness”', () => {
+  const story = `options: reads lease, no stickiness
+    rule off: leasesWithoutStickiness
+    elect S1
+    replicate
+    isolate S1
+    elect S2
+    write x=1
+    replicate
+    read x at S1
+    check not linearizable`;
+  expect(problemsOf(story)).toEqual([]);
+  expect(problemsOf(story.replace(', no stickiness', ''))).toEqual([expect.stringContaining('got linearizable')]);
+});

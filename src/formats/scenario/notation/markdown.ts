@@ -20,7 +20,8 @@ const LIST_ITEM = /^ {0,3}(?:[-*+]|\d{1,9}[.)])(?: {1,4}(?=\S)| |$)/;
 /** Starts an admonition of MkDocs, or a collapsible block, a content tab or a definition, which are indented alike. */
 const ADMONITION = /^ {0,3}(?:!!! ?\w|\?\?\?\+? ?[\w"]|===[!+]{0,2} +"|: +\S)/;
 const ADMONITION_INDENT = 4;
-const [RAW_HTML, END_OF_RAW_HTML] = [/^ {0,3}<(?:!--|pre[\s>]|pre$)/i, /-->|<\/pre>/i];
+const RAW_HTML = /^ {0,3}<(?:!--|pre[\s>]|pre$)/i;
+const END_OF_RAW_HTML = /-->|<\/pre>/i;
 const MAX_DEPTH = 20;
 
 /** A number is the width of a list item's marker. */
@@ -70,11 +71,13 @@ export function findCodeBlocks(text: string, { entersAdmonitions = false } = {})
         rest = inner;
         continue;
       }
-      [containers.length, open] = [depth, null];
+      containers.length = depth;
+      open = null;
       break;
     }
     while (!open && containers.length < MAX_DEPTH) {
-      const [quote, item] = [QUOTE.exec(rest)?.[0], LIST_ITEM.exec(rest)?.[0]];
+      const quote = QUOTE.exec(rest)?.[0];
+      const item = LIST_ITEM.exec(rest)?.[0];
       if (!quote && !item) break;
       containers.push(quote ? 'quote' : item!.length);
       rest = rest.slice((quote ?? item!).length);

@@ -20,8 +20,15 @@ import { readClusterLine, readServers } from './cluster-lines.ts';
 import { findSourceLines, type SourceLine, STEP_FIELDS } from './source-lines.ts';
 import { expandStart, isStartLine, readStartLine, type Starts } from './start-lines.ts';
 import { readStepLine } from './step-reader.ts';
-import { addStepField, addStoryField, type DraftStep, draftStep, questionProblem } from './story-fields.ts';
-import type { Token } from './tokens.ts';
+import {
+  addFigureField,
+  addStepField,
+  addStoryField,
+  type DraftStep,
+  draftStep,
+  questionProblem,
+} from './story-fields.ts';
+import { type Token, tokenize } from './tokens.ts';
 
 export interface ParsedStory extends Extract<ParsedJson, { ok: true }> {
   readonly names: ServerNames | undefined;
@@ -136,8 +143,9 @@ function lineOf({ parts, fieldLines }: Draft, path: JsonPath): SourceLine | unde
   const closest = (lines: ReadonlyMap<string, SourceLine>, keys: JsonPath): SourceLine | undefined =>
     keys.map((_, i) => lines.get(keys.slice(0, i + 1).join('.'))).findLast(Boolean);
   if (path[0] !== 'steps' && path[0] !== 'endings') return closest(fieldLines, path);
-  const [part, [index, ...rest]] =
-    path[0] === 'steps' ? [parts[0], path.slice(1)] : [parts[Number(path[1] ?? 0) + 1], path.slice(2)];
+  const isShared = path[0] === 'steps';
+  const part = parts[isShared ? 0 : Number(path[1] ?? 0) + 1];
+  const [index, ...rest] = path.slice(isShared ? 1 : 2);
   const step = part?.steps[Number(index)];
   return step ? (closest(step.fieldLines, rest) ?? step.line) : part?.line;
 }
@@ -165,7 +173,7 @@ function readLine(draft: Draft, line: SourceLine): string {
   }
   if (field !== undefined) {
     draft.fieldLines.set(field === 'task' || field === 'section' ? `${field}s` : field, line);
-    return addStoryField(draft.file, line);
+    return field === 'figure' ? addFigureField(draft.file, line) : addStoryField(draft.file, line);
   }
   if (tokens.length === 0) return 'A caption needs a step before its colon. For a caption alone, write “panel: …”.';
   if (/^ending( \w)?$/.test(words)) return addEnding(draft, line);
@@ -210,7 +218,7 @@ function addStepLine(draft: Draft, line: SourceLine): string {
     const isCheck = line.tokens.length > 2 && readCheckLine(line.tokens, cast).ok;
     return isCheck
       ? `This line states a fact, but is not a step. To check the fact, write “check ${valueForErrorMessage(line.code.slice(line.column - 1))}”.`
-      : read.problem;
+      : explainArrow(line, cast) || read.problem;
   }
   draft.cast = read.cast;
   const renamed = read.cast.names.findIndex((name, i) => (draft.names[i] ?? name) !== name);
@@ -221,6 +229,23 @@ function addStepLine(draft: Draft, line: SourceLine): string {
   if (draft.stepCount > MAX_STEPS * MAX_ENDINGS) return `A story can have at most ${MAX_STEPS} steps.`;
   addSteps(draft, line, read.steps, read.checks);
   return captionProblem(line, cast, (words) => readStepLine(words, cast));
+}
+
+/** A message as Mermaid and PlantUML write it, such as "A->>B" or, if it is lost, "A-xB". */
+const ARROW = /^(.+?) ?(--?>>?|→|--?x) ?(.+)$/;
+
+/** Suggests the step for a line such as "A -> B: RequestVote". Returns '' for any other line. */
+function explainArrow({ code, column, text }: SourceLine, cast: Cast): string {
+  const [, from, arrow, to] = ARROW.exec(code.slice(column - 1)) ?? [];
+  if (arrow === undefined) return '';
+  const verb = arrow.endsWith('x') ? 'drop' : 'deliver';
+  // The label starts with the message's type, if it has one.
+  const words = text.split(/[^a-z]+/i).filter(Boolean);
+  const step = [3, 2, 1, 0]
+    .map((count) => [verb, ...words.slice(0, count), 'from', from, 'to', to].join(' '))
+    .find((candidate) => readStepLine(tokenize(candidate), cast).ok);
+  if (step === undefined) return '';
+  return `An arrow is not a step. Write “${step}”, after a step that sends the message, such as “time out” or “write”.`;
 }
 
 const captionProblem = (

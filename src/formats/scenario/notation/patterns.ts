@@ -182,7 +182,8 @@ export function matchPhrase<Meaning>(
   const progress: Progress = { position: 0, slots: [] };
   let closest = phrases[0]!;
   for (const candidate of phrases) {
-    const [reached, slotOf] = [progress.position, slotsOf(candidate.meaning)];
+    const reached = progress.position;
+    const slotOf = slotsOf(candidate.meaning);
     for (const pattern of candidate.patterns.filter((parts) => mayStart(parts, tokens)))
       for (const { values, end } of matchesOf(pattern, tokens, slotOf, progress))
         if (end === tokens.length) return { ok: true, phrase: candidate, values };

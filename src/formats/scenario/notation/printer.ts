@@ -13,8 +13,8 @@ import { printStep } from './step-printer.ts';
 import { readStepLine } from './step-reader.ts';
 import { tokenize } from './tokens.ts';
 
-/** A step, and what is told and checked before the next one. The first scene of a story has no step. */
-export interface PrintedScene {
+/** A step, and what is told and checked before the next one. The first passage of a story has no step. */
+export interface PrintedPassage {
   /** The step's line without its caption, or ''. */
   readonly code: string;
   /** The caption, if it can follow `code` on its line, and otherwise ''. */
@@ -48,6 +48,7 @@ export function printHeader(scenario: Scenario): Readonly<Partial<Record<Field |
     minutes: minutes > 0 ? [`minutes: ${minutes}`] : [],
     shows: shows === 'logs' ? ['shows: logs'] : [],
     panels: scenario.hasAutomaticPanels ? ['panels: automatic'] : [],
+    figure: fieldLines('figure', scenario.figure),
     ...printCluster(scenario.initialRun, scenario.serverNames),
   };
 }
@@ -74,51 +75,52 @@ function toldLines({ note, question, headline, focus, shorten, isPanel, label }:
   ];
 }
 
-export function printScenes({ steps, initialRun, serverNames }: Scenario): {
-  readonly scenes: readonly PrintedScene[];
+export function printPassages({ steps, initialRun, serverNames }: Scenario): {
+  readonly passages: readonly PrintedPassage[];
   readonly cast: Cast;
 } {
   let cast = firstCast(initialRun.options.servers, serverNames);
-  const scenes = [{ code: '', caption: '', told: [] as string[], checks: [] as string[], cast }];
+  const passages = [{ code: '', caption: '', told: [] as string[], checks: [] as string[], cast }];
   for (const step of steps) {
     const before = cast;
     if (step.action !== null) {
       const lineStep: LineStep = { name: step.action.verb, args: step.action.args as CommandArgs };
-      scenes.push({ code: printStep(lineStep, cast, serverNames), caption: '', told: [], checks: [], cast });
+      passages.push({ code: printStep(lineStep, cast, serverNames), caption: '', told: [], checks: [], cast });
       cast = castAfter(cast, lineStep, serverNames);
     }
-    const scene = scenes.at(-1)!;
+    const passage = passages.at(-1)!;
     const fitsOnLine =
       step.action !== null &&
-      !isCaptionAmbiguous(tokenize(scene.code), step.note.trim(), before, (words) => readStepLine(words, before));
-    if (fitsOnLine) scene.caption = continued(step.note);
-    scene.told.push(...toldLines(fitsOnLine ? { ...step, note: '' } : step));
-    scene.checks.push(
+      !isCaptionAmbiguous(tokenize(passage.code), step.note.trim(), before, (words) => readStepLine(words, before));
+    if (fitsOnLine) passage.caption = continued(step.note);
+    passage.told.push(...toldLines(fitsOnLine ? { ...step, note: '' } : step));
+    passage.checks.push(
       ...step.expect.flatMap((expectation) => printExpectation(expectation, cast)).map((check) => `check ${check}`),
     );
   }
-  return { scenes, cast };
+  return { passages, cast };
 }
 
-/** The scene's lines without its checks. `code` replaces the printed step. */
-export const linesOfScene = ({ code: printed, caption, told }: PrintedScene, code = printed): readonly string[] => [
+/** The passage's lines without its checks. `code` replaces the printed step. */
+export const linesOfPassage = ({ code: printed, caption, told }: PrintedPassage, code = printed): readonly string[] => [
   ...(code === '' ? [] : [caption === '' ? code : `${code}: ${caption}`]),
   ...told,
 ];
 
 export function printStory(scenario: Scenario): string {
-  const printed = endingsOf(scenario).map(printScenes);
-  const shared = printScenes({ ...scenario, steps: scenario.steps.slice(0, scenario.fork?.sharedCount) }).scenes;
-  const linesOf = (scenes: readonly PrintedScene[]): readonly string[] =>
-    scenes.flatMap((scene) => [...linesOfScene(scene), ...scene.checks]);
-  // What an ending tells before its first step is added to the last shared scene.
-  const endings = (scenario.fork ? printed : []).map(({ scenes }) => {
-    const [last, own] = [shared.at(-1)!, scenes[shared.length - 1]!];
+  const printed = endingsOf(scenario).map(printPassages);
+  const shared = printPassages({ ...scenario, steps: scenario.steps.slice(0, scenario.fork?.sharedCount) }).passages;
+  const linesOf = (passages: readonly PrintedPassage[]): readonly string[] =>
+    passages.flatMap((passage) => [...linesOfPassage(passage), ...passage.checks]);
+  // What an ending tells before its first step is added to the last shared passage.
+  const endings = (scenario.fork ? printed : []).map(({ passages }) => {
+    const last = shared.at(-1)!;
+    const own = passages[shared.length - 1]!;
     return [
       'ending',
       ...own.told.slice(last.told.length),
       ...own.checks.slice(last.checks.length),
-      ...linesOf(scenes.slice(shared.length)),
+      ...linesOf(passages.slice(shared.length)),
     ];
   });
   const finalChecks = scenario.expect.flatMap((expectation) => printExpectation(expectation, printed.at(-1)!.cast));

@@ -29,7 +29,8 @@ function readServer(
   start: number,
   mayBeNew: boolean,
 ): Reading<ServerRef> | null {
-  const [first, second] = [tokens[start], tokens[start + 1]];
+  const first = tokens[start];
+  const second = tokens[start + 1];
   if (!first?.word) return null;
   const isNumbered = second !== undefined && /^\d+$/.test(second.word);
   if (second?.word && SERVER_NOUNS.includes(first.word)) {
@@ -84,7 +85,8 @@ function readList(
   const isPlural = SERVER_NOUNS.some((noun) => tokens[start]?.word === `${noun}s`);
   const readings: Reading<readonly ServerRef[]>[] = [];
   for (let position = start + Number(hasBraces || isPlural); readings.length <= MAX_SERVER_ID;) {
-    const [server, range] = [readServer(names, tokens, position, mayBeNew), readRange(names, tokens[position])];
+    const server = readServer(names, tokens, position, mayBeNew);
+    const range = readRange(names, tokens[position]);
     const isRange = range.length > 0 && typeof server?.[0] !== 'number';
     if (server === null && !isRange) break;
     const end = isRange ? position + 1 : server![1];

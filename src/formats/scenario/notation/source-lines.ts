@@ -30,11 +30,12 @@ export const STEP_FIELDS = [
   'shorten',
   'label',
 ] as const;
-const CLUSTER_FIELDS = ['servers', 'preset', 'options', 'rule off'] as const;
-export type Field = (typeof STORY_FIELDS | typeof STEP_FIELDS | typeof CLUSTER_FIELDS)[number];
+/** The fields whose value consists of the notation's words, and can be followed by a comment. */
+const WORD_FIELDS = ['servers', 'preset', 'options', 'rule off', 'figure'] as const;
+export type Field = (typeof STORY_FIELDS | typeof STEP_FIELDS | typeof WORD_FIELDS)[number];
 
 const FIELD_BY_SPELLING: ReadonlyMap<string, Field> = new Map<string, Field>([
-  ...[...STORY_FIELDS, ...STEP_FIELDS, ...CLUSTER_FIELDS].map((field) => [spellingOf(field), field] as const),
+  ...[...STORY_FIELDS, ...STEP_FIELDS, ...WORD_FIELDS].map((field) => [spellingOf(field), field] as const),
   ['nodes', 'servers'],
   ['option', 'options'],
   ['rulesoff', 'rule off'],
@@ -48,7 +49,7 @@ export interface SourceLine {
   readonly column: number;
   /** Set for a line such as "title: …". */
   readonly field?: Field;
-  /** For a field of the cluster, the words of its value. */
+  /** For one of `WORD_FIELDS`, the words of its value. */
   readonly tokens: readonly Token[];
   /** The line up to its caption. */
   readonly code: string;
@@ -119,7 +120,7 @@ function readBody(body: string, margin: string): Pick<SourceLine, 'field' | 'tok
     const { code, caption } = splitCaption(body);
     return { tokens: tokenize(code), code: margin + code, text: caption };
   }
-  if (!CLUSTER_FIELDS.some((other) => other === field)) return { field, tokens: [], code: '', text: value };
+  if (!WORD_FIELDS.some((other) => other === field)) return { field, tokens: [], code: '', text: value };
   const { code, caption } = splitCaption(FIELD_BY_SPELLING.has(spellingOf(name)) ? value : bareValue!);
   return { field, tokens: tokenize(code), code: '', text: caption };
 }

@@ -94,9 +94,8 @@ const MAX_TIMEOUTS = 10;
 
 /** The steps end with checks of everything that the lines state, so a start that Raft can't reach fails. */
 export function expandStart(starts: Starts, serverCount: number, hasNoop: boolean): ExpandedStart {
-  const [[leader, leaderStart] = [0, undefined], secondLeader] = [...starts].filter(
-    ([, { role }]) => role === 'leader',
-  );
+  const [firstLeader, secondLeader] = [...starts].filter(([, { role }]) => role === 'leader');
+  const [leader, leaderStart] = firstLeader ?? [0, undefined];
   if (secondLeader)
     return {
       ok: false,
@@ -118,7 +117,8 @@ export function expandStart(starts: Starts, serverCount: number, hasNoop: boolea
   const initial: Record<string, FileServer> = {};
   const voters: ServerId[] = [];
   const followersByLength = new Map<number, ServerId[]>();
-  const [laterSteps, checks]: [StartStep[], StartStep[]] = [[], []];
+  const laterSteps: StartStep[] = [];
+  const checks: StartStep[] = [];
   for (let id = 1; id <= serverCount; id++) {
     const stated = starts.get(id);
     const { line, role, vote, log = leaderLog } = stated ?? leaderStart ?? { line: 0 };

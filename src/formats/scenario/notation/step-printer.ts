@@ -31,7 +31,8 @@ function simplest(step: LineStep, { names, links }: Cast): LineStep {
 
 /** `names` also has those of the servers that the step adds. */
 export function printStep(played: LineStep, before: Cast, names?: ServerNames): string {
-  const [step, after] = [simplest(played, before), castAfter(before, played, names)];
+  const step = simplest(played, before);
+  const after = castAfter(before, played, names);
   const args = withDefaults(step);
   const added = after.names.length > before.names.length ? after.names.length : undefined;
   const aliases = Object.entries({ ...args, new: added }).map(([name, value]) => [`${name}*`, value]);

@@ -67,13 +67,9 @@ export const stepSlots =
         return VALUE;
       default:
         if (name === 'voters' || name === 'servers') return serverListSlot(names);
-        return name === 'word'
-          ? VALUE
-          : name === 'value'
-            ? SETTING_VALUE
-            : name === 'loss' || name === 'rate'
-              ? PERCENTAGE
-              : INTEGER;
+        if (name === 'word') return VALUE;
+        if (name === 'value') return SETTING_VALUE;
+        return name === 'loss' || name === 'rate' ? PERCENTAGE : INTEGER;
     }
   };
 

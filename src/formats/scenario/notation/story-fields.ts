@@ -1,4 +1,5 @@
-/** Reads the lines whose value is the author's text into the fields of a file or of its steps. */
+/** Reads the lines such as `title:` and `question:` into the fields of a file or of its steps. */
+import { isFigureSetting } from '../figure-setting.ts';
 import type { SourceLine } from './source-lines.ts';
 
 /** A step as a file has it. */
@@ -25,6 +26,16 @@ export function addStoryField(file: Record<string, unknown>, { field, text }: So
   if (field === 'task' || field === 'section') file[`${field}s`] = [...((file[`${field}s`] ?? []) as string[]), text];
   else if (Object.hasOwn(file, field!)) return `“${field}” is set twice.`;
   else if (text !== '') file[field!] = text;
+  return '';
+}
+
+/** Returns '' or the line's problem. */
+export function addFigureField(file: Record<string, unknown>, { tokens, text }: SourceLine): string {
+  if ('figure' in file) return '“figure” is set twice.';
+  const setting = tokens.map(({ word }) => word).join(' ');
+  if (text !== '' || !isFigureSetting(setting))
+    return 'After “figure:”, write “sequence”, “panels”, “pair” or “film”. “panels” can be followed by “row”, “grid” or “column”.';
+  file['figure'] = setting;
   return '';
 }
 

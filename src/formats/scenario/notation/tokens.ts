@@ -77,7 +77,8 @@ const spellingsByName = new Map<string, string>();
 export function endOfName(tokens: readonly Token[], start: number, name: string): number {
   if (!spellingsByName.has(name)) spellingsByName.set(name, spellingOf(name));
   const spelling = spellingsByName.get(name)!;
-  for (let [end, typed] = [start, '']; tokens[end]?.word && spelling.startsWith(typed);) {
+  let typed = '';
+  for (let end = start; tokens[end]?.word && spelling.startsWith(typed);) {
     typed += tokens[end++]!.word;
     if (typed === spelling) return end;
   }

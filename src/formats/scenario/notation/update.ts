@@ -10,7 +10,7 @@ import type { Scenario, ScenarioStep } from '../types.ts';
 import { readBeginning } from './beginning.ts';
 import { splitLines } from './markdown.ts';
 import { type ParsedStory, parseNotation } from './parser.ts';
-import { linesOfScene, printHeader, printScenes, printStory } from './printer.ts';
+import { linesOfPassage, printHeader, printPassages, printStory } from './printer.ts';
 import type { Field, SourceLine } from './source-lines.ts';
 import { readStepLine } from './step-reader.ts';
 import { tokenize } from './tokens.ts';
@@ -56,17 +56,17 @@ function asPlayed(scenario: Scenario, options: ScenarioRunOptions): Scenario {
   return { ...scenario, steps };
 }
 
-/** Splits the items before each step with an action, as `printScenes` does. */
-function byScene<Item>(steps: readonly ScenarioStep[], items: readonly Item[]): readonly (readonly Item[])[] {
-  const scenes: Item[][] = [[]];
+/** Splits the items before each step with an action, as `printPassages` does. */
+function byPassage<Item>(steps: readonly ScenarioStep[], items: readonly Item[]): readonly (readonly Item[])[] {
+  const passages: Item[][] = [[]];
   for (const [i, { action }] of steps.entries()) {
-    if (action !== null) scenes.push([]);
-    scenes.at(-1)!.push(items[i]!);
+    if (action !== null) passages.push([]);
+    passages.at(-1)!.push(items[i]!);
   }
-  return scenes;
+  return passages;
 }
 
-/** What a scene tells, however that is spread over its steps. */
+/** What a passage tells, however that is spread over its steps. */
 function toldIn(steps: readonly ScenarioStep[]): string {
   const texts = steps.flatMap(({ note, question, headline, focus }) => [
     note.trim(),
@@ -84,35 +84,36 @@ function applyChanges(text: string, run: Scenario, options: ScenarioRunOptions):
   const wanted = (problems.length > 0 && readBeginning(printStory(run)).scenario) || run;
   const story = scenario && parseNotation(beginning);
   if (!story?.ok) return null;
-  const { scenes } = printScenes(wanted);
-  const wantedTold = byScene(wanted.steps, wanted.steps).map(toldIn);
+  const { passages } = printPassages(wanted);
+  const wantedTold = byPassage(wanted.steps, wanted.steps).map(toldIn);
   const [ending] = endingsOf(scenario!)
     .map((typed) => {
-      const codes = printScenes(asPlayed(typed, options)).scenes.map(({ code }) => code);
+      const codes = printPassages(asPlayed(typed, options)).passages.map(({ code }) => code);
       const matches = alignLists(
         codes,
-        scenes.map(({ code }) => code),
+        passages.map(({ code }) => code),
       );
       return {
         typed,
         matches,
-        distance: codes.length + scenes.length - 2 * matches.filter((match) => match >= 0).length,
+        distance: codes.length + passages.length - 2 * matches.filter((match) => match >= 0).length,
       };
     })
     .sort((a, b) => a.distance - b.distance);
   const { typed, matches } = ending!;
-  const drafts = byScene(
+  const drafts = byPassage(
     typed.steps,
     [story.parts[0]!, story.parts[(typed.fork?.chosen ?? 0) + 1]].flatMap((part) => part?.steps ?? []),
   );
-  const typedTold = byScene(typed.steps, typed.steps).map(toldIn);
+  const typedTold = byPassage(typed.steps, typed.steps).map(toldIn);
   const editor = createLineEditor(text);
 
-  const [oldHeader, newHeader] = [printHeader(typed), printHeader(wanted)];
+  const oldHeader = printHeader(typed);
+  const newHeader = printHeader(wanted);
   const hasChanged = (field: Field | 'start'): boolean => !deepEqual(oldHeader[field], newHeader[field]);
   const isSameStart =
     !hasChanged('start') && !hasChanged('servers') && typed.initialRun.options.noop === wanted.initialRun.options.noop;
-  // The scenes of one line, or of all `start` lines, stay or go together.
+  // The passages of one line, or of all `start` lines, stay or go together.
   const groupOf = (i: number): unknown =>
     i === 0 ? null : story.startLines.includes(drafts[i]![0]!.line) ? story.startLines : drafts[i]![0]!.line;
   const positions = [...drafts.keys()];
@@ -121,11 +122,11 @@ function applyChanges(text: string, run: Scenario, options: ScenarioRunOptions):
   );
   // A line such as `reconnect A` can be read only after certain others.
   const needsSpelling = (i: number): boolean => {
-    const scene = scenes[matches[i]!];
+    const passage = passages[matches[i]!];
     return (
-      scene !== undefined &&
-      !readStepLine(drafts[i]![0]!.line.tokens, scene.cast).ok &&
-      readStepLine(tokenize(scene.code), scene.cast).ok
+      passage !== undefined &&
+      !readStepLine(drafts[i]![0]!.line.tokens, passage.cast).ok &&
+      readStepLine(tokenize(passage.code), passage.cast).ok
     );
   };
   const stays = ([group, members]: (typeof groups)[number]): boolean =>
@@ -157,11 +158,12 @@ function applyChanges(text: string, run: Scenario, options: ScenarioRunOptions):
   const writeUpTo = (end: number): void =>
     editor.insertAfter(
       gap ?? place,
-      scenes.slice(written, end).flatMap((scene) => linesOfScene(scene)),
+      passages.slice(written, end).flatMap((passage) => linesOfPassage(passage)),
     );
   for (const entry of groups) {
     const [group, members] = entry;
-    const [steps, last] = [members.flatMap((i) => drafts[i]!), members.at(-1)!];
+    const steps = members.flatMap((i) => drafts[i]!);
+    const last = members.at(-1)!;
     const stepLine = group === null || group === story.startLines ? undefined : steps[0]!.line;
     if (!stays(entry)) {
       removeTold(editor, steps);
@@ -170,15 +172,16 @@ function applyChanges(text: string, run: Scenario, options: ScenarioRunOptions):
       continue;
     }
     writeUpTo(matches[members[0]!]!);
-    [written, gap] = [matches[last]! + 1, undefined];
+    written = matches[last]! + 1;
+    gap = undefined;
     place = Math.max(place, ...steps.flatMap(linesOf).map((line) => line.last));
     if (typedTold[last] === wantedTold[matches[last]!]) continue;
     removeTold(editor, drafts[last]!);
-    const scene = scenes[matches[last]!]!;
-    if (stepLine) editor.replace(stepLine, [...commentOf(stepLine, text), ...linesOfScene(scene, stepLine.code)]);
-    else editor.insertAfter(place, linesOfScene(scene, scene.caption && 'panel'));
+    const passage = passages[matches[last]!]!;
+    if (stepLine) editor.replace(stepLine, [...commentOf(stepLine, text), ...linesOfPassage(passage, stepLine.code)]);
+    else editor.insertAfter(place, linesOfPassage(passage, passage.caption && 'panel'));
   }
-  writeUpTo(scenes.length);
+  writeUpTo(passages.length);
   return editor.toText();
 }
 

@@ -108,8 +108,9 @@ export function runScript(
   const isAutomatic = scenario.hasAutomaticPanels === true;
   const panels = (isAutomatic || marks.length > 0) && { panels: { isAutomatic, marks } };
   const names = scenario.serverNames && { serverNames: scenario.serverNames };
+  const figure = scenario.figure && { figure: scenario.figure };
   return {
-    result: { run: history.end.run, end: endMoment(history), ...names, story, ...panels, markers, failures },
+    result: { run: history.end.run, end: endMoment(history), ...names, ...figure, story, ...panels, markers, failures },
     history,
     caveats,
   };

@@ -1,7 +1,8 @@
 /** Asks for the figure on a slide of a user's own story. The code that draws it loads on demand. */
 import { useCallback } from 'react';
 import { fullTextOf, type Slide, slidesOf } from '../../../content/lessons/slides.ts';
-import type { Lesson, SlideFigureKind } from '../../../content/lessons/types.ts';
+import type { Lesson } from '../../../content/lessons/types.ts';
+import type { FigureSetting } from '../../../formats/scenario/figure-setting.ts';
 import type { ServerNames } from '../../../formats/server-names.ts';
 import type { Moment } from '../../../history/index.ts';
 import type { Run } from '../../../sim/index.ts';
@@ -21,7 +22,8 @@ export interface FigureQuery {
   }[];
   /** The position of the slide to draw. */
   readonly position: number;
-  readonly kind: SlideFigureKind;
+  /** Undefined for the kind that suits the story. */
+  readonly setting: FigureSetting | undefined;
 }
 
 /** Returns null if the slide has no figure. */
@@ -49,7 +51,7 @@ export function figureQueryOf(lesson: Lesson, slide: Slide, runs: LoadedLessonRu
     serverNames: storedRun.scenario?.serverNames,
     slides,
     position: told.indexOf(slide),
-    kind: slide.figure,
+    setting: slide.figure === 'default' ? runs[all[0]!.runName]!.storedRun.scenario?.figure : slide.figure,
   };
 }
 

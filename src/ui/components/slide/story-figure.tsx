@@ -8,6 +8,7 @@ import { rowText } from '../../../figures/output/alternative-text.ts';
 import { describeStill } from '../../../figures/still/description.ts';
 import { stillForQuestion } from '../../../figures/still/spoilers.ts';
 import type { Annotation, Cell, Section, Story } from '../../../figures/story/types.ts';
+import { staticKindOf } from '../../../formats/scenario/figure-setting.ts';
 import { actions } from '../../store/index.ts';
 import type { Playhead } from '../../store/lessons/state.ts';
 import type { FigureQuery } from './figure-query.ts';
@@ -51,7 +52,7 @@ export async function fetchStoryFigure({
   serverNames,
   slides,
   position,
-  kind,
+  setting,
 }: FigureQuery): Promise<StoryFigure | null> {
   const { moment, isQuestion } = slides[position]!;
   // Slides at the same moment share a section.
@@ -76,7 +77,7 @@ export async function fetchStoryFigure({
     ? undefined
     : story.sequence.sections.slice(0, section + 1).find((part) => part.violation)?.violation;
   const shown = violation ? story : rememberShown([story, isQuestion], () => withoutSpoilers(story, isQuestion));
-  const shownKind = kind === 'default' ? story.defaultKind : kind;
+  const shownKind = staticKindOf(setting) ?? story.defaultKind;
   const texts =
     shownKind === 'panels'
       ? [describeStill(shown.panels[section]!.still)]

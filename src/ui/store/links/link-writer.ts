@@ -162,6 +162,7 @@ function linkToWholeRun(state: State, place: Pick<SharedRun, 'branches' | 'momen
     end: recordedEnd,
     ...texts,
     serverNames: scenario?.serverNames,
+    figure: scenario?.figure,
     ...(panels && { panels }),
     ...getSharedStory(state),
   });

@@ -1,5 +1,6 @@
 /** Validates a run that was read from storage. */
 import type { Focus } from '../../../formats/focus.ts';
+import { isFigureSetting } from '../../../formats/scenario/figure-setting.ts';
 import type { PanelChoices, StepCaption, StoryStep } from '../../../formats/scenario/types.ts';
 import type { Moment } from '../../../history/index.ts';
 import type { Run } from '../../../sim/index.ts';
@@ -63,6 +64,7 @@ function readScenario(value: unknown, run: Run): OpenScenario | null {
     otherCaptions,
     panels,
     serverNames,
+    figure,
     formerOutcomes,
     // Earlier releases didn't record edits, so a story that has no source may be the user's own.
     isEdited = name === '' && text === '' && assignment === undefined,
@@ -85,6 +87,7 @@ function readScenario(value: unknown, run: Run): OpenScenario | null {
     ...(Array.isArray(otherCaptions) && { otherCaptions: otherCaptions.flatMap((item) => readCaption(item) ?? []) }),
     ...(Array.isArray(serverNames) && serverNames.every((item) => typeof item === 'string') && { serverNames }),
     ...(isPanelChoices(panels) && { panels }),
+    ...(isFigureSetting(figure) && { figure }),
     ...(Array.isArray(formerOutcomes) && { formerOutcomes: formerOutcomes.filter(isFormerOutcome) }),
   };
   return isNonNegativeInteger(branch) ? { ...scenario, branch } : scenario;

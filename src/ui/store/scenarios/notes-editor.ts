@@ -47,6 +47,7 @@ export function toEditedScenario(
     ...(otherCaptions.length > 0 && { otherCaptions }),
     ...(scenario?.serverNames && { serverNames: scenario.serverNames }),
     ...(scenario?.panels && { panels: scenario.panels }),
+    ...(scenario?.figure && { figure: scenario.figure }),
     ...(scenario?.formerOutcomes && { formerOutcomes: scenario.formerOutcomes }),
     ...(scenario?.typedText !== undefined && { typedText: scenario.typedText }),
     ...(scenario?.savedAs && { savedAs: scenario.savedAs }),

@@ -140,6 +140,7 @@ export function createScenarios({
         type: 'exportScenario',
         title,
         serverNames,
+        figure: scenario?.figure,
         notes,
         panels,
         includesEndings: !panelNotes,

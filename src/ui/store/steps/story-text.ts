@@ -150,6 +150,7 @@ export function createStoryText(dependencies: StoryTextDependencies) {
       isUnchanged: text !== '' && extraNotes.length === 0 && text === unchangedText(state, title),
       title,
       serverNames: scenario?.serverNames,
+      figure: scenario?.figure,
       notes: [...notesToExport(state), ...extraNotes],
       panels: panelsToStore(scenario),
     });

@@ -54,6 +54,8 @@ test('clients, rounds, delays and losses have short labels', () => {
       participant S3
       S1->>S2: RequestVote(term 1)
       S1->>S3: RequestVote(term 1)
+      S2-->>S1: Vote granted(term 1)
+      S3-->>S1: Vote granted(term 1)
       Note over S1: leader in term 1
       C1->>S1: Write x=1
       Note over S1: AppendEntries(term 1, entry 1) for S2:<br/>delayed
@@ -117,7 +119,24 @@ test.each([
 test('a round in which only the reply arrives doesn’t repeat the request', () =>
   expect(messagesOf(findLibraryScenario('leader-commit-no-minimum')!.text)).toEqual([
     'S1->>S2: RequestVote(term 2)',
+    'S2-->>S1: Vote granted(term 2)',
     'S1->>S2: replicate up to x=9 at 2',
     'S2-->>S1: Success(term 2, to entry 2)',
     'S1->>S3: Heartbeat(term 2)',
   ]));
+
+test.each([
+  [['write 3 entries'], ['appends x=1, x=2 and x=3']],
+  [['write 3 entries', 'replicate: All.'], ['has appended x=1, x=2 and x=3']],
+  [
+    ['write: One.', 'replicate: Two.', 'write 2 entries'],
+    ['appends x=1', 'appends x=2 and x=3'],
+  ],
+  [['write 6 entries: Six.'], ['appends entries 1–3, x=4, x=5 and x=6']],
+])('tells each entry that %j appends once', (lines, notes) =>
+  expect(
+    mermaidStory(storyOfLines('options: no noop', 'elect S1', ...lines)).match(
+      /(?<=over S1: )(appends|has appended).*/g,
+    ),
+  ).toEqual(notes),
+);

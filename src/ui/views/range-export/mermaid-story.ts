@@ -4,6 +4,7 @@ import { partitionText } from '../../../figures/story/network.ts';
 import {
   type Arrow,
   type Band,
+  type Cell,
   type Mark,
   nameOfParty,
   partsOf,
@@ -11,6 +12,7 @@ import {
   sectionsOf,
   type Story,
 } from '../../../figures/story/types.ts';
+import { formatList } from '../../../sim/util/english.ts';
 import { allServersOf, diagramCode, wrappedLabel } from './mermaid.ts';
 
 export function mermaidStory(story: Story): string {
@@ -25,7 +27,11 @@ export function mermaidStory(story: Story): string {
     text.trim() === '' ? [] : [`Note over ${allServersOf(serverCount)}: ${wrappedLabel(text, serverCount)}`];
   const lines = partsOf(story).flatMap((part) => {
     const linesBySection = part.sequence.sections.map((): string[] => []);
-    for (const row of part.sequence.rows) linesBySection[row.section]!.push(...linesOf(row, noteOverAll));
+    const lastIndexes = new Map<number, number>();
+    for (const row of part.sequence.rows) {
+      linesBySection[row.section]!.push(...linesOf(row, lastIndexes, noteOverAll));
+      for (const { party, log } of row.marks) if (log) lastIndexes.set(party, log.cells.at(-1)?.index ?? 0);
+    }
     const own = sectionsOf(part).flatMap(({ label, caption, violation }, i) => [
       ...linesBySection[part.first + i]!,
       ...noteOverAll(`${label} ${caption}`),
@@ -48,13 +54,23 @@ export function mermaidStory(story: Story): string {
   );
 }
 
-function linesOf({ subject, marks }: Row, noteOverAll: (text: string) => readonly string[]): readonly string[] {
-  const notes = marks.flatMap((mark) => noteOver(mark.party, noteText(mark, subject === null)));
+/** `lastIndexes` says where each server's log ended in the earlier rows. */
+function linesOf(
+  { subject, marks }: Row,
+  lastIndexes: ReadonlyMap<number, number>,
+  noteOverAll: (text: string) => readonly string[],
+): readonly string[] {
+  const appendedBy = ({ party, log }: Mark): string => newEntriesText(log?.cells ?? [], lastIndexes.get(party) ?? 0);
+  const notes = marks.flatMap((mark) => noteOver(mark.party, noteText(mark, subject === null, appendedBy(mark))));
   switch (subject?.kind) {
     case 'arrow':
       return [...arrowLines(subject), ...notes];
-    case 'band':
-      return [...bandLines(subject), ...notes];
+    case 'band': {
+      // A band can have several rounds, and the leader may have appended between them, as it does with C_new.
+      const leader = marks.find(({ party }) => subject.direction === 'fromHub' && party === subject.hub);
+      const appended = leader ? appendedBy(leader) : '';
+      return [...bandLines(subject), ...noteOver(subject.hub, appended && `has appended ${appended}`), ...notes];
+    }
     case 'partition':
       return noteOverAll(partitionText(null, subject));
     default:
@@ -65,12 +81,23 @@ function linesOf({ subject, marks }: Row, noteOverAll: (text: string) => readonl
 const noteOver = (party: number, text: string): readonly string[] =>
   text === '' ? [] : [`Note over ${nameOfParty(party)}: ${wrappedLabel(text)}`];
 
+/** Names a leader's entries after `lastIndex`, or returns ''. Those that the row has no box for are given by index. */
+function newEntriesText(cells: readonly Cell[], lastIndex: number): string {
+  const added = cells.filter(({ index, look }) => index > lastIndex && look !== 'snapshot');
+  const names = added.flatMap(({ index, text }, i) => {
+    const first = (added[i - 1]?.index ?? lastIndex) + 1;
+    if (first === index) return text;
+    return [first === index - 1 ? `entry ${first}` : `entries ${first}–${index - 1}`, text];
+  });
+  return formatList(names, 'and');
+}
+
 /** The arrows already tell a follower's term and log. */
-function noteText({ state, log, notes, tags }: Mark, hasNoArrow: boolean): string {
+function noteText({ state, log, notes, tags }: Mark, hasNoArrow: boolean, appended: string): string {
   const hasRole = state?.status === 'up' && (state.role === 'leader' || hasNoArrow || notes.length > 0);
   const terms = log?.cells.map(({ term, look, text }) => (look === 'snapshot' ? `snapshot ${text}` : term));
   return [
-    ...notes.map(([, text]) => (text === 'appends' ? `appends ${log?.cells.at(-1)?.text}` : text)),
+    ...notes.map(([, text]) => (text === 'appends' ? `appends ${appended}`.trim() : text)),
     hasRole && `${state.role === 'preCandidate' ? 'pre-candidate' : state.role} in term ${state.term}`,
     hasNoArrow && notes.length === 0 && terms && `log ${log!.hiddenCount > 0 ? '… ' : ''}${terms.join(' ')}`,
     ...tags.map(([, text]) => text),
@@ -90,11 +117,12 @@ function arrowLines(arrow: Arrow): readonly string[] {
   ];
 }
 
-/** One arrow for each server: the hub's message to it or, if none arrives in this band, its message to the hub. */
-function bandLines({ hub, exchanges }: Band): readonly string[] {
-  return exchanges.map(({ party, fromHub, toHub }) =>
-    fromHub === ''
-      ? `${nameOfParty(party)}-->>${nameOfParty(hub)}: ${wrappedLabel(toHub)}`
-      : `${nameOfParty(hub)}->>${nameOfParty(party)}: ${wrappedLabel(fromHub)}`,
-  );
+/** An election has its requests and then its votes. Elsewhere, a reply is drawn only if its request isn't. */
+function bandLines({ hub, direction, exchanges }: Band): readonly string[] {
+  const requests = exchanges.filter(({ fromHub }) => fromHub !== '');
+  const replies = exchanges.filter(({ fromHub, toHub }) => toHub !== '' && (direction === 'toHub' || fromHub === ''));
+  return [
+    ...requests.map(({ party, fromHub }) => `${nameOfParty(hub)}->>${nameOfParty(party)}: ${wrappedLabel(fromHub)}`),
+    ...replies.map(({ party, toHub }) => `${nameOfParty(party)}-->>${nameOfParty(hub)}: ${wrappedLabel(toHub)}`),
+  ];
 }

@@ -20,7 +20,13 @@ export function FigurePreview({ figure }: { readonly figure: LoadedFigure }): Re
       : alternativeTextOf('film' in figure ? { kind: 'panels', story: figure.story } : figure.choice);
   return (
     <>
-      <div className={styles.figure} role="group" aria-label={shareText.outputs.figure} tabIndex={0}>
+      <div
+        className={styles.figure}
+        data-sheet={'sheet' in figure || undefined}
+        role="group"
+        aria-label={shareText.outputs.figure}
+        tabIndex={0}
+      >
         {'sheet' in figure ? (
           <SceneSheet content={figure.sheet} />
         ) : 'film' in figure ? (

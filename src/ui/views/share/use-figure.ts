@@ -1,10 +1,17 @@
 /** The figure that Share shows and saves, and the author's choices for it. */
 import { useCallback, useState } from 'react';
-import type { FigureChoice, FigureKind } from '../../../figures/drawing/figure.ts';
-import type { PanelLayout } from '../../../figures/drawing/panels-figure.ts';
+import type { FigureChoice } from '../../../figures/drawing/figure.ts';
 import type { Story } from '../../../figures/story/types.ts';
+import {
+  type FigureKind,
+  figureKindOf,
+  type FigureSetting,
+  type PanelLayout,
+  panelLayoutOf,
+} from '../../../formats/scenario/figure-setting.ts';
 import { startDifferences } from '../../../narration/state/start-text.ts';
 import { fetchStorySource } from '../../components/figure/story-source.ts';
+import { getViewedKind } from '../../components/figure/viewed-kind.ts';
 import { requireReply } from '../../components/file-export/use-export-job.ts';
 import { exportFileName, saveFile } from '../../components/image-export/files.ts';
 import { useAsyncResult } from '../../components/page/use-async-result.ts';
@@ -14,7 +21,7 @@ import { shareText } from './text.ts';
 import type { SlideStory } from './use-story.ts';
 
 /** A story's figures, and the pictures of scenes. */
-export type ShownKind = FigureKind | 'film' | 'slide' | 'moment' | 'spaceTime';
+export type ShownKind = FigureKind | 'slide' | 'moment' | 'spaceTime';
 
 export type LoadedFigure =
   | { readonly choice: FigureChoice; readonly source: string }
@@ -41,6 +48,7 @@ export interface FigureState {
 interface ToldRun {
   readonly source: string;
   readonly story: Story | null;
+  readonly setting?: FigureSetting | undefined;
   readonly problem: string;
 }
 
@@ -48,13 +56,16 @@ interface ToldRun {
 async function tellRun({ lesson }: SlideStory): Promise<ToldRun> {
   const source = await fetchStorySource(lesson);
   const reply = requireReply(await actions.fetchRangeData({ type: 'tellScenario', text: source }));
-  return reply.ok ? { source, story: reply.story, problem: '' } : { source, story: null, problem: reply.problem };
+  return reply.ok
+    ? { source, story: reply.story, setting: reply.setting, problem: '' }
+    : { source, story: null, problem: reply.problem };
 }
 
 /** Loads nothing unless `isShown`. `position` is that of the slide in the preview. */
 export function useFigure(slides: SlideStory | null | undefined, position: number, isShown: boolean): FigureState {
+  const [viewedKind] = useState(getViewedKind);
   const [chosenKind, setKind] = useState<ShownKind>();
-  const [layout, setLayout] = useState<PanelLayout>();
+  const [chosenLayout, setLayout] = useState<PanelLayout>();
   const [told] = useAsyncResult(
     useCallback(async () => (isShown && slides ? tellRun(slides) : undefined), [isShown, slides]),
   );
@@ -67,7 +78,17 @@ export function useFigure(slides: SlideStory | null | undefined, position: numbe
     isBuiltInLesson ? 'slide' : 'moment',
     ...(hasSteps ? [] : (['spaceTime'] as const)),
   ];
-  const kind = told ? (chosenKind ?? story?.defaultKind ?? kinds[0]) : undefined;
+  // A page shows a film as its panels.
+  const firstKind = told?.setting === 'film' && viewedKind === 'panels' ? 'film' : viewedKind;
+  const preferences: readonly (ShownKind | undefined)[] = [
+    chosenKind,
+    firstKind,
+    figureKindOf(told?.setting),
+    story?.defaultKind,
+    ...kinds,
+  ];
+  const kind = told ? preferences.find((preferred) => preferred && kinds.includes(preferred)) : undefined;
+  const layout = chosenLayout ?? panelLayoutOf(told?.setting);
   const key = `${kind} ${layout} ${position}`;
   const [loaded] = useAsyncResult(
     useCallback(

@@ -2,7 +2,10 @@ import { type CSSProperties, type ReactNode, useContext, useEffect, useMemo, use
 import { drawSequenceFigure, type SequenceFigure } from '../../../figures/drawing/sequence-figure.ts';
 import { rowText } from '../../../figures/output/alternative-text.ts';
 import type { Sequence } from '../../../figures/story/types.ts';
+import { staticKindOf } from '../../../formats/scenario/figure-setting.ts';
+import { rulesEverDisabled } from '../../../narration/rules/disabled-rules.ts';
 import type { Scene } from '../../../workers/simulation/scene/types.ts';
+import { useViewedKind } from '../../components/figure/viewed-kind.ts';
 import { fileExportText } from '../../components/file-export/text.ts';
 import { BlockPicture } from '../../components/figure/BlockPicture.tsx';
 import { endpointNames, messageLines } from '../../components/picture/parts/message-text.ts';
@@ -12,7 +15,9 @@ import { useSize } from '../../hooks/use-size.ts';
 import { Button } from '../../kit/controls/index.ts';
 import { moveRovingFocus } from '../../kit/focus/roving-focus.ts';
 import { asTyped } from '../../kit/jsx/shown-text.ts';
+import { type State, useStore } from '../../store/index.ts';
 import { goToItem, useStepItems } from '../step-list/items.ts';
+import { RequestedFigure } from './RequestedFigure.tsx';
 import styles from './StepFigure.module.css';
 import { stepsText } from './text.ts';
 import { useOpenStory } from './use-open-story.ts';
@@ -21,24 +26,38 @@ import { useOpenStory } from './use-open-story.ts';
 const [USUAL_WIDTH, MAX_SCALE] = [740, 1.2];
 const PADDING = 10;
 
-/** The steps as a sequence figure. A server's name opens its card, and so do the buttons of the waiting messages. */
+function selectKind({ scenario, run }: State): 'sequence' | 'panels' | 'pair' {
+  if (scenario?.figure === 'pair' && run && rulesEverDisabled(run).length > 0) return 'pair';
+  return staticKindOf(scenario?.figure) ?? 'sequence';
+}
+
+/**
+ * The steps as a sequence figure, unless the story asks for another kind. A server's name opens its card, and so do the
+ * buttons of the waiting messages.
+ */
 export function StepFigure({ scene }: { readonly scene: Scene | undefined }): ReactNode {
   const box = useRef<HTMLDivElement>(null);
   const room = useSize(box, { width: 0, height: 0 }).width - 2 * PADDING;
   const scale = Math.max(1, Math.min(MAX_SCALE, room / USUAL_WIDTH));
+  const kind = useStore(selectKind);
+  useViewedKind(kind);
   const told = useOpenStory();
   const story = told?.ok ? told.story : undefined;
   const width = Math.floor(Math.min(room / scale, USUAL_WIDTH + 100));
-  const figure = useMemo(() => story && width > 0 && drawSequenceFigure(story, width), [story, width]);
+  const figure = useMemo(
+    () => kind === 'sequence' && story && width > 0 && drawSequenceFigure(story, width),
+    [kind, story, width],
+  );
   return (
     <div className={styles.figure} data-view="figure" style={{ '--scale': scale } as CSSProperties}>
       <div ref={box} className={styles.scrolling} aria-busy={told === undefined}>
         {story && figure && <Sheet figure={figure} sequence={story.sequence} scale={scale} />}
+        {story && kind !== 'sequence' && width > 0 && <RequestedFigure kind={kind} width={width} />}
         {told !== undefined && !story && (
           <p role="alert">{told?.ok === false ? told.problem : fileExportText.simulationFailed}</p>
         )}
       </div>
-      {scene && <WaitingParts scene={scene} />}
+      {scene && <WaitingParts scene={scene} hint={kind === 'sequence' ? stepsText.figure.hint : ''} />}
     </div>
   );
 }
@@ -137,7 +156,13 @@ function RowButtons({
 }
 
 /** The messages and the clients that a step can act on. */
-function WaitingParts({ scene: { messages, waitingClients = [] } }: { readonly scene: Scene }): ReactNode {
+function WaitingParts({
+  scene: { messages, waitingClients = [] },
+  hint,
+}: {
+  readonly scene: Scene;
+  readonly hint: string;
+}): ReactNode {
   const handler = useContext(TargetContext)!;
   const parts: readonly (readonly [PictureTarget, string])[] = [
     ...messages.flatMap((message) =>
@@ -158,7 +183,7 @@ function WaitingParts({ scene: { messages, waitingClients = [] } }: { readonly s
   ];
   return (
     <div className={styles.waiting} role="group" aria-label={stepsText.figure.waiting}>
-      <span>{parts.length === 0 ? stepsText.figure.hint : `${stepsText.figure.waiting}:`}</span>
+      <span>{parts.length === 0 ? hint : `${stepsText.figure.waiting}:`}</span>
       {parts.map(([target, label]) => (
         <Button
           key={JSON.stringify(target)}

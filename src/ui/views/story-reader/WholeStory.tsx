@@ -1,16 +1,18 @@
 /** The last page of the reader: the story's figure, as Share exports it. This module loads on demand. */
 import { type ReactNode, useCallback, useMemo, useRef, useState } from 'react';
 import type { RealBug } from '../../../content/real-bugs/index.ts';
-import { drawFigure, type FigureChoice } from '../../../figures/drawing/figure.ts';
+import { drawFigure } from '../../../figures/drawing/figure.ts';
 
 import { alternativeTextOf } from '../../../figures/output/alternative-text.ts';
 import { withoutRuleIds } from '../../../formats/prose.ts';
 import type { StoredBranches } from '../../../history/index.ts';
 import { disabledRuleText } from '../../../narration/rules/disabled-rule-text.ts';
-import { disabledRulesSummary } from '../../../narration/rules/disabled-rules.ts';
+import { disabledRulesSummary, rulesEverDisabled } from '../../../narration/rules/disabled-rules.ts';
+import { fetchStaticFigure, type StaticFigure } from '../../components/figure/static-figure.ts';
+import { useViewedKind } from '../../components/figure/viewed-kind.ts';
 import { ExportStatus } from '../../components/file-export/ExportStatus.tsx';
 import { fileExportText } from '../../components/file-export/text.ts';
-import { requireReply, useExportJob } from '../../components/file-export/use-export-job.ts';
+import { useExportJob } from '../../components/file-export/use-export-job.ts';
 import { BlockPicture } from '../../components/figure/BlockPicture.tsx';
 import { LifelineNames } from '../../components/figure/LifelineNames.tsx';
 import { exportFileName } from '../../components/image-export/files.ts';
@@ -30,28 +32,6 @@ import ownStyles from './WholeStory.module.css';
 
 type Kind = keyof typeof readerText.figureKinds;
 
-interface Figure {
-  /** The scenario file. */
-  readonly source: string;
-  /** Null if the story has no such figure, and `problem` then says why. */
-  readonly choice: FigureChoice | null;
-  readonly problem: string;
-}
-
-async function fetchFigure(title: string, kind: Kind): Promise<Figure> {
-  const source = await actions.fetchScenarioText(title);
-  if (kind === 'pair') {
-    const told = requireReply(await actions.fetchRangeData({ type: 'tellRulePair', text: source }));
-    return told.ok
-      ? { source, choice: { kind, story: told.story }, problem: '' }
-      : { source, choice: null, problem: told.problem };
-  }
-  const told = requireReply(await actions.fetchRangeData({ type: 'tellScenario', text: source }));
-  return told.ok
-    ? { source, choice: { kind: told.story.defaultKind, story: told.story }, problem: '' }
-    : { source, choice: null, problem: told.problem };
-}
-
 interface Props {
   readonly story: OpenLesson;
   readonly onClose: () => void;
@@ -64,15 +44,17 @@ export function WholeStory({ story, onClose, renderFrame }: Props): ReactNode {
   const { lesson, position, reader } = story;
   const { run, scenario, branches } = reader!.source;
   const rulesOff = run.options.disabledRules ?? [];
+  const hasRuleOff = rulesEverDisabled(run).length > 0;
   const bug = useRealBug(story);
   // A real bug's slides have shown the run without the rule, so its story ends with the comparison.
   const [chosenKind, setKind] = useState<Kind>();
-  const kind = chosenKind ?? (bug ? 'pair' : 'story');
-  const [figure] = useAsyncResult(useCallback(() => fetchFigure(lesson.title, kind), [lesson, kind]));
+  const kind = chosenKind ?? (bug || (scenario.figure === 'pair' && hasRuleOff) ? 'pair' : 'story');
+  const [figure] = useAsyncResult(useCallback(() => fetchStaticFigure(lesson.title, kind), [lesson, kind]));
+  useViewedKind(figure?.choice?.kind);
   const hasUntoldBranches =
     scenario.text === '' && ((branches as StoredBranches | null)?.list.length ?? 1) > 1 + reader!.endingSources.size;
   const job = useExportJob();
-  async function save({ choice, source }: Figure): Promise<string> {
+  async function save({ choice, source }: StaticFigure): Promise<string> {
     const name = exportFileName(useStore.getState(), 'svg', choice!.kind === 'pair' ? 'rule-pair' : 'figure');
     await (await import('../../components/figure/figure-file.ts')).saveFigure(choice!, source, 'svg', name);
     return name;
@@ -108,9 +90,7 @@ export function WholeStory({ story, onClose, renderFrame }: Props): ReactNode {
     ),
     panel: (
       <ReaderPanel textKey="" buttons={buttons}>
-        {rulesOff.length > 0 && (
-          <ToggleGroup label={readerText.figureKind} choices={KINDS} value={kind} onChange={setKind} />
-        )}
+        {hasRuleOff && <ToggleGroup label={readerText.figureKind} choices={KINDS} value={kind} onChange={setKind} />}
         {scenario.name !== '' && bug === null && <AboutScenario name={scenario.name} showsGoal />}
         {hasUntoldBranches && <p>{readerText.otherBranches}</p>}
         <ExportStatus {...job.state} />
@@ -128,7 +108,7 @@ function FittedFigure({
   figure,
   children,
 }: {
-  readonly figure: Figure | null | undefined;
+  readonly figure: StaticFigure | null | undefined;
   readonly children: ReactNode;
 }): ReactNode {
   const box = useRef<HTMLDivElement>(null);

@@ -22,7 +22,12 @@ let lastState: EditorState | undefined;
 /** Marks refer to lines, so they apply only to the text that they were made for. */
 const hasText = ({ state }: EditorView, text: string): boolean => state.doc.eq(state.toText(text));
 
-export function StoryEditor({ shown }: { readonly shown: ShownText }): ReactNode {
+interface Props {
+  readonly shown: ShownText;
+  readonly hidesProblems: boolean;
+}
+
+export function StoryEditor({ shown, hidesProblems }: Props): ReactNode {
   const host = useRef<HTMLDivElement>(null);
   const editor = useRef<EditorView>(null);
   /** The line that is being typed, whose problem is only a hint until the cursor leaves; 0 for none. */
@@ -75,12 +80,12 @@ export function StoryEditor({ shown }: { readonly shown: ShownText }): ReactNode
     const view = editor.current!;
     function showProblems(): void {
       if (!hasText(view, shown.text)) return;
-      const { problems } = shown.played;
+      const problems = hidesProblems ? [] : shown.played.problems;
       // A problem that the user has come back to fix stays in its place.
       const isQuiet = unfinishedLine > 0 && !showsProblemOn(view.state, unfinishedLine);
       const hint = isQuiet ? problems.find(({ line }) => line === unfinishedLine) : undefined;
       view.dispatch({ effects: markProblems.of(problems.filter(({ line }) => line !== hint?.line)) });
-      const [first] = problems;
+      const first = problems.find(({ isHint }) => !isHint) ?? problems[0];
       setStatus({
         text: hint?.problem ?? (first ? tabText.onLine(first.line || 1, first.problem) : ''),
         isHint: hint !== undefined && completionStatus(view.state) === null,
@@ -88,7 +93,7 @@ export function StoryEditor({ shown }: { readonly shown: ShownText }): ReactNode
     }
     const timer = setTimeout(showProblems, unfinishedLine > 0 ? PAUSE_MS : 0);
     return () => clearTimeout(timer);
-  }, [shown, unfinishedLine]);
+  }, [shown, hidesProblems, unfinishedLine]);
 
   return (
     <div className={styles.editor}>

@@ -1,19 +1,29 @@
-import type { ReactNode } from 'react';
+import { type ReactNode, useMemo, useRef } from 'react';
+import { findStoryBlocks, type StoryBlock } from '../../../formats/scenario/notation/markdown-stories.ts';
 import { Button } from '../../kit/controls/index.ts';
 import { actions, useStore } from '../../store/index.ts';
+import { BlockChoice } from './BlockChoice.tsx';
 import { StoryEditor } from './StoryEditor.tsx';
 import styles from './StoryTextTab.module.css';
 import { tabText } from './text.ts';
 
 export { FileMenu } from './FileMenu.tsx';
 
+/** Returns the stories of a document that can't be played as it is, because it has several or marks them in a dialect. */
+function blocksToOffer(text: string): readonly StoryBlock[] {
+  const found = findStoryBlocks(text);
+  return 'problem' in found || (found.stories.length === 1 && found.stories[0]!.isPlain) ? [] : found.stories;
+}
+
 /** The open run as text to edit. */
 export function StoryTextTab(): ReactNode {
   const shown = useStore((state) => state.shownText);
   const hasSteps = useStore((state) => state.stepRows.some(({ id }) => id !== null));
+  const blocks = useMemo(() => blocksToOffer(shown?.text ?? ''), [shown]);
+  const tab = useRef<HTMLDivElement>(null);
   if (shown === null) return null;
   return (
-    <div className={styles.tab}>
+    <div ref={tab} className={styles.tab} tabIndex={-1}>
       {shown.notice !== '' && <p className={styles.note}>{shown.notice}</p>}
       {shown.isRecording && (
         <div className={styles.note}>
@@ -22,7 +32,8 @@ export function StoryTextTab(): ReactNode {
           <Button onClick={() => void actions.openStoryText()}>{tabText.newStory}</Button>
         </div>
       )}
-      <StoryEditor shown={shown} />
+      {blocks.length > 0 && <BlockChoice blocks={blocks} onChoose={() => tab.current!.focus()} />}
+      <StoryEditor shown={shown} hidesProblems={blocks.length > 0} />
     </div>
   );
 }

@@ -1,5 +1,6 @@
 /** Suggests the word that is being typed. */
 import type { Completion } from '@codemirror/autocomplete';
+import { FIGURE_KINDS, PANEL_LAYOUTS } from '../../../formats/scenario/figure-setting.ts';
 import { type ServerNames, withServerNames } from '../../../formats/server-names.ts';
 import type { StoryWords } from '../../../workers/simulation/story-text/types.ts';
 
@@ -15,6 +16,7 @@ const OTHER_EXAMPLES = [
   'options: preVote, no noop',
   'preset: etcd',
   'rule off: commitsByCount',
+  'figure: panels',
   'panel: A caption',
   'question: Is entry 2 committed?',
   'right: No',
@@ -38,6 +40,8 @@ function wordsAfter(before: string, words: StoryWords, names: ServerNames): read
   if (/^options?\s*:/i.test(before)) return words.options;
   if (/^preset\s*:|\bpreset to $/i.test(before)) return words.presets;
   if (/^rules? off\s*:|\brule $/i.test(before)) return words.rules;
+  if (/^figure\s*:\s*$/i.test(before)) return FIGURE_KINDS;
+  if (/^figure\s*:\s*panels,? $/i.test(before)) return PANEL_LAYOUTS;
   // A caption or a comment is the author's own text.
   if (/[:#|]/.test(before)) return [];
   if (/^(turn|set)\b/i.test(before)) return [...words.options, 'rule', ...names];

@@ -15,7 +15,7 @@ export function partsOfLine(raw: string): readonly Part[] {
   const line = 'problem' in lines ? undefined : lines[0];
   if (line === undefined) return [['comment', start, raw.length]];
   if (line.field !== undefined) return [['field', start, raw.indexOf(':') + 1]];
-  const verb = /^(final check|time out|step down|\p{L}+)/iu.exec(raw.slice(start))?.[0] ?? '';
+  const verb = /^(final check|time out|step down|[\p{L}\d]+(?:[-_.][\p{L}\d]+)*)/iu.exec(raw.slice(start))?.[0] ?? '';
   const rest: Part = line.text
     ? ['caption', raw.lastIndexOf(line.text), raw.length]
     : ['comment', line.code.length, raw.length];

@@ -27,16 +27,19 @@ const startOf = (doc: Text, line: number): number => doc.line(lineNumberIn(doc, 
 
 class ProblemBox extends WidgetType {
   readonly sentences: readonly string[];
-  constructor(...sentences: readonly string[]) {
+  readonly className: string;
+  constructor(className: string, ...sentences: readonly string[]) {
     super();
+    this.className = className;
     this.sentences = sentences.filter(Boolean);
   }
   override eq(other: ProblemBox): boolean {
     return other.sentences.join() === this.sentences.join();
   }
   toDOM(): HTMLElement {
-    const [margin, box] = [document.createElement('div'), document.createElement('div')];
-    margin.className = 'problem';
+    const margin = document.createElement('div');
+    const box = document.createElement('div');
+    margin.className = this.className;
     margin.append(box);
     for (const sentence of this.sentences) box.appendChild(document.createElement('div')).textContent = sentence;
     return margin;
@@ -55,7 +58,7 @@ function stepDecorations(doc: Text, { selectedLine, panels }: StepMarks): Range<
 function problemDecorations(doc: Text, problems: readonly LineProblem[]): Range<Decoration>[] {
   const marks: Range<Decoration>[] = [];
   let lastSkipped = 0;
-  for (const { line: rawNumber, problem, resumesAt } of problems) {
+  for (const { line: rawNumber, problem, resumesAt, isHint } of problems) {
     const { number, from, to } = doc.line(lineNumberIn(doc, rawNumber));
     let ending = '';
     if (resumesAt !== undefined && number > lastSkipped) {
@@ -66,10 +69,9 @@ function problemDecorations(doc: Text, problems: readonly LineProblem[]): Range<
       for (let later = number + 1; later <= lastSkipped; later++)
         marks.push(Decoration.line({ class: 'skipped' }).range(startOf(doc, later)));
     }
-    marks.push(
-      Decoration.line({ class: 'wrong' }).range(from),
-      Decoration.widget({ widget: new ProblemBox(problem, ending), block: true, side: 1 }).range(to),
-    );
+    if (!isHint) marks.push(Decoration.line({ class: 'wrong' }).range(from));
+    const widget = new ProblemBox(isHint ? 'problem hint' : 'problem', problem, ending);
+    marks.push(Decoration.widget({ widget, block: true, side: 1 }).range(to));
   }
   return marks;
 }
@@ -112,7 +114,8 @@ class NumberMark extends GutterMarker {
     this.elementClass = elementClass;
   }
 }
-const [WRONG_NUMBER, SELECTED_NUMBER] = [new NumberMark('wrong-number'), new NumberMark('selected-number')];
+const WRONG_NUMBER = new NumberMark('wrong-number');
+const SELECTED_NUMBER = new NumberMark('selected-number');
 
 export const lineMarks = [
   stepMarks,

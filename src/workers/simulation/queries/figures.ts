@@ -1,7 +1,12 @@
 /** Works out what the figures of a story say. This module is loaded on demand. */
 import { storyAsMarkdown } from '../../../figures/output/markdown.ts';
 import { tellEndings } from '../../../figures/story/endings.ts';
-import { checksOf, type ScenarioSource, storySourceOf } from '../../../figures/story/from-scenario.ts';
+import {
+  checksOf,
+  type ScenarioSource,
+  storySourceOf,
+  withFigureCaptions,
+} from '../../../figures/story/from-scenario.ts';
 import { type StorySource, tellStory } from '../../../figures/story/tell.ts';
 import type { Story } from '../../../figures/story/types.ts';
 import { tellWholeFilm, type WholeFilm } from '../../../figures/story/whole-film.ts';
@@ -9,6 +14,7 @@ import { readScenario } from '../../../formats/scenario/notation/read.ts';
 import type { ScenarioRunOptions } from '../../../formats/scenario/runner/run-state.ts';
 import { runScenarioWithHistory } from '../../../formats/scenario/runner/runner.ts';
 import type { ParseResult } from '../../../sim/util/validation.ts';
+import type { ToldScenario } from '../protocol.ts';
 
 export { tellRulePair } from '../../../figures/story/rule-pair.ts';
 export { filmStory } from '../../../figures/story/tell.ts';
@@ -18,9 +24,11 @@ export function tellMarkdown(text: string, options: ScenarioRunOptions): string 
   return parsed.ok ? storyAsMarkdown(text, parsed.scenario, options) : null;
 }
 
-export function tellScenario(text: string, options: ScenarioRunOptions): ParseResult<{ readonly story: Story }> {
+export function tellScenario(text: string, options: ScenarioRunOptions): ParseResult<ToldScenario> {
   const source = playStory(text, options);
-  return source.ok ? tellEndings(source, options) : source;
+  if (!source.ok) return source;
+  const told = tellEndings(withFigureCaptions(source), options);
+  return told.ok ? { ...told, setting: source.scenario.figure } : told;
 }
 
 /** A run doesn't record its story's `start` lines and checks, so they come from the text, if that has no errors. */

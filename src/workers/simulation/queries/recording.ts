@@ -32,6 +32,7 @@ export function toRecording(history: History, params: ExportOptions): ScenarioRe
     end: positionOf(worldAt(history, endMoment(history))),
     title: toStorableLine(params.title, STORY_LIMITS.title),
     serverNames: params.serverNames,
+    figure: params.figure,
     notes,
     hasAutomaticPanels: isAutomatic,
     panelMarks: marks.flatMap(({ stepId, isPanel }) =>

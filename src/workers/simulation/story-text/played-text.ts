@@ -3,11 +3,13 @@ import { endingsOf, pathOfStep } from '../../../formats/scenario/endings.ts';
 import { readBeginning } from '../../../formats/scenario/notation/beginning.ts';
 import { namesUpTo } from '../../../formats/scenario/notation/cast.ts';
 import { isNotation } from '../../../formats/scenario/notation/detect.ts';
+import { findHints } from '../../../formats/scenario/notation/hints.ts';
 import { splitLines } from '../../../formats/scenario/notation/markdown.ts';
 import { locateFailure, parseScenarioText } from '../../../formats/scenario/notation/read.ts';
 import type { ScenarioRunOptions } from '../../../formats/scenario/runner/run-state.ts';
+import { runScenarioWithHistory } from '../../../formats/scenario/runner/runner.ts';
 import type { Scenario } from '../../../formats/scenario/types.ts';
-import { playEndings } from './endings.ts';
+import { joinAsBranches } from './endings.ts';
 import type { LineProblem, PlayedText, TextEnding } from './types.ts';
 
 /** A blank text is neither JSON nor the notation, but in the editor it is a story that hasn't begun. */
@@ -26,7 +28,8 @@ export function playText(text: string, options: ScenarioRunOptions): PlayedText 
   const parsed = parseScenarioText(beginning);
   const lineOf = (path: readonly (string | number)[]): number => (parsed.ok ? parsed.locate(path, 'value').line : 0);
   const variants = endingsOf(scenario);
-  const endings = playEndings(scenario, options).map((played, position): TextEnding => {
+  const runs = variants.map((variant) => runScenarioWithHistory(variant, options));
+  const endings = joinAsBranches(scenario, runs).map((played, position): TextEnding => {
     const variant = variants[position]!;
     const actionIndexes = variant.steps.flatMap(({ action }, index) => (action ? index : []));
     const moments = scenario.isStepByStep
@@ -38,6 +41,10 @@ export function playText(text: string, options: ScenarioRunOptions): PlayedText 
       places: moments.map(({ index, moment }) => ({ line: lineOf(pathOfStep(variant, index)), moment })),
     };
   });
+  const problems = [...listFailures(beginning, scenario, endings), ...rejections];
+  // A hint depends on the later lines.
+  const hints = rejections.length > 0 ? [] : findHints(beginning, scenario, runs);
+  problems.push(...hints.map(({ line, problem }) => ({ line, problem, isHint: true })));
   const { title, goal, serverNames, initialRun } = scenario;
   return {
     beginning,
@@ -45,7 +52,7 @@ export function playText(text: string, options: ScenarioRunOptions): PlayedText 
     goal,
     serverNames: serverNames ?? namesUpTo(initialRun.options.servers),
     endings,
-    problems: [...listFailures(beginning, scenario, endings), ...rejections].sort((a, b) => a.line - b.line),
+    problems: problems.sort((a, b) => a.line - b.line),
   };
 }
 

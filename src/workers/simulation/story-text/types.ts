@@ -1,4 +1,5 @@
 import type { ExportedNote } from '../../../formats/scenario/exported-story.ts';
+import type { FigureSetting } from '../../../formats/scenario/figure-setting.ts';
 import type { PanelChoices, ScenarioResult, StepCaption } from '../../../formats/scenario/types.ts';
 import type { ServerNames } from '../../../formats/server-names.ts';
 import type { Moment, StoredBranches } from '../../../history/index.ts';
@@ -18,6 +19,7 @@ export interface ExportOptions {
   readonly serverNames?: ServerNames | undefined;
   readonly notes: readonly ExportedNote[];
   readonly panels?: PanelChoices | undefined;
+  readonly figure?: FigureSetting | undefined;
 }
 
 /** One ending of a scenario as the shown branch. A scenario without endings has no other branches. */
@@ -64,6 +66,8 @@ export interface LineProblem {
   readonly problem: string;
   /** If the story stops here: the first later line that is played again, or Infinity. */
   readonly resumesAt?: number;
+  /** Whether the line is valid, but may not do what its author meant. */
+  readonly isHint?: boolean;
 }
 
 export interface UpdatedText {

@@ -1,0 +1,47 @@
+import { afterAll, expect, test } from 'vitest';
+import { findLibraryScenario } from '../../../content/scenarios/index.ts';
+import { filmOfLines } from '../../../figures/testing/stories.ts';
+import { tellScenario } from '../../../workers/simulation/queries/figures.ts';
+import { callCli, createTempFolder } from '../../testing/session.ts';
+
+const files = createTempFolder();
+afterAll(() => files.remove());
+
+/** The SVG without its story. */
+async function pictureOf(line: string, flags: string): Promise<string> {
+  const file = files.writeFile('a.raft', `${line}\nservers: 3\nrule off: votesTwice\nelect S1: One.\nwrite: Two.`);
+  const { code, out } = await callCli('render', file, '-o', '-', ...flags.split(' ').filter(Boolean));
+  expect(code).toBe(0);
+  return out.replace(/<raftarium:story.*<\/raftarium:story>/s, '');
+}
+
+test.each([
+  ['sequence', '', '--kind sequence'],
+  ['pair', '', '--kind pair'],
+  ['film', '', '--kind film'],
+  ['panels column', '', '--layout column'],
+  ['panels column', '--kind panels', '--layout column'],
+  ['panels column', '--layout row', '--layout row'],
+  ['panels column', '--kind sequence', '--kind sequence'],
+  ['film', '--layout row', '--layout row'],
+])('“figure: %s” with the flags “%s” is drawn like %s', async (setting, flags, sameFlags) =>
+  expect(await pictureOf(`figure: ${setting}`, flags)).toBe(await pictureOf('', sameFlags)),
+);
+
+test('check and render both say where a block’s kind belongs', async () => {
+  const file = files.writeFile('a.md', '```raft kind=sequence\nelect S1\n```');
+  const err = expect.stringContaining('“figure: sequence”');
+  expect(await callCli('check', file)).toMatchObject({ code: 0, err });
+  expect(await callCli('render', file)).toMatchObject({ code: 2, err });
+});
+
+test('figure-8 has five panels in 700 px, and its film keeps the 18 notes', async () => {
+  const { out } = await callCli('render', 'figure-8', '-o', '-');
+  const description = /<desc>(.*)<\/desc>/.exec(out)![1]!;
+  expect(out).toMatch(/^<svg [^>]* width="700"/);
+  expect(description.match(/\(\w\)/g)).toEqual(['(a)', '(b)', '(c)', '(d)', '(e)']);
+  expect(description).toContain('State Machine Safety is violated');
+  const { text } = findLibraryScenario('figure-8')!;
+  expect(tellScenario(text, {})).toHaveProperty('story.panels.length', 5);
+  expect(filmOfLines(text).clips).toHaveLength(18);
+});

@@ -1,0 +1,81 @@
+/** Plays one story, and draws it as the text of an SVG. */
+import type { Theme } from '../../../design/colors.ts';
+import type { FigureChoice } from '../../../figures/drawing/figure.ts';
+import { writeFilmSvg } from '../../../figures/output/film-svg.ts';
+import { writeSvg } from '../../../figures/output/svg.ts';
+import { tellEndings } from '../../../figures/story/endings.ts';
+import { type ScenarioSource, storySourceOf, withFigureCaptions } from '../../../figures/story/from-scenario.ts';
+import { tellRulePair } from '../../../figures/story/rule-pair.ts';
+import { tellWholeFilm } from '../../../figures/story/whole-film.ts';
+import { endingsOf } from '../../../formats/scenario/endings.ts';
+import {
+  type FigureKind,
+  figureKindOf,
+  type PanelLayout,
+  panelLayoutOf,
+} from '../../../formats/scenario/figure-setting.ts';
+import { versionNotice } from '../../../formats/scenario/file/version.ts';
+import { readScenario, runScenarioWithHistory } from '../../../formats/scenario/index.ts';
+import { findHints, PAIR_NEEDS_RULE } from '../../../formats/scenario/notation/hints.ts';
+import { formatProblem, type ReplayInput } from '../../../grading/replay/input.ts';
+import { mergeFailures } from '../../endings.ts';
+import { UsageError } from '../../options.ts';
+import type { Terminal } from '../../terminal.ts';
+import { formatFailure } from '../check/run-result.ts';
+import { FONTS } from './fonts.ts';
+import { storyTextOf } from './story-text.ts';
+
+/** What the options ask for. They override the story's `figure:` line. */
+export interface FigureStyle {
+  readonly kind: FigureKind | undefined;
+  readonly layout: PanelLayout | undefined;
+  readonly theme: Theme;
+}
+
+/** Returns the SVG, or prints the story's failures and returns null. */
+export async function drawStory(
+  name: string,
+  input: ReplayInput,
+  style: FigureStyle,
+  terminal: Terminal,
+): Promise<string | null> {
+  const notice = versionNotice((input.kind === 'run' ? input.run : input.scenario.initialRun).simulatorVersion);
+  if (notice !== '') terminal.err(notice);
+  const source = await storyTextOf(input);
+  const parsed = readScenario(source);
+  if (!parsed.ok)
+    throw new UsageError(
+      `The run can’t be drawn, because it doesn’t fit in a scenario file. ${parsed.problems[0]!.problem}`,
+    );
+  const played = endingsOf(parsed.scenario).map((ending) => runScenarioWithHistory(ending));
+  const failures = mergeFailures(played.map(({ result }) => result.failures));
+  if (failures.length > 0) {
+    // A recorded run has no steps or expectations that could be wrong, but its replay stops at a limit.
+    if (input.kind === 'run') throw new UsageError(`The run is too long for a figure. ${failures[0]!.problem}`);
+    for (const failure of failures) terminal.err(formatFailure(name, input.text, failure));
+    return null;
+  }
+  const svg = drawSvg(storySourceOf(parsed.scenario, played[0]!), source, style);
+  const hints = input.kind === 'scenario' ? findHints(input.text, parsed.scenario, played) : [];
+  for (const hint of hints) terminal.err(`Note: ${formatProblem(name, hint)}`);
+  return svg;
+}
+
+function drawSvg(source: ScenarioSource, text: string, style: FigureStyle): string {
+  const kind = style.kind ?? figureKindOf(source.scenario.figure);
+  const options = { theme: style.theme, source: text, fonts: FONTS };
+  if (kind === 'film') {
+    const film = tellWholeFilm(source);
+    if (!film.ok) throw new UsageError(film.problem);
+    return writeFilmSvg(film, options);
+  }
+  const told = tellEndings(withFigureCaptions(source));
+  if (!told.ok) throw new UsageError(told.problem);
+  const { story } = told;
+  if (kind === 'pair' && !story.hasRuleOff)
+    throw new UsageError(`${style.kind ? '--kind pair' : '“figure: pair”'} ${PAIR_NEEDS_RULE}`);
+  const layout = style.layout ?? panelLayoutOf(source.scenario.figure);
+  const choice: FigureChoice =
+    kind === 'pair' ? { kind, story: tellRulePair(source) } : { kind: kind ?? story.defaultKind, story, layout };
+  return writeSvg(choice, options);
+}

@@ -1,0 +1,40 @@
+import type { ReactNode } from 'react';
+import type { StoryBlock } from '../../../formats/scenario/notation/markdown-stories.ts';
+import { findSourceLines } from '../../../formats/scenario/notation/source-lines.ts';
+import { Button } from '../../kit/controls/index.ts';
+import { asTyped } from '../../kit/jsx/shown-text.ts';
+import { actions } from '../../store/index.ts';
+import styles from './StoryTextTab.module.css';
+import { tabText } from './text.ts';
+
+const textOf = ({ code }: StoryBlock): string => `${code.join('\n')}\n`;
+
+function labelOf(block: StoryBlock): string {
+  const lines = findSourceLines(textOf(block));
+  const title = 'problem' in lines ? undefined : lines.find(({ field }) => field === 'title')?.text;
+  const name = block.name || tabText.unnamedBlock(block.id);
+  return title ? `${name}: ${title}` : name;
+}
+
+interface Props {
+  readonly blocks: readonly StoryBlock[];
+  readonly onChoose: () => void;
+}
+
+/** Offers the stories of a Markdown document. */
+export function BlockChoice({ blocks, onChoose }: Props): ReactNode {
+  function open(block: StoryBlock): void {
+    onChoose();
+    void actions.openStoryText(textOf(block));
+  }
+  return (
+    <div className={styles.blocks} role="group" aria-label={tabText.blocks}>
+      <p role="alert">{tabText.chooseBlock}</p>
+      {blocks.map((block) => (
+        <Button key={block.start} onClick={() => open(block)}>
+          {asTyped(labelOf(block))}
+        </Button>
+      ))}
+    </div>
+  );
+}
