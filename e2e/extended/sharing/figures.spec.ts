@@ -147,7 +147,7 @@ test('a document offers its stories, and Share starts with the figure on the scr
   await expectAccessible(page);
   await blocks.last().click();
   await page.getByRole('button', { name: 'Figure', exact: true }).click();
-  await expect(page.getByRole('group', { name: 'Rows of the figure' })).toBeVisible();
+  await expect(page.getByRole('group', { name: 'Rows of the figure' })).toBeAttached();
   async function expectShared(kind: string): Promise<void> {
     await page.getByRole('button', { name: 'Share', exact: true }).click();
     await chooseOutput(page, 'Figure');

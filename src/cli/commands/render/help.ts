@@ -23,7 +23,7 @@ Options:
                         panels: the logs after each caption
                         pair: a story with a rule off, without the rule and with it
                         film: the logs in motion, in an SVG that plays by itself
-                        (default: the story's "figure:" line, or else sequence or
+                        (default: the story’s "figure:" line, or else sequence or
                         panels, whichever suits the story)
   --layout <layout>     Draw panels in a row, grid or column
   --theme <theme>       light or dark (default: light)

@@ -1,7 +1,7 @@
 /** Finds lines that are valid, but probably don't do what their author meant. Released stories rely on their meaning. */
 import { type History, worldAt } from '../../../history/index.ts';
 import { isSkipped, listActions } from '../../../history/steps/actions.ts';
-import { rulesEverDisabled } from '../../../narration/rules/disabled-rules.ts';
+import { rulesEverDisabled } from '../../../sim/analysis/rules-ever-disabled.ts';
 import { summarizeMessage } from '../../../sim/network/message-kind.ts';
 import { shortMessageName } from '../../../sim/network/message-name.ts';
 import { parseStep } from '../../../sim/steps/definitions.ts';

@@ -12,7 +12,7 @@ import {
   sectionsOf,
   type Story,
 } from '../../../figures/story/types.ts';
-import { formatList } from '../../../sim/util/english.ts';
+import { formatList } from '../../../narration/index.ts';
 import { allServersOf, diagramCode, wrappedLabel } from './mermaid.ts';
 
 export function mermaidStory(story: Story): string {
@@ -27,10 +27,10 @@ export function mermaidStory(story: Story): string {
     text.trim() === '' ? [] : [`Note over ${allServersOf(serverCount)}: ${wrappedLabel(text, serverCount)}`];
   const lines = partsOf(story).flatMap((part) => {
     const linesBySection = part.sequence.sections.map((): string[] => []);
-    const lastIndexes = new Map<number, number>();
+    const lastCells = new Map<number, Cell | undefined>();
     for (const row of part.sequence.rows) {
-      linesBySection[row.section]!.push(...linesOf(row, lastIndexes, noteOverAll));
-      for (const { party, log } of row.marks) if (log) lastIndexes.set(party, log.cells.at(-1)?.index ?? 0);
+      linesBySection[row.section]!.push(...linesOf(row, lastCells, noteOverAll));
+      for (const { party, log } of row.marks) if (log) lastCells.set(party, log.cells.at(-1));
     }
     const own = sectionsOf(part).flatMap(({ label, caption, violation }, i) => [
       ...linesBySection[part.first + i]!,
@@ -54,13 +54,13 @@ export function mermaidStory(story: Story): string {
   );
 }
 
-/** `lastIndexes` says where each server's log ended in the earlier rows. */
+/** `lastCells` says where each server's log ended in the earlier rows. */
 function linesOf(
   { subject, marks }: Row,
-  lastIndexes: ReadonlyMap<number, number>,
+  lastCells: ReadonlyMap<number, Cell | undefined>,
   noteOverAll: (text: string) => readonly string[],
 ): readonly string[] {
-  const appendedBy = ({ party, log }: Mark): string => newEntriesText(log?.cells ?? [], lastIndexes.get(party) ?? 0);
+  const appendedBy = ({ party, log }: Mark): string => newEntriesText(log?.cells ?? [], lastCells.get(party));
   const notes = marks.flatMap((mark) => noteOver(mark.party, noteText(mark, subject === null, appendedBy(mark))));
   switch (subject?.kind) {
     case 'arrow':
@@ -81,13 +81,19 @@ function linesOf(
 const noteOver = (party: number, text: string): readonly string[] =>
   text === '' ? [] : [`Note over ${nameOfParty(party)}: ${wrappedLabel(text)}`];
 
-/** Names a leader's entries after `lastIndex`, or returns ''. Those that the row has no box for are given by index. */
-function newEntriesText(cells: readonly Cell[], lastIndex: number): string {
-  const added = cells.filter(({ index, look }) => index > lastIndex && look !== 'snapshot');
-  const names = added.flatMap(({ index, text }, i) => {
-    const first = (added[i - 1]?.index ?? lastIndex) + 1;
-    if (first === index) return text;
-    return [first === index - 1 ? `entry ${first}` : `entries ${first}–${index - 1}`, text];
+/** Names the entries of a leader's last term that come after `known`, or returns ''. */
+function newEntriesText(cells: readonly Cell[], known: Cell | undefined): string {
+  const added = cells.filter(
+    ({ index, term, look }) => index > (known?.index ?? 0) && term === cells.at(-1)!.term && look !== 'snapshot',
+  );
+  const names = added.flatMap((cell) => {
+    const previous = cells[cells.indexOf(cell) - 1] ?? known;
+    const first = (previous?.index ?? 0) + 1;
+    const last = cell.index - 1;
+    if (first > last) return cell.text;
+    // The row has no boxes for these entries, so they may be from an earlier leader.
+    if ((previous?.term ?? 1) !== cell.term) return ['…', cell.text];
+    return [first === last ? `entry ${first}` : `entries ${first}–${last}`, cell.text];
   });
   return formatList(names, 'and');
 }

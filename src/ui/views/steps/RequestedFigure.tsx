@@ -4,7 +4,7 @@ import { USUAL_WIDTH } from '../../../figures/drawing/frame.ts';
 import { alternativeTextOf } from '../../../figures/output/alternative-text.ts';
 import { runTitle } from '../../../narration/state/run-title.ts';
 import { BlockPicture } from '../../components/figure/BlockPicture.tsx';
-import { fetchStaticFigure } from '../../components/figure/static-figure.ts';
+import { fetchStaticFigure } from '../../components/file-export/static-figure.ts';
 import { fileExportText } from '../../components/file-export/text.ts';
 import { useAsyncResult } from '../../components/page/use-async-result.ts';
 import { useStoreFields } from '../../hooks/use-store-fields.ts';

@@ -2,7 +2,7 @@
 import type { FigureChoice } from '../../../figures/drawing/figure.ts';
 import { panelLayoutOf, staticKindOf } from '../../../formats/scenario/figure-setting.ts';
 import { actions } from '../../store/index.ts';
-import { requireReply } from '../file-export/use-export-job.ts';
+import { requireReply } from './use-export-job.ts';
 
 export interface StaticFigure {
   /** The scenario file. */
