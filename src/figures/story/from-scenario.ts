@@ -24,8 +24,11 @@ interface Part {
 
 const WHOLE: Part = { hasStep: () => true, hasEvent: () => true };
 
+/** The first check for a violation decides which one a figure states. A timed scenario has its point in its final checks. */
 export const checksOf = (scenario: Scenario): readonly ScenarioExpectation[] =>
-  [...scenario.steps, scenario].flatMap(({ expect }) => expect);
+  (scenario.isStepByStep ? [...scenario.steps, scenario] : [scenario, ...scenario.steps]).flatMap(
+    ({ expect }) => expect,
+  );
 
 export function storySourceOf(
   scenario: Scenario,

@@ -61,15 +61,11 @@ test('clients, rounds, delays and losses have short labels', () => {
       Note over S1: AppendEntries(term 1, entry 1) for S2:<br/>delayed
       S1-xS3: AppendEntries(term 1, entry 1), lost
       S1->>S3: replicate up to x=1 at 1
-      Note over S1: x is 1
       S1-->>C1: OK
       S1->>S2: AppendEntries(term 1, entry 1), sent<br/>earlier
       Note over S1,S3: partition: S1, S3 | S2
       C1->>S1: Read x
-      Note over S1: waits for a majority, readIndex = 1
       S1->>S3: Heartbeat(term 1)
-      Note over S1: x is 1
-      Note over S3: commitIndex = 1
       S1-->>C1: x is 1
     "
   `);
