@@ -4,7 +4,8 @@ import { installMissingPackages, requireSupportedNode, repositoryRoot } from './
 import { withPage } from './browser/with-page.mjs';
 
 /** S1 and S2 are partitioned from the others, and the new leader S4 is replicating its second write. */
-const LIVE_PARTITION = '#1AACMdH2GizbUMdcx1TGAQiUr01RDQwMQKDcwrDA0RHAqDY0MDU1BnFxDI31jE1MdI7gyY0MzEDvVxAJEhYCETEyMIFpDQFpNTYyUdKKB2nXMwMIgy2JB9jkqFCQWlWSWZObnKcUCAA';
+const LIVE_PARTITION =
+  '#1AACMdH2GizbUMdcx1TGAQiUr01RDQwMQKDcwrDA0RHAqDY0MDU1BnFxDI31jE1MdI7gyY0MzEDvVxAJEhYCETEyMIFpDQFpNTYyUdKKB2nXMwMIgy2JB9jkqFCQWlWSWZObnKcUCAA';
 
 requireSupportedNode();
 installMissingPackages();

@@ -94,7 +94,10 @@ export function logBlock(
       hasBarAfter: cell.index === commitIndex,
     }),
   );
-  if (hiddenCount > 0 && !style.isNarrow) blocks.unshift(decorated(textLine('…', MUTED), {}));
+  const ellipsis = { ...textLine('…', MUTED), height: cellHeightOf(style) };
+  const hidesBar = commitIndex !== undefined && commitIndex < hiddenCount;
+  if (hidesBar || (hiddenCount > 0 && !style.isNarrow)) blocks.unshift(decorated(ellipsis, { hasBarBefore: hidesBar }));
+  if (hidesBar && commitIndex > 0 && !style.isNarrow) blocks.unshift(decorated(ellipsis, {}));
   return stack(inLines(blocks, style.lineWidth, CELL_GAP), 3, 'middle');
 }
 

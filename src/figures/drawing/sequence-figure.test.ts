@@ -182,11 +182,11 @@ test.each([
   [['elect S1: Wins.'], 'leader follower round of messages'],
   [['time out S1'], 'candidate'],
   [['options: preVote', 'time out S1'], 'pre-candidate'],
-  [['servers: 1', 'elect S1', 'snapshot S1'], 'leader committed'],
+  [['servers: 1', 'elect S1', 'snapshot S1'], 'leader'],
   [['start S1 in term 1 with log 1', 'crash S1'], 'follower commitment unknown'],
   [
     ['elect S1', 'write 4 entries', 'replicate: Done.'],
-    'leader follower round of messages committed, known or not commitIndex (what the server knows) … earlier entries',
+    'leader follower round of messages committed, known or not commitIndex (what the server knows)',
   ],
   [
     ['start S1 as leader', 'cut between S1 and S2', 'write: One.'],

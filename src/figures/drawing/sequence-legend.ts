@@ -70,7 +70,6 @@ export function legendBlock({ rows, coloring, hidesCommitment, hasDifference }: 
       ),
     quiet[0] && item(entrySample('committed', 7), [...new Set(quiet.map(({ text }) => text))].join(' or ')),
 
-    logs.some(({ hiddenCount }) => hiddenCount > 0) && item(textLine('…', MUTED), 'earlier entries'),
     hasSubject('partition') &&
       rows.some(({ operation }) => operation) &&
       item(sample(17, zigzag(0, 6, 17, false)), 'partition (clients can cross it)'),

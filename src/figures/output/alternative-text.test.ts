@@ -34,7 +34,7 @@ test('a row names its servers, their roles and the ends of their logs', () => {
     'restart C losing everything',
     'time out A',
   ];
-  expect(rowTextsOf('servers: A B C', 'options: no noop, preVote', ...steps).slice(1)).toEqual([
+  expect(rowTextsOf('servers: A B C', 'options: no noop, preVote', ...steps)).toEqual([
     'election among B and C. B: leader in term 1. C: follower in term 1.',
     'B: appends, log ends with entry 1 (x=7, term 1), commitIndex = 0.',
     'replication among B and C. B: log ends with entry 1 (x=7, term 1, committed), commitIndex = 1. C: log ends with entry 1 (x=7, term 1, committed), commitIndex = 0.',

@@ -265,8 +265,6 @@ function valueTags(
   });
 }
 
-const LEASE = /\blease/i;
-
 /** A lease is renewed with every round, which matters only where a caption says so. */
 function leaseTags(
   { before, after, options, command }: SimEvent,
@@ -277,8 +275,8 @@ function leaseTags(
     return [];
   const earlier = heartbeatRoundsOf(before!).leaseUntil;
   const { leaseUntil } = heartbeatRoundsOf(after!);
-  if (earlier > 0 && leaseUntil === 0 && mentions.has(LEASE)) return [['lease', 'gives up its lease']];
-  return leaseUntil > earlier && command !== null && mentions.has(LEASE, section)
+  if (earlier > 0 && leaseUntil === 0 && mentions.has('lease')) return [['lease', 'gives up its lease']];
+  return leaseUntil > earlier && command !== null && mentions.has('lease', section)
     ? [['lease', earlier > 0 ? 'renews its lease' : 'gets a lease']]
     : [];
 }

@@ -9,7 +9,6 @@ import { backtrackingNote } from '../recap/server-notes.ts';
 import { denialOf } from './annotations.ts';
 import { isCommittedBy } from './cells.ts';
 import type { DraftRow } from './draft-rows.ts';
-import { ABOUT_REPAIR } from './mentions.ts';
 import type { Replay } from './replay.ts';
 import type { Change, RowSource } from './sheet.ts';
 import type { Annotation } from './types.ts';
@@ -40,7 +39,7 @@ export function commitTag(
   { event, outcomes }: Change,
   { replay, mentions }: RowSource,
 ): readonly Annotation[] {
-  if (!outcomes.some(({ what }) => what === 'commits') || !mentions.has(/commit ?index/i, section)) return [];
+  if (!outcomes.some(({ what }) => what === 'commits') || !mentions.has('commitIndex', section)) return [];
   const { persistent, volatile } = event.after!;
   const first = entryAt(persistent.log, event.before!.volatile.commitIndex + 1);
   return first && isCommittedBy(replay.end, first, firstEvent - 1)
@@ -59,7 +58,7 @@ export function repairNote(
   const requests = [event];
   for (let failed; (failed = failedCheckBefore(requests[0]!, eventAt)) && !emphasis.messages.has(failed.envelope!.id);)
     requests.unshift(failed);
-  if (requests.length <= (mentions.has(ABOUT_REPAIR, section) ? 1 : 2)) return '';
+  if (requests.length <= (mentions.has('repair', section) ? 1 : 2)) return '';
   const nextIndexes = requests.map(({ envelope }) => (envelope!.body as AppendEntriesRequest).prevLogIndex + 1);
   return backtrackingNote(requests.length - 1, nextIndexes, false).texts[0]!;
 }

@@ -31,7 +31,7 @@ test('a starting entry may be committed, until a leader commits it', () => {
   const logs = logsOf(1, 'servers: 3', 'start S1 in term 1 with log 1', 'elect S1: Elected.', 'replicate');
   expect(logs.map(({ cells }) => cells.map(({ look }) => look).join())).toEqual([
     'unknown',
-    'unknown,uncommitted',
+
     'committed,committed',
   ]);
 });

@@ -25,8 +25,8 @@ export function condenseRows(rows: readonly DraftRow[], source: RowSource): read
 }
 
 /** Leaves out the rounds that only carry quiet entries, a PreVote that an election follows, and a last read's side effects. */
-function withoutRoutine(rows: readonly DraftRow[], { mentions, replay }: RowSource): readonly DraftRow[] {
-  const isAboutPreVote = mentions.has(/pre-?(vot|candidate)/i);
+function withoutRoutine(rows: readonly DraftRow[], { mentions, replay, conflict }: RowSource): readonly DraftRow[] {
+  const isAboutPreVote = mentions.has('preVote');
   const lastResponse = rows.findLast(({ operation }) => operation?.isRead && operation.isFinished);
   function isRoutine(row: DraftRow, next: DraftRow | undefined): boolean {
     const { round, subject, marks, firstEvent, position } = row;
@@ -47,7 +47,16 @@ function withoutRoutine(rows: readonly DraftRow[], { mentions, replay }: RowSour
         !state && notes.length + tags.size === 0 && conflictIndex === undefined,
     );
     if (!hasOnlyLogs || round!.topic !== 'entries') return false;
-    if (!round!.isForRead) return all.some(({ log }) => log) && !round!.hasStoryEntries;
+    if (!round!.isForRead) {
+      const { step } = replay.events[row.lastEvent]!;
+      const isToldStep =
+        step?.name === 'replicate' && (step.args.to.length > 0 || mentions.tellsEveryStep(row.section));
+      const isInCaption =
+        marks.size > 1 && (mentions.has('logs', row.section) || mentions.has('commitment', row.section));
+      return all.some(({ log }) => log) && !round!.hasStoryEntries && !isToldStep && !isInCaption;
+    }
+    // After a wrong response, even a client's entry would look like part of the fault.
+    if (round!.hasStoryEntries && conflict?.event !== lastResponse?.lastEvent) return false;
     const followsResponse = rows[position - 1] === lastResponse && lastResponse?.section === row.section;
     return followsResponse && replay.events[firstEvent]!.step === replay.events.findLast(({ step }) => step)!.step;
   }

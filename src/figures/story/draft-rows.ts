@@ -110,8 +110,6 @@ function limitTags(drafts: readonly DraftRow[]): void {
       if (counts[section]! > MAX_TAGS && tags.delete(topic)) counts[section]!--;
 }
 
-const ABOUT_LOGS = /\b(entry|entries|logs?|commit ?index)\b|\b(has|have|lacks?|without) \w+=/i;
-
 /** A caption about logs gets those of its section's last row that has a running server. */
 function illustrateCaptions(drafts: readonly DraftRow[], { mentions }: RowSource): void {
   const sectionsWithLogs = new Set<number>();
@@ -122,6 +120,6 @@ function illustrateCaptions(drafts: readonly DraftRow[], { mentions }: RowSource
     if (running.length > 0) lastMarks.set(section, running);
   }
   for (const [section, marks] of lastMarks)
-    if (!sectionsWithLogs.has(section) && mentions.has(ABOUT_LOGS, section))
+    if (!sectionsWithLogs.has(section) && mentions.has('logs', section))
       for (const mark of marks) mark.illustratesCaption = true;
 }

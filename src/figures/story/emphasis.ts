@@ -8,6 +8,7 @@ import { CLIENT, EventMark, type MessageId, type SimEvent } from '../../sim/stat
 import { ANY_SERVER } from '../../sim/util/wildcards.ts';
 import { isArrival, isBetweenServers } from '../recap/section.ts';
 import type { Conflict } from './conflict.ts';
+import type { Caption, Mentions } from './mentions.ts';
 import type { PlayedEvent, Replay } from './replay.ts';
 
 const CUES: readonly (readonly [words: RegExp, types: RegExp])[] = [
@@ -18,16 +19,8 @@ const CUES: readonly (readonly [words: RegExp, types: RegExp])[] = [
   [/\b(reply|acknowledgment|rejection)\b/, /^(?!Client).*Response$/],
 ];
 
-const ABOUT_REPLIES = /\b(repl(y|ies)|acknowledg\w+|matchIndex)\b/i;
-
 /** A note that names more servers is about a whole round. */
 const MAX_NAMED_SERVERS = 2;
-
-export interface Caption {
-  /** The number of events before it. */
-  readonly end: number;
-  readonly text: string;
-}
 
 /** A server's vote in one term, as "server term". */
 type Ballot = string;
@@ -55,6 +48,7 @@ export function chooseEmphasis(
   replay: Replay,
   captions: readonly Caption[],
   conflict: Conflict | null,
+  mentions: Mentions,
   shared?: Partial<Emphasis>,
 ): Emphasis {
   const { events } = replay;
@@ -76,7 +70,7 @@ export function chooseEmphasis(
       .slice(captions[i - 1]?.end ?? 0, end)
       .flatMap(({ event, step }) => (step === null ? event : []));
     for (const message of messagesNamedIn(text, section)) add(message);
-    if (ABOUT_REPLIES.test(text)) for (const message of singleExchangeBefore(end, replay)) add(message);
+    if (mentions.has('replies', i)) for (const message of singleExchangeBefore(end, replay)) add(message);
   });
   const newestByLink = new Map<string, MessageId>();
   for (const { event, step } of events) {

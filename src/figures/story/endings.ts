@@ -6,8 +6,9 @@ import type { ParseResult } from '../../sim/util/validation.ts';
 import { type ScenarioSource, storySourceOf } from './from-scenario.ts';
 import { orderParties } from './network.ts';
 import { panelLabel } from './panel-label.ts';
-import { filmStory, MAX_COLOR_TERMS, type StoryFilm, type StorySource, tellStory } from './tell.ts';
-import type { Section, Sequence, SequencePart, Story } from './types.ts';
+import { contentsOf } from './rows.ts';
+import { filmStory, MAX_COLOR_TERMS, type StoryFilm, type StorySource } from './tell.ts';
+import type { Section, SequencePart, Story } from './types.ts';
 
 export function tellEndings(
   source: ScenarioSource,
@@ -37,11 +38,13 @@ export function filmEndings(source: ScenarioSource, options: ScenarioRunOptions)
     });
     return { ...own, notes: [...sharedNotes, ...own.notes] };
   });
-  // If one ending shows the clients, the shared steps do, and so must the other endings.
-  const showsClients = sources.map(tellStory).some((told) => told.ok && told.story.sequence.parties[0]! < 0);
+  // If one ending shows the clients or a no-op, the shared steps do, and so must the other endings.
+  const separate = sources.map(filmStory);
+  const keptEntries = separate.flatMap((told) => (told.ok ? told.keptEntries : []));
+  const showsClients = separate.some((told) => told.ok && told.story.sequence.parties[0]! < 0);
   const films: StoryFilm[] = [];
   for (const own of sources) {
-    const told = filmStory({ ...own, showsClients });
+    const told = filmStory({ ...own, showsClients, keptEntries });
     if (!told.ok) return told;
     films.push(told);
   }
@@ -73,7 +76,8 @@ function joinEndings(films: readonly StoryFilm[], sharedCount: number): StoryFil
   const base = endings.toSorted((a, b) => violationAt(a) - violationAt(b))[0]!;
   // An ending may need an earlier message as an arrow of its own. The sequence figure then forks before that message.
   const first = base.sequence.sections.findIndex(
-    (_, i) => i === sharedCount || endings.some(({ sequence }) => rowsOf(sequence, i) !== rowsOf(base.sequence, i)),
+    (_, i) =>
+      i === sharedCount || endings.some(({ sequence }) => contentsOf(sequence, i) !== contentsOf(base.sequence, i)),
   );
   const after = first === 0 ? '' : `, after ${base.panels[first - 1]!.label}`;
   const parts = endings.map(({ sequence }, i): SequencePart => ({
@@ -104,11 +108,3 @@ function joinEndings(films: readonly StoryFilm[], sharedCount: number): StoryFil
     },
   };
 }
-
-/** What a section shows, apart from what only a later event decides. */
-const rowsOf = ({ rows }: Sequence, section: number): string =>
-  JSON.stringify(
-    rows.filter((row) => row.section === section).map(({ subject, marks }) => [subject, marks]),
-    (key, value: unknown) =>
-      ['conflictIndex', 'label', 'commitIndex', 'neverArrives'].includes(key) ? undefined : value,
-  );

@@ -46,10 +46,16 @@ export function storySourceOf(
     listStoryRows(
       history,
       result.story.map(({ moment }) => moment.events),
-    )?.filter(({ end }) => part.hasEvent(end.events)) ?? [];
+    )
+      ?.slice(startActionCount)
+      .filter(({ end }) => part.hasEvent(end.events)) ?? [];
   // A panel without a caption has no index.
   const story = withUncaptionedPanels(result, rows).story.filter(({ index }) => index < 0 || part.hasStep(index));
-  const notes = story.map(({ moment, note, question }) => ({ moment, note: note || (question?.text ?? '') }));
+  const notes = story.map(({ index, moment, note, question }) => ({
+    moment,
+    isGenerated: index < 0,
+    note: note || (question?.text ?? ''),
+  }));
   const toldCount = notes.at(-1)?.moment.events ?? 0;
   const untold = rows.filter(({ end }) => end.events > toldCount);
   // A cluster that only runs on after the last caption is not part of the story, unless it violates a property.
@@ -59,7 +65,7 @@ export function storySourceOf(
   // A fork is always between two sections.
   return {
     ...source,
-    notes: note || part !== WHOLE ? [...notes, { moment: last.end, note }] : notes,
+    notes: note || part !== WHOLE ? [...notes, { moment: last.end, note, isGenerated: true }] : notes,
     eventCount: last.end.events,
   };
 }

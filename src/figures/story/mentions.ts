@@ -1,22 +1,39 @@
 /** Finds what a story's title, captions and checks name. A figure keeps the rest of Raft's routine work quiet. */
 import type { ScenarioExpectation } from '../../formats/scenario/types.ts';
+import type { Index } from '../../raft/core/ids.ts';
 import { type Entry, entryAt, lastIndex, type Log } from '../../raft/core/log.ts';
 import { type EventId, EventMark, NO_EVENT } from '../../sim/state/types.ts';
 import { isHousekeeping } from '../recap/section.ts';
 import { entryName } from './cells.ts';
-import type { Caption } from './emphasis.ts';
 import type { Replay } from './replay.ts';
+
+export interface Caption {
+  /** The number of events before it. */
+  readonly end: number;
+  readonly text: string;
+  /** Generated text tells everything, so it doesn't say what the story is about. */
+  readonly isGenerated?: boolean | undefined;
+}
 
 /** With a `section`, only that section's caption counts. */
 export interface Mentions {
-  /** Whether any text of the story matches. A check's text is its name, such as "commitIndex". */
-  has(words: RegExp, section?: number): boolean;
+  /** Whether any text of the story is about the topic. A check's text is its name, such as "commitIndex". */
+  has(topic: keyof typeof TOPIC_WORDS, section?: number): boolean;
   /** A read names the entry whose value it returns. */
   hasEntry(entry: Entry, section?: number): boolean;
   /** Whether the entry is a no-op or a session that the story doesn't name, and that takes no other entry's place. */
   isQuiet(entry: Entry): boolean;
   /** Whether the entry is from the start, and its command means nothing to the story. */
   isMadeUp(entry: Entry): boolean;
+  /** Whether the section has a generated caption, which tells each of its steps. */
+  tellsEveryStep(section: number): boolean;
+  /** The no-ops and sessions that are not quiet. Two figures that share rows must agree on them. */
+  readonly keptEntries: readonly Entry[];
+}
+
+export interface MentionSource extends Partial<Pick<Mentions, 'keptEntries'>> {
+  readonly title: string;
+  readonly checks?: readonly ScenarioExpectation[];
 }
 
 interface CreatedEntry {
@@ -25,7 +42,21 @@ interface CreatedEntry {
   readonly event: EventId;
 }
 
-export const ABOUT_REPAIR = /reject|nextIndex|backtrack|mismatch/i;
+/** The words with which an author asks for more of something. */
+const TOPIC_WORDS = {
+  logs: /\b(entry|entries|logs?|commit ?index)\b|\b(has|have|lacks?|without) \w+=/i,
+  commitment: /commit|\bappl(y|ie)/i,
+  commitIndex: /\bcommit ?index/i,
+  progress: /(match|next) ?index/i,
+  replies: /\b(repl(y|ies)|acknowledg\w+|matchIndex)\b/i,
+  repair: /reject|nextIndex|backtrack|mismatch/i,
+  preVote: /pre-?(vot|candidate)/i,
+  votedFor: /votedFor/,
+  // "ReadIndex" is only the name of a read mode.
+  readIndex: /\breadIndex|read index/,
+  lease: /\blease/i,
+};
+
 const NO_OP = /\bno[- ]?ops?\b|\b(empty|blank) entry|\bentry (of|from|in) (its|the) (own |current |new )?term/i;
 const SESSION = /\bsession entry|\b(opens|registers|creates)\b[^.]*\bsession/i;
 const INDEXES = /\b(?:entry|entries|index|indexes) (\d+)(?:(?: and | to |–)(\d+))?/gi;
@@ -35,10 +66,11 @@ const keyOf = ({ index, term }: Entry): string => `${index} ${term}`;
 
 export function findMentions(
   replay: Replay,
-  title: string,
-  captions: readonly Caption[],
-  checks: readonly ScenarioExpectation[],
+  { title, checks = [], keptEntries = [] }: MentionSource,
+  allCaptions: readonly Caption[],
+  conflictIndex: Index | undefined,
 ): Mentions {
+  const captions = allCaptions.map(({ end, text, isGenerated }) => ({ end, text: isGenerated ? '' : text }));
   const created = createdEntriesOf(replay);
   const all = [...created.values()];
   const wholeText = [title, ...checks.map(checkText)].join('\n');
@@ -59,10 +91,18 @@ export function findMentions(
   const takenIndexes = new Set(
     all.flatMap(({ entry, event }) => (isHousekeeping(entry) || event === NO_EVENT ? [] : entry.index)),
   );
+  const keptKeys = new Set([...keys, ...keptEntries.map(keyOf)]);
+  const isQuiet = (entry: Entry): boolean =>
+    isHousekeeping(entry) &&
+    !keptKeys.has(keyOf(entry)) &&
+    !takenIndexes.has(entry.index) &&
+    entry.index !== conflictIndex;
   return {
-    has: (words, section) => words.test(section === undefined ? allText : (captions[section]?.text ?? '')),
+    has: (topic, section) => TOPIC_WORDS[topic].test(section === undefined ? allText : (captions[section]?.text ?? '')),
     hasEntry: (entry, section) => (section === undefined ? keys : keysBySection[section])?.has(keyOf(entry)) === true,
-    isQuiet: (entry) => isHousekeeping(entry) && !keys.has(keyOf(entry)) && !takenIndexes.has(entry.index),
+    tellsEveryStep: (section) => allCaptions[section]?.isGenerated === true,
+    isQuiet,
+    keptEntries: all.flatMap(({ entry }) => (isHousekeeping(entry) && !isQuiet(entry) ? entry : [])),
     isMadeUp(entry) {
       const { event = Infinity, name = '' } = created.get(keyOf(entry)) ?? {};
       return event < replay.startEnd && !isHousekeeping(entry) && !allWords.has(name) && !readKeys.has(keyOf(entry));

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { rowText } from '../output/alternative-text.ts';
 import { falsehoodsIn } from '../testing/falsehoods.ts';
 import { scenarioSourceOf, storyOf } from '../testing/stories.ts';
+import { tellEndings } from './endings.ts';
 import type { Row } from './types.ts';
 
 /** Semicolons separate the story's lines. Whatever the figure leaves out, the rest has to be true. */
@@ -40,6 +41,11 @@ describe('the start', () => {
     expect(labelsIn(rows[0]!)[3]).toBe('1 3');
   });
 
+  test('is not told by generated captions', () =>
+    expect(sequenceOf(`${STARTED}; start S3 down; crash S2`).sections.map(({ caption }) => caption)).toEqual([
+      'S2 crashes.',
+    ]));
+
   test('doesn’t include an election that the author typed', () =>
     expect(rowsOf('servers: 3; start S1 in term 1 with log 1; elect S1: Wins.').map(nameOf)).toEqual([
       'state',
@@ -55,6 +61,10 @@ describe('the start', () => {
 
 test.each([
   ['elect S2; replicate: S2 takes over.', ['election']],
+  ['elect S2', ['election']],
+  ['elect S2; replicate', ['election', 'replication']],
+  ['elect S2; replicate: All have the same log.', ['election', 'replication']],
+  ['elect S2; replicate to S3: S3 is ahead.', ['election', 'replication']],
   ['elect S2; replicate: S2 commits its no-op.', ['election', 'replication']],
   ['elect S2; replicate: S2 commits entry 2.', ['election', 'replication']],
   ['elect S2; replicate: Done.; check entry 2 is committed', ['election', 'replication']],
@@ -163,4 +173,11 @@ test.each([
   const steps =
     'time out S1; deliver from S1 to S2; duplicate from S2 to S1; deliver from S2 to S1; deliver delayed from S2 to S1';
   expect(tagsIn(rowsOf(`${start}; ${steps}`).slice(-1))).toEqual(tags);
+});
+
+test('a no-op that only one ending names doesn’t make the figure fork earlier', () => {
+  const told = tellEndings(
+    scenarioSourceOf('elect S1\nreplicate: Shared.\nending\ncrash S2: S1 has its no-op.\nending\ncrash S3: Down.'),
+  );
+  expect(told.ok && told.story.fork!.parts.map(({ first }) => first)).toEqual([0, 1, 1]);
 });

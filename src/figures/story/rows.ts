@@ -1,4 +1,4 @@
-/** Turns a run's events into the rows of a sequence figure. Every change of a role or a term, and every client's entry, is in some row. */
+/** Turns a run's events into the rows of a sequence figure. Every change of a role or a term is in some row. */
 import { withServerNames } from '../../formats/server-names.ts';
 import { STEP_MECHANICS } from '../../sim/commands/step.ts';
 import type { Envelope } from '../../sim/state/envelope.ts';
@@ -10,11 +10,11 @@ import { ArrowRows } from './arrow-rows.ts';
 import { BandRows } from './band-rows.ts';
 import { condenseRows, durationText } from './condense.ts';
 import { finishRows } from './draft-rows.ts';
-import type { Caption } from './emphasis.ts';
+import type { Caption } from './mentions.ts';
 import { networkChanges } from './network.ts';
 import { HEALTHY_NETWORK, type PlayedEvent } from './replay.ts';
 import { type Change, isNews, type RowSource, Sheet } from './sheet.ts';
-import type { Annotation, Named, Remark, Row } from './types.ts';
+import type { Annotation, Named, Remark, Row, Sequence } from './types.ts';
 
 interface Collection extends RowSource {
   readonly sheet: Sheet;
@@ -88,11 +88,11 @@ function drawArrival(collection: Collection, change: Change, message: Envelope, 
   const isWrong = message.body.type === 'ClientRequest' && isWrongRead(message.body.request, collection);
   // In a story about clients, the servers' bookkeeping is routine.
   const matters = ([topic, text]: Annotation): boolean => {
-    if (topic === 'readIndex') return isWrong || !isReplyDrawn || mentions.has(/\breadIndex|read index/);
+    if (topic === 'readIndex') return isWrong || !isReplyDrawn || mentions.has('readIndex', sheet.section);
     if (!emphasis.showsClients || text.includes('falls')) return true;
     return topic === 'progress'
-      ? mentions.has(/(match|next) ?index/i)
-      : topic !== 'commitIndex' || mentions.has(/commit|appl/i, sheet.section);
+      ? mentions.has('progress')
+      : topic !== 'commitIndex' || mentions.has('commitment', sheet.section);
   };
   const tags = arrivalTags(event, change.outcomes, replay).filter(matters);
   sheet.draw(arrows.arrive(change), {
@@ -155,3 +155,13 @@ function drawOtherEvent({ sheet, arrows, emphasis, replay }: Collection, played:
   } else if (isChosen && !STEP_MECHANICS.has(name) && !SILENT_COMMANDS.includes(name))
     sheet.add(played, commandRemark(event, replay));
 }
+
+/** Later events or captions decide these fields, or a reader doesn't see them. */
+const IGNORED_FIELDS = ['conflictIndex', 'label', 'firstNeeded', 'commitIndex', 'neverArrives', 'message', 'exchanges'];
+
+/** Is the same for two sections that tell the same events in the same rows. */
+export const contentsOf = ({ rows }: Sequence, section: number): string =>
+  JSON.stringify(
+    rows.filter((row) => row.section === section).map(({ subject, marks }) => [subject, marks]),
+    (key, value: unknown) => (IGNORED_FIELDS.includes(key) ? undefined : value),
+  );

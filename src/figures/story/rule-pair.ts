@@ -13,8 +13,9 @@ import { rulesEverDisabled } from '../../sim/analysis/rules-ever-disabled.ts';
 import { formatList, plural, pluralize } from '../../sim/util/english.ts';
 import { MS } from '../../sim/util/time.ts';
 import type { ScenarioSource } from './from-scenario.ts';
+import { contentsOf } from './rows.ts';
 import { colorTermsOf, conflictIn, headingOf, type Telling, tellSequence } from './tell.ts';
-import type { RulePair, Sequence, Verdict } from './types.ts';
+import type { RulePair, Verdict } from './types.ts';
 
 interface PlayedSteps {
   readonly history: History;
@@ -74,7 +75,8 @@ export function tellRulePair({
     return tellSequence(
       // The captions are not drawn, but they say what the story is about.
       {
-        title: [title, ...notes.map(({ note }) => note)].join('\n'),
+        title: [title, ...notes.flatMap(({ note, isGenerated }) => (isGenerated ? [] : note))].join('\n'),
+        keptEntries: other?.mentions.keptEntries ?? [],
         history: own,
         serverNames: scenario.serverNames,
         startActionCount: scenario.startActionCount,
@@ -138,10 +140,3 @@ function endingOf(
   const row = isStepByStep && listStepRows(history).findLast(({ end }) => end.events <= replay.events.length);
   return row ? stepSentence(row) : '';
 }
-
-/** What a reader sees of a section, apart from the violation's rings. */
-const contentsOf = ({ rows }: Sequence, section: number): string =>
-  JSON.stringify(
-    rows.filter((row) => row.section === section).map(({ subject, marks }) => [subject, marks]),
-    (key, value: unknown) => (['conflictIndex', 'message', 'label', 'exchanges'].includes(key) ? undefined : value),
-  );

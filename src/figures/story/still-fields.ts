@@ -67,7 +67,7 @@ export function chooseFields({ replay, emphasis, sequence, mentions }: Telling):
   };
   return [
     ...[...new Set(keys)].slice(0, MAX_KEYS).map(valueField),
-    ...(forgets || emphasis.ballots.size > 0 || mentions.has(/votedFor/) ? [votedFor] : []),
+    ...(forgets || emphasis.ballots.size > 0 || mentions.has('votedFor') ? [votedFor] : []),
     ...(events.some(({ event }) => event.marks & EventMark.configurationChange) ? [voters] : []),
     ...(operations.some(({ readMode }) => readMode === 'lease') ? [LEASE_FIELD] : []),
   ];

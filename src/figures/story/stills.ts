@@ -15,7 +15,6 @@ import { recapOf } from '../recap/recap.ts';
 import { configurationEntryName } from '../recap/section.ts';
 import { type Arc, type Network, type Recap, type Still, type TextForms, USUAL_WORDING } from '../still/types.ts';
 import { entryName } from './cells.ts';
-import { ABOUT_REPAIR } from './mentions.ts';
 import { HEALTHY_NETWORK } from './replay.ts';
 import { chooseFields } from './still-fields.ts';
 import { clientRowsOf, sectionMessagesOf } from './still-messages.ts';
@@ -61,7 +60,7 @@ export function stillsOf(telling: Telling): StoryStills {
 
   const recaps = sections.map((_, i) => recapAt(i, worlds[i + 1]!));
   const showsCommitIndex =
-    mentions.has(/\bcommit ?index/i) ||
+    mentions.has('commitIndex') ||
     [...replay.requests.values()].some(({ readMode }) => readMode !== null) ||
     recaps.some(({ needsCommitIndex }) => needsCommitIndex) ||
     worlds.some(hasUninformedLeader);
@@ -82,7 +81,7 @@ export function stillsOf(telling: Telling): StoryStills {
     const { arcs, notesAt } = isEnd
       ? messages[section]!
       : { arcs: messages[section - 1]?.arcs.filter(isUnderway) ?? [], notesAt: () => [] };
-    const isAboutRepair = mentions.has(ABOUT_REPAIR, section);
+    const isAboutRepair = mentions.has('repair', section);
     const source = {
       replay,
       isAboutRepair,

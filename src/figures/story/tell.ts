@@ -1,6 +1,6 @@
 /** Tells a run as a story: its heading, its sequence figure and its log panels. */
 import { proseToPlainText } from '../../formats/prose.ts';
-import type { Scenario, ScenarioExpectation, StoryStep } from '../../formats/scenario/types.ts';
+import type { Scenario, StoryStep } from '../../formats/scenario/types.ts';
 import { type ServerNames, withServerNames } from '../../formats/server-names.ts';
 import { updateLinearization } from '../../history/linearizability-check/verdict.ts';
 import type { History } from '../../history/record/history.ts';
@@ -13,8 +13,8 @@ import { toArray } from '../../sim/util/append-only-list.ts';
 import type { ParseResult } from '../../sim/util/validation.ts';
 import { cutLinksOf } from '../still/sides.ts';
 import { chooseConflict, type Conflict, expectedProperties, isAboutHousekeeping, laterConflict } from './conflict.ts';
-import { type Caption, chooseEmphasis, type Emphasis } from './emphasis.ts';
-import { findMentions } from './mentions.ts';
+import { chooseEmphasis, type Emphasis } from './emphasis.ts';
+import { type Caption, findMentions, type Mentions, type MentionSource } from './mentions.ts';
 import { orderParties } from './network.ts';
 import { panelLabel } from './panel-label.ts';
 import { type Replay, replayRun } from './replay.ts';
@@ -27,17 +27,16 @@ export const MAX_FIGURE_EVENTS = 100_000;
 const MAX_FIGURE_ROWS = 3000;
 const MAX_CUT_LINKS_IN_PANELS = 2;
 
-export interface StorySource {
+export interface StorySource extends MentionSource {
   readonly startActionCount?: Scenario['startActionCount'];
-  readonly title: string;
+
   readonly serverNames?: ServerNames | undefined;
   readonly history: History;
-  readonly notes: readonly Pick<StoryStep, 'moment' | 'note'>[];
+  readonly notes: readonly (Pick<StoryStep, 'moment' | 'note'> & Pick<Caption, 'isGenerated'>)[];
   /** The number of events to tell. The default is all that are recorded. */
   readonly eventCount?: number;
   /** Shows the clients even if nothing in this run needs them. */
   readonly showsClients?: boolean;
-  readonly checks?: readonly ScenarioExpectation[];
 }
 
 /** A sequence, and what it was made from. */
@@ -55,11 +54,15 @@ export function tellStory(source: StorySource): ParseResult<{ readonly story: St
   return film.ok ? { ok: true, story: film.story } : film;
 }
 
-export function filmStory(source: StorySource): ParseResult<StoryFilm> {
+export function filmStory(source: StorySource): ParseResult<StoryFilm & Pick<Mentions, 'keptEntries'>> {
   const { title, history, notes, showsClients = false } = source;
   const eventCount = Math.min(source.eventCount ?? Infinity, history.end.events);
   if (eventCount > MAX_FIGURE_EVENTS) return tooLong(MAX_FIGURE_EVENTS, 'events');
-  const captions = notes.map(({ moment, note }) => ({ end: moment.events, text: proseToPlainText(note) }));
+  const captions = notes.map(({ moment, note, isGenerated }) => ({
+    isGenerated,
+    end: moment.events,
+    text: proseToPlainText(note),
+  }));
   const telling = tellSequence(source, captions, eventCount, { showsClients });
   const { replay, conflict, emphasis, sequence } = telling;
   if (sequence.rows.length > MAX_FIGURE_ROWS) return tooLong(MAX_FIGURE_ROWS, 'rows');
@@ -79,7 +82,7 @@ export function filmStory(source: StorySource): ParseResult<StoryFilm> {
     colorTerms: colorTermsOf(replay),
     hasRuleOff: rulesOffIn(replay).length > 0,
   };
-  return { ok: true, story, clipOf };
+  return { ok: true, story, clipOf, keptEntries: telling.mentions.keptEntries };
 }
 
 const tooLong = (limit: number, noun: string): { readonly ok: false; readonly problem: string } => ({
@@ -127,13 +130,13 @@ export function tellSequence(
   eventCount: number,
   shared?: Partial<Emphasis>,
 ): Telling {
-  const { title, history, serverNames, startActionCount, checks = [] } = source;
+  const { history, serverNames, startActionCount } = source;
   const played = replayRun(history.end.run, eventCount, serverNames, startActionCount);
   // The start is one row, so no caption can be inside it.
   const replay = { ...played, startEnd: Math.min(played.startEnd, captions[0]?.end ?? Infinity) };
   const conflict = conflictToState(source, replay, captions);
-  const mentions = findMentions(replay, title, captions, checks);
-  const emphasis = chooseEmphasis(replay, captions, conflict, shared);
+  const mentions = findMentions(replay, source, captions, conflict?.index);
+  const emphasis = chooseEmphasis(replay, captions, conflict, mentions, shared);
   const rows = buildRows({ replay, emphasis, conflict, mentions }, captions);
   const texts = captions.map(({ text }) => text);
   const sections: Section[] = captions.map(({ end, text }, i) => ({ label: panelLabel(i, texts), caption: text, end }));

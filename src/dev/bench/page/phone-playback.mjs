@@ -10,8 +10,6 @@ export const title = 'Playback on a phone at Auto speed, software rendering, 4x 
 const WARM_UP_MS = 2000;
 const MEASURE_MS = 6000;
 
-
-
 const CASES = [5, 9].flatMap((servers) => [true, false].map((isPanelOpen) => ({ servers, isPanelOpen })));
 
 /** @param {import('../harness/options.mjs').BenchOptions} options */

@@ -22,8 +22,11 @@ export function useOpenStory(): ParseResult<{ readonly story: Story }> | null | 
   const [told] = useAsyncResult(
     useCallback(async () => {
       const captions = getScenarioStepsOnBranch({ ...useStore.getState(), run, scenario });
-      const notes = [...captions, ...(await actions.fetchUncaptionedPanels())]
-        .flatMap(({ moment, note }) => (moment.events <= eventCount ? { moment, note } : []))
+      const generated = await actions.fetchUncaptionedPanels();
+      const notes = [...captions, ...generated]
+        .flatMap(({ moment, note }, i) =>
+          moment.events <= eventCount ? { moment, note, isGenerated: i >= captions.length } : [],
+        )
         .sort((a, b) => a.moment.events - b.moment.events);
       return requireReply(
         await actions.fetchRangeData({
