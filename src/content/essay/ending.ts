@@ -7,12 +7,16 @@ export const ESSAY_TEXT = {
   promise:
     'You will repair this design, one rule at a time. Your opponent is a model checker: a program that tries every order of events in a short run. Six rules later, you will have the heart of Raft, the algorithm that guards the data of Kubernetes.',
   endingTitle: 'You have invented Raft',
-  vocabulary: [
-    'Diego Ongaro and John Ousterhout published Raft in 2014. Their paper says _log_ for list, _entry_ for booking, _index_ for seat, and _committed_ for a booking that is cleared for a ticket. Sending the ticket is _applying_ the entry. A server that neither leads nor asks for votes is a _follower_. A request for a vote is _RequestVote_, and copies and updates are both _AppendEntries_.',
-    '“No seat is sold twice” is _State Machine Safety_. Put any commands in place of the bookings, and the servers carry out the same commands in the same order. The paper’s Figure 2 fits the core algorithm on one page, and your rules paraphrase it. **Turn off any rule**, and your own device runs the checker.',
+  running:
+    'Your rules stop a double sale. To keep selling, Raft adds two timers. A leader sends regular updates, called _heartbeats_. The others wait a random time for one, the _election timeout_, so that one candidate is usually first. **Now the servers can run by themselves.**',
+  origin:
+    'Diego Ongaro and John Ousterhout published Raft in 2014. Put any commands in place of the bookings, and the servers carry out the same commands in the same order.',
+  glossaryTitle: 'Your rules in the paper’s words',
+  glossary: [
+    'The paper says _log_ for list, _entry_ for booking, _index_ for seat, and _committed_ for a booking that is cleared for a ticket. Sending the ticket is _applying_ the entry. A server that neither leads nor asks for votes is a _follower_. A request for a vote is _RequestVote_, and copies and updates are both _AppendEntries_.',
+    '“No seat is sold twice” is _State Machine Safety_. The paper’s Figure 2 fits the core algorithm on one page, and your rules paraphrase it:',
   ],
-  leftOut: [
-    'Your rules aim to stop a double sale. They do not make sure that a seat is sold at all: candidates can split the votes again and again. Raft makes that unlikely with random waits, called _election timeouts_, and a leader sends regular updates, called _heartbeats_, so that the others keep waiting.',
-    'A real system also needs to shorten its lists, replace servers, answer questions without stale data, and recognize a buyer who clicks twice. And Raft assumes that servers may crash, but never lie. The course continues from here.',
-  ],
+  /** Each link names a topic of Learn. */
+  furtherSubjects:
+    'A real system also needs to [shorten its lists](snapshots), [replace servers](membership), [answer questions without stale data](clients), and [recognize a buyer who clicks twice](clients). And Raft assumes that servers may crash, but never lie. The course continues from here.',
 } as const;

@@ -4,6 +4,7 @@ import { renderToStaticMarkup } from 'react-dom/server.edge';
 import { createStore } from 'zustand/vanilla';
 import { ESSAY_TEXT } from '../../content/essay/ending.ts';
 import { failureBoard, withFix } from '../../content/essay/moves.ts';
+import { RULE_ATTACKS } from '../../content/essay/rule-attacks.ts';
 import { ESSAY_RULES } from '../../content/essay/rules.ts';
 import { SECTIONS } from '../../content/essay/sections.ts';
 import type { Fix, Section } from '../../content/essay/types.ts';
@@ -12,12 +13,15 @@ import { Logo } from '../../ui/kit/glyphs/Logo.tsx';
 import { TermPatterns } from '../../ui/kit/glyphs/TermPatterns.tsx';
 import { Banner } from '../../ui/views/essay/Banner.tsx';
 import type { AsyncEssayApi } from '../../ui/views/essay/context.ts';
+import type { SaleStart } from '../../ui/views/essay/ending/playback.ts';
 import { type Island, loadIsland } from '../../ui/views/essay/islands.tsx';
 import { Markup } from '../../ui/views/essay/Markup.tsx';
 import type { PlayableBoardProps } from '../../ui/views/essay/PlayableBoard.tsx';
 import { Lists } from '../../ui/views/essay/SalePicture.tsx';
 import { effectText } from '../../ui/views/essay/text.ts';
 import { createEssayService } from '../../workers/essay/service.ts';
+import { createRunningSaleService } from '../../workers/running-sale/service.ts';
+import { EndingSection } from './EndingSection.tsx';
 import { SearchLimits, SearchResult, situationsText } from './searches.tsx';
 
 const service = createEssayService();
@@ -28,11 +32,6 @@ const environment = {
 };
 
 const VERDICTS = { holds: 'Holds so\u00a0far', broken: 'Broken', stuck: 'Stuck', safeButStuck: 'Safe, but stuck' };
-const NEXT_STEPS = [
-  ['./#learn', 'Take the course'],
-  ['./#write-raft', 'Write Raft in code'],
-  ['./#cluster', 'Open the Playground'],
-];
 
 const Paragraphs = ({ texts }: { readonly texts: readonly string[] }): ReactNode =>
   texts.map((text) => (
@@ -177,7 +176,7 @@ function Success(props: FixProps): ReactNode {
           <Explanation texts={[encore.after]} />
         </>
       )}
-      <RuleCard rules={rules} foundCount={ruleIndex + 1} />
+      <RuleCard title="The rules so far" rules={rules} foundCount={ruleIndex + 1} />
     </>
   );
 }
@@ -221,7 +220,7 @@ function EssaySection({ section, index }: { readonly section: Section; readonly 
   );
 }
 
-function Essay(): ReactNode {
+function Essay({ saleStart }: { readonly saleStart: SaleStart }): ReactNode {
   const { id, before, board, tip } = SECTIONS[0]!;
   return (
     <>
@@ -255,33 +254,18 @@ function Essay(): ReactNode {
           <EssaySection key={section.id} section={section} index={index} />
         ))}
         <SearchLimits />
-        <section id="raft">
-          <h2 className="finale">{ESSAY_TEXT.endingTitle}</h2>
-          <Paragraphs texts={ESSAY_TEXT.vocabulary} />
-          <Live kind="checker" />
-          <Paragraphs texts={ESSAY_TEXT.leftOut} />
-          <nav aria-label="Next steps">
-            <button type="button" className="primary" data-action="copyLink" aria-live="polite">
-              Copy the link
-            </button>
-            <button type="button" data-action="saveCard">
-              Save my card
-            </button>
-            {NEXT_STEPS.map(([href, label]) => (
-              <a key={href} href={href}>
-                {label}
-              </a>
-            ))}
-            <a href="https://raft.github.io/raft.pdf">Read the paper</a>
-          </nav>
-        </section>
+        <EndingSection>
+          <Live kind="ending" start={saleStart} attacks={RULE_ATTACKS} />
+        </EndingSection>
       </main>
     </>
   );
 }
 
 export async function renderEssay(): Promise<string> {
-  const markup = renderToStaticMarkup(<Essay />);
+  const sale = createRunningSaleService();
+  const saleStart = { frame: await sale.advance({ to: 0 }), link: await sale.getLink({}) };
+  const markup = renderToStaticMarkup(<Essay saleStart={saleStart} />);
   const contents = await Promise.all(islands.splice(0).map((island) => loadIsland(island, environment)));
   return markup.replaceAll(/<slot name="(\d+)"><\/slot>/g, (_, i: string) => renderToStaticMarkup(contents[Number(i)]));
 }

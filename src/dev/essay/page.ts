@@ -10,6 +10,7 @@ import { hashSource } from '../build/content-security-policy.ts';
 import { ESSAY_PREVIEW_IMAGE } from '../build/link-preview.ts';
 import { renderEssay } from './markup.tsx';
 import './essay.css';
+import './ending.css';
 
 export async function render(options: DocumentOptions): Promise<string> {
   const font = /url\(([^)]*english[^)]*)\)/.exec(options.styles)?.[1];

@@ -1,6 +1,5 @@
 /** The entry point of "Invent Raft". The page is complete without it, and it must not import the app or its store. */
 import { createStore } from 'zustand/vanilla';
-import { ESSAY_RULES } from '../../../content/essay/rules.ts';
 import type { EssayApi } from '../../../workers/essay/protocol.ts';
 import { connectWorkerOnDemand } from '../../../workers/rpc/on-demand-client.ts';
 import { saveFile } from '../../components/image-export/files.ts';
@@ -72,9 +71,19 @@ const ACTIONS: Readonly<Record<string, (button: HTMLElement) => unknown>> = {
       prompt('Copy this link:', link);
     }
   },
-  saveCard() {
-    const lines = ESSAY_RULES.map(({ name, detail, formula }, i) => `${i + 1}. ${name} ${detail}\n   ${formula}\n`);
-    saveFile(new Blob([`My rules of Raft\n\n${lines.join('\n')}`], { type: 'text/plain' }), 'my-raft-rules.txt');
+  async saveCard(button) {
+    try {
+      const { drawCard } = await import('../../views/essay/ending/card-picture.ts');
+      const card = await drawCard({
+        unaidedCount: Object.values(boardOutcomes.getState()).filter((outcome) => outcome === 'unaided').length,
+        boardCount: document.querySelectorAll('.island-board').length,
+        address: location.host + location.pathname,
+      });
+      saveFile(card, 'my-raft-rules.png');
+      button.textContent = 'Card saved';
+    } catch {
+      button.textContent = 'Not saved. Reload the page, and try again.';
+    }
   },
 };
 addEventListener('click', ({ target }) => {

@@ -2,10 +2,8 @@ import { act, cleanup, fireEvent, render, screen, within } from '@testing-librar
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { createStore } from 'zustand/vanilla';
 import { readMoves } from '../../../content/essay/moves.ts';
-import { FINAL_BOUNDS } from '../../../content/essay/rules.ts';
 import { boardOf, encoreOf, failureOf, fixNamed } from '../../../content/essay/testing/boards.ts';
 import type { SaleBoard } from '../../../content/essay/types.ts';
-import type { SearchProgress } from '../../../workers/essay/protocol.ts';
 import { createEssayService } from '../../../workers/essay/service.ts';
 import { button, queryButton } from '../../testing/playground.ts';
 import type { AsyncEssayApi, BoardMoves, EssayEnvironment } from './context.ts';
@@ -337,65 +335,5 @@ describe('a failing run', () => {
     await setInView(true);
     await watch();
     expect(status()).toBe('This is the start.');
-  });
-});
-
-describe('the checker', () => {
-  const toggleRule = (rule: number) =>
-    act(async () => fireEvent.click(screen.getByRole('checkbox', { name: new RegExp(`^Rule ${rule}`) })));
-  const switches = (): string =>
-    screen
-      .getAllByRole<HTMLInputElement>('checkbox')
-      .map(({ checked, parentElement }) => `${checked ? '☑' : '☐'}${parentElement!.textContent.split(' ').at(-1)}`)
-      .join(' ');
-
-  /** Each slice of a search waits for `reply`. */
-  async function renderWithPendingSearches() {
-    const pending: ((progress: SearchProgress) => void)[] = [];
-    const search = vi.fn<AsyncEssayApi['search']>(() => new Promise((resolve) => pending.push(resolve)));
-    await renderIsland({ kind: 'checker' }, '', search);
-    return { search, reply: (progress: SearchProgress) => act(async () => pending.shift()!(progress)) };
-  }
-
-  test('finds the attack without a rule, and shows its end', async () => {
-    await renderIsland({ kind: 'checker' });
-    await tap(/4 moves$/);
-    expect(switches()).toBe('☐Off ☑On ☑On ☑On ☑On ☑On');
-    expect(screen.getAllByRole('status')[0]).toHaveTextContent('Found an attack of 4 moves.Show the result');
-    expect(bannerText()).toBe('The checker sells a seat twice, in 4 moves Move 4 of 4');
-    expect(queryButton('Close')).toBeNull();
-  });
-
-  test('reports the stored result, and then the progress of a search on the device', async () => {
-    const { search, reply } = await renderWithPendingSearches();
-    expect(bannerText()).toMatch(/^With all six rules, the checker finds no way .* It explored 247,114 states/);
-    expect(bannerText()).toContain('three servers, up to four terms, two bookings and one restart.');
-    expect([status(), ...tones()]).toEqual(['', 'holds']);
-
-    await tap('Run it on my device');
-    await reply({ stateCount: 3000, isDone: false });
-    expect([status(), ...tones()]).toEqual(['Searching…', undefined]);
-    expect(bannerText()).toMatch(/^The checker is searching… Your device has explored 3,000 states/);
-    expect(document.body).not.toHaveTextContent('That is evidence');
-
-    await reply({ stateCount: 5000, isDone: true });
-    expect([status(), ...tones()]).toEqual(['No attack found.Show the result', 'holds']);
-    expect(document.body).toHaveTextContent('That is evidence');
-    expect(search.mock.calls).toEqual([1, 1].map((id) => [{ id, disabledRules: [], bounds: FINAL_BOUNDS }]));
-  });
-
-  test('searches without every rule that is off, and ignores the result of a replaced search', async () => {
-    const { search, reply } = await renderWithPendingSearches();
-    for (const rule of [4, 6, 4]) await toggleRule(rule);
-    expect(switches()).toBe('☑On ☑On ☑On ☑On ☑On ☐Off');
-    await tap(/11 moves$/);
-    expect(search.mock.calls.map(([{ id, disabledRules }]) => [id, ...disabledRules])).toEqual([
-      [1, 'appendsUnchecked'],
-      [2, 'appendsUnchecked', 'commitsByCount'],
-      [3, 'commitsByCount'],
-      [4, 'appendsUnchecked'],
-    ]);
-    await reply({ stateCount: 1, isDone: true });
-    expect(status()).toBe('Searching…');
   });
 });

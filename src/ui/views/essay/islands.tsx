@@ -1,7 +1,7 @@
 /** The parts of "Invent Raft" that respond. The build renders each into the page, and the browser renders it again. */
 import type { ReactNode } from 'react';
-import { Checker } from './Checker.tsx';
 import { EssayContext, type EssayEnvironment } from './context.ts';
+import type { EndingProps } from './ending/Ending.tsx';
 import { FixReplay, type FixReplayProps, loadReplay } from './FixReplay.tsx';
 import { PlayableBoard, type PlayableBoardProps } from './PlayableBoard.tsx';
 import { RunPlayer, type RunProps } from './RunPlayer.tsx';
@@ -10,7 +10,7 @@ export type Island =
   | ({ readonly kind: 'board' } & PlayableBoardProps)
   | ({ readonly kind: 'replay' } & FixReplayProps)
   | ({ readonly kind: 'failure' } & RunProps)
-  | { readonly kind: 'checker' };
+  | ({ readonly kind: 'ending' } & EndingProps);
 
 async function loadContent(island: Island, environment: EssayEnvironment): Promise<ReactNode> {
   switch (island.kind) {
@@ -22,8 +22,10 @@ async function loadContent(island: Island, environment: EssayEnvironment): Promi
       return <FixReplay {...island} firstReplay={await loadReplay(island, environment)} />;
     case 'failure':
       return <RunPlayer {...island} firstView={await environment.api.getView({ board: island.board, moves: [] })} />;
-    case 'checker':
-      return <Checker />;
+    case 'ending': {
+      const { Ending } = await import('./ending/Ending.tsx');
+      return <Ending {...island} />;
+    }
   }
 }
 
