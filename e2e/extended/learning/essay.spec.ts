@@ -71,8 +71,10 @@ test('the checker finds an attack without a rule, and each kind of outcome is ac
   await page.goto(PATH);
   for (const verdict of ['Broken', 'Holds', 'Safe, but stuck'])
     await page.locator('summary', { hasText: verdict }).last().click();
-  await page.getByRole('checkbox', { name: 'Rule 5' }).click();
-  await expect(page.getByRole('group', { name: 'The checker sells a seat twice, in 8 moves' })).toBeVisible();
+  await page.getByRole('switch', { name: /^5/ }).click();
+  await expect(page.getByRole('group', { name: 'Without rule 5' })).toBeVisible();
+  await page.getByRole('button', { name: 'Run it on my device' }).click();
+  await expect(page.getByRole('group', { name: 'The checker’s attack' })).toContainText('of 8');
   await expectAccessible(page);
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
 });

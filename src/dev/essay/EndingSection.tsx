@@ -51,12 +51,14 @@ export const EndingSection = ({ children }: { readonly children: ReactNode }): R
     <Glossary />
     <p>{withTopicLinks(ESSAY_TEXT.furtherSubjects)}</p>
     <nav aria-label="Next steps">
-      <button type="button" className="primary" data-action="copyLink" aria-live="polite">
-        Copy the link
-      </button>
-      <button type="button" data-action="saveCard" aria-live="polite">
-        Save my card
-      </button>
+      <div className="sharing">
+        <button type="button" className="primary" data-action="copyLink" aria-live="polite">
+          Copy the link
+        </button>
+        <button type="button" data-action="saveCard" aria-live="polite">
+          Save my card
+        </button>
+      </div>
       {NEXT_STEPS.map(([href, label]) => (
         <a key={href} href={href}>
           {label}

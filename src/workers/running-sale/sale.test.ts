@@ -47,7 +47,7 @@ function afterRandomFaults(seed: number, disabledRules: readonly DisabledRuleId[
 const listsOf = ({ servers }: SaleFrame): readonly string[] =>
   servers.map(({ bookings }) => bookings.map(({ buyer, hasTicket }) => (hasTicket ? buyer : `(${buyer})`)).join(' '));
 
-test('random crashes and isolations sell no seat twice, and sales resume with any two servers', () => {
+test('random crashes and isolations sell no seat twice, and sales resume with any two servers', { tags: ['slow'] }, () => {
   for (const seed of SEEDS) {
     const sale = afterRandomFaults(seed);
     const { soldCount } = frameOf(sale);
@@ -71,7 +71,7 @@ test.each(['crash', 'isolation'] as const)(
     for (const server of [2, 3]) toggleFault(sale, server, fault);
     const stuck = wait(sale, 5 * SECOND);
     expect(stuck).toMatchObject({ soldCount: 2, hasSoldSinceFault: false });
-    expect(listsOf(stuck)).toEqual(['Ana Ben (Cy) (Dee)', 'Ana Ben', 'Ana Ben']);
+    expect(listsOf(stuck)).toEqual(['Ana Ben (Cy)', 'Ana Ben', 'Ana Ben']);
     toggleFault(sale, 2, fault);
     expect(wait(sale, 3 * SECOND)).toMatchObject({ hasSoldSinceFault: true, faultCounts: { [fault]: 2 } });
   },
@@ -86,7 +86,7 @@ test('an isolated leader’s booking stays in view, gets no ticket, and is erase
   expect(listsOf(split)[0]).toBe('(Cy)');
   toggleFault(sale, 1, 'isolation');
   const repaired = waitUntil(sale, ({ news }) => news?.kind === 'erases');
-  expect(repaired.news).toMatchObject({ server: 1, bookings: [{ buyer: 'Cy' }, { buyer: 'Dee' }] });
+  expect(repaired.news).toMatchObject({ server: 1, bookings: [{ buyer: 'Cy' }] });
   expect(repaired.seats[0]).toBe(3);
   expect(wait(sale, SECOND)).toMatchObject({ news: null, seats: expect.not.arrayContaining([3]) });
 });

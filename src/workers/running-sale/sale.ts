@@ -28,8 +28,6 @@ const SEED = 144;
 /** A heartbeat's round trip and a booking's round trip take turns, so that a link has one message at a time. */
 const SETTINGS = toRunSettings({ latency: 25 * MS, jitter: 4 * MS, heartbeatInterval: 120 * MS });
 const BUYER_AFTER_HEARTBEAT: Micros = 32 * MS;
-/** Buyers avoid a leader at which this many of them are waiting for tickets. */
-const MAX_WAITING_BUYERS = 2;
 
 export interface RunningSale {
   readonly world: World;
@@ -86,12 +84,10 @@ function processEvents(sale: RunningSale, time: Micros): void {
   sale.blockedMessages = sale.blockedMessages.filter(({ sentAt }) => sentAt + SETTINGS.latency > time);
 }
 
-/** Buyers can't tell an isolated leader from the newest one, so they go to both. */
+/** Every leader, even an isolated one, gets a new buyer once its previous one has a ticket. */
 function sendBuyer(sale: RunningSale, { id, server }: SimNode): void {
-  const waiting = bookingsFrom(server, server.volatile.commitIndex + 1).filter(
-    ({ term }) => term === server.persistent.currentTerm,
-  );
-  if (waiting.length >= MAX_WAITING_BUYERS) return;
+  const waiting = bookingsFrom(server, server.volatile.commitIndex + 1);
+  if (waiting.some(({ term }) => term === server.persistent.currentTerm)) return;
   const value = BUYERS[sale.buyerCount++ % BUYERS.length]!;
   executeCommand(sale.world, 'write', { op: 'set', key: 'x', value, target: id });
 }

@@ -175,12 +175,25 @@ test('the copied link leads to the start of the essay', async () => {
   window.history.replaceState(null, '', '/');
 });
 
-test('the saved card numbers the six rules, each with its formula', async () => {
-  await openEssay();
+test('the saved card is a picture of the six rules, and counts only the boards solved without help', async () => {
+  await openEssay({ essay: { outcomes: { majority: 'unaided', terms: 'helped', votes: 'unaided' } } });
+  document.body.insertAdjacentHTML('beforeend', '<div class="island-board"></div>'.repeat(4));
+  const picture = new Blob([], { type: 'image/png' });
+  const fillText = vi.fn();
+  const canvas = { toBlob: (receive: BlobCallback) => receive(picture) };
+  const context = { canvas, fillText, beginPath() {}, roundRect() {}, fill() {} };
+  vi.spyOn(HTMLCanvasElement.prototype, 'getContext')
+    .mockReturnValueOnce(null)
+    .mockReturnValue(context as never);
   const createUrl = vi.spyOn(URL, 'createObjectURL');
   vi.spyOn(HTMLAnchorElement.prototype, 'click').mockReturnValue();
-  fireEvent.click(button('Save'));
-  expect(await (createUrl.mock.calls[0]![0] as Blob).text()).toMatch(
-    /^My rules of Raft\n\n1\. Two of three\. Two votes .*\n {3}votes ≥ 2.*\n6\. Count copies.*currentTerm\n$/s,
+  for (const result of ['Not saved', 'Card saved']) {
+    fireEvent.click(button('Save'));
+    await vi.dynamicImportSettled();
+    await waitFor(() => expect(button('Save')).toHaveTextContent(result));
+  }
+  expect(createUrl.mock.calls).toEqual([[picture]]);
+  expect(fillText.mock.calls.map(([text]) => text).join(' ')).toMatch(
+    /2 of 4 boards solved without help 1 Two of three\. Two votes .* 6 Count copies/,
   );
 });

@@ -18,7 +18,8 @@ export function RuleCard({ rules, place, foundCount = rules.length, title }: Pro
     <div className={styles.card}>
       <table>
         <caption>
-          <b>{title ?? 'Your rules'}</b> {!title && total > 1 && <span>{`${number - 1 + foundCount} of ${total}`}</span>}
+          <b>{title ?? 'Your rules'}</b>{' '}
+          {!title && total > 1 && <span>{`${number - 1 + foundCount} of ${total}`}</span>}
         </caption>
         <tbody>
           {rules.map(({ name, detail }, i) => (

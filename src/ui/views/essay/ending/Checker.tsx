@@ -16,6 +16,7 @@ export function Checker({ offIndex }: { readonly offIndex: number | null }): Rea
   const { api } = use(EssayContext);
   const [progress, setProgress] = useState<SearchProgress & { readonly view?: SaleView }>();
   const latestId = useRef(0);
+  const runButton = useRef<HTMLButtonElement>(null);
   useEffect(() => () => void (latestId.current = 0), []);
   const offRule = offIndex === null ? null : { ...ESSAY_RULES[offIndex]!, number: offIndex + 1 };
   async function search(): Promise<void> {
@@ -29,6 +30,10 @@ export function Checker({ offIndex }: { readonly offIndex: number | null }): Rea
       setProgress({ ...next, ...(view && { view }) });
       isDone = next.isDone;
     }
+  }
+  function closeAttack(): void {
+    setProgress(undefined);
+    runButton.current!.focus();
   }
   const { isDone = true, attack, view } = progress ?? {};
   const result = offRule
@@ -48,11 +53,14 @@ export function Checker({ offIndex }: { readonly offIndex: number | null }): Rea
           <p>
             {isDone && !offRule && (
               <>
-                <a href="#limits">That is evidence, within limits.</a> The paper argues the general case in §5.4.3.
+                <a href="#limits" data-action="showLimits">
+                  That is evidence, within limits.
+                </a>{' '}
+                The paper argues the general case in §5.4.3.
               </>
             )}
           </p>
-          <button type="button" onClick={() => void search().catch(() => undefined)}>
+          <button ref={runButton} type="button" onClick={() => void search().catch(() => undefined)}>
             Run it on my device
           </button>
         </div>
@@ -60,7 +68,9 @@ export function Checker({ offIndex }: { readonly offIndex: number | null }): Rea
       <p className="visually-hidden" role="status">
         {progress && title}
       </p>
-      {attack && view && <RunPlayer board={attack} title="The checker’s attack" firstView={view} />}
+      {attack && view && (
+        <RunPlayer board={attack} title="The checker’s attack" firstView={view} onClose={closeAttack} />
+      )}
     </>
   );
 }

@@ -1,5 +1,4 @@
 import { type ReactNode, use, useEffect, useRef, useState } from 'react';
-import { flushSync } from 'react-dom';
 import type { RuleAttack } from '../../../../content/essay/rule-attacks.ts';
 import type { SaleView } from '../../../../workers/essay/protocol.ts';
 import { EssayContext } from '../context.ts';
@@ -23,7 +22,7 @@ export function Ending({ start, attacks }: EndingProps): ReactNode {
   const lastSwitch = useRef<HTMLElement>(null);
   if (offIndex === null && played) setPlayed(null);
   useEffect(() => {
-    if (offIndex === null) return;
+    if (offIndex === null) return lastSwitch.current?.focus();
     // The worker replies in order, and the page reports a failed request.
     void api.getView({ board: attacks[offIndex]!.board, moves: [] }).then(
       (view) => setPlayed({ index: offIndex, view }),
@@ -35,10 +34,6 @@ export function Ending({ start, attacks }: EndingProps): ReactNode {
     lastSwitch.current = control;
     setOffIndex(index === offIndex ? null : index);
   }
-  function closeAttack(): void {
-    flushSync(() => setOffIndex(null));
-    lastSwitch.current!.focus();
-  }
   return (
     <>
       {played ? (
@@ -46,8 +41,9 @@ export function Ending({ start, attacks }: EndingProps): ReactNode {
           key={played.index}
           {...attacks[played.index]!}
           title={`Without rule ${played.index + 1}`}
+          ending={{ tone: 'broken', title: `Without rule ${played.index + 1}, a seat is sold twice`, note: '' }}
           firstView={played.view}
-          onClose={closeAttack}
+          onClose={() => setOffIndex(null)}
         />
       ) : (
         <RunningSale playback={playback} />

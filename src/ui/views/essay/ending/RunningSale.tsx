@@ -18,6 +18,7 @@ export function RunningSale({ playback }: { readonly playback: SalePlayback }): 
   const root = useRef<HTMLDivElement>(null);
   useSaleClock(playback, root);
   const hasStarted = phase === 'playing' || phase === 'paused';
+  const isLoading = frame === playback.store.getInitialState().frame;
   function togglePlay(): void {
     if (!hasStarted)
       root.current!.scrollIntoView({ block: 'nearest', behavior: prefersReducedMotion() ? 'instant' : 'smooth' });
@@ -35,7 +36,7 @@ export function RunningSale({ playback }: { readonly playback: SalePlayback }): 
         <div className="banner">
           <p>
             <b>{hasStarted ? salesText(frame) : 'Your Raft is ready to run'}</b>{' '}
-            {hasStarted && <span>{challengeText(frame)}</span>}
+            {hasStarted && <span>{isLoading ? 'Starting…' : challengeText(frame)}</span>}
           </p>
           <button type="button" className={phase === 'playing' ? undefined : 'primary'} onClick={togglePlay}>
             {PLAY_LABELS[phase]}

@@ -6,7 +6,7 @@ import type { SaleFlight, SaleFrame, SaleServer } from '../../../../workers/runn
 import { FaultShape } from '../../../kit/glyphs/FaultGlyph.tsx';
 import { ServerShape } from '../../../kit/glyphs/RoleGlyph.tsx';
 import type { SalePlayback } from './playback.ts';
-import { flightText, serverLabels } from './text.ts';
+import { flightText, serverLabel } from './text.ts';
 
 /** In percent of the picture's size, so that its text has the same size on every screen. */
 interface Place {
@@ -31,21 +31,22 @@ const moveTo = ({ x, y }: Place): string => `translate(${x}cqw, ${y}cqh) transla
 const shareOfLink = (shareOfTime: number): number =>
   MIDWAY + 0.35 * (shareOfTime - MIDWAY) + 2.2 * (shareOfTime - MIDWAY) ** 3;
 
+/** On a cut link, a message is a dot that ends at the cut. Its text would hide the cut. */
 function Message({ flight, playback }: { readonly flight: SaleFlight; readonly playback: SalePlayback }): ReactNode {
   const { from, to, kind, term, start, end, isBlocked } = flight;
   const time = useStore(playback.store, ({ now, isMotionReduced }) =>
     isMotionReduced ? MIDWAY : Math.min(1, (now - start) / (end - start)),
   );
-  const isLost = isBlocked && time >= MIDWAY;
+  const share = isBlocked ? MIDWAY * time : shareOfLink(time);
   const scale = Math.min(1, Math.min(time, 1 - time) / GROWTH_SHARE);
   return (
     <span
       className="running-message"
-      data-kind={isLost ? 'lost' : kind}
+      data-kind={isBlocked ? 'blocked' : kind}
       data-term={termColorSlot(term)}
-      style={{ transform: `${moveTo(placeBetween(from, to, isLost ? MIDWAY : shareOfLink(time)))} scale(${scale})` }}
+      style={{ transform: `${moveTo(placeBetween(from, to, share))} scale(${scale})` }}
     >
-      {flightText(flight)}
+      {!isBlocked && flightText(flight)}
     </span>
   );
 }
@@ -110,7 +111,7 @@ export function SaleNetwork({
               {wait && <WaitRing {...wait} playback={playback} />}
               <ServerShape id={id} role={role} status={isDown ? 'down' : 'up'} term={term} radius={22} />
             </svg>
-            <b>{serverLabels(server).join(', ')}</b>
+            <b>{serverLabel(server)}</b>
           </div>
         );
       })}

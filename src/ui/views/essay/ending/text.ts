@@ -35,7 +35,7 @@ export function situationText(frame: SaleFrame): string {
     return `**S${leader.id} leads term ${leader.term}.** S${isolated.id} thinks that it leads too, but without a second copy, it sends no new tickets (rule 1).`;
   if (leader) return `**S${leader.id} leads term ${leader.term}.**`;
   const problem = isolated ? `Nobody hears S${isolated.id}.` : 'There is no leader.';
-  return `**${problem}** When a server’s ring runs out, it asks for votes.`;
+  return `**${problem}** When the timer around a server runs out, that server asks for votes.`;
 }
 
 export function newsText(news: SaleNews): string {
@@ -60,9 +60,12 @@ export function flightText({ kind, bookings, soldUpTo }: SaleFlight): string {
   return kind === 'voteGranted' || kind === 'appendEntriesSuccess' ? 'Yes' : 'No';
 }
 
-export function serverLabels({ role, isDown, isIsolated }: SaleServer): readonly string[] {
-  const roleName = role === 'leader' ? 'Leader' : role === 'candidate' ? 'Candidate' : '';
-  return [isDown ? 'Down' : roleName, isIsolated ? 'Isolated' : ''].filter(Boolean);
+const ROLE_NAMES: Partial<Record<SaleServer['role'], string>> = { leader: 'Leader', candidate: 'Candidate' };
+
+export function serverLabel({ role, isDown, isIsolated }: SaleServer): string {
+  const state = isDown ? 'Down' : ROLE_NAMES[role];
+  if (!isIsolated) return state ?? '';
+  return state ? `${state}, isolated` : 'Isolated';
 }
 
 export function describeSale({ servers, seats }: SaleFrame): string {
@@ -70,7 +73,8 @@ export function describeSale({ servers, seats }: SaleFrame): string {
     const bookings = server.bookings.map(
       ({ seat, buyer, hasTicket }) => `seat ${seat}, ${buyer}, ${hasTicket ? 'has a ticket' : 'no ticket'}`,
     );
-    return `${[`S${server.id}`, ...serverLabels(server), `term ${server.term}`].join(', ')}: ${bookings.join('; ') || 'none of these seats'}.`;
+    const name = [`S${server.id}`, serverLabel(server), `term ${server.term}`].filter(Boolean).join(', ');
+    return `${name}: ${bookings.join('; ') || 'none of these seats'}.`;
   });
   return `The bookings for seats ${formatList(seats.map(String), 'and')}. ${rows.join(' ')}`;
 }
