@@ -7,7 +7,10 @@ export async function expectStill(locator: Locator): Promise<void> {
       const markup = element.outerHTML;
       for (let i = 0; i < 30; i++) {
         await new Promise(requestAnimationFrame);
-        const isAnimated = element.getAnimations({ subtree: true }).some(({ playState }) => playState === 'running');
+        // An animation that follows the scroll position always counts as running.
+        const isAnimated = element
+          .getAnimations({ subtree: true })
+          .some(({ playState, timeline }) => playState === 'running' && timeline === document.timeline);
         if (isAnimated || element.outerHTML !== markup) return false;
       }
       return true;

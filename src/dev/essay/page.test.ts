@@ -3,7 +3,7 @@ import { SECTIONS } from '../../content/essay/sections.ts';
 import { render } from './page.ts';
 
 test(
-  'the page is whole, has its own preview, and its main path has under 2,800 words',
+  'the page is whole, has its own preview, and its main path has under 2,500 words',
   { tags: ['slow'] },
   async () => {
     const html = await render({ styles: 'url(english.woff2)', siteUrl: 'https://example.org/' });
@@ -13,14 +13,17 @@ test(
     expect(body).not.toMatch(/undefined|NaN|<script/);
     // Only an island's props have text that is not rendered yet.
     expect(body.replaceAll(/data-island="[^"]*"/g, '')).not.toContain('**');
-    // The main path leaves out pictures, buttons, the wrong fixes' outcomes, and the solutions for readers without scripts.
+    // The main path leaves out pictures, buttons, the wrong fixes' outcomes, and what is folded away.
     const text = body
-      .replaceAll(/<svg.*?<\/svg>|<button.*?<\/button>|<details class="solution">.*?<\/details>/gs, '')
+      .replaceAll(
+        /<svg.*?<\/svg>|<button.*?<\/button>|<details class="(solution|glossary|limits)">.*?<\/details>/gs,
+        '',
+      )
       .replaceAll(/(data-verdict="(?!holds).*?<\/summary>).*?<\/details>/gs, '$1')
       .replaceAll(/<\/?(var|text-run|i)\b[^>]*>/g, '')
       .replaceAll(/<[^>]*>/g, ' ');
     const wordCount = text.match(/\S*[a-z]\S*/gi)!.length;
     expect(wordCount).toBeGreaterThan(1500);
-    expect(wordCount).toBeLessThan(2800);
+    expect(wordCount).toBeLessThan(2500);
   },
 );

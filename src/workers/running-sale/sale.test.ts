@@ -47,18 +47,22 @@ function afterRandomFaults(seed: number, disabledRules: readonly DisabledRuleId[
 const listsOf = ({ servers }: SaleFrame): readonly string[] =>
   servers.map(({ bookings }) => bookings.map(({ buyer, hasTicket }) => (hasTicket ? buyer : `(${buyer})`)).join(' '));
 
-test('random crashes and isolations sell no seat twice, and sales resume with any two servers', { tags: ['slow'] }, () => {
-  for (const seed of SEEDS) {
-    const sale = afterRandomFaults(seed);
-    const { soldCount } = frameOf(sale);
-    expect(wait(sale, 3 * SECOND).soldCount, `seed ${seed}`).toBeGreaterThan(soldCount + 5);
-    const tickets = [...sale.ticketsBySeat.values()].flat();
-    repair(sale);
-    expect(wait(sale, 3 * SECOND).soldTwiceCount, `seed ${seed}`).toBe(0);
-    expect(toArray(sale.world.violations)).toEqual([]);
-    for (const { server } of sale.world.nodes) expect(bookingsFrom(server, 1, tickets.length)).toEqual(tickets);
-  }
-});
+test(
+  'random crashes and isolations sell no seat twice, and sales resume with any two servers',
+  { tags: ['slow'] },
+  () => {
+    for (const seed of SEEDS) {
+      const sale = afterRandomFaults(seed);
+      const { soldCount } = frameOf(sale);
+      expect(wait(sale, 3 * SECOND).soldCount, `seed ${seed}`).toBeGreaterThan(soldCount + 5);
+      const tickets = [...sale.ticketsBySeat.values()].flat();
+      repair(sale);
+      expect(wait(sale, 3 * SECOND).soldTwiceCount, `seed ${seed}`).toBe(0);
+      expect(toArray(sale.world.violations)).toEqual([]);
+      for (const { server } of sale.world.nodes) expect(bookingsFrom(server, 1, tickets.length)).toEqual(tickets);
+    }
+  },
+);
 
 test.each(['halfIsEnough', 'votesForAnyLog'] as const)('with %s, the same faults do sell a seat twice', (rule) => {
   expect(SEEDS.some((seed) => frameOf(afterRandomFaults(seed, [rule])).soldTwiceCount > 0)).toBe(true);

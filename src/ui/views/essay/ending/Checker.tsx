@@ -51,6 +51,8 @@ export function Checker({ offIndex }: { readonly offIndex: number | null }): Rea
         />
         <div className="foot">
           <p>
+            {offRule &&
+              'The attack above starts from its section’s board. The checker starts before the first election.'}
             {isDone && !offRule && (
               <>
                 <a href="#limits" data-action="showLimits">

@@ -29,6 +29,15 @@ test('tickets and failed elections are not announced, but a change of leader is'
   expect(watch(sale, announcement)).toEqual([expect.stringContaining('Sales stop')]);
 });
 
+test('a replaced leader is not called the leader when its successor is isolated', () => {
+  const sale = startSale();
+  toggleFault(sale, 1, 'isolation');
+  watch(sale, announcement);
+  const successor = frameOf(sale).servers.findLast(({ role }) => role === 'leader')!.id;
+  for (const server of [successor, 1]) toggleFault(sale, server, 'isolation');
+  expect(situationText(frameOf(sale))).toContain(`Nobody hears S${successor}.`);
+});
+
 test('the challenge leads through a crash and an isolation, and says “still selling” only after a ticket', () => {
   const sale = startSale();
   expect(watch(sale, challengeText)).toEqual(['Try to stop it: crash the leader.']);
@@ -39,7 +48,7 @@ test('the challenge leads through a crash and an isolation, and says “still se
   for (const server of [1, 2, 3]) toggleFault(sale, server, 'isolation');
   expect(watch(sale, challengeText)).toEqual(['Bring the servers back.']);
   for (const server of [1, 2, 3]) toggleFault(sale, server, 'isolation');
-  expect(watch(sale, challengeText).at(-1)).toBe('It survived 1 crash and 3 isolations.');
+  expect(watch(sale, challengeText).at(-1)).toBe('Survived 1 crash and 3 isolations.');
 });
 
 test('messages say what they carry', () => {

@@ -19,7 +19,7 @@ export function challengeText(frame: SaleFrame): string {
   if (missing) return `Still selling. Now ${missing.isDown ? 'restart' : 'reconnect'} S${missing.id}.`;
   if (crash === 0) return 'Try to stop it: crash the leader.';
   if (isolation === 0) return 'Now isolate the leader.';
-  return `It survived ${pluralize(crash, 'crash', 'crashes')} and ${pluralize(isolation, 'isolation', 'isolations')}.`;
+  return `Survived ${pluralize(crash, 'crash', 'crashes')} and ${pluralize(isolation, 'isolation', 'isolations')}.`;
 }
 
 /** Screen readers announce this, so it doesn't change with a ticket, a message or a failed election. */
@@ -29,7 +29,7 @@ export function situationText(frame: SaleFrame): string {
   const leaders = frame.servers
     .filter(({ role, isDown }) => role === 'leader' && !isDown)
     .sort((a, b) => b.term - a.term);
-  const leader = leaders.find(isReachable);
+  const leader = leaders.slice(0, 1).find(isReachable);
   const isolated = leaders.find(({ isIsolated }) => isIsolated);
   if (leader && isolated)
     return `**S${leader.id} leads term ${leader.term}.** S${isolated.id} thinks that it leads too, but without a second copy, it sends no new tickets (rule 1).`;
