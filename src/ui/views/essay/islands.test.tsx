@@ -5,8 +5,8 @@ import { readMoves } from '../../../content/essay/moves.ts';
 import { boardOf, encoreOf, failureOf, fixNamed } from '../../../content/essay/testing/boards.ts';
 import type { SaleBoard } from '../../../content/essay/types.ts';
 import { createEssayService } from '../../../workers/essay/service.ts';
-import { button, queryButton } from '../../testing/playground.ts';
-import type { AsyncEssayApi, BoardMoves, EssayEnvironment } from './context.ts';
+import { button } from '../../testing/playground.ts';
+import type { BoardMoves, EssayEnvironment } from './context.ts';
 import { type Island, loadIsland } from './islands.tsx';
 import { Markup } from './Markup.tsx';
 
@@ -38,18 +38,14 @@ afterEach(async () => {
   delete document.documentElement.dataset['motion'];
 });
 
-async function renderIsland(
-  island: Island,
-  ownMoves = '',
-  search?: AsyncEssayApi['search'],
-): Promise<EssayEnvironment> {
+async function renderIsland(island: Island, ownMoves = ''): Promise<EssayEnvironment> {
   const environment: EssayEnvironment = {
     api: {
       getView: async (params) => service.getView(params),
       solve: async (params) => service.solve(params),
       isDeadEnd: async (params) => service.isDeadEnd(params),
       replay: async (params) => service.replay(params),
-      search: search ?? (async (params) => service.search(params)),
+      search: async (params) => service.search(params),
     },
     boardMoves: createStore((): BoardMoves => ({ board: readMoves(ownMoves) })),
     boardOutcomes: createStore(() => ({})),
