@@ -133,7 +133,7 @@ describe('a hint', () => {
     function countSearchedStates(work: () => unknown): number[] {
       const advance = vi.spyOn(BreadthFirstSearch.prototype, 'advance');
       work();
-      return advance.mock.contexts.map((search) => (search as BreadthFirstSearch).stateCount);
+      return [...new Set(advance.mock.contexts)].map((search) => (search as BreadthFirstSearch).stateCount);
     }
 
     test.each(['132', '213', '231', '312', '321'])('is the board’s solution on the servers %s', (ids) => {

@@ -4,6 +4,7 @@ import { MAX_TASK_MOVES } from '../formats/task/types.ts';
 import { advanceToMoment, createHistory, eventsFrom, type History, worldAt } from '../history/index.ts';
 import { toArray, type Violation, type World } from '../sim/index.ts';
 import { logTermsOf } from './goals.ts';
+import { finishSearch, type Search, startSearch } from './search.ts';
 import type { Board, BoardEngine, BoardSetup, MoveId, MoveOption, RecordedPosition, ReplayPlan } from './types.ts';
 
 const DEFAULT_MAX_MOVES = 30;
@@ -15,10 +16,12 @@ export interface BoardGame {
   play(moves: readonly MoveId[], isRuleOn?: boolean): RecordedPosition;
   /** Returns a whole solution that starts with as many of `moves` as it can. It is empty if none is known or found. */
   solve(moves: readonly MoveId[]): readonly MoveId[];
+  /** The same as a search that can be stopped. */
+  searchForSolution(moves: readonly MoveId[]): Search<readonly MoveId[]>;
   /** Counts the moves that are possible, up to the goal. This is faster than `play`. */
   check(moves: readonly MoveId[]): { readonly isSolved: boolean; readonly moveCount: number };
   /** Whether a short search proves that the goal is out of reach. A scored board tells only for a hint. */
-  isDeadEnd(moves: readonly MoveId[], isForHint?: boolean): boolean;
+  isDeadEnd(moves: readonly MoveId[], isForHint?: boolean, isOutOfTime?: () => boolean): boolean;
   planReplay(moves: readonly MoveId[]): ReplayPlan;
   /** The position as a run that the user can continue. */
   toRun: NonNullable<BoardEngine['runWithMessages']>;
@@ -63,15 +66,16 @@ export function createGame(
     };
   }
 
-  function solve(moves: readonly MoveId[]): readonly MoveId[] {
+  function* searchForSolution(moves: readonly MoveId[]): Search<readonly MoveId[]> {
     for (let keptMoves = moves; ; keptMoves = keptMoves.slice(0, -1)) {
       const knownSolution = knownSolutionAfter(keptMoves);
       if (knownSolution !== undefined) return knownSolution;
       const effort = keptMoves === moves ? CURRENT_POSITION_EFFORT : (1 - CURRENT_POSITION_EFFORT) / moves.length;
-      const adapted = adaptSolution(keptMoves);
+      const adapted = yield* adaptSolution(keptMoves);
       // Far from the goal, the search only checks for a shortcut.
       const isFar = adapted !== null && adapted.length > engine.searchHorizon;
-      const rest = engine.search(keptMoves, maxMoves - keptMoves.length, isFar ? effort / 10 : effort) ?? adapted;
+      const rest =
+        (yield* engine.search(keptMoves, maxMoves - keptMoves.length, isFar ? effort / 10 : effort)) ?? adapted;
       if (rest === null && keptMoves.length === 0) return [];
       if (rest === null) continue;
       knownSolutions.push([...keptMoves, ...rest]);
@@ -83,7 +87,7 @@ export function createGame(
    * Far from the goal, a search is too slow. The moves may still be a part of the solution, in another order or on
    * other servers.
    */
-  function adaptSolution(moves: readonly MoveId[]): readonly MoveId[] | null {
+  function* adaptSolution(moves: readonly MoveId[]): Search<readonly MoveId[] | null> {
     for (const renumbering of solution.length > 0 ? RENUMBERINGS : []) {
       const rest = solution.map((move) => move.replaceAll(/\b[1-3]\b/g, (id) => renumbering[Number(id) - 1]!));
       for (const move of moves) if (rest.includes(move)) rest.splice(rest.indexOf(move), 1);
@@ -93,6 +97,7 @@ export function createGame(
       const isOffered = (move: MoveId, i: number): boolean =>
         engine.play([...moves, ...rest.slice(0, i)]).options.some(({ id }) => id === move);
       if (isSolved && neededMoves.every(isOffered)) return neededMoves;
+      yield neededMoves.length;
     }
     return null;
   }
@@ -129,17 +134,19 @@ export function createGame(
 
   const knownSolutionAfter = (moves: readonly MoveId[]) =>
     knownSolutions.find((known) => moves.every((move, i) => move === known[i]));
-  const isDeadEnd = (moves: readonly MoveId[], isForHint = false): boolean =>
+  const isDeadEnd = (moves: readonly MoveId[], isForHint = false, isOutOfTime = (): boolean => false): boolean =>
     (isForHint || !('isScored' in board && board.isScored)) &&
     !knownSolutionAfter(moves) &&
-    engine.provesDeadEnd?.(moves, maxMoves - moves.length) === true;
+    engine.provesDeadEnd !== undefined &&
+    startSearch(engine.provesDeadEnd(moves, maxMoves - moves.length))(isOutOfTime).result === true;
+  const solve: BoardGame['solve'] = (moves) => finishSearch(searchForSolution(moves));
 
   function toRun(moves: readonly MoveId[]): ReturnType<BoardGame['toRun']> {
     const { run, start: first, moves: played } = engine.play(moves);
     return engine.runWithMessages?.(moves) ?? { run, end: played.at(-1)?.end ?? first };
   }
 
-  return { play, check, solve, isDeadEnd, planReplay, toRun };
+  return { play, check, solve, searchForSolution, isDeadEnd, planReplay, toRun };
 }
 
 /** Returns the violation that the goal names, or else the first, from which the others follow. */

@@ -4,6 +4,7 @@ import { MS } from '../sim/util/time.ts';
 import type { BoardGame } from './game.ts';
 import { createRunningEngine } from './running-engine.ts';
 import { offeredMoves, runningGame, splitMoves } from './testing/boards.ts';
+import { finishSearch } from './search.ts';
 import type { BoardEngine, RunningBoard } from './types.ts';
 
 const play = (game: BoardGame, moves: string) => game.play(splitMoves(moves));
@@ -100,18 +101,18 @@ describe('playing', () => {
 describe('a search', { tags: ['slow'] }, () => {
   test('returns the fewest further moves, if the limit allows them', () => {
     const engine = engineOf({ goal: 'writeFailsOneServerShort', actions: ['crash', 'write'] });
-    expect(engine.search(['crash-3'], 2, 1)).toEqual(['crash-1', 'write-1']);
-    expect(engine.search(['crash-3'], 1, 1)).toBeNull();
+    expect(finishSearch(engine.search(['crash-3'], 2, 1))).toEqual(['crash-1', 'write-1']);
+    expect(finishSearch(engine.search(['crash-3'], 1, 1))).toBeNull();
   });
 
   test('gives up when its effort is spent', () => {
     const engine = engineOf({ goal: 'writeFailsOneServerShort', actions: ['crash', 'write'] });
-    expect(engine.search(['crash-3'], 2, 0.0001)).toBeNull();
+    expect(finishSearch(engine.search(['crash-3'], 2, 0.0001))).toBeNull();
   });
 
   test('explores only one of several similar states, which lets a small effort go far', () => {
     const engine = engineOf({ goal: 'writeFailsOneServerShort', actions: ['crash', 'write'] }, 7);
-    expect(engine.search([], 9, 0.3)).toHaveLength(5);
+    expect(finishSearch(engine.search([], 9, 0.3))).toHaveLength(5);
   });
 
   test.each<[string, Partial<RunningBoard>, number, number]>([
@@ -120,7 +121,7 @@ describe('a search', { tags: ['slow'] }, () => {
     ['the writes that have succeeded', { goal: 's1ReceivesMissedWrite', actions: ['crash', 'restart', 'write'] }, 3, 3],
   ])('tells states apart by %s', (_, board, servers, moveCount) => {
     const engine = engineOf(board, servers);
-    const moves = engine.search([], moveCount, 1)!;
+    const moves = finishSearch(engine.search([], moveCount, 1))!;
     expect(moves).toHaveLength(moveCount);
     expect(engine.play(moves).isSolved).toBe(true);
   });

@@ -67,7 +67,7 @@ export function createRunningEngine(board: RunningBoard, start: World): BoardEng
       const options = movesIn(board, world).map(({ option }) => option);
       return { run: world.run, start: momentOf(start), moves, isSolved, waitingMessages: [], options };
     },
-    search(ids, maxMoves, effort) {
+    *search(ids, maxMoves, effort) {
       const queue = [{ before: follow(ids).world, path: [] as readonly MoveId[] }];
       const seenKeys = new Set<string>();
       let eventsLeft = effort * EVENTS_AT_FULL_EFFORT;
@@ -80,6 +80,7 @@ export function createRunningEngine(board: RunningBoard, start: World): BoardEng
           const key = similarityKey(world);
           if (!seenKeys.has(key)) queue.push({ before: world, path: [...path, move.option.id] });
           seenKeys.add(key);
+          yield 1;
         }
       }
       return null;

@@ -3,7 +3,9 @@ import { describe, expect, test } from 'vitest';
 import { runSteps } from '../formats/scenario/testing/scenarios.ts';
 import { mergeGoals } from '../formats/task/merged-goal.ts';
 import type { TaskGoal } from '../formats/task/types.ts';
-import { findShortcut } from './shortcuts.ts';
+import { historyAtStart } from './game.ts';
+import { finishSearch } from './search.ts';
+import { findShortcut, type ShortcutSearch } from './shortcuts.ts';
 import { openStepsBoard } from './steps-engine.ts';
 import { suggestGoals } from './suggested-goal.ts';
 import { collectTaskMaterial, reopenTask, type TaskMaterial } from './task-authoring.ts';
@@ -27,10 +29,10 @@ const FIGURE_8 =
   'replicate 3, crash S1, restart S5, elect S5, replicate';
 const SPLIT_VOTE = 'timeout S1, timeout S2, timeout S3, deliver 1 4, deliver 2 5';
 
-function shortcutFor({ start, rules }: TaskMaterial, goal: TaskGoal): ReturnType<typeof findShortcut> {
+function shortcutFor({ start, rules }: TaskMaterial, goal: TaskGoal): ShortcutSearch {
   const checked = checkTask(start, { ...rules, goal });
   if (!checked.ok) throw new Error(checked.problem);
-  return findShortcut(start, checked.rules);
+  return finishSearch(findShortcut(historyAtStart(start), checked.rules));
 }
 
 test.each<readonly [number, string, TaskGoal]>([
@@ -39,13 +41,19 @@ test.each<readonly [number, string, TaskGoal]>([
   [5, SPLIT_VOTE, { splitVote: true }],
   [3, 'elect S1, crash S1, elect S2', { currentLeader: 'S2', currentTerm: { S2: 2 } }],
 ])('on %i servers, “%s” suggests a goal that needs its steps', (servers, steps, goal) => {
-  const { goals, suggestedTexts } = suggestGoals(materialOf(servers, steps));
+  const { goals, suggestedTexts } = suggestGoals(materialOf(servers, steps), () => false);
   expect(mergeGoals(goals.flatMap((each) => (suggestedTexts.includes(each.text) ? each.goal : [])))).toEqual(goal);
+});
+
+test('a goal is suggested even if there is no time to search', () => {
+  expect(suggestGoals(materialOf(3, 'elect S1, crash S1, elect S2'), () => true).suggestedTexts).toHaveLength(1);
 });
 
 describe('the search for a shortcut', () => {
   test('finds a move that the author didn’t make', () => {
-    expect(shortcutFor(materialOf(3, THREE_LOGS), { currentLeader: 'S2' }).shortcut).toEqual(['Elect S2']);
+    expect(shortcutFor(materialOf(3, THREE_LOGS), { currentLeader: 'S2' }).shortcut).toMatchObject([
+      { description: 'Elect S2' },
+    ]);
   });
 
   test('leaves out the author’s moves to find a long one', () => {

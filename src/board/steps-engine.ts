@@ -12,6 +12,7 @@ import { delayedIdsOf, standingMessages } from '../sim/steps/messages.ts';
 import { type BoardGame, createGame } from './game.ts';
 import type { BoardEngine, BoardPosition, BoardSetup, MoveId, MoveOption, StepsBoard } from './types.ts';
 import { meetsGoal } from './steps-goal.ts';
+import type { Search } from './search.ts';
 import { expandMove, listMoves, type StepsMove } from './steps-moves.ts';
 
 const MOVES_AT_FULL_EFFORT = 2500;
@@ -70,7 +71,10 @@ function createStepsEngine({ actions, goal }: StepsBoard, start: History): Board
       const options = isSolved ? [] : optionsIn(history.world);
       return { run: history.world.run, start: endMoment(start), moves, isSolved, waitingMessages: [], options };
     },
-    search: (ids, maxMoves, effort) => searchSteps({ actions, goal }, follow(ids).history, maxMoves, effort).moves,
+    *search(ids, maxMoves, effort) {
+      const { moves } = yield* searchSteps({ actions, goal }, follow(ids).history, maxMoves, effort);
+      return moves;
+    },
   };
 }
 
@@ -80,14 +84,14 @@ interface SearchResult {
   readonly depth: number;
 }
 
-export function searchSteps(
+export function* searchSteps(
   { actions, goal }: Pick<StepsBoard, 'actions' | 'goal'>,
   from: History,
   maxMoves: number,
   effort: number,
-): SearchResult {
+): Search<SearchResult> {
   const seesMessages = actions.some(({ name }) => name === 'deliver');
-  function searchAmong(isTried: (move: StepsMove) => boolean, share: number): SearchResult {
+  function* searchAmong(isTried: (move: StepsMove) => boolean, share: number): Search<SearchResult> {
     const queue = [{ before: from, moves: [] as readonly MoveId[] }];
     const seenKeys = new Set([similarityKey(from.world, seesMessages)]);
     let movesLeft = share * effort * MOVES_AT_FULL_EFFORT;
@@ -101,13 +105,14 @@ export function searchSteps(
         const key = similarityKey(history.world, seesMessages);
         if (!seenKeys.has(key)) queue.push({ before: history, moves: [...moves, move.option.id] });
         seenKeys.add(key);
+        yield 1;
       }
     }
     return { moves: null, depth: maxMoves };
   }
   // Most moves only choose one voter or follower. Without them, the same work looks about two moves further.
-  const coarse = searchAmong(({ option }) => !/^(elect|replicate)\d*-\d+-/.test(option.id), 0.7);
-  return coarse.moves ? coarse : searchAmong(() => true, 0.3);
+  const coarse = yield* searchAmong(({ option }) => !/^(elect|replicate)\d*-\d+-/.test(option.id), 0.7);
+  return coarse.moves ? coarse : yield* searchAmong(() => true, 0.3);
 }
 
 /** A search explores only one of the states with the same key, so it can miss a solution but never invents one. */

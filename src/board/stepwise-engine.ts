@@ -24,10 +24,12 @@ import type { World } from '../sim/index.ts';
 import { STEPWISE_GOALS } from './goals.ts';
 import { describeMove, isAllowed, messageOptions, moveIdOf, serverOptions } from './stepwise-options.ts';
 import type { BoardEngine, MoveId, StepwiseBoard } from './types.ts';
+import { finishSearch } from './search.ts';
 import { describeStepwiseResult } from './result-text.ts';
 
 /** Expanding a state costs about one unit for each pair of servers, so this is 30,000 states of three servers. */
 const WORK_AT_FULL_EFFORT = 270_000;
+const STATES_BETWEEN_STOPS = 500;
 
 interface StepwiseEngine extends BoardEngine {
   /** The search behind hints and dead ends, with the number of states that it has seen. */
@@ -80,20 +82,24 @@ export function createStepwiseEngine(board: StepwiseBoard, startWorld: World): S
     throw new Error(`The setup move ${setupMoves[setup.playedSteps.length]} is not possible.`);
   isSetUp = true;
 
-  function searchAfter(moves: readonly MoveId[], maxSteps: number, effort: number) {
+  function* searchAfter(moves: readonly MoveId[], maxSteps: number, effort: number) {
     const { state } = follow(moves, setup.state);
     const expander = new Expander(space, target.goal, state);
     const maxStates = (effort * WORK_AT_FULL_EFFORT) / (servers ?? world.nodes).length ** 2;
     const search = new BreadthFirstSearch(expander.root, { maxSteps, maxStates });
-    isSearching = true;
-    const outcome = search.advance(expander);
-    isSearching = false;
-    return { state, outcome, stateCount: search.stateCount };
+    while (search.outcome === null) {
+      const { stateCount } = search;
+      isSearching = true;
+      search.advance(expander, STATES_BETWEEN_STOPS);
+      isSearching = false;
+      yield search.stateCount - stateCount;
+    }
+    return { state, outcome: search.outcome, stateCount: search.stateCount };
   }
 
   return {
     searchHorizon: 10,
-    searchAfter,
+    searchAfter: (moves, maxSteps, effort) => finishSearch(searchAfter(moves, maxSteps, effort)),
     describe: describeStepwiseResult,
     play(moves) {
       const { playedSteps, state } = follow(moves, setup.state);
@@ -131,10 +137,13 @@ export function createStepwiseEngine(board: StepwiseBoard, startWorld: World): S
       const { run, start, steps } = replaySteps(prepared, [...allSteps, ...sends], { keptMessages, dropsOthers: true });
       return { run, end: steps.at(-1)?.end ?? start };
     },
-    provesDeadEnd: (moves, maxSteps) => searchAfter(moves, maxSteps, 1).outcome?.kind === 'none',
-    search(moves, maxSteps, effort) {
-      const { state, outcome } = searchAfter(moves, maxSteps, effort);
-      if (outcome?.kind !== 'found') return null;
+    *provesDeadEnd(moves, maxSteps) {
+      const { outcome } = yield* searchAfter(moves, maxSteps, 1);
+      return outcome.kind === 'none';
+    },
+    *search(moves, maxSteps, effort) {
+      const { state, outcome } = yield* searchAfter(moves, maxSteps, effort);
+      if (outcome.kind !== 'found') return null;
       return followStepCodes(space, outcome.steps, state).playedSteps.map(({ choice }) => moveIdOf(choice));
     },
   };

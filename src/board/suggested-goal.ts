@@ -3,7 +3,9 @@ import { mergeGoals } from '../formats/task/merged-goal.ts';
 import type { TaskGoal } from '../formats/task/types.ts';
 import type { History } from '../history/index.ts';
 import { historyAtStart } from './game.ts';
-import { createShortener } from './shortcuts.ts';
+import { createMoveTree, moveIdsOf } from './move-tree.ts';
+import { startSearch } from './search.ts';
+import { shorten } from './shortcuts.ts';
 import { meetsGoal } from './steps-goal.ts';
 import type { TaskMaterial } from './task-authoring.ts';
 import type { MoveId } from './types.ts';
@@ -25,11 +27,11 @@ const effortOf = (moves: readonly MoveId[]): number =>
 /** `suggestedTexts` has the sentences of the goals that the form starts with. */
 export type SuggestedTask = TaskMaterial & { readonly suggestedTexts: readonly string[] };
 
-/** Adds the most remarkable goal that rules out the last shortcut, until no shortcut saves much. */
-export function suggestGoals(material: TaskMaterial): SuggestedTask {
+/** Adds the most remarkable goal that rules out the last shortcut, until no shortcut saves much or the time is up. */
+export function suggestGoals(material: TaskMaterial, isOutOfTime: () => boolean): SuggestedTask {
   const { actions, solution } = material.rules;
   const [start, candidates] = [historyAtStart(material.start), material.goals.map(({ goal }) => goal)];
-  const shorten = createShortener(start, actions, MAX_POSITIONS);
+  const tree = createMoveTree(start, actions);
   const chosen: TaskGoal[] = [];
   for (let end: History | undefined = start; end;) {
     const missed = candidates.filter((goal) => !meetsGoal(end!, goal));
@@ -39,8 +41,8 @@ export function suggestGoals(material: TaskMaterial): SuggestedTask {
     );
     if (next === undefined) break;
     chosen.push(...(next.log ? candidates.filter(({ log }) => log) : [next]));
-    const shortest = shorten(mergeGoals(chosen), solution);
-    const savesMuch = shortest && effortOf(shortest.moves.map(({ id }) => id)) < MIN_EFFORT * effortOf(solution);
+    const shortest = startSearch(shorten(tree, mergeGoals(chosen), solution, MAX_POSITIONS))(isOutOfTime).result;
+    const savesMuch = shortest && effortOf(moveIdsOf(shortest)) < MIN_EFFORT * effortOf(solution);
     end = savesMuch ? shortest.history : undefined;
   }
   return {

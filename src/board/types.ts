@@ -5,6 +5,7 @@ import type { ModelMessage } from '../model-checker/engine/model/choice.ts';
 import type { ModelCheckBounds, ModelCheckQuery } from '../model-checker/types.ts';
 import type { DisabledRuleId, Log, ServerId } from '../raft/index.ts';
 import type { MessageId, Run, SettingId, SimEvent } from '../sim/index.ts';
+import type { Search } from './search.ts';
 import type { RunningGoalName, StepwiseGoalName } from './goals.ts';
 
 /**
@@ -168,9 +169,9 @@ export interface BoardEngine {
    * Returns at most `maxMoves` further moves that reach the goal, or null if it finds none. An `effort` of 1 is as much
    * work as a student should wait for.
    */
-  search(moves: readonly MoveId[], maxMoves: number, effort: number): readonly MoveId[] | null;
+  search(moves: readonly MoveId[], maxMoves: number, effort: number): Search<readonly MoveId[] | null>;
   /** The run after these moves with the waiting messages really in flight, if `play` only pretends that they are. */
   runWithMessages?(moves: readonly MoveId[]): { readonly run: Run; readonly end: Moment };
   /** Whether a quick search proves that `maxMoves` further moves can't reach the goal. */
-  provesDeadEnd?(moves: readonly MoveId[], maxMoves: number): boolean;
+  provesDeadEnd?(moves: readonly MoveId[], maxMoves: number): Search<boolean>;
 }

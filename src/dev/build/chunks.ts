@@ -296,6 +296,8 @@ const WORKER_GROUPS: readonly Group[] = [
     name: 'board-game',
     files: [
       'src/board/game.ts',
+      'src/board/search.ts',
+      'src/workers/simulation/board/latest.ts',
       'src/workers/simulation/board/marks.ts',
       'src/workers/simulation/board/methods.ts',
       'src/board/server-options.ts',

@@ -34,13 +34,17 @@ export function createSimulationService(wallClock: () => number, historyOptions:
   );
   const loadScenarios = lazyChunk(async () => (await import('./methods/scenarios.ts')).createScenarioMethods(context));
   const loadPuzzles = lazyChunk(async () => (await import('./methods/puzzles.ts')).puzzleMethods);
-  const loadBoards = lazyChunk(async () => (await import('./methods/boards.ts')).boardMethods);
+  const loadBoards = lazyChunk(async () =>
+    (await import('./methods/boards.ts')).createBoardMethods(context.startDeadline),
+  );
   const loadLevels = lazyChunk(async () => {
     // Both files download in parallel.
-    const [{ levelMethods }] = await Promise.all([import('./methods/levels.ts'), loadBoards()]);
-    return levelMethods;
+    const [{ createLevelMethods }] = await Promise.all([import('./methods/levels.ts'), loadBoards()]);
+    return createLevelMethods(context.startDeadline);
   });
-  const loadTasks = lazyChunk(async () => (await import('./methods/tasks.ts')).createTaskMethods());
+  const loadTasks = lazyChunk(async () =>
+    (await import('./methods/tasks.ts')).createTaskMethods(context.startDeadline),
+  );
   const loadTaskAuthoring = lazyChunk(async () =>
     (await import('./methods/task-authoring.ts')).createTaskAuthoringMethods(context),
   );
@@ -64,7 +68,7 @@ export function createSimulationService(wallClock: () => number, historyOptions:
       ['getStepRows', 'getStepView', 'replayStepsFrom', 'clearHiddenMessages'],
       'badRequest',
     ),
-    ...lazyMethods(loadTaskAuthoring, ['getTaskMaterial', 'checkTask', 'findShortcut'], 'badRequest'),
+    ...lazyMethods(loadTaskAuthoring, ['getTaskMaterial', 'checkTask', 'reviewTask'], 'badRequest'),
     ...lazyMethods(loadLessons, ['setPlaybackLimit', 'watchCondition']),
     ...lazyMethods(
       loadOnDemand,

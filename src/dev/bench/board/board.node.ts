@@ -5,7 +5,7 @@ import { lessonBoards, levelBoards } from '../../../content/testing/boards.ts';
 import { createRandomSource, pickRandom } from '../../../sim/random-runs/random-source.ts';
 import { createPlayMethods } from '../../../workers/simulation/board/methods.ts';
 import { buildStepsBoardView } from '../../../workers/simulation/board/steps-view.ts';
-import { boardMethods } from '../../../workers/simulation/methods/boards.ts';
+import { createBoardMethods } from '../../../workers/simulation/methods/boards.ts';
 
 const MOVES_PER_BOARD = 8;
 const random = createRandomSource(1);
@@ -19,7 +19,9 @@ async function time<Result>(kind: keyof typeof slowest, board: string, work: () 
   return result;
 }
 
-const stepsMethods = createPlayMethods(openStepsBoard, buildStepsBoardView);
+const noDeadline = () => () => false;
+const boardMethods = createBoardMethods(noDeadline);
+const stepsMethods = createPlayMethods(noDeadline, openStepsBoard, buildStepsBoardView);
 const boards = [...lessonBoards(), ...levelBoards()];
 for (const [name, setup] of boards) {
   const methods = setup.board.kind === 'steps' ? stepsMethods : boardMethods;

@@ -83,6 +83,8 @@ function HelpButtons({ session, hasIdea }: BoardButtonsProps): ReactNode {
 
   function chooseHelp(): readonly [string, () => Promise<void>] {
     if (note?.kind === 'failed') return [boardText.retry, session.refresh];
+    if (note?.kind === 'unfinished')
+      return [boardText.retry, note.isForShowMe ? session.showSolution : () => session.hint(false)];
     if (isPlayingByItself(state)) return [boardText.stop, session.interrupt];
     if (note?.kind === 'goBack')
       return [boardText.goBack(moves.length - note.moveCount), () => session.goBackTo(note.moveCount)];

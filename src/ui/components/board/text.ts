@@ -132,6 +132,10 @@ export function noteMessage(state: BoardState, task: TaskText, board: Board): Bo
       return { tone: 'hint', lead: 'Hint:', text: task.hint };
     case 'searching':
       return { tone: 'hint', lead: '', text: 'Looking for a move…' };
+    case 'unfinished': {
+      const text = `The search for a move ran out of time after ${pluralize(note.positionCount, 'position', 'positions')}. Try again to continue it.`;
+      return { tone: 'hint', lead: '', text };
+    }
     case 'notFound':
     case 'noHint': {
       const text =

@@ -24,7 +24,7 @@ export const { loadQuizDraft, saveQuizDraft } = createQuizDraftStorage(appStore.
 const savedAssignments = createSavedAssignments(appStore.storage);
 export const { useSavedAssignments, addAssignment, saveAssignment, removeAssignment } = savedAssignments;
 
-export const { fetchTaskMaterial, checkTask, findShortcut, openTaskBoard, readLevelRecords } = createTasks({
+export const { fetchTaskMaterial, checkTask, reviewTask, openTaskBoard, readLevelRecords } = createTasks({
   ...appStore,
   environment: browserEnvironment,
 });

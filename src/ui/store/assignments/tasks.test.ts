@@ -4,6 +4,8 @@ import { describeTask } from '../../../content/homework/task.ts';
 import { taskWithSolution } from '../../../grading/testing/task.ts';
 import type { TaskRecord } from '../board/task-record.ts';
 import { startTestStore } from '../testing/test-store.ts';
+import { createSimulationService } from '../../../workers/simulation/service.ts';
+import type { TaskReview } from '../../../board/task-review.ts';
 import { createTasks } from './tasks.ts';
 
 const SOLUTION = ['write-1', 'replicate-1'];
@@ -69,4 +71,47 @@ test('a hint never undoes a move just because its search found nothing', async (
   await board.hint(false);
   expect(board.store.getState()).toMatchObject({ note: { kind: 'noHint' }, hintCount: 0 });
   expect(board.hasNext()).toBe(true);
+});
+
+/** Each request runs out of time at its first chance. */
+async function tasksWithoutTime(): Promise<ReturnType<typeof createTasks>> {
+  let clockReads = 0;
+  const testStore = await startTestStore((environment) => {
+    environment.createRequestHandler = () => createSimulationService(() => 60_000 * clockReads++);
+  });
+  return createTasks(testStore);
+}
+
+test('a hint that runs out of time says how far it got, costs nothing, and continues when asked again', async () => {
+  const task = taskWithSolution('');
+  const described = describeTask({ ...task, rules: { ...task.rules, solution: [] } });
+  const board = (await tasksWithoutTime()).openTaskBoard(
+    described,
+    () => ({}),
+    () => undefined,
+  );
+  const { getState } = board.store;
+  await board.hint(false);
+  expect(getState()).toMatchObject({
+    note: { kind: 'unfinished', positionCount: 1, isForShowMe: false },
+    hintCount: 0,
+  });
+  await board.showSolution();
+  expect(getState().note).toEqual({ kind: 'unfinished', positionCount: 2, isForShowMe: true });
+  for (let i = 0; i < 10; i++) await board.hint(false);
+  expect(getState()).toMatchObject({ note: { kind: 'nextMove', option: { id: 'write-1' } }, hintCount: 1 });
+});
+
+test('a review stops by itself, and continues when asked again', async () => {
+  const tasks = await tasksWithoutTime();
+  const task = taskWithSolution(`${'write-1 '.repeat(5)}replicate-1`);
+  const rules = { ...task.rules, goal: { committed: '1 1 1 1 1' } };
+  async function review(): Promise<TaskReview> {
+    const reviews: TaskReview[] = [];
+    for await (const each of tasks.reviewTask({ ...task, rules }, rules.solution)) reviews.push(each);
+    return reviews.at(-1)!;
+  }
+  const first = await review();
+  expect(first).not.toHaveProperty('shortcutSearch');
+  expect((await review()).positionCount).toBeGreaterThan(first.positionCount);
 });

@@ -1,6 +1,7 @@
 /** Makes, checks and opens an instructor's task, with the help of the simulation's worker. */
-import type { ShortcutSearch } from '../../../board/shortcuts.ts';
 import type { SuggestedTask } from '../../../board/suggested-goal.ts';
+import type { TaskReview } from '../../../board/task-review.ts';
+import type { MoveId } from '../../../board/types.ts';
 import type { StandaloneTask } from '../../../content/homework/task.ts';
 import type { TaskAssignment } from '../../../formats/assignment/types.ts';
 import { loadScores } from '../board/scores.ts';
@@ -11,26 +12,36 @@ import { storeText } from '../text.ts';
 
 type Problem = { readonly problem: string; readonly warning?: string };
 
+/** About ten seconds. */
+const MAX_REVIEW_SLICES = 40;
+
 const queryOf = ({ start, rules }: TaskAssignment) => ({ start: { run: start.run, start: start.moment }, rules });
 
 export function createTasks(dependencies: BoardDependencies & { readonly storage: DeviceStorage }) {
   const { session, storage } = dependencies;
+  let materialRequest: Promise<unknown> = Promise.resolve();
   return {
     /** Resolves with null if the open run doesn't end with a step. */
     async fetchTaskMaterial(
       firstStep: number | null,
       edited?: TaskAssignment,
     ): Promise<SuggestedTask | Problem | null> {
-      const reply = await session.request({
-        type: 'getTaskMaterial',
-        firstStep,
-        task: edited ? queryOf(edited) : null,
-      });
+      const task = edited ? queryOf(edited) : null;
+      // Each of these requests searches. If many waited in the worker, the last one would time out.
+      const request = materialRequest.then(() => session.request({ type: 'getTaskMaterial', firstStep, task }));
+      materialRequest = request;
+      const reply = await request;
       return reply?.ok ? reply.value : { problem: reply?.error.message ?? storeText.workerStopped };
     },
-    /** Resolves with null if the search fails. */
-    findShortcut: async (task: TaskAssignment): Promise<ShortcutSearch | null> =>
-      (await session.request({ type: 'findShortcut', ...queryOf(task) }))?.value ?? null,
+    /** Reports the review after each slice of work. It may end unfinished, and another call then continues it. */
+    async *reviewTask(task: TaskAssignment, authorMoves: readonly MoveId[]): AsyncGenerator<TaskReview> {
+      for (let slice = 0; slice < MAX_REVIEW_SLICES; slice++) {
+        const reply = await session.request({ type: 'reviewTask', ...queryOf(task), authorMoves });
+        if (!reply?.ok) return;
+        yield reply.value;
+        if (reply.value.shortcutSearch) return;
+      }
+    },
     async checkTask(task: TaskAssignment, edited?: TaskAssignment): Promise<TaskAssignment | Problem> {
       const reply = await session.request({
         type: 'checkTask',

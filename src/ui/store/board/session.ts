@@ -19,6 +19,8 @@ export type BoardNote =
   | { readonly kind: 'idea' | 'searching' | 'showingSolution' | 'watching' | 'failed' | 'outdatedSolution' }
   /** No solution is known at all, or none that continues the student's moves. */
   | { readonly kind: 'notFound' | 'noHint' }
+  /** The search for a move ran out of time. */
+  | { readonly kind: 'unfinished'; readonly positionCount: number; readonly isForShowMe: boolean }
   | { readonly kind: 'nextMove'; readonly option: MoveOption }
   | { readonly kind: 'goBack'; readonly moveCount: number }
   | { readonly kind: 'mistake'; readonly text: string };
@@ -158,11 +160,13 @@ export function createBoardSession(
     void (cancelTimer = environment.setTimer(milliseconds, () => void act(action)));
 
   /** Returns the next move of a solution, and how many of the student's moves come before it, or says that it has none. */
-  async function findNextMove(): Promise<{ readonly keptCount: number; readonly move: MoveId } | null> {
+  async function findNextMove(
+    isForShowMe = false,
+  ): Promise<{ readonly keptCount: number; readonly move: MoveId } | null> {
     const { moves } = getState();
-    const solution = valueOf(await session.request({ type: 'solveBoard', setup, moves }));
-    if (solution.length === 0) {
-      setState({ note: { kind: 'notFound' } });
+    const { result: solution, positionCount } = valueOf(await session.request({ type: 'solveBoard', setup, moves }));
+    if (!solution?.length) {
+      setState({ note: solution ? { kind: 'notFound' } : { kind: 'unfinished', positionCount, isForShowMe } });
       return null;
     }
     const keptCount = solution.findIndex((move, i) => move !== moves[i]);
@@ -186,7 +190,7 @@ export function createBoardSession(
   /** Makes the next move of a solution, or first goes back to a position that has one. */
   async function stepTowardGoal(note: BoardNote | null, onEnd?: () => void): Promise<void> {
     const { moves } = getState();
-    const next = await findNextMove();
+    const next = await findNextMove(note !== null);
     if (!next) return;
     countHint();
     const { keptCount, move } = next;

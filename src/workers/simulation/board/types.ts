@@ -3,6 +3,7 @@ import type { GoalProgress } from '../../../board/progress.ts';
 import type { BoardPosition, BoardSetup, MoveId, ReplayPlan } from '../../../board/types.ts';
 import type { Focus } from '../../../formats/focus.ts';
 import type { DisabledRuleId } from '../../../raft/index.ts';
+import type { SearchProgress } from '../../../board/search.ts';
 import type { Scene } from '../scene/types.ts';
 
 export interface BoardQuery {
@@ -16,8 +17,8 @@ export type ReplaySide = 'ruleOff' | 'ruleOn';
 export interface BoardApi {
   getLevelSetup(params: { readonly rule: DisabledRuleId; readonly solution: readonly MoveId[] }): BoardSetup;
   getBoardView(params: BoardQuery & { readonly focus: Focus; readonly replaySide?: ReplaySide }): BoardView;
-  /** Returns a whole solution that starts with as many of the moves as it can. */
-  solveBoard(params: BoardQuery): readonly MoveId[];
+  /** Looks for a whole solution that starts with as many of the moves as it can. Asking again continues the search. */
+  solveBoard(params: BoardQuery): SearchProgress<readonly MoveId[]>;
   isBoardAtDeadEnd(params: BoardQuery & { readonly isForHint?: boolean }): boolean;
   planBoardReplay(params: BoardQuery): ReplayPlan;
   getBoardRun(params: BoardQuery): ReturnType<BoardGame['toRun']>;

@@ -1,14 +1,20 @@
 import { expect, test } from 'vitest';
 import { findLesson } from '../../../content/lessons/index.ts';
 import { lessonBoards, levelBoards } from '../../../content/testing/boards.ts';
-import { boardMethods } from '../methods/boards.ts';
+import { createBoardMethods } from '../methods/boards.ts';
 import { createSimulationService } from '../service.ts';
+
+const boardMethods = createBoardMethods(() => () => false);
 
 const setup = new Map(lessonBoards()).get('several-copies/one-is-lost')!;
 
 /** Lists the kinds of the messages in each stage of the last move. */
 async function stagesAfter(...moves: string[]): Promise<string[]> {
-  const { stages } = await boardMethods.getBoardView({ setup, moves, focus: { views: ['cluster'] } });
+  const { stages } = await boardMethods.getBoardView({
+    setup,
+    moves,
+    focus: { views: ['cluster'] },
+  });
   return stages.map(({ scene }) => [...new Set(scene.messages.map(({ kind }) => kind))].join());
 }
 

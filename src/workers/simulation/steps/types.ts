@@ -1,7 +1,7 @@
-import type { ShortcutSearch } from '../../../board/shortcuts.ts';
 import type { SuggestedTask } from '../../../board/suggested-goal.ts';
 import type { TaskMaterial } from '../../../board/task-authoring.ts';
 import type { TaskCheck } from '../../../board/task-check.ts';
+import type { TaskReview, TaskReviewQuery } from '../../../board/task-review.ts';
 import type { Focus } from '../../../formats/focus.ts';
 import type { TaskRules } from '../../../formats/task/types.ts';
 import type { Moment } from '../../../history/index.ts';
@@ -29,7 +29,8 @@ export interface StepsApi {
   /** With `task`, this reads its solution instead of the open run. A `firstStep` of null is then the task's own start. */
   getTaskMaterial(params: { readonly firstStep: number | null; readonly task: TaskQuery | null }): SuggestedTask | null;
   checkTask(params: TaskQuery & { readonly savedRemedy: TaskRules['preventedBy'] }): TaskCheck;
-  findShortcut(params: TaskQuery): ShortcutSearch;
+  /** Searches for a moment. Asking again continues the review. */
+  reviewTask(params: TaskReviewQuery): TaskReview;
   /** Plays the shown branch's steps from another start. */
   replayStepsFrom(params: { readonly start: Run }): { readonly run: Run; readonly end: Moment };
 }

@@ -5,22 +5,22 @@ import { assignmentId } from '../../../../formats/assignment/file.ts';
 import { ASSIGNMENT_LIMITS } from '../../../../formats/assignment/limits.ts';
 import type { TaskAssignment } from '../../../../formats/assignment/types.ts';
 import { acceptsVersion, followTask } from '../../../../formats/assignment/versions.ts';
-import { pluralize } from '../../../../narration/index.ts';
 import { PageLink } from '../../../components/page/PageLink.tsx';
 import { Button, buttonClassName } from '../../../kit/controls/index.ts';
 import { deepEqual } from '../../../store/deep-equal.ts';
-import { fetchTaskMaterial, findShortcut } from '../../../store/assignments/index.ts';
+import { fetchTaskMaterial } from '../../../store/assignments/index.ts';
 import { actions, useStore } from '../../../store/index.ts';
 import { TextField } from '../shared/HeaderFields.tsx';
 import layout from '../shared/layout.module.css';
 import { Remark } from '../shared/Remark.tsx';
 import { ScoringChangeRemark, ScoringFields } from '../shared/ScoringFields.tsx';
 import { TaskOutputs } from '../shared/TaskOutputs.tsx';
-import { useKeptResult, useLatestResult } from '../shared/use-latest-result.ts';
+import { useKeptResult } from '../shared/use-latest-result.ts';
 import { AssignmentForm } from './AssignmentForm.tsx';
 import { Checkbox } from './Checkbox.tsx';
 import styles from './create.module.css';
 import { type TaskEdit, useDraft } from './draft.ts';
+import { ReviewRemarks } from './ReviewRemarks.tsx';
 import { listActionChoices, requiredActions } from './task-actions.ts';
 import { useDraftedTask } from './use-drafted-task.ts';
 
@@ -49,7 +49,7 @@ export function TaskForm({ edit }: { readonly edit?: TaskEdit }): ReactNode {
   return (
     <section className={layout.card} aria-label="Contents">
       <h2>First, solve the task yourself</h2>
-      <p>Take the steps in Step by step. Then choose Share, and Make it a task.</p>
+      <p>Take the steps in Step by step. Then choose Make it a task, below the list of steps.</p>
       <div className="control-row">
         <Button variant="primary" onClick={() => void actions.startSteps()}>
           Open Step by step
@@ -75,7 +75,7 @@ function TaskFields({
   const chosenTexts = draft.goals ?? suggestedTexts;
   const remarks = checked && 'rules' in checked && (
     <>
-      <ShortcutRemark task={checked} moveCount={rules.solution.length} />
+      <ReviewRemarks task={checked} authorMoves={rules.solution} />
       {edit && assignmentId(checked) !== assignmentId(edit.task) && (
         <Remark tone="warning">
           Saving changes the link for students.{' '}
@@ -183,34 +183,5 @@ function TaskFields({
         </div>
       )}
     </AssignmentForm>
-  );
-}
-
-const countMoves = (count: number): string => pluralize(count, 'move', 'moves');
-
-/** Shows a shortcut, or says how far the search for one went. `moveCount` includes the author's moves after the goal. */
-function ShortcutRemark(props: { readonly task: TaskAssignment; readonly moveCount: number }): ReactNode {
-  const { task, moveCount } = props;
-  const { length } = task.rules.solution;
-  const search = useLatestResult(useCallback(() => findShortcut(task), [task]));
-  const own = `Your steps solve the task in ${countMoves(length)}`;
-  if (2 * length <= moveCount && !search?.shortcut)
-    return (
-      <Remark tone="warning">{`${own}. Students don’t need your other ${countMoves(moveCount - length)}. If that misses the point, add a goal.`}</Remark>
-    );
-  if (length === 1) return <Remark tone="success">{own}.</Remark>;
-  if (!search)
-    return <p>{`${own}. ${search === null ? 'The search for a shortcut failed.' : 'Searching for a shortcut…'}`}</p>;
-  const { shortcut, depth } = search;
-  return shortcut ? (
-    <Remark tone="warning">
-      <b>{`${own}, but students can solve it in ${shortcut.length}:`}</b>
-      {`\n${shortcut.join(' → ')}\nIf these moves miss the point, add a goal or choose a later start.`}
-    </Remark>
-  ) : (
-    <Remark tone="success">
-      {`${own}. No shortcut was found among variations of your steps, or among other sequences of up to ${countMoves(depth)}.`}
-      {depth < length - 1 && ' A longer one may exist.'}
-    </Remark>
   );
 }

@@ -1,19 +1,14 @@
 /** What a submission for a task, for lessons or for levels contains. The assignment is null unless this browser has it. */
-import { type ReactNode, useCallback, useState } from 'react';
-import { describeTask } from '../../../../content/homework/task.ts';
+import { type ReactNode, useMemo } from 'react';
 import { answerOf, movesOf } from '../../../../formats/assignment/item-entries.ts';
 import type { CourseAssignment, StudentWork, TaskAssignment } from '../../../../formats/assignment/types.ts';
 import { hasSolved, HELP_TEXT, isShownSolution, ITEM_MARKS } from '../../../../grading/item-marks.ts';
 import { isGraded } from '../../../../grading/students.ts';
 import type { GradeRow } from '../../../../grading/types.ts';
 import { pluralize } from '../../../../narration/index.ts';
-import { StillStage } from '../../../components/stage/StillStage.tsx';
-import { Button } from '../../../kit/controls/index.ts';
-import { actions } from '../../../store/index.ts';
-import content from '../shared/AssignmentContent.module.css';
 import { ItemList, type ListedItem } from '../shared/ItemList.tsx';
+import { MoveViewer } from '../shared/MoveViewer.tsx';
 import { Remark } from '../shared/Remark.tsx';
-import { useKeptResult } from '../shared/use-latest-result.ts';
 import styles from './review.module.css';
 
 type WorkOf<Kind> = Extract<StudentWork, { kind: Kind }>;
@@ -52,51 +47,23 @@ function Moves(props: {
 }): ReactNode {
   const { task, work, grade } = props;
   const { entry } = work;
-  const fetchView = useCallback(
-    (count?: number) => {
-      const { setup, focus } = describeTask(task);
-      return actions.fetchBoardView(setup, focus, movesOf({ entry }).slice(0, count));
-    },
-    [task, entry],
-  );
-  const end = useKeptResult(fetchView);
-  const moves = end?.moves ?? [];
-  const [chosenCount, setCount] = useState<number>();
-  const fetchChosen = useCallback(() => fetchView(chosenCount), [fetchView, chosenCount]);
-  const chosen = useKeptResult(fetchChosen);
-  const stage = chosen?.stages.at(-1);
-  const differsFromGrade =
-    end && grade && isGraded(grade) && !isShownSolution(task, work) && hasSolved(grade) !== end.isSolved;
+  const moves = useMemo(() => movesOf({ entry }), [entry]);
+  const isComparable = grade && isGraded(grade) && !isShownSolution(task, work);
   return (
-    <>
-      {differsFromGrade && (
-        <Remark tone="warning">
-          These moves {end.isSolved ? 'now' : 'no longer'} reach the goal, because Raftarium has corrected how some
-          steps play. The score stays as it is, unless you add this submission again.
-        </Remark>
-      )}
-      <div className={styles.besideSteps}>
-        <ol aria-label="The student’s moves">
-          {moves.map(({ description }, i) => (
-            <li key={i}>
-              <Button
-                variant="quiet"
-                aria-current={i + 1 === (chosenCount ?? moves.length) ? 'step' : undefined}
-                onClick={() => setCount(i + 1)}
-              >
-                {i + 1}. {description}
-              </Button>
-            </li>
-          ))}
-        </ol>
-        <div>
-          <div className={content.picture}>
-            <StillStage label="The position after this move" scene={stage?.scene} />
-          </div>
-          <p role="status">{stage?.result}</p>
-        </div>
-      </div>
-    </>
+    <MoveViewer
+      task={task}
+      moves={moves}
+      label="The student’s moves"
+      renderRemark={({ isSolved }) =>
+        isComparable &&
+        hasSolved(grade) !== isSolved && (
+          <Remark tone="warning">
+            These moves {isSolved ? 'now' : 'no longer'} reach the goal, because Raftarium has corrected how some steps
+            play. The score stays as it is, unless you add this submission again.
+          </Remark>
+        )
+      }
+    />
   );
 }
 
