@@ -6,7 +6,7 @@ import { findCurrentItems, itemOfLevel } from '../content/homework/course.ts';
 import { playLessonRun } from '../content/homework/run-player.ts';
 import { optionCode } from '../formats/assignment/item-entries.ts';
 import { assignmentId, readAssignment, writeAssignment, writeStudentAssignment } from '../formats/assignment/file.ts';
-import { readAssignmentLink, writeAssignmentLink } from '../formats/assignment/links.ts';
+import { readAssignmentLink, writeAssignmentLink, writeSubmissionLink } from '../formats/assignment/links.ts';
 import type {
   Assignment,
   CourseAssignment,
@@ -143,6 +143,20 @@ describe('an instructor’s task', () => {
       'A link that differs only in the name was handed in by B.',
       'A link that differs only in the name was handed in by A.',
       undefined,
+    ]);
+  });
+
+  test('notes the same moves from the same moment, even with another name and explanation', async () => {
+    async function rowOf(name: string, createdAt: number) {
+      const submission = { assignmentId: assignmentId(task), title: '', name, createdAt };
+      const own = { kind: 'task', entry: 'write-1', help: 'none', explanation: `${name}’s words` } as const;
+      return gradeLink(task, await writeSubmissionLink({ ...submission, work: own }), name);
+    }
+    const { rows } = createReport([await rowOf('A', 5000), await rowOf('B', 5000), await rowOf('C', 5001)]);
+    expect(rows.map(({ notes }) => notes.filter((note) => note.includes('handed in')))).toEqual([
+      ['A link with the same moves, created in the same millisecond, was handed in by B.'],
+      ['A link with the same moves, created in the same millisecond, was handed in by A.'],
+      [],
     ]);
   });
 

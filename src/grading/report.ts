@@ -39,6 +39,7 @@ export function createReport(gradedRows: readonly GradeRow[]): GradeReport {
   const rowsByStudent = groupRows(sortedRows, studentKey);
   const rowsByLink = groupRows(sortedRows, ({ link }) => link);
   const rowsByWork = groupRows(sortedRows, ({ workId = '' }) => workId);
+  const rowsByMoves = groupRows(sortedRows, ({ movesId = '' }) => movesId);
   const rows = sortedRows.map((row) => {
     const submissionCount = rowsByStudent.get(studentKey(row))!.length;
     const noteCopies = (subject: string, copies: readonly GradeRow[]): string[] => {
@@ -46,12 +47,16 @@ export function createReport(gradedRows: readonly GradeRow[]): GradeReport {
       return others.length > 0 ? [`${subject} was handed in by ${listStudents(others, MAX_LISTED_NAMES)}.`] : [];
     };
     const renamedCopies = row.workId ? rowsByWork.get(row.workId)!.filter(({ link }) => link !== row.link) : [];
+    const rewordedCopies = row.movesId
+      ? rowsByMoves.get(row.movesId)!.filter(({ workId }) => workId !== row.workId)
+      : [];
     const notes = [
       ...row.notes,
       ...(row.student?.isLate ? ['Handed in late.'] : []),
       ...(submissionCount > 1 ? [`This ${row.student ? 'student' : 'name'} has ${submissionCount} submissions.`] : []),
       ...noteCopies('The same link', row.link === '' ? [] : rowsByLink.get(row.link)!),
       ...noteCopies('A link that differs only in the name', renamedCopies),
+      ...noteCopies('A link with the same moves, created in the same millisecond,', rewordedCopies),
     ];
     return { ...row, reason: reasonWithPoints(row), notes, original: row, isRepeated: submissionCount > 1 };
   });

@@ -43,6 +43,7 @@ export async function gradeSubmission(
     listedIds: found.listedIds,
     submittedAt: submission?.createdAt || undefined,
     workId: submission?.createdAt ? textHash(JSON.stringify({ ...submission, name: '' })).toString(36) : undefined,
+    movesId: submission && movesIdOf(submission),
     source: found.source,
     link: content.kind === 'link' && !('problems' in parsed) ? content.link : '',
     notes: [
@@ -53,6 +54,9 @@ export async function gradeSubmission(
   };
   return { row, outcome };
 }
+
+const movesIdOf = ({ createdAt, work }: Submission): string | undefined =>
+  createdAt && work.kind === 'task' ? textHash(`${createdAt} ${work.entry}`).toString(36) : undefined;
 
 /** Returns null for any other kind of work. */
 function gradeBoards(

@@ -76,6 +76,8 @@ export interface GradeRow extends Grade {
   readonly submittedAt?: number | undefined;
   /** A hash of that time and the work. Two links that differ only in the name have the same one. */
   readonly workId?: string | undefined;
+  /** For a task, a hash of that time and only the moves. Rows that version 1.2 or earlier stored lack it. */
+  readonly movesId?: string | undefined;
   /** What the instructor gave for the explanation. Set it with `withPoints`, which updates `score`. */
   readonly points?: number | undefined;
   /** For a stored row, the `answerKeyId` of the assignment that it was graded with. Earlier releases didn't store it. */

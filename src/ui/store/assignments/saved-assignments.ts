@@ -28,6 +28,7 @@ const gradeRowSchema = v.object({
   listedIds: v.optional(v.object({ lmsId: v.string(), others: v.array(v.string()) })),
   submittedAt: v.optional(v.number()),
   workId: v.optional(v.string()),
+  movesId: v.optional(v.string()),
   points: v.optional(v.number()),
   explanation: v.optional(v.object({ text: v.string(), maxPoints: v.number() })),
   gradedWith: v.optional(v.string()),
