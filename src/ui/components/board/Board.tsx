@@ -133,7 +133,8 @@ interface Heading {
 }
 
 function headingOf(state: BoardState, task: TaskText, introduction: string): Heading {
-  const instruction = proseToPlainText(task.instruction);
+  // Several conditions are unreadable as one sentence.
+  const instruction = task.listedGoal ? '' : proseToPlainText(task.instruction);
   const open = task.listedGoal ?? { instruction: task.instruction, introduction };
   const title = `${boardText.goal}: ${proseToPlainText(open.instruction)}`;
   if (!isGoalShown(state)) return { title, subtitle: proseToPlainText(open.introduction), look: 'open' };

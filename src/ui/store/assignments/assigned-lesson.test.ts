@@ -3,9 +3,14 @@ import { CONTENT_REVISION } from '../../../content/lessons/released-steps.ts';
 import { writeAssignmentLink } from '../../../formats/assignment/links.ts';
 import { findAssignedLesson } from './assigned-lesson.ts';
 
-const QUESTIONS = ['an-ordered-log/two-writes', 'catching-up/who-sends', 'the-whole-log/longer-log'];
+const QUESTIONS = [
+  'an-ordered-log/two-writes',
+  'catching-up/who-sends',
+  'the-whole-log/longer-log',
+  'the-whole-log/equal-last-terms',
+];
 
-async function nextAfter(lessonId: string, answered: readonly string[]): Promise<string | undefined> {
+async function findLesson(lessonId: string, answered: readonly string[]): ReturnType<typeof findAssignedLesson> {
   const items = QUESTIONS.map((id) => ({ kind: 'question', id }) as const);
   const hash = await writeAssignmentLink({
     kind: 'course',
@@ -15,7 +20,11 @@ async function nextAfter(lessonId: string, answered: readonly string[]): Promise
     items,
   });
   const answers = answered.map((question) => ({ question, right: false, given: 'A', misconception: '', when: '' }));
-  const assigned = await findAssignedLesson(hash.split('/')[1]!, lessonId, { lessons: {}, answers });
+  return findAssignedLesson(hash.split('/')[1]!, lessonId, { lessons: {}, answers });
+}
+
+async function nextAfter(lessonId: string, answered: readonly string[]): Promise<string | undefined> {
+  const assigned = await findLesson(lessonId, answered);
   return assigned ? (assigned.next?.id ?? 'hand in') : undefined;
 }
 
@@ -26,4 +35,8 @@ test.each([
   ['nothing from a lesson that is not assigned', 'a-majority', [], undefined],
 ])('an assignment leads to %s', async (_, lessonId, answered, expected) => {
   expect(await nextAfter(lessonId, answered)).toBe(expected);
+});
+
+test('a lesson is counted among the assigned lessons, not among their questions', async () => {
+  expect(await findLesson('catching-up', [])).toMatchObject({ position: 2, total: 3 });
 });

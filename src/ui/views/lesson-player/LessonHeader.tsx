@@ -13,6 +13,7 @@ import { actions, type OpenLesson, useStore } from '../../store/index.ts';
 import styles from './LessonHeader.module.css';
 import { requestPanelFocus } from './pending-focus.ts';
 import { lessonPlayerText } from './text.ts';
+import { useAssignedLesson } from './use-assigned-lesson.ts';
 
 /** The bar has no room for more steps' buttons. */
 const MAX_LISTED_STEPS = 24;
@@ -62,9 +63,12 @@ export function LessonHeader({ openLesson }: { readonly openLesson: OpenLesson }
 }
 
 /** Returns text such as "Core course, lesson 3 of 13" or "Safety, lesson 2", or '' for a lesson outside the syllabus. */
-function usePlaceInSyllabus({ lesson, parentPlan }: OpenLesson): string {
+function usePlaceInSyllabus(openLesson: OpenLesson): string {
+  const { lesson, parentPlan } = openLesson;
+  const assigned = useAssignedLesson(openLesson);
   const followedPlanOrTopicId = useStore(({ progress }) => progress.plan ?? '');
-  if (!SYLLABUS_OUTLINE.lessons.some(({ id }) => id === lesson.id)) return '';
+  if (assigned) return lessonPlayerText.placeInPlan({ ...assigned, title: 'Assignment' });
+  if (assigned === undefined || !SYLLABUS_OUTLINE.lessons.some(({ id }) => id === lesson.id)) return '';
   const { planPosition } = findNextLesson(SYLLABUS_OUTLINE, lesson.id, followedPlanOrTopicId);
   // `planPosition` is in a built-in plan, so it doesn't apply to a lesson opened from an instructor's `parentPlan`.
   if (planPosition && !parentPlan) return lessonPlayerText.placeInPlan(planPosition);

@@ -10,7 +10,7 @@ import { FINAL_QUIZ_KEYS } from '../../../content/quiz/final-quiz.ts';
 import { quizVariantKey } from '../../../content/quiz/review-schedule.ts';
 import { actions, type QuizItemVariant, useStore } from '../../store/index.ts';
 import { modeText } from '../../components/commands/text.ts';
-import { HAND_IN_SUFFIX, recallAssignment } from '../../components/page/open-assignment.ts';
+import { HAND_IN_SUFFIX } from '../../components/page/open-assignment.ts';
 import { useAsyncResult } from '../../components/page/use-async-result.ts';
 import { OptionButtons } from '../../components/question/OptionCards.tsx';
 import { OptionFeedback } from '../../components/question/AnswerFeedback.tsx';
@@ -23,6 +23,7 @@ import { StepFooter, type LessonPhaseProps } from './StepFooter.tsx';
 import { lessonPlayerText } from './text.ts';
 import type { AssignedLesson } from '../../store/assignments/assigned-lesson.ts';
 import { findFollowingLesson, selectFollowedSequenceId } from '../../store/lessons/following-lesson.ts';
+import { useAssignedLesson } from './use-assigned-lesson.ts';
 import styles from './LessonPanel.module.css';
 
 const RealBugLinks = lazyComponent(async () => (await import('./RealBugLinks.tsx')).RealBugLinks);
@@ -36,9 +37,8 @@ export function LessonSummary({ openLesson, children }: LessonPhaseProps) {
   // The id of the lesson plan or topic that the user is following, which determines the next lesson.
   const followedSequenceId = useStore(selectFollowedSequenceId);
   const { next: nextLesson, planPosition } = findFollowingLesson(openLesson, SYLLABUS_OUTLINE, followedSequenceId);
-  const [assigned] = useAsyncResult(fetchAssignedLesson);
-  // `assigned` is undefined while the assignment is being read.
-  const isUnassigned = assigned === null || recallAssignment() === null;
+  const assigned = useAssignedLesson(openLesson);
+  const isUnassigned = assigned === null;
   const courseEnding = useCourseEnding(openLesson, SYLLABUS_OUTLINE);
   const openNext = (id: string) =>
     parentPlan
@@ -107,14 +107,6 @@ function TourEnding(): ReactNode {
       )}
     </>
   );
-}
-
-async function fetchAssignedLesson(): Promise<AssignedLesson | null> {
-  const { lesson: openLesson, progress } = useStore.getState();
-  const link = recallAssignment();
-  if (link === null || openLesson === null || openLesson.parentPlan) return null;
-  const { findAssignedLesson } = await import('../../store/assignments/assigned-lesson.ts');
-  return findAssignedLesson(link, openLesson.lesson.id, progress);
 }
 
 const AssignmentButton = ({ link, next }: AssignedLesson) => (

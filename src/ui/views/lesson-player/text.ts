@@ -24,7 +24,8 @@ export const lessonPlayerText = {
 
   placeInTopic: (topic: string, number: number) => `${topic}, lesson ${number}`,
   placeOfReview: (topic: string) => `${topic}, optional review`,
-  placeInPlan: ({ title, position, total }: PlanPosition) => `${title}, lesson ${position} of ${total}`,
+  placeInPlan: ({ title, position, total }: Pick<PlanPosition, 'title' | 'position' | 'total'>) =>
+    `${title}, lesson ${position} of ${total}`,
   stepCounter: (step: number, total: number) => `Step ${step} of ${total}`,
   steps: 'Lesson steps',
   step: (step: number, isCurrent: boolean, isReached: boolean) =>
