@@ -101,7 +101,8 @@ test('accessible in both themes: every dialog', async ({ page }) => {
     'New run': () => cluster.chooseFromMore(/^New run/),
     'Client write': () => cluster.chooseFromMore(/^Write with options/),
     'Client read': async () => {
-      await cluster.chooseServerAction(1, 'Read with options…');
+      await cluster.chooseServerAction(1, 'Membership, snapshots and reads…');
+      await page.getByRole('menuitem', { name: /^Read with options/ }).click();
       // Show an error too.
       await dialog.getByLabel('Key').fill('ä');
       await cluster.button('Send').click();

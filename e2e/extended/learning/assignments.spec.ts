@@ -116,6 +116,7 @@ test('an instructor sets assignments, a student hands them in, and the instructo
     );
     await page.keyboard.press('Escape');
 
+    await page.getByText('More actions').click();
     await page.getByRole('button', { name: /^Delete/ }).click();
     await cluster.button('Undo').click();
     await expect(cluster.button('Undo')).toBeHidden();

@@ -72,6 +72,7 @@ async function exportEverything(page: Page): Promise<Record<string, string>> {
   await page.getByText('Past results').click();
   const poll = await download(page.getByRole('group').getByRole('button', { name: /^Download/ }));
   await page.getByRole('link', { name: 'Review' }).click();
+  await page.getByText('More actions').click();
   const task = await download(button(page, 'Download task.json'));
   const grades = await download(button(page, 'Download grades (CSV)'));
   await button(page, 'Export for Canvas').click();

@@ -35,7 +35,7 @@ test('a deposed leader that reads from its own state machine returns a stale val
   await runTo(1.4);
   expect(button('C2, knows that x=2 succeeded.', clusterView())).toBeVisible();
 
-  await chooseFromServerMenu(1, /^Read with options/);
+  await chooseFromServerMenu(1, /^Membership, snapshots and reads/, /^Read with options/);
   const keyField = within(dialog()).getByLabelText('Key');
   await fill(keyField, 'ä');
   await user.click(button('Send', dialog()));

@@ -25,7 +25,7 @@ test('a server’s menu replaces a crashed server', async () => {
   await openWithLeaderS3(5);
   // A number key selects a server, and C crashes it.
   await press('1', 'c');
-  await chooseFromServerMenu(1, /^Replace with a new server/);
+  await chooseFromServerMenu(1, /^Membership/, /^Replace with a new server/);
   await user.click(button('Clear the selection'));
   expect(panel('Details')).toHaveTextContent('The change is on hold until S6 has caught up');
   const leaderRow = () => screen.getByRole('rowheader', { name: /^S3, .*Its configuration/ });
@@ -37,7 +37,7 @@ test('Details warns that a removed server keeps running, and offers to shut it d
   await pressUntil('Shift+ArrowRight', () => logSummary(3).endsWith('commitIndex 1.'));
   await press('1');
   const detailsPanel = panel('Details');
-  await chooseFromServerMenu(1, /^Remove from the cluster/);
+  await chooseFromServerMenu(1, /^Membership/, /^Remove from the cluster/);
   expect(detailsPanel).toHaveTextContent('S1 doesn’t know that it was removed from the cluster.');
   await user.click(button('Shut down S1', detailsPanel));
   expect(within(detailsPanel).getByRole('heading', { name: /^S1 Down/ })).toBeVisible();

@@ -29,6 +29,20 @@ describe('the menu of a server', () => {
       expect(items.map(({ id }) => id)).not.toContain(name);
   });
 
+  test('folds membership, snapshots and reads, unless the run uses one of them', () => {
+    const menuAfter = (name: string, snapshotIndex = 0) =>
+      serverMenu(2, {
+        ...context,
+        ...withServer(makeServer(2, { snapshotIndex })),
+        run: { commands: [{ name }] } as never,
+      }).map(({ id }) => id);
+    const folded = menuAfter('write');
+    expect(folded.at(-1)).toBe('Membership, snapshots and reads');
+    const open = [...folded.slice(0, -1), 'demote', 'replaceServer', 'removeServer', 'compact', 'read'];
+    for (const name of ['addServer', 'compact', 'read']) expect(menuAfter(name)).toEqual(open);
+    expect(menuAfter('write', 1)).toEqual(open);
+  });
+
   test('omits Time out for a leader, and offers Restart for a crashed server', () => {
     expect(idsOf({ kind: 'server', server: 1 })).not.toContain('timeout');
     const crashedServerActions = idsOf({ kind: 'server', server: 2 }, withServer(makeServer(2, { status: 'down' })));

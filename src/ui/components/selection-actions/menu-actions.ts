@@ -73,6 +73,21 @@ const TIME_COMMANDS: ReadonlySet<string> = new Set([
   'checkQuorum',
   'expireMinTimeout',
 ]);
+/** The commands for membership, snapshots and reads, which go beyond elections and replication. */
+const ADVANCED_COMMANDS: ReadonlySet<string> = new Set([
+  'promote',
+  'demote',
+  'replaceServer',
+  'removeServer',
+  'addServer',
+  'changeMembership',
+  'compact',
+  'read',
+]);
+
+const usesAdvancedCommands = ({ run, servers }: ActionContext): boolean =>
+  run?.commands.some(({ name }) => ADVANCED_COMMANDS.has(name)) === true ||
+  servers.some((server) => server?.snapshotIndex > 0);
 
 export const isOnCard = ({ id }: SelectionAction): boolean => ON_THE_CARD.has(id);
 
@@ -84,23 +99,31 @@ export const submenu = (label: string, choices: readonly SelectionAction[]): rea
 export function serverMenu(
   server: number,
   context: ActionContext,
-  extras: Partial<Record<'steps' | 'timers', readonly SelectionAction[]>> = {},
+  extras: Partial<Record<'steps' | 'timers' | 'membership', readonly SelectionAction[]>> = {},
 ): SelectionAction[] {
   const all = serverActions(server, context).filter((action) => !isOnCard(action));
   const isRunning = context.servers[server]?.status === 'up';
-  const [timers, others] = [true, false].map((isTimer) => all.filter(({ id }) => TIME_COMMANDS.has(id) === isTimer));
+  const timers = all.filter(({ id }) => TIME_COMMANDS.has(id));
+  const others = all.filter(({ id }) => !TIME_COMMANDS.has(id) && !ADVANCED_COMMANDS.has(id));
+  const advanced = [
+    ...(extras.membership ?? []),
+    ...all.filter(({ id }) => ADVANCED_COMMANDS.has(id) && id !== 'compact' && id !== 'read'),
+    ...(isRunning ? [snapshotAction(server, context)] : []),
+    ...all.filter(({ id }) => id === 'read'),
+  ];
   const peers = allServers(context.serverCount).filter((id) => id !== server);
   // The items that a running server always has come first, so that they keep their places.
   return [
-    ...(isRunning ? [snapshotAction(server, context)] : others!),
+    ...(isRunning ? [] : others),
     // No links are drawn in a large cluster.
     ...submenu(
       actionText.links,
       peers.flatMap((peer) => submenu(actionText.linkTo(peer), linkActions(server, peer, context))),
     ),
-    ...submenu(actionText.timers, [...timers!, ...(extras.timers ?? [])]),
+    ...submenu(actionText.timers, [...timers, ...(extras.timers ?? [])]),
     ...(extras.steps ?? []),
-    ...(isRunning ? others!.filter(({ id }) => id !== 'compact') : []),
+    ...(isRunning ? others : []),
+    ...(usesAdvancedCommands(context) ? advanced : submenu(actionText.advanced, advanced)),
   ];
 }
 

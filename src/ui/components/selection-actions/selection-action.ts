@@ -7,6 +7,7 @@ export type ActionTarget = Exclude<Selection, { kind: 'none' | 'event' }>;
 
 /** The fields of the store that determine which actions a target has. */
 export const ACTION_CONTEXT_FIELDS = [
+  'run',
   'servers',
   'serverCount',
   'messagesInFlight',

@@ -35,6 +35,7 @@ export const actionText = {
   linkTo: (server: number) => `Link to S${server}`,
   timers: 'Timers, pauses and clocks',
 
+  advanced: 'Membership, snapshots and reads',
   rewind: 'Go back to when it was sent',
 
   addClient: 'Add client',

@@ -42,7 +42,6 @@ export function stepServerMenu(
   const leaderItems = [
     ...submenu(stepsText.replicateUpTo, partialReplications),
     stepItem(stepsText.loseResponses, { name: 'replicate', args: { from: server, to: [], responses: 'lost' } }),
-    stepItem(stepsText.menu.addServer, { name: 'addServer', args: { leader: server } }),
   ];
   // A run that was live has several messages on a link, and only the newest is drawn.
   const olderMessages = state.messagesInFlight
@@ -70,9 +69,12 @@ export function stepServerMenu(
   ];
   const writeHere = { ...writeAction({ kind: 'server', server }), label: actionText.writeHere };
   const steps = isLeading ? leaderItems : status === 'up' ? [askOnce, writeHere] : [];
+  const membership = isLeading
+    ? [stepItem(stepsText.menu.addServer, { name: 'addServer', args: { leader: server } })]
+    : [];
   return [
     // Some of Live's keys mean something else here.
-    ...withoutShortcuts(serverMenu(server, state, { steps, timers: leaderTimers })),
+    ...withoutShortcuts(serverMenu(server, state, { steps, membership, timers: leaderTimers })),
     ...submenu(stepsText.olderMessages, olderMessages),
   ];
 }

@@ -13,6 +13,7 @@ import { TaskOutputs } from '../shared/TaskOutputs.tsx';
 import { startTrial } from '../shared/trial.ts';
 import { useStudentLinkHash } from '../shared/use-links.ts';
 import { EditDialog } from './EditDialog.tsx';
+import styles from './review.module.css';
 
 /** The link for students, and the actions on the assignment itself. */
 export function HandOutCard({ saved }: { readonly saved: SavedAssignment }): ReactNode {
@@ -47,28 +48,36 @@ export function HandOutCard({ saved }: { readonly saved: SavedAssignment }): Rea
           reach.
         </Remark>
       )}
-      <p className="hint">
-        The link has no answers. Keep task.json to yourself: it grades in another browser or on the command line.
-      </p>
+      <p className="hint">The link has no answers.</p>
       <div className="control-row">
         <PageLink page="assignment" section={encodedAssignment} className={buttonClassName()} onClick={startTrial}>
           Try it as a student
         </PageLink>
-        <Button onClick={() => downloadAssignment(assignment)}>Download task.json</Button>
-        {assignment.kind === 'quiz' && (
-          <Button onClick={() => downloadGift(assignment.title, assignment.questions)}>Export for Moodle (GIFT)</Button>
-        )}
-        {assignment.kind === 'task' && (
+        {assignment.kind === 'task' ? (
           <PageLink page="assignments" section={`${saved.id}/edit`} className={buttonClassName()}>
             Edit
           </PageLink>
+        ) : (
+          <Button onClick={() => setIsEditing(true)}>Edit</Button>
         )}
-        <Button onClick={() => setIsEditing(true)}>
-          {assignment.kind === 'task' ? 'Correct from a file' : 'Edit'}
-        </Button>
-        <Button onClick={remove}>Delete</Button>
       </div>
-      {assignment.kind === 'task' && <TaskOutputs task={assignment} />}
+      <details className={styles.moreActions}>
+        <summary>More actions</summary>
+        <div className={layout.stack}>
+          <p className="hint">Keep task.json to yourself: it grades in another browser or on the command line.</p>
+          <div className="control-row">
+            <Button onClick={() => downloadAssignment(assignment)}>Download task.json</Button>
+            {assignment.kind === 'quiz' && (
+              <Button onClick={() => downloadGift(assignment.title, assignment.questions)}>
+                Export for Moodle (GIFT)
+              </Button>
+            )}
+            {assignment.kind === 'task' && <Button onClick={() => setIsEditing(true)}>Correct from a file</Button>}
+            <Button onClick={remove}>Delete</Button>
+          </div>
+          {assignment.kind === 'task' && <TaskOutputs task={assignment} />}
+        </div>
+      </details>
       {isEditing && <EditDialog saved={saved} onClose={() => setIsEditing(false)} />}
     </section>
   );
