@@ -19,6 +19,7 @@ import styles from './steps.module.css';
 import { stepsText } from './text.ts';
 import type { AnimatedStepView } from './use-step-view.ts';
 import type { VoterChoice } from './use-voter-choice.ts';
+import type { StepSummary } from '../../../history/steps/summary.ts';
 import type { Headline } from '../../../narration/state/headline.ts';
 
 interface Props {
@@ -59,6 +60,12 @@ export function StepsHeadline({
   );
 }
 
+/** Only the step's row says that the simulator has dropped older messages, because Raft has no such rule. */
+const withoutReplacedMessages = (summary: StepSummary): StepSummary => ({
+  ...summary,
+  news: summary.news.filter((item) => item.kind !== 'losses' || item.state !== 'replaced'),
+});
+
 function askWhy(): void {
   actions.select({ kind: 'none' });
   actions.openPanel('why');
@@ -83,7 +90,14 @@ export function useHeadline({ view, choice }: Props): Partial<Headline> & Pick<H
         ...headline,
         detail: isEmpty
           ? stepsText.firstStep
-          : [row && stepSentence(row), survivingEntry, replacedLeader, unknownCommit].filter(Boolean).join(' '),
+          : [
+              row?.summary && stepSentence({ summary: withoutReplacedMessages(row.summary) }),
+              survivingEntry,
+              replacedLeader,
+              unknownCommit,
+            ]
+              .filter(Boolean)
+              .join(' '),
       };
   // The result is said only once the picture is painted, because fitting a new headline takes a layout.
   const isPainted = useValueAfterPaint(view.scene) === view.scene;
