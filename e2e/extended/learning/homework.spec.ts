@@ -1,7 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from 'playwright/test';
 import { expectAccessible } from '../../support/axe.ts';
-import { chooseOutput } from '../../support/share.ts';
 import { expect, test } from '../../support/test.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
@@ -55,8 +54,6 @@ test('an author’s steps become a task, a slide, an embed and homework with res
     await button(page, 'Write').click();
     await button(page, 'Replicate').click();
     await expect(page.getByText('the write x=1 succeeds').first()).toBeVisible();
-    await button(page, 'Share').click();
-    await chooseOutput(page, 'More');
     await button(page, 'Make it a task').click();
     for (const server of [1, 2, 3, 4, 5]) await page.getByRole('checkbox', { name: `S${server}’s log` }).uncheck();
     await page.getByRole('checkbox', { name: /^S1 is the leader/ }).check();
@@ -197,4 +194,21 @@ test('a student works on the assigned core course, and the results lead to the n
     await expect(page.getByRole('menuitem', { name: /^Skip/ })).toBeVisible();
     await expect(page.getByRole('menuitem', { name: 'Show me' })).toHaveCount(0);
   });
+});
+
+test('the form shows a run that reaches the goal in the opposite order', async ({ page }) => {
+  await page.goto(
+    './#steps/options:+no+noop/elect+S1+with+S2+and+S3/write/replicate+to+S2/elect+S2+with+S4+and+S5/replicate+from+S1+to+S3',
+  );
+  await button(page, 'Make it a task').click();
+  const warning = page.getByText('S1 advances commitIndex to 1 before S2 wins term 2');
+  await expect(warning).toBeVisible();
+  await button(page, 'Show this run').first().click();
+  await expect(page.getByRole('dialog').getByRole('status')).toContainText('S2 wins term 2');
+  await expectAccessible(page);
+  await page.keyboard.press('Escape');
+  await expect(button(page, 'Show this run').first()).toBeFocused();
+  await page.getByRole('combobox', { name: 'Students start before' }).selectOption({ index: 4 });
+  await expect(page.getByText('Your steps solve the task in 1 move.', { exact: true })).toBeVisible();
+  await expect(warning).toBeHidden();
 });

@@ -1,7 +1,6 @@
 import type { Locator, Page } from 'playwright/test';
 import { expectAccessible } from '../../support/axe.ts';
 import { Lesson } from '../../support/lesson.ts';
-import { chooseOutput } from '../../support/share.ts';
 import { expect, test } from '../../support/test.ts';
 
 const button = (page: Page, name: string): Locator => page.getByRole('button', { name, exact: true });
@@ -54,8 +53,7 @@ test('a lecturer presents a real bug in a plan, and makes a task from an example
     await button(page, 'Examples').click();
     await page.getByRole('menuitem', { name: /^HashiCorp Raft: an old request/ }).click();
     await expect(page.getByRole('textbox', { name: 'Steps as text' })).toContainText('check breaks leaderCompleteness');
-    await button(page, 'Share').click();
-    await chooseOutput(page, 'More');
+    await button(page, 'Show list').click();
     await button(page, 'Make it a task').click();
     await expect(page.getByRole('checkbox', { name: /Leader Completeness/ })).toBeChecked();
     await expect(page.getByText(/^Your steps solve the task/)).toBeVisible();

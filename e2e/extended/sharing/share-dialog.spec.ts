@@ -91,12 +91,18 @@ test('the link can be copied, encodes the chosen starting point and shows the sa
 
   await test.step('choosing another starting point changes the link', async () => {
     const opensAt = share.dialog.getByRole('combobox', { name: 'Opens at' });
-    await expect(opensAt).toHaveValue('start');
+    await expect(opensAt).toHaveValue('moment');
+    const preview = share.dialog.getByRole('region', { name: 'Preview: what the link opens' });
+    await expect(preview).toContainText('Down');
     await opensAt.selectOption({ label: 'A new cluster' });
     await expect(share.link).toHaveValue(/#cluster/);
-    await opensAt.selectOption('moment');
+    await opensAt.selectOption('start');
     await expect(share.link).toHaveValue(/#1/);
     await expect(share.link).not.toHaveValue(link);
+    await expect(preview).toContainText('The start of the run');
+    await expect(preview).not.toContainText('Down');
+    await opensAt.selectOption('moment');
+    await expect(share.link).toHaveValue(link);
   });
 
   await test.step('the recipient sees the same state', async () => {
@@ -265,4 +271,24 @@ test('the figure tells the story, needs no fonts, and has half the size of its P
     const lines = trace.map((line) => JSON.parse(line) as { readonly n?: number });
     expect(lines.slice(1).map(({ n }) => n)).toEqual(lines.slice(1).map((_, n) => n));
   });
+});
+
+test('steps without captions open at the author’s step, and a phone shows the view that it changes', async ({
+  page,
+  browser,
+}) => {
+  await page.goto('./#steps/elect+S1/cut+from+S1+to+S2/write/replicate');
+  await page.getByRole('button', { name: /^2 Cut/ }).click();
+  await expect(page.getByRole('button', { name: 'Delete step' })).toBeVisible();
+  const share = await new ShareDialog(page).open();
+  await expect(share.link).toHaveValue(/#1/);
+  const phone = await browser.newPage({ viewport: { width: 390, height: 664 } });
+  await phone.goto(await share.link.inputValue());
+  await expect(phone.getByRole('button', { name: /^2 Cut/ })).toHaveAttribute('aria-current', 'step');
+  const view = phone.getByRole('group', { name: 'Cluster and logs' }).locator('[data-view]').first();
+  await expect(view).toHaveAttribute('data-view', 'cluster');
+  await expect(phone.getByRole('button', { name: 'Delete step' })).toBeHidden();
+  await phone.getByRole('button', { name: 'Next step' }).click();
+  await expect(view).toHaveAttribute('data-view', 'logs');
+  await phone.close();
 });

@@ -2,7 +2,11 @@ import { type ReactNode, useMemo, useState } from 'react';
 import { UndoButton } from '../../components/commands/UndoButton.tsx';
 import { RedrawnWithNames } from '../../components/text/RedrawnWithNames.tsx';
 import { hasBottomSheet } from '../../geometry/frame-layout.ts';
-import { selectHasStoryToRead, selectStepWithOpenQuestion } from '../../hooks/use-scenario-story.ts';
+import {
+  selectHasStoryToRead,
+  selectShowsScenarioQuestion,
+  selectStepWithOpenQuestion,
+} from '../../hooks/use-scenario-story.ts';
 import { useLayout } from '../../hooks/use-screen.ts';
 import { Button, IconButton, icons } from '../../kit/controls/index.ts';
 import { lazyComponent } from '../../kit/lazy-component.tsx';
@@ -15,6 +19,7 @@ import { StepStage } from '../../views/steps/StepStage.tsx';
 import { stepsText } from '../../views/steps/text.ts';
 import { useStepView } from '../../views/steps/use-step-view.ts';
 import { useVoterChoice } from '../../views/steps/use-voter-choice.ts';
+import { selectViewForStep } from '../../views/steps/view-for-step.ts';
 import { SidePanel } from '../frame/deferred-views.ts';
 import { Frame } from '../frame/Frame.tsx';
 import { stepShortcuts } from '../keyboard/step-shortcuts.ts';
@@ -74,7 +79,12 @@ export function StepsLayout(): ReactNode {
     () => <StepsPanel textTab={TEXT_TAB} onHide={isSheet ? () => setWantsList(false) : undefined} />,
     [isSheet],
   );
-  const showsOnlyLogs = hasOpenSheet && layout === 'phone' && !choice;
+  const showsOneView = hasOpenSheet && layout === 'phone' && !choice;
+  // An editor, a question and the side panel need a tall sheet, which leaves no room for the cluster.
+  const needsTallSheet = useStore(
+    (state) => showsText || hasSidePanel || state.isNotesEditorOpen || selectShowsScenarioQuestion(state),
+  );
+  const viewForStep = useStore((state) => (showsOneView && !needsTallSheet ? selectViewForStep(state) : null));
   return (
     <Frame
       className={styles.steps}
@@ -103,14 +113,14 @@ export function StepsLayout(): ReactNode {
               view={view}
               choice={choice}
               showsFigure={showsFigure}
-              onlyView={showsOnlyLogs ? 'logs' : undefined}
+              onlyView={showsOneView ? (viewForStep ?? 'logs') : undefined}
               onChooseVoters={chooseVoters}
             />
           </RedrawnWithNames>
         ),
       }}
       outsideMain={{
-        playback: !showsOnlyLogs && (
+        playback: !showsOneView && (
           <RedrawnWithNames>
             <StepBar choice={choice} onShowSteps={isSheet && !showsList ? () => setWantsList(true) : undefined} />
           </RedrawnWithNames>
@@ -118,6 +128,7 @@ export function StepsLayout(): ReactNode {
         panel: hasSidePanel ? SIDE_PANEL : showsList && !(isSheet && choice) && list,
       }}
       data-text={showsText || undefined}
+      data-low-sheet={viewForStep !== null || undefined}
       data-layout={layout}
       data-steps={isSheet ? 'sheet' : 'side'}
       data-undecided={useStore(selectStepWithOpenQuestion) !== null || undefined}

@@ -17,7 +17,7 @@ import { captionsOnBranch } from '../../store/scenarios/captions.ts';
 import { embedCode, markdownLink, selectEmbedView } from '../../components/sharing/embed-code.ts';
 import { ExportSection } from './ExportSection.tsx';
 import { FigureOptions } from './FigureOptions.tsx';
-import { linkTargetsIn, linkTitle } from './link-targets.ts';
+import { isAtSharedCaption, linkTargetsIn, linkTitle, startsInReader } from './link-targets.ts';
 import { BaseUrlSection, CopyFeedback, LinkNote, LinkTargetPicker, SendButton } from './LinkSection.tsx';
 import { MarkdownPreview } from './MarkdownPreview.tsx';
 import { OutdatedCaptions } from './OutdatedCaptions.tsx';
@@ -27,9 +27,10 @@ import shared from './share.module.css';
 import styles from './ShareDialog.module.css';
 import { shareText } from './text.ts';
 import { saveShownFigure, useFigure } from './use-figure.ts';
-import { fetchMomentStory, type SlideStory, useStory } from './use-story.ts';
+import { type SlideStory, useStory } from './use-story.ts';
 
 const SlidesPreview = lazyComponent(async () => (await import('./Preview.tsx')).SlidesPreview);
+const PlaygroundPreview = lazyComponent(async () => (await import('./PlaygroundPreview.tsx')).PlaygroundPreview);
 const FigurePreview = lazyComponent(async () => (await import('./FigurePreview.tsx')).FigurePreview);
 
 type Output = keyof typeof shareText.outputs;
@@ -44,7 +45,6 @@ const ICONS: Readonly<Record<Output, ComponentType>> = {
   slides: icons.Screen,
   markdown: icons.Code,
   article: icons.Book,
-  task: icons.CheckCircle,
   qrCode: icons.QrCode,
   more: icons.Download,
 };
@@ -52,7 +52,10 @@ const ICONS: Readonly<Record<Output, ComponentType>> = {
 /** A preview of the run's story, and one row for each way to share it. The chosen row's options are below the rows. */
 export function ShareDialog({ onClose }: { readonly onClose: () => void }): ReactNode {
   const [output, setOutput] = useState<Output>(() => (useStore.getState().dialog === 'export' ? 'figure' : 'link'));
-  const [opensAt, setOpensAt] = useState<LinkStart>(() => linkTargetsIn(useStore.getState())[0]!);
+  const [chosenTarget, setOpensAt] = useState<LinkStart | null>(null);
+  const opensAt = useStore((state) => chosenTarget ?? linkTargetsIn(state, output === 'embed')[0]!);
+  const hasSlides = useStore(startsInReader);
+  const captionTime = useStore((state) => (isAtSharedCaption(state) ? state.currentTime : null));
   const linkState = useShareLink(opensAt);
   const { url, link } = linkState;
   const story = useStory();
@@ -98,16 +101,14 @@ export function ShareDialog({ onClose }: { readonly onClose: () => void }): Reac
   // QR codes and embeds are useless for a `file:` URL.
   const opensOnOtherDevices = !actions.getShareBaseUrl().startsWith('file:');
   useFullScreenKey(opensOnOtherDevices ? url : '', opensAt);
-  const isInLesson = useStore(({ lesson }) => lesson !== null && !lesson.reader);
   const articlePath = useStore(selectArticlePath);
-  async function makeTask(): Promise<void> {
-    onClose();
-    await actions.closeReader('run');
-    actions.setPage('assignments', 'task');
-  }
   const { details } = shareText;
   const isMoreOpen = !FIRST_OUTPUTS.includes(output);
   const showsLink = output === 'link' || output === 'embed' || output === 'qrCode';
+  const linkedSlide =
+    showsLink && opensAt === 'moment' ? (story?.panels.findIndex(({ scene }) => scene.now === captionTime) ?? -1) : -1;
+  const opensPlayground =
+    opensAt === 'moment' ? captionTime === null : opensAt === 'start' && output === 'link' && !hasSlides;
   return (
     <Dialog title={shareText.title} onClose={onClose} className={styles.dialog}>
       <OutdatedCaptions onClose={onClose} />
@@ -145,9 +146,6 @@ export function ShareDialog({ onClose }: { readonly onClose: () => void }): Reac
                   {shareText.openArticle}
                 </SiteLink>,
               )}
-            {isMoreOpen &&
-              !isInLesson &&
-              row('task', details.task, <Button onClick={() => void makeTask()}>{shareText.makeTask}</Button>)}
             {isMoreOpen &&
               opensOnOtherDevices &&
               row('qrCode', details.qrCode, <FullScreenButton link={url} opensAt={opensAt} />)}
@@ -202,6 +200,8 @@ export function ShareDialog({ onClose }: { readonly onClose: () => void }): Reac
             <QrCodeSection link={url} />
           ) : showsLink && (opensAt === 'question' || opensAt === 'withoutCommands') ? (
             <p>{shareText.storyLeftOut}</p>
+          ) : showsLink && opensPlayground ? (
+            <PlaygroundPreview missingName="The preview" isAtStart={opensAt === 'start'} />
           ) : !story ? (
             story === null && <p role="alert">{fileExportText.simulationFailed}</p>
           ) : output === 'figure' ? (
@@ -210,10 +210,13 @@ export function ShareDialog({ onClose }: { readonly onClose: () => void }): Reac
             ) : (
               figureState.figure === null && <p role="alert">{fileExportText.simulationFailed}</p>
             )
-          ) : showsLink && opensAt === 'moment' ? (
-            <MomentPreview story={story} />
           ) : (
-            <SlidesPreview missingName="The preview" story={story} position={position} onMove={setPosition} />
+            <SlidesPreview
+              missingName="The preview"
+              story={story}
+              position={linkedSlide < 0 ? position : (chosenPosition ?? linkedSlide)}
+              onMove={setPosition}
+            />
           )}
         </section>
       </div>
@@ -242,12 +245,6 @@ function OutputRow(props: {
       {(isChosen || isAlwaysShown) && children}
     </li>
   );
-}
-
-function MomentPreview({ story }: { readonly story: SlideStory }): ReactNode {
-  const [moment] = useAsyncResult(useCallback(() => fetchMomentStory(story), [story]));
-  if (!moment) return moment === null && <p role="alert">{fileExportText.simulationFailed}</p>;
-  return <SlidesPreview missingName="The preview" story={moment} position={0} onMove={() => undefined} />;
 }
 
 /** Says where the slides come from, and what a file can't draw. */

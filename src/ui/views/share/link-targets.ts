@@ -1,29 +1,49 @@
 /** Decides where a shared link can open the run (its targets), and which of these the large QR code uses. */
+import { deepEqual } from '../../store/deep-equal.ts';
 import { type LinkStart, countUserCommands, type State } from '../../store/index.ts';
-import { hasShareableQuestion } from '../../store/links/shared-story.ts';
+import { getSharedStory, hasShareableQuestion } from '../../store/links/shared-story.ts';
+import { isScenarioUnchanged } from '../../../formats/scenario/story-on-branch.ts';
+import { toViewParams } from '../../store/links/view-params.ts';
 
 const LESSON_TARGETS: readonly LinkStart[] = ['lessonStep', 'moment'];
 const READER_TARGETS: readonly LinkStart[] = ['start', 'lessonStep'];
 const READER_QUESTION_TARGETS: readonly LinkStart[] = [...READER_TARGETS, 'question'];
 const QUESTION_TARGETS: readonly LinkStart[] = ['start', 'moment', 'question', 'withoutCommands'];
-const DEFAULT_TARGETS: readonly LinkStart[] = ['start', 'moment', 'withoutCommands'];
+const PLAYGROUND_TARGETS: readonly LinkStart[] = ['moment', 'start', 'withoutCommands'];
+const SLIDE_TARGETS: readonly LinkStart[] = ['start', 'moment', 'withoutCommands'];
 /** For a question that the user wrote, the default link opens the question unanswered. */
 const QUESTION_FIRST_TARGETS: readonly LinkStart[] = ['question', 'start', 'moment', 'withoutCommands'];
 
 /**
  * Returns the points at which a link can open the run, with the default first. In a lesson, that is the step, so that
- * recipients can answer for themselves. 'withoutCommands' is a new cluster, and 'moment' is the current time.
+ * recipients can answer for themselves. 'withoutCommands' is a new cluster, and 'moment' is the current time. An
+ * embed can show any run as slides.
  */
-export function linkTargetsIn(state: State): readonly LinkStart[] {
+export function linkTargetsIn(state: State, isForEmbed = false): readonly LinkStart[] {
   const { lesson, scenario, run } = state;
   if (lesson !== null && !lesson.isFromScenario) return LESSON_TARGETS;
   if (lesson?.reader) return hasShareableQuestion(state) ? READER_QUESTION_TARGETS : READER_TARGETS;
-  if (!hasShareableQuestion(state)) return DEFAULT_TARGETS;
+  if (!hasShareableQuestion(state)) return isForEmbed || startsInReader(state) ? SLIDE_TARGETS : PLAYGROUND_TARGETS;
   // A link to the question would omit the actions that a student has taken since.
   const hasUserCommands = countUserCommands(scenario?.commands ?? [], run?.commands ?? []) > 0;
   // Only built-in scenarios have a name.
   const isBuiltIn = scenario?.name !== '';
   return lesson === null && (isBuiltIn || hasUserCommands) ? QUESTION_TARGETS : QUESTION_FIRST_TARGETS;
+}
+
+/** Whether a link to the run's start opens slides, and not the Playground. */
+export function startsInReader(state: State): boolean {
+  if (state.lesson?.reader) return true;
+  const { story } = getSharedStory(state);
+  return typeof story === 'string' ? isScenarioUnchanged(state) : story !== undefined;
+}
+
+/** Whether a link to the current moment opens a caption's slide. */
+export function isAtSharedCaption(state: State): boolean {
+  const { story } = getSharedStory(state);
+  const present = { events: state.eventCount, now: state.currentTime };
+  const isAtCaption = typeof story === 'object' && story.some(({ moment }) => deepEqual(moment, present));
+  return isAtCaption && present.now > 0 && deepEqual(toViewParams(state), {});
 }
 
 /** Returns the title of the lesson or scenario that a link opens, or ''. A 'page' link opens a page such as Learn. */

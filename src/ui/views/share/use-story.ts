@@ -31,10 +31,3 @@ export function useStory(): SlideStory | null | undefined {
   const [story] = useAsyncResult(useCallback(async () => (momentKey === '' ? undefined : fetchStory()), [momentKey]));
   return story;
 }
-
-/** The story's only slide is the current moment. */
-export const fetchMomentStory = async (story: SlideStory): Promise<SlideStory> => ({
-  ...story,
-  lesson: null,
-  panels: await (await loadPanels()).fetchMomentPanels(useStore.getState()),
-});

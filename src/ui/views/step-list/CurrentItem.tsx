@@ -2,12 +2,14 @@ import type { MouseEvent, ReactNode } from 'react';
 import { selectHasStoryToRead } from '../../hooks/use-scenario-story.ts';
 import { useScenarioStory } from './story-position.ts';
 import { lazyComponent } from '../../kit/lazy-component.tsx';
-import { actions, selectShowsSteps, useStore } from '../../store/index.ts';
+import { actions, selectShowsSteps, type State, useStore } from '../../store/index.ts';
 import { ChangedOutcome, Remedies } from './generated-text.ts';
 import { deleteRow, focusRowOf, selectCanDelete, type StepItem, tryOwnSteps } from './items.ts';
 import styles from './StepList.module.css';
 import { StepQuestion } from './StepQuestion.tsx';
 import { listText, storyText } from './text.ts';
+import { useLayout } from '../../hooks/use-screen.ts';
+import { deepEqual } from '../../store/deep-equal.ts';
 import type { ListedPanel } from './use-panels.ts';
 
 const CaptionEditor = lazyComponent(async () => (await import('./CaptionEditor.tsx')).CaptionEditor);
@@ -19,6 +21,8 @@ interface Props {
   readonly isEditing: boolean;
 }
 
+const isUnchangedSharedRun = ({ sharedCommands, run }: State): boolean => deepEqual(sharedCommands, run?.commands);
+
 function keepCaption({ currentTarget }: MouseEvent): void {
   focusRowOf(currentTarget);
   actions.keepCaption();
@@ -28,8 +32,13 @@ function keepCaption({ currentTarget }: MouseEvent): void {
 export function CurrentItem({ item: { row, note, formerText = '' }, next, panel, isEditing }: Props): ReactNode {
   const { isWhatIfReplay } = useScenarioStory();
   const isReading = useStore(selectHasStoryToRead);
+  // On a phone, a link's recipient steps through the run, and could delete a step by accident.
+  const isPhone = useLayout() === 'phone';
   const hasTools = useStore(
-    (state) => selectShowsSteps(state) && (!selectHasStoryToRead(state) || (Boolean(row?.id) && !note?.question)),
+    (state) =>
+      !(isPhone && isUnchangedSharedRun(state)) &&
+      selectShowsSteps(state) &&
+      (!selectHasStoryToRead(state) || (Boolean(row?.id) && !note?.question)),
   );
   const canDelete = useStore((state) => row !== undefined && selectCanDelete(state, row));
   // Until the story has a caption or a mark, its last step is always a panel.

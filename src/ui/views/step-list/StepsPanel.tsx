@@ -30,6 +30,7 @@ export function StepsPanel({ textTab, onHide }: Props): ReactNode {
   // As in Live, the title is offered with the first caption.
   const hasText = useStore(({ scenario, isNotesEditorOpen }) => scenario !== null || isNotesEditorOpen);
   const hasLaterSteps = useStore(selectHasLaterSteps) && !showsText;
+  const hasSteps = useStore(({ stepRows }) => stepRows.some(({ id, isSkipped }) => id !== null && !isSkipped));
   return (
     <aside className={styles.panel} aria-label={listText.title}>
       <div className={styles.header} data-text={showsText || undefined}>
@@ -65,6 +66,12 @@ export function StepsPanel({ textTab, onHide }: Props): ReactNode {
               <StartRow />
             </StepList>
           </RedrawnWithNames>
+          {hasSteps && !isTask && (
+            <Button className={styles.makeTask} onClick={() => actions.setPage('assignments', 'task')}>
+              <icons.CheckCircle />
+              {listText.makeTask}
+            </Button>
+          )}
         </div>
       )}
       <div className={styles.footer}>

@@ -25,6 +25,7 @@ export const storyText = {
 
 export const listText = {
   title: 'Steps',
+  makeTask: 'Make it a task',
   showText: 'Show text',
   showList: 'Show list',
   howToWrite: 'How to write steps',

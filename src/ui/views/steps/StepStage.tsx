@@ -26,7 +26,7 @@ interface Props {
   readonly choice: VoterChoice | null;
   readonly onChooseVoters: (candidate: number) => void;
   /** Set if there is room for only this view. */
-  readonly onlyView: 'logs' | undefined;
+  readonly onlyView: 'cluster' | 'logs' | undefined;
   readonly minScale?: number;
   /** Whether the figure is in place of the cluster, except while the user chooses servers there. */
   readonly showsFigure?: boolean;
