@@ -25,15 +25,13 @@ interface Props {
   readonly choice: VoterChoice | null;
   /** Set where the Steps list is a bottom sheet. */
   readonly onShowSteps?: (() => void) | undefined;
-  /** Replaces the usual steps. */
-  readonly children?: ReactNode;
 }
 
 /** In a narrower bar, each icon is above its label. */
 const MIN_WIDTH_FOR_WIDE_BUTTONS = 980;
 
 /** The steps that concern the whole cluster. While the user chooses servers, it has the buttons that end the choice. */
-export function StepBar({ choice, onShowSteps, children }: Props): ReactNode {
+export function StepBar({ choice, onShowSteps }: Props): ReactNode {
   const tool = useStore((state) => state.pointerTool);
   const bar = useRef<HTMLElement>(null);
   const isStacked = useSize(bar, { width: Infinity, height: 0 }).width < MIN_WIDTH_FOR_WIDE_BUTTONS;
@@ -67,7 +65,7 @@ export function StepBar({ choice, onShowSteps, children }: Props): ReactNode {
       ) : tool !== 'select' ? (
         <ToolPrompt tool={tool} />
       ) : (
-        (children ?? <ClusterSteps onShowSteps={onShowSteps} />)
+        <ClusterSteps onShowSteps={onShowSteps} />
       )}
     </section>
   );

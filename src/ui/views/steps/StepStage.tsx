@@ -27,13 +27,12 @@ interface Props {
   readonly onChooseVoters: (candidate: number) => void;
   /** Set if there is room for only this view. */
   readonly onlyView: 'cluster' | 'logs' | undefined;
-  readonly minScale?: number;
   /** Whether the figure is in place of the cluster, except while the user chooses servers there. */
   readonly showsFigure?: boolean;
 }
 
 /** The picture of Step by step, and what selecting a part of it does. */
-export function StepStage({ view, choice, onChooseVoters, onlyView, minScale, showsFigure }: Props): ReactNode {
+export function StepStage({ view, choice, onChooseVoters, onlyView, showsFigure }: Props): ReactNode {
   const { finalScene, skipAnimation } = view;
   const selection = useStore((state) => state.selection);
   const serverChoice = useServerChoice(choice);
@@ -78,7 +77,6 @@ export function StepStage({ view, choice, onChooseVoters, onlyView, minScale, sh
       cardFor={cardFor}
       isAnimating={!view.isSettled && !choice}
       travelMs={view.travelMs}
-      minScale={minScale}
       LogsView={StepLogs}
       picture={
         showsFigure &&

@@ -71,7 +71,7 @@ function askWhy(): void {
   actions.openPanel('why');
 }
 
-export function useHeadline({ view, choice }: Props): Partial<Headline> & Pick<Headline, 'text' | 'detail'> {
+function useHeadline({ view, choice }: Props): Partial<Headline> & Pick<Headline, 'text' | 'detail'> {
   const { headline, scenario, pointerTool } = useStoreFields('headline', 'scenario', 'pointerTool');
   const { items, currentIndex } = useStepItems();
   const row = useStore(({ eventCount }) =>

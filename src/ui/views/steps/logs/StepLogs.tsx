@@ -99,12 +99,10 @@ function lastColumnsOf(logs: LogWindow, count: number): LogWindow {
 function useEntryHandler(): TargetHandler {
   const stage = useContext(TargetContext);
   const selected = useStore(({ selection }) => (selection.kind === 'entry' ? selection : null));
-  // A presentation has no side panel.
-  const hasDetails = useStore((state) => !state.presenting);
   return useMemo(
     (): TargetHandler => ({
       ...stage,
-      canPick: (target) => (target.kind === 'entry' ? hasDetails : Boolean(stage?.canPick(target))),
+      canPick: (target) => target.kind === 'entry' || Boolean(stage?.canPick(target)),
       isPicked: (target) =>
         target.kind === 'entry'
           ? target.server === selected?.server && target.index === selected.index
@@ -117,6 +115,6 @@ function useEntryHandler(): TargetHandler {
         actions.openPanel('details');
       },
     }),
-    [stage, selected, hasDetails],
+    [stage, selected],
   );
 }
