@@ -14,7 +14,8 @@ export function candidateGoals(world: World): readonly TaskGoal[] {
   const writes = [...toArray(clients.finishedOperations), ...clients.pendingOperations].flatMap(
     ({ command, readMode }) => (readMode === null ? clientCommandText(command) : []),
   );
-  const [voters, committedVoters] = [configurationText(currentConfiguration(world)), committedVotersText(world)];
+  const voters = configurationText(currentConfiguration(world));
+  const committedVoters = committedVotersText(world);
   const forEachServer = (name: keyof TaskGoal, valueOf: (node: SimNode) => unknown): TaskGoal[] =>
     nodes.map((node) => ({ [name]: { [`S${node.id}`]: valueOf(node) } }));
   return [
@@ -52,7 +53,8 @@ function committedLogGoals({ ghostState, run }: World): readonly TaskGoal[] {
 
 /** The entries after a snapshot are also a log without that snapshot, so the goal names both. */
 function logGoal(node: SimNode): TaskGoal {
-  const [name, log] = [`S${node.id}`, serverLog(node)];
+  const name = `S${node.id}`;
+  const log = serverLog(node);
   return {
     log: { [name]: logTermsText(log) },
     ...(log.base.index > 0 && { lastIncludedIndex: { [name]: log.base.index } }),

@@ -103,7 +103,8 @@ export function createGame(
   }
 
   function planReplay(moves: readonly MoveId[]): ReplayPlan {
-    const [without, withRule] = [play(moves), play(moves, true)];
+    const without = play(moves);
+    const withRule = play(moves, true);
     const resultsAfter = (count: number): readonly [string, string] => {
       const [off, on] = [false, true].map((isRuleOn) => play(moves.slice(0, count), isRuleOn));
       return [off!.describe(off!.lastEvents), on!.describe(on!.lastEvents)];

@@ -152,7 +152,8 @@ export function createStepwiseEngine(board: StepwiseBoard, startWorld: World): S
 function isHiddenMessage({ separatesLeaders, hidesGaps }: StepwiseBoard, { choice, before }: ModelStep): boolean {
   if (!('rpc' in choice)) return false;
   const { from, to, message } = choice.rpc;
-  const [sender, receiver] = [before.servers[from - 1]!, before.servers[to - 1]!];
+  const sender = before.servers[from - 1]!;
+  const receiver = before.servers[to - 1]!;
   if (hidesGaps && message.type === 'AppendEntriesRequest' && message.entries.length > 0)
     if (message.prevLogIndex > lastIndex(receiver.persistent.log)) return true;
   if (!separatesLeaders || sender.volatile.role.name !== 'leader') return false;

@@ -133,7 +133,8 @@ function isAnswered(
 ): boolean {
   const deliversRequest = ({ choice }: ModelStep): boolean =>
     choice.do === 'request' && choice.replyFate === 'arrives' && isSameMessage(choice.rpc, request);
-  const [lastAttempt, nextAttempt] = [playedSteps.findLast(deliversRequest), nextSteps.find(deliversRequest)];
+  const lastAttempt = playedSteps.findLast(deliversRequest);
+  const nextAttempt = nextSteps.find(deliversRequest);
   if (lastAttempt === undefined) return false;
   const wasVoteGranted = request.message.type === 'RequestVoteRequest' && isAcceptance(replyIn(lastAttempt));
   return wasVoteGranted || nextAttempt?.after === nextAttempt?.before;

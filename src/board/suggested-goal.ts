@@ -30,7 +30,8 @@ export type SuggestedTask = TaskMaterial & { readonly suggestedTexts: readonly s
 /** Adds the most remarkable goal that rules out the last shortcut, until no shortcut saves much or the time is up. */
 export function suggestGoals(material: TaskMaterial, isOutOfTime: () => boolean): SuggestedTask {
   const { actions, solution } = material.rules;
-  const [start, candidates] = [historyAtStart(material.start), material.goals.map(({ goal }) => goal)];
+  const start = historyAtStart(material.start);
+  const candidates = material.goals.map(({ goal }) => goal);
   const tree = createMoveTree(start, actions);
   const chosen: TaskGoal[] = [];
   for (let end: History | undefined = start; end;) {

@@ -53,7 +53,8 @@ export function collectTaskMaterial(
   if (usable.length === 0) return null;
   const position = Math.min(firstStep, usable.length - 1);
   const at = (moment: Moment): History => forkHistory(history, moment);
-  const [start, end] = [at(usable[position]!.start), at(momentAfterAction(history, usable.at(-1)!))];
+  const start = at(usable[position]!.start);
+  const end = at(momentAfterAction(history, usable.at(-1)!));
   const firstNumber = played.filter(isStep).length - usable.length + 1;
   const steps = usable.map(({ command }, i) => ({
     number: firstNumber + i,

@@ -58,7 +58,8 @@ const ERASE_LINE = '\r\u001b[K';
 
 /** A closed pipe only ends the output. The command still writes its files, and exits with the code for its result. */
 export function processTerminal(): Terminal {
-  const [stdout, stderr] = [openOutput(process.stdout), openOutput(process.stderr)];
+  const stdout = openOutput(process.stdout);
+  const stderr = openOutput(process.stderr);
   const isTerminal = process.stderr.isTTY;
   let isProgressShown = false;
   let lastProgressAt = performance.now();

@@ -59,7 +59,8 @@ function circle(radius: number): string {
   const handleLength = (4 / 3) * Math.tan(Math.PI / 16) * radius;
   const pointOnArc = (i: number, tangentOffset: number): string => {
     const angle = (i * Math.PI) / 4;
-    const [sin, cos] = [Math.sin(angle), Math.cos(angle)];
+    const sin = Math.sin(angle);
+    const cos = Math.cos(angle);
     return formatPoint(radius * sin + tangentOffset * cos, -radius * cos + tangentOffset * sin);
   };
   const arcs = Array.from(

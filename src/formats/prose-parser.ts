@@ -17,7 +17,8 @@ const CLOSING_PUNCTUATION = /^[).,:;?]+/;
 /** Splits lesson text into plain strings, code, servers (S3), terms (term 4) and rules. */
 export function parseProse(text: string): readonly ParsedProse[] {
   return linkRules(text).flatMap((part, i, parts) => {
-    const [previous, next] = [parts[i - 1], parts[i + 1]];
+    const previous = parts[i - 1];
+    const next = parts[i + 1];
     if (typeof part !== 'string')
       return {
         ...part,

@@ -51,7 +51,8 @@ export function gradeTask(assignment: TaskAssignment, work: WorkOf<'task'>): Boa
         ? `Move ${moveCount + 1} is not possible, and the moves before it don’t reach the goal.`
         : 'The moves don’t reach the goal.';
   const isShown = isSolved && isShownSolution(assignment, work);
-  const [score, maxPoints] = [Number(isSolved && !isShown), maxExplanationPoints(assignment)];
+  const score = Number(isSolved && !isShown);
+  const maxPoints = maxExplanationPoints(assignment);
   const success = isShown ? `${SHOWN_TEXT}.` : `The goal is reached in ${pluralize(moveCount, 'move', 'moves')}.`;
   return {
     status: score === 1 + maxPoints ? 'passed' : 'failed',

@@ -39,7 +39,8 @@ const WRITERS: Readonly<Record<(typeof FORMATS)[number], (scenario: Scenario) =>
 
 export async function convertCommand(args: readonly string[], terminal: Terminal): Promise<number> {
   const { positionals: names, values } = readOptions(args, ['output', 'to'], terminal);
-  const [[name], { output, to }] = [names, values];
+  const [name] = names;
+  const { output, to } = values;
   if (name === undefined || names.length > 1)
     throw new UsageError('The convert command requires exactly one file, link or scenario name. Put links in quotes.');
   const named = FORMATS.find((format) => extname(output ?? '').toLowerCase() === `.${format}`);

@@ -36,8 +36,10 @@ const statesIn = ({ nodes }: World) =>
 export function findFalseClaims(text: string, board: Board, position: RecordedPosition): string[] {
   const { history, lastEvents, lastMoveStart, moves } = position;
   const { world } = history;
-  const [before, after] = [statesIn(worldAt(history, lastMoveStart)), statesIn(world)];
-  const [was, is] = [(id: number) => before[id - 1]!, (id: number) => after[id - 1]!];
+  const before = statesIn(worldAt(history, lastMoveStart));
+  const after = statesIn(world);
+  const was = (id: number) => before[id - 1]!;
+  const is = (id: number) => after[id - 1]!;
   const changesIn = (events: typeof lastEvents) =>
     events.flatMap((event) =>
       event.before && event.after ? { from: stateOf(event.before), to: stateOf(event.after) } : [],
@@ -153,7 +155,8 @@ export function findFalseClaims(text: string, board: Board, position: RecordedPo
 
   /** The clauses of a sentence about what one server did. */
   function clauseClaims(subject: number): Record<string, Check> {
-    const [old, now] = [was(subject), is(subject)];
+    const old = was(subject);
+    const now = is(subject);
     const request = lastEvents.find(({ server, envelope }) => server === subject && envelope)?.envelope?.body as
       | Record<string, number>
       | undefined;

@@ -21,7 +21,8 @@ export function Article({
   const index = CHAPTERS.indexOf(lesson);
   const part = BOOK_PARTS.find(({ lessons }) => lessons.includes(lesson))!;
   const rule = ruleOf(lesson)!;
-  const [previous, next] = [CHAPTERS[index - 1], CHAPTERS[index + 1]];
+  const previous = CHAPTERS[index - 1];
+  const next = CHAPTERS[index + 1];
   return (
     <main>
       <TermPatterns />

@@ -8,7 +8,8 @@ import { parseSync, type Plugin, Visitor } from 'vite';
 const DESCRIBING_FUNCTIONS = new Set(['v.description', 'withDescription']);
 
 export function withoutDescriptions(code: string, file: string): string {
-  let [result, position] = ['', 0];
+  let result = '';
+  let position = 0;
   new Visitor({
     CallExpression({ callee, arguments: [description] }) {
       if (!description || !DESCRIBING_FUNCTIONS.has(code.slice(callee.start, callee.end))) return;

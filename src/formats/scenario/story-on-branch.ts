@@ -55,7 +55,8 @@ const isSameCommand = (a: RunCommand | undefined, b: RunCommand | undefined): bo
 /** Finds the first difference. Turning a rule on or off doesn't count, because the other commands stay the same. */
 export function findDivergence(inScenario: readonly RunCommand[], inBranch: readonly RunCommand[]): Divergence {
   if (inScenario === inBranch) return NO_DIVERGENCE;
-  const [scenarioCommands, branchCommands] = [inScenario.filter(isNotRuleChange), inBranch.filter(isNotRuleChange)];
+  const scenarioCommands = inScenario.filter(isNotRuleChange);
+  const branchCommands = inBranch.filter(isNotRuleChange);
   const firstDifference = Array.from({ length: Math.max(scenarioCommands.length, branchCommands.length) }).findIndex(
     (_, i) => !isSameCommand(scenarioCommands[i], branchCommands[i]),
   );
@@ -111,7 +112,8 @@ export function countSharedEvents(
   branchId: BranchId,
   other: BranchId = getRootBranch(branches, branchId),
 ): number {
-  const [ownAncestry, otherAncestry] = [ancestry(branches, branchId), ancestry(branches, other)];
+  const ownAncestry = ancestry(branches, branchId);
+  const otherAncestry = ancestry(branches, other);
   const unsharedAncestors = [
     ...ownAncestry.filter((ancestor) => !otherAncestry.includes(ancestor)),
     ...otherAncestry.filter((ancestor) => !ownAncestry.includes(ancestor)),

@@ -105,7 +105,8 @@ function pointToTimeConverter({ world }: History, operations: readonly SimOperat
     .sort((a, b) => a.event - b.event);
   return (point) => {
     const nextPosition = countWhile(knownTimes, ({ event }) => event <= point);
-    const [a, b] = [knownTimes[nextPosition - 1]!, knownTimes[nextPosition]!];
+    const a = knownTimes[nextPosition - 1]!;
+    const b = knownTimes[nextPosition]!;
     return a.at + ((b.at - a.at) * (point - a.event)) / (b.event - a.event);
   };
 }

@@ -7,7 +7,8 @@ import type { History } from './history.ts';
 
 /** Returns the first event that differs, or Infinity if none does. One history may still be longer than the other. */
 export function firstDivergentEvent(a: History, b: History): EventId {
-  const [commandsA, commandsB] = [a.end.run.commands, b.end.run.commands];
+  const commandsA = a.end.run.commands;
+  const commandsB = b.end.run.commands;
   const commonLength = Math.min(commandsA.length, commandsB.length);
   let position = 0;
   while (position < commonLength && isSame(commandsA[position]!, commandsB[position]!)) position++;

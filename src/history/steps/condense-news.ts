@@ -174,7 +174,8 @@ function abridgedKey(news: StepNews, phase: number): string | null {
 
 /** Of what the servers did from the first win to the last, keeps only the number of wins and the deletions. */
 function withoutInterimLeaders(news: readonly StepNews[]): readonly StepNews[] {
-  const [firstWin, lastWin] = [news.findIndex(isWin), news.findLastIndex(isWin)];
+  const firstWin = news.findIndex(isWin);
+  const lastWin = news.findLastIndex(isWin);
   return news.flatMap((item, i): StepNews | StepNews[] => {
     if (i < firstWin || i >= lastWin || isDeletion(item)) return item;
     if (isWin(item)) return { event: item.event, kind: 'wins', servers: [item.candidate], count: 1 };

@@ -20,7 +20,8 @@ export const decisiveEventIn = (events: readonly SimEvent[]): SimEvent | undefin
 /** Describes the election of the server at which `decisive`, one of `events`, happened. */
 export function summarizeElection(events: readonly SimEvent[], decisive: SimEvent): ElectionSummary {
   const { server: candidate } = decisive;
-  const [before, after] = [decisive.before!, decisive.after!];
+  const before = decisive.before!;
+  const after = decisive.after!;
   const term = after.persistent.currentTerm;
   const hasWon = after.volatile.role.name === 'leader';
   const own = events.filter(({ server }) => server === candidate);

@@ -10,7 +10,8 @@ export interface LostState {
 }
 
 export function stateLostIn({ before, after }: SimEvent): LostState {
-  const [old, { currentTerm, votedFor, log }] = [before!.persistent, after!.persistent];
+  const old = before!.persistent;
+  const { currentTerm, votedFor, log } = after!.persistent;
   let lastKept = Math.min(lastIndex(old.log), lastIndex(log));
   while (lastKept > Math.max(old.log.base.index, log.base.index) && termAt(old.log, lastKept) !== termAt(log, lastKept))
     lastKept--;

@@ -215,7 +215,8 @@ export function carriesEntry({ envelope: { body } }: EndedMessage, index: number
 export function reasonHolds(world: World, reason: string, id: number, waitingId: number): boolean {
   const node = nodeOf(world, id);
   const waitingNode = nodeOf(world, waitingId);
-  const [canReachServer, canReply] = [isLinkOpen(world, waitingId, id), isLinkOpen(world, id, waitingId)];
+  const canReachServer = isLinkOpen(world, waitingId, id);
+  const canReply = isLinkOpen(world, id, waitingId);
   // A pre-candidate requests votes for the term after its own.
   const term = termOf(waitingNode) + (waitingNode.server.volatile.role.name === 'preCandidate' ? 1 : 0);
   const hasVoted = node.server.persistent.votedFor === waitingId && termOf(node) === term;

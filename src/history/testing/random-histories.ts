@@ -81,7 +81,8 @@ export function simulateLeaderChurn(
   advance(history, 0);
   for (let step = 0; step < steps; step++) {
     const { world } = history;
-    const [server, otherServer] = [1 + random(serverCount - 1), 1 + random(serverCount - 2)];
+    const server = 1 + random(serverCount - 1);
+    const otherServer = 1 + random(serverCount - 2);
     const commands: readonly CommandCall[] = [
       ['timeout', { server }],
       ['crash', { server }],

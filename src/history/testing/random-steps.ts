@@ -63,7 +63,8 @@ const WEIGHTS = {
 /** Many of these steps are not possible in `world`. */
 export function randomStep(world: World, random: RandomSource): StepInput {
   const ids = world.nodes.map(({ id }) => id);
-  const [server, other] = [pickRandom(ids, random), pickRandom(ids, random)];
+  const server = pickRandom(ids, random);
+  const other = pickRandom(ids, random);
   const some = oneIn(2, random) ? [] : ids.filter((id) => id !== server && !oneIn(3, random));
   const name = pickWeighted(WEIGHTS, random);
   switch (name) {

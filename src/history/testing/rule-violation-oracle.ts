@@ -66,8 +66,10 @@ const serializeOutput = (steps: readonly Step[]): string =>
 const isOutput = ({ type }: Effect): boolean => type === 'send' || type === 'answer';
 
 function sameServer(a: Server, b: Server): boolean {
-  const [persistentA, persistentB] = [a.persistent, b.persistent];
-  const [volatileA, volatileB] = [a.volatile, b.volatile];
+  const persistentA = a.persistent;
+  const persistentB = b.persistent;
+  const volatileA = a.volatile;
+  const volatileB = b.volatile;
   return (
     persistentA.currentTerm === persistentB.currentTerm &&
     persistentA.votedFor === persistentB.votedFor &&

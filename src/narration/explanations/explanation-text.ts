@@ -254,7 +254,9 @@ export const EXPLANATION_TEXT = {
   noServerCanWin: (hasEarlierLeader: boolean, cause: RichText): RichText =>
     richText`No server can win ${hasEarlierLeader ? 'a new' : 'an'} election, because ${cause}.`,
   whyDeadlock: ({ candidate, configuration, blockers }: ElectionDeadlock): readonly RichText[] => {
-    const [candidateName, blockerNames, isPlural] = [serverRef(candidate), servers(blockers), blockers.length > 1];
+    const candidateName = serverRef(candidate);
+    const blockerNames = servers(blockers);
+    const isPlural = blockers.length > 1;
     return [
       richText`${candidateName} uses ${configurationName(configuration)}, the last one that it applied. In that configuration, ${candidateName} can’t get a majority without ${blockerNames}.`,
       isPlural

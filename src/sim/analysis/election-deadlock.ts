@@ -54,6 +54,7 @@ const canWin = (world: World, candidate: SimNode): boolean =>
   isMajority(configurationOf(candidate.server, world.options), (id) => isUpToDate(candidate, nodeOf(world, id)));
 
 function isUpToDate(candidate: SimNode, voter: SimNode): boolean {
-  const [log, voterLog] = [candidate.server.persistent.log, voter.server.persistent.log];
+  const log = candidate.server.persistent.log;
+  const voterLog = voter.server.persistent.log;
   return REQUEST_VOTE_RULES.isAtLeastAsUpToDate(lastTerm(log), lastIndex(log), lastTerm(voterLog), lastIndex(voterLog));
 }

@@ -61,7 +61,8 @@ export function matchIndexesIn({
   after,
   envelope,
 }: Pick<SimEvent, 'before' | 'after' | 'envelope'>): readonly Index[] {
-  const [roleBefore, roleAfter] = [before!.volatile.role, after!.volatile.role];
+  const roleBefore = before!.volatile.role;
+  const roleAfter = after!.volatile.role;
   if (roleAfter.name === 'leader') return roleAfter.matchIndex;
   if (roleBefore.name !== 'leader') return [];
   const { body } = envelope ?? {};

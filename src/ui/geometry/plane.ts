@@ -42,7 +42,8 @@ export const insetBox = ({ left, right, top, bottom }: Box, margin: number): Box
 
 /** Returns how far along the segment from `a` to `b` its nearest point to `p` is, as a fraction from 0 to 1. */
 export function nearestFraction(p: Point, a: Point, b: Point): number {
-  const [dx, dy] = [b.x - a.x, b.y - a.y];
+  const dx = b.x - a.x;
+  const dy = b.y - a.y;
   const squaredLength = dx * dx + dy * dy;
   if (squaredLength === 0) return 0;
   return Math.min(1, Math.max(0, ((p.x - a.x) * dx + (p.y - a.y) * dy) / squaredLength));
@@ -93,8 +94,10 @@ export function segmentDistanceToBox(a: Point, b: Point, box: Box): number {
 }
 
 export function segmentIntersectsBox(a: Point, b: Point, box: Box, margin = 0): boolean {
-  const [left, top] = [box.left - margin, box.top - margin];
-  const [right, bottom] = [box.right + margin, box.bottom + margin];
+  const left = box.left - margin;
+  const top = box.top - margin;
+  const right = box.right + margin;
+  const bottom = box.bottom + margin;
   // Most boxes are entirely to one side of the segment, which is much cheaper to check.
   if (Math.max(a.x, b.x) < left || Math.min(a.x, b.x) > right) return false;
   if (Math.max(a.y, b.y) < top || Math.min(a.y, b.y) > bottom) return false;

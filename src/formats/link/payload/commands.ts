@@ -28,7 +28,9 @@ export const MAX_COMMANDS = 100_000;
 
 /** `baseTime` is the time that the first command's time is relative to. No command may be earlier. */
 export function encodeCommands(commands: readonly RunCommand[], baseTime: number, layouts = COMMAND_LAYOUTS): string {
-  let [at, eventsAtTime, previousMessageId] = [baseTime, -1, 0];
+  let at = baseTime;
+  let eventsAtTime = -1;
+  let previousMessageId = 0;
   const texts = commands.map((command) => {
     const timeDelta = command.at - at;
     // If the previous command has the same time, only the events since that command are counted.
@@ -56,7 +58,9 @@ export function decodeCommands(raw: unknown, baseTime: number, layouts = COMMAND
   if (typeof raw !== 'string') throw new InvalidLinkError(linkMessages.commandsUnreadable);
   const reader = createCommandTextReader(raw);
   const commands: UnvalidatedCommand[] = [];
-  let [at, eventsAtTime, previousMessageId] = [baseTime, -1, 0];
+  let at = baseTime;
+  let eventsAtTime = -1;
+  let previousMessageId = 0;
   while (!reader.isAtEnd()) {
     const timeDelta = reader.readDigits();
     const position = readCommandPosition(reader);

@@ -79,7 +79,8 @@ const keysOf = (path: readonly { readonly key?: unknown }[] = []): JsonPath =>
 
 /** Whether the unknown field is a misspelling of the missing field, in which case only the misspelling is reported. */
 function isMisspelling(unknownField: JsonPath, missingField: JsonPath): boolean {
-  const [writtenName, intendedName] = [unknownField.at(-1), missingField.at(-1)];
+  const writtenName = unknownField.at(-1);
+  const intendedName = missingField.at(-1);
   const sameParent = formatJsonPath(unknownField.slice(0, -1)) === formatJsonPath(missingField.slice(0, -1));
   return sameParent && closestMatch(String(writtenName), [standardName(String(intendedName))]) !== undefined;
 }

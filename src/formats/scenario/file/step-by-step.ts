@@ -60,7 +60,8 @@ export function reportMisplacedSteps(file: unknown, report: ProblemReporter): bo
   let actionCount = 0;
   for (const [i, step] of stepsOf(file).entries()) {
     if (!isRecord(step)) continue;
-    const [path, verb] = [['steps', i, 'do'], typeof step['do'] === 'string' ? step['do'] : ''];
+    const path = ['steps', i, 'do'];
+    const verb = typeof step['do'] === 'string' ? step['do'] : '';
     const wait = Object.keys(step).find((field) => WAIT_FIELDS.has(field));
     if (wait !== undefined)
       problems.push([

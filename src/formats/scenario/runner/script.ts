@@ -123,7 +123,8 @@ export function runScript(
 function inRecordedOrder(steps: readonly ScenarioStep[]): readonly (readonly [number, ScenarioStep])[] {
   const ordered = [...steps.entries()];
   for (let i = 1; i < ordered.length; i++) {
-    const [earlier, later] = [ordered[i - 1]!, ordered[i]!];
+    const earlier = ordered[i - 1]!;
+    const later = ordered[i]!;
     if (earlier[1].action !== null && later[1].action === null && deepEqual(earlier[1].wait, later[1].wait))
       ordered.splice(i - 1, 2, later, earlier);
   }

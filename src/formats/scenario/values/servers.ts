@@ -63,7 +63,8 @@ const tokenize = (text: string): readonly string[] =>
 /** Expands "S3", "3" or "S3-S5" to server names. Returns null for anything else. */
 function rangeOf(token: string): readonly string[] | null {
   const [, first, last = first] = /^S?([1-9]\d?)(?:-S?([1-9]\d?))?$/i.exec(token) ?? [];
-  const [from, to] = [Number(first), Number(last)];
+  const from = Number(first);
+  const to = Number(last);
   if (!(from <= to && to <= MAX_SERVER_ID)) return null;
   return Array.from({ length: to - from + 1 }, (_, i) => serverName(from + i));
 }

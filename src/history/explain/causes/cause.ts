@@ -182,7 +182,8 @@ function causeOfAppendEntriesContent(
 }
 
 function changedLog({ before, after }: SimEvent): boolean {
-  const [logBefore, logAfter] = [before?.persistent.log, after?.persistent.log];
+  const logBefore = before?.persistent.log;
+  const logAfter = after?.persistent.log;
   if (logBefore === undefined || logAfter === undefined || logBefore === logAfter) return false;
   return (
     lastIndex(logBefore) !== lastIndex(logAfter) ||

@@ -92,7 +92,8 @@ function lastLeaderContact(
 }
 
 function castsVoteFor({ before, after }: SimEvent, candidate: ServerId): boolean {
-  const [stateBefore, stateAfter] = [before?.persistent, after?.persistent];
+  const stateBefore = before?.persistent;
+  const stateAfter = after?.persistent;
   return (
     stateAfter?.votedFor === candidate &&
     (stateBefore?.votedFor !== candidate || stateBefore.currentTerm !== stateAfter.currentTerm)

@@ -95,10 +95,8 @@ function originOfCompactedEntry(history: History, server: ServerId, index: Index
   );
   const installsSnapshot = (event: SimEvent) => {
     const { body, from } = event.envelope ?? {};
-    const [snapshotIndexBefore, snapshotIndexAfter] = [
-      event.before?.persistent.log.base.index ?? 0,
-      event.after?.persistent.log.base.index ?? 0,
-    ];
+    const snapshotIndexBefore = event.before?.persistent.log.base.index ?? 0;
+    const snapshotIndexAfter = event.after?.persistent.log.base.index ?? 0;
     return (
       body?.type === 'InstallSnapshotRequest' &&
       from === server &&

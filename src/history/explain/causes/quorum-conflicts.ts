@@ -153,7 +153,8 @@ function whyOverlapFailed(
 
 function voteFor(history: History, voter: ServerId, { event, server, term }: QuorumDecision): SimEvent | null {
   return lastEventWhere(history, event + 1, EventMark.vote, voter, ({ before, after }) => {
-    const [stateBefore, stateAfter] = [before?.persistent, after?.persistent];
+    const stateBefore = before?.persistent;
+    const stateAfter = after?.persistent;
     const hasVoted = stateAfter?.votedFor === server && stateAfter.currentTerm === term;
     return hasVoted && (stateBefore?.votedFor !== server || stateBefore.currentTerm !== term);
   });

@@ -138,12 +138,11 @@ export function diagnoseConfiguration(world: World, node: SimNode): Diagnosis | 
   const { options } = world;
   const leader = newestLeader(world);
   if (leader === null || leader === node) return null;
-  const [ownMembers, leaderMembers] = [configurationOf(node.server, options), configurationOf(leader.server, options)];
+  const ownMembers = configurationOf(node.server, options);
+  const leaderMembers = configurationOf(leader.server, options);
   if (sameConfiguration(ownMembers, leaderMembers)) return null;
-  const [entryIndex, leaderEntryIndex] = [
-    activeConfigurationIndex(node.server, options),
-    activeConfigurationIndex(leader.server, options),
-  ];
+  const entryIndex = activeConfigurationIndex(node.server, options);
+  const leaderEntryIndex = activeConfigurationIndex(leader.server, options);
   const commonFields = {
     kind: 'configurationDiffers' as const,
     server: node.id,

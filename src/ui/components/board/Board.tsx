@@ -41,7 +41,8 @@ export function Board({ task, introduction, children, ...buttonProps }: Props): 
   const state = useStore(session.store);
   const { view, replay } = state;
   const { board } = session.setup;
-  const [result, note] = [resultMessage(state), noteMessage(state, task, board)];
+  const result = resultMessage(state);
+  const note = noteMessage(state, task, board);
   const isSolved = isGoalShown(state);
   const { title, subtitle, look } = headingOf(state, task, introduction);
   const goal = useRef<HTMLHeadingElement>(null);

@@ -78,7 +78,8 @@ export function ReplayPanels({
   readonly minScale?: number;
 }): ReactNode {
   const { views, plan } = state.replay!;
-  const [captions, titles] = [captionsOf(state), labels.sides(board)];
+  const captions = captionsOf(state);
+  const titles = labels.sides(board);
   const { servers, focus } = views[0]!.stages.at(-1)!.scene;
   const needsTallRows = servers.length > 3 && focus.fields?.includes('configuration');
   const property = state.view!.violation?.property;

@@ -19,7 +19,8 @@ export function shapeElements(shapes: readonly Shape[], separator = ''): readonl
   const placed = withoutGroups(shapes);
   const lastText = placed.findLastIndex(({ kind }) => kind === 'text');
   return placed.map((shape, key) => {
-    const [x, y] = [round(shape.x), round(shape.y)];
+    const x = round(shape.x);
+    const y = round(shape.y);
     if (shape.kind === 'path') {
       const { d, fill, fillOpacity, stroke, strokeWidth, dashes } = shape;
       return (

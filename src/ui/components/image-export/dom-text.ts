@@ -43,7 +43,8 @@ export function writeText(node: Text, style: CSSStyleDeclaration, parent: SVGEle
 export function joinTextPieces(parent: SVGElement): void {
   for (const element of [...parent.children]) {
     const previous = element.previousElementSibling as SVGElement | null;
-    const [first, second] = [previous && pieces.get(previous), pieces.get(element)];
+    const first = previous && pieces.get(previous);
+    const second = pieces.get(element);
     if (!previous || !first || !second || styleOf(previous) !== styleOf(element)) continue;
     const separator = separatorBetween(first, second);
     if (separator === null) continue;

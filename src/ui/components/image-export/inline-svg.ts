@@ -29,7 +29,8 @@ function viewBoxTransform(svg: SVGSVGElement, { left, top }: ExportContext): str
   const box = svg.viewBox.baseVal;
   if (!box || box.width === 0 || box.height === 0) return translation;
   const scale = Math.min(width / box.width, height / box.height);
-  const [dx, dy] = [(width - box.width * scale) / 2, (height - box.height * scale) / 2];
+  const dx = (width - box.width * scale) / 2;
+  const dy = (height - box.height * scale) / 2;
   return `${translation} translate(${roundCoordinate(dx)} ${roundCoordinate(dy)}) scale(${scale}) translate(${-box.x} ${-box.y})`;
 }
 

@@ -6,7 +6,8 @@ import { splitTextIntoWords, type Word } from './words.ts';
 
 export async function convertTextToOutlines(svg: SVGSVGElement): Promise<void> {
   const files = await fetchTrueTypeFonts();
-  const [regular, bold] = [parse(files.regular), parse(files.bold)];
+  const regular = parse(files.regular);
+  const bold = parse(files.bold);
   const defs = svg.querySelector('defs')!;
   const definedIds = new Set<string>();
   function write({ text, x, y, width, size, isBold, fill }: Word): SVGElement {

@@ -36,7 +36,8 @@ export function paint(content: ReactNode, width = SLIDE_SIZE.width): SVGSVGEleme
 
 function drawElement(element: HTMLElement): SVGSVGElement {
   const { left, top, ...size } = element.getBoundingClientRect().toJSON() as DOMRect;
-  const [width, height] = [Math.round(size.width), Math.round(size.height)];
+  const width = Math.round(size.width);
+  const height = Math.round(size.height);
   const font = { 'font-family': UI_FONT_STACK, 'font-size': 15 };
   const image = createSvgElement('svg', {
     xmlns: SVG_NAMESPACE,

@@ -25,7 +25,8 @@ const MIN_BOLD_WEIGHT = 600;
 /** Pixels per SVG unit, for a word that is drawn as an image. */
 const IMAGE_DENSITY = 4;
 /** The extent of such an image above the baseline and in total, as multiples of the font size. */
-const [IMAGE_ASCENT, IMAGE_HEIGHT] = [1.1, 1.5];
+const IMAGE_ASCENT = 1.1;
+const IMAGE_HEIGHT = 1.5;
 
 /**
  * Replaces each `<text>` element with a group of words. A word with a character that the writer's font lacks, such as a
@@ -59,7 +60,8 @@ function wordsOf(element: SVGTextElement): readonly Word[] {
     const { fontSize, fontWeight, fill } = getComputedStyle(parentElement!);
     const style = { size: Number.parseFloat(fontSize), isBold: Number(fontWeight) >= MIN_BOLD_WEIGHT, fill };
     for (const { 0: text, index } of data.matchAll(/→|[^\s→]+/g)) {
-      const [first, last] = [offset + index, offset + index + text.length - 1];
+      const first = offset + index;
+      const last = offset + index + text.length - 1;
       // In a right-to-left word, the last character is the leftmost.
       const left = Math.min(element.getExtentOfChar(first).x, element.getExtentOfChar(last).x);
       const x = anchorX + (left - anchorX) * scale;
@@ -86,7 +88,8 @@ function removeTextLength(element: SVGTextElement): { readonly anchor: number; r
 
 /** Our fonts lack the arrow in a message's direction, such as "S1→S2". */
 function arrowShape({ x, y, width, size, fill }: Word): SVGElement {
-  const [margin, head] = [0.1 * width, 0.22 * size];
+  const margin = 0.1 * width;
+  const head = 0.22 * size;
   return createSvgElement('path', {
     d: `M${x + margin},${y - 0.33 * size}h${width - 2 * margin}m${-head},${-head}l${head},${head}l${-head},${head}`,
     fill: 'none',

@@ -73,7 +73,8 @@ function Views({ scene, width, height, hidesAnswerSpoilers }: PictureViewProps) 
   const placeCount = keepsRoomBesideRing && !isStacked && views[0] === ClusterPicture ? 2 : views.length;
   const shares = hasShortTimeline ? [1 - TIMELINE_SHARE, TIMELINE_SHARE] : views.map(() => 1 / placeCount);
   return views.map((View, i) => {
-    const [start, share] = [i * shares[0]!, shares[i]!];
+    const start = i * shares[0]!;
+    const share = shares[i]!;
     const box = isStacked ? { width, height: share * height } : { width: share * width, height };
     const view = scene.focus.views.find((name) => VIEWS[name] === View);
     // The rows and the timeline play the clip by themselves.

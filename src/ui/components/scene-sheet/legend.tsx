@@ -54,7 +54,8 @@ export function drawLegend(
   panels: readonly ScenePanel[],
   width: number,
 ): { readonly shapes: ReactNode; readonly height: number } {
-  let [x, y] = [0, ROW_HEIGHT / 2];
+  let x = 0;
+  let y = ROW_HEIGHT / 2;
   const shapes = itemsOf(panels).map(({ text, markWidth, mark }) => {
     const itemWidth = markWidth + 8 + lineWidth(text, MIN_TEXT_SIZE);
     if (x + itemWidth > width) [x, y] = [0, y + ROW_HEIGHT];

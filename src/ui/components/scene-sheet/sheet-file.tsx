@@ -12,7 +12,8 @@ export async function saveSheet(content: SheetContent, format: 'svg' | 'png', na
   const image = paint(<SceneSheet content={content} />, SHEET_WIDTH);
   if (format === 'png') return saveFile(await createPngFile(image), name);
   await (await import('../image-export/outlines.ts')).convertTextToOutlines(image);
-  const [title, description] = [createSvgElement('title'), createSvgElement('desc')];
+  const title = createSvgElement('title');
+  const description = createSvgElement('desc');
   title.textContent = withoutControlCharacters(content.title);
   description.textContent = withoutControlCharacters(alternativeTextOf(content));
   image.prepend(title, description);

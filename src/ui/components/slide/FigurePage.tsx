@@ -47,7 +47,8 @@ export function FigurePage({
   playback,
 }: FigurePageProps & { readonly source: FigureSource; readonly playback: FigurePlayback | undefined }): ReactNode {
   const scale = textSize / MIN_TEXT_SIZE;
-  const [width, height] = [Math.floor(size.width / scale), Math.floor(size.height / scale)];
+  const width = Math.floor(size.width / scale);
+  const height = Math.floor(size.height / scale);
   const pages = useMemo(() => {
     const pagesOf = (kind: FigureSource['kind']) =>
       source.plan(kind, width - 2 * MARGINS.x).pagesOf(source.section, height - 2 * MARGINS.y);

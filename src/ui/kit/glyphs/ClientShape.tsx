@@ -8,7 +8,8 @@ interface ClientShapeProps {
 }
 
 /** The room that "Client C1" takes on one line, and on two, as multiples of the font size. */
-const [FULL_NAME_WIDTH, TWO_LINES_HEIGHT] = [5, 2.6];
+const FULL_NAME_WIDTH = 5;
+const TWO_LINES_HEIGHT = 2.6;
 const CORNER_RADIUS_EM = 0.36;
 const LINE_HEIGHT_EM = 1.2;
 /** The distance from the middle of a line of text down to its baseline. */

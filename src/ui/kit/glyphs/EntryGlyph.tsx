@@ -32,8 +32,10 @@ const PAINTS: Readonly<Record<EntryLook, (typeof ENTRY_PAINTS)[EntryState]>> = {
 export function EntryShape({ look, term = 0, isConfiguration, scale = 1, x = 0, y = 0, ...size }: EntryShapeProps) {
   const paint = PAINTS[look];
   const strokeWidth = scale * paint.strokeWidth;
-  const [width, height] = [size.width - strokeWidth, size.height - strokeWidth];
-  const [left, top] = [x + strokeWidth / 2, y + strokeWidth / 2];
+  const width = size.width - strokeWidth;
+  const height = size.height - strokeWidth;
+  const left = x + strokeWidth / 2;
+  const top = y + strokeWidth / 2;
   const cornerCut = Math.min(7 * scale, 0.27 * height);
   const outline = (className: string | undefined, fillOpacity?: number) =>
     isConfiguration ? (

@@ -96,7 +96,8 @@ export function createGrading(
     submissions: readonly FoundSubmission[],
     onCrash: (submission: FoundSubmission) => GradeRow | undefined,
   ): Promise<GradeRow[] | undefined> {
-    const [assignmentText, gradedWith] = [writeAssignment(assignment), answerKeyId(assignment)];
+    const assignmentText = writeAssignment(assignment);
+    const gradedWith = answerKeyId(assignment);
     const rows: GradeRow[] = [];
     const currentItems = assignment.kind === 'course' ? await loadCurrentItems(assignment) : [];
     if (currentItems === null) return fail(client, text.stopped);

@@ -91,7 +91,8 @@ export function createLessonDriver(
     const isCurrent = () => driveId === lastDriveId;
     const moment = momentIn(lessonRun, target.toMarker);
     const isDifferentRun = target.runName !== runName;
-    [runName, activeRun] = [target.runName, lessonRun];
+    runName = target.runName;
+    activeRun = lessonRun;
     const problem = isDifferentRun
       ? await openRun(lessonRun, open)
       : moment !== null

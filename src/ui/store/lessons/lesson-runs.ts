@@ -69,7 +69,8 @@ export async function loadLessonRuns(
 
 /** Whether the current branch starts with all of the commands of the lesson's run. */
 export function containsLessonRun({ storedRun }: LoadedLessonRun, { run }: Pick<RunState, 'run'>): boolean {
-  const [lessonCommands, branchCommands] = [storedRun.run.commands, run?.commands ?? []];
+  const lessonCommands = storedRun.run.commands;
+  const branchCommands = run?.commands ?? [];
   // `inScenario` is the lesson's command at the first difference, so it is undefined if the branch has them all.
   return (
     run?.seed === storedRun.run.seed &&

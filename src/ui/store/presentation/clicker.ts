@@ -52,7 +52,8 @@ export function createClicker(
 
   /** The slide limits the page to its last one, once it has counted them. */
   function turnToLastPage(lesson: Lesson, position: LessonPosition): void {
-    const [slide, { figurePage }] = [slideAt(lesson, position), store.getState()];
+    const slide = slideAt(lesson, position);
+    const { figurePage } = store.getState();
     const count = figurePage?.slide === slide ? figurePage.count : 0;
     store.setState({ figurePage: { slide, page: count > 0 ? count - 1 : Infinity, count } });
   }

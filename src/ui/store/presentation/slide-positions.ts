@@ -14,7 +14,8 @@ export function slidePosition(
   earlier: Pick<LessonPosition, 'step' | 'part' | 'phase'>,
 ): LessonPosition {
   const position = startLesson(lesson, earlier.step);
-  const [{ step }, { phase }] = [position, earlier];
+  const { step } = position;
+  const { phase } = earlier;
   if (phase === 'ended') return { ...position, phase };
   const part = lesson.steps[step]!.question?.parts?.[earlier.part ?? -1] && earlier.part;
   return positionOfSlide(lesson, slideAt(lesson, { step, part, phase }));

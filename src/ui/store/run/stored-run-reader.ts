@@ -96,12 +96,14 @@ function readScenario(value: unknown, run: Run): OpenScenario | null {
 /** The first release stored the story as `beats`, and a step's `index` as `step`. */
 function readStoryStep(value: unknown): StoryStep | null {
   const { step, index = step, moment } = (value ?? {}) as Record<string, unknown>;
-  const [at, texts] = [readMoment(moment), readTexts(value)];
+  const at = readMoment(moment);
+  const texts = readTexts(value);
   return isNonNegativeInteger(index) && at !== null && texts !== null ? { index, moment: at, ...texts } : null;
 }
 
 function readCaption(value: unknown): StepCaption | null {
-  const [{ stepId }, texts] = [(value ?? {}) as Record<string, unknown>, readTexts(value)];
+  const { stepId } = (value ?? {}) as Record<string, unknown>;
+  const texts = readTexts(value);
   return isNonNegativeInteger(stepId) && texts !== null ? { stepId, ...texts } : null;
 }
 

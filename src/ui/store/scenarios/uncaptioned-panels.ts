@@ -10,7 +10,8 @@ export async function loadUncaptionedPanels(
   state: RunState,
   session: Pick<WorkerSession, 'request'>,
 ): Promise<readonly UncaptionedPanel[]> {
-  const [captions, automaticStart] = [captionsOnBranch(state), automaticPanelsStart(state)];
+  const captions = captionsOnBranch(state);
+  const automaticStart = automaticPanelsStart(state);
   const marks = state.scenario?.panels?.marks ?? [];
   if (automaticStart === Infinity && marks.length === 0) return [];
   const reply = await session.request({ type: 'getStoryRows', breaks: captions.map(({ moment }) => moment.events) });

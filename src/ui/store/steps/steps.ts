@@ -94,7 +94,8 @@ export function createSteps({
       unsavedRuns.markOutdated(state);
       compareOutcomes(scenario!, listed!.rows, stepRows);
     }
-    [listed, hasNewStart] = [{ run: state.run!, rows: stepRows }, false];
+    listed = { run: state.run!, rows: stepRows };
+    hasNewStart = false;
     setState({ stepRows, scenario });
   }
   async function refreshRows(): Promise<void> {
@@ -117,7 +118,8 @@ export function createSteps({
     isFetchingView = true;
     const since = state.reducedMotion ? Infinity : (state.stepView?.events ?? Infinity);
     const reply = position === '' ? null : await session.request({ type: 'getStepView', since });
-    [isFetchingView, viewedPosition] = [false, position];
+    isFetchingView = false;
+    viewedPosition = position;
     if (position === '' || reply?.ok) setState({ stepView: reply?.value ?? null });
     void refreshView();
   }

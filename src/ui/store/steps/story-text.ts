@@ -83,7 +83,8 @@ export function createStoryText(dependencies: StoryTextDependencies) {
   async function replay(text: string, line: number): Promise<void> {
     const countBefore = replacedRunCount;
     const played = await play(text);
-    const [before, current] = [getState(), runSerializer.getCurrent()];
+    const before = getState();
+    const current = runSerializer.getCurrent();
     if (countBefore !== replacedRunCount || current === null) return;
     const isChanged = text !== before.scenario?.typedText;
     const ending = endingAt(played, line);

@@ -9,7 +9,8 @@ function moveFocus(event: KeyboardEvent<HTMLElement>): void {
   if (event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return;
   const cards = [...event.currentTarget.querySelectorAll<HTMLElement>('[data-card]')];
   const index = cards.indexOf(document.activeElement as HTMLElement);
-  const [previous, next] = [cards[index - 1], cards[index + 1]];
+  const previous = cards[index - 1];
+  const next = cards[index + 1];
   const cardsByKey: Readonly<Record<string, HTMLElement | undefined>> = {
     ArrowUp: previous,
     ArrowLeft: previous,

@@ -196,7 +196,8 @@ export const logEditorText = {
 /** Returns one range per line of the analysis. The safe entries are a prefix of one log, so they share a line. */
 export function safetyRangesToList(ranges: readonly EntrySafetyRange[]): readonly EntrySafetyRange[] {
   const withStatus = (status: EntrySafetyStatus) => ranges.filter((range) => range.status === status);
-  const [firstSafeRange, lastSafeRange] = [withStatus('safe')[0], withStatus('safe').at(-1)];
+  const firstSafeRange = withStatus('safe')[0];
+  const lastSafeRange = withStatus('safe').at(-1);
   return [
     ...(firstSafeRange && lastSafeRange ? [{ ...lastSafeRange, firstIndex: firstSafeRange.firstIndex }] : []),
     ...withStatus('open'),

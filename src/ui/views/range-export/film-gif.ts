@@ -76,7 +76,8 @@ function paintSprite(context: CanvasRenderingContext2D, sprite: Sprite, fontFami
 
 function paintPath(context: CanvasRenderingContext2D, shape: PathShape): void {
   const { d, fill, fillOpacity = 1, stroke, strokeWidth = 1, dashes } = shape;
-  const [outline, opacity] = [new Path2D(d), context.globalAlpha];
+  const outline = new Path2D(d);
+  const opacity = context.globalAlpha;
   if (fill) {
     context.globalAlpha = opacity * fillOpacity;
     context.fillStyle = colorOf(fill);

@@ -109,7 +109,8 @@ export function diagramCode(
 export const allServersOf = (serverCount: number): string => (serverCount > 1 ? `S1,S${serverCount}` : 'S1');
 
 /** Mermaid's participants are at least this far apart, and its text has this size, in pixels. */
-const [COLUMN_WIDTH, FONT_SIZE] = [200, 16];
+const COLUMN_WIDTH = 200;
+const FONT_SIZE = 16;
 
 /** Wraps a text that spans `columnCount` participants. Mermaid doesn't widen a note over several of them. */
 export const wrappedLabel = (text: string, columnCount = 1): string =>

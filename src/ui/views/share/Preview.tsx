@@ -116,7 +116,8 @@ function Thumbnail({ scene: { servers, logs, reservedColorTerms } }: { readonly 
   const { width, height, maxColumns, maxRows } = THUMBNAIL;
   const rows = servers.slice(0, maxRows);
   const count = Math.max(2, Math.min(maxColumns, logs.last));
-  const [rowPitch, columnPitch] = [Math.min(12, height / rows.length), (width - 12) / count];
+  const rowPitch = Math.min(12, height / rows.length);
+  const columnPitch = (width - 12) / count;
   return (
     <svg width={width} height={height}>
       <ReservedColorTermsContext value={reservedColorTerms}>

@@ -78,7 +78,8 @@ export const Annotations = memo(function Annotations(props: Props) {
 
   const xOf = (at: number): number => (at - originTime) * scale;
   const { rowY } = strokeRowsOf(tiles, layer);
-  const [left, nowX] = [xOf(getLeftEdgeTime(axis)), xOf(now)];
+  const left = xOf(getLeftEdgeTime(axis));
+  const nowX = xOf(now);
   const frame: Box = { left: left + EDGE_INSET, right: left + width - 4, top: 0, bottom: rowHeight * rows.ids.length };
   const isInView = (at: number): boolean => xOf(at) >= frame.left && xOf(at) <= frame.right;
   const commits = timeline.events.filter(
@@ -160,7 +161,8 @@ export const Annotations = memo(function Annotations(props: Props) {
     labels.push(...place([...ignoredLabels, ...labelsOf(otherGlyphs, glyphSize), ...commitLabels]));
   }
   const commitFlags = commits.map(({ server, at }) => {
-    const [x, y] = [xOf(at), rowY(server)!];
+    const x = xOf(at);
+    const y = rowY(server)!;
     return { a: { x, y }, b: { x, y: y + barHalfHeight + COMMIT_FLAG_OVERHANG } };
   });
 

@@ -43,7 +43,8 @@ export const ElectionTimerLines = memo(function ElectionTimerLines(
     .filter(({ server }) => serverIds.includes(server))
     .map(({ server, setAt, endsAt, expired }) => {
       const y = timelineRowY(serverIds, rowHeight, server)! + rowHeight * 0.3;
-      const [startX, endX] = [(setAt - originTime) * scale, (endsAt - originTime) * scale];
+      const startX = (setAt - originTime) * scale;
+      const endX = (endsAt - originTime) * scale;
       return (
         <g key={`${server} ${setAt}`} className={styles.timer}>
           <path d={`M${startX},${y - 5}v5H${Math.max(startX, Math.min(endX, (now - originTime) * scale))}`} />

@@ -60,7 +60,8 @@ export const EventGrid = memo(function EventGrid({ events, rows: { ids, layout }
   const descriptionsByEventId = useEventRows(hasFocus ? nearbyEvents : []);
 
   const focusedEventTime = cells[index]?.event === focusedCell.column ? cells[index]!.at : null;
-  const [row, at] = [ids.indexOf(focusedCell.row), hasFocus ? focusedEventTime : null];
+  const row = ids.indexOf(focusedCell.row);
+  const at = hasFocus ? focusedEventTime : null;
   useEffect(() => onFocusRingChange(at === null ? null : { key: 'focus', row, at }), [row, at, onFocusRingChange]);
 
   const accessibleNameOf = (timelineEvent: TimelineEvent): string => {

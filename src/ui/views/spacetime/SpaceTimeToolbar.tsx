@@ -53,7 +53,8 @@ function zoomToCausalChain({ events }: HighlightedChain): void {
   const { axis, automaticZoomLevel } = useTimelineViewport.getState();
   if (axis === null) return;
   const times = [...events.values()].map(({ at }) => at);
-  const [from, to] = [Math.min(...times), Math.max(...times)];
+  const from = Math.min(...times);
+  const to = Math.max(...times);
   const axes = ZOOM_LEVEL_SPANS.map((_, level) => timelineScale(level, axis.width, axis.width - axis.originX));
   const fitted = axes.find(({ scale, originX }) => (to - from) * scale <= originX - LEFT_MARGIN) ?? axes.at(-1)!;
   // The views must have the new scale before the pan, or they would move the origin back for the old one.

@@ -7,7 +7,8 @@ import type { TimelineData } from '../../store/index.ts';
  * result starts early enough for a message that was sent long before the visible range.
  */
 export function joinTiles(tiles: readonly TimelineTile[]): readonly TimelineTile[] {
-  const [first, last] = [tiles[0], tiles.at(-1)];
+  const first = tiles[0];
+  const last = tiles.at(-1);
   if (!first || !last) return [];
   const timelines = tiles.map(({ timeline }) => timeline);
   const join = <Item>(itemsOf: (data: TimelineData) => readonly Item[], keyOf: (item: Item) => unknown): Item[] => [

@@ -25,7 +25,8 @@ const MAX_ROWS_IN_VIEW = 16;
 
 /** The current moment gets a row of its own where it is between two items, so that it can have a caption. */
 function rowForPresent({ eventCount, currentTime }: Pick<State, 'eventCount' | 'currentTime'>): ListedStep {
-  const [title, end] = [listText.now(formatClock(currentTime)), { events: eventCount, now: currentTime }];
+  const title = listText.now(formatClock(currentTime));
+  const end = { events: eventCount, now: currentTime };
   return {
     id: null,
     name: 'live',

@@ -45,7 +45,8 @@ function showStoryStep(step: StoryStep): void {
 /** One button starts the story and then continues it, so that it keeps the focus. */
 export function StoryButtons(): ReactNode {
   const { step, steps, stepIndex } = useShownStory();
-  const [previousStep, nextStep] = [steps[stepIndex - 1], steps[stepIndex + 1]];
+  const previousStep = steps[stepIndex - 1];
+  const nextStep = steps[stepIndex + 1];
   return (
     <>
       {step && (

@@ -23,7 +23,8 @@ import { stepsText } from './text.ts';
 import { useOpenStory } from './use-open-story.ts';
 
 /** A wider box enlarges the figure, up to `MAX_SCALE`. */
-const [USUAL_WIDTH, MAX_SCALE] = [740, 1.2];
+const USUAL_WIDTH = 740;
+const MAX_SCALE = 1.2;
 const PADDING = 10;
 
 function selectKind({ scenario, run }: State): 'sequence' | 'panels' | 'pair' {

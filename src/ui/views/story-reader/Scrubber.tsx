@@ -31,7 +31,8 @@ interface Props {
 /** A slider with one segment for each caption. */
 export function Scrubber({ story, headline, onScrub }: Props): ReactNode {
   const slides = slidesOf(story.lesson);
-  const [index, count] = [slides.indexOf(slideAt(story.lesson, story.position)), slides.length];
+  const index = slides.indexOf(slideAt(story.lesson, story.position));
+  const count = slides.length;
   const playhead = useStore(({ film }) => film?.playhead);
   // A screen reader would announce every frame.
   const pausedAt = usePlayhead(playhead, ({ progress, isPlaying }) => (isPlaying ? 1 : progress));

@@ -100,7 +100,8 @@ export function WholeStory({ story, onClose, renderFrame }: Props): ReactNode {
 }
 
 /** A figure is laid out for at most this width, and a wider window enlarges it by up to `MAX_SCALE`. */
-const [MAX_WIDTH, MAX_SCALE] = [900, 1.2];
+const MAX_WIDTH = 900;
+const MAX_SCALE = 1.2;
 const MAX_GRID_WIDTH = 1200;
 
 /** `children` scroll with the figure. They are above it, unless they would push it off the screen. */

@@ -35,7 +35,8 @@ export function scrubTo({ lesson, position }: OpenLesson, place: number): void {
   const slides = slidesOf(lesson);
   const within = Math.max(0, Math.min(slides.length, place));
   const index = Math.max(0, Math.ceil(within) - 1);
-  const [slide, playhead] = [slides[index]!, { progress: within - index, isPlaying: false }];
+  const slide = slides[index]!;
+  const playhead = { progress: within - index, isPlaying: false };
   const { film } = useStore.getState();
   if (film?.slide === slide) film.playhead.setState(playhead);
   else if (playhead.progress < 1) actions.showClip(positionOfSlide(lesson, slide, position), playhead);

@@ -28,7 +28,8 @@ export const LeaseBars = memo(function LeaseBars({ tiles, originTime, scale, ser
   const pausedTime = useStore(selectPausedTime);
   const leases = leasesOf(tiles);
   // Bars may extend one tile's length past the last tile, because the run continues after the tiles are fetched.
-  const [minTime, maxTime] = [tiles[0]!.from, 2 * tiles.at(-1)!.to - tiles.at(-1)!.from];
+  const minTime = tiles[0]!.from;
+  const maxTime = 2 * tiles.at(-1)!.to - tiles.at(-1)!.from;
   const x = (at: number) => (Math.max(minTime, Math.min(maxTime, at)) - originTime) * scale;
   const barHeight = Math.min(22, rowHeight - 2);
   return (

@@ -144,7 +144,8 @@ const headerCells = (tiles: readonly TimelineTile[], bookmarks: readonly Bookmar
 
 /** Returns a server's role periods, its leases and its latest `maxCommits` commits, in chronological order. */
 function serverCells(tiles: readonly TimelineTile[], id: number, maxCommits: number): readonly GridCell[] {
-  const [from, to] = [tiles[0]?.from ?? 0, tiles.at(-1)?.to ?? 0];
+  const from = tiles[0]?.from ?? 0;
+  const to = tiles.at(-1)?.to ?? 0;
   const segments = lifelineSegmentsOf(tiles, id);
   const periods = segments.map(({ role, status, term, at }, i) => ({
     key: `piece ${at}`,

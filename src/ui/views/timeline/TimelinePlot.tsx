@@ -118,7 +118,8 @@ export const TimelinePlot = memo(function TimelinePlot(props: Props) {
     until: nextChange,
   } = edgeTermsAt(segments, edgeTime, BULLET_WIDTH / scale);
   // Dim the other messages only if the causal chain is in view.
-  const [visibleFrom, visibleTo] = [edgeTime - EDGE_INSET / scale, edgeTime + (width - EDGE_INSET) / scale];
+  const visibleFrom = edgeTime - EDGE_INSET / scale;
+  const visibleTo = edgeTime + (width - EDGE_INSET) / scale;
   const isChainVisible = [...(causalChain?.events.values() ?? [])].some(
     ({ at }) => at >= visibleFrom && at <= visibleTo,
   );

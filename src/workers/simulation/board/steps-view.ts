@@ -52,7 +52,8 @@ export function buildStepsBoardView(
 
 function describeNonLinearizable({ linearizability }: Scene): BoardView['violation'] {
   const conflict = linearizability?.kind === 'notLinearizable' ? linearizability.conflict : undefined;
-  const [read, missed] = [conflict?.offendingOperation, conflict?.missedOperation];
+  const read = conflict?.offendingOperation;
+  const missed = conflict?.missedOperation;
   const text =
     conflict?.cause?.kind === 'stale' && read?.value && missed?.op === 'set'
       ? `C${read.client} read ${read.key}=${read.value} after ${missed.key}=${missed.value} had succeeded.`

@@ -65,7 +65,8 @@ export function buildBoardView(
   }
 
   const election = board.kind === 'stepwise' ? findElection(position) : null;
-  const [progress, nearMiss] = [measureProgress(board, position), describeNearMiss(board, position)];
+  const progress = measureProgress(board, position);
+  const nearMiss = describeNearMiss(board, position);
   const violation = (board.disabledRule && (isSolved || isReplay) && findViolation(board, history.world)) || null;
   function chooseMarks(): Partial<Scene> {
     // The projector's header names one of the scene's violations, which must be the one that the board names.

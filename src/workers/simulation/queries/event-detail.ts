@@ -36,7 +36,8 @@ export function eventDetail(history: History, id: EventId): EventDetail | null {
   if (event.server === CLIENT) return { row, ...NO_SERVER_STATE, firstLogIndex: 1, logBefore: [], logAfter: [] };
   const worldBefore = worldAt(history, momentBefore(history, id));
   const worldAfter = worldAt(history, momentAfter(history, id));
-  const [nodeBefore, nodeAfter] = [nodeOf(worldBefore, event.server), nodeOf(worldAfter, event.server)];
+  const nodeBefore = nodeOf(worldBefore, event.server);
+  const nodeAfter = nodeOf(worldAfter, event.server);
   const logs = [persistentStateOf(nodeBefore).log, persistentStateOf(nodeAfter).log] as const;
   const firstLogIndex = Math.max(1, Math.max(...logs.map(lastIndex)) - MAX_ENTRIES + 1);
   return {

@@ -30,7 +30,8 @@ export function buildClip(
 ): Clip<Scene> {
   const { focus, showEventsSince } = query;
   const { views, fields = [] } = focus;
-  const [last, end] = [buildScene(history, query), forkWorld(history.world)];
+  const last = buildScene(history, query);
+  const end = forkWorld(history.world);
   const recent = recentEvents(history, since ?? { events: 0, now: 0 }).toReversed();
   const firstId = since === null ? endOfOpening(recent, end.events) : (recent[0]?.id ?? end.events);
   const events = recent.filter(({ id }) => id >= firstId);

@@ -101,13 +101,15 @@ function conflictingApplications({ violations, ghostState, nodes }: World): Part
   const violation = toArray(violations).find(({ check }) => check === 'stateMachineSafety');
   if (violation === undefined || ghostState === null) return {};
   const { index, term } = violation;
-  const [laterServer, firstServer] = [violation.servers[0]!, violation.servers[1]!];
+  const laterServer = violation.servers[0]!;
+  const firstServer = violation.servers[1]!;
   // One server can have applied both entries if it restarted in between. The view can't show that in two rows.
   if (laterServer === firstServer) return {};
   const { persistent, volatile } = nodes[laterServer - 1]!.server;
   // Two different commands show the harm better than the no-ops or configurations before them.
   for (let i = index; i <= Math.min(volatile.lastApplied, index + MAX_SCANNED_INDEXES); i++) {
-    const [first, later] = [itemAt(ghostState.firstApplications, i - 1), entryAt(persistent.log, i)];
+    const first = itemAt(ghostState.firstApplications, i - 1);
+    const later = entryAt(persistent.log, i);
     if (first?.server !== firstServer || later === undefined || sameEntry(first.entry, later)) break;
     if (first.entry.payload.kind === 'command' && later.payload.kind === 'command')
       return { [firstServer]: applicationOf(first.entry), [laterServer]: applicationOf(later) };

@@ -35,7 +35,8 @@ export function serverActivity(
     (envelope !== null && deliveredIds.has(envelope.id));
   const events = recentEvents.filter(isRelevant);
   return nodes.map(({ id, statusChangedAt }, i) => {
-    const [setAt, deadline] = [setAtDeadlinePairs[2 * i]!, setAtDeadlinePairs[2 * i + 1]!];
+    const setAt = setAtDeadlinePairs[2 * i]!;
+    const deadline = setAtDeadlinePairs[2 * i + 1]!;
     return {
       // If the clock is manual, a timer fires only when the user says so, and can be overdue.
       electionTimer: Number.isNaN(deadline)

@@ -91,7 +91,8 @@ const TIMER_RADII = { follower: 1.22, otherRoles: 1.42 };
 
 function Server({ scene, server, drawing: { layout, homePositions }, isRaised }: ServerProps) {
   const { focus, activity, needsLongLinks, serverNotes } = scene;
-  const [position, place] = [homePositions[server.id - 1]!, layout.positions[server.id - 1]!];
+  const position = homePositions[server.id - 1]!;
+  const place = layout.positions[server.id - 1]!;
   const isInFocus = isServerInFocus(focus, server.id);
   const showsTimers = usePlayedClip()?.clip.showsTimers || focus.fields?.includes('electionTimer');
   const timer = isInFocus && showsTimers ? activity[server.id - 1]!.electionTimer : null;

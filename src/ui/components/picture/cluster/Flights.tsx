@@ -37,7 +37,8 @@ export function Flights({ played, drawing }: Props): ReactNode {
     const { route, stop, trail } = courseOf(flight)!;
     const share = shareOfRoute(flight, time, stop);
     const { x, y } = pointAlong(route, share);
-    const [start, end] = [route[0]!, route.at(-1)!];
+    const start = route[0]!;
+    const end = route.at(-1)!;
     return (
       <TermColor key={message} term={colorTermOfMessage(kind, term)}>
         <path className={styles.trail} d={trail} {...strokeOf('dotted', 3)} />

@@ -39,7 +39,8 @@ export function Network({ scene, drawing }: { readonly scene: Scene; readonly dr
 /** A cut has a cross. If only one direction is cut, an arrow runs into the cross. */
 function FaultyLink({ fault, labelBoxes }: { readonly fault: DrawnLinkFault; readonly labelBoxes: readonly Box[] }) {
   const { kind, route, crossPosition } = fault;
-  const [start, end] = [route[0]!, route.at(-1)!];
+  const start = route[0]!;
+  const end = route.at(-1)!;
   const beforeCross = (gap: number) =>
     pointBetween(crossPosition, start, Math.min(1, gap / (distance(crossPosition, start) || 1)));
   const pieces = [start, end].flatMap((point) => piecesOutside(point, crossPosition, labelBoxes, LINK_LABEL_GAP));

@@ -27,7 +27,9 @@ export function BoardMessage(drawn: DrawnMessage): ReactNode {
 }
 
 function TravelingMessage({ message, route, traveledFraction }: DrawnMessage): ReactNode {
-  const [start, place, end] = [route[0]!, pointOnRoute(route, traveledFraction), route.at(-1)!];
+  const start = route[0]!;
+  const place = pointOnRoute(route, traveledFraction);
+  const end = route.at(-1)!;
   const travel = { '--travel': `${end.x - place.x}px ${end.y - place.y}px` } as CSSProperties;
   return (
     <g className={styles.traveling} style={travel}>

@@ -233,7 +233,8 @@ function labelKey(message: SceneMessage): string {
 function messageRequest(group: readonly DrawnMessage[], { hasOmittedMessages }: Scene): LabelRequest {
   const messages = group.map(({ message }) => message);
   const { kind, term, client, onBoard } = messages[0]!;
-  const [name, fields] = [pillName(messages[0]!), messageLines(messages[0]!).slice(1)];
+  const name = pillName(messages[0]!);
+  const fields = messageLines(messages[0]!).slice(1);
   const texts =
     client === undefined
       ? [group.length > 1 ? `${name} ×${group.length}${hasOmittedMessages ? ' or more' : ''}` : name, ...fields]

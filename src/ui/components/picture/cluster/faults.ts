@@ -103,7 +103,8 @@ export function plainLinks(
     .filter(([from, to]) => from < to && !(isCut(from, to) && isCut(to, from)))
     .filter((link) => !otherLines.some(({ from, to }) => link.includes(from) && link.includes(to)))
     .map(([from, to]) => {
-      const [a, b] = [positions[from - 1]!, positions[to - 1]!];
+      const a = positions[from - 1]!;
+      const b = positions[to - 1]!;
       const inset = (LINK_END_RADII * radius) / distance(a, b);
       const isEmphasized =
         !isStepByStep &&

@@ -58,11 +58,13 @@ export interface Surroundings {
 type MessageOrLinkFault = SceneMessage | LinkFault;
 
 /** The share of its route that the arrow of a message in flight covers, when it has just left and when it is due. */
-const [LEAVING_SHARE, ARRIVING_SHARE] = [0.45, 0.8];
+const LEAVING_SHARE = 0.45;
+const ARRIVING_SHARE = 0.8;
 /** A message that is held in the network has no arrival time, so it is drawn as if it had made this much progress. */
 const HELD_PROGRESS = 0.4;
 /** The shares of its route at which a lost message stops. */
-const [PAST_MIDDLE_SHARE, NEAR_RECIPIENT_SHARE] = [0.6, 0.88];
+const PAST_MIDDLE_SHARE = 0.6;
+const NEAR_RECIPIENT_SHARE = 0.88;
 /** A blocked message stops this far from the partition's band, which is the thick line between the sides. */
 const BAND_CLEARANCE = 24;
 /** The places along a link that are tried for the cross of a cut, best first. */
@@ -179,7 +181,8 @@ function lanesBetween(
   laneCount: number,
   { endpoints, frame }: Surroundings,
 ): readonly Route[] {
-  const [from, to] = [endpoints.get(fromName)!, endpoints.get(toName)!];
+  const from = endpoints.get(fromName)!;
+  const to = endpoints.get(toName)!;
   const obstacles = [...endpoints.values()].flatMap((other) => (other === from || other === to ? [] : other.discs));
   return findRoutes({
     from: from.center,
@@ -197,7 +200,8 @@ export function courseOfFlight(
   surroundings: Surroundings,
 ): { readonly route: Route; readonly trail: string; readonly stop: number } | null {
   const nameOf = (party: Party): string => (party < 0 ? `C${-party}` : `S${party}`);
-  const [from, to] = [nameOf(flight.from), nameOf(flight.to)];
+  const from = nameOf(flight.from);
+  const to = nameOf(flight.to);
   if (from === to || !surroundings.endpoints.has(from) || !surroundings.endpoints.has(to)) return null;
   const route = lanesBetween(from, to, 1, surroundings)[0]!;
   const isBlocked = flight.fate === 'blocked';

@@ -20,8 +20,10 @@ const MEASURE_AS_BOLD = true;
 
 /** A variable's value in a box. A value that has changed is highlighted, with its earlier value if there is room. */
 export function FieldCell({ value: { texts, isEmpty, earlierText }, box, draws }: FieldCellProps) {
-  const [width, height] = [box.right - box.left, box.bottom - box.top];
-  const [x, y] = [box.left + width / 2, box.top + height / 2];
+  const width = box.right - box.left;
+  const height = box.bottom - box.top;
+  const x = box.left + width / 2;
+  const y = box.top + height / 2;
   const innerWidth = width - 2 * PADDING;
   const maxSize = isEmpty ? 24 : MAX_TEXT_SIZE;
   const note = earlierText === null ? '' : `was ${earlierText}`;

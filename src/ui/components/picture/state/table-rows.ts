@@ -41,7 +41,8 @@ type PersistentState = Pick<ServerState, 'currentTerm' | 'votedFor' | 'lastIndex
 /** A row with the value on disk. If a write is pending, it has the value in memory too. */
 function diskRow(scene: Scene, title: string, field: PrintedField, formatValue: (state: PersistentState) => string) {
   const valueOf = (server: ServerState): FieldValue => {
-    const [onDisk, inMemory] = [formatValue(server.durable), formatValue(server)];
+    const onDisk = formatValue(server.durable);
+    const inMemory = formatValue(server);
     const serverAtSceneStart = scene.earlierServers[server.id - 1] ?? server;
     const earlierText = formatValue(serverAtSceneStart.durable);
     return {

@@ -56,7 +56,8 @@ export function messageLabels(
   }
   const before = messages.flatMap((message) => {
     if (message.to !== id || (isReply(message) && hasRow(message.from))) return [];
-    const [shared, lines] = [sharedLines(message.from), messageLines(message)];
+    const shared = sharedLines(message.from);
+    const lines = messageLines(message);
     const own = lines.filter((line) => !shared.includes(line));
     if (shared.length === 0)
       return [
@@ -122,7 +123,8 @@ export function resultOf(message: SceneMessage): RecapNote | null {
 /** Describes the messages in sentences, for screen readers and for a narrow picture. Equal messages share one. */
 export function messageSummaries({ messages: all }: Scene): readonly string[] {
   function labelOf(message: SceneMessage): string {
-    const [[sender, recipient], label] = [endpointNames(message), messageLines(message).join(', ')];
+    const [sender, recipient] = endpointNames(message);
+    const label = messageLines(message).join(', ');
     return isReply(message)
       ? `${sender} replies to ${recipient}: ${label.replace(/^(Reply|Response): /, '')}`
       : `${sender} sends ${label.replace(/^Heartbeat/, 'a heartbeat')}`;

@@ -34,7 +34,8 @@ export function sharedLayoutOf(
     layouts.set(key, stills.length > 1 ? layOutStills(stills, room) : own);
   }
   const shared = { ...layouts.get(key)!, coloring: own.coloring };
-  const [kept, possible] = [contentsOf(still, shared), contentsOf(still, own)];
+  const kept = contentsOf(still, shared);
+  const possible = contentsOf(still, own);
   return kept.every((count, i) => count >= possible[i]!) ? shared : own;
 }
 

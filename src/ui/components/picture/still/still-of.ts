@@ -244,7 +244,8 @@ function actionNotes(
 
 /** Names a single entry by its command, unless the entry that replaces it has the same one. */
 function deletionNote(deleted: readonly StillEntry[], kept: readonly StillEntry[], snapshotIndex: Index): Note | null {
-  const [first, last] = [deleted[0], deleted.at(-1)];
+  const first = deleted[0];
+  const last = deleted.at(-1);
   if (!first || !last) return null;
   const name =
     first === last &&

@@ -176,9 +176,11 @@ export function missedOperationLayer(
     operations.find(({ id }) => id === bar?.id),
   );
   if (!missed || !read) return {};
-  const [missedBox, readBox] = [barBox(plot, missed), barBox(plot, read)];
+  const missedBox = barBox(plot, missed);
+  const readBox = barBox(plot, read);
   const x = missedBox.right;
-  const [top, bottom] = [plot.clientsTop + 8, plot.bottom];
+  const top = plot.clientsTop + 8;
+  const bottom = plot.bottom;
   const text = `The ${missed.op === 'get' ? 'earlier read' : 'write'} completed before this read began`;
   const spots = [readBox.bottom + 8, readBox.bottom + 2].flatMap((y): LabelSpot[] => [
     { x: x + LABEL_GAP, y, anchor: 'start', verticalAnchor: 'top' },

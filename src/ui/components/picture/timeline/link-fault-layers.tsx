@@ -50,7 +50,8 @@ interface Band extends Pick<Box, 'left' | 'right'> {
 
 function bandLayer({ left, right, texts, hasRoomForLabel, hasCuts }: Band, y: number): Layer {
   const widthOf = (text: string): number => lineWidth(text, MIN_TEXT_SIZE, IS_LABEL_BOLD);
-  const [top, bottom] = [y - BAND_HEIGHT / 2, y + BAND_HEIGHT / 2];
+  const top = y - BAND_HEIGHT / 2;
+  const bottom = y + BAND_HEIGHT / 2;
   const bandBox = { left: left - 2, right: right + 2, top, bottom };
   const hatching = (from: number, to: number) => (
     <rect className={styles.band} x={from} y={top} width={to - from} height={BAND_HEIGHT} />

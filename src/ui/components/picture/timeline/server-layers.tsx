@@ -96,7 +96,8 @@ export function lifelineLayer({ x, timeline }: TimelinePlot, { segments }: Serve
   const spans = segments.map((segment, i) => {
     const isThick = segment.status === 'paused' || (segment.status === 'up' && segment.role === 'leader');
     const halfHeight = isThick ? LEADER_HALF_HEIGHT : 3;
-    const [left, right] = [x(segment), x(segments[i + 1] ?? timeline.now) + (i + 1 < segments.length ? 0 : 12)];
+    const left = x(segment);
+    const right = x(segments[i + 1] ?? timeline.now) + (i + 1 < segments.length ? 0 : 12);
     return { ...segment, isThick, left, right, top: y - halfHeight, bottom: y + halfHeight };
   });
   return {

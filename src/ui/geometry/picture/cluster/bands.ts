@@ -9,7 +9,8 @@ const MAX_SIDES = 3;
  * The minimum distance from a straight band to the servers, in server radii. The roomy one applies if the side can be
  * separated by two bands in a V shape instead.
  */
-const [MIN_CLEARANCE_RADII, ROOMY_CLEARANCE_RADII] = [1.4, 1.9];
+const MIN_CLEARANCE_RADII = 1.4;
+const ROOMY_CLEARANCE_RADII = 1.9;
 
 /** Separates each side but the largest from the rest. Returns no bands at all if that is impossible for some side. */
 export function findPartitionBands(

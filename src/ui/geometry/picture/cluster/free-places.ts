@@ -21,7 +21,8 @@ export function findFreePlaces(
   let next = { x: frame.left, y: frame.bottom + GAP };
   for (const { width, height } of sizes) {
     const boxAt = (y: number, x: number): Box => ({ left: x, top: y, right: x + width, bottom: y + height });
-    const [highest, lowest] = [frame.top + GAP / 2, frame.bottom - GAP / 2 - height];
+    const highest = frame.top + GAP / 2;
+    const lowest = frame.bottom - GAP / 2 - height;
     const tops = lowest < highest ? [] : [lowest, highest, ...range(highest + STEP, lowest, STEP)];
     let box = cross(tops, [frame.left, frame.right - width], boxAt).find(
       (candidate) => !taken.some((other) => boxesOverlap(other, candidate)) && isFree(candidate),

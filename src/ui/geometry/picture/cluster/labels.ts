@@ -211,7 +211,8 @@ function candidateCenters(subject: LabelSubject, { width, height }: Size): reado
   if (subject.kind === 'symbol') {
     const { box, preferredDirection } = subject;
     const center = boxCenter(box);
-    const [offsetX, offsetY] = [(box.right - box.left + width) / 2 + 13, (box.bottom - box.top + height) / 2 + 1];
+    const offsetX = (box.right - box.left + width) / 2 + 13;
+    const offsetY = (box.bottom - box.top + height) / 2 + 1;
     const alignment = ({ x, y }: Point): number => x * preferredDirection.x + y * preferredDirection.y;
     return DIRECTIONS.toSorted((a, b) => alignment(b) - alignment(a)).flatMap(({ x, y }) => {
       const stretch = 1 / Math.max(Math.abs(x), Math.abs(y));
@@ -226,7 +227,9 @@ function candidateCenters(subject: LabelSubject, { width, height }: Size): reado
   return ROUTE_GAPS.flatMap((gap) =>
     ROUTE_FRACTIONS.flatMap((fraction) =>
       subject.routes.flatMap((route) => {
-        const [first, last, point] = [route[0]!, route.at(-1)!, pointOnRoute(route, fraction)];
+        const first = route[0]!;
+        const last = route.at(-1)!;
+        const point = pointOnRoute(route, fraction);
         const length = distance(first, last) || 1;
         const normal = { x: (last.y - first.y) / length, y: (first.x - last.x) / length };
         const offsetFromRoute = ROUTE_CLEARANCE + gap + (Math.abs(normal.x) * width + Math.abs(normal.y) * height) / 2;

@@ -120,10 +120,12 @@ function row(serverCount: number, width: number, center: Point): Arrangement {
 }
 
 function grid(serverCount: number, { left, top, right, bottom }: Box): Arrangement {
-  const [width, height] = [right - left, bottom - top];
+  const width = right - left;
+  const height = bottom - top;
   const rows = Math.max(1, Math.round(Math.sqrt((serverCount * height) / width)));
   const columns = Math.ceil(serverCount / rows);
-  const [cellWidth, cellHeight] = [width / columns, height / rows];
+  const cellWidth = width / columns;
+  const cellHeight = height / rows;
   const hasRoomForTerms = cellWidth >= MIN_CELL_SIZE_WITH_TERM + 12 && cellHeight >= MIN_CELL_SIZE_WITH_TERM + 12;
   const positions = range(serverCount).map((i) => ({
     x: left + cellWidth * ((i % columns) + 0.5),
@@ -134,10 +136,8 @@ function grid(serverCount: number, { left, top, right, bottom }: Box): Arrangeme
 }
 
 /** On a stage, a server in a grid has room for two lines of text below it, or else for one short line. */
-const [ROOMY_CELL, SMALL_CELL] = [
-  { width: 150, height: 168 },
-  { width: 106, height: 140 },
-];
+const ROOMY_CELL = { width: 150, height: 168 };
+const SMALL_CELL = { width: 106, height: 140 };
 const STAGE_GRID_RADIUS = 26;
 
 /**
@@ -171,7 +171,8 @@ export function withScrollingGrid(layout: ClusterLayout, footerHeight: number): 
  * Clients sit in the corners. `corner` is 0 for top left, 1 for top right, 2 for bottom left and 3 for bottom right.
  */
 export function clientPosition({ frame }: ClusterLayout, corner: number): Point {
-  const [insetX, insetY] = [CLIENT_SIZE.width / 2 + 4, CLIENT_SIZE.height / 2 + 0.03 * frame.bottom];
+  const insetX = CLIENT_SIZE.width / 2 + 4;
+  const insetY = CLIENT_SIZE.height / 2 + 0.03 * frame.bottom;
   return {
     x: corner % 2 === 0 ? frame.left + insetX : frame.right - insetX,
     y: corner < 2 ? frame.top + insetY : frame.bottom - insetY,

@@ -38,7 +38,8 @@ export function findRoutes({ from, to, laneCount, ends, obstacles, frame }: Rout
   const steps = Math.ceil(length / POINT_SPACING);
   const curve = (bend: number, lane: number): Route => {
     const offset = (lane - (laneCount - 1) / 2) * LANE_WIDTH;
-    const [start, end] = [shiftSideways(from, offset), shiftSideways(to, offset)];
+    const start = shiftSideways(from, offset);
+    const end = shiftSideways(to, offset);
     const control = shiftSideways(pointBetween(start, end, 0.5), bend);
     const points = range(steps + 1).map((step) =>
       pointBetween(pointBetween(start, control, step / steps), pointBetween(control, end, step / steps), step / steps),

@@ -25,7 +25,8 @@ export function askedQuestionOf(
       text: optionText(choice),
       isCorrect: choice.right === true,
     }));
-  const [options, text] = [optionsFor(serverCount), pollQuestionText(question)];
+  const options = optionsFor(serverCount);
+  const text = pollQuestionText(question);
   if (options.length === 0) return null;
   // A lesson plan can ask the same question about different runs, or about different markers in one run.
   const run = runs[runNameOfStep(lesson, position.step)]!;

@@ -21,7 +21,8 @@ export function linkShapes(
   const shapes: LinkShape[] = [];
   for (let i = 1; i <= serverCount; i++) {
     for (let j = i + 1; j <= serverCount; j++) {
-      const [forwardCut, backwardCut] = [isDirectionCut(cuts, i, j), isDirectionCut(cuts, j, i)];
+      const forwardCut = isDirectionCut(cuts, i, j);
+      const backwardCut = isDirectionCut(cuts, j, i);
       const [from, to] = backwardCut && !forwardCut ? [j, i] : [i, j];
       const state =
         forwardCut && backwardCut

@@ -31,13 +31,12 @@ export function routeBetween(
   clusterLayout: ClusterViewLayout,
 ): MessageRoute | null {
   const client = clusterLayout.clients.find(({ id }) => id === clientId);
-  const [start, end] = [
-    endpointPosition(from, to, clusterLayout, client),
-    endpointPosition(to, from, clusterLayout, client),
-  ];
+  const start = endpointPosition(from, to, clusterLayout, client);
+  const end = endpointPosition(to, from, clusterLayout, client);
   if (!start || !end) return null;
   const offset = duplicate ? DUPLICATE_OFFSET : 0;
-  const [fromClearance, toClearance] = [serverClearance(clusterLayout, from), serverClearance(clusterLayout, to)];
+  const fromClearance = serverClearance(clusterLayout, from);
+  const toClearance = serverClearance(clusterLayout, to);
   const fullRoute = !isClientMessage({ from, to })
     ? shortenRoute(createRoute(start, end, 0, LANE_OFFSET + offset), fromClearance, toClearance)
     : client
@@ -79,7 +78,8 @@ function detourTo(server: number, client: ClientPlacement, clusterLayout: Cluste
   const { positions, ring, labelSlots, partitionSideCaptions, clients, toolBoxes, frame } = clusterLayout;
   // The grid layout has no space between its servers.
   if (ring.mode === 'grid') return null;
-  const [center, to] = [client.messageAnchor ?? boxCenter(client.nameBox), positions[server]!];
+  const center = client.messageAnchor ?? boxCenter(client.nameBox);
+  const to = positions[server]!;
   return findDetour({
     from: createRoute(center, to, edgeOfClient(client, center, to)).from,
     to,
@@ -100,7 +100,8 @@ function detourTo(server: number, client: ClientPlacement, clusterLayout: Cluste
 function edgeOfClient({ nameBox, ...clientBox }: ClientPlacement, center: Point, to: Point): number {
   // If clients are drawn in a row or a column, each one's messages start and end exactly at its `messageAnchor`.
   if (clientBox.messageAnchor) return 0;
-  const [dx, dy] = [to.x - center.x, to.y - center.y];
+  const dx = to.x - center.x;
+  const dy = to.y - center.y;
   const { left, right, top, bottom } = dy > MIN_SLOPE_THROUGH_STATUS * Math.abs(dx) ? clientBox : nameBox;
   const horizontalScale = ((dx > 0 ? right - center.x : center.x - left) + CLIENT_GAP) / Math.abs(dx);
   const verticalScale = ((dy > 0 ? bottom - center.y : center.y - top) + CLIENT_GAP) / Math.abs(dy);

@@ -55,7 +55,8 @@ export const Clients = memo(function Clients({ clusterLayout, selectedClientId, 
     const wrongResponse = wrongResponseLine(linearizabilityConflict, operation);
     const isWrong = wrongResponse !== undefined;
     const { x, y } = boxCenter(nameBox);
-    const [width, height] = [nameBox.right - nameBox.left, nameBox.bottom - nameBox.top];
+    const width = nameBox.right - nameBox.left;
+    const height = nameBox.bottom - nameBox.top;
     return (
       <g
         key={id}

@@ -57,11 +57,13 @@ export function linkFaultArrows(
     if (!route) continue;
     const halfWidth = Math.max(LABEL_HALF_HEIGHT, textWidth(link.text, LINK_FAULT_FONT_SIZE, IS_LABEL_BOLD) / 2 + 4);
     // Put the label on the outer side of its arrow, so that the labels of the two directions don't get confused.
-    const [dx, dy] = [-Math.sin(route.angle), Math.cos(route.angle)];
+    const dx = -Math.sin(route.angle);
+    const dy = Math.cos(route.angle);
     const offset = link.text === '' ? 0 : halfWidth * Math.abs(dx) + LABEL_HALF_HEIGHT * Math.abs(dy);
     const boxes = CANDIDATE_FRACTIONS.map((fraction) => {
       const point = pointOnRoute(route, route.length * fraction);
-      const [x, y] = [point.x + dx * offset, point.y + dy * offset];
+      const x = point.x + dx * offset;
+      const y = point.y + dy * offset;
       return { left: x - halfWidth, right: x + halfWidth, top: y - LABEL_HALF_HEIGHT, bottom: y + LABEL_HALF_HEIGHT };
     });
     linkFaults.push({ ...link, route, box: boxes.find(isFree) ?? boxes[0]! });

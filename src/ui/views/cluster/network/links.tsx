@@ -94,10 +94,8 @@ export const NetworkLinks = memo(function NetworkLinks({
 
 /** Draws a one-way cut: an arrow for the working direction, next to a stub with a stop sign for the other. */
 function OneWayCut({ link, clusterLayout }: { link: LinkShape; clusterLayout: ClusterViewLayout }) {
-  const [fromClearance, toClearance] = [
-    serverClearance(clusterLayout, link.from),
-    serverClearance(clusterLayout, link.to),
-  ];
+  const fromClearance = serverClearance(clusterLayout, link.from);
+  const toClearance = serverClearance(clusterLayout, link.to);
   const workingRoute = shortenRoute(createRoute(link.b, link.a, 0, DIRECTION_OFFSET), toClearance, fromClearance);
   const blockedRoute = shortenRoute(createRoute(link.a, link.b, 0, DIRECTION_OFFSET), fromClearance, toClearance);
   const stubLength = Math.min(60, blockedRoute.length * 0.25);
@@ -176,7 +174,8 @@ export const BlockedMessages = memo(function BlockedMessages({ blocked, clusterL
   if (ring.mode !== 'ring') return null;
   const newestByDirection = new Map(blocked.map((message) => [`${message.from} ${message.to}`, message]));
   return [...newestByDirection].map(([key, { from, to, term }]) => {
-    const [a, b] = [positions[from], positions[to]];
+    const a = positions[from];
+    const b = positions[to];
     if (!a || !b) return null;
     const stop = links.find((shape) => linkKey(shape.from, shape.to) === linkKey(from, to))?.stopSign;
     const bandFraction = partitionBand && bandCrossingFraction(a, b, partitionBand, STOP_SIGN_RADIUS + 9);

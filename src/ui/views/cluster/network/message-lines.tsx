@@ -90,7 +90,8 @@ export const MessageTrail = memo(function MessageTrail(props: MessageTrailProps)
 
 /** Returns the transform for an arrowhead at a distance along a route. */
 function arrowheadTransform(route: MessageRoute, routeDistance: number): string {
-  const [beforeTip, tip] = [pointOnRoute(route, routeDistance - 1), pointOnRoute(route, routeDistance)];
+  const beforeTip = pointOnRoute(route, routeDistance - 1);
+  const tip = pointOnRoute(route, routeDistance);
   const degrees = (Math.atan2(tip.y - beforeTip.y, tip.x - beforeTip.x) * 180) / Math.PI;
   return `translate(${tip.x} ${tip.y}) rotate(${degrees})`;
 }

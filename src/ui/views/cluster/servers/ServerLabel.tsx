@@ -64,7 +64,8 @@ export const ServerLabel = memo(function ServerLabel(props: LabelProps) {
 function rowsOf(props: LabelProps): readonly Row[] {
   const { slot, fontScale, roleVariants, statusVariants, hidesStatusInQuestion, term, viewWidth } = props;
   const { secondStatusVariants = '', hintVariants = '', tallyRows = [], isPreVote = false } = props;
-  const [roleSize, statusSize] = [ROLE_FONT_SIZE * fontScale, Math.max(MIN_FONT_SIZE, STATUS_FONT_SIZE * fontScale)];
+  const roleSize = ROLE_FONT_SIZE * fontScale;
+  const statusSize = Math.max(MIN_FONT_SIZE, STATUS_FONT_SIZE * fontScale);
   const longestThatFits = (variants: string, size = statusSize, isBold = false) =>
     firstThatFits(variants.split('\n'), slot.right - slot.left, size, isBold);
   // A role or a tally is drawn even if it is wider than the slot, so it may have to move into the view.

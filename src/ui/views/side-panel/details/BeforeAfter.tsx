@@ -71,7 +71,8 @@ export function LogChange({ detail: { firstLogIndex, logBefore, logAfter } }: { 
   // `logBefore` and `logAfter` list the terms of the entries from `firstLogIndex` on.
   const firstDifference = logBefore.findIndex((term, i) => term !== logAfter[i]);
   const from = firstDifference === -1 ? logBefore.length : firstDifference;
-  const [removedTerms, addedTerms] = [logBefore.slice(from), logAfter.slice(from)];
+  const removedTerms = logBefore.slice(from);
+  const addedTerms = logAfter.slice(from);
   if (removedTerms.length + addedTerms.length === 0) return null;
   return (
     <p className={styles.logChange}>
@@ -115,7 +116,8 @@ interface ChangeRow {
 export function serverChangesOf({ before, after, timerBefore, timerAfter }: EventDetail): readonly ChangeRow[] {
   if (before === null || after === null) return [];
   const row = (name: string, cell: (server: ServerState) => Cell, { isAlwaysShown = false } = {}): ChangeRow[] => {
-    const [oldValue, newValue] = [cell(before), cell(after)];
+    const oldValue = cell(before);
+    const newValue = cell(after);
     const changed = textOf(oldValue) !== textOf(newValue);
     return isAlwaysShown || changed ? [{ name, before: oldValue, after: newValue, changed }] : [];
   };
