@@ -26,7 +26,7 @@ const GUTTER = 16;
 const ROW_GAP = 9;
 const PANEL_WIDTHS = { least: 290, most: 560 };
 const LEGEND_INDENT = 32;
-const LEGEND_NOTE = 'A number in a shape is a term. Arcs are the last messages.';
+const LEGEND_NOTE = 'A bold number in a shape is a term. Arcs are the last messages.';
 
 const panelWidthOf = ({ panels }: Story): number =>
   Math.max(PANEL_WIDTHS.least, Math.min(PANEL_WIDTHS.most, leastPanelWidth(panels.map(({ still }) => still))));

@@ -6,6 +6,7 @@ import { NEW_SERVER, type Row } from '../story/types.ts';
 import { legendOfItems } from './frame.ts';
 import { arrowhead, type Coloring, entryPaint, NO_COLORS, zigzag } from './glyphs.ts';
 import { roleGlyph } from './marks.ts';
+import { PHONE_WIDTH } from './sequence.ts';
 import { beside, type Block, type Box, boxAt, path, rectangle, type Shape } from './shapes.ts';
 import { cutShapes, straight } from './still/lane.ts';
 import { ENTRY_NAMES } from './still/legend.ts';
@@ -44,6 +45,7 @@ export function legendBlock({ rows, coloring, hidesCommitment, hasDifference }: 
   const quiet = cells.filter(({ label }) => label === 'none');
 
   const hasBars = logs.some(({ commitIndex }) => commitIndex !== undefined);
+  const isBrief = width < PHONE_WIDTH;
   const items = [
     ...ROLES.map(
       (role) =>
@@ -56,7 +58,10 @@ export function legendBlock({ rows, coloring, hidesCommitment, hasDifference }: 
       return (
         cell &&
         !hidesCommitment &&
-        item(entrySample(look as EntryState, 17), look === 'committed' && hasBars ? 'committed, known or not' : name)
+        item(
+          entrySample(look as EntryState, 17),
+          look === 'committed' && hasBars && !isBrief ? 'committed, known or not' : name,
+        )
       );
     }),
     hasBars &&
@@ -66,11 +71,12 @@ export function legendBlock({ rows, coloring, hidesCommitment, hasDifference }: 
           rectangle(sampleBox(17), 2.5, { stroke: 'line', strokeWidth: 1 }),
           ...markShapes('commitIndex', sampleBox(17)),
         ),
-        'commitIndex (what the server knows)',
+        isBrief ? 'commitIndex' : 'commitIndex (what the server knows)',
       ),
     quiet[0] && item(entrySample('committed', 7), [...new Set(quiet.map(({ text }) => text))].join(' or ')),
 
-    hasSubject('partition') &&
+    !isBrief &&
+      hasSubject('partition') &&
       rows.some(({ operation }) => operation) &&
       item(sample(17, zigzag(0, 6, 17, false)), 'partition (clients can cross it)'),
     hasSubject('link') && item(sample(24, ...cutShapes(straight(0, 24, 6), false)), 'cut link'),

@@ -82,7 +82,8 @@ function planWithLabels(
   width: number,
 ): { readonly plan: SequencePlan; readonly indent: number } {
   const coloring = coloringOf(colorTerms);
-  const indent = labelWidthOf(sequence.sections) + 8;
+  // Nothing is on the left of a client's lifeline, so a label can come close to it.
+  const indent = labelWidthOf(sequence.sections) + (sequence.parties[0]! < 0 ? -10 : 8);
   const measurements = measureToFit([sequence], width - indent, logStylesOf(coloring))[0]!;
   return { plan: planSequence(sequence, measurements, width - indent, coloring), indent };
 }

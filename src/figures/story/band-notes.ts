@@ -35,11 +35,12 @@ export function answerTo(
 
 /** If the entries were filled already, only the leader's bar would show what the caption is about. */
 export function commitTag(
-  { firstEvent, section }: DraftRow,
+  { firstEvent, section, round }: DraftRow,
   { event, outcomes }: Change,
   { replay, mentions }: RowSource,
 ): readonly Annotation[] {
-  if (!outcomes.some(({ what }) => what === 'commits') || !mentions.has('commitIndex', section)) return [];
+  if (round!.isForRead || !outcomes.some(({ what }) => what === 'commits') || !mentions.has('commitIndex', section))
+    return [];
   const { persistent, volatile } = event.after!;
   const first = entryAt(persistent.log, event.before!.volatile.commitIndex + 1);
   return first && isCommittedBy(replay.end, first, firstEvent - 1)

@@ -49,7 +49,9 @@ export class LogEnds {
     const firstChange = Math.min(...servers.map((server) => this.firstChangeAt(server, row)));
     for (const { id, persistent } of servers) this.drawnLogs.set(id, { log: persistent.log, event: row.lastEvent });
     const running = servers.filter(({ id }) => row.marks.get(id)!.state?.status !== 'down');
-    this.needsCommitIndex ||= running.some((server) => this.differsFromFill(server, row.lastEvent));
+    // A single message between servers says this in its note and its tags.
+    const isExplained = row.subject?.kind === 'arrow' && row.subject.from > 0;
+    this.needsCommitIndex ||= !isExplained && running.some((server) => this.differsFromFill(server, row.lastEvent));
     const firstIndexes = servers.map((server) => this.firstIndexOf(server, row, firstChange));
     return new Map(
       servers.map((server) => {

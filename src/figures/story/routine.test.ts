@@ -85,6 +85,11 @@ test('an older entry keeps its label beside a newer no-op, and each server has i
   expect(row.marks.map(({ log }) => log!.commitIndex)).toEqual([3, 1]);
 });
 
+test('a single message explains a filled entry with a note instead of a bar', () => {
+  const row = rowsOf(`${STARTED}; write x=1; deliver from S1 to S2: Stored.`).at(-1)!;
+  expect(rowText(row)).toMatch(/S2: now on a majority, log ends with entry 2 \(x=1, term 1, committed\)\.$/);
+});
+
 test('a figure has no bars while every commitIndex agrees with the fill', () =>
   expect(rowsOf(`${STARTED}; write x=1: Appended.`).at(-1)!.marks[0]!.log).toHaveProperty('commitIndex', undefined));
 
@@ -114,7 +119,7 @@ describe('a read', () => {
 
   test('that is stale has its readIndex and its value, and no side effects', () => {
     const rows = rowsOf(
-      `rule off: readsBeforeCommit; ${WRITTEN}; write x=2; replicate to S2; crash S1; elect S2; read x at S2: Stale.`,
+      `rule off: readsBeforeCommit; ${WRITTEN}; write x=2; replicate to S2; crash S1; elect S2; read x at S2: Its commitIndex is too low.`,
     );
     expect(tagsIn(rows)).toEqual(['readIndex = 2', 'x is 1']);
     expect(rows.slice(-3).map(nameOf)).toEqual(['Read x', 'leadership check', 'x is 1']);
