@@ -49,7 +49,7 @@ const FORGETS_VOTE = { unsafe: ['forgetsVote'] };
 
 test('the slides draw each section, and name the violation once it has happened', async () => {
   await present(lostVote(), FORGETS_VOTE);
-  expect(drawnText()).toMatch(/votedFor = S1.*Leader/);
+  expect(drawnText()).toMatch(/votedFor = S1.*leader/);
   expect(drawnText()).not.toContain('crashes');
   expect(slide().textContent.match(/Rule off|violated/g)).toEqual(['Rule off']);
   expect([hasRing(), hasFooter()]).toEqual([false, false]);

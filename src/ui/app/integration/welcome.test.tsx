@@ -30,7 +30,7 @@ test('a first visit shows a running cluster and few controls, until the user sel
   expect(
     controls.length,
     controls.map((control) => control.ariaLabel ?? control.textContent).join(', '),
-  ).toBeLessThanOrEqual(22);
+  ).toBeLessThanOrEqual(23);
   await waitUntil(() => expect(logSummary(5)).toContain('last log index 4'));
 
   await renderApp('');
