@@ -87,6 +87,6 @@ test('a whole lesson can be completed with only the keyboard, the accessibility 
   expect(afterHeal).toMatch(/Correct\. Entries with the same index/);
 
   await pressAndListen(['Enter'], /Lesson complete/);
-  await expect(page.getByRole('region', { name: 'This lesson’s rule' })).toContainText('The higher term wins');
+  await expect(page.getByRole('region', { name: 'This lesson’s rule' })).toContainText('Number the elections');
   expect(await screenReader.accessibilityTree()).toContain('heading "Lesson complete"');
 });

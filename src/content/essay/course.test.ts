@@ -23,3 +23,6 @@ test('a task is a repeat only after its section’s right fix, and only in its o
   expect(findRepeatedSection('the-whole-log', 'lose-a-write', ['election-restriction-a', 'votes-a'])).toBeNull();
   expect(findRepeatedSection('losing-a-leader', 'lose-a-write', ['election-restriction-c'])).toBeNull();
 });
+
+test('getting two leaders is no repeat of section 2, whose board starts with two', () =>
+  expect(findRepeatedSection('losing-a-leader', 'first-timeout', ['terms-c'])).toBeNull());

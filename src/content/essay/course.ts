@@ -12,7 +12,7 @@ interface RuleInCourse {
 /** In the order of the essay's rules. */
 export const RULES_IN_COURSE: readonly RuleInCourse[] = [
   { fixId: 'majority-b', lessonId: 'a-majority', tasks: [] },
-  { fixId: 'terms-c', lessonId: 'losing-a-leader', tasks: ['losing-a-leader/first-timeout'] },
+  { fixId: 'terms-c', lessonId: 'losing-a-leader', tasks: [] },
   {
     fixId: 'votes-a',
     lessonId: 'one-leader-per-term',
