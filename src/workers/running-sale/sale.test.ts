@@ -95,6 +95,15 @@ test('an isolated leader’s booking stays in view, gets no ticket, and is erase
   expect(wait(sale, SECOND)).toMatchObject({ news: null, seats: expect.not.arrayContaining([3]) });
 });
 
+test('whenever the reader crashes the first leader in the first seconds, the next election has a winner', () => {
+  for (let delay = 0; delay < 800 * MS; delay += 40 * MS) {
+    const sale = startSale();
+    wait(sale, delay);
+    toggleFault(sale, 1, 'crash');
+    expect(wait(sale, SECOND).servers.map(({ term }) => term)).toEqual([1, 2, 2]);
+  }
+});
+
 test('a denied vote is news only if the candidate’s list is behind', () => {
   const sale = startSale();
   toggleFault(sale, 3, 'isolation');

@@ -25,8 +25,16 @@ const BUYERS = 'Ana Ben Cy Dee Eli Fay Gus Hal Ida Jo Kai Liv Max Nia Oz Pia Raj
 );
 /** With this seed, S1 is the first leader, as on the boards, and a successor is elected quickly. */
 const SEED = 144;
-/** A heartbeat's round trip and a booking's round trip take turns, so that a link has one message at a time. */
-const SETTINGS = toRunSettings({ latency: 25 * MS, jitter: 4 * MS, heartbeatInterval: 120 * MS });
+/**
+ * A heartbeat's round trip and a booking's round trip take turns, so that a link has one message at a time. Messages
+ * this slow need a wide range of election timeouts, or split votes would be frequent.
+ */
+const SETTINGS = toRunSettings({
+  latency: 25 * MS,
+  jitter: 4 * MS,
+  heartbeatInterval: 120 * MS,
+  electionTimeoutMax: 500 * MS,
+});
 const BUYER_AFTER_HEARTBEAT: Micros = 32 * MS;
 
 export interface RunningSale {

@@ -29,6 +29,18 @@ test('tickets and failed elections are not announced, but a change of leader is'
   expect(watch(sale, announcement)).toEqual([expect.stringContaining('Sales stop')]);
 });
 
+test.each([
+  [true, { role: 'candidate', term: 2 }, true],
+  [false, { role: 'candidate', term: 3 }, true],
+  [false, { role: 'follower', term: 2 }, true],
+  [false, { role: 'candidate', term: 2 }, false],
+] as const)('S2’s election for term 2 is a tie (%s) if S3 is %j, and S1 is down (%s)', (isTie, third, isDown) => {
+  const frame = frameOf(startSale());
+  const changes = [{ role: 'follower', isDown }, { role: 'candidate', term: 2 }, third] as const;
+  const servers = frame.servers.map((server, i) => ({ ...server, ...changes[i] }));
+  expect(situationText({ ...frame, servers }).includes('A tie')).toBe(isTie);
+});
+
 test('a replaced leader is not called the leader when its successor is isolated', () => {
   const sale = startSale();
   toggleFault(sale, 1, 'isolation');

@@ -22,7 +22,7 @@ export function challengeText(frame: SaleFrame): string {
   return `Survived ${pluralize(crash, 'crash', 'crashes')} and ${pluralize(isolation, 'isolation', 'isolations')}.`;
 }
 
-/** Screen readers announce this, so it doesn't change with a ticket, a message or a failed election. */
+/** Screen readers announce this, so it doesn't change with a ticket, a message or a lone candidate's new term. */
 export function situationText(frame: SaleFrame): string {
   if (!hasMajority(frame))
     return '**Sales stop:** no two servers can reach each other, and a ticket needs two copies (rule 1).';
@@ -34,6 +34,9 @@ export function situationText(frame: SaleFrame): string {
   if (leader && isolated)
     return `**S${leader.id} leads term ${leader.term}.** S${isolated.id} thinks that it leads too, but without a second copy, it sends no new tickets (rule 1).`;
   if (leader) return `**S${leader.id} leads term ${leader.term}.**`;
+  const voters = frame.servers.filter(isReachable);
+  if (voters.every(({ role, term }) => role === 'candidate' && term === voters[0]!.term))
+    return '**A tie:** each candidate has used its one vote on itself (rule 3). Each waits a new random time, and the first to finish asks again, in the next term.';
   const problem = isolated ? `Nobody hears S${isolated.id}.` : 'There is no leader.';
   return `**${problem}** When the timer around a server runs out, that server asks for votes.`;
 }
