@@ -92,10 +92,10 @@ test('if the sale’s worker fails to load, the page says so, and Start tries ag
 test('only the header counts the reader’s rules, and the card is saved as a picture', async ({ page }) => {
   await openEnding(page);
   await page.locator('#votes-a > summary').click();
-  await expect(page.getByRole('banner')).toContainText('Your rules: 1 of 6');
+  await expect(page.getByRole('banner')).toContainText('Your rules: 1 of 6', ELECTION);
   await expect(page.locator('#votes-a caption')).toHaveText('The rules so far');
   const download = page.waitForEvent('download');
-  await button(page, 'Save my card').click();
+  await button(page, 'Save my rules as a picture').click();
   expect(PNG.sync.read(readFileSync(await (await download).path())).width).toBe(1200);
 });
 

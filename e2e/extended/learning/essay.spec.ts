@@ -43,7 +43,8 @@ test('a reader on a phone sells a seat twice, and tries fixes', async ({ page, c
   await test.step('in translation, a wrong fix fails and the right one stops the reader’s own attack', async () => {
     await imitateTranslation(page);
     await page.getByText('Wait much longer').click();
-    await expect(page.getByText('The checker broke fix A')).toBeInViewport({ timeout: 20_000 });
+    await expect(page.getByText('The checker’s attack beats fix A')).toBeInViewport({ timeout: 20_000 });
+    await expect(page.getByRole('button', { name: 'Try another fix' })).toBeInViewport();
     await page.getByRole('button', { name: 'Try another fix' }).click();
     await page.keyboard.press('Enter');
     await expect(page.getByText('Move 1 now goes differently: S3 stops waiting')).toBeInViewport({ timeout: 20_000 });

@@ -193,6 +193,24 @@ describe('the restart board', () => {
   });
 });
 
+function searchBoard(board: SaleBoard) {
+  const maxMoves = (!board.goal && board.maxMoves) || 100;
+  return createStepwiseEngine(toStepwiseBoard(board), newCluster(board)).searchAfter([], maxMoves, 30);
+}
+
+test('the consistency check passes the search with an overtaken message that breaks “send the whole list”', () => {
+  const { fix } = fixNamed('consistency B');
+  const board = { ...failureOf('consistency C'), disabledRules: fix.disabledRules! };
+  expect(board.bounds.messagesInFlight).toBe(1);
+  expect(searchBoard(board)).toMatchObject({
+    stateCount: fix.overtakingStateCount,
+    outcome: { kind: 'none', isExhaustive: true },
+  });
+  expect(viewOf(board, readMoves('d12 w1 12 l12')).result).toBe(
+    'S2 hears from S1, and has nothing to add to its list.',
+  );
+});
+
 test.each(FIXES)('the search of $name has the stated size and result', ({ name, fix, fixed }) => {
   const { verdict, searchBounds } = fix;
   function search() {
@@ -200,9 +218,10 @@ test.each(FIXES)('the search of $name has the stated size and result', ({ name, 
       const { stateCount, result } = startSaleSearch({ ...fixed, bounds: searchBounds }).advance(Infinity);
       return { stateCount, outcome: result };
     }
-    const board = verdict === 'holds' ? fixed : verdict === 'broken' ? failureOf(name) : stuckBoard(failureOf(name));
-    const maxMoves = (!board.goal && board.maxMoves) || 100;
-    return createStepwiseEngine(toStepwiseBoard(board), newCluster(board)).searchAfter([], maxMoves, 30);
+    if (verdict === 'holds') return searchBoard(fixed);
+    const board = failureOf(name);
+    if (verdict !== 'broken') return searchBoard(stuckBoard(board));
+    return searchBoard({ ...board, disabledRules: fix.disabledRules ?? board.disabledRules });
   }
   const { stateCount, outcome } = search();
   expect(`${outcome?.kind} ${stateCount}`).toBe(`${verdict === 'broken' ? 'found' : 'none'} ${fix.stateCount}`);

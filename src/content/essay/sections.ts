@@ -98,7 +98,8 @@ export const SECTIONS: readonly Section[] = [
     title: 'The leader who was not told',
     before: [
       'In four moves, the checker cannot break your first rule. Give it a fifth, and it wins. Its first two moves are already on this board.',
-      'S1 has booked seat 1 for Ana, and needs a second copy before it sends her ticket. Until then, her booking is dashed. Meanwhile, S2 has stopped waiting, and has won an election with S3’s vote. Nobody has told S1. A leader with nothing new to copy sends an _update_.',
+      'S1 has booked seat 1 for Ana, and needs a second copy before it sends her ticket. Until then, her booking is dashed. Meanwhile, S2 has stopped waiting, and has won an election with S3’s vote. Nobody has told S1.',
+      'A leader with nothing new to copy sends an _update_. Each card is its sender’s newest message, which **replaces the older one**, even untapped. A server with nothing left to send has no card.',
     ],
     board: {
       disabledRules: disabledRulesAfter(1),
@@ -131,7 +132,7 @@ export const SECTIONS: readonly Section[] = [
       {
         text: 'Number the elections. A leader steps down when it hears a higher number.',
         verdict: 'broken',
-        stateCount: 212,
+        stateCount: 1796,
         disabledRules: ['acceptsOldLeader'],
         failure: {
           start: { actions: ['timeout', 'write'], bounds: { term: 3, writes: 3 } },
@@ -267,6 +268,7 @@ export const SECTIONS: readonly Section[] = [
         text: 'Each message says what it follows: “after seat 1, term 2”. Reject it unless you have that booking.',
         verdict: 'holds',
         stateCount: 67,
+        overtakingStateCount: 45_948,
         disabledRules: [],
         paragraphs: [
           'After a rejection, the leader backs up and sends more of its list. The other server erases only from the first booking that conflicts with the leader’s, so S1 ends up replacing Ana with Ben.',
@@ -276,10 +278,10 @@ export const SECTIONS: readonly Section[] = [
       {
         text: 'Always send the whole list, which replaces the other server’s list.',
         verdict: 'broken',
-        stateCount: 4014,
+        stateCount: 13_984,
         disabledRules: ['truncatesAlways'],
         opening:
-          '**Fix C stops the board’s attack**, because S3’s list would replace S1’s. So the checker found another.',
+          '**The checker needed a new attack.** The one from the board fails, because S3’s list would replace S1’s.',
         failure: {
           start: {
             setupMoves: readMoves(S1_LEADS),
@@ -298,7 +300,7 @@ export const SECTIONS: readonly Section[] = [
           ],
         },
         paragraphs: [
-          'Messages can arrive out of order. Both lists came from the same leader in the same term, so your second rule let the older one through. S2 should erase only what conflicts with the leader’s list.',
+          'Messages can arrive out of order. Both lists are from one term, so rule 2 let the older one in. S2 should erase only what conflicts with the leader’s list.',
         ],
       },
     ],
@@ -325,7 +327,7 @@ export const SECTIONS: readonly Section[] = [
       {
         text: 'A shorter list. If the lengths are equal, a lower term on the last booking.',
         verdict: 'broken',
-        stateCount: 47_414,
+        stateCount: 65_386,
         disabledRules: ['comparesLengthFirst'],
         failure: {
           start: { setupMoves: readMoves(S1_LEADS), bounds: { term: 3, writes: 4 } },
@@ -389,7 +391,7 @@ export const SECTIONS: readonly Section[] = [
         stateCount: 140,
         disabledRules: ['dropsUncommitted'],
         opening:
-          '**Fix A stops the board’s attack**, because S1 would have erased Ana’s booking when it won term 3. So the checker found another.',
+          '**The checker needed a new attack.** The one from the board fails, because S1 would have erased Ana’s booking when it won term 3.',
         failure: {
           start: { setupMoves: ANA_HAS_TICKET, bounds: { term: 2, writes: 2 } },
           note: 'It starts like section 5: Ana has her ticket, and only S1 knows.',
@@ -419,7 +421,7 @@ export const SECTIONS: readonly Section[] = [
           },
           tip: 'All six rules are on. S1 needs a booking from term 3.',
           after:
-            'Once Ana has her ticket, two lists end in term 3. A candidate that lacks her booking is behind both of them, and needs a vote from one. The new booking protects everything before it. Raft’s new leaders don’t wait for a buyer: they add a placeholder.',
+            'Once Ana has her ticket, two lists end in term 3. A candidate that lacks her booking is behind both of them, and needs a vote from one. The new booking protects everything before it. Your leaders wait for the next buyer. The paper’s leaders add a placeholder instead.',
         },
       },
       {

@@ -40,8 +40,13 @@ export interface Fix {
   readonly text: string;
   /** `stuck` sells nothing while a server is down. */
   readonly verdict: 'holds' | 'broken' | 'stuck' | 'safeButStuck';
-  /** The number of states in the search that supports the verdict. */
+  /**
+   * The number of states in the search that supports the verdict. A search that breaks a fix has all other rules on, so
+   * that it finds this fix's fault. Without `disabledRules`, the search is of the board, and doesn't contain the fix.
+   */
   readonly stateCount: number;
+  /** The number of states when this fix passes the search that breaks another one with an overtaken message. */
+  readonly overtakingStateCount?: number;
   /** What is off in place of the section's rule. It is missing if the fix changes nothing in the board's solution. */
   readonly disabledRules?: readonly DisabledRuleId[];
   /** The first paragraph of the outcome. For a wrong fix, it replaces a replay that would not show the fix. */

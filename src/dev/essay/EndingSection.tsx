@@ -56,7 +56,7 @@ export const EndingSection = ({ children }: { readonly children: ReactNode }): R
           Copy the link
         </button>
         <button type="button" data-action="saveCard" aria-live="polite">
-          Save my card
+          Save my rules as a picture
         </button>
       </div>
       {NEXT_STEPS.map(([href, label]) => (

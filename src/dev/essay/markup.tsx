@@ -22,7 +22,7 @@ import { effectText } from '../../ui/views/essay/text.ts';
 import { createEssayService } from '../../workers/essay/service.ts';
 import { createRunningSaleService } from '../../workers/running-sale/service.ts';
 import { EndingSection } from './EndingSection.tsx';
-import { SearchLimits, SearchResult, situationsText } from './searches.tsx';
+import { failureEnding, SearchLimits, SearchResult } from './searches.tsx';
 
 const service = createEssayService();
 const environment = {
@@ -106,10 +106,7 @@ function Failure(props: FixProps): ReactNode {
     return { range, caption, view: service.getView({ board, moves: board.solution.slice(0, count), erasedSince }) };
   });
   const { note } = fix.failure!;
-  const ending =
-    fix.verdict === 'broken'
-      ? ({ tone: 'broken', title: `The checker broke fix\u00a0${name}` } as const)
-      : ({ tone: 'stuck', title: `With one server down, fix\u00a0${name} gets stuck` } as const);
+  const needsNewAttack = fix.verdict === 'broken' && fix.disabledRules !== undefined;
   return (
     <>
       <Run
@@ -120,30 +117,29 @@ function Failure(props: FixProps): ReactNode {
         captions={Object.fromEntries(
           panels.map(({ range, caption, view }) => [view.moves.length, `**${range}** ${caption}`]),
         )}
-        ending={{ ...ending, note: `${situationsText(fix)} tried` }}
+        ending={failureEnding(fix, name)}
+        lesson={fix.paragraphs.join(' ')}
       />
-      {fix.opening ? <Paragraphs texts={[fix.opening]} /> : fix.disabledRules && <Live {...replayOf(props)} />}
       <SearchResult fix={fix} />
-      <div className="frame failure">
-        <Banner title="The run in short" note={note} view={panels.at(-1)!.view} />
-        <ol className="panels">
-          {panels.map(({ range, caption, view }) => (
-            <li key={range}>
-              <p>
-                <span className="range">{range}</span> <Markup text={caption} />
-              </p>
-              <Lists scene={view.scenes.at(-1)!} />
-            </li>
-          ))}
-        </ol>
-        <p className="foot">A solid booking has a ticket. A dashed one has none.</p>
-      </div>
-      <Paragraphs texts={fix.paragraphs} />
-      <div>
-        <button type="button" className="primary" data-action="tryAnotherFix">
-          Try another fix
-        </button>
-      </div>
+      {fix.opening ? <Paragraphs texts={[fix.opening]} /> : needsNewAttack && <Live {...replayOf(props)} />}
+      <details className="stills" open>
+        <summary>The run as still pictures</summary>
+        <div className="frame failure">
+          <Banner title="The run in short" note={note} view={panels.at(-1)!.view} />
+          <ol className="panels">
+            {panels.map(({ range, caption, view }) => (
+              <li key={range}>
+                <p>
+                  <span className="range">{range}</span> <Markup text={caption} />
+                </p>
+                <Lists scene={view.scenes.at(-1)!} />
+              </li>
+            ))}
+          </ol>
+          <p className="foot">A solid booking has a ticket. A dashed one has none.</p>
+        </div>
+        <Paragraphs texts={fix.paragraphs} />
+      </details>
     </>
   );
 }
@@ -243,7 +239,7 @@ function Essay({ saleStart }: { readonly saleStart: SaleStart }): ReactNode {
       <main>
         <div className="hero">
           <div>
-            <h1>{ESSAY_TEXT.title}</h1> <p className="duration">{ESSAY_TEXT.duration}</p>
+            <h1 tabIndex={-1}>{ESSAY_TEXT.title}</h1> <p className="duration">{ESSAY_TEXT.duration}</p>
             <Paragraphs texts={before} />
           </div>
           <Board id={id} board={board} tip={tip} isFirst />

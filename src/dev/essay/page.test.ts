@@ -13,6 +13,11 @@ test(
     expect(body).not.toMatch(/undefined|NaN|<script/);
     // Only an island's props have text that is not rendered yet.
     expect(body.replaceAll(/data-island="[^"]*"/g, '')).not.toContain('**');
+    const outcomeOf = (id: string): string => body.split(`id="${id}"`)[1]!.split('</details>')[0]!;
+    expect(outcomeOf('votes-c')).toMatch(/attack beats fix.*without the fix/s);
+    expect(outcomeOf('votes-c')).not.toMatch(/checker broke|situations tried/);
+    expect(outcomeOf('consistency-c')).toContain('The checker broke');
+    expect(outcomeOf('majority-c')).toContain('With S3 down');
     // The main path leaves out pictures, buttons, the wrong fixes' outcomes, and what is folded away.
     const text = body
       .replaceAll(

@@ -4,23 +4,39 @@ import { STUCK_BOUNDS, withFix } from '../../content/essay/moves.ts';
 import { FINAL_BOUNDS } from '../../content/essay/rules.ts';
 import { SECTIONS } from '../../content/essay/sections.ts';
 import type { Fix, Section } from '../../content/essay/types.ts';
-import { limitsText, MESSAGE_LIMIT } from '../../ui/views/essay/text.ts';
+import type { RunProps } from '../../ui/views/essay/RunPlayer.tsx';
+import { limitsText, situationsText } from '../../ui/views/essay/text.ts';
 
-export const situationsText = ({ stateCount }: Fix): string => `${stateCount.toLocaleString('en-US')} situations`;
+const COUNTS_NOTE = 'The counts differ because each search has its own start and length.';
+
+/** A stuck fix's run opens with the crash. */
+const downServerOf = ({ failure }: Fix): string => failure!.panels[0]!.moves[0]!.replace('crash-', 'S');
+
+/** The banner at the end of a wrong fix's run. */
+export function failureEnding(fix: Fix, name: string): NonNullable<RunProps['ending']> {
+  const note = `${situationsText(fix.stateCount)} tried`;
+  if (fix.verdict !== 'broken')
+    return { tone: 'stuck', title: `With ${downServerOf(fix)} down, fix\u00a0${name} gets stuck`, note };
+  return fix.disabledRules
+    ? { tone: 'broken', title: `The checker broke fix\u00a0${name}`, note }
+    : { tone: 'broken', title: `The checker’s attack beats fix\u00a0${name}` };
+}
 
 function resultOf(fix: Fix): string {
-  const situations = situationsText(fix);
+  const situations = situationsText(fix.stateCount);
   switch (fix.verdict) {
     case 'holds':
-      return `The checker tried ${situations}, and found no attack`;
+      if (fix.overtakingStateCount)
+        return `The checker tried ${situations} on this board. It also tried ${situationsText(fix.overtakingStateCount)} in the search that breaks fix C, where messages can overtake each other and Raft’s other rules are on. It found no attack`;
+      return `The checker tried ${situations}${fix.searchBounds ? ', this time from before the first election' : ''}, and found no attack`;
     case 'stuck':
-      return `With that server down, the checker tried ${situations}, and found no ticket`;
+      return `With ${downServerOf(fix)} down, the checker tried ${situations}, and found no ticket`;
     case 'safeButStuck':
-      return `The checker found no double sale. But with that server down, it tried ${situations}, and found no ticket`;
+      return `The checker found no double sale. But with ${downServerOf(fix)} down, it tried ${situations}, and found no ticket`;
     case 'broken':
       return fix.disabledRules
-        ? `The checker tried ${situations} to break this fix. The attack works even with all of Raft’s other rules`
-        : `The checker found an attack after trying ${situations}. The fix prevents none of its moves`;
+        ? `The checker tried ${situations} to break this fix, with all of Raft’s other rules on`
+        : `The checker found an attack in ${situations}, without the fix. The fix prevents none of the moves above`;
   }
 }
 
@@ -35,7 +51,7 @@ export const SearchResult = ({ fix }: { readonly fix: Fix }): ReactNode => (
         </a>
       </>
     )}
-    .
+    {fix.overtakingStateCount ? `. ${COUNTS_NOTE}` : '.'}
   </p>
 );
 
@@ -47,6 +63,11 @@ function limitsOf({ board, fixes }: Section, index: number): string {
     fix.searchBounds ? fromNewCluster(fix) : `the board’s moves, up to ${limitsText(withFix(board, index, fix))}`,
   ];
   if (fix.encore?.board.bounds.crashes) parts.push('also with one restart, once votes are saved');
+  const overtaking = fixes.map(({ failure }) => failure?.start?.bounds).find((bounds) => bounds?.messagesInFlight);
+  if (overtaking)
+    parts.push(
+      `also, like fix C, from empty lists with Raft’s other rules on, up to ${limitsText({ bounds: overtaking })}, with one old message at a time that newer ones can overtake`,
+    );
   const safeFix = fixes.find(({ verdict }) => verdict === 'safeButStuck');
   if (safeFix) parts.push(`for “Safe, but stuck”, ${fromNewCluster(safeFix)}`);
   return parts.join('; ');
@@ -57,7 +78,7 @@ export const SearchLimits = (): ReactNode => (
     <summary>The checker’s limits</summary>
     <div id="limits">
       <p>
-        {`A situation is one state of the three servers. The checker tries every order of events, but only in short runs, so finding no attack is evidence, not proof. The searches below found none. ${MESSAGE_LIMIT}`}
+        {`A situation is one state of the three servers. The checker tries every order of events, but only in short runs, so finding no attack is evidence, not proof. The searches below found none. ${COUNTS_NOTE} Any message may be late or get lost. Except in rule 4’s second search, a sender’s newer message replaces its older one.`}
       </p>
       <ul>
         {SECTIONS.map((section, i) => (

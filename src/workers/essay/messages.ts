@@ -7,8 +7,6 @@ import type { SaleMessage, Ticket } from './protocol.ts';
 
 type Wording = Pick<SaleMessage, 'name' | 'lines'>;
 
-const MAX_LINE_COUNT = 2;
-
 export const isHiddenUpdate = ({ hidesUpdates }: SaleBoard, { message }: WaitingMessage): boolean =>
   hidesUpdates === true && message.type === 'AppendEntriesRequest' && message.entries.length === 0;
 
@@ -19,8 +17,7 @@ export function toSaleMessage(
 ): SaleMessage {
   const common = { from, to, term: message.term, state: isDelayed ? 'delayed' : 'waiting' } as const;
   if (message.type === 'RequestVoteRequest') return { ...common, ...wordVoteRequest(board, message) };
-  if (message.type === 'AppendEntriesRequest')
-    return { ...common, ...wordCopy(board, message, servers[from - 1]!, servers[to - 1]!) };
+  if (message.type === 'AppendEntriesRequest') return { ...common, ...wordCopy(board, message, servers[from - 1]!) };
   const isYes = ('success' in message && message.success) || ('voteGranted' in message && message.voteGranted);
   return { ...common, name: isYes ? 'Yes' : 'No', lines: [], state: 'reply' };
 }
@@ -38,24 +35,23 @@ function wordVoteRequest(
   return { name, lines: [election, lastLogIndex === 0 ? 'Empty list' : list] };
 }
 
-/** The lines that decide what the receiver does come first. */
+/** The content, and the one detail that matters most. Neither depends on the receiver, so they change only with the message. */
 function wordCopy(
   { hidesTerms, disabledRules }: SaleBoard,
   { term, entries, prevLogIndex, prevLogTerm, leaderCommit }: AppendEntriesRequest,
   sender: Server,
-  { persistent, volatile }: Server,
 ): Wording {
   const isCopy = entries.length > 0;
   // The model checker's entries don't name their buyers.
   const list = bookingsOf(sender).slice(0, prevLogIndex + entries.length);
   if (disabledRules.includes('truncatesAlways')) return { name: 'Copy', lines: [bookingsText(list) || 'Empty list'] };
-  const lines = isCopy ? [bookingsText(list.slice(prevLogIndex))] : [];
-  if (!hidesTerms && term < persistent.currentTerm) lines.push(`Sent in term ${term}`);
-  if (leaderCommit > volatile.commitIndex && !(isCopy && hidesTerms)) lines.push(`Sold up to ${leaderCommit}`);
-  if (!hidesTerms && prevLogIndex > 0 && !disabledRules.includes('appendsUnchecked'))
-    lines.push(`After seat ${prevLogIndex}`, `of term ${prevLogTerm}`);
-  if (lines.length === 0) lines.push('Nothing new');
-  return { name: isCopy ? 'Copy' : 'Update', lines: lines.slice(0, MAX_LINE_COUNT) };
+  const name = isCopy ? 'Copy' : 'Update';
+  const news = leaderCommit > 0 ? `Sold up to ${leaderCommit}` : '';
+  const content = isCopy ? bookingsText(list.slice(prevLogIndex)) : news || 'Nothing new';
+  if (hidesTerms) return { name, lines: [content] };
+  if (prevLogIndex > 0 && !disabledRules.includes('appendsUnchecked'))
+    return { name, lines: [content, `After seat ${prevLogIndex}, term ${prevLogTerm}`] };
+  return { name, lines: [content, isCopy && news ? news : `Sent in term ${term}`] };
 }
 
 const bookingsText = (bookings: readonly Omit<Ticket, 'server'>[]): string =>

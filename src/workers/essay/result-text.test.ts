@@ -54,6 +54,11 @@ test.each<Example>([
   ['votes, fixed', '13', 'S3 has already voted for itself, so it rejects S1.'],
   ['election-restriction', 't3 32', 'S2 votes for S3. S3 is now the leader of term 2.'],
   ['election-restriction, fixed', 't3 32', 'S3’s list is behind, so S2 rejects S3.'],
+  [
+    'commit-rule',
+    '13 13 t2 23',
+    'S2’s last booking is from term 2, and S3’s only from term 1, so S3 votes for S2. S2 is now the leader of term 4.',
+  ],
   ['inherited bookings are erased', 't2 23', 'S3 votes for S2. S2 is now the leader of term 2, and erases Ana.'],
 ])('a vote on the board “%s”, after “%s”: %s', expectResult);
 
@@ -84,7 +89,7 @@ test.each<Example>([
   [
     'votes',
     '12 32 w1 12 w3 32',
-    'S2 already has a booking for that seat and term, so it mistakes Ben’s for a duplicate, and says yes. With that yes, S3 sends Ben a ticket.',
+    'S2 compares only seat and term, not names, so it mistakes Ben for a duplicate, and says yes. With that yes, S3 sends Ben a ticket.',
   ],
   ['consistency', '31 31', 'S1 hears “sold up to seat 2”. S1 sends Ana a ticket.'],
   ['rescue', '13 13', 'S3 adds Ana to its list. S1 sends no ticket, because the booking is from an earlier term.'],

@@ -59,13 +59,18 @@ function describeAction(played: PlayedMove): string {
   const acceptsOldLeader = request.type === 'AppendEntriesRequest' && board.disabledRules.includes('acceptsOldLeader');
   if (isOldRequest && !acceptsOldLeader)
     return `S${is.id} is in term ${is.persistent.currentTerm}, so it rejects S${id}’s message from term ${request.term}.`;
-  if (request.type === 'RequestVoteRequest') return describeVote(request, was, is);
+  if (request.type === 'RequestVoteRequest') return describeVote(board, request, was, is);
   if (isLeader(is)) return `S${is.id} is a leader too, so it ignores S${id}’s message.`;
   const isRejected = delivery.firedRules.some(isLogMismatch);
   return isRejected ? describeMismatch(request, was) : describeCopy(board, request, was, is);
 }
 
-function describeVote({ candidateId, term }: RequestVoteRequest, was: Server, { id, persistent }: Server): string {
+function describeVote(
+  { disabledRules }: SaleBoard,
+  { candidateId, term, lastLogTerm }: RequestVoteRequest,
+  was: Server,
+  { id, persistent }: Server,
+): string {
   const earlierVote = was.persistent.currentTerm === term ? was.persistent.votedFor : NOBODY;
   const hasOtherVote = earlierVote !== NOBODY && earlierVote !== candidateId;
   const fact = hasOtherVote
@@ -73,7 +78,13 @@ function describeVote({ candidateId, term }: RequestVoteRequest, was: Server, { 
     : `S${candidateId}’s list is behind`;
   if (persistent.votedFor !== candidateId)
     return `${fact}, so ${hasOtherVote ? 'it' : `S${id}`} rejects S${candidateId}.`;
-  return hasOtherVote ? `${fact}, but votes for S${candidateId} too.` : `S${id} votes for S${candidateId}.`;
+  if (hasOtherVote) return `${fact}, but votes for S${candidateId} too.`;
+  const vote = `S${id} votes for S${candidateId}.`;
+  const comparesTerms = !disabledRules.some((rule) => rule === 'votesForAnyLog' || rule === 'comparesLengthFirst');
+  const ownLast = bookingsOf(was).at(-1);
+  return comparesTerms && ownLast && ownLast.term < lastLogTerm
+    ? `S${candidateId}’s last booking is from term ${lastLogTerm}, and S${id}’s only from term ${ownLast.term}, so ${vote}`
+    : vote;
 }
 
 function describeMismatch({ leaderId, prevLogIndex, prevLogTerm }: AppendEntriesRequest, server: Server): string {
@@ -99,7 +110,7 @@ function describeCopy(
   if (erased.length > 0) return `S${is.id} erases ${namesOf(erased)} from its list.`;
   const mistaken = entries.find((entry, i) => !includesBooking(bookingsOf(is), prevLogIndex + i + 1, buyerOf(entry)));
   if (mistaken)
-    return `S${is.id} already has a booking for that seat${hidesTerms ? '' : ' and term'}, so it mistakes ${buyerOf(mistaken)}’s for a duplicate, and says yes.`;
+    return `S${is.id} compares only ${hidesTerms ? 'seats' : 'seat and term'}, not names, so it mistakes ${buyerOf(mistaken)} for a duplicate, and says yes.`;
   const { commitIndex } = is.volatile;
   if (commitIndex > was.volatile.commitIndex) return `S${is.id} hears “sold up to seat ${commitIndex}”.`;
   return `S${is.id} hears from S${leaderId}, and has nothing to add to its list.`;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { readMoves } from '../../content/essay/moves.ts';
-import { boardOf, encoreOf, failureOf } from '../../content/essay/testing/boards.ts';
+import { boardOf, encoreOf, failureOf, fixNamed } from '../../content/essay/testing/boards.ts';
 import type { SaleBoard } from '../../content/essay/types.ts';
 import type { Scene } from '../simulation/scene/types.ts';
 import type { SaleScene, SaleView } from './protocol.ts';
@@ -116,11 +116,27 @@ test.each([
   ['majority', '12 t2', ['1→3 Copy | Ana, seat 1']],
   ['terms', '', ['1→3 Copy | Ana, seat 1', '2→3 Update | Nothing new', '1→2 Copy | Ana, seat 1 | late']],
   ['votes', '', ['1→2', '1→3', '3→1', '3→2'].map((link) => `${link} Vote? | For term 1`)],
-  ['consistency', '31', ['3→1 Update | Sold up to 2', '3→2 Copy | Cy, seat 2 | Sold up to 2']],
-  ['commit-rule', '13', ['1→2 Update | After seat 1 | of term 1', '1→3 Copy | Ana, seat 1']],
+  ['consistency', '31', ['3→1 Update | Sold up to 2 | Sent in term 3', '3→2 Copy | Cy, seat 2 | Sold up to 2']],
+  ['commit-rule', '13', ['1→2 Update | Nothing new | After seat 1, term 1', '1→3 Copy | Ana, seat 1 | Sent in term 3']],
 ])('on the board %s after “%s”, each message says what it carries', (id, moves, texts) =>
   expect(messagesIn(sceneAfter(boardOf(id), moves))).toEqual(texts),
 );
+
+test('a copy that the consistency check rejects names the seat and the term that it follows', () =>
+  expect(messagesIn(sceneAfter(fixNamed('consistency B').fixed, ''))).toContain(
+    '3→1 Copy | Cy, seat 2 | After seat 1, term 2',
+  ));
+
+test.each(['13 13', '13 13 t2 23', '13 13 t2 23 23 23'])('after “%s”, S1’s untapped message reads the same', (moves) =>
+  expect(messagesIn(sceneAfter(boardOf('commit-rule'), moves))).toContain(
+    '1→2 Update | Sold up to 1 | After seat 1, term 1',
+  ),
+);
+
+test('the winning move replaces an untapped message, and doesn’t remove it', () =>
+  expect(messagesIn(sceneAfter(boardOf('commit-rule'), '13 13 t2 23 23 23'))).toContain(
+    '2→1 Update | Sold up to 1 | After seat 1, term 2',
+  ));
 
 test.each([
   ['terms A', '13 w2 23', '2→1 Stop! | late'],

@@ -1,6 +1,7 @@
 /** Builds the scenes of a board's last move, as a sale of seats. */
 import { isSameMessage } from '../../board/stepwise-options.ts';
 import type { RecordedPosition, WaitingMessage } from '../../board/types.ts';
+import { findSeatSoldTwice } from '../../content/essay/double-sale.ts';
 import type { SaleBoard } from '../../content/essay/types.ts';
 import type { Focus } from '../../formats/focus.ts';
 import { endMoment, eventsFrom, type Moment, momentAfter, seek, worldAt } from '../../history/index.ts';
@@ -89,8 +90,9 @@ export function buildSaleView(
   const marks = isSolved
     ? { marks: markWin(board, tickets, after) }
     : markComparedEntries(mismatches.map(({ envelope }) => envelope!));
-  // A won board keeps only the messages that the reader has held back.
-  const isHeldBack = (message: WaitingMessage): boolean => untouched.some((old) => isSameMessage(old, message));
+  // A won board keeps only the messages that the reader has held back, or their replacements.
+  const isHeldBack = ({ from, to }: WaitingMessage): boolean =>
+    untouched.some((old) => old.from === from && old.to === to && !isHiddenUpdate(board, old));
   const end = stageAt(endOfMove, isSolved ? waitingMessages.filter(isHeldBack) : waitingMessages, marks);
   const hiddenIds = waitingMessages.filter((message) => isHiddenUpdate(board, message)).map(({ id }) => id);
   return {
@@ -109,9 +111,9 @@ export function buildSaleView(
 /** Rings one booking for each buyer of the seat that was sold twice, if possible where the ticket came from. */
 function markWin({ goal }: SaleBoard, tickets: readonly Ticket[], servers: readonly Server[]): readonly SceneMark[] {
   if (goal === 'secondLeader') return servers.filter(isLeader).map(({ id }) => ({ server: id, kind: 'violation' }));
-  const second = tickets.find(({ seat }, i) => tickets.findIndex((other) => other.seat === seat) < i);
+  const soldTwice = findSeatSoldTwice(tickets);
   return tickets
-    .filter(({ seat }) => seat === second?.seat)
+    .filter(({ seat }) => seat === soldTwice)
     .flatMap(({ seat, buyer, server }): SceneMark | [] => {
       const holder = [servers[server - 1]!, ...servers].find((each) => includesBooking(bookingsOf(each), seat, buyer));
       return holder ? { server: holder.id, index: seat, kind: 'violation' } : [];

@@ -4,8 +4,9 @@ export const STORAGE_KEY = `${KEY_PREFIX}essay`;
 export const CONTROLS = 'button, [role=button], input';
 
 /**
- * Runs before the first paint. It applies the app's appearance, reopens the reader's choices before the browser restores
- * the scroll position, and marks the control that the reader has tapped in an island that isn't alive yet.
+ * Runs before the first paint. It applies the app's appearance, reopens the reader's choices and folds the stills before
+ * the browser restores the scroll position, and marks the control that the reader has tapped in an island that isn't
+ * alive yet.
  */
 export const EARLY_SCRIPT = `{
 const root = document.documentElement;
@@ -18,6 +19,7 @@ if (reducedMotion === true) root.dataset.motion = 'reduced';
 document.addEventListener('readystatechange', () => {
   for (const fix of document.querySelectorAll('.fix'))
     if (typeof fixes?.[fix.id] === 'boolean') { fix.dataset.tried = ''; fix.open = fixes[fix.id]; }
+  for (const stills of document.querySelectorAll('.stills')) stills.open = false;
 }, { once: true });
 addEventListener('click', ({ target }) => {
   const control = target.closest('[data-island] :is(${CONTROLS}):not([data-action])');

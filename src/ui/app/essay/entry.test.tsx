@@ -11,6 +11,7 @@ import { button } from '../../testing/playground.ts';
 import { EARLY_SCRIPT } from './early-script.ts';
 
 const ISLAND = { kind: 'board', id: 'majority', board: boardOf('majority'), tip: 'A tip.', isFirst: true };
+const WON = { majority: ['timeout-2', 'write-2'] };
 const VERDICTS = { a: 'broken', b: 'holds', c: 'stuck' };
 
 function choicesOf(section: string): string {
@@ -24,6 +25,8 @@ function choicesOf(section: string): string {
 }
 
 const PAGE = `
+  <h1 tabindex="-1">Title</h1><a href="#limits" data-action="showLimits">Limits</a><details class="stills" open></details>
+  <details open><div id="limits"><button data-action="goBack">Back to the text</button></div></details>
   <p class="progress"><span id="found"></span><i></i><i></i></p>
   <p id="load-failed" role="alert" hidden></p>
   <div data-island='${JSON.stringify(ISLAND)}'>${'<button></button>'.repeat(9)}</div>
@@ -132,6 +135,43 @@ test.each([
   await waitFor(() => expect(scroll.mock.calls).toEqual([[{ behavior, block: 'nearest' }]]));
 });
 
+test.each<[string, (run: Element) => unknown]>([
+  ['its run has ended', (run) => run.firstElementChild!.setAttribute('data-tone', 'holds')],
+  ['it is closed', () => fireEvent.click(summaryOf('first-b'))],
+  [
+    'the reader has scrolled past its run',
+    (run) => {
+      vi.spyOn(run, 'getBoundingClientRect').mockReturnValue({ bottom: -1 } as DOMRect);
+      fireEvent.scroll(window);
+    },
+  ],
+])('a right fix counts only once %s', async (_, finish) => {
+  await openEssay();
+  const run = document.querySelector('#first-b .run')!;
+  run.append(document.createElement('div'));
+  fireEvent.click(summaryOf('first-b'));
+  fireEvent.scroll(window);
+  expect(progress()).toEqual(['0', false, false]);
+  finish(run);
+  await waitFor(() => expect(progress()).toEqual(['1', true, false]));
+});
+
+test('with scripts, the stills are folded', async () => {
+  await openEssay();
+  expect(document.querySelector('.stills')).not.toHaveAttribute('open');
+});
+
+test('Back to the text leads to the title after a direct visit, and otherwise to the link', async () => {
+  window.history.replaceState(null, '', '/#limits');
+  await openEssay();
+  fireEvent.click(button('Back to the text'));
+  expect(screen.getByText('Title')).toHaveFocus();
+  fireEvent.click(screen.getByText('Limits'));
+  fireEvent.click(button('Back to the text'));
+  expect(screen.getByText('Limits')).toHaveFocus();
+  expect(window.location.hash).toBe('');
+});
+
 test('Try another fix closes the outcome, and moves the focus to the first untried fix', async () => {
   await openEssay({ essay: { fixes: { 'first-a': false, 'first-b': true } } });
   fireEvent.click(document.querySelector('#first-b button')!);
@@ -175,8 +215,17 @@ test('the copied link leads to the start of the essay', async () => {
   window.history.replaceState(null, '', '/');
 });
 
-test('the saved card is a picture of the six rules, and counts only the boards solved without help', async () => {
-  await openEssay({ essay: { outcomes: { majority: 'unaided', terms: 'helped', votes: 'unaided' } } });
+test.each([
+  [
+    '2 of 4 boards solved without help',
+    { moves: WON, outcomes: { majority: 'unaided', terms: 'helped', votes: 'unaided' } },
+  ],
+  ['0 of 4 boards solved without help', { moves: WON, outcomes: { majority: 'helped' } }],
+  ['0 of 4 boards solved without help', { moves: { majority: ['timeout-2'] } }],
+  ['1 of 4 boards solved', { moves: WON }],
+  ['2 of 4 boards solved', { moves: WON, outcomes: { terms: 'unaided' } }],
+])('the saved picture has the six rules, and says “%s” after %j', async (score, essay) => {
+  await openEssay({ essay });
   document.body.insertAdjacentHTML('beforeend', '<div class="island-board"></div>'.repeat(4));
   const picture = new Blob([], { type: 'image/png' });
   const fillText = vi.fn();
@@ -187,13 +236,13 @@ test('the saved card is a picture of the six rules, and counts only the boards s
     .mockReturnValue(context as never);
   const createUrl = vi.spyOn(URL, 'createObjectURL');
   vi.spyOn(HTMLAnchorElement.prototype, 'click').mockReturnValue();
-  for (const result of ['Not saved', 'Card saved']) {
+  for (const result of ['Not saved', 'Picture saved']) {
     fireEvent.click(button('Save'));
     await vi.dynamicImportSettled();
     await waitFor(() => expect(button('Save')).toHaveTextContent(result));
   }
   expect(createUrl.mock.calls).toEqual([[picture]]);
   expect(fillText.mock.calls.map(([text]) => text).join(' ')).toMatch(
-    /2 of 4 boards solved without help 1 Two of three\. Two votes .* 6 Count copies/,
+    new RegExp(`${score} 1 Two of three\\. Two votes .* 6 Count copies`),
   );
 });

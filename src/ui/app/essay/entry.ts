@@ -5,8 +5,10 @@ import { connectWorkerOnDemand } from '../../../workers/rpc/on-demand-client.ts'
 import { saveFile } from '../../components/image-export/files.ts';
 import { reportLoadedFiles } from '../../components/offline/loaded-files.ts';
 import type { AsyncEssayApi } from '../../views/essay/context.ts';
+import type { Island } from '../../views/essay/islands.tsx';
 import { prefersReducedMotion } from '../../views/essay/reduced-motion.ts';
 import { STORAGE_KEY } from './early-script.ts';
+import { scoreBoards } from './score.ts';
 import { readStoredMoves, readStoredOutcomes } from './stored-progress.ts';
 
 const fixes = [...document.querySelectorAll<HTMLDetailsElement>('.fix')];
@@ -27,32 +29,60 @@ function save(): void {
 boardMoves.subscribe(save);
 boardOutcomes.subscribe(save);
 
+/** The fix that the reader has just chosen for the first time. Counting it would give away how its run ends. */
+let fixUnderTest: HTMLDetailsElement | null = null;
+
 function showProgress(): void {
   for (const fix of fixes) if (fix.open) fix.dataset['tried'] = '';
   const isFound = fixes
     .filter(({ dataset }) => dataset['verdict'] === 'holds')
-    .map((fix) => triedFixes().includes(fix));
+    .map((fix) => fix !== fixUnderTest && triedFixes().includes(fix));
   document.getElementById('found')!.textContent = String(isFound.filter(Boolean).length);
   document.querySelectorAll('.progress i').forEach((pip, i) => pip.toggleAttribute('data-found', isFound[i]));
 }
 showProgress();
+
+/** A test is over once its run has a verdict, or the reader has closed it or read on. */
+function countFinishedTest(): void {
+  if (!fixUnderTest) return;
+  const run = fixUnderTest.querySelector('.run')!;
+  if (fixUnderTest.open && !run.querySelector('[data-tone]') && run.getBoundingClientRect().bottom >= 0) return;
+  fixUnderTest = null;
+  showProgress();
+}
+addEventListener('scroll', countFinishedTest);
+const verdictObserver = new MutationObserver(countFinishedTest);
+
 for (const fix of fixes) {
-  for (const listener of [showProgress, save]) fix.addEventListener('toggle', listener);
+  verdictObserver.observe(fix, { subtree: true, attributeFilter: ['data-tone'] });
+  for (const listener of [countFinishedTest, showProgress, save]) fix.addEventListener('toggle', listener);
   fix.querySelector('summary')!.addEventListener('click', () => fix.open || showOnlyOutcomeOf(fix));
 }
 
 /** Closes the section's other outcomes, and scrolls so that this one's run is on the screen. */
 function showOnlyOutcomeOf(fix: HTMLDetailsElement): void {
   const choices = fix.parentElement!;
+  fixUnderTest = triedFixes().includes(fix) ? null : fix;
   for (const other of fixes) if (other.parentElement === choices) other.open = false;
   const behavior = prefersReducedMotion() ? 'instant' : 'smooth';
   requestAnimationFrame(() => fix.querySelector('.run')!.scrollIntoView({ behavior, block: 'nearest' }));
 }
 
+/** The link that led to the limits. After a direct visit, there is none, and the browser's Back would leave the essay. */
+let limitsLink: HTMLElement | null = null;
+
 const ACTIONS: Readonly<Record<string, (button: HTMLElement) => unknown>> = {
-  // Some browsers don't unfold the target of a link.
-  showLimits: () => (document.getElementById('limits')!.closest('details')!.open = true),
-  goBack: () => history.back(),
+  showLimits(link) {
+    limitsLink = link;
+    // Some browsers don't unfold the target of a link.
+    document.getElementById('limits')!.closest('details')!.open = true;
+  },
+  goBack() {
+    history.replaceState(null, '', location.pathname + location.search);
+    const target = limitsLink ?? document.querySelector('h1')!;
+    target.focus({ preventScroll: true });
+    target.scrollIntoView({ block: 'center' });
+  },
   tryAnotherFix(button) {
     const fix = button.closest('details')!;
     const choices = fix.parentElement!;
@@ -75,12 +105,12 @@ const ACTIONS: Readonly<Record<string, (button: HTMLElement) => unknown>> = {
     try {
       const { drawCard } = await import('../../views/essay/ending/card-picture.ts');
       const card = await drawCard({
-        unaidedCount: Object.values(boardOutcomes.getState()).filter((outcome) => outcome === 'unaided').length,
+        ...(await scoreBoards(boards, environment)),
         boardCount: document.querySelectorAll('.island-board').length,
         address: location.host + location.pathname,
       });
       saveFile(card, 'my-raft-rules.png');
-      button.textContent = 'Card saved';
+      button.textContent = 'Picture saved';
     } catch {
       button.textContent = 'Not saved. Reload the page, and try again.';
     }
@@ -112,7 +142,10 @@ const environment = { api, boardMoves, boardOutcomes };
 
 // The worker downloads beside the islands' code, and prepares the first board.
 const islands = document.querySelectorAll<HTMLElement>('[data-island]');
-const workerStarted = api.getView({ ...JSON.parse(islands[0]!.dataset['island']!), moves: [] });
+const boards = [...islands]
+  .map(({ dataset }) => JSON.parse(dataset['island']!) as Island)
+  .filter((island) => island.kind === 'board');
+const workerStarted = api.getView({ board: boards[0]!.board, moves: [] });
 const mounting = import('./mount.ts');
 
 const observer = new IntersectionObserver(

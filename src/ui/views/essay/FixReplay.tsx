@@ -55,15 +55,14 @@ export function FixReplay({ firstReplay, ...props }: FixReplayProps & { readonly
     }),
   );
   const attack = isOwn ? 'your attack' : 'the board’s attack';
-  const success = `Fix ${fixName} stops ${attack}`;
   if (!holds)
     return (
       <p>
         <Markup
           text={
             after.isSolved
-              ? `**Fix ${fixName} does not stop ${attack}.**`
-              : `**${success}, but not the checker’s.** It changes move ${effect.moves.length}: ${effect.result}`
+              ? `**Fix ${fixName} does not stop ${attack} either.**`
+              : `**The checker needed a new attack.** ${isOwn ? 'Yours' : 'The one from the board'} fails, because the fix changes its move ${effect.moves.length}: ${effect.result}`
           }
         />
       </p>
@@ -77,7 +76,7 @@ export function FixReplay({ firstReplay, ...props }: FixReplayProps & { readonly
       title={`${isOwn ? 'Your' : 'The'} attack, against fix\u00a0${fixName}`}
       intro={`The same moves again, with the fix. ${note}`}
       captions={captions}
-      ending={{ tone: 'holds', title: success }}
+      ending={{ tone: 'holds', title: `Fix ${fixName} stops ${attack}` }}
       firstView={start}
     />
   );

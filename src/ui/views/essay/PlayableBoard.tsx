@@ -40,6 +40,14 @@ function firstBoardAdvice(board: SaleBoard, { moves }: SaleView): string {
     : `This board allows only ${limitsText(board)}.`;
 }
 
+/** Takes the place of the first board's tip, if the reader begins by delivering a copy. */
+function firstBoardHint({ moves, scenes }: SaleView): string {
+  const [copy] = scenes.at(-1)!.resting;
+  return copy && moves.every((move) => move.startsWith('deliver'))
+    ? ` **Hold the other copy back.** What if S${copy.to} stops waiting?`
+    : '';
+}
+
 /** Each server has one button, so that the buttons stay in place. */
 function serverButtons(board: SaleBoard, { scenes, options }: SaleView) {
   return scenes.at(-1)!.servers.map(({ id, role }) => {
@@ -105,13 +113,14 @@ export function PlayableBoard({
   const isStuck = deadEnd === view;
   const isRescue = board.goal === 'firstTicket';
   const advice = isFirst ? firstBoardAdvice(board, view) : 'Undo, or start again.';
-  const warning = isStuck ? ` **Dead end.** ${advice}` : '';
+  const hint = isFirst ? firstBoardHint(view) : '';
+  const guidance = isStuck ? ` **Dead end.** ${advice}` : hint;
   const status =
     note?.view === view
       ? note.text + (isStuck ? ' **Dead end.** Start again.' : '')
       : moves.length === 0
         ? tip
-        : resultText(view) + warning;
+        : resultText(view) + guidance;
   return (
     <BoardFrame label={`Board: ${tip.replaceAll('**', '')}`} isBusy={scene.traveling !== undefined}>
       <Banner

@@ -18,6 +18,8 @@ export interface RunProps {
   readonly captions?: Readonly<Record<number, string>>;
   /** How the run ends. By default, a seat is sold twice. */
   readonly ending?: { readonly tone: 'broken' | 'holds' | 'stuck'; readonly title: string; readonly note?: string };
+  /** What a wrong fix teaches. The run ends with it, and with a button that leads back to the fixes. */
+  readonly lesson?: string;
 }
 
 interface Props extends RunProps {
@@ -29,7 +31,7 @@ const readingTimeMs = (text: string): number => 800 + 30 * text.length;
 
 /** Plays a board's solution while it is in view, until the reader takes over. */
 export function RunPlayer(props: Props): ReactNode {
-  const { board, title, intro = 'This is the start.', captions, ending, firstView, onClose } = props;
+  const { board, title, intro = 'This is the start.', captions, ending, lesson, firstView, onClose } = props;
   const { view, scene, played, play } = useSale(board, firstView);
   const [isPaused, setPaused] = useState(prefersReducedMotion);
   const [isInView, setInView] = useState(false);
@@ -70,6 +72,11 @@ export function RunPlayer(props: Props): ReactNode {
       <SalePicture scene={scene} played={played} />
       <p className="status" role="status">
         <Markup text={status} />
+        {isAtEnd && lesson && (
+          <span className="lesson">
+            <Markup text={` ${lesson}`} />
+          </span>
+        )}
       </p>
       <div className="moves">
         <button type="button" aria-disabled={count === 0} onClick={() => step(-1)}>
@@ -78,9 +85,16 @@ export function RunPlayer(props: Props): ReactNode {
         <button type="button" className="play" autoFocus={onClose !== undefined} onClick={togglePlay}>
           {isAtEnd ? 'Play again' : isPaused ? 'Play' : 'Pause'}
         </button>
-        <button type="button" aria-disabled={isAtEnd} onClick={() => step(1)}>
-          Next move
-        </button>
+        {isAtEnd && lesson ? (
+          // With its own key, it doesn't inherit the focus, so one Enter too many doesn't close the lesson.
+          <button key="leave" type="button" className="primary" data-action="tryAnotherFix">
+            Try another fix
+          </button>
+        ) : (
+          <button type="button" aria-disabled={isAtEnd} onClick={() => step(1)}>
+            Next move
+          </button>
+        )}
         {onClose && (
           <button type="button" className="quiet" onClick={onClose}>
             Close

@@ -180,7 +180,7 @@ describe('a board', () => {
 
   test('warns of a dead end, which Show me undoes before it makes one move', async () => {
     const { boardMoves } = await renderBoard(boardOf('majority'), '12', true);
-    expect(status()).toBe('Move 1: S2 adds Ana to its list.');
+    expect(status()).toBe('Move 1: S2 adds Ana to its list. Hold the other copy back. What if S3 stops waiting?');
     await choose(/^Copy S1→S3/);
     expect(status()).toBe(
       'Move 2: S3 adds Ana to its list. Dead end. Start again, and hold Ana’s copies back, so that seat 1 looks free.',
@@ -285,14 +285,14 @@ describe('the replay of a fix', () => {
 
   test('leaves a wrong fix to the checker, without pictures', async () => {
     await renderReplay('terms B', 'w2 23 13');
-    expect(verdict()).toMatch(/^Fix X stops .* but not the checker’s\. It changes move \d: S/);
+    expect(verdict()).toMatch(/^The checker needed a new attack\. .* fails, because the fix changes its move \d: S/);
     expect(banners()).toEqual([]);
   });
 
   test('admits that a wrong fix doesn’t stop the reader’s attack', async () => {
     const board = boardOf('majority');
     await renderIsland({ kind: 'replay', id: 'board', board, fixedBoard: board, fixName: 'X', holds: false }, 't2 w2');
-    expect(verdict()).toBe('Fix X does not stop your attack.');
+    expect(verdict()).toBe('Fix X does not stop your attack either.');
   });
 });
 
@@ -313,6 +313,15 @@ describe('a failing run', () => {
     expect(tickets()).toEqual(['Ana’s ticket for seat 1', 'Ben’s ticket for seat 1']);
     await tap('Play again');
     expect(status()).toBe('This is the start.');
+  });
+
+  test('of a wrong fix has its lesson and Try another fix at its end, and not before', async () => {
+    await renderIsland({ kind: 'failure', board: failureOf('majority A'), title: 'A run', lesson: 'A lesson.' });
+    await choose('Next move');
+    expect(status()).not.toContain('A lesson.');
+    await choose('Next move');
+    expect(status()).toMatch(/a ticket\. A lesson\.$/);
+    expect(serverButtons()).toEqual(['Back', 'Play again', 'Try another fix']);
   });
 
   test('pauses when the reader steps in either direction', async () => {

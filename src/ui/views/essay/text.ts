@@ -1,3 +1,4 @@
+import { findSeatSoldTwice } from '../../../content/essay/double-sale.ts';
 import type { SaleBoard } from '../../../content/essay/types.ts';
 import { formatList, pluralize } from '../../../narration/index.ts';
 import type { SaleView } from '../../../workers/essay/protocol.ts';
@@ -10,8 +11,7 @@ export const resultText = ({ moves, result }: Pick<SaleView, 'moves' | 'result'>
 export const effectText = ({ moves, result }: Pick<SaleView, 'moves' | 'result'>): string =>
   `**Move ${moves.length} now goes differently:** ${result}`;
 
-/** What a search from a new cluster leaves out. */
-export const MESSAGE_LIMIT = 'Messages may wait or get lost, but always carry their sender’s latest state.';
+export const situationsText = (count: number): string => `${count.toLocaleString('en-US')} situations`;
 
 const NUMBERS = ['no', 'one', 'two', 'three', 'four'];
 const limitText = (count: number | undefined, noun: string): string =>
@@ -34,6 +34,6 @@ export function limitsText({
 
 /** Returns the tickets of a seat that has two, or else those of seat 1. */
 export function ticketsToShow({ tickets }: SaleView): SaleView['tickets'] {
-  const second = tickets.find(({ seat }, i) => tickets.findIndex((other) => other.seat === seat) < i);
-  return tickets.filter(({ seat }) => seat === (second?.seat ?? 1)).slice(0, 2);
+  const shownSeat = findSeatSoldTwice(tickets) ?? 1;
+  return tickets.filter(({ seat }) => seat === shownSeat).slice(0, 2);
 }

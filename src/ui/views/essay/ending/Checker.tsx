@@ -4,12 +4,10 @@ import type { SaleView, SearchProgress } from '../../../../workers/essay/protoco
 import { Banner } from '../Banner.tsx';
 import { EssayContext } from '../context.ts';
 import { RunPlayer } from '../RunPlayer.tsx';
-import { movesText } from '../text.ts';
+import { movesText, situationsText } from '../text.ts';
 
 let searchCount = 0;
 const nextSearchId = (): number => ++searchCount;
-
-const triedText = (count: number): string => `tried ${count.toLocaleString('en-US')} situations.`;
 
 /** The result of a search from a new cluster with the rules that are on, which the reader's device can repeat. */
 export function Checker({ offIndex }: { readonly offIndex: number | null }): ReactNode {
@@ -40,14 +38,14 @@ export function Checker({ offIndex }: { readonly offIndex: number | null }): Rea
     ? `Without rule ${offRule.number}, the checker breaks a new cluster in ${movesText(offRule.attackLength)}`
     : 'With all six rules, the checker finds no way to sell a seat twice';
   const title = isDone ? result : 'The checker is searching…';
-  const storedNote = offRule ? undefined : `It ${triedText(FINAL_STATE_COUNT)}`;
+  const storedNote = offRule ? undefined : `It tried ${situationsText(FINAL_STATE_COUNT)}.`;
   return (
     <>
       <div className="frame">
         <Banner
           tone={!isDone ? undefined : offRule ? 'broken' : 'holds'}
           title={title}
-          note={progress ? `Your device has ${triedText(progress.stateCount)}` : storedNote}
+          note={progress ? `Your device has tried ${situationsText(progress.stateCount)}.` : storedNote}
         />
         <div className="foot">
           <p>

@@ -4,8 +4,12 @@ import type { ColorToken } from '../../../../design/colors.ts';
 import { paletteOf } from '../../../../design/palette.ts';
 import { createCanvas } from '../../../components/image-export/files.ts';
 
-export interface CardFacts {
-  readonly unaidedCount: number;
+export interface Score {
+  readonly solvedCount: number;
+  readonly isWithoutHelp: boolean;
+}
+
+export interface CardFacts extends Score {
   readonly boardCount: number;
   /** Where a friend finds the essay. */
   readonly address: string;
@@ -18,7 +22,7 @@ const ROW_HEIGHT = 134;
 const FOOTER_TOP = HEADER_HEIGHT + ESSAY_RULES.length * ROW_HEIGHT;
 const TICKET = { left: 800, top: 48, width: 336, height: 184, stubWidth: 52 };
 
-export function drawCard({ unaidedCount, boardCount, address }: CardFacts): Promise<Blob> {
+export function drawCard({ solvedCount, isWithoutHelp, boardCount, address }: CardFacts): Promise<Blob> {
   const context = createCanvas(SIDE, SIDE);
   const colorOf = paletteOf('light');
   const { fontFamily } = getComputedStyle(document.body);
@@ -50,9 +54,10 @@ export function drawCard({ unaidedCount, boardCount, address }: CardFacts): Prom
   const { left, top, width, height, stubWidth } = TICKET;
   box('hi', left, top, width, height, 16);
   for (let y = top + 9; y < top + height - 9; y += 16) box('hi-line', left + width - stubWidth, y, 6, 6, 3);
-  write(`${unaidedCount} of ${boardCount}`, 'bold 68px', 'ink', left + 32, top + 78);
-  write('boards solved', '32px', 'ink', left + 32, top + 122);
-  write('without help', '32px', 'ink', left + 32, top + 158);
+  const baseline = top + (isWithoutHelp ? 78 : 96);
+  write(`${solvedCount} of ${boardCount}`, 'bold 68px', 'ink', left + 32, baseline);
+  write('boards solved', '32px', 'ink', left + 32, baseline + 44);
+  if (isWithoutHelp) write('without help', '32px', 'ink', left + 32, baseline + 80);
 
   ESSAY_RULES.forEach(({ name, detail }, i) => {
     const y = HEADER_HEIGHT + i * ROW_HEIGHT;
