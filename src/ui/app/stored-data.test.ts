@@ -4,12 +4,14 @@ import { afterEach, describe, expect, test, vi } from 'vitest';
 import { LEVELS } from '../../content/break-it/levels.ts';
 import { SECTIONS } from '../../content/essay/sections.ts';
 import { findLesson } from '../../content/lessons/index.ts';
+import { slideAt } from '../../content/lessons/slides.ts';
 import { resolvePlan } from '../../content/plans/resolve.ts';
 import { assignmentId } from '../../formats/assignment/file.ts';
 import { readAssignmentLink } from '../../formats/assignment/links.ts';
 import type { Plan } from '../../formats/plan/types.ts';
 import { prepareAssignment } from '../../grading/grader.ts';
 import { withStoredPoints } from '../../grading/points.ts';
+import { createReport } from '../../grading/report.ts';
 import { gradeSubmission } from '../../grading/submission-grader.ts';
 import type { GradeRow } from '../../grading/types.ts';
 import { createEssayService } from '../../workers/essay/service.ts';
@@ -47,6 +49,7 @@ import { readSavedCode } from '../../your-raft/ui/store/write-raft/saved-code.ts
 import { loadAttempt } from '../views/log-editor/saved-attempt.ts';
 import { toReleasedNames } from '../store/presentation/released-names.ts';
 import { EARLY_SCRIPT } from './essay/early-script.ts';
+import { readStoredOutcomes } from './essay/stored-progress.ts';
 
 /** What the build of one release wrote to the browser's storage. No release uses IndexedDB or cookies. */
 interface Release {
@@ -235,7 +238,7 @@ const CHECKS: Readonly<Record<string, Check>> = {
     for (const { id, assignment, grades } of list) {
       expect(grades).toMatchObject(stored[id]!.grades);
       // The links that students handed in still earn the same scores.
-      for (const { name, source, link, status, score, maxScore, explanation, workId } of grades.filter(
+      for (const { name, source, link, status, score, maxScore, explanation, workId, movesId } of grades.filter(
         (row) => row.link !== '',
       )) {
         const { row } = await gradeSubmission(prepareAssignment(assignment), {
@@ -249,6 +252,7 @@ const CHECKS: Readonly<Record<string, Check>> = {
           maxScore,
           ...(explanation && { explanation }),
           ...(workId && { workId }),
+          ...(movesId && { movesId }),
         });
       }
     }
@@ -324,11 +328,13 @@ const CHECKS: Readonly<Record<string, Check>> = {
   },
   talk: (_, text) =>
     expect(toReleasedNames(parseTalkTimer(browserPresentationEnvironment.loadTalkTimer()))).toEqual(JSON.parse(text)),
-  place() {
+  place(_, text) {
+    // A sample presents either the slides of a scenario, or a run with one crash.
+    const { slide, run } = JSON.parse(text) as { slide?: object; run: { commands: { name: string; args: object }[] } };
     vi.spyOn(performance, 'getEntriesByType').mockReturnValue([]);
-    expect(readStoredRun(JSON.parse(browserPresentationEnvironment.takePosition()))?.run.commands).toMatchObject([
-      { name: 'crash' },
-    ]);
+    expect(readStoredRun(JSON.parse(browserPresentationEnvironment.takePosition()))?.run.commands).toMatchObject(
+      slide ? run.commands.map(({ name, args }) => ({ name, args })) : [{ name: 'crash' }],
+    );
   },
 };
 
@@ -468,6 +474,51 @@ describe('the fields that 1.2.0 added', () => {
         grades: [{ score: 2.5, points: 1.5, explanation: { maxPoints: 2 }, stepsRevision: 2 }],
       },
     ]);
+  });
+});
+
+describe('the fields that 1.3.0 added', () => {
+  const release = RELEASES['./testing/releases/1.3.0.json']!;
+  const items = release.localStorage;
+
+  test('the essay remembers which boards were solved without help, and assumes nothing for earlier readers', () => {
+    vi.stubGlobal('localStorage', storageOf(items));
+    expect(readStoredOutcomes()).toEqual({ majority: 'unaided', terms: 'helped' });
+    vi.stubGlobal('localStorage', storageOf(RELEASES['./testing/releases/43cebf0b5.json']!.localStorage));
+    expect(readStoredOutcomes()).toEqual({});
+  });
+
+  test('a story continues with its kind of figure', async () => {
+    const { actions, state } = await startWith(storageOf(items));
+    actions.continuePreviousRun();
+    await eventually(() => expect(state().scenario).toMatchObject({ title: 'A film', figure: 'film' }));
+  });
+
+  test('a saved story keeps its kind of figure', async () => {
+    const { actions, state } = await startWith(storageOf(items));
+    const savedScenarios = await actions.fetchSavedScenarios();
+    await actions.openScenarioText(savedScenarios.find(({ name }) => name === 'A film')!.text);
+    await eventually(() => expect(state().scenario).toMatchObject({ title: 'A film', figure: 'film' }));
+  });
+
+  test('grades still point out a copied link whose explanation was reworded', async () => {
+    const { storage } = await startWith(storageOf(items));
+    const { list } = createSavedAssignments(storage).useSavedAssignments.getState();
+    const { grades } = list.find(({ assignment }) => assignment.title === 'Replicate a write')!;
+    expect(createReport(grades).rows).toMatchObject([
+      { name: 'Student 7', notes: [expect.stringMatching(/same moves.*Student 8/)] },
+      { name: 'Student 8', notes: [expect.stringMatching(/same moves.*Student 7/)] },
+    ]);
+  });
+
+  test('a presentation returns to the same part of a question’s outcome', async () => {
+    const { state } = await startTestStore(({ presentation }) => {
+      presentation.savedPosition = release.sessionStorage['raftarium.place']!;
+    });
+    await eventually(() => {
+      const { lesson, position } = state().lesson!;
+      expect(slideAt(lesson, position).headline).toBe('Each server waits for its own election timeout');
+    });
   });
 });
 
