@@ -88,6 +88,13 @@ test('the commands on Your Raft and Teach run in an empty folder, without a regi
     expect(notices).toContain('SIL OPEN FONT LICENSE');
   });
 
+  await test.step('the same package draws a film', async () => {
+    await page.goto(`${site.url}#your-raft`);
+    const testCommand = await copyCommand(page, 'run the tests');
+    await run(testCommand.replace(/ test .*/, ' render figure-8 --kind film -o film.svg'));
+    expect(readFileSync(join(folder, 'empty/film.svg'), 'utf8')).toContain('<animate');
+  });
+
   const port = await freePort();
   const classroomUrl = `http://127.0.0.1:${port}/`;
   await test.step('Teach starts a poll server', async () => {

@@ -66,6 +66,13 @@ test('draws a figure with its own fonts and colors', async () => {
   expect(runNode(program, 'render', 'figure-8', '-o', '-')).toMatchObject({ status: 0, stdout: `${out}\n` });
 });
 
+test('draws the same film as the source code', async () => {
+  const args = ['render', 'figure-8', '--kind', 'film', '-o', '-'];
+  const { out } = await callCli(...args);
+  expect(out).toContain('<animate');
+  expect(runNode(program, ...args)).toMatchObject({ status: 0, stdout: `${out}\n` });
+});
+
 test('exits with 2 for an invalid port, and escapes control characters in the error', () => {
   const result = runNode(program, '--port', 'abc\u001b');
   expect(result).toMatchObject({ status: 2, stderr: expect.stringContaining('not “abc\\u001b”') });
