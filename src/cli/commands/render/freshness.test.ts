@@ -68,6 +68,17 @@ test('notes the image of a renamed block, but not the files of others', async ()
   ]);
 });
 
+test.each([
+  ['![](old-design-a.svg)', false],
+  ['![](design-a.svg.png)', false],
+  ['![](old-design-a.svg) ![](./design-a.svg?raw=1)', true],
+  ['<img src="design-a.svg">', true],
+  ['[figure]: design-a.svg', true],
+])('whether %s shows design-a.svg is %s', async (image, isShown) => {
+  files.writeFile('design.md', DOCUMENT.replace('![](design-a.svg)', image));
+  expect((await check()).err).toBe(isShown ? '' : 'Note: design.md has no image that shows design-a.svg.');
+});
+
 test('fails if a story fails, and rejects standard output', async () => {
   files.writeFile('design.md', DOCUMENT.replace('elect', 'restart'));
   expect(await check()).toMatchObject({ code: 1, err: expect.stringContaining('No figure was compared.') });

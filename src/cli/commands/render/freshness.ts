@@ -70,7 +70,7 @@ export async function printDocumentNotes(
   const text = await readTextFile(document);
   const isShown = (path: string): boolean => {
     const name = basename(path);
-    return [name, name.replaceAll(' ', '%20'), encodeURIComponent(name)].some((form) => text.includes(form));
+    return [name, name.replaceAll(' ', '%20'), encodeURIComponent(name)].some((form) => mentionsFile(text, form));
   };
   for (const { output } of figures)
     if (!isShown(output)) terminal.err(`Note: ${document} has no image that shows ${output}.`);
@@ -78,6 +78,16 @@ export async function printDocumentNotes(
     terminal.err(
       `Note: No block of ${document} draws ${path}${isShown(path) ? ', but the document still shows it' : ''}.`,
     );
+}
+
+/** Neither old-design-1.svg nor design-1.svg.png is a mention of design-1.svg. */
+function mentionsFile(text: string, name: string): boolean {
+  for (let start = text.indexOf(name); start >= 0; start = text.indexOf(name, start + 1)) {
+    const extendsLeft = /[\p{L}\p{N}_.+-]/u.test(text.charAt(start - 1));
+    const extendsRight = /^\.?[\p{L}\p{N}_-]/u.test(text.slice(start + name.length));
+    if (!extendsLeft && !extendsRight) return true;
+  }
+  return false;
 }
 
 async function findOrphans(document: string, figures: readonly DrawnFigure[]): Promise<readonly string[]> {
