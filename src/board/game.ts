@@ -139,7 +139,7 @@ export function createGame(
     (isForHint || !('isScored' in board && board.isScored)) &&
     !knownSolutionAfter(moves) &&
     engine.provesDeadEnd !== undefined &&
-    startSearch(engine.provesDeadEnd(moves, maxMoves - moves.length))(isOutOfTime).result === true;
+    startSearch(() => engine.provesDeadEnd!(moves, maxMoves - moves.length))(isOutOfTime).result === true;
   const solve: BoardGame['solve'] = (moves) => finishSearch(searchForSolution(moves));
 
   function toRun(moves: readonly MoveId[]): ReturnType<BoardGame['toRun']> {

@@ -8,6 +8,9 @@ import { meetsGoal } from './steps-goal.ts';
 import { listMoves, type StepsMove } from './steps-moves.ts';
 import type { MoveId, MoveOption } from './types.ts';
 
+/** Limits the memory of a long search. A position that was forgotten is played again when it is needed. */
+const MAX_KEPT_POSITIONS = 4000;
+
 export interface PlayedMove extends Pick<MoveOption, 'id' | 'description'> {
   /** The number of the run's events before this move. */
   readonly firstEvent: number;
@@ -20,6 +23,7 @@ export interface TreePosition {
 
 /** A move that is not possible is skipped, so leaving out a crash also leaves out the restart. */
 export interface MoveTree {
+  /** Counts the positions that are in memory. */
   countPositions(): number;
   movesAt(position: TreePosition): readonly StepsMove[];
   play(ids: readonly MoveId[]): Search<TreePosition>;
@@ -38,6 +42,8 @@ export function createMoveTree(start: History, actions: TaskRules['actions']): M
     getOrCreate(movesByPosition, position, () => listMoves(actions, position.history.world));
 
   function* playMove(before: TreePosition, id: MoveId): Search<TreePosition> {
+    if (positions.size > MAX_KEPT_POSITIONS)
+      for (const cache of [positions, movesByPosition, verdictsByGoal]) cache.clear();
     const key = [...moveIdsOf(before), id].join();
     yield Number(!positions.has(key));
     return getOrCreate(positions, key, () => {

@@ -12,12 +12,20 @@ export interface SearchProgress<Result> {
 /** Each call makes some progress, even if its time is already up. */
 export type ContinueSearch<Result> = (isOutOfTime: () => boolean) => SearchProgress<Result>;
 
-export function startSearch<Result>(search: Search<Result>): ContinueSearch<Result> {
+/** If the search throws an error, the next call starts it again. */
+export function startSearch<Result>(createSearch: () => Search<Result>): ContinueSearch<Result> {
+  let search = createSearch();
   let step: IteratorResult<number, Result> | undefined;
   let positionCount = 0;
   return (isOutOfTime) => {
     while (!step?.done) {
-      step = search.next();
+      try {
+        step = search.next();
+      } catch (error) {
+        search = createSearch();
+        positionCount = 0;
+        throw error;
+      }
       if (step.done) break;
       positionCount += step.value;
       if (isOutOfTime()) return { positionCount };
@@ -26,4 +34,4 @@ export function startSearch<Result>(search: Search<Result>): ContinueSearch<Resu
   };
 }
 
-export const finishSearch = <Result>(search: Search<Result>): Result => startSearch(search)(() => false).result!;
+export const finishSearch = <Result>(search: Search<Result>): Result => startSearch(() => search)(() => false).result!;

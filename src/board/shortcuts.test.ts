@@ -4,8 +4,9 @@ import { runSteps } from '../formats/scenario/testing/scenarios.ts';
 import { mergeGoals } from '../formats/task/merged-goal.ts';
 import type { TaskGoal } from '../formats/task/types.ts';
 import { historyAtStart } from './game.ts';
+import { createMoveTree } from './move-tree.ts';
 import { finishSearch } from './search.ts';
-import { findShortcut, type ShortcutSearch } from './shortcuts.ts';
+import { findShortcut, type ShortcutSearch, shorten } from './shortcuts.ts';
 import { openStepsBoard } from './steps-engine.ts';
 import { suggestGoals } from './suggested-goal.ts';
 import { collectTaskMaterial, reopenTask, type TaskMaterial } from './task-authoring.ts';
@@ -50,6 +51,20 @@ test('a goal is suggested even if there is no time to search', () => {
 });
 
 describe('the search for a shortcut', () => {
+  test('finds the one that a goal was suggested with for lack of time', () => {
+    const material = suggestGoals(materialOf(3, 'elect S1, crash S1, elect S2'), () => true);
+    const { goal } = material.goals.find(({ text }) => material.suggestedTexts.includes(text))!;
+    expect(shortcutFor(material, goal).shortcut).not.toBeNull();
+  });
+
+  test('tries the last variation, however many positions came before it', () => {
+    const { start, rules } = materialOf(3, 'elect S1, write, replicate 2, replicate 3');
+    const tree = { ...createMoveTree(historyAtStart(start), rules.actions), countPositions: () => 1_000_000 };
+    const goal = { lastIndex: { S2: 1, S3: 1 } };
+    expect(finishSearch(shorten(tree, goal, rules.solution))!.moves).toHaveLength(3);
+    expect(finishSearch(shorten(tree, goal, rules.solution, 1000))!.moves).toHaveLength(4);
+  });
+
   test('finds a move that the author didn’t make', () => {
     expect(shortcutFor(materialOf(3, THREE_LOGS), { currentLeader: 'S2' }).shortcut).toMatchObject([
       { description: 'Elect S2' },

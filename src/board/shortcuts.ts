@@ -6,8 +6,6 @@ import type { Search } from './search.ts';
 import { searchSteps } from './steps-engine.ts';
 import type { MoveId } from './types.ts';
 
-/** The most new positions that the variations of a solution may reach. */
-const MAX_POSITIONS = 4000;
 const MAX_REPLACED_MOVES = 3;
 
 export interface ShortcutSearch {
@@ -20,7 +18,7 @@ export interface ShortcutSearch {
 export function* findShortcut(start: History, rules: TaskRules): Search<ShortcutSearch> {
   const { actions, goal, solution } = rules;
   const { moves, depth } = yield* searchSteps(rules, start, solution.length - 1, 1);
-  const shortest = yield* shorten(createMoveTree(start, actions), goal, moves ?? solution, MAX_POSITIONS);
+  const shortest = yield* shorten(createMoveTree(start, actions), goal, moves ?? solution);
   return { shortcut: shortest && shortest.moves.length < solution.length ? shortest.moves : null, depth };
 }
 
@@ -29,7 +27,7 @@ export function* shorten(
   tree: MoveTree,
   goal: TaskGoal,
   solution: readonly MoveId[],
-  maxPositions: number,
+  maxPositions = Infinity,
 ): Search<TreePosition | null> {
   function* improve(best: TreePosition): Search<TreePosition> {
     const ids = moveIdsOf(best);

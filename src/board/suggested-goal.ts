@@ -27,7 +27,10 @@ const effortOf = (moves: readonly MoveId[]): number =>
 /** `suggestedTexts` has the sentences of the goals that the form starts with. */
 export type SuggestedTask = TaskMaterial & { readonly suggestedTexts: readonly string[] };
 
-/** Adds the most remarkable goal that rules out the last shortcut, until no shortcut saves much or the time is up. */
+/**
+ * Adds the most remarkable goal that rules out the last shortcut, until no shortcut saves much or the time is up. The
+ * result can still have a shortcut. The task's review repeats the search without these limits, and warns the author.
+ */
 export function suggestGoals(material: TaskMaterial, isOutOfTime: () => boolean): SuggestedTask {
   const { actions, solution } = material.rules;
   const start = historyAtStart(material.start);
@@ -42,7 +45,7 @@ export function suggestGoals(material: TaskMaterial, isOutOfTime: () => boolean)
     );
     if (next === undefined) break;
     chosen.push(...(next.log ? candidates.filter(({ log }) => log) : [next]));
-    const shortest = startSearch(shorten(tree, mergeGoals(chosen), solution, MAX_POSITIONS))(isOutOfTime).result;
+    const shortest = startSearch(() => shorten(tree, mergeGoals(chosen), solution, MAX_POSITIONS))(isOutOfTime).result;
     const savesMuch = shortest && effortOf(moveIdsOf(shortest)) < MIN_EFFORT * effortOf(solution);
     end = savesMuch ? shortest.history : undefined;
   }

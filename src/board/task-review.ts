@@ -37,7 +37,7 @@ export function startTaskReview({
     findings = { ...findings, otherOrder: yield* findOtherOrder(tree, rules) };
     findings = { ...findings, shortcutSearch: yield* findShortcut(history, rules) };
   }
-  const continueSearch = startSearch(review());
+  const continueSearch = startSearch(review);
   return (isOutOfTime) => {
     const { positionCount } = continueSearch(isOutOfTime);
     return { ...findings, positionCount };

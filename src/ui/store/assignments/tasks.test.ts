@@ -1,5 +1,5 @@
 /** @module-tag slow */
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { describeTask } from '../../../content/homework/task.ts';
 import { taskWithSolution } from '../../../grading/testing/task.ts';
 import type { TaskRecord } from '../board/task-record.ts';
@@ -71,6 +71,19 @@ test('a hint never undoes a move just because its search found nothing', async (
   await board.hint(false);
   expect(board.store.getState()).toMatchObject({ note: { kind: 'noHint' }, hintCount: 0 });
   expect(board.hasNext()).toBe(true);
+});
+
+test('a hint waits for the running search for a dead end, and starts no second one', async () => {
+  const testStore = await startTestStore();
+  const request = vi.spyOn(testStore.session, 'request');
+  const board = createTasks(testStore).openTaskBoard(
+    describeTask(taskWithSolution(SOLUTION.join(' '))),
+    () => ({}),
+    () => undefined,
+  );
+  await board.hint();
+  expect(board.store.getState().note).toEqual({ kind: 'idea' });
+  expect(request.mock.calls.map(([{ type }]) => type)).toEqual(['getBoardView', 'isBoardAtDeadEnd', 'solveBoard']);
 });
 
 /** Each request runs out of time at its first chance. */

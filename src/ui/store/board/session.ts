@@ -94,6 +94,8 @@ export function createBoardSession(
   const { getState, setState } = store;
   let cancelTimer = (): void => {};
   let firstDeadEnd: BoardView | undefined;
+  /** The search that started when the current position was shown. */
+  let deadEndSearch: Promise<void> | undefined;
   let queue = Promise.resolve();
 
   /** Runs an action after the earlier ones, so that quick presses all count. It ends whatever is playing by itself. */
@@ -129,7 +131,7 @@ export function createBoardSession(
     const position = { view, replay: null, moves: view.moves.map(({ id }) => id) };
     setState({ ...position, stage: lastStageOf(position), isDeadEnd: false, obstacle: '', note: null, ...changes });
     // This takes a search, so it runs after the move is on the screen.
-    if (!view.isSolved) void lookForDeadEnd();
+    if (!view.isSolved) deadEndSearch = lookForDeadEnd();
   }
 
   async function lookForDeadEnd(): Promise<void> {
@@ -177,12 +179,12 @@ export function createBoardSession(
 
   /** A search that gives up proves nothing, so a hint undoes only the moves after which the goal is out of reach. */
   async function countMovesToKeep(solvableCount: number): Promise<number> {
-    const { view, moves } = getState();
+    const { view, moves, isDeadEnd } = getState();
     const isLostAfter = async (count: number): Promise<boolean> =>
       valueOf(
         await session.request({ type: 'isBoardAtDeadEnd', setup, moves: moves.slice(0, count), isForHint: true }),
       );
-    let count = moves.length - Number(!canMove(view!));
+    let count = moves.length - Number(!canMove(view!) || (isDeadEnd && moves.length > solvableCount));
     while (count > solvableCount && (await isLostAfter(count))) count--;
     return count;
   }
@@ -234,7 +236,7 @@ export function createBoardSession(
     if (note?.kind === 'nextMove' || note?.kind === 'goBack') return;
     setState({ note: { kind: 'searching' } });
     // The idea would mislead in a position that is lost.
-    if (!hasSeenIdea && !getState().isDeadEnd) await lookForDeadEnd();
+    await deadEndSearch;
     if (hasIdea && !hasSeenIdea && !getState().isDeadEnd && canMove(view!)) {
       // The first search is the slowest, so the worker runs it while the student reads.
       void session.request({ type: 'solveBoard', setup, moves });

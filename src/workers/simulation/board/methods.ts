@@ -24,7 +24,9 @@ export function createPlayMethods<Kind extends Board>(
 ): PlayMethods {
   /** The latest game is kept for its caches and for the solutions that its hints have found. */
   const gameFor = keepLatest((setup: BoardSetup) => open(setup as BoardSetup<Kind>));
-  const searchFor = keepLatest(({ setup, moves }: BoardQuery) => startSearch(gameFor(setup).searchForSolution(moves)));
+  const searchFor = keepLatest(({ setup, moves }: BoardQuery) =>
+    startSearch(() => gameFor(setup).searchForSolution(moves)),
+  );
   return {
     getBoardView({ setup, moves, focus, replaySide }) {
       const play = (someMoves: readonly MoveId[]) => gameFor(setup).play(someMoves, replaySide === 'ruleOn');
