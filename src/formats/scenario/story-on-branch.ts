@@ -90,6 +90,9 @@ export const isStepOnBranch = (state: Pick<StoryState, 'scenario' | 'run'>, step
 export const isScenarioUnchanged = (state: Pick<StoryState, 'scenario' | 'run'>): boolean =>
   state.scenario?.commands.length === state.run?.commands.length && getDivergence(state) === NO_DIVERGENCE;
 
+export const isAtStartOrStoryStep = (story: readonly StoryStep[], { events, now }: Moment): boolean =>
+  now === 0 || story.some(({ moment }) => moment.events === events);
+
 /** Returns the steps that are in the recorded part of the current branch, with the same event numbers. */
 export function getScenarioStepsOnBranch(state: StoryState): readonly StoryStep[] {
   const maxEvents = Math.min(state.recordedEnd.events, countEventsSharedWithScenario(state));

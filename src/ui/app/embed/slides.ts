@@ -3,7 +3,7 @@
  * story becomes a slide.
  */
 import { actions, type State, useStore } from '../../store/index.ts';
-import { isScenarioUnchanged } from '../../../formats/scenario/story-on-branch.ts';
+import { isAtStartOrStoryStep, isScenarioUnchanged } from '../../../formats/scenario/story-on-branch.ts';
 import type { EmbedAttributes } from './attributes.ts';
 
 /** A shorter frame has no room for a picture between a slide's headline and its caption. */
@@ -28,8 +28,8 @@ export function startsAsSlides(attributes: EmbedAttributes, state: ScenarioState
   const story = scenario?.story ?? [];
   const asksForPlayer =
     needsPlayer(attributes, frameHeight) || historyView !== 'timeline' || viewIfOnlyOneFits !== 'cluster';
-  const isAtStartOrStoryStep = currentTime === 0 || story.some(({ moment }) => moment.events === eventCount);
-  return story.length > 0 && !asksForPlayer && isAtStartOrStoryStep && isScenarioUnchanged(state);
+  const isAtSlide = isAtStartOrStoryStep(story, { events: eventCount, now: currentTime });
+  return story.length > 0 && !asksForPlayer && isAtSlide && isScenarioUnchanged(state);
 }
 
 /** `detour` is set while the reader has left the slides, and holds the place to return to. */

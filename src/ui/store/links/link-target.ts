@@ -148,13 +148,10 @@ export function createLinkResolver({
    * slide, but the author, whose browser has the run, stays in the Playground. Returns the hash of the story's start.
    */
   async function findStartOfReadableStory(target: LinkTarget, sharedRun: SharedRun): Promise<string | null> {
-    const { run, story, moment, viewState } = sharedRun;
-    const start = { events: run.options.servers, now: 0 };
-    const isAtCaption = typeof story === 'object' && story.some((step) => deepEqual(step.moment, moment));
-    if (target.kind !== 'run' || !isAtCaption || moment.events <= start.events || !deepEqual(viewState, {}))
-      return null;
+    if (target.kind !== 'run' || !opensAtCaption(sharedRun)) return null;
     if (environment.isEmbeddedPage() || deepEqual(previousRun.get()?.run, target.storedRun.run)) return null;
     const { writeRunLink } = await loadRunEncoder();
+    const start = { events: sharedRun.run.options.servers, now: 0 };
     return (await writeRunLink({ ...sharedRun, moment: start })).slice('#'.length);
   }
 
@@ -212,6 +209,17 @@ export function createLinkResolver({
     if (target.kind !== 'run') return target;
     return { ...target, viewIn: (state) => (target.viewState ? fromViewParams(target.viewState, state) : {}) };
   };
+}
+
+/** Whether a link is at one of its own captions after the run's start, and asks for no view of the Playground. */
+export function opensAtCaption({
+  run,
+  story,
+  moment,
+  viewState,
+}: Pick<SharedRun, 'run' | 'story' | 'moment' | 'viewState'>): boolean {
+  const isAtCaption = typeof story === 'object' && story.some((step) => deepEqual(step.moment, moment));
+  return isAtCaption && moment.events > run.options.servers && deepEqual(viewState, {});
 }
 
 const CORE_COURSE_LINK = new RegExp(`^${PLAN_SECTION_PREFIX}${CORE_COURSE_ID}($|[?&/])`, 'i');

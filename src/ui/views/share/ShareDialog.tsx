@@ -14,10 +14,10 @@ import { actions, type LinkStart, useStore } from '../../store/index.ts';
 import { clusterTitle, runTitle } from '../../../narration/state/run-title.ts';
 import { isAutomaticStory } from '../../../formats/scenario/panel-choices.ts';
 import { captionsOnBranch } from '../../store/scenarios/captions.ts';
-import { embedCode, markdownLink, selectEmbedView } from '../../components/sharing/embed-code.ts';
+import { embedCode, embedUrl, markdownLink, selectEmbedView } from '../../components/sharing/embed-code.ts';
 import { ExportSection } from './ExportSection.tsx';
 import { FigureOptions } from './FigureOptions.tsx';
-import { isAtSharedCaption, linkTargetsIn, linkTitle, startsInReader } from './link-targets.ts';
+import { linkTargetsIn, linkTitle, opensWithoutSlides } from './link-targets.ts';
 import { BaseUrlSection, CopyFeedback, LinkNote, LinkTargetPicker, SendButton } from './LinkSection.tsx';
 import { MarkdownPreview } from './MarkdownPreview.tsx';
 import { OutdatedCaptions } from './OutdatedCaptions.tsx';
@@ -54,8 +54,10 @@ export function ShareDialog({ onClose }: { readonly onClose: () => void }): Reac
   const [output, setOutput] = useState<Output>(() => (useStore.getState().dialog === 'export' ? 'figure' : 'link'));
   const [chosenTarget, setOpensAt] = useState<LinkStart | null>(null);
   const opensAt = useStore((state) => chosenTarget ?? linkTargetsIn(state, output === 'embed')[0]!);
-  const hasSlides = useStore(startsInReader);
-  const captionTime = useStore((state) => (isAtSharedCaption(state) ? state.currentTime : null));
+  const linkOpensAt = useStore((state) => chosenTarget ?? linkTargetsIn(state)[0]!);
+  const opensPlayground = useStore((state) => opensWithoutSlides(state, opensAt, output === 'embed'));
+  const hasSlidesOnlyInEmbed = useStore((state) => !opensPlayground && opensWithoutSlides(state, opensAt, false));
+  const currentTime = useStore((state) => state.currentTime);
   const linkState = useShareLink(opensAt);
   const { url, link } = linkState;
   const story = useStory();
@@ -69,7 +71,9 @@ export function ShareDialog({ onClose }: { readonly onClose: () => void }): Reac
     opensAt === 'withoutCommands' ? clusterTitle(state.serverCount) : linkTitle(state, opensAt) || runTitle(state),
   );
   const embedView = useStore(selectEmbedView);
-  const code = url && embedCode(url, title, opensAt === 'start' && story?.lesson ? embedView : null);
+  const view = opensAt === 'start' && story?.lesson ? embedView : null;
+  const code = url && embedCode(url, title, view);
+  const markdown = url && markdownLink(hasSlidesOnlyInEmbed ? embedUrl(url, view) : url, title);
   const field = useRef<HTMLInputElement>(null);
   const { copyStatus, copiedText, copy } = useCopy(field);
   const copyButton = (text: string, label: string, isPrimary = false): ReactNode => (
@@ -106,16 +110,14 @@ export function ShareDialog({ onClose }: { readonly onClose: () => void }): Reac
   const isMoreOpen = !FIRST_OUTPUTS.includes(output);
   const showsLink = output === 'link' || output === 'embed' || output === 'qrCode';
   const linkedSlide =
-    showsLink && opensAt === 'moment' ? (story?.panels.findIndex(({ scene }) => scene.now === captionTime) ?? -1) : -1;
-  const opensPlayground =
-    opensAt === 'moment' ? captionTime === null : opensAt === 'start' && output === 'link' && !hasSlides;
+    showsLink && opensAt === 'moment' ? (story?.panels.findIndex(({ scene }) => scene.now === currentTime) ?? -1) : -1;
   return (
     <Dialog title={shareText.title} onClose={onClose} className={styles.dialog}>
       <OutdatedCaptions onClose={onClose} />
       <div className={styles.layout}>
         <div className={styles.outputs}>
           <ul>
-            {row('link', details.link[opensAt], copyButton(url, shareText.copyLink, true))}
+            {row('link', details.link[linkOpensAt], copyButton(url, shareText.copyLink, true))}
             {opensOnOtherDevices && row('embed', details.embed, copyButton(code, shareText.copyCode))}
             {row(
               'figure',
@@ -169,7 +171,7 @@ export function ShareDialog({ onClose }: { readonly onClose: () => void }): Reac
                     <SendButton url={url} title={title} />
                   </>
                 ) : (
-                  copyButton(url && markdownLink(url, title), shareText.copyMarkdown)
+                  copyButton(markdown, shareText.copyMarkdown)
                 )}
               </div>
             )}

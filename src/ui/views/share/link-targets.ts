@@ -1,8 +1,12 @@
 /** Decides where a shared link can open the run (its targets), and which of these the large QR code uses. */
-import { deepEqual } from '../../store/deep-equal.ts';
 import { type LinkStart, countUserCommands, type State } from '../../store/index.ts';
+import { opensAtCaption } from '../../store/links/link-target.ts';
 import { getSharedStory, hasShareableQuestion } from '../../store/links/shared-story.ts';
-import { isScenarioUnchanged } from '../../../formats/scenario/story-on-branch.ts';
+import {
+  getScenarioStepsOnBranch,
+  isAtStartOrStoryStep,
+  isScenarioUnchanged,
+} from '../../../formats/scenario/story-on-branch.ts';
 import { toViewParams } from '../../store/links/view-params.ts';
 
 const LESSON_TARGETS: readonly LinkStart[] = ['lessonStep', 'moment'];
@@ -32,18 +36,21 @@ export function linkTargetsIn(state: State, isForEmbed = false): readonly LinkSt
 }
 
 /** Whether a link to the run's start opens slides, and not the Playground. */
-export function startsInReader(state: State): boolean {
+function startsInReader(state: State): boolean {
   if (state.lesson?.reader) return true;
   const { story } = getSharedStory(state);
   return typeof story === 'string' ? isScenarioUnchanged(state) : story !== undefined;
 }
 
-/** Whether a link to the current moment opens a caption's slide. */
-export function isAtSharedCaption(state: State): boolean {
-  const { story } = getSharedStory(state);
-  const present = { events: state.eventCount, now: state.currentTime };
-  const isAtCaption = typeof story === 'object' && story.some(({ moment }) => deepEqual(moment, present));
-  return isAtCaption && present.now > 0 && deepEqual(toViewParams(state), {});
+/** Whether a link or an embed opens the cluster and its logs, instead of a slide. */
+export function opensWithoutSlides(state: State, opensAt: LinkStart, isForEmbed: boolean): boolean {
+  if (opensAt !== 'moment') return opensAt === 'start' && !isForEmbed && !startsInReader(state);
+  const { run, eventCount, currentTime } = state;
+  const moment = { events: eventCount, now: currentTime };
+  const viewState = toViewParams(state);
+  if (!isForEmbed) return run === null || !opensAtCaption({ run, moment, viewState, ...getSharedStory(state) });
+  const isAtSlide = startsInReader(state) && isAtStartOrStoryStep(getScenarioStepsOnBranch(state), moment);
+  return !isAtSlide || viewState.view !== undefined;
 }
 
 /** Returns the title of the lesson or scenario that a link opens, or ''. A 'page' link opens a page such as Learn. */
