@@ -137,6 +137,7 @@ function withUnboundShortcuts(table: readonly Shortcut[], others: readonly Short
   return [...table, ...unbound];
 }
 
+const FORWARD_ACTIONS: readonly Shortcut['action'][] = ['step', 'nextKeyEvent', 'nextArrival'];
 const ALWAYS_AVAILABLE_ACTIONS: readonly Shortcut['action'][] = ['qrCode', 'announce', 'showShortcuts'];
 
 /** The shortcuts while the live views are shown: the normal ones, except for features that the projector view lacks. */
@@ -145,8 +146,10 @@ export const liveProjectorShortcuts = withUnboundShortcuts(
   filterShortcuts({
     excluded: ['goTo', 'runUntil', 'bookmark', 'bookmarks', 'autoSpeed', 'inspectSelection', 'menu'],
     keptFromPageGroup: ['spaceTime', ...ALWAYS_AVAILABLE_ACTIONS],
+  })
+    .map(overrideShortcut(FORWARD_ACTIONS, (context, original) => actions.withRunningClock(() => original(context))))
     // A presenter may have only one hand free, so Undo also has a single key.
-  }).map((shortcut) => (shortcut.action === 'undo' ? { ...shortcut, chords: [...shortcut.chords, 'U'] } : shortcut)),
+    .map((shortcut) => (shortcut.action === 'undo' ? { ...shortcut, chords: [...shortcut.chords, 'U'] } : shortcut)),
 );
 
 /** These actions need the live views. A task shows a slide's picture instead, so it lacks them. */

@@ -1,5 +1,4 @@
 import { type ReactNode, useMemo, useState } from 'react';
-import { serverMenu } from '../../components/selection-actions/menu-actions.ts';
 import { ACTION_CONTEXT_FIELDS } from '../../components/selection-actions/selection-action.ts';
 import { ActionCard, type CardAction, type CardContent } from '../../components/stage/ActionCard.tsx';
 import { serverHeading } from '../../components/stage/card-parts.ts';
@@ -8,6 +7,7 @@ import { useWorkerQuery } from '../../hooks/use-worker-query.ts';
 import { actions, type ServerState, type State, useStore } from '../../store/index.ts';
 import { TargetCard, type TargetCardProps } from '../../views/cluster/controls/TargetCard.tsx';
 import { serverRows, showProblem, stepsToPreview } from '../../views/steps/cards.ts';
+import { stepServerMenu } from '../../views/steps/server-menu.ts';
 import { stepsText } from '../../views/steps/text.ts';
 import { useVoterChoice, type VoterChoice } from '../../views/steps/use-voter-choice.ts';
 
@@ -46,7 +46,7 @@ function PausedServerCard({
     hasReplicated: context.run === runAfterReplicating,
     onReplicate: (hasSucceeded) => setRunAfterReplicating(hasSucceeded ? useStore.getState().run : null),
     onChooseVoters,
-    listMoreActions: () => serverMenu(server.id, useStore.getState()),
+    listMoreActions: () => stepServerMenu(server.id, useStore.getState(), context.messagesInFlight),
   }).map((row) => ({ ...row, actions: row.actions.map(adapt) }));
   const content = choice ? voterCard(choice) : { ...serverHeading(server), rows };
   return <ActionCard {...content} target={button} surroundings={button.parentElement!} onClose={onClose} />;

@@ -1,6 +1,6 @@
 /** Sends a client write without asking for its options. */
 import { leaderOf } from '../../../narration/index.ts';
-import { actions, ANY_SERVER, selectShowsSteps, type State, useStore } from '../../store/index.ts';
+import { actions, ANY_SERVER, selectRecordsSteps, type State, useStore } from '../../store/index.ts';
 import { showRejection } from './show-rejection.ts';
 
 /** Numbers the writes of a run, so that a lost entry doesn't look like the one that replaced it. */
@@ -26,15 +26,12 @@ export function sendWrite(server?: number): void {
   const state = useStore.getState();
   const client = state.selection.kind === 'client' ? state.selection.client : 1;
   const target = server ?? selectWriteTarget(state);
-  // Where the presenter chooses each event, a request would otherwise wait on its way to the leader.
-  if (state.presenting && !state.lesson && !state.playing && (state.isWhatIf || state.isManualClock))
-    return void actions.takeStep({ name: 'write', args: { target } });
   // Each write waits until the previous one is in the run, so that quick clicks get different values. A step chooses
   // its own value and client.
   const send = (): Promise<string> =>
     actions.command('write', {
       target,
-      ...(!selectShowsSteps(state) && { client, value: selectNextWriteValue(useStore.getState()) }),
+      ...(!selectRecordsSteps(state) && { client, value: selectNextWriteValue(useStore.getState()) }),
     });
   previousWrite = previousWrite.then(send, send).then(showRejection);
 }

@@ -2,6 +2,7 @@
 import type { CommandCall, CommandFunction, CommandRejection } from '../../../sim/index.ts';
 import type { SettingId } from '../../../sim/settings/settings.ts';
 import type { StepInput, UnparsedStep } from '../../../sim/steps/definitions.ts';
+import { CLIENT_ENDPOINT } from '../../geometry/server-ids.ts';
 import type { EventList } from '../commentary/event-list.ts';
 import type { FirstVisitHintActions } from '../commentary/first-visit-hint.ts';
 import type { LifecycleState } from '../lifecycle/state.ts';
@@ -15,7 +16,7 @@ import type { RunState } from '../run/state.ts';
 import type { SliceStore } from '../slice.ts';
 import { storeText } from '../text.ts';
 import type { ViewState } from '../view/state.ts';
-import { selectShowsSteps } from '../view/step-mode.ts';
+import { selectRecordsSteps } from '../view/step-mode.ts';
 import type { ViewSlice } from '../view/view.ts';
 import { reportRedirect } from './redirects.ts';
 
@@ -48,7 +49,7 @@ export function createCommands({
   async function command(...[name, args]: CommandCall): Promise<string> {
     const rejection = lessonRestrictions.whyCommandsBlocked();
     if (rejection !== '') return rejection;
-    if (selectShowsSteps(getState()) && name !== 'setClock') return takeStep({ name, args });
+    if (selectRecordsSteps(getState()) && !needsPlainCommand(name, args)) return takeStep({ name, args });
     const { selection, eventCount, serverCount } = getState();
     const isLatestEventSelected = selection.kind === 'event' && selection.event === eventCount - 1;
     const reply = await session.request({ type: 'runCommand', name, args, view: view.getViewport(serverCount) });
@@ -63,6 +64,14 @@ export function createCommands({
     // These commands start a membership change that takes several steps.
     if (name === 'replaceServer' || name === 'removeServer') showMembershipProgress(args.server);
     return '';
+  }
+
+  /** The projector also offers a delay for a given time, and the messages of clients. Neither has a step. */
+  function needsPlainCommand(name: string, args: object): boolean {
+    const { presenting, messagesInFlight } = getState();
+    const message = presenting && 'message' in args && messagesInFlight.find(({ id }) => id === args.message);
+    if (!message) return name === 'setClock';
+    return name === 'delay' || [message.from, message.to].includes(CLIENT_ENDPOINT);
   }
 
   /** Resolves like `command`. The step 'random' is one of the events that can happen next. */
@@ -101,6 +110,7 @@ export function createCommands({
 
   return {
     command: command as CommandFunction<Promise<string>>,
+    withRunningClock,
     togglePlay: (): void => withRunningClock(getState().playing ? playback.pause : playback.play),
     runToNextKeyEvent: (): void => withRunningClock(search.nextKeyEvent),
     /** Resolves with whether the step was possible, and shows a notice if it wasn't. */

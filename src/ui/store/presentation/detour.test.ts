@@ -1,6 +1,7 @@
 /** @module-tag slow */
 import { expect, test } from 'vitest';
 import { crash } from '../../../history/testing/steps.ts';
+import { CLIENT_ENDPOINT } from '../../geometry/server-ids.ts';
 import { pollsOf } from '../poll/instructor/polls.ts';
 import { countedHands, presentTestLesson, pressClicker, settle, shownSlide } from '../testing/presentation.ts';
 import { openInPlayground } from '../testing/scenarios.ts';
@@ -69,6 +70,36 @@ test('a detour from a run without a lesson returns to the same run and moment', 
   actions.endDetour();
   await settle();
   expect(state()).toMatchObject({ presenting: true, lesson: null, run, eventCount });
+});
+
+test('Undo returns from a new cluster to the what-if, and no further', async () => {
+  const { actions, state } = await presentTestLesson('two-writes');
+  actions.startDetour('run');
+  await settle();
+  const { run } = state();
+  actions.presentNewCluster();
+  await settle();
+  expect(selectPresenterCanUndo(state())).toBe(true);
+  actions.undo();
+  await settle();
+  expect(state()).toMatchObject({ run, isWhatIf: true });
+  expect(selectPresenterCanUndo(state())).toBe(false);
+});
+
+test('a command is not a step in a live run, in a playing what-if, or for a client’s message', async () => {
+  const { actions, state } = await startTestStore();
+  actions.pause();
+  actions.startPresentation();
+  await actions.command('crash', { server: 1 });
+  actions.startDetour('run');
+  await settle();
+  actions.togglePlay();
+  await actions.command('write', { target: 2 });
+  actions.pause();
+  await settle();
+  const request = state().messagesInFlight.find(({ from }) => from === CLIENT_ENDPOINT)!;
+  expect(await actions.command('drop', { message: request.id })).toBe('');
+  expect(state().run!.commands.map(({ name }) => name)).not.toContain('step');
 });
 
 test('a what-if is kept with its slide, and another slide starts its own', async () => {

@@ -111,7 +111,12 @@ export function createDetour({
         if (nextStepId !== undefined && !kept) await stepActions.deleteStep(nextStepId, true);
         return;
       }
-      const placeToReturnTo = { lesson, run: runSerializer.getCurrent(), startCommands: run.run.commands };
+      const placeToReturnTo = {
+        lesson,
+        run: runSerializer.getCurrent(),
+        startCommands: run.run.commands,
+        startSeed: run.run.seed,
+      };
       if (presenting && page === 'run') {
         setState({ placeToReturnTo, isWhatIf: true, isPlanOutlineOpen: false });
         // A slide's run can move on, for example during its animation.

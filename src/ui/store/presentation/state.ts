@@ -11,6 +11,8 @@ export interface PresentationPlace {
   readonly isSelfStudy?: true;
   /** The commands that had run when the presenter left the slide. */
   readonly startCommands?: StoredRun['run']['commands'];
+  /** The seed of that run. A new cluster has another one. */
+  readonly startSeed?: number;
 }
 
 export interface PresentationState {

@@ -1,5 +1,8 @@
 import { NO_SERVER } from '../../geometry/server-ids.ts';
+import type { RunState } from '../run/state.ts';
 import type { ViewState } from './state.ts';
+
+type StepRecordingState = ViewState & RunState & { readonly lesson?: unknown; readonly isWhatIf?: boolean };
 
 /** Closes the views of the run that would take the place of Step by step. */
 export const STEPS_VIEW = {
@@ -16,3 +19,8 @@ export const selectShowsSteps = (state: ViewState & { readonly lesson?: unknown 
   !(state.lesson || state.embedded || state.presenting || state.runsStudentCode);
 
 export const selectShowsText = (state: ViewState): boolean => state.showsText && selectShowsSteps(state);
+
+/** Whether the user's actions become steps. On the projector, they do while the presenter chooses each event. */
+export const selectRecordsSteps = (state: StepRecordingState): boolean =>
+  selectShowsSteps(state) ||
+  (state.presenting && !state.lesson && !state.playing && (state.isWhatIf === true || state.isManualClock));

@@ -23,7 +23,7 @@ const stepItem = (label: string, step: StepInput): SelectionAction => ({
 export function stepServerMenu(
   server: number,
   state: State,
-  drawnMessages: readonly SceneMessage[],
+  drawnMessages: readonly Pick<SceneMessage, 'id'>[],
 ): readonly SelectionAction[] {
   const { role, status, lastIndex, snapshotIndex, transferee } = state.servers[server]!;
   const peers = allServers(state.serverCount).filter((id) => id !== server);

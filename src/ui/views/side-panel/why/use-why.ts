@@ -23,8 +23,9 @@ export interface WhyState extends Answer {
 
 const loadAnswer = ({ query }: WhySubject) => loadExplanation(query);
 
-/** Lessons and Step by step show the explanation in panels of their own. */
-const selectIsPanelClosed = (state: State): boolean => !state.panelOpen && !state.lesson && !selectShowsSteps(state);
+/** Lessons, Step by step and the projector show the explanation in panels of their own. */
+const selectIsPanelClosed = (state: State): boolean =>
+  !state.panelOpen && !state.lesson && !selectShowsSteps(state) && !state.isProjectorExplanationOpen;
 
 /** Loads the explanation that the side panel's "Why?" section shows, unless `isEnabled` is false. */
 export function useWhy(isEnabled: boolean, messageQuestion: WhySubject | null): WhyState {
