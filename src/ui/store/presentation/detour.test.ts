@@ -86,6 +86,23 @@ test('Undo returns from a new cluster to the what-if, and no further', async () 
   expect(selectPresenterCanUndo(state())).toBe(false);
 });
 
+test('each Rewind in a what-if goes back by one fault, although its step also cleared away messages', async () => {
+  const { actions, state } = await presentTestLesson('two-writes');
+  actions.startDetour('run');
+  await settle();
+  await actions.takeStep({ name: 'timeout', args: { server: 2 } });
+  await actions.command('cut', { a: 1, b: 2 });
+  await actions.command('crash', { server: 2 });
+  actions.previousKeyEvent();
+  await settle();
+  expect(state().servers[2]!.status).toBe('up');
+  expect(state().network.cuts).toHaveLength(2);
+  actions.previousKeyEvent();
+  await settle();
+  expect(state().network.cuts).toEqual([]);
+  expect(state().servers[2]!.role).toBe('candidate');
+});
+
 test('a command is not a step in a live run, in a playing what-if, or for a client’s message', async () => {
   const { actions, state } = await startTestStore();
   actions.pause();

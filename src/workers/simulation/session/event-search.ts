@@ -16,7 +16,15 @@ import {
 } from '../../../history/index.ts';
 import { findLastEvent, findNextEvent } from '../../../history/queries/event-search.ts';
 import { truncateHistory } from '../../../history/record/truncate.ts';
-import { isMessageArrivalOrLoss, type EventId, type Micros, nextEventTime, type SimEvent } from '../../../sim/index.ts';
+import { actionFrom, momentAfterAction } from '../../../history/record/action-extent.ts';
+import {
+  EventMark,
+  isMessageArrivalOrLoss,
+  type EventId,
+  type Micros,
+  nextEventTime,
+  type SimEvent,
+} from '../../../sim/index.ts';
 import type { EventSearchGoal } from '../protocol.ts';
 import {
   type SessionChangeResult,
@@ -146,10 +154,23 @@ function findBefore(
   const history = currentHistory(session);
   const latestEventId = history.world.events - 1;
   if (goal.kind === 'message') return findArrivalBefore(session, latestEventId, isOutOfTime);
-  const matchingEvent = goal.kind === 'marks' ? findLastEvent(history, latestEventId, goal.marks) : null;
+  const matchingEvent = goal.kind === 'marks' ? findPreviousMarkedEvent(history, goal.marks) : null;
   return matchingEvent === null
     ? { eventFilter: 'key', search: { found: false, isFinished: true } }
     : stopAt(session, matchingEvent.id);
+}
+
+/** A step such as Cut ends by clearing away messages. Going back from there skips its command, which looks the same. */
+function findPreviousMarkedEvent(history: History, marks: number): SimEvent | null {
+  const { events, lastStepIndex } = history.world;
+  const latest = findLastEvent(history, events, marks);
+  const isCommandOfCurrentStep =
+    lastStepIndex >= 0 &&
+    latest !== null &&
+    (latest.marks & EventMark.userAction) !== 0 &&
+    latest.id > history.commandEventIds[lastStepIndex]! &&
+    events <= momentAfterAction(history, actionFrom(history, lastStepIndex)).events;
+  return findLastEvent(history, isCommandOfCurrentStep ? latest.id : events - 1, marks);
 }
 
 function stopAt(session: SimulationSession, event: EventId): SessionChangeResult {
